@@ -9,7 +9,7 @@ import { preloadPlugin } from './scripts/config/preload.js'
 import { protocolIdsPlugin } from './scripts/config/protocol-ids.js'
 import { scenarioCardsPlugin } from './scripts/config/scenario-cards.js'
 import { version } from './scripts/version.mjs'
-import { parseBrokerUrl, parseHostedUrl } from './src/features/share/reachability.ts'
+import { parseBrokerUrl, parseDeploymentUrl } from './src/features/share/url-reach.ts'
 
 /** Silences warnings about slow plugins, which users on slow machines cannot act on. */
 const checks = { bundlerTimings: false }
@@ -26,7 +26,7 @@ function readEnv(parse: (text?: string) => string, variable: string): string {
 
 export default defineConfig(({ mode }) => ({
   define: {
-    'import.meta.env.FAULTLINE_URL': JSON.stringify(readEnv(parseHostedUrl, 'FAULTLINE_URL')),
+    'import.meta.env.FAULTLINE_URL': JSON.stringify(readEnv(parseDeploymentUrl, 'FAULTLINE_URL')),
     'import.meta.env.FAULTLINE_VERSION': JSON.stringify(version),
   },
   // Relative, so that the build can be hosted under any path.

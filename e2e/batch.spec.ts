@@ -22,14 +22,16 @@ async function runHeadless() {
   const { withJitter } = await import('../src/runtime/batch/jitter.ts')
   const { protocol } = await import('../src/content/protocols/raft/protocol.ts')
   const { scenario } = await import('../src/content/scenarios/f3-raft-commit-rule.ts')
-  const { runToEnd } = await import('../src/runtime/verdicts.ts')
+  const { runScenarioHeadless } = await import('../src/runtime/verdicts.ts')
   const jittered = withJitter(scenario)
-  return Array.from({ length: 100 }, (_, i) => runToEnd(jittered, protocol, scenario.seed + i)).map((run) => ({
-    seed: run.plan.seed,
-    checksum: run.checksum,
-    terms: run.measures['termsSeen'] ?? 0,
-    violatedAt: run.verdicts.find(({ check, holds }) => check === 'state-machine-safety' && holds === false)?.at,
-  }))
+  return Array.from({ length: 100 }, (_, i) => runScenarioHeadless(jittered, protocol, scenario.seed + i)).map(
+    (run) => ({
+      seed: run.plan.seed,
+      checksum: run.checksum,
+      terms: run.measures['termsSeen'] ?? 0,
+      violatedAt: run.verdicts.find(({ check, holds }) => check === 'state-machine-safety' && holds === false)?.at,
+    }),
+  )
 }
 
 test('100 runs match headless results, and a bar opens the matching run @whole', async ({ page }) => {
@@ -163,8 +165,12 @@ test('a sweep shows censored values, and a point opens its typical and worst run
   await batchPanel(page).getByRole('button', { name: 'Close Many runs' }).click()
   const { protocol } = await import('../src/content/protocols/raft/protocol.ts')
   const { scenario } = await import('../src/content/scenarios/f1-raft-leader-election.ts')
-  const { runToEnd } = await import('../src/runtime/verdicts.ts')
-  const headless = runToEnd({ ...scenario, knobs: { electionTimeoutMs: [100, 200] } }, protocol, Number(seed))
+  const { runScenarioHeadless } = await import('../src/runtime/verdicts.ts')
+  const headless = runScenarioHeadless(
+    { ...scenario, knobs: { electionTimeoutMs: [100, 200] } },
+    protocol,
+    Number(seed),
+  )
   expect(headless.measures['leaderlessMs']).toBeCloseTo(Number(value), 1)
   expect((await getShareLink(page)).checksum).toBe(headless.checksum)
 })

@@ -1,4 +1,4 @@
-import type { Scenario } from '../src/core/engine/scenario.ts'
+import type { Scenario } from '../src/core/engine/scenario-schema.ts'
 import { encodeLinkFormatA } from '../src/runtime/share-link/run-link.ts'
 
 /** Raft scenarios for performance tests. They are not in the library. */

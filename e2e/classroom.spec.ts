@@ -2,9 +2,9 @@ import { once } from 'node:events'
 import { get } from 'node:http'
 import { expect as baseExpect, type Page, type WebSocketRoute } from '@playwright/test'
 import { connectAsync } from 'mqtt'
-import { broadcastTopic } from '../src/runtime/classroom/room-code.ts'
-import { encodeBroadcast } from '../src/runtime/classroom/messages.ts'
-import { encodeLecture } from '../src/runtime/share-link/lecture-link.ts'
+import { getLecturerMqttTopic } from '../src/runtime/classroom/room-code.ts'
+import { signLecturerBroadcast } from '../src/runtime/classroom/messages.ts'
+import { encodeLectureLink } from '../src/runtime/share-link/lecture-link.ts'
 import { scanQrCode } from './pages/qr-reader.ts'
 import { findAxeViolations } from './pages/layout-checks.ts'
 import { drawer, heading, newIsolatedPage, phone, press, projector, waitUntilReady } from './pages/app-shell.ts'
@@ -32,7 +32,7 @@ const expect = baseExpect.configure({ timeout: 20_000 })
 
 const QUESTION = 'Once the network is whole again, where is her write?'
 const GOAL = 'Lose no write, with one more fault.'
-const lecture = encodeLecture({
+const lecture = encodeLectureLink({
   lecture: 1,
   title: 'Replication',
   parts: [
@@ -134,12 +134,17 @@ test('a three-phone lecture survives reloads, a broker crash and a forged messag
   })
 
   await test.step('both the broker and a phone reject a forged message', async () => {
-    const forged = encodeBroadcast('A'.repeat(43), { v: 1, turn: Number.MAX_SAFE_INTEGER, since: 1, isOver: true })
+    const forged = signLecturerBroadcast('A'.repeat(43), {
+      v: 1,
+      turn: Number.MAX_SAFE_INTEGER,
+      since: 1,
+      isOver: true,
+    })
     const forger = await connectAsync(server.brokerUrl, { reconnectPeriod: 0 })
-    forger.publish(broadcastTopic(code), forged, { qos: 1, retain: true })
+    forger.publish(getLecturerMqttTopic(code), forged, { qos: 1, retain: true })
     await expect.poll(() => forger.connected).toBe(false)
     forger.end(true)
-    cemSocket?.send(encodePublishPacket(broadcastTopic(code), forged))
+    cemSocket?.send(encodePublishPacket(getLecturerMqttTopic(code), forged))
     await expect(roomDialog(cem)).toContainText('One message was dropped')
     await expect(roomDialog(cem).getByRole('heading')).toHaveText(QUESTION)
   })

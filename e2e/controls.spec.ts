@@ -1,5 +1,5 @@
 import { expect, test, type Locator } from '@playwright/test'
-import { encodeLecture } from '../src/runtime/share-link/lecture-link.ts'
+import { encodeLectureLink } from '../src/runtime/share-link/lecture-link.ts'
 import { comparePanes } from './pages/compare.ts'
 import { inspector, openTab } from './pages/inspector.ts'
 import { drawer, laptop, openApp, phone, press, projector, waitUntilReady } from './pages/app-shell.ts'
@@ -21,7 +21,7 @@ import { toolButton } from './pages/fault-toolbar.ts'
 
 /** Controls stay usable after a click, in an exercise, and in small windows. */
 
-const exercise = encodeLecture({
+const exercise = encodeLectureLink({
   lecture: 1,
   title: 'Lost writes',
   parts: [

@@ -1,5 +1,5 @@
 import { expect, test, type Page } from '@playwright/test'
-import type { Scenario } from '../src/core/engine/scenario.ts'
+import type { Scenario } from '../src/core/engine/scenario-schema.ts'
 import { scenario as outages } from '../src/content/scenarios/a6-availability-mttf-and-mttr.ts'
 import { scenario as shards } from '../src/content/scenarios/k3-consistent-hashing.ts'
 import { busyScenario, buildScenarioLink, createRaftScenario } from './benchmark-scenarios.ts'

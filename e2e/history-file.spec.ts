@@ -1,6 +1,11 @@
 import { truncate, writeFile } from 'node:fs/promises'
 import { expect, test, type Page } from '@playwright/test'
-import { fixturePath, hasTestData, testDataPath, testDataTitle } from '../src/testing/test-data.ts'
+import {
+  historyFixturePath,
+  hasThirdPartyTestData,
+  testDataPath,
+  titleWithSkipReason,
+} from '../src/testing/test-data.ts'
 import { openHistoryFile, checkerVerdict, checkerView, historyList, traceView } from './pages/library.ts'
 import { findAxeViolations } from './pages/layout-checks.ts'
 import {
@@ -344,12 +349,12 @@ for (const [screen, options] of [
 
 test('a Jepsen log with failed and timed-out operations shows its stale read', async ({ page }) => {
   await openApp(page)
-  await openHistoryFile(page, fixturePath('cas-stale.log'))
+  await openHistoryFile(page, historyFixturePath('cas-stale.log'))
   await expect(checkerVerdict(page)).toHaveText('Not linearizable since line 18')
 })
 
-test(`${testDataTitle('a real run of etcd')} @soak`, async ({ page }) => {
-  test.skip(!hasTestData())
+test(`${titleWithSkipReason('a real run of etcd')} @soak`, async ({ page }) => {
+  test.skip(!hasThirdPartyTestData())
   await openApp(page)
   await openHistoryFile(page, testDataPath('linearizability/raw/etcd_000.log'))
   await expect(checkerVerdict(page)).toHaveText(/^Not linearizable since line \d+$/)

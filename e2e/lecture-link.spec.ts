@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test'
-import { encodeLecture } from '../src/runtime/share-link/lecture-link.ts'
+import { encodeLectureLink } from '../src/runtime/share-link/lecture-link.ts'
 import { publicOrigin, serveAtPublicOrigin, scanQrCode } from './pages/qr-reader.ts'
 import { openScenario } from './pages/library.ts'
 import {
@@ -20,7 +20,7 @@ import { nextStop, pauseButton } from './pages/playback.ts'
 test.use({ ...projector, ...publicOrigin })
 test.beforeEach(({ page }) => serveAtPublicOrigin(page))
 
-const lecture = encodeLecture({
+const lecture = encodeLectureLink({
   lecture: 1,
   title: 'Who was told what',
   parts: [

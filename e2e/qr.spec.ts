@@ -1,6 +1,6 @@
 import { expect, test } from '@playwright/test'
 import type { Intervention } from '../src/core/engine/interventions.ts'
-import { decodeLecture, encodeLecture } from '../src/runtime/share-link/lecture-link.ts'
+import { decodeLectureLink, encodeLectureLink } from '../src/runtime/share-link/lecture-link.ts'
 import { encodeLinkFormatA } from '../src/runtime/share-link/run-link.ts'
 import { qrCode, publicOrigin, serveAtPublicOrigin, scanQrCode } from './pages/qr-reader.ts'
 import { findAxeViolations } from './pages/layout-checks.ts'
@@ -95,7 +95,7 @@ test('offers one labeled QR code per part if a lecture is too long @soak', async
   const say = 'Lose exactly one acknowledged write, with one more fault than the story has.'
   const goal = { say, reached: { expect: [{ measure: 'ackedLost', min: 1, max: 1 }] } }
   const parts = Array.from('123456789', (run) => ({ run: linkWithWrites(Number(run)), goal }))
-  await openApp(page, encodeLecture({ lecture: 1, title: 'Nine writes', parts }))
+  await openApp(page, encodeLectureLink({ lecture: 1, title: 'Nine writes', parts }))
   await press(page, 'e')
   const poster = drawer(page, 'QR code')
   await poster.getByRole('button', { name: 'Show the whole lecture' }).click()
@@ -104,7 +104,7 @@ test('offers one labeled QR code per part if a lecture is too long @soak', async
   await expect(poster).toContainText('Part 3 of “Nine writes”')
   await expect(poster).toContainText(say)
   const { text } = await scanQrCode(page)
-  expect(decodeLecture(text).parts).toEqual([{ run: linkWithWrites(3), goal }])
+  expect(decodeLectureLink(text).parts).toEqual([{ run: linkWithWrites(3), goal }])
   await poster.getByRole('button', { name: 'Choose another part' }).click()
   await expect(notice(poster)).toBeVisible()
 })

@@ -1,5 +1,5 @@
 import { expect, test, type Page } from '@playwright/test'
-import type { Scenario } from '../src/core/engine/scenario.ts'
+import type { Scenario } from '../src/core/engine/scenario-schema.ts'
 import { loadPreset, getKeyTimesMs, presetIds, presetLink } from './presets.ts'
 import { buildScenarioLink, createRaftScenario } from './benchmark-scenarios.ts'
 import { findUnreadableLabels } from './pages/overlaps.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test'
-import { encodeLecture } from '../src/runtime/share-link/lecture-link.ts'
+import { encodeLectureLink } from '../src/runtime/share-link/lecture-link.ts'
 import { encodeLinkFormatA } from '../src/runtime/share-link/run-link.ts'
 import { openScenario } from './pages/library.ts'
 import { dropFile, heading, laptop, openApp, waitUntilReady } from './pages/app-shell.ts'
@@ -31,7 +31,7 @@ test('labels a title from a link as third-party until the work is saved', async 
 
 test('labels a lecture from a link as third-party until it is saved @whole', async ({ page }) => {
   const thirdPartyLabel = page.getByText('From a link, not by Faultline').filter({ visible: true })
-  const lecture = encodeLecture({ lecture: 1, title: 'Week 5', parts: [{ scenario: 'F1' }] })
+  const lecture = encodeLectureLink({ lecture: 1, title: 'Week 5', parts: [{ scenario: 'F1' }] })
   await openApp(page, `#part=0%23${lecture.slice(1)}`)
   await expect(thirdPartyLabel.last()).toBeVisible()
   await page.getByRole('button', { name: 'Keep this lecture' }).click()

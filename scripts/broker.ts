@@ -5,9 +5,9 @@ import { isIPv4 } from 'node:net'
 import type { Duplex } from 'node:stream'
 import { Aedes, type AuthenticateError, type Client, type PublishPacket } from 'aedes'
 import { createWebSocketStream, WebSocketServer } from 'ws'
-import { parseRoomTopic, shortRoomCode, voteTopic } from '../src/runtime/classroom/room-code.ts'
+import { parseRoomTopic, shortRoomCode, getVoteMqttTopic } from '../src/runtime/classroom/room-code.ts'
 import { classroomLimits } from '../src/runtime/classroom/messages.ts'
-import { verifyConnectionProof } from '../src/runtime/classroom/signatures.ts'
+import { verifyLecturerBrokerPassword } from '../src/runtime/classroom/signatures.ts'
 
 /** Rate limits per phone. A client that exceeds them is disconnected. */
 const rateLimits = {
@@ -63,7 +63,7 @@ function mayPublish({ id, closed }: Client, session: Session, { topic, payload, 
 function maySubscribe({ lecturerOf }: Session, topic: string): boolean {
   const { room, phone } = parseRoomTopic(topic) ?? {}
   if (lecturerOf === undefined) return room !== undefined && phone === undefined
-  return room === lecturerOf || topic === voteTopic(lecturerOf)
+  return room === lecturerOf || topic === getVoteMqttTopic(lecturerOf)
 }
 
 // Aedes declares the return codes as a `const enum`, which cannot be imported.
@@ -88,7 +88,7 @@ export async function attachBroker(server: Pick<EventEmitter, 'on'>, hostName?: 
     authenticate(client, name, password, done) {
       if (name === undefined) return done(null, true)
       const session = sessions.get(client)
-      const code = session?.isLocal ? verifyConnectionProof(String(password), client.id) : undefined
+      const code = session?.isLocal ? verifyLecturerBrokerPassword(String(password), client.id) : undefined
       if (!session || code === undefined) return done(authError(NOT_AUTHORIZED), false)
       const room = shortRoomCode(code)
       if ((owners.get(room) ?? code) !== code) return done(authError(IDENTIFIER_REJECTED), false)

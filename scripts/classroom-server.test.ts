@@ -8,16 +8,16 @@ import type { AddressInfo } from 'node:net'
 import { connectAsync, type IClientOptions, type MqttClient } from 'mqtt'
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest'
 import { WebSocket } from 'ws'
-import { generateSecret } from '../src/features/classroom/broker-connection.ts'
-import { hostRoom, type BrokerOptions, type RoomHostError } from '../src/features/classroom/lecturer/room-host.ts'
-import { createRoomClient } from '../src/features/classroom/student/room-client.ts'
-import { parseBrokerUrl } from '../src/features/share/reachability.ts'
-import { countVotesByOption } from '../src/runtime/classroom/inbox.ts'
-import { deriveMqttClientId, broadcastTopic, voteTopic } from '../src/runtime/classroom/room-code.ts'
-import { createLecturerState } from '../src/runtime/classroom/lecturer.ts'
-import { createPhoneState } from '../src/runtime/classroom/student.ts'
-import { createConnectionProof } from '../src/runtime/classroom/signatures.ts'
-import { collidingSecrets } from '../src/runtime/classroom/testing/colliding-secrets.ts'
+import { generateBase64urlSecret } from '../src/features/classroom/broker-connection.ts'
+import { hostRoom, type MqttBrokerOptions, type RoomHostError } from '../src/features/classroom/lecturer/room-host.ts'
+import { createStudentRoomClient } from '../src/features/classroom/student/room-client.ts'
+import { parseBrokerUrl } from '../src/features/share/url-reach.ts'
+import { countVotesByOption } from '../src/runtime/classroom/lecturer-inbox.ts'
+import { deriveMqttClientId, getLecturerMqttTopic, getVoteMqttTopic } from '../src/runtime/classroom/room-code.ts'
+import { createLecturerSessionState } from '../src/runtime/classroom/lecturer-state-machine.ts'
+import { createStudentPhoneState } from '../src/runtime/classroom/student-state-machine.ts'
+import { createLecturerBrokerPassword } from '../src/runtime/classroom/signatures.ts'
+import { secretsWithSameRoomCode } from '../src/runtime/classroom/testing/colliding-secrets.ts'
 import { attachBroker } from './broker.ts'
 import { getLanAddresses } from './classroom-server.mjs'
 import { mosquitto, startMosquitto } from './mosquitto.ts'
@@ -26,7 +26,7 @@ const isMosquitto = process.env['BROKER'] === 'mosquitto'
 const PHONES = Number(process.env['PHONES'] ?? 12)
 const TIMEOUT_MS = PHONES > 100 ? 240_000 : 40_000
 
-let broker: BrokerOptions = isMosquitto ? mosquitto : { url: 'ws://127.0.0.1:0/room', login: 'key' }
+let broker: MqttBrokerOptions = isMosquitto ? mosquitto : { url: 'ws://127.0.0.1:0/room', login: 'key' }
 let kill: () => Promise<void>
 /** If true, new connections appear to come from another machine. */
 let isRemote = false
@@ -56,8 +56,8 @@ const until = (check: () => void) => vi.waitFor(check, { timeout: TIMEOUT_MS, in
 const question = { id: 7, link: '#Cabcdefgh', options: 4 }
 const exercise = { id: 8, link: '#Cabcdefgh' }
 
-function openRoom(secret = generateSecret(), options = broker) {
-  const room = { state: createLecturerState(secret), error: undefined as RoomHostError | undefined }
+function openRoom(secret = generateBase64urlSecret(), options = broker) {
+  const room = { state: createLecturerSessionState(secret), error: undefined as RoomHostError | undefined }
   const host = hostRoom(room.state, options, (state, error) => Object.assign(room, { state, error }))
   host.show(() => ({ question, exercise }))
   cleanups.push(() => host.close())
@@ -68,8 +68,8 @@ function openRoom(secret = generateSecret(), options = broker) {
 }
 
 function join(code: string) {
-  const phone = { state: createPhoneState(deriveMqttClientId(code, generateSecret()), code) }
-  const client = createRoomClient(phone.state, broker.url, (state) => (phone.state = state))
+  const phone = { state: createStudentPhoneState(deriveMqttClientId(code, generateBase64urlSecret()), code) }
+  const client = createStudentRoomClient(phone.state, broker.url, (state) => (phone.state = state))
   cleanups.push(() => client.leave())
   return Object.assign(phone, client)
 }
@@ -87,7 +87,7 @@ async function openRoomWithVote() {
 async function connectRawClient(options: IClientOptions = {}): Promise<MqttClient> {
   const client = await connectAsync(
     broker.url,
-    { clientId: deriveMqttClientId('EVIL', generateSecret()), reconnectPeriod: 0, ...options },
+    { clientId: deriveMqttClientId('EVIL', generateBase64urlSecret()), reconnectPeriod: 0, ...options },
     false,
   )
   cleanups.push(() => client.end(true))
@@ -107,12 +107,13 @@ test('a phone cannot impersonate the lecturer, read votes or vote as another pho
   const spy = await connectRawClient()
   const received: { topic: string; text: string }[] = []
   spy.on('message', (topic, text) => received.push({ topic, text: String(text) }))
-  await spy.subscribeAsync([broadcastTopic(room.code), voteTopic(room.code), '#']).catch(() => undefined)
+  await spy.subscribeAsync([getLecturerMqttTopic(room.code), getVoteMqttTopic(room.code), '#']).catch(() => undefined)
   await until(() => expect(received).not.toEqual([]))
-  for (const text of ['', 'forged', received[0]?.text ?? '']) await tryToSend(broadcastTopic(room.code), text, true)
-  await tryToSend(voteTopic(room.code, ana.state.id), '{"question":7,"choice":3}', false)
+  for (const text of ['', 'forged', received[0]?.text ?? ''])
+    await tryToSend(getLecturerMqttTopic(room.code), text, true)
+  await tryToSend(getVoteMqttTopic(room.code, ana.state.id), '{"question":7,"choice":3}', false)
   const dying = await connectRawClient({
-    will: { topic: broadcastTopic(room.code), payload: 'will', retain: true, qos: 1 },
+    will: { topic: getLecturerMqttTopic(room.code), payload: 'will', retain: true, qos: 1 },
   }).catch(() => undefined)
   dying?.stream.destroy()
   // Any forged message that got through arrives before Ben's vote.
@@ -127,7 +128,7 @@ test('a phone cannot impersonate the lecturer, read votes or vote as another pho
 test('a flooding phone is blocked, and other votes are still counted', async () => {
   const { room, ana } = await openRoomWithVote()
   const eve = await connectRawClient()
-  const topic = voteTopic(room.code, eve.options.clientId)
+  const topic = getVoteMqttTopic(room.code, eve.options.clientId)
   const flooding = setInterval(() => {
     for (let sent = 0; sent < 500 && eve.connected; sent++) eve.publish(topic, '{"isHere":true}')
   }, 5)
@@ -141,9 +142,9 @@ test('a flooding phone is blocked, and other votes are still counted', async () 
 })
 
 test('rejects a second lecturer with the same code, and empties a closed room', async () => {
-  const first = openRoom(collidingSecrets[0])
+  const first = openRoom(secretsWithSameRoomCode[0])
   await until(() => expect(first.state.status).toBe('open'))
-  const second = openRoom(collidingSecrets[1])
+  const second = openRoom(secretsWithSameRoomCode[1])
   await until(() => expect(second.state.status).toBe('taken'))
   const ana = join(first.code)
   await until(() => expect(ana.state.status).toBe('joined'))
@@ -156,14 +157,14 @@ test('rejects a second lecturer with the same code, and empties a closed room', 
 test.skipIf(isMosquitto)('removes a phone that disconnects without a will message', async () => {
   const { room } = await openRoomWithVote()
   const eve = await connectRawClient()
-  eve.publish(voteTopic(room.code, eve.options.clientId), '{"isHere":true}')
+  eve.publish(getVoteMqttTopic(room.code, eve.options.clientId), '{"isHere":true}')
   await until(() => expect(room.state.inbox.connected.size).toBe(2))
   eve.end()
   await until(() => expect(room.state.inbox.connected.size).toBe(1))
 })
 
 test('reports a wrong broker password', async () => {
-  const room = openRoom(generateSecret(), { ...broker, login: { username: 'lecturer', password: 'guessed' } })
+  const room = openRoom(generateBase64urlSecret(), { ...broker, login: { username: 'lecturer', password: 'guessed' } })
   await until(() => expect(room.error).toBe('refused'))
 })
 
@@ -172,7 +173,7 @@ test.skipIf(isMosquitto)('the embedded broker rejects remote lecturers and cross
   const refused = connectRawClient({
     clientId: 'A',
     username: 'lecturer',
-    password: createConnectionProof(generateSecret(), 'A'),
+    password: createLecturerBrokerPassword(generateBase64urlSecret(), 'A'),
   })
   await expect(refused.finally(() => (isRemote = false))).rejects.toThrow('Not authorized')
   await expect(once(new WebSocket(broker.url, { origin: 'https://other.example' }), 'open')).rejects.toThrow('hang up')

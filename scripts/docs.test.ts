@@ -5,10 +5,10 @@ import { marked, type Token } from 'marked'
 import { describe, expect, test } from 'vitest'
 import { getProtocolFolder, protocolIds, loadProtocolFor } from '../src/content/protocol-registry.ts'
 import { interventionKinds } from '../src/core/engine/interventions.ts'
-import { applyVariant, parseScenario } from '../src/core/engine/parse-scenario.ts'
-import { scenarioSchema } from '../src/core/engine/scenario.ts'
-import { toProgramFields } from '../src/core/engine/user-program.ts'
-import { runToEnd } from '../src/runtime/verdicts.ts'
+import { applyScenarioVariant, parseScenario } from '../src/core/engine/parse-scenario.ts'
+import { scenarioSchema } from '../src/core/engine/scenario-schema.ts'
+import { toScenarioProgramFields } from '../src/core/engine/user-program.ts'
+import { runScenarioHeadless } from '../src/runtime/verdicts.ts'
 import { root } from './process.mjs'
 
 const sourceFolders = ['.ci', '.github', 'docs', 'e2e', 'public', 'scripts', 'src']
@@ -167,8 +167,11 @@ test.each(['docs/scenario-format.md', 'docs/program-api.md'])(
     expect(scenarios).not.toEqual([])
     for (const scenario of scenarios) {
       const protocol = await loadProtocolFor(scenario)
-      for (const variant of [scenario, ...(scenario.variants ?? []).map(({ id }) => applyVariant(scenario, id))]) {
-        expect(runToEnd(variant, protocol).expectationResults.filter(({ met }) => !met)).toEqual([])
+      for (const variant of [
+        scenario,
+        ...(scenario.variants ?? []).map(({ id }) => applyScenarioVariant(scenario, id)),
+      ]) {
+        expect(runScenarioHeadless(variant, protocol).expectationResults.filter(({ met }) => !met)).toEqual([])
       }
     }
   },
@@ -177,5 +180,5 @@ test.each(['docs/scenario-format.md', 'docs/program-api.md'])(
 test('the example programs in docs/program-api.md load', async () => {
   const programs = codeBlocks('docs/program-api.md', 'js')
   expect(programs).not.toEqual([])
-  for (const text of programs) await expect(loadProtocolFor(toProgramFields(text))).resolves.toBeDefined()
+  for (const text of programs) await expect(loadProtocolFor(toScenarioProgramFields(text))).resolves.toBeDefined()
 })

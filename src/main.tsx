@@ -3,18 +3,22 @@ import '@fontsource-variable/atkinson-hyperlegible-mono'
 import { startTransition, StrictMode, type ReactNode } from 'react'
 import { createRoot } from 'react-dom/client'
 import { App } from './app/App.tsx'
-import { saveLastSlot, loadLastSlot, loadPresentation } from './features/saved-work/last-session.ts'
+import {
+  saveTabAutosaveSlot,
+  loadTabAutosaveSlot,
+  loadPresentationAfterReload,
+} from './features/saved-work/tab-reload-state.ts'
 import { readEmbeddedLink } from './features/saved-work/offline/embedded-link.ts'
-import { verifySharedRun, showOpenError } from './features/share/open-link.ts'
-import { openRunOrLectureLink } from './features/lecture/open-any-link.ts'
+import { verifySharedRun, showFileOrLinkError } from './features/share/open-link.ts'
+import { openRunOrLectureLink } from './features/lecture/open-run-or-lecture-link.ts'
 import { isTraceLink } from './features/trace-viewer/trace-store.ts'
-import { visitedFlag } from './features/onboarding/visited.ts'
-import { loadWorkshopTarget } from './features/workshop/enter.ts'
+import { skipOnboardingFlag } from './features/onboarding/visited-flag.ts'
+import { lazyOpenChallengeOrProgram } from './features/workshop/enter-workshop.ts'
 import { workshopParam } from './features/workshop/url-param.ts'
 import { BaseErrorBoundary, FatalErrorPage } from './ui/components/error-boundary/ErrorBoundary.tsx'
-import { useUi } from './ui/state/ui-store.ts'
+import { useUiStore } from './ui/state/ui-store.ts'
 import { parseThemeParam } from './ui/state/theme.ts'
-import { loadLocaleFromQuery } from './ui/locale/locale.ts'
+import { loadLocaleFromQuery } from './ui/locale/load-locale.ts'
 import './ui/theme.css'
 import { openDefaultWorkspace, openWelcomeWorkspace, type Workspace } from './ui/state/workspace.ts'
 import { LongTaskProgress } from './ui/components/LongTaskProgress.tsx'
@@ -33,23 +37,26 @@ async function openFromUrl(): Promise<Workspace> {
   const challenge = workshopParam.read()
   if (!hasLink && scenario === null && challenge === null) {
     const isNew =
-      visitedFlag.read() === null && !isTrace && !query.has('room') && useUi.getState().theme !== 'projector'
+      skipOnboardingFlag.read() === null &&
+      !isTrace &&
+      !query.has('room') &&
+      useUiStore.getState().theme !== 'projector'
     if (!isNew && !query.has('welcome')) return openDefaultWorkspace()
-    useUi.setState({ onboardingStep: 'stage' })
+    useUiStore.setState({ onboardingStep: 'stage' })
     return openWelcomeWorkspace()
   }
   try {
     if (!hasLink && scenario !== null) {
-      const { openRequestedScenario } = await import('./features/library/open-from-url.ts')
-      return await openRequestedScenario(scenario, query.get('variant') ?? undefined)
+      const { openScenarioFromUrl } = await import('./features/library/open-from-url.ts')
+      return await openScenarioFromUrl(scenario, query.get('variant') ?? undefined)
     }
-    if (!hasLink && challenge !== null) return await loadWorkshopTarget(challenge)
+    if (!hasLink && challenge !== null) return await lazyOpenChallengeOrProgram(challenge)
     const workspace = await trustIfBookLink(await openRunOrLectureLink(hash), query.get('figure-of'))
     // Do not repeat the check after a reload.
     if (!savedPresentation) void verifySharedRun(workspace)
     return workspace
   } catch (error) {
-    await showOpenError(error)
+    await showFileOrLinkError(error)
     return openDefaultWorkspace()
   }
 }
@@ -57,8 +64,8 @@ async function openFromUrl(): Promise<Workspace> {
 /** Marks a link's text as trusted if it comes from a figure in the book. */
 async function trustIfBookLink(workspace: Workspace, chapter: string | null): Promise<Workspace> {
   if (chapter === null || !workspace.hasCustomText) return workspace
-  const { isBookLink } = await import('./features/book/is-book-link.ts')
-  return { ...workspace, hasCustomText: !(await isBookLink(workspace, chapter)) }
+  const { isLinkTextFromBook } = await import('./features/book/trust-figure-link.ts')
+  return { ...workspace, hasCustomText: !(await isLinkTextFromBook(workspace, chapter)) }
 }
 
 /** Restores a `#` that a mail or chat client encoded as `%23`, and applies the link embedded in a saved page. */
@@ -70,13 +77,13 @@ function repairUrl(): void {
 
 /** Restores this tab's autosaved workspace after a reload. The URL alone would restore only one of its runs. */
 async function restoreTabWorkspace(): Promise<Workspace | undefined> {
-  const slot = loadLastSlot()
+  const slot = loadTabAutosaveSlot()
   if (slot === undefined) return undefined
   try {
-    const { reopenAutosave } = await import('./features/saved-work/deserialize.ts')
+    const { reopenAutosave } = await import('./features/saved-work/restore-workspace.ts')
     return await reopenAutosave(slot)
   } catch (error) {
-    await showOpenError(error)
+    await showFileOrLinkError(error)
     return undefined
   }
 }
@@ -96,14 +103,14 @@ async function loadPage(): Promise<ReactNode> {
   const workspace = await openFromUrl()
   if (savedPresentation?.going)
     await (
-      await import('./features/lecture/playback/sync.ts')
+      await import('./features/lecture/playback/position-sync.ts')
     ).restoreLecturePosition(workspace, savedPresentation.going)
   return <App initial={workspace} />
 }
 
-const errorPage = <FatalErrorPage onReset={() => saveLastSlot(undefined)} />
-const savedPresentation = loadPresentation()
-useUi.setState({ theme: savedPresentation?.theme ?? parseThemeParam(location.search) })
+const errorPage = <FatalErrorPage onReset={() => saveTabAutosaveSlot(undefined)} />
+const savedPresentation = loadPresentationAfterReload()
+useUiStore.setState({ theme: savedPresentation?.theme ?? parseThemeParam(location.search) })
 const root = document.getElementById('root')
 if (root) {
   await loadLocaleFromQuery(location.search)

@@ -6,35 +6,35 @@ import { HistoryCheckSession } from '../../src/features/history-checker/check-se
 import { parseScenarioText as readScenarioText } from '../../src/features/scenario-editor/text/parse-scenario.ts'
 import { findScenarioWarning } from '../../src/features/scenario-editor/text/warnings.ts'
 import { readLectureFile } from '../../src/features/lecture/lecture-file.ts'
-import { loadPartScenario } from '../../src/features/lecture/part-info.ts'
+import { loadLecturePartScenario } from '../../src/features/lecture/part-info.ts'
 import { isLectureFile, isWorkspaceOrScenario } from '../../src/features/saved-work/workspace-file.ts'
-import { openNamedRecord, openFileContent } from '../../src/features/saved-work/deserialize.ts'
+import { openNamedSave, openWorkspaceOrScenarioText } from '../../src/features/saved-work/restore-workspace.ts'
 import { serializeWorkspace } from '../../src/features/saved-work/serialize.ts'
-import { parseLectureRecords, parseNamedRecords } from '../../src/features/saved-work/records.ts'
+import { parseLectureRecords, parseNamedSaveRecords } from '../../src/features/saved-work/record-schemas.ts'
 import { isTraceLink } from '../../src/features/trace-viewer/trace-store.ts'
-import { checkCommand } from '../../src/cli/check-command.ts'
-import { simCommand } from '../../src/cli/sim-command.ts'
-import { linkCommand } from '../../src/cli/link-command.ts'
+import { runCheckHistoryCommand } from '../../src/cli/check-history-command.ts'
+import { runSimCommand } from '../../src/cli/sim-command.ts'
+import { runShareLinkCommand } from '../../src/cli/share-link-command.ts'
 import {
   isShivizLog,
-  linkLogEvents,
+  inferShivizMessages,
   mergeShivizLogs,
   splitShivizRuns,
 } from '../../src/core/history-formats/read-shiviz.ts'
 import { parseShivizPattern } from '../../src/core/history-formats/shiviz-pattern.ts'
-import { loadProtocol, loadProtocolFor, protocolIds } from '../../src/content/protocol-registry.ts'
-import { parseLecture } from '../../src/runtime/lecture/lecture.ts'
+import { loadProtocolById, loadProtocolFor, protocolIds } from '../../src/content/protocol-registry.ts'
+import { parseLecture } from '../../src/runtime/lecture/lecture-schema.ts'
 import { RangeEncoder } from '../../src/runtime/share-link/range-coder.ts'
-import { codeDeflatedJson, type LinkDocument } from '../../src/runtime/share-link/document.ts'
+import { codeDeflatedJson, type ShareLinkPayload } from '../../src/runtime/share-link/link-payload-codec.ts'
 import { wrapLinkBody, unwrapLinkBody } from '../../src/runtime/share-link/envelope.ts'
-import { FieldCoder } from '../../src/runtime/share-link/field-coder.ts'
+import { ShareLinkFieldCoder } from '../../src/runtime/share-link/field-coder.ts'
 import { findShareLinks } from '../../src/runtime/share-link/find-links.ts'
-import { decodeLecture, isLectureLink } from '../../src/runtime/share-link/lecture-link.ts'
+import { decodeLectureLink, isLectureLink } from '../../src/runtime/share-link/lecture-link.ts'
 import { decodeRunLink, encodeLinkFormatA } from '../../src/runtime/share-link/run-link.ts'
-import { encodeBundle, type LinkBundle } from '../../src/runtime/share-link/bundle.ts'
+import { encodeLinkBundle, type LectureLinkBundle } from '../../src/runtime/share-link/lecture-bundle-codec.ts'
 import { decodeTraceLink } from '../../src/runtime/share-link/trace-link.ts'
-import { openPreset, openSharedLink, type Workspace } from '../../src/ui/state/workspace.ts'
-import { createPlan } from '../../src/core/engine/plan.ts'
+import { openPresetScenario, openSharedLink, type Workspace } from '../../src/ui/state/workspace.ts'
+import { createRunPlan } from '../../src/core/engine/run-plan.ts'
 import { parseScenario } from '../../src/core/engine/parse-scenario.ts'
 import { assertKnownCheckIds } from '../../src/runtime/verdicts.ts'
 import { Run } from '../../src/runtime/run.ts'
@@ -81,10 +81,10 @@ function buildLink(input: unknown): string {
 
 function encodeLink(as: string, what: unknown): string {
   if (as === 'link') return what as string
-  if (as === 'A') return encodeLinkFormatA(what as LinkDocument)
-  if (as === 'C') return encodeBundle(what as LinkBundle)
+  if (as === 'A') return encodeLinkFormatA(what as ShareLinkPayload)
+  if (as === 'C') return encodeLinkBundle(what as LectureLinkBundle)
   const writer = new RangeEncoder()
-  codeDeflatedJson(new FieldCoder(writer), what)
+  codeDeflatedJson(new ShareLinkFieldCoder(writer), what)
   return wrapLinkBody('B', writer.finish())
 }
 
@@ -95,7 +95,7 @@ const toLinkDocument = (scenario: unknown) => ({
   checksum: 'aaaa',
 })
 
-const protocols = new Map(await Promise.all(protocolIds.map(async (id) => [id, await loadProtocol(id)] as const)))
+const protocols = new Map(await Promise.all(protocolIds.map(async (id) => [id, await loadProtocolById(id)] as const)))
 
 function fuzzScenario(rng: FuzzRng): unknown {
   const valid = rng.pick(seedScenarios)
@@ -104,14 +104,14 @@ function fuzzScenario(rng: FuzzRng): unknown {
     const scenario = parseScenario(value)
     const protocol = protocols.get(scenario.protocol)
     if (!protocol) throw new RangeError('unknown')
-    createPlan(scenario, protocol)
+    createRunPlan(scenario, protocol)
     assertKnownCheckIds(scenario, protocol)
   })
 }
 
 const fuzzDocument = (rng: FuzzRng) =>
   mutateValidJson(rng.pick(seedDocuments), rng, seedDocuments, (value) => {
-    decodeRunLink(encodeBundle({ runs: [value as LinkDocument] }))
+    decodeRunLink(encodeLinkBundle({ runs: [value as ShareLinkPayload] }))
   })
 
 const fuzzLecture = (rng: FuzzRng) =>
@@ -181,14 +181,14 @@ const linkEntryPoint: EntryPoint = {
     if (isTraceLink(text)) {
       const { events } = decodeTraceLink(text)
       await yieldTask()
-      return `${linkLogEvents(events).events.length} events`
+      return `${inferShivizMessages(events).events.length} events`
     }
     if (!isLectureLink(text)) return renderWorkspace(await openSharedLink(text), yieldTask)
     await yieldTask()
-    const lecture = decodeLecture(text)
+    const lecture = decodeLectureLink(text)
     await yieldTask()
     for (const part of lecture.parts.slice(0, 3)) {
-      const { scenario, authored } = await loadPartScenario(part)
+      const { scenario, authored } = await loadLecturePartScenario(part)
       const run = Run.create(scenario, await loadProtocolFor(scenario), authored)
       await yieldTask()
       if (part.run !== undefined) await renderWorkspace(await openSharedLink(part.run), yieldTask)
@@ -200,7 +200,7 @@ const linkEntryPoint: EntryPoint = {
 
 const savedWorkspaces = await Promise.all(
   [['E3', 'opening'], ['F1'], ['A6']].map(async ([id = '', variant]) =>
-    serializeWorkspace(await openPreset(id, variant)),
+    serializeWorkspace(await openPresetScenario(id, variant)),
   ),
 )
 
@@ -214,7 +214,8 @@ const fileDrop: Pick<EntryPoint, 'open'> = {
       const lecture = await readLectureFile(text, 'file.json')
       return `${lecture.parts.length} parts`
     }
-    if (texts.length === 1 && isWorkspace) return renderWorkspace(await openFileContent(text, 'file.json'), yieldTask)
+    if (texts.length === 1 && isWorkspace)
+      return renderWorkspace(await openWorkspaceOrScenarioText(text, 'file.json'), yieldTask)
     const isLog = texts.every((content) => isShivizLog(content.slice(0, 20_000)))
     await yieldTask()
     // The page runs the rest in a worker that it can terminate. That includes a log's own regular expression.
@@ -257,7 +258,7 @@ async function runShard(shard: string): Promise<unknown> {
   let text = ''
   console.log = (line: string) => void (text += line)
   try {
-    await simCommand([
+    await runSimCommand([
       'F1',
       '--sweep',
       'electionTimeoutMs.width=0,50',
@@ -332,13 +333,15 @@ export const entryPoints: Readonly<Record<string, EntryPoint>> = {
     },
     toTexts: (input) => [JSON.stringify(Array.isArray(input) ? input : [input])],
     open: async ([text = ''], yieldTask) => {
-      const workspace = await openPreset('E3')
+      const workspace = await openPresetScenario('E3')
       await yieldTask()
       // The page handles each message in a separate task.
       for (const message of (JSON.parse(text) as unknown[]).slice(0, 100)) {
         const command = parseEmbedCommand(message)
         if (command?.type === 'open') {
-          await ('link' in command ? openSharedLink(command.link) : openPreset(command.scenario, command.variant))
+          await ('link' in command
+            ? openSharedLink(command.link)
+            : openPresetScenario(command.scenario, command.variant))
         } else if (command) runEmbedCommand(command, workspace.player)
         await yieldTask()
       }
@@ -364,8 +367,8 @@ export const entryPoints: Readonly<Record<string, EntryPoint>> = {
       const [stored] = parseLectureRecords([record])
       if (stored) parseLecture(stored.lecture)
       await yieldTask()
-      const [named] = parseNamedRecords([record])
-      return named ? renderWorkspace(await openNamedRecord(named), yieldTask) : 'left out'
+      const [named] = parseNamedSaveRecords([record])
+      return named ? renderWorkspace(await openNamedSave(named), yieldTask) : 'left out'
     },
   },
   typed: {
@@ -408,25 +411,25 @@ export const entryPoints: Readonly<Record<string, EntryPoint>> = {
     ],
     toTexts: (input) => (input as unknown[]).map(asText),
     open: ([options = '[]', text = '']) =>
-      runCommand(simCommand, [writeTempFile(text), ...(JSON.parse(options) as string[])]),
+      runCommand(runSimCommand, [writeTempFile(text), ...(JSON.parse(options) as string[])]),
   },
   join: {
     generate: (rng) => mutateJson(rng.pick(shards), rng, shards),
     toTexts: asFile,
-    open: ([text = '']) => runCommand(simCommand, ['join', writeTempFile(text)]),
+    open: ([text = '']) => runCommand(runSimCommand, ['join', writeTempFile(text)]),
   },
   encode: {
     generate: fuzzScenario,
     toTexts: asFile,
-    open: ([text = '']) => runCommand(linkCommand, ['encode', writeTempFile(text)]),
+    open: ([text = '']) => runCommand(runShareLinkCommand, ['encode', writeTempFile(text)]),
   },
   decode: {
     ...linkEntryPoint,
-    open: ([text = '']) => runCommand(linkCommand, ['decode', text]),
+    open: ([text = '']) => runCommand(runShareLinkCommand, ['decode', text]),
   },
   check: {
     generate: (rng) => mutateText(rng.pick(seedHistories), rng, seedHistories),
     toTexts: asFile,
-    open: ([text = '']) => runCommand(checkCommand, [writeTempFile(text)]),
+    open: ([text = '']) => runCommand(runCheckHistoryCommand, [writeTempFile(text)]),
   },
 }

@@ -1,14 +1,14 @@
-import type { World } from '../../src/core/engine/world.ts'
+import type { World } from '../../src/core/engine/world-snapshot-types.ts'
 import { truncateToWidth, textWidth, abbreviateToWidth } from '../../src/ui/stage/draw/text-measure.ts'
 import { wrapText } from '../../src/ui/stage/draw/wrap-text.ts'
-import { usesRingLayout } from '../../src/view-model/scene/layout/ring-threshold.ts'
+import { usesRingLayout } from '../../src/view-model/scene/layout/ring-layout-threshold.ts'
 import { fitNodesToStage } from '../../src/view-model/scene/layout/fit-to-stage.ts'
 import { layOutSmallCluster, applyPartitionToLayout } from '../../src/view-model/scene/layout/stage-layout.ts'
-import { layOutLargeCluster } from '../../src/view-model/scene/layout/ring-layout.ts'
-import { testStages } from '../../src/view-model/scene/layout/testing/overlaps.ts'
-import { humanizeText, isCaptionWorthy, narrateEvent } from '../../src/view-model/scene/narrate.ts'
-import { buildScene } from '../../src/view-model/scene/scene.ts'
-import { getDiagramModel } from '../../src/view-model/scene/spacetime/diagram-model.ts'
+import { layOutLargeClusterOnRing } from '../../src/view-model/scene/layout/ring-layout.ts'
+import { testStageViewports } from '../../src/view-model/scene/layout/testing/overlaps.ts'
+import { humanizeIdsAndTimes, isCaptionWorthy, narrateEvent } from '../../src/view-model/scene/narrate-events.ts'
+import { buildStageScene } from '../../src/view-model/scene/build-stage-scene.ts'
+import { getSpaceTimeDiagramModel } from '../../src/view-model/scene/spacetime/diagram-model.ts'
 import type { Player } from '../../src/runtime/player/player.ts'
 import { verdictsAt } from '../../src/runtime/verdicts.ts'
 
@@ -27,7 +27,7 @@ function* collectStrings(value: unknown, depth = 0): Generator<string> {
  */
 export async function renderRunHeadless(player: Player, yieldTask: () => Promise<void>): Promise<void> {
   const { plan } = player.run()
-  const box = testStages.laptop
+  const box = testStageViewports.laptop
   for (const fraction of [undefined, 0, 0.2, 0.45, 0.7, 1]) {
     if (fraction !== undefined) player.seek(Math.floor(plan.endsAt * fraction))
     await yieldTask()
@@ -40,18 +40,18 @@ export async function renderRunHeadless(player: Player, yieldTask: () => Promise
       narrateEvent(event, { plan, trace })
       await yieldTask()
     }
-    for (const { why } of verdictsAt(run, moment)) humanizeText(why, plan)
+    for (const { why } of verdictsAt(run, moment)) humanizeIdsAndTimes(why, plan)
     await yieldTask()
-    getDiagramModel(timeline, moment)
+    getSpaceTimeDiagramModel(timeline, moment)
     await yieldTask()
-    const layOut = usesRingLayout(plan.nodes.length) ? layOutLargeCluster : layOutSmallCluster
+    const layOut = usesRingLayout(plan.nodes.length) ? layOutLargeClusterOnRing : layOutSmallCluster
     const layout = applyPartitionToLayout(
       layOut(fitNodesToStage(plan.nodes, box), world.sides, box),
       plan.nodes,
       world.sides,
     )
     await yieldTask()
-    const scene = buildScene({
+    const scene = buildStageScene({
       world,
       at,
       plan,

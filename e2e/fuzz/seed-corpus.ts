@@ -1,6 +1,6 @@
 import { loadScenario, scenarioIds } from '../../src/content/scenario-registry.ts'
 import { buildRunHistory } from '../../src/core/checkers/run-to-history.ts'
-import type { Scenario } from '../../src/core/engine/scenario.ts'
+import type { Scenario } from '../../src/core/engine/scenario-schema.ts'
 import { writeEdnHistory } from '../../src/core/history-formats/write-edn.ts'
 import { writeJsonHistory } from '../../src/core/history-formats/write-json.ts'
 import { formatShiVizLog } from '../../src/view-model/scene/shiviz-export.ts'

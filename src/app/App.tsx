@@ -3,7 +3,7 @@ import { translate } from '../lib/i18n.ts'
 import { CaptionBand } from '../features/lesson/caption/CaptionBand.tsx'
 import { Header } from './header/Header.tsx'
 import { useClassroomRole } from '../features/classroom/room-config.ts'
-import { showLogs, useLogOrder } from '../features/log-view/log-view-state.ts'
+import { showServerLogView, useLogViewSortOrder } from '../features/log-view/log-view-state.ts'
 import { lazyComponent } from '../ui/components/lazy-component.tsx'
 import { ErrorBoundary } from '../ui/components/error-boundary/ErrorBoundary.tsx'
 import { createWorkspaceOpener } from './workspace-opener.ts'
@@ -12,13 +12,13 @@ import { Stage } from '../ui/stage/Stage.tsx'
 import { Button } from '../ui/components/Button.tsx'
 import { useMediaQuery } from '../ui/hooks/useMediaQuery.ts'
 import { WIDE_SCREEN_QUERY, openInspector } from '../ui/state/inspector-actions.ts'
-import { useUi } from '../ui/state/ui-store.ts'
-import { useTheme } from '../ui/state/theme.ts'
+import { useUiStore } from '../ui/state/ui-store.ts'
+import { useApplyTheme } from '../ui/state/theme.ts'
 import { TimelineSlot } from './TimelineSlot.tsx'
-import { visitedFlag } from '../features/onboarding/visited.ts'
-import { isAuthoredRun } from '../core/engine/user-edits.ts'
-import { tickWhilePlaying } from '../ui/state/playback-clock.ts'
-import { OpenerContext, useWorkspace, WorkspaceContext } from '../ui/state/usePlayer.ts'
+import { skipOnboardingFlag } from '../features/onboarding/visited-flag.ts'
+import { isUneditedRun } from '../core/engine/user-script-edits.ts'
+import { tickWhilePlaying } from '../ui/state/tick-while-playing.ts'
+import { WorkspaceOpenerContext, useWorkspace, WorkspaceContext } from '../ui/state/usePlayer.ts'
 import type { Workspace } from '../ui/state/workspace.ts'
 import { strings } from '../ui/strings.ts'
 
@@ -56,26 +56,26 @@ const Drawers = lazyComponent(() => import('./drawers/Drawers.tsx'), 'Drawers')
 /** The root component. Holds the current workspace, which a link or the library can replace. */
 export function App({ initial }: { initial: Workspace }) {
   const [workspace, setWorkspace] = useState(initial)
-  const drawer = useUi((ui) => ui.drawer)
-  const isInspectorOpen = useUi((ui) => ui.isInspectorOpen)
-  const hasPanel = useUi((ui) => ui.isInspectorOpen || ui.theme !== 'projector')
-  const onboardingStep = useUi((ui) => ui.onboardingStep)
+  const drawer = useUiStore((ui) => ui.drawer)
+  const isInspectorOpen = useUiStore((ui) => ui.isInspectorOpen)
+  const hasPanel = useUiStore((ui) => ui.isInspectorOpen || ui.theme !== 'projector')
+  const onboardingStep = useUiStore((ui) => ui.onboardingStep)
   const role = useClassroomRole((state) => state.role)
   const isOnboarding = onboardingStep !== null
   const hasTools = onboardingStep === 'tools' || !isOnboarding
   const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
-  useTheme()
+  useApplyTheme()
   const opener = useMemo(() => createWorkspaceOpener(workspace, setWorkspace), [workspace])
   useEffect(() => tickWhilePlaying(workspace.player), [workspace])
   useEffect(() => {
-    if (!isOnboarding) visitedFlag.write('yes')
+    if (!isOnboarding) skipOnboardingFlag.write('yes')
   }, [isOnboarding])
   const isComparing = useSyncExternalStore(
     workspace.player.subscribe,
     () => workspace.player.getState().beside !== undefined,
   )
 
-  const isAuthored = useSyncExternalStore(workspace.player.subscribe, () => isAuthoredRun(workspace.player.run().plan))
+  const isAuthored = useSyncExternalStore(workspace.player.subscribe, () => isUneditedRun(workspace.player.run().plan))
 
   const { chapter, program } = workspace.origin
   // The title comes from the run, because the user can edit it.
@@ -85,7 +85,7 @@ export function App({ initial }: { initial: Workspace }) {
   }, [title])
   return (
     <WorkspaceContext value={workspace}>
-      <OpenerContext value={opener}>
+      <WorkspaceOpenerContext value={opener}>
         <div
           className="page page-lab"
           data-comparing={isComparing || undefined}
@@ -147,14 +147,20 @@ export function App({ initial }: { initial: Workspace }) {
         {drawer && <Drawers open={drawer} />}
         <GlobalEffects />
         {isOnboarding && <OnboardingEffect />}
-      </OpenerContext>
+      </WorkspaceOpenerContext>
     </WorkspaceContext>
   )
 }
 
 function StageOrLogs() {
   const { player } = useWorkspace()
-  const logOrder = useLogOrder()
+  const logOrder = useLogViewSortOrder()
   if (logOrder === null) return <Stage player={player} />
-  return <LogView order={logOrder} onSort={(order) => showLogs(player, order)} onClose={() => showLogs(player, null)} />
+  return (
+    <LogView
+      order={logOrder}
+      onSort={(order) => showServerLogView(player, order)}
+      onClose={() => showServerLogView(player, null)}
+    />
+  )
 }

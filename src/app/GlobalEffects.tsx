@@ -1,25 +1,25 @@
 import { useEffect } from 'react'
-import { Interrupted } from '../core/engine/cooperative-scheduler.ts'
-import { FileDrop } from './FileDrop.tsx'
+import { SimulationInterrupted } from '../core/engine/cooperative-scheduler.ts'
+import { FileDropHost } from './FileDropHost.tsx'
 import { installKeyBindings } from '../features/shortcuts/key-bindings.ts'
 import { installFocusRestorer } from '../ui/browser/restore-focus.ts'
 import { lazyComponent } from '../ui/components/lazy-component.tsx'
 import { ToastBar } from '../ui/notifications/ToastBar.tsx'
-import { syncNarration } from '../features/lesson/store.ts'
-import { readValidationParam } from '../features/validation/url.ts'
+import { syncPlayerNarrationMode } from '../features/lesson/store.ts'
+import { readValidationParam } from '../features/validation/url-param.ts'
 import { LiveRegion } from '../ui/live-region/LiveRegion.tsx'
-import { TargetMenu } from '../ui/stage/menu/TargetMenu.tsx'
+import { StageTargetMenu } from '../ui/stage/menu/StageTargetMenu.tsx'
 import { enableOfflineCache, watchForStaleVersion } from '../features/saved-work/offline/service-worker-client.ts'
-import { trackProgress, syncProgressAcrossTabs } from '../features/lesson/progress/store.ts'
-import { persistLecturePosition } from '../features/lecture/playback/sync.ts'
-import { trackSlide } from '../features/lecture/playback/track-slide.ts'
+import { trackLearnerProgress, syncProgressAcrossTabs } from '../features/lesson/progress/store.ts'
+import { persistLecturePosition } from '../features/lecture/playback/position-sync.ts'
+import { trackCurrentSlide } from '../features/lecture/playback/track-slide.ts'
 import { createWorkspaceSwitcher, stepLecture } from '../features/lecture/playback/navigate.ts'
 import { useAutosave } from '../features/saved-work/useAutosave.ts'
-import { syncUrl, listenForLinks } from './url-sync.ts'
-import { useUi } from '../ui/state/ui-store.ts'
-import { useOpener, useWorkspace } from '../ui/state/usePlayer.ts'
+import { syncUrlWithWorkspace, listenForShareLinks } from './url-sync.ts'
+import { useUiStore } from '../ui/state/ui-store.ts'
+import { useWorkspaceOpener, useWorkspace } from '../ui/state/usePlayer.ts'
 import { strings } from '../ui/notifications/strings.ts'
-import { LimitExceededError } from '../core/engine/errors.ts'
+import { InputLimitExceededError } from '../core/engine/scenario-errors.ts'
 
 const PresentationLayer = lazyComponent(
   () => import('../features/presentation/PresentationLayer.tsx'),
@@ -29,23 +29,23 @@ const PresentationLayer = lazyComponent(
 /** Mounts app-wide effects and overlays: menus, toasts, announcements, shortcuts, URL sync, autosave and file drop. */
 export function GlobalEffects() {
   const workspace = useWorkspace()
-  const opener = useOpener()
+  const opener = useWorkspaceOpener()
   // These full-page dialogs render their own toasts, because the page behind them is inert.
-  const hasOwnToasts = useUi((ui) => ui.drawer === 'lecture' || ui.drawer === 'marks')
+  const hasOwnToasts = useUiStore((ui) => ui.drawer === 'lecture' || ui.drawer === 'marks')
   // The welcome caption is itself a live region, and other announcements would interrupt it.
-  const isOnboarding = useUi((ui) => ui.onboardingStep === 'stage')
+  const isOnboarding = useUiStore((ui) => ui.onboardingStep === 'stage')
   useEffect(installFocusRestorer, [])
   useEffect(toastUncaughtErrors, [])
   useEffect(() => {
-    if (readValidationParam() !== null) useUi.getState().openDrawer('literature')
+    if (readValidationParam() !== null) useUiStore.getState().openDrawer('literature')
   }, [])
   useEffect(enableOfflineCache, [])
   useEffect(watchForStaleVersion, [])
   useEffect(syncProgressAcrossTabs, [])
-  useEffect(() => trackSlide(workspace), [workspace])
+  useEffect(() => trackCurrentSlide(workspace), [workspace])
   useEffect(() => persistLecturePosition(workspace), [workspace])
-  useEffect(() => trackProgress(workspace), [workspace])
-  useEffect(() => syncNarration(workspace), [workspace])
+  useEffect(() => trackLearnerProgress(workspace), [workspace])
+  useEffect(() => syncPlayerNarrationMode(workspace), [workspace])
   useEffect(
     () =>
       installKeyBindings(
@@ -54,18 +54,18 @@ export function GlobalEffects() {
       ),
     [workspace, opener],
   )
-  useEffect(() => syncUrl(workspace), [workspace])
+  useEffect(() => syncUrlWithWorkspace(workspace), [workspace])
   useEffect(() => {
-    if (workspace.notice) useUi.getState().setNotice(workspace.notice)
+    if (workspace.notice) useUiStore.getState().setNotice(workspace.notice)
   }, [workspace])
   useAutosave()
-  useEffect(() => listenForLinks(opener), [opener])
+  useEffect(() => listenForShareLinks(opener), [opener])
   return (
     <>
-      <TargetMenu />
+      <StageTargetMenu />
       {!hasOwnToasts && <ToastBar />}
       {!isOnboarding && <LiveRegion />}
-      <FileDrop />
+      <FileDropHost />
       <PresentationLayer />
     </>
   )
@@ -79,7 +79,7 @@ function toastUncaughtErrors(): () => void {
   const report = (error: unknown, source = '') => {
     if (!(error instanceof Error) || !source.includes(location.origin)) return
     const text = describeError(error)
-    if (useUi.getState().toast?.text !== text) useUi.getState().showToast({ text })
+    if (useUiStore.getState().toast?.text !== text) useUiStore.getState().showToast({ text })
   }
   addEventListener('error', ({ error, filename }) => report(error, filename), { signal })
   addEventListener('unhandledrejection', ({ reason }) => report(reason, (reason as Error | null)?.stack), {
@@ -89,6 +89,6 @@ function toastUncaughtErrors(): () => void {
 }
 
 function describeError(error: Error): string {
-  if (error instanceof LimitExceededError) return strings.overBudget()
-  return error instanceof Interrupted ? strings.interrupted() : strings.unexpectedError()
+  if (error instanceof InputLimitExceededError) return strings.overBudget()
+  return error instanceof SimulationInterrupted ? strings.interrupted() : strings.unexpectedError()
 }

@@ -2,20 +2,20 @@ import { use, useId, useState } from 'react'
 import { translate } from '../lib/i18n.ts'
 import { Button } from '../ui/components/Button.tsx'
 import { Icon } from '../ui/components/Icon.tsx'
-import { OpenerContext, useWorkspace } from '../ui/state/usePlayer.ts'
-import type { LecturePart } from '../runtime/lecture/lecture.ts'
-import { usePartTitle } from '../features/lecture/part-info.ts'
+import { WorkspaceOpenerContext, useWorkspace } from '../ui/state/usePlayer.ts'
+import type { LecturePart } from '../runtime/lecture/lecture-schema.ts'
+import { useLecturePartTitle } from '../features/lecture/part-info.ts'
 import { goToLecturePart, createWorkspaceSwitcher } from '../features/lecture/playback/navigate.ts'
-import { isLecturePart, useLecturePosition } from '../ui/state/lecture-position.ts'
+import { isLectureWorkspace, useLecturePosition } from '../ui/state/lecture-position.ts'
 import { anomalyScenarios, showAnomalyTable } from '../features/library/anomalies/anomaly-matrix.ts'
-import { startAttempt } from '../features/lesson/goal-attempt.ts'
+import { startGoalAttempt } from '../features/lesson/goal-attempt.ts'
 import { getNextScenario } from '../features/lesson/curriculum.ts'
 import { useScenarioFix } from '../features/lesson/compare-fix.tsx'
 import { ScenarioSources } from '../features/lesson/ScenarioSources.tsx'
 import { getGoalTask } from '../features/lesson/goal-task.ts'
 import { strings } from '../features/lesson/strings.ts'
 import '../features/lesson/lesson.css'
-import { useFullPageLinkProps } from '../features/share/useLink.ts'
+import { useOpenInFullAppLinkProps } from '../features/share/useShareLink.ts'
 
 /** Text longer than this gets a smaller font, so that it fits. */
 const LONG_TEXT_LENGTH = 90
@@ -25,10 +25,10 @@ export function NextSteps({ onBack }: { onBack: () => void }) {
   const workspace = useWorkspace()
   const { player, origin } = workspace
   // An embed has no opener: it cannot open other scenarios or show a goal.
-  const opener = use(OpenerContext)
+  const opener = use(WorkspaceOpenerContext)
   const fix = useScenarioFix()
   const { lecture, part: partIndex } = useLecturePosition()
-  const isInLecture = lecture !== null && isLecturePart(workspace)
+  const isInLecture = lecture !== null && isLectureWorkspace(workspace)
   const nextPart = isInLecture && lecture.parts[partIndex + 1]
   const next = opener && !isInLecture ? getNextScenario(origin.id) : undefined
   const goal = getGoalTask(workspace)?.say
@@ -44,7 +44,11 @@ export function NextSteps({ onBack }: { onBack: () => void }) {
         <div className="ways-list">
           {fix?.show && <StepButton name={strings.seeTheFix()} detail={fix.title} isFix onClick={fix.show} />}
           {goal !== undefined && opener && (
-            <StepButton name={strings.yourTurn()} detail={translate(goal)} onClick={() => startAttempt(workspace)} />
+            <StepButton
+              name={strings.yourTurn()}
+              detail={translate(goal)}
+              onClick={() => startGoalAttempt(workspace)}
+            />
           )}
           {next && (
             <StepButton
@@ -111,13 +115,13 @@ const StepButton = ({ name, detail, isFix = false, onClick }: StepButtonProps) =
 )
 
 function NextPart({ part, onClick }: { part: LecturePart; onClick: () => void }) {
-  return <StepButton name={strings.next()} detail={usePartTitle(part)} onClick={onClick} />
+  return <StepButton name={strings.next()} detail={useLecturePartTitle(part)} onClick={onClick} />
 }
 
 /** Link from an embed to the full app, where the lesson continues. */
 function FullAppLink({ fix }: { fix: string | undefined }) {
   return (
-    <a className="way way-fix" {...useFullPageLinkProps()}>
+    <a className="way way-fix" {...useOpenInFullAppLinkProps()}>
       <span className="way-name">{strings.openInFaultline()}</span>
       {fix !== undefined && <span className="way-what">{strings.fixIs({ fix })}</span>}
     </a>

@@ -1,10 +1,10 @@
 import { useState, type ReactNode } from 'react'
-import type { StopAnswer } from '../runtime/player/session.ts'
+import type { LessonStopAnswer } from '../runtime/player/session.ts'
 import { lazyComponent } from '../ui/components/lazy-component.tsx'
-import { useUi } from '../ui/state/ui-store.ts'
+import { useUiStore } from '../ui/state/ui-store.ts'
 import { usePlayer, usePlayerState } from '../ui/state/usePlayer.ts'
 import { translate } from '../lib/i18n.ts'
-import { useSideQuestion } from '../features/lesson/side-question.ts'
+import { useAdHocQuestion } from '../features/lesson/ad-hoc-question.ts'
 import { isAtLessonEnd } from '../features/lesson/lesson-end.ts'
 
 const AnswerOptions = lazyComponent(() => import('../features/lesson/AnswerOptions.tsx'), 'AnswerOptions')
@@ -15,12 +15,12 @@ export function TimelineSlot({ children }: { children: ReactNode }) {
   const state = usePlayerState()
   const { status, stop } = state
   const player = usePlayer()
-  const sideQuestion = useSideQuestion()
+  const sideQuestion = useAdHocQuestion()
   const isOver = isAtLessonEnd(state)
   const [isDismissed, setDismissed] = useState(false)
   // The history, message and chart views are part of the timeline, so selecting one keeps it visible.
-  const hasOtherView = useUi(({ timeView }) => timeView !== 'lanes')
-  const hasTool = useUi(({ tool }) => tool !== null)
+  const hasOtherView = useUiStore(({ timeView }) => timeView !== 'lanes')
+  const hasTool = useUiStore(({ tool }) => tool !== null)
   if (isDismissed && !isOver) setDismissed(false)
   // The active tool and the answers would both use the digit keys.
   if (hasTool) return children
@@ -28,7 +28,7 @@ export function TimelineSlot({ children }: { children: ReactNode }) {
     status === 'asking' && stop?.stop.ask !== undefined
       ? {
           options: (stop.stop.options ?? []).map(({ say }) => translate(say)),
-          onAnswer: (answer: StopAnswer) => player.answer(answer),
+          onAnswer: (answer: LessonStopAnswer) => player.answer(answer),
         }
       : sideQuestion
   if (question) {

@@ -1,25 +1,25 @@
 import { type ReactNode, useEffect, useState } from 'react'
-import { ScenarioError } from '../core/engine/errors.ts'
-import { LinkError } from '../runtime/share-link/error.ts'
+import { ScenarioError } from '../core/engine/scenario-errors.ts'
+import { ShareLinkError } from '../runtime/share-link/error.ts'
 import { translate } from '../lib/i18n.ts'
 import { isAbortError } from '../ui/state/long-task.ts'
-import { useUi } from '../ui/state/ui-store.ts'
+import { useUiStore } from '../ui/state/ui-store.ts'
 import { openDefaultWorkspace, type Workspace } from '../ui/state/workspace.ts'
-import { openRequestedScenario } from '../features/library/open-from-url.ts'
-import { openRunOrLectureLink } from '../features/lecture/open-any-link.ts'
+import { openScenarioFromUrl } from '../features/library/open-from-url.ts'
+import { openRunOrLectureLink } from '../features/lecture/open-run-or-lecture-link.ts'
 import { CaptionBand } from '../features/lesson/caption/CaptionBand.tsx'
 import { TimelineSlot } from './TimelineSlot.tsx'
-import { getWorkspaceTitle } from '../ui/state/workspace-helpers.ts'
+import { getWorkspaceTitle } from '../ui/state/workspace-title-and-rewind.ts'
 import { installFocusRestorer } from '../ui/browser/restore-focus.ts'
 import { installKeyBindings } from '../features/shortcuts/key-bindings.ts'
 import { NoticeBar } from '../ui/notifications/NoticeBar.tsx'
 import { ToastBar } from '../ui/notifications/ToastBar.tsx'
 import { LiveRegion } from '../ui/live-region/LiveRegion.tsx'
-import { TargetMenu } from '../ui/stage/menu/TargetMenu.tsx'
+import { StageTargetMenu } from '../ui/stage/menu/StageTargetMenu.tsx'
 import { Stage } from '../ui/stage/Stage.tsx'
 import { ErrorBoundary } from '../ui/components/error-boundary/ErrorBoundary.tsx'
-import { useTheme } from '../ui/state/theme.ts'
-import { tickWhilePlaying } from '../ui/state/playback-clock.ts'
+import { useApplyTheme } from '../ui/state/theme.ts'
+import { tickWhilePlaying } from '../ui/state/tick-while-playing.ts'
 import { PlaybackBar } from '../ui/timeline/transport/PlaybackBar.tsx'
 import { WorkspaceContext } from '../ui/state/usePlayer.ts'
 import { VerdictBar } from '../features/inspector/verdicts/VerdictBar.tsx'
@@ -34,12 +34,12 @@ import {
   type EmbedParams,
 } from '../features/share/embed/post-message.ts'
 import { Icon } from '../ui/components/Icon.tsx'
-import { useFullPageLinkProps } from '../features/share/useLink.ts'
+import { useOpenInFullAppLinkProps } from '../features/share/useShareLink.ts'
 import { strings } from '../features/share/embed/strings.ts'
 
 export async function loadEmbeddedPage({ search, hash }: Location): Promise<ReactNode> {
   const params = parseEmbedParams(search)
-  useUi.setState({ isEmbedded: true })
+  useUiStore.setState({ isEmbedded: true })
   return <EmbeddedApp initial={await openInitialWorkspace(params, hash)} params={params} />
 }
 
@@ -49,19 +49,19 @@ async function openInitialWorkspace({ scenario, variant }: EmbedParams, link: st
     try {
       return await openRunOrLectureLink(link)
     } catch (error) {
-      const isInvalid = error instanceof LinkError || error instanceof ScenarioError
-      if (isInvalid) useUi.getState().setNotice({ text: translate(error.message), actions: [] })
+      const isInvalid = error instanceof ShareLinkError || error instanceof ScenarioError
+      if (isInvalid) useUiStore.getState().setNotice({ text: translate(error.message), actions: [] })
       else if (!isAbortError(error)) throw error
     }
   }
-  return scenario === undefined ? openDefaultWorkspace() : openRequestedScenario(scenario, variant)
+  return scenario === undefined ? openDefaultWorkspace() : openScenarioFromUrl(scenario, variant)
 }
 
 /** The app inside an iframe: stage, caption and playback, without navigation. Never changes the URL. */
 function EmbeddedApp({ initial, params }: { initial: Workspace; params: EmbedParams }) {
   const [workspace, setWorkspace] = useState(initial)
   const { player } = workspace
-  useTheme()
+  useApplyTheme()
   useEffect(installFocusRestorer, [])
   useEffect(() => tickWhilePlaying(player), [player])
   useEffect(() => installKeyBindings(player, (direction) => player.stepStop(direction)), [player])
@@ -69,7 +69,7 @@ function EmbeddedApp({ initial, params }: { initial: Workspace; params: EmbedPar
     const host = getEmbedHost(window, params.origin)
     if (!host) return undefined
     return connectEmbedHost(host, workspace, (next) => {
-      useUi.setState({ selection: null, menu: null, notice: null, toast: null })
+      useUiStore.setState({ selection: null, menu: null, notice: null, toast: null })
       setWorkspace(next)
     })
   }, [workspace, params])
@@ -111,7 +111,7 @@ function EmbeddedApp({ initial, params }: { initial: Workspace; params: EmbedPar
           </TimelineSlot>
         </ErrorBoundary>
       </div>
-      <TargetMenu />
+      <StageTargetMenu />
       <ToastBar />
       <LiveRegion />
     </WorkspaceContext>
@@ -120,7 +120,7 @@ function EmbeddedApp({ initial, params }: { initial: Workspace; params: EmbedPar
 
 function FullAppLink() {
   return (
-    <a className="embed-full" {...useFullPageLinkProps()}>
+    <a className="embed-full" {...useOpenInFullAppLinkProps()}>
       <span>{strings.openInFaultline()}</span>
       <Icon name="outside" size={16} />
     </a>

@@ -1,12 +1,12 @@
-import { LinkError } from '../runtime/share-link/error.ts'
-import { getLectureHash } from '../features/lecture/lecture-url.ts'
+import { ShareLinkError } from '../runtime/share-link/error.ts'
+import { getLectureUrlHash } from '../features/lecture/lecture-url.ts'
 import { useLecturePosition } from '../ui/state/lecture-position.ts'
 import { useSavedWork } from '../features/saved-work/saved-work-store.ts'
 import { isEventInEditor } from '../ui/browser/is-event-in-editor.ts'
 import type { WorkspaceOpener, Workspace } from '../ui/state/workspace.ts'
-import { useOpenTrace } from '../features/trace-viewer/trace-store.ts'
-import { createUncheckedLink, createWorkspaceLink } from '../features/share/workspace-link.ts'
-import { markOwnHistoryState } from '../features/share/open-link.ts'
+import { useTraceViewerStore } from '../features/trace-viewer/trace-store.ts'
+import { createLinkWithoutChecksum, createWorkspaceLink } from '../features/share/workspace-link.ts'
+import { markHistoryStateAsOwnLink } from '../features/share/open-link.ts'
 
 const DEBOUNCE_MS = 400
 
@@ -29,28 +29,28 @@ let currentHash = location.hash
 /** Returns the workspace's URL hash, or `undefined` if it is too large (the share panel then offers a file). */
 async function getHash(workspace: Workspace, createLink = createWorkspaceLink): Promise<string | undefined> {
   try {
-    return (await getLectureHash(workspace)) ?? (await createLink(workspace))
+    return (await getLectureUrlHash(workspace)) ?? (await createLink(workspace))
   } catch (error) {
-    if (error instanceof LinkError) return undefined
+    if (error instanceof ShareLinkError) return undefined
     throw error
   }
 }
 
 /** Keeps the URL in sync with the workspace while playback is stopped. Returns a cleanup function. */
-export function syncUrl(workspace: Workspace): () => void {
+export function syncUrlWithWorkspace(workspace: Workspace): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined
   let isStopped = false
   currentEntry = history.state
   const write = async () => {
     // An open trace may have been loaded from the current URL, so leave the URL alone.
-    if (useOpenTrace.getState().open) return
+    if (useTraceViewerStore.getState().open) return
     const link = await getHash(workspace)
     // After Back, the URL already names the workspace that is about to open.
     if (link === undefined || isStopped || history.state !== currentEntry) return
     currentHash = link
     // Mark the entry, so that the user's own program is still trusted after a reload.
     const isOwnProgram = workspace.origin.program && !workspace.hasCustomText && !useLecturePosition.getState().lecture
-    if (isOwnProgram) currentEntry = markOwnHistoryState(currentEntry ?? createEntryId(history.length))
+    if (isOwnProgram) currentEntry = markHistoryStateAsOwnLink(currentEntry ?? createEntryId(history.length))
     replaceHash(link)
   }
   const scheduleWrite = () => {
@@ -64,7 +64,7 @@ export function syncUrl(workspace: Workspace): () => void {
   }
   const unsubscribes = [
     workspace.player.subscribe(onChange),
-    useOpenTrace.subscribe(onChange),
+    useTraceViewerStore.subscribe(onChange),
     // After the user leaves a lecture, a reload must not reopen it.
     useLecturePosition.subscribe(({ lecture }, previous) => {
       if (lecture !== previous.lecture) onChange()
@@ -83,10 +83,10 @@ export async function pushHistoryEntry(current: Workspace, next: Workspace): Pro
   // If it is too large for a link, Back opens the entry's previous URL.
   if (link !== undefined) {
     if (!current.hasCustomText || useSavedWork.getState().currentSave)
-      currentEntry = markOwnHistoryState(currentEntry ?? createEntryId(history.length))
+      currentEntry = markHistoryStateAsOwnLink(currentEntry ?? createEntryId(history.length))
     replaceHash(link)
   }
-  currentHash = (await getHash(next, createUncheckedLink)) ?? ''
+  currentHash = (await getHash(next, createLinkWithoutChecksum)) ?? ''
   currentEntry = createEntryId(history.length + 1)
   history.pushState(currentEntry, '', currentHash || urlWithoutHash())
 }
@@ -94,7 +94,7 @@ export async function pushHistoryEntry(current: Workspace, next: Workspace): Pro
 const linkPattern = /(?:#|%23)[A-Z][\w-]{8,}/
 
 /** Opens links that are entered in the address bar or pasted into the page. Returns a cleanup function. */
-export function listenForLinks(opener: WorkspaceOpener): () => void {
+export function listenForShareLinks(opener: WorkspaceOpener): () => void {
   const controller = new AbortController()
   const { signal } = controller
   const isAppEntry = () => typeof history.state === 'string'

@@ -1,8 +1,8 @@
-import { useUi } from '../ui/state/ui-store.ts'
+import { useUiStore } from '../ui/state/ui-store.ts'
 import { isTraceLink } from '../features/trace-viewer/trace-store.ts'
-import { openPreset, type WorkspaceOpener, type Workspace } from '../ui/state/workspace.ts'
-import { verifySharedRun, showOpenError } from '../features/share/open-link.ts'
-import { openRunOrLectureLink } from '../features/lecture/open-any-link.ts'
+import { openPresetScenario, type WorkspaceOpener, type Workspace } from '../ui/state/workspace.ts'
+import { verifySharedRun, showFileOrLinkError } from '../features/share/open-link.ts'
+import { openRunOrLectureLink } from '../features/lecture/open-run-or-lecture-link.ts'
 
 /** Creates an opener that replaces `current`, asking for confirmation first if work would be lost. */
 export function createWorkspaceOpener(
@@ -10,19 +10,19 @@ export function createWorkspaceOpener(
   setWorkspace: (workspace: Workspace) => void,
 ): WorkspaceOpener {
   const open = async (load: () => Promise<Workspace>, trigger?: 'popstate') => {
-    useUi.getState().longTask?.cancel()
+    useUiStore.getState().longTask?.cancel()
     try {
       const workspace = await load()
       const replace = async () => {
         if (!trigger) await (await import('./url-sync.ts')).pushHistoryEntry(current, workspace)
         setWorkspace(workspace)
-        useUi.setState({ selection: null, menu: null, notice: null, onboardingStep: null })
+        useUiStore.setState({ selection: null, menu: null, notice: null, onboardingStep: null })
         void verifySharedRun(workspace)
       }
-      const { confirmReplaceWorkspace } = await import('../features/share/open-notices.ts')
+      const { confirmReplaceWorkspace } = await import('../features/share/workspace-open-notices.ts')
       confirmReplaceWorkspace(current, workspace, () => void replace())
     } catch (error) {
-      await showOpenError(error)
+      await showFileOrLinkError(error)
     }
   }
   const opener: WorkspaceOpener = {
@@ -31,9 +31,9 @@ export function createWorkspaceOpener(
       const { openTraceLink } = await import('../features/trace-viewer/open-trace.ts')
       await openTraceLink(text)
     },
-    preset: (id, variant) => open(() => openPreset(id, variant)),
+    preset: (id, variant) => open(() => openPresetScenario(id, variant)),
     workspace: open,
-    files: async (files) => (await import('./open-files.ts')).openFiles(files, opener),
+    files: async (files) => (await import('./open-files-by-type.ts')).openFiles(files, opener),
   }
   return opener
 }

@@ -1,12 +1,12 @@
 import { fork } from 'node:child_process'
-import { benchCheckers } from './bench/checkers.ts'
-import { benchRaftMachine, benchStepperOverhead } from './bench/state-machines.ts'
+import { benchConsistencyCheckers } from './bench/consistency-checkers.ts'
+import { benchRaftStepperVsXState, benchStepperOverhead } from './bench/stepper-vs-xstate.ts'
 import { benchStudentProgram } from './bench/student-program.ts'
 import { benchSimulationSpeed } from './bench/simulation-speed.ts'
-import { meetsBenchTarget, printBenchHeading, printBenchResult, type BenchResult } from './bench/results.ts'
-import { benchTimeline } from './bench/timeline.ts'
-import { runCli, parseIntegerOption } from './command.ts'
-import { formatCountWithNoun } from './text-output.ts'
+import { meetsBenchTarget, printBenchHeading, printBenchResult, type BenchResult } from './bench/print-results.ts'
+import { benchTimelineSeek } from './bench/timeline-seek.ts'
+import { runCli, parseCliIntegerOption } from './args-and-output.ts'
+import { formatCountWithNoun } from './text-formatting.ts'
 
 /**
  * The sections of `npm run bench`, which fails only if a result is below its `floor`. Each section runs in its own
@@ -17,10 +17,10 @@ const sections: readonly (readonly [
   rows: () => Iterable<BenchResult> | AsyncIterable<BenchResult>,
 ])[] = [
   ['A machine whose rules do nothing', benchStepperOverhead],
-  ['The raft machine alone, with every event of a run', benchRaftMachine],
+  ['The raft machine alone, with every event of a run', benchRaftStepperVsXState],
   ['600 virtual seconds of five-node Raft', benchSimulationSpeed],
-  ['Recorded runs with 10 writes a second', benchTimeline],
-  ['Histories judged and, where something is wrong, explained', benchCheckers],
+  ['Recorded runs with 10 writes a second', benchTimelineSeek],
+  ['Histories judged and, where something is wrong, explained', benchConsistencyCheckers],
   ['Raft as a program, beside the built-in one: faults, and every check', benchStudentProgram],
 ]
 
@@ -56,7 +56,7 @@ await runCli(async ([first]) => {
     return 0
   }
   if (first !== undefined) {
-    const section = sections[parseIntegerOption('section', first, 1, sections.length) - 1]
+    const section = sections[parseCliIntegerOption('section', first, 1, sections.length) - 1]
     const rows = section ? await runSection(section) : []
     process.send?.(rows)
     return 0

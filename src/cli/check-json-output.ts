@@ -1,5 +1,5 @@
-import { getStrongerLevels } from '../core/checkers/isolation/levels.ts'
-import type { InitialValue } from '../core/checkers/history.ts'
+import { getStrongerIsolationLevels } from '../core/checkers/isolation/levels.ts'
+import type { HistoryInitialValue } from '../core/checkers/history.ts'
 import { getEdnLiteralText } from '../core/checkers/edn-literals.ts'
 import type { Value } from '../core/engine/protocol.ts'
 import type { HistoryCheckResult } from '../core/checkers/check-history.ts'
@@ -13,7 +13,7 @@ export interface CheckedHistory {
 }
 
 /** Builds the `check --json` output for one history. Other programs read it, so its keys must not change. */
-export function buildHistoryReport({ imported, verdict, ms }: CheckedHistory) {
+export function buildHistoryCheckJson({ imported, verdict, ms }: CheckedHistory) {
   const { holds, why } = verdict
   const { history, assumed } = imported
   return {
@@ -30,15 +30,15 @@ export function buildHistoryReport({ imported, verdict, ms }: CheckedHistory) {
     ...('anomalies' in verdict && {
       anomalies: verdict.anomalies,
       rulesOut: verdict.rulesOut,
-      alsoRulesOut: getStrongerLevels(verdict.rulesOut),
+      alsoRulesOut: getStrongerIsolationLevels(verdict.rulesOut),
     }),
   }
 }
 
 /** Builds the extra JSON output for a single history: the valid order, or the operations that have none. */
-export function buildEvidenceReport({ verdict }: CheckedHistory): object {
+export function buildCheckEvidenceJson({ verdict }: CheckedHistory): object {
   const { holds: _, why: __, ...evidence } = verdict
-  const holdsIf: InitialValue | undefined = 'holdsIf' in verdict ? verdict.holdsIf : undefined
+  const holdsIf: HistoryInitialValue | undefined = 'holdsIf' in verdict ? verdict.holdsIf : undefined
   return { ...evidence, ...(holdsIf && holdsIf !== 'any' && { holdsIf: { value: toJson(holdsIf.value) } }) }
 }
 

@@ -1,31 +1,31 @@
-import type { Call, InitialValue } from '../core/checkers/history.ts'
+import type { HistoryCall, HistoryInitialValue } from '../core/checkers/history.ts'
 import { groupAnomaliesByType } from '../core/checkers/isolation/anomalies.ts'
 import type { IsolationResult } from '../core/checkers/isolation/result.ts'
 import type { HistoryCheckResult } from '../core/checkers/check-history.ts'
 import type { LinearizabilityViolation } from '../core/checkers/linearizability/result.ts'
 import { toDisplayCall } from '../core/checkers/history-labels.ts'
 import { toJsonWithEdn } from '../core/checkers/edn-literals.ts'
-import type { WorkloadResult } from '../core/checkers/maelstrom/result.ts'
+import type { MaelstromCheckResult } from '../core/checkers/maelstrom/result.ts'
 import { microsToMs } from '../core/engine/protocol.ts'
 import { formatHistoryOp } from '../view-model/scene/format-requests.ts'
-import type { SkippedLines } from '../core/history-formats/jepsen-event.ts'
+import type { SkippedHistoryLines } from '../core/history-formats/jepsen-event.ts'
 import type { ImportedHistory } from '../core/history-formats/raw-history.ts'
 import type { CheckedHistory } from './check-json-output.ts'
 import { formatNumber } from '../view-model/narration/format-metrics.ts'
-import { formatVerdictMark, formatCountWithNoun, formatTableSection } from './text-output.ts'
+import { formatVerdictMark, formatCountWithNoun, formatTableSection } from './text-formatting.ts'
 
 /** The result and output lines for one of several histories. */
-export interface HistorySummary {
+export interface HistoryCheckSummary {
   readonly holds: boolean | null
   readonly expected: ImportedHistory['expected']
   readonly lines: readonly string[]
 }
 
-export function formatHistorySummary({
+export function formatHistoryCheckSummary({
   imported: { id, history, expected, leftOut, notes },
   verdict,
   ms,
-}: CheckedHistory): HistorySummary['lines'] {
+}: CheckedHistory): HistoryCheckSummary['lines'] {
   const { holds } = verdict
   const details = `${history.model}, ${formatCountWithNoun(history.calls.length, 'operation')}, ${formatNumber(ms)} ms`
   const mismatch = matchesExpected({ holds, expected }) === false ? ` (expected: ${expected})` : ''
@@ -37,7 +37,7 @@ export function formatHistorySummary({
   return [`${formatVerdictMark(holds)} ${id}  ${details}${mismatch}`, ...more.map((line) => `    ${line}`)]
 }
 
-function formatTotals(rows: readonly HistorySummary[]): string {
+function formatTotals(rows: readonly HistoryCheckSummary[]): string {
   const count = (wanted: boolean | null) => rows.filter(({ holds }) => holds === wanted).length
   const compared = rows.map(matchesExpected).filter((result) => result !== undefined)
   const agreed = compared.filter(Boolean).length
@@ -48,7 +48,7 @@ function formatTotals(rows: readonly HistorySummary[]): string {
 }
 
 /** Returns whether the result matches the expected one, or `undefined` if either is unknown. */
-const matchesExpected = ({ holds, expected }: Omit<HistorySummary, 'lines'>): boolean | undefined =>
+const matchesExpected = ({ holds, expected }: Omit<HistoryCheckSummary, 'lines'>): boolean | undefined =>
   expected === undefined || expected === 'unknown' || holds === null ? undefined : holds === (expected === 'ok')
 
 /** With more histories than this, only failed, undecided and unexpected results are listed. */
@@ -56,10 +56,10 @@ const MAX_LISTED_HISTORIES = 100
 const MAX_LISTED_FAILURES = 20
 
 /** Formats the results of several histories with totals. Long lists are cut to the worst results. */
-export function formatHistoryList(rows: readonly HistorySummary[], showAll: boolean): readonly string[] {
+export function formatHistoryCheckList(rows: readonly HistoryCheckSummary[], showAll: boolean): readonly string[] {
   const total = formatTotals(rows)
   if (showAll || rows.length <= MAX_LISTED_HISTORIES) return [...rows.flatMap(({ lines }) => lines), '', total]
-  const isUnexpected = (row: HistorySummary): boolean => matchesExpected(row) === false
+  const isUnexpected = (row: HistoryCheckSummary): boolean => matchesExpected(row) === false
   const notable = rows.filter((row) => row.holds !== true || isUnexpected(row))
   const worst = notable
     .toSorted((a, b) => Number(isUnexpected(b)) - Number(isUnexpected(a)))
@@ -73,7 +73,10 @@ export function formatHistoryList(rows: readonly HistorySummary[], showAll: bool
 }
 
 /** Formats the full report for a single history. `showAll` disables truncation. */
-export function formatHistoryDetails({ imported, verdict, ms }: CheckedHistory, showAll = false): readonly string[] {
+export function formatHistoryCheckDetails(
+  { imported, verdict, ms }: CheckedHistory,
+  showAll = false,
+): readonly string[] {
   const { id, history } = imported
   return [
     `${formatVerdictMark(verdict.holds)} ${id}: ${formatHeadline(verdict)}`,
@@ -98,7 +101,7 @@ function formatReason(verdict: HistoryCheckResult): string {
   return flag === undefined ? verdict.why : verdict.why.replace(/\.$/, ` (${flag}).`)
 }
 
-const formatInitial = (initial: InitialValue): string =>
+const formatInitial = (initial: HistoryInitialValue): string =>
   initial === 'any' ? 'any' : initial.value === null ? 'nil' : toJsonWithEdn(initial.value)
 
 /** Lists the assumed model and initial value, and the flags that override them. */
@@ -115,7 +118,7 @@ function formatAssumptions({ history: { model, initial }, assumed }: ImportedHis
 }
 
 /** Describes the input lines that were ignored, in case one of them was meant to be an operation. */
-const formatIgnoredLines = ({ count, line, text }: SkippedLines): string =>
+const formatIgnoredLines = ({ count, line, text }: SkippedHistoryLines): string =>
   `Left out, as nothing is judged by it: ${count === 1 ? '' : `${formatNumber(count)} lines, the first `}line ${line}: ${text.length > MAX_EXCERPT_LENGTH ? `${text.slice(0, MAX_EXCERPT_LENGTH)}…` : text}`
 
 const MAX_EXCERPT_LENGTH = 80
@@ -163,7 +166,7 @@ function formatCounterexample(
 }
 
 function formatViolatingOps(
-  { operations }: WorkloadResult,
+  { operations }: MaelstromCheckResult,
   imported: ImportedHistory,
   showAll: boolean,
 ): readonly string[] {
@@ -207,14 +210,14 @@ function formatAnomalies(
   ]
 }
 
-const formatCallCells = (call: Call, imported: ImportedHistory) => [
+const formatCallCells = (call: HistoryCall, imported: ImportedHistory) => [
   formatCallSpan(call, imported),
   `process ${call.process}`,
   formatCallText(call),
 ]
 
 /** Formats a call's start and end as line numbers if known, otherwise as milliseconds or event indexes. */
-function formatCallSpan({ id, when, location = when }: Call, { lines }: ImportedHistory): string {
+function formatCallSpan({ id, when, location = when }: HistoryCall, { lines }: ImportedHistory): string {
   const [callLine, returnLine] = lines?.get(id) ?? []
   if (callLine !== undefined) return `line ${callLine} – ${returnLine ?? '?'}`
   const { unit, start, end } = location
@@ -223,5 +226,5 @@ function formatCallSpan({ id, when, location = when }: Call, { lines }: Imported
 }
 
 /** Formats a call, such as `read x → 3`, `x = 4` or `append 2 to x (unknown)`. */
-const formatCallText = (call: Call): string =>
+const formatCallText = (call: HistoryCall): string =>
   `${formatHistoryOp(toDisplayCall(call))}${call.outcome === 'ok' ? '' : ` (${call.outcome})`}`

@@ -1,11 +1,11 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { testCases } from '../testing/test-cases.ts'
-import { fixturePath, hasTestData, testDataPath, testDataTitle } from '../testing/test-data.ts'
-import { sequentialEdn } from '../core/history-formats/testing/history-helpers.ts'
-import { checkCommand } from './check-command.ts'
-import { simCommand } from './sim-command.ts'
+import { testOwnAndThirdPartyCases } from '../testing/third-party-cases.ts'
+import { historyFixturePath, hasThirdPartyTestData, testDataPath, titleWithSkipReason } from '../testing/test-data.ts'
+import { buildSequentialEdnHistory } from '../core/history-formats/testing/history-helpers.ts'
+import { runCheckHistoryCommand } from './check-history-command.ts'
+import { runSimCommand } from './sim-command.ts'
 import { createTempFolder, getErrorMessage } from '../testing/cli-helpers.ts'
 
 const folder = createTempFolder()
@@ -30,7 +30,7 @@ interface JsonResult {
 }
 const checkAsJson = async (...args: readonly string[]): Promise<readonly JsonResult[]> => {
   out = ''
-  await checkCommand([...args, '--json'])
+  await runCheckHistoryCommand([...args, '--json'])
   return out
     .trim()
     .split('\n')
@@ -56,8 +56,8 @@ const skew = `
 
 describe('exit status', () => {
   test('is 0 if all histories hold and 1 if one is violated', async () => {
-    expect(await checkCommand([writeTempFile(fresh)])).toBe(0)
-    expect(await checkCommand([writeTempFile(stale)])).toBe(1)
+    expect(await runCheckHistoryCommand([writeTempFile(fresh)])).toBe(0)
+    expect(await runCheckHistoryCommand([writeTempFile(stale)])).toBe(1)
   })
 
   test('is 3 if a history is undecided and none is violated', async () => {
@@ -65,7 +65,7 @@ describe('exit status', () => {
       (process) => `{:process ${process} :type :invoke :f :txn :value [[:w :x 1]]}
         {:process ${process} :type :ok :f :txn :value [[:w :x 1]]}`,
     )
-    expect(await checkCommand([writeTempFile(twice.join(' '))])).toBe(3)
+    expect(await runCheckHistoryCommand([writeTempFile(twice.join(' '))])).toBe(3)
     expect(out).toContain('? mine.edn: undecided')
   })
 })
@@ -109,7 +109,7 @@ describe('--json', () => {
 
 describe('text output', () => {
   test('prints the verdict, the reason and the offending operation', async () => {
-    await checkCommand([writeTempFile(stale)])
+    await runCheckHistoryCommand([writeTempFile(stale)])
     expect(out).toMatch(/^✗ mine\.edn: not linearizable\n.+\.\nregister, 2 operations, .+ ms\n/)
     expect(out).toContain('→  line 4 – 5  process 1  read → nothing')
   })
@@ -120,14 +120,14 @@ describe('text output', () => {
       (_, i) =>
         `{:process 0, :type :invoke, :f :write, :value ${i + 2}} {:process 0, :type :ok, :f :write, :value ${i + 2}}`,
     )
-    await checkCommand([writeTempFile(writes.join('\n') + stale)])
+    await runCheckHistoryCommand([writeTempFile(writes.join('\n') + stale)])
     expect(out).toContain('without the call marked →: the last 20 of 31 (--all lists them)\n')
     expect(out).toContain('line 31 – 32  process 0  write 1')
     expect(out).not.toContain('process 0  write 11\n')
   })
 
   test('names each anomaly and lists its transactions', async () => {
-    await checkCommand([writeTempFile(skew)])
+    await runCheckHistoryCommand([writeTempFile(skew)])
     expect(out).toContain('✗ mine.edn: an anomaly')
     expect(out).toMatch(/\n {2}G2-item \(write skew\) {2}.+/)
     expect(out).toContain('T1  line 2 – 4  process 0  reads x = [], appends y = 1')
@@ -142,13 +142,13 @@ describe('text output', () => {
     const file = writeTempFile(
       [...garbage, completedOp('[[:w :z 1]]'), completedOp('[[:r :z 1] [:r :z nil]]')].join('\n'),
     )
-    await checkCommand([file, '--initial', 'nil'])
+    await runCheckHistoryCommand([file, '--initial', 'nil'])
     expect(out).toContain('✗ mine.edn: 12 anomalies\nGarbage read: ')
     expect(out).toContain('unwritten-read (garbage read) × 10')
     expect(out.match(/although nobody wrote it/g)).toHaveLength(2)
     expect(out).toContain('\n--all lists every one of them')
     out = ''
-    await checkCommand([file, '--initial', 'nil', '--all'])
+    await runCheckHistoryCommand([file, '--initial', 'nil', '--all'])
     expect(out.match(/although nobody wrote it/g)).toHaveLength(11)
   })
 
@@ -159,17 +159,17 @@ describe('text output', () => {
         `{"id":"h${i}","expected":"${i === 7 ? 'illegal' : 'ok'}","ops":[{"p":0,"f":"write","call":0,"ret":1,"v":1}]}`,
     )
     const file = writeTempFile(rows.join('\n'), 'mine.jsonl')
-    await checkCommand([file])
+    await runCheckHistoryCommand([file])
     expect(out).toMatch(
       /^200 histories: 200 hold, .*\n\n✓ h7 .* \(expected: illegal\)\n\n--all lists all 200 histories\.\n$/,
     )
     out = ''
-    await checkCommand([file, '--all'])
+    await runCheckHistoryCommand([file, '--all'])
     expect(out.match(/^✓/gm)).toHaveLength(200)
   })
 
   test('escapes terminal control characters from the file', async () => {
-    await checkCommand([writeTempFile(stale.replaceAll('process 1', 'process "\u001b[2Jme"'))])
+    await runCheckHistoryCommand([writeTempFile(stale.replaceAll('process 1', 'process "\u001b[2Jme"'))])
     expect(out).toContain("\\u001b[2Jme's read")
     expect(out).not.toContain('\u001b')
   })
@@ -177,15 +177,15 @@ describe('text output', () => {
   test('prints a row per history and counts the expected results', async () => {
     const write = '"ops":[{"p":0,"f":"write","call":0,"ret":1,"v":1}]'
     const text = `{"id":"a","expected":"ok",${write}}\n{"id":"b","expected":"illegal",${write}}\n{"id":"c","expected":"ok","ops":[]}`
-    await checkCommand([writeTempFile(text, 'mine.jsonl')])
+    await runCheckHistoryCommand([writeTempFile(text, 'mine.jsonl')])
     expect(out).toMatch(/^✓ a {2}register, 1 operation, .+ ms\n✓ b {2}.+ \(expected: illegal\)\n\? c {2}/)
     expect(out).toContain('3 histories: 2 hold, 0 violated, 1 undecided; 1 of 2 as expected')
   })
 
   test('uses the singular for a count of 1', async () => {
-    await checkCommand([writeTempFile(sequentialEdn('write 1'))])
+    await runCheckHistoryCommand([writeTempFile(buildSequentialEdnHistory('write 1'))])
     expect(out).toContain('register, 1 operation, ')
-    await simCommand(['E3', '--seeds', '1'])
+    await runSimCommand(['E3', '--seeds', '1'])
     expect(out).not.toMatch(/\b1 (runs|operations)/)
   })
 })
@@ -195,15 +195,15 @@ describe('overriding assumptions', () => {
     const file = writeTempFile(
       stale.replace(/^.*0.*$/gm, '').replace(':ok, :f :read, :value nil', ':ok, :f :read, :value 7'),
     )
-    expect(await checkCommand([file])).toBe(3)
+    expect(await runCheckHistoryCommand([file])).toBe(3)
     expect(out).toContain('It is linearizable if the register started with 7 (--initial 7).\n')
     expect(out).toContain(
       'Assumed: register, since it is read and written (else --model NAME); at first nil (else --initial VALUE).\n',
     )
-    expect(await checkCommand([file, '--initial', 'nil'])).toBe(1)
-    expect(await checkCommand([file, '--initial', '7'])).toBe(0)
-    expect(await checkCommand([file, '--initial', 'any'])).toBe(0)
-    expect(await checkCommand([writeTempFile(fresh), '--initial', 'nil'])).toBe(0)
+    expect(await runCheckHistoryCommand([file, '--initial', 'nil'])).toBe(1)
+    expect(await runCheckHistoryCommand([file, '--initial', '7'])).toBe(0)
+    expect(await runCheckHistoryCommand([file, '--initial', 'any'])).toBe(0)
+    expect(await runCheckHistoryCommand([writeTempFile(fresh), '--initial', 'nil'])).toBe(0)
   })
 
   test('--model selects the data model', async () => {
@@ -220,13 +220,13 @@ describe('bad input gives one error and no output', () => {
     [['x', '--modle', 'kv'], "Unknown option '--modle'"],
     [['x', '--model', 'kvs'], "--model: found 'kvs'; expected one of register,"],
   ])('%j', async (args, expected) => {
-    expect(await getErrorMessage(checkCommand(args))).toContain(expected)
+    expect(await getErrorMessage(runCheckHistoryCommand(args))).toContain(expected)
     expect(out).toBe('')
   })
 
   test('prints nothing even if earlier histories are valid', async () => {
     const file = writeTempFile('{"ops":[]}\n{"ops":[{}]}', 'mine.jsonl')
-    expect(await getErrorMessage(checkCommand([file]))).toBe(
+    expect(await getErrorMessage(runCheckHistoryCommand([file]))).toBe(
       `${file}, line 2, column 9: found no call; expected the place of its invocation, a number`,
     )
     expect(out).toBe('')
@@ -237,10 +237,10 @@ describe('several files', () => {
   const results = '{:workload {:valid? false, :failures [0]}, :valid? false}'
 
   test('skips and names a file that is not a history', async () => {
-    expect(await checkCommand([writeTempFile(results, 'results.edn'), writeTempFile(stale)])).toBe(1)
+    expect(await runCheckHistoryCommand([writeTempFile(results, 'results.edn'), writeTempFile(stale)])).toBe(1)
     expect(out).toMatch(/^✗ mine\.edn: not linearizable\n[^]*\nSkipped: .*results\.edn, line 1/)
     expect(
-      await checkCommand([
+      await runCheckHistoryCommand([
         writeTempFile(fresh),
         writeTempFile('{"valid":true}', 'results.json'),
         writeTempFile('hi', 'a.txt'),
@@ -250,20 +250,25 @@ describe('several files', () => {
 
   test('does not exit with 0 if a damaged history was skipped', async () => {
     const damaged = writeTempFile(`${fresh}\n{:process`, 'damaged.edn')
-    expect(await checkCommand([writeTempFile(fresh), damaged])).toBe(2)
+    expect(await runCheckHistoryCommand([writeTempFile(fresh), damaged])).toBe(2)
     expect(out).toContain('✓ mine.edn')
-    expect(await checkCommand([writeTempFile(stale), damaged])).toBe(1)
+    expect(await runCheckHistoryCommand([writeTempFile(stale), damaged])).toBe(1)
   })
 
   test('tells a history damaged in its first operation from a JSON file that is no history', async () => {
     expect(
-      await checkCommand([writeTempFile(fresh), writeTempFile('{:process 0 :type :invoke :f :wri', 'cut.edn')]),
+      await runCheckHistoryCommand([
+        writeTempFile(fresh),
+        writeTempFile('{:process 0 :type :invoke :f :wri', 'cut.edn'),
+      ]),
     ).toBe(2)
-    expect(await checkCommand([writeTempFile(fresh), writeTempFile('{"type":"module"}', 'package.json')])).toBe(0)
+    expect(
+      await runCheckHistoryCommand([writeTempFile(fresh), writeTempFile('{"type":"module"}', 'package.json')]),
+    ).toBe(0)
   })
 
   test('prints the explanation of a history on its own line', async () => {
-    await checkCommand([writeTempFile(fresh, 'a.edn'), writeTempFile(stale, 'b.edn')])
+    await runCheckHistoryCommand([writeTempFile(fresh, 'a.edn'), writeTempFile(stale, 'b.edn')])
     expect(out).toMatch(/^✗ b\.edn .* ms\n {4}process 1/m)
   })
 
@@ -271,31 +276,37 @@ describe('several files', () => {
     mkdirSync(join(folder, 'store/node-logs'), { recursive: true })
     writeTempFile(results, 'store/results.edn')
     writeTempFile(stale, 'store/history.edn')
-    expect(await checkCommand([join(folder, 'store')])).toBe(1)
+    expect(await runCheckHistoryCommand([join(folder, 'store')])).toBe(1)
     expect(out.match(/^Skipped: /gm)).toHaveLength(2)
   })
 
   test('reports an error if no file is a history', async () => {
-    expect(await getErrorMessage(checkCommand([writeTempFile(results), writeTempFile('hi', 'a.txt')]))).toContain(
-      'without :type',
-    )
+    expect(
+      await getErrorMessage(runCheckHistoryCommand([writeTempFile(results), writeTempFile('hi', 'a.txt')])),
+    ).toContain('without :type')
   })
 })
 
 test('prints exact values and tells keys from values', async () => {
-  await checkCommand([writeTempFile(sequentialEdn('write [0 :a]', 'read [0 nil] -> [0 "a"]')), '--initial', '{:b 1}'])
+  await runCheckHistoryCommand([
+    writeTempFile(buildSequentialEdnHistory('write [0 :a]', 'read [0 nil] -> [0 "a"]')),
+    '--initial',
+    '{:b 1}',
+  ])
   expect(out).toContain('process 0  key 0 = :a')
   expect(out).toContain('process 0  read key 0 → "a"')
   expect(out).toContain('\nNote: Each :value is read as a key and a value')
-  const [line] = await checkAsJson(writeTempFile(sequentialEdn('read nil -> :a')))
+  const [line] = await checkAsJson(writeTempFile(buildSequentialEdnHistory('read nil -> :a')))
   expect(line).toMatchObject({ holds: null, holdsIf: { value: { edn: ':a' } } })
 })
 
 test("accepts Maelstrom's workload names, which imply an empty initial state", async () => {
-  const file = writeTempFile(sequentialEdn('read [0 nil] -> [0 3]'))
-  expect(await checkCommand([file])).toBe(3)
-  expect(await checkCommand([file, '--model', 'lin-kv'])).toBe(1)
-  expect(await checkCommand([writeTempFile(sequentialEdn('generate nil -> 1', 'generate nil -> 1'))])).toBe(1)
+  const file = writeTempFile(buildSequentialEdnHistory('read [0 nil] -> [0 3]'))
+  expect(await runCheckHistoryCommand([file])).toBe(3)
+  expect(await runCheckHistoryCommand([file, '--model', 'lin-kv'])).toBe(1)
+  expect(
+    await runCheckHistoryCommand([writeTempFile(buildSequentialEdnHistory('generate nil -> 1', 'generate nil -> 1'))]),
+  ).toBe(1)
   expect(out).toContain("✗ mine.edn: invalid by Maelstrom's rule")
 })
 
@@ -303,15 +314,15 @@ describe('sim --history', () => {
   test('exports JSON and EDN that check can read', async () => {
     for (const format of ['json', 'edn']) {
       out = ''
-      await simCommand(['E3', '--history', format])
+      await runSimCommand(['E3', '--history', format])
       const file = writeTempFile(out, `run.${format}`)
-      expect(await checkCommand([file])).toBe(0)
+      expect(await runCheckHistoryCommand([file])).toBe(0)
       expect(out).toMatch(/register, \d+ operations/)
     }
   })
 
   test('exports a ShiViz log', async () => {
-    await simCommand(['E3', '--history', 'shiviz'])
+    await runSimCommand(['E3', '--history', 'shiviz'])
     expect(out).toMatch(/^\(\?<host>.*\n\nS1 \{"S1":1\}\n0 ms: S1 starts\.\n/)
   })
 
@@ -320,7 +331,7 @@ describe('sim --history', () => {
     [['--history', 'edn', '--json'], '--history: found with --seeds, --trace or --json; expected it without them'],
     [['--history', 'edn', '--seeds', '2'], '--history: found with --seeds, --trace or --json'],
   ])('rejects %j', async (args, expected) => {
-    expect(await getErrorMessage(simCommand(['E3', ...args]))).toContain(expected)
+    expect(await getErrorMessage(runSimCommand(['E3', ...args]))).toContain(expected)
     expect(out).toBe('')
   })
 })
@@ -328,7 +339,7 @@ describe('sim --history', () => {
 describe('recorded histories', () => {
   const external = (name: string) => testDataPath(`linearizability/${name}`)
 
-  testCases(
+  testOwnAndThirdPartyCases(
     'the exit status is 0 for a linearizable history and 1 for a violation',
     Object.entries({
       // The write of 9 times out, and takes effect between two later reads.
@@ -339,7 +350,7 @@ describe('recorded histories', () => {
       'kv-lost-append.txt': 1,
       'mutex-two-holders.edn': 1,
       'register-stale.edn': 1,
-    }).map(([id, status]) => ({ id, path: fixturePath(id), status })),
+    }).map(([id, status]) => ({ id, path: historyFixturePath(id), status })),
     () =>
       Object.entries({
         'etcd_000.log': 1,
@@ -354,14 +365,14 @@ describe('recorded histories', () => {
         'bad-analysis.edn': 1,
       }).map(([id, status]) => ({ id, path: external(`raw/${id}`), status })),
     async ({ path, status }) => {
-      expect(await checkCommand([path])).toBe(status)
+      expect(await runCheckHistoryCommand([path])).toBe(status)
     },
   )
 
   // A history in which no operation completes gets no verdict. Our file has one such history, and knossos.jsonl has two.
-  testCases(
+  testOwnAndThirdPartyCases(
     'all verdicts in a .jsonl file are as expected',
-    [{ id: 'histories', path: fixturePath('histories.jsonl'), count: 14 }],
+    [{ id: 'histories', path: historyFixturePath('histories.jsonl'), count: 14 }],
     () =>
       Object.entries({ etcd: 52, knossos: 59, fuzz: 600 }).map(([id, count]) => ({
         id,
@@ -369,12 +380,12 @@ describe('recorded histories', () => {
         count,
       })),
     async ({ path, count }) => {
-      await checkCommand([path])
+      await runCheckHistoryCommand([path])
       expect(out).toContain(`${count} of ${count} as expected`)
     },
   )
 
-  describe.skipIf(!hasTestData())(testDataTitle('hard.jsonl'), () => {
+  describe.skipIf(!hasThirdPartyTestData())(titleWithSkipReason('hard.jsonl'), () => {
     test('checks each history within two seconds', async () => {
       const results = await checkAsJson(external('hard.jsonl'))
       expect(results.every(({ ms }) => ms < 2000)).toBe(true)

@@ -1,4 +1,4 @@
-import { runCli } from './command.ts'
-import { checkCommand } from './check-command.ts'
+import { runCli } from './args-and-output.ts'
+import { runCheckHistoryCommand } from './check-history-command.ts'
 
-await runCli(checkCommand)
+await runCli(runCheckHistoryCommand)

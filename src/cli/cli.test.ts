@@ -1,11 +1,11 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import type { RunReport } from './sim-json-output.ts'
+import type { SimJsonReport } from './sim-json-output.ts'
 import { encodeLinkFormatA } from '../runtime/share-link/run-link.ts'
 import type { BatchTotals } from '../runtime/batch/totals.ts'
-import { simCommand } from './sim-command.ts'
-import { linkCommand } from './link-command.ts'
+import { runSimCommand } from './sim-command.ts'
+import { runShareLinkCommand } from './share-link-command.ts'
 import { createTempFolder, getErrorMessage } from '../testing/cli-helpers.ts'
 
 const folder = createTempFolder()
@@ -47,13 +47,13 @@ const writeScenarioFile = (content: unknown): string => {
 }
 const runAsJson = async (args: readonly string[]): Promise<unknown> => {
   out = ''
-  await simCommand([...args, '--json'])
+  await runSimCommand([...args, '--json'])
   return JSON.parse(out)
 }
 
 describe('sim --json', () => {
   test('prints one object with the documented keys', async () => {
-    const report = (await runAsJson([writeScenarioFile(tiny)])) as RunReport
+    const report = (await runAsJson([writeScenarioFile(tiny)])) as SimJsonReport
     expect(Object.keys(report)).toEqual([
       'scenario',
       'protocol',
@@ -81,9 +81,9 @@ describe('sim --json', () => {
 
   test('is deterministic per seed and differs between seeds', async () => {
     const file = writeScenarioFile(tiny)
-    const first = (await runAsJson([file])) as RunReport
+    const first = (await runAsJson([file])) as SimJsonReport
     expect(await runAsJson([file])).toEqual(first)
-    const other = (await runAsJson([file, '--seed', '4'])) as RunReport
+    const other = (await runAsJson([file, '--seed', '4'])) as SimJsonReport
     expect(other).toMatchObject({ seed: 4 })
     expect(other.checksum).not.toBe(first.checksum)
   })
@@ -96,18 +96,18 @@ describe('sim --json', () => {
   })
 
   test('includes the cost of a variant', async () => {
-    const report = (await runAsJson(['f2', '--variant', 'FIXED'])) as RunReport
+    const report = (await runAsJson(['f2', '--variant', 'FIXED'])) as SimJsonReport
     expect(report).toMatchObject({ variant: 'fixed', price: { name: 'ackLatencyMs', unit: 'ms' } })
   })
 
   test('--trace includes the trace events', async () => {
-    const report = (await runAsJson([writeScenarioFile(tiny), '--trace'])) as RunReport & { trace: unknown[] }
+    const report = (await runAsJson([writeScenarioFile(tiny), '--trace'])) as SimJsonReport & { trace: unknown[] }
     expect(report.trace.at(0)).toMatchObject({ id: 0, at: 0, kind: 'start', node: 'n1' })
   })
 })
 
 test('prints readable text without --json', async () => {
-  expect(await simCommand([writeScenarioFile(tiny), '--trace'])).toBe(0)
+  expect(await runSimCommand([writeScenarioFile(tiny), '--trace'])).toBe(0)
   expect(out).toContain('   0.000 ms  S1 starts.\n')
   expect(out).toContain('\ntiny · Tiny\nraft, seed 3, 2,000 ms, ')
   expect(out).toMatch(/\n {2}✓ {2}one-leader-per-term {2,}It held/)
@@ -137,19 +137,19 @@ describe('a check that cannot read the data of a program', () => {
     [1, 'no lost write is expected', { expect: [{ measure: 'ackedLost', max: 0 }] }],
   ])('gives status %i if %s', async (status, _, overrides) => {
     const file = writeScenarioFile({ ...unreadable, ...overrides })
-    expect([await simCommand([file]), await simCommand([file, '--seeds', '2'])]).toEqual([status, status])
+    expect([await runSimCommand([file]), await runSimCommand([file, '--seeds', '2'])]).toEqual([status, status])
     expect(out).toMatch(/acked-writes-survive +On n\d at [\d.]+ ms, disk.notes\[x\] is a number/)
     expect(out).toMatch(/acked-writes-survive +held 0, broke 0, undecided 2/)
   })
 
   test('does not meet a limit on the share of violations', async () => {
     const rarely = { check, holds: false, over: { seeds: 2, share: [0, 0.1] } }
-    expect(await simCommand([writeScenarioFile({ ...unreadable, expect: [rarely] }), '--seeds', '2'])).toBe(3)
+    expect(await runSimCommand([writeScenarioFile({ ...unreadable, expect: [rarely] }), '--seeds', '2'])).toBe(3)
   })
 
   test('is named in the output of a search that finds nothing', async () => {
     const program = { v: 1, text: text.replace("holds('notes')", '') }
-    expect(await simCommand([writeScenarioFile({ ...unreadable, program }), '--find', '2'])).toBe(3)
+    expect(await runSimCommand([writeScenarioFile({ ...unreadable, program }), '--find', '2'])).toBe(3)
     expect(out).toContain('could not check “Acknowledged writes survive”. The program does not call holds()')
   })
 })
@@ -157,14 +157,14 @@ describe('a check that cannot read the data of a program', () => {
 describe('exit status', () => {
   test('is 1 if an expectation is not met', async () => {
     const file = writeScenarioFile({ ...tiny, expect: [{ measure: 'ok', min: 2 }] })
-    expect(await simCommand([file])).toBe(1)
+    expect(await runSimCommand([file])).toBe(1)
     expect(out).toContain('✗  ok: expected at least 2, came 1')
-    expect(await simCommand([file, '--seeds', '2'])).toBe(1)
+    expect(await runSimCommand([file, '--seeds', '2'])).toBe(1)
   })
 
   test('is 0 with --until, which disables expectations', async () => {
     expect(
-      await simCommand([writeScenarioFile({ ...tiny, expect: [{ measure: 'ok', min: 2 }] }), '--until', '900.5']),
+      await runSimCommand([writeScenarioFile({ ...tiny, expect: [{ measure: 'ok', min: 2 }] }), '--until', '900.5']),
     ).toBe(0)
   })
 })
@@ -180,21 +180,21 @@ describe('bad input gives one error with the found and expected value', () => {
     [['F2', '--colour'], "Unknown option '--colour'."],
     [['#Axyz12345'], 'The link'],
   ])('%j', async (args, expected) => {
-    expect(await getErrorMessage(simCommand(args))).toContain(expected)
+    expect(await getErrorMessage(runSimCommand(args))).toContain(expected)
     expect(out).toBe('')
   })
 
   test('suggests the closest id for an unknown scenario, or lists all ids', async () => {
-    expect(await getErrorMessage(simCommand(['F22']))).toMatch(
+    expect(await getErrorMessage(runSimCommand(['F22']))).toMatch(
       /^'F22' is no scenario, file or link\. Did you mean F2\?$/,
     )
-    expect(await getErrorMessage(simCommand(['E7']))).toMatch(/Did you mean E6\?$/)
-    expect(await getErrorMessage(simCommand(['cap']))).toMatch(/There are the scenarios A1, .*, L2$/)
+    expect(await getErrorMessage(runSimCommand(['E7']))).toMatch(/Did you mean E6\?$/)
+    expect(await getErrorMessage(runSimCommand(['cap']))).toMatch(/There are the scenarios A1, .*, L2$/)
   })
 
   test('reports the position of a JSON syntax error', async () => {
     const file = writeScenarioFile('{ "v": 1,\n  "id": }')
-    expect(await getErrorMessage(simCommand([file]))).toBe(
+    expect(await getErrorMessage(runSimCommand([file]))).toBe(
       `${file}, line 2, column 9: this is not JSON: found '}'; expected a value`,
     )
   })
@@ -205,7 +205,7 @@ describe('bad input gives one error with the found and expected value', () => {
     [{ ...tiny, script: [{ atMs: 5, do: 'crash', node: 'n9' }] }, 'script[0].node: found the unknown node "n9"'],
     [{ ...tiny, protocol: 'rafd' }, 'protocol: found "rafd"; expected one of'],
   ])('reports the invalid field of a scenario: %#', async (scenario, expected) => {
-    expect(await getErrorMessage(simCommand([writeScenarioFile(scenario)]))).toContain(expected)
+    expect(await getErrorMessage(runSimCommand([writeScenarioFile(scenario)]))).toContain(expected)
   })
 })
 
@@ -213,12 +213,12 @@ test('rejects unbounded runs unless --until is given', async () => {
   const flood = { ...tiny, workload: [{ every: 1, op: 'write', key: 'x', client: 'c1' }], expect: [] }
   const endless = writeScenarioFile({ ...flood, endMs: 1e12 })
   for (const args of [[endless], [endless, '--seeds', '2']]) {
-    expect(await getErrorMessage(simCommand(args))).toMatch(
+    expect(await getErrorMessage(runSimCommand(args))).toMatch(
       /^workload\[0\]: found 1000000000000 requests up to here; expected/,
     )
   }
-  expect(await simCommand([endless, '--until', '10001'])).toBe(0)
-  expect(await getErrorMessage(simCommand([writeScenarioFile({ ...tiny, endMs: 1e12 })]))).toMatch(
+  expect(await runSimCommand([endless, '--until', '10001'])).toBe(0)
+  expect(await getErrorMessage(runSimCommand([writeScenarioFile({ ...tiny, endMs: 1e12 })]))).toMatch(
     /^endMs: found 1000000000000, and more than 100000 steps until then/,
   )
 })
@@ -229,12 +229,12 @@ test('escapes terminal control characters from files and links', async () => {
     ...tiny,
     workload: [{ atMs: 800, client: 'c1', op: 'write', key: 'x', value: escapeSequence }],
   })
-  await simCommand([file, '--trace'])
-  await linkCommand(['encode', file])
-  await linkCommand(['decode', out.trim().split('\n').at(-1) ?? ''])
+  await runSimCommand([file, '--trace'])
+  await runShareLinkCommand(['encode', file])
+  await runShareLinkCommand(['decode', out.trim().split('\n').at(-1) ?? ''])
   expect(out).toContain('x\\u001b[2J')
   const title = 'Tiny\n  ✓  acked-writes-survive  It held \u202eto the end'
-  await simCommand([writeScenarioFile({ ...tiny, title })])
+  await runSimCommand([writeScenarioFile({ ...tiny, title })])
   expect(out).toContain('tiny · Tiny\\n  ✓  acked')
   for (const char of ['\u001b', '\u202e']) expect(out + err).not.toContain(char)
 })
@@ -242,7 +242,7 @@ test('escapes terminal control characters from files and links', async () => {
 describe('link', () => {
   const encodeLink = async (name: string): Promise<string> => {
     out = ''
-    await linkCommand(['encode', name])
+    await runShareLinkCommand(['encode', name])
     return out.trim()
   }
 
@@ -256,25 +256,25 @@ describe('link', () => {
   test('warns about a checksum mismatch, except for protocol version 1', async () => {
     const makeLink = (protocolVersion: number) =>
       encodeLinkFormatA({ base: { preset: 'F2' }, edits: {}, protocolVersion, checksum: 'AAAA' })
-    await simCommand([makeLink(2)])
+    await runSimCommand([makeLink(2)])
     expect(err).toMatch(/^This is not the run that was shared \(checksum AAAA, now \w{4}\)/)
     err = ''
-    await simCommand([makeLink(1)])
-    await linkCommand(['decode', makeLink(1)])
+    await runSimCommand([makeLink(1)])
+    await runShareLinkCommand(['decode', makeLink(1)])
     expect(err).toBe('F2\n')
   })
 
   test('round-trips a scenario file through encode and decode', async () => {
     const text = await encodeLink(writeScenarioFile(tiny))
     out = ''
-    await linkCommand(['decode', text])
+    await runShareLinkCommand(['decode', text])
     expect(JSON.parse(out)).toMatchObject(tiny)
     expect(await encodeLink(writeScenarioFile(out))).toBe(text)
   })
 
   test('rejects a scenario that exceeds the step budget', async () => {
     const endless = { ...tiny, endMs: 1e12 }
-    expect(await getErrorMessage(linkCommand(['encode', writeScenarioFile(endless)]))).toMatch(
+    expect(await getErrorMessage(runShareLinkCommand(['encode', writeScenarioFile(endless)]))).toMatch(
       /^endMs: found 1000000000000, and more than \d+ steps until then/,
     )
   })
@@ -282,30 +282,30 @@ describe('link', () => {
   test.each([[[]], [['encode']], [['turn', 'F2']], [['decode', 'F2']], [['encode', 'F2', 'F3']]])(
     'rejects %j',
     async (args) => {
-      expect(await getErrorMessage(linkCommand(args))).toMatch(/^Found '.*'; expected/)
+      expect(await getErrorMessage(runShareLinkCommand(args))).toMatch(/^Found '.*'; expected/)
     },
   )
 })
 
 describe('sim --find', () => {
   test('prints a runnable counterexample to stdout and its explanation to stderr', async () => {
-    expect(await simCommand([writeScenarioFile(tiny), '--without', 'majority-to-commit', '--find', '60'])).toBe(0)
+    expect(await runSimCommand([writeScenarioFile(tiny), '--without', 'majority-to-commit', '--find', '60'])).toBe(0)
     expect(err).toContain('With the rule on, the same story does not break it.')
     const found = writeScenarioFile(out)
     expect(await runAsJson([found])).toMatchObject({
       verdicts: expect.arrayContaining([expect.objectContaining({ holds: false })]),
     })
-    expect(await simCommand([found])).toBe(0)
-    expect(await simCommand([found, '--variant', 'fixed'])).toBe(0)
+    expect(await runSimCommand([found])).toBe(0)
+    expect(await runSimCommand([found, '--variant', 'fixed'])).toBe(0)
   })
 
   test('reports the number of runs if nothing is found', async () => {
-    expect(await simCommand([writeScenarioFile(tiny), '--find', '5'])).toBe(3)
+    expect(await runSimCommand([writeScenarioFile(tiny), '--find', '5'])).toBe(3)
     expect(out).toContain('5 runs, and nothing found')
   })
 
   test('suggests the closest id for an unknown rule', async () => {
-    await expect(simCommand(['F1', '--without', 'vote-durable', '--find', '5'])).rejects.toThrow(
+    await expect(runSimCommand(['F1', '--without', 'vote-durable', '--find', '5'])).rejects.toThrow(
       'Did you mean vote-is-durable?',
     )
   })

@@ -1,4 +1,4 @@
-import { runCli } from './command.ts'
-import { linkCommand } from './link-command.ts'
+import { runCli } from './args-and-output.ts'
+import { runShareLinkCommand } from './share-link-command.ts'
 
-await runCli(linkCommand)
+await runCli(runShareLinkCommand)

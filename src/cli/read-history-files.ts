@@ -1,22 +1,22 @@
 import { closeSync, openSync, readdirSync, readFileSync, readSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { inputLimits } from '../core/engine/input-limits.ts'
-import type { HistoryOptions } from '../core/history-formats/build-history.ts'
-import { HistoryError } from '../core/history-formats/error.ts'
+import type { HistoryImportOptions } from '../core/history-formats/build-history.ts'
+import { HistoryParseError } from '../core/history-formats/history-parse-error.ts'
 import { isJsonLines, readJsonHistoryLine } from '../core/history-formats/read-json.ts'
-import { readHistoryFiles, readHistories, type SkippedFile } from '../core/history-formats/read-history.ts'
+import { readHistoryFiles, readHistories, type SkippedHistoryFile } from '../core/history-formats/read-history.ts'
 import { importHistories, type ImportedHistory } from '../core/history-formats/raw-history.ts'
-import { splitSourceLines, getSourceLocation, type SourceText } from '../core/history-formats/source.ts'
-import { UsageError } from './command.ts'
+import { splitSourceLines, getSourceLocation, type SourceText } from '../core/history-formats/source-text.ts'
+import { CliUsageError } from './args-and-output.ts'
 
 const megabyte = 1_048_576
 const defaultLimits = { maxChars: inputLimits.logFileBytes, chunkBytes: megabyte }
 
-/** Reads files or a directory, skipping unreadable files if there are several. Throws `HistoryError` or `UsageError`. */
-export function readHistoryPaths(
+/** Reads files or a directory, skipping unreadable files if there are several. Throws `HistoryParseError` or `CliUsageError`. */
+export function readHistoriesFromPaths(
   paths: readonly string[],
-  hints: HistoryOptions,
-): { readonly histories: Iterable<ImportedHistory>; readonly skipped: readonly SkippedFile[] } {
+  hints: HistoryImportOptions,
+): { readonly histories: Iterable<ImportedHistory>; readonly skipped: readonly SkippedHistoryFile[] } {
   const [only = '', ...more] = paths
   if (more.length === 0 && !isDirectory(only)) return { histories: readHistoryFile(only, hints), skipped: [] }
   const names =
@@ -25,7 +25,7 @@ export function readHistoryPaths(
       : readdirSync(only)
           .sort()
           .map((name) => join(only, name))
-  const unreadable = names.flatMap((name): readonly SkippedFile[] => {
+  const unreadable = names.flatMap((name): readonly SkippedHistoryFile[] => {
     if (isDirectory(name)) return [{ name, why: `${name} is a directory`, isHistory: false }]
     const why = `${name} is too large to be checked with other files. Check it separately`
     return sizeOf(name) > defaultLimits.maxChars ? [{ name, why, isHistory: true }] : []
@@ -33,7 +33,7 @@ export function readHistoryPaths(
   const files = names
     .filter((name) => !unreadable.some((file) => file.name === name))
     .map((name) => ({ name, text: readFileSync(name, 'utf8') }))
-  if (files.length === 0) throw new UsageError(unreadable[0]?.why ?? `${only} is empty. Pass a history file.`)
+  if (files.length === 0) throw new CliUsageError(unreadable[0]?.why ?? `${only} is empty. Pass a history file.`)
   const { histories, skipped } = readHistoryFiles(files, hints)
   return { histories, skipped: [...skipped, ...unreadable] }
 }
@@ -42,14 +42,14 @@ const isDirectory = (name: string): boolean => statSync(name, { throwIfNoEntry: 
 
 function sizeOf(name: string): number {
   const stats = statSync(name, { throwIfNoEntry: false })
-  if (!stats || stats.isDirectory()) throw new UsageError(`'${name}' is no file; expected one with a history`)
+  if (!stats || stats.isDirectory()) throw new CliUsageError(`'${name}' is no file; expected one with a history`)
   return stats.size
 }
 
-/** Yields the histories in a file, line by line if it exceeds `maxChars`. Throws `HistoryError` or `UsageError`. */
+/** Yields the histories in a file, line by line if it exceeds `maxChars`. Throws `HistoryParseError` or `CliUsageError`. */
 export function* readHistoryFile(
   name: string,
-  hints: HistoryOptions,
+  hints: HistoryImportOptions,
   { maxChars, chunkBytes } = defaultLimits,
 ): Generator<ImportedHistory, void> {
   sizeOf(name)
@@ -91,8 +91,8 @@ function createChunkReader(file: number, maxChars: number, chunkBytes: number): 
   }
 }
 
-function tooLongError(source: SourceText, maxChars: number): HistoryError {
-  return new HistoryError(
+function tooLongError(source: SourceText, maxChars: number): HistoryParseError {
+  return new HistoryParseError(
     source.name,
     getSourceLocation(source, maxChars),
     'there is more than can be read at once',

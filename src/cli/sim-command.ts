@@ -1,44 +1,44 @@
 import { checkBatchExpectations, type ExpectationResult } from '../core/checkers/expectations.ts'
 import type { Verdict } from '../core/checkers/verdict.ts'
 import type { Protocol } from '../core/engine/protocol.ts'
-import type { Scenario } from '../core/engine/scenario.ts'
+import type { Scenario } from '../core/engine/scenario-schema.ts'
 import { writeEdnHistory } from '../core/history-formats/write-edn.ts'
 import { writeJsonHistory } from '../core/history-formats/write-json.ts'
 import { getFaultBands } from '../view-model/scene/fault-intervals.ts'
 import { formatShiVizLog } from '../view-model/scene/shiviz-export.ts'
-import { getOutcomeColumns, toRunOutcome } from '../runtime/batch/outcome.ts'
+import { getCheckAndMetricColumns, toBatchRunOutcome } from '../runtime/batch/run-outcome.ts'
 import { computeBatchTotals, type BatchTotals } from '../runtime/batch/totals.ts'
 import { Run } from '../runtime/run.ts'
 import {
-  runToEnd,
+  runScenarioHeadless,
   getExportedHistory,
-  getVariantCost,
-  type FinishedRun,
-  type VariantCost,
+  getFixTradeOffCost,
+  type HeadlessRunResult,
+  type FixTradeOffCost,
 } from '../runtime/verdicts.ts'
-import { faultSearchCommand, disableSafetyRules } from './fault-search-command.ts'
+import { runFaultSearchCommand, disableSafetyRules } from './fault-search-command.ts'
 import {
   printError,
-  parseEnumOption,
-  printLines,
-  printText,
+  parseCliEnumOption,
+  printEscapedLines,
+  printEscapedText,
   parseCliArgs,
-  UsageError,
-  parseIntegerOption,
+  CliUsageError,
+  parseCliIntegerOption,
   type ExitStatus,
-} from './command.ts'
-import { buildRunReport } from './sim-json-output.ts'
-import { openScenarioInput, type ScenarioInput } from './scenario-input.ts'
-import { joinCommand } from './sweep-shards.ts'
-import { isSweepRequested, sweepCommand, sweepOptions, sweepUsage } from './sweep-command.ts'
+} from './args-and-output.ts'
+import { buildSimJsonReport } from './sim-json-output.ts'
+import { loadScenarioArgument, type LoadedCliScenario } from './load-scenario-argument.ts'
+import { runJoinShardsCommand } from './sweep-shards.ts'
+import { isSweepRequested, runSweepCommand, sweepCliOptions, sweepHelpText } from './sweep-command.ts'
 import {
   formatExpectationResults,
-  formatRunReport,
+  formatSimTextReport,
   formatBatchTotals,
   formatTraceLines,
   formatUndecidedChecks,
 } from './sim-text-output.ts'
-import { headlessBudget, unlimitedBudget, type RunBudget } from '../core/engine/budget.ts'
+import { headlessRunBudget, unlimitedRunBudget, type RunBudget } from '../core/engine/run-budget.ts'
 
 const usage = `Plays a scenario to its end and says what became of it.
 
@@ -59,10 +59,11 @@ const usage = `Plays a scenario to its end and says what became of it.
 Exit status: 0 every expectation of the scenario is met (an edited run has none), 1 one is not, 2 bad input,
 3 an expected check is undecided, or a required check cannot read the data of a program; with --find: 0 found, 3 nothing found.
 
-${sweepUsage}`
+${sweepHelpText}`
 
 /** Returns the step budget, which an explicit `--until` lifts. Without one, a file or link might never finish. */
-const getBudget = ({ untilMs }: SimOptions): RunBudget => (untilMs === undefined ? headlessBudget : unlimitedBudget)
+const getBudget = ({ untilMs }: SimOptions): RunBudget =>
+  untilMs === undefined ? headlessRunBudget : unlimitedRunBudget
 
 /** The limit for `--seeds`, needed because all results stay in memory until the end. */
 const MAX_SEEDS = 10_000
@@ -77,8 +78,8 @@ interface SimOptions {
   readonly history?: HistoryFormat
 }
 
-export async function simCommand(args: readonly string[]): Promise<ExitStatus> {
-  if (args[0] === 'join') return joinCommand(args.slice(1))
+export async function runSimCommand(args: readonly string[]): Promise<ExitStatus> {
+  if (args[0] === 'join') return runJoinShardsCommand(args.slice(1))
   const { values, positionals } = parseSimArgs(args)
   if (values.help) {
     console.log(usage)
@@ -86,15 +87,17 @@ export async function simCommand(args: readonly string[]): Promise<ExitStatus> {
   }
   const [name, ...more] = positionals
   if (name === undefined || more.length > 0) {
-    throw new UsageError(`Found ${positionals.length} arguments; expected one scenario id, file or link.\n\n${usage}`)
+    throw new CliUsageError(
+      `Found ${positionals.length} arguments; expected one scenario id, file or link.\n\n${usage}`,
+    )
   }
   const options = toSimOptions(values)
   const input = applyOverrides(
-    disableSafetyRules(await openScenarioInput(name, values.variant), values.without ?? []),
+    disableSafetyRules(await loadScenarioArgument(name, values.variant), values.without ?? []),
     options,
   )
-  if (isSweepRequested(values)) return sweepCommand(input, values, options)
-  if (options.find !== undefined) return faultSearchCommand(input, options.find, options.json)
+  if (isSweepRequested(values)) return runSweepCommand(input, values, options)
+  if (options.find !== undefined) return runFaultSearchCommand(input, options.find, options.json)
   return options.seeds === undefined ? runSingle(input, options) : runBatch(input, options, options.seeds)
 }
 
@@ -109,36 +112,37 @@ const parseSimArgs = (args: readonly string[]) =>
     trace: { type: 'boolean', default: false },
     json: { type: 'boolean', default: false },
     history: { type: 'string' },
-    ...sweepOptions,
+    ...sweepCliOptions,
   })
 
 function toSimOptions(values: ReturnType<typeof parseSimArgs>['values']): SimOptions {
   const { seed, seeds, until, trace, json, history } = values
   if (seed !== undefined && seeds !== undefined)
-    throw new UsageError('--seeds: found with --seed; expected one of the two')
-  if (trace && seeds !== undefined) throw new UsageError('--trace: found with --seeds; expected it with one run only')
+    throw new CliUsageError('--seeds: found with --seed; expected one of the two')
+  if (trace && seeds !== undefined)
+    throw new CliUsageError('--trace: found with --seeds; expected it with one run only')
   if (history !== undefined && (trace || json || seeds !== undefined))
-    throw new UsageError('--history: found with --seeds, --trace or --json; expected it without them')
+    throw new CliUsageError('--history: found with --seeds, --trace or --json; expected it without them')
   if (values.find !== undefined && (trace || seeds !== undefined || history !== undefined))
-    throw new UsageError('--find: found with --seeds, --trace or --history; expected it without them')
+    throw new CliUsageError('--find: found with --seeds, --trace or --history; expected it without them')
   return {
-    ...(values.find !== undefined && { find: parseIntegerOption('find', values.find, 1, 10_000_000) }),
-    ...(seed !== undefined && { seed: parseIntegerOption('seed', seed, 0, Number.MAX_SAFE_INTEGER) }),
-    ...(seeds !== undefined && { seeds: parseIntegerOption('seeds', seeds, 1, MAX_SEEDS) }),
+    ...(values.find !== undefined && { find: parseCliIntegerOption('find', values.find, 1, 10_000_000) }),
+    ...(seed !== undefined && { seed: parseCliIntegerOption('seed', seed, 0, Number.MAX_SAFE_INTEGER) }),
+    ...(seeds !== undefined && { seeds: parseCliIntegerOption('seeds', seeds, 1, MAX_SEEDS) }),
     ...(until !== undefined && { untilMs: parseUntilMs(until) }),
     trace,
     json,
-    ...(history !== undefined && { history: parseEnumOption('history', history, HISTORY_FORMATS) }),
+    ...(history !== undefined && { history: parseCliEnumOption('history', history, HISTORY_FORMATS) }),
   }
 }
 
 function parseUntilMs(text: string): number {
   if (/^\d{1,12}(\.\d{1,3})?$/.test(text) && Number(text) > 0) return Number(text)
-  throw new UsageError(`--until: found '${text}'; expected more than 0 ms, with at most three decimals`)
+  throw new CliUsageError(`--until: found '${text}'; expected more than 0 ms, with at most three decimals`)
 }
 
 /** Applies `--seed` and `--until`. Either discards a link's checksum; a different end also disables expectations. */
-function applyOverrides(input: ScenarioInput, { seed, untilMs }: SimOptions): ScenarioInput {
+function applyOverrides(input: LoadedCliScenario, { seed, untilMs }: SimOptions): LoadedCliScenario {
   if (seed === undefined && untilMs === undefined) return input
   const { shared: _, ...rest } = input
   const change = (scenario: Scenario): Scenario => ({
@@ -154,38 +158,38 @@ function applyOverrides(input: ScenarioInput, { seed, untilMs }: SimOptions): Sc
   }
 }
 
-function runSingle(input: ScenarioInput, options: SimOptions): ExitStatus {
+function runSingle(input: LoadedCliScenario, options: SimOptions): ExitStatus {
   const { trace, json, history } = options
   const { scenario, protocol, variant } = input
-  const run = runToEnd(scenario, protocol, scenario.seed, getBudget(options))
+  const run = runScenarioHeadless(scenario, protocol, scenario.seed, getBudget(options))
   warnOnChecksumMismatch(input, run)
   const expectations = input.isEdited ? [] : run.expectationResults
   const status = getExitStatus(expectations, run.verdicts, scenario)
   if (history) {
-    printText(exportHistory(recordRun(scenario, protocol, run.plan.budget), history))
+    printEscapedText(exportHistory(recordRun(scenario, protocol, run.plan.budget), history))
     return status
   }
-  const report = buildRunReport(run, variant, computeCost(input, run, options))
+  const report = buildSimJsonReport(run, variant, computeCost(input, run, options))
   const events = trace ? recordRun(scenario, protocol, run.plan.budget).timeline.trace : undefined
   if (json) {
-    printText(JSON.stringify({ ...report, ...(events && { trace: events }) }, null, 2))
+    printEscapedText(JSON.stringify({ ...report, ...(events && { trace: events }) }, null, 2))
   } else {
-    printLines([
+    printEscapedLines([
       ...(events ? [...formatTraceLines(events, run.plan), ''] : []),
-      ...formatRunReport(run, report),
+      ...formatSimTextReport(run, report),
       ...formatExpectationResults(expectations),
     ])
   }
   return status
 }
 
-function runBatch({ scenario, protocol, isEdited }: ScenarioInput, options: SimOptions, runs: number): ExitStatus {
+function runBatch({ scenario, protocol, isEdited }: LoadedCliScenario, options: SimOptions, runs: number): ExitStatus {
   const { json } = options
   const { totals, expectations: all, undecided } = runSeeds(scenario, protocol, runs, getBudget(options))
   const expectations = isEdited ? [] : all
-  if (json) printText(JSON.stringify(totals, null, 2))
+  if (json) printEscapedText(JSON.stringify(totals, null, 2))
   else
-    printLines([
+    printEscapedLines([
       ...formatBatchTotals(totals),
       ...formatUndecidedChecks(undecided),
       ...formatExpectationResults(expectations),
@@ -195,14 +199,14 @@ function runBatch({ scenario, protocol, isEdited }: ScenarioInput, options: SimO
 
 /** Returns the cost of an unedited variant by comparing its metrics with a run of the base scenario. */
 function computeCost(
-  { origin, variant, protocol, isEdited }: ScenarioInput,
-  run: FinishedRun,
+  { origin, variant, protocol, isEdited }: LoadedCliScenario,
+  run: HeadlessRunResult,
   options: SimOptions,
-): VariantCost | undefined {
+): FixTradeOffCost | undefined {
   const chosen = origin.variants?.find(({ id }) => id === variant)
   if (chosen?.price === undefined || isEdited) return undefined
-  const { measures } = runToEnd(origin, protocol, origin.seed, getBudget(options))
-  return getVariantCost(chosen, protocol, measures, run.measures)
+  const { measures } = runScenarioHeadless(origin, protocol, origin.seed, getBudget(options))
+  return getFixTradeOffCost(chosen, protocol, measures, run.measures)
 }
 
 function recordRun(scenario: Scenario, protocol: Protocol, budget: RunBudget) {
@@ -212,7 +216,7 @@ function recordRun(scenario: Scenario, protocol: Protocol, budget: RunBudget) {
 }
 
 /** Warns if a shared link now replays differently than when it was created. */
-function warnOnChecksumMismatch({ shared, protocol }: ScenarioInput, run: FinishedRun): void {
+function warnOnChecksumMismatch({ shared, protocol }: LoadedCliScenario, run: HeadlessRunResult): void {
   if (!shared || shared.checksum === run.checksum) return
   const why =
     shared.protocolVersion === protocol.version
@@ -245,13 +249,13 @@ function runSeeds(
   readonly undecided: readonly Verdict[]
 } {
   const results = Array.from({ length: runs }, (_, i) => {
-    const run = runToEnd(scenario, protocol, scenario.seed + i, budget)
+    const run = runScenarioHeadless(scenario, protocol, scenario.seed + i, budget)
     const { verdicts, measures } = run
-    return { verdicts, measures, outcome: toRunOutcome(run) }
+    return { verdicts, measures, outcome: toBatchRunOutcome(run) }
   })
   return {
     totals: computeBatchTotals(
-      getOutcomeColumns(protocol, scenario),
+      getCheckAndMetricColumns(protocol, scenario),
       results.map(({ outcome }) => outcome),
     ),
     expectations: checkBatchExpectations(scenario.expect, results),

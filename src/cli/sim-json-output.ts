@@ -1,10 +1,14 @@
 import type { Verdict } from '../core/checkers/verdict.ts'
 import { microsToMs, type Protocol } from '../core/engine/protocol.ts'
-import type { OperationRecord, World } from '../core/engine/world.ts'
-import type { FinishedRun, VariantCost } from '../runtime/verdicts.ts'
+import type { OperationRecord, World } from '../core/engine/world-snapshot-types.ts'
+import type { HeadlessRunResult, FixTradeOffCost } from '../runtime/verdicts.ts'
 
 /** Builds the `sim --json` output for one run. Other programs read it, so its keys must not change. */
-export function buildRunReport(run: FinishedRun, variant: string | undefined, price: VariantCost | undefined) {
+export function buildSimJsonReport(
+  run: HeadlessRunResult,
+  variant: string | undefined,
+  price: FixTradeOffCost | undefined,
+) {
   const { plan, world } = run
   return {
     scenario: plan.scenario.id,
@@ -21,7 +25,7 @@ export function buildRunReport(run: FinishedRun, variant: string | undefined, pr
     ...(price && { price }),
   }
 }
-export type RunReport = ReturnType<typeof buildRunReport>
+export type SimJsonReport = ReturnType<typeof buildSimJsonReport>
 
 const summarizeNodes = ({ nodes }: World, protocol: Protocol) =>
   Object.fromEntries(

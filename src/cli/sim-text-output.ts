@@ -1,21 +1,21 @@
 import type { ExpectationResult } from '../core/checkers/expectations.ts'
 import type { Verdict } from '../core/checkers/verdict.ts'
-import type { Plan } from '../core/engine/plan.ts'
+import type { Plan } from '../core/engine/run-plan.ts'
 import type { TraceEvent } from '../core/engine/trace.ts'
-import { formatTime } from '../view-model/scene/display-names.ts'
-import { convertTimeUnits, narrateEvent } from '../view-model/scene/narrate.ts'
+import { formatTime } from '../view-model/scene/format-names-and-times.ts'
+import { convertTimesInText, narrateEvent } from '../view-model/scene/narrate-events.ts'
 import { formatDuration } from '../view-model/scene/format-duration.ts'
-import type { FinishedRun, VariantCost } from '../runtime/verdicts.ts'
-import type { RunReport } from './sim-json-output.ts'
+import type { HeadlessRunResult, FixTradeOffCost } from '../runtime/verdicts.ts'
+import type { SimJsonReport } from './sim-json-output.ts'
 import type { BatchTotals } from '../runtime/batch/totals.ts'
 import { formatNumber } from '../view-model/narration/format-metrics.ts'
-import { formatVerdictMark, formatCountWithNoun, formatTableSection } from './text-output.ts'
+import { formatVerdictMark, formatCountWithNoun, formatTableSection } from './text-formatting.ts'
 
 /** Formats the run's length in exact milliseconds, or in the protocol's own time unit if it has one. */
 const formatRunLength = ({ endsAt, protocol }: Plan): string =>
   protocol.timeUnit === undefined ? `${formatNumber(endsAt / 1000)} ms` : formatDuration(endsAt, protocol)
 
-export function formatRunReport(run: FinishedRun, report: RunReport): readonly string[] {
+export function formatSimTextReport(run: HeadlessRunResult, report: SimJsonReport): readonly string[] {
   const { scenario } = run.plan
   const { operations } = report
   const variant = report.variant === null ? '' : `, variant ${report.variant}`
@@ -24,7 +24,7 @@ export function formatRunReport(run: FinishedRun, report: RunReport): readonly s
     `${report.protocol}, seed ${report.seed}, ${formatRunLength(run.plan)}, ${formatCountWithNoun(report.events, 'event')}, checksum ${report.checksum}`,
     ...formatTableSection(
       'Verdicts',
-      run.verdicts.map(({ check, holds, why }) => [formatVerdictMark(holds), check, convertTimeUnits(why, run.plan)]),
+      run.verdicts.map(({ check, holds, why }) => [formatVerdictMark(holds), check, convertTimesInText(why, run.plan)]),
     ),
     ...formatTableSection('Measures', metricRows(report.measures)),
     ...formatTableSection('Operations', [
@@ -46,7 +46,7 @@ export function formatRunReport(run: FinishedRun, report: RunReport): readonly s
 const metricRows = (measures: Readonly<Record<string, number | null>>) =>
   Object.entries(measures).map(([name, value]) => [name, value === null ? '–' : formatNumber(value)])
 
-function formatCost(cost: VariantCost): string {
+function formatCost(cost: FixTradeOffCost): string {
   if ('words' in cost) return cost.words
   const [broken, fixed] = [cost.broken, cost.fixed].map((value) => (value === null ? '–' : formatNumber(value)))
   return `${cost.name}: ${broken} → ${fixed} ${cost.unit}`

@@ -1,4 +1,4 @@
-import { runCli } from './command.ts'
-import { simCommand } from './sim-command.ts'
+import { runCli } from './args-and-output.ts'
+import { runSimCommand } from './sim-command.ts'
 
-await runCli(simCommand)
+await runCli(runSimCommand)

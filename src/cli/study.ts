@@ -1,16 +1,23 @@
 import {
   getToleranceBounds,
-  isExpectedResult,
+  isStudyResultExpected,
   hasWideTolerance,
-  type StudyComparison,
-} from '../runtime/validation/compare.ts'
+  type PublishedValueComparison,
+} from '../runtime/validation/compare-with-published.ts'
 import { runStudy } from '../runtime/validation/run-study.ts'
 import { validationStudies } from '../runtime/validation/registry.ts'
-import type { Study } from '../runtime/validation/study.ts'
-import { loadProtocol } from '../content/protocol-registry.ts'
-import { isCensored, lowerBoundOf } from '../runtime/batch/sample.ts'
-import { parseEnumOption, printLines, runCli, parseCliArgs, parseIntegerOption, type ExitStatus } from './command.ts'
-import { formatVerdictMark, formatTableSection } from './text-output.ts'
+import type { PaperReproductionStudy } from '../runtime/validation/study-types.ts'
+import { loadProtocolById } from '../content/protocol-registry.ts'
+import { isCensored, censoredLowerBound } from '../runtime/batch/metric-sample.ts'
+import {
+  parseCliEnumOption,
+  printEscapedLines,
+  runCli,
+  parseCliArgs,
+  parseCliIntegerOption,
+  type ExitStatus,
+} from './args-and-output.ts'
+import { formatVerdictMark, formatTableSection } from './text-formatting.ts'
 
 const usage = `Plays a published result over its source's own points, and prints ours beside the source's numbers.
 
@@ -25,23 +32,27 @@ async function main(args: readonly string[]): Promise<ExitStatus> {
   const { values, positionals } = parseCliArgs(usage, args, { seeds: { type: 'string' } })
   if (values.help || positionals.length === 0) {
     const rows = [...validationStudies].map(([id, { title, source }]) => [id, `${title} (${source.year})`])
-    printLines([...usage.split('\n'), ...formatTableSection('Studies', rows)])
+    printEscapedLines([...usage.split('\n'), ...formatTableSection('Studies', rows)])
     return 0
   }
-  const seeds = values.seeds === undefined ? undefined : parseIntegerOption('seeds', values.seeds, 1, 1_000_000)
+  const seeds = values.seeds === undefined ? undefined : parseCliIntegerOption('seeds', values.seeds, 1, 1_000_000)
   const chosen = positionals.flatMap(
-    (id) => validationStudies.get(parseEnumOption('study', id, [...validationStudies.keys()])) ?? [],
+    (id) => validationStudies.get(parseCliEnumOption('study', id, [...validationStudies.keys()])) ?? [],
   )
   let allExpected = true
   for (const study of chosen) {
-    const comparisons = runStudy(study, await loadProtocol(study.scenario.protocol), seeds)
-    printLines(formatStudy(study, comparisons, seeds ?? study.seeds))
-    allExpected &&= comparisons.every(isExpectedResult)
+    const comparisons = runStudy(study, await loadProtocolById(study.scenario.protocol), seeds)
+    printEscapedLines(formatStudy(study, comparisons, seeds ?? study.seeds))
+    allExpected &&= comparisons.every(isStudyResultExpected)
   }
   return allExpected ? 0 : 1
 }
 
-const formatStudy = ({ title, source, calibration }: Study, comparisons: readonly StudyComparison[], seeds: number) => [
+const formatStudy = (
+  { title, source, calibration }: PaperReproductionStudy,
+  comparisons: readonly PublishedValueComparison[],
+  seeds: number,
+) => [
   `${title} · ${source.author} ${source.year}, ${source.where}`,
   ...(calibration === undefined ? [] : [`Calibration: ${calibration}`]),
   ...formatTableSection(`Runs of each point: ${seeds}`, [
@@ -53,11 +64,11 @@ const formatStudy = ({ title, source, calibration }: Study, comparisons: readonl
 
 const roundForDisplay = (value: number): number => Number(value.toPrecision(5))
 
-const formatComparison = ({ series, point, actual, isMatch, published }: StudyComparison) => [
+const formatComparison = ({ series, point, actual, isMatch, published }: PublishedValueComparison) => [
   formatVerdictMark(isMatch),
   series.title,
   point.label,
-  actual === null ? '–' : `${isCensored(actual) ? 'at least ' : ''}${roundForDisplay(lowerBoundOf(actual))}`,
+  actual === null ? '–' : `${isCensored(actual) ? 'at least ' : ''}${roundForDisplay(censoredLowerBound(actual))}`,
   `${published.value} ${series.unit}`,
   getToleranceBounds(published).map(roundForDisplay).join(' to '),
   published.discrepancy?.why ?? (hasWideTolerance(published) ? 'weak check' : ''),

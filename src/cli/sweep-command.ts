@@ -1,15 +1,21 @@
-import { createPlan } from '../core/engine/plan.ts'
+import { createRunPlan } from '../core/engine/run-plan.ts'
 import {
-  getParameterScale,
+  getSweepParameterScale,
   getDefaultSweepValues,
   type SweepParameter,
-  type ParameterValue,
-} from '../runtime/batch/parameters.ts'
-import { hasFixedDelays, withJitter } from '../runtime/batch/jitter.ts'
-import { getOutcomeColumns } from '../runtime/batch/outcome.ts'
-import { DEFAULT_SWEEP_STEPS, getRangeValues } from '../runtime/batch/sweep-values.ts'
-import { parseEnumOption, printLines, printText, UsageError, type ExitStatus } from './command.ts'
-import type { ScenarioInput } from './scenario-input.ts'
+  type SweepParameterValue,
+} from '../runtime/batch/sweep-parameters.ts'
+import { hasConstantNetworkDelay, withJitter } from '../runtime/batch/jitter.ts'
+import { getCheckAndMetricColumns } from '../runtime/batch/run-outcome.ts'
+import { DEFAULT_SWEEP_STEPS, getSweepRangeValues } from '../runtime/batch/sweep-values.ts'
+import {
+  parseCliEnumOption,
+  printEscapedLines,
+  printEscapedText,
+  CliUsageError,
+  type ExitStatus,
+} from './args-and-output.ts'
+import type { LoadedCliScenario } from './load-scenario-argument.ts'
 import {
   findSweepParameter,
   getCliSweepParameters,
@@ -19,11 +25,11 @@ import {
   type SweepJob,
   type SweepShard,
 } from './sweep-job.ts'
-import { serializeShard } from './sweep-shards.ts'
-import { formatParameterList, printSweep, parseMetricIds } from './sweep-report.ts'
-import { formatCountWithNoun } from './text-output.ts'
+import { serializeSweepShard } from './sweep-shards.ts'
+import { formatSweepParameterList, printSweepResults, parseMetricIds } from './sweep-report.ts'
+import { formatCountWithNoun } from './text-formatting.ts'
 
-export const sweepUsage = `Turn one dial, see the curve:
+export const sweepHelpText = `Turn one dial, see the curve:
 
   --dials        what can be turned in this scenario, and the usual values of each
   --sweep D      a dial at its usual values; D=10..200/5 at five from 10 to 200; D=10,20,50 at these. Twice: a curve for each value
@@ -32,7 +38,7 @@ export const sweepUsage = `Turn one dial, see the curve:
   --vary-delays  a delay that is fixed varies: 10 ms become 8 to 15 ms
   --shard I/N    only the Ith of N parts, as JSON for:  sim join part-*.json [--read ID] [--json]`
 
-export const sweepOptions = {
+export const sweepCliOptions = {
   dials: { type: 'boolean' },
   sweep: { type: 'string', multiple: true },
   read: { type: 'string', multiple: true },
@@ -56,43 +62,46 @@ interface RunOptions {
 
 const DEFAULT_SEEDS = 200
 
-/** Returns true if the flags request a sweep. Throws `UsageError` if sweep and single-run flags are mixed. */
+/** Returns true if the flags request a sweep. Throws `CliUsageError` if sweep and single-run flags are mixed. */
 export function isSweepRequested(flags: SweepFlags & Readonly<Record<string, unknown>>): boolean {
   const hasSweepFlag = flags.sweep !== undefined || flags.dials === true
-  const misplaced = (hasSweepFlag ? ['trace', 'history', 'find'] : Object.keys(sweepOptions)).find(
+  const misplaced = (hasSweepFlag ? ['trace', 'history', 'find'] : Object.keys(sweepCliOptions)).find(
     (option) => flags[option],
   )
   if (misplaced === undefined) return hasSweepFlag
-  throw new UsageError(
+  throw new CliUsageError(
     hasSweepFlag
       ? `--${misplaced}: found with --sweep or --dials; expected it without them`
       : `--${misplaced}: found without --sweep; expected it with one`,
   )
 }
 
-export function sweepCommand(
-  { scenario, protocol }: ScenarioInput,
+export function runSweepCommand(
+  { scenario, protocol }: LoadedCliScenario,
   flags: SweepFlags,
   { seeds = DEFAULT_SEEDS, untilMs, json }: RunOptions,
 ): ExitStatus {
-  const plan = createPlan(flags['vary-delays'] && hasFixedDelays(scenario) ? withJitter(scenario) : scenario, protocol)
+  const plan = createRunPlan(
+    flags['vary-delays'] && hasConstantNetworkDelay(scenario) ? withJitter(scenario) : scenario,
+    protocol,
+  )
   const known = getCliSweepParameters(plan)
   const { sweep: specs = [], read = [] } = flags
   if (flags.dials) {
-    printLines(formatParameterList(known, plan))
+    printEscapedLines(formatSweepParameterList(known, plan))
     return 0
   }
-  if (specs.length > 2) throw new UsageError(`--sweep: found ${specs.length} dials; expected one or two`)
+  if (specs.length > 2) throw new CliUsageError(`--sweep: found ${specs.length} dials; expected one or two`)
   const axes = specs.map((text) => parseSweepAxis(text, known))
   const job: SweepJob = { scenario: plan.scenario, dials: axes, seeds, isUnbounded: untilMs !== undefined }
-  const metrics = parseMetricIds(read, getOutcomeColumns(protocol, plan.scenario))
+  const metrics = parseMetricIds(read, getCheckAndMetricColumns(protocol, plan.scenario))
   const grid = buildSweepGrid(job, protocol)
   const shard = flags.shard === undefined ? undefined : parseShard(flags.shard, seeds, grid.points.length)
   if (shard && read.length > 0)
-    throw new UsageError('--read: found with --shard; expected it with join, as a part holds all there is to read')
+    throw new CliUsageError('--read: found with --shard; expected it with join, as a part holds all there is to read')
   const results = grid.points.map((point) => runSweepPoint(point, job, protocol, shard ?? { nth: 1, of: 1 }))
-  if (!shard) return printSweep({ job, ...grid, results }, metrics, json)
-  printText(serializeShard(job, protocol, shard, results))
+  if (!shard) return printSweepResults({ job, ...grid, results }, metrics, json)
+  printEscapedText(serializeSweepShard(job, protocol, shard, results))
   return 0
 }
 
@@ -109,22 +118,22 @@ const NUMBER = String.raw`-?\d{1,12}(?:\.\d{1,3})?`
 const RANGE = new RegExp(String.raw`^(${NUMBER})\.\.(${NUMBER})(?:/(\d+))?$`)
 const LIST = new RegExp(`^${NUMBER}(?:,${NUMBER})*$`)
 
-function parseSweepValues(text: string, parameter: SweepParameter): readonly ParameterValue[] {
-  const scale = getParameterScale(parameter)
+function parseSweepValues(text: string, parameter: SweepParameter): readonly SweepParameterValue[] {
+  const scale = getSweepParameterScale(parameter)
   if (!scale) {
     const all = getDefaultSweepValues(parameter)
     const chosen = new Set(
-      text.split(',').map((item) => parseEnumOption(`sweep ${parameter.id}`, item, all.map(String))),
+      text.split(',').map((item) => parseCliEnumOption(`sweep ${parameter.id}`, item, all.map(String))),
     )
     return all.filter((value) => chosen.has(String(value)))
   }
   const [, from, to, steps = DEFAULT_SWEEP_STEPS] = RANGE.exec(text) ?? []
   if (from !== undefined && Number(steps) >= 2 && Number(steps) <= sweepLimits.values) {
-    return getRangeValues({ from: Number(from), to: Number(to), steps: Number(steps) }, scale)
+    return getSweepRangeValues({ from: Number(from), to: Number(to), steps: Number(steps) }, scale)
   }
   const listed = LIST.test(text) ? [...new Set(text.split(',').map(Number))] : []
   if (listed.length > 0 && listed.length <= sweepLimits.values) return listed.toSorted((a, b) => a - b)
-  throw new UsageError(
+  throw new CliUsageError(
     `--sweep ${parameter.id}: found '${text}'; expected from..to/steps (10..200/5) or a list (10,20,50), of at most ${sweepLimits.values} numbers with at most three decimals`,
   )
 }
@@ -132,13 +141,13 @@ function parseSweepValues(text: string, parameter: SweepParameter): readonly Par
 function parseShard(text: string, seeds: number, points: number): SweepShard {
   const [nth = 0, of = 0] = /^\d+\/\d+$/.test(text) ? text.split('/').map(Number) : []
   if (nth < 1 || nth > of || of > seeds) {
-    throw new UsageError(
+    throw new CliUsageError(
       `--shard: found '${text}'; expected a part of so many, from 1/16 to 16/16 say, and no more parts than the ${formatCountWithNoun(seeds, 'seed')}`,
     )
   }
   const minShards = Math.ceil(seeds / Math.floor(sweepLimits.runsPerShard / points))
   if (of < minShards)
-    throw new UsageError(
+    throw new CliUsageError(
       `--shard: found '${text}'; expected ${minShards} parts or more, so that each has at most ${sweepLimits.runsPerShard} runs`,
     )
   return { nth, of }

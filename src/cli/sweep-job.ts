@@ -1,19 +1,24 @@
 import { inputLimits } from '../core/engine/input-limits.ts'
 import type { Protocol } from '../core/engine/protocol.ts'
-import { createPlan, type Plan } from '../core/engine/plan.ts'
-import type { Scenario } from '../core/engine/scenario.ts'
-import { getSweepParameters, type SweepParameter, type ParameterValue } from '../runtime/batch/parameters.ts'
-import { buildSweepCell, getAxisSettings, type SweepCell, type ParameterSetting } from '../runtime/batch/sweep-grid.ts'
-import { runWithSeed, type RunOutcome } from '../runtime/batch/outcome.ts'
-import { formatDidYouMean, UsageError } from './command.ts'
-import { headlessBudget, unlimitedBudget } from '../core/engine/budget.ts'
-import { formatCountWithNoun } from './text-output.ts'
+import { createRunPlan, type Plan } from '../core/engine/run-plan.ts'
+import type { Scenario } from '../core/engine/scenario-schema.ts'
+import { getSweepParameters, type SweepParameter, type SweepParameterValue } from '../runtime/batch/sweep-parameters.ts'
+import {
+  buildSweepCell,
+  getSweepAxisSettings,
+  type SweepCell,
+  type SweepParameterSetting,
+} from '../runtime/batch/sweep-grid.ts'
+import { runWithSeed, type BatchRunOutcome } from '../runtime/batch/run-outcome.ts'
+import { formatDidYouMean, CliUsageError } from './args-and-output.ts'
+import { headlessRunBudget, unlimitedRunBudget } from '../core/engine/run-budget.ts'
+import { formatCountWithNoun } from './text-formatting.ts'
 
 /** Everything that determines a sweep's results, as plain data. Stored in each shard file. */
 export interface SweepJob {
   readonly scenario: Scenario
   /** The swept parameters: the first is the x axis, and an optional second one gives one curve per value. */
-  readonly dials: readonly { readonly id: string; readonly values: readonly ParameterValue[] }[]
+  readonly dials: readonly { readonly id: string; readonly values: readonly SweepParameterValue[] }[]
   /** The number of runs per point, using consecutive seeds from the scenario's seed. */
   readonly seeds: number
   /** True if the user set the end time, which lifts the step budget. */
@@ -27,13 +32,13 @@ export interface SweepShard {
 }
 
 export interface SweepGridPoint {
-  readonly settings: readonly ParameterSetting[]
+  readonly settings: readonly SweepParameterSetting[]
   readonly cell: SweepCell
 }
 
 /** The runs of one point, sorted by seed, up to the first run that threw an error. */
 export interface SweepPointResult {
-  readonly outcomes: readonly RunOutcome[]
+  readonly outcomes: readonly BatchRunOutcome[]
   readonly failure?: { readonly seed: number; readonly why: string } | undefined
 }
 
@@ -43,36 +48,36 @@ export const sweepLimits = { values: 100, points: 400, runs: 1_000_000, runsPerS
 export const getCliSweepParameters = (plan: Plan): readonly SweepParameter[] =>
   getSweepParameters(plan, inputLimits.headlessNodes)
 
-/** Finds a parameter by id. Throws a `UsageError` that lists the valid ids. */
+/** Finds a parameter by id. Throws a `CliUsageError` that lists the valid ids. */
 export function findSweepParameter(id: string, parameters: readonly SweepParameter[]): SweepParameter {
   const match = parameters.find((parameter) => parameter.id === id)
   if (match) return match
   const ids = parameters.map((parameter) => parameter.id)
-  throw new UsageError(`--sweep: found '${id}'; expected one of ${ids.join(', ')}${formatDidYouMean(id, ids)}`)
+  throw new CliUsageError(`--sweep: found '${id}'; expected one of ${ids.join(', ')}${formatDidYouMean(id, ids)}`)
 }
 
-/** Builds the sweep's points, curve by curve. Throws `UsageError` if the parameters conflict or the grid is too large. */
+/** Builds the sweep's points, curve by curve. Throws `CliUsageError` if the parameters conflict or the grid is too large. */
 export function buildSweepGrid(
   { scenario, dials, seeds }: SweepJob,
   protocol: Protocol,
 ): { readonly plan: Plan; readonly points: readonly SweepGridPoint[] } {
-  const plan = createPlan(scenario, protocol)
+  const plan = createRunPlan(scenario, protocol)
   const known = getCliSweepParameters(plan)
   const [first, second] = dials.map(({ id, values }) => ({ parameter: findSweepParameter(id, known), values }))
   if (second && second.parameter.conflictKey === first?.parameter.conflictKey) {
-    throw new UsageError(
+    throw new CliUsageError(
       `--sweep: found ${first.parameter.id} and ${second.parameter.id}; expected two dials that do not set the same`,
     )
   }
   const count = dials.reduce((product, { values }) => product * values.length, 1)
   if (count > sweepLimits.points || count * seeds > sweepLimits.runs) {
-    throw new UsageError(
+    throw new CliUsageError(
       `--sweep: found ${formatCountWithNoun(count, 'point')} of ${formatCountWithNoun(seeds, 'run')}; expected at most ${sweepLimits.points} points, and ${sweepLimits.runs} runs in all`,
     )
   }
-  const curves = second ? getAxisSettings(second).map((setting) => [setting]) : [[]]
+  const curves = second ? getSweepAxisSettings(second).map((setting) => [setting]) : [[]]
   const combinations = curves.flatMap((curve) =>
-    (first ? getAxisSettings(first) : []).map((setting) => [setting, ...curve]),
+    (first ? getSweepAxisSettings(first) : []).map((setting) => [setting, ...curve]),
   )
   return {
     plan,
@@ -89,11 +94,13 @@ export function runSweepPoint(
   protocol: Protocol,
   shard: SweepShard,
 ): SweepPointResult {
-  const outcomes: RunOutcome[] = []
+  const outcomes: BatchRunOutcome[] = []
   if (!('scenario' in cell)) return { outcomes }
   for (const seed of getShardSeeds(job, shard)) {
     try {
-      outcomes.push(runWithSeed(seed, cell.scenario, protocol, job.isUnbounded ? unlimitedBudget : headlessBudget))
+      outcomes.push(
+        runWithSeed(seed, cell.scenario, protocol, job.isUnbounded ? unlimitedRunBudget : headlessRunBudget),
+      )
     } catch (error) {
       if (!(error instanceof Error)) throw error
       return { outcomes, failure: { seed, why: error.message } }

@@ -1,22 +1,26 @@
-import type { Plan } from '../core/engine/plan.ts'
-import { getDefaultSweepValues, type SweepParameter } from '../runtime/batch/parameters.ts'
-import { getOutcomeColumns, type OutcomeColumns, type RunOutcome } from '../runtime/batch/outcome.ts'
-import { getBatchMetricId, getAvailableMetrics, getDefaultMetric } from '../runtime/batch/metrics.ts'
-import { findRunAtPercentile, buildSample, type BatchMetric } from '../runtime/batch/sample.ts'
-import { summarizeSample } from '../runtime/batch/summary.ts'
+import type { Plan } from '../core/engine/run-plan.ts'
+import { getDefaultSweepValues, type SweepParameter } from '../runtime/batch/sweep-parameters.ts'
+import {
+  getCheckAndMetricColumns,
+  type BatchCheckAndMetricColumns,
+  type BatchRunOutcome,
+} from '../runtime/batch/run-outcome.ts'
+import { getBatchMetricId, getPlottableMetricIds, getDefaultPlotMetric } from '../runtime/batch/plottable-metrics.ts'
+import { findRunAtPercentile, buildMetricSample, type BatchMetric } from '../runtime/batch/metric-sample.ts'
+import { summarizeSample } from '../runtime/batch/sample-summary-stats.ts'
 import { countVerdicts } from '../runtime/batch/totals.ts'
 import {
-  formatCensored,
-  getParameterName,
-  getParameterNotes,
+  formatCensoredNumber,
+  getSweepParameterName,
+  getSweepParameterNotes,
   describeParameterSetting,
-  formatParameterValue,
+  formatSweepParameterValue,
   formatCurrentParameterValue,
-} from '../view-model/narration/parameter-labels.ts'
+} from '../view-model/narration/sweep-parameter-labels.ts'
 import { getMetricLabel } from '../view-model/narration/format-metrics.ts'
-import { parseEnumOption, printLines, printText, type ExitStatus } from './command.ts'
+import { parseCliEnumOption, printEscapedLines, printEscapedText, type ExitStatus } from './args-and-output.ts'
 import type { SweepGridPoint, SweepJob, SweepPointResult } from './sweep-job.ts'
-import { formatCountWithNoun, formatTableSection } from './text-output.ts'
+import { formatCountWithNoun, formatTableSection } from './text-formatting.ts'
 
 /** Prints sweep results as tables or JSON. The output is the same whether or not the sweep was sharded. */
 
@@ -30,49 +34,52 @@ interface CompletedSweep {
 
 /** A sweep point's results. If any run fails, all are discarded, because the remaining ones would be biased. */
 interface PointRow extends Pick<SweepGridPoint, 'settings'> {
-  readonly outcomes: readonly RunOutcome[]
+  readonly outcomes: readonly BatchRunOutcome[]
   /** The reason why the point could not be run, if any. */
   readonly whyNot: string | undefined
 }
 
-/** Resolves `--read` ids to metrics or checks. Throws `UsageError` for an unknown id. */
-export function parseMetricIds(ids: readonly string[], { checks, measures }: OutcomeColumns): readonly BatchMetric[] {
+/** Resolves `--read` ids to metrics or checks. Throws `CliUsageError` for an unknown id. */
+export function parseMetricIds(
+  ids: readonly string[],
+  { checks, measures }: BatchCheckAndMetricColumns,
+): readonly BatchMetric[] {
   const known = [...measures, ...checks].map(({ id }) => id)
   return ids.map((input) => {
-    const id = parseEnumOption('read', input, known)
+    const id = parseCliEnumOption('read', input, known)
     return measures.some((column) => column.id === id) ? { measure: id } : { check: id }
   })
 }
 
 /** Prints the results and returns the exit status. `selected` is empty if `--read` was not given. */
-export function printSweep(sweep: CompletedSweep, selected: readonly BatchMetric[], json: boolean): ExitStatus {
+export function printSweepResults(sweep: CompletedSweep, selected: readonly BatchMetric[], json: boolean): ExitStatus {
   const rows = sweep.points.map(({ settings, cell }, index): PointRow => {
     const { outcomes = [], failure } = sweep.results[index] ?? {}
     const whyNot = 'error' in cell ? cell.error : failure && `seed ${failure.seed}: ${failure.why}`
     return { settings, outcomes: whyNot === undefined ? outcomes : [], whyNot }
   })
-  if (json) printText(JSON.stringify(buildJsonReport(sweep, rows, selected), null, 2))
-  else printLines(formatTextReport(sweep, rows, selected))
+  if (json) printEscapedText(JSON.stringify(buildJsonReport(sweep, rows, selected), null, 2))
+  else printEscapedLines(formatTextReport(sweep, rows, selected))
   return rows.every(({ whyNot }) => whyNot === undefined) ? 0 : 3
 }
 
 /** Summarizes a metric and adds the seeds of the minimum, median and maximum runs. */
-function summarizeMetric(outcomes: readonly RunOutcome[], measure: string, columns: OutcomeColumns) {
-  const sample = buildSample(outcomes, { measure }, columns)
+function summarizeMetric(outcomes: readonly BatchRunOutcome[], measure: string, columns: BatchCheckAndMetricColumns) {
+  const sample = buildMetricSample(outcomes, { measure }, columns)
   const summary = summarizeSample(sample)
   const [min, median, max] = [0, 50, 100].map((percent) => findRunAtPercentile(sample, percent)?.seed)
   return summary && { ...summary, seeds: { min, median, max } }
 }
 
-function summarizeCheck(outcomes: readonly RunOutcome[], check: string, columns: OutcomeColumns) {
+function summarizeCheck(outcomes: readonly BatchRunOutcome[], check: string, columns: BatchCheckAndMetricColumns) {
   const index = columns.checks.findIndex(({ id }) => id === check)
-  const worst = findRunAtPercentile(buildSample(outcomes, { check }, columns), 100)
+  const worst = findRunAtPercentile(buildMetricSample(outcomes, { check }, columns), 100)
   return { ...countVerdicts(outcomes, index + 1)[index], firstBroken: worst?.amount === 1 ? worst.seed : null }
 }
 
 /** Builds the `--json` output, whose keys must not change. Censored values are written as `{ atLeast }`. */
 function buildJsonReport({ job, plan }: CompletedSweep, rows: readonly PointRow[], selected: readonly BatchMetric[]) {
-  const columns = getOutcomeColumns(plan.protocol, plan.scenario)
+  const columns = getCheckAndMetricColumns(plan.protocol, plan.scenario)
   const byId = <T>(all: readonly { readonly id: string }[], summarize: (id: string) => T) =>
     Object.fromEntries(
       all
@@ -102,14 +109,14 @@ function formatTextReport(
   rows: readonly PointRow[],
   selected: readonly BatchMetric[],
 ): readonly string[] {
-  const columns = getOutcomeColumns(plan.protocol, plan.scenario)
+  const columns = getCheckAndMetricColumns(plan.protocol, plan.scenario)
   const { id, title, seed } = job.scenario
   const parameters = rows[0]?.settings.map(({ parameter }) => parameter) ?? []
-  const available = getAvailableMetrics(
+  const available = getPlottableMetricIds(
     rows.flatMap(({ outcomes }) => outcomes),
     columns,
   )
-  const defaultId = getDefaultMetric(available, job.scenario)
+  const defaultId = getDefaultPlotMetric(available, job.scenario)
   const metrics = selected.length > 0 ? selected : defaultId === undefined ? [] : [{ measure: defaultId }]
   const others = [...available.varying, ...available.violated].filter(
     (metricId) => !metrics.map(getBatchMetricId).includes(metricId),
@@ -119,7 +126,9 @@ function formatTextReport(
     `${id} · ${title}`,
     `${plan.protocol.id}, ${formatCountWithNoun(rows.length, 'point')} of ${formatCountWithNoun(job.seeds, 'run')} each, from seed ${seed} on`,
     ...parameters.map((parameter) =>
-      [`${parameter.id}: ${getParameterName(parameter, plan)}.`, ...getParameterNotes(parameter, plan)].join(' '),
+      [`${parameter.id}: ${getSweepParameterName(parameter, plan)}.`, ...getSweepParameterNotes(parameter, plan)].join(
+        ' ',
+      ),
     ),
     ...tables,
     ...(tables.some((line) => line.includes('≥'))
@@ -143,18 +152,18 @@ function formatMetricTable(
   metric: BatchMetric,
   rows: readonly PointRow[],
   parameters: readonly SweepParameter[],
-  columns: OutcomeColumns,
+  columns: BatchCheckAndMetricColumns,
 ): readonly string[] {
   const table = (
     title: string,
     headers: readonly string[],
-    getCells: (outcomes: readonly RunOutcome[]) => readonly (string | number | null | undefined)[],
+    getCells: (outcomes: readonly BatchRunOutcome[]) => readonly (string | number | null | undefined)[],
   ) =>
     formatTableSection(title, [
       [...parameters.map(({ id }) => id), ...headers],
       ...rows.map(({ settings, outcomes, whyNot }) => {
         const cells = whyNot === undefined ? getCells(outcomes) : []
-        return [...settings.map(formatParameterValue), ...headers.map((_, i) => String(cells[i] ?? '–'))]
+        return [...settings.map(formatSweepParameterValue), ...headers.map((_, i) => String(cells[i] ?? '–'))]
       }),
     ])
   if ('check' in metric) {
@@ -169,7 +178,7 @@ function formatMetricTable(
     if (!summary) return [...STATISTICS.map(() => null), 0, outcomes.length]
     const { notYet, silent, seeds } = summary
     return [
-      ...STATISTICS.map((statistic) => formatCensored(summary[statistic])),
+      ...STATISTICS.map((statistic) => formatCensoredNumber(summary[statistic])),
       notYet,
       silent,
       Object.values(seeds).join(', '),
@@ -177,13 +186,13 @@ function formatMetricTable(
   })
 }
 
-export const formatParameterList = (parameters: readonly SweepParameter[], plan: Plan): readonly string[] => [
+export const formatSweepParameterList = (parameters: readonly SweepParameter[], plan: Plan): readonly string[] => [
   `${plan.scenario.id} · ${plan.scenario.title}`,
   ...formatTableSection('Dials', [
     ['', '', 'now', 'usual values'],
     ...parameters.map((parameter) => [
       parameter.id,
-      getParameterName(parameter, plan),
+      getSweepParameterName(parameter, plan),
       formatCurrentParameterValue(parameter),
       getDefaultSweepValues(parameter).join(','),
     ]),

@@ -1,7 +1,7 @@
 import * as v from 'valibot'
 import { inputLimits } from '../core/engine/input-limits.ts'
 import type { Protocol } from '../core/engine/protocol.ts'
-import { isRecord, ScenarioError } from '../core/engine/errors.ts'
+import { isRecord, ScenarioError } from '../core/engine/scenario-errors.ts'
 import { parseWithSchema, parseScenario } from '../core/engine/parse-scenario.ts'
 import {
   objectSchema,
@@ -12,17 +12,17 @@ import {
   textSchema,
   boundedTextSchema,
   integerRangeSchema,
-} from '../core/engine/schema.ts'
+} from '../core/engine/schema-primitives.ts'
 import { loadProtocolFor } from '../content/protocol-registry.ts'
 import {
   VERDICT_VIOLATED,
   VERDICT_HELD,
-  mergeOutcomes,
-  getOutcomeColumns,
+  mergeOutcomesBySeed,
+  getCheckAndMetricColumns,
   VERDICT_UNDECIDED,
-} from '../runtime/batch/outcome.ts'
-import { parseCliArgs, UsageError, type ExitStatus } from './command.ts'
-import { readJsonFile } from './scenario-input.ts'
+} from '../runtime/batch/run-outcome.ts'
+import { parseCliArgs, CliUsageError, type ExitStatus } from './args-and-output.ts'
+import { readJsonFile } from './load-scenario-argument.ts'
 import {
   buildSweepGrid,
   sweepLimits,
@@ -32,7 +32,7 @@ import {
   type SweepPointResult,
   type SweepShard,
 } from './sweep-job.ts'
-import { printSweep, parseMetricIds } from './sweep-report.ts'
+import { printSweepResults, parseMetricIds } from './sweep-report.ts'
 
 /** Writes and reads sweep shard files, and implements `sim join`, which merges them. */
 
@@ -44,11 +44,11 @@ const FORMAT = 'faultline sweep part 1'
 
 /** Identifies the protocol version and column order. Outcomes are positional, so shards must match on both. */
 function getColumnSignature(protocol: Protocol): readonly string[] {
-  const { checks, measures } = getOutcomeColumns(protocol)
+  const { checks, measures } = getCheckAndMetricColumns(protocol)
   return [`${protocol.id} ${protocol.version}`, ...[...checks, ...measures].map(({ id }) => id)]
 }
 
-export const serializeShard = (
+export const serializeSweepShard = (
   job: SweepJob,
   protocol: Protocol,
   shard: SweepShard,
@@ -92,7 +92,7 @@ interface ShardFile extends v.InferOutput<typeof headerSchema> {
   readonly results: readonly SweepPointResult[]
 }
 
-export async function joinCommand(args: readonly string[]): Promise<ExitStatus> {
+export async function runJoinShardsCommand(args: readonly string[]): Promise<ExitStatus> {
   const options = {
     json: { type: 'boolean', default: false },
     read: { type: 'string', multiple: true },
@@ -104,21 +104,21 @@ export async function joinCommand(args: readonly string[]): Promise<ExitStatus> 
   }
   const shards = positionals.map(readShardFile)
   const [first] = shards
-  if (!first) throw new UsageError(`Found no file; expected all parts of a sweep.\n\n${usage}`)
+  if (!first) throw new CliUsageError(`Found no file; expected all parts of a sweep.\n\n${usage}`)
   assertAllShardsPresent(shards, first)
   const job = { ...first.job, scenario: withFileName(first.name, () => parseScenario(first.job.scenario)) }
   const protocol = await loadProtocolFor(job.scenario)
   if (String(first.program) !== String(getColumnSignature(protocol))) {
-    throw new UsageError(
+    throw new CliUsageError(
       `'${first.name}' was played by another version of Faultline; join the parts with that one, or play them again.`,
     )
   }
   const grid = buildSweepGrid(job, protocol)
   for (const file of shards) assertShardComplete(file, job, grid.points)
   const results = grid.points.map((_, index) => mergePointResults(shards.flatMap((file) => file.results[index] ?? [])))
-  return printSweep(
+  return printSweepResults(
     { job, ...grid, results },
-    parseMetricIds(values.read ?? [], getOutcomeColumns(protocol, job.scenario)),
+    parseMetricIds(values.read ?? [], getCheckAndMetricColumns(protocol, job.scenario)),
     values.json,
   )
 }
@@ -126,7 +126,7 @@ export async function joinCommand(args: readonly string[]): Promise<ExitStatus> 
 function readShardFile(name: string): ShardFile {
   const json = readJsonFile(name, 'a part of a sweep', inputLimits.logFileBytes)
   if (!isRecord(json) || json['format'] !== FORMAT || !Array.isArray(json['played'])) {
-    throw new UsageError(`'${name}' is no part of a sweep; expected what sim --sweep … --shard I/N prints.`)
+    throw new CliUsageError(`'${name}' is no part of a sweep; expected what sim --sweep … --shard I/N prints.`)
   }
   const { played, ...header } = json
   return withFileName(name, () => ({
@@ -147,7 +147,7 @@ function withFileName<T>(name: string, attempt: () => T): T {
 
 const MAX_LISTED_SHARDS = 10
 
-/** Throws `UsageError` if a shard belongs to another sweep, is duplicated, or is missing. */
+/** Throws `CliUsageError` if a shard belongs to another sweep, is duplicated, or is missing. */
 function assertAllShardsPresent(shards: readonly ShardFile[], first: ShardFile): void {
   const getSweepKey = ({ job, program, shard }: ShardFile) => JSON.stringify([job, program, shard.of])
   const [sweep, { of }] = [getSweepKey(first), first.shard]
@@ -158,23 +158,23 @@ function assertAllShardsPresent(shards: readonly ShardFile[], first: ShardFile):
       shard: { nth },
     } = file
     if (getSweepKey(file) !== sweep) {
-      throw new UsageError(
+      throw new CliUsageError(
         `'${name}' is a part of another sweep than '${first.name}'; expected parts that differ only in the I of --shard I/N.`,
       )
     }
     const duplicate = names.get(nth)
     if (duplicate !== undefined)
-      throw new UsageError(`'${duplicate}' and '${name}' are both part ${nth}/${of}; expected each part once.`)
+      throw new CliUsageError(`'${duplicate}' and '${name}' are both part ${nth}/${of}; expected each part once.`)
     names.set(nth, name)
   }
   const missing = Array.from({ length: of }, (_, i) => i + 1).filter((nth) => !names.has(nth))
   if (missing.length === 0) return
   const listed = missing.slice(0, MAX_LISTED_SHARDS).map((nth) => `${nth}/${of}`)
   const more = missing.length > MAX_LISTED_SHARDS ? ` and ${missing.length - MAX_LISTED_SHARDS} more` : ''
-  throw new UsageError(`Found ${names.size} of ${of} parts; expected ${listed.join(', ')}${more} as well.`)
+  throw new CliUsageError(`Found ${names.size} of ${of} parts; expected ${listed.join(', ')}${more} as well.`)
 }
 
-/** Throws `UsageError` unless the shard contains exactly the seeds assigned to it. */
+/** Throws `CliUsageError` unless the shard contains exactly the seeds assigned to it. */
 function assertShardComplete(
   { name, shard, results }: ShardFile,
   job: SweepJob,
@@ -190,11 +190,11 @@ function assertShardComplete(
     )
   }
   if (results.length === points.length && points.every(isComplete)) return
-  throw new UsageError(`'${name}' has other runs than those of part ${shard.nth}/${shard.of}; play that part again.`)
+  throw new CliUsageError(`'${name}' has other runs than those of part ${shard.nth}/${shard.of}; play that part again.`)
 }
 
 /** Merges a point's results from all shards. Keeps the failure with the lowest seed, as an unsharded sweep would. */
 const mergePointResults = (shards: readonly SweepPointResult[]): SweepPointResult => ({
-  outcomes: shards.map(({ outcomes }) => outcomes).reduce(mergeOutcomes, []),
+  outcomes: shards.map(({ outcomes }) => outcomes).reduce(mergeOutcomesBySeed, []),
   failure: shards.flatMap(({ failure }) => failure ?? []).toSorted((a, b) => a.seed - b.seed)[0],
 })

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test, vi } from 'vitest'
-import { simCommand } from './sim-command.ts'
+import { runSimCommand } from './sim-command.ts'
 import { createTempFolder } from '../testing/cli-helpers.ts'
 
 const folder = createTempFolder()
@@ -9,7 +9,7 @@ const folder = createTempFolder()
 async function runSim(...args: readonly string[]): Promise<{ readonly status: number; readonly text: string }> {
   const log = vi.spyOn(console, 'log').mockImplementation(() => undefined)
   try {
-    return { status: await simCommand(args), text: log.mock.calls.join('\n') }
+    return { status: await runSimCommand(args), text: log.mock.calls.join('\n') }
   } finally {
     log.mockRestore()
   }
@@ -66,21 +66,21 @@ describe('sweep shards', () => {
     const editShard = (name: string, from: string, to: string) =>
       writeTempFile(name, readFileSync(shard2, 'utf8').replace(from, to))
     const foreign = await writeShard('2/3', 'foreign.json', '--vary-delays')
-    await expect(simCommand(['join', shard2])).rejects.toThrow('Found 1 of 3 parts; expected 1/3, 3/3 as well.')
-    await expect(simCommand(['join', shard1, shard2, shard2, shard3])).rejects.toThrow(
+    await expect(runSimCommand(['join', shard2])).rejects.toThrow('Found 1 of 3 parts; expected 1/3, 3/3 as well.')
+    await expect(runSimCommand(['join', shard1, shard2, shard2, shard3])).rejects.toThrow(
       'are both part 2/3; expected each part once.',
     )
-    await expect(simCommand(['join', shard1, foreign, shard3])).rejects.toThrow(
+    await expect(runSimCommand(['join', shard1, foreign, shard3])).rejects.toThrow(
       "foreign.json' is a part of another sweep than",
     )
-    await expect(simCommand(['join', shard1, editShard('old.json', '"raft ', '"raft 0'), shard3])).rejects.toThrow(
+    await expect(runSimCommand(['join', shard1, editShard('old.json', '"raft ', '"raft 0'), shard3])).rejects.toThrow(
       'another sweep',
     )
-    await expect(simCommand(['join', shard1, editShard('odd.json', '"seed":4', '"seed":5'), shard3])).rejects.toThrow(
-      'has other runs than those of part 2/3',
-    )
-    await expect(simCommand(['join', writeTempFile('other.json', '{}')])).rejects.toThrow('is no part of a sweep')
-    await expect(simCommand(['join', writeTempFile('empty.json', '')])).rejects.toThrow('empty.json')
+    await expect(
+      runSimCommand(['join', shard1, editShard('odd.json', '"seed":4', '"seed":5'), shard3]),
+    ).rejects.toThrow('has other runs than those of part 2/3')
+    await expect(runSimCommand(['join', writeTempFile('other.json', '{}')])).rejects.toThrow('is no part of a sweep')
+    await expect(runSimCommand(['join', writeTempFile('empty.json', '')])).rejects.toThrow('empty.json')
   })
 })
 
@@ -93,5 +93,5 @@ test.each([
   ['--shard 1/2', /^--shard: found without --sweep/],
   ['--sweep nodes --trace', /^--trace: found with --sweep/],
 ])('rejects F1 %s', async (flags, error) => {
-  await expect(simCommand(['F1', ...flags.split(' ')])).rejects.toThrow(error)
+  await expect(runSimCommand(['F1', ...flags.split(' ')])).rejects.toThrow(error)
 })

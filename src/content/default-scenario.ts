@@ -1,5 +1,5 @@
 import type { Protocol } from '../core/engine/protocol.ts'
-import type { Scenario } from '../core/engine/scenario.ts'
+import type { Scenario } from '../core/engine/scenario-schema.ts'
 
 /** Loads the start page's scenario without the scenario registry, which is too large for the first paint. */
 

@@ -1,30 +1,30 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../core/engine/interventions.ts'
-import type { Scenario } from '../core/engine/scenario.ts'
-import { evaluateAttempt } from '../runtime/exercise-grading/attempt.ts'
+import type { Scenario } from '../core/engine/scenario-schema.ts'
+import { evaluateGoalAttempt } from '../runtime/exercise-grading/attempt.ts'
 import { Run } from '../runtime/run.ts'
-import { runToEnd } from '../runtime/verdicts.ts'
-import { summarizeOutcomes } from '../view-model/narration/compare/outcomes.ts'
-import { getOperationRows } from '../view-model/narration/operation-rows.ts'
-import { loadProtocol } from './protocol-registry.ts'
-import { clusterScenario, writeOp } from './protocols/testing/scenario-builders.ts'
-import { createRandomScenario } from './protocols/testing/random-faults.ts'
-import { cutLinkAt, partitionAt } from './protocols/testing/interventions.ts'
+import { runScenarioHeadless } from '../runtime/verdicts.ts'
+import { summarizeComparedRuns } from '../view-model/narration/compare/outcomes.ts'
+import { getOperationTableRows } from '../view-model/narration/operation-table-rows.ts'
+import { loadProtocolById } from './protocol-registry.ts'
+import { clusterTestScenario, workloadWriteOp } from './protocols/testing/scenario-builders.ts'
+import { createRandomFaultScenario } from './protocols/testing/random-faults.ts'
+import { cutLinkAt, partitionNetworkAt } from './protocols/testing/intervention-builders.ts'
 import { loadScenario } from './scenario-registry.ts'
 
 const CHECK = 'acked-writes-survive'
 
 async function getDurabilityVerdict(scenario: Scenario) {
-  const { verdicts } = runToEnd(scenario, await loadProtocol(scenario.protocol))
+  const { verdicts } = runScenarioHeadless(scenario, await loadProtocolById(scenario.protocol))
   return verdicts.find(({ check }) => check === CHECK)!
 }
 
-const primaryBackup = await loadProtocol('primary-backup')
-const partition = partitionAt(1050, 'n1 n2 n3 c1', 'n4 n5 c2')
+const primaryBackup = await loadProtocolById('primary-backup')
+const partition = partitionNetworkAt(1050, 'n1 n2 n3 c1', 'n4 n5 c2')
 
 /** Both sides of the partition have a primary, and each acknowledges the writes of one client. */
 const splitBrain = (script: readonly Intervention[], endMs = 7000): Scenario =>
-  clusterScenario(primaryBackup, {
+  clusterTestScenario(primaryBackup, {
     nodes: 5,
     clients: 2,
     seed: 2,
@@ -64,7 +64,7 @@ describe('acknowledged writes on diverged replicas', () => {
   test('the verdict is undecided if the recovery is too long to simulate', async () => {
     // Frequent heartbeats use up the steps before the write can cross the slow links.
     const { holds, why } = await getDurabilityVerdict(
-      clusterScenario(primaryBackup, {
+      clusterTestScenario(primaryBackup, {
         nodes: 25,
         knobs: { ack: 'async', failover: 'manual', heartbeatMs: 1 },
         network: { delayMs: [300, 300] },
@@ -104,14 +104,14 @@ describe('acknowledged writes on diverged replicas', () => {
 
   test('batch runs, goals, the request list and run comparison all report at-risk writes', () => {
     const scenario = splitBrain([partition], 9000)
-    expect(runToEnd(scenario, primaryBackup).censored).toMatchObject({ ackedLost: 0 })
+    expect(runScenarioHeadless(scenario, primaryBackup).censored).toMatchObject({ ackedLost: 0 })
     const { run, moment } = createFinishedRun(scenario)
-    expect(getOperationRows(run, moment).filter(({ risk }) => risk === 'atRisk')).toHaveLength(39)
-    expect(evaluateAttempt(run, moment, scenario, { expect: [{ measure: 'ackedLost', max: 0 }] })).toMatchObject({
+    expect(getOperationTableRows(run, moment).filter(({ risk }) => risk === 'atRisk')).toHaveLength(39)
+    expect(evaluateGoalAttempt(run, moment, scenario, { expect: [{ measure: 'ackedLost', max: 0 }] })).toMatchObject({
       state: 'missed',
       unmet: [{ is: 'atRisk' }],
     })
-    expect(summarizeOutcomes({ run, moment }, createFinishedRun(healed))?.[0].text).toMatch(/at risk/)
+    expect(summarizeComparedRuns({ run, moment }, createFinishedRun(healed))?.[0].text).toMatch(/at risk/)
   })
 
   test('writes are at risk if the servers have split into separate clusters', async () => {
@@ -123,11 +123,14 @@ describe('acknowledged writes on diverged replicas', () => {
   })
 
   test('a last-write-wins write is at risk if the other side has a faster clock', async () => {
-    const scenario = clusterScenario(await loadProtocol('register'), {
+    const scenario = clusterTestScenario(await loadProtocolById('register'), {
       nodes: 4,
       clients: 2,
-      workload: [writeOp(200, 1, { client: 'c1', to: 'n1' }), writeOp(900, 2, { client: 'c2', to: 'n3' })],
-      script: [{ atMs: 0, do: 'skew', node: 'n1', offsetMs: 5000 }, partitionAt(100, 'n1 n2 c1', 'n3 n4 c2')],
+      workload: [
+        workloadWriteOp(200, 1, { client: 'c1', to: 'n1' }),
+        workloadWriteOp(900, 2, { client: 'c2', to: 'n3' }),
+      ],
+      script: [{ atMs: 0, do: 'skew', node: 'n1', offsetMs: 5000 }, partitionNetworkAt(100, 'n1 n2 c1', 'n3 n4 c2')],
     })
     expect(await getDurabilityVerdict(scenario)).toMatchObject({ holds: null, evidence: { operations: ['c2@900'] } })
   })
@@ -140,11 +143,14 @@ describe('acknowledged writes on diverged replicas', () => {
     ['gossip timer', 'crdt', { knobs: { gossipMs: 5000 } }],
     ['link', 'register', { network: { links: slowLinks }, pace: 10 }],
   ])('the recovery waits for a slow %s', async (_name, id, settings) => {
-    const scenario = clusterScenario(await loadProtocol(id), {
+    const scenario = clusterTestScenario(await loadProtocolById(id), {
       nodes: 4,
       clients: 2,
-      workload: [writeOp(200, 1, { client: 'c1', to: 'n1' }), writeOp(900, 2, { client: 'c2', to: 'n3' })],
-      script: [{ atMs: 0, do: 'skew', node: 'n1', offsetMs: 5000 }, partitionAt(100, 'n1 n2 c1', 'n3 n4 c2')],
+      workload: [
+        workloadWriteOp(200, 1, { client: 'c1', to: 'n1' }),
+        workloadWriteOp(900, 2, { client: 'c2', to: 'n3' }),
+      ],
+      script: [{ atMs: 0, do: 'skew', node: 'n1', offsetMs: 5000 }, partitionNetworkAt(100, 'n1 n2 c1', 'n3 n4 c2')],
       endMs: 6000,
       ...settings,
     })
@@ -156,13 +162,13 @@ describe('acknowledged writes on diverged replicas', () => {
     ['after-answer', 1, undefined],
     ['none', 2, undefined],
   ])('at-risk writes with quorum read repair %s, after %i writes on the other side', async (repair, count, atRisk) => {
-    const earlier = [200, 500].slice(0, count).map((atMs) => writeOp(atMs, atMs, { client: 'c1', to: 'n1' }))
-    const scenario = clusterScenario(await loadProtocol('quorum'), {
+    const earlier = [200, 500].slice(0, count).map((atMs) => workloadWriteOp(atMs, atMs, { client: 'c1', to: 'n1' }))
+    const scenario = clusterTestScenario(await loadProtocolById('quorum'), {
       nodes: 4,
       clients: 2,
       knobs: { readQuorum: 2, writeQuorum: 2, repair },
-      workload: [...earlier, writeOp(1500, 9, { client: 'c2', to: 'n3' })],
-      script: [partitionAt(100, 'n1 n2 c1', 'n3 n4 c2')],
+      workload: [...earlier, workloadWriteOp(1500, 9, { client: 'c2', to: 'n3' })],
+      script: [partitionNetworkAt(100, 'n1 n2 c1', 'n3 n4 c2')],
       endMs: 4000,
     })
     const { holds, evidence } = await getDurabilityVerdict(scenario)
@@ -177,11 +183,11 @@ test.each<readonly [string, Scenario['knobs']]>([
   ['chain-replication', {}],
   ['partitioned-store', {}],
 ])('%s: a partition that cannot lose a write puts none at risk', async (id, knobs) => {
-  const protocol = await loadProtocol(id)
+  const protocol = await loadProtocolById(id)
   for (let seed = 1; seed <= Number(process.env['SEEDS'] ?? 3); seed++) {
     const sides = seed % 2 === 0 ? ['n1 n2 c1', 'n3 n4 n5 c2'] : ['n1 n2 n3 c1', 'n4 n5 c2']
-    const scenario = createRandomScenario(protocol, seed, () => ({ nodes: 5, knobs, faults: 0, network: {} }))
-    const { isAtRisk, why } = await getDurabilityVerdict({ ...scenario, script: [partitionAt(600, ...sides)] })
+    const scenario = createRandomFaultScenario(protocol, seed, () => ({ nodes: 5, knobs, faults: 0, network: {} }))
+    const { isAtRisk, why } = await getDurabilityVerdict({ ...scenario, script: [partitionNetworkAt(600, ...sides)] })
     expect(isAtRisk, `seed ${seed}: ${why}`).toBeUndefined()
   }
 })
@@ -190,8 +196,8 @@ test.each([
   [['wipe', 'wipe', 'wipe'], 'n1, n2 and n3 were wiped'],
   [['crash', 'remove', 'wipe'], 'n1 crashed, n2 was removed and n3 was wiped'],
 ] as const)('the explanation of a write lost to %j names each fault', async (faults, text) => {
-  const scenario = clusterScenario(primaryBackup, {
-    workload: [writeOp(600, 1)],
+  const scenario = clusterTestScenario(primaryBackup, {
+    workload: [workloadWriteOp(600, 1)],
     script: [
       { atMs: 0, do: 'noFsync', node: 'n1', on: true },
       ...faults.map((fault, i) => ({ atMs: 1500, do: fault, node: `n${i + 1}` })),
@@ -201,8 +207,8 @@ test.each([
 })
 
 test('the explanation of a write lost by removing @leader names the removed server', async () => {
-  const scenario = clusterScenario(primaryBackup, {
-    workload: [writeOp(600, 1)],
+  const scenario = clusterTestScenario(primaryBackup, {
+    workload: [workloadWriteOp(600, 1)],
     script: [
       { atMs: 1500, do: 'wipe', node: 'n2' },
       { atMs: 1500, do: 'wipe', node: 'n3' },

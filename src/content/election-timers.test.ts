@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { createPlan } from '../core/engine/plan.ts'
-import type { Scenario } from '../core/engine/scenario.ts'
+import { createRunPlan } from '../core/engine/run-plan.ts'
+import type { Scenario } from '../core/engine/scenario-schema.ts'
 import { Simulation } from '../core/engine/simulation.ts'
-import { loadProtocol } from './protocol-registry.ts'
-import { createRandomScenario } from './protocols/testing/random-faults.ts'
+import { loadProtocolById } from './protocol-registry.ts'
+import { createRandomFaultScenario } from './protocols/testing/random-faults.ts'
 
 const promotions = [300, 700, 1100, 1500].map(
   (atMs, i) => ({ atMs, do: 'op', node: `n${((i + 1) % 3) + 1}`, op: 'promote' }) as const,
@@ -14,10 +14,10 @@ test.each<readonly [string, string, Partial<Scenario>]>([
   ['primary-backup', 'detect', { knobs: { failover: 'automatic' }, script: promotions }],
   ['swarm', 'silence', { knobs: { withoutOrders: 'elect' } }],
 ])('%s: every running non-leader has its %s timer set', async (id, timer, overrides) => {
-  const protocol = await loadProtocol(id)
+  const protocol = await loadProtocolById(id)
   for (let seed = 1; seed <= 8; seed++) {
-    const plan = createPlan(
-      createRandomScenario(protocol, seed, () => ({ nodes: 3, ...overrides })),
+    const plan = createRunPlan(
+      createRandomFaultScenario(protocol, seed, () => ({ nodes: 3, ...overrides })),
       protocol,
     )
     const simulation = new Simulation(plan)

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { applyVariant } from '../core/engine/parse-scenario.ts'
+import { applyScenarioVariant } from '../core/engine/parse-scenario.ts'
 import { checkHistoryText } from '../core/history-formats/testing/history-helpers.ts'
 import { writeJsonHistory } from '../core/history-formats/write-json.ts'
 import { Run } from '../runtime/run.ts'
@@ -12,7 +12,7 @@ const cases = scenarios
   .filter(({ nodes }) => Array.isArray(nodes) && nodes.some(({ disk }) => disk))
   .flatMap((scenario) => [
     [scenario.id, scenario] as const,
-    ...(scenario.variants ?? []).map(({ id }) => [`${scenario.id} ${id}`, applyVariant(scenario, id)] as const),
+    ...(scenario.variants ?? []).map(({ id }) => [`${scenario.id} ${id}`, applyScenarioVariant(scenario, id)] as const),
   ])
 
 test.each(cases)('%s: exporting a history with initial data introduces no anomaly', async (_name, scenario) => {

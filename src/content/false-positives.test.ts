@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { getProtocolFolder, loadProtocol, protocolIds } from './protocol-registry.ts'
+import { getProtocolFolder, loadProtocolById, protocolIds } from './protocol-registry.ts'
 import { createFaultFreeOverrides } from './protocols/testing/fault-free-scenarios.ts'
 import type { GetWaivedChecks } from './protocols/testing/waived-checks.ts'
 import { testFaultTolerance } from './protocols/testing/fault-tolerance-suite.ts'
@@ -16,7 +16,7 @@ const protocols = await Promise.all(
           readonly getWaivedChecks: GetWaivedChecks
         })
       : {}
-    return [id, { protocol: await loadProtocol(id), ...(getWaivedChecks && { getWaivedChecks }) }] as const
+    return [id, { protocol: await loadProtocolById(id), ...(getWaivedChecks && { getWaivedChecks }) }] as const
   }),
 )
 

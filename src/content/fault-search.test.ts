@@ -1,23 +1,23 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from './scenario-registry.ts'
-import { countChanges, startsFault } from '../core/checkers/learner-changes.ts'
+import { countLearnerChanges, interventionStartsFault } from '../core/checkers/learner-changes.ts'
 import type { Protocol } from '../core/engine/protocol.ts'
-import { applyVariant } from '../core/engine/parse-scenario.ts'
-import type { Scenario } from '../core/engine/scenario.ts'
-import { clusterScenario } from './protocols/testing/scenario-builders.ts'
-import { loadProtocol, loadProtocolFor, protocolIds } from './protocol-registry.ts'
-import { createShareLink, openShareLink } from '../runtime/share-link/share-run.ts'
+import { applyScenarioVariant } from '../core/engine/parse-scenario.ts'
+import type { Scenario } from '../core/engine/scenario-schema.ts'
+import { clusterTestScenario } from './protocols/testing/scenario-builders.ts'
+import { loadProtocolById, loadProtocolFor, protocolIds } from './protocol-registry.ts'
+import { createShareLink, openShareLink } from '../runtime/share-link/create-and-open-link.ts'
 import { Run } from '../runtime/run.ts'
 import {
   searchForViolation,
   type Counterexample,
   type FaultSearchProgress,
-  type SearchRequest,
+  type FaultSearchRequest,
 } from '../runtime/fault-search/search.ts'
 import { ruleUnderTest } from '../runtime/fault-search/setting-under-test.ts'
 import { findSimplestSolution } from '../runtime/fault-search/goal-solver.ts'
-import { runToEnd, verdictsAt } from '../runtime/verdicts.ts'
+import { runScenarioHeadless, verdictsAt } from '../runtime/verdicts.ts'
 import { buildCounterexampleReport } from '../view-model/narration/search/counterexample-report.ts'
 
 /**
@@ -30,7 +30,7 @@ const isFullSearch = process.env['SEARCH'] === 'all'
 const file = new URL('../../docs/safety-rules.md', import.meta.url)
 const registry = { ids: scenarioIds, loadScenario, loadProtocolFor }
 const library = await Promise.all(scenarioIds.map((id) => loadScenario(id)))
-const protocols = await Promise.all(protocolIds.map((id) => loadProtocol(id)))
+const protocols = await Promise.all(protocolIds.map((id) => loadProtocolById(id)))
 const rules = protocols.flatMap((protocol) => protocol.rules.map(({ id }) => [protocol.id, id, protocol] as const))
 
 const getRows = (text: string) => text.split('\n').filter((line) => line.includes('[open]'))
@@ -59,7 +59,7 @@ class SearchTimeout extends Error {}
 
 /** Emulates the browser on two cores: searches with two seeds and returns the faster result. */
 function searchTwoSeeds(
-  request: SearchRequest,
+  request: FaultSearchRequest,
   protocol: Protocol,
   scenarios: readonly Scenario[],
   maxSeconds: number,
@@ -85,18 +85,18 @@ function searchTwoSeeds(
 
 function recordResult(
   rule: string,
-  request: SearchRequest,
+  request: FaultSearchRequest,
   protocol: Protocol,
   { found, runs, seconds, shrinkSeconds }: TimedResult,
 ): void {
   const { scenario } = buildCounterexampleReport(found, request, protocol)
-  const { checksum } = runToEnd(scenario, protocol)
+  const { checksum } = runScenarioHeadless(scenario, protocol)
   const link = createShareLink(
     { origin: scenario, scenario, isPreset: false, protocolVersion: protocol.version, checksum },
     protocol,
   )
   const otherRulesOff = (scenario.rulesOff ?? []).filter((id) => id !== rule).join(', ')
-  const { faults } = countChanges(scenario, { ...scenario, script: [] })
+  const { faults } = countLearnerChanges(scenario, { ...scenario, script: [] })
   const cells = [
     protocol.id,
     rule,
@@ -116,7 +116,7 @@ function recordResult(
 
 describe.runIf(isFullSearch)('full search', { timeout: 3_600_000 }, () => {
   test.each(rules)('%s: finds a violation in the default cluster without %s', (_id, rule, protocol) => {
-    const request = { scenario: clusterScenario(protocol), underTest: ruleUnderTest(rule) }
+    const request = { scenario: clusterTestScenario(protocol), underTest: ruleUnderTest(rule) }
     const timed = searchTwoSeeds(request, protocol, library, 60)
     expect(timed).toBeDefined()
     if (timed && process.env['UPDATE_GOLDEN']) recordResult(rule, request, protocol, timed)
@@ -129,9 +129,12 @@ describe.runIf(isFullSearch)('full search', { timeout: 3_600_000 }, () => {
     )
     const missed: string[] = []
     for (const scenario of withRulesOff) {
-      const faultFree = { ...scenario, script: scenario.script.filter((intervention) => !startsFault(intervention)) }
+      const faultFree = {
+        ...scenario,
+        script: scenario.script.filter((intervention) => !interventionStartsFault(intervention)),
+      }
       const request = { scenario: faultFree, underTest: ruleUnderTest(scenario.rulesOff?.[0] ?? '') }
-      const timed = searchTwoSeeds(request, await loadProtocol(scenario.protocol), [], 5)
+      const timed = searchTwoSeeds(request, await loadProtocolById(scenario.protocol), [], 5)
       console.log(scenario.id, timed ? `${timed.found.check} after ${timed.seconds.toFixed(1)} s` : 'not within 5 s')
       if (!timed) missed.push(scenario.id)
     }
@@ -142,12 +145,12 @@ describe.runIf(isFullSearch)('full search', { timeout: 3_600_000 }, () => {
     '$id: no solution to the goal has fewer faults than the authored one',
     async (authored) => {
       const { reached: goal = { expect: [] }, solution = [] } = authored.lesson ?? {}
-      const par = countChanges({ ...authored, script: solution }, authored).faults
+      const par = countLearnerChanges({ ...authored, script: solution }, authored).faults
       if (par === 0) return
       const seed = Number(process.env['FIRST_SEED'] ?? 0)
       const { found: simpler } = findSimplestSolution(
         { authored, goal: { ...goal, faultsMax: par - 1 } },
-        await loadProtocol(authored.protocol),
+        await loadProtocolById(authored.protocol),
         { seconds: 3, seed },
       )
       expect(simpler?.script, 'use this script as the solution, or tighten the goal').toBeUndefined()
@@ -160,7 +163,7 @@ test.each(rules)('%s: the recorded counterexample fails only without %s', async 
   expect(link, `SEARCH=all UPDATE_GOLDEN=1 npx vitest run src/content/fault-search.test.ts -t '${id}:'`).not.toBe('')
   const { origin } = await openShareLink(link, registry)
   const [check] = origin.expect.flatMap((expectation) => ('check' in expectation ? [expectation.check] : []))
-  const fixed = applyVariant(origin, 'fixed')
+  const fixed = applyScenarioVariant(origin, 'fixed')
   expect(origin.rulesOff?.filter((ruleId) => !fixed.rulesOff?.includes(ruleId))).toEqual([rule])
   expect(getViolations(origin, protocol)).toContain(check)
   expect(getViolations(fixed, protocol)).not.toContain(check)

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { ScenarioError } from '../core/engine/errors.ts'
-import { createPlan } from '../core/engine/plan.ts'
-import { runToEnd } from '../runtime/verdicts.ts'
-import { loadProtocol, protocolIds } from './protocol-registry.ts'
-import { clusterScenario } from './protocols/testing/scenario-builders.ts'
+import { ScenarioError } from '../core/engine/scenario-errors.ts'
+import { createRunPlan } from '../core/engine/run-plan.ts'
+import { runScenarioHeadless } from '../runtime/verdicts.ts'
+import { loadProtocolById, protocolIds } from './protocol-registry.ts'
+import { clusterTestScenario } from './protocols/testing/scenario-builders.ts'
 
 /** Returns three servers and gives the first ones these initial disks. */
 const nodesWith = (...disks: readonly unknown[]) =>
@@ -15,10 +15,10 @@ const raftDisk = (terms: readonly number[], term = Math.max(...terms)) => ({
 })
 
 test.each(protocolIds)('%s rejects a malformed initial disk', async (id) => {
-  const protocol = await loadProtocol(id)
+  const protocol = await loadProtocolById(id)
   for (const disk of [7, 'n1', { nonsense: true }, ['nobody']]) {
     for (const overrides of [{ nodes: nodesWith(disk) }, { clients: [{ id: 'c1', disk }] }])
-      expect(() => createPlan(clusterScenario(protocol, overrides), protocol)).toThrow(ScenarioError)
+      expect(() => createRunPlan(clusterTestScenario(protocol, overrides), protocol)).toThrow(ScenarioError)
   }
 })
 
@@ -41,14 +41,14 @@ test.each<readonly [string, readonly unknown[], RegExp]>([
   ['services', [{ ledger: 'n9' }], /ledger: found "n9"; expected a server/],
   ['services', [{ directory: 'n2', asks: [['n3']] }], /beside "directory"/],
 ])('%s rejects the initial disks %j', async (id, disks, error) => {
-  const protocol = await loadProtocol(id)
-  expect(() => createPlan(clusterScenario(protocol, { nodes: nodesWith(...disks) }), protocol)).toThrow(error)
+  const protocol = await loadProtocolById(id)
+  expect(() => createRunPlan(clusterTestScenario(protocol, { nodes: nodesWith(...disks) }), protocol)).toThrow(error)
 })
 
 describe('Log Matching on initial logs', () => {
   async function checkLogMatching(...disks: readonly unknown[]) {
-    const raft = await loadProtocol('raft')
-    const { verdicts } = runToEnd(clusterScenario(raft, { nodes: nodesWith(...disks), endMs: 1 }), raft)
+    const raft = await loadProtocolById('raft')
+    const { verdicts } = runScenarioHeadless(clusterTestScenario(raft, { nodes: nodesWith(...disks), endMs: 1 }), raft)
     return verdicts.find(({ check }) => check === 'log-matching')
   }
 
@@ -72,9 +72,9 @@ describe('Log Matching on initial logs', () => {
 })
 
 test('Raft configurations that differ only in member order are equal', async () => {
-  const raft = await loadProtocol('raft')
+  const raft = await loadProtocolById('raft')
   const diskWith = (...members: readonly string[]) => ({ term: 1, log: [{ term: 1, members }] })
   const nodes = nodesWith(diskWith('n1', 'n2', 'n3'), diskWith('n3', 'n2', 'n1'))
-  const { verdicts } = runToEnd(clusterScenario(raft, { nodes, endMs: 1000 }), raft)
+  const { verdicts } = runScenarioHeadless(clusterTestScenario(raft, { nodes, endMs: 1000 }), raft)
   expect(verdicts.filter(({ holds }) => holds === false)).toEqual([])
 })

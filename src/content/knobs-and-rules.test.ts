@@ -2,40 +2,40 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { posix } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { loadScenario, scenarioIds } from './scenario-registry.ts'
-import { getProtocolFolder, loadProtocol, protocolIds } from './protocol-registry.ts'
-import { createCheckerSet } from '../core/checkers/checker-set.ts'
+import { getProtocolFolder, loadProtocolById, protocolIds } from './protocol-registry.ts'
+import { createCheckersAndMetrics } from '../core/checkers/checkers-and-metrics.ts'
 import { createCheckerSuite } from '../core/checkers/checker-suite.ts'
-import type { Knob, Protocol } from '../core/engine/protocol.ts'
+import type { ProtocolKnob, Protocol } from '../core/engine/protocol.ts'
 import type { Intervention } from '../core/engine/interventions.ts'
-import { createPlan } from '../core/engine/plan.ts'
-import type { Plan } from '../core/engine/plan.ts'
-import { applyVariant } from '../core/engine/parse-scenario.ts'
-import type { Scenario } from '../core/engine/scenario.ts'
+import { createRunPlan } from '../core/engine/run-plan.ts'
+import type { Plan } from '../core/engine/run-plan.ts'
+import { applyScenarioVariant } from '../core/engine/parse-scenario.ts'
+import type { Scenario } from '../core/engine/scenario-schema.ts'
 import { Simulation } from '../core/engine/simulation.ts'
 import type { TraceEvent } from '../core/engine/trace.ts'
-import { clientSpec } from '../core/protocol-kit/client.ts'
-import { createRandomScenario } from './protocols/testing/random-faults.ts'
+import { defaultClientSpec } from '../core/protocol-kit/default-client.ts'
+import { createRandomFaultScenario } from './protocols/testing/random-faults.ts'
 
 /** Checks that every protocol is deterministic and that each of its knobs and safety rules has an effect. */
 
-const protocols = await Promise.all(protocolIds.map(loadProtocol))
+const protocols = await Promise.all(protocolIds.map(loadProtocolById))
 const scenarios = await Promise.all(scenarioIds.map(loadScenario))
 
 describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s', (id, protocol) => {
   const randomScenarios = Array.from({ length: 40 }, (_, i) =>
-    createRandomScenario(protocol, i + 1, () => ({
+    createRandomFaultScenario(protocol, i + 1, () => ({
       script: [...getJoinAndLeaveOps(protocol), ...getAdditions(protocol)],
     })),
   )
   /** Some knobs matter only with several servers and a particular value of another knob. */
   const fiveNodeScenarios = Object.entries(protocol.knobs).flatMap(([name, knob]) =>
     (knob.kind === 'choice' ? knob.choices : []).map((choice) =>
-      createRandomScenario(protocol, 1, () => ({ nodes: 5, knobs: { [name]: choice } })),
+      createRandomFaultScenario(protocol, 1, () => ({ nodes: 5, knobs: { [name]: choice } })),
     ),
   )
   const authored = scenarios.flatMap((scenario) =>
     scenario.protocol === id
-      ? [scenario, ...(scenario.variants ?? []).map((variant) => applyVariant(scenario, variant.id))]
+      ? [scenario, ...(scenario.variants ?? []).map((variant) => applyScenarioVariant(scenario, variant.id))]
       : [],
   )
   /** Orders the scenarios so that those most likely to show an effect come first. */
@@ -73,8 +73,8 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
       getTestValues(knob).some((value) => isChangedBy(scenario, { knobs: { ...scenario.knobs, [name]: value } })),
     )
     const file =
-      name in clientSpec.definitions.settings
-        ? '../core/protocol-kit/client.ts'
+      name in defaultClientSpec.definitions.settings
+        ? '../core/protocol-kit/default-client.ts'
         : `protocols/${getProtocolFolder(id)}/definitions.ts`
     expect(hasEffect, formatNoEffect(`The knob ${name}`, file, 'or ')).toBe(true)
   })
@@ -96,7 +96,7 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
     const folder = `src/content/protocols/${getProtocolFolder(id)}`
     const tests = readdirSync(folder).filter((file) => file.endsWith('.test.ts'))
     const texts = tests.map((file) => readFileSync(`${folder}/${file}`, 'utf8'))
-    const checks = createCheckerSet(createCheckerSuite(protocol)).checkers.map((check) => check.id)
+    const checks = createCheckersAndMetrics(createCheckerSuite(protocol)).checkers.map((check) => check.id)
     const isPinned = (rule: string): boolean => {
       const pinned = new RegExp(`[{ ]'?${rule}'?: (?:\\{[^}]*\\bcheckId: )?'([\\w-]+)'`, 'g')
       return texts.some((text) => [...text.matchAll(pinned)].some(([, checkId = '']) => checks.includes(checkId)))
@@ -136,7 +136,7 @@ interface RunSummary {
 /** Creates a plan. An error names the scenario, so that it is not blamed on the knob or rule under test. */
 function createPlanWithContext(scenario: Scenario, protocol: Protocol): Plan {
   try {
-    return createPlan(scenario, protocol)
+    return createRunPlan(scenario, protocol)
   } catch (error) {
     const { message } = error as Error
     throw new Error(`Scenario ${scenario.id} does not fit ${protocol.id}. ${message}`, { cause: error })
@@ -154,7 +154,7 @@ function runScenario(scenario: Scenario, protocol: Protocol): RunSummary {
 }
 
 /** Returns the values to try for a knob: all choices, or the default and some extremes. */
-function getTestValues(knob: Knob): readonly unknown[] {
+function getTestValues(knob: ProtocolKnob): readonly unknown[] {
   switch (knob.kind) {
     case 'choice':
       return knob.choices

@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from './scenario-registry.ts'
-import { loadProtocol } from './protocol-registry.ts'
-import type { World } from '../core/engine/world.ts'
+import { loadProtocolById } from './protocol-registry.ts'
+import type { World } from '../core/engine/world-snapshot-types.ts'
 import { createPlayer, type Player } from '../runtime/player/player.ts'
 import { Run } from '../runtime/run.ts'
-import { usesRingLayout } from '../view-model/scene/layout/ring-threshold.ts'
+import { usesRingLayout } from '../view-model/scene/layout/ring-layout-threshold.ts'
 import { fitNodesToStage } from '../view-model/scene/layout/fit-to-stage.ts'
 import { layOutSmallCluster } from '../view-model/scene/layout/stage-layout.ts'
-import { layOutLargeCluster } from '../view-model/scene/layout/ring-layout.ts'
-import { findLayoutOverlaps, testStages } from '../view-model/scene/layout/testing/overlaps.ts'
+import { layOutLargeClusterOnRing } from '../view-model/scene/layout/ring-layout.ts'
+import { findLayoutOverlaps, testStageViewports } from '../view-model/scene/layout/testing/overlaps.ts'
 
 /** Checks the slots reserved for labels at every stop and at the end. Browser tests measure the rendered labels. */
 
 const loadPlayer = async (id: string): Promise<Player> => {
   const scenario = await loadScenario(id)
-  return createPlayer({ run: Run.create(scenario, await loadProtocol(scenario.protocol)), at: 0 })
+  return createPlayer({ run: Run.create(scenario, await loadProtocolById(scenario.protocol)), at: 0 })
 }
 
 function* visitStops(player: Player): Generator<number> {
@@ -30,11 +30,11 @@ function* visitStops(player: Player): Generator<number> {
 test.each(scenarioIds)('%s: no labels overlap at any stop or screen size', async (id) => {
   const player = await loadPlayer(id)
   const { nodes } = player.run().plan
-  const layOut = usesRingLayout(nodes.length) ? layOutLargeCluster : layOutSmallCluster
+  const layOut = usesRingLayout(nodes.length) ? layOutLargeClusterOnRing : layOutSmallCluster
   const partitions = new Map<string, World['sides']>()
   for (const _ of visitStops(player)) partitions.set(JSON.stringify(player.world().sides), player.world().sides)
   const overlaps = [...partitions.values()].flatMap((groups) =>
-    Object.entries(testStages).flatMap(([screen, box]) =>
+    Object.entries(testStageViewports).flatMap(([screen, box]) =>
       findLayoutOverlaps(layOut(fitNodesToStage(nodes, box), groups, box), nodes).map(
         (overlap) => `${screen}: ${overlap}`,
       ),

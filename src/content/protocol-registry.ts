@@ -1,7 +1,7 @@
 import type { Protocol } from '../core/engine/protocol.ts'
-import { ScenarioError, formatValue } from '../core/engine/errors.ts'
+import { ScenarioError, formatValueForError } from '../core/engine/scenario-errors.ts'
 import { PROGRAM_PROTOCOL_ID } from '../core/engine/user-program.ts'
-import type { Scenario } from '../core/engine/scenario.ts'
+import type { Scenario } from '../core/engine/scenario-schema.ts'
 
 /** Discovers the protocols by folder. Separate from the scenario registry, which workers do not need. */
 
@@ -21,7 +21,7 @@ export const protocolIds: readonly string[] = [...protocolFiles.keys()].sort()
 export const getProtocolFolder = (id: string): string | undefined => protocolFiles.get(id)?.split('/')[2]
 
 /** Loads a protocol by its case-insensitive id. Throws a `ScenarioError` listing the valid ids if it is unknown. */
-export async function loadProtocol(id: string): Promise<Protocol> {
+export async function loadProtocolById(id: string): Promise<Protocol> {
   const load = protocols[protocolFiles.get(id.toLowerCase()) ?? '']
   if (load === undefined) throw createUnknownIdError('protocol', id, protocolIds)
   return load()
@@ -29,7 +29,7 @@ export async function loadProtocol(id: string): Promise<Protocol> {
 
 /**
  * Loads a scenario's protocol: a built-in one, or one compiled from the scenario's program. The interpreter is loaded
- * lazily, and the same program text yields the same object. Throws a `ProgramError` if the program does not parse, and
+ * lazily, and the same program text yields the same object. Throws a `ProgramLoadError` if the program does not parse, and
  * a `ScenarioError` for other invalid input.
  */
 export async function loadProtocolFor({
@@ -39,10 +39,14 @@ export async function loadProtocolFor({
   const isProgram = protocol.toLowerCase() === PROGRAM_PROTOCOL_ID
   if (program === undefined) {
     if (isProgram) throw new ScenarioError('program', 'nothing', 'an object { v, text }')
-    return loadProtocol(protocol)
+    return loadProtocolById(protocol)
   }
   if (!isProgram)
-    throw new ScenarioError('protocol', formatValue(protocol), `"${PROGRAM_PROTOCOL_ID}", as the scenario holds one`)
+    throw new ScenarioError(
+      'protocol',
+      formatValueForError(protocol),
+      `"${PROGRAM_PROTOCOL_ID}", as the scenario holds one`,
+    )
   const { loadProgram } = await import('../core/sandbox/load-program.ts')
   return loadProgram(program.text)
 }
@@ -51,13 +55,13 @@ let titles: Promise<ReadonlyMap<string, string>> | undefined
 
 /** Loads every protocol and returns the display titles by protocol id. */
 export function loadProtocolTitles(): Promise<ReadonlyMap<string, string>> {
-  const loadEntry = async (id: string) => [id, (await loadProtocol(id)).title] as const
+  const loadEntry = async (id: string) => [id, (await loadProtocolById(id)).title] as const
   titles ??= Promise.all(protocolIds.map(loadEntry)).then((entries) => new Map(entries))
   return titles
 }
 
 export const createUnknownIdError = (kind: string, id: string, knownIds: readonly string[]): ScenarioError =>
-  new ScenarioError(kind, formatValue(id), `one of ${knownIds.join(', ')}`)
+  new ScenarioError(kind, formatValueForError(id), `one of ${knownIds.join(', ')}`)
 
 /** Maps lower-case ids to file paths. Throws on a duplicate id, which would make links ambiguous. */
 export function indexFilesById(pairs: readonly (readonly [file: string, id: string])[]): ReadonlyMap<string, string> {

@@ -1,30 +1,30 @@
 import { describe, expect, it } from 'vitest'
 import { getNodeCollections } from '../core/engine/testing/collection-items.ts'
-import { loadProtocol, protocolIds } from './protocol-registry.ts'
+import { loadProtocolById, protocolIds } from './protocol-registry.ts'
 import { createCheckerSuite } from '../core/checkers/checker-suite.ts'
 import type { NodeState, Protocol } from '../core/engine/protocol.ts'
-import { createPlan } from '../core/engine/plan.ts'
-import type { Plan } from '../core/engine/plan.ts'
+import { createRunPlan } from '../core/engine/run-plan.ts'
+import type { Plan } from '../core/engine/run-plan.ts'
 import { Simulation } from '../core/engine/simulation.ts'
 import { Timeline } from '../core/engine/timeline.ts'
-import { engineNotes, type TraceEvent } from '../core/engine/trace.ts'
-import { clusterScenario } from './protocols/testing/scenario-builders.ts'
-import { createRandomScenario } from './protocols/testing/random-faults.ts'
+import { engineTraceNotes, type TraceEvent } from '../core/engine/trace.ts'
+import { clusterTestScenario } from './protocols/testing/scenario-builders.ts'
+import { createRandomFaultScenario } from './protocols/testing/random-faults.ts'
 import { getKnobName } from '../view-model/scene/intervention-labels.ts'
-import { canSubmitFromForm } from '../view-model/scene/format-requests.ts'
+import { canSubmitOpFromForm } from '../view-model/scene/format-requests.ts'
 
 /** Contract tests that run for every protocol. */
 
-const protocols = await Promise.all(protocolIds.map(loadProtocol))
+const protocols = await Promise.all(protocolIds.map(loadProtocolById))
 
 describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s', (id, protocol) => {
   it('is registered under the id that it declares', async () => {
-    expect(await loadProtocol(id)).toBe(protocol)
+    expect(await loadProtocolById(id)).toBe(protocol)
   })
 
   it('a client sends to the requested server unless it picks servers itself', () => {
     const clientOps = protocol.operations.filter(
-      (operation) => operation.by === 'client' && canSubmitFromForm(operation),
+      (operation) => operation.by === 'client' && canSubmitOpFromForm(operation),
     )
     const settings = Object.entries(protocol.knobs).flatMap(([name, knob]) =>
       knob.kind === 'choice' ? knob.choices.map((choice) => ({ [name]: choice })) : [],
@@ -33,7 +33,7 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
       const plans = clientOps.flatMap(({ op }) =>
         ['n1', 'n2', 'n3'].map((to) => {
           const workload = [{ atMs: 50, client: 'c1', op, key: 'n1', value: 1, to }]
-          return createPlan(clusterScenario(protocol, { clients: 1, knobs, workload, endMs: 51 }), protocol)
+          return createRunPlan(clusterTestScenario(protocol, { clients: 1, knobs, workload, endMs: 51 }), protocol)
         }),
       )
       const [first] = plans
@@ -54,7 +54,7 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
   })
 
   it.each([1, 2])('seed %i: replaying from a checkpoint matches an uninterrupted run', (seed) => {
-    const plan = createPlan(createRandomScenario(protocol, seed), protocol)
+    const plan = createRunPlan(createRandomFaultScenario(protocol, seed), protocol)
     const { reducers } = createCheckerSuite(protocol)
     const timeline = new Timeline(plan, reducers)
     timeline.advanceTo(plan.endsAt)
@@ -76,7 +76,7 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
 
   it('node states and visuals are well formed and survive a JSON round trip', () => {
     const counts = [1, 2].flatMap((seed) => {
-      const simulation = new Simulation(createPlan(createRandomScenario(protocol, seed), protocol))
+      const simulation = new Simulation(createRunPlan(createRandomFaultScenario(protocol, seed), protocol))
       return Array.from({ length: 16 }, (_, i) => {
         simulation.runTo(250_000 * (i + 1))
         return simulation.world().nodes.map(({ state: nodeState, disk }) => {
@@ -93,10 +93,10 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
     const missing = new Set<string>()
     for (let seed = 1; seed <= 10; seed++) {
       const trace: TraceEvent[] = []
-      const plan = createPlan(createRandomScenario(protocol, seed), protocol)
+      const plan = createRunPlan(createRandomFaultScenario(protocol, seed), protocol)
       new Simulation(plan, { trace }).runTo(plan.endsAt)
       for (const event of trace) {
-        if (event.kind !== 'note' || engineNotes.some((note) => note === event.note)) continue
+        if (event.kind !== 'note' || engineTraceNotes.some((note) => note === event.note)) continue
         const placeholders = [...(protocol.noteTemplates[event.note] ?? '{words}').matchAll(/\{(\w+)\}/g)].map(
           ([, name]) => name ?? '',
         )

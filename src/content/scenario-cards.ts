@@ -1,5 +1,5 @@
 import { scenarioIds } from './scenario-registry.ts'
-import type { Scenario } from '../core/engine/scenario.ts'
+import type { Scenario } from '../core/engine/scenario-schema.ts'
 
 /** The scenario metadata shown in the library. Loaded with the library, not at startup. */
 

@@ -1,17 +1,17 @@
 import { describe, expect, it, vi } from 'vitest'
 import { loadScenario, scenarioIds } from './scenario-registry.ts'
 import { loadDefaultScenario } from './default-scenario.ts'
-import { indexFilesById, loadProtocol } from './protocol-registry.ts'
+import { indexFilesById, loadProtocolById } from './protocol-registry.ts'
 import { checkBatchExpectations } from '../core/checkers/expectations.ts'
-import { replaySolution } from '../runtime/exercise-grading/grade.ts'
+import { simulateAndGradeSolution } from '../runtime/exercise-grading/grade.ts'
 import type { Protocol } from '../core/engine/protocol.ts'
-import { createPlan } from '../core/engine/plan.ts'
-import { applyVariant } from '../core/engine/parse-scenario.ts'
-import type { Expectation, Scenario, Stop } from '../core/engine/scenario.ts'
+import { createRunPlan } from '../core/engine/run-plan.ts'
+import { applyScenarioVariant } from '../core/engine/parse-scenario.ts'
+import type { ScenarioExpectation, Scenario, LessonStop } from '../core/engine/scenario-schema.ts'
 import { Simulation } from '../core/engine/simulation.ts'
 import type { TraceEvent } from '../core/engine/trace.ts'
-import { seedsFrom, sampleSeeds } from './protocols/testing/seeds.ts'
-import { runToEnd, getVariantCost } from '../runtime/verdicts.ts'
+import { consecutiveTestSeeds, sampleTestSeeds } from './protocols/testing/seeds.ts'
+import { runScenarioHeadless, getFixTradeOffCost } from '../runtime/verdicts.ts'
 
 /** Contract tests for every scenario: it fails as documented, its fix works, and the fix has a visible cost. */
 
@@ -29,9 +29,9 @@ describe('scenario and protocol registries', () => {
 
   it('looks up ids case-insensitively and lists the valid ones for an unknown id', async () => {
     expect((await loadScenario('e3')).id).toBe('E3')
-    expect((await loadProtocol('RAFT')).id).toBe('raft')
+    expect((await loadProtocolById('RAFT')).id).toBe('raft')
     await expect(loadScenario('E99')).rejects.toThrow(/^scenario: found "E99"; expected one of .*E3/)
-    await expect(loadProtocol('zab')).rejects.toThrow(/^protocol: found "zab"; expected one of .*raft/)
+    await expect(loadProtocolById('zab')).rejects.toThrow(/^protocol: found "zab"; expected one of .*raft/)
   })
 
   it('sorts scenario ids by letter, then number', () => {
@@ -41,7 +41,7 @@ describe('scenario and protocol registries', () => {
 
   it("gives the start page's variant a different title from the full scenario", async () => {
     const { scenario } = await loadDefaultScenario()
-    expect(applyVariant(scenario, 'opening').title).not.toBe(scenario.title)
+    expect(applyScenarioVariant(scenario, 'opening').title).not.toBe(scenario.title)
   })
 
   it("derives each scenario's id from its file name", async () => {
@@ -51,7 +51,7 @@ describe('scenario and protocol registries', () => {
 
 it.each(scenarioIds)("%s: each server's initial disk matches the disk in its state", async (id) => {
   const scenario = await loadScenario(id)
-  const { nodes } = new Simulation(createPlan(scenario, await loadProtocol(scenario.protocol))).world()
+  const { nodes } = new Simulation(createRunPlan(scenario, await loadProtocolById(scenario.protocol))).world()
   const disks = nodes.flatMap(({ state, disk }) => {
     const memory = (state.context as { readonly disk?: unknown } | null)?.disk
     return disk === undefined || memory === undefined ? [] : [{ node: state.id, memory, disk }]
@@ -59,7 +59,7 @@ it.each(scenarioIds)("%s: each server's initial disk matches the disk in its sta
   expect(disks).toEqual(disks.map(({ node, disk }) => ({ node, memory: disk, disk })))
 })
 
-type RunResult = Omit<ReturnType<typeof runToEnd>, 'plan' | 'world'>
+type RunResult = Omit<ReturnType<typeof runScenarioHeadless>, 'plan' | 'world'>
 const resultCache = new Map<string, RunResult>()
 
 /** Runs a scenario to the end, memoized so that tests share the result. */
@@ -67,7 +67,7 @@ function runCached(scenario: Scenario, protocol: Protocol, seed = scenario.seed)
   const key = JSON.stringify({ ...scenario, seed })
   const cached = resultCache.get(key)
   if (cached !== undefined) return cached
-  const { plan: _, world: __, ...result } = runToEnd(scenario, protocol, seed)
+  const { plan: _, world: __, ...result } = runScenarioHeadless(scenario, protocol, seed)
   resultCache.set(key, result)
   return result
 }
@@ -80,7 +80,7 @@ interface Case {
 const cases = await Promise.all(
   scenarioIds.map(async (id): Promise<readonly [id: string, Case]> => {
     const scenario = await loadScenario(id)
-    return [id, { scenario, protocol: await loadProtocol(scenario.protocol) }]
+    return [id, { scenario, protocol: await loadProtocolById(scenario.protocol) }]
   }),
 )
 
@@ -88,7 +88,7 @@ const cases = await Promise.all(
 const runs = cases.flatMap(([id, { scenario, protocol }]) => [
   [`${id} as it is`, { scenario, protocol }] as const,
   ...(scenario.variants ?? []).map((variant) => {
-    const varied = applyVariant(scenario, variant.id)
+    const varied = applyScenarioVariant(scenario, variant.id)
     return [`${id} ${variant.id}`, { scenario: varied, protocol }] as const
   }),
 ])
@@ -105,7 +105,7 @@ describe.each(runs)('%s', (_name, { scenario, protocol }) => {
   it('meets its multi-seed expectations', () => {
     const expected = scenario.expect.filter(({ over }) => over !== undefined)
     const checked = expected.flatMap((expectation) => {
-      const seeds = sampleSeeds(expectation.over?.seeds ?? 0, scenario.seed)
+      const seeds = sampleTestSeeds(expectation.over?.seeds ?? 0, scenario.seed)
       const results = seeds.map((seed) => runCached(scenario, protocol, seed))
       return checkBatchExpectations([widenForSample(expectation, results)], results)
     })
@@ -114,7 +114,7 @@ describe.each(runs)('%s', (_name, { scenario, protocol }) => {
 
   it('applies its whole script, reaches its stops, and has one right answer per quiz', () => {
     const trace: TraceEvent[] = []
-    new Simulation(createPlan(scenario, protocol), { trace }).runTo(scenario.endMs * 1000)
+    new Simulation(createRunPlan(scenario, protocol), { trace }).runTo(scenario.endMs * 1000)
     expect(trace.filter((event) => event.kind === 'script' && !event.applied)).toEqual([])
     for (const stop of scenario.stops ?? []) {
       expect([stop, isReached(stop, trace, scenario)]).toEqual([stop, true])
@@ -126,7 +126,7 @@ describe.each(runs)('%s', (_name, { scenario, protocol }) => {
 })
 
 /** Widens an expected fraction or mean by three standard deviations if fewer seeds ran than it specifies. */
-function widenForSample(expectation: Expectation, results: readonly RunResult[]): Expectation {
+function widenForSample(expectation: ScenarioExpectation, results: readonly RunResult[]): ScenarioExpectation {
   const { over } = expectation
   if (over === undefined || results.length >= over.seeds) return expectation
   const widen = ([min, max]: readonly [number, number], deviationAt: (bound: number) => number) =>
@@ -145,7 +145,7 @@ function widenForSample(expectation: Expectation, results: readonly RunResult[])
   }
 }
 
-function isReached({ when }: Stop, trace: readonly TraceEvent[], { endMs }: Scenario): boolean {
+function isReached({ when }: LessonStop, trace: readonly TraceEvent[], { endMs }: Scenario): boolean {
   if (typeof when === 'number') return when <= endMs
   return trace.filter((event) => event.kind === 'note' && event.note === when.note).length >= (when.nth ?? 1)
 }
@@ -155,7 +155,8 @@ describe.each(cases)('%s', (_id, { scenario, protocol }) => {
 
   const { goal, reached, hint, solution } = scenario.lesson ?? {}
   const attempt = ({ script, knobs = {}, rulesOff = [] }: Scenario) =>
-    reached && replaySolution({ script, knobs, rulesOff }, { authored: scenario, goal: reached }, protocol).state
+    reached &&
+    simulateAndGradeSolution({ script, knobs, rulesOff }, { authored: scenario, goal: reached }, protocol).state
 
   it('has a goal that its solution reaches and its original or an empty script does not', () => {
     const parts = [goal, reached, hint, solution]
@@ -176,8 +177,10 @@ describe.each(cases)('%s', (_id, { scenario, protocol }) => {
 
   it('has a fix with a visible cost', () => {
     for (const variant of variants.filter(({ id, price }) => id === 'fixed' || price !== undefined)) {
-      const measures = runCached(applyVariant(scenario, variant.id), protocol).measures
-      const cost = getVariantCost(variant, protocol, runCached(scenario, protocol).measures, measures) ?? { words: '' }
+      const measures = runCached(applyScenarioVariant(scenario, variant.id), protocol).measures
+      const cost = getFixTradeOffCost(variant, protocol, runCached(scenario, protocol).measures, measures) ?? {
+        words: '',
+      }
       const isVisible =
         'words' in cost ? cost.words !== '' : cost.broken !== null && cost.fixed !== null && cost.broken !== cost.fixed
       expect([variant.id, cost, isVisible]).toEqual([variant.id, cost, true])
@@ -187,8 +190,8 @@ describe.each(cases)('%s', (_id, { scenario, protocol }) => {
   it.skipIf(scenario.logs)(
     'stays fixed over several seeds, and fails on at least one without the fix',
     () => {
-      const seeds = seedsFrom(scenario.seed, 5)
-      const fixed = applyVariant(scenario, 'fixed')
+      const seeds = consecutiveTestSeeds(scenario.seed, 5)
+      const fixed = applyScenarioVariant(scenario, 'fixed')
       const safeChecks = fixed.expect.flatMap((expectation) =>
         'check' in expectation && expectation.holds ? [expectation.check] : [],
       )
@@ -203,6 +206,6 @@ describe.each(cases)('%s', (_id, { scenario, protocol }) => {
       // One failing seed is enough, and it is usually the first.
       expect(seeds.some((seed) => violatedBy(scenario, seed).length > 0)).toBe(expectsViolation)
     },
-    120_000 + 1000 * seedsFrom(0, 5).length,
+    120_000 + 1000 * consecutiveTestSeeds(0, 5).length,
   )
 })

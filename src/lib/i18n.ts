@@ -4,14 +4,14 @@
  */
 
 /** A string with placeholders in braces, or singular and plural forms that are selected by `count`. */
-export type Template = string | PluralForms
+export type I18nTemplate = string | PluralForms
 type PluralForms = { readonly one: string; readonly other: string }
-export type Templates = Readonly<Record<string, Template>>
+export type I18nTemplatesByKey = Readonly<Record<string, I18nTemplate>>
 
 type Placeholders<Text extends string> = Text extends `${string}{${infer Name}}${infer Rest}`
   ? Name | Placeholders<Rest>
   : never
-type TemplatePlaceholders<T extends Template> = T extends string
+type TemplatePlaceholders<T extends I18nTemplate> = T extends string
   ? Placeholders<T>
   : T extends PluralForms
     ? 'count' | Placeholders<T['one']> | Placeholders<T['other']>
@@ -19,11 +19,11 @@ type TemplatePlaceholders<T extends Template> = T extends string
 type Value = string | number
 
 /** A function that formats one template. It requires a value for every placeholder. */
-type Formatter<T extends Template> = [TemplatePlaceholders<T>] extends [never]
+type Formatter<T extends I18nTemplate> = [TemplatePlaceholders<T>] extends [never]
   ? () => string
   : (values: Readonly<Record<TemplatePlaceholders<T>, Value>>) => string
 
-export type StringTable<T extends Templates> = { readonly [Key in keyof T]: Formatter<T[Key]> }
+export type StringTable<T extends I18nTemplatesByKey> = { readonly [Key in keyof T]: Formatter<T[Key]> }
 
 /** The translations and plural rule of one language. */
 export interface Locale {
@@ -31,7 +31,7 @@ export interface Locale {
   readonly lang: string
   readonly dir: 'ltr' | 'rtl'
   /** Returns the translated template, or the English `source` if there is no translation. */
-  template(namespace: string, key: string, source: Template): Template
+  template(namespace: string, key: string, source: I18nTemplate): I18nTemplate
   /** Translates a complete sentence or title produced by a scenario, protocol or checker. */
   translate(text: string): string
   isSingular(count: number): boolean
@@ -60,9 +60,9 @@ export const fillTemplate = (text: string, values: Readonly<Record<string, Value
   text.replaceAll(/\{(\w+)\}/g, (placeholder, key: string) => String(values[key] ?? placeholder))
 
 /** Creates a formatting function for each template. `namespace` is the folder's name and must be unique. */
-export function defineStrings<const T extends Templates>(namespace: string, templates: T): StringTable<T> {
+export function defineStrings<const T extends I18nTemplatesByKey>(namespace: string, templates: T): StringTable<T> {
   const createFormatter =
-    (key: string, source: Template) =>
+    (key: string, source: I18nTemplate) =>
     (values: Readonly<Record<string, Value>> = {}): string => {
       const template = currentLocale.template(namespace, key, source)
       if (typeof template === 'string') return fillTemplate(template, values)

@@ -1,5 +1,5 @@
 /** UI labels for the status of an acknowledged write. Inlined in templates, to keep sentences whole. */
-export const writeStatusLabels = {
+export const writeDurabilityLabels = {
   /** The write cannot be recovered, even if every server restarts and the network heals. */
   lost: 'lost',
   /** The write is unreadable now, but survives on a server's disk or in an in-flight message. */
@@ -9,12 +9,12 @@ export const writeStatusLabels = {
   kept: 'kept',
 } as const
 
-export type WriteStatus = keyof typeof writeStatusLabels
+export type WriteDurabilityStatus = keyof typeof writeDurabilityLabels
 
 /** Returns the status to display, or undefined if the write was never acknowledged or was overwritten. */
-export function getWriteStatus(
-  write: { readonly fate: WriteStatus | 'none' | 'overwritten'; readonly copies: number } | undefined,
-): WriteStatus | undefined {
+export function getWriteDurabilityStatus(
+  write: { readonly fate: WriteDurabilityStatus | 'none' | 'overwritten'; readonly copies: number } | undefined,
+): WriteDurabilityStatus | undefined {
   if (write === undefined || write.fate === 'none' || write.fate === 'overwritten') return undefined
   return write.fate === 'atRisk' && write.copies === 0 ? 'outOfReach' : write.fate
 }
@@ -23,9 +23,9 @@ export function getWriteStatus(
 const statusTemplate = <Label extends string>(label: Label) =>
   ({ one: `{what} is ${label}`, other: `{what} are ${label}` }) as const
 
-export const writeStatusTemplates = {
-  lost: statusTemplate(writeStatusLabels.lost),
-  outOfReach: statusTemplate(writeStatusLabels.outOfReach),
-  atRisk: statusTemplate(writeStatusLabels.atRisk),
-  kept: statusTemplate(writeStatusLabels.kept),
+export const writeDurabilityTemplates = {
+  lost: statusTemplate(writeDurabilityLabels.lost),
+  outOfReach: statusTemplate(writeDurabilityLabels.outOfReach),
+  atRisk: statusTemplate(writeDurabilityLabels.atRisk),
+  kept: statusTemplate(writeDurabilityLabels.kept),
 } as const

@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest'
 import type { Intervention } from '../core/engine/interventions.ts'
 import { loadScenario } from '../content/scenario-registry.ts'
-import { loadProtocol } from '../content/protocol-registry.ts'
+import { loadProtocolById } from '../content/protocol-registry.ts'
 import { inputLimits } from '../core/engine/input-limits.ts'
 import { Run } from './run.ts'
-import { runToEnd } from './verdicts.ts'
+import { runScenarioHeadless } from './verdicts.ts'
 
 test('a cut link to an unjoined server does not suspend the convergence check', async () => {
   const scenario = await loadScenario('D1')
-  const protocol = await loadProtocol(scenario.protocol)
+  const protocol = await loadProtocolById(scenario.protocol)
   const add: Intervention = { atMs: 1, do: 'add', node: 'new' }
   const cut: Intervention = { atMs: 2, do: 'cut', from: 'S1', to: 'new' }
   const converges = (...more: readonly Intervention[]) =>
-    runToEnd({ ...scenario, script: [...more, ...scenario.script] }, protocol).verdicts.find(
+    runScenarioHeadless({ ...scenario, script: [...more, ...scenario.script] }, protocol).verdicts.find(
       ({ check }) => check === 'replicas-converge',
     )?.holds
   expect(converges()).toBe(false)
@@ -21,7 +21,7 @@ test('a cut link to an unjoined server does not suspend the convergence check', 
 
 test('the recovery simulation stays within its step limit, even at a very fast pace', async () => {
   const scenario = await loadScenario('E1')
-  const run = Run.create({ ...scenario, pace: 3_600_000 }, await loadProtocol(scenario.protocol))
+  const run = Run.create({ ...scenario, pace: 3_600_000 }, await loadProtocolById(scenario.protocol))
   run.timeline.advanceTo(run.plan.endsAt)
   const recovered = run.checkInputAt(run.timeline.frontier).afterRecovery?.()
   expect(recovered?.at).toBeLessThan(recovered?.endsAt ?? 0)

@@ -1,15 +1,15 @@
-import type { CheckInput } from '../core/checkers/checker.ts'
+import type { CheckerInput } from '../core/checkers/checker.ts'
 import { whyNotQuiescent } from '../core/checkers/quiescence.ts'
 import type { CheckerSuite } from '../core/checkers/checker-suite.ts'
-import { getWriteDurability } from '../core/checkers/write-status.ts'
+import { getWriteDurability } from '../core/checkers/write-durability.ts'
 import { inputLimits } from '../core/engine/input-limits.ts'
-import { msToMicros, microsToMs, type Reducer, type Micros, type NodeId } from '../core/engine/protocol.ts'
-import { getExtendedEnd } from '../core/engine/extend-run.ts'
-import { withScript, type Plan } from '../core/engine/plan.ts'
+import { msToMicros, microsToMs, type RunStepReducer, type Micros, type NodeId } from '../core/engine/protocol.ts'
+import { getExtendedRunEnd } from '../core/engine/extend-run.ts'
+import { planWithScript, type Plan } from '../core/engine/run-plan.ts'
 import { Simulation, type SimulationSnapshot } from '../core/engine/simulation.ts'
-import type { World } from '../core/engine/world.ts'
+import type { World } from '../core/engine/world-snapshot-types.ts'
 
-export function buildCheckInput(plan: Plan, world: World, stateOf: <H>(reducer: Reducer<H>) => H): CheckInput {
+export function buildCheckInput(plan: Plan, world: World, stateOf: <H>(reducer: RunStepReducer<H>) => H): CheckerInput {
   const { at, nodes, operations, messagesSent, bytesSent, inFlight } = world
   const { protocol } = plan
   const servers = nodes.filter(({ client }) => !client).map(({ state }) => state)
@@ -59,10 +59,10 @@ function getPartitionStart(
   return since.length === 0 ? undefined : Math.min(...since)
 }
 
-export function buildFinalCheckInput(plan: Plan, suite: CheckerSuite, simulation: Simulation): CheckInput {
+export function buildFinalCheckInput(plan: Plan, suite: CheckerSuite, simulation: Simulation): CheckerInput {
   return {
     ...buildCheckInput(plan, simulation.world(), (reducer) => simulation.getReducerState(reducer)),
-    afterRecovery: () => checkInputAfterRecovery(plan, suite, simulation.snapshot(), plan.endsAt),
+    afterRecovery: () => buildPostRecoveryCheckInput(plan, suite, simulation.snapshot(), plan.endsAt),
   }
 }
 
@@ -73,7 +73,7 @@ const MAX_EXTENSIONS = 4
 const SYNC_ROUNDS = 3
 
 /** Returns the longest duration of a server's running timer or of a message in flight. */
-function getLongestDelay({ timers }: CheckInput, { inFlight }: World): Micros {
+function getLongestDelay({ timers }: CheckerInput, { inFlight }: World): Micros {
   const durations = [
     ...timers.map(({ startedAt, dueAt }) => dueAt - startedAt),
     ...inFlight.flatMap(({ messageId, arrivesAt, heldAt }) =>
@@ -87,24 +87,24 @@ function getLongestDelay({ timers }: CheckInput, { inFlight }: World): Micros {
  * Returns the check input after restarting all servers and healing the network at the end of a run. A write that is
  * still missing then is lost. `finalSnapshot` must include the reducers' state.
  */
-export function checkInputAfterRecovery(
+export function buildPostRecoveryCheckInput(
   plan: Plan,
   { reducers, copyChanges }: CheckerSuite,
   finalSnapshot: SimulationSnapshot,
   runEndsAt: Micros,
-): CheckInput {
+): CheckerInput {
   // A comparison may have simulated past the run's end, and an intervention before the snapshot would never run.
   const endsAt = Math.max(runEndsAt, finalSnapshot.at)
   const heal = { atMs: microsToMs(endsAt + 1), do: 'heal', all: true } as const
   const past = plan.script.filter(({ atMs }) => msToMicros(atMs) <= endsAt)
   // The run may have used up its step budget, so `lastStep` limits this simulation instead.
-  const recoveryPlan = { ...withScript(plan, [...past, heal]), budget: { ...plan.budget, maxSteps: Infinity } }
+  const recoveryPlan = { ...planWithScript(plan, [...past, heal]), budget: { ...plan.budget, maxSteps: Infinity } }
   const simulation = new Simulation(recoveryPlan, { reducers }, finalSnapshot)
   // This loop cannot be cancelled, so it has a step limit. If the limit is hit, the run is checked as unfinished, and
   // writes that may still return are not reported as lost.
   const lastStep = simulation.steps + inputLimits.recoveryNodeSteps / plan.nodes.length
-  const simulateFurther = (end: Micros, extensionsLeft: number, atLeast = 0): CheckInput => {
-    const next = Math.max(atLeast, getExtendedEnd({ endsAt: end, pace: plan.pace }))
+  const simulateFurther = (end: Micros, extensionsLeft: number, atLeast = 0): CheckerInput => {
+    const next = Math.max(atLeast, getExtendedRunEnd({ endsAt: end, pace: plan.pace }))
     while (simulation.steps < lastStep && simulation.step(next));
     const isOutOfSteps = simulation.steps >= lastStep
     if (!isOutOfSteps) simulation.runTo(next)

@@ -1,20 +1,20 @@
-import type { CheckInput } from '../core/checkers/checker.ts'
-import type { DurabilityByWrite } from '../core/checkers/write-status.ts'
-import { getScenarioSuite, createCheckerSuite } from '../core/checkers/checker-suite.ts'
+import type { CheckerInput } from '../core/checkers/checker.ts'
+import type { DurabilityByWrite } from '../core/checkers/write-durability.ts'
+import { getScenarioCheckerSuite, createCheckerSuite } from '../core/checkers/checker-suite.ts'
 import type { CheckerSuite } from '../core/checkers/checker-suite.ts'
-import type { RunBudget } from '../core/engine/budget.ts'
+import type { RunBudget } from '../core/engine/run-budget.ts'
 import { microsToMs } from '../core/engine/protocol.ts'
 import type { Micros, Protocol } from '../core/engine/protocol.ts'
 import type { Intervention } from '../core/engine/interventions.ts'
-import { isAuthoredRun } from '../core/engine/user-edits.ts'
-import { getPreviousEnds, getExtendedEnd } from '../core/engine/extend-run.ts'
-import { createPlan } from '../core/engine/plan.ts'
-import type { Plan, Annotations } from '../core/engine/plan.ts'
-import { getRoleReducer } from '../core/engine/role-history.ts'
-import type { Scenario } from '../core/engine/scenario.ts'
+import { isUneditedRun } from '../core/engine/user-script-edits.ts'
+import { getPreviousRunEnds, getExtendedRunEnd } from '../core/engine/extend-run.ts'
+import { createRunPlan } from '../core/engine/run-plan.ts'
+import type { Plan, RunTitleAndStops } from '../core/engine/run-plan.ts'
+import { getRoleChangeReducer } from '../core/engine/role-history.ts'
+import type { Scenario } from '../core/engine/scenario-schema.ts'
 import { Timeline } from '../core/engine/timeline.ts'
-import type { Moment } from '../core/engine/timeline.ts'
-import { buildCheckInput, checkInputAfterRecovery } from './check-input.ts'
+import type { RunMoment } from '../core/engine/timeline.ts'
+import { buildCheckInput, buildPostRecoveryCheckInput } from './check-input.ts'
 
 /**
  * An immutable execution of a scenario: its timeline and its checkers. An intervention or edit creates a new run, which
@@ -25,15 +25,15 @@ export class Run {
   readonly suite: CheckerSuite
   /** The earlier end times of a run that was extended. Up to each of them, it is checked as a finished run. */
   private readonly earlierEnds: readonly Micros[]
-  private readonly inputsAtEnds = new Map<Micros, CheckInput>()
-  private lastInput: { readonly moment: Moment; readonly input: CheckInput } | undefined
+  private readonly inputsAtEnds = new Map<Micros, CheckerInput>()
+  private lastInput: { readonly moment: RunMoment; readonly input: CheckerInput } | undefined
   /** The result of `extend`, cached so that an interrupted call continues where it stopped. */
   private extended: Run | undefined
 
   private constructor(timeline: Timeline, suite: CheckerSuite) {
     this.timeline = timeline
     this.suite = suite
-    this.earlierEnds = getPreviousEnds(timeline.plan)
+    this.earlierEnds = getPreviousRunEnds(timeline.plan)
   }
 
   /**
@@ -41,8 +41,8 @@ export class Run {
    * is the scenario that the annotations were written for, if it differs.
    */
   static create(scenario: Scenario, protocol: Protocol, authored?: Scenario, budget?: RunBudget): Run {
-    const plan = createPlan(scenario, protocol, authored, budget)
-    const suite = getScenarioSuite(createCheckerSuite(protocol, getRoleReducer(protocol)), plan.scenario)
+    const plan = createRunPlan(scenario, protocol, authored, budget)
+    const suite = getScenarioCheckerSuite(createCheckerSuite(protocol, getRoleChangeReducer(protocol)), plan.scenario)
     return new Run(new Timeline(plan, suite.reducers), suite)
   }
 
@@ -56,7 +56,7 @@ export class Run {
   }
 
   /** Returns the status of each write by operation id, or an empty map on error (the checkers report it). */
-  writeStatusesAt(moment: Moment): DurabilityByWrite {
+  writeStatusesAt(moment: RunMoment): DurabilityByWrite {
     try {
       return this.suite.durability(this.checkInputAt(moment))
     } catch {
@@ -65,7 +65,7 @@ export class Run {
   }
 
   /** Returns a new run with `intervention` added at `at`, after any others at that time. Throws `ScenarioError`. */
-  intervene({ at }: Moment, intervention: Intervention): Run {
+  intervene({ at }: RunMoment, intervention: Intervention): Run {
     const { script } = this.plan
     const later = script.findIndex((other) => other.atMs > microsToMs(at))
     const index = later < 0 ? script.length : later
@@ -84,15 +84,15 @@ export class Run {
 
   /** Returns this run with a later end. Simulates from time 0, because a repeating workload depends on the end. */
   extend(): Run {
-    this.extended ??= new Run(this.timeline.fork(0, this.plan.script, getExtendedEnd(this.plan)), this.suite)
+    this.extended ??= new Run(this.timeline.fork(0, this.plan.script, getExtendedRunEnd(this.plan)), this.suite)
     this.extended.timeline.advanceTo(this.timeline.frontier.at)
     return this.extended
   }
 
   /** Returns this run with different annotations and identical events. Throws `ScenarioError`. */
-  annotate(annotations: Annotations): Run {
+  annotate(annotations: RunTitleAndStops): Run {
     return new Run(
-      this.timeline.withAnnotations({ ...annotations, isDifferentRun: !isAuthoredRun(this.plan) }),
+      this.timeline.withAnnotations({ ...annotations, isDifferentRun: !isUneditedRun(this.plan) }),
       this.suite,
     )
   }
@@ -103,7 +103,7 @@ export class Run {
   }
 
   /** Returns the check input at `moment`. Repeated calls for the same moment return the same object. */
-  checkInputAt(moment: Moment): CheckInput {
+  checkInputAt(moment: RunMoment): CheckerInput {
     const { lastInput } = this
     if (lastInput && lastInput.moment.step === moment.step && lastInput.moment.at === moment.at) return lastInput.input
     const input = this.buildInputAt(moment)
@@ -111,7 +111,7 @@ export class Run {
     return input
   }
 
-  private buildInputAt(moment: Moment): CheckInput {
+  private buildInputAt(moment: RunMoment): CheckerInput {
     const { timeline, plan, inputAt } = this
     const input = buildCheckInput(plan, timeline.worldAt(moment), (reducer) => timeline.reducerStateAt(reducer, moment))
     const endsAt = this.earlierEnds.find((end) => end >= moment.at) ?? plan.endsAt
@@ -120,16 +120,16 @@ export class Run {
       ...input,
       endsAt,
       inputAt,
-      afterRecovery: () => checkInputAfterRecovery(plan, this.suite, timeline.snapshotAt(moment), endsAt),
+      afterRecovery: () => buildPostRecoveryCheckInput(plan, this.suite, timeline.snapshotAt(moment), endsAt),
       ...(lastEnd !== undefined && { atPlannedEnd: this.inputAtEnd(lastEnd) }),
     }
   }
 
-  private inputAtEnd(end: Micros): CheckInput {
+  private inputAtEnd(end: Micros): CheckerInput {
     const input = this.inputsAtEnds.get(end) ?? this.inputAt(end)
     this.inputsAtEnds.set(end, input)
     return input
   }
 
-  private readonly inputAt = (at: Micros): CheckInput => this.buildInputAt(this.timeline.momentAt(at))
+  private readonly inputAt = (at: Micros): CheckerInput => this.buildInputAt(this.timeline.momentAt(at))
 }

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { loadScenario } from '../content/scenario-registry.ts'
 import { msToMicros } from '../core/engine/protocol.ts'
 import type { Intervention } from '../core/engine/interventions.ts'
-import { applyVariant } from '../core/engine/parse-scenario.ts'
-import { loadProtocol } from '../content/protocol-registry.ts'
+import { applyScenarioVariant } from '../core/engine/parse-scenario.ts'
+import { loadProtocolById } from '../content/protocol-registry.ts'
 import { Run } from './run.ts'
 import { metricAt, verdictsAt } from './verdicts.ts'
 
@@ -11,7 +11,7 @@ import { metricAt, verdictsAt } from './verdicts.ts'
 async function extendedE1(...later: readonly Intervention[]): Promise<(ms: number) => readonly unknown[]> {
   const scenario = await loadScenario('E1')
   const script = [...scenario.script, ...later]
-  const ended = Run.create({ ...scenario, script }, await loadProtocol(scenario.protocol))
+  const ended = Run.create({ ...scenario, script }, await loadProtocolById(scenario.protocol))
   ended.timeline.advanceTo(ended.plan.endsAt)
   const run = ended.extend().extend()
   run.timeline.advanceTo(run.plan.endsAt)
@@ -39,8 +39,8 @@ test('lost writes are recovered if the old primary returns after the new one cra
 
 test('a verdict that holds at the original end is kept while nothing happens', async () => {
   const scenario = await loadScenario('E3')
-  const fixed = applyVariant(scenario, 'fixed')
-  const ended = Run.create(fixed, await loadProtocol(scenario.protocol))
+  const fixed = applyScenarioVariant(scenario, 'fixed')
+  const ended = Run.create(fixed, await loadProtocolById(scenario.protocol))
   ended.timeline.advanceTo(ended.plan.endsAt)
   const { endsAt } = ended.plan
   const run = ended.extend()
@@ -55,7 +55,7 @@ test('a verdict that holds at the original end is kept while nothing happens', a
 
 test('an extended run recreated from its scenario gives the same verdicts', async () => {
   const scenario = await loadScenario('E1')
-  const protocol = await loadProtocol(scenario.protocol)
+  const protocol = await loadProtocolById(scenario.protocol)
   const kill: Intervention = { atMs: 1100, do: 'crash', node: 'c1' }
   const ended = Run.create(scenario, protocol).intervene({ at: 1_100_000, step: 0 }, kill)
   const stops = [{ when: 5500, say: 'Nobody can reach them.' }]

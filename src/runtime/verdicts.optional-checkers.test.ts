@@ -1,30 +1,30 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../core/engine/interventions.ts'
-import { toProgramFields } from '../core/engine/user-program.ts'
-import type { OpSpec, Scenario } from '../core/engine/scenario.ts'
+import { toScenarioProgramFields } from '../core/engine/user-program.ts'
+import type { WorkloadOpSpec, Scenario } from '../core/engine/scenario-schema.ts'
 import { protocol as chain } from '../content/protocols/chain-replication/protocol.ts'
 import { protocol as crdt } from '../content/protocols/crdt/protocol.ts'
 import { protocol as paxos } from '../content/protocols/paxos/protocol.ts'
 import { protocol as primaryBackup } from '../content/protocols/primary-backup/protocol.ts'
 import { protocol as raft } from '../content/protocols/raft/protocol.ts'
 import { protocol as swarm } from '../content/protocols/drone-swarm/protocol.ts'
-import { clusterScenario, readOp, writeOp } from '../content/protocols/testing/scenario-builders.ts'
+import { clusterTestScenario, workloadReadOp, workloadWriteOp } from '../content/protocols/testing/scenario-builders.ts'
 import { loadProtocolFor } from '../content/protocol-registry.ts'
-import { getOutcomeColumns } from './batch/outcome.ts'
+import { getCheckAndMetricColumns } from './batch/run-outcome.ts'
 import { simulateToTime } from './player/session.ts'
 import { Run } from './run.ts'
-import { runToEnd, verdictsAt } from './verdicts.ts'
+import { runScenarioHeadless, verdictsAt } from './verdicts.ts'
 
 /** Tests each optional checker with one run in which it holds, and a run with one change that violates it. */
 
 const withCheck = (check: string) => ({ checks: { also: [check], patienceMs: 1000 } })
 
 async function verdictOf(check: string, scenario: Scenario) {
-  const { verdicts } = runToEnd({ ...scenario, ...withCheck(check) }, await loadProtocolFor(scenario))
+  const { verdicts } = runScenarioHeadless({ ...scenario, ...withCheck(check) }, await loadProtocolFor(scenario))
   return verdicts.find((candidate) => candidate.check === check)
 }
 
-const request = (atMs: number, op: string, to: string, value?: number): OpSpec => ({
+const request = (atMs: number, op: string, to: string, value?: number): WorkloadOpSpec => ({
   atMs,
   op,
   to,
@@ -36,19 +36,21 @@ const lossy = { network: { delayMs: [10, 10], links: [{ from: 'n1', to: 'n3', lo
 const n3Unreachable = {
   network: { links: ['n1', 'n2'].map((from) => ({ from, to: 'n3', lossPct: 100 })) },
 } as const
-const program = (text: string, more: Partial<Scenario>) => clusterScenario(raft, toProgramFields(text), more)
+const program = (text: string, more: Partial<Scenario>) =>
+  clusterTestScenario(raft, toScenarioProgramFields(text), more)
 const withText = (scenario: Scenario, from: string, to: string) =>
-  toProgramFields(scenario.program?.text.replace(from, to) ?? '')
+  toScenarioProgramFields(scenario.program?.text.replace(from, to) ?? '')
 
 const echo = program("serve('echo', (r) => reply(r, r.value))", { workload: [request(10, 'echo', 'n1', 7)] })
 const tickets = program("serve('generate', (r) => reply(r, me))", {
   workload: [request(10, 'generate', 'n1'), request(100, 'generate', 'n2')],
 })
 const crash = (atMs: number, node: string): Intervention => ({ atMs, do: 'crash', node })
-const threeWrites = (more?: Partial<OpSpec>) => [1500, 2600, 3700].map((atMs) => writeOp(atMs, atMs, more))
-const isolatedPrimary = clusterScenario(primaryBackup, {
+const threeWrites = (more?: Partial<WorkloadOpSpec>) =>
+  [1500, 2600, 3700].map((atMs) => workloadWriteOp(atMs, atMs, more))
+const isolatedPrimary = clusterTestScenario(primaryBackup, {
   knobs: { failover: 'automatic' },
-  workload: [writeOp(200, 1), readOp(300)],
+  workload: [workloadWriteOp(200, 1), workloadReadOp(300)],
   script: [partition(100, ['n1'], ['n2', 'n3']), { atMs: 2000, do: 'heal' }],
 })
 
@@ -62,45 +64,48 @@ interface Case {
 const cases: readonly Case[] = [
   {
     check: 'somebody-leads',
-    passing: clusterScenario(raft),
+    passing: clusterTestScenario(raft),
     change: { knobs: { electionTimeoutMs: [150, 150] } },
     why: /n1, n2 and n3 ran and reached each other, and none of them led/,
   },
   {
     check: 'nobody-leads-alone',
-    passing: clusterScenario(raft, { script: [partition(0, ['n1'], ['n2', 'n3'])], endMs: 1500 }),
-    change: toProgramFields(
+    passing: clusterTestScenario(raft, { script: [partition(0, ['n1'], ['n2', 'n3'])], endMs: 1500 }),
+    change: toScenarioProgramFields(
       "state = { role: 'follower', term: 0 }; every('alone', 300, () => { state.role = 'leader'; state.term = 1 }); serve('read', () => {})",
     ),
     why: /n1 made itself leader of term 1/,
   },
   {
     check: 'enough-answered',
-    passing: clusterScenario(raft, { workload: [1100, 2200, 3300].map((atMs) => writeOp(atMs, atMs)) }),
+    passing: clusterTestScenario(raft, { workload: [1100, 2200, 3300].map((atMs) => workloadWriteOp(atMs, atMs)) }),
     change: { knobs: { electionTimeoutMs: [150, 150] } },
     why: /like 2 requests before it, though most servers had been running/,
   },
   {
     check: 'copies-catch-up',
-    passing: clusterScenario(primaryBackup, { workload: [writeOp(100, 1)], knobs: { failover: 'manual' } }),
+    passing: clusterTestScenario(primaryBackup, { workload: [workloadWriteOp(100, 1)], knobs: { failover: 'manual' } }),
     change: lossy,
     why: /n3 lacks c1's write of 1 to x, which n1 holds/,
   },
   {
     check: 'seen-writes-survive',
-    passing: clusterScenario(primaryBackup, { workload: [writeOp(100, 1), readOp(200)], endMs: 1000 }),
+    passing: clusterTestScenario(primaryBackup, {
+      workload: [workloadWriteOp(100, 1), workloadReadOp(200)],
+      endMs: 1000,
+    }),
     change: { script: ['n1', 'n2', 'n3'].map((node) => ({ atMs: 500, do: 'wipe', node })) },
     why: /c1 has read c1's write of 1 to x, and in the end no server’s log holds/,
   },
   {
     check: 'sure-entries-agree',
-    passing: clusterScenario(raft, { workload: [writeOp(1000, 1), writeOp(2000, 2)], endMs: 2500 }),
+    passing: clusterTestScenario(raft, { workload: [workloadWriteOp(1000, 1), workloadWriteOp(2000, 2)], endMs: 2500 }),
     change: { script: ['n1', 'n2', 'n3'].map((node) => ({ atMs: 1200, do: 'wipe', node })) },
     why: /write of 1 to x for sure as write number 1 .* write of 2 to x for sure in that place/,
   },
   {
     check: 'counts-add-up',
-    passing: clusterScenario(crdt, {
+    passing: clusterTestScenario(crdt, {
       workload: [request(10, 'increment', 'n1', 5), request(500, 'decrement', 'n2', 2), request(2000, 'count', 'n3')],
     }),
     change: n3Unreachable,
@@ -108,7 +113,7 @@ const cases: readonly Case[] = [
   },
   {
     check: 'counts-add-up',
-    passing: clusterScenario(crdt, {
+    passing: clusterTestScenario(crdt, {
       workload: [request(10, 'increment', 'n1', 5), request(2000, 'count', 'n3')],
       network: { duplicatePct: 100 },
     }),
@@ -117,7 +122,7 @@ const cases: readonly Case[] = [
   },
   {
     check: 'all-know-in-the-end',
-    passing: clusterScenario(crdt, {
+    passing: clusterTestScenario(crdt, {
       workload: [
         request(10, 'add', 'n1', 1),
         request(100, 'add', 'n1', 2),
@@ -130,7 +135,7 @@ const cases: readonly Case[] = [
   },
   {
     check: 'falls-silent',
-    passing: clusterScenario(paxos, { workload: [{ atMs: 10, op: 'propose', to: 'n1', value: 1 }] }),
+    passing: clusterTestScenario(paxos, { workload: [{ atMs: 10, op: 'propose', to: 'n1', value: 1 }] }),
     change: { network: { links: ['n2', 'n3'].map((from) => ({ from, to: 'n1', lossPct: 100 })) } },
     why: /after the last request, the servers still send each other messages/,
   },
@@ -143,39 +148,39 @@ const cases: readonly Case[] = [
   // Drone swarm: without elections nobody replaces the centre, and with short timeouts no leader stays in command.
   {
     check: 'somebody-leads',
-    passing: clusterScenario(swarm, { knobs: { withoutOrders: 'elect' }, script: [crash(100, 'n1')] }),
+    passing: clusterTestScenario(swarm, { knobs: { withoutOrders: 'elect' }, script: [crash(100, 'n1')] }),
     change: { knobs: { withoutOrders: 'stop' } },
     why: /n2 and n3 ran and reached each other, and none of them led\./,
   },
   {
     check: 'somebody-leads',
-    passing: clusterScenario(swarm, { nodes: 7, knobs: { withoutOrders: 'elect' } }),
+    passing: clusterTestScenario(swarm, { nodes: 7, knobs: { withoutOrders: 'elect' } }),
     change: { knobs: { withoutOrders: 'elect', orderEveryMs: 1000, electionTimeoutMs: [600, 900] } },
     why: /none of them led alone for 1000 ms/,
   },
   // Chain replication: any server may fail except the master, which stores no data.
   {
     check: 'somebody-leads',
-    passing: clusterScenario(chain, { nodes: 5, script: [crash(100, 'n2'), crash(100, 'n5')] }),
+    passing: clusterTestScenario(chain, { nodes: 5, script: [crash(100, 'n2'), crash(100, 'n5')] }),
     change: { script: [crash(100, 'n2'), crash(100, 'n1')] },
     why: /n3, n4 and n5 ran and reached each other, and none of them led/,
   },
   {
     check: 'somebody-leads',
-    passing: clusterScenario(chain, { nodes: 2 }),
+    passing: clusterTestScenario(chain, { nodes: 2 }),
     change: { nodes: 1 },
     why: /n1 ran, and did not lead/,
   },
   {
     check: 'enough-answered',
-    passing: clusterScenario(chain, { nodes: 4, workload: threeWrites({ to: 'n2' }), script: [crash(100, 'n3')] }),
+    passing: clusterTestScenario(chain, { nodes: 4, workload: threeWrites({ to: 'n2' }), script: [crash(100, 'n3')] }),
     change: { script: [crash(100, 'n1')] },
     why: /got no answer in time, like 2 requests before it, .* since 100 ms/,
   },
   {
     check: 'enough-answered',
-    passing: clusterScenario(chain, {
-      workload: [writeOp(100, 1), ...threeWrites()],
+    passing: clusterTestScenario(chain, {
+      workload: [workloadWriteOp(100, 1), ...threeWrites()],
       script: [{ atMs: 0, do: 'drop', from: 'n2', to: 'n3', type: 'append' }],
     }),
     change: { knobs: { repairedBy: 'client' } },
@@ -183,8 +188,8 @@ const cases: readonly Case[] = [
   },
   {
     check: 'copies-catch-up',
-    passing: clusterScenario(chain, {
-      workload: [writeOp(100, 1)],
+    passing: clusterTestScenario(chain, {
+      workload: [workloadWriteOp(100, 1)],
       script: [crash(500, 'n2'), { atMs: 600, do: 'restart', node: 'n2' }],
     }),
     change: { script: [{ atMs: 500, do: 'wipe', node: 'n2' }] },
@@ -193,9 +198,9 @@ const cases: readonly Case[] = [
   {
     check: 'sure-entries-agree',
     // The middle server crashes while the first write is in flight to it.
-    passing: clusterScenario(chain, {
+    passing: clusterTestScenario(chain, {
       nodes: 4,
-      workload: [writeOp(100, 1), writeOp(1500, 2, { to: 'n2' })],
+      workload: [workloadWriteOp(100, 1), workloadWriteOp(1500, 2, { to: 'n2' })],
       script: [crash(105, 'n3')],
     }),
     change: { rulesOff: ['resend-after-repair'] },
@@ -204,7 +209,7 @@ const cases: readonly Case[] = [
   // Primary-backup.
   {
     check: 'enough-answered',
-    passing: clusterScenario(primaryBackup, {
+    passing: clusterTestScenario(primaryBackup, {
       knobs: { ack: 'majority' },
       workload: threeWrites({ to: 'n1' }),
       script: [crash(100, 'n3')],
@@ -214,14 +219,14 @@ const cases: readonly Case[] = [
   },
   {
     check: 'enough-answered',
-    passing: clusterScenario(primaryBackup, { nodes: 2, knobs: { ack: 'semi-sync' }, workload: threeWrites() }),
+    passing: clusterTestScenario(primaryBackup, { nodes: 2, knobs: { ack: 'semi-sync' }, workload: threeWrites() }),
     change: { nodes: 1 },
     why: /got no answer in time, like 2 requests before it/,
   },
   {
     check: 'enough-answered',
-    passing: clusterScenario(primaryBackup, {
-      workload: [writeOp(100, 1), { atMs: 1400, client: 'c2', op: 'recover', key: 'x' }, ...threeWrites()],
+    passing: clusterTestScenario(primaryBackup, {
+      workload: [workloadWriteOp(100, 1), { atMs: 1400, client: 'c2', op: 'recover', key: 'x' }, ...threeWrites()],
       clients: 2,
       knobs: { snapshotEveryMs: 500 },
     }),
@@ -251,9 +256,9 @@ describe('no false violation', () => {
   })
 
   test('when three clients’ requests fail in the same brief outage', async () => {
-    const scenario = clusterScenario(raft, {
+    const scenario = clusterTestScenario(raft, {
       clients: 3,
-      workload: ['c1', 'c2', 'c3'].map((client) => writeOp(2000, 1, { client })),
+      workload: ['c1', 'c2', 'c3'].map((client) => workloadWriteOp(2000, 1, { client })),
       script: ['c1', 'c2', 'c3'].map((from) => ({ atMs: 1900, do: 'drop', from, to: 'n1' })),
     })
     expect(await verdictOf('enough-answered', scenario)).toMatchObject({
@@ -275,8 +280,8 @@ describe('no false violation', () => {
   test.each(['somebody-leads', 'nobody-leads-alone'])(
     'from %s after an operator has changed the membership',
     async (check) => {
-      const scenario = clusterScenario(raft, {
-        workload: [writeOp(1500, 1)],
+      const scenario = clusterTestScenario(raft, {
+        workload: [workloadWriteOp(1500, 1)],
         script: [
           { atMs: 10, do: 'timeout', node: 'n1', timer: 'election' },
           { atMs: 1000, do: 'op', node: 'n1', op: 'reconfigure', value: ['n1'] },
@@ -291,7 +296,10 @@ describe('no false violation', () => {
 })
 
 describe('a liveness check', () => {
-  const splitVotes = clusterScenario(raft, { knobs: { electionTimeoutMs: [150, 150] }, ...withCheck('somebody-leads') })
+  const splitVotes = clusterTestScenario(raft, {
+    knobs: { electionTimeoutMs: [150, 150] },
+    ...withCheck('somebody-leads'),
+  })
   const lastVerdictAt = (run: Run, at: number) => verdictsAt(run, simulateToTime(run.timeline, at)).at(-1)
 
   test('is undecided until the run ends', () => {
@@ -309,22 +317,24 @@ describe('a liveness check', () => {
 
 test('an optional check can be used in expectations and batch results once enabled', () => {
   const expected = { expect: [{ check: 'somebody-leads', holds: true }], endMs: 2500 }
-  const scenario = clusterScenario(raft, expected, withCheck('somebody-leads'))
-  const { expectationResults, verdicts } = runToEnd(scenario, raft)
+  const scenario = clusterTestScenario(raft, expected, withCheck('somebody-leads'))
+  const { expectationResults, verdicts } = runScenarioHeadless(scenario, raft)
   expect(expectationResults).toMatchObject([{ met: true }])
-  expect(getOutcomeColumns(raft, scenario).checks.map(({ id }) => id)).toEqual(verdicts.map(({ check }) => check))
-  expect(() => runToEnd(clusterScenario(raft, expected), raft)).toThrow(/expect\[0\]\.check/)
+  expect(getCheckAndMetricColumns(raft, scenario).checks.map(({ id }) => id)).toEqual(
+    verdicts.map(({ check }) => check),
+  )
+  expect(() => runScenarioHeadless(clusterTestScenario(raft, expected), raft)).toThrow(/expect\[0\]\.check/)
 })
 
 test('enabling an optional check does not change the run', () => {
-  const scenario = clusterScenario(raft, { workload: [writeOp(500, 1)], endMs: 1000 })
-  expect(runToEnd({ ...scenario, ...withCheck('copies-catch-up') }, raft).checksum).toBe(
-    runToEnd(scenario, raft).checksum,
+  const scenario = clusterTestScenario(raft, { workload: [workloadWriteOp(500, 1)], endMs: 1000 })
+  expect(runScenarioHeadless({ ...scenario, ...withCheck('copies-catch-up') }, raft).checksum).toBe(
+    runScenarioHeadless(scenario, raft).checksum,
   )
 })
 
 test('rejects an optional check that the protocol lacks, and lists the valid ones', () => {
-  expect(() => runToEnd(clusterScenario(raft, withCheck('counts-add-up')), raft)).toThrow(
+  expect(() => runScenarioHeadless(clusterTestScenario(raft, withCheck('counts-add-up')), raft)).toThrow(
     /checks\.also\[0\].*"somebody-leads"/,
   )
 })
@@ -345,7 +355,7 @@ describe('checks on a student program', () => {
     ['somebody-leads', serving('write', '1', 1), /no field “role”/],
   ])('%s is undecided without usable data', async (check, scenario, why) => {
     const checked = check === 'linearizable' ? scenario : { ...scenario, ...withCheck(check) }
-    const verdict = runToEnd(checked, await loadProtocolFor(scenario)).verdicts.find(
+    const verdict = runScenarioHeadless(checked, await loadProtocolFor(scenario)).verdicts.find(
       (candidate) => candidate.check === check,
     )
     expect(verdict).toMatchObject({ holds: null, lacksData: true })

@@ -1,22 +1,22 @@
 import { describe, expect, test } from 'vitest'
-import type { OpSpec } from '../core/engine/scenario.ts'
-import { toProgramFields } from '../core/engine/user-program.ts'
+import type { WorkloadOpSpec } from '../core/engine/scenario-schema.ts'
+import { toScenarioProgramFields } from '../core/engine/user-program.ts'
 import { protocol as raft } from '../content/protocols/raft/protocol.ts'
-import { clusterScenario } from '../content/protocols/testing/scenario-builders.ts'
+import { clusterTestScenario } from '../content/protocols/testing/scenario-builders.ts'
 import { loadProtocolFor } from '../content/protocol-registry.ts'
-import { runToEnd } from './verdicts.ts'
+import { runScenarioHeadless } from './verdicts.ts'
 
 /** Runs a student program on one server and returns its verdicts. Each request is an `[operation, value]` pair. */
 async function checkProgram(text: string, ...requests: readonly (readonly [string, number?])[]) {
-  const workload = requests.map(([op, value], i): OpSpec => ({
+  const workload = requests.map(([op, value], i): WorkloadOpSpec => ({
     atMs: 100 * (i + 1),
     op,
     to: 'n1',
     key: 'x',
     ...(value !== undefined && { value }),
   }))
-  const scenario = clusterScenario(raft, toProgramFields(text), { nodes: 1, workload, endMs: 2000 })
-  const { verdicts } = runToEnd(scenario, await loadProtocolFor(scenario))
+  const scenario = clusterTestScenario(raft, toScenarioProgramFields(text), { nodes: 1, workload, endMs: 2000 })
+  const { verdicts } = runScenarioHeadless(scenario, await loadProtocolFor(scenario))
   return {
     violated: verdicts.filter(({ holds }) => holds === false).map(({ check }) => check),
     verdictFor: (check: string) => verdicts.find((verdict) => verdict.check === check),

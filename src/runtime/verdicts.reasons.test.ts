@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../content/scenario-registry.ts'
 import type { Verdict } from '../core/checkers/verdict.ts'
-import { loadProtocol, loadProtocolFor } from '../content/protocol-registry.ts'
-import { openShareLink } from './share-link/share-run.ts'
+import { loadProtocolById, loadProtocolFor } from '../content/protocol-registry.ts'
+import { openShareLink } from './share-link/create-and-open-link.ts'
 import { Run } from './run.ts'
 import { verdictsAt } from './verdicts.ts'
 
 /** Returns a lookup of the verdicts of a linked run at `second`, by default at its end. */
 async function verdictsOfLink(link: string, second?: number): Promise<(check: string) => Verdict | undefined> {
   const { scenario } = await openShareLink(link, { ids: scenarioIds, loadScenario, loadProtocolFor })
-  return verdictLookup(Run.create(scenario, await loadProtocol(scenario.protocol)), second)
+  return verdictLookup(Run.create(scenario, await loadProtocolById(scenario.protocol)), second)
 }
 
 async function verdictsOfScenario(id: string, second?: number): Promise<(check: string) => Verdict | undefined> {
   const scenario = await loadScenario(id)
-  return verdictLookup(Run.create(scenario, await loadProtocol(scenario.protocol)), second)
+  return verdictLookup(Run.create(scenario, await loadProtocolById(scenario.protocol)), second)
 }
 
 function verdictLookup(run: Run, second = run.plan.endsAt / 1_000_000): (check: string) => Verdict | undefined {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import type { Protocol } from '../core/engine/protocol.ts'
 import { msToMicros } from '../core/engine/protocol.ts'
-import type { Scenario } from '../core/engine/scenario.ts'
-import { counterProtocol, counterScenario } from '../core/engine/testing/counter-protocol.ts'
-import { runToEnd, metricsAt, getVariantCost, assertKnownCheckIds, verdictsAt } from './verdicts.ts'
+import type { Scenario } from '../core/engine/scenario-schema.ts'
+import { counterTestProtocol, counterTestScenario } from '../core/engine/testing/counter-protocol.ts'
+import { runScenarioHeadless, metricsAt, getFixTradeOffCost, assertKnownCheckIds, verdictsAt } from './verdicts.ts'
 import { crash, createRun, restart } from './testing/counter-run.ts'
 
 describe('verdicts and metrics', () => {
@@ -12,7 +12,7 @@ describe('verdicts and metrics', () => {
     const run = createRun(scenario)
     run.timeline.advanceTo(run.plan.endsAt)
     const { frontier } = run.timeline
-    const headless = runToEnd(counterScenario(scenario), counterProtocol)
+    const headless = runScenarioHeadless(counterTestScenario(scenario), counterTestProtocol)
     expect(verdictsAt(run, frontier)).toEqual(headless.verdicts)
     expect(metricsAt(run, frontier)).toEqual(headless.measures)
     expect(run.timeline.checksum()).toBe(headless.checksum)
@@ -24,24 +24,24 @@ describe('verdicts and metrics', () => {
 
   it('omit the replication and history checks for a protocol that stores no data', () => {
     const stateless: Protocol = {
-      ...counterProtocol,
-      operations: counterProtocol.operations.map(({ op, label, by, takes }) => ({ op, label, by, takes })),
+      ...counterTestProtocol,
+      operations: counterTestProtocol.operations.map(({ op, label, by, takes }) => ({ op, label, by, takes })),
     }
-    const result = runToEnd(counterScenario({}), stateless)
-    expect(result.verdicts.map(({ check }) => check)).toEqual(counterProtocol.invariants.map(({ id }) => id))
+    const result = runScenarioHeadless(counterTestScenario({}), stateless)
+    expect(result.verdicts.map(({ check }) => check)).toEqual(counterTestProtocol.invariants.map(({ id }) => id))
     expect(result.measures).not.toHaveProperty('ackedLost')
-    expect(runToEnd(counterScenario({}), counterProtocol).measures).toHaveProperty('ackedLost')
+    expect(runScenarioHeadless(counterTestScenario({}), counterTestProtocol).measures).toHaveProperty('ackedLost')
   })
 
   it('report a violation only from the moment at which it occurs', () => {
     const forgetful: Protocol = {
-      ...counterProtocol,
+      ...counterTestProtocol,
       roles: {
-        ...counterProtocol.roles,
+        ...counterTestProtocol.roles,
         server: {
-          ...counterProtocol.roles['server'],
+          ...counterTestProtocol.roles['server'],
           start: (boot: never) =>
-            counterProtocol.roles['server']?.start({ ...(boot as object), disk: undefined } as never),
+            counterTestProtocol.roles['server']?.start({ ...(boot as object), disk: undefined } as never),
         } as never,
       },
     }
@@ -58,10 +58,10 @@ describe('verdicts and metrics', () => {
 
   it('mark vacuous checks as undecided, and omit checks that never apply', () => {
     const operations = [
-      ...counterProtocol.operations,
+      ...counterTestProtocol.operations,
       { op: 'look', label: 'Look', by: 'client', takes: [], semantics: 'read' } as const,
     ]
-    const run = createRun({}, { ...counterProtocol, operations })
+    const run = createRun({}, { ...counterTestProtocol, operations })
     run.timeline.advanceTo(run.plan.endsAt)
     const vacuousAt = (ms: number) =>
       verdictsAt(run, run.timeline.momentAt(msToMicros(ms))).filter(({ isVacuous }) => isVacuous)
@@ -74,7 +74,9 @@ describe('verdicts and metrics', () => {
       holds: null,
       why: 'Nothing has been read that it could be judged by.',
     })
-    const checkIds = runToEnd(counterScenario({}), counterProtocol).verdicts.map(({ check }) => check)
+    const checkIds = runScenarioHeadless(counterTestScenario({}), counterTestProtocol).verdicts.map(
+      ({ check }) => check,
+    )
     expect(checkIds).toContain('no-duplicate-effects')
     expect(checkIds).not.toContain('linearizable')
   })
@@ -83,11 +85,11 @@ describe('verdicts and metrics', () => {
     const failWith = (name: string) => () => {
       throw new Error(`no ${name}`)
     }
-    const [monotonic] = counterProtocol.invariants
+    const [monotonic] = counterTestProtocol.invariants
     const faulty: Protocol = {
-      ...counterProtocol,
+      ...counterTestProtocol,
       invariants: [
-        ...counterProtocol.invariants,
+        ...counterTestProtocol.invariants,
         { id: 'throws-at-first', title: 'At first', start: failWith('start'), step: (state: unknown) => ({ state }) },
         {
           id: 'throws-later',
@@ -106,7 +108,7 @@ describe('verdicts and metrics', () => {
           value: failWith('value'),
         },
       ],
-      replica: (node) => (node.up === 'down' ? failWith('copies')() : counterProtocol.replica(node)),
+      replica: (node) => (node.up === 'down' ? failWith('copies')() : counterTestProtocol.replica(node)),
     }
     const run = createRun({ script: [crash] }, faulty)
     run.timeline.advanceTo(run.plan.endsAt)
@@ -127,11 +129,11 @@ describe('verdicts and metrics', () => {
     expect(late(monotonic?.id ?? '')).toMatchObject({ holds: true })
     const { frontier } = run.timeline
     expect(run.writeStatusesAt(frontier)).toEqual(new Map())
-    const healthy = runToEnd(counterScenario({ script: [crash] }), counterProtocol)
+    const healthy = runScenarioHeadless(counterTestScenario({ script: [crash] }), counterTestProtocol)
     const { availability } = healthy.measures
     expect(metricsAt(run, frontier)).toMatchObject({ stepless: null, worthless: null, availability })
 
-    const headless = runToEnd(counterScenario({ script: [crash] }), faulty)
+    const headless = runScenarioHeadless(counterTestScenario({ script: [crash] }), faulty)
     expect(headless.verdicts).toEqual(verdictsAt(run, frontier))
     expect(headless.checksum).toBe(healthy.checksum)
   })
@@ -146,7 +148,8 @@ describe('verdicts and metrics', () => {
   })
 
   it('reject expectations on unknown checks and metrics, with their path', () => {
-    const validate = (change: Partial<Scenario>) => assertKnownCheckIds(counterScenario(change), counterProtocol)
+    const validate = (change: Partial<Scenario>) =>
+      assertKnownCheckIds(counterTestScenario(change), counterTestProtocol)
     expect(() => validate({ expect: [{ check: 'linearisable', holds: true }] })).toThrow(
       /^expect\[0\]\.check: found "linearisable"; expected .*"no-duplicate-effects"/,
     )
@@ -158,23 +161,25 @@ describe('verdicts and metrics', () => {
   })
 
   it('come from a different run for a different seed', () => {
-    const scenario = counterScenario({ network: { delayMs: [1, 30] } })
-    expect(runToEnd(scenario, counterProtocol, 2).checksum).not.toBe(runToEnd(scenario, counterProtocol, 1).checksum)
+    const scenario = counterTestScenario({ network: { delayMs: [1, 30] } })
+    expect(runScenarioHeadless(scenario, counterTestProtocol, 2).checksum).not.toBe(
+      runScenarioHeadless(scenario, counterTestProtocol, 1).checksum,
+    )
   })
 })
 
-describe('getVariantCost', () => {
+describe('getFixTradeOffCost', () => {
   it('returns the metric of both runs, or the description of the cost', () => {
     const measure = { price: { measure: 'ackLatencyMs' } }
-    expect(getVariantCost(measure, counterProtocol, { ackLatencyMs: 4 }, { ackLatencyMs: 24 })).toEqual({
+    expect(getFixTradeOffCost(measure, counterTestProtocol, { ackLatencyMs: 4 }, { ackLatencyMs: 24 })).toEqual({
       name: 'ackLatencyMs',
       unit: 'ms',
       broken: 4,
       fixed: 24,
     })
-    expect(getVariantCost({ price: { words: 'Two more machines.' } }, counterProtocol, {}, {})).toEqual({
+    expect(getFixTradeOffCost({ price: { words: 'Two more machines.' } }, counterTestProtocol, {}, {})).toEqual({
       words: 'Two more machines.',
     })
-    expect(getVariantCost({}, counterProtocol, {}, {})).toBeUndefined()
+    expect(getFixTradeOffCost({}, counterTestProtocol, {}, {})).toBeUndefined()
   })
 })

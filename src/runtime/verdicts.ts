@@ -1,43 +1,43 @@
 import {
-  checkSafely,
+  runCheckerSafely,
   describeCheckerError,
   type Checker,
-  type CheckInput,
-  type Finding,
+  type CheckerInput,
+  type CheckerFinding,
 } from '../core/checkers/checker.ts'
 import { checkRunExpectations } from '../core/checkers/expectations.ts'
-import type { ExpectationResult, RunResult } from '../core/checkers/expectations.ts'
+import type { ExpectationResult, RunVerdictsAndMetrics } from '../core/checkers/expectations.ts'
 import { buildRunHistory } from '../core/checkers/run-to-history.ts'
-import type { History } from '../core/checkers/history.ts'
-import { createCheckerSet } from '../core/checkers/checker-set.ts'
-import type { CheckerSet } from '../core/checkers/checker-set.ts'
+import type { OperationHistory } from '../core/checkers/history.ts'
+import { createCheckersAndMetrics } from '../core/checkers/checkers-and-metrics.ts'
+import type { CheckersAndMetrics } from '../core/checkers/checkers-and-metrics.ts'
 import type { LinearizabilityResult } from '../core/checkers/linearizability/result.ts'
-import { getScenarioSuite, createCheckerSuite } from '../core/checkers/checker-suite.ts'
+import { getScenarioCheckerSuite, createCheckerSuite } from '../core/checkers/checker-suite.ts'
 import type { CheckerSuite } from '../core/checkers/checker-suite.ts'
 import type { Verdict } from '../core/checkers/verdict.ts'
 import type { Protocol } from '../core/engine/protocol.ts'
-import { formatChoices, ScenarioError, formatValue } from '../core/engine/errors.ts'
-import { createPlan, withSeed } from '../core/engine/plan.ts'
-import type { Plan } from '../core/engine/plan.ts'
+import { formatAllowedValues, ScenarioError, formatValueForError } from '../core/engine/scenario-errors.ts'
+import { createRunPlan, planWithSeed } from '../core/engine/run-plan.ts'
+import type { Plan } from '../core/engine/run-plan.ts'
 import { memoizeWeak } from '../lib/memoize.ts'
-import type { Expectation, Scenario, Variant } from '../core/engine/scenario.ts'
+import type { ScenarioExpectation, Scenario, ScenarioVariant } from '../core/engine/scenario-schema.ts'
 import { Simulation } from '../core/engine/simulation.ts'
-import type { Moment } from '../core/engine/timeline.ts'
-import type { World } from '../core/engine/world.ts'
+import type { RunMoment } from '../core/engine/timeline.ts'
+import type { World } from '../core/engine/world-snapshot-types.ts'
 import { buildFinalCheckInput } from './check-input.ts'
 import type { Run } from './run.ts'
-import { headlessBudget } from '../core/engine/budget.ts'
+import { headlessRunBudget } from '../core/engine/run-budget.ts'
 
 /** The checkers of a suite, memoized so that incremental checkers can reuse their work between moments. */
-const cachedCheckers = memoizeWeak(createCheckerSet)
+const cachedCheckers = memoizeWeak(createCheckersAndMetrics)
 
 /** Returns the verdicts of all relevant checkers on the run up to `moment`. */
-export function verdictsAt(run: Run, moment: Moment): readonly Verdict[] {
+export function verdictsAt(run: Run, moment: RunMoment): readonly Verdict[] {
   return cachedVerdicts(run.checkInputAt(moment), run.suite)
 }
 
 /** The verdicts for a check input, memoized because several views request those of the same moment. */
-const cachedVerdicts = memoizeWeak((input: CheckInput, suite: CheckerSuite): readonly Verdict[] => {
+const cachedVerdicts = memoizeWeak((input: CheckerInput, suite: CheckerSuite): readonly Verdict[] => {
   const { atPlannedEnd } = input
   const verdicts = runCheckers(filterRelevant(cachedCheckers(suite), input), input)
   return atPlannedEnd && isIdleSince(atPlannedEnd, input, suite)
@@ -45,8 +45,8 @@ const cachedVerdicts = memoizeWeak((input: CheckInput, suite: CheckerSuite): rea
     : verdicts
 })
 
-export function getSelectedVerdicts(
-  input: CheckInput,
+export function runSelectedCheckers(
+  input: CheckerInput,
   suite: CheckerSuite,
   isSelected: (check: string) => boolean,
 ): readonly Verdict[] {
@@ -66,15 +66,15 @@ const keepDecided = (verdicts: readonly Verdict[], before: readonly Verdict[]): 
   })
 
 /** Returns true if no operation has started or completed, and no replica's data has changed, since `ended`. */
-const isIdleSince = (ended: CheckInput, input: CheckInput, { copyChanges }: CheckerSuite): boolean =>
+const isIdleSince = (ended: CheckerInput, input: CheckerInput, { copyChanges }: CheckerSuite): boolean =>
   input.stateOf(copyChanges).changedAt <= ended.at &&
   input.operations.length === ended.operations.length &&
   countOpenOperations(input) === countOpenOperations(ended)
 
-const countOpenOperations = ({ operations }: CheckInput): number =>
+const countOpenOperations = ({ operations }: CheckerInput): number =>
   operations.filter(({ outcome }) => outcome === 'open').length
 
-export function metricsAt(run: Run, moment: Moment): RunResult['measures'] {
+export function metricsAt(run: Run, moment: RunMoment): RunVerdictsAndMetrics['measures'] {
   const input = run.checkInputAt(moment)
   return readMetrics(filterRelevant(cachedCheckers(run.suite), input), input)
 }
@@ -85,7 +85,7 @@ interface OperationFilter {
 }
 
 /** Returns a metric's value at `moment`, or `null` if unknown. `op` and `client` filter the operations. */
-export function metricAt(run: Run, moment: Moment, id: string, { op, client }: OperationFilter = {}): number | null {
+export function metricAt(run: Run, moment: RunMoment, id: string, { op, client }: OperationFilter = {}): number | null {
   const metric = cachedCheckers(run.suite).metrics.find((candidate) => candidate.id === id)
   const input = run.checkInputAt(moment)
   if (!metric) return null
@@ -97,8 +97,8 @@ export function metricAt(run: Run, moment: Moment, id: string, { op, client }: O
 }
 
 /** Removes the checkers and metrics that do not apply to this run. Batch runs keep all of them. */
-function filterRelevant({ checkers, metrics, ...rest }: CheckerSet, input: CheckInput): CheckerSet {
-  const isRelevant = ({ appliesTo }: Pick<CheckerSet['metrics'][number], 'appliesTo'>): boolean =>
+function filterRelevant({ checkers, metrics, ...rest }: CheckersAndMetrics, input: CheckerInput): CheckersAndMetrics {
+  const isRelevant = ({ appliesTo }: Pick<CheckersAndMetrics['metrics'][number], 'appliesTo'>): boolean =>
     appliesTo === undefined || appliesTo(input)
   return { ...rest, checkers: checkers.filter(isRelevant), metrics: metrics.filter(isRelevant) }
 }
@@ -107,7 +107,7 @@ function filterRelevant({ checkers, metrics, ...rest }: CheckerSet, input: Check
  * Returns the clients' history as far as the run has been simulated, for export. If the servers started with data, the
  * initial value is `'any'`, because a history can state only one initial value for all keys.
  */
-export function getExportedHistory(run: Run, faults: History['faults']): History {
+export function getExportedHistory(run: Run, faults: OperationHistory['faults']): OperationHistory {
   const input = run.checkInputAt(run.timeline.frontier)
   const history = buildRunHistory(input.operations, input.protocol, faults)
   return input.stateOf(run.suite.initialData).length > 0 ? { ...history, initial: 'any' } : history
@@ -116,8 +116,8 @@ export function getExportedHistory(run: Run, faults: History['faults']): History
 /** Returns the client history at `moment` with a linearization of it, or the reason why none exists. */
 export function linearizationAt(
   run: Run,
-  moment: Moment,
-): { readonly history: History; readonly result: LinearizabilityResult } {
+  moment: RunMoment,
+): { readonly history: OperationHistory; readonly result: LinearizabilityResult } {
   const input = run.checkInputAt(moment)
   return {
     history: buildRunHistory(input.operations, input.protocol),
@@ -129,7 +129,7 @@ export function linearizationAt(
 }
 
 /** The result of a run that was simulated to its end without recording a timeline. */
-export interface FinishedRun extends RunResult {
+export interface HeadlessRunResult extends RunVerdictsAndMetrics {
   readonly plan: Plan
   readonly world: World
   /** Lower bounds of the censored metrics (durations still running when the run ended), by metric id. */
@@ -148,20 +148,20 @@ function getCachedPlan(scenario: Scenario, protocol: Protocol): Plan {
   const cached = planCache.get(scenario)
   if (cached?.protocol === protocol) return cached
   assertKnownCheckIds(scenario, protocol)
-  const plan = createPlan(scenario, protocol)
+  const plan = createRunPlan(scenario, protocol)
   planCache.set(scenario, plan)
   return plan
 }
 
 /** Simulates a scenario to its end. Throws `ScenarioError` if it is invalid or exceeds the budget. */
-export function runToEnd(
+export function runScenarioHeadless(
   scenario: Scenario,
   protocol: Protocol,
   seed = scenario.seed,
-  budget = headlessBudget,
-): FinishedRun {
-  const plan = { ...withSeed(getCachedPlan(scenario, protocol), seed), budget }
-  const suite = getScenarioSuite(createCheckerSuite(protocol), plan.scenario)
+  budget = headlessRunBudget,
+): HeadlessRunResult {
+  const plan = { ...planWithSeed(getCachedPlan(scenario, protocol), seed), budget }
+  const suite = getScenarioCheckerSuite(createCheckerSuite(protocol), plan.scenario)
   const simulation = new Simulation(plan, { reducers: suite.reducers })
   simulation.runTo(plan.endsAt)
   const world = simulation.world()
@@ -180,7 +180,7 @@ export function runToEnd(
 }
 
 /** The cost of a fix: a metric's value in the broken and the fixed run, or a description. */
-export type VariantCost =
+export type FixTradeOffCost =
   | {
       readonly name: string
       readonly unit: string
@@ -190,30 +190,32 @@ export type VariantCost =
   | { readonly words: string }
 
 /** Returns the cost of a variant's fix, from the metrics of the base run and of the variant's run. */
-export function getVariantCost(
-  { price }: Pick<Variant, 'price'>,
+export function getFixTradeOffCost(
+  { price }: Pick<ScenarioVariant, 'price'>,
   protocol: Protocol,
-  broken: RunResult['measures'],
-  fixed: RunResult['measures'],
-): VariantCost | undefined {
+  broken: RunVerdictsAndMetrics['measures'],
+  fixed: RunVerdictsAndMetrics['measures'],
+): FixTradeOffCost | undefined {
   if (price === undefined || 'words' in price) return price
   const { measure: name } = price
-  const unit = createCheckerSet(createCheckerSuite(protocol)).metrics.find(({ id }) => id === name)?.unit ?? ''
+  const unit = createCheckersAndMetrics(createCheckerSuite(protocol)).metrics.find(({ id }) => id === name)?.unit ?? ''
   return { name, unit, broken: broken[name] ?? null, fixed: fixed[name] ?? null }
 }
 
 /** Throws `ScenarioError` if the scenario refers to a check or metric that the protocol does not have. */
 export function assertKnownCheckIds(scenario: Scenario, protocol: Protocol): void {
   const { expect, lesson, variants = [] } = scenario
-  const { checkers, metrics } = createCheckerSet(getScenarioSuite(createCheckerSuite(protocol), scenario))
+  const { checkers, metrics } = createCheckersAndMetrics(
+    getScenarioCheckerSuite(createCheckerSuite(protocol), scenario),
+  )
   const assertOneOf = (name: string, names: readonly string[], path: string): void => {
-    if (!names.includes(name)) throw new ScenarioError(path, formatValue(name), formatChoices(names))
+    if (!names.includes(name)) throw new ScenarioError(path, formatValueForError(name), formatAllowedValues(names))
   }
   const optionalIds = (protocol.optionalChecks ?? []).map(({ check }) => check)
   for (const [i, id] of (scenario.checks?.also ?? []).entries()) assertOneOf(id, optionalIds, `checks.also[${i}]`)
   const checkIds = checkers.map(({ id }) => id)
   const metricIds = metrics.map(({ id }) => id)
-  const assertExpectations = (list: readonly Expectation[], path: string): void => {
+  const assertExpectations = (list: readonly ScenarioExpectation[], path: string): void => {
     for (const [i, expectation] of list.entries()) {
       if ('check' in expectation) assertOneOf(expectation.check, checkIds, `${path}[${i}].check`)
       else assertOneOf(expectation.measure, metricIds, `${path}[${i}].measure`)
@@ -231,20 +233,20 @@ export function assertKnownCheckIds(scenario: Scenario, protocol: Protocol): voi
 }
 
 /** Runs all checkers. A checker that throws reports the error in its own verdict and does not affect the others. */
-const runCheckers = ({ checkers }: CheckerSet, input: CheckInput): readonly Verdict[] =>
-  checkers.map((checker) => checkSafely(checker, () => runChecker(checker, input)))
+const runCheckers = ({ checkers }: CheckersAndMetrics, input: CheckerInput): readonly Verdict[] =>
+  checkers.map((checker) => runCheckerSafely(checker, () => runChecker(checker, input)))
 
 /** Runs one checker. A vacuous pass (nothing happened that could violate the property) becomes `holds: null`. */
-function runChecker(checker: Checker, input: CheckInput): Finding {
+function runChecker(checker: Checker, input: CheckerInput): CheckerFinding {
   const verdict = checker.check(input)
   const why = verdict.holds === false || verdict.lacksData ? undefined : checker.whyVacuous?.(input)
   return why === undefined ? verdict : { ...verdict, holds: null, isVacuous: true, why }
 }
 
-const readMetrics = ({ metrics }: CheckerSet, input: CheckInput): RunResult['measures'] =>
+const readMetrics = ({ metrics }: CheckersAndMetrics, input: CheckerInput): RunVerdictsAndMetrics['measures'] =>
   Object.fromEntries(metrics.map((metric) => [metric.id, readMetric(metric, input)]))
 
-const readCensoredMetrics = ({ metrics }: CheckerSet, input: CheckInput): FinishedRun['censored'] =>
+const readCensoredMetrics = ({ metrics }: CheckersAndMetrics, input: CheckerInput): HeadlessRunResult['censored'] =>
   Object.fromEntries(
     metrics.flatMap(({ id, lowerBound: read }) => {
       const lowerBound = read ? readMetric({ read }, input) : null
@@ -252,7 +254,7 @@ const readCensoredMetrics = ({ metrics }: CheckerSet, input: CheckInput): Finish
     }),
   )
 
-const readMetric = (metric: Pick<CheckerSet['metrics'][number], 'read'>, input: CheckInput): number | null =>
+const readMetric = (metric: Pick<CheckersAndMetrics['metrics'][number], 'read'>, input: CheckerInput): number | null =>
   orElse(
     () => metric.read(input),
     () => null,

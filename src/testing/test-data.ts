@@ -5,18 +5,18 @@ const ENV_VAR = 'FAULTLINE_TEST_DATA'
 const getDataDir = (): string => process.env[ENV_VAR] ?? ''
 
 /** True if the environment names a folder with third-party test data. See docs/test-data.md. */
-export const hasTestData = (): boolean => getDataDir() !== ''
+export const hasThirdPartyTestData = (): boolean => getDataDir() !== ''
 
 /** Returns the title of a test or benchmark that needs third-party data, with the reason if it is skipped. */
-export const testDataTitle = (title: string): string =>
-  hasTestData() ? title : `${title} (skipped: ${ENV_VAR} is not set)`
+export const titleWithSkipReason = (title: string): string =>
+  hasThirdPartyTestData() ? title : `${title} (skipped: ${ENV_VAR} is not set)`
 
 /**
  * Returns the absolute path of a third-party file such as `raft/tables.json`. All access to that data goes through this function.
  * Throws if the variable is not set or the file does not exist.
  */
 export function testDataPath(name: string): string {
-  if (!hasTestData()) throw new Error(`${name} is third-party data. Set ${ENV_VAR}; see docs/test-data.md.`)
+  if (!hasThirdPartyTestData()) throw new Error(`${name} is third-party data. Set ${ENV_VAR}; see docs/test-data.md.`)
   const path = resolve(getDataDir(), name)
   if (existsSync(path)) return path
   throw new Error(
@@ -29,4 +29,4 @@ export function testDataPath(name: string): string {
 export const readTestData = (name: string): string => readFileSync(testDataPath(name), 'utf8')
 
 /** Returns the absolute path of one of our own history files in `src/testing/fixtures`. */
-export const fixturePath = (name: string): string => resolve(import.meta.dirname, 'fixtures', name)
+export const historyFixturePath = (name: string): string => resolve(import.meta.dirname, 'fixtures', name)

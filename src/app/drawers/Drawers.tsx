@@ -1,9 +1,9 @@
 import { lazyComponent } from '../../ui/components/lazy-component.tsx'
-import { CloseContext } from '../../ui/components/error-boundary/ErrorBoundary.tsx'
-import { useUi, type DrawerId } from '../../ui/state/ui-store.ts'
+import { CloseDialogContext } from '../../ui/components/error-boundary/ErrorBoundary.tsx'
+import { useUiStore, type DrawerId } from '../../ui/state/ui-store.ts'
 import { startTalkTimer } from '../../features/presentation/speaker/talk-timer.ts'
 import { useClassroomRole } from '../../features/classroom/room-config.ts'
-import type { SubmitFormProps } from '../../features/lecture/exercise/SubmitForm.tsx'
+import type { ExerciseSubmitFormProps } from '../../features/lecture/exercise/SubmitForm.tsx'
 
 const LibraryDrawer = lazyComponent(() => import('./LibraryDrawer.tsx'), 'LibraryDrawer')
 const FaultsPanel = lazyComponent(() => import('../../ui/stage/menu/FaultsPanel.tsx'), 'FaultsPanel')
@@ -17,7 +17,7 @@ const LecturePage = lazyComponent<'LecturePage', { onStart: () => void }>(
   'LecturePage',
 )
 const Stops = lazyComponent(() => import('../../features/presentation/StopsDrawer.tsx'), 'StopsDrawer')
-const SubmitForm = lazyComponent<'SubmitForm', SubmitFormProps>(
+const SubmitForm = lazyComponent<'SubmitForm', ExerciseSubmitFormProps>(
   () => import('../../features/lecture/exercise/SubmitForm.tsx'),
   'SubmitForm',
 )
@@ -59,7 +59,9 @@ const drawers = {
   help: <HelpPanel />,
 }
 
-const close = () => useUi.getState().openDrawer(null)
+const close = () => useUiStore.getState().openDrawer(null)
 
 /** Renders the open drawer. Each drawer is loaded on first use. */
-export const Drawers = ({ open }: { open: DrawerId }) => <CloseContext value={close}>{drawers[open]}</CloseContext>
+export const Drawers = ({ open }: { open: DrawerId }) => (
+  <CloseDialogContext value={close}>{drawers[open]}</CloseDialogContext>
+)

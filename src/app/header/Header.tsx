@@ -3,7 +3,7 @@ import { translate } from '../../lib/i18n.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon, Logo } from '../../ui/components/Icon.tsx'
 import { lazyComponent } from '../../ui/components/lazy-component.tsx'
-import { useUi } from '../../ui/state/ui-store.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
 import { useLecturePosition } from '../../ui/state/lecture-position.ts'
 import { ExternalContentBadge } from '../../features/lecture/ExternalContentBadge.tsx'
 import { strings } from '../../ui/header-strings.ts'
@@ -65,7 +65,7 @@ function ChapterLink({ chapter }: { chapter: string }) {
 }
 
 function PresentButton() {
-  const isPresenting = useUi((ui) => ui.theme === 'projector')
+  const isPresenting = useUiStore((ui) => ui.theme === 'projector')
   return (
     <Button
       variant="outline"
@@ -74,7 +74,7 @@ function PresentButton() {
       onClick={({ currentTarget }) => {
         // Blur, so that Space controls playback instead of pressing this button again.
         currentTarget.blur()
-        useUi.getState().setTheme(isPresenting ? 'system' : 'projector')
+        useUiStore.getState().setTheme(isPresenting ? 'system' : 'projector')
       }}
     >
       {strings.present()}
@@ -84,13 +84,13 @@ function PresentButton() {
 
 /** Header button that toggles a drawer. Hidden on phones, where `MoreMenu` lists the drawer. */
 function DrawerButton({ id, title }: { id: 'library' | 'share'; title: string }) {
-  const isOpen = useUi((ui) => ui.drawer === id)
+  const isOpen = useUiStore((ui) => ui.drawer === id)
   return (
     <Button
       className="min-w-20 text-14 max-laptop:hidden"
       aria-expanded={isOpen}
       onPointerEnter={() => void preload[id]().catch(() => {})}
-      onClick={() => useUi.getState().openDrawer(isOpen ? null : id)}
+      onClick={() => useUiStore.getState().openDrawer(isOpen ? null : id)}
     >
       {title}
     </Button>

@@ -2,11 +2,11 @@ import type { RefObject } from 'react'
 import { Menu, MenuItem, Popover } from 'react-aria-components'
 import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
 import { openInspector } from '../../ui/state/inspector-actions.ts'
-import { useUi, type DrawerId } from '../../ui/state/ui-store.ts'
-import { useOpener, usePlayer } from '../../ui/state/usePlayer.ts'
+import { useUiStore, type DrawerId } from '../../ui/state/ui-store.ts'
+import { useWorkspaceOpener, usePlayer } from '../../ui/state/usePlayer.ts'
 import { brokerConfig, useClassroomRole } from '../../features/classroom/room-config.ts'
-import { toggleLogs, useLogOrder } from '../../features/log-view/log-view-state.ts'
-import { enterWorkshop } from '../../features/workshop/enter.ts'
+import { toggleServerLogView, useLogViewSortOrder } from '../../features/log-view/log-view-state.ts'
+import { enterWorkshop } from '../../features/workshop/enter-workshop.ts'
 import { strings } from '../../ui/header-strings.ts'
 
 interface MoreMenuProps {
@@ -27,10 +27,10 @@ const drawers: readonly { readonly id: DrawerId; readonly title: () => string; r
 export function MoreMenu({ button, onClose }: MoreMenuProps) {
   const isWide = useMediaQuery('(min-width: 1000px)')
   const player = usePlayer()
-  const opener = useOpener()
+  const opener = useWorkspaceOpener()
   const role = useClassroomRole((state) => state.role)
-  const hasLogs = useLogOrder() !== null
-  const { openDrawer, setTheme, theme } = useUi()
+  const hasLogs = useLogViewSortOrder() !== null
+  const { openDrawer, setTheme, theme } = useUiStore()
   return (
     <Popover
       triggerRef={button}
@@ -47,7 +47,7 @@ export function MoreMenu({ button, onClose }: MoreMenuProps) {
             <Item key={id} title={title()} onAction={() => openDrawer(id)} />
           ))}
         <Item title={strings.workshop()} onAction={() => enterWorkshop(opener)} />
-        <Item title={hasLogs ? strings.stage() : strings.logs()} onAction={() => toggleLogs(player)} />
+        <Item title={hasLogs ? strings.stage() : strings.logs()} onAction={() => toggleServerLogView(player)} />
         {brokerConfig && role !== 'phone' && <Item title={strings.liveVoting()} onAction={() => openDrawer('room')} />}
         {brokerConfig && role === null && (
           <Item title={strings.join()} onAction={() => useClassroomRole.setState({ role: 'phone' })} />

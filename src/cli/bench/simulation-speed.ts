@@ -1,12 +1,12 @@
 import { monitorInvariant } from '../../core/checkers/reducers/invariant-monitor.ts'
 import { createCheckerSuite } from '../../core/checkers/checker-suite.ts'
-import type { Reducer } from '../../core/engine/protocol.ts'
-import { createPlan } from '../../core/engine/plan.ts'
+import type { RunStepReducer } from '../../core/engine/protocol.ts'
+import { createRunPlan } from '../../core/engine/run-plan.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import { measureBestSeconds } from './measure.ts'
 import { raftBenchScenario, raftProtocol } from './raft-scenario.ts'
-import type { BenchResult } from './results.ts'
-import { unlimitedBudget } from '../../core/engine/budget.ts'
+import type { BenchResult } from './print-results.ts'
+import { unlimitedRunBudget } from '../../core/engine/run-budget.ts'
 
 const target = { atLeast: 1_000_000, floor: 250_000 }
 const rounds = 8
@@ -28,10 +28,15 @@ export function* benchSimulationSpeed(): Generator<BenchResult> {
 function measureRun(
   label: string,
   writesPerSecond: number,
-  reducers: readonly Reducer<unknown>[],
+  reducers: readonly RunStepReducer<unknown>[],
   targets: Partial<BenchResult> = {},
 ): BenchResult {
-  const plan = createPlan(raftBenchScenario(5, 600_000, writesPerSecond), raftProtocol, undefined, unlimitedBudget)
+  const plan = createRunPlan(
+    raftBenchScenario(5, 600_000, writesPerSecond),
+    raftProtocol,
+    undefined,
+    unlimitedRunBudget,
+  )
   let events = 0
   const seconds = measureBestSeconds(rounds, () => {
     const simulation = new Simulation(plan, { reducers })

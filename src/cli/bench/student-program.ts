@@ -1,15 +1,15 @@
 import type { Protocol } from '../../core/engine/protocol.ts'
-import { createPlan } from '../../core/engine/plan.ts'
-import { toProgramFields } from '../../core/engine/user-program.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
+import { createRunPlan } from '../../core/engine/run-plan.ts'
+import { toScenarioProgramFields } from '../../core/engine/user-program.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import { createCheckerSuite } from '../../core/checkers/checker-suite.ts'
 import solution from '../../content/challenges/11-crash-recovery/solution.js?raw'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { measureMs } from './measure.ts'
 import { raftBenchScenario, raftProtocol } from './raft-scenario.ts'
-import type { BenchResult } from './results.ts'
-import { unlimitedBudget } from '../../core/engine/budget.ts'
+import type { BenchResult } from './print-results.ts'
+import { unlimitedRunBudget } from '../../core/engine/run-budget.ts'
 
 const rounds = 8
 
@@ -34,7 +34,7 @@ const scenario: Scenario = {
 
 /** Returns events per second with all checkers and metrics enabled. */
 function measureEventRate(workload: Scenario, protocol: Protocol): number {
-  const plan = createPlan(workload, protocol, undefined, unlimitedBudget)
+  const plan = createRunPlan(workload, protocol, undefined, unlimitedRunBudget)
   const simulation = new Simulation(plan, { reducers: createCheckerSuite(protocol).reducers })
   const tookMs = measureMs(() => simulation.runTo(plan.endsAt))
   return (1000 * simulation.steps) / tookMs
@@ -44,7 +44,7 @@ function measureEventRate(workload: Scenario, protocol: Protocol): number {
 async function* compareWithBuiltIn(load: string, workload: Scenario): AsyncGenerator<BenchResult> {
   let [builtIn, programRate] = [0, 0]
   for (let round = 0; round < rounds; round++) {
-    const asProgram = { ...workload, knobs: {}, ...toProgramFields(`${solution}// ${load} ${round}`) }
+    const asProgram = { ...workload, knobs: {}, ...toScenarioProgramFields(`${solution}// ${load} ${round}`) }
     programRate = Math.max(programRate, measureEventRate(asProgram, await loadProtocolFor(asProgram)))
     for (let i = 0; i < rounds; i++) builtIn = Math.max(builtIn, measureEventRate(workload, raftProtocol))
   }

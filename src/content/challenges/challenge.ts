@@ -1,13 +1,13 @@
 import type { Protocol } from '../../core/engine/protocol.ts'
 import type { OptionalCheckId } from '../../core/engine/optional-checks.ts'
-import type { LinkSpec } from '../../core/engine/scenario.ts'
+import type { NetworkLinkSpec } from '../../core/engine/scenario-schema.ts'
 
 /**
  * One programming challenge. Its folder, `challenges/<number>-<topic>/`, holds `challenge.ts` (which exports
  * `challenge: ChallengeData`) and `starter.js`. Only these two are bundled. Tests read the rest: `solution.js`,
  * `right-<approach>.js`, `mutants.ts` and `wrong-<bug>.js`. In the texts, backticks mark code.
  */
-export interface ChallengeData {
+export interface ChallengeDefinition {
   readonly id: string
   readonly title: string
   readonly intro: string
@@ -23,17 +23,17 @@ export interface ChallengeData {
   readonly servers: number
   readonly clients: number
   /** Settings of the server-to-server links. Client links have no random loss or duplication. */
-  readonly links: Pick<LinkSpec, 'delayMs' | 'lossPct' | 'duplicatePct'>
+  readonly links: Pick<NetworkLinkSpec, 'delayMs' | 'lossPct' | 'duplicatePct'>
   readonly knobs: { readonly clientTimeoutMs: number; readonly clientRetries?: number }
   readonly requests: WorkloadKind
   /** The kinds of random faults to inject while clients send requests. */
   readonly faults: Protocol['tolerates']
   /** The test cases. Every run plays all of them in a random order, followed by `finalCase`. */
-  readonly testCases: readonly TestCaseId[]
-  readonly finalCase: TestCaseId
+  readonly testCases: readonly ChallengeTestCaseId[]
+  readonly finalCase: ChallengeTestCaseId
 
   /** The guarantees to check, in the order in which violations are reported. */
-  readonly guarantees: readonly GuaranteeId[]
+  readonly guarantees: readonly ChallengeCheckId[]
   /**
    * The servers that must be up and connected for a response to be required: `all`, a majority (`most`), or a majority
    * that includes the first server (`first`).
@@ -43,7 +43,7 @@ export interface ChallengeData {
   readonly gracePeriodMs: number
 }
 
-export interface Challenge extends ChallengeData {
+export interface CodingChallenge extends ChallengeDefinition {
   /** The 1-based position in the list of challenges. */
   readonly number: number
   /** The source of the starter program, which runs but fails the tests. */
@@ -54,7 +54,7 @@ export interface Challenge extends ChallengeData {
 type WorkloadKind = 'nothing' | 'echo' | 'generate' | 'write' | 'broadcast' | 'add' | 'append'
 
 /** The id of a challenge's test case in `runtime/challenge-grading/cases`. */
-export type TestCaseId =
+export type ChallengeTestCaseId =
   | 'busy'
   | 'atOnce'
   | 'blackout'
@@ -95,4 +95,4 @@ export type TestCaseId =
   | 'lastCaptain'
 
 /** The id of a checker that grades a challenge. */
-export type GuaranteeId = OptionalCheckId | 'linearizable' | 'acked-writes-survive' | 'one-leader-per-term'
+export type ChallengeCheckId = OptionalCheckId | 'linearizable' | 'acked-writes-survive' | 'one-leader-per-term'

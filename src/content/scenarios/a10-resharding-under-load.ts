@@ -1,4 +1,4 @@
-import type { OpSpec, Scenario } from '../../core/engine/scenario.ts'
+import type { WorkloadOpSpec, Scenario } from '../../core/engine/scenario-schema.ts'
 
 const END_MS = 19_000
 /** Shop names with their opening times in ms. The number of open shops doubles every ten seconds. */
@@ -19,7 +19,7 @@ const shops = [
   ['seeds', 18_074],
 ] as const
 
-const shopRequests = (key: string, fromMs: number, index: number, untilMs: number): OpSpec => ({
+const shopRequests = (key: string, fromMs: number, index: number, untilMs: number): WorkloadOpSpec => ({
   atMs: fromMs + 20 + ((index * 190) % 500),
   every: 500,
   untilMs,
@@ -27,7 +27,7 @@ const shopRequests = (key: string, fromMs: number, index: number, untilMs: numbe
   op: 'job',
   key,
 })
-const periodicReads = (untilMs: number): OpSpec => ({
+const periodicReads = (untilMs: number): WorkloadOpSpec => ({
   atMs: 500,
   every: 500,
   untilMs,

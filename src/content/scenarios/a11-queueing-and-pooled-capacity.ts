@@ -1,8 +1,8 @@
-import type { OpSpec, Scenario } from '../../core/engine/scenario.ts'
+import type { WorkloadOpSpec, Scenario } from '../../core/engine/scenario-schema.ts'
 
 const server = { workMs: 100, varies: true }
 const tenants = ['bakery', 'school', 'clinic', 'garage']
-const tenantJobs = (key: string): OpSpec => ({
+const tenantJobs = (key: string): WorkloadOpSpec => ({
   poissonPerSecond: 8,
   untilMs: 30_000,
   node: 'door',

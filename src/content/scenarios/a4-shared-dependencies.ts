@@ -1,7 +1,7 @@
-import type { NetworkSpec, NodeSpec, Scenario } from '../../core/engine/scenario.ts'
+import type { NetworkSpec, ScenarioNodeSpec, Scenario } from '../../core/engine/scenario-schema.ts'
 
-const app: NodeSpec['disk'] = { asks: [['db1', 'db2'], ['licences']] }
-const services: readonly NodeSpec[] = [
+const app: ScenarioNodeSpec['disk'] = { asks: [['db1', 'db2'], ['licences']] }
+const services: readonly ScenarioNodeSpec[] = [
   { id: 'app1', name: 'App 1', at: [0.33, 0.28], disk: app },
   { id: 'app2', name: 'App 2', at: [0.33, 0.72], disk: app },
   { id: 'licences', name: 'Licences', at: [0.62, 0.84], disk: {} },

@@ -1,6 +1,6 @@
-import type { OpSpec, Scenario } from '../../core/engine/scenario.ts'
+import type { WorkloadOpSpec, Scenario } from '../../core/engine/scenario-schema.ts'
 
-const writes: readonly OpSpec[] = [
+const writes: readonly WorkloadOpSpec[] = [
   { atMs: 100, every: 200, untilMs: 5000, client: 'c1', op: 'write', key: 'thesis' },
   { atMs: 5100, client: 'c2', op: 'write', key: 'thesis', value: 'deleted' },
 ]

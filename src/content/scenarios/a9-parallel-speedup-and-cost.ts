@@ -1,6 +1,6 @@
-import type { NodeSpec, Scenario } from '../../core/engine/scenario.ts'
+import type { ScenarioNodeSpec, Scenario } from '../../core/engine/scenario-schema.ts'
 
-const positions: readonly Pick<NodeSpec, 'at' | 'upright'>[] = [
+const positions: readonly Pick<ScenarioNodeSpec, 'at' | 'upright'>[] = [
   { at: [0.42, 0.14], upright: [0.6, 0.16] },
   { at: [0.64, 0.16], upright: [0.6, 0.5] },
   { at: [0.86, 0.24], upright: [0.6, 0.84] },
@@ -9,9 +9,9 @@ const positions: readonly Pick<NodeSpec, 'at' | 'upright'>[] = [
   { at: [0.86, 0.76], upright: [0.86, 0.84] },
 ]
 const ids = positions.map((_, i) => `w${i + 1}`)
-const workers = (workMs: number): readonly NodeSpec[] =>
+const workers = (workMs: number): readonly ScenarioNodeSpec[] =>
   positions.map((position, i) => ({ id: `w${i + 1}`, name: `Worker ${i + 1}`, ...position, disk: { workMs } }))
-const coordinator: NodeSpec = {
+const coordinator: ScenarioNodeSpec = {
   id: 'boss',
   name: 'Boss',
   at: [0.28, 0.5],

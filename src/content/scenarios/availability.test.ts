@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
-import { applyVariant } from '../../core/engine/parse-scenario.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
+import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { protocol as store } from '../protocols/partitioned-store/protocol.ts'
 import { protocol } from '../protocols/quorum-replication/protocol.ts'
-import { runToEnd, getVariantCost } from '../../runtime/verdicts.ts'
+import { runScenarioHeadless, getFixTradeOffCost } from '../../runtime/verdicts.ts'
 import { scenario as h1 } from './h1-cap-theorem.ts'
 import { scenario as h2 } from './h2-partition-detection.ts'
 
 const seeds = Array.from({ length: 20 }, (_, i) => i + 1)
-const simulate = (scenario: Scenario, seed = scenario.seed) => runToEnd(scenario, protocol, seed)
+const simulate = (scenario: Scenario, seed = scenario.seed) => runScenarioHeadless(scenario, protocol, seed)
 
 function capOutcome(scenario: Scenario, seed?: number) {
   const { verdicts, measures } = simulate(scenario, seed)
@@ -16,7 +16,7 @@ function capOutcome(scenario: Scenario, seed?: number) {
 }
 
 describe('H1', () => {
-  const refusing = applyVariant(h1, 'fixed')
+  const refusing = applyScenarioVariant(h1, 'fixed')
 
   test('is available or linearizable but never both, with random delays (seeds 1 to 20)', () => {
     const network = { delayMs: [5, 15] as [number, number], clientDelayMs: [1, 3] as [number, number] }
@@ -30,12 +30,12 @@ describe('H1', () => {
     const network = { delayMs: [5, 15] as [number, number], clientDelayMs: [1, 3] as [number, number] }
     for (const variant of ['whole', 'whole-refuse'])
       for (const seed of seeds)
-        expect(capOutcome({ ...applyVariant(h1, variant), network }, seed), `seed ${seed}`).toEqual([true, 1])
+        expect(capOutcome({ ...applyScenarioVariant(h1, variant), network }, seed), `seed ${seed}`).toEqual([true, 1])
   })
 
   test('treats a network slower than the timeout as a partition', () => {
     const network = { delayMs: [60, 60] as [number, number] }
-    expect(capOutcome({ ...applyVariant(h1, 'whole-refuse'), network })[1]).toBe(0)
+    expect(capOutcome({ ...applyScenarioVariant(h1, 'whole-refuse'), network })[1]).toBe(0)
   })
 
   test('refuses only the requests on C’s side of the partition', () => {
@@ -51,7 +51,7 @@ describe('H1', () => {
   test('reports the lost availability as the cost of the fix', () => {
     const [fixed] = h1.variants ?? []
     const [broken, repaired] = [simulate(h1).measures, simulate(refusing).measures]
-    expect(fixed && getVariantCost(fixed, protocol, broken, repaired)).toEqual({
+    expect(fixed && getFixTradeOffCost(fixed, protocol, broken, repaired)).toEqual({
       name: 'leastAnsweredShare',
       unit: 'share',
       broken: 1,
@@ -61,7 +61,7 @@ describe('H1', () => {
 })
 
 describe('H2', () => {
-  const fixed = applyVariant(h2, 'fixed')
+  const fixed = applyScenarioVariant(h2, 'fixed')
 
   /** Returns H2 with `ana` and `ben` seat orders on the two sides, all during the partition. */
   const demand = (ana: number, ben: number): Scenario => ({
@@ -80,7 +80,7 @@ describe('H2', () => {
     [12, 3],
     [12, 12],
   ])('sells up to ten seats on each side when the sides get %i and %i orders', (ana, ben) => {
-    const { measures, verdicts } = runToEnd(demand(ana, ben), store)
+    const { measures, verdicts } = runScenarioHeadless(demand(ana, ben), store)
     const sold = [Math.min(10, ana), Math.min(10, ben)] as const
     // Both sides start selling from the same seat.
     expect([measures['ok'], measures['oversold']]).toEqual([sold[0] + sold[1], Math.min(...sold)])
@@ -90,7 +90,7 @@ describe('H2', () => {
   test('never oversells with partition detection on, for random delays (seeds 1 to 20)', () => {
     const network = { delayMs: [50, 250] as [number, number], clientDelayMs: [10, 90] as [number, number] }
     const soldTwice = (scenario: Scenario) =>
-      seeds.filter((seed) => (runToEnd({ ...scenario, network }, store, seed).measures['oversold'] ?? 0) > 0)
+      seeds.filter((seed) => (runScenarioHeadless({ ...scenario, network }, store, seed).measures['oversold'] ?? 0) > 0)
     expect([soldTwice(h2), soldTwice(fixed)]).toEqual([seeds, []])
   })
 
@@ -99,7 +99,7 @@ describe('H2', () => {
       const script = h2.script.map((intervention) =>
         intervention.do === 'heal' ? { ...intervention, atMs: untilMs } : intervention,
       )
-      return runToEnd({ ...h2, script }, store).measures['oversold']
+      return runScenarioHeadless({ ...h2, script }, store).measures['oversold']
     }
     expect([oversoldAfter(1305), oversoldAfter(2005), oversoldAfter(2455), oversoldAfter(3005)]).toEqual([0, 0, 0, 7])
   })
@@ -108,7 +108,7 @@ describe('H2', () => {
     const fatalCrashes = (scenario: Scenario) =>
       ['n1', 'n2'].filter((node) => {
         const script = [{ atMs: 1205, do: 'crash' as const, node }]
-        const { nodes } = runToEnd({ ...scenario, script }, store).world
+        const { nodes } = runScenarioHeadless({ ...scenario, script }, store).world
         return nodes.every(({ state }) => !state.leaf.path.startsWith('serving'))
       })
     expect([fatalCrashes(h2), fatalCrashes(fixed)]).toEqual([[], ['n1']])

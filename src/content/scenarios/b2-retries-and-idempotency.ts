@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
 
 /** Drops only the response sent at 110 ms, so that no later one is dropped if the first request never arrives. */
 const dropResponse: Scenario['script'][number] = {

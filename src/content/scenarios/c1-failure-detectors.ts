@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
 
 /** The faults start between two rounds of heartbeats. The last round is at 5,000 ms. */
 const script: Scenario['script'] = [

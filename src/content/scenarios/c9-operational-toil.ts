@@ -1,11 +1,11 @@
-import type { NodeSpec, OpSpec, Scenario } from '../../core/engine/scenario.ts'
+import type { ScenarioNodeSpec, WorkloadOpSpec, Scenario } from '../../core/engine/scenario-schema.ts'
 
 /** The simulated duration of a 40-hour working week. */
 const WEEK_MS = 1000
 const hoursToMs = (count: number): number => (count / 40) * WEEK_MS
 const WEEKS = 45
 /** Returns the maintenance workload of a rack: each of its servers needs the operator once a week. */
-const maintenance = (rack: number, servers: number, fromWeek: number): OpSpec => ({
+const maintenance = (rack: number, servers: number, fromWeek: number): WorkloadOpSpec => ({
   // Staggered, so that the racks do not all call at once.
   atMs: fromWeek * WEEK_MS + 1 + 10 * rack,
   every: WEEK_MS / servers,
@@ -24,7 +24,7 @@ const positions: readonly [number, number][] = [
 ]
 const racks = positions.map((at, i) => ({ id: `r${i + 1}`, name: `Rack ${i + 1}`, at }))
 
-const nodesWithRepairTime = (minutes: number): readonly NodeSpec[] => [
+const nodesWithRepairTime = (minutes: number): readonly ScenarioNodeSpec[] => [
   { id: 'op', name: 'Operator', at: [0.56, 0.44], disk: { workMs: hoursToMs(minutes / 60) } },
   ...racks.map((rack) => ({ ...rack, disk: { asks: [['op']], workMs: 0 } })),
 ]

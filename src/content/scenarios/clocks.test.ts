@@ -1,13 +1,13 @@
 import { describe, expect, test, vi } from 'vitest'
 import { pickRandom } from '../../core/engine/random.ts'
-import { applyVariant } from '../../core/engine/parse-scenario.ts'
-import { getItemContent } from '../../core/engine/visuals.ts'
+import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
+import { getItemTextWithVersion } from '../../core/engine/protocol-visuals.ts'
 import { getNodeCollections } from '../../core/engine/testing/collection-items.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { protocol } from '../protocols/multi-writer-register/protocol.ts'
-import { sampleSeeds } from '../protocols/testing/seeds.ts'
-import { runToEnd, getVariantCost } from '../../runtime/verdicts.ts'
-import type { FinishedRun } from '../../runtime/verdicts.ts'
+import { sampleTestSeeds } from '../protocols/testing/seeds.ts'
+import { runScenarioHeadless, getFixTradeOffCost } from '../../runtime/verdicts.ts'
+import type { HeadlessRunResult } from '../../runtime/verdicts.ts'
 import { scenario as d1 } from './d1-last-write-wins-ties.ts'
 import { scenario as d2 } from './d2-last-write-wins-clock-skew.ts'
 import { scenario as d7 } from './d7-vector-clocks.ts'
@@ -16,9 +16,9 @@ import { scenario as d7 } from './d7-vector-clocks.ts'
 
 vi.setConfig({ testTimeout: 60_000 })
 
-const simulate = (scenario: Scenario, seed = scenario.seed) => runToEnd(scenario, protocol, seed)
+const simulate = (scenario: Scenario, seed = scenario.seed) => runScenarioHeadless(scenario, protocol, seed)
 
-const finalValues = ({ world }: FinishedRun) =>
+const finalValues = ({ world }: HeadlessRunResult) =>
   world.nodes.filter(({ client }) => !client).map(({ state }) => protocol.replica(state).map(({ value }) => value))
 
 const withValues = (scenario: Scenario, ...values: readonly string[]): Scenario => ({
@@ -34,7 +34,7 @@ const jittery = (scenario: Scenario): Scenario => ({
 test.each([d2, d7])('$id loses a write unless fixed, with random delays (seeds 1 to 20)', (scenario) => {
   for (let seed = 1; seed <= 20; seed++) {
     expect(simulate(jittery(scenario), seed).measures['ackedLost'], `seed ${seed}`).toBe(1)
-    const { measures, verdicts } = simulate(jittery(applyVariant(scenario, 'fixed')), seed)
+    const { measures, verdicts } = simulate(jittery(applyScenarioVariant(scenario, 'fixed')), seed)
     expect(measures['ackedLost'], `seed ${seed}`).toBe(0)
     for (const id of ['acked-writes-survive', 'replicas-converge']) {
       expect(verdicts.find(({ check }) => check === id)?.holds, `seed ${seed}: ${id}`).toBe(true)
@@ -57,12 +57,12 @@ describe('D1', () => {
   })
 
   test('with a tie-break by value, red wins whichever write came later', () => {
-    const larger = applyVariant(d1, 'larger')
+    const larger = applyScenarioVariant(d1, 'larger')
     expect(finalValues(simulate(larger))).toEqual([['red'], ['red']])
     expect(finalValues(simulate(withValues(larger, 'blue', 'red')))).toEqual([['red'], ['red']])
   })
 
-  const larger = applyVariant(d1, 'larger')
+  const larger = applyScenarioVariant(d1, 'larger')
   const distinctValues = (m: number) => Array.from({ length: m }, (_, i) => String(i).padStart(3, '0'))
   const doesLaterWin = (first = '', last = ''): boolean =>
     finalValues(simulate(withValues(larger, first, last)))[0]?.[0] === last
@@ -78,7 +78,7 @@ describe('D1', () => {
 
   test('with 1000 possible values, the later write wins about 0.5005 of ties', () => {
     const values = distinctValues(1000)
-    const pairs = sampleSeeds(1000).map((pair) =>
+    const pairs = sampleTestSeeds(1000).map((pair) =>
       ['first', 'last'].map((which) => pickRandom(pair / 1000, `1000 ${which}`, values)),
     )
     const laterWins = pairs.filter(([first, last]) => doesLaterWin(first, last))
@@ -87,24 +87,24 @@ describe('D1', () => {
   })
 
   test('a per-client counter orders one client’s writes, but two clients still tie', () => {
-    expect(finalValues(simulate(applyVariant(d1, 'fixed')))).toEqual([['blue'], ['blue']])
-    expect(finalValues(simulate(applyVariant(d1, 'two-clients')))).toEqual([['red'], ['red']])
+    expect(finalValues(simulate(applyScenarioVariant(d1, 'fixed')))).toEqual([['blue'], ['blue']])
+    expect(finalValues(simulate(applyScenarioVariant(d1, 'two-clients')))).toEqual([['red'], ['red']])
   })
 
   test('the last of three writes wins, and only equal timestamps count as ties', () => {
-    const fixed = applyVariant(d1, 'fixed')
+    const fixed = applyScenarioVariant(d1, 'fixed')
     const third = { atMs: 120, client: 'c1', op: 'write', key: 'x', value: 'green', to: 'S1' }
     const { measures } = simulate({ ...fixed, workload: [...(fixed.workload ?? []), third] })
     expect([measures['laterWriteLosesShare'], measures['tiesWonByLater']]).toEqual([0, 0])
   })
 
   test('a sequencer orders the writes and adds 60 ms to a write through S2', () => {
-    const scenario = applyVariant(d1, 'sequencer')
+    const scenario = applyScenarioVariant(d1, 'sequencer')
     const run = simulate(scenario)
     expect(finalValues(run)).toEqual([['blue'], ['blue']])
     expect(run.world.operations.map(({ calledAt, returnedAt = 0 }) => (returnedAt - calledAt) / 1000)).toEqual([8, 68])
     const variant = d1.variants?.find(({ id }) => id === 'sequencer')
-    expect(variant && getVariantCost(variant, protocol, simulate(d1).measures, run.measures)).toEqual({
+    expect(variant && getFixTradeOffCost(variant, protocol, simulate(d1).measures, run.measures)).toEqual({
       name: 'ackLatencyMs',
       unit: 'ms',
       broken: 8,
@@ -151,7 +151,7 @@ describe('D2', () => {
   })
 
   test('skew near the gap loses 1/8, 1/2 and 7/8 of writes with random delays (400 seeds)', () => {
-    const seeds = sampleSeeds(400)
+    const seeds = sampleTestSeeds(400)
     const lossRate = (beyondGapMs: number): number => {
       const near = skewed({ ...d2, network: { delayMs: [10, 10], clientDelayMs: [5, 15] } }, 2000 + beyondGapMs)
       return seeds.filter((seed) => simulate(near, seed).measures['ackedLost'] === 1).length / seeds.length
@@ -168,14 +168,14 @@ describe('D2', () => {
     '%s: keeps the second write for every skew from 0 to 10 s',
     (id) => {
       for (const offsetMs of everyHalfSecond) {
-        const run = simulate(skewed(applyVariant(d2, id), offsetMs))
+        const run = simulate(skewed(applyScenarioVariant(d2, id), offsetMs))
         expect(finalValues(run), `${offsetMs} ms`).toEqual([['new'], ['new']])
       }
     },
   )
 
   test('Lamport clocks lose the write in a partition unless the client carries the time', () => {
-    const unread = applyVariant(d2, 'unread')
+    const unread = applyScenarioVariant(d2, 'unread')
     const withKnobs = (knobs: Scenario['knobs']): Scenario => ({ ...unread, knobs: { ...d2.knobs, ...knobs } })
     expect(finalValues(simulate(withKnobs({ order: 'lamport' })))).toEqual([['old'], ['old']])
     expect(finalValues(simulate(withKnobs({ order: 'lamport', after: 'client' })))).toEqual([['new'], ['new']])
@@ -218,21 +218,29 @@ describe('D2', () => {
   test('the fix costs a second round trip', () => {
     const [fixed] = d2.variants ?? []
     expect(
-      fixed && getVariantCost(fixed, protocol, simulate(d2).measures, simulate(applyVariant(d2, 'fixed')).measures),
+      fixed &&
+        getFixTradeOffCost(
+          fixed,
+          protocol,
+          simulate(d2).measures,
+          simulate(applyScenarioVariant(d2, 'fixed')).measures,
+        ),
     ).toEqual({ name: 'ackLatencyMs', unit: 'ms', broken: 80, fixed: 280 })
   })
 })
 
 describe('D7', () => {
   /** Returns each server's values with their version vectors, such as `tea·{S1:1}`. */
-  const versions = ({ world }: FinishedRun) =>
+  const versions = ({ world }: HeadlessRunResult) =>
     world.nodes
       .filter(({ client }) => !client)
       .map(({ state }) => {
         const [store, siblings] = getNodeCollections(protocol, state)
-        return siblings ? siblings.items.map(({ at, text }) => `${at}·${text}`) : store?.items.map(getItemContent)
+        return siblings
+          ? siblings.items.map(({ at, text }) => `${at}·${text}`)
+          : store?.items.map(getItemTextWithVersion)
       })
-  const readValues = ({ world }: FinishedRun) =>
+  const readValues = ({ world }: HeadlessRunResult) =>
     world.operations.filter(({ op }) => op.op === 'read').map(({ value }) => value)
 
   test('last write wins keeps one value and loses the other acknowledged write', () => {
@@ -243,7 +251,7 @@ describe('D7', () => {
   })
 
   test('version vectors keep both siblings and return both to every reader', () => {
-    const run = simulate(applyVariant(d7, 'fixed'))
+    const run = simulate(applyScenarioVariant(d7, 'fixed'))
     const both = ['tea·{S1:1}', 'milk·{S2:1}']
     expect(versions(run)).toEqual([both, both])
     expect(readValues(run)).toEqual([
@@ -253,13 +261,13 @@ describe('D7', () => {
   })
 
   test('a write that follows a read of both siblings replaces them', () => {
-    const run = simulate(applyVariant(d7, 'merged'))
+    const run = simulate(applyScenarioVariant(d7, 'merged'))
     expect(versions(run)).toEqual([['tea, milk · {S1:2, S2:1}'], ['tea, milk · {S1:2, S2:1}']])
     expect(readValues(run).at(-1)).toBe('tea, milk')
   })
 
   test('a blind write becomes a third sibling', () => {
-    expect(versions(simulate(applyVariant(d7, 'blind')))[1]).toEqual([
+    expect(versions(simulate(applyScenarioVariant(d7, 'blind')))[1]).toEqual([
       'tea·{S1:1}',
       'tea, milk·{} + S1:2',
       'milk·{S2:1}',
@@ -267,7 +275,7 @@ describe('D7', () => {
   })
 
   test('keeps concurrent writes through one server only with dotted version vectors', () => {
-    const fixed = applyVariant(d7, 'fixed')
+    const fixed = applyScenarioVariant(d7, 'fixed')
     const workload = [
       ...(fixed.workload ?? []),
       { atMs: 1900, client: 'c3', op: 'write', key: 'cart', value: 'sugar', to: 'S2' },
@@ -280,7 +288,12 @@ describe('D7', () => {
     const [fixed, merged] = d7.variants ?? []
     const costOf = (variant: typeof fixed) =>
       variant &&
-      getVariantCost(variant, protocol, simulate(d7).measures, simulate(applyVariant(d7, variant.id)).measures)
+      getFixTradeOffCost(
+        variant,
+        protocol,
+        simulate(d7).measures,
+        simulate(applyScenarioVariant(d7, variant.id)).measures,
+      )
     expect(costOf(fixed)).toMatchObject({ name: 'siblingsPerRead', broken: 1, fixed: 2 })
     expect(costOf(merged)).toMatchObject({ name: 'entriesPerValue', broken: 1, fixed: 2 })
   })

@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest'
-import { chunkedSlice } from '../../core/engine/chunked-list.ts'
+import { chunkedListSlice } from '../../core/engine/chunked-list.ts'
 import { pickRandom } from '../../core/engine/random.ts'
-import { applyVariant } from '../../core/engine/parse-scenario.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
+import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { runTestScenario } from '../../core/engine/testing/test-run.ts'
 import { protocol } from '../protocols/raft/protocol.ts'
-import type { RaftServer } from '../protocols/raft/definitions.ts'
-import { runToEnd } from '../../runtime/verdicts.ts'
+import type { RaftServerState } from '../protocols/raft/definitions.ts'
+import { runScenarioHeadless } from '../../runtime/verdicts.ts'
 import { scenario as f1 } from './f1-raft-leader-election.ts'
 import { scenario as f2 } from './f2-raft-log-replication.ts'
 import { scenario as f3 } from './f3-raft-commit-rule.ts'
 
-const simulate = (scenario: Scenario) => runToEnd(scenario, protocol)
+const simulate = (scenario: Scenario) => runScenarioHeadless(scenario, protocol)
 const holds = (scenario: Scenario, check: string) =>
   simulate(scenario).verdicts.find((verdict) => verdict.check === check)?.holds
 
@@ -21,7 +21,7 @@ const finalLogs = (scenario: Scenario): Record<string, string> =>
     simulate(scenario)
       .world.nodes.filter(({ client }) => !client)
       .map(({ state }) => {
-        const entries = chunkedSlice((state.context as RaftServer).log)
+        const entries = chunkedListSlice((state.context as RaftServerState).log)
         return [state.id, entries.map(({ term, command }) => `${String(command?.value ?? '–')}·${term}`).join(' ')]
       }),
   )
@@ -53,7 +53,7 @@ describe('F1', () => {
 })
 
 describe('F2', () => {
-  const fixed = applyVariant(f2, 'fixed')
+  const fixed = applyScenarioVariant(f2, 'fixed')
 
   test.each([
     ['broken', f2],
@@ -75,7 +75,7 @@ describe('F2', () => {
 })
 
 describe('F3', () => {
-  const fixed = applyVariant(f3, 'fixed')
+  const fixed = applyScenarioVariant(f3, 'fixed')
 
   test('overwrites x with y without the commit rule, and keeps x with it', () => {
     expect(finalLogs(f3)).toMatchObject({ n2: 'w·1 y·3', n3: 'w·1 y·3' })
@@ -83,7 +83,7 @@ describe('F3', () => {
   })
 
   test('violates no guarantee with five servers and all rules on', () => {
-    const five = { ...applyVariant(f3, 'five'), rulesOff: [] }
+    const five = { ...applyScenarioVariant(f3, 'five'), rulesOff: [] }
     expect(
       simulate(five)
         .verdicts.filter((verdict) => verdict.holds === false)

@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest'
 import { pickRandom } from '../../core/engine/random.ts'
-import { applyVariant } from '../../core/engine/parse-scenario.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
+import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { protocol } from '../protocols/crdt/protocol.ts'
-import { runToEnd } from '../../runtime/verdicts.ts'
+import { runScenarioHeadless } from '../../runtime/verdicts.ts'
 import { scenario as g8 } from './g8-crdt-counters.ts'
 
 const seeds = Array.from({ length: 20 }, (_, i) => i + 1)
 
 const countRange = (scenario: Scenario, seed = scenario.seed) => {
-  const { leastCount, mostCount } = runToEnd(scenario, protocol, seed).measures
+  const { leastCount, mostCount } = runScenarioHeadless(scenario, protocol, seed).measures
   return [leastCount, mostCount]
 }
 
@@ -35,11 +35,13 @@ const unreliable = (scenario: Scenario): Scenario => ({
 })
 
 describe('G8', () => {
-  const fixed = applyVariant(g8, 'fixed')
+  const fixed = applyScenarioVariant(g8, 'fixed')
 
   test('all clients read 5 with a single number and 15 with one entry per replica', () => {
     const readCounts = (scenario: Scenario) =>
-      runToEnd(scenario, protocol).world.operations.flatMap(({ op, value }) => (op.op === 'count' ? [value] : []))
+      runScenarioHeadless(scenario, protocol).world.operations.flatMap(({ op, value }) =>
+        op.op === 'count' ? [value] : [],
+      )
     expect([readCounts(g8), readCounts(fixed)]).toEqual([
       [5, 5, 5],
       [15, 15, 15],
@@ -64,7 +66,7 @@ describe('G8', () => {
   })
 
   test('converges despite delayed, dropped and duplicated messages (seeds 1 to 20)', () => {
-    const twice = { ...applyVariant(g8, 'twice'), script: g8.script }
+    const twice = { ...applyScenarioVariant(g8, 'twice'), script: g8.script }
     let overcounted = 0
     for (const seed of seeds) {
       expect(countRange(unreliable(fixed), seed), `seed ${seed}`).toEqual([15, 15])
@@ -79,14 +81,14 @@ describe('G8', () => {
         ? { ...operation, op: 'decrement', value: 1, atMs: (operation.atMs ?? 0) - 1000 }
         : operation,
     )
-    const entries = (scenario: Scenario) => runToEnd(scenario, protocol).measures['entriesPerCounter']
+    const entries = (scenario: Scenario) => runScenarioHeadless(scenario, protocol).measures['entriesPerCounter']
     expect([g8, fixed, { ...fixed, workload: withDecrements }].map(entries)).toEqual([1, 3, 6])
   })
 
   test('exercise solution: two concurrent decrements of 15 both succeed and give -15', () => {
     const solved = { ...g8, script: g8.lesson?.solution ?? [] }
     expect(countRange(solved)).toEqual([-15, -15])
-    expect(runToEnd(solved, protocol).measures).toMatchObject({ failed: 0, ackedLost: 0 })
+    expect(runScenarioHeadless(solved, protocol).measures).toMatchObject({ failed: 0, ackedLost: 0 })
   })
 
   test('rejects the second decrement once the first has been replicated', () => {
@@ -94,7 +96,9 @@ describe('G8', () => {
     const later = script.map((intervention) =>
       intervention === script.at(-1) ? { ...intervention, atMs: 4605 } : intervention,
     )
-    expect(runToEnd({ ...g8, script: later.toSorted((a, b) => a.atMs - b.atMs) }, protocol).measures).toMatchObject({
+    expect(
+      runScenarioHeadless({ ...g8, script: later.toSorted((a, b) => a.atMs - b.atMs) }, protocol).measures,
+    ).toMatchObject({
       failed: 1,
       leastCount: 0,
     })

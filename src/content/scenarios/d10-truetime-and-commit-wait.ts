@@ -1,9 +1,9 @@
-import type { OpSpec, Scenario } from '../../core/engine/scenario.ts'
+import type { WorkloadOpSpec, Scenario } from '../../core/engine/scenario-schema.ts'
 
 const skew = (node: string, offsetMs: number) => ({ atMs: 50, do: 'skew', node, offsetMs }) as const
 
 /** Returns a write by Ana. Her two writes share a start time, so the second is sent once the first is OK. */
-const write = (value: string, to: string): OpSpec => ({
+const write = (value: string, to: string): WorkloadOpSpec => ({
   atMs: 1005,
   client: 'c1',
   op: 'write',

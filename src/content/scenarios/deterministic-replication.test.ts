@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest'
-import { applyVariant } from '../../core/engine/parse-scenario.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
+import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { protocol } from '../protocols/partitioned-store/protocol.ts'
-import { sampleSeeds } from '../protocols/testing/seeds.ts'
-import { runToEnd } from '../../runtime/verdicts.ts'
+import { sampleTestSeeds } from '../protocols/testing/seeds.ts'
+import { runScenarioHeadless } from '../../runtime/verdicts.ts'
 import { scenario as j4 } from './j4-state-machine-replication.ts'
 
 /** Verifies the claims of the scenarios in chapter 10 (replicated stored procedures). */
 
 describe('J4', () => {
-  const fixed = applyVariant(j4, 'fixed')
+  const fixed = applyScenarioVariant(j4, 'fixed')
 
   const withCalls = (scenario: Scenario, count: number, op = 'roll'): Scenario => ({
     ...scenario,
@@ -26,7 +26,7 @@ describe('J4', () => {
   ])(
     'deterministic replicas are equal after %i calls of `%s`',
     (count, op) => {
-      const { measures, verdicts, world } = runToEnd(withCalls(fixed, count, op), protocol)
+      const { measures, verdicts, world } = runScenarioHeadless(withCalls(fixed, count, op), protocol)
       expect(measures).toMatchObject({ ok: count, callsAlike: null })
       expect(verdicts.filter(({ holds }) => holds === false)).toEqual([])
       expect(world.nodes.filter(({ state }) => state.leaf.path.startsWith('serving'))).toHaveLength(2)
@@ -36,7 +36,9 @@ describe('J4', () => {
 
   test('unseeded dice agree for k calls with probability 1/6^k (seeds 1 to 3000)', () => {
     const four = withCalls(j4, 4)
-    const matchingCalls = sampleSeeds(3000).map((seed) => runToEnd(four, protocol, seed).measures['callsAlike'] ?? 4)
+    const matchingCalls = sampleTestSeeds(3000).map(
+      (seed) => runScenarioHeadless(four, protocol, seed).measures['callsAlike'] ?? 4,
+    )
     const fraction = (k: number) => matchingCalls.filter((count) => count >= k).length / matchingCalls.length
     // The tolerance is three standard deviations.
     for (const k of [1, 2, 3]) {
@@ -49,14 +51,14 @@ describe('J4', () => {
 
   test('ORDER BY without an index scans all remaining rows; a bare LIMIT 1 reads one', () => {
     const rows = (scenario: Scenario, count: number) =>
-      runToEnd(withCalls(scenario, count), protocol).measures['rowsReadPerCall']
+      runScenarioHeadless(withCalls(scenario, count), protocol).measures['rowsReadPerCall']
     expect([10, 100].map((count) => rows(j4, count))).toEqual([1, 1])
     expect([10, 100].map((count) => rows(fixed, count))).toEqual([5.5, 50.5])
   })
 
   test('serves no call after the first mismatch between replicas', () => {
     const unseeded = { ...withCalls(j4, 50), rulesOff: ['seeded-random'] }
-    const { callsAlike, callsServedAfterMismatch, ok } = runToEnd(unseeded, protocol).measures
+    const { callsAlike, callsServedAfterMismatch, ok } = runScenarioHeadless(unseeded, protocol).measures
     expect([callsServedAfterMismatch, ok]).toEqual([0, callsAlike])
   })
 })

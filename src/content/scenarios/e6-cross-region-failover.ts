@@ -1,4 +1,4 @@
-import type { OpSpec, Scenario } from '../../core/engine/scenario.ts'
+import type { WorkloadOpSpec, Scenario } from '../../core/engine/scenario-schema.ts'
 
 const cut: Scenario['script'][number] = {
   atMs: 5105,
@@ -8,7 +8,7 @@ const cut: Scenario['script'][number] = {
     ['n2', 'n3', 'c2'],
   ],
 }
-const writes = (atMs: number, client: string, key: string): OpSpec => ({
+const writes = (atMs: number, client: string, key: string): WorkloadOpSpec => ({
   atMs,
   every: 250,
   untilMs: 11_000,

@@ -1,21 +1,21 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../core/engine/interventions.ts'
-import { applyVariant } from '../../core/engine/parse-scenario.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
+import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { runTestScenario } from '../../core/engine/testing/test-run.ts'
 import { protocol as machineFailures } from '../protocols/machine-failures/protocol.ts'
 import { getMembershipView } from '../protocols/heartbeat-leases/view.ts'
 import { protocol } from '../protocols/heartbeat-leases/protocol.ts'
-import type { HeartbeatNode } from '../protocols/heartbeat-leases/definitions.ts'
+import type { HeartbeatNodeState } from '../protocols/heartbeat-leases/definitions.ts'
 import { Run } from '../../runtime/run.ts'
-import { runToEnd } from '../../runtime/verdicts.ts'
+import { runScenarioHeadless } from '../../runtime/verdicts.ts'
 import { scenario as c1 } from './c1-failure-detectors.ts'
 import { scenario as c2 } from './c2-partial-partitions.ts'
 import { scenario as c6 } from './c6-mean-time-to-repair.ts'
 
 /** Verifies the claims of the scenarios in chapter 3 (failure detection). */
 
-const simulate = (scenario: Scenario, seed = scenario.seed) => runToEnd(scenario, protocol, seed)
+const simulate = (scenario: Scenario, seed = scenario.seed) => runScenarioHeadless(scenario, protocol, seed)
 
 const seeds = Array.from({ length: 10 }, (_, i) => i + 1)
 
@@ -25,7 +25,7 @@ const violatedChecks = (scenario: Scenario, seed?: number): readonly string[] =>
     .map(({ check }) => check)
 
 describe('C1', () => {
-  const fixed = applyVariant(c1, 'fixed')
+  const fixed = applyScenarioVariant(c1, 'fixed')
   const jittery = (scenario: Scenario): Scenario => ({
     ...scenario,
     network: { ...scenario.network, delayMs: [5, 40] },
@@ -101,19 +101,19 @@ describe('C2', () => {
   const membershipViews = (scenario: Scenario): readonly string[] =>
     simulate(scenario)
       .world.nodes.filter(({ client }) => !client)
-      .map(({ state }) => getMembershipView(state.context as HeartbeatNode).join(''))
+      .map(({ state }) => getMembershipView(state.context as HeartbeatNodeState).join(''))
 
   test('membership views differ without indirect probes and agree with them', () => {
     expect(membershipViews(c2)).toEqual(['AB', 'ABC', 'BC'])
-    expect(membershipViews(applyVariant(c2, 'fixed'))).toEqual(['ABC', 'ABC', 'ABC'])
-    expect(membershipViews(applyVariant(c2, 'crash-probed')).slice(0, 2)).toEqual(['AB', 'AB'])
-    expect(membershipViews(applyVariant(c2, 'half-deaf'))).toEqual(['AB', 'AB', 'ABC'])
+    expect(membershipViews(applyScenarioVariant(c2, 'fixed'))).toEqual(['ABC', 'ABC', 'ABC'])
+    expect(membershipViews(applyScenarioVariant(c2, 'crash-probed')).slice(0, 2)).toEqual(['AB', 'AB'])
+    expect(membershipViews(applyScenarioVariant(c2, 'half-deaf'))).toEqual(['AB', 'AB', 'ABC'])
   })
 
   test('has three views without indirect probes and one with them (seeds 1 to 10)', () => {
     for (const seed of seeds) {
       expect(simulate(jittery(c2), seed).measures['views'], `seed ${seed}`).toBe(3)
-      const fixed = simulate(jittery(applyVariant(c2, 'fixed')), seed).measures
+      const fixed = simulate(jittery(applyScenarioVariant(c2, 'fixed')), seed).measures
       expect([fixed['views'], fixed['falseSuspicions']], `seed ${seed}`).toEqual([1, 0])
     }
   })
@@ -121,13 +121,13 @@ describe('C2', () => {
   test('a request for C’s data fails through A unless indirect probes are on', () => {
     const outcomes = (scenario: Scenario) => simulate(scenario).world.operations.map(({ outcome }) => outcome)
     expect(outcomes(c2)).toEqual(['failed', 'ok'])
-    expect(outcomes(applyVariant(c2, 'fixed'))).toEqual(['ok', 'ok'])
+    expect(outcomes(applyScenarioVariant(c2, 'fixed'))).toEqual(['ok', 'ok'])
   })
 
   test('indirect probes delay detection by 200 ms and cost four messages per suspicion', () => {
-    const [alone, helped] = ['crash', 'crash-probed'].map((id) => simulate(applyVariant(c2, id)).measures)
+    const [alone, helped] = ['crash', 'crash-probed'].map((id) => simulate(applyScenarioVariant(c2, id)).measures)
     expect((helped?.['crashDetectedMs'] ?? 0) - (alone?.['crashDetectedMs'] ?? 0)).toBe(200)
-    expect(simulate(applyVariant(c2, 'fixed')).measures['probeMsgs']).toBe(3 * 2 * 4)
+    expect(simulate(applyScenarioVariant(c2, 'fixed')).measures['probeMsgs']).toBe(3 * 2 * 4)
   })
 })
 

@@ -1,9 +1,9 @@
-import type { OpSpec, Scenario } from '../../core/engine/scenario.ts'
+import type { WorkloadOpSpec, Scenario } from '../../core/engine/scenario-schema.ts'
 
 const clientIds = ['c1', 'c2', 'c3', 'c4', 'c5']
 const GUESTS_PER_CLIENT = 20
 const invitations = clientIds.flatMap((client, c) =>
-  Array.from({ length: GUESTS_PER_CLIENT }, (_, i): OpSpec => ({
+  Array.from({ length: GUESTS_PER_CLIENT }, (_, i): WorkloadOpSpec => ({
     atMs: 100 + 50 * i + 3 * c,
     client,
     op: 'add',

@@ -1,4 +1,4 @@
-import type { OpSpec, Scenario } from '../../core/engine/scenario.ts'
+import type { WorkloadOpSpec, Scenario } from '../../core/engine/scenario-schema.ts'
 
 const servers = ['n1', 'n2', 'n3']
 const clientIds = ['c1', 'c2', 'c3', 'c4', 'c5']
@@ -6,7 +6,7 @@ const clientIds = ['c1', 'c2', 'c3', 'c4', 'c5']
 const partition = (sideA: string[], sideB: string[]) =>
   ({ atMs: 1005, do: 'partition', sides: [sideA, sideB] }) as const
 
-const majoritySideReads = clientIds.slice(0, 4).map((client, i): OpSpec => ({
+const majoritySideReads = clientIds.slice(0, 4).map((client, i): WorkloadOpSpec => ({
   atMs: 1100 + 30 * i,
   every: 200,
   untilMs: 3500,

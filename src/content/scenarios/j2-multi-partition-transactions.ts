@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
 
 /** Each client sells the seats of one town, whose data is on server `to`. */
 const sellers = [

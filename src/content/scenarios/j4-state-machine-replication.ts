@@ -1,9 +1,9 @@
-import type { OpSpec, Scenario } from '../../core/engine/scenario.ts'
+import type { WorkloadOpSpec, Scenario } from '../../core/engine/scenario-schema.ts'
 
-const calls = (op: string, ...times: readonly number[]): readonly OpSpec[] =>
+const calls = (op: string, ...times: readonly number[]): readonly WorkloadOpSpec[] =>
   times.map((atMs) => ({ atMs, client: 'c1', op, key: 'ticket', to: 'n1' }))
 
-const reads = (atMs: number): readonly OpSpec[] =>
+const reads = (atMs: number): readonly WorkloadOpSpec[] =>
   ['n2', 'n1'].map((to, i) => ({ atMs: atMs + 500 * i, client: 'c2', op: 'read', key: 'ticket', to }))
 
 const rulesExceptRandomness = ['call-time', 'ordered-rows', 'compare-writes']

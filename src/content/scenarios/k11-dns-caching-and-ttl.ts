@@ -1,8 +1,8 @@
-import type { NodeSpec, OpSpec, Scenario } from '../../core/engine/scenario.ts'
+import type { ScenarioNodeSpec, WorkloadOpSpec, Scenario } from '../../core/engine/scenario-schema.ts'
 
 const END_MS = 13_000
-const cache: NodeSpec['disk'] = { directory: 'names', workMs: 0 }
-const visits = (client: string, atMs: number): OpSpec => ({
+const cache: ScenarioNodeSpec['disk'] = { directory: 'names', workMs: 0 }
+const visits = (client: string, atMs: number): WorkloadOpSpec => ({
   atMs,
   every: 500,
   untilMs: END_MS - 500,

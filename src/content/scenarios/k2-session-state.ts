@@ -1,7 +1,7 @@
-import type { NetworkSpec, NodeSpec, OpSpec, Scenario } from '../../core/engine/scenario.ts'
+import type { NetworkSpec, ScenarioNodeSpec, WorkloadOpSpec, Scenario } from '../../core/engine/scenario-schema.ts'
 
 const END_MS = 8000
-const loadBalancer: NodeSpec = {
+const loadBalancer: ScenarioNodeSpec = {
   id: 'door',
   name: 'Entrance',
   at: [0.5, 0.2],
@@ -13,7 +13,7 @@ const links: NonNullable<NetworkSpec['topology']> = [
   ['door', 's1'],
   ['door', 's2'],
 ]
-const pageViews = (client: string, atMs: number, every: number, key: string): OpSpec => ({
+const pageViews = (client: string, atMs: number, every: number, key: string): WorkloadOpSpec => ({
   atMs,
   every,
   untilMs: END_MS - 500,

@@ -1,12 +1,15 @@
-import type { OpSpec, Scenario } from '../../core/engine/scenario.ts'
+import type { WorkloadOpSpec, Scenario } from '../../core/engine/scenario-schema.ts'
 
 /** The keys that are on S1 until S3 joins. */
 const movedKeys = ['k9', 'k10', 'k11', 'k12']
 
 const joinsAt = (atMs: number) => ({ atMs, do: 'op', node: 'n1', op: 'join', key: 'n4' }) as const
 
-const requests = (client: string, atMs: number, call: Pick<OpSpec, 'op' | 'value' | 'to'>): readonly OpSpec[] =>
-  movedKeys.map((key, i) => ({ atMs: atMs + 100 * i, client, key, ...call }))
+const requests = (
+  client: string,
+  atMs: number,
+  call: Pick<WorkloadOpSpec, 'op' | 'value' | 'to'>,
+): readonly WorkloadOpSpec[] => movedKeys.map((key, i) => ({ atMs: atMs + 100 * i, client, key, ...call }))
 
 export const scenario: Scenario = {
   v: 1,

@@ -1,10 +1,10 @@
-import type { OpSpec, Scenario } from '../../core/engine/scenario.ts'
+import type { WorkloadOpSpec, Scenario } from '../../core/engine/scenario-schema.ts'
 
 const ROUNDS = 40
 
 /** Returns pairs of a write to n1 and a read 20 ms later, optionally from another server. */
-const writeThenRead = (readFrom?: string): readonly OpSpec[] =>
-  Array.from({ length: ROUNDS }, (_, i): readonly OpSpec[] => [
+const writeThenRead = (readFrom?: string): readonly WorkloadOpSpec[] =>
+  Array.from({ length: ROUNDS }, (_, i): readonly WorkloadOpSpec[] => [
     { atMs: 100 + 450 * i, client: 'c1', op: 'write', key: 'x', value: i + 1, to: 'n1' },
     { atMs: 124 + 450 * i, client: 'c1', op: 'read', key: 'x', to: readFrom ?? 'n1' },
   ]).flat()

@@ -1,10 +1,10 @@
 import { formatCollectionItems } from '../../core/engine/testing/collection-items.ts'
 import { describe, expect, test } from 'vitest'
-import { applyVariant } from '../../core/engine/parse-scenario.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
+import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { protocol } from '../protocols/primary-backup/protocol.ts'
 import { Run } from '../../runtime/run.ts'
-import { runToEnd, metricsAt, getVariantCost } from '../../runtime/verdicts.ts'
+import { runScenarioHeadless, metricsAt, getFixTradeOffCost } from '../../runtime/verdicts.ts'
 import { scenario as e1 } from './e1-asynchronous-replication.ts'
 import { scenario as e2 } from './e2-split-brain-and-majorities.ts'
 import { scenario as e3 } from './e3-write-concern.ts'
@@ -13,7 +13,7 @@ import { scenario as e5 } from './e5-failover-to-a-stale-replica.ts'
 
 /** Verifies the claims of the scenarios in chapter 5 (primary-backup replication). */
 
-const simulate = (scenario: Scenario, seed = scenario.seed) => runToEnd(scenario, protocol, seed)
+const simulate = (scenario: Scenario, seed = scenario.seed) => runScenarioHeadless(scenario, protocol, seed)
 
 const jittery = (scenario: Scenario): Scenario => ({
   ...scenario,
@@ -25,15 +25,15 @@ const seeds = Array.from({ length: 10 }, (_, i) => i + 1)
 function fixCost(scenario: Scenario): unknown {
   const fixed = scenario.variants?.[0]
   if (!fixed) return undefined
-  const [broken, repaired] = [simulate(scenario), simulate(applyVariant(scenario, 'fixed'))]
-  return getVariantCost(fixed, protocol, broken.measures, repaired.measures)
+  const [broken, repaired] = [simulate(scenario), simulate(applyScenarioVariant(scenario, 'fixed'))]
+  return getFixTradeOffCost(fixed, protocol, broken.measures, repaired.measures)
 }
 
 describe.each([e1, e2, e3])('$id, $title', (scenario) => {
   test('loses acknowledged writes unless fixed, with random delays (seeds 1 to 10)', { timeout: 60_000 }, () => {
     for (const seed of seeds) {
       expect(simulate(jittery(scenario), seed).measures['ackedLost'], `seed ${seed}`).toBeGreaterThan(0)
-      const fixed = simulate(jittery(applyVariant(scenario, 'fixed')), seed)
+      const fixed = simulate(jittery(applyScenarioVariant(scenario, 'fixed')), seed)
       expect(fixed.measures['ackedLost'], `seed ${seed}`).toBe(0)
       expect(fixed.verdicts.find(({ check }) => check === 'acked-writes-survive')?.holds, `seed ${seed}`).toBe(true)
     }
@@ -53,7 +53,7 @@ describe.each([e1, e3])('$id, $title', (scenario) => {
 
 describe('E1', () => {
   test('acknowledges no write between the standby’s crash and the reconfiguration', () => {
-    const { world } = simulate(applyVariant(e1, 'standby-dead'))
+    const { world } = simulate(applyScenarioVariant(e1, 'standby-dead'))
     const ackTimesMs = world.operations.flatMap(({ outcome, returnedAt = 0 }) =>
       outcome === 'ok' ? [returnedAt / 1000] : [],
     )
@@ -70,7 +70,7 @@ describe('E1', () => {
 })
 
 describe('E2', () => {
-  const fixed = applyVariant(e2, 'fixed')
+  const fixed = applyScenarioVariant(e2, 'fixed')
   const primariesAt = (scenario: Scenario, ms: number) => {
     const run = Run.create(scenario, protocol)
     run.timeline.advanceTo(run.plan.endsAt)
@@ -117,7 +117,7 @@ describe('E3', () => {
 })
 
 describe('E3, opening variant (the default scenario)', () => {
-  const run = Run.create(applyVariant(e3, 'opening'), protocol)
+  const run = Run.create(applyScenarioVariant(e3, 'opening'), protocol)
   run.timeline.advanceTo(run.plan.endsAt)
   const serversAt = (ms: number) =>
     run.timeline.worldAt(run.timeline.momentAt(ms * 1000)).nodes.flatMap(({ state, client }) => (client ? [] : [state]))
@@ -157,7 +157,7 @@ describe('E3, opening variant (the default scenario)', () => {
 
 describe('E4', () => {
   test('S2 is slow only after a failover, which makes the outage three times as long', () => {
-    const [broken, repaired] = [e4, applyVariant(e4, 'fixed')].map((scenario) => {
+    const [broken, repaired] = [e4, applyScenarioVariant(e4, 'fixed')].map((scenario) => {
       const run = Run.create(scenario, protocol)
       run.timeline.advanceTo(run.plan.endsAt)
       const { nodes } = run.timeline.worldAt(run.timeline.momentAt(8_000_000))
@@ -170,7 +170,7 @@ describe('E4', () => {
 })
 
 describe('E5', () => {
-  const fixed = applyVariant(e5, 'fixed')
+  const fixed = applyScenarioVariant(e5, 'fixed')
 
   /** Returns E5 where S3 lacks `missing` of Ana's rows, Ben inserts `created` rows there, and Ana reads hers. */
   const withRows = (missing: number, created: number): Scenario => ({
@@ -247,7 +247,7 @@ describe('E5', () => {
     const duplicateIds = (scenario: Scenario, rulesOff: string[]) =>
       simulate({ ...scenario, rulesOff }).measures['idsOwnedTwice']
     expect(duplicateIds(e5, ['majority-to-promote'])).toBe(3)
-    expect(duplicateIds(applyVariant(e5, 'logs-compared'), ['up-to-date-log-wins'])).toBe(3)
+    expect(duplicateIds(applyScenarioVariant(e5, 'logs-compared'), ['up-to-date-log-wins'])).toBe(3)
   })
 
   test('the exercise solution reuses exactly one id', () => {

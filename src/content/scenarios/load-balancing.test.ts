@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import type { Scenario } from '../../core/engine/scenario.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { protocol } from '../protocols/service-calls/protocol.ts'
-import { getNodeView } from '../../view-model/scene/protocol-view-cache.ts'
-import { cueAt } from '../../runtime/player/pace.ts'
+import { getCachedProtocolView } from '../../view-model/scene/protocol-view-cache.ts'
+import { captionCueAt } from '../../runtime/player/caption-cue-pacing.ts'
 import { Run } from '../../runtime/run.ts'
 import { scenario as k1 } from './k1-load-balancing.ts'
 import { scenario as k2 } from './k2-session-state.ts'
@@ -19,7 +19,7 @@ test('K2: each caption about Ana’s basket matches the response she gets at tha
     .worldAt(timeline.frontier)
     .operations.filter(({ client, op }) => client === 'c1' && op.op === 'look')
   const mismatches = pageViews.flatMap(({ returnedAt = 0, value }) => {
-    const say = cueAt(plan, returnedAt)?.text ?? ''
+    const say = captionCueAt(plan, returnedAt)?.text ?? ''
     const claimed = /empty|gone/.test(say) ? 'empty' : /there is|back/.test(say) ? 'tea' : value
     return claimed === value ? [] : [`${say} But she is shown: ${String(value)}`]
   })
@@ -32,7 +32,7 @@ test('K1: S1, S2 and S3 are each busy for less than a fifth of the time', () => 
   const worlds = times.map((at) => timeline.worldAt(timeline.momentAt(at)))
   for (const id of ['s1', 's2', 's3']) {
     const busy = worlds.filter(({ nodes }) =>
-      nodes.some(({ state }) => state.id === id && getNodeView(plan.protocol, state).label !== 'idle'),
+      nodes.some(({ state }) => state.id === id && getCachedProtocolView(plan.protocol, state).label !== 'idle'),
     )
     expect(busy.length).toBeGreaterThan(0)
     expect(busy.length / worlds.length).toBeLessThan(0.2)

@@ -1,20 +1,22 @@
 import { describe, expect, test } from 'vitest'
-import { applyVariant } from '../../core/engine/parse-scenario.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
+import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { formatCollectionItems } from '../../core/engine/testing/collection-items.ts'
 import { runTestScenario } from '../../core/engine/testing/test-run.ts'
 import { protocol } from '../protocols/lock-service/protocol.ts'
-import { runToEnd } from '../../runtime/verdicts.ts'
+import { runScenarioHeadless } from '../../runtime/verdicts.ts'
 import { scenario as e11 } from './e11-locks-and-fencing-tokens.ts'
 
 const seeds = Array.from({ length: 20 }, (_, i) => i + 1)
-const fixed = applyVariant(e11, 'fixed')
+const fixed = applyScenarioVariant(e11, 'fixed')
 
 const lostWrites = (scenario: Scenario, seed = scenario.seed) =>
-  runToEnd(scenario, protocol, seed).measures['ackedLost']
+  runScenarioHeadless(scenario, protocol, seed).measures['ackedLost']
 
 const finalFile = (scenario: Scenario): readonly string[] =>
-  runToEnd(scenario, protocol).world.nodes.flatMap(({ state }) => formatCollectionItems(protocol, state, 'files'))
+  runScenarioHeadless(scenario, protocol).world.nodes.flatMap(({ state }) =>
+    formatCollectionItems(protocol, state, 'files'),
+  )
 
 /** Pauses Ana for `ms`, starting right after she has checked her lease. */
 const pausedFor = (scenario: Scenario, ms: number): Scenario => ({
@@ -42,10 +44,9 @@ describe('E11', () => {
 
   test('Ana’s stale write wins without fencing, and Ben’s write wins with it', () => {
     expect([finalFile(e11), finalFile(fixed)]).toEqual([['Ana, token 33'], ['Ben, token 34']])
-    expect([finalFile(applyVariant(e11, 'held')), finalFile(applyVariant(e11, 'held-fenced'))]).toEqual([
-      ['Ana, token 33'],
-      ['Ben, token 34'],
-    ])
+    expect([finalFile(applyScenarioVariant(e11, 'held')), finalFile(applyScenarioVariant(e11, 'held-fenced'))]).toEqual(
+      [['Ana, token 33'], ['Ben, token 34']],
+    )
   })
 
   test('a pause past the lease expiry loses a write, except with fencing', () => {

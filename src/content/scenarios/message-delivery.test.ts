@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../core/engine/interventions.ts'
-import { applyVariant } from '../../core/engine/parse-scenario.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
+import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { protocol } from '../protocols/message-delivery/protocol.ts'
-import type { ChannelServer } from '../protocols/message-delivery/definitions.ts'
+import type { DeliveryServerState } from '../protocols/message-delivery/definitions.ts'
 import { Run } from '../../runtime/run.ts'
-import { runToEnd } from '../../runtime/verdicts.ts'
+import { runScenarioHeadless } from '../../runtime/verdicts.ts'
 import { scenario as b1 } from './b1-message-loss-and-sequence-numbers.ts'
 import { scenario as b2 } from './b2-retries-and-idempotency.ts'
 
 /** Verifies the claims of the scenarios in chapter 2 (message loss and retries). */
 
-const simulate = (scenario: Scenario, seed = scenario.seed) => runToEnd(scenario, protocol, seed)
+const simulate = (scenario: Scenario, seed = scenario.seed) => runScenarioHeadless(scenario, protocol, seed)
 
 const seeds = Array.from({ length: 20 }, (_, i) => i + 1)
 
@@ -29,20 +29,20 @@ describe('B1', () => {
   test('has a silent gap unless messages are numbered, with random delays (seeds 1 to 20)', () => {
     for (const seed of seeds) {
       expect(violatedChecks(jittery(b1), seed), `seed ${seed}`).toEqual(['no-silent-gaps'])
-      expect(violatedChecks(jittery(applyVariant(b1, 'fixed')), seed), `seed ${seed}`).toEqual([])
+      expect(violatedChecks(jittery(applyScenarioVariant(b1, 'fixed')), seed), `seed ${seed}`).toEqual([])
     }
   })
 
   test('detects a lost message only if a later message arrives', () => {
     const lost = (nth: number): Scenario => ({
-      ...applyVariant(b1, 'numbered'),
+      ...applyScenarioVariant(b1, 'numbered'),
       script: [{ atMs: 0, do: 'drop', from: 'c1', to: 'n1', nth }],
     })
     expect([1, 2, 3].map((nth) => simulate(lost(nth)).measures['gapsSeen'])).toEqual([1, 1, 0])
   })
 
   test('the fix delays m3 by 80 ms and sends 7 messages instead of 3', () => {
-    const [broken, fixed] = [simulate(b1).measures, simulate(applyVariant(b1, 'fixed')).measures]
+    const [broken, fixed] = [simulate(b1).measures, simulate(applyScenarioVariant(b1, 'fixed')).measures]
     expect([broken['lastDeliveredAtMs'], fixed['lastDeliveredAtMs']]).toEqual([50, 130])
     expect([broken['messages'], fixed['messages']]).toEqual([3, 7])
   })
@@ -74,7 +74,7 @@ describe('B2', () => {
 
   const summarize = (scenario: Scenario): unknown => {
     const { world, measures } = simulate(scenario)
-    const server = world.nodes.find(({ state }) => state.id === 'n1')?.state.context as ChannelServer
+    const server = world.nodes.find(({ state }) => state.id === 'n1')?.state.context as DeliveryServerState
     const [{ outcome, value } = { outcome: 'open', value: null }] = world.operations
     return { charges: measures['charges'], left: 1000 - (server.disk.charged['ana'] ?? 0), outcome, value }
   }
@@ -82,7 +82,7 @@ describe('B2', () => {
   test('charges twice without an idempotency key and once with it (seeds 1 to 20)', () => {
     for (const seed of seeds) {
       expect(violatedChecks(jittery(b2), seed), `seed ${seed}`).toEqual(['no-duplicate-effects'])
-      expect(violatedChecks(jittery(applyVariant(b2, 'fixed')), seed), `seed ${seed}`).toEqual([])
+      expect(violatedChecks(jittery(applyScenarioVariant(b2, 'fixed')), seed), `seed ${seed}`).toEqual([])
     }
   })
 
@@ -97,7 +97,7 @@ describe('B2', () => {
     ['two-keys', { charges: 2, left: 800, outcome: 'unknown', value: undefined }],
     ['expired', { charges: 2, left: 800, outcome: 'ok', value: 800 }],
   ])('variant "%s" ends with the expected charges and outcome', (variant, expected) => {
-    expect(summarize(variant === '' ? b2 : applyVariant(b2, variant))).toEqual(expected)
+    expect(summarize(variant === '' ? b2 : applyScenarioVariant(b2, variant))).toEqual(expected)
   })
 
   test('dropping Ana’s request cancels the authored drop of the response', () => {
@@ -114,7 +114,7 @@ describe('B2', () => {
         .filter((event) => 'node' in event && event.node === 'c1' && !['send', 'gone'].includes(event.kind))
         .map(({ at, kind }) => [at, kind])
     }
-    expect(seenByAna(b2)).toEqual(seenByAna(applyVariant(b2, 'request-lost')))
+    expect(seenByAna(b2)).toEqual(seenByAna(applyScenarioVariant(b2, 'request-lost')))
     expect(seenByAna(b2).length).toBeGreaterThan(3)
   })
 })

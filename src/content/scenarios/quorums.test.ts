@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { applyVariant } from '../../core/engine/parse-scenario.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
+import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { protocol } from '../protocols/quorum-replication/protocol.ts'
-import { runToEnd, getVariantCost } from '../../runtime/verdicts.ts'
+import { runScenarioHeadless, getFixTradeOffCost } from '../../runtime/verdicts.ts'
 import { scenario as g2 } from './g2-read-and-write-quorums.ts'
 import { scenario as g3 } from './g3-quorums-and-linearizability.ts'
 
-const simulate = (scenario: Scenario, seed = scenario.seed) => runToEnd(scenario, protocol, seed)
+const simulate = (scenario: Scenario, seed = scenario.seed) => runScenarioHeadless(scenario, protocol, seed)
 const holds = (scenario: Scenario, check: string, seed?: number): boolean | null | undefined =>
   simulate(scenario, seed).verdicts.find((verdict) => verdict.check === check)?.holds
 
@@ -14,8 +14,8 @@ const seedsUpTo = (count: number): readonly number[] => Array.from({ length: cou
 
 function fixCost(scenario: Scenario): unknown {
   const fixed = scenario.variants?.[0]
-  const repaired = simulate(applyVariant(scenario, 'fixed'))
-  return fixed && getVariantCost(fixed, protocol, simulate(scenario).measures, repaired.measures)
+  const repaired = simulate(applyScenarioVariant(scenario, 'fixed'))
+  return fixed && getFixTradeOffCost(fixed, protocol, simulate(scenario).measures, repaired.measures)
 }
 
 describe('G2', () => {

@@ -1,20 +1,20 @@
 import { describe, expect, test } from 'vitest'
-import { applyVariant } from '../../core/engine/parse-scenario.ts'
+import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
 import { protocol } from '../protocols/sharding/protocol.ts'
 import { countShardRows } from '../protocols/sharding/rows.ts'
-import type { ShardServer } from '../protocols/sharding/definitions.ts'
-import { runToEnd } from '../../runtime/verdicts.ts'
+import type { ShardServerState } from '../protocols/sharding/definitions.ts'
+import { runScenarioHeadless } from '../../runtime/verdicts.ts'
 import { scenario as k3 } from './k3-consistent-hashing.ts'
 
 /** Verifies the claims of the scenarios in chapter 11 (sharding). */
 
 describe('K3', () => {
   const simulate = (variant?: string, change: Partial<typeof k3> = {}) =>
-    runToEnd({ ...(variant === undefined ? k3 : applyVariant(k3, variant)), ...change }, protocol)
+    runScenarioHeadless({ ...(variant === undefined ? k3 : applyScenarioVariant(k3, variant)), ...change }, protocol)
 
   const rowsPerShard = (variant?: string, change?: Partial<typeof k3>) =>
     simulate(variant, change).world.nodes.flatMap(({ state, client }) =>
-      client ? [] : [countShardRows((state.context as ShardServer).disk.rows)],
+      client ? [] : [countShardRows((state.context as ShardServerState).disk.rows)],
     )
 
   test('distributes the keys as expected with modulo hashing and with the hash ring', () => {

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import { applyVariant } from '../../core/engine/parse-scenario.ts'
-import type { OpSpec } from '../../core/engine/scenario.ts'
+import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
+import type { WorkloadOpSpec } from '../../core/engine/scenario-schema.ts'
 import { protocol as transactions } from '../protocols/transaction-isolation/protocol.ts'
 import { protocol } from '../protocols/two-phase-commit/protocol.ts'
-import { runToEnd } from '../../runtime/verdicts.ts'
-import { crashAndRestart } from '../protocols/testing/interventions.ts'
+import { runScenarioHeadless } from '../../runtime/verdicts.ts'
+import { crashAndRestart } from '../protocols/testing/intervention-builders.ts'
 import { scenario as i5 } from './i5-snapshot-isolation-and-write-skew.ts'
 import { scenario as i6 } from './i6-two-phase-commit.ts'
 
@@ -23,13 +23,13 @@ describe('I5', () => {
 
   /** Runs both transactions in the given interleaving. Step `i` runs in phase `phases[i]` (0 to 2). */
   const simulate = (order: readonly boolean[], level: string, scenario: typeof i5, phases: readonly number[]) => {
-    const workload = scenario.workload?.map((spec, clientIndex): OpSpec => {
+    const workload = scenario.workload?.map((spec, clientIndex): WorkloadOpSpec => {
       const times = order.flatMap((isAna, slot) => (isAna === (clientIndex === 0) ? [2000 + 1000 * slot] : []))
       const txn = spec.txn?.map((step, i) => ({ ...step, atMs: times[phases[i] ?? 0] ?? 0 }))
       return { ...spec, atMs: 5, ...(txn && { txn }) }
     })
     const run = { ...scenario, knobs: { ...i5.knobs, level }, ...(workload && { workload }) }
-    const { total, aborts, waitMs } = runToEnd(run, transactions).measures
+    const { total, aborts, waitMs } = runScenarioHeadless(run, transactions).measures
     return { total, aborts, waits: (waitMs ?? 0) > 0 ? 1 : 0 }
   }
 
@@ -59,7 +59,7 @@ describe('I5', () => {
   })
 
   test('locking reads wait instead of aborting in the same 18 interleavings', () => {
-    expect(countOutcomes('read committed', applyVariant(i5, 'locks'), [0, 0, 0, 1, 2])).toEqual({
+    expect(countOutcomes('read committed', applyScenarioVariant(i5, 'locks'), [0, 0, 0, 1, 2])).toEqual({
       '1 on call, 0 rolled back, 1 waited': 18,
       '1 on call, 0 rolled back, 0 waited': 2,
     })
@@ -68,7 +68,7 @@ describe('I5', () => {
 
 describe('I6', () => {
   const blockedMs = (script: typeof i6.script) =>
-    runToEnd({ ...applyVariant(i6, 'fixed'), script }, protocol).measures['blockedMs']
+    runScenarioHeadless({ ...applyScenarioVariant(i6, 'fixed'), script }, protocol).measures['blockedMs']
 
   test('a participant blocks from its yes vote until the restarted coordinator decides', () => {
     const [drop, crash, restart] = i6.script
@@ -91,7 +91,7 @@ describe('I6', () => {
       crashes.filter((atMs) => {
         const lost = i6.script.slice(0, 1)
         const outage = crashAndRestart(atMs, 'n1', atMs + 8000)
-        const { verdicts } = runToEnd(
+        const { verdicts } = runScenarioHeadless(
           { ...i6, rulesOff, script: [...lost, ...outage].toSorted((a, b) => a.atMs - b.atMs) },
           protocol,
         )

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
 import { msToMicros } from '../../core/engine/protocol.ts'
-import { createPlan } from '../../core/engine/plan.ts'
-import { applyVariant } from '../../core/engine/parse-scenario.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
+import { createRunPlan } from '../../core/engine/run-plan.ts'
+import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import { protocol } from '../protocols/machine-failures/protocol.ts'
 import { protocol as services } from '../protocols/service-calls/protocol.ts'
 import { protocol as swarm } from '../protocols/drone-swarm/protocol.ts'
-import { sampleSeeds } from '../protocols/testing/seeds.ts'
-import { runToEnd } from '../../runtime/verdicts.ts'
+import { sampleTestSeeds } from '../protocols/testing/seeds.ts'
+import { runScenarioHeadless } from '../../runtime/verdicts.ts'
 import { scenario as a1 } from './a1-single-point-of-failure.ts'
 import { scenario as a11 } from './a11-queueing-and-pooled-capacity.ts'
 import { scenario as a4 } from './a4-shared-dependencies.ts'
@@ -19,17 +19,17 @@ import { scenario as a6 } from './a6-availability-mttf-and-mttr.ts'
 const LONG = { timeout: 60_000 }
 
 describe('A1', () => {
-  const fixed = applyVariant(a1, 'fixed')
+  const fixed = applyScenarioVariant(a1, 'fixed')
   const longestGap = swarm.metrics.find(({ id }) => id === 'longestGapMs')
   const longestGapMs = (scenario: Scenario, seed: number) => {
     if (!longestGap) throw new Error('the longestGapMs metric is missing')
-    const simulation = new Simulation(createPlan({ ...scenario, seed }, swarm), { reducers: [longestGap] })
+    const simulation = new Simulation(createRunPlan({ ...scenario, seed }, swarm), { reducers: [longestGap] })
     simulation.runTo(msToMicros(8000))
     return longestGap.value(simulation.getReducerState(longestGap), msToMicros(8000)) ?? NaN
   }
 
   test('all six drones are active until 7,010 ms, then healthy but idle', () => {
-    const metricsUntil = (endMs: number) => runToEnd({ ...a1, endMs, expect: [] }, swarm).measures
+    const metricsUntil = (endMs: number) => runScenarioHeadless({ ...a1, endMs, expect: [] }, swarm).measures
     for (const ms of [11, 2000, 5100, 7009.9])
       expect(metricsUntil(ms)).toMatchObject({ activeDrones: 6, idleHealthyDrones: 0 })
     for (const ms of [7010, 9000, a1.endMs])
@@ -37,7 +37,7 @@ describe('A1', () => {
   })
 
   test('with elections, the longest gap is the shortest timeout plus three message delays', LONG, () => {
-    const gaps = sampleSeeds(1000)
+    const gaps = sampleTestSeeds(1000)
       .map((seed) => longestGapMs(fixed, seed))
       .toSorted((a, b) => a - b)
     // The minimum of six timeouts uniform in [600, 1200] has the CDF 1 − (1 − (x − 600) / 600)⁶.
@@ -53,22 +53,22 @@ describe('A1', () => {
 
   test('with delays of 5 to 15 ms, 1 seed in 1000 has two split votes and a gap over 2 s', LONG, () => {
     const varied: Scenario = { ...fixed, network: { delayMs: [5, 15] } }
-    const seeds = new Set([...sampleSeeds(1000), 772])
+    const seeds = new Set([...sampleTestSeeds(1000), 772])
     expect([...seeds].filter((seed) => longestGapMs(varied, seed) > 2000)).toEqual([772])
     expect(longestGapMs(varied, 772)).toBeLessThan(2500)
   })
 
   test('HQ steps down in a minority partition, and its two drones idle until it heals', () => {
-    const cut = applyVariant(a1, 'cut-off')
+    const cut = applyScenarioVariant(a1, 'cut-off')
     const healed: Scenario = { ...cut, script: [...cut.script, { atMs: 12_000, do: 'heal' }], expect: [] }
-    const idle = (endMs: number) => runToEnd({ ...healed, endMs }, swarm).measures['idleHealthyDrones']
+    const idle = (endMs: number) => runScenarioHeadless({ ...healed, endMs }, swarm).measures['idleHealthyDrones']
     expect([8000, 8011, 11_999, 14_000].map(idle)).toEqual([0, 2, 2, 0])
   })
 
   test('four of seven nodes, including HQ, must crash to stop all healthy drones', () => {
     const { solution = [] } = a1.lesson ?? {}
     const idleAfter = (crashCount: number) =>
-      runToEnd({ ...a1, script: solution.slice(0, 1 + crashCount), expect: [] }, swarm).measures
+      runScenarioHeadless({ ...a1, script: solution.slice(0, 1 + crashCount), expect: [] }, swarm).measures
     expect([1, 2, 3].map((crashCount) => idleAfter(crashCount)['activeDrones'])).toEqual([6, 5, 4])
     expect(idleAfter(4)).toMatchObject({ activeDrones: 0, idleHealthyDrones: 3 })
   })
@@ -76,7 +76,7 @@ describe('A1', () => {
 
 describe('A6', () => {
   const measures = (knobs: Scenario['knobs'], seed = a6.seed) =>
-    runToEnd({ ...a6, knobs: { ...a6.knobs, ...knobs }, expect: [] }, protocol, seed).measures
+    runScenarioHeadless({ ...a6, knobs: { ...a6.knobs, ...knobs }, expect: [] }, protocol, seed).measures
 
   test.each([
     [336, 16.8],
@@ -104,21 +104,21 @@ describe('A6', () => {
   test('the first failure time does not depend on spares or the repair time', () => {
     const aroundFirstFailure = (scenario: Scenario) => {
       const failuresUntil = (endMs: number) =>
-        runToEnd({ ...scenario, endMs, expect: [] }, protocol).measures['failures']
+        runScenarioHeadless({ ...scenario, endMs, expect: [] }, protocol).measures['failures']
       return [failuresUntil(59_011), failuresUntil(59_012)]
     }
     for (const id of ['fixed', 'a-day', 'half-an-hour']) {
-      expect(aroundFirstFailure(applyVariant(a6, id))).toEqual(aroundFirstFailure(a6))
+      expect(aroundFirstFailure(applyScenarioVariant(a6, id))).toEqual(aroundFirstFailure(a6))
     }
     expect(aroundFirstFailure(a6)).toEqual([0, 1])
   })
 
   test('a rack power outage takes down twenty same-rack pairs for a day (seeds 1 to 20)', () => {
-    const [sameRack, separateRacks] = ['same-rack', 'fixed'].map((id) => applyVariant(a6, id))
+    const [sameRack, separateRacks] = ['same-rack', 'fixed'].map((id) => applyScenarioVariant(a6, id))
     if (!sameRack || !separateRacks) throw new Error('A6 lacks an expected variant')
     for (let seed = 1; seed <= 20; seed++) {
       const [withOutage, withoutOutage] = [sameRack, separateRacks].map(
-        (run) => runToEnd(run, protocol, seed).measures['downHours'],
+        (run) => runScenarioHeadless(run, protocol, seed).measures['downHours'],
       )
       expect(Math.abs((withOutage ?? 0) - (withoutOutage ?? 0) - 480), `seed ${seed}`).toBeLessThan(0.1)
     }
@@ -128,25 +128,25 @@ describe('A6', () => {
 describe('A4', () => {
   /** Returns the servers whose crash alone makes every request fail. */
   const singlePointsOfFailure = (scenario: Scenario) =>
-    createPlan(scenario, services)
+    createRunPlan(scenario, services)
       .nodes.filter(({ client }) => !client)
       .map(({ id }) => id)
       .filter((node) => {
         const script = [{ atMs: 50, do: 'crash', node }] as const
-        return runToEnd({ ...scenario, script, expect: [] }, services).measures['ok'] === 0
+        return runScenarioHeadless({ ...scenario, script, expect: [] }, services).measures['ok'] === 0
       })
 
   test('has two single points of failure, and one after the fix', () => {
     expect(singlePointsOfFailure(a4)).toEqual(['licences', 'storage'])
-    expect(singlePointsOfFailure(applyVariant(a4, 'fixed'))).toEqual(['licences'])
+    expect(singlePointsOfFailure(applyScenarioVariant(a4, 'fixed'))).toEqual(['licences'])
   })
 })
 
 describe('A11', () => {
   test('a shared queue responds faster than four separate queues (seeds 2 to 4)', LONG, () => {
     const answeredAfterMs = (scenario: Scenario, seed: number) =>
-      runToEnd({ ...scenario, seed, expect: [] }, services).measures['answeredAfterMs'] ?? NaN
+      runScenarioHeadless({ ...scenario, seed, expect: [] }, services).measures['answeredAfterMs'] ?? NaN
     for (const seed of [2, 3, 4])
-      expect(answeredAfterMs(applyVariant(a11, 'fixed'), seed)).toBeLessThan(answeredAfterMs(a11, seed) / 1.5)
+      expect(answeredAfterMs(applyScenarioVariant(a11, 'fixed'), seed)).toBeLessThan(answeredAfterMs(a11, seed) / 1.5)
   })
 })

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { fakeCopy, FakeRun } from './testing/fake-run.ts'
+import { fakeReplicaEntry, FakeRun } from './testing/fake-run.ts'
 import { vacuousIfNoAckedWrites } from './vacuity.ts'
 
 const CHECK = 'acked-writes-survive'
@@ -7,10 +7,10 @@ const CHECK = 'acked-writes-survive'
 /** Builds a run in which n1 has w1 and w2, and the standby n2 has only w1. */
 function laggingStandby(): FakeRun {
   const run = new FakeRun(['n1', 'n2'])
-  run.setCopies(10, 'n1', [fakeCopy('w1')])
+  run.setCopies(10, 'n1', [fakeReplicaEntry('w1')])
   run.addOperation({ id: 'w1', value: 1, from: 8, to: 12 })
-  run.setCopies(20, 'n2', [fakeCopy('w1')])
-  run.setCopies(30, 'n1', [fakeCopy('w1'), fakeCopy('w2')])
+  run.setCopies(20, 'n2', [fakeReplicaEntry('w1')])
+  run.setCopies(30, 'n1', [fakeReplicaEntry('w1'), fakeReplicaEntry('w2')])
   run.addOperation({ id: 'w2', value: 2, from: 28, to: 32 })
   return run
 }
@@ -24,7 +24,7 @@ describe('acked-writes-survive', () => {
   it('reports the crash if the only copy is on a crashed node and recovery loses it', () => {
     const run = laggingStandby()
     const crash = run.applyEvent(40, 'n1', 'crash', { up: 'down' })
-    const atEnd = run.inputWithRecovery(5000, 'n1', [fakeCopy('w1')])
+    const atEnd = run.inputWithRecovery(5000, 'n1', [fakeReplicaEntry('w1')])
     const verdict = run.verdict(CHECK, atEnd)
     expect(verdict).toMatchObject({
       holds: false,
@@ -40,7 +40,7 @@ describe('acked-writes-survive', () => {
   it('holds if a crashed node has the only copy and restores it during recovery', () => {
     const run = laggingStandby()
     run.applyEvent(40, 'n1', 'crash', { up: 'down' })
-    const atEnd = run.inputWithRecovery(5000, 'n1', [fakeCopy('w1'), fakeCopy('w2')])
+    const atEnd = run.inputWithRecovery(5000, 'n1', [fakeReplicaEntry('w1'), fakeReplicaEntry('w2')])
     expect(run.verdict(CHECK, atEnd)).toMatchObject({
       holds: true,
       why: 'Of 2 acknowledged writes none is lost. 1 is out of reach until the servers that have it run again. 1 is at risk: only one running server has it.',
@@ -68,7 +68,13 @@ describe('acked-writes-survive', () => {
 
   it('reports the message that rolled back the only copy of a write', () => {
     const run = laggingStandby()
-    const event = run.setCopies(50, 'n1', [fakeCopy('w1'), fakeCopy('w2', 'undone')], 'appendEntries', 'n2')
+    const event = run.setCopies(
+      50,
+      'n1',
+      [fakeReplicaEntry('w1'), fakeReplicaEntry('w2', 'undone')],
+      'appendEntries',
+      'n2',
+    )
     expect(run.suite.durability(run.inputAt(60, 5000)).get('w2')).toMatchObject({
       fate: 'lost',
       inactiveOn: ['n1'],
@@ -80,7 +86,13 @@ describe('acked-writes-survive', () => {
 
   it('is violated as soon as the last copy is discarded, before the run ends', () => {
     const run = laggingStandby()
-    const event = run.setCopies(50, 'n1', [fakeCopy('w1'), fakeCopy('w2', 'undone')], 'appendEntries', 'n2')
+    const event = run.setCopies(
+      50,
+      'n1',
+      [fakeReplicaEntry('w1'), fakeReplicaEntry('w2', 'undone')],
+      'appendEntries',
+      'n2',
+    )
     expect(run.verdict(CHECK, run.inputAt(60, 5000))).toMatchObject({
       holds: false,
       at: 50_000,
@@ -90,7 +102,7 @@ describe('acked-writes-survive', () => {
 
   it('names the event that discarded the last live copy, not an earlier one', () => {
     const run = laggingStandby()
-    run.setCopies(50, 'n1', [fakeCopy('w2')])
+    run.setCopies(50, 'n1', [fakeReplicaEntry('w2')])
     const last = run.setCopies(60, 'n2', [])
     expect(run.verdict(CHECK, run.inputAt(5000)).evidence).toEqual({
       operations: ['w1'],
@@ -106,13 +118,13 @@ describe('acked-writes-survive', () => {
     run.setCopies(
       50,
       'n1',
-      ops.map((id) => fakeCopy(id)),
+      ops.map((id) => fakeReplicaEntry(id)),
     )
     const events = [60, 70, 80].map((at, i) =>
       run.setCopies(
         at,
         'n1',
-        ops.slice(i + 1).map((id) => fakeCopy(id)),
+        ops.slice(i + 1).map((id) => fakeReplicaEntry(id)),
       ),
     )
     const writes = run.suite.durability(run.inputAt(5000))
@@ -122,8 +134,8 @@ describe('acked-writes-survive', () => {
 
   it('orders losses by the later of acknowledgement and discard', () => {
     const run = new FakeRun(['n1'])
-    run.setCopies(10, 'n1', [fakeCopy('late'), fakeCopy('early')])
-    run.setCopies(20, 'n1', [fakeCopy('early')])
+    run.setCopies(10, 'n1', [fakeReplicaEntry('late'), fakeReplicaEntry('early')])
+    run.setCopies(20, 'n1', [fakeReplicaEntry('early')])
     run.setCopies(30, 'n1', [])
     run.addOperation({ id: 'early', value: 1, from: 5, to: 40 })
     run.addOperation({ id: 'late', value: 2, from: 5, to: 50 })
@@ -151,7 +163,7 @@ describe('acked-writes-survive', () => {
     const run = laggingStandby()
     run.applyEvent(40, 'n1', 'crash', { up: 'down' })
     run.addOperation({ id: 'w3', value: 3, from: 50 })
-    const atEnd = run.inputWithRecovery(5000, 'n1', [fakeCopy('w1')])
+    const atEnd = run.inputWithRecovery(5000, 'n1', [fakeReplicaEntry('w1')])
     expect(run.suite.durability(atEnd).get('w2')).toMatchObject({ fate: 'lost' })
     expect(run.verdict(CHECK, atEnd)).toMatchObject({ holds: false })
   })
@@ -170,7 +182,7 @@ describe('acked-writes-survive', () => {
 
   it('is undecided when a disk changed within quietMs of the end', () => {
     const run = laggingStandby()
-    run.setCopies(4500, 'n2', [fakeCopy('w1'), fakeCopy('w2')])
+    run.setCopies(4500, 'n2', [fakeReplicaEntry('w1'), fakeReplicaEntry('w2')])
     expect(run.verdict(CHECK, run.inputAt(5000))).toMatchObject({
       holds: null,
       why: expect.stringMatching(/a disk changed at 4500 ms/),
@@ -180,7 +192,7 @@ describe('acked-writes-survive', () => {
 
   it('counts a disk change that affects no copy, such as a vote, against quiescence', () => {
     const run = laggingStandby()
-    run.setCopies(4500, 'n2', [fakeCopy('w1')])
+    run.setCopies(4500, 'n2', [fakeReplicaEntry('w1')])
     expect(run.verdict(CHECK, run.inputAt(5000))).toMatchObject({
       holds: null,
       why: expect.stringMatching(/a disk changed at 4500 ms/),
@@ -192,15 +204,15 @@ describe('register writes', () => {
   /** Builds a run with writes w1 and w2, concurrent if `overlap`. `present` lists the final copies of each node. */
   function register(overlap: boolean, ...present: readonly (readonly string[])[]): FakeRun {
     const run = new FakeRun(['n1', 'n2'])
-    run.setCopies(10, 'n1', [fakeCopy('w1')])
+    run.setCopies(10, 'n1', [fakeReplicaEntry('w1')])
     run.addOperation({ id: 'w1', op: 'write', value: 1, from: 8, to: overlap ? 25 : 12 })
-    run.setCopies(20, 'n1', [fakeCopy('w2')])
+    run.setCopies(20, 'n1', [fakeReplicaEntry('w2')])
     run.addOperation({ id: 'w2', op: 'write', value: 2, from: 18, to: 22 })
     present.forEach((ops, i) =>
       run.setCopies(
         30,
         `n${i + 1}`,
-        ops.map((op) => fakeCopy(op)),
+        ops.map((op) => fakeReplicaEntry(op)),
       ),
     )
     return run
@@ -229,7 +241,7 @@ describe('register writes', () => {
   it('orders a write after one that returned in the same microsecond', () => {
     const run = new FakeRun(['n1'])
     run.addOperation({ id: 'w1', op: 'write', value: 1, from: 8, to: 12 })
-    run.setCopies(12, 'n1', [fakeCopy('w1')])
+    run.setCopies(12, 'n1', [fakeReplicaEntry('w1')])
     run.addOperation({ id: 'w2', op: 'write', value: 2, from: 12, to: 14 })
     expect(run.verdict(CHECK, run.inputAt(5000))).toMatchObject({
       holds: false,
@@ -244,9 +256,9 @@ describe('register writes', () => {
 
   it('does not count a write to another key as overwriting', () => {
     const run = new FakeRun(['n1', 'n2'])
-    run.setCopies(10, 'n1', [fakeCopy('w1')])
+    run.setCopies(10, 'n1', [fakeReplicaEntry('w1')])
     run.addOperation({ id: 'w1', op: 'write', value: 1, from: 8, to: 12 })
-    run.setCopies(25, 'n2', [fakeCopy('other', 'committed', 'j')])
+    run.setCopies(25, 'n2', [fakeReplicaEntry('other', 'committed', 'j')])
     run.addOperation({ id: 'other', op: 'write', key: 'j', value: 3, from: 20, to: 30 })
     run.setCopies(40, 'n1', [])
     expect(run.verdict(CHECK, run.inputAt(5000)).evidence.operations).toEqual(['w1'])
@@ -254,12 +266,12 @@ describe('register writes', () => {
 
   it('keeps a write lost even after a later write to the same key', () => {
     const run = new FakeRun(['n1'])
-    run.setCopies(10, 'n1', [fakeCopy('w1')])
+    run.setCopies(10, 'n1', [fakeReplicaEntry('w1')])
     run.addOperation({ id: 'w1', op: 'write', value: 1, from: 8, to: 12 })
     run.addOperation({ id: 'w2', op: 'write', value: 2, from: 18, to: 22 })
     const lost = () => run.verdict(CHECK, run.inputAt(60, 5000)).evidence.operations
     expect(lost()).toEqual(['w2'])
-    run.setCopies(30, 'n1', [fakeCopy('w3')])
+    run.setCopies(30, 'n1', [fakeReplicaEntry('w3')])
     run.addOperation({ id: 'w3', op: 'write', value: 3, from: 28, to: 32 })
     expect(lost()).toEqual(['w2'])
     expect(run.suite.durability(run.inputAt(60, 5000)).get('w1')).toMatchObject({ fate: 'overwritten' })
@@ -267,13 +279,13 @@ describe('register writes', () => {
 
   it('counts a write on a crashed node as at risk, then overwritten after recovery', () => {
     const run = new FakeRun(['n1', 'n2'])
-    run.setCopies(10, 'n1', [fakeCopy('w1')])
+    run.setCopies(10, 'n1', [fakeReplicaEntry('w1')])
     run.addOperation({ id: 'w1', op: 'write', value: 1, from: 8, to: 12 })
     run.applyEvent(15, 'n1', 'crash', { up: 'down' })
-    run.setCopies(20, 'n2', [fakeCopy('w2')])
+    run.setCopies(20, 'n2', [fakeReplicaEntry('w2')])
     run.addOperation({ id: 'w2', op: 'write', value: 2, from: 18, to: 22 })
     expect(run.suite.durability(run.inputAt(50, 5000)).get('w1')).toMatchObject({ fate: 'atRisk', copies: 0 })
-    const atEnd = run.inputWithRecovery(5000, 'n1', [fakeCopy('w2')])
+    const atEnd = run.inputWithRecovery(5000, 'n1', [fakeReplicaEntry('w2')])
     expect(run.suite.durability(atEnd).get('w1')).toMatchObject({ fate: 'overwritten' })
     expect(run.verdict(CHECK, atEnd)).toMatchObject({ holds: true })
   })
@@ -295,14 +307,14 @@ describe('write durability', () => {
 
   it('counts one copy as kept in a single-server cluster', () => {
     const run = new FakeRun(['n1'])
-    run.setCopies(10, 'n1', [fakeCopy('w1')])
+    run.setCopies(10, 'n1', [fakeReplicaEntry('w1')])
     run.addOperation({ id: 'w1', value: 1, from: 8, to: 12 })
     expect(run.suite.durability(run.inputAt(50)).get('w1')).toMatchObject({ fate: 'kept' })
   })
 
   it('counts a write in an in-flight message as at risk, not lost', () => {
     const run = laggingStandby()
-    run.setCopies(50, 'n1', [fakeCopy('w1')])
+    run.setCopies(50, 'n1', [fakeReplicaEntry('w1')])
     const statusAt = (at: number) => {
       const inFlight = [{ type: 'ship', entries: [{ id: 'w2' }] }]
       return run.suite.durability({ ...run.inputAt(at, 5000), inFlight }).get('w2')?.fate
@@ -312,7 +324,7 @@ describe('write durability', () => {
 
   it('records the event that caused a loss', () => {
     const run = laggingStandby()
-    const traceId = run.setCopies(50, 'n1', [fakeCopy('w1')], 'appendEntries', 'n2')
+    const traceId = run.setCopies(50, 'n1', [fakeReplicaEntry('w1')], 'appendEntries', 'n2')
     const write = run.suite.durability(run.inputAt(60, 5000)).get('w2')
     expect(write).toMatchObject({ fate: 'lost', lostBy: { traceId, node: 'n1', at: 50_000 } })
   })

@@ -1,18 +1,26 @@
-import type { NodeId, Reducer } from '../engine/protocol.ts'
-import type { OperationRecord } from '../engine/world.ts'
-import { getWriteStatus, writeStatusLabels as labels, type WriteStatus } from '../../lib/write-status.ts'
-import type { Checker, CheckInput, Finding } from './checker.ts'
-import { listCopyChanges, type CopyChange, type CopyChangeLog } from './reducers/copy-changes.ts'
-import { findDivergedWrites, type DurabilityByWrite } from './write-status.ts'
-import { isAcknowledgedLate, createOpKindLookup } from './operations.ts'
+import type { NodeId, RunStepReducer } from '../engine/protocol.ts'
+import type { OperationRecord } from '../engine/world-snapshot-types.ts'
+import {
+  getWriteDurabilityStatus,
+  writeDurabilityLabels as labels,
+  type WriteDurabilityStatus,
+} from '../../lib/write-status.ts'
+import type { Checker, CheckerInput, CheckerFinding } from './checker.ts'
+import {
+  listStoredWriteChanges,
+  type StoredWriteChange,
+  type StoredWriteChangeLog,
+} from './reducers/stored-write-changes.ts'
+import { findDivergedWrites, type DurabilityByWrite } from './write-durability.ts'
+import { isWriteAckedAfterTimeout, createOpKindLookup } from './operation-predicates.ts'
 import { whyNotQuiescent, omitStalledOperations } from './quiescence.ts'
 import type { Evidence } from './verdict.ts'
-import { formatAtMs, countWithNoun, describeDiscardEvents, describeOperationRecord } from './strings.ts'
+import { formatAtMs, countWithNoun, describeWriteLossEvents, describeOperationRecord } from './strings.ts'
 
 /** Creates a checker that fails once an acknowledged write is lost, and passes only at a quiescent end. */
 export function createAckedWritesChecker(
-  changeReducer: Reducer<CopyChangeLog>,
-  durabilityOf: (input: CheckInput) => DurabilityByWrite,
+  changeReducer: RunStepReducer<StoredWriteChangeLog>,
+  durabilityOf: (input: CheckerInput) => DurabilityByWrite,
 ): Checker {
   return {
     id: 'acked-writes-survive',
@@ -34,8 +42,8 @@ export function createAckedWritesChecker(
         const why = `Some replicas lack ${countWithNoun(undecided.length, 'acknowledged write')}, and the recovery is too long to simulate. Heal the network and restart all servers to find out whether a write is ${labels.lost}.`
         return { holds: null, why, evidence: { operations: undecided } }
       }
-      const opsWithStatus = (status: WriteStatus) =>
-        [...durability].flatMap(([op, write]) => (getWriteStatus(write) === status ? [op] : []))
+      const opsWithStatus = (status: WriteDurabilityStatus) =>
+        [...durability].flatMap(([op, write]) => (getWriteDurabilityStatus(write) === status ? [op] : []))
       const [singleCopy, outOfReach] = [opsWithStatus('atRisk'), opsWithStatus('outOfReach')]
       const replaced = [...durability.values()].filter(({ fate, copies }) => fate === 'overwritten' && copies === 0)
       const why = [
@@ -53,7 +61,7 @@ export function createAckedWritesChecker(
   }
 }
 
-function atRiskFinding(writes: readonly string[], acked: number, durability: DurabilityByWrite): Finding {
+function atRiskFinding(writes: readonly string[], acked: number, durability: DurabilityByWrite): CheckerFinding {
   const threats = new Set(writes.map((op) => durability.get(op)?.threat))
   const these = writes.length === 1 ? 'this write' : 'these writes'
   const reason = threats.has('splitBrain')
@@ -71,12 +79,12 @@ function atRiskFinding(writes: readonly string[], acked: number, durability: Dur
 
 /** Returns the crashes that removed a copy of `op` at the same time as `event`, or `[event]` if it is not a crash. */
 function simultaneousWith(
-  event: CopyChange['event'],
+  event: StoredWriteChange['event'],
   op: string,
-  changeLog: CopyChangeLog,
-): readonly CopyChange['event'][] {
+  changeLog: StoredWriteChangeLog,
+): readonly StoredWriteChange['event'][] {
   if (event.type !== 'crash') return [event]
-  const changes = listCopyChanges(changeLog).filter((change) => change.event.at === event.at)
+  const changes = listStoredWriteChanges(changeLog).filter((change) => change.event.at === event.at)
   // The engine crashes a running server before it wipes or removes it.
   const causeOf = (node: NodeId): string => {
     const own = changes.map((change) => change.event).filter((other) => other.node === node)
@@ -89,11 +97,11 @@ function simultaneousWith(
 }
 
 function lostFinding(
-  input: CheckInput,
+  input: CheckerInput,
   lost: readonly OperationRecord[],
   durability: DurabilityByWrite,
-  changeLog: CopyChangeLog,
-): Finding {
+  changeLog: StoredWriteChangeLog,
+): CheckerFinding {
   const timeOf = ({ op }: OperationRecord, field: 'lostAt' | 'discardedAt'): number =>
     durability.get(op.id)?.[field] ?? input.endsAt
   const first = lost.reduce((a, b) => (timeOf(b, 'discardedAt') < timeOf(a, 'discardedAt') ? b : a))
@@ -103,7 +111,7 @@ function lostFinding(
   const how =
     event === undefined
       ? 'no node ever held a copy'
-      : `its last live ${nodes.length > 1 ? 'copies' : 'copy'} went when ${describeDiscardEvents(events)}`
+      : `its last live ${nodes.length > 1 ? 'copies' : 'copy'} went when ${describeWriteLossEvents(events)}`
   const name = describeOperationRecord(first)
   const subject =
     lost.length === 1 ? name : `${lost.length} acknowledged writes are ${labels.lost}; the first of them, ${name},`
@@ -125,10 +133,10 @@ function lostFinding(
 const isOrAre = ({ length }: readonly string[]): string => (length === 1 ? 'is' : 'are')
 const itOrThem = ({ length }: readonly string[]): string => (length === 1 ? 'it' : 'them')
 
-function describeLateAcks({ operations, protocol }: CheckInput, durability: DurabilityByWrite): string {
+function describeLateAcks({ operations, protocol }: CheckerInput, durability: DurabilityByWrite): string {
   const kindOf = createOpKindLookup(protocol)
   const late = operations.filter(
-    (record) => durability.has(record.op.id) && isAcknowledgedLate(record, kindOf(record)),
+    (record) => durability.has(record.op.id) && isWriteAckedAfterTimeout(record, kindOf(record)),
   ).length
   if (late === 0) return ''
   return ` Not counted: ${countWithNoun(late, 'write')} whose OK came after ${late === 1 ? 'its' : 'their'} client had gone on.`

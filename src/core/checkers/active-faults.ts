@@ -38,7 +38,7 @@ export function nextActiveFaults(intervention: Intervention, faults: ActiveFault
     case 'add':
     case 'remove':
     case 'tamper':
-      return withFault(faults, intervention)
+      return withLastingFault(faults, intervention)
     case 'partition':
       return { ...faults, sides: intervention.sides }
     case 'heal':
@@ -55,7 +55,7 @@ export function nextActiveFaults(intervention: Intervention, faults: ActiveFault
   }
 }
 
-export const withFault = (faults: ActiveFaults, intervention: Intervention): ActiveFaults => ({
+export const withLastingFault = (faults: ActiveFaults, intervention: Intervention): ActiveFaults => ({
   ...faults,
   lasting: [...faults.lasting, intervention],
 })

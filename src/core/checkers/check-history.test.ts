@@ -1,22 +1,28 @@
 import { describe, expect, test } from 'vitest'
 import type { Value } from '../engine/protocol.ts'
-import type { Call, History, ModelName } from './history.ts'
+import type { HistoryCall, OperationHistory, HistoryModelName } from './history.ts'
 import { checkHistory } from './check-history.ts'
 
-type CallSpec = readonly [does: Call['does'], input: Value, output?: Value, key?: string, outcome?: Call['outcome']]
+type CallSpec = readonly [
+  does: HistoryCall['does'],
+  input: Value,
+  output?: Value,
+  key?: string,
+  outcome?: HistoryCall['outcome'],
+]
 
 /** Builds a history of non-overlapping calls. */
-const history = (model: ModelName, ...all: readonly CallSpec[]): History => ({
+const history = (model: HistoryModelName, ...all: readonly CallSpec[]): OperationHistory => ({
   model,
   initial: { value: null },
   faults: [],
-  calls: all.map(([does, input, output = null, key = '', outcome = 'ok'], i): Call => {
+  calls: all.map(([does, input, output = null, key = '', outcome = 'ok'], i): HistoryCall => {
     const end = outcome === 'unknown' ? Infinity : 2 * i + 1
     const when = { unit: 'event', start: 2 * i } as const
     return { id: `${i}`, process: `${i}`, does, key, input, output, outcome, start: 2 * i, end, when }
   }),
 })
-const check = (input: History) => checkHistory(input, { isInitialAssumed: true })
+const check = (input: OperationHistory) => checkHistory(input, { isInitialAssumed: true })
 
 describe('an assumed FIFO queue model', () => {
   const reordered = history('fifo-queue', ['enqueue', 1], ['enqueue', 2], ['dequeue', null, 2], ['dequeue', null, 1])
@@ -52,7 +58,7 @@ describe('an assumed initial value', () => {
     expect(result.why).toContain('if key x started with 1, and 1 more key with a suitable value')
   })
 
-  test.each<readonly [string, History]>([
+  test.each<readonly [string, OperationHistory]>([
     ['rejects a read of the initial value after a write', history('register', ['write', 1], ['read', null, 0])],
     ['rejects reads of two different initial values', history('register', ['read', null, 1], ['read', null, 2])],
     ['rejects an empty read after the initial value was read', history('register', ['read', null, 1], ['read', null])],
@@ -70,7 +76,7 @@ describe('an assumed initial value', () => {
 })
 
 describe('vacuous histories', () => {
-  test.each<readonly [string, History]>([
+  test.each<readonly [string, OperationHistory]>([
     ['Nothing was asked', history('register')],
     [
       'none was answered OK',

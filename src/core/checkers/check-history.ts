@@ -1,19 +1,19 @@
 import type { Value } from '../engine/protocol.ts'
-import type { Call, History } from './history.ts'
-import { describeIncrementCaveat, describeInitialAssumptions } from './isolation/assumptions.ts'
-import { checkIsolation } from './isolation/check.ts'
+import type { HistoryCall, OperationHistory } from './history.ts'
+import { describeIncrementCaveat, describeInitialValueCaveats } from './isolation/result-caveats.ts'
+import { checkIsolation } from './isolation/check-isolation.ts'
 import type { IsolationResult } from './isolation/result.ts'
-import { labelHistory, unlabelValue } from './history-labels.ts'
-import { checkLinearizability } from './linearizability/check.ts'
-import { blameFailedWrite, FAIL_VS_INFO_ADVICE } from './linearizability/failed-writes.ts'
+import { labelHistoryKeysAndValues, unlabelHistoryValue } from './history-labels.ts'
+import { checkLinearizability } from './linearizability/check-linearizability.ts'
+import { blameFailedWrite, FAIL_VS_INFO_ADVICE } from './linearizability/blame-failed-write.ts'
 import type { LinearizabilityResult, LinearizabilityViolation } from './linearizability/result.ts'
-import { recheckGuessedInitial } from './linearizability/unknown-initial.ts'
+import { recheckGuessedInitialValue } from './linearizability/guessed-initial-value.ts'
 import { checkMaelstromWorkload } from './maelstrom/check.ts'
-import type { WorkloadResult } from './maelstrom/result.ts'
+import type { MaelstromCheckResult } from './maelstrom/result.ts'
 import { describeCompletionTime } from './operation-strings.ts'
 import { countWithNoun } from './strings.ts'
 
-export type HistoryCheckResult = LinearizabilityResult | IsolationResult | WorkloadResult
+export type HistoryCheckResult = LinearizabilityResult | IsolationResult | MaelstromCheckResult
 
 interface Options {
   /** True if the initial value is a guess, because the history does not state it. */
@@ -25,8 +25,8 @@ interface Options {
 }
 
 /** Checks a recorded history against its model. A history that passes only vacuously is undecided. */
-export function checkHistory(history: History, options: Options = {}): HistoryCheckResult {
-  const { labelled, keyOf } = labelHistory(withEmptyStrings(history))
+export function checkHistory(history: OperationHistory, options: Options = {}): HistoryCheckResult {
+  const { labelled, keyOf } = labelHistoryKeysAndValues(withEmptyStrings(history))
   const unlabelKey = <T extends { readonly key?: string }>(part: T): T =>
     part.key === undefined ? part : { ...part, key: keyOf(part.key) }
   if (history.model === 'list-append' || history.model === 'rw-register') {
@@ -41,26 +41,27 @@ export function checkHistory(history: History, options: Options = {}): HistoryCh
   const result = checkObjects(labelled, options)
   if (result.holds === false) return unlabelKey(result)
   if (result.holds || result.holdsIf === undefined || result.holdsIf === 'any') return result
-  return { ...result, holdsIf: { value: unlabelValue(result.holdsIf.value) } }
+  return { ...result, holdsIf: { value: unlabelHistoryValue(result.holdsIf.value) } }
 }
 
 /** In the kv model a missing key holds the empty string, so a read of null must not match other strings. */
-function withEmptyStrings(history: History): History {
+function withEmptyStrings(history: OperationHistory): OperationHistory {
   if (history.model !== 'kv' || history.initial === 'any') return history
-  const isMissing = ({ does: kind, outcome, output }: Call) => kind === 'read' && outcome === 'ok' && output === null
+  const isMissing = ({ does: kind, outcome, output }: HistoryCall) =>
+    kind === 'read' && outcome === 'ok' && output === null
   return {
     ...history,
     calls: history.calls.map((call) => (isMissing(call) ? { ...call, output: '' } : call)),
   }
 }
 
-function checkTransactions(history: History, options: Options): IsolationResult {
+function checkTransactions(history: OperationHistory, options: Options): IsolationResult {
   const isInitialAssumed = options.isInitialAssumed === true || history.initial === 'any'
   const isolation = checkIsolation(history, {
     ...options,
     isInitialAssumed,
     describeAssumptions: (anomalies, survey) => [
-      ...(isInitialAssumed ? describeInitialAssumptions(anomalies, survey) : []),
+      ...(isInitialAssumed ? describeInitialValueCaveats(anomalies, survey) : []),
       ...describeIncrementCaveat(survey),
     ],
   })
@@ -73,7 +74,7 @@ function checkTransactions(history: History, options: Options): IsolationResult 
   return { ...isolation, why }
 }
 
-function checkObjects(history: History, options: Options): LinearizabilityResult {
+function checkObjects(history: OperationHistory, options: Options): LinearizabilityResult {
   const result = checkLinearizability(history, options)
   if (result.holds === false) return reviewViolation(history, result, options)
   if (result.holds === null || history.calls.some(revealsState)) return result
@@ -83,7 +84,11 @@ function checkObjects(history: History, options: Options): LinearizabilityResult
 }
 
 /** Checks whether a violation is caused by a guess or by a mistake in the recording. */
-function reviewViolation(history: History, result: LinearizabilityViolation, options: Options): LinearizabilityResult {
+function reviewViolation(
+  history: OperationHistory,
+  result: LinearizabilityViolation,
+  options: Options,
+): LinearizabilityResult {
   const { isInitialAssumed = false, isModelAssumed = false } = options
   // A queue need not be FIFO: Knossos has a model for each kind.
   if (isModelAssumed && history.model === 'fifo-queue') {
@@ -94,7 +99,7 @@ function reviewViolation(history: History, result: LinearizabilityViolation, opt
   }
   const blame = blameFailedWrite(history, result)
   const refuted = { ...result, why: blame ?? result.why }
-  const reviewed = isInitialAssumed ? recheckGuessedInitial(history, refuted) : refuted
+  const reviewed = isInitialAssumed ? recheckGuessedInitialValue(history, refuted) : refuted
   if (reviewed.holds !== false) return blame ? { ...reviewed, why: `${blame} ${reviewed.why}` } : reviewed
   const model = isModelAssumed ? eventualModels[history.model] : undefined
   if (!model || !checkMaelstromWorkload({ ...history, model })?.holds) return reviewed
@@ -103,13 +108,13 @@ function reviewViolation(history: History, result: LinearizabilityViolation, opt
 }
 
 /** The eventually consistent workloads that have the same operations as a linearizable model. */
-const eventualModels: Partial<Record<History['model'], History['model']>> = {
+const eventualModels: Partial<Record<OperationHistory['model'], OperationHistory['model']>> = {
   set: 'g-set',
   counter: 'pn-counter',
 }
 
 /** Models in which only reads can reveal whether a write took effect. */
-const accumulatingModels: readonly History['model'][] = [
+const accumulatingModels: readonly OperationHistory['model'][] = [
   'set',
   'list',
   'counter',
@@ -120,7 +125,7 @@ const accumulatingModels: readonly History['model'][] = [
 ]
 
 /** Returns why the history is no evidence of correctness, or null if it is. */
-function whyHistoryIsVacuous({ model, calls }: History): string | null {
+function whyHistoryIsVacuous({ model, calls }: OperationHistory): string | null {
   const answered = calls.filter(({ outcome }) => outcome === 'ok')
   if (calls.length === 0) return 'Nothing was asked, so there is nothing to judge.'
   if (answered.length === 0)
@@ -129,10 +134,10 @@ function whyHistoryIsVacuous({ model, calls }: History): string | null {
   return `Nobody read anything, so ${countWithNoun(answered.length, 'operation')} answered OK may have taken effect or not.`
 }
 
-const revealsState = ({ does: kind, outcome, output }: Call): boolean =>
+const revealsState = ({ does: kind, outcome, output }: HistoryCall): boolean =>
   outcome === 'ok' &&
   (kind === 'txn' ? Array.isArray(output) && output.some(isReadStep) : !blindWriteKinds.includes(kind))
 
-const blindWriteKinds: readonly Call['does'][] = ['write', 'append', 'add', 'enqueue']
+const blindWriteKinds: readonly HistoryCall['does'][] = ['write', 'append', 'add', 'enqueue']
 
 const isReadStep = (step: Value): boolean => Array.isArray(step) && step[0] !== 'write' && step[0] !== 'append'

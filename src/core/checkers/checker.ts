@@ -1,10 +1,10 @@
-import type { Config, Reducer, Message, Micros, NodeId, NodeState, Protocol } from '../engine/protocol.ts'
-import type { Plan } from '../engine/plan.ts'
-import type { OperationRecord } from '../engine/world.ts'
+import type { Config, RunStepReducer, Message, Micros, NodeId, NodeState, Protocol } from '../engine/protocol.ts'
+import type { Plan } from '../engine/run-plan.ts'
+import type { OperationRecord } from '../engine/world-snapshot-types.ts'
 import type { Verdict } from './verdict.ts'
 
 /** Everything a checker may read about a run up to time `at`. Can be built without a running simulation. */
-export interface CheckInput {
+export interface CheckerInput {
   readonly protocol: Protocol
   /** The nodes and the whole script, including interventions after `at`. */
   readonly plan: Pick<Plan, 'script' | 'nodes'>
@@ -27,32 +27,32 @@ export interface CheckInput {
   readonly inFlight: readonly Message[]
   readonly timers: readonly { readonly node: NodeId; readonly startedAt: Micros; readonly dueAt: Micros }[]
   /** Returns the state of a reducer at time `at`. */
-  readonly stateOf: <State>(reducer: Reducer<State>) => State
+  readonly stateOf: <State>(reducer: RunStepReducer<State>) => State
   /** Returns the input for an earlier time. Shared by all inputs of a run. Undefined if not recorded. */
-  readonly inputAt?: (at: Micros) => CheckInput
+  readonly inputAt?: (at: Micros) => CheckerInput
   /**
    * Simulates recovery after the end of the run (all servers restarted, network healed) and returns the resulting
    * input. Undefined if the run cannot be continued.
    */
-  readonly afterRecovery?: () => CheckInput
+  readonly afterRecovery?: () => CheckerInput
   /** The input at the planned end of the run, if the run was continued past that end. */
-  readonly atPlannedEnd?: CheckInput
+  readonly atPlannedEnd?: CheckerInput
 }
 
 export interface Checker {
   readonly id: string
   readonly title: string
   /** Returns a reason if nothing could have violated the property yet. The property is then not reported to hold. */
-  readonly whyVacuous?: (input: CheckInput) => string | undefined
-  check(input: CheckInput): Finding
+  readonly whyVacuous?: (input: CheckerInput) => string | undefined
+  check(input: CheckerInput): CheckerFinding
   /** Returns whether the checker is relevant to this run. By default it always is. */
-  readonly appliesTo?: (input: CheckInput) => boolean
+  readonly appliesTo?: (input: CheckerInput) => boolean
 }
 
 /** A verdict without the checker's id and title. `evidence` is optional. */
-export type Finding = Omit<Verdict, 'check' | 'title' | 'evidence'> & Partial<Pick<Verdict, 'evidence'>>
+export type CheckerFinding = Omit<Verdict, 'check' | 'title' | 'evidence'> & Partial<Pick<Verdict, 'evidence'>>
 
-export const toVerdict = ({ id: check, title }: Checker, finding: Finding): Verdict => ({
+export const findingToVerdict = ({ id: check, title }: Checker, finding: CheckerFinding): Verdict => ({
   check,
   title,
   evidence: {},
@@ -63,10 +63,10 @@ export const describeCheckerError = (error: unknown): string =>
   `It could not be judged: ${error instanceof Error ? error.message : String(error)}.`
 
 /** Returns the verdict of `check`, or an undecided verdict if it throws, so that the other checkers still run. */
-export function checkSafely(checker: Checker, check: () => Finding): Verdict {
+export function runCheckerSafely(checker: Checker, check: () => CheckerFinding): Verdict {
   try {
-    return toVerdict(checker, check())
+    return findingToVerdict(checker, check())
   } catch (error) {
-    return toVerdict(checker, { holds: null, lacksData: true, why: describeCheckerError(error) })
+    return findingToVerdict(checker, { holds: null, lacksData: true, why: describeCheckerError(error) })
   }
 }

@@ -19,7 +19,7 @@ export const getEdnLiteralText = (value: unknown): string | undefined =>
 export const escapeEdnString = (text: string): string =>
   text.startsWith(MARKER) ? ednLiteral(JSON.stringify(text)) : text
 
-export const isPlainString = (value: unknown): boolean => typeof value === 'string' && !value.startsWith(MARKER)
+export const isNonEdnString = (value: unknown): boolean => typeof value === 'string' && !value.startsWith(MARKER)
 
 /** Like `JSON.stringify`, but with literals as EDN. */
 export function toJsonWithEdn(value: Value, separator = ','): string {

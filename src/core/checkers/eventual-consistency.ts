@@ -1,17 +1,17 @@
 import type { Micros, Value } from '../engine/protocol.ts'
-import type { CheckedOperations } from '../engine/optional-checks.ts'
-import type { OperationRecord } from '../engine/world.ts'
+import type { CheckedOperationNames } from '../engine/optional-checks.ts'
+import type { OperationRecord } from '../engine/world-snapshot-types.ts'
 import {
   getOkOperations,
   violationByOperation,
   quoteValue,
-  toValueKey,
+  valueToJsonKey,
   vacuousUnlessAnswered,
 } from './response-checkers.ts'
-import type { Checker, CheckInput } from './checker.ts'
-import { missingDataFinding } from './missing-data.ts'
-import { lastServerMessageReducer } from './reducers/last-message.ts'
-import { intervalContains, getFullyConnectedIntervals, type StableIntervals } from './stable-intervals.ts'
+import type { Checker, CheckerInput } from './checker.ts'
+import { missingDataFinding } from './unreadable-program-data.ts'
+import { lastServerMessageReducer } from './reducers/last-server-message.ts'
+import { intervalContains, getFullyConnectedIntervals, type LivenessCheckIntervals } from './stable-fault-intervals.ts'
 import { formatAtMs, countWithNoun, describeOperationRecord } from './strings.ts'
 
 /** Checkers of eventual consistency as clients see it: a read may be stale, but not after the grace period. */
@@ -22,7 +22,7 @@ const keyOf = ({ op }: OperationRecord): string => op.key ?? 'x'
 /** Returns the operations named `op` on the read's key that may have taken effect before the read returned. */
 const getPossiblyVisible = (
   read: OperationRecord,
-  { operations }: CheckInput,
+  { operations }: CheckerInput,
   op?: string,
 ): readonly OperationRecord[] =>
   operations.filter(
@@ -34,7 +34,11 @@ const getPossiblyVisible = (
   )
 
 /** Returns the operations that the read must see: acknowledged at least one fault-free grace period before it. */
-function getRequiredVisible(read: OperationRecord, possible: readonly OperationRecord[], stable: StableIntervals) {
+function getRequiredVisible(
+  read: OperationRecord,
+  possible: readonly OperationRecord[],
+  stable: LivenessCheckIntervals,
+) {
   const since = read.calledAt - stable.gracePeriod
   const isStable = getFullyConnectedIntervals(stable).some((interval) =>
     intervalContains(interval, since, read.returnedAt ?? Infinity),
@@ -43,15 +47,15 @@ function getRequiredVisible(read: OperationRecord, possible: readonly OperationR
 }
 
 const valuesOf = (records: readonly OperationRecord[]): ReadonlySet<string> =>
-  new Set(records.map(({ op }) => toValueKey(op.value)))
+  new Set(records.map(({ op }) => valueToJsonKey(op.value)))
 
 const targetOf = ({ op }: OperationRecord): string => op.to ?? 'a server'
 
-export const getResultList = ({ value }: Pick<OperationRecord, 'value'>): readonly Value[] =>
+export const getResponseAsList = ({ value }: Pick<OperationRecord, 'value'>): readonly Value[] =>
   Array.isArray(value) ? value : []
 
 /** Checks Maelstrom's `broadcast` workload: reads eventually list every value that was not removed. */
-export const broadcastChecker = (requests: CheckedOperations, stable: StableIntervals): Checker => ({
+export const broadcastChecker = (requests: CheckedOperationNames, stable: LivenessCheckIntervals): Checker => ({
   id: 'all-know-in-the-end',
   title: 'In the end all know',
   whyVacuous: vacuousUnlessAnswered(requests.read),
@@ -59,14 +63,14 @@ export const broadcastChecker = (requests: CheckedOperations, stable: StableInte
     for (const read of getOkOperations(input, requests.read)) {
       const added = getPossiblyVisible(read, input, requests.change)
       const [addedValues, removedValues] = [valuesOf(added), valuesOf(getPossiblyVisible(read, input, requests.undo))]
-      const garbage = getResultList(read).find((value) => !addedValues.has(toValueKey(value)))
+      const garbage = getResponseAsList(read).find((value) => !addedValues.has(valueToJsonKey(value)))
       if (garbage !== undefined)
         return violationByOperation(
           `${targetOf(read)} told ${read.client} ${quoteValue(garbage)}, which nobody had said.`,
           read,
         )
-      const excused = new Set([...getResultList(read).map(toValueKey), ...removedValues])
-      const missing = getRequiredVisible(read, added, stable).find(({ op }) => !excused.has(toValueKey(op.value)))
+      const excused = new Set([...getResponseAsList(read).map(valueToJsonKey), ...removedValues])
+      const missing = getRequiredVisible(read, added, stable).find(({ op }) => !excused.has(valueToJsonKey(op.value)))
       if (!missing) continue
       const how = Array.isArray(read.value)
         ? 'did not know it'
@@ -84,11 +88,11 @@ export const broadcastChecker = (requests: CheckedOperations, stable: StableInte
   },
 })
 
-export const sumAmounts = (adds: readonly OperationRecord[]): number =>
+export const sumCounterAdds = (adds: readonly OperationRecord[]): number =>
   adds.reduce((sum, { op }) => sum + Number(op.value ?? 1), 0)
 
 /** Checks Maelstrom's `g-counter` and `pn-counter` workloads. An indeterminate update may or may not count. */
-export const counterChecker = (requests: CheckedOperations, stable: StableIntervals): Checker => ({
+export const eventualCounterChecker = (requests: CheckedOperationNames, stable: LivenessCheckIntervals): Checker => ({
   id: 'counts-add-up',
   title: 'The counts add up',
   whyVacuous: vacuousUnlessAnswered(requests.read),
@@ -101,13 +105,13 @@ export const counterChecker = (requests: CheckedOperations, stable: StableInterv
         getPossiblyVisible(read, input, requests.change),
         getPossiblyVisible(read, input, requests.undo),
       ]
-      const other = [...added, ...subtracted].find((change) => Number.isNaN(sumAmounts([change])))
+      const other = [...added, ...subtracted].find((change) => Number.isNaN(sumCounterAdds([change])))
       if (other)
         return missingDataFinding(
           `The amount in ${describeOperationRecord(other)} is not a number. This check needs numbers.`,
         )
-      const max = sumAmounts(added) - sumAmounts(getRequiredVisible(read, subtracted, stable))
-      const min = sumAmounts(getRequiredVisible(read, added, stable)) - sumAmounts(subtracted)
+      const max = sumCounterAdds(added) - sumCounterAdds(getRequiredVisible(read, subtracted, stable))
+      const min = sumCounterAdds(getRequiredVisible(read, added, stable)) - sumCounterAdds(subtracted)
       const net = subtracted.length > 0 ? ', less what was taken away' : ''
       if (read.value > max)
         return violationByOperation(`${readText}, though no more than ${max} had been added${net}.`, read)
@@ -122,10 +126,10 @@ export const counterChecker = (requests: CheckedOperations, stable: StableInterv
 })
 
 /** The limit on in-flight messages for five servers. Exceeding it means that messages are multiplying. */
-export const MAX_IN_FLIGHT = 600
+export const MAX_IN_FLIGHT_MESSAGES = 600
 
 /** Returns the time of the last request or fault, or the current time if a fault is active. */
-const idleSince = ({ at, operations }: CheckInput, stable: StableIntervals): Micros =>
+const idleSince = ({ at, operations }: CheckerInput, stable: LivenessCheckIntervals): Micros =>
   operations.reduce(
     (latest, { calledAt }) => Math.max(latest, calledAt),
     getFullyConnectedIntervals(stable).find((interval) => intervalContains(interval, at, at))?.from ?? at,
@@ -135,7 +139,7 @@ const idleSince = ({ at, operations }: CheckInput, stable: StableIntervals): Mic
  * Checks that the servers eventually stop sending messages. Without `stable`, checks only that the number of in-flight
  * messages stays bounded. Requires `lastServerMessageReducer`.
  */
-export const quiescenceChecker = (stable?: StableIntervals): Checker => ({
+export const quiescenceChecker = (stable?: LivenessCheckIntervals): Checker => ({
   id: 'falls-silent',
   title: 'The servers fall silent',
   whyVacuous: (input) =>
@@ -144,7 +148,7 @@ export const quiescenceChecker = (stable?: StableIntervals): Checker => ({
       : undefined,
   check(input) {
     const { at, nodes, inFlight, stateOf } = input
-    if (inFlight.length > MAX_IN_FLIGHT * Math.max(1, (nodes.length * nodes.length) / 25))
+    if (inFlight.length > MAX_IN_FLIGHT_MESSAGES * Math.max(1, (nodes.length * nodes.length) / 25))
       return {
         holds: false,
         at,

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { checkRunExpectations, checkBatchExpectations } from './expectations.ts'
-import type { RunResult } from './expectations.ts'
+import type { RunVerdictsAndMetrics } from './expectations.ts'
 
-const result = (holds: boolean | null, ackedLost: number | null = 0): RunResult => ({
+const result = (holds: boolean | null, ackedLost: number | null = 0): RunVerdictsAndMetrics => ({
   verdicts: [{ check: 'acked-writes-survive', title: '', holds, why: '', evidence: {} }],
   measures: { ackedLost },
 })

@@ -1,15 +1,15 @@
-import type { Expectation } from '../engine/scenario.ts'
+import type { ScenarioExpectation } from '../engine/scenario-schema.ts'
 import type { Verdict } from './verdict.ts'
 import { countWithNoun } from './strings.ts'
 
 /** The verdicts and metrics of a finished run, which expectations are compared with. */
-export interface RunResult {
+export interface RunVerdictsAndMetrics {
   readonly verdicts: readonly Verdict[]
   readonly measures: Readonly<Record<string, number | null>>
 }
 
 export interface ExpectationResult {
-  readonly expectation: Expectation
+  readonly expectation: ScenarioExpectation
   readonly met: boolean
   /** Set if the expectation is unmet because its check is undecided or there were too few runs. */
   readonly isUndecided?: true
@@ -17,14 +17,17 @@ export interface ExpectationResult {
 }
 
 /** Checks the expectations for one run. Skips those with `over`, which need a batch of runs. */
-export function checkRunExpectations(expect: readonly Expectation[], result: RunResult): readonly ExpectationResult[] {
+export function checkRunExpectations(
+  expect: readonly ScenarioExpectation[],
+  result: RunVerdictsAndMetrics,
+): readonly ExpectationResult[] {
   return expect.filter(({ over }) => over === undefined).map((expectation) => checkOne(expectation, result))
 }
 
 /** Checks expectations over a batch of runs: statistically if they have `over`, otherwise in every run. */
 export function checkBatchExpectations(
-  expect: readonly Expectation[],
-  results: readonly RunResult[],
+  expect: readonly ScenarioExpectation[],
+  results: readonly RunVerdictsAndMetrics[],
 ): readonly ExpectationResult[] {
   return expect.map((expectation) => {
     const checked = checkMany(expectation, results)
@@ -40,7 +43,7 @@ export function checkBatchExpectations(
   })
 }
 
-function checkOne(expectation: Expectation, { verdicts, measures }: RunResult): ExpectationResult {
+function checkOne(expectation: ScenarioExpectation, { verdicts, measures }: RunVerdictsAndMetrics): ExpectationResult {
   if ('check' in expectation) {
     const verdict = verdicts.find(({ check }) => check === expectation.check)
     const actual = verdict === undefined ? 'there is no such check' : holdsText(verdict.holds)
@@ -55,7 +58,7 @@ function checkOne(expectation: Expectation, { verdicts, measures }: RunResult): 
   return { expectation, met: typeof value === 'number' && isWithin(value, min, max), why }
 }
 
-function checkMany(expectation: Expectation, results: readonly RunResult[]): ExpectationResult {
+function checkMany(expectation: ScenarioExpectation, results: readonly RunVerdictsAndMetrics[]): ExpectationResult {
   const { share: [minFraction, maxFraction] = [1, 1], mean } = expectation.over ?? {}
   const checked = results.map((result) => checkOne(expectation, result))
   const name = 'check' in expectation ? expectation.check : expectation.measure

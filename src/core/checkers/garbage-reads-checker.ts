@@ -1,11 +1,11 @@
 import { memoizeWeak } from '../../lib/memoize.ts'
-import type { ReplicaEntry, Reducer } from '../engine/protocol.ts'
-import type { Checker, CheckInput, Finding } from './checker.ts'
-import { isLiveCopy } from './reducers/replica-diff.ts'
+import type { ReplicaEntry, RunStepReducer } from '../engine/protocol.ts'
+import type { Checker, CheckerInput, CheckerFinding } from './checker.ts'
+import { isServedReplicaEntry } from './reducers/replica-diff.ts'
 import { checkNoGarbageReads } from './garbage-reads.ts'
 import { createHistoryChecker } from './history-checker.ts'
-import type { History } from './history.ts'
-import { toComparable } from './session-guarantees/collection-reads.ts'
+import type { OperationHistory } from './history.ts'
+import { toComparablePrimitive } from './session-guarantees/collection-reads.ts'
 import { hasFailedWrite } from './vacuity.ts'
 import { describeOperationRecord, describeValue } from './strings.ts'
 
@@ -14,11 +14,11 @@ const title = 'Nothing comes from nowhere'
 
 /** Checks that every value read was written, and that no running server ends up with a failed write. */
 export function createGarbageReadsChecker(
-  historyAt: (input: CheckInput) => History,
-  initialData: Reducer<readonly ReplicaEntry[]>,
+  historyAt: (input: CheckerInput) => OperationHistory,
+  initialData: RunStepReducer<readonly ReplicaEntry[]>,
 ): Checker {
   const valuesOf = memoizeWeak(
-    (copies: readonly ReplicaEntry[]) => new Set(copies.map(({ value }) => toComparable(value))),
+    (copies: readonly ReplicaEntry[]) => new Set(copies.map(({ value }) => toComparablePrimitive(value))),
   )
   const reads = createHistoryChecker(id, title, historyAt, (history, input) =>
     checkNoGarbageReads(history, valuesOf(input.stateOf(initialData))),
@@ -36,13 +36,13 @@ export function createGarbageReadsChecker(
   }
 }
 
-function findGarbageCopy(input: CheckInput, initialData: readonly ReplicaEntry[]): Finding | undefined {
+function findGarbageCopy(input: CheckerInput, initialData: readonly ReplicaEntry[]): CheckerFinding | undefined {
   const { nodes, operations, protocol } = input
   const recordsById = new Map(operations.map((record) => [record.op.id, record]))
   const initialOps = new Set(initialData.map(({ op }) => op))
   for (const node of nodes) {
     for (const copy of protocol.replica(node)) {
-      if (copy.op === undefined || initialOps.has(copy.op) || !isLiveCopy(node, copy)) continue
+      if (copy.op === undefined || initialOps.has(copy.op) || !isServedReplicaEntry(node, copy)) continue
       const record = recordsById.get(copy.op)
       if (record !== undefined && record.outcome !== 'failed') continue
       const held = `${node.id} holds ${copy.key} = ${describeValue(copy.value)}`

@@ -1,11 +1,16 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { checkNoGarbageReads } from './garbage-reads.ts'
-import { withLinearizableOutputs, callTemplates, buildRandomHistory } from './testing/random-history.ts'
-import { fakeCopy, FakeRun, fakeProtocol } from './testing/fake-run.ts'
-import { clientCalls, asFailed, buildTestHistory, asIndeterminate } from './testing/history-builder.ts'
+import { withLinearizableOutputs, enumerateCallTemplates, buildRandomHistory } from './testing/random-history.ts'
+import { fakeReplicaEntry, FakeRun, fakeProtocol } from './testing/fake-run.ts'
+import {
+  createClientCallBuilders,
+  asFailedCall,
+  buildTestHistory,
+  asIndeterminateCall,
+} from './testing/history-builder.ts'
 
-const [ana, ben] = [clientCalls('ana'), clientCalls('ben')]
+const [ana, ben] = [createClientCallBuilders('ana'), createClientCallBuilders('ben')]
 
 describe('checkNoGarbageReads', () => {
   it('rejects a value that was never written to the key', () => {
@@ -15,21 +20,21 @@ describe('checkNoGarbageReads', () => {
       operations: ['2'],
     })
     expect(checkNoGarbageReads(buildTestHistory([ben.writes('x', 1), ana.reads('x', 1)])).holds).toBe(true)
-    expect(checkNoGarbageReads(buildTestHistory([asIndeterminate(ben.writes('x', 1)), ana.reads('x', 1)])).holds).toBe(
-      true,
-    )
+    expect(
+      checkNoGarbageReads(buildTestHistory([asIndeterminateCall(ben.writes('x', 1)), ana.reads('x', 1)])).holds,
+    ).toBe(true)
     expect(checkNoGarbageReads(buildTestHistory([ben.writes('y', 1), ana.reads('x', 1)])).holds).toBe(false)
   })
 
   it('rejects a value that only a failed operation wrote', () => {
-    expect(checkNoGarbageReads(buildTestHistory([asFailed(ben.writes('x', 2)), ana.reads('x', 2)]))).toMatchObject({
+    expect(checkNoGarbageReads(buildTestHistory([asFailedCall(ben.writes('x', 2)), ana.reads('x', 2)]))).toMatchObject({
       holds: false,
       why: "ana read x = 2 at 250 ms, but only ben's write of 2 to x asked for that, and it failed.",
       operations: ['1', '2'],
     })
     const refused = buildTestHistory([ben.cas('x', [1, 2], false), ana.reads('x', 2)])
     expect(checkNoGarbageReads(refused)).toMatchObject({ holds: false, operations: ['1', '2'] })
-    const both = buildTestHistory([asFailed(ben.writes('x', 2)), ben.writes('x', 2), ana.reads('x', 2)])
+    const both = buildTestHistory([asFailedCall(ben.writes('x', 2)), ben.writes('x', 2), ana.reads('x', 2)])
     expect(checkNoGarbageReads(both).holds).toBe(true)
   })
 
@@ -73,7 +78,7 @@ describe('checkNoGarbageReads', () => {
   })
 
   it('accepts any linearizable history, and rejects it after one read is corrupted', () => {
-    const kinds = [callTemplates('read', [null]), callTemplates('append', [1, 2, 3, 4])]
+    const kinds = [enumerateCallTemplates('read', [null]), enumerateCallTemplates('append', [1, 2, 3, 4])]
     const draws = fc.array(fc.noBias(fc.nat()), { maxLength: 16, size: 'max' })
     fc.assert(
       fc.property(draws, (drawn) => {
@@ -93,7 +98,7 @@ describe('garbage in replicas at the end of a run', () => {
   it('rejects a live copy of a failed write', () => {
     const run = new FakeRun(['n1', 'n2'])
     run.addOperation({ id: 'w1', value: 1, from: 5, to: 15, outcome: 'failed' })
-    run.setCopies(10, 'n2', [fakeCopy('w1')])
+    run.setCopies(10, 'n2', [fakeReplicaEntry('w1')])
     expect(getVerdict(run, 4000).holds).toBe(true)
     expect(getVerdict(run)).toEqual({
       check: 'no-ghosts',
@@ -103,18 +108,18 @@ describe('garbage in replicas at the end of a run', () => {
       why: "n2 holds k = w1 at the end, though c1's append of 1 to k had failed.",
       evidence: { operations: ['w1'], nodes: ['n2'], entries: ['k = w1'], trace: 1 },
     })
-    run.setCopies(20, 'n2', [fakeCopy('w1', 'undone')])
+    run.setCopies(20, 'n2', [fakeReplicaEntry('w1', 'undone')])
     expect(getVerdict(run).holds).toBe(true)
   })
 
   it('rejects a copy that no client wrote, unless it is initial data', () => {
     const run = new FakeRun(['n1'])
-    run.setCopies(10, 'n1', [fakeCopy('w9')])
+    run.setCopies(10, 'n1', [fakeReplicaEntry('w9')])
     expect(getVerdict(run)).toMatchObject({
       holds: false,
       why: 'n1 holds k = w9 at the end, and nobody asked for it.',
     })
-    const preloaded = new FakeRun(['n1'], { ...fakeProtocol, replica: () => [fakeCopy('old')] })
+    const preloaded = new FakeRun(['n1'], { ...fakeProtocol, replica: () => [fakeReplicaEntry('old')] })
     preloaded.addOperation({ id: 'r1', op: 'read', from: 40, to: 50, response: 'old' })
     expect(getVerdict(preloaded).holds).toBe(true)
     preloaded.addOperation({ id: 'r2', op: 'read', from: 60, to: 70, response: 'new' })

@@ -1,27 +1,27 @@
 import type { Value } from '../engine/protocol.ts'
-import { describeCall, describeRead, describeWrittenValue } from './operation-strings.ts'
-import type { Call, History } from './history.ts'
-import { findEarliestViolation } from './history-result.ts'
-import type { ConsistencyViolation, ConsistencyResult } from './history-result.ts'
-import { isRead } from './linearizability/problem.ts'
-import { hadNoEffect, getObservedObjects, getWrittenValue } from './session-guarantees/object-history.ts'
-import type { ObjectHistory } from './session-guarantees/object-history.ts'
-import { parseSiblings } from './siblings.ts'
+import { describeCall, describeReadCall, describeWrittenValue } from './operation-strings.ts'
+import type { HistoryCall, OperationHistory } from './history.ts'
+import { findEarliestViolation } from './consistency-result.ts'
+import type { ConsistencyViolation, ConsistencyResult } from './consistency-result.ts'
+import { isReadCall } from './linearizability/problem.ts'
+import { callHadNoEffect, getHistoriesOfReadKeys, getWrittenValue } from './session-guarantees/per-key-history.ts'
+import type { PerKeyHistory } from './session-guarantees/per-key-history.ts'
+import { parseSiblingVersions } from './sibling-version-reads.ts'
 import {
   getReadElements,
   isCollectionRead,
-  toComparable,
-  getCollectionReads,
+  toComparablePrimitive,
+  getListOrSetReadIndex,
 } from './session-guarantees/collection-reads.ts'
 
 /**
  * Checks that no read returns a value that was never written, written only by a failed operation, or written only
  * later. Initial values are allowed; for a run, `initialValues` lists them.
  */
-export function checkNoGarbageReads(history: History, initialValues?: ReadonlySet<Value>): ConsistencyResult {
+export function checkNoGarbageReads(history: OperationHistory, initialValues?: ReadonlySet<Value>): ConsistencyResult {
   if (history.calls.some(({ does }) => does === 'txn'))
     return { holds: null, why: 'What transactions see is judged with their isolation.' }
-  const objects = getObservedObjects(history)
+  const objects = getHistoriesOfReadKeys(history)
   const violations = objects.flatMap((object) => {
     const garbage = object.kind === 'text' ? undefined : findGarbageRead(object, initialValues)
     return garbage ? [toViolation(garbage, history)] : []
@@ -35,23 +35,23 @@ export function checkNoGarbageReads(history: History, initialValues?: ReadonlySe
 }
 
 interface GarbageRead {
-  readonly read: Call
+  readonly read: HistoryCall
   readonly value: Value
 }
 
-function findGarbageRead(object: ObjectHistory, initialValues?: ReadonlySet<Value>): GarbageRead | undefined {
+function findGarbageRead(object: PerKeyHistory, initialValues?: ReadonlySet<Value>): GarbageRead | undefined {
   const calledAt = new Map<Value, number>()
-  for (const call of object.updates.toReversed()) calledAt.set(toComparable(getWrittenValue(call)), call.start)
+  for (const call of object.updates.toReversed()) calledAt.set(toComparablePrimitive(getWrittenValue(call)), call.start)
   const mayBeInitial = createInitialMatcher(object, initialValues)
-  const reads = getCollectionReads(object)
+  const reads = getListOrSetReadIndex(object)
   let checkedPrefix = 0
   for (const read of object.reads) {
     const isList = object.kind !== 'register' && isCollectionRead(read)
-    const values = isList ? getReadElements(read) : (parseSiblings(read.output, calledAt) ?? [read.output])
+    const values = isList ? getReadElements(read) : (parseSiblingVersions(read.output, calledAt) ?? [read.output])
     const prefixLength = isList ? reads.prefixLength(read) : 0
     for (let index = Math.min(checkedPrefix, prefixLength); index < values.length; index++) {
       const value = values[index] as Value
-      const isWritten = (calledAt.get(toComparable(value)) ?? Infinity) < read.end
+      const isWritten = (calledAt.get(toComparablePrimitive(value)) ?? Infinity) < read.end
       if (!isWritten && !mayBeInitial(value)) return { read, value }
     }
     checkedPrefix = Math.max(checkedPrefix, prefixLength)
@@ -60,29 +60,32 @@ function findGarbageRead(object: ObjectHistory, initialValues?: ReadonlySet<Valu
 }
 
 function createInitialMatcher(
-  { kind, initial }: ObjectHistory,
+  { kind, initial }: PerKeyHistory,
   initialValues: ReadonlySet<Value> | undefined,
 ): (value: Value) => boolean {
-  if (initialValues) return (value) => value === null || initialValues.has(toComparable(value))
+  if (initialValues) return (value) => value === null || initialValues.has(toComparablePrimitive(value))
   if (initial !== 'any') {
     const values = kind === 'register' ? [initial.value] : [initial.value, ...[initial.value].flat()]
-    const names = new Set(values.map(toComparable))
-    return (value) => names.has(toComparable(value))
+    const names = new Set(values.map(toComparablePrimitive))
+    return (value) => names.has(toComparablePrimitive(value))
   }
   // The initial value is unknown, but a register had at most one.
   let first: Value | undefined
   return (value) => {
-    first ??= toComparable(value)
-    return kind !== 'register' || first === toComparable(value)
+    first ??= toComparablePrimitive(value)
+    return kind !== 'register' || first === toComparablePrimitive(value)
   }
 }
 
-function toViolation({ read, value }: GarbageRead, { calls }: History): ConsistencyViolation {
+function toViolation({ read, value }: GarbageRead, { calls }: OperationHistory): ConsistencyViolation {
   const writers = calls.filter(
-    (call) => call.key === read.key && !isRead(call) && toComparable(getWrittenValue(call)) === toComparable(value),
+    (call) =>
+      call.key === read.key &&
+      !isReadCall(call) &&
+      toComparablePrimitive(getWrittenValue(call)) === toComparablePrimitive(value),
   )
-  const before = writers.find((call) => hadNoEffect(call) && call.start < read.end)
-  const later = writers.find((call) => !hadNoEffect(call))
+  const before = writers.find((call) => callHadNoEffect(call) && call.start < read.end)
+  const later = writers.find((call) => !callHadNoEffect(call))
   const [cause, how] = before
     ? [before, `only ${describeCall(before)} asked for that, and it failed`]
     : later
@@ -90,7 +93,7 @@ function toViolation({ read, value }: GarbageRead, { calls }: History): Consiste
       : [undefined, `nobody ${describeWrittenValue(value)}`]
   return {
     holds: false,
-    why: `${describeRead(read)}, but ${how}.`,
+    why: `${describeReadCall(read)}, but ${how}.`,
     culprit: read,
     operations: cause ? [cause.id, read.id] : [read.id],
   }

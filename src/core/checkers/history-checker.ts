@@ -1,12 +1,12 @@
 import { isSameList } from '../../lib/lists.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
-import type { ReplicaEntry, OpSemantics, Reducer, Protocol } from '../engine/protocol.ts'
-import type { OperationRecord } from '../engine/world.ts'
-import type { Checker, CheckInput } from './checker.ts'
+import type { ReplicaEntry, OpSemantics, RunStepReducer, Protocol } from '../engine/protocol.ts'
+import type { OperationRecord } from '../engine/world-snapshot-types.ts'
+import type { Checker, CheckerInput } from './checker.ts'
 import { buildRunHistory, inferWriteKeys } from './run-to-history.ts'
-import type { Call, History } from './history.ts'
-import type { ConsistencyViolation, ConsistencyResult } from './history-result.ts'
-import { createOpKindLookup } from './operations.ts'
+import type { HistoryCall, OperationHistory } from './history.ts'
+import type { ConsistencyViolation, ConsistencyResult } from './consistency-result.ts'
+import { createOpKindLookup } from './operation-predicates.ts'
 
 /**
  * Turns a check of histories into a checker of runs. A violation is permanent: a later write of the same value cannot
@@ -15,12 +15,12 @@ import { createOpKindLookup } from './operations.ts'
 export function createHistoryChecker(
   id: string,
   title: string,
-  historyAt: (input: CheckInput) => History,
-  checkFn: (history: History, input: CheckInput) => ConsistencyResult,
+  historyAt: (input: CheckerInput) => OperationHistory,
+  checkFn: (history: OperationHistory, input: CheckerInput) => ConsistencyResult,
 ): Checker {
-  let last: { readonly history: History; readonly result: ConsistencyResult } | undefined
-  let violation: { readonly result: ConsistencyViolation; readonly responses: readonly Call[] } | undefined
-  const checkCached = (history: History, input: CheckInput): ConsistencyResult => {
+  let last: { readonly history: OperationHistory; readonly result: ConsistencyResult } | undefined
+  let violation: { readonly result: ConsistencyViolation; readonly responses: readonly HistoryCall[] } | undefined
+  const checkCached = (history: OperationHistory, input: CheckerInput): ConsistencyResult => {
     if (violation && isSameList(responsesUntil(history, violation.result.culprit), violation.responses, isSameResponse))
       return violation.result
     const result = checkFn(history, input)
@@ -54,9 +54,11 @@ export function createHistoryChecker(
  * operation completes, so results can be cached during playback. Writes to keys that were never read are omitted. If
  * the run started with data on disk, the initial value is `any`.
  */
-export function createHistoryGetter(initialData: Reducer<readonly ReplicaEntry[]>): (input: CheckInput) => History {
-  let last: { readonly ended: readonly OperationRecord[]; readonly history: History } | undefined
-  return memoizeWeak((input: CheckInput) => {
+export function createHistoryGetter(
+  initialData: RunStepReducer<readonly ReplicaEntry[]>,
+): (input: CheckerInput) => OperationHistory {
+  let last: { readonly ended: readonly OperationRecord[]; readonly history: OperationHistory } | undefined
+  return memoizeWeak((input: CheckerInput) => {
     const { operations, protocol } = input
     const ended = operations.filter(({ outcome }) => outcome !== 'open')
     if (last === undefined || !isSameList(last.ended, ended)) {
@@ -78,7 +80,8 @@ function getObservedKeys(ended: readonly OperationRecord[], protocol: Protocol):
   return new Set(ended.filter((record) => !blindKinds.has(kindOf(record))).map(({ op }) => op.key))
 }
 
-const responsesUntil = ({ calls }: History, { end }: Call): readonly Call[] =>
+const responsesUntil = ({ calls }: OperationHistory, { end }: HistoryCall): readonly HistoryCall[] =>
   calls.filter((call) => call.outcome === 'ok' && call.end <= end)
 
-const isSameResponse = (a: Call, b: Call): boolean => a.id === b.id && a.end === b.end && a.output === b.output
+const isSameResponse = (a: HistoryCall, b: HistoryCall): boolean =>
+  a.id === b.id && a.end === b.end && a.output === b.output

@@ -1,13 +1,13 @@
 import type { Value } from '../engine/protocol.ts'
-import type { Call, History } from './history.ts'
-import { isPlainString, toJsonWithEdn, ednLiteral, getEdnLiteralText, escapeEdnString } from './edn-literals.ts'
+import type { HistoryCall, OperationHistory } from './history.ts'
+import { isNonEdnString, toJsonWithEdn, ednLiteral, getEdnLiteralText, escapeEdnString } from './edn-literals.ts'
 
 /**
  * Labels an imported history for explanations: the key 0 becomes `key 0` and strings get quotes. Preserves equality.
  * Checkers print keys and values verbatim, so a key could otherwise look like a value, and `4` like `"4"`.
  */
-export function labelHistory(history: History): {
-  readonly labelled: History
+export function labelHistoryKeysAndValues(history: OperationHistory): {
+  readonly labelled: OperationHistory
   /** Returns the original key for a label. */
   readonly keyOf: (label: string) => string
 } {
@@ -34,18 +34,18 @@ export function labelHistory(history: History): {
 
 function quote(value: Value): Value {
   if (Array.isArray(value)) return value.map(quote)
-  return isPlainString(value) ? ednLiteral(JSON.stringify(value)) : value
+  return isNonEdnString(value) ? ednLiteral(JSON.stringify(value)) : value
 }
 
 /** Returns the original of a value in a labelled history. */
-export function unlabelValue(value: Value): Value {
-  if (Array.isArray(value)) return value.map(unlabelValue)
+export function unlabelHistoryValue(value: Value): Value {
+  if (Array.isArray(value)) return value.map(unlabelHistoryValue)
   const text = getEdnLiteralText(value)
   return text?.startsWith('"') ? escapeEdnString(JSON.parse(text) as string) : value
 }
 
 /** Formats an imported call for display: values as exact text, and keys such as 0 as `key 0`. */
-export const toDisplayCall = (call: Call): Call =>
+export const toDisplayCall = (call: HistoryCall): HistoryCall =>
   mapCall(
     call,
     (key) => (/^\p{L}/u.test(key) ? key : `key ${key}`),
@@ -55,7 +55,7 @@ export const toDisplayCall = (call: Call): Call =>
 type MapKey = (key: string) => string
 type MapValue = (value: Value) => Value
 
-function mapCall(call: Call, mapKey: MapKey, mapValue: MapValue): Call {
+function mapCall(call: HistoryCall, mapKey: MapKey, mapValue: MapValue): HistoryCall {
   const mapStep = (step: Value): Value => {
     const [kind = null, key = null, value = null] = step as readonly Value[]
     if (kind === 'select') return [kind, key, value === null ? null : mapRows(value, mapKey, mapValue)]

@@ -1,12 +1,12 @@
 import { groupBy } from '../../lib/lists.ts'
-import type { OpSemantics, Outcome, Value } from '../engine/protocol.ts'
+import type { OpSemantics, OpOutcome, Value } from '../engine/protocol.ts'
 
 /** A history of client operations as plain data, recorded by a simulation or imported from a file such as Jepsen's. */
-export interface History {
-  readonly model: ModelName
-  readonly initial: InitialValue
+export interface OperationHistory {
+  readonly model: HistoryModelName
+  readonly initial: HistoryInitialValue
   /** The operations, in invocation order. */
-  readonly calls: readonly Call[]
+  readonly calls: readonly HistoryCall[]
   readonly faults: readonly FaultBand[]
 }
 
@@ -34,26 +34,26 @@ export const opKindsByModel = {
   'g-counter': ['read', 'add'],
   'pn-counter': ['read', 'add'],
 } as const satisfies Readonly<Record<string, readonly OpKind[]>>
-export type ModelName = keyof typeof opKindsByModel
-export const modelNames = Object.keys(opKindsByModel) as readonly ModelName[]
+export type HistoryModelName = keyof typeof opKindsByModel
+export const historyModelNames = Object.keys(opKindsByModel) as readonly HistoryModelName[]
 
-export const isLinearizabilityModel = (model: ModelName): boolean =>
-  modelNames.indexOf(model) < modelNames.indexOf('list-append')
+export const isLinearizabilityModel = (model: HistoryModelName): boolean =>
+  historyModelNames.indexOf(model) < historyModelNames.indexOf('list-append')
 
-export const modelSupports = (model: ModelName, kind: OpKind): boolean =>
+export const modelSupportsOpKind = (model: HistoryModelName, kind: OpKind): boolean =>
   (opKindsByModel[model] as readonly OpKind[]).includes(kind)
 
 /**
  * The initial value of every key; for a multi-register, a list of [key, value] pairs. With `any` it is unknown: the
  * first observed value determines it, and a read that returned null matches any value.
  */
-export type InitialValue = { readonly value: Value } | 'any'
+export type HistoryInitialValue = { readonly value: Value } | 'any'
 
 /** The function of an operation (Jepsen's `:f`): those of protocols, plus those found only in imported histories. */
 export type OpKind = OpSemantics | 'enqueue' | 'dequeue' | 'echo' | 'generate' | 'broadcast'
 
 /** One client operation in a history, from invocation to completion. */
-export interface Call {
+export interface HistoryCall {
   readonly id: string
   /** The process, which has one open call at a time. A client gets a new one after an unknown outcome. */
   readonly process: string
@@ -63,19 +63,19 @@ export interface Call {
   readonly input: Value
   readonly output: Value
   /** `failed`: had no effect. `unknown` (Jepsen's `:info`): may take effect at any time after `start`, or never. */
-  readonly outcome: Outcome
+  readonly outcome: OpOutcome
   /** Unique logical times of invocation and completion. `end` is `Infinity` if the outcome is unknown. */
   readonly start: number
   readonly end: number
-  readonly when: CallInterval
+  readonly when: CallTimeSpan
   /** The call's lines or event numbers in its file, if `when` is a time. More exact than rounded times. */
-  readonly location?: CallInterval
+  readonly location?: CallTimeSpan
   /** Maelstrom's `:final?`: a read that was issued after the faults had ended. */
   readonly isFinal?: true
 }
 
 /** The invocation and completion of a call, as shown to users. `end` is undefined if there was no response. */
-export interface CallInterval {
+export interface CallTimeSpan {
   /** Microseconds if the history has times, otherwise line numbers of the file, otherwise event numbers. */
   readonly unit: 'us' | 'line' | 'event'
   readonly start: number
@@ -90,5 +90,5 @@ export interface FaultBand {
   readonly to: number
 }
 
-export const groupCallsByKey = (calls: readonly Call[]): ReadonlyMap<string, readonly Call[]> =>
+export const groupCallsByKey = (calls: readonly HistoryCall[]): ReadonlyMap<string, readonly HistoryCall[]> =>
   groupBy(calls, ({ key }) => key)

@@ -1,8 +1,8 @@
-import { chunkedSlice } from '../engine/chunked-list.ts'
+import { chunkedListSlice } from '../engine/chunked-list.ts'
 import type { Micros, NodeId } from '../engine/protocol.ts'
-import { getLeadershipIntervals, toIntervals, type RoleReducer } from '../engine/role-history.ts'
+import { getLeadershipIntervals, startTimesToIntervals, type RoleChangeReducer } from '../engine/role-history.ts'
 import type { Checker } from './checker.ts'
-import { findMajorityGroup, whyNoStableInterval, type StableIntervals } from './stable-intervals.ts'
+import { findMajorityGroup, whyNoStableInterval, type LivenessCheckIntervals } from './stable-fault-intervals.ts'
 import { formatAtMs, joinWithAnd } from './strings.ts'
 
 /** Checkers of leader election other than election safety. They read role changes from the `roles` reducer. */
@@ -11,7 +11,7 @@ import { formatAtMs, joinWithAnd } from './strings.ts'
 export const MIN_LEADER_TENURE: Micros = 1_000_000
 
 /** Checks that a stable, connected majority eventually has a single leader for `MIN_LEADER_TENURE` (Raft, §5.6). */
-export const eventualLeaderChecker = (roles: RoleReducer, stable: StableIntervals): Checker => ({
+export const eventualLeaderChecker = (roles: RoleChangeReducer, stable: LivenessCheckIntervals): Checker => ({
   id: 'somebody-leads',
   title: 'In the end somebody leads',
   whyVacuous: ({ at }) =>
@@ -22,7 +22,7 @@ export const eventualLeaderChecker = (roles: RoleReducer, stable: StableInterval
     ),
   check({ stateOf, at }) {
     // A program reports its role only after starting, but the initial roles decide whether any node can be a leader.
-    const changes = chunkedSlice(stateOf(roles)).map((change) =>
+    const changes = chunkedListSlice(stateOf(roles)).map((change) =>
       change.event < 0 && change.kind === 'other' ? { ...change, kind: 'follower' as const } : change,
     )
     const leaderships = getLeadershipIntervals(changes)
@@ -34,7 +34,7 @@ export const eventualLeaderChecker = (roles: RoleReducer, stable: StableInterval
         from,
         leaderIds: leaders.filter((id) => group.includes(id)),
       }))
-      const within = toIntervals(inGroup, (a, b) => a.leaderIds.join() === b.leaderIds.join())
+      const within = startTimesToIntervals(inGroup, (a, b) => a.leaderIds.join() === b.leaderIds.join())
         .map(({ from, to, leaderIds }) => ({ leaderIds, length: Math.min(to, end) - Math.max(from, interval.from) }))
         .filter(({ length }) => length > 0)
       if (within.some(({ leaderIds, length }) => leaderIds.length === 1 && length >= MIN_LEADER_TENURE)) continue
@@ -53,7 +53,10 @@ export const eventualLeaderChecker = (roles: RoleReducer, stable: StableInterval
 })
 
 /** Checks that an isolated server never becomes leader of a new term, unless it is the only server. */
-export const noIsolatedLeaderChecker = (roles: RoleReducer, { intervals, servers }: StableIntervals): Checker => ({
+export const noIsolatedLeaderChecker = (
+  roles: RoleChangeReducer,
+  { intervals, servers }: LivenessCheckIntervals,
+): Checker => ({
   id: 'nobody-leads-alone',
   title: 'Nobody makes itself leader',
   whyVacuous: ({ at }) =>
@@ -61,7 +64,7 @@ export const noIsolatedLeaderChecker = (roles: RoleReducer, { intervals, servers
       ? undefined
       : 'No server has been cut off from all others.',
   check({ stateOf }) {
-    const changes = servers.length > 1 ? chunkedSlice(stateOf(roles)) : []
+    const changes = servers.length > 1 ? chunkedListSlice(stateOf(roles)) : []
     const isolatedSince = (node: NodeId, at: Micros): Micros =>
       intervals.findLast(({ from, groups }) => from <= at && !groups.some((group) => group.join() === node))?.to ?? 0
     for (const { node, at, kind, epoch = 0, event } of changes) {

@@ -1,19 +1,19 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../engine/interventions.ts'
-import { countChanges, getScriptDeviations, getInterventionName, getInitialSetting } from './learner-changes.ts'
+import { countLearnerChanges, getScriptDeviations, getInterventionName, getInitialSetting } from './learner-changes.ts'
 
 const crash = { atMs: 200, do: 'crash', node: 'n1' } as const
 const request = { atMs: 300, do: 'op', client: 'c1', op: 'read' } as const
 const authored = { script: [crash, request], knobs: { ack: 'async' }, rulesOff: ['no-op'], endMs: 2000 }
 const changesFor = (script: readonly Intervention[], overrides: object = {}) =>
-  countChanges({ ...authored, ...overrides, script }, authored)
+  countLearnerChanges({ ...authored, ...overrides, script }, authored)
 const deviationsFor = (...script: readonly Intervention[]) =>
   getScriptDeviations({ ...authored, script }, authored).map(({ how, isFar, intervention }) => [
     isFar ? `${how} far` : how,
     getInterventionName(intervention),
   ])
 
-describe('countChanges', () => {
+describe('countLearnerChanges', () => {
   test('counts nothing for the authored scenario', () => {
     expect(changesFor([crash])).toEqual({ faults: 0, kinds: [], faultsRemoved: 0, settings: 0 })
   })

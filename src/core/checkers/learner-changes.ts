@@ -1,18 +1,18 @@
-import { subtractScript, isJsonEqual } from '../engine/user-edits.ts'
+import { subtractInterventions, isJsonEqual } from '../engine/user-script-edits.ts'
 import {
   interventionKinds,
   getInterventionTraits,
   type Intervention,
   type InterventionKind,
 } from '../engine/interventions.ts'
-import type { Scenario } from '../engine/scenario.ts'
+import type { Scenario } from '../engine/scenario-schema.ts'
 
 /** Compares a learner's scenario with the authored one. */
 
 /** The fields of a scenario that a learner can change. */
-export type EditableScenario = Pick<Scenario, 'script' | 'knobs' | 'rulesOff'>
+export type LearnerEditableFields = Pick<Scenario, 'script' | 'knobs' | 'rulesOff'>
 
-export interface ChangeCount {
+export interface LearnerChangeCounts {
   /** The number of faults added. Moving a fault does not count. */
   readonly faults: number
   readonly kinds: readonly InterventionKind[]
@@ -22,14 +22,14 @@ export interface ChangeCount {
 }
 
 /** Returns true if the intervention starts a fault. Any clock change counts, even a reset. */
-export function startsFault(intervention: Intervention): boolean {
+export function interventionStartsFault(intervention: Intervention): boolean {
   const { isFault, lasting } = getInterventionTraits(intervention.do)
   return (
     isFault && (intervention.do === 'skew' || intervention.do === 'drift' || lasting?.isActive(intervention) !== false)
   )
 }
 
-export function countChanges(run: EditableScenario, authored: EditableScenario): ChangeCount {
+export function countLearnerChanges(run: LearnerEditableFields, authored: LearnerEditableFields): LearnerChangeCounts {
   const added = faultsAdded(run.script, authored.script)
   return {
     faults: added.length,
@@ -41,23 +41,23 @@ export function countChanges(run: EditableScenario, authored: EditableScenario):
 
 /** Returns the kind of each fault that `script` adds to `base`. Moving or retargeting a fault adds none. */
 function faultsAdded(
-  script: EditableScenario['script'],
-  base: EditableScenario['script'],
+  script: LearnerEditableFields['script'],
+  base: LearnerEditableFields['script'],
 ): readonly InterventionKind[] {
-  const countOf = (kind: string, interventions: EditableScenario['script']) =>
-    interventions.filter((intervention) => intervention.do === kind && startsFault(intervention)).length
+  const countOf = (kind: string, interventions: LearnerEditableFields['script']) =>
+    interventions.filter((intervention) => intervention.do === kind && interventionStartsFault(intervention)).length
   return interventionKinds.flatMap((kind) =>
     Array.from({ length: Math.max(0, countOf(kind, script) - countOf(kind, base)) }, () => kind),
   )
 }
 
-export function getChangedSettings(run: EditableScenario, authored: EditableScenario): ReadonlySet<string> {
+export function getChangedSettings(run: LearnerEditableFields, authored: LearnerEditableFields): ReadonlySet<string> {
   const knobs = Object.keys({ ...authored.knobs, ...run.knobs }).filter(
     (knob) => !isJsonEqual(run.knobs?.[knob], authored.knobs?.[knob]),
   )
   const [off = [], authoredOff = []] = [run.rulesOff, authored.rulesOff]
   const rules = [...off, ...authoredOff].filter((rule) => off.includes(rule) !== authoredOff.includes(rule))
-  const set = subtractScript(run.script, authored.script).flatMap((intervention) =>
+  const set = subtractInterventions(run.script, authored.script).flatMap((intervention) =>
     intervention.do === 'set' ? [settingName(intervention)] : [],
   )
   return new Set([...knobs, ...rules, ...set])
@@ -70,8 +70,8 @@ const settingName = ({ knob, rule }: Extract<Intervention, { do: 'set' }>): stri
 
 /** Returns the value of a knob or rule early in the run or before any other intervention. Undefined if never set. */
 export function getInitialSetting(
-  { script, knobs = {}, rulesOff = [] }: EditableScenario,
-  { rulesOff: authoredOff = [], endMs }: EditableScenario & Pick<Scenario, 'endMs'>,
+  { script, knobs = {}, rulesOff = [] }: LearnerEditableFields,
+  { rulesOff: authoredOff = [], endMs }: LearnerEditableFields & Pick<Scenario, 'endMs'>,
   name: string,
 ): unknown {
   const firstMs = script.find((intervention) => intervention.do !== 'set')?.atMs ?? Infinity
@@ -87,7 +87,7 @@ export function getInitialSetting(
 }
 
 /** Returns true if the script sets a knob or rule to another value after it was `value`. */
-export function isSettingReverted({ script }: EditableScenario, name: string, value: unknown): boolean {
+export function isSettingReverted({ script }: LearnerEditableFields, name: string, value: unknown): boolean {
   const values = script.flatMap((intervention) =>
     intervention.do === 'set' && settingName(intervention) === name
       ? [intervention.rule === undefined ? intervention.value : intervention.on]
@@ -106,12 +106,12 @@ export interface ScriptDeviation {
 }
 
 export function getScriptDeviations(
-  run: EditableScenario,
-  authored: EditableScenario & Pick<Scenario, 'endMs'>,
+  run: LearnerEditableFields,
+  authored: LearnerEditableFields & Pick<Scenario, 'endMs'>,
 ): readonly ScriptDeviation[] {
   const isSetting = ({ do: kind }: Intervention) => kind === 'set'
-  const extra = subtractScript(run.script, authored.script).filter((intervention) => !isSetting(intervention))
-  const missing = subtractScript(authored.script, run.script).filter((intervention) => !isSetting(intervention))
+  const extra = subtractInterventions(run.script, authored.script).filter((intervention) => !isSetting(intervention))
+  const missing = subtractInterventions(authored.script, run.script).filter((intervention) => !isSetting(intervention))
   const takeMatch = (intervention: Intervention, matches: (other: Intervention) => boolean): boolean => {
     const index = extra.findIndex(
       (other) => getInterventionName(other) === getInterventionName(intervention) && matches(other),
@@ -137,11 +137,12 @@ export function getScriptDeviations(
       !moved.includes(intervention) &&
       takeMatch(intervention, (other) => isNear(intervention, other) && isOnlyOne(other)),
   )
-  const added = extra.filter(startsFault)
+  const added = extra.filter(interventionStartsFault)
   const changed = [
     ...missing.filter((intervention) => !moved.includes(intervention) && !altered.includes(intervention)),
     ...extra.filter(
-      (intervention) => !startsFault(intervention) && !healsAddedFault(intervention, added, authored.script),
+      (intervention) =>
+        !interventionStartsFault(intervention) && !healsAddedFault(intervention, added, authored.script),
     ),
   ]
   return [
@@ -153,12 +154,12 @@ export function getScriptDeviations(
 }
 
 /** Returns true if `run` splits `nodes` like each authored partition, by the next client request. */
-export function preservesPartitions(
-  run: EditableScenario,
-  { script, workload = [] }: EditableScenario & Pick<Scenario, 'workload'>,
+export function keepsAuthoredPartitions(
+  run: LearnerEditableFields,
+  { script, workload = [] }: LearnerEditableFields & Pick<Scenario, 'workload'>,
   nodes: readonly string[],
 ): boolean {
-  const partitionsIn = (interventions: EditableScenario['script']) =>
+  const partitionsIn = (interventions: LearnerEditableFields['script']) =>
     interventions.filter((intervention) => intervention.do === 'partition')
   const peersBySide = (sides: readonly (readonly string[])[]) =>
     nodes.map((node) => nodes.filter((other) => sides.some((side) => side.includes(node) && side.includes(other))))
@@ -191,12 +192,13 @@ export function getInterventionTarget(intervention: Intervention): string {
 /** Returns true if the intervention ends a fault that the learner added, and cannot end an authored fault too. */
 function healsAddedFault(
   intervention: Intervention,
-  added: EditableScenario['script'],
-  authored: EditableScenario['script'],
+  added: LearnerEditableFields['script'],
+  authored: LearnerEditableFields['script'],
 ): boolean {
   if (intervention.do === 'op') return false
   const target = getInterventionTarget(intervention)
   const isFaultOnTarget = (other: Intervention): boolean =>
-    startsFault(other) && (target === NETWORK ? !('node' in other) : getInterventionTarget(other) === target)
+    interventionStartsFault(other) &&
+    (target === NETWORK ? !('node' in other) : getInterventionTarget(other) === target)
   return added.some(isFaultOnTarget) && !authored.some(isFaultOnTarget)
 }

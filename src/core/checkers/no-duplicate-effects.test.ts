@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { Reducer, StepInfo, NodeState } from '../engine/protocol.ts'
-import { fakeCopy, followerState, FakeRun, fakeProtocol } from './testing/fake-run.ts'
+import type { RunStepReducer, HandledStepInfo, NodeState } from '../engine/protocol.ts'
+import { fakeReplicaEntry, fakeFollowerState, FakeRun, fakeProtocol } from './testing/fake-run.ts'
 
 const CHECK = 'no-duplicate-effects'
 
@@ -8,10 +8,10 @@ describe('no-duplicate-effects', () => {
   it('is violated from the event at which one node commits an effect twice', () => {
     const run = new FakeRun(['n1', 'n2'])
     run.addOperation({ id: 'w1', value: 7, from: 5, to: 12 })
-    run.setCopies(10, 'n1', [fakeCopy('w1')])
-    run.setCopies(20, 'n1', [fakeCopy('w1'), fakeCopy('w2')])
-    const second = run.setCopies(30, 'n1', [fakeCopy('w1'), fakeCopy('w2'), fakeCopy('w1')])
-    run.setCopies(40, 'n1', [fakeCopy('w1'), fakeCopy('w2')])
+    run.setCopies(10, 'n1', [fakeReplicaEntry('w1')])
+    run.setCopies(20, 'n1', [fakeReplicaEntry('w1'), fakeReplicaEntry('w2')])
+    const second = run.setCopies(30, 'n1', [fakeReplicaEntry('w1'), fakeReplicaEntry('w2'), fakeReplicaEntry('w1')])
+    run.setCopies(40, 'n1', [fakeReplicaEntry('w1'), fakeReplicaEntry('w2')])
     expect(run.verdict(CHECK, run.inputAt(50))).toEqual({
       check: CHECK,
       title: 'No effect is applied twice',
@@ -24,21 +24,23 @@ describe('no-duplicate-effects', () => {
 
   it('reports only the first duplicate', () => {
     const run = new FakeRun(['n1', 'n2'])
-    const first = run.setCopies(10, 'n1', [fakeCopy('w1'), fakeCopy('w1')])
-    run.setCopies(20, 'n2', [fakeCopy('w2'), fakeCopy('w2')])
+    const first = run.setCopies(10, 'n1', [fakeReplicaEntry('w1'), fakeReplicaEntry('w1')])
+    run.setCopies(20, 'n2', [fakeReplicaEntry('w2'), fakeReplicaEntry('w2')])
     expect(run.verdict(CHECK, run.inputAt(50))).toMatchObject({ at: 10_000, evidence: { trace: first } })
   })
 
   it('discards cached effects when replaying from an earlier state', () => {
-    const reducer = new FakeRun([]).suite.reducers.find(({ id }) => id === 'checks/duplicates') as Reducer<object>
+    const reducer = new FakeRun([]).suite.reducers.find(
+      ({ id }) => id === 'checks/duplicates',
+    ) as RunStepReducer<object>
     const node = (...ops: readonly string[]): NodeState => ({
       id: 'n1',
       role: 'server',
       up: 'up',
-      leaf: followerState,
-      context: { disk: ops.map((op) => fakeCopy(op)) },
+      leaf: fakeFollowerState,
+      context: { disk: ops.map((op) => fakeReplicaEntry(op)) },
     })
-    const event: StepInfo = { at: 0, mono: 0, wall: 0, step: 0, node: 'n1', type: 'store', traceId: 0 }
+    const event: HandledStepInfo = { at: 0, mono: 0, wall: 0, step: 0, node: 'n1', type: 'store', traceId: 0 }
     const [empty, one, two] = [node(), node('w1'), node('w1', 'w2')]
     const first = reducer.step(reducer.start([empty], { rules: {} }), event, empty, one, { rules: {} })
     reducer.step(first, event, one, two, { rules: {} })
@@ -47,8 +49,8 @@ describe('no-duplicate-effects', () => {
 
   it('does not count the same write on two nodes as a duplicate', () => {
     const run = new FakeRun(['n1', 'n2'])
-    run.setCopies(10, 'n1', [fakeCopy('w1')])
-    run.setCopies(20, 'n2', [fakeCopy('w1')])
+    run.setCopies(10, 'n1', [fakeReplicaEntry('w1')])
+    run.setCopies(20, 'n2', [fakeReplicaEntry('w1')])
     expect(run.verdict(CHECK, run.inputAt(50))).toMatchObject({ holds: true })
   })
 
@@ -57,7 +59,7 @@ describe('no-duplicate-effects', () => {
       ...fakeProtocol,
       replica: ({ context }) => {
         const { disk, commit } = context as { readonly disk: readonly string[]; readonly commit: number }
-        return disk.map((op, i) => fakeCopy(op, i < commit ? 'committed' : 'stored'))
+        return disk.map((op, i) => fakeReplicaEntry(op, i < commit ? 'committed' : 'stored'))
       },
     })
     const disk = ['w1', 'w1']
@@ -69,15 +71,15 @@ describe('no-duplicate-effects', () => {
 
   it('ignores a second copy that is truncated before it is committed', () => {
     const run = new FakeRun(['n1'])
-    run.setCopies(10, 'n1', [fakeCopy('w1'), fakeCopy('w1', 'stored')])
-    run.setCopies(20, 'n1', [fakeCopy('w1')])
-    run.setCopies(30, 'n1', [fakeCopy('w1'), fakeCopy('w2')])
+    run.setCopies(10, 'n1', [fakeReplicaEntry('w1'), fakeReplicaEntry('w1', 'stored')])
+    run.setCopies(20, 'n1', [fakeReplicaEntry('w1')])
+    run.setCopies(30, 'n1', [fakeReplicaEntry('w1'), fakeReplicaEntry('w2')])
     expect(run.verdict(CHECK, run.inputAt(50))).toMatchObject({ holds: true })
   })
 
   it('does not count copies that reappear after a restart as duplicates', () => {
     const run = new FakeRun(['n1'])
-    run.setCopies(10, 'n1', [fakeCopy('w1'), fakeCopy('w2')])
+    run.setCopies(10, 'n1', [fakeReplicaEntry('w1'), fakeReplicaEntry('w2')])
     run.applyEvent(20, 'n1', 'crash', { up: 'down' })
     run.applyEvent(30, 'n1', 'restart', { up: 'up' })
     expect(run.verdict(CHECK, run.inputAt(50))).toMatchObject({ holds: true })

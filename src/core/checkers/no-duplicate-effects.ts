@@ -1,20 +1,20 @@
-import type { Reducer } from '../engine/protocol.ts'
-import { getReadabilityReducer } from '../engine/program-readability.ts'
-import type { OperationRecord } from '../engine/world.ts'
-import { getOkOperations, violationByOperation, toValueKey } from './response-checkers.ts'
-import type { Checker, CheckInput, Finding } from './checker.ts'
-import { getResultList } from './eventual-consistency.ts'
-import { missingDataFinding } from './missing-data.ts'
+import type { RunStepReducer } from '../engine/protocol.ts'
+import { getDataReadabilityReducer } from '../engine/program-data-readability.ts'
+import type { OperationRecord } from '../engine/world-snapshot-types.ts'
+import { getOkOperations, violationByOperation, valueToJsonKey } from './response-checkers.ts'
+import type { Checker, CheckerInput, CheckerFinding } from './checker.ts'
+import { getResponseAsList } from './eventual-consistency.ts'
+import { missingDataFinding } from './unreadable-program-data.ts'
 import type { DuplicateEffects } from './reducers/duplicate-effects.ts'
 import { formatAtMs, describeOperationRecord } from './strings.ts'
 
-export function createDuplicateEffectsChecker(duplicates: Reducer<DuplicateEffects>): Checker {
+export function createDuplicateEffectsChecker(duplicates: RunStepReducer<DuplicateEffects>): Checker {
   return {
     id: 'no-duplicate-effects',
     title: 'No effect is applied twice',
     check(input) {
       const { found } = input.stateOf(duplicates)
-      if (getReadabilityReducer(input.protocol)) return checkProgram(input, found)
+      if (getDataReadabilityReducer(input.protocol)) return checkProgram(input, found)
       if (found === undefined) return { holds: true, why: 'No node holds the same effect twice.' }
       const { node, op, at, trace } = found
       const record = input.operations.find((other) => other.op.id === op)
@@ -26,17 +26,17 @@ export function createDuplicateEffectsChecker(duplicates: Reducer<DuplicateEffec
 }
 
 /** A program can store a retry twice and apply it once, so only a read can show a duplicate effect. */
-function checkProgram(input: CheckInput, found: DuplicateEffects['found']): Finding {
+function checkProgram(input: CheckerInput, found: DuplicateEffects['found']): CheckerFinding {
   const appends = input.operations.filter(({ op }) => op.op === 'append')
   const reads = getOkOperations(input, 'read')
   const timesIn = (read: OperationRecord, { op }: OperationRecord): number =>
     read.op.key === op.key
-      ? getResultList(read).filter((value) => toValueKey(value) === toValueKey(op.value)).length
+      ? getResponseAsList(read).filter((value) => valueToJsonKey(value) === valueToJsonKey(op.value)).length
       : 0
   for (const read of reads) {
-    const values = getResultList(read).map(toValueKey)
+    const values = getResponseAsList(read).map(valueToJsonKey)
     for (const repeated of values.filter((value, i) => values.indexOf(value) < i)) {
-      const same = appends.filter(({ op }) => op.key === read.op.key && toValueKey(op.value) === repeated)
+      const same = appends.filter(({ op }) => op.key === read.op.key && valueToJsonKey(op.value) === repeated)
       const [append] = same
       if (!append || timesIn(read, append) <= same.length) continue
       const why = `${describeOperationRecord(append)} took effect more than once: ${describeOperationRecord(read)} returned its value ${timesIn(read, append)} times.`

@@ -1,5 +1,5 @@
 import type { Value } from '../engine/protocol.ts'
-import type { Call, OpKind, CallInterval } from './history.ts'
+import type { HistoryCall, OpKind, CallTimeSpan } from './history.ts'
 import { getCasArgs } from './linearizability/problem.ts'
 import { toJsonWithEdn, getEdnLiteralText } from './edn-literals.ts'
 import { formatAtMs, describeValue as plainText } from './strings.ts'
@@ -10,25 +10,25 @@ import { formatAtMs, describeValue as plainText } from './strings.ts'
  * Returns the session of a call: `c1` for process `c1 (2)`. A session belongs to an application, not a connection, so
  * it survives an indeterminate operation (Terry et al., PDIS 1994, §2).
  */
-export const sessionOf = ({ process }: Pick<Call, 'process'>): string => process.replace(/ \(\d+\)$/, '')
+export const getCallSession = ({ process }: Pick<HistoryCall, 'process'>): string => process.replace(/ \(\d+\)$/, '')
 
 /** Returns the client's name, or `process 3` if it has only a number. */
-export function describeClient(call: Pick<Call, 'process'>): string {
-  const client = sessionOf(call)
+export function describeClient(call: Pick<HistoryCall, 'process'>): string {
+  const client = getCallSession(call)
   return /^\d/.test(client) ? `process ${client}` : client
 }
 
 /** Formats a position in a history: `at 300 ms`, `on line 12` or `at event 12`. */
-function describePosition(unit: CallInterval['unit'], position: number): string {
+function describePosition(unit: CallTimeSpan['unit'], position: number): string {
   if (unit === 'us') return `at ${formatAtMs(position)}`
   return unit === 'line' ? `on line ${position}` : `at event ${position}`
 }
 
-export function describeInvocationTime({ when, location = when }: Pick<Call, 'when' | 'location'>): string {
+export function describeInvocationTime({ when, location = when }: Pick<HistoryCall, 'when' | 'location'>): string {
   return describePosition(location.unit, location.start)
 }
 
-export function describeCompletionTime({ when, location = when }: Call): string {
+export function describeCompletionTime({ when, location = when }: HistoryCall): string {
   return location.end === undefined ? 'later' : describePosition(location.unit, location.end)
 }
 
@@ -47,7 +47,7 @@ export function abbreviateValue(value: Value): string {
 }
 
 /** Formats two values. If they look equal when shortened, shows the text around their first difference. */
-export function contrastValues(a: Value, b: Value, shorten = abbreviateValue): readonly [string, string] {
+export function formatDifferingValues(a: Value, b: Value, shorten = abbreviateValue): readonly [string, string] {
   const [textA, textB] = [fullText(a), fullText(b)]
   if (textA === textB || shorten(a) !== shorten(b)) return [shorten(a), shorten(b)]
   let index = 0
@@ -62,7 +62,7 @@ export const describeWrittenValue = (value: Value): string =>
   value === null ? 'emptied it' : `wrote ${abbreviateValue(value)}`
 
 /** Describes a read: `c1 read x = 1 at 300 ms`. */
-export const describeRead = (call: Call): string =>
+export const describeReadCall = (call: HistoryCall): string =>
   `${describeClient(call)} read ${call.key === '' ? '' : `${call.key} = `}${abbreviateValue(call.output)} ${describeCompletionTime(call)}`
 
 /** The wording per operation kind: its noun, the preposition before its key, and whether to show its input. */
@@ -81,12 +81,12 @@ const phrasing: Partial<
 }
 
 /** Describes a call's kind and input: `write of 2`. */
-export const describeOpKind = ({ does, input }: Call): string =>
+export const describeOpKind = ({ does, input }: HistoryCall): string =>
   `${phrasing[does]?.noun ?? does}${phrasing[does]?.showsInput ? ` of ${abbreviateValue(input)}` : ''}`
 
-export const describeCallWithoutKey = (call: Call): string => `${describeClient(call)}'s ${describeOpKind(call)}`
+export const describeCallWithoutKey = (call: HistoryCall): string => `${describeClient(call)}'s ${describeOpKind(call)}`
 
-export function describeCall(call: Call): string {
+export function describeCall(call: HistoryCall): string {
   const { does, key } = call
   if (does === 'txn') return describeCallWithoutKey(call)
   const text = `${describeCallWithoutKey(call)}${key === '' ? '' : ` ${phrasing[does]?.preposition ?? 'of'} ${key}`}`
@@ -96,7 +96,7 @@ export function describeCall(call: Call): string {
 }
 
 /** Describes a call's result and completion time: `c2's read of x answered 1 at 300 ms`. */
-export function describeCompletion(call: Call): string {
+export function describeCallResponse(call: HistoryCall): string {
   const { does, output } = call
   const result =
     does === 'read' || does === 'dequeue' || does === 'txn'
@@ -120,4 +120,4 @@ const describeMicroOps = (output: Value): string =>
     : abbreviateValue(output)
 
 /** Returns ` to <key>` for the call's key, or an empty string if the call has no key. */
-export const formatKeySuffix = ({ key }: Call): string => (key === '' ? '' : ` to ${key}`)
+export const formatKeySuffix = ({ key }: HistoryCall): string => (key === '' ? '' : ` to ${key}`)

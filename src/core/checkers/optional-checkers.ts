@@ -1,14 +1,23 @@
 import { msToMicros } from '../engine/protocol.ts'
-import type { OptionalCheckId, CheckedOperations } from '../engine/optional-checks.ts'
+import type { OptionalCheckId, CheckedOperationNames } from '../engine/optional-checks.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
-import { uniqueIdsChecker, echoChecker, availabilityChecker, type AvailabilitySpec } from './response-checkers.ts'
-import type { Checker, CheckInput } from './checker.ts'
-import { getLogReducer } from './reducers/logs.ts'
-import { broadcastChecker, counterChecker, quiescenceChecker } from './eventual-consistency.ts'
+import {
+  uniqueIdsChecker,
+  echoChecker,
+  availabilityChecker,
+  type AvailabilityRequirement,
+} from './response-checkers.ts'
+import type { Checker, CheckerInput } from './checker.ts'
+import { getServerLogReducer } from './reducers/server-log-history.ts'
+import { broadcastChecker, eventualCounterChecker, quiescenceChecker } from './eventual-consistency.ts'
 import { noIsolatedLeaderChecker, eventualLeaderChecker } from './leader-liveness.ts'
-import { logCatchUpChecker, observedWritesSurviveChecker, stateMachineSafetyChecker } from './replicated-log.ts'
+import {
+  logCatchUpChecker,
+  observedWritesSurviveChecker,
+  stateMachineSafetyChecker,
+} from './replicated-log-checkers.ts'
 import { whyRunNotOver } from './quiescence.ts'
-import { getStableIntervals, type StableIntervals } from './stable-intervals.ts'
+import { getLivenessCheckIntervals, type LivenessCheckIntervals } from './stable-fault-intervals.ts'
 import type { CheckerSuite } from './checker-suite.ts'
 
 /**
@@ -17,23 +26,23 @@ import type { CheckerSuite } from './checker-suite.ts'
  */
 
 export interface OptionalCheckerContext {
-  /** A suite returned by `withOptionalReducers`. */
+  /** A suite returned by `withOptionalCheckReducers`. */
   readonly suite: CheckerSuite
-  readonly stable: StableIntervals
-  readonly requests: CheckedOperations
-  readonly availability: AvailabilitySpec
+  readonly stable: LivenessCheckIntervals
+  readonly requests: CheckedOperationNames
+  readonly availability: AvailabilityRequirement
 }
 
 export const optionalCheckers: Readonly<Record<OptionalCheckId, (context: OptionalCheckerContext) => Checker>> = {
   'answers-say-what-was-asked': () => echoChecker,
   'answers-differ': ({ requests }) => uniqueIdsChecker(requests.change),
   'all-know-in-the-end': ({ requests, stable }) => broadcastChecker(requests, stable),
-  'counts-add-up': ({ requests, stable }) => counterChecker(requests, stable),
+  'counts-add-up': ({ requests, stable }) => eventualCounterChecker(requests, stable),
   'enough-answered': ({ stable, availability }) => availabilityChecker(stable, availability),
   'nobody-leads-alone': ({ suite, stable }) => noIsolatedLeaderChecker(suite.roles, stable),
-  'sure-entries-agree': ({ suite }) => stateMachineSafetyChecker(getLogReducer(suite.protocol)),
+  'sure-entries-agree': ({ suite }) => stateMachineSafetyChecker(getServerLogReducer(suite.protocol)),
   'somebody-leads': ({ suite, stable }) => deferToEnd(eventualLeaderChecker(suite.roles, stable)),
-  'copies-catch-up': ({ suite, stable }) => deferToEnd(logCatchUpChecker(getLogReducer(suite.protocol), stable)),
+  'copies-catch-up': ({ suite, stable }) => deferToEnd(logCatchUpChecker(getServerLogReducer(suite.protocol), stable)),
   'seen-writes-survive': () => deferToEnd(observedWritesSurviveChecker),
   'falls-silent': ({ stable }) => deferToEnd(quiescenceChecker(stable)),
 }
@@ -49,18 +58,18 @@ const deferToEnd = (checker: Checker): Checker => ({
 })
 
 const DEFAULT_GRACE_PERIOD_MS = 3000
-const DEFAULT_OPERATIONS: CheckedOperations = { change: 'write', read: 'read' }
+const DEFAULT_OPERATIONS: CheckedOperationNames = { change: 'write', read: 'read' }
 
 export function getRequestedCheckers(suite: CheckerSuite): readonly Checker[] {
   const { also = [], patienceMs = DEFAULT_GRACE_PERIOD_MS } = suite.checkOptions ?? {}
   const requested = (suite.protocol.optionalChecks ?? []).filter(({ check }) => also.includes(check))
   return requested.map(({ check, requests = DEFAULT_OPERATIONS }) => {
     // The stable intervals depend on the script, and each user edit creates a new plan.
-    const checkerFor = memoizeWeak((plan: CheckInput['plan']) =>
+    const checkerFor = memoizeWeak((plan: CheckerInput['plan']) =>
       optionalCheckers[check]({
         suite,
         requests,
-        stable: getStableIntervals(plan, msToMicros(patienceMs), {
+        stable: getLivenessCheckIntervals(plan, msToMicros(patienceMs), {
           canReconfigure: suite.protocol.takesIn !== undefined,
         }),
         availability: { ops: [requests.change, requests.read], needs: 'most', inARow: 3 },

@@ -1,7 +1,7 @@
 import type { NodeId } from '../engine/protocol.ts'
-import type { OperationRecord } from '../engine/world.ts'
-import { listCopyChanges } from './reducers/copy-changes.ts'
-import type { CopyChangeLog } from './reducers/copy-changes.ts'
+import type { OperationRecord } from '../engine/world-snapshot-types.ts'
+import { listStoredWriteChanges } from './reducers/stored-write-changes.ts'
+import type { StoredWriteChangeLog } from './reducers/stored-write-changes.ts'
 
 /** A register write, with the trace id at which the last server discarded it. */
 export interface DiscardedWrite {
@@ -15,7 +15,7 @@ export interface DiscardedWrite {
  */
 export function findOverwrittenWrites(
   writes: readonly DiscardedWrite[],
-  changeLog: CopyChangeLog,
+  changeLog: StoredWriteChangeLog,
   registers: ReadonlyMap<string, OperationRecord>,
 ): ReadonlySet<string> {
   const held = new Map<NodeId, Set<string>>()
@@ -25,11 +25,13 @@ export function findOverwrittenWrites(
     for (let next = waiting.at(-1); next && next.discardTrace < trace; next = waiting.at(-1)) {
       waiting.pop()
       const { record } = next
-      const isReplaced = [...held.values()].some((ops) => [...ops].some((op) => supersedes(registers.get(op), record)))
+      const isReplaced = [...held.values()].some((ops) =>
+        [...ops].some((op) => mayOverwriteWrite(registers.get(op), record)),
+      )
       if (isReplaced) found.add(record.op.id)
     }
   }
-  for (const { event, removed, added } of listCopyChanges(changeLog)) {
+  for (const { event, removed, added } of listStoredWriteChanges(changeLog)) {
     checkUntil(event.traceId)
     const ops = held.get(event.node) ?? new Set()
     held.set(event.node, ops)
@@ -44,7 +46,7 @@ export function findOverwrittenWrites(
 }
 
 /** Returns true if `writer` may overwrite `record`: it has the same key and does not precede it. */
-export function supersedes(writer: OperationRecord | undefined, record: OperationRecord): boolean {
+export function mayOverwriteWrite(writer: OperationRecord | undefined, record: OperationRecord): boolean {
   if (writer === undefined || writer === record || writer.op.key !== record.op.key) return false
   return writer.outcome !== 'ok' || !precedesInRealTime(writer, record)
 }

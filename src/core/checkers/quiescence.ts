@@ -1,14 +1,14 @@
 import { microsToMs } from '../engine/protocol.ts'
-import type { CheckInput } from './checker.ts'
-import { isOpInFlight } from './write-status.ts'
-import type { CopyChangeLog } from './reducers/copy-changes.ts'
+import type { CheckerInput } from './checker.ts'
+import { isOpInFlight } from './write-durability.ts'
+import type { StoredWriteChangeLog } from './reducers/stored-write-changes.ts'
 import { formatAtMs, countWithNoun } from './strings.ts'
 
-export const whyRunNotOver = ({ at, endsAt }: CheckInput): string | undefined =>
+export const whyRunNotOver = ({ at, endsAt }: CheckerInput): string | undefined =>
   at < endsAt ? `It is decided at the end, at ${formatAtMs(endsAt)}.` : undefined
 
 /** Returns why the run has not ended quiescent (no open operation, no disk change for `quietMs`), or undefined. */
-export function whyNotQuiescent(input: CheckInput, { changedAt }: CopyChangeLog): string | undefined {
+export function whyNotQuiescent(input: CheckerInput, { changedAt }: StoredWriteChangeLog): string | undefined {
   const { at, endsAt, quietUs, operations } = input
   if (at < endsAt) return whyRunNotOver(input)
   const open = operations.filter(({ outcome }) => outcome === 'open').length
@@ -20,7 +20,7 @@ export function whyNotQuiescent(input: CheckInput, { changedAt }: CopyChangeLog)
 }
 
 /** At the end of a run, drops open operations with no message in flight, which can no longer change any server. */
-export function omitStalledOperations(input: CheckInput): CheckInput {
+export function omitStalledOperations(input: CheckerInput): CheckerInput {
   const { at, endsAt, operations } = input
   if (at < endsAt) return input
   return {

@@ -1,9 +1,9 @@
 import { groupBy } from '../../lib/lists.ts'
-import type { ReplicaEntry, Reducer, NodeId, NodeState, Protocol } from '../engine/protocol.ts'
-import type { Checker, CheckInput } from './checker.ts'
-import { findLastDiscards } from './reducers/copy-changes.ts'
-import type { CopyChangeLog } from './reducers/copy-changes.ts'
-import { isLiveCopy } from './reducers/replica-diff.ts'
+import type { ReplicaEntry, RunStepReducer, NodeId, NodeState, Protocol } from '../engine/protocol.ts'
+import type { Checker, CheckerInput } from './checker.ts'
+import { findLastWriteDiscards } from './reducers/stored-write-changes.ts'
+import type { StoredWriteChangeLog } from './reducers/stored-write-changes.ts'
+import { isServedReplicaEntry } from './reducers/replica-diff.ts'
 import { whyNotQuiescent, omitStalledOperations } from './quiescence.ts'
 import type { Evidence } from './verdict.ts'
 import { formatAtMs, countWithNoun, joinWithAnd, describeOperationRecord, describeValue } from './strings.ts'
@@ -12,7 +12,7 @@ import { formatAtMs, countWithNoun, joinWithAnd, describeOperationRecord, descri
  * Checks that all running servers hold the same live copies, in the same order per key, at the quiescent end of an
  * unpartitioned run. Commit status may differ, because replicas learn it only with the next message.
  */
-export function createConvergenceChecker(changeReducer: Reducer<CopyChangeLog>): Checker {
+export function createConvergenceChecker(changeReducer: RunStepReducer<StoredWriteChangeLog>): Checker {
   return {
     id: 'replicas-converge',
     title: 'The replicas agree',
@@ -47,13 +47,13 @@ export function createConvergenceChecker(changeReducer: Reducer<CopyChangeLog>):
   }
 }
 
-const isSettled = (input: CheckInput): boolean => input.at >= input.endsAt && allSame(runningReplicas(input))
+const isSettled = (input: CheckerInput): boolean => input.at >= input.endsAt && allSame(runningReplicas(input))
 
 /** Returns a reason if a server may still be about to send the missing copy: it has a pending peer or timer. */
 function whyStillReplicating(
   { holders, lacking }: Gap,
-  { nodes, protocol, timers }: CheckInput,
-  { changedAt }: CopyChangeLog,
+  { nodes, protocol, timers }: CheckerInput,
+  { changedAt }: StoredWriteChangeLog,
 ): string | undefined {
   const prefix = 'The run did not come to rest:'
   for (const node of nodes) {
@@ -65,7 +65,7 @@ function whyStillReplicating(
 }
 
 /** Convergence cannot be required until the partition heals. */
-const whyPartitioned = ({ partitionedAt }: CheckInput): string | undefined =>
+const whyPartitioned = ({ partitionedAt }: CheckerInput): string | undefined =>
   partitionedAt === undefined ? undefined : `Since ${formatAtMs(partitionedAt)} some servers cannot reach each other.`
 
 function describeAgreement(running: readonly Replica[]): string {
@@ -82,12 +82,12 @@ interface Replica {
   readonly copies: readonly ReplicaEntry[]
 }
 
-function runningReplicas({ nodes, protocol }: CheckInput): readonly Replica[] {
+function runningReplicas({ nodes, protocol }: CheckerInput): readonly Replica[] {
   return nodes
     .filter(({ up }) => up === 'up')
     .map((node) => ({
       node,
-      copies: protocol.replica(node).filter((copy) => isLiveCopy(node, copy)),
+      copies: protocol.replica(node).filter((copy) => isServedReplicaEntry(node, copy)),
     }))
 }
 
@@ -134,7 +134,7 @@ function findGaps(replicas: readonly Replica[], protocol: Protocol): readonly Ga
   })
 }
 
-function describeGap({ copy, holders, lacking }: Gap, count: number, { operations }: CheckInput): string {
+function describeGap({ copy, holders, lacking }: Gap, count: number, { operations }: CheckerInput): string {
   const record = operations.find(({ op }) => op.id === copy.op)
   const subject = record ? describeOperationRecord(record) : `${copy.key} = ${describeValue(copy.value)}`
   const others = count > 1 ? `; ${countWithNoun(count - 1, 'other difference')}` : ''
@@ -143,12 +143,12 @@ function describeGap({ copy, holders, lacking }: Gap, count: number, { operation
   return `${joinWithAnd(lacking)} ${lack} ${subject}, which ${joinWithAnd(holders)} ${hold}${others}.`
 }
 
-function evidenceOf(gaps: readonly Gap[], { operations }: CheckInput, changeLog: CopyChangeLog): Evidence {
+function evidenceOf(gaps: readonly Gap[], { operations }: CheckerInput, changeLog: StoredWriteChangeLog): Evidence {
   const ops = [...new Set(gaps.flatMap(({ copy }) => copy.op ?? []))]
   const records = operations.filter(({ op }) => ops.includes(op.id))
   const [first] = records
   const nodes = [...new Set(gaps.flatMap(({ lacking }) => lacking))]
-  const discard = first && findLastDiscards(changeLog, [first.op.id]).get(first.op.id)
+  const discard = first && findLastWriteDiscards(changeLog, [first.op.id]).get(first.op.id)
   // Point to the discard if a server that lacks the write once had it, otherwise to the write itself.
   const wasDiscarded = discard !== undefined && nodes.includes(discard.node)
   const trace = wasDiscarded ? discard.traceId : (first?.returnId ?? first?.callId)

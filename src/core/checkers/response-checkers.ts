@@ -1,23 +1,28 @@
 import type { Value } from '../engine/protocol.ts'
 import { groupBy } from '../../lib/lists.ts'
-import type { OperationRecord } from '../engine/world.ts'
+import type { OperationRecord } from '../engine/world-snapshot-types.ts'
 import { abbreviateValue } from './operation-strings.ts'
-import type { Checker, CheckInput, Finding } from './checker.ts'
-import { missingDataFinding } from './missing-data.ts'
-import { intervalContains, findMajorityGroup, type StableIntervals, type StableInterval } from './stable-intervals.ts'
+import type { Checker, CheckerInput, CheckerFinding } from './checker.ts'
+import { missingDataFinding } from './unreadable-program-data.ts'
+import {
+  intervalContains,
+  findMajorityGroup,
+  type LivenessCheckIntervals,
+  type StableFaultInterval,
+} from './stable-fault-intervals.ts'
 import { formatAtMs, countWithNoun, describeOperationRecord } from './strings.ts'
 
 /** Checkers that use only clients' requests and responses. */
 
 export const getOkOperations = (
-  { operations }: Pick<CheckInput, 'operations'>,
+  { operations }: Pick<CheckerInput, 'operations'>,
   op: string,
 ): readonly OperationRecord[] => operations.filter((record) => record.op.op === op && record.outcome === 'ok')
 
 /** Creates a `whyVacuous` function that gives a reason until an operation named `op` has succeeded. */
 export const vacuousUnlessAnswered =
   (op: string) =>
-  (input: CheckInput): string | undefined =>
+  (input: CheckerInput): string | undefined =>
     getOkOperations(input, op).length > 0 ? undefined : `No “${op}” has been answered.`
 
 /** Returns a violation caused by the response to `culprit`, or by the lack of a response. */
@@ -25,7 +30,7 @@ export const violationByOperation = (
   why: string,
   culprit: OperationRecord,
   ...others: readonly OperationRecord[]
-): Finding => ({
+): CheckerFinding => ({
   holds: false,
   at: culprit.returnedAt ?? culprit.calledAt,
   why,
@@ -35,7 +40,7 @@ export const violationByOperation = (
 export const quoteValue = (value: Value | undefined = null): string =>
   typeof value === 'string' ? `“${value}”` : abbreviateValue(value)
 
-export const toValueKey = (value: Value | undefined): string => JSON.stringify(value ?? null)
+export const valueToJsonKey = (value: Value | undefined): string => JSON.stringify(value ?? null)
 
 /** Checks Maelstrom's `echo` workload: every response repeats its request. */
 export const echoChecker: Checker = {
@@ -44,7 +49,7 @@ export const echoChecker: Checker = {
   whyVacuous: vacuousUnlessAnswered('echo'),
   check(input) {
     const all = getOkOperations(input, 'echo')
-    const wrong = all.find(({ op, value }) => toValueKey(value) !== toValueKey(op.value))
+    const wrong = all.find(({ op, value }) => valueToJsonKey(value) !== valueToJsonKey(op.value))
     if (!wrong) return { holds: true, why: `Of ${countWithNoun(all.length, 'answer')} none said anything else.` }
     return violationByOperation(
       `${wrong.client} said ${quoteValue(wrong.op.value)} and heard ${quoteValue(wrong.value)}.`,
@@ -61,7 +66,7 @@ export const uniqueIdsChecker = (op: string): Checker => ({
   check(input) {
     const all = getOkOperations(input, op)
     const [first, second] =
-      [...groupBy(all, ({ value }) => toValueKey(value)).values()].find(({ length }) => length > 1) ?? []
+      [...groupBy(all, ({ value }) => valueToJsonKey(value)).values()].find(({ length }) => length > 1) ?? []
     if (!first || !second) {
       const empty = all.find(({ value = null }) => value === null)
       return empty
@@ -80,7 +85,7 @@ export const uniqueIdsChecker = (op: string): Checker => ({
 })
 
 /** The conditions under which a service must respond. */
-export interface AvailabilitySpec {
+export interface AvailabilityRequirement {
   /** The operations that must succeed. Others may be rejected for valid reasons. */
   readonly ops: readonly string[]
   /** The servers that must be reachable: `all`, a majority (`most`), or one that includes the `first`. */
@@ -90,7 +95,7 @@ export interface AvailabilitySpec {
 }
 
 /** Checks availability. Only successful, timely responses count. */
-export const availabilityChecker = (stable: StableIntervals, spec: AvailabilitySpec): Checker => ({
+export const availabilityChecker = (stable: LivenessCheckIntervals, spec: AvailabilityRequirement): Checker => ({
   id: 'enough-answered',
   title: 'People get answers',
   whyVacuous: ({ operations }) =>
@@ -132,9 +137,9 @@ const isAnswered = ({ outcome }: OperationRecord): boolean => outcome === 'ok'
 
 function requiresResponse(
   { op, calledAt, returnedAt }: OperationRecord,
-  interval: StableInterval,
-  stable: StableIntervals,
-  { ops, needs }: AvailabilitySpec,
+  interval: StableFaultInterval,
+  stable: LivenessCheckIntervals,
+  { ops, needs }: AvailabilityRequirement,
 ): boolean {
   if (!ops.includes(op.op)) return false
   if (returnedAt === undefined || !intervalContains(interval, calledAt - stable.gracePeriod, returnedAt)) return false

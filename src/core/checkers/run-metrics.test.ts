@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { median, percentile } from './service-metrics.ts'
-import { followerState, leaderState, FakeRun, fakeProtocol } from './testing/fake-run.ts'
+import { fakeFollowerState, fakeLeaderState, FakeRun, fakeProtocol } from './testing/fake-run.ts'
 
 describe('leaderlessMs', () => {
   const leaderlessMs = (run: FakeRun, atMs: number): number | null | undefined =>
@@ -8,28 +8,28 @@ describe('leaderlessMs', () => {
 
   it('counts the time between leaders, but not before the first election', () => {
     const run = new FakeRun(['n1', 'n2'])
-    run.applyEvent(150, 'n1', 'elected', { leaf: leaderState })
+    run.applyEvent(150, 'n1', 'elected', { leaf: fakeLeaderState })
     expect(leaderlessMs(run, 1000)).toBe(0)
     run.applyEvent(1000, 'n1', 'crash', { up: 'down' })
     expect(leaderlessMs(run, 1100)).toBe(100)
-    run.applyEvent(1157, 'n2', 'elected', { leaf: leaderState })
-    run.applyEvent(2000, 'n2', 'stepDown', { leaf: followerState })
-    run.applyEvent(2010, 'n2', 'elected', { leaf: leaderState })
+    run.applyEvent(1157, 'n2', 'elected', { leaf: fakeLeaderState })
+    run.applyEvent(2000, 'n2', 'stepDown', { leaf: fakeFollowerState })
+    run.applyEvent(2010, 'n2', 'elected', { leaf: fakeLeaderState })
     expect(leaderlessMs(run, 5000)).toBe(167)
   })
 
   it('counts no gap while a stale leader overlaps with a new one', () => {
     const run = new FakeRun(['n1', 'n2'])
-    run.applyEvent(100, 'n1', 'elected', { leaf: leaderState })
-    run.applyEvent(200, 'n2', 'elected', { leaf: leaderState })
-    run.applyEvent(300, 'n1', 'stepDown', { leaf: followerState })
+    run.applyEvent(100, 'n1', 'elected', { leaf: fakeLeaderState })
+    run.applyEvent(200, 'n2', 'elected', { leaf: fakeLeaderState })
+    run.applyEvent(300, 'n1', 'stepDown', { leaf: fakeFollowerState })
     expect(leaderlessMs(run, 1000)).toBe(0)
   })
 
   it('counts to the end if no leader follows, and the whole run if there never was one', () => {
     const run = new FakeRun(['n1', 'n2'])
     expect(leaderlessMs(run, 5000)).toBe(5000)
-    run.applyEvent(100, 'n1', 'elected', { leaf: leaderState })
+    run.applyEvent(100, 'n1', 'elected', { leaf: fakeLeaderState })
     run.applyEvent(1000, 'n1', 'crash', { up: 'down' })
     expect(leaderlessMs(run, 5000)).toBe(4000)
   })

@@ -1,7 +1,7 @@
 import type { OpSemantics, Protocol, Value } from '../engine/protocol.ts'
-import type { OperationRecord } from '../engine/world.ts'
-import type { Call, FaultBand, History, ModelName } from './history.ts'
-import { createOpKindLookup } from './operations.ts'
+import type { OperationRecord } from '../engine/world-snapshot-types.ts'
+import type { HistoryCall, FaultBand, OperationHistory, HistoryModelName } from './history.ts'
+import { createOpKindLookup } from './operation-predicates.ts'
 
 /**
  * Builds a run's client history, omitting operations that are not part of it. Calls are ordered by trace id. `faults`
@@ -11,7 +11,7 @@ export function buildRunHistory(
   operations: readonly OperationRecord[],
   protocol: Protocol,
   faults: readonly FaultBand[] = [],
-): History {
+): OperationHistory {
   const kindOf = createOpKindLookup(protocol)
   const checked = operations.filter((record) => kindOf(record) !== undefined)
   const calls = recordsToCalls(checked, protocol)
@@ -20,7 +20,7 @@ export function buildRunHistory(
 }
 
 /** Converts all operations to calls for display. Those that are not part of the client history become reads. */
-export function recordsToCalls(operations: readonly OperationRecord[], protocol: Protocol): readonly Call[] {
+export function recordsToCalls(operations: readonly OperationRecord[], protocol: Protocol): readonly HistoryCall[] {
   const kindOf = createOpKindLookup(protocol)
   const processNameOf = createProcessNamer()
   const kinds = new Map(protocol.operations.map(({ op, of }) => [op, of]))
@@ -52,7 +52,7 @@ export function inferWriteKeys(operations: readonly OperationRecord[], protocol:
   })
 }
 
-function toCall(record: OperationRecord, does: OpSemantics, process: string, of?: string): Call {
+function toCall(record: OperationRecord, does: OpSemantics, process: string, of?: string): HistoryCall {
   const { op, calledAt, callId, returnId, returnedAt, value = null } = record
   const outcome = record.outcome === 'open' ? 'unknown' : record.outcome
   const isKnown = outcome !== 'unknown'
@@ -102,7 +102,10 @@ function createProcessNamer(): (record: OperationRecord) => string {
  * Infers the model from the operations that the protocol supports. If it supports several data types with the same read
  * operation, the calls decide.
  */
-export function inferHistoryModel(calls: readonly Pick<Call, 'does'>[], { operations }: Protocol): ModelName {
+export function inferHistoryModel(
+  calls: readonly Pick<HistoryCall, 'does'>[],
+  { operations }: Protocol,
+): HistoryModelName {
   const used = new Set(calls.map(({ does }) => does))
   const supported = new Set(
     operations.flatMap(({ semantics, of }) => (semantics && of === undefined ? [semantics] : [])),

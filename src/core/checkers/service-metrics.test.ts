@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { Outcome } from '../engine/protocol.ts'
-import { fakeCopy, FakeRun } from './testing/fake-run.ts'
+import type { OpOutcome } from '../engine/protocol.ts'
+import { fakeReplicaEntry, FakeRun } from './testing/fake-run.ts'
 
-function runWithOutcomes(...outcomes: readonly (Outcome | 'open')[]): FakeRun {
+function runWithOutcomes(...outcomes: readonly (OpOutcome | 'open')[]): FakeRun {
   const run = new FakeRun(['n1'])
   outcomes.forEach((outcome, i) =>
     run.addOperation({
@@ -73,7 +73,7 @@ describe('timeToRestoreMs', () => {
 })
 
 describe('random outcomes', () => {
-  const outcomes = fc.array(fc.constantFrom<Outcome | 'open'>('ok', 'failed', 'unknown', 'open'), {
+  const outcomes = fc.array(fc.constantFrom<OpOutcome | 'open'>('ok', 'failed', 'unknown', 'open'), {
     maxLength: 8,
   })
 
@@ -98,7 +98,7 @@ describe('lostWindowMs', () => {
     run.addOperation({ id: 'w1', value: 1, from: 0, to: 5 })
     run.addOperation({ id: 'w2', value: 2, from: 10, to: 15 })
     run.addOperation({ id: 'w3', value: 3, from: 20, to: 25 })
-    const all = ['w1', 'w2', 'w3'].map((op) => fakeCopy(op))
+    const all = ['w1', 'w2', 'w3'].map((op) => fakeReplicaEntry(op))
     run.setCopies(30, 'n1', all)
     run.setCopies(40, 'n2', all)
     expect(run.metric('lostWindowMs', run.inputAt(50, 5000))).toBe(0)

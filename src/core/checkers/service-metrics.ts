@@ -1,24 +1,24 @@
 import { microsToMs, type Micros, type Protocol } from '../engine/protocol.ts'
-import type { OperationRecord } from '../engine/world.ts'
-import type { CheckInput } from './checker.ts'
-import { isAcknowledgedWrite, createOpKindLookup } from './operations.ts'
-import type { DurabilityByWrite } from './write-status.ts'
+import type { OperationRecord } from '../engine/world-snapshot-types.ts'
+import type { CheckerInput } from './checker.ts'
+import { isAcknowledgedWrite, createOpKindLookup } from './operation-predicates.ts'
+import type { DurabilityByWrite } from './write-durability.ts'
 
 /** Metrics of the service as clients experience it: availability, goodput, latency, RTO and RPO. */
 
 /** An open request counts only at the end of the run, when it can no longer complete. */
-const isSettled = ({ outcome }: OperationRecord, { at, endsAt }: CheckInput): boolean =>
+const isSettled = ({ outcome }: OperationRecord, { at, endsAt }: CheckerInput): boolean =>
   outcome !== 'open' || at >= endsAt
 
 /** Returns the fraction of settled requests that succeeded, or null if there are none. */
-export function getAvailability(input: CheckInput): number | null {
+export function getAvailability(input: CheckerInput): number | null {
   const settled = input.operations.filter((record) => isSettled(record, input))
   const ok = settled.filter(({ outcome }) => outcome === 'ok').length
   return settled.length === 0 ? null : ok / settled.length
 }
 
 /** Returns the successful responses per second of virtual time, or null at time 0. */
-export function getGoodput({ at, operations }: CheckInput): number | null {
+export function getGoodput({ at, operations }: CheckerInput): number | null {
   const ok = operations.filter(({ outcome }) => outcome === 'ok').length
   return at === 0 ? null : (ok * 1000) / microsToMs(at)
 }
@@ -28,7 +28,7 @@ export function getGoodput({ at, operations }: CheckInput): number | null {
  * next success, or until now. An open request starts an outage only at the end of the run. Returns 0 if all requests
  * succeeded, and null if there were none.
  */
-export function timeToRestoreMs(input: CheckInput): number | null {
+export function timeToRestoreMs(input: CheckerInput): number | null {
   if (input.operations.length === 0) return null
   const failingSince = new Map<string, Micros>()
   let longest = 0
@@ -56,7 +56,7 @@ export function ackLatenciesMs(operations: readonly OperationRecord[], protocol:
 }
 
 /** Returns the longest time that a request waited, or has been waiting, for its response. Null without requests. */
-export function longestWaitMs({ operations, at }: CheckInput): number | null {
+export function longestRequestWaitMs({ operations, at }: CheckerInput): number | null {
   const waits = operations.map(({ calledAt, returnedAt = at }) => returnedAt - calledAt)
   return waits.length === 0 ? null : microsToMs(waits.reduce((longest, wait) => Math.max(longest, wait)))
 }
@@ -76,7 +76,7 @@ export function median(sorted: readonly number[]): number | null {
  * Returns the data loss window (RPO): from the first acknowledgement of a lost write to the last discard of one. A
  * write that no node ever held counts as discarded when acknowledged. Returns 0 if nothing is lost.
  */
-export function lostWindowMs({ operations }: CheckInput, writes: DurabilityByWrite): number {
+export function dataLossWindowMs({ operations }: CheckerInput, writes: DurabilityByWrite): number {
   let from = Infinity
   let to = -Infinity
   for (const { op, calledAt, returnedAt = calledAt } of operations) {

@@ -1,9 +1,9 @@
-import type { Reducer } from '../engine/protocol.ts'
+import type { RunStepReducer } from '../engine/protocol.ts'
 import type { Checker } from './checker.ts'
-import type { WriterConflict, ActiveWriters } from './reducers/writers.ts'
+import type { SplitBrainConflict, ActiveWriters } from './reducers/split-brain-writers.ts'
 import { formatAtMs, joinWithAnd } from './strings.ts'
 
-export function createSingleWriterChecker(writers: Reducer<ActiveWriters>): Checker {
+export function createSingleWriterChecker(writers: RunStepReducer<ActiveWriters>): Checker {
   return {
     id: 'one-writer-at-once',
     title: 'One writer at a time',
@@ -31,7 +31,7 @@ export function createSingleWriterChecker(writers: Reducer<ActiveWriters>): Chec
 }
 
 /** Describes two nodes that could both accept writes, whether or not either received one. */
-function describeConflict({ nodes, at, until }: WriterConflict, leaderTitle?: string): string {
+function describeConflict({ nodes, at, until }: SplitBrainConflict, leaderTitle?: string): string {
   const names = joinWithAnd(nodes)
   const since = formatAtMs(at)
   if (until === undefined) {

@@ -1,7 +1,7 @@
 import { groupBy } from '../../lib/lists.ts'
 import { microsToMs } from '../engine/protocol.ts'
-import type { StepInfo, Micros, Value } from '../engine/protocol.ts'
-import type { OperationRecord } from '../engine/world.ts'
+import type { HandledStepInfo, Micros, Value } from '../engine/protocol.ts'
+import type { OperationRecord } from '../engine/world-snapshot-types.ts'
 
 /** Formatting helpers for verdict messages. The UI may replace their node ids with display names. */
 
@@ -27,7 +27,7 @@ export function describeOperationRecord({ client, op }: OperationRecord): string
 /** Formats a count with its noun: `1 write`, `5 writes`. */
 export const countWithNoun = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`
 
-type NodeEvent = Pick<StepInfo, 'at' | 'node' | 'type' | 'from'>
+type NodeEvent = Pick<HandledStepInfo, 'at' | 'node' | 'type' | 'from'>
 
 function verbOf(type: string, count: number): string {
   const was = count === 1 ? 'was' : 'were'
@@ -38,7 +38,7 @@ function verbOf(type: string, count: number): string {
 }
 
 /** Describes the simultaneous events in which nodes lost a write: `n1 and n2 crashed and n3 was wiped at 2345 ms`. */
-export function describeDiscardEvents(events: readonly NodeEvent[]): string {
+export function describeWriteLossEvents(events: readonly NodeEvent[]): string {
   const clauses = [...groupBy(events, ({ type }) => type)].map(
     ([type, group]) => `${joinWithAnd(group.map(({ node }) => node))} ${verbOf(type, group.length)}`,
   )

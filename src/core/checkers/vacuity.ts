@@ -1,15 +1,20 @@
-import type { Reducer } from '../engine/protocol.ts'
-import type { OperationRecord } from '../engine/world.ts'
-import type { Checker, CheckInput } from './checker.ts'
-import type { ActiveWriters } from './reducers/writers.ts'
-import { isAcknowledgedLate, isAcknowledgedWrite, createOpKindLookup, observesState } from './operations.ts'
+import type { RunStepReducer } from '../engine/protocol.ts'
+import type { OperationRecord } from '../engine/world-snapshot-types.ts'
+import type { Checker, CheckerInput } from './checker.ts'
+import type { ActiveWriters } from './reducers/split-brain-writers.ts'
+import {
+  isWriteAckedAfterTimeout,
+  isAcknowledgedWrite,
+  createOpKindLookup,
+  opKindObservesState,
+} from './operation-predicates.ts'
 
 /** Implementations of `Checker.whyVacuous`. Each returns a reason, or undefined once the property was exercised. */
 
 type WhyVacuous = NonNullable<Checker['whyVacuous']>
 
 const someOperation = (
-  { operations, protocol }: CheckInput,
+  { operations, protocol }: CheckerInput,
   predicate: (record: OperationRecord, kind: ReturnType<ReturnType<typeof createOpKindLookup>>) => boolean,
 ): boolean => {
   const kindOf = createOpKindLookup(protocol)
@@ -17,13 +22,13 @@ const someOperation = (
 }
 
 export const vacuousIfNoReads: WhyVacuous = (input) =>
-  someOperation(input, ({ outcome }, kind) => outcome === 'ok' && observesState(kind))
+  someOperation(input, ({ outcome }, kind) => outcome === 'ok' && opKindObservesState(kind))
     ? undefined
     : 'Nothing has been read that it could be judged by.'
 
-export function vacuousIfNoAckedWrites(input: CheckInput): string | undefined {
+export function vacuousIfNoAckedWrites(input: CheckerInput): string | undefined {
   if (someOperation(input, isAcknowledgedWrite)) return undefined
-  return someOperation(input, isAcknowledgedLate)
+  return someOperation(input, isWriteAckedAfterTimeout)
     ? 'No write was acknowledged before its client had gone on.'
     : 'No write has been acknowledged.'
 }
@@ -42,23 +47,23 @@ export const vacuousIfNoCommits: WhyVacuous = (input) =>
 export const vacuousIfNothingObserved: WhyVacuous = (input) =>
   isOver(input) && hasStoredData(input) && hasFailedWrite(input) ? undefined : vacuousIfNoReads(input)
 
-export const hasFailedWrite = (input: CheckInput): boolean =>
+export const hasFailedWrite = (input: CheckerInput): boolean =>
   someOperation(input, ({ outcome }, kind) => outcome === 'failed' && kind !== undefined && kind !== 'read')
 
 export const vacuousIfNoWriter =
-  (writers: Reducer<ActiveWriters>): WhyVacuous =>
+  (writers: RunStepReducer<ActiveWriters>): WhyVacuous =>
   ({ stateOf }) =>
     stateOf(writers).hadWriter ? undefined : 'No node has been in charge of everything alone.'
 
 /** Returns a reason unless two running replicas can be compared. A stopped server may restart until the end. */
-export function vacuousIfNothingToCompare(input: CheckInput): string | undefined {
+export function vacuousIfNothingToCompare(input: CheckerInput): string | undefined {
   const running = input.nodes.filter(({ up }) => up === 'up')
   if (input.nodes.length > 1 && !isOver(input)) return undefined
   if (running.length < 2) return 'No two servers run that could differ.'
   return hasStoredData(input) ? undefined : 'No server holds anything that was written.'
 }
 
-const isOver = ({ at, endsAt }: CheckInput): boolean => at >= endsAt
+const isOver = ({ at, endsAt }: CheckerInput): boolean => at >= endsAt
 
-const hasStoredData = ({ nodes, protocol }: CheckInput): boolean =>
+const hasStoredData = ({ nodes, protocol }: CheckerInput): boolean =>
   nodes.some((node) => protocol.replica(node).length > 0)

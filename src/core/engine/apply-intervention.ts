@@ -1,24 +1,30 @@
-import { withOffset } from './clock.ts'
+import { withClockOffset } from './node-clock.ts'
 import { msToMicros, type Protocol } from './protocol.ts'
-import type { ArmedSelector, SimulationState, ScheduledEvent, HeldMessage, NodeRuntime } from './simulation-state.ts'
+import type {
+  ArmedMessageFault,
+  SimulationState,
+  ScheduledEvent,
+  HeldMessage,
+  NodeRuntime,
+} from './simulation-state.ts'
 import {
-  toggleFaultKinds,
+  onOffNodeFaultKinds,
   type Intervention,
   type InterventionKind,
   type InterventionOf,
-  type ToggleFaultKind,
+  type OnOffNodeFaultKind,
 } from './interventions.ts'
 import { crashNode } from './crash.ts'
 import * as lifecycle from './node-lifecycle.ts'
-import { beginIntervention, endIntervention } from './intervention-trace.ts'
+import { traceInterventionStart, traceInterventionResult } from './intervention-trace.ts'
 import { addLinkFault } from './network.ts'
-import { planAddedNode, getDefaultRole, getAddedNodeRole } from './plan.ts'
+import { planAddedNode, getDefaultServerRole, getAddedNodeRole } from './run-plan.ts'
 import { dropBlockedMessages } from './send-message.ts'
-import { createOp, submitOperatorCommand, submitClientOp } from './requests.ts'
+import { createOp, submitOperatorCommand, submitClientOp } from './submit-operations.ts'
 import { getHighestEpochLeader } from './latest-leader.ts'
 import { dispatchTimer } from './dispatch.ts'
 import { setClockDrift, stopNodeTimer } from './timers.ts'
-import { applyMessageFault, applyToHeldMessage, type MessageIntervention } from './message-faults.ts'
+import { applyMessageFault, applyFaultToHeldMessage, type MessageIntervention } from './message-faults.ts'
 
 const APPLIED = null
 
@@ -31,30 +37,30 @@ type InterventionHandler<K extends InterventionKind> = (
 ) => string | null
 
 /** Returns true for a message selector that is armed at its time and applied when a match is sent. */
-export const waitsForMessage = (intervention: Intervention): intervention is SelectorIntervention =>
+export const interventionAwaitsMessage = (intervention: Intervention): intervention is SelectorIntervention =>
   isSelector(intervention) && intervention.do !== 'release'
 
 type SelectorIntervention = Exclude<MessageIntervention, { do: 'release' }>
 
 export function applyIntervention(sim: SimulationState, intervention: Intervention): void {
-  const causeId = beginIntervention(sim, intervention, -1)
+  const causeId = traceInterventionStart(sim, intervention, -1)
   const affected: string[] = []
   const handler = handlers[intervention.do] as InterventionHandler<InterventionKind>
-  endIntervention(sim, intervention, causeId, handler(sim, intervention, causeId, affected), affected)
+  traceInterventionResult(sim, intervention, causeId, handler(sim, intervention, causeId, affected), affected)
 }
 
 export function skipIntervention(sim: SimulationState, intervention: Intervention, reason: string): void {
-  endIntervention(sim, intervention, beginIntervention(sim, intervention, -1), reason, [])
+  traceInterventionResult(sim, intervention, traceInterventionStart(sim, intervention, -1), reason, [])
 }
 
 /** Starts counting matching messages for a selector. Returns null on success, or the reason why it cannot. */
-export function armSelector(sim: SimulationState, intervention: SelectorIntervention): string | null {
+export function armMessageSelector(sim: SimulationState, intervention: SelectorIntervention): string | null {
   const from = resolveNode(sim, intervention.from)
   const to = resolveNode(sim, intervention.to)
   if (typeof from === 'string') return from
   if (typeof to === 'string') return to
   sim.statuses.set(intervention, { state: 'armed' })
-  const selector: ArmedSelector = {
+  const selector: ArmedMessageFault = {
     intervention,
     from: from.index,
     to: to.index,
@@ -145,7 +151,7 @@ const messageHandler =
     if (intervention.sentAtMs === undefined) {
       const oldestFirst = sim.heldMessages.toSorted((a, b) => a.event.cause - b.event.cause)
       const held = oldestFirst.filter((other) => isOnLink(other.event))[(intervention.nth ?? 1) - 1]
-      return held ? applyToHeldMessage(sim, intervention, held, causeId) : 'no such message is held'
+      return held ? applyFaultToHeldMessage(sim, intervention, held, causeId) : 'no such message is held'
     }
     const hasId = (event: ScheduledEvent): boolean =>
       isOnLink(event) &&
@@ -153,7 +159,7 @@ const messageHandler =
       event.envelope.key.k === (intervention.k ?? 0) &&
       event.envelope.copy === (intervention.copy ?? 0)
     const held: HeldMessage | undefined = sim.heldMessages.find((other) => hasId(other.event))
-    if (held) return applyToHeldMessage(sim, intervention, held, causeId)
+    if (held) return applyFaultToHeldMessage(sim, intervention, held, causeId)
     const event = sim.eventQueue.items.find((other) => other.kind === 'message' && !other.slowed && hasId(other))
     if (event) return applyMessageFault(sim, intervention, event, causeId)
     if (msToMicros(intervention.sentAtMs) > sim.at) return 'it has not been sent yet'
@@ -161,7 +167,7 @@ const messageHandler =
   }
 
 /** Sets a toggle fault's flag. The disk faults take effect in `dispatch.ts`. */
-const toggleHandler = nodeHandler<ToggleFaultKind>((_sim, node, intervention) => {
+const toggleHandler = nodeHandler<OnOffNodeFaultKind>((_sim, node, intervention) => {
   node[intervention.do] = intervention.on
   return APPLIED
 })
@@ -200,7 +206,7 @@ const handlers: { readonly [K in InterventionKind]: InterventionHandler<K> } = {
     return APPLIED
   }),
   skew: nodeHandler<'skew'>((sim, node, intervention) => {
-    node.clock = withOffset(node.clock, sim.at, msToMicros(intervention.offsetMs))
+    node.clock = withClockOffset(node.clock, sim.at, msToMicros(intervention.offsetMs))
     return APPLIED
   }),
   drift: nodeHandler<'drift'>((sim, node, intervention) => {
@@ -215,8 +221,8 @@ const handlers: { readonly [K in InterventionKind]: InterventionHandler<K> } = {
     dispatchTimer(sim, node, timer, causeId, true)
     return APPLIED
   }),
-  ...(Object.fromEntries(toggleFaultKinds.map((kind) => [kind, toggleHandler])) as {
-    readonly [K in ToggleFaultKind]: InterventionHandler<K>
+  ...(Object.fromEntries(onOffNodeFaultKinds.map((kind) => [kind, toggleHandler])) as {
+    readonly [K in OnOffNodeFaultKind]: InterventionHandler<K>
   }),
   add: (sim, intervention, causeId, affected) => {
     const node = sim.findNode(intervention.node)
@@ -224,10 +230,10 @@ const handlers: { readonly [K in InterventionKind]: InterventionHandler<K> } = {
     const { protocol } = sim.plan
     const wasClient = node?.planned.client
     if (node && intervention.role !== undefined && (intervention.role === 'client') !== wasClient) {
-      return `${intervention.node} was a ${wasClient ? 'client' : getDefaultRole(protocol)}`
+      return `${intervention.node} was a ${wasClient ? 'client' : getDefaultServerRole(protocol)}`
     }
     affected.push(intervention.node)
-    const requested = intervention.role ?? (wasClient ? 'client' : getDefaultRole(protocol))
+    const requested = intervention.role ?? (wasClient ? 'client' : getDefaultServerRole(protocol))
     const role = requested === 'client' ? requested : getAddedNodeRole(protocol, requested, node !== undefined)
     lifecycle.addSimNode(sim, { ...(node?.planned ?? planAddedNode(intervention.node, role)), role }, causeId)
     return APPLIED

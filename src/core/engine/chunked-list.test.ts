@@ -1,21 +1,21 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
-  chunkedAt,
+  chunkedListAt,
   emptyChunkedList,
   toChunkedList,
-  chunkedLast,
-  chunkedPush,
-  chunkedReplace,
-  chunkedSlice,
-  chunkedTruncate,
+  chunkedListLast,
+  chunkedListPush,
+  chunkedListReplace,
+  chunkedListSlice,
+  chunkedListTruncate,
 } from './chunked-list.ts'
 import type { ChunkedList } from './chunked-list.ts'
 
 test('pushing the same item onto the same list returns the same object', () => {
   const list = toChunkedList([1, 2])
-  expect(chunkedPush(list, 3)).toBe(chunkedPush(list, 3))
-  expect([chunkedPush(list, 3), chunkedPush(list, 4)].map((result) => chunkedSlice(result))).toEqual([
+  expect(chunkedListPush(list, 3)).toBe(chunkedListPush(list, 3))
+  expect([chunkedListPush(list, 3), chunkedListPush(list, 4)].map((result) => chunkedListSlice(result))).toEqual([
     [1, 2, 3],
     [1, 2, 4],
   ])
@@ -44,10 +44,10 @@ function applyEdit(
   plain: readonly number[],
   edit: Edit,
 ): [ChunkedList<number>, readonly number[]] {
-  if (edit.do === 'push') return [chunkedPush(list, edit.item), [...plain, edit.item]]
-  if (edit.do === 'truncate') return [chunkedTruncate(list, edit.length), plain.slice(0, edit.length)]
+  if (edit.do === 'push') return [chunkedListPush(list, edit.item), [...plain, edit.item]]
+  if (edit.do === 'truncate') return [chunkedListTruncate(list, edit.length), plain.slice(0, edit.length)]
   if (edit.index >= plain.length) return [list, plain]
-  return [chunkedReplace(list, edit.index, edit.item), plain.with(edit.index, edit.item)]
+  return [chunkedListReplace(list, edit.index, edit.item), plain.with(edit.index, edit.item)]
 }
 
 describe('a chunked list', () => {
@@ -63,7 +63,7 @@ describe('a chunked list', () => {
         }
         // Compare manually, because `toEqual` is too slow for hundreds of long lists.
         const isUnchanged = ([version, expected]: (typeof versions)[number]) =>
-          version.length === expected.length && chunkedSlice(version).every((item, i) => item === expected[i])
+          version.length === expected.length && chunkedListSlice(version).every((item, i) => item === expected[i])
         expect(versions.filter((version) => !isUnchanged(version))).toEqual([])
         expect(list).toEqual(toChunkedList(plain))
       }),
@@ -73,23 +73,26 @@ describe('a chunked list', () => {
   const longList = toChunkedList([...Array(200).keys()])
 
   test('supports access by index, last item and range', () => {
-    expect([chunkedAt(longList, 0), chunkedAt(longList, 64), chunkedAt(longList, 199), chunkedLast(longList)]).toEqual([
-      0, 64, 199, 199,
-    ])
-    expect([chunkedAt(longList, -1), chunkedAt(longList, 200), chunkedLast(emptyChunkedList())]).toEqual([
+    expect([
+      chunkedListAt(longList, 0),
+      chunkedListAt(longList, 64),
+      chunkedListAt(longList, 199),
+      chunkedListLast(longList),
+    ]).toEqual([0, 64, 199, 199])
+    expect([chunkedListAt(longList, -1), chunkedListAt(longList, 200), chunkedListLast(emptyChunkedList())]).toEqual([
       undefined,
       undefined,
       undefined,
     ])
-    expect(chunkedAt(chunkedTruncate(longList, 50), 113), 'a chunk further on').toBe(undefined)
-    expect(chunkedSlice(longList, 62, 66)).toEqual([62, 63, 64, 65])
-    expect(chunkedSlice(longList, 198, 300)).toEqual([198, 199])
+    expect(chunkedListAt(chunkedListTruncate(longList, 50), 113), 'a chunk further on').toBe(undefined)
+    expect(chunkedListSlice(longList, 62, 66)).toEqual([62, 63, 64, 65])
+    expect(chunkedListSlice(longList, 198, 300)).toEqual([198, 199])
   })
 
   test('shares full chunks with the previous version', () => {
-    const longer = chunkedPush(longList, 200)
+    const longer = chunkedListPush(longList, 200)
     expect(longer.full[0]).toBe(longList.full[0])
-    expect(chunkedTruncate(longList, 300)).toBe(longList)
+    expect(chunkedListTruncate(longList, 300)).toBe(longList)
   })
 
   test('survives a JSON round trip', () => {
@@ -97,6 +100,6 @@ describe('a chunked list', () => {
   })
 
   test('throws when replacing an index that is out of range', () => {
-    expect(() => chunkedReplace(longList, 200, 0)).toThrow(RangeError)
+    expect(() => chunkedListReplace(longList, 200, 0)).toThrow(RangeError)
   })
 })

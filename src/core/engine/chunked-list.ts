@@ -22,15 +22,15 @@ export function toChunkedList<T>(items: readonly T[]): ChunkedList<T> {
 }
 
 /** Returns the item at a zero-based index, or undefined if it is out of range. */
-export function chunkedAt<T>(list: ChunkedList<T>, index: number): T | undefined {
+export function chunkedListAt<T>(list: ChunkedList<T>, index: number): T | undefined {
   if (index >= list.length) return undefined
   const chunk = Math.floor(index / CHUNK_SIZE)
   return (chunk < list.full.length ? list.full[chunk] : list.tail)?.[index - chunk * CHUNK_SIZE]
 }
 
-export const chunkedLast = <T>(list: ChunkedList<T>): T | undefined => chunkedAt(list, list.length - 1)
+export const chunkedListLast = <T>(list: ChunkedList<T>): T | undefined => chunkedListAt(list, list.length - 1)
 
-export function chunkedPush<T>(list: ChunkedList<T>, item: T): ChunkedList<T> {
+export function chunkedListPush<T>(list: ChunkedList<T>, item: T): ChunkedList<T> {
   if (list !== lastPush.list || item !== lastPush.item) lastPush = { list, item, result: append(list, item) }
   return lastPush.result as ChunkedList<T>
 }
@@ -51,7 +51,7 @@ function append<T>(list: ChunkedList<T>, item: T): ChunkedList<T> {
 }
 
 /** Returns the list with the item at `index` replaced. Throws a `RangeError` if `index` is out of range. */
-export function chunkedReplace<T>(list: ChunkedList<T>, index: number, item: T): ChunkedList<T> {
+export function chunkedListReplace<T>(list: ChunkedList<T>, index: number, item: T): ChunkedList<T> {
   const chunk = Math.floor(index / CHUNK_SIZE)
   const old = chunk < list.full.length ? list.full[chunk] : list.tail
   if (old === undefined || index >= list.length) throw new RangeError(`No item ${index} in a list of ${list.length}`)
@@ -59,7 +59,7 @@ export function chunkedReplace<T>(list: ChunkedList<T>, index: number, item: T):
   return chunk < list.full.length ? { ...list, full: list.full.with(chunk, changed) } : { ...list, tail: changed }
 }
 
-export function chunkedTruncate<T>(list: ChunkedList<T>, length: number): ChunkedList<T> {
+export function chunkedListTruncate<T>(list: ChunkedList<T>, length: number): ChunkedList<T> {
   if (length >= list.length) return list
   const chunk = Math.floor(length / CHUNK_SIZE)
   const partial = chunk < list.full.length ? list.full[chunk] : list.tail
@@ -67,9 +67,9 @@ export function chunkedTruncate<T>(list: ChunkedList<T>, length: number): Chunke
 }
 
 /** Returns the items from `from` (inclusive) to `to` (exclusive) as an array. */
-export function chunkedSlice<T>(list: ChunkedList<T>, from = 0, to = list.length): T[] {
+export function chunkedListSlice<T>(list: ChunkedList<T>, from = 0, to = list.length): T[] {
   const items: T[] = []
   const end = Math.min(to, list.length)
-  for (let index = Math.max(from, 0); index < end; index++) items.push(chunkedAt(list, index) as T)
+  for (let index = Math.max(from, 0); index < end; index++) items.push(chunkedListAt(list, index) as T)
   return items
 }

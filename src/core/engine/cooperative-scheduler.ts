@@ -3,14 +3,14 @@
  * `RunBudget`. An interruption loses nothing: the same call, made again, continues where it stopped.
  *
  * A step of a student's program can take 10,000 times as long as a step of a built-in protocol. So a program is
- * interrupted wherever it runs, once it has used `turnFuel` (see `core/sandbox/fuel-meter.ts`). A built-in protocol is
+ * interrupted wherever it runs, once it has used `turnFuel` (see `core/sandbox/wasm-fuel-meter.ts`). A built-in protocol is
  * interrupted only inside `attempt`.
  */
-export interface Scheduler {
-  /** Throws `Interrupted` if student programs have used more than `turnFuel` since the last pause. */
+export interface CooperativeScheduler {
+  /** Throws `SimulationInterrupted` if student programs have used more than `turnFuel` since the last pause. */
   beforeProgramStep(): void
   chargeFuel(fuel: number): void
-  /** Called after each step that a timeline records. Throws `Interrupted` if the time slice is over. */
+  /** Called after each step that a timeline records. Throws `SimulationInterrupted` if the time slice is over. */
   afterRecordedStep(): void
   /** Runs `work` and returns false if it was interrupted. */
   attempt(work: () => void, sliceMs?: number): boolean
@@ -23,7 +23,7 @@ export interface Scheduler {
 }
 
 /** The fuel that a program has used in all its runs. Only the difference between two readings is meaningful. */
-export interface FuelUsage {
+export interface ProgramFuelUsage {
   /** Fuel for all events, including those whose result was cached. */
   total: number
   /** Fuel actually spent, excluding cached results. */
@@ -31,14 +31,14 @@ export interface FuelUsage {
 }
 
 /** Provides the clock and the event loop to the scheduler, because `core` must not access them directly. */
-export interface SchedulerHost extends Pick<Scheduler, 'retry'> {
+export interface SchedulerHost extends Pick<CooperativeScheduler, 'retry'> {
   /** The fuel that programs may use between two pauses. */
   readonly turnFuel: number
   nowMs(): number
   afterPause(resume: () => void): void
 }
 
-export class Interrupted extends Error {
+export class SimulationInterrupted extends Error {
   readonly #host: SchedulerHost
 
   constructor(host: SchedulerHost) {
@@ -54,7 +54,7 @@ export class Interrupted extends Error {
 }
 
 /** A scheduler that never interrupts, for workers, the CLI and tests. */
-export const immediateScheduler: Scheduler = {
+export const nonYieldingScheduler: CooperativeScheduler = {
   beforeProgramStep: () => {},
   chargeFuel: () => {},
   afterRecordedStep: () => {},
@@ -71,7 +71,7 @@ export const immediateScheduler: Scheduler = {
 const DEFAULT_SLICE_MS = 400
 const STEPS_PER_CLOCK_READ = 8
 
-export function createScheduler(host: SchedulerHost): Scheduler {
+export function createCooperativeScheduler(host: SchedulerHost): CooperativeScheduler {
   let fuelUsed = 0
   let isPauseScheduled = false
   let mayYield = true
@@ -81,7 +81,7 @@ export function createScheduler(host: SchedulerHost): Scheduler {
       if (!mayYield || fuelUsed <= host.turnFuel) return
       // A caller that catches the error and continues with other work gets a new turn.
       fuelUsed = 0
-      throw new Interrupted(host)
+      throw new SimulationInterrupted(host)
     },
     chargeFuel(fuel) {
       if (!mayYield) return
@@ -97,7 +97,7 @@ export function createScheduler(host: SchedulerHost): Scheduler {
       if (!slice || !mayYield || ++slice.steps % STEPS_PER_CLOCK_READ !== 0) return
       const nowMs = host.nowMs()
       slice.endMs ??= nowMs + slice.lengthMs
-      if (nowMs > slice.endMs) throw new Interrupted(host)
+      if (nowMs > slice.endMs) throw new SimulationInterrupted(host)
     },
     attempt(work, sliceMs = DEFAULT_SLICE_MS) {
       const outer = slice
@@ -106,7 +106,7 @@ export function createScheduler(host: SchedulerHost): Scheduler {
         work()
         return true
       } catch (error) {
-        if (error instanceof Interrupted) return false
+        if (error instanceof SimulationInterrupted) return false
         throw error
       } finally {
         slice = outer

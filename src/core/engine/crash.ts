@@ -1,14 +1,14 @@
-import { abandonRequest } from './responses.ts'
-import { readMonotonicClock } from './clock.ts'
-import type { BootInfo, StepInfo, NodeId, NodeState } from './protocol.ts'
+import { abandonClientRequest } from './complete-client-requests.ts'
+import { readMonotonicClock } from './node-clock.ts'
+import type { NodeBootInfo, HandledStepInfo, NodeId, NodeState } from './protocol.ts'
 import { msToMicros } from './protocol.ts'
 import type { SimulationState, NodeRuntime } from './simulation-state.ts'
-import { addToChecksum } from './checksum.ts'
-import { hashType } from './machine-events.ts'
-import type { Plan } from './plan.ts'
+import { addEventToRunChecksum } from './run-checksum.ts'
+import { hashEventType } from './machine-events.ts'
+import type { Plan } from './run-plan.ts'
 import { recordMessageLoss } from './send-message.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
-import type { EngineNote } from './trace.ts'
+import type { EngineTraceNote } from './trace.ts'
 import { startNodeTimer } from './timers.ts'
 
 /** Crashes a node. It loses its memory, timers and queued messages, but messages that it sent still arrive. */
@@ -24,9 +24,9 @@ export function crashNode(sim: SimulationState, node: NodeRuntime, causeId: numb
     timer.queued = null
   }
   node.busyUntil = sim.at
-  if (node.planned.client) abandonRequest(sim, node, causeId)
+  if (node.planned.client) abandonClientRequest(sim, node, causeId)
   node.disk = node.syncedDisk
-  applyLifecycleChange(sim, node, createBootState(sim, node, 'down'), 'crash', causeId, isRemoval)
+  applyNodeLifecycleChange(sim, node, createNodeBootState(sim, node, 'down'), 'crash', causeId, isRemoval)
 }
 
 export function crashOnBadInput(sim: SimulationState, node: NodeRuntime): void {
@@ -35,7 +35,7 @@ export function crashOnBadInput(sim: SimulationState, node: NodeRuntime): void {
 }
 
 /** Adds an engine note to the trace and returns its trace id. */
-function recordEngineNote(sim: SimulationState, node: NodeRuntime, note: EngineNote, cause: number): number {
+function recordEngineNote(sim: SimulationState, node: NodeRuntime, note: EngineTraceNote, cause: number): number {
   sim.trace?.push({
     id: sim.traceCount,
     at: sim.at,
@@ -56,10 +56,10 @@ const getInitialMembers = memoizeWeak((nodes: Plan['nodes']): readonly NodeId[] 
 )
 
 /** Returns the state that a node has after booting from its current disk. */
-export function createBootState(sim: SimulationState, node: NodeRuntime, up: NodeState['up']): NodeState {
+export function createNodeBootState(sim: SimulationState, node: NodeRuntime, up: NodeState['up']): NodeState {
   const role = sim.plan.protocol.roles[node.planned.role]
   const present = sim.nodes.filter((peer) => !peer.removed)
-  const boot: BootInfo = {
+  const boot: NodeBootInfo = {
     self: node.planned.id,
     members: getInitialMembers(sim.plan.nodes),
     clients: present.filter((peer) => peer.planned.client).map((peer) => peer.planned.id),
@@ -73,12 +73,12 @@ export function createBootState(sim: SimulationState, node: NodeRuntime, up: Nod
     role: node.planned.role,
     up,
     leaf: node.stepper.initial,
-    context: role?.start(boot as BootInfo<never>),
+    context: role?.start(boot as NodeBootInfo<never>),
   }
 }
 
 /** Sets a node's state for a crash, restart, wipe, pause or resume, without stepping its state machine. */
-export function applyLifecycleChange(
+export function applyNodeLifecycleChange(
   sim: SimulationState,
   node: NodeRuntime,
   after: NodeState,
@@ -88,10 +88,10 @@ export function applyLifecycleChange(
 ): void {
   const before = node.state
   node.state = after
-  addToChecksum(sim, node, hashType(type))
+  addEventToRunChecksum(sim, node, hashEventType(type))
   const mono = readMonotonicClock(node.clock, sim.at)
   const wall = mono + node.clock.offset
-  const event: StepInfo = { at: sim.at, mono, wall, step: sim.steps, node: after.id, type, traceId }
+  const event: HandledStepInfo = { at: sim.at, mono, wall, step: sim.steps, node: after.id, type, traceId }
   sim.stepReducers(isRemoval ? { ...event, isRemoval } : event, before, after)
 }
 

@@ -1,20 +1,26 @@
-import type { EngineEffect, EventContext, StepInfo, Message, SendParams } from './protocol.ts'
-import type { SimulationState, NodeRuntime, ScheduledEvent, Envelope, TimerSlot } from './simulation-state.ts'
+import type { EngineEffect, MachineEventBase, HandledStepInfo, Message, SendMessageParams } from './protocol.ts'
+import type {
+  SimulationState,
+  NodeRuntime,
+  ScheduledEvent,
+  MessageEnvelope,
+  NodeTimerState,
+} from './simulation-state.ts'
 import { handleDiskFull } from './crash.ts'
-import { addToChecksum } from './checksum.ts'
+import { addEventToRunChecksum } from './run-checksum.ts'
 import { createMachineEvent, createMessageEvent } from './machine-events.ts'
 import { transmitMessage, getMessageId, recordMessageLoss } from './send-message.ts'
-import { completeRequest } from './responses.ts'
+import { completeClientRequest } from './complete-client-requests.ts'
 import { createTimerRandom, startNodeTimer, stopNodeTimer } from './timers.ts'
-import { applyArmedSelectors } from './message-faults.ts'
-import { drawForMessage } from './network.ts'
-import type { MachineEffect } from './statechart/machine.ts'
+import { applyArmedMessageFaults } from './message-faults.ts'
+import { drawRandomForMessage } from './network.ts'
+import type { MachineEffect } from './statechart/build-xstate-machine.ts'
 
 /** Steps a node's state machine with one event and executes the effects. `traceId` becomes their cause. */
 export function dispatchEvent(
   sim: SimulationState,
   node: NodeRuntime,
-  event: Pick<EventContext, 'mono' | 'wall'> & { readonly type: string },
+  event: Pick<MachineEventBase, 'mono' | 'wall'> & { readonly type: string },
   typeHash: number,
   traceId: number,
   from?: string,
@@ -22,7 +28,7 @@ export function dispatchEvent(
 ): void {
   const before = node.state
   const { leaf, context, effects } = node.stepper.step(before, event)
-  addToChecksum(sim, node, typeHash)
+  addEventToRunChecksum(sim, node, typeHash)
   if (node.diskFull && effects.some(({ type }) => type === 'persist')) {
     handleDiskFull(sim, node, event.type, traceId)
     return
@@ -56,7 +62,7 @@ const createStepInfo = (
   traceId: number,
   from?: string,
   message?: Message,
-): StepInfo => ({
+): HandledStepInfo => ({
   at: sim.at,
   mono,
   wall,
@@ -90,7 +96,7 @@ function executeEffects(
         persist(sim, node, effect.params.disk, traceId)
         break
       case 'reply':
-        completeRequest(sim, node, effect.params, traceId)
+        completeClientRequest(sim, node, effect.params, traceId)
         break
       case 'note': {
         const { note, values = {}, tier = 'significant' } = effect.params
@@ -114,9 +120,14 @@ function executeEffects(
   }
 }
 
-function sendAndApplySelectors(sim: SimulationState, node: NodeRuntime, params: SendParams, traceId: number): void {
+function sendAndApplySelectors(
+  sim: SimulationState,
+  node: NodeRuntime,
+  params: SendMessageParams,
+  traceId: number,
+): void {
   const envelope = transmitMessage(sim, node, params, traceId)
-  if (envelope && sim.armedSelectors.length > 0) applyArmedSelectors(sim, envelope)
+  if (envelope && sim.armedSelectors.length > 0) applyArmedMessageFaults(sim, envelope)
 }
 
 function persist(sim: SimulationState, node: NodeRuntime, disk: unknown, traceId: number): void {
@@ -138,7 +149,7 @@ export function deliverMessage(
   sim: SimulationState,
   node: NodeRuntime,
   scheduled: ScheduledEvent,
-  envelope: Envelope,
+  envelope: MessageEnvelope,
 ): void {
   if (envelope.loss) return recordMessageLoss(sim, envelope, envelope.loss, 0.5, scheduled.cause)
   if (node.state.up === 'down') return recordMessageLoss(sim, envelope, 'refused', 1, scheduled.cause)
@@ -156,7 +167,7 @@ export function deliverMessage(
   })
   const traceId = sim.traceCount++
   const from = sim.nodeAt(envelope.from).planned.id
-  const event = createMessageEvent(sim, node, () => drawForMessage(envelope.key, envelope.copy), from, message)
+  const event = createMessageEvent(sim, node, () => drawRandomForMessage(envelope.key, envelope.copy), from, message)
   dispatchEvent(sim, node, event, envelope.key.flow.typeHash, traceId, from, message)
 }
 
@@ -164,7 +175,7 @@ export function deliverMessage(
 export function dispatchTimer(
   sim: SimulationState,
   node: NodeRuntime,
-  timer: TimerSlot,
+  timer: NodeTimerState,
   cause: number,
   forced: boolean,
 ): void {

@@ -1,12 +1,12 @@
 import type { NodeId } from './protocol.ts'
-import type { NodeSpec, Scenario } from './scenario.ts'
+import type { ScenarioNodeSpec, Scenario } from './scenario-schema.ts'
 
 /** Expands a node count into specs with the ids `n1`, `n2`, … or `c1`, `c2`, … Returns a list unchanged. */
-export const toNodeSpecs = (prefix: 'n' | 'c', nodes: Scenario['nodes']): readonly NodeSpec[] =>
+export const toNodeSpecs = (prefix: 'n' | 'c', nodes: Scenario['nodes']): readonly ScenarioNodeSpec[] =>
   typeof nodes === 'number' ? Array.from({ length: nodes }, (_, i) => ({ id: `${prefix}${i + 1}` })) : nodes
 
 /** Returns a node's display name. By default `n1` is shown as S1, and `c1` as Ana. */
-export const getDisplayName = ({ id, name }: Pick<NodeSpec, 'id' | 'name'>, isClient: boolean): string =>
+export const getNodeDisplayName = ({ id, name }: Pick<ScenarioNodeSpec, 'id' | 'name'>, isClient: boolean): string =>
   name ?? (isClient ? getClientName(id) : id.replace(/^n(\d+)$/i, 'S$1'))
 
 const CLIENT_NAMES = ['Ana', 'Ben', 'Chi', 'Dana', 'Eli', 'Fay', 'Gus', 'Hana']
@@ -21,7 +21,7 @@ interface NamedNode {
 }
 
 /** Maps lowercase display names to ids, or to null if ambiguous. Skips ids and names starting with `@`. */
-export function indexByDisplayName(
+export function indexNodesByDisplayName(
   nodes: readonly NamedNode[],
   ids: Iterable<NodeId>,
 ): ReadonlyMap<string, NodeId | null> {
@@ -49,14 +49,14 @@ const NODE_FIELDS: ReadonlySet<string> = new Set([
 /** Replaces display names with node ids throughout a scenario, except in the keys and values of requests. */
 export function resolveDisplayNames(scenario: Scenario): Scenario {
   const { workload, script, network, beats } = scenario
-  const toNamedNodes = (specs: readonly NodeSpec[], isClient: boolean): readonly NamedNode[] =>
-    specs.map((spec) => ({ id: spec.id, name: getDisplayName(spec, isClient) }))
+  const toNamedNodes = (specs: readonly ScenarioNodeSpec[], isClient: boolean): readonly NamedNode[] =>
+    specs.map((spec) => ({ id: spec.id, name: getNodeDisplayName(spec, isClient) }))
   const nodes = [
     ...toNamedNodes(toNodeSpecs('n', scenario.nodes), false),
     ...toNamedNodes(toNodeSpecs('c', scenario.clients ?? 1), true),
   ]
   const added = script.flatMap((intervention) => (intervention.do === 'add' ? [intervention.node] : []))
-  const idsByName = indexByDisplayName(nodes, [...nodes.map(({ id }) => id), ...added])
+  const idsByName = indexNodesByDisplayName(nodes, [...nodes.map(({ id }) => id), ...added])
 
   const resolve = (value: unknown): unknown => {
     if (Array.isArray(value)) return value.map(resolve)

@@ -1,22 +1,22 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from './interventions.ts'
-import { createPlan } from './plan.ts'
+import { createRunPlan } from './run-plan.ts'
 import { Simulation } from './simulation.ts'
 import { Timeline } from './timeline.ts'
-import { runTestScenario, runPuppets, type TestRun } from './testing/test-run.ts'
+import { runTestScenario, runScriptedTestProtocol, type TestRun } from './testing/test-run.ts'
 import {
-  runOnClient,
-  noteCmd,
-  persistCmd,
-  puppetProtocol,
-  puppetScenario,
-  replyCmd,
-  sendCmd,
+  scriptClientCommands,
+  emitNoteCmd,
+  persistDiskCmd,
+  scriptedTestProtocol,
+  scriptedTestScenario,
+  replyToClientCmd,
+  sendMessageCmd,
   startTimerCmd,
-  runOnNode,
+  scriptServerCommands,
   onEventCmd,
-} from './testing/puppet-protocol.ts'
-import { unlimitedBudget } from './budget.ts'
+} from './testing/scripted-test-protocol.ts'
+import { unlimitedRunBudget } from './run-budget.ts'
 
 /** Returns the events at `ms` in order, such as `n1 hello` or `line crash`. */
 function eventsAt(run: TestRun, ms: number): readonly string[] {
@@ -41,46 +41,51 @@ function eventsAt(run: TestRun, ms: number): readonly string[] {
 
 describe('events within one instant run in the order in which they were queued', () => {
   test('all nodes boot at time 0, in scenario order, before anything else', () => {
-    const run = runPuppets([runOnNode(0, 'n3'), { atMs: 0, do: 'pause', node: 'n1' }])
+    const run = runScriptedTestProtocol([scriptServerCommands(0, 'n3'), { atMs: 0, do: 'pause', node: 'n1' }])
     expect(eventsAt(run, 0)).toEqual(['n1 start', 'n2 start', 'n3 start', 'c1 start', 'line op', 'n3 op', 'line pause'])
   })
 
   test('messages and timers are ordered by send or start, not by node or type', () => {
-    const run = runPuppets([
-      runOnNode(10, 'n3', startTimerCmd('a', 20)),
-      runOnNode(15, 'n1', startTimerCmd('a', 15)),
-      runOnNode(20, 'n2', sendCmd('n1', 'x'), sendCmd('n3', 'y')),
-      runOnNode(25, 'n1', startTimerCmd('b', 5)),
+    const run = runScriptedTestProtocol([
+      scriptServerCommands(10, 'n3', startTimerCmd('a', 20)),
+      scriptServerCommands(15, 'n1', startTimerCmd('a', 15)),
+      scriptServerCommands(20, 'n2', sendMessageCmd('n1', 'x'), sendMessageCmd('n3', 'y')),
+      scriptServerCommands(25, 'n1', startTimerCmd('b', 5)),
     ])
     expect(eventsAt(run, 30)).toEqual(['n3 timer a', 'n1 timer a', 'n1 x', 'n3 y', 'n1 timer b'])
   })
 
   test('a restarted timer is ordered by its latest start', () => {
-    const run = runPuppets([
-      runOnNode(10, 'n1', startTimerCmd('a', 20)),
-      runOnNode(15, 'n2', startTimerCmd('a', 15)),
-      runOnNode(20, 'n1', startTimerCmd('a', 10)),
+    const run = runScriptedTestProtocol([
+      scriptServerCommands(10, 'n1', startTimerCmd('a', 20)),
+      scriptServerCommands(15, 'n2', startTimerCmd('a', 15)),
+      scriptServerCommands(20, 'n1', startTimerCmd('a', 10)),
     ])
     expect(eventsAt(run, 30)).toEqual(['n2 timer a', 'n1 timer a'])
   })
 
   test('an event that a slow node delays is ordered by when it was delayed', () => {
-    const run = runPuppets([
+    const run = runScriptedTestProtocol([
       { atMs: 5, do: 'slow', node: 'n2', delayMs: 30 },
-      runOnNode(10, 'n1', sendCmd('n2', 'x')),
-      runOnNode(15, 'n1', startTimerCmd('a', 35)),
-      runOnNode(25, 'n3', startTimerCmd('a', 25)),
+      scriptServerCommands(10, 'n1', sendMessageCmd('n2', 'x')),
+      scriptServerCommands(15, 'n1', startTimerCmd('a', 35)),
+      scriptServerCommands(25, 'n3', startTimerCmd('a', 25)),
     ])
     expect(eventsAt(run, 50)).toEqual(['n1 timer a', 'n2 x', 'n3 timer a'])
   })
 
   test('a zero-delay message comes after the events that are already queued', () => {
     const network = { delayMs: [0, 0] as [number, number] }
-    const run = runPuppets(
+    const run = runScriptedTestProtocol(
       [
-        runOnNode(5, 'n2', startTimerCmd('a', 5)),
-        runOnNode(5, 'n1', startTimerCmd('a', 5), onEventCmd('aTimeout', sendCmd('n3', 'x', [sendCmd('n2', 'y')]))),
-        runOnNode(5, 'n3', startTimerCmd('b', 5)),
+        scriptServerCommands(5, 'n2', startTimerCmd('a', 5)),
+        scriptServerCommands(
+          5,
+          'n1',
+          startTimerCmd('a', 5),
+          onEventCmd('aTimeout', sendMessageCmd('n3', 'x', [sendMessageCmd('n2', 'y')])),
+        ),
+        scriptServerCommands(5, 'n3', startTimerCmd('b', 5)),
       ],
       { network },
     )
@@ -89,18 +94,18 @@ describe('events within one instant run in the order in which they were queued',
 
   test("a client's next operation is queued last, but a disk-full crash is immediate", () => {
     const network = { delayMs: [0, 0] as [number, number] }
-    const run = runPuppets(
+    const run = runScriptedTestProtocol(
       [
         { atMs: 5, do: 'diskFull', node: 'n1', on: true },
-        runOnNode(
+        scriptServerCommands(
           6,
           'n1',
           startTimerCmd('a', 4),
-          onEventCmd('aTimeout', sendCmd('n2', 'x'), persistCmd({ data: 'k' })),
+          onEventCmd('aTimeout', sendMessageCmd('n2', 'x'), persistDiskCmd({ data: 'k' })),
         ),
-        runOnClient(6, 'c1', startTimerCmd('a', 4), onEventCmd('aTimeout', replyCmd('c1@6', 'ok'))),
-        runOnClient(7, 'c1', replyCmd('c1@7', 'ok')),
-        runOnNode(7, 'n2', startTimerCmd('b', 3)),
+        scriptClientCommands(6, 'c1', startTimerCmd('a', 4), onEventCmd('aTimeout', replyToClientCmd('c1@6', 'ok'))),
+        scriptClientCommands(7, 'c1', replyToClientCmd('c1@7', 'ok')),
+        scriptServerCommands(7, 'n2', startTimerCmd('b', 3)),
       ],
       { network },
     )
@@ -109,8 +114,8 @@ describe('events within one instant run in the order in which they were queued',
   })
 
   test('a workload request comes before timers that were started during the run', () => {
-    const run = runPuppets([runOnNode(5, 'n1', startTimerCmd('a', 5))], {
-      workload: [{ atMs: 10, op: 'ask', value: JSON.stringify([sendCmd('n1', 'x')]) }],
+    const run = runScriptedTestProtocol([scriptServerCommands(5, 'n1', startTimerCmd('a', 5))], {
+      workload: [{ atMs: 10, op: 'ask', value: JSON.stringify([sendMessageCmd('n1', 'x')]) }],
     })
     expect(eventsAt(run, 10)).toEqual(['c1 op', 'n1 timer a'])
   })
@@ -120,20 +125,24 @@ describe('order of interventions within an instant', () => {
   const network = { delayMs: [0, 0] as [number, number], clientDelayMs: [0, 0] as [number, number] }
 
   test('an intervention runs after all events of its instant', () => {
-    const run = runPuppets([
-      runOnNode(10, 'n1', startTimerCmd('a', 20)),
+    const run = runScriptedTestProtocol([
+      scriptServerCommands(10, 'n1', startTimerCmd('a', 20)),
       { atMs: 30, do: 'crash', node: 'n1' },
-      runOnNode(20, 'n2', sendCmd('n1', 'x')),
+      scriptServerCommands(20, 'n2', sendMessageCmd('n1', 'x')),
     ])
     expect(eventsAt(run, 30)).toEqual(['n1 timer a', 'n1 x', 'line crash'])
   })
 
   test('events caused by one intervention finish before the next intervention', () => {
-    const run = runPuppets(
+    const run = runScriptedTestProtocol(
       [
-        runOnNode(10, 'n1', sendCmd('n2', 'x', [sendCmd('n3', 'y', [sendCmd('n1', 'z')])])),
+        scriptServerCommands(
+          10,
+          'n1',
+          sendMessageCmd('n2', 'x', [sendMessageCmd('n3', 'y', [sendMessageCmd('n1', 'z')])]),
+        ),
         { atMs: 10, do: 'crash', node: 'n3' },
-        runOnNode(10, 'n2', sendCmd('n1', 'w')),
+        scriptServerCommands(10, 'n2', sendMessageCmd('n1', 'w')),
       ],
       { network },
     )
@@ -157,14 +166,14 @@ describe('order of interventions within an instant', () => {
       { atMs: 10, do: 'pause', node: 'n1' },
     ]
     const statusAfter = (script: readonly Intervention[]): string | undefined =>
-      runPuppets(script).worldAt(10).nodes[0]?.state.up
+      runScriptedTestProtocol(script).worldAt(10).nodes[0]?.state.up
     expect(statusAfter(interventions)).toBe('paused')
     expect(statusAfter([...interventions.slice(2), ...interventions.slice(0, 2)])).toBe('up')
   })
 
   test('only message selectors are armed before the instant’s first event', () => {
-    const run = runPuppets([
-      runOnNode(5, 'n1', startTimerCmd('a', 5), onEventCmd('aTimeout', sendCmd('n2', 'x'))),
+    const run = runScriptedTestProtocol([
+      scriptServerCommands(5, 'n1', startTimerCmd('a', 5), onEventCmd('aTimeout', sendMessageCmd('n2', 'x'))),
       { atMs: 10, do: 'cut', from: 'n1', to: 'n3' },
       { atMs: 10, do: 'drop', from: 'n1', to: 'n2' },
     ])
@@ -173,9 +182,9 @@ describe('order of interventions within an instant', () => {
   })
 
   test('a `release` selector is not armed early, but looks at held messages in its turn', () => {
-    const run = runPuppets([
+    const run = runScriptedTestProtocol([
       { atMs: 5, do: 'hold', from: 'n1', to: 'n2' },
-      runOnNode(10, 'n1', sendCmd('n2', 'x')),
+      scriptServerCommands(10, 'n1', sendMessageCmd('n2', 'x')),
       { atMs: 10, do: 'release', from: 'n1', to: 'n2' },
     ])
     expect(run.arrivals()).toEqual(['x@20'])
@@ -184,17 +193,24 @@ describe('order of interventions within an instant', () => {
   test('times with floating-point error are rounded to the right microsecond', () => {
     // 1.001 × 1,000 is 1,000.9999999999999, and 4.03 × 1,000 is 4,030.0000000000005.
     const times = [0.001, 0.289, 1.001, 1.005, 2.003, 4.03, 8.2, 16.1, 32.064, 64.1]
-    const run = runPuppets(times.map((ms) => runOnNode(ms, 'n1', noteCmd('here'))))
+    const run = runScriptedTestProtocol(times.map((ms) => scriptServerCommands(ms, 'n1', emitNoteCmd('here'))))
     expect(run.events('note').map((event) => event.at)).toEqual(times.map((ms) => Math.round(ms * 1000)))
   })
 })
 
 describe('forking in the middle of an instant', () => {
   const network = { delayMs: [0, 0] as [number, number] }
-  const chain = runOnNode(10, 'n1', sendCmd('n2', 'x', [sendCmd('n3', 'y', [sendCmd('n1', 'z')])]))
+  const chain = scriptServerCommands(
+    10,
+    'n1',
+    sendMessageCmd('n2', 'x', [sendMessageCmd('n3', 'y', [sendMessageCmd('n1', 'z')])]),
+  )
 
   test('finishes the instant first, and matches a fresh run of the same script', () => {
-    const timeline = new Timeline(createPlan(puppetScenario({ network, script: [chain] }), puppetProtocol), [])
+    const timeline = new Timeline(
+      createRunPlan(scriptedTestScenario({ network, script: [chain] }), scriptedTestProtocol),
+      [],
+    )
     timeline.advanceTo(9_999)
     timeline.advanceStep()
     timeline.advanceStep()
@@ -208,7 +224,7 @@ describe('forking in the middle of an instant', () => {
     ])
     expect(forked.trace.at(-1)).toMatchObject({ kind: 'script', at: 10_000 })
     expect(forked.frontier.at).toBe(10_000)
-    const replayed = runTestScenario(forked.plan.scenario, puppetProtocol)
+    const replayed = runTestScenario(forked.plan.scenario, scriptedTestProtocol)
     forked.advanceTo(forked.plan.endsAt)
     expect(forked.trace).toEqual(replayed.trace)
     expect(forked.worldAt(forked.frontier)).toEqual(replayed.timeline.worldAt(replayed.timeline.frontier))
@@ -218,16 +234,16 @@ describe('forking in the middle of an instant', () => {
 describe('event.random', () => {
   const range = { network: { delayMs: [10, 20] as [number, number] } }
   const draws = (overrides: object = {}): readonly (readonly [string, number])[] =>
-    runPuppets(
+    runScriptedTestProtocol(
       [
-        runOnNode(
+        scriptServerCommands(
           10,
           'n1',
-          sendCmd('n2', 'x', [startTimerCmd('a', 5, 9)]),
-          sendCmd('n2', 'x'),
+          sendMessageCmd('n2', 'x', [startTimerCmd('a', 5, 9)]),
+          sendMessageCmd('n2', 'x'),
           startTimerCmd('a', 5, 9),
         ),
-        runOnClient(30, 'c1', replyCmd('c1@30', 'ok')),
+        scriptClientCommands(30, 'c1', replyToClientCmd('c1@30', 'ok')),
         { atMs: 40, do: 'crash', node: 'n3' },
         { atMs: 50, do: 'restart', node: 'n3' },
       ],
@@ -261,7 +277,7 @@ describe('event.random', () => {
   })
 
   test('is not affected by unrelated events', () => {
-    const busier = { workload: [{ every: 7, op: 'ask', value: JSON.stringify([sendCmd('n3', 'noise')]) }] }
+    const busier = { workload: [{ every: 7, op: 'ask', value: JSON.stringify([sendMessageCmd('n3', 'noise')]) }] }
     const all = draws()
     // Exclude the client, which its unanswered operation blocks, and the extra messages.
     const others = draws(busier).filter(([name]) => !name.startsWith('c1') && !name.endsWith('noise'))
@@ -271,12 +287,12 @@ describe('event.random', () => {
   test('timer durations do not depend on the case of node ids', () => {
     const timerTimes = (ids: readonly string[]): string =>
       runTestScenario(
-        puppetScenario({
+        scriptedTestScenario({
           ...range,
           nodes: ids.map((id) => ({ id })),
-          script: [runOnNode(10, ids[0] ?? '', startTimerCmd('a', 5, 9), noteCmd('x'))],
+          script: [scriptServerCommands(10, ids[0] ?? '', startTimerCmd('a', 5, 9), emitNoteCmd('x'))],
         }),
-        puppetProtocol,
+        scriptedTestProtocol,
       )
         .events('timer')
         .map((event) => event.at)
@@ -286,9 +302,9 @@ describe('event.random', () => {
 })
 
 test('throws with the time if an instant never finishes', () => {
-  const forever = runOnNode(10, 'n1', onEventCmd('aTimeout', startTimerCmd('a', 0)), startTimerCmd('a', 0))
+  const forever = scriptServerCommands(10, 'n1', onEventCmd('aTimeout', startTimerCmd('a', 0)), startTimerCmd('a', 0))
   const simulation = new Simulation(
-    createPlan(puppetScenario({ script: [forever] }), puppetProtocol, undefined, unlimitedBudget),
+    createRunPlan(scriptedTestScenario({ script: [forever] }), scriptedTestProtocol, undefined, unlimitedRunBudget),
   )
   expect(() => simulation.runTo(20_000)).toThrow(
     'found more than 100000 steps at 10 ms; expected a run in which time passes',

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { EventQueue, type QueueEntry } from './event-queue.ts'
+import { EventQueue, type EventQueueEntry } from './event-queue.ts'
 
-const inOrder = (items: readonly QueueEntry[]): readonly QueueEntry[] =>
+const inOrder = (items: readonly EventQueueEntry[]): readonly EventQueueEntry[] =>
   items.toSorted((a, b) => a.at - b.at || a.seq - b.seq)
 
 /** Uses a small range of times, so that ties are common. */
@@ -16,21 +16,21 @@ const operation = fc.oneof(
   { weight: 1, arbitrary: fc.record({ do: fc.constant('copy' as const) }) },
 )
 
-function drain(queue: EventQueue<QueueEntry>): readonly QueueEntry[] {
-  const items: QueueEntry[] = []
+function drain(queue: EventQueue<EventQueueEntry>): readonly EventQueueEntry[] {
+  const items: EventQueueEntry[] = []
   for (let next = queue.pop(); next; next = queue.pop()) items.push(next)
   return items
 }
 
 describe('EventQueue', () => {
   test('pops events by time, and in insertion order within one instant', () => {
-    const queue = new EventQueue<QueueEntry>()
+    const queue = new EventQueue<EventQueueEntry>()
     for (const [seq, at] of [30, 10, 20, 10, 30, 10].entries()) queue.push({ at, seq })
     expect(drain(queue).map(({ at, seq }) => `${at}/${seq}`)).toEqual(['10/1', '10/3', '10/5', '20/2', '30/0', '30/4'])
   })
 
   test('returns undefined when it is empty', () => {
-    const queue = new EventQueue<QueueEntry>()
+    const queue = new EventQueue<EventQueueEntry>()
     expect(queue.next).toBeUndefined()
     expect(queue.pop()).toBeUndefined()
   })
@@ -38,8 +38,8 @@ describe('EventQueue', () => {
   test('matches a sorted array under any sequence of push, pop, remove and copy', () => {
     fc.assert(
       fc.property(fc.array(operation, { maxLength: 120 }), (operations) => {
-        let queue = new EventQueue<QueueEntry>()
-        let model: readonly QueueEntry[] = []
+        let queue = new EventQueue<EventQueueEntry>()
+        let model: readonly EventQueueEntry[] = []
         const results: [actual: unknown, expected: unknown][] = []
         for (const [seq, op] of operations.entries()) {
           switch (op.do) {
@@ -52,7 +52,7 @@ describe('EventQueue', () => {
               model = model.slice(1)
               break
             case 'remove': {
-              const shouldRemove = (item: QueueEntry): boolean => item.seq % op.modulo === 0
+              const shouldRemove = (item: EventQueueEntry): boolean => item.seq % op.modulo === 0
               results.push([queue.remove(shouldRemove), model.filter(shouldRemove)])
               model = model.filter((item) => !shouldRemove(item))
               break
@@ -69,7 +69,7 @@ describe('EventQueue', () => {
   })
 
   test('a copy created from `items` is independent of the original', () => {
-    const queue = new EventQueue<QueueEntry>([{ at: 1, seq: 0 }])
+    const queue = new EventQueue<EventQueueEntry>([{ at: 1, seq: 0 }])
     const copy = new EventQueue(queue.items)
     copy.pop()
     expect(queue.next).toEqual({ at: 1, seq: 0 })

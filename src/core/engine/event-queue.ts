@@ -1,15 +1,15 @@
 import type { Micros } from './protocol.ts'
 
 /** The sort key of an event: its time, with ties broken by sequence number. */
-export interface QueueEntry {
+export interface EventQueueEntry {
   readonly at: Micros
   readonly seq: number
 }
 
-const precedes = (a: QueueEntry, b: QueueEntry): boolean => a.at < b.at || (a.at === b.at && a.seq < b.seq)
+const precedes = (a: EventQueueEntry, b: EventQueueEntry): boolean => a.at < b.at || (a.at === b.at && a.seq < b.seq)
 
 /** A priority queue of scheduled events, implemented as a binary heap. */
-export class EventQueue<T extends QueueEntry> {
+export class EventQueue<T extends EventQueueEntry> {
   private readonly heap: T[]
 
   constructor(items: readonly T[] = []) {

@@ -1,11 +1,11 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { protocol } from '../../content/protocols/raft/protocol.ts'
-import { clusterScenario } from '../../content/protocols/testing/scenario-builders.ts'
-import { getUserEdits } from './user-edits.ts'
+import { clusterTestScenario } from '../../content/protocols/testing/scenario-builders.ts'
+import { getUserScriptEdits } from './user-script-edits.ts'
 import type { Intervention } from './interventions.ts'
 import { applyFaultJitter } from './fault-jitter.ts'
-import { createPlan, withSeed } from './plan.ts'
+import { createRunPlan, planWithSeed } from './run-plan.ts'
 
 const pauseAndResume = (node: string, withinMs: number): readonly Intervention[] => [
   { atMs: 100, withinMs, do: 'pause', node },
@@ -34,14 +34,14 @@ test('varies by seed and by node, and skips interventions without `withinMs`', (
 })
 
 test("`withSeed` redraws the times but leaves the scenario's script unchanged", () => {
-  const plan = createPlan(clusterScenario(protocol, { script: pauseAndResume('n1', 900) }), protocol)
-  const other = withSeed(plan, plan.seed + 1)
+  const plan = createRunPlan(clusterTestScenario(protocol, { script: pauseAndResume('n1', 900) }), protocol)
+  const other = planWithSeed(plan, plan.seed + 1)
   expect(other.script).not.toEqual(plan.script)
   expect(other.scenario.script).toEqual(plan.scenario.script)
-  expect(withSeed(other, plan.seed).script).toEqual(plan.script)
+  expect(planWithSeed(other, plan.seed).script).toEqual(plan.script)
 })
 
 test('a jittered time does not count as a user edit', () => {
-  const plan = createPlan(clusterScenario(protocol, { script: pauseAndResume('n1', 5000) }), protocol)
-  expect([plan, withSeed(plan, 99)].map((variant) => getUserEdits(variant))).toEqual([[], []])
+  const plan = createRunPlan(clusterTestScenario(protocol, { script: pauseAndResume('n1', 5000) }), protocol)
+  expect([plan, planWithSeed(plan, 99)].map((variant) => getUserScriptEdits(variant))).toEqual([[], []])
 })

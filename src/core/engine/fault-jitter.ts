@@ -1,6 +1,6 @@
 import { msToMicros, microsToMs } from './protocol.ts'
 import type { Intervention } from './interventions.ts'
-import { scaleToInteger, keyedDraw, hashId, drawPurpose } from './random.ts'
+import { scaleToIntegerRange, randomFromKey, hashId, randomStreamIds } from './random.ts'
 
 /**
  * Delays each intervention that has `withinMs` by a seeded random time of up to that much. Interventions with the same
@@ -14,10 +14,10 @@ export function applyFaultJitter(script: readonly Intervention[], seed: number):
     const [a = 0, b = 0] = getTargetNodes(intervention)
       .map(hashId)
       .toSorted((x, y) => x - y)
-    const random = keyedDraw(seed, drawPurpose.fault, a, b, 0, msToMicros(withinMs), 0, 0)
+    const random = randomFromKey(seed, randomStreamIds.fault, a, b, 0, msToMicros(withinMs), 0, 0)
     return {
       ...fixed,
-      atMs: microsToMs(msToMicros(intervention.atMs) + scaleToInteger(random, 0, msToMicros(withinMs))),
+      atMs: microsToMs(msToMicros(intervention.atMs) + scaleToIntegerRange(random, 0, msToMicros(withinMs))),
     }
   })
   return jittered.toSorted((a, b) => a.atMs - b.atMs)

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import type { BootInfo, Reducer, Protocol } from './protocol.ts'
-import { createPlan } from './plan.ts'
-import { mergePatch, parseScenario } from './parse-scenario.ts'
+import type { NodeBootInfo, RunStepReducer, Protocol } from './protocol.ts'
+import { createRunPlan } from './run-plan.ts'
+import { applyJsonMergePatch, parseScenario } from './parse-scenario.ts'
 import { Timeline } from './timeline.ts'
-import { counterProtocol } from './testing/counter-protocol.ts'
+import { counterTestProtocol } from './testing/counter-protocol.ts'
 import { allFieldsScenario } from './testing/all-fields-scenario.ts'
 import { busyCounterScenario } from './testing/busy-counter-scenario.ts'
 
@@ -17,15 +17,15 @@ function freeze<T>(value: T): T {
 
 /** The counter protocol with frozen boot data and initial contexts. `freezer` freezes all later states. */
 const frozenProtocol: Protocol = {
-  ...counterProtocol,
+  ...counterTestProtocol,
   roles: Object.fromEntries(
-    Object.entries(counterProtocol.roles).map(([id, role]) => [
+    Object.entries(counterTestProtocol.roles).map(([id, role]) => [
       id,
-      { ...role, start: (boot: BootInfo<never>) => freeze(role.start(freeze(boot))) },
+      { ...role, start: (boot: NodeBootInfo<never>) => freeze(role.start(freeze(boot))) },
     ]),
   ),
 }
-const freezer: Reducer<{ readonly seen: number }> = {
+const freezer: RunStepReducer<{ readonly seen: number }> = {
   id: 'freezer',
   start: (nodes) => freeze({ seen: freeze(nodes).length }),
   step: (state, event, before, after, config) => {
@@ -38,13 +38,13 @@ describe('the engine never mutates its inputs or outputs', () => {
   test('parsing, patching and planning leave the scenario unchanged', () => {
     const scenario = freeze(allFieldsScenario())
     expect(parseScenario(scenario)).toEqual(scenario)
-    mergePatch(scenario, freeze({ nodes: 5, network: { delayMs: null, lossPct: 3 } }))
-    createPlan(scenario, counterProtocol)
+    applyJsonMergePatch(scenario, freeze({ nodes: 5, network: { delayMs: null, lossPct: 3 } }))
+    createRunPlan(scenario, counterTestProtocol)
   })
 
   test('states, worlds, trace and script stay unchanged through faults, forks and replays', () => {
     const scenario = freeze(busyCounterScenario({ script: allFieldsScenario().script, clients: 2 }))
-    const timeline = new Timeline(createPlan(scenario, frozenProtocol), [freezer])
+    const timeline = new Timeline(createRunPlan(scenario, frozenProtocol), [freezer])
     freeze(timeline.plan.scenario)
     let count = 0
     for (let moment = timeline.advanceStep(); moment; moment = timeline.advanceStep()) {
@@ -62,7 +62,7 @@ describe('the engine never mutates its inputs or outputs', () => {
   })
 
   test('a world snapshot does not change as the run continues', () => {
-    const timeline = new Timeline(createPlan(busyCounterScenario(), counterProtocol), [])
+    const timeline = new Timeline(createRunPlan(busyCounterScenario(), counterTestProtocol), [])
     timeline.advanceTo(200_000)
     const world = timeline.worldAt(timeline.frontier)
     const before = JSON.stringify(world)

@@ -1,4 +1,4 @@
-import { isRecord, formatPath, ScenarioError, formatValue } from './errors.ts'
+import { isRecord, formatPropertyPath, ScenarioError, formatValueForError } from './scenario-errors.ts'
 
 const MiB = 1024 * 1024
 
@@ -83,13 +83,17 @@ export function assertValueWithinLimits(
     if (count > inputLimits.values) throw new ScenarioError(path, `more than ${inputLimits.values} values`, 'fewer')
     const limit = isProgramText(segment) ? Math.max(maxChars, inputLimits.programChars) : maxChars
     if (typeof value === 'string' && value.length > limit) {
-      throw new ScenarioError(formatPath(path, getPathKeys(segment)), formatValue(value), `at most ${limit} characters`)
+      throw new ScenarioError(
+        formatPropertyPath(path, getPathKeys(segment)),
+        formatValueForError(value),
+        `at most ${limit} characters`,
+      )
     }
     if (!isRecord(value) && !Array.isArray(value)) return
     for (const [key, child] of Array.isArray(value) ? value.entries() : Object.entries(value)) {
       if (typeof key === 'string' && key.length > maxChars) {
         const found = `a field with a name of ${key.length} characters`
-        throw new ScenarioError(formatPath(path, getPathKeys(segment)), found, `at most ${maxChars}`)
+        throw new ScenarioError(formatPropertyPath(path, getPathKeys(segment)), found, `at most ${maxChars}`)
       }
       visit(child, { key, parent: segment }, depth + 1)
     }

@@ -2,7 +2,7 @@ import type { SimulationState } from './simulation-state.ts'
 import type { Intervention } from './interventions.ts'
 
 /** Traces an intervention before it is applied. Returns the trace id, which is the cause of its effects. */
-export function beginIntervention(sim: SimulationState, intervention: Intervention, cause: number): number {
+export function traceInterventionStart(sim: SimulationState, intervention: Intervention, cause: number): number {
   sim.trace?.push({
     id: sim.traceCount,
     at: sim.at,
@@ -17,7 +17,7 @@ export function beginIntervention(sim: SimulationState, intervention: Interventi
 }
 
 /** Records an intervention's result. `reason` says why it was skipped, or is null if it was applied. */
-export function endIntervention(
+export function traceInterventionResult(
   sim: SimulationState,
   intervention: Intervention,
   id: number,

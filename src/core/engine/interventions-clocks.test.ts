@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from './interventions.ts'
-import { runTestScenario, runPuppets } from './testing/test-run.ts'
-import { counterProtocol, counterScenario } from './testing/counter-protocol.ts'
-import { runOnNode } from './testing/puppet-protocol.ts'
+import { runTestScenario, runScriptedTestProtocol } from './testing/test-run.ts'
+import { counterTestProtocol, counterTestScenario } from './testing/counter-protocol.ts'
+import { scriptServerCommands, startTimerCmd } from './testing/scripted-test-protocol.ts'
 
 describe('clocks', () => {
   test('`skew` sets an absolute offset on the wall clock and leaves `mono` unchanged', () => {
-    const run = runPuppets([
+    const run = runScriptedTestProtocol([
       { atMs: 10, do: 'skew', node: 'n2', offsetMs: 500 },
       { atMs: 20, do: 'skew', node: 'n2', offsetMs: -3.5 },
-      runOnNode(30, 'n2'),
+      scriptServerCommands(30, 'n2'),
     ])
     expect(run.node('n2', 15).clock).toEqual({ wall: 515_000, mono: 15_000, offset: 500_000, driftPpm: 0 })
     expect(run.seen('n2').at(-1)).toMatchObject({ mono: 30_000, wall: 26_500 })
@@ -17,7 +17,10 @@ describe('clocks', () => {
 
   test('running timers are affected by `drift` but not by `skew`', () => {
     const timerTimes = (intervention: Intervention): readonly number[] =>
-      runTestScenario(counterScenario({ nodes: 1, workload: [], endMs: 400, script: [intervention] }), counterProtocol)
+      runTestScenario(
+        counterTestScenario({ nodes: 1, workload: [], endMs: 400, script: [intervention] }),
+        counterTestProtocol,
+      )
         .events('timer')
         .map((event) => event.at / 1000)
     expect(timerTimes({ atMs: 20, do: 'skew', node: 'n1', offsetMs: 5000 })).toEqual([
@@ -31,7 +34,7 @@ describe('clocks', () => {
   })
 
   test('ending a drift keeps the time that the clock has gained', () => {
-    const run = runPuppets([
+    const run = runScriptedTestProtocol([
       { atMs: 100, do: 'drift', node: 'n2', driftPpm: 100_000 },
       { atMs: 200, do: 'drift', node: 'n2', driftPpm: 0 },
     ])
@@ -40,7 +43,7 @@ describe('clocks', () => {
   })
 
   test("a scenario can set a node's initial offset and drift", () => {
-    const run = runPuppets([runOnNode(100, 'n1')], {
+    const run = runScriptedTestProtocol([scriptServerCommands(100, 'n1')], {
       nodes: [{ id: 'n1', clock: { offsetMs: 250, driftPpm: 10_000 } }, { id: 'n2' }],
     })
     expect(run.seen('n1').at(-1)).toMatchObject({ mono: 101_000, wall: 351_000 })
@@ -53,8 +56,8 @@ describe('clocks', () => {
     ]
     const firstTimerAt = (drift: Intervention): number | undefined =>
       runTestScenario(
-        counterScenario({ nodes: 1, workload: [], endMs: 400, script: script(drift) }),
-        counterProtocol,
+        counterTestScenario({ nodes: 1, workload: [], endMs: 400, script: script(drift) }),
+        counterTestProtocol,
       ).events('timer')[0]?.at
     // Due at 50 ms, handled 40 ms later.
     expect(firstTimerAt({ atMs: 70, do: 'skew', node: 'n1', offsetMs: 1 })).toBe(90_000)
@@ -62,11 +65,53 @@ describe('clocks', () => {
   })
 
   test('a crash does not reset the clocks', () => {
-    const run = runPuppets([
+    const run = runScriptedTestProtocol([
       { atMs: 10, do: 'skew', node: 'n2', offsetMs: 500 },
       { atMs: 20, do: 'crash', node: 'n2' },
       { atMs: 30, do: 'restart', node: 'n2' },
     ])
     expect(run.seen('n2')).toMatchObject([{ type: 'start', wall: 530_000, mono: 30_000 }])
+  })
+})
+
+describe('timeout', () => {
+  test('fires a timer immediately, and not again at its deadline', () => {
+    const run = runScriptedTestProtocol([
+      scriptServerCommands(0, 'n1', startTimerCmd('a', 50), startTimerCmd('b', 70)),
+      { atMs: 20, do: 'timeout', node: 'n1', timer: 'a' },
+    ])
+    expect(run.events('timer')).toMatchObject([
+      { at: 20_000, name: 'a', forced: true },
+      { at: 70_000, name: 'b', forced: false },
+    ])
+    expect(run.seenTypes('n1')).toEqual(['start', 'op', 'aTimeout', 'bTimeout'])
+  })
+
+  test('gives the event the same random value as a normal expiry', () => {
+    const random = (script: Parameters<typeof runScriptedTestProtocol>[0]): number | undefined =>
+      runScriptedTestProtocol([scriptServerCommands(0, 'n1', startTimerCmd('a', 50, 60)), ...script])
+        .seen('n1')
+        .find((event) => event.type === 'aTimeout')?.random
+    expect(random([{ atMs: 20, do: 'timeout', node: 'n1', timer: 'a' }])).toBe(random([]))
+  })
+
+  test('is skipped if the timer is not running or the node is paused or down', () => {
+    const run = runScriptedTestProtocol([
+      { atMs: 10, do: 'timeout', node: 'n1', timer: 'a' },
+      scriptServerCommands(20, 'n1', startTimerCmd('a', 500)),
+      { atMs: 30, do: 'pause', node: 'n1' },
+      { atMs: 40, do: 'timeout', node: 'n1', timer: 'a' },
+      { atMs: 50, do: 'crash', node: 'n1' },
+      { atMs: 60, do: 'timeout', node: 'n1', timer: 'a' },
+    ])
+    expect(run.statuses()).toEqual([
+      "n1's timer a is not running",
+      'applied',
+      'applied',
+      'n1 is paused',
+      'applied',
+      'n1 is down',
+    ])
+    expect(run.events('timer')).toEqual([])
   })
 })

@@ -1,80 +1,93 @@
 import { describe, expect, test } from 'vitest'
-import type { Reducer, Protocol } from './protocol.ts'
+import type { RunStepReducer, Protocol } from './protocol.ts'
 import type { Intervention } from './interventions.ts'
 import { Simulation } from './simulation.ts'
-import { counterProtocol } from './testing/counter-protocol.ts'
+import { counterTestProtocol } from './testing/counter-protocol.ts'
 import { busyCounterScenario } from './testing/busy-counter-scenario.ts'
-import { runTestScenario, runPuppets } from './testing/test-run.ts'
+import { runTestScenario, runScriptedTestProtocol } from './testing/test-run.ts'
 import {
-  runOnClient,
-  getPuppetContext,
-  persistCmd,
-  puppetProtocol,
-  puppetScenario,
-  replyCmd,
-  sendCmd,
+  scriptClientCommands,
+  getScriptedNodeContext,
+  persistDiskCmd,
+  scriptedTestProtocol,
+  scriptedTestScenario,
+  replyToClientCmd,
+  sendMessageCmd,
   startTimerCmd,
-  runOnNode,
+  scriptServerCommands,
   onEventCmd,
-} from './testing/puppet-protocol.ts'
+} from './testing/scripted-test-protocol.ts'
 
 const withDisk = (data: string): object => ({ nodes: [{ id: 'n1' }, { id: 'n2', disk: { data } }] })
 
 const fillDisk = { atMs: 5, do: 'diskFull', node: 'n2', on: true } as const
 const freeDisk = (atMs: number) => ({ atMs, do: 'diskFull', node: 'n2', on: false }) as const
-const write = [sendCmd('n1', 'before'), persistCmd({ data: 'new' }), sendCmd('n1', 'after'), startTimerCmd('a', 5)]
+const write = [
+  sendMessageCmd('n1', 'before'),
+  persistDiskCmd({ data: 'new' }),
+  sendMessageCmd('n1', 'after'),
+  startTimerCmd('a', 5),
+]
 
 describe('`diskFull` discards a step that writes', () => {
   test("drops the step's effects and state, and crashes the node until it is restarted", () => {
-    const run = runPuppets(
-      [fillDisk, runOnNode(10, 'n2', ...write), freeDisk(50), { atMs: 60, do: 'restart', node: 'n2' }],
+    const run = runScriptedTestProtocol(
+      [fillDisk, scriptServerCommands(10, 'n2', ...write), freeDisk(50), { atMs: 60, do: 'restart', node: 'n2' }],
       withDisk('old'),
     )
     const { state, disk } = run.node('n2', 40)
-    expect([state.up, getPuppetContext(state).seen, disk]).toEqual(['down', [], { data: 'old' }])
+    expect([state.up, getScriptedNodeContext(state).seen, disk]).toEqual(['down', [], { data: 'old' }])
     expect(['send', 'timer', 'persist'].flatMap((kind) => run.events(kind as 'send'))).toEqual([])
     expect(run.notes()).toEqual(['outOfDisk n2@10'])
     expect(run.node('n2').state.up).toBe('up')
-    expect(getPuppetContext(run.node('n2').state).disk).toEqual({ data: 'old' })
+    expect(getScriptedNodeContext(run.node('n2').state).disk).toEqual({ data: 'old' })
   })
 
   test('reducers see only the crash, not the discarded step', () => {
-    const changes: Reducer<readonly string[]> = {
+    const changes: RunStepReducer<readonly string[]> = {
       id: 'changes',
       start: () => [],
       step: (log, { type, node }, before, after) =>
         node === 'n2'
-          ? [...log, `${type} ${getPuppetContext(before).seen.length} ${getPuppetContext(after).seen.length}`]
+          ? [
+              ...log,
+              `${type} ${getScriptedNodeContext(before).seen.length} ${getScriptedNodeContext(after).seen.length}`,
+            ]
           : log,
     }
-    const run = runPuppets([fillDisk, runOnNode(10, 'n2', ...write)])
+    const run = runScriptedTestProtocol([fillDisk, scriptServerCommands(10, 'n2', ...write)])
     expect(run.replayWith(changes)).toEqual(['start 0 1', 'crash 1 0'])
   })
 
   test('events deferred by a pause are refused once an earlier one crashes the node', () => {
-    const run = runPuppets([
+    const run = runScriptedTestProtocol([
       fillDisk,
       { atMs: 5, do: 'pause', node: 'n2' },
-      runOnNode(6, 'n1', sendCmd('n2', 'first', [persistCmd({ data: 'new' })]), sendCmd('n2', 'second')),
+      scriptServerCommands(
+        6,
+        'n1',
+        sendMessageCmd('n2', 'first', [persistDiskCmd({ data: 'new' })]),
+        sendMessageCmd('n2', 'second'),
+      ),
       { atMs: 50, do: 'resume', node: 'n2' },
     ])
     expect([run.arrivals('n2'), run.losses()]).toEqual([['first@50'], ['refused:second@50']])
   })
 
   test('a client that fails to persist ends its operation as `unknown`', () => {
-    const run = runPuppets([
+    const run = runScriptedTestProtocol([
       { ...fillDisk, node: 'c1' },
-      runOnClient(10, 'c1', persistCmd({ data: 'new' }), replyCmd('c1@10', 'ok')),
+      scriptClientCommands(10, 'c1', persistDiskCmd({ data: 'new' }), replyToClientCmd('c1@10', 'ok')),
     ])
     expect([run.node('c1').state.up, run.outcomes()]).toEqual(['down', ['unknown@0']])
   })
 
   test('has no effect on steps that do not write, and ends with `on: false`', () => {
-    const run = runPuppets([
+    const run = runScriptedTestProtocol([
       fillDisk,
-      runOnNode(8, 'n2', sendCmd('n1', 'x')),
+      scriptServerCommands(8, 'n2', sendMessageCmd('n1', 'x')),
       freeDisk(9),
-      runOnNode(10, 'n2', persistCmd({ data: 'new' })),
+      scriptServerCommands(10, 'n2', persistDiskCmd({ data: 'new' })),
     ])
     expect([run.arrivals(), run.node('n2').disk]).toEqual([['x@18'], { data: 'new' }])
   })
@@ -83,7 +96,7 @@ describe('`diskFull` discards a step that writes', () => {
     const scenario = busyCounterScenario({
       script: [{ ...fillDisk, atMs: 100 }, freeDisk(200), { atMs: 300, do: 'restart', node: 'n2' }],
     })
-    const { timeline } = runTestScenario(scenario, counterProtocol)
+    const { timeline } = runTestScenario(scenario, counterTestProtocol)
     for (const atMs of [90, 150, 310, 600]) {
       const straight = new Simulation(timeline.plan)
       straight.runTo(atMs * 1000)
@@ -96,36 +109,44 @@ describe('`diskFull` discards a step that writes', () => {
 })
 
 describe('`diskFull` with `whenDiskIsFull: refuse`', () => {
-  const { server } = puppetProtocol.roles
+  const { server } = scriptedTestProtocol.roles
   const refusing = {
-    ...puppetProtocol,
-    roles: { ...puppetProtocol.roles, server: { ...server, whenDiskIsFull: 'refuse' } },
+    ...scriptedTestProtocol,
+    roles: { ...scriptedTestProtocol.roles, server: { ...server, whenDiskIsFull: 'refuse' } },
   } as Protocol
   const runRefusing = (script: readonly Intervention[]) =>
-    runTestScenario(puppetScenario({ script, ...withDisk('old') }), refusing)
+    runTestScenario(scriptedTestScenario({ script, ...withDisk('old') }), refusing)
 
   test('ignores the event and keeps the node running with its previous state', () => {
-    const run = runRefusing([fillDisk, runOnNode(10, 'n2', ...write), runOnNode(20, 'n2', sendCmd('n1', 'x'))])
+    const run = runRefusing([
+      fillDisk,
+      scriptServerCommands(10, 'n2', ...write),
+      scriptServerCommands(20, 'n2', sendMessageCmd('n1', 'x')),
+    ])
     expect(run.seen('n2').map(({ type, mono }) => `${type}@${mono / 1000}`)).toEqual(['start@0', 'op@20'])
     expect([run.arrivals(), run.notes()]).toEqual([['x@30'], ['notStored n2@10']])
     expect(run.node('n2').disk).toEqual({ data: 'old' })
   })
 
   test('retries an expired timer every 100 ms, even if its duration is 0', () => {
-    const persistOnTimeout = onEventCmd('aTimeout', persistCmd({ data: 'new' }))
-    const run = runRefusing([fillDisk, runOnNode(10, 'n2', persistOnTimeout, startTimerCmd('a', 0)), freeDisk(250)])
+    const persistOnTimeout = onEventCmd('aTimeout', persistDiskCmd({ data: 'new' }))
+    const run = runRefusing([
+      fillDisk,
+      scriptServerCommands(10, 'n2', persistOnTimeout, startTimerCmd('a', 0)),
+      freeDisk(250),
+    ])
     expect(run.events('timer').map(({ at }) => at / 1000)).toEqual([10, 110, 210, 310])
     expect(run.node('n2').disk).toEqual({ data: 'new' })
   })
 
   test('crashes a node that cannot persist its `start` step', () => {
-    const nodes = [{ id: 'n1' }, { id: 'n2', disk: { commands: [persistCmd({ commands: [persistCmd({})] })] } }]
+    const nodes = [{ id: 'n1' }, { id: 'n2', disk: { commands: [persistDiskCmd({ commands: [persistDiskCmd({})] })] } }]
     const script: readonly Intervention[] = [
       { atMs: 4, do: 'crash', node: 'n2' },
       fillDisk,
       { atMs: 10, do: 'restart', node: 'n2' },
     ]
-    const run = runTestScenario(puppetScenario({ script, nodes }), refusing)
+    const run = runTestScenario(scriptedTestScenario({ script, nodes }), refusing)
     expect([run.node('n2').state.up, run.notes()]).toEqual(['down', ['outOfDisk n2@10']])
   })
 })
@@ -133,35 +154,37 @@ describe('`diskFull` with `whenDiskIsFull: refuse`', () => {
 describe('`noFsync`', () => {
   test('a crash reverts to the last synced disk, even after the fault has ended', () => {
     const script = [
-      runOnNode(10, 'n2', persistCmd({ data: 'synced' })),
+      scriptServerCommands(10, 'n2', persistDiskCmd({ data: 'synced' })),
       { atMs: 15, do: 'noFsync', node: 'n2', on: true } as const,
-      runOnNode(20, 'n2', persistCmd({ data: 'lost' })),
+      scriptServerCommands(20, 'n2', persistDiskCmd({ data: 'lost' })),
       { atMs: 30, do: 'crash', node: 'n2' } as const,
       { atMs: 40, do: 'restart', node: 'n2' } as const,
     ]
-    expect(getPuppetContext(runPuppets(script).node('n2').state).disk).toEqual({ data: 'synced' })
-    const faultEnded = runPuppets([
+    expect(getScriptedNodeContext(runScriptedTestProtocol(script).node('n2').state).disk).toEqual({ data: 'synced' })
+    const faultEnded = runScriptedTestProtocol([
       ...script.slice(0, 3),
       { atMs: 25, do: 'noFsync', node: 'n2', on: false },
       ...script.slice(3),
     ])
-    expect(getPuppetContext(faultEnded.node('n2').state).disk).toEqual({ data: 'synced' })
+    expect(getScriptedNodeContext(faultEnded.node('n2').state).disk).toEqual({ data: 'synced' })
   })
 
   test('the next synced write makes earlier writes durable', () => {
-    const run = runPuppets([
+    const run = runScriptedTestProtocol([
       { atMs: 5, do: 'noFsync', node: 'n2', on: true },
-      runOnNode(10, 'n2', persistCmd({ data: 'one' })),
+      scriptServerCommands(10, 'n2', persistDiskCmd({ data: 'one' })),
       { atMs: 15, do: 'noFsync', node: 'n2', on: false },
-      runOnNode(20, 'n2', persistCmd({ data: 'one and two' })),
+      scriptServerCommands(20, 'n2', persistDiskCmd({ data: 'one and two' })),
       { atMs: 30, do: 'crash', node: 'n2' },
     ])
-    expect(getPuppetContext(run.node('n2').state).disk).toEqual({ data: 'one and two' })
+    expect(getScriptedNodeContext(run.node('n2').state).disk).toEqual({ data: 'one and two' })
   })
 })
 
 test('`persist` is durable before later sends of the same step leave', () => {
-  const run = runPuppets([runOnNode(10, 'n2', persistCmd({ data: 'new' }), sendCmd('n1', 'done'))])
+  const run = runScriptedTestProtocol([
+    scriptServerCommands(10, 'n2', persistDiskCmd({ data: 'new' }), sendMessageCmd('n1', 'done')),
+  ])
   const [persisted] = run.events('persist')
   const [sent] = run.events('send')
   expect(persisted?.id).toBeLessThan(sent?.id ?? -1)

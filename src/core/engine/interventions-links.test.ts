@@ -1,21 +1,26 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from './interventions.ts'
-import { runPuppets } from './testing/test-run.ts'
-import { runOnClient, setRoleCmd, sendCmd, runOnNode } from './testing/puppet-protocol.ts'
+import { runScriptedTestProtocol } from './testing/test-run.ts'
+import {
+  scriptClientCommands,
+  setRoleCmd,
+  sendMessageCmd,
+  scriptServerCommands,
+} from './testing/scripted-test-protocol.ts'
 
 const nodeIds = ['n1', 'n2', 'n3', 'c1'] as const
 /** Makes every node send a message to every other node at `atMs`. */
 const allToAll = (atMs: number): readonly Intervention[] =>
   nodeIds.map((from) =>
-    (from === 'c1' ? runOnClient : runOnNode)(
+    (from === 'c1' ? scriptClientCommands : scriptServerCommands)(
       atMs,
       from,
-      ...nodeIds.filter((to) => to !== from).map((to) => sendCmd(to, `${from}→${to}`)),
+      ...nodeIds.filter((to) => to !== from).map((to) => sendMessageCmd(to, `${from}→${to}`)),
     ),
   )
 /** Returns the directed links on which the all-to-all messages sent at `atMs` are not delivered. */
 function undelivered(script: readonly Intervention[], atMs = 100): readonly string[] {
-  const run = runPuppets([...script, ...allToAll(atMs)])
+  const run = runScriptedTestProtocol([...script, ...allToAll(atMs)])
   const delivered = new Set(run.events('deliver').map((event) => event.message.type))
   return nodeIds.flatMap((from) =>
     nodeIds.filter((to) => to !== from && !delivered.has(`${from}→${to}`)).map((to) => `${from}→${to}`),
@@ -63,8 +68,8 @@ describe('partition', () => {
   })
 
   test('drops in-flight messages without notifying the sender', () => {
-    const run = runPuppets([
-      runOnNode(10, 'n1', sendCmd('n2', 'across'), sendCmd('n3', 'beside')),
+    const run = runScriptedTestProtocol([
+      scriptServerCommands(10, 'n1', sendMessageCmd('n2', 'across'), sendMessageCmd('n3', 'beside')),
       { atMs: 14, do: 'partition', sides: [['n1'], ['n2']] },
     ])
     expect(run.arrivals()).toEqual(['beside@20'])
@@ -74,9 +79,9 @@ describe('partition', () => {
   })
 
   test('drops a message that is sent across it at the halfway point', () => {
-    const run = runPuppets([
+    const run = runScriptedTestProtocol([
       { atMs: 5, do: 'partition', sides: [['n1'], ['n2']] },
-      runOnNode(10, 'n1', sendCmd('n2', 'across')),
+      scriptServerCommands(10, 'n1', sendMessageCmd('n2', 'across')),
     ])
     expect(run.losses()).toEqual(['blocked:across@15'])
     expect(run.events('gone')).toMatchObject([{ progress: 0.5 }])
@@ -84,17 +89,17 @@ describe('partition', () => {
   })
 
   test('does not deliver a message that was sent before the heal', () => {
-    const run = runPuppets([
+    const run = runScriptedTestProtocol([
       { atMs: 5, do: 'partition', sides: [['n1'], ['n2']] },
-      runOnNode(10, 'n1', sendCmd('n2', 'across')),
+      scriptServerCommands(10, 'n1', sendMessageCmd('n2', 'across')),
       { atMs: 11, do: 'heal' },
-      runOnNode(11, 'n1', sendCmd('n2', 'later')),
+      scriptServerCommands(11, 'n1', sendMessageCmd('n2', 'later')),
     ])
     expect(run.arrivals()).toEqual(['later@21'])
   })
 
   test('appears in the world with its sides and start time', () => {
-    const run = runPuppets([
+    const run = runScriptedTestProtocol([
       { atMs: 10, do: 'partition', sides: [['n1', 'c1'], ['n2']] },
       // Repeating the same partition does not reset its start time.
       { atMs: 20, do: 'partition', sides: [['n1', 'c1'], ['n2']] },
@@ -108,11 +113,11 @@ describe('partition', () => {
 
   test('is skipped if `@leader` puts a node on two sides, and the old partition stays', () => {
     const script: readonly Intervention[] = [
-      runOnNode(1, 'n1', setRoleCmd('leader')),
+      scriptServerCommands(1, 'n1', setRoleCmd('leader')),
       { atMs: 5, do: 'partition', sides: [['n2'], ['n3']] },
       { atMs: 10, do: 'partition', sides: [['@leader'], ['n1', 'n2']] },
     ]
-    expect(runPuppets(script).statuses().at(-1)).toBe('n1 is on two sides')
+    expect(runScriptedTestProtocol(script).statuses().at(-1)).toBe('n1 is on two sides')
     expect(undelivered(script)).toEqual(['n2→n3', 'n3→n2'])
   })
 })
@@ -127,19 +132,19 @@ describe('cut', () => {
   })
 
   test('with `type` blocks only that message type, including messages in flight', () => {
-    const run = runPuppets([
-      runOnNode(10, 'n1', sendCmd('n2', 'append'), sendCmd('n2', 'vote')),
+    const run = runScriptedTestProtocol([
+      scriptServerCommands(10, 'n1', sendMessageCmd('n2', 'append'), sendMessageCmd('n2', 'vote')),
       { atMs: 15, do: 'cut', from: 'n1', to: 'n2', type: 'append' },
-      runOnNode(20, 'n1', sendCmd('n2', 'append'), sendCmd('n2', 'vote')),
+      scriptServerCommands(20, 'n1', sendMessageCmd('n2', 'append'), sendMessageCmd('n2', 'vote')),
     ])
     expect(run.arrivals()).toEqual(['vote@20', 'vote@30'])
     expect(run.losses()).toEqual(['blocked:append@15', 'blocked:append@25'])
   })
 
   test('drops messages that are held on the link', () => {
-    const run = runPuppets([
+    const run = runScriptedTestProtocol([
       { atMs: 5, do: 'hold', from: 'n1', to: 'n2' },
-      runOnNode(10, 'n1', sendCmd('n2', 'x')),
+      scriptServerCommands(10, 'n1', sendMessageCmd('n2', 'x')),
       { atMs: 50, do: 'cut', from: 'n1', to: 'n2' },
       { atMs: 60, do: 'release', from: 'n1', to: 'n2' },
     ])
@@ -149,9 +154,9 @@ describe('cut', () => {
   })
 
   test('with `oneWay` does not drop in-flight messages in the other direction', () => {
-    const run = runPuppets([
-      runOnNode(10, 'n1', sendCmd('n2', 'there')),
-      runOnNode(10, 'n2', sendCmd('n1', 'back')),
+    const run = runScriptedTestProtocol([
+      scriptServerCommands(10, 'n1', sendMessageCmd('n2', 'there')),
+      scriptServerCommands(10, 'n2', sendMessageCmd('n1', 'back')),
       { atMs: 15, do: 'cut', from: 'n1', to: 'n2', oneWay: true },
     ])
     expect(run.arrivals()).toEqual(['back@20'])
@@ -169,7 +174,10 @@ describe('heal', () => {
   test('clears all link faults and the partition', () => {
     expect(undelivered(faults)).toEqual(['n1→n2', 'n1→n3', 'n1→c1', 'n2→n1', 'n2→n3', 'n3→n1', 'n3→n2', 'c1→n1'])
     expect(undelivered([...faults, { atMs: 20, do: 'heal' }])).toEqual([])
-    expect(runPuppets([...faults, { atMs: 20, do: 'heal' }]).worldAt(20)).toMatchObject({ links: [], sides: [] })
+    expect(runScriptedTestProtocol([...faults, { atMs: 20, do: 'heal' }]).worldAt(20)).toMatchObject({
+      links: [],
+      sides: [],
+    })
   })
 
   test('with `partitionOnly` clears only the partition', () => {
@@ -200,7 +208,7 @@ describe('heal', () => {
       { atMs: 12, do: 'remove', node: 'n3' },
     ]
     const statuses = (heal: Intervention): readonly string[] =>
-      runPuppets([...nodes, heal])
+      runScriptedTestProtocol([...nodes, heal])
         .worldAt(20)
         .nodes.map((view) => `${view.state.id} ${view.state.up}`)
     expect(statuses({ atMs: 20, do: 'heal' })).toEqual(['n1 down', 'n2 paused', 'c1 up'])
@@ -211,32 +219,40 @@ describe('heal', () => {
 describe('slowLink', () => {
   test('delays later messages in one or both directions, until it is set to 0', () => {
     const script: readonly Intervention[] = [
-      runOnNode(5, 'n1', sendCmd('n2', 'before')),
+      scriptServerCommands(5, 'n1', sendMessageCmd('n2', 'before')),
       { atMs: 10, do: 'slowLink', from: 'n1', to: 'n2', delayMs: 100 },
-      runOnNode(20, 'n1', sendCmd('n2', 'slow')),
-      runOnNode(20, 'n2', sendCmd('n1', 'back')),
+      scriptServerCommands(20, 'n1', sendMessageCmd('n2', 'slow')),
+      scriptServerCommands(20, 'n2', sendMessageCmd('n1', 'back')),
       { atMs: 30, do: 'slowLink', from: 'n1', to: 'n2', delayMs: 0, oneWay: true },
-      runOnNode(40, 'n1', sendCmd('n2', 'quick')),
-      runOnNode(40, 'n2', sendCmd('n1', 'still')),
+      scriptServerCommands(40, 'n1', sendMessageCmd('n2', 'quick')),
+      scriptServerCommands(40, 'n2', sendMessageCmd('n1', 'still')),
     ]
-    expect(runPuppets(script).arrivals()).toEqual(['before@15', 'quick@50', 'slow@130', 'back@130', 'still@150'])
+    expect(runScriptedTestProtocol(script).arrivals()).toEqual([
+      'before@15',
+      'quick@50',
+      'slow@130',
+      'back@130',
+      'still@150',
+    ])
   })
 
   test('adds a type-specific delay to the delay for all types', () => {
-    const run = runPuppets([
+    const run = runScriptedTestProtocol([
       { atMs: 1, do: 'slowLink', from: 'n1', to: 'n2', delayMs: 100 },
       { atMs: 2, do: 'slowLink', from: 'n1', to: 'n2', delayMs: 50, type: 'x' },
-      runOnNode(10, 'n1', sendCmd('n2', 'x'), sendCmd('n2', 'y')),
+      scriptServerCommands(10, 'n1', sendMessageCmd('n2', 'x'), sendMessageCmd('n2', 'y')),
     ])
     expect(run.arrivals()).toEqual(['y@120', 'x@170'])
   })
 })
 
 describe('lossy', () => {
-  const stream = Array.from({ length: 200 }, (_, i) => runOnNode(10 + i, 'n1', sendCmd('n2', 'x'), sendCmd('n2', 'y')))
+  const stream = Array.from({ length: 200 }, (_, i) =>
+    scriptServerCommands(10 + i, 'n1', sendMessageCmd('n2', 'x'), sendMessageCmd('n2', 'y')),
+  )
 
   test('drops the given percentage of messages of the given type', () => {
-    const run = runPuppets([{ atMs: 5, do: 'lossy', from: 'n1', to: 'n2', pct: 40, type: 'x' }, ...stream])
+    const run = runScriptedTestProtocol([{ atMs: 5, do: 'lossy', from: 'n1', to: 'n2', pct: 40, type: 'x' }, ...stream])
     const lost = run.events('gone')
     expect(lost.every((event) => event.why === 'lost' && event.message.type === 'x')).toBe(true)
     expect(lost.length).toBeGreaterThan(55)
@@ -244,18 +260,18 @@ describe('lossy', () => {
   })
 
   test('does not affect messages in flight, and ends with `pct: 0`', () => {
-    const run = runPuppets([
-      runOnNode(5, 'n1', sendCmd('n2', 'x')),
+    const run = runScriptedTestProtocol([
+      scriptServerCommands(5, 'n1', sendMessageCmd('n2', 'x')),
       { atMs: 6, do: 'lossy', from: 'n1', to: 'n2', pct: 100 },
-      runOnNode(7, 'n1', sendCmd('n2', 'y')),
+      scriptServerCommands(7, 'n1', sendMessageCmd('n2', 'y')),
       { atMs: 8, do: 'lossy', from: 'n1', to: 'n2', pct: 0 },
-      runOnNode(9, 'n1', sendCmd('n2', 'z')),
+      scriptServerCommands(9, 'n1', sendMessageCmd('n2', 'z')),
     ])
     expect(run.arrivals()).toEqual(['x@15', 'z@19'])
   })
 
   test("is independent of the link's configured loss rate", () => {
-    const run = runPuppets([{ atMs: 5, do: 'lossy', from: 'n1', to: 'n2', pct: 50 }, ...stream], {
+    const run = runScriptedTestProtocol([{ atMs: 5, do: 'lossy', from: 'n1', to: 'n2', pct: 50 }, ...stream], {
       network: { lossPct: 50 },
     })
     const lossRate = run.events('gone').length / 400
@@ -268,18 +284,18 @@ describe('bandwidth', () => {
     // 200 bytes at 16 kbit/s: 100 ms; at 160 kbit/s: 10 ms.
     const script: readonly Intervention[] = [
       { atMs: 1, do: 'bandwidth', from: 'n1', to: 'n2', kbps: 16 },
-      runOnNode(10, 'n1', sendCmd('n2', 'a')),
+      scriptServerCommands(10, 'n1', sendMessageCmd('n2', 'a')),
       { atMs: 200, do: 'bandwidth', from: 'n1', to: 'n2', kbps: null },
-      runOnNode(210, 'n1', sendCmd('n2', 'b')),
+      scriptServerCommands(210, 'n1', sendMessageCmd('n2', 'b')),
     ]
-    expect(runPuppets(script).arrivals()).toEqual(['a@120', 'b@220'])
-    expect(runPuppets(script, { network: { kbps: 160 } }).arrivals()).toEqual(['a@120', 'b@230'])
+    expect(runScriptedTestProtocol(script).arrivals()).toEqual(['a@120', 'b@220'])
+    expect(runScriptedTestProtocol(script, { network: { kbps: 160 } }).arrivals()).toEqual(['a@120', 'b@230'])
   })
 })
 
 describe('World.links', () => {
   test('lists the active faults of each direction separately', () => {
-    const run = runPuppets([
+    const run = runScriptedTestProtocol([
       { atMs: 10, do: 'cut', from: 'n1', to: 'n2', oneWay: true },
       { atMs: 20, do: 'lossy', from: 'n1', to: 'n2', oneWay: true, pct: 30 },
       { atMs: 30, do: 'slowLink', from: 'n2', to: 'n1', oneWay: true, delayMs: 7 },

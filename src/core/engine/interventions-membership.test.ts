@@ -1,17 +1,24 @@
 import { describe, expect, test } from 'vitest'
-import type { Reducer } from './protocol.ts'
-import { runPuppets } from './testing/test-run.ts'
-import { runOnClient, getPuppetContext, setRoleCmd, replyCmd, sendCmd, runOnNode } from './testing/puppet-protocol.ts'
+import type { RunStepReducer } from './protocol.ts'
+import { runScriptedTestProtocol } from './testing/test-run.ts'
+import {
+  scriptClientCommands,
+  getScriptedNodeContext,
+  setRoleCmd,
+  replyToClientCmd,
+  sendMessageCmd,
+  scriptServerCommands,
+} from './testing/scripted-test-protocol.ts'
 
 describe("`add` and `remove` change the set of nodes, not the protocol's membership", () => {
   test('an added node boots with an empty disk and can exchange messages', () => {
-    const run = runPuppets([
+    const run = runScriptedTestProtocol([
       { atMs: 10, do: 'add', node: 'n4' },
-      runOnNode(20, 'n1', sendCmd('n4', 'welcome', [sendCmd('n1', 'thanks')])),
+      scriptServerCommands(20, 'n1', sendMessageCmd('n4', 'welcome', [sendMessageCmd('n1', 'thanks')])),
     ])
     expect(run.worldAt(9).nodes.map((view) => view.state.id)).toEqual(['n1', 'n2', 'n3', 'c1'])
     expect(run.worldAt(10).nodes.map((view) => view.state.id)).toEqual(['n1', 'n2', 'n3', 'c1', 'n4'])
-    expect(getPuppetContext(run.node('n4').state)).toMatchObject({
+    expect(getScriptedNodeContext(run.node('n4').state)).toMatchObject({
       self: 'n4',
       members: ['n1', 'n2', 'n3'],
       clients: ['c1'],
@@ -26,8 +33,8 @@ describe("`add` and `remove` change the set of nodes, not the protocol's members
       { atMs: 20, do: 'crash', node: 'n1' },
       { atMs: 30, do: 'restart', node: 'n1' },
     ] as const
-    const membersAfter = (...script: Parameters<typeof runPuppets>[0]) =>
-      getPuppetContext(runPuppets([...script, ...reboot]).node('n1').state).members
+    const membersAfter = (...script: Parameters<typeof runScriptedTestProtocol>[0]) =>
+      getScriptedNodeContext(runScriptedTestProtocol([...script, ...reboot]).node('n1').state).members
     const remove = { atMs: 10, do: 'remove', node: 'n3' } as const
     expect(membersAfter({ atMs: 10, do: 'add', node: 'n4' })).toEqual(['n1', 'n2', 'n3'])
     expect(membersAfter({ atMs: 5, do: 'add', node: 'n4' }, remove)).toEqual(['n1', 'n2', 'n3'])
@@ -35,34 +42,37 @@ describe("`add` and `remove` change the set of nodes, not the protocol's members
   })
 
   test('an added client can issue operations', () => {
-    const run = runPuppets([
+    const run = runScriptedTestProtocol([
       { atMs: 10, do: 'add', node: 'c2', role: 'client' },
-      runOnClient(20, 'c2', replyCmd('c2@20', 'ok')),
+      scriptClientCommands(20, 'c2', replyToClientCmd('c2@20', 'ok')),
     ])
     expect(run.worldAt(100).operations).toMatchObject([{ client: 'c2', outcome: 'ok' }])
   })
 
   test('reducers see an added node as a restart from the down state', () => {
-    const reducer: Reducer<readonly string[]> = {
+    const reducer: RunStepReducer<readonly string[]> = {
       id: 'restarts',
       start: () => [],
       step: (log, { type }, before, after) =>
         type === 'restart' ? [...log, `${before.up} ${typeof before.context} → ${after.up}`] : log,
     }
-    const restarts = runPuppets([{ atMs: 10, do: 'add', node: 'n4' }]).replayWith(reducer)
+    const restarts = runScriptedTestProtocol([{ atMs: 10, do: 'add', node: 'n4' }]).replayWith(reducer)
     expect(restarts).toEqual(['down object → up'])
   })
 
   test('a message to a node that does not exist yet is silently discarded', () => {
-    const run = runPuppets([runOnNode(5, 'n1', sendCmd('n4', 'early')), { atMs: 10, do: 'add', node: 'n4' }])
+    const run = runScriptedTestProtocol([
+      scriptServerCommands(5, 'n1', sendMessageCmd('n4', 'early')),
+      { atMs: 10, do: 'add', node: 'n4' },
+    ])
     expect(run.arrivals()).toEqual([])
     expect(run.seenTypes('n1')).toEqual(['start', 'op'])
   })
 
   test('a removed node leaves the world and refuses messages, but its own still arrive', () => {
-    const run = runPuppets([
-      runOnNode(10, 'n3', sendCmd('n1', 'last words')),
-      runOnNode(12, 'n1', sendCmd('n3', 'too late')),
+    const run = runScriptedTestProtocol([
+      scriptServerCommands(10, 'n3', sendMessageCmd('n1', 'last words')),
+      scriptServerCommands(12, 'n1', sendMessageCmd('n3', 'too late')),
       { atMs: 15, do: 'remove', node: 'n3' },
     ])
     expect(run.worldAt(15).nodes.map((view) => view.state.id)).toEqual(['n1', 'n2', 'c1'])
@@ -71,8 +81,8 @@ describe("`add` and `remove` change the set of nodes, not the protocol's members
   })
 
   test('an intervention can still target a message from a removed node', () => {
-    const run = runPuppets([
-      runOnNode(10, 'n3', sendCmd('n1', 'last words')),
+    const run = runScriptedTestProtocol([
+      scriptServerCommands(10, 'n3', sendMessageCmd('n1', 'last words')),
       { atMs: 15, do: 'remove', node: 'n3' },
       { atMs: 16, do: 'drop', from: 'n3', to: 'n1', type: 'last words', sentAtMs: 10 },
     ])
@@ -80,7 +90,7 @@ describe("`add` and `remove` change the set of nodes, not the protocol's members
   })
 
   test('a re-added node keeps none of its old disk, clock or faults', () => {
-    const run = runPuppets(
+    const run = runScriptedTestProtocol(
       [
         { atMs: 5, do: 'slow', node: 'n2', delayMs: 30 },
         { atMs: 5, do: 'diskFull', node: 'n2', on: true },
@@ -102,7 +112,7 @@ describe("`add` and `remove` change the set of nodes, not the protocol's members
   })
 
   test('adding an existing node or targeting a removed one is skipped', () => {
-    const run = runPuppets([
+    const run = runScriptedTestProtocol([
       { atMs: 1, do: 'add', node: 'n1' },
       { atMs: 2, do: 'remove', node: 'n3' },
       { atMs: 3, do: 'remove', node: 'n3' },
@@ -113,53 +123,71 @@ describe("`add` and `remove` change the set of nodes, not the protocol's members
 })
 
 describe('role references (`@leader`, `@follower1`)', () => {
-  const crashedLeader = (...script: Parameters<typeof runPuppets>[0]): readonly string[] | undefined => {
-    const run = runPuppets([...script, { atMs: 100, do: 'crash', node: '@leader' }])
+  const crashedLeader = (...script: Parameters<typeof runScriptedTestProtocol>[0]): readonly string[] | undefined => {
+    const run = runScriptedTestProtocol([...script, { atMs: 100, do: 'crash', node: '@leader' }])
     return run.events('script').at(-1)?.nodes
   }
 
   test('`@leader` is the leader with the highest epoch', () => {
     expect(
-      crashedLeader(runOnNode(1, 'n1', setRoleCmd('leader', 2)), runOnNode(1, 'n2', setRoleCmd('leader', 3))),
+      crashedLeader(
+        scriptServerCommands(1, 'n1', setRoleCmd('leader', 2)),
+        scriptServerCommands(1, 'n2', setRoleCmd('leader', 3)),
+      ),
     ).toEqual(['n2'])
     expect(
-      crashedLeader(runOnNode(1, 'n1', setRoleCmd('leader', 2)), runOnNode(1, 'n2', setRoleCmd('candidate', 3))),
+      crashedLeader(
+        scriptServerCommands(1, 'n1', setRoleCmd('leader', 2)),
+        scriptServerCommands(1, 'n2', setRoleCmd('candidate', 3)),
+      ),
     ).toEqual(['n1'])
   })
 
   test('a missing epoch counts as 0', () => {
     expect(
-      crashedLeader(runOnNode(1, 'n1', setRoleCmd('leader')), runOnNode(1, 'n2', setRoleCmd('leader', 1))),
+      crashedLeader(
+        scriptServerCommands(1, 'n1', setRoleCmd('leader')),
+        scriptServerCommands(1, 'n2', setRoleCmd('leader', 1)),
+      ),
     ).toEqual(['n2'])
     expect(
-      crashedLeader(runOnNode(1, 'n2', setRoleCmd('leader')), runOnNode(1, 'n3', setRoleCmd('leader', 0))),
+      crashedLeader(
+        scriptServerCommands(1, 'n2', setRoleCmd('leader')),
+        scriptServerCommands(1, 'n3', setRoleCmd('leader', 0)),
+      ),
     ).toEqual(['n2'])
   })
 
   test('scenario order breaks ties between equal epochs', () => {
     expect(
-      crashedLeader(runOnNode(1, 'n3', setRoleCmd('leader', 5)), runOnNode(2, 'n2', setRoleCmd('leader', 5))),
+      crashedLeader(
+        scriptServerCommands(1, 'n3', setRoleCmd('leader', 5)),
+        scriptServerCommands(2, 'n2', setRoleCmd('leader', 5)),
+      ),
     ).toEqual(['n2'])
   })
 
   test('crashed nodes, paused nodes and clients are never `@leader`', () => {
     const leaders = [
-      runOnNode(1, 'n1', setRoleCmd('leader', 3)),
-      runOnNode(1, 'n2', setRoleCmd('leader', 2)),
-      runOnNode(1, 'n3', setRoleCmd('leader', 1)),
+      scriptServerCommands(1, 'n1', setRoleCmd('leader', 3)),
+      scriptServerCommands(1, 'n2', setRoleCmd('leader', 2)),
+      scriptServerCommands(1, 'n3', setRoleCmd('leader', 1)),
     ]
     expect(crashedLeader(...leaders, { atMs: 50, do: 'pause', node: 'n1' })).toEqual(['n2'])
     expect(
       crashedLeader(...leaders, { atMs: 50, do: 'pause', node: 'n1' }, { atMs: 51, do: 'crash', node: 'n2' }),
     ).toEqual(['n3'])
     expect(
-      crashedLeader(runOnClient(1, 'c1', setRoleCmd('leader', 9)), runOnNode(1, 'n3', setRoleCmd('leader', 1))),
+      crashedLeader(
+        scriptClientCommands(1, 'c1', setRoleCmd('leader', 9)),
+        scriptServerCommands(1, 'n3', setRoleCmd('leader', 1)),
+      ),
     ).toEqual(['n3'])
   })
 
   test('`@followerN` is the Nth running non-leader server in scenario order', () => {
-    const run = runPuppets([
-      runOnNode(1, 'n2', setRoleCmd('leader')),
+    const run = runScriptedTestProtocol([
+      scriptServerCommands(1, 'n2', setRoleCmd('leader')),
       { atMs: 10, do: 'slow', node: '@follower1', delayMs: 1 },
       { atMs: 11, do: 'slow', node: '@follower2', delayMs: 1 },
       { atMs: 12, do: 'pause', node: '@follower1' },
@@ -174,8 +202,8 @@ describe('role references (`@leader`, `@follower1`)', () => {
   })
 
   test("a role is resolved after the instant's events and recorded in the trace", () => {
-    const run = runPuppets([
-      runOnNode(90, 'n1', sendCmd('n3', 'lead', [setRoleCmd('leader')])),
+    const run = runScriptedTestProtocol([
+      scriptServerCommands(90, 'n1', sendMessageCmd('n3', 'lead', [setRoleCmd('leader')])),
       { atMs: 100, do: 'crash', node: '@leader' },
     ])
     expect(run.events('script').at(-1)).toMatchObject({ nodes: ['n3'], applied: true })

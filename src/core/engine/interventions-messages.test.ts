@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from './interventions.ts'
-import { runPuppets, type TestRun } from './testing/test-run.ts'
-import { setRoleCmd, sendCmd, runOnNode } from './testing/puppet-protocol.ts'
+import { runScriptedTestProtocol, type TestRun } from './testing/test-run.ts'
+import { setRoleCmd, sendMessageCmd, scriptServerCommands } from './testing/scripted-test-protocol.ts'
 
 /** Sends three `x` messages 10 ms apart, and one `y`. */
 const sends = [
-  runOnNode(10, 'n1', sendCmd('n2', 'x'), sendCmd('n2', 'y')),
-  runOnNode(20, 'n1', sendCmd('n2', 'x')),
-  runOnNode(30, 'n1', sendCmd('n2', 'x')),
+  scriptServerCommands(10, 'n1', sendMessageCmd('n2', 'x'), sendMessageCmd('n2', 'y')),
+  scriptServerCommands(20, 'n1', sendMessageCmd('n2', 'x')),
+  scriptServerCommands(30, 'n1', sendMessageCmd('n2', 'x')),
 ]
 const toN2 = { from: 'n1', to: 'n2' } as const
 const x10 = { ...toN2, type: 'x', sentAtMs: 10 } as const
@@ -16,7 +16,7 @@ const faultStatuses = (run: TestRun): readonly string[] =>
 
 describe('targeting a message by id', () => {
   test('from, to, type and sentAtMs identify the first such message of that instant', () => {
-    const run = runPuppets([...sends, { atMs: 12, do: 'drop', ...x10 }])
+    const run = runScriptedTestProtocol([...sends, { atMs: 12, do: 'drop', ...x10 }])
     expect(run.arrivals()).toEqual(['y@20', 'x@30', 'x@40'])
     expect(run.losses()).toEqual(['dropped:x@12'])
     expect(run.events('gone')).toMatchObject([{ progress: 0.2 }])
@@ -24,24 +24,35 @@ describe('targeting a message by id', () => {
   })
 
   test('`k` numbers the messages of one type on one link in one instant', () => {
-    const twice = runOnNode(10, 'n1', sendCmd('n2', 'x'), sendCmd('n3', 'x'), sendCmd('n2', 'y'), sendCmd('n2', 'x'))
-    const ids = runPuppets([twice])
+    const twice = scriptServerCommands(
+      10,
+      'n1',
+      sendMessageCmd('n2', 'x'),
+      sendMessageCmd('n3', 'x'),
+      sendMessageCmd('n2', 'y'),
+      sendMessageCmd('n2', 'x'),
+    )
+    const ids = runScriptedTestProtocol([twice])
       .events('send')
       .map(({ birth }) => `${birth.type} ${birth.to} ${birth.k}`)
     expect(ids).toEqual(['x n2 0', 'x n3 0', 'y n2 0', 'x n2 1'])
-    const run = runPuppets([twice, { atMs: 12, do: 'drop', ...x10, k: 1 }])
+    const run = runScriptedTestProtocol([twice, { atMs: 12, do: 'drop', ...x10, k: 1 }])
     expect(run.events('gone')).toMatchObject([{ birth: { k: 1 } }])
   })
 
   test('`copy` identifies a duplicate', () => {
-    const run = runPuppets([...sends, { atMs: 12, do: 'duplicate', ...x10 }, { atMs: 13, do: 'drop', ...x10, copy: 1 }])
+    const run = runScriptedTestProtocol([
+      ...sends,
+      { atMs: 12, do: 'duplicate', ...x10 },
+      { atMs: 13, do: 'drop', ...x10, copy: 1 },
+    ])
     expect(run.events('gone')).toMatchObject([{ birth: { type: 'x', sentAt: 10_000, copy: 1 } }])
     expect(run.arrivals()).toEqual(['x@20', 'y@20', 'x@30', 'x@40'])
   })
 
   test('accepts node ids in any case, and role references', () => {
-    const run = runPuppets([
-      runOnNode(5, 'n1', setRoleCmd('leader')),
+    const run = runScriptedTestProtocol([
+      scriptServerCommands(5, 'n1', setRoleCmd('leader')),
       ...sends,
       { atMs: 12, do: 'drop', from: 'N1', to: 'N2', type: 'x', sentAtMs: 10 },
       { atMs: 22, do: 'drop', from: '@leader', to: '@follower1', type: 'x', sentAtMs: 20 },
@@ -63,7 +74,7 @@ describe('targeting a message by id', () => {
     ['that has not been sent yet', { atMs: 5, do: 'drop', ...x10 }, 'it has not been sent yet'],
     ['whose sender cannot be resolved', { atMs: 12, do: 'drop', ...x10, from: '@leader' }, 'nobody leads'],
   ])('skips an intervention on a message %s', (_, intervention, reason) => {
-    const run = runPuppets([...sends, intervention])
+    const run = runScriptedTestProtocol([...sends, intervention])
     expect(faultStatuses(run)).toEqual([reason])
     expect(run.arrivals()).toEqual(['x@20', 'y@20', 'x@30', 'x@40'])
   })
@@ -71,16 +82,16 @@ describe('targeting a message by id', () => {
   test('a message that will be lost or blocked can only be dropped', () => {
     const cut = { atMs: 5, do: 'cut', ...toN2 } as const
     const statusesAfter = (intervention: Intervention): readonly string[] =>
-      faultStatuses(runPuppets([cut, ...sends, intervention]))
+      faultStatuses(runScriptedTestProtocol([cut, ...sends, intervention]))
     expect(statusesAfter({ atMs: 12, do: 'duplicate', ...x10 })).toEqual(['applied', 'its link is cut'])
     expect(statusesAfter({ atMs: 12, do: 'drop', ...x10 })).toEqual(['applied', 'applied'])
-    const lossy = runPuppets([...sends, { atMs: 12, do: 'hold', ...x10 }], { network: { lossPct: 100 } })
+    const lossy = runScriptedTestProtocol([...sends, { atMs: 12, do: 'hold', ...x10 }], { network: { lossPct: 100 } })
     expect(faultStatuses(lossy)).toEqual(['it will be lost'])
   })
 
   test('a message sent on a cut link stays blocked even if the link heals', () => {
     const blocked = (script: readonly Intervention[]) =>
-      runPuppets(script)
+      runScriptedTestProtocol(script)
         .worldAt(14)
         .inFlight.map(({ isBlocked }) => isBlocked === true)
     const cut = { atMs: 5, do: 'cut', ...toN2 } as const
@@ -89,14 +100,14 @@ describe('targeting a message by id', () => {
   })
 
   test('dropping a blocked message reports its progress along the whole link', () => {
-    const run = runPuppets([{ atMs: 5, do: 'cut', ...toN2 }, ...sends, { atMs: 12, do: 'drop', ...x10 }])
+    const run = runScriptedTestProtocol([{ atMs: 5, do: 'cut', ...toN2 }, ...sends, { atMs: 12, do: 'drop', ...x10 }])
     expect(run.events('gone')[0]).toMatchObject({ why: 'dropped', progress: 0.2 })
   })
 })
 
 describe('targeting the nth message sent from `atMs` on with a selector', () => {
   const dropped = (selector: object): readonly string[] =>
-    runPuppets([...sends, { atMs: 0, do: 'drop', ...toN2, ...selector }]).losses()
+    runScriptedTestProtocol([...sends, { atMs: 0, do: 'drop', ...toN2, ...selector }]).losses()
 
   test('matches the first message by default, and filters by `type` and `nth`', () => {
     expect(dropped({})).toEqual(['dropped:x@10'])
@@ -111,14 +122,14 @@ describe('targeting the nth message sent from `atMs` on with a selector', () => 
   })
 
   test('does not count duplicates', () => {
-    const run = runPuppets([...sends, { atMs: 0, do: 'drop', ...toN2, type: 'x', nth: 2 }], {
+    const run = runScriptedTestProtocol([...sends, { atMs: 0, do: 'drop', ...toN2, type: 'x', nth: 2 }], {
       network: { duplicatePct: 100 },
     })
     expect(run.events('gone')).toMatchObject([{ birth: { sentAt: 20_000, copy: 0 } }])
   })
 
   test('counts lost messages', () => {
-    const run = runPuppets([
+    const run = runScriptedTestProtocol([
       { atMs: 1, do: 'lossy', ...toN2, pct: 100 },
       ...sends,
       { atMs: 15, do: 'lossy', ...toN2, pct: 0 },
@@ -128,7 +139,7 @@ describe('targeting the nth message sent from `atMs` on with a selector', () => 
   })
 
   test('several selectors that match one message apply in script order', () => {
-    const run = runPuppets([
+    const run = runScriptedTestProtocol([
       ...sends,
       { atMs: 0, do: 'hold', ...toN2, type: 'x' },
       { atMs: 0, do: 'duplicate', ...toN2, type: 'x' },
@@ -143,7 +154,7 @@ describe('targeting the nth message sent from `atMs` on with a selector', () => 
   })
 
   test('is applied when the message is sent, with the send as its cause', () => {
-    const run = runPuppets([...sends, { atMs: 0, do: 'drop', ...toN2, type: 'x' }])
+    const run = runScriptedTestProtocol([...sends, { atMs: 0, do: 'drop', ...toN2, type: 'x' }])
     const applied = run.events('script').find((event) => run.timeline.plan.script[event.line]?.do === 'drop')
     expect(applied).toMatchObject({ at: 10_000, applied: true, nodes: ['n1', 'n2'] })
     expect(run.trace[applied?.cause ?? -1]).toMatchObject({ kind: 'send', message: { type: 'x' } })
@@ -151,7 +162,7 @@ describe('targeting the nth message sent from `atMs` on with a selector', () => 
   })
 
   test('stays armed without a match and is reported as skipped at the end of the run', () => {
-    const run = runPuppets([...sends, { atMs: 5, do: 'drop', ...toN2, type: 'z' }])
+    const run = runScriptedTestProtocol([...sends, { atMs: 5, do: 'drop', ...toN2, type: 'z' }])
     const state = (ms: number): unknown => run.worldAt(ms).script[0]
     expect(state(4)).toEqual({ state: 'future' })
     expect(state(5)).toEqual({ state: 'armed' })
@@ -160,7 +171,7 @@ describe('targeting the nth message sent from `atMs` on with a selector', () => 
   })
 
   test('is skipped in its own step if a node cannot be resolved or was removed', () => {
-    const run = runPuppets([
+    const run = runScriptedTestProtocol([
       { atMs: 5, do: 'remove', node: 'n3' },
       { atMs: 50, do: 'drop', from: '@leader', to: 'n2' },
       { atMs: 60, do: 'hold', from: 'n1', to: 'n3' },
@@ -176,11 +187,11 @@ describe('targeting the nth message sent from `atMs` on with a selector', () => 
   })
 
   test('resolves `@leader` before the first event of its instant', () => {
-    const run = runPuppets([
-      runOnNode(5, 'n1', setRoleCmd('leader', 1)),
-      runOnNode(10, 'n2', setRoleCmd('leader', 2)),
-      runOnNode(20, 'n1', sendCmd('n3', 'x')),
-      runOnNode(20, 'n2', sendCmd('n3', 'x')),
+    const run = runScriptedTestProtocol([
+      scriptServerCommands(5, 'n1', setRoleCmd('leader', 1)),
+      scriptServerCommands(10, 'n2', setRoleCmd('leader', 2)),
+      scriptServerCommands(20, 'n1', sendMessageCmd('n3', 'x')),
+      scriptServerCommands(20, 'n2', sendMessageCmd('n3', 'x')),
       { atMs: 10, do: 'drop', from: '@leader', to: 'n3' },
     ])
     expect(run.events('gone')).toMatchObject([{ birth: { from: 'n1' } }])
@@ -190,7 +201,7 @@ describe('targeting the nth message sent from `atMs` on with a selector', () => 
 describe('duplicate', () => {
   test('sends a copy with its own delay', () => {
     const network = { delayMs: [10, 30] as [number, number] }
-    const run = runPuppets([...sends, { atMs: 12, do: 'duplicate', ...x10 }], { network })
+    const run = runScriptedTestProtocol([...sends, { atMs: 12, do: 'duplicate', ...x10 }], { network })
     const deliveries = run
       .events('deliver')
       .filter((event) => event.message.type === 'x' && event.birth.sentAt === 10_000)
@@ -201,9 +212,9 @@ describe('duplicate', () => {
 
   test('never reuses a copy number, even after earlier copies were delivered', () => {
     const slow = { network: { links: [{ ...toN2, delayMs: [100, 100] as [number, number] }] } }
-    const run = runPuppets(
+    const run = runScriptedTestProtocol(
       [
-        runOnNode(10, 'n1', sendCmd('n2', 'x')),
+        scriptServerCommands(10, 'n1', sendMessageCmd('n2', 'x')),
         { atMs: 12, do: 'duplicate', ...x10 },
         { atMs: 13, do: 'release', ...x10, copy: 1 },
         { atMs: 14, do: 'duplicate', ...x10 },
@@ -216,7 +227,9 @@ describe('duplicate', () => {
   })
 
   test('uses copy number 2 if the network has already duplicated the message', () => {
-    const run = runPuppets([...sends, { atMs: 12, do: 'duplicate', ...x10 }], { network: { duplicatePct: 100 } })
+    const run = runScriptedTestProtocol([...sends, { atMs: 12, do: 'duplicate', ...x10 }], {
+      network: { duplicatePct: 100 },
+    })
     const copies = run.events('send').filter(({ birth }) => birth.type === 'x' && birth.sentAt === 10_000)
     expect(copies.map((event) => event.birth.copy)).toEqual([0, 1, 2])
   })
@@ -224,8 +237,8 @@ describe('duplicate', () => {
 
 describe('hold and release', () => {
   test('a held message stops, and travels its remaining time after release', () => {
-    const run = runPuppets([
-      runOnNode(10, 'n1', sendCmd('n2', 'x')),
+    const run = runScriptedTestProtocol([
+      scriptServerCommands(10, 'n1', sendMessageCmd('n2', 'x')),
       { atMs: 14, do: 'hold', ...x10 },
       { atMs: 100, do: 'release', ...x10 },
     ])
@@ -234,13 +247,16 @@ describe('hold and release', () => {
   })
 
   test('`forMs` releases the message automatically', () => {
-    const run = runPuppets([runOnNode(10, 'n1', sendCmd('n2', 'x')), { atMs: 14, do: 'hold', ...x10, forMs: 50 }])
+    const run = runScriptedTestProtocol([
+      scriptServerCommands(10, 'n1', sendMessageCmd('n2', 'x')),
+      { atMs: 14, do: 'hold', ...x10, forMs: 50 },
+    ])
     expect(run.arrivals()).toEqual(['x@70'])
   })
 
   test('`forMs` of an earlier hold does not end a later one', () => {
-    const run = runPuppets([
-      runOnNode(10, 'n1', sendCmd('n2', 'x')),
+    const run = runScriptedTestProtocol([
+      scriptServerCommands(10, 'n1', sendMessageCmd('n2', 'x')),
       { atMs: 11, do: 'hold', ...x10, forMs: 50 },
       { atMs: 12, do: 'release', ...x10 },
       { atMs: 13, do: 'hold', ...x10 },
@@ -251,7 +267,7 @@ describe('hold and release', () => {
   })
 
   test('a selector holds the message from the moment it is sent', () => {
-    const run = runPuppets([
+    const run = runScriptedTestProtocol([
       ...sends,
       { atMs: 0, do: 'hold', ...toN2, type: 'x', nth: 2 },
       { atMs: 100, do: 'release', ...toN2 },
@@ -260,15 +276,9 @@ describe('hold and release', () => {
   })
 
   test('a `release` selector counts the messages held at `atMs`, oldest first', () => {
-    const hold = (sentAtMs: number, atMs: number): Intervention => ({
-      atMs,
-      do: 'hold',
-      ...toN2,
-      type: 'x',
-      sentAtMs,
-    })
+    const hold = (sentAtMs: number, atMs: number): Intervention => ({ atMs, do: 'hold', ...toN2, type: 'x', sentAtMs })
     const released = (selector: object): readonly number[] =>
-      runPuppets([
+      runScriptedTestProtocol([
         ...sends,
         hold(20, 22),
         hold(10, 12),
@@ -285,9 +295,9 @@ describe('hold and release', () => {
   })
 
   test('`release` orders held messages by send time, not by hold time', () => {
-    const run = runPuppets([
-      runOnNode(10, 'n1', sendCmd('n2', 'x')),
-      runOnNode(11, 'n1', sendCmd('n2', 'y')),
+    const run = runScriptedTestProtocol([
+      scriptServerCommands(10, 'n1', sendMessageCmd('n2', 'x')),
+      scriptServerCommands(11, 'n1', sendMessageCmd('n2', 'y')),
       { atMs: 12, do: 'hold', ...toN2, type: 'y', sentAtMs: 11 },
       { atMs: 13, do: 'hold', ...toN2, type: 'x', sentAtMs: 10 },
       { atMs: 50, do: 'release', ...toN2 },
@@ -296,19 +306,22 @@ describe('hold and release', () => {
   })
 
   test('releasing a message that is not held delivers it immediately', () => {
-    const run = runPuppets([runOnNode(10, 'n1', sendCmd('n2', 'x')), { atMs: 12, do: 'release', ...x10 }])
+    const run = runScriptedTestProtocol([
+      scriptServerCommands(10, 'n1', sendMessageCmd('n2', 'x')),
+      { atMs: 12, do: 'release', ...x10 },
+    ])
     expect(run.arrivals()).toEqual(['x@12'])
   })
 
   test('a held message can be dropped, duplicated or tampered with, but not held again', () => {
-    const held = [runOnNode(10, 'n1', sendCmd('n2', 'x')), { atMs: 11, do: 'hold', ...x10 }] as const
-    expect(runPuppets([...held, { atMs: 50, do: 'drop', ...x10 }]).losses()).toEqual(['dropped:x@50'])
-    expect(runPuppets([...held, { atMs: 50, do: 'duplicate', ...x10 }]).arrivals()).toEqual(['x@50'])
-    expect(faultStatuses(runPuppets([...held, { atMs: 50, do: 'hold', ...x10 }]))).toEqual([
+    const held = [scriptServerCommands(10, 'n1', sendMessageCmd('n2', 'x')), { atMs: 11, do: 'hold', ...x10 }] as const
+    expect(runScriptedTestProtocol([...held, { atMs: 50, do: 'drop', ...x10 }]).losses()).toEqual(['dropped:x@50'])
+    expect(runScriptedTestProtocol([...held, { atMs: 50, do: 'duplicate', ...x10 }]).arrivals()).toEqual(['x@50'])
+    expect(faultStatuses(runScriptedTestProtocol([...held, { atMs: 50, do: 'hold', ...x10 }]))).toEqual([
       'applied',
       'it is held already',
     ])
-    const tampered = runPuppets([
+    const tampered = runScriptedTestProtocol([
       ...held,
       { atMs: 50, do: 'tamper', ...x10, patch: { mark: 1 } },
       { atMs: 60, do: 'release', ...x10 },
@@ -317,12 +330,14 @@ describe('hold and release', () => {
   })
 
   test('`release` is skipped if no message is held', () => {
-    expect(faultStatuses(runPuppets([{ atMs: 50, do: 'release', ...toN2 }]))).toEqual(['no such message is held'])
+    expect(faultStatuses(runScriptedTestProtocol([{ atMs: 50, do: 'release', ...toN2 }]))).toEqual([
+      'no such message is held',
+    ])
   })
 
   test("a held message survives its sender's crash and is refused by a crashed receiver", () => {
-    const run = runPuppets([
-      runOnNode(10, 'n1', sendCmd('n2', 'x'), sendCmd('n3', 'x')),
+    const run = runScriptedTestProtocol([
+      scriptServerCommands(10, 'n1', sendMessageCmd('n2', 'x'), sendMessageCmd('n3', 'x')),
       { atMs: 11, do: 'hold', ...x10 },
       { atMs: 11, do: 'hold', ...x10, to: 'n3' },
       { atMs: 12, do: 'crash', node: 'n1' },
@@ -332,55 +347,5 @@ describe('hold and release', () => {
     ])
     expect(run.arrivals()).toEqual(['x@59'])
     expect(run.losses()).toEqual(['refused:x@59'])
-  })
-})
-
-describe('`tamper { patch }`', () => {
-  const deliverPatched = (patch: Record<string, unknown>): unknown =>
-    runPuppets([
-      runOnNode(10, 'n1', sendCmd('n2', 'x', [setRoleCmd('leader', 7)])),
-      { atMs: 12, do: 'tamper', ...x10, patch },
-    ])
-      .events('deliver')
-      .map((event) => event.message)
-
-  test('applies a JSON merge patch to the message', () => {
-    expect(deliverPatched({ term: 9 })).toEqual([{ type: 'x', term: 9, commands: [setRoleCmd('leader', 7)] }])
-    expect(deliverPatched({ commands: null })).toEqual([{ type: 'x' }])
-    expect(deliverPatched({ commands: [] })).toEqual([{ type: 'x', commands: [] }])
-  })
-
-  test('crashes a node that throws on the tampered message, and the run continues', () => {
-    const run = runPuppets([
-      runOnNode(10, 'n1', sendCmd('n2', 'x')),
-      { atMs: 12, do: 'tamper', ...x10, patch: { commands: [null] } },
-      runOnNode(30, 'n1', sendCmd('n3', 'y')),
-    ])
-    expect(run.events('note')).toMatchObject([{ node: 'n2', note: 'choked' }])
-    expect(run.node('n2').state.up).toBe('down')
-    expect(run.arrivals()).toContain('y@40')
-  })
-
-  test('without tampering, an error in a state machine aborts the run', () => {
-    expect(() => runPuppets([runOnNode(10, 'n1', sendCmd('n2', 'x', [null as never]))])).toThrow(TypeError)
-  })
-
-  test("does not change the message's type or arrival time", () => {
-    const run = runPuppets([
-      runOnNode(10, 'n1', sendCmd('n2', 'x')),
-      { atMs: 12, do: 'tamper', ...x10, patch: { type: 'y' } },
-    ])
-    expect(run.arrivals()).toEqual(['x@20'])
-  })
-
-  test('changes the delivered message but not the one in the `send` event', () => {
-    const message = { type: 'x', commands: [setRoleCmd('leader', 7)] }
-    const run = runPuppets([
-      { atMs: 0, do: 'tamper', ...toN2, type: 'x', patch: { commands: [setRoleCmd('leader', 9)] } },
-      runOnNode(10, 'n1', sendCmd('n2', 'x', [setRoleCmd('leader', 7)])),
-      runOnNode(50, 'n1', sendCmd('n2', 'again')),
-    ])
-    expect(run.events('send')[0]?.message).toEqual(message)
-    expect(run.timeline.plan.protocol.view(run.node('n2').state).epoch).toBe(9)
   })
 })

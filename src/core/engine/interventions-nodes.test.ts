@@ -1,23 +1,23 @@
 import { describe, expect, test } from 'vitest'
-import { runTestScenario, runPuppets } from './testing/test-run.ts'
-import { counterProtocol, counterScenario } from './testing/counter-protocol.ts'
+import { runTestScenario, runScriptedTestProtocol } from './testing/test-run.ts'
+import { counterTestProtocol, counterTestScenario } from './testing/counter-protocol.ts'
 import {
-  getPuppetContext,
-  persistCmd,
-  sendCmd,
+  getScriptedNodeContext,
+  persistDiskCmd,
+  sendMessageCmd,
   startTimerCmd,
   stopTimerCmd,
-  runOnNode,
+  scriptServerCommands,
   onEventCmd,
-  type PuppetDisk,
-} from './testing/puppet-protocol.ts'
+  type ScriptedNodeDisk,
+} from './testing/scripted-test-protocol.ts'
 
-const withDisk = (disk: PuppetDisk): object => ({ nodes: [{ id: 'n1' }, { id: 'n2', disk }, { id: 'n3' }] })
+const withDisk = (disk: ScriptedNodeDisk): object => ({ nodes: [{ id: 'n1' }, { id: 'n2', disk }, { id: 'n3' }] })
 
 describe('crash', () => {
   test('cancels all timers', () => {
-    const run = runPuppets([
-      runOnNode(10, 'n1', startTimerCmd('a', 50), startTimerCmd('b', 100)),
+    const run = runScriptedTestProtocol([
+      scriptServerCommands(10, 'n1', startTimerCmd('a', 50), startTimerCmd('b', 100)),
       { atMs: 40, do: 'crash', node: 'n1' },
       { atMs: 50, do: 'restart', node: 'n1' },
     ])
@@ -26,29 +26,32 @@ describe('crash', () => {
   })
 
   test('a crashed node drops incoming messages without notifying the sender', () => {
-    const run = runPuppets([
+    const run = runScriptedTestProtocol([
       { atMs: 5, do: 'crash', node: 'n2' },
-      runOnNode(10, 'n1', sendCmd('n2', 'hello', [sendCmd('n1', 'reply')])),
+      scriptServerCommands(10, 'n1', sendMessageCmd('n2', 'hello', [sendMessageCmd('n1', 'reply')])),
     ])
     expect(run.losses()).toEqual(['refused:hello@20'])
     expect(run.seenTypes('n1')).toEqual(['start', 'op'])
   })
 
   test('messages sent before the crash still arrive', () => {
-    const run = runPuppets([runOnNode(10, 'n1', sendCmd('n2', 'last words')), { atMs: 12, do: 'crash', node: 'n1' }])
+    const run = runScriptedTestProtocol([
+      scriptServerCommands(10, 'n1', sendMessageCmd('n2', 'last words')),
+      { atMs: 12, do: 'crash', node: 'n1' },
+    ])
     expect(run.arrivals('n2')).toEqual(['last words@20'])
   })
 
   test('the node reboots from the synced disk, not from its `context.disk`', () => {
     // The counter also keeps its disk in its context. Under `noFsync` the two differ.
     const run = runTestScenario(
-      counterScenario({
+      counterTestScenario({
         script: [
           { atMs: 150, do: 'noFsync', node: 'n1', on: true },
           { atMs: 250, do: 'crash', node: 'n1' },
         ],
       }),
-      counterProtocol,
+      counterTestProtocol,
     )
     const countAt = (ms: number): unknown => (run.node('n1', ms).state.context as { disk: object }).disk
     expect(countAt(149)).toEqual({ count: 2 })
@@ -57,23 +60,28 @@ describe('crash', () => {
   })
 
   test('a restarted node keeps its disk and loses its memory', () => {
-    const run = runPuppets(
+    const run = runScriptedTestProtocol(
       [
-        runOnNode(10, 'n2', onEventCmd('hello', sendCmd('n1', 'hi')), persistCmd({ data: 'new' })),
+        scriptServerCommands(
+          10,
+          'n2',
+          onEventCmd('hello', sendMessageCmd('n1', 'hi')),
+          persistDiskCmd({ data: 'new' }),
+        ),
         { atMs: 20, do: 'crash', node: 'n2' },
         { atMs: 30, do: 'restart', node: 'n2' },
-        runOnNode(40, 'n1', sendCmd('n2', 'hello')),
+        scriptServerCommands(40, 'n1', sendMessageCmd('n2', 'hello')),
       ],
       withDisk({ data: 'old' }),
     )
-    expect(getPuppetContext(run.node('n2', 9).state).disk).toEqual({ data: 'old' })
-    expect(getPuppetContext(run.node('n2').state).disk).toEqual({ data: 'new' })
+    expect(getScriptedNodeContext(run.node('n2', 9).state).disk).toEqual({ data: 'old' })
+    expect(getScriptedNodeContext(run.node('n2').state).disk).toEqual({ data: 'new' })
     expect(run.seenTypes('n2')).toEqual(['start', 'hello'])
     expect(run.events('start').filter((event) => event.again)).toMatchObject([{ node: 'n2', at: 30_000 }])
   })
 
   test('a crashed node is inactive and shows the state that it would boot with', () => {
-    const run = runPuppets(
+    const run = runScriptedTestProtocol(
       [{ atMs: 5, do: 'crash', node: 'n2' }],
       withDisk({ data: 'x', commands: [startTimerCmd('a', 10)] }),
     )
@@ -82,37 +90,37 @@ describe('crash', () => {
   })
 
   test('a timer from before the crash does not fire, even if its name is reused', () => {
-    const run = runPuppets([
-      runOnNode(10, 'n1', startTimerCmd('a', 50)),
+    const run = runScriptedTestProtocol([
+      scriptServerCommands(10, 'n1', startTimerCmd('a', 50)),
       { atMs: 20, do: 'crash', node: 'n1' },
       { atMs: 20, do: 'restart', node: 'n1' },
-      runOnNode(20, 'n1', startTimerCmd('a', 70)),
+      scriptServerCommands(20, 'n1', startTimerCmd('a', 70)),
     ])
     expect(run.events('timer').map((event) => event.at)).toEqual([90_000])
   })
 
   test('a timer started again in the same instant after a restart draws a new duration', () => {
-    const run = runPuppets([
-      runOnNode(10, 'n1', startTimerCmd('a', 50, 60)),
+    const run = runScriptedTestProtocol([
+      scriptServerCommands(10, 'n1', startTimerCmd('a', 50, 60)),
       { atMs: 10, do: 'crash', node: 'n1' },
       { atMs: 10, do: 'restart', node: 'n1' },
-      runOnNode(10, 'n1', startTimerCmd('a', 50, 60)),
+      scriptServerCommands(10, 'n1', startTimerCmd('a', 50, 60)),
     ])
-    const once = runPuppets([runOnNode(10, 'n1', startTimerCmd('a', 50, 60))])
+    const once = runScriptedTestProtocol([scriptServerCommands(10, 'n1', startTimerCmd('a', 50, 60))])
     expect(run.events('timer')[0]?.at).not.toBe(once.events('timer')[0]?.at)
   })
 })
 
 describe('wipe', () => {
   test('restarts a running node immediately with an empty disk', () => {
-    const run = runPuppets([{ atMs: 5, do: 'wipe', node: 'n2' }], withDisk({ data: 'x' }))
+    const run = runScriptedTestProtocol([{ atMs: 5, do: 'wipe', node: 'n2' }], withDisk({ data: 'x' }))
     expect(run.node('n2', 5).state).toMatchObject({ up: 'up', context: { disk: undefined } })
     expect(run.seenTypes('n2')).toEqual(['start'])
     expect(run.node('n2').disk).toBeUndefined()
   })
 
   test('leaves a crashed node down until it is restarted', () => {
-    const run = runPuppets(
+    const run = runScriptedTestProtocol(
       [
         { atMs: 5, do: 'crash', node: 'n2' },
         { atMs: 6, do: 'wipe', node: 'n2' },
@@ -121,18 +129,18 @@ describe('wipe', () => {
       withDisk({ data: 'x' }),
     )
     expect(run.node('n2', 8).state.up).toBe('down')
-    expect(getPuppetContext(run.node('n2').state).disk).toBeUndefined()
+    expect(getScriptedNodeContext(run.node('n2').state).disk).toBeUndefined()
   })
 })
 
 describe('pause', () => {
   test('defers messages and timers, and handles them in their original order on resume', () => {
-    const run = runPuppets([
-      runOnNode(0, 'n2', startTimerCmd('a', 45), startTimerCmd('b', 25)),
+    const run = runScriptedTestProtocol([
+      scriptServerCommands(0, 'n2', startTimerCmd('a', 45), startTimerCmd('b', 25)),
       { atMs: 5, do: 'pause', node: 'n2' },
-      runOnNode(10, 'n1', sendCmd('n2', 'first')),
-      runOnNode(30, 'n1', sendCmd('n2', 'second')),
-      runOnNode(50, 'n1', sendCmd('n2', 'third')),
+      scriptServerCommands(10, 'n1', sendMessageCmd('n2', 'first')),
+      scriptServerCommands(30, 'n1', sendMessageCmd('n2', 'second')),
+      scriptServerCommands(50, 'n1', sendMessageCmd('n2', 'third')),
       { atMs: 100, do: 'resume', node: 'n2' },
     ])
     expect(run.seenTypes('n2')).toEqual(['start', 'op', 'first', 'bTimeout', 'second', 'aTimeout', 'third'])
@@ -145,48 +153,51 @@ describe('pause', () => {
   })
 
   test('keeps that order for a timer that was restarted before the pause', () => {
-    const run = runPuppets([
-      runOnNode(0, 'n2', startTimerCmd('a', 15)),
-      runOnNode(10, 'n2', startTimerCmd('a', 40)),
+    const run = runScriptedTestProtocol([
+      scriptServerCommands(0, 'n2', startTimerCmd('a', 15)),
+      scriptServerCommands(10, 'n2', startTimerCmd('a', 40)),
       { atMs: 12, do: 'pause', node: 'n2' },
-      runOnNode(20, 'n1', sendCmd('n2', 'message')),
+      scriptServerCommands(20, 'n1', sendMessageCmd('n2', 'message')),
       { atMs: 100, do: 'resume', node: 'n2' },
     ])
     expect(run.seenTypes('n2')).toEqual(['start', 'op', 'op', 'message', 'aTimeout'])
   })
 
   test('a deferred timer does not fire if an earlier deferred event stops it', () => {
-    const run = runPuppets([
-      runOnNode(0, 'n2', startTimerCmd('a', 30), onEventCmd('stop', stopTimerCmd('a'))),
+    const run = runScriptedTestProtocol([
+      scriptServerCommands(0, 'n2', startTimerCmd('a', 30), onEventCmd('stop', stopTimerCmd('a'))),
       { atMs: 5, do: 'pause', node: 'n2' },
-      runOnNode(10, 'n1', sendCmd('n2', 'stop')),
+      scriptServerCommands(10, 'n1', sendMessageCmd('n2', 'stop')),
       { atMs: 100, do: 'resume', node: 'n2' },
     ])
     expect(run.events('timer')).toEqual([])
   })
 
   test('a deferred timer that an earlier event restarts fires only at its new deadline', () => {
-    const run = runPuppets([
-      runOnNode(0, 'n2', startTimerCmd('a', 30), onEventCmd('again', startTimerCmd('a', 25))),
+    const run = runScriptedTestProtocol([
+      scriptServerCommands(0, 'n2', startTimerCmd('a', 30), onEventCmd('again', startTimerCmd('a', 25))),
       { atMs: 5, do: 'pause', node: 'n2' },
-      runOnNode(10, 'n1', sendCmd('n2', 'again')),
+      scriptServerCommands(10, 'n1', sendMessageCmd('n2', 'again')),
       { atMs: 100, do: 'resume', node: 'n2' },
     ])
     expect(run.events('timer').map((event) => event.at)).toEqual([125_000])
   })
 
   test('a deferred timer fires before a later message that would have stopped it', () => {
-    const run = runPuppets([
-      runOnNode(0, 'n2', startTimerCmd('a', 10), onEventCmd('stop', stopTimerCmd('a'))),
+    const run = runScriptedTestProtocol([
+      scriptServerCommands(0, 'n2', startTimerCmd('a', 10), onEventCmd('stop', stopTimerCmd('a'))),
       { atMs: 5, do: 'pause', node: 'n2' },
-      runOnNode(10, 'n1', sendCmd('n2', 'stop')),
+      scriptServerCommands(10, 'n1', sendMessageCmd('n2', 'stop')),
       { atMs: 100, do: 'resume', node: 'n2' },
     ])
     expect(run.seenTypes('n2')).toEqual(['start', 'op', 'aTimeout', 'stop'])
   })
 
   test('a paused node handles nothing, but its clock keeps running', () => {
-    const run = runPuppets([{ atMs: 5, do: 'pause', node: 'n2' }, runOnNode(10, 'n1', sendCmd('n2', 'hello'))])
+    const run = runScriptedTestProtocol([
+      { atMs: 5, do: 'pause', node: 'n2' },
+      scriptServerCommands(10, 'n1', sendMessageCmd('n2', 'hello')),
+    ])
     const view = run.node('n2', 50)
     expect(view).toMatchObject({ state: { up: 'paused' }, deferredCount: 1, clock: { mono: 50_000 } })
     expect(run.worldAt(50).inFlight).toEqual([])
@@ -194,10 +205,10 @@ describe('pause', () => {
   })
 
   test('a crash discards the deferred events', () => {
-    const run = runPuppets([
-      runOnNode(0, 'n2', startTimerCmd('a', 30)),
+    const run = runScriptedTestProtocol([
+      scriptServerCommands(0, 'n2', startTimerCmd('a', 30)),
       { atMs: 5, do: 'pause', node: 'n2' },
-      runOnNode(10, 'n1', sendCmd('n2', 'hello')),
+      scriptServerCommands(10, 'n1', sendMessageCmd('n2', 'hello')),
       { atMs: 50, do: 'crash', node: 'n2' },
       { atMs: 60, do: 'restart', node: 'n2' },
     ])
@@ -207,13 +218,13 @@ describe('pause', () => {
   })
 
   test('after a crash and restart, old events stay discarded and new timers fire', () => {
-    const run = runPuppets([
-      runOnNode(0, 'n2', startTimerCmd('a', 30)),
+    const run = runScriptedTestProtocol([
+      scriptServerCommands(0, 'n2', startTimerCmd('a', 30)),
       { atMs: 5, do: 'pause', node: 'n2' },
-      runOnNode(10, 'n1', sendCmd('n2', 'hello')),
+      scriptServerCommands(10, 'n1', sendMessageCmd('n2', 'hello')),
       { atMs: 50, do: 'crash', node: 'n2' },
       { atMs: 60, do: 'restart', node: 'n2' },
-      runOnNode(70, 'n2', startTimerCmd('a', 30)),
+      scriptServerCommands(70, 'n2', startTimerCmd('a', 30)),
       { atMs: 200, do: 'pause', node: 'n2' },
       { atMs: 210, do: 'resume', node: 'n2' },
     ])
@@ -222,17 +233,20 @@ describe('pause', () => {
   })
 
   test('messages sent before the pause still arrive', () => {
-    const run = runPuppets([runOnNode(10, 'n1', sendCmd('n2', 'hello')), { atMs: 12, do: 'pause', node: 'n1' }])
+    const run = runScriptedTestProtocol([
+      scriptServerCommands(10, 'n1', sendMessageCmd('n2', 'hello')),
+      { atMs: 12, do: 'pause', node: 'n1' },
+    ])
     expect(run.arrivals('n2')).toEqual(['hello@20'])
   })
 })
 
 describe('slow', () => {
   test('handles messages and timers one at a time, each taking `delayMs`', () => {
-    const run = runPuppets([
-      runOnNode(0, 'n2', startTimerCmd('a', 20)),
+    const run = runScriptedTestProtocol([
+      scriptServerCommands(0, 'n2', startTimerCmd('a', 20)),
       { atMs: 5, do: 'slow', node: 'n2', delayMs: 30 },
-      runOnNode(10, 'n1', sendCmd('n2', 'x'), sendCmd('n2', 'y')),
+      scriptServerCommands(10, 'n1', sendMessageCmd('n2', 'x'), sendMessageCmd('n2', 'y')),
     ])
     expect(
       run
@@ -243,72 +257,74 @@ describe('slow', () => {
   })
 
   test('an event that reaches an idle node is delayed by only `delayMs`', () => {
-    const run = runPuppets([
+    const run = runScriptedTestProtocol([
       { atMs: 5, do: 'slow', node: 'n2', delayMs: 30 },
-      runOnNode(10, 'n1', sendCmd('n2', 'x')),
-      runOnNode(210, 'n1', sendCmd('n2', 'y')),
+      scriptServerCommands(10, 'n1', sendMessageCmd('n2', 'x')),
+      scriptServerCommands(210, 'n1', sendMessageCmd('n2', 'y')),
     ])
     expect(run.arrivals('n2')).toEqual(['x@50', 'y@250'])
   })
 
   test('ends with `delayMs: 0`, and new events do not overtake queued ones', () => {
-    const run = runPuppets([
+    const run = runScriptedTestProtocol([
       { atMs: 5, do: 'slow', node: 'n2', delayMs: 30 },
-      runOnNode(10, 'n1', sendCmd('n2', 'x'), sendCmd('n2', 'y')),
+      scriptServerCommands(10, 'n1', sendMessageCmd('n2', 'x'), sendMessageCmd('n2', 'y')),
       { atMs: 25, do: 'slow', node: 'n2', delayMs: 0 },
-      runOnNode(30, 'n1', sendCmd('n2', 'z')),
-      runOnNode(200, 'n1', sendCmd('n2', 'later')),
+      scriptServerCommands(30, 'n1', sendMessageCmd('n2', 'z')),
+      scriptServerCommands(200, 'n1', sendMessageCmd('n2', 'later')),
     ])
     expect(run.arrivals('n2')).toEqual(['x@50', 'y@80', 'z@80', 'later@210'])
   })
 
   test('a stopped or restarted timer adds no delay', () => {
-    const run = runPuppets([
-      runOnNode(0, 'n2', startTimerCmd('a', 20), startTimerCmd('b', 20)),
-      runOnNode(1, 'n2', stopTimerCmd('a'), startTimerCmd('b', 100)),
+    const run = runScriptedTestProtocol([
+      scriptServerCommands(0, 'n2', startTimerCmd('a', 20), startTimerCmd('b', 20)),
+      scriptServerCommands(1, 'n2', stopTimerCmd('a'), startTimerCmd('b', 100)),
       { atMs: 5, do: 'slow', node: 'n2', delayMs: 30 },
-      runOnNode(10, 'n1', sendCmd('n2', 'x')),
+      scriptServerCommands(10, 'n1', sendMessageCmd('n2', 'x')),
     ])
     expect(run.arrivals('n2')).toEqual(['x@50'])
     expect(run.events('timer').map((event) => event.at)).toEqual([131_000])
   })
 
   test('a queued timer does not fire if it is stopped first', () => {
-    const run = runPuppets([
-      runOnNode(0, 'n2', startTimerCmd('a', 21), onEventCmd('stop', stopTimerCmd('a'))),
+    const run = runScriptedTestProtocol([
+      scriptServerCommands(0, 'n2', startTimerCmd('a', 21), onEventCmd('stop', stopTimerCmd('a'))),
       { atMs: 5, do: 'slow', node: 'n2', delayMs: 30 },
-      runOnNode(10, 'n1', sendCmd('n2', 'stop')),
+      scriptServerCommands(10, 'n1', sendMessageCmd('n2', 'stop')),
     ])
     expect(run.events('timer')).toEqual([])
   })
 
   test('a queued message is not affected by a cut or drop, but is lost in a crash', () => {
     const slow = { atMs: 5, do: 'slow', node: 'n2', delayMs: 30 } as const
-    const x = runOnNode(10, 'n1', sendCmd('n2', 'x'))
+    const x = scriptServerCommands(10, 'n1', sendMessageCmd('n2', 'x'))
     const messageId = { from: 'n1', to: 'n2', type: 'x', sentAtMs: 10 }
-    expect(runPuppets([slow, x, { atMs: 25, do: 'cut', from: 'n1', to: 'n2' }]).arrivals('n2')).toEqual(['x@50'])
-    const dropped = runPuppets([slow, x, { atMs: 25, do: 'drop', ...messageId }])
+    expect(runScriptedTestProtocol([slow, x, { atMs: 25, do: 'cut', from: 'n1', to: 'n2' }]).arrivals('n2')).toEqual([
+      'x@50',
+    ])
+    const dropped = runScriptedTestProtocol([slow, x, { atMs: 25, do: 'drop', ...messageId }])
     expect(dropped.arrivals('n2')).toEqual(['x@50'])
     expect(dropped.statuses()[2]).toBe('it is not under way: it was never sent, has arrived, or is gone')
-    const crashed = runPuppets([slow, x, { atMs: 25, do: 'crash', node: 'n2' }])
+    const crashed = runScriptedTestProtocol([slow, x, { atMs: 25, do: 'crash', node: 'n2' }])
     expect(crashed.losses()).toEqual(['refused:x@25'])
   })
 
   test('a crash empties the queue, so the restarted node has no backlog', () => {
-    const run = runPuppets([
+    const run = runScriptedTestProtocol([
       { atMs: 5, do: 'slow', node: 'n2', delayMs: 30 },
-      runOnNode(10, 'n1', sendCmd('n2', 'x'), sendCmd('n2', 'y'), sendCmd('n2', 'z')),
+      scriptServerCommands(10, 'n1', sendMessageCmd('n2', 'x'), sendMessageCmd('n2', 'y'), sendMessageCmd('n2', 'z')),
       { atMs: 25, do: 'crash', node: 'n2' },
       { atMs: 30, do: 'restart', node: 'n2' },
-      runOnNode(35, 'n1', sendCmd('n2', 'w')),
+      scriptServerCommands(35, 'n1', sendMessageCmd('n2', 'w')),
     ])
     expect(run.arrivals('n2')).toEqual(['w@75'])
   })
 
   test('a pause defers the rest of the queue until the resume', () => {
-    const run = runPuppets([
+    const run = runScriptedTestProtocol([
       { atMs: 5, do: 'slow', node: 'n2', delayMs: 30 },
-      runOnNode(10, 'n1', sendCmd('n2', 'x'), sendCmd('n2', 'y')),
+      scriptServerCommands(10, 'n1', sendMessageCmd('n2', 'x'), sendMessageCmd('n2', 'y')),
       { atMs: 60, do: 'pause', node: 'n2' },
       { atMs: 200, do: 'resume', node: 'n2' },
     ])
@@ -316,51 +332,9 @@ describe('slow', () => {
   })
 })
 
-describe('timeout', () => {
-  test('fires a timer immediately, and not again at its deadline', () => {
-    const run = runPuppets([
-      runOnNode(0, 'n1', startTimerCmd('a', 50), startTimerCmd('b', 70)),
-      { atMs: 20, do: 'timeout', node: 'n1', timer: 'a' },
-    ])
-    expect(run.events('timer')).toMatchObject([
-      { at: 20_000, name: 'a', forced: true },
-      { at: 70_000, name: 'b', forced: false },
-    ])
-    expect(run.seenTypes('n1')).toEqual(['start', 'op', 'aTimeout', 'bTimeout'])
-  })
-
-  test('gives the event the same random value as a normal expiry', () => {
-    const random = (script: Parameters<typeof runPuppets>[0]): number | undefined =>
-      runPuppets([runOnNode(0, 'n1', startTimerCmd('a', 50, 60)), ...script])
-        .seen('n1')
-        .find((event) => event.type === 'aTimeout')?.random
-    expect(random([{ atMs: 20, do: 'timeout', node: 'n1', timer: 'a' }])).toBe(random([]))
-  })
-
-  test('is skipped if the timer is not running or the node is paused or down', () => {
-    const run = runPuppets([
-      { atMs: 10, do: 'timeout', node: 'n1', timer: 'a' },
-      runOnNode(20, 'n1', startTimerCmd('a', 500)),
-      { atMs: 30, do: 'pause', node: 'n1' },
-      { atMs: 40, do: 'timeout', node: 'n1', timer: 'a' },
-      { atMs: 50, do: 'crash', node: 'n1' },
-      { atMs: 60, do: 'timeout', node: 'n1', timer: 'a' },
-    ])
-    expect(run.statuses()).toEqual([
-      "n1's timer a is not running",
-      'applied',
-      'applied',
-      'n1 is paused',
-      'applied',
-      'n1 is down',
-    ])
-    expect(run.events('timer')).toEqual([])
-  })
-})
-
 describe('interventions that do not apply', () => {
   test('are skipped with a reason if the node is in the wrong state or does not exist', () => {
-    const run = runPuppets([
+    const run = runScriptedTestProtocol([
       { atMs: 1, do: 'restart', node: 'n1' },
       { atMs: 2, do: 'resume', node: 'n1' },
       { atMs: 3, do: 'crash', node: 'n1' },

@@ -1,42 +1,35 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from './interventions.ts'
-import type { Scenario } from './scenario.ts'
-import { runTestScenario, runPuppets, type TestRun } from './testing/test-run.ts'
-import { counterProtocol, counterScenario } from './testing/counter-protocol.ts'
+import type { Scenario } from './scenario-schema.ts'
+import { runTestScenario, runScriptedTestProtocol, type TestRun } from './testing/test-run.ts'
+import { counterTestProtocol, counterTestScenario } from './testing/counter-protocol.ts'
 import {
-  runOnClient,
+  scriptClientCommands,
   setRoleCmd,
-  replyCmd,
-  sendCmd,
+  replyToClientCmd,
+  sendMessageCmd,
   startTimerCmd,
-  runOnNode,
+  scriptServerCommands,
   onEventCmd,
-} from './testing/puppet-protocol.ts'
+} from './testing/scripted-test-protocol.ts'
 
 const history = (run: TestRun): readonly string[] =>
   run.worldAt(1000).operations.map(({ op, outcome, calledAt }) => `${op.id} ${outcome} called@${calledAt / 1000}`)
-const replyAfter = (ms: number, id: string): readonly Parameters<typeof runOnClient>[2][] => [
+const replyAfter = (ms: number, id: string): readonly Parameters<typeof scriptClientCommands>[2][] => [
   startTimerCmd('a', ms),
-  onEventCmd('aTimeout', replyCmd(id, 'ok')),
+  onEventCmd('aTimeout', replyToClientCmd(id, 'ok')),
 ]
 
 describe('client operations', () => {
   test('stay open until the client ends them as ok, failed or unknown', () => {
-    const run = runPuppets([
-      runOnClient(10, 'c1', replyCmd('c1@10', 'ok', 7)),
-      runOnClient(20, 'c1', replyCmd('c1@20', 'failed')),
-      runOnClient(30, 'c1', replyCmd('c1@30', 'unknown')),
-      runOnClient(40, 'c1'),
+    const run = runScriptedTestProtocol([
+      scriptClientCommands(10, 'c1', replyToClientCmd('c1@10', 'ok', 7)),
+      scriptClientCommands(20, 'c1', replyToClientCmd('c1@20', 'failed')),
+      scriptClientCommands(30, 'c1', replyToClientCmd('c1@30', 'unknown')),
+      scriptClientCommands(40, 'c1'),
     ])
     expect(run.worldAt(1000).operations).toMatchObject([
-      {
-        op: { id: 'c1@10', op: 'ask' },
-        client: 'c1',
-        outcome: 'ok',
-        value: 7,
-        calledAt: 10_000,
-        returnedAt: 10_000,
-      },
+      { op: { id: 'c1@10', op: 'ask' }, client: 'c1', outcome: 'ok', value: 7, calledAt: 10_000, returnedAt: 10_000 },
       { outcome: 'failed' },
       { outcome: 'unknown' },
       { outcome: 'open' },
@@ -45,7 +38,7 @@ describe('client operations', () => {
   })
 
   test('record the trace ids of their call and return', () => {
-    const run = runPuppets([runOnClient(10, 'c1', ...replyAfter(30, 'c1@10'))])
+    const run = runScriptedTestProtocol([scriptClientCommands(10, 'c1', ...replyAfter(30, 'c1@10'))])
     const [record] = run.worldAt(1000).operations
     expect(run.trace[record?.callId ?? -1]).toMatchObject({
       kind: 'call',
@@ -53,31 +46,28 @@ describe('client operations', () => {
       op: { id: 'c1@10' },
       operator: false,
     })
-    expect(run.trace[record?.returnId ?? -1]).toMatchObject({
-      kind: 'return',
-      at: 40_000,
-      op: 'c1@10',
-      late: false,
-    })
+    expect(run.trace[record?.returnId ?? -1]).toMatchObject({ kind: 'return', at: 40_000, op: 'c1@10', late: false })
     expect(run.worldAt(39).operations).toMatchObject([{ outcome: 'open' }])
   })
 
   test('get unique ids from the client, the time and a counter within the instant', () => {
     const script = [
-      runOnClient(10, 'c1', replyCmd('c1@10', 'ok')),
-      runOnClient(10, 'c1'),
-      runOnClient(10.5, 'c2'),
-      runOnClient(10, 'c2'),
+      scriptClientCommands(10, 'c1', replyToClientCmd('c1@10', 'ok')),
+      scriptClientCommands(10, 'c1'),
+      scriptClientCommands(10.5, 'c2'),
+      scriptClientCommands(10, 'c2'),
     ]
     expect(
-      runPuppets(script, { clients: 2 })
+      runScriptedTestProtocol(script, { clients: 2 })
         .worldAt(1000)
         .operations.map(({ op }) => op.id),
     ).toEqual(['c1@10', 'c1@10.1', 'c2@10'])
   })
 
   test('ignore a reply with an unknown operation id', () => {
-    const run = runPuppets([runOnClient(10, 'c1', replyCmd('c1@9', 'ok'), replyCmd('c2@10', 'ok'))])
+    const run = runScriptedTestProtocol([
+      scriptClientCommands(10, 'c1', replyToClientCmd('c1@9', 'ok'), replyToClientCmd('c2@10', 'ok')),
+    ])
     expect(history(run)).toEqual(['c1@10 open called@10'])
     expect(run.events('return')).toEqual([])
   })
@@ -85,37 +75,40 @@ describe('client operations', () => {
 
 describe('a client runs one operation at a time', () => {
   test('queued operations start later but keep the id of their scheduled time', () => {
-    const run = runPuppets([
-      runOnClient(10, 'c1', ...replyAfter(30, 'c1@10')),
-      runOnClient(20, 'c1', replyCmd('c1@20', 'ok')),
-      runOnClient(25, 'c1', replyCmd('c1@25', 'ok')),
+    const run = runScriptedTestProtocol([
+      scriptClientCommands(10, 'c1', ...replyAfter(30, 'c1@10')),
+      scriptClientCommands(20, 'c1', replyToClientCmd('c1@20', 'ok')),
+      scriptClientCommands(25, 'c1', replyToClientCmd('c1@25', 'ok')),
     ])
     expect(history(run)).toEqual(['c1@10 ok called@10', 'c1@20 ok called@40', 'c1@25 ok called@40'])
     expect(run.worldAt(30).operations).toHaveLength(1)
   })
 
   test('an open operation does not block other clients', () => {
-    const run = runPuppets([runOnClient(10, 'c1'), runOnClient(20, 'c2', replyCmd('c2@20', 'ok'))], { clients: 2 })
+    const run = runScriptedTestProtocol(
+      [scriptClientCommands(10, 'c1'), scriptClientCommands(20, 'c2', replyToClientCmd('c2@20', 'ok'))],
+      { clients: 2 },
+    )
     expect(history(run)).toEqual(['c1@10 open called@10', 'c2@20 ok called@20'])
   })
 
   test('a crashed client starts its queued operations after the restart', () => {
-    const run = runPuppets([
+    const run = runScriptedTestProtocol([
       { atMs: 5, do: 'crash', node: 'c1' },
-      runOnClient(10, 'c1', replyCmd('c1@10', 'ok')),
-      runOnClient(15, 'c1', replyCmd('c1@15', 'ok')),
+      scriptClientCommands(10, 'c1', replyToClientCmd('c1@10', 'ok')),
+      scriptClientCommands(15, 'c1', replyToClientCmd('c1@15', 'ok')),
       { atMs: 50, do: 'restart', node: 'c1' },
     ])
     expect(history(run)).toEqual(['c1@10 ok called@50', 'c1@15 ok called@50'])
   })
 
   test('a paused client handles operations and messages in order on resume', () => {
-    const run = runPuppets([
+    const run = runScriptedTestProtocol([
       { atMs: 5, do: 'pause', node: 'c1' },
-      runOnNode(8, 'n1', sendCmd('c1', 'early')),
-      runOnClient(20, 'c1', replyCmd('c1@20', 'ok')),
-      runOnNode(28, 'n1', sendCmd('c1', 'late')),
-      runOnClient(40, 'c1', replyCmd('c1@40', 'ok')),
+      scriptServerCommands(8, 'n1', sendMessageCmd('c1', 'early')),
+      scriptClientCommands(20, 'c1', replyToClientCmd('c1@20', 'ok')),
+      scriptServerCommands(28, 'n1', sendMessageCmd('c1', 'late')),
+      scriptClientCommands(40, 'c1', replyToClientCmd('c1@40', 'ok')),
       { atMs: 100, do: 'resume', node: 'c1' },
     ])
     expect(run.seen('c1').map((event) => event.type)).toEqual(['start', 'early', 'op', 'late', 'op'])
@@ -123,29 +116,29 @@ describe('a client runs one operation at a time', () => {
   })
 
   test('a slow client starts each operation `delayMs` later', () => {
-    const run = runPuppets([
+    const run = runScriptedTestProtocol([
       { atMs: 5, do: 'slow', node: 'c1', delayMs: 30 },
-      runOnClient(10, 'c1', replyCmd('c1@10', 'ok')),
-      runOnClient(20, 'c1', replyCmd('c1@20', 'ok')),
+      scriptClientCommands(10, 'c1', replyToClientCmd('c1@10', 'ok')),
+      scriptClientCommands(20, 'c1', replyToClientCmd('c1@20', 'ok')),
     ])
     expect(history(run)).toEqual(['c1@10 ok called@40', 'c1@20 ok called@70'])
   })
 
   test('an operation does not overtake events queued while the client was slow', () => {
-    const run = runPuppets([
+    const run = runScriptedTestProtocol([
       { atMs: 5, do: 'slow', node: 'c1', delayMs: 30 },
-      runOnNode(10, 'n1', sendCmd('c1', 'x')),
+      scriptServerCommands(10, 'n1', sendMessageCmd('c1', 'x')),
       { atMs: 20, do: 'slow', node: 'c1', delayMs: 0 },
-      runOnClient(25, 'c1', replyCmd('c1@25', 'ok')),
+      scriptClientCommands(25, 'c1', replyToClientCmd('c1@25', 'ok')),
     ])
     expect(history(run)).toEqual(['c1@25 ok called@42'])
     expect(run.arrivals('c1')).toEqual(['x@42'])
   })
 
   test('a client that crashes while paused keeps its queued operations', () => {
-    const run = runPuppets([
+    const run = runScriptedTestProtocol([
       { atMs: 5, do: 'pause', node: 'c1' },
-      runOnClient(10, 'c1', replyCmd('c1@10', 'ok')),
+      scriptClientCommands(10, 'c1', replyToClientCmd('c1@10', 'ok')),
       { atMs: 20, do: 'crash', node: 'c1' },
       { atMs: 30, do: 'restart', node: 'c1' },
     ])
@@ -156,36 +149,33 @@ describe('a client runs one operation at a time', () => {
 describe('the `unknown` outcome', () => {
   test('gives the client a new, globally unique process id', () => {
     const script = ['c1', 'c2'].flatMap((client) =>
-      [10, 20, 30].map((at) => runOnClient(at, client, replyCmd(`${client}@${at}`, at === 30 ? 'ok' : 'unknown'))),
+      [10, 20, 30].map((at) =>
+        scriptClientCommands(at, client, replyToClientCmd(`${client}@${at}`, at === 30 ? 'ok' : 'unknown')),
+      ),
     )
-    const { operations } = runPuppets(script, { clients: 2 }).worldAt(1000)
+    const { operations } = runScriptedTestProtocol(script, { clients: 2 }).worldAt(1000)
     const processes = operations.map((record) => `${record.client} ${record.process}`)
     expect(new Set(processes).size).toBe(6)
     expect(new Set(operations.map((record) => record.process)).size).toBe(6)
   })
 
   test('is the only outcome that changes the process id', () => {
-    const { operations } = runPuppets([
-      runOnClient(10, 'c1', replyCmd('c1@10', 'ok')),
-      runOnClient(20, 'c1', replyCmd('c1@20', 'failed')),
-      runOnClient(30, 'c1'),
+    const { operations } = runScriptedTestProtocol([
+      scriptClientCommands(10, 'c1', replyToClientCmd('c1@10', 'ok')),
+      scriptClientCommands(20, 'c1', replyToClientCmd('c1@20', 'failed')),
+      scriptClientCommands(30, 'c1'),
     ]).worldAt(1000)
     expect(new Set(operations.map((record) => record.process)).size).toBe(1)
   })
 
   test('is kept when a late response arrives, which is only recorded as `late`', () => {
-    const run = runPuppets([
-      runOnClient(10, 'c1', replyCmd('c1@10', 'unknown')),
-      runOnClient(20, 'c1', replyCmd('c1@10', 'ok', 5)),
-      runOnNode(30, 'n1', sendCmd('c1', 'more', [replyCmd('c1@10', 'failed')])),
+    const run = runScriptedTestProtocol([
+      scriptClientCommands(10, 'c1', replyToClientCmd('c1@10', 'unknown')),
+      scriptClientCommands(20, 'c1', replyToClientCmd('c1@10', 'ok', 5)),
+      scriptServerCommands(30, 'n1', sendMessageCmd('c1', 'more', [replyToClientCmd('c1@10', 'failed')])),
     ])
     expect(run.worldAt(1000).operations).toMatchObject([
-      {
-        op: { id: 'c1@10' },
-        outcome: 'unknown',
-        returnedAt: 10_000,
-        late: { at: 20_000, outcome: 'ok', value: 5 },
-      },
+      { op: { id: 'c1@10' }, outcome: 'unknown', returnedAt: 10_000, late: { at: 20_000, outcome: 'ok', value: 5 } },
       { op: { id: 'c1@20' }, outcome: 'open' },
     ])
     expect(run.events('return').map((event) => `${event.op} ${event.outcome} ${event.late}`)).toEqual([
@@ -195,16 +185,18 @@ describe('the `unknown` outcome', () => {
   })
 
   test('a second response to an acknowledged operation is ignored', () => {
-    const run = runPuppets([runOnClient(10, 'c1', replyCmd('c1@10', 'ok', 1), replyCmd('c1@10', 'ok', 2))])
+    const run = runScriptedTestProtocol([
+      scriptClientCommands(10, 'c1', replyToClientCmd('c1@10', 'ok', 1), replyToClientCmd('c1@10', 'ok', 2)),
+    ])
     expect(run.worldAt(1000).operations).toMatchObject([{ outcome: 'ok', value: 1 }])
     expect(run.worldAt(1000).operations[0]).not.toHaveProperty('late')
     expect(run.events('return')).toHaveLength(1)
   })
 
   test('is recorded for the open operation when a client crashes', () => {
-    const run = runPuppets([
-      runOnClient(10, 'c1', ...replyAfter(30, 'c1@10')),
-      runOnClient(15, 'c1', replyCmd('c1@15', 'ok')),
+    const run = runScriptedTestProtocol([
+      scriptClientCommands(10, 'c1', ...replyAfter(30, 'c1@10')),
+      scriptClientCommands(15, 'c1', replyToClientCmd('c1@15', 'ok')),
       { atMs: 20, do: 'crash', node: 'c1' },
       { atMs: 100, do: 'restart', node: 'c1' },
     ])
@@ -219,27 +211,27 @@ describe('the `unknown` outcome', () => {
 describe('the `op` intervention', () => {
   test('resolves a role reference in `to` when it is applied', () => {
     const run = runTestScenario(
-      counterScenario({ workload: [], script: [{ atMs: 100, do: 'op', client: 'c1', op: 'add', to: '@leader' }] }),
-      counterProtocol,
+      counterTestScenario({ workload: [], script: [{ atMs: 100, do: 'op', client: 'c1', op: 'add', to: '@leader' }] }),
+      counterTestProtocol,
     )
     expect(run.events('call')).toMatchObject([{ op: { to: 'n1' } }])
     expect(run.worldAt(1000).operations).toMatchObject([{ outcome: 'ok', value: 1 }])
   })
 
   test('an operator command is traced but is not in the client history', () => {
-    const run = runPuppets([runOnNode(10, 'n2', setRoleCmd('leader'))])
+    const run = runScriptedTestProtocol([scriptServerCommands(10, 'n2', setRoleCmd('leader'))])
     expect(run.events('call')).toMatchObject([{ node: 'n2', operator: true, op: { id: 'n2@10' } }])
     expect(run.worldAt(1000).operations).toEqual([])
   })
 
   test('an operator command is skipped on a stopped node and queued on a slow one', () => {
-    const run = runPuppets([
+    const run = runScriptedTestProtocol([
       { atMs: 5, do: 'crash', node: 'n1' },
-      runOnNode(10, 'n1', sendCmd('n3', 'never')),
+      scriptServerCommands(10, 'n1', sendMessageCmd('n3', 'never')),
       { atMs: 5, do: 'pause', node: 'n2' },
-      runOnNode(10, 'n2', sendCmd('n3', 'never')),
+      scriptServerCommands(10, 'n2', sendMessageCmd('n3', 'never')),
       { atMs: 5, do: 'slow', node: 'n3', delayMs: 30 },
-      runOnNode(10, 'n3', sendCmd('c1', 'slowly')),
+      scriptServerCommands(10, 'n3', sendMessageCmd('c1', 'slowly')),
     ])
     expect(run.statuses().slice(3)).toEqual(['n1 is down', 'n2 is paused', 'applied'])
     expect(run.arrivals()).toEqual(['slowly@42'])
@@ -251,13 +243,13 @@ describe('the `op` intervention', () => {
       { atMs: 20, do: 'remove', node: 'c1' },
       { atMs: 30, do: 'op', client: 'c1', op: 'ask', value: '[]' },
     ]
-    expect(runPuppets(script).statuses()).toEqual(['nobody leads', 'applied', 'there is no c1 now'])
+    expect(runScriptedTestProtocol(script).statuses()).toEqual(['nobody leads', 'applied', 'there is no c1 now'])
   })
 })
 
 describe('the workload', () => {
   const runCounter = (overrides: Partial<Scenario>): TestRun =>
-    runTestScenario(counterScenario({ clients: 2, ...overrides }), counterProtocol)
+    runTestScenario(counterTestScenario({ clients: 2, ...overrides }), counterTestProtocol)
   const times = (run: TestRun, client = 'c1'): readonly number[] =>
     run.events('call').flatMap((event) => (event.node === client ? [event.at / 1000] : []))
 
@@ -345,12 +337,12 @@ describe('the workload', () => {
 
   test('numbers the values 1, 2, 3, … unless a value is given', () => {
     const protocol = {
-      ...counterProtocol,
+      ...counterTestProtocol,
       operations: [{ op: 'write', label: 'Write', by: 'client', takes: ['key', 'value'] } as const],
     }
     const values = (value?: number): readonly unknown[] =>
       runTestScenario(
-        counterScenario({
+        counterTestScenario({
           endMs: 300,
           workload: [{ every: 100, op: 'write', key: 'x', ...(value !== undefined && { value }) }],
         }),
@@ -365,10 +357,10 @@ describe('the workload', () => {
 
 describe('the `set` intervention', () => {
   test('changes a knob for all later events', () => {
-    const run = runPuppets([
-      runOnNode(10, 'n1'),
+    const run = runScriptedTestProtocol([
+      scriptServerCommands(10, 'n1'),
       { atMs: 20, do: 'set', knob: 'tone', value: 'loud' },
-      runOnNode(30, 'n1'),
+      scriptServerCommands(30, 'n1'),
     ])
     expect(run.seen('n1').map((event) => event.tone)).toEqual(['calm', 'calm', 'loud'])
     expect(run.worldAt(19).config).toMatchObject({ tone: 'calm' })
@@ -376,7 +368,7 @@ describe('the `set` intervention', () => {
   })
 
   test('switches a safety rule off and on by id', () => {
-    const run = runPuppets([
+    const run = runScriptedTestProtocol([
       { atMs: 20, do: 'set', rule: 'obey', on: false },
       { atMs: 30, do: 'set', rule: 'obey', on: true },
     ])
@@ -389,7 +381,7 @@ describe('the `set` intervention', () => {
 
   test('applies to a node that restarts later', () => {
     const timers = runTestScenario(
-      counterScenario({
+      counterTestScenario({
         nodes: 1,
         workload: [],
         endMs: 300,
@@ -399,7 +391,7 @@ describe('the `set` intervention', () => {
           { atMs: 30, do: 'restart', node: 'n1' },
         ],
       }),
-      counterProtocol,
+      counterTestProtocol,
     ).events('timer')
     expect(timers.map((event) => event.at / 1000)).toEqual([110, 190, 270])
   })

@@ -5,16 +5,16 @@ import {
   idSchema,
   msSchema,
   nonNegativeMsSchema,
-  opFields,
+  opSchemaFields,
   percentSchema,
-  positiveSchema,
+  positiveNumberSchema,
   recordSchema,
   nodeRefSchema,
   strictObjectSchema,
   textSchema,
   integerRangeSchema,
   type DeepReadonly,
-} from './schema.ts'
+} from './schema-primitives.ts'
 
 /**
  * Schemas for interventions (faults, repairs, requests and settings), each of the form `{ atMs, do, … }`. `withinMs`
@@ -51,14 +51,14 @@ const partitionPathSchema = v.pipe(
   v.minLength(2),
   v.maxLength(12),
 )
-export type PartitionPath = DeepReadonly<v.InferOutput<typeof partitionPathSchema>>
+export type DrawnPartitionLine = DeepReadonly<v.InferOutput<typeof partitionPathSchema>>
 
 const kindSchema = <const Do extends string, const Fields extends v.ObjectEntries>(name: Do, fields: Fields) =>
   strictObjectSchema({
     atMs: nonNegativeMsSchema,
     do: v.literal(name),
     ...fields,
-    withinMs: v.optional(positiveSchema),
+    withinMs: v.optional(positiveNumberSchema),
   })
 
 const kindSchemas = [
@@ -79,7 +79,7 @@ const kindSchemas = [
   kindSchema('cut', linkFaultFields),
   kindSchema('lossy', { ...linkFaultFields, pct: percentSchema }),
   kindSchema('slowLink', { ...linkFaultFields, delayMs: nonNegativeMsSchema }),
-  kindSchema('bandwidth', { ...linkFields, kbps: v.nullable(positiveSchema) }),
+  kindSchema('bandwidth', { ...linkFields, kbps: v.nullable(positiveNumberSchema) }),
   // With `partitionOnly`, `heal` ends the partition but keeps the faults of individual links.
   kindSchema('heal', {
     from: v.optional(nodeRefSchema),
@@ -92,7 +92,7 @@ const kindSchemas = [
   kindSchema('hold', { ...messageFields, forMs: v.optional(nonNegativeMsSchema) }),
   kindSchema('release', messageFields),
   kindSchema('tamper', { ...messageFields, patch: recordSchema }),
-  kindSchema('op', { client: v.optional(nodeRefSchema), node: v.optional(nodeRefSchema), ...opFields }),
+  kindSchema('op', { client: v.optional(nodeRefSchema), node: v.optional(nodeRefSchema), ...opSchemaFields }),
   kindSchema('set', {
     knob: v.optional(textSchema),
     value: v.optional(v.unknown()),
@@ -190,7 +190,7 @@ const traitsByKind = {
   op: { target: 'node', isFault: false, setsState: false, lasting: null },
   set: { target: 'settings', isFault: false, setsState: true, lasting: null },
 } as const satisfies { readonly [K in InterventionKind]: InterventionTraits<InterventionOf<K>> } & {
-  readonly [K in ToggleFaultKind]: { readonly target: 'node'; readonly lasting: object }
+  readonly [K in OnOffNodeFaultKind]: { readonly target: 'node'; readonly lasting: object }
 }
 
 export const getInterventionTraits = (kind: InterventionKind): InterventionTraits<Intervention> => traitsByKind[kind]
@@ -201,21 +201,23 @@ type KindsWith<Trait> = {
 
 export type FaultKind = KindsWith<{ readonly isFault: true }>
 
-/** An on/off fault of one node. `NodeView` has a flag of the same name. */
-export type ToggleFault = Extract<Intervention, { readonly node: string; readonly on: boolean }>
-export type ToggleFaultKind = ToggleFault['do']
-export type ToggleFaultFlags = Readonly<Record<ToggleFaultKind, boolean>>
+/** An on/off fault of one node. `NodeSnapshot` has a flag of the same name. */
+export type OnOffNodeFault = Extract<Intervention, { readonly node: string; readonly on: boolean }>
+export type OnOffNodeFaultKind = OnOffNodeFault['do']
+export type OnOffNodeFaultFlags = Readonly<Record<OnOffNodeFaultKind, boolean>>
 
-export const toggleFaultKinds = kindSchemas
+export const onOffNodeFaultKinds = kindSchemas
   .filter(({ entries }) => 'node' in entries && 'on' in entries)
-  .map(({ entries }) => entries.do.literal as ToggleFaultKind)
+  .map(({ entries }) => entries.do.literal as OnOffNodeFaultKind)
 
-export const NO_TOGGLE_FAULTS = Object.fromEntries(toggleFaultKinds.map((kind) => [kind, false])) as ToggleFaultFlags
+export const NO_ON_OFF_NODE_FAULTS = Object.fromEntries(
+  onOffNodeFaultKinds.map((kind) => [kind, false]),
+) as OnOffNodeFaultFlags
 
-export const isToggleFaultKind = (kind: InterventionKind): kind is ToggleFaultKind =>
-  Object.hasOwn(NO_TOGGLE_FAULTS, kind)
-export const isToggleFault = (intervention: Intervention): intervention is ToggleFault =>
-  isToggleFaultKind(intervention.do)
+export const isOnOffNodeFaultKind = (kind: InterventionKind): kind is OnOffNodeFaultKind =>
+  Object.hasOwn(NO_ON_OFF_NODE_FAULTS, kind)
+export const isOnOffNodeFault = (intervention: Intervention): intervention is OnOffNodeFault =>
+  isOnOffNodeFaultKind(intervention.do)
 
 export const isFaultKind = (kind: string): kind is FaultKind =>
   Object.hasOwn(traitsByKind, kind) && getInterventionTraits(kind as InterventionKind).isFault

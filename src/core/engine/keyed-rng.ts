@@ -1,4 +1,4 @@
-import { scaleToInteger, pickRandom, drawUniform } from './random.ts'
+import { scaleToIntegerRange, pickRandom, sampleUniform } from './random.ts'
 
 /** A seeded random number generator with named draws, so that adding a draw does not change the others. */
 export interface KeyedRng {
@@ -16,12 +16,12 @@ export interface KeyedRng {
 /** Creates a `KeyedRng`. `seed` must be an integer below 2³². */
 export function createKeyedRng(seed: number, prefix = ''): KeyedRng {
   const random = seed / 4_294_967_296
-  const fraction = (name: string) => drawUniform(random, prefix + name)
+  const fraction = (name: string) => sampleUniform(random, prefix + name)
   return {
     seed,
     fraction,
     pick: (name, items) => pickRandom(random, prefix + name, items),
-    integer: (name, min, max) => scaleToInteger(fraction(name), min, max),
+    integer: (name, min, max) => scaleToIntegerRange(fraction(name), min, max),
     chance: (name, probability) => fraction(name) < probability,
     scope: (name) => createKeyedRng(seed, `${prefix}${name}/`),
   }

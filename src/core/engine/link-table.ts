@@ -1,12 +1,12 @@
 import type { Micros } from './protocol.ts'
 import { MessageFlow } from './network.ts'
-import type { LinkFault, LinkParams } from './network.ts'
-import { getPlannedLink, type Plan, type PlannedNode } from './plan.ts'
+import type { LinkFault, NetworkLinkParams } from './network.ts'
+import { getPlannedLinkParams, type Plan, type PlannedNode } from './run-plan.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 
 /** The mutable state of one directed link. */
-export interface LinkRuntime {
-  readonly params: LinkParams
+export interface MutableLinkState {
+  readonly params: NetworkLinkParams
   fault: LinkFault | null
   /** The latest arrival time so far. On a FIFO link, no later message arrives before it. */
   lastArrival: Micros
@@ -15,8 +15,8 @@ export interface LinkRuntime {
   readonly flows: MessageFlow[]
 }
 
-export function getOrCreateFlow(
-  link: LinkRuntime,
+export function getOrCreateMessageFlow(
+  link: MutableLinkState,
   type: string,
   seed: number,
   from: PlannedNode,
@@ -38,24 +38,24 @@ export interface LinkSnapshot {
 }
 
 /** Returns the cache of link parameters that all runs with the same nodes share. */
-const getParamsCache = memoizeWeak((_nodes: Plan['nodes']) => new Map<number, LinkParams>())
+const getParamsCache = memoizeWeak((_nodes: Plan['nodes']) => new Map<number, NetworkLinkParams>())
 const STRIDE = 4096
 
 /** All directed links of a simulation, each created on first use. */
-export class LinkTable {
+export class NetworkLinkTable {
   private readonly plan: Plan
-  private readonly rows: LinkRuntime[][] = []
-  private readonly params: Map<number, LinkParams>
+  private readonly rows: MutableLinkState[][] = []
+  private readonly params: Map<number, NetworkLinkParams>
 
   constructor(plan: Plan) {
     this.plan = plan
     this.params = getParamsCache(plan.nodes)
   }
 
-  get(from: number, to: number, nodes: readonly { readonly planned: PlannedNode }[]): LinkRuntime {
+  get(from: number, to: number, nodes: readonly { readonly planned: PlannedNode }[]): MutableLinkState {
     const cached = this.rows[from]?.[to]
     if (cached) return cached
-    const link: LinkRuntime = {
+    const link: MutableLinkState = {
       params: this.getParams(from, to, nodes),
       fault: null,
       lastArrival: 0,
@@ -95,15 +95,15 @@ export class LinkTable {
     )
   }
 
-  private getParams(from: number, to: number, nodes: readonly { readonly planned: PlannedNode }[]): LinkParams {
+  private getParams(from: number, to: number, nodes: readonly { readonly planned: PlannedNode }[]): NetworkLinkParams {
     const a = nodes[from]?.planned
     const b = nodes[to]?.planned
     if (!a || !b) throw new RangeError(`no link ${from} → ${to}`)
-    if (a !== this.plan.nodes[from] || b !== this.plan.nodes[to]) return getPlannedLink(this.plan, a, b)
+    if (a !== this.plan.nodes[from] || b !== this.plan.nodes[to]) return getPlannedLinkParams(this.plan, a, b)
     const key = from * STRIDE + to
     const cached = this.params.get(key)
     if (cached) return cached
-    const params = getPlannedLink(this.plan, a, b)
+    const params = getPlannedLinkParams(this.plan, a, b)
     this.params.set(key, params)
     return params
   }

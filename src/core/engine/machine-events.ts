@@ -1,5 +1,5 @@
-import { readMonotonicClock } from './clock.ts'
-import type { EventContext, Message, NodeId } from './protocol.ts'
+import { readMonotonicClock } from './node-clock.ts'
+import type { MachineEventBase, Message, NodeId } from './protocol.ts'
 import type { SimulationState, NodeRuntime } from './simulation-state.ts'
 import { hashId } from './random.ts'
 
@@ -7,10 +7,10 @@ import { hashId } from './random.ts'
 export function createMessageEvent(
   sim: SimulationState,
   node: NodeRuntime,
-  random: EventContext['random'],
+  random: MachineEventBase['random'],
   from: NodeId,
   message: Message,
-): EventContext & MessageFields {
+): MachineEventBase & MessageFields {
   const mono = readMonotonicClock(node.clock, sim.at)
   return {
     type: message.type,
@@ -26,9 +26,9 @@ export function createMessageEvent(
 export function createMachineEvent(
   sim: SimulationState,
   node: NodeRuntime,
-  random: EventContext['random'],
+  random: MachineEventBase['random'],
   type: string,
-): EventContext & { readonly type: string } {
+): MachineEventBase & { readonly type: string } {
   const mono = readMonotonicClock(node.clock, sim.at)
   return { type, wall: mono + node.clock.offset, mono, config: sim.config, random }
 }
@@ -41,7 +41,7 @@ interface MessageFields {
 
 const typeHashes = new Map<string, number>()
 /** Returns the hash of an event or message type, memoized because it is needed on every step. */
-export function hashType(type: string): number {
+export function hashEventType(type: string): number {
   let hash = typeHashes.get(type)
   if (hash === undefined) {
     hash = hashId(type)

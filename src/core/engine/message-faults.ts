@@ -1,24 +1,29 @@
 import { msToMicros } from './protocol.ts'
 import {
   ScheduledEvent,
-  type ArmedSelector,
+  type ArmedMessageFault,
   type SimulationState,
   type HeldMessage,
-  type Envelope,
+  type MessageEnvelope,
 } from './simulation-state.ts'
 import type { InterventionOf } from './interventions.ts'
-import { beginIntervention, endIntervention } from './intervention-trace.ts'
+import { traceInterventionStart, traceInterventionResult } from './intervention-trace.ts'
 import { isMessageDuplicated } from './network.ts'
-import { recordMessageLoss, getHeldProgress, sendDuplicate, getMessageProgress } from './send-message.ts'
-import { mergePatch } from './parse-scenario.ts'
+import {
+  recordMessageLoss,
+  getHeldMessageProgress,
+  sendDuplicateMessage,
+  getMessageTravelFraction,
+} from './send-message.ts'
+import { applyJsonMergePatch } from './parse-scenario.ts'
 
 /** Interventions that target a single message: drop, duplicate, hold, release and tamper. */
 
 export type MessageIntervention = InterventionOf<'drop' | 'duplicate' | 'hold' | 'release' | 'tamper'>
 
 /** Counts a newly sent message against the armed selectors, and applies those that were waiting for it. */
-export function applyArmedSelectors(sim: SimulationState, envelope: Envelope): void {
-  const matches = (selector: ArmedSelector): boolean =>
+export function applyArmedMessageFaults(sim: SimulationState, envelope: MessageEnvelope): void {
+  const matches = (selector: ArmedMessageFault): boolean =>
     selector.from === envelope.from &&
     selector.to === envelope.to &&
     (selector.type === null || selector.type === envelope.message.type)
@@ -31,8 +36,8 @@ export function applyArmedSelectors(sim: SimulationState, envelope: Envelope): v
   for (const { intervention, skip } of matching) {
     if (skip > 0) continue
     const nodes = [sim.nodeAt(envelope.from).planned.id, sim.nodeAt(envelope.to).planned.id]
-    const id = beginIntervention(sim, intervention, envelope.sendId)
-    endIntervention(
+    const id = traceInterventionStart(sim, intervention, envelope.sendId)
+    traceInterventionResult(
       sim,
       intervention,
       id,
@@ -46,11 +51,11 @@ export function applyArmedSelectors(sim: SimulationState, envelope: Envelope): v
 function applyToSentMessage(
   sim: SimulationState,
   intervention: MessageIntervention,
-  { sendId }: Envelope,
+  { sendId }: MessageEnvelope,
   cause: number,
 ): string | null {
   const held = sim.heldMessages.find((other) => other.event.cause === sendId)
-  if (held) return applyToHeldMessage(sim, intervention, held, cause)
+  if (held) return applyFaultToHeldMessage(sim, intervention, held, cause)
   const event = sim.eventQueue.items.find((other) => other.kind === 'message' && other.cause === sendId)
   return event ? applyMessageFault(sim, intervention, event, cause) : 'it has been dropped already'
 }
@@ -69,7 +74,7 @@ export function applyMessageFault(
   switch (intervention.do) {
     case 'drop':
       sim.eventQueue.remove((other) => other === event)
-      recordMessageLoss(sim, envelope, 'dropped', getMessageProgress(sim, event), cause)
+      recordMessageLoss(sim, envelope, 'dropped', getMessageTravelFraction(sim, event), cause)
       return null
     case 'duplicate':
       duplicateMessage(sim, envelope, cause)
@@ -95,7 +100,7 @@ export function applyMessageFault(
 }
 
 /** Applies an intervention to a held message. Returns null, or the reason why it was skipped. */
-export function applyToHeldMessage(
+export function applyFaultToHeldMessage(
   sim: SimulationState,
   intervention: MessageIntervention,
   held: HeldMessage,
@@ -109,7 +114,7 @@ export function applyToHeldMessage(
       return null
     case 'drop':
       removeHold(sim, held)
-      recordMessageLoss(sim, envelope, 'dropped', getHeldProgress(held), cause)
+      recordMessageLoss(sim, envelope, 'dropped', getHeldMessageProgress(held), cause)
       return null
     case 'duplicate':
       duplicateMessage(sim, envelope, cause)
@@ -138,12 +143,12 @@ function removeHold(sim: SimulationState, held: HeldMessage): void {
 }
 
 /** Applies a JSON merge patch to the message, but keeps its `type`. */
-const patchEnvelope = (envelope: Envelope, patch: Readonly<Record<string, unknown>>): Envelope => ({
+const patchEnvelope = (envelope: MessageEnvelope, patch: Readonly<Record<string, unknown>>): MessageEnvelope => ({
   ...envelope,
-  message: { ...(mergePatch(envelope.message, patch) as object), type: envelope.message.type },
+  message: { ...(applyJsonMergePatch(envelope.message, patch) as object), type: envelope.message.type },
 })
 
-const withEnvelope = (event: ScheduledEvent, envelope: Envelope): ScheduledEvent =>
+const withEnvelope = (event: ScheduledEvent, envelope: MessageEnvelope): ScheduledEvent =>
   new ScheduledEvent(
     event.at,
     event.seq,
@@ -162,9 +167,9 @@ function replaceEvent(sim: SimulationState, event: ScheduledEvent, replacement: 
 }
 
 /** Copy numbers are never reused, so a message id stays unique even after other copies are gone. */
-function duplicateMessage(sim: SimulationState, envelope: Envelope, cause: number): void {
+function duplicateMessage(sim: SimulationState, envelope: MessageEnvelope, cause: number): void {
   const { params } = sim.links.get(envelope.from, envelope.to, sim.nodes)
   const last = sim.duplicateCounts.get(envelope.key) ?? (isMessageDuplicated(params, envelope.key) ? 1 : 0)
   sim.duplicateCounts = new Map(sim.duplicateCounts).set(envelope.key, last + 1)
-  sendDuplicate(sim, envelope, last + 1, envelope.key.sentAt, cause)
+  sendDuplicateMessage(sim, envelope, last + 1, envelope.key.sentAt, cause)
 }

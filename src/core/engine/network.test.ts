@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { getLinkParams, getTransmissionTime, addLinkFault, type LinkFault } from './network.ts'
-import type { NetworkSpec } from './scenario.ts'
-import { runPuppets } from './testing/test-run.ts'
-import { runOnClient, sendCmd, runOnNode } from './testing/puppet-protocol.ts'
+import type { NetworkSpec } from './scenario-schema.ts'
+import { runScriptedTestProtocol } from './testing/test-run.ts'
+import { scriptClientCommands, sendMessageCmd, scriptServerCommands } from './testing/scripted-test-protocol.ts'
 
 const n1 = { id: 'n1', client: false, region: 'eu' }
 const n2 = { id: 'n2', client: false, region: 'us' }
@@ -72,9 +72,12 @@ describe('topology', () => {
   })
 
   test('a message on a missing link is dropped without notifying the sender', () => {
-    const run = runPuppets([runOnNode(10, 'n1', sendCmd('n3', 'far'), sendCmd('n2', 'near'))], {
-      network: { topology: [['n1', 'n2']] },
-    })
+    const run = runScriptedTestProtocol(
+      [scriptServerCommands(10, 'n1', sendMessageCmd('n3', 'far'), sendMessageCmd('n2', 'near'))],
+      {
+        network: { topology: [['n1', 'n2']] },
+      },
+    )
     expect(run.arrivals()).toEqual(['near@20'])
     expect(run.losses()).toEqual(['blocked:far@15'])
     expect(run.seen('n1').map((event) => event.type)).toEqual(['start', 'op'])
@@ -82,9 +85,9 @@ describe('topology', () => {
 })
 
 /** Sends 100 messages from n1 to n2, one per millisecond. */
-const stream = Array.from({ length: 100 }, (_, i) => runOnNode(i, 'n1', sendCmd('n2', `m${i}`)))
+const stream = Array.from({ length: 100 }, (_, i) => scriptServerCommands(i, 'n1', sendMessageCmd('n2', `m${i}`)))
 const travelTimesMs = (network: NetworkSpec, seed = 1): readonly number[] =>
-  runPuppets(stream, { network, seed })
+  runScriptedTestProtocol(stream, { network, seed })
     .events('deliver')
     .map((event) => (event.at - event.birth.sentAt) / 1000)
 
@@ -101,7 +104,7 @@ describe('delay', () => {
 
   test('can reorder messages unless the link has `fifo: true`', () => {
     const order = (fifo: boolean): readonly string[] =>
-      runPuppets(stream, { network: { delayMs: [1, 30], fifo } })
+      runScriptedTestProtocol(stream, { network: { delayMs: [1, 30], fifo } })
         .events('deliver')
         .map((event) => event.message.type)
     const sent = stream.map((_, i) => `m${i}`)
@@ -111,7 +114,7 @@ describe('delay', () => {
   })
 
   test('keeps duplicates in order on a FIFO link', () => {
-    const order = runPuppets(stream, { network: { delayMs: [1, 30], fifo: true, duplicatePct: 50 } })
+    const order = runScriptedTestProtocol(stream, { network: { delayMs: [1, 30], fifo: true, duplicatePct: 50 } })
       .events('deliver')
       .map((event) => event.birth.sentAt)
     expect(order.length).toBeGreaterThan(110)
@@ -148,14 +151,14 @@ describe('delay', () => {
 
 const travelTimesByType = (network: NetworkSpec): ReadonlyMap<string, number> =>
   new Map(
-    runPuppets(stream, { network })
+    runScriptedTestProtocol(stream, { network })
       .events('deliver')
       .map((event) => [event.message.type, (event.at - event.birth.sentAt) / 1000]),
   )
 
 describe('random loss and duplication', () => {
   test('`lossPct` silently drops about that percentage of messages halfway', () => {
-    const run = runPuppets(stream, { network: { lossPct: 30 } })
+    const run = runScriptedTestProtocol(stream, { network: { lossPct: 30 } })
     const lost = run.events('gone')
     expect(lost.length).toBeGreaterThan(18)
     expect(lost.length).toBeLessThan(42)
@@ -167,19 +170,19 @@ describe('random loss and duplication', () => {
   })
 
   test('`lossPct: 0` drops nothing and `lossPct: 100` drops everything', () => {
-    expect(runPuppets(stream, { network: { lossPct: 0 } }).events('gone')).toEqual([])
-    expect(runPuppets(stream, { network: { lossPct: 100 } }).events('deliver')).toEqual([])
+    expect(runScriptedTestProtocol(stream, { network: { lossPct: 0 } }).events('gone')).toEqual([])
+    expect(runScriptedTestProtocol(stream, { network: { lossPct: 100 } }).events('deliver')).toEqual([])
   })
 
   test('a lost or blocked message is not duplicated', () => {
     const network = { duplicatePct: 100 }
-    expect(runPuppets(stream, { network: { ...network, lossPct: 100 } }).events('deliver')).toEqual([])
+    expect(runScriptedTestProtocol(stream, { network: { ...network, lossPct: 100 } }).events('deliver')).toEqual([])
     const cut = { atMs: 0, do: 'cut', from: 'n1', to: 'n2' } as const
-    expect(runPuppets([cut, ...stream], { network }).events('deliver')).toEqual([])
+    expect(runScriptedTestProtocol([cut, ...stream], { network }).events('deliver')).toEqual([])
   })
 
   test('a duplicate has its own copy number and delay', () => {
-    const run = runPuppets(stream, { network: { delayMs: [10, 20], duplicatePct: 100 } })
+    const run = runScriptedTestProtocol(stream, { network: { delayMs: [10, 20], duplicatePct: 100 } })
     const travelTimes = (copy: number): readonly number[] =>
       run
         .events('deliver')
@@ -201,25 +204,41 @@ describe('bandwidth (`kbps`)', () => {
 
   test('messages queue for transmission, separately on each directed link', () => {
     // 200 bytes at 160 kbit/s take 10 ms to transmit, plus 10 ms of delay.
-    const burst = [sendCmd('n2', 'a'), sendCmd('n2', 'b'), sendCmd('n2', 'c', [], 400), sendCmd('n3', 'x')]
-    const run = runPuppets([runOnNode(0, 'n1', ...burst), runOnNode(0, 'n2', sendCmd('n1', 'back'))], {
-      network: { kbps: 160 },
-    })
+    const burst = [
+      sendMessageCmd('n2', 'a'),
+      sendMessageCmd('n2', 'b'),
+      sendMessageCmd('n2', 'c', [], 400),
+      sendMessageCmd('n3', 'x'),
+    ]
+    const run = runScriptedTestProtocol(
+      [scriptServerCommands(0, 'n1', ...burst), scriptServerCommands(0, 'n2', sendMessageCmd('n1', 'back'))],
+      {
+        network: { kbps: 160 },
+      },
+    )
     expect(run.arrivals('n2')).toEqual(['a@20', 'b@30', 'c@50'])
     expect(run.arrivals('n3')).toEqual(['x@20'])
     expect(run.arrivals('n1')).toEqual(['back@20'])
   })
 
   test('an idle link transmits immediately', () => {
-    const run = runPuppets([runOnNode(0, 'n1', sendCmd('n2', 'a')), runOnNode(100, 'n1', sendCmd('n2', 'b'))], {
-      network: { kbps: 160 },
-    })
+    const run = runScriptedTestProtocol(
+      [
+        scriptServerCommands(0, 'n1', sendMessageCmd('n2', 'a')),
+        scriptServerCommands(100, 'n1', sendMessageCmd('n2', 'b')),
+      ],
+      {
+        network: { kbps: 160 },
+      },
+    )
     expect(run.arrivals('n2')).toEqual(['a@20', 'b@120'])
   })
 
   test('the message size defaults to 200 bytes', () => {
     const time = (bytes?: number): readonly string[] =>
-      runPuppets([runOnNode(0, 'n1', sendCmd('n2', 'a', [], bytes))], { network: { kbps: 100 } }).arrivals()
+      runScriptedTestProtocol([scriptServerCommands(0, 'n1', sendMessageCmd('n2', 'a', [], bytes))], {
+        network: { kbps: 100 },
+      }).arrivals()
     expect(time()).toEqual(time(200))
     expect(time()).not.toEqual(time(201))
   })
@@ -227,14 +246,19 @@ describe('bandwidth (`kbps`)', () => {
 
 describe('links are directed', () => {
   test('a setting for n1 → n2 does not affect n2 → n1', () => {
-    const run = runPuppets([runOnNode(0, 'n1', sendCmd('n2', 'there', [sendCmd('n1', 'back')]))], {
-      network: { links: [{ from: 'n1', to: 'n2', delayMs: [50, 50] }] },
-    })
+    const run = runScriptedTestProtocol(
+      [scriptServerCommands(0, 'n1', sendMessageCmd('n2', 'there', [sendMessageCmd('n1', 'back')]))],
+      {
+        network: { links: [{ from: 'n1', to: 'n2', delayMs: [50, 50] }] },
+      },
+    )
     expect(run.arrivals()).toEqual(['there@50', 'back@60'])
   })
 
   test('messages to and from a client use the client delay', () => {
-    const run = runPuppets([runOnClient(0, 'c1', sendCmd('n1', 'there', [sendCmd('c1', 'back')]))])
+    const run = runScriptedTestProtocol([
+      scriptClientCommands(0, 'c1', sendMessageCmd('n1', 'there', [sendMessageCmd('c1', 'back')])),
+    ])
     expect(run.arrivals()).toEqual(['there@2', 'back@4'])
   })
 })
@@ -295,9 +319,9 @@ test('a broadcast reaches 999 nodes and respects a per-link delay', () => {
   // Send in batches, because one command list would exceed the limit on value length.
   const batchIds = (batch: number) => Array.from({ length: 27 }, (_, i) => `n${batch * 27 + i + 2}`)
   const script = Array.from({ length: 37 }, (_, batch) =>
-    runOnNode(0, 'n1', ...batchIds(batch).map((id) => sendCmd(id, 'hello'))),
+    scriptServerCommands(0, 'n1', ...batchIds(batch).map((id) => sendMessageCmd(id, 'hello'))),
   )
-  const run = runPuppets(script, {
+  const run = runScriptedTestProtocol(script, {
     nodes: 1000,
     network: { delayMs: [10, 10], links: [{ from: 'n1', to: 'n1000', delayMs: [50, 50] }] },
   })

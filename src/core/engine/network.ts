@@ -1,16 +1,16 @@
 import { msToMicros, type Micros } from './protocol.ts'
-import { sampleDelayMs } from './distribution.ts'
-import { scaleToInteger, drawWithPrefix, hashId, hashDrawPrefix, drawPurpose } from './random.ts'
-import type { DrawPrefix } from './random.ts'
+import { sampleDelayMs } from './delay-distribution.ts'
+import { scaleToIntegerRange, randomFromKeyPrefix, hashId, hashRandomKeyPrefix, randomStreamIds } from './random.ts'
+import type { RandomKeyPrefix } from './random.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
-import type { LinkSpec, NetworkSpec, NodeSpec } from './scenario.ts'
+import type { NetworkLinkSpec, NetworkSpec, ScenarioNodeSpec } from './scenario-schema.ts'
 
 /** The configured properties of a directed link, without faults. Delays are in microseconds. */
-export interface LinkParams {
+export interface NetworkLinkParams {
   readonly exists: boolean
   readonly delay: readonly [Micros, Micros]
   readonly tail?: { readonly pct: number; readonly delay: readonly [Micros, Micros] }
-  readonly extraDelays: LinkSpec['extraDelays']
+  readonly extraDelays: NetworkLinkSpec['extraDelays']
   readonly lossPct: number
   readonly duplicatePct: number
   readonly kbps?: number
@@ -29,7 +29,7 @@ export interface LinkFault {
 const DEFAULT_DELAY_MS = [10, 10] as const
 const DEFAULT_CLIENT_DELAY_MS = [2, 2] as const
 
-type Endpoint = Pick<NodeSpec, 'id' | 'region'> & { readonly client: boolean }
+type Endpoint = Pick<ScenarioNodeSpec, 'id' | 'region'> & { readonly client: boolean }
 
 const toMicrosRange = ([min, max]: readonly [number, number]): readonly [Micros, Micros] => [
   msToMicros(min),
@@ -42,13 +42,13 @@ const regionsKey = (a: string, b: string): string => JSON.stringify([a, b])
 
 /** Lookup tables for a network spec, which may list thousands of links and is queried per node pair. */
 interface NetworkIndex {
-  readonly links: ReadonlyMap<string, Partial<LinkSpec>>
+  readonly links: ReadonlyMap<string, Partial<NetworkLinkSpec>>
   /** The connected pairs, or undefined if all nodes are connected. */
   readonly linked: ReadonlySet<string> | undefined
   readonly regions: ReadonlyMap<string, readonly [number, number]>
 }
 const indexNetwork = memoizeWeak((network: NetworkSpec): NetworkIndex => {
-  const links = new Map<string, Partial<LinkSpec>>()
+  const links = new Map<string, Partial<NetworkLinkSpec>>()
   for (const link of network.links ?? []) {
     const { from, to, both } = link
     // Later entries for the same link override earlier ones.
@@ -68,7 +68,7 @@ const indexNetwork = memoizeWeak((network: NetworkSpec): NetworkIndex => {
 })
 
 /** Resolves a link's parameters. Per-link settings override region delays, which override the defaults. */
-export function getLinkParams(network: NetworkSpec, from: Endpoint, to: Endpoint): LinkParams {
+export function getLinkParams(network: NetworkSpec, from: Endpoint, to: Endpoint): NetworkLinkParams {
   const { links, linked, regions } = indexNetwork(network)
   const override = links.get(linkKey(from.id, to.id))
   const merged = { ...network, ...override }
@@ -98,11 +98,11 @@ function defaultDelay(network: NetworkSpec, withClient: boolean): readonly [numb
 }
 
 /** Estimates a link's typical message delay, for choosing a playback speed or a scale. */
-export const getTypicalDelay = ({ delay: [min, max], extraDelays }: LinkParams): Micros =>
+export const getTypicalLinkDelay = ({ delay: [min, max], extraDelays }: NetworkLinkParams): Micros =>
   (min + max) / 2 + (extraDelays ? getTypicalExtraDelay(extraDelays) : 0)
 
 /** Estimates the median extra delay from five quantiles of each distribution. */
-const getTypicalExtraDelay = memoizeWeak((extraDelays: NonNullable<LinkParams['extraDelays']>): Micros => {
+const getTypicalExtraDelay = memoizeWeak((extraDelays: NonNullable<NetworkLinkParams['extraDelays']>): Micros => {
   const samples = extraDelays.flatMap(({ mix }) => [0.1, 0.3, 0.5, 0.7, 0.9].map((u) => sampleDelayMs(mix, u)))
   return msToMicros(samples.sort((a, b) => a - b)[samples.length >> 1] ?? 0)
 })
@@ -111,9 +111,9 @@ const getTypicalExtraDelay = memoizeWeak((extraDelays: NonNullable<LinkParams['e
 export class MessageFlow {
   readonly type: string
   readonly typeHash: number
-  private readonly prefixFor: (purpose: number) => DrawPrefix
-  /** Cached key prefixes, indexed by `drawPurpose`. */
-  private readonly prefixes: DrawPrefix[] = []
+  private readonly prefixFor: (purpose: number) => RandomKeyPrefix
+  /** Cached key prefixes, indexed by `randomStreamIds`. */
+  private readonly prefixes: RandomKeyPrefix[] = []
   private lastSentAt: Micros = -1
   private sentAtSameTime = 0
 
@@ -122,46 +122,48 @@ export class MessageFlow {
     const typeHash = hashId(type)
     this.type = type
     this.typeHash = typeHash
-    this.prefixFor = (purpose) => hashDrawPrefix(seed, purpose, from, to, typeHash)
+    this.prefixFor = (purpose) => hashRandomKeyPrefix(seed, purpose, from, to, typeHash)
   }
 
   /** Returns the key for the next message, which is sent at `at`. */
-  next(at: Micros): MessageKey {
+  next(at: Micros): MessageRandomKey {
     if (at !== this.lastSentAt) this.sentAtSameTime = 0
     this.lastSentAt = at
     return { flow: this, sentAt: at, k: this.sentAtSameTime++ }
   }
 
-  draw(purpose: number, { sentAt, k }: MessageKey, copy: number): number {
-    return drawWithPrefix((this.prefixes[purpose] ??= this.prefixFor(purpose)), sentAt, k, copy)
+  draw(purpose: number, { sentAt, k }: MessageRandomKey, copy: number): number {
+    return randomFromKeyPrefix((this.prefixes[purpose] ??= this.prefixFor(purpose)), sentAt, k, copy)
   }
 }
 
 /** Identifies a message for keyed random draws. */
-export interface MessageKey {
+export interface MessageRandomKey {
   readonly flow: MessageFlow
   readonly sentAt: Micros
   readonly k: number
 }
 
-const drawForKey = (purpose: number, key: MessageKey, copy: number): number => key.flow.draw(purpose, key, copy)
+const drawForKey = (purpose: number, key: MessageRandomKey, copy: number): number => key.flow.draw(purpose, key, copy)
 
-export const drawForMessage = (key: MessageKey, copy: number): number =>
-  drawForKey(drawPurpose.randomOfMessage, key, copy)
+export const drawRandomForMessage = (key: MessageRandomKey, copy: number): number =>
+  drawForKey(randomStreamIds.randomOfMessage, key, copy)
 
 /** Draws the network delay of one copy of a message, excluding bandwidth queueing and `slowLink` faults. */
-export function drawTravelTime(link: LinkParams, key: MessageKey, copy: number): Micros {
+export function sampleMessageDelay(link: NetworkLinkParams, key: MessageRandomKey, copy: number): Micros {
   const extra =
     link.extraDelays?.find(({ type }) => type === key.flow.type) ?? link.extraDelays?.find(({ type }) => !type)
-  const extraMs = extra ? sampleDelayMs(extra.mix, drawForKey(drawPurpose.extraDelay, key, copy)) : 0
+  const extraMs = extra ? sampleDelayMs(extra.mix, drawForKey(randomStreamIds.extraDelay, key, copy)) : 0
   return drawBaseDelay(link, key, copy) + msToMicros(extraMs)
 }
 
-function drawBaseDelay({ delay, tail }: LinkParams, key: MessageKey, copy: number): Micros {
-  if (tail && drawForKey(drawPurpose.tail, key, copy) * 100 < tail.pct) {
-    return scaleToInteger(drawForKey(drawPurpose.tailDelay, key, copy), tail.delay[0], tail.delay[1])
+function drawBaseDelay({ delay, tail }: NetworkLinkParams, key: MessageRandomKey, copy: number): Micros {
+  if (tail && drawForKey(randomStreamIds.tail, key, copy) * 100 < tail.pct) {
+    return scaleToIntegerRange(drawForKey(randomStreamIds.tailDelay, key, copy), tail.delay[0], tail.delay[1])
   }
-  return delay[0] === delay[1] ? delay[0] : scaleToInteger(drawForKey(drawPurpose.delay, key, copy), delay[0], delay[1])
+  return delay[0] === delay[1]
+    ? delay[0]
+    : scaleToIntegerRange(drawForKey(randomStreamIds.delay, key, copy), delay[0], delay[1])
 }
 
 const matchesType = (type: string | null, messageType: string): boolean => type === null || type === messageType
@@ -169,27 +171,27 @@ const matchesType = (type: string | null, messageType: string): boolean => type 
 export const isLinkCut = (fault: LinkFault | null, type: string): boolean =>
   fault !== null && fault.cut.some((cutType) => matchesType(cutType, type))
 
-export function getFaultDelay(fault: LinkFault | null, type: string): Micros {
+export function getSlowLinkDelay(fault: LinkFault | null, type: string): Micros {
   if (fault === null) return 0
   return fault.slow.reduce((sum, slow) => (matchesType(slow.type, type) ? sum + slow.delayUs : sum), 0)
 }
 
 /** Decides random loss. The link's loss rate and `lossy` faults are independent but share one draw. */
 export function isMessageLost(
-  link: LinkParams,
+  link: NetworkLinkParams,
   fault: LinkFault | null,
-  key: MessageKey,
+  key: MessageRandomKey,
   copy: number,
   type: string,
 ): boolean {
   if (link.lossPct === 0 && (fault === null || fault.loss.length === 0)) return false
   let deliveryChance = 1 - link.lossPct / 100
   for (const loss of fault?.loss ?? []) if (matchesType(loss.type, type)) deliveryChance *= 1 - loss.pct / 100
-  return deliveryChance < 1 && drawForKey(drawPurpose.loss, key, copy) >= deliveryChance
+  return deliveryChance < 1 && drawForKey(randomStreamIds.loss, key, copy) >= deliveryChance
 }
 
-export const isMessageDuplicated = (link: LinkParams, key: MessageKey): boolean =>
-  link.duplicatePct > 0 && drawForKey(drawPurpose.duplicate, key, 0) * 100 < link.duplicatePct
+export const isMessageDuplicated = (link: NetworkLinkParams, key: MessageRandomKey): boolean =>
+  link.duplicatePct > 0 && drawForKey(randomStreamIds.duplicate, key, 0) * 100 < link.duplicatePct
 
 /** Returns the time to transmit `bytes` at the given bandwidth. 1 kbit/s is one bit per millisecond. */
 export const getTransmissionTime = (bytes: number, kbps: number): Micros => Math.ceil((bytes * 8 * 1000) / kbps)

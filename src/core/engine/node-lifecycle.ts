@@ -1,18 +1,18 @@
-import { createClock } from './clock.ts'
+import { createNodeClock } from './node-clock.ts'
 import { ScheduledEvent, type SimulationState, type NodeRuntime } from './simulation-state.ts'
-import { createBootState, applyLifecycleChange, crashNode } from './crash.ts'
-import { hashType, createMachineEvent } from './machine-events.ts'
+import { createNodeBootState, applyNodeLifecycleChange, crashNode } from './crash.ts'
+import { hashEventType, createMachineEvent } from './machine-events.ts'
 import { dispatchEvent } from './dispatch.ts'
-import { NO_TOGGLE_FAULTS } from './interventions.ts'
-import type { PlannedNode } from './plan.ts'
-import { keyedDraw, drawPurpose } from './random.ts'
-import { postponeEvent } from './timers.ts'
+import { NO_ON_OFF_NODE_FAULTS } from './interventions.ts'
+import type { PlannedNode } from './run-plan.ts'
+import { randomFromKey, randomStreamIds } from './random.ts'
+import { postponeNodeEvent } from './timers.ts'
 
 /** The runtime fields of a new node, with an empty disk and no faults. */
 const FRESH_NODE = {
   disk: undefined,
   syncedDisk: undefined,
-  ...NO_TOGGLE_FAULTS,
+  ...NO_ON_OFF_NODE_FAULTS,
   slowUs: 0,
   removed: false,
 }
@@ -30,7 +30,7 @@ export function createNodeRuntime(sim: SimulationState, planned: PlannedNode): N
     planned,
     stepper,
     state: { id: planned.id, role: planned.role, up: 'up', leaf: stepper.initial, context: undefined },
-    clock: createClock(planned.offset, planned.driftPpm),
+    clock: createNodeClock(planned.offset, planned.driftPpm),
     timers: [],
     ...FRESH_NODE,
     disk: planned.disk,
@@ -51,7 +51,7 @@ export function createNodeRuntime(sim: SimulationState, planned: PlannedNode): N
 
 /** Boots a scenario's node, and replaces the scenario's short-form disk with the node's expanded one. */
 export function bootInitialNode(sim: SimulationState, node: NodeRuntime): void {
-  node.state = createBootState(sim, node, 'up')
+  node.state = createNodeBootState(sim, node, 'up')
   if (node.disk === undefined) return
   const { disk = node.disk } = (node.state.context ?? {}) as { readonly disk?: unknown }
   node.disk = disk
@@ -74,8 +74,8 @@ export function startNode(sim: SimulationState, node: NodeRuntime, cause: number
   const causeId = sim.traceCount++
   const { at } = sim
   const { bootCount, planned } = node
-  const random = () => keyedDraw(sim.plan.seed, drawPurpose.randomOfStart, planned.hash, 0, 0, at, bootCount, 0)
-  dispatchEvent(sim, node, createMachineEvent(sim, node, random, 'start'), hashType('start'), causeId)
+  const random = () => randomFromKey(sim.plan.seed, randomStreamIds.randomOfStart, planned.hash, 0, 0, at, bootCount, 0)
+  dispatchEvent(sim, node, createMachineEvent(sim, node, random, 'start'), hashEventType('start'), causeId)
 }
 
 /** Crashes a node, if it is not already down, and erases its disk. */
@@ -83,11 +83,11 @@ export function wipeNode(sim: SimulationState, node: NodeRuntime, causeId: numbe
   if (node.state.up !== 'down') crashNode(sim, node, causeId)
   node.disk = undefined
   node.syncedDisk = undefined
-  applyLifecycleChange(sim, node, createBootState(sim, node, 'down'), 'wipe', causeId)
+  applyNodeLifecycleChange(sim, node, createNodeBootState(sim, node, 'down'), 'wipe', causeId)
 }
 
 export function restartNode(sim: SimulationState, node: NodeRuntime, causeId: number): void {
-  applyLifecycleChange(sim, node, createBootState(sim, node, 'up'), 'restart', causeId)
+  applyNodeLifecycleChange(sim, node, createNodeBootState(sim, node, 'up'), 'restart', causeId)
   startNode(sim, node, causeId)
   if (node.pendingOps.length > 0)
     sim.eventQueue.push(new ScheduledEvent(sim.at, sim.seq++, 'nextOp', node.index, causeId))
@@ -97,8 +97,8 @@ export function restartNode(sim: SimulationState, node: NodeRuntime, causeId: nu
 export function addSimNode(sim: SimulationState, planned: PlannedNode, causeId: number): void {
   const node = sim.findNode(planned.id) ?? createNodeRuntime(sim, planned)
   Object.assign(node, FRESH_NODE, { planned, stepper: getStepper(sim, planned) })
-  node.clock = createClock(0, 0)
-  node.state = createBootState(sim, node, 'down')
+  node.clock = createNodeClock(0, 0)
+  node.state = createNodeBootState(sim, node, 'down')
   restartNode(sim, node, causeId)
 }
 
@@ -109,15 +109,15 @@ export function removeSimNode(sim: SimulationState, node: NodeRuntime, causeId: 
 }
 
 export function pauseNode(sim: SimulationState, node: NodeRuntime, causeId: number): void {
-  applyLifecycleChange(sim, node, { ...node.state, up: 'paused' }, 'pause', causeId)
+  applyNodeLifecycleChange(sim, node, { ...node.state, up: 'paused' }, 'pause', causeId)
 }
 
 /** Resumes a paused node. Its deferred events are handled immediately, in their original order. */
 export function resumeNode(sim: SimulationState, node: NodeRuntime, causeId: number): void {
-  applyLifecycleChange(sim, node, { ...node.state, up: 'up' }, 'resume', causeId)
+  applyNodeLifecycleChange(sim, node, { ...node.state, up: 'up' }, 'resume', causeId)
   const { deferred } = node
   node.deferred = []
-  for (const event of deferred) postponeEvent(sim, node, event, event.reschedule(sim.at, sim.seq++))
+  for (const event of deferred) postponeNodeEvent(sim, node, event, event.reschedule(sim.at, sim.seq++))
 }
 
 export function scheduleNodeStart(sim: SimulationState, node: NodeRuntime): void {

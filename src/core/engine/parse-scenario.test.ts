@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { interventionKinds } from './interventions.ts'
-import { applyVariant, mergePatch, parseIntervention, parseScenario } from './parse-scenario.ts'
+import { applyScenarioVariant, applyJsonMergePatch, parseIntervention, parseScenario } from './parse-scenario.ts'
 import { allFieldsScenario } from './testing/all-fields-scenario.ts'
 import { errorMessage } from './testing/error-message.ts'
 
@@ -211,18 +211,18 @@ describe('mergePatch (examples from RFC 7396, appendix A)', () => {
     [{}, { a: { bb: { ccc: null } } }, { a: { bb: {} } }],
   ])('%j with %j', (target, patch, result) => {
     const before = JSON.stringify([target, patch])
-    expect(mergePatch(target, patch)).toEqual(result)
+    expect(applyJsonMergePatch(target, patch)).toEqual(result)
     expect(JSON.stringify([target, patch])).toBe(before)
   })
 
   test('treats `__proto__` as an ordinary key', () => {
-    const merged = mergePatch({}, JSON.parse('{"__proto__":{"polluted":true}}'))
+    const merged = applyJsonMergePatch({}, JSON.parse('{"__proto__":{"polluted":true}}'))
     expect(Object.keys(merged as object)).toEqual(['__proto__'])
     expect(merged).not.toHaveProperty('polluted')
   })
 })
 
-describe('applyVariant', () => {
+describe('applyScenarioVariant', () => {
   const withVariants = allFieldsScenario({
     network: { delayMs: [5, 15], lossPct: 2 },
     expect: [{ check: 'acked-writes-survive', holds: false }],
@@ -239,7 +239,7 @@ describe('applyVariant', () => {
   })
 
   test('applies the patch and expectations, and drops variants, stops and notes', () => {
-    const fixed = applyVariant(withVariants, 'fixed')
+    const fixed = applyScenarioVariant(withVariants, 'fixed')
     const { pace: _, variants: __, stops: ___, lesson, ...rest } = withVariants
     const { notes: ____, ...general } = lesson ?? {}
     expect(fixed).toEqual({
@@ -253,17 +253,17 @@ describe('applyVariant', () => {
   })
 
   test('ids are case-insensitive', () => {
-    expect(applyVariant(withVariants, 'FIXED')).toEqual(applyVariant(withVariants, 'fixed'))
+    expect(applyScenarioVariant(withVariants, 'FIXED')).toEqual(applyScenarioVariant(withVariants, 'fixed'))
   })
 
   test('lists the available variants if the id is unknown', () => {
-    expect(errorMessage(() => applyVariant(withVariants, 'missing'))).toBe(
+    expect(errorMessage(() => applyScenarioVariant(withVariants, 'missing'))).toBe(
       'variant: found "missing"; expected one of full\'s variants: fixed, wrong',
     )
   })
 
   test('rejects a patch that produces an invalid scenario', () => {
-    expect(errorMessage(() => applyVariant(withVariants, 'wrong'))).toBe(
+    expect(errorMessage(() => applyScenarioVariant(withVariants, 'wrong'))).toBe(
       'seed: found "x"; expected a whole number from 0 to 9007199254740991',
     )
   })

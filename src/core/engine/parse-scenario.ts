@@ -1,9 +1,9 @@
 import * as v from 'valibot'
 import { assertValueWithinLimits } from './input-limits.ts'
 import { resolveDisplayNames } from './display-names.ts'
-import { isRecord, formatPath, ScenarioError, formatValue } from './errors.ts'
+import { isRecord, formatPropertyPath, ScenarioError, formatValueForError } from './scenario-errors.ts'
 import { interventionSchema, type Intervention } from './interventions.ts'
-import { scenarioSchema, type Scenario, type Stop } from './scenario.ts'
+import { scenarioSchema, type Scenario, type LessonStop } from './scenario-schema.ts'
 import { omit } from '../../lib/omit.ts'
 
 /** Validates a scenario without its protocol and replaces display names with ids. Throws a `ScenarioError`. */
@@ -28,12 +28,12 @@ export function parseWithSchema<T>(
   const result = v.safeParse(schema, input, { abortEarly: true })
   if (result.success) return result.output
   const [issue] = result.issues
-  const issuePath = formatPath(
+  const issuePath = formatPropertyPath(
     path,
     (issue.path ?? []).map(({ key }) => key),
   )
   const isUnknown = issue.type === 'strict_object' && issue.expected === 'never'
-  const found = isUnknown ? `the unknown field ${formatValue(issue.input)}` : formatValue(issue.input)
+  const found = isUnknown ? `the unknown field ${formatValueForError(issue.input)}` : formatValueForError(issue.input)
   throw new ScenarioError(issuePath, found, describeExpected(issue))
 }
 
@@ -51,13 +51,13 @@ function validateVariants({ variants = [] }: Scenario): void {
   const seen = new Set<string>()
   for (const [i, { id, patch }] of variants.entries()) {
     if (seen.has(id.toLowerCase())) {
-      throw new ScenarioError(`variants[${i}].id`, formatValue(id), 'an id that no earlier variant has')
+      throw new ScenarioError(`variants[${i}].id`, formatValueForError(id), 'an id that no earlier variant has')
     }
     seen.add(id.toLowerCase())
     if (Object.hasOwn(patch, 'program')) {
       throw new ScenarioError(
         `variants[${i}].patch.program`,
-        formatValue(patch['program']),
+        formatValueForError(patch['program']),
         'the same program: let a setting(…) choose',
       )
     }
@@ -65,7 +65,7 @@ function validateVariants({ variants = [] }: Scenario): void {
     if (field) {
       throw new ScenarioError(
         `variants[${i}].patch.${field}`,
-        formatValue(patch[field]),
+        formatValueForError(patch[field]),
         `a fix that leaves ${field} alone`,
       )
     }
@@ -73,12 +73,12 @@ function validateVariants({ variants = [] }: Scenario): void {
 }
 
 /** Applies a JSON merge patch (RFC 7396): objects merge, null deletes, and other values and arrays replace. */
-export function mergePatch(target: unknown, patch: unknown): unknown {
+export function applyJsonMergePatch(target: unknown, patch: unknown): unknown {
   if (!isRecord(patch)) return patch
   const result: Record<string, unknown> = isRecord(target) ? { ...target } : {}
   for (const [key, value] of Object.entries(patch)) {
     if (value === null) delete result[key]
-    else setOwn(result, key, mergePatch(result[key], value))
+    else setOwn(result, key, applyJsonMergePatch(result[key], value))
   }
   return result
 }
@@ -91,13 +91,13 @@ function setOwn(record: Record<string, unknown>, key: string, value: unknown): v
 export const withoutCaptions = (scenario: Scenario): Scenario => omit(scenario, 'beats')
 
 /** Returns a predicate that tests whether a stop is structurally equal to one of `stops`. */
-export function createStopMatcher(stops: readonly Stop[] = []): (stop: Stop) => boolean {
+export function createLessonStopMatcher(stops: readonly LessonStop[] = []): (stop: LessonStop) => boolean {
   const known = new Set(stops.map((stop) => JSON.stringify(stop)))
   return (stop) => known.has(JSON.stringify(stop))
 }
 
 /** Removes the stops. Used for `Plan.authored`, so that all stops count as written by the user. */
-export const withoutStops = (scenario: Scenario): Scenario => omit(scenario, 'stops')
+export const withoutLessonStops = (scenario: Scenario): Scenario => omit(scenario, 'stops')
 
 /** Removes the lesson and replaces the question with the title, as both may be false for another run. */
 export function withoutLesson(scenario: Scenario): Scenario {
@@ -131,13 +131,13 @@ export function toStandaloneScenario({ scenario, hasStaleText }: SharedScenario,
  * Returns the scenario with a variant's patch applied. The variant inherits no stops, captions or notes, and its
  * question defaults to its title. Throws a `ScenarioError` if there is no such variant.
  */
-export function applyVariant(scenario: Scenario, id: string): Scenario {
+export function applyScenarioVariant(scenario: Scenario, id: string): Scenario {
   const variants = scenario.variants ?? []
   const variant = variants.find((candidate) => candidate.id.toLowerCase() === id.toLowerCase())
   if (!variant) {
     const names = variants.map((candidate) => candidate.id).join(', ') || 'none'
-    throw new ScenarioError('variant', formatValue(id), `one of ${scenario.id}'s variants: ${names}`)
+    throw new ScenarioError('variant', formatValueForError(id), `one of ${scenario.id}'s variants: ${names}`)
   }
   const { variants: _, ...base } = withoutRunText(scenario, variant.title)
-  return parseScenario(mergePatch({ ...base, expect: variant.expect }, variant.patch))
+  return parseScenario(applyJsonMergePatch({ ...base, expect: variant.expect }, variant.patch))
 }

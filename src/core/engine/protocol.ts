@@ -1,10 +1,10 @@
-import type { FuelUsage } from './cooperative-scheduler.ts'
+import type { ProgramFuelUsage } from './cooperative-scheduler.ts'
 import type { OptionalCheckSpec } from './optional-checks.ts'
 import type { AnyStateMachine } from 'xstate'
 import type { GenericSchema } from 'valibot'
 import type { FaultKind } from './interventions.ts'
-import type { Visual } from './visuals.ts'
-import type { LeafState } from './statechart.ts'
+import type { ProtocolVisual } from './protocol-visuals.ts'
+import type { StatechartLeaf } from './compile-statechart.ts'
 
 /** Virtual time in whole microseconds since the start of the run. Scenarios and the UI use milliseconds. */
 export type Micros = number
@@ -43,7 +43,7 @@ export type Config<K = Readonly<Record<string, unknown>>> = K & {
 }
 
 /** Fields common to all state machine events. `mono` is the monotonic clock; `wall` includes skew. */
-export interface EventContext<C = Config> {
+export interface MachineEventBase<C = Config> {
   readonly wall: Micros
   readonly mono: Micros
   readonly config: C
@@ -51,17 +51,17 @@ export interface EventContext<C = Config> {
   readonly random: () => number
 }
 
-export type StartEvent<C = Config> = EventContext<C> & { readonly type: 'start' }
+export type NodeStartEvent<C = Config> = MachineEventBase<C> & { readonly type: 'start' }
 /** The event for a delivered message. The event has the same `type` as the message. */
 export type MessageEventOf<M extends Message, C = Config> = M extends Message
-  ? EventContext<C> & { readonly type: M['type']; readonly from: NodeId; readonly message: M }
+  ? MachineEventBase<C> & { readonly type: M['type']; readonly from: NodeId; readonly message: M }
   : never
 /** The event for an expired timer: the timer `election` fires `electionTimeout`. */
-export type TimerEvent<T extends string, C = Config> = EventContext<C> & { readonly type: `${T}Timeout` }
+export type TimerEvent<T extends string, C = Config> = MachineEventBase<C> & { readonly type: `${T}Timeout` }
 /** The event for a client request, or for an operator command on a server. */
-export type OpEvent<C = Config> = EventContext<C> & { readonly type: 'op'; readonly op: Op }
+export type OpRequestEvent<C = Config> = MachineEventBase<C> & { readonly type: 'op'; readonly op: Op }
 
-export interface SendParams {
+export interface SendMessageParams {
   readonly to: NodeId
   readonly message: Message
   /** The message size, which counts against the link's bandwidth. Default: 200. */
@@ -79,28 +79,28 @@ interface StopTimerParams {
 interface PersistParams {
   readonly disk: unknown
 }
-export type Outcome = 'ok' | 'failed' | 'unknown'
+export type OpOutcome = 'ok' | 'failed' | 'unknown'
 /** Completes a client's operation. `failed` means that the operation definitely had no effect. */
-export interface ReplyParams {
+export interface ClientReplyParams {
   readonly id: string
-  readonly outcome: Outcome
+  readonly outcome: OpOutcome
   readonly value?: Value
   /** The key under which the value was stored, if the service chose it. */
   readonly key?: string
 }
-export type NoteTier = 'routine' | 'significant' | 'surprising'
+export type NoteSignificance = 'routine' | 'significant' | 'surprising'
 /** A notable protocol event, described by `Protocol.noteTemplates[note]`. `tier` defaults to `significant`. */
 interface NoteParams {
   readonly note: string
   readonly values?: Readonly<Record<string, string | number>>
-  readonly tier?: NoteTier
+  readonly tier?: NoteSignificance
 }
 export type EngineEffect =
-  | { readonly type: 'send'; readonly params: SendParams }
+  | { readonly type: 'send'; readonly params: SendMessageParams }
   | { readonly type: 'startTimer'; readonly params: StartTimerParams }
   | { readonly type: 'stopTimer'; readonly params: StopTimerParams }
   | { readonly type: 'persist'; readonly params: PersistParams }
-  | { readonly type: 'reply'; readonly params: ReplyParams }
+  | { readonly type: 'reply'; readonly params: ClientReplyParams }
   | { readonly type: 'note'; readonly params: NoteParams }
 
 /** The immutable state of one node at one moment. */
@@ -108,11 +108,11 @@ export interface NodeState<Context = unknown> {
   readonly id: NodeId
   readonly role: string
   readonly up: 'up' | 'down' | 'paused'
-  readonly leaf: LeafState
+  readonly leaf: StatechartLeaf
   readonly context: Context
 }
 
-export interface BootInfo<C = Config> {
+export interface NodeBootInfo<C = Config> {
   readonly self: NodeId
   /** The scenario's initial servers and the current clients, in order. Servers added later are not members. */
   readonly members: readonly NodeId[]
@@ -126,15 +126,15 @@ export interface BootInfo<C = Config> {
   readonly config: C
 }
 
-export interface Role {
+export interface NodeRole {
   readonly machine: AnyStateMachine
   /** Returns the initial context of a booting node. Only its `disk` field survives a crash. */
-  start(boot: BootInfo<never>): unknown
+  start(boot: NodeBootInfo<never>): unknown
   /**
    * The schema of the `disk` that a scenario gives to `node`. It must reject contents that the protocol would ignore or cannot have written.
    * `serverId` accepts the id or name of a server and returns its id. If omitted, any `disk` is rejected.
    */
-  disk?(this: void, serverId: GenericSchema<string>, node: Pick<BootInfo, 'self' | 'members'>): GenericSchema
+  disk?(this: void, serverId: GenericSchema<string>, node: Pick<NodeBootInfo, 'self' | 'members'>): GenericSchema
   /**
    * The reaction to a write on a full disk. By default the node crashes. With `refuse` it ignores the event, and a
    * timer that fired is restarted. Clients must not use `refuse`, because their operations would never end.
@@ -142,7 +142,7 @@ export interface Role {
   readonly whenDiskIsFull?: 'refuse'
 }
 
-export type Knob =
+export type ProtocolKnob =
   | KnobSpec<'number', number, { readonly min: number; readonly max: number; readonly step?: number }>
   | KnobSpec<'range', readonly [number, number], { readonly min: number; readonly max: number }>
   | KnobSpec<'choice', string, { readonly choices: readonly string[] }>
@@ -165,7 +165,7 @@ export interface SafetyRule {
   readonly source: string
 }
 
-export interface OperationSpec {
+export interface ProtocolOperationSpec {
   readonly op: string
   readonly label: string
   /** The issuer: a client of the service, or an operator acting on one node. */
@@ -182,7 +182,7 @@ export interface OperationSpec {
   /** A description with `{key}`, `{value}` and `{to}` placeholders. Default: based on `semantics` or `label`. */
   readonly template?: string
   /** Set if the operation's key or value identifies servers. */
-  readonly serverArgument?: ServerArgument
+  readonly serverArgument?: ServerIdArgumentSpec
   /** The operation's value can be a server id or any other value. */
   readonly valueMayBeServer?: true
   /** Only a leader performs the operation. */
@@ -190,7 +190,7 @@ export interface OperationSpec {
 }
 
 /** Describes an operation argument that holds server ids. The UI lets users pick the servers by name. */
-export interface ServerArgument {
+export interface ServerIdArgumentSpec {
   /** `key`: the key is one server. `value`: the value is a list of servers. `pair`: the key is two, as `n2>n3`. */
   readonly in: 'key' | 'value' | 'pair'
   readonly label: string
@@ -209,7 +209,7 @@ export interface ServerArgument {
  */
 export type OpSemantics = 'read' | 'write' | 'cas' | 'append' | 'add' | 'acquire' | 'release' | 'txn'
 
-export interface Violation {
+export interface InvariantViolation {
   /** A one-sentence explanation for users. Nodes appear by their ids. */
   readonly why: string
   readonly nodes: readonly NodeId[]
@@ -218,7 +218,7 @@ export interface Violation {
 }
 
 /** An event that a node has just handled. Also covers `crash`, `restart`, `wipe`, `pause` and `resume`. */
-export interface StepInfo {
+export interface HandledStepInfo {
   readonly at: Micros
   /** Readings of the node's monotonic clock and wall clock at that moment. */
   readonly mono: Micros
@@ -235,10 +235,10 @@ export interface StepInfo {
 }
 
 /** Accumulates immutable, checkpointed state over the steps of a run. `S` is the node's context type. */
-export interface Reducer<State, S = unknown> {
+export interface RunStepReducer<State, S = unknown> {
   readonly id: string
   start(nodes: readonly NodeState<S>[], config: Config): State
-  step(state: State, event: StepInfo, before: NodeState<S>, after: NodeState<S>, config: Config): State
+  step(state: State, event: HandledStepInfo, before: NodeState<S>, after: NodeState<S>, config: Config): State
 }
 
 /** A safety property that is checked after every step: a reducer that can report a violation. */
@@ -248,15 +248,15 @@ export interface Invariant<State, S = unknown> {
   start(nodes: readonly NodeState<S>[], config: Config): State
   step(
     state: State,
-    event: StepInfo,
+    event: HandledStepInfo,
     before: NodeState<S>,
     after: NodeState<S>,
     config: Config,
-  ): { readonly state: State; readonly violation?: Violation }
+  ): { readonly state: State; readonly violation?: InvariantViolation }
   /** The client operation that the invariant applies to. If set, runs without that operation do not report it. */
   readonly of?: string
   /** Returns true if this step resolves the violation. `state` is the new state. Default: never. */
-  isResolved?(violation: Violation, before: NodeState<S>, after: NodeState<S>, state: State): boolean
+  isResolved?(violation: InvariantViolation, before: NodeState<S>, after: NodeState<S>, state: State): boolean
   /** Also reports the latest violation after the first is resolved. Default: only the first. */
   readonly reportsLatest?: true
   /** Returns why the invariant is still undecided although it was not violated, or undefined if it holds. */
@@ -265,7 +265,7 @@ export interface Invariant<State, S = unknown> {
   whyVacuous?(state: State): string | undefined
 }
 
-export interface Metric<State, S = unknown> extends Reducer<State, S> {
+export interface Metric<State, S = unknown> extends RunStepReducer<State, S> {
   /** The display name, such as `Keys moved, %`. Default: derived from `id`, plus the unit for durations. */
   readonly title?: string
   readonly unit: string
@@ -280,7 +280,7 @@ export interface Metric<State, S = unknown> extends Reducer<State, S> {
   lowerBound?(state: State, at: Micros): number | null
 }
 
-export type CopyState = 'stored' | 'committed' | 'undone'
+export type ReplicaEntryStatus = 'stored' | 'committed' | 'undone'
 
 /** A write as stored on one node. `undone` means that it was rolled back and is no longer served. */
 export interface ReplicaEntry {
@@ -288,10 +288,10 @@ export interface ReplicaEntry {
   readonly value: Value
   /** The id of the client operation that wrote the entry. */
   readonly op?: string
-  readonly state: CopyState
+  readonly state: ReplicaEntryStatus
 }
 
-export interface View {
+export interface NodeRoleDisplay {
   readonly kind: 'leader' | 'candidate' | 'follower' | 'client' | 'other'
   /** The node's term, view, epoch or ballot number. */
   readonly epoch?: number
@@ -312,7 +312,7 @@ export interface ProgramSource {
   getSendLine(message: Message): number | undefined
   /** Returns true if the program gave the message its own `type` field, which the message name overwrote. */
   hasOverwrittenType(message: Message): boolean
-  readonly fuelUsage: Readonly<FuelUsage>
+  readonly fuelUsage: Readonly<ProgramFuelUsage>
 }
 
 /** How a message is labelled on the stage. */
@@ -342,23 +342,23 @@ export interface Protocol {
   /** The protocol's word for its leader, such as `primary`. Null if the leader is fixed and there is no failover. */
   readonly leaderTitle?: string | null
   /** Node roles. The first is the servers' default; `client` and `newcomer` (not yet joined) are special. */
-  readonly roles: Readonly<Record<string, Role>>
+  readonly roles: Readonly<Record<string, NodeRole>>
   /** Which added servers can join: those with a `new` id, or `all`. By default they keep the role `newcomer`. */
   readonly takesIn?: 'new' | 'all'
-  readonly knobs: Readonly<Record<string, Knob>>
+  readonly knobs: Readonly<Record<string, ProtocolKnob>>
   readonly rules: readonly SafetyRule[]
   /** Returns one-sentence warnings about unsafe or useless settings. `disks` has the servers' initial disks. */
   configWarnings?(config: Config, servers: number, disks?: ReadonlyMap<NodeId, unknown>): readonly string[]
   readonly timers: readonly string[]
-  readonly operations: readonly OperationSpec[]
+  readonly operations: readonly ProtocolOperationSpec[]
   /** The faults under which, in any combination, the invariants hold if all safety rules are on. */
   readonly tolerates: readonly (FaultKind | 'restart')[]
   // oxlint-disable-next-line no-explicit-any -- each invariant has its own state type
   readonly invariants: readonly Invariant<any>[]
   // oxlint-disable-next-line no-explicit-any
   readonly metrics: readonly Metric<any>[]
-  view(node: NodeState): View
-  visuals?(node: NodeState): readonly Visual[]
+  view(node: NodeState): NodeRoleDisplay
+  visuals?(node: NodeState): readonly ProtocolVisual[]
   /** Returns the writes that the node stores. */
   replica(node: NodeState): readonly ReplicaEntry[]
   /** Like `replica`, but in chunks, for long logs. An unchanged chunk keeps its identity. */

@@ -12,7 +12,7 @@ export interface FaultTargets {
 }
 
 /** The time and target of a random fault. Each kind of fault uses only some of the fields. */
-export interface FaultPlacement {
+export interface FaultTimeAndTarget {
   readonly atMs: number
   readonly recoverAtMs: number
   readonly holdMs: number
@@ -28,7 +28,7 @@ export interface FaultPlacement {
 /** Returns the interventions for one fault and its repair at `recoverAtMs`. Clock faults are not repaired. */
 export function buildRandomFault(
   kind: Protocol['tolerates'][number],
-  placement: FaultPlacement,
+  placement: FaultTimeAndTarget,
   targets: FaultTargets,
   rng: KeyedRng,
 ): readonly Intervention[] {

@@ -1,7 +1,15 @@
 import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { scaleToInteger, keyedDraw, drawExponential, hashId, pickRandom, drawPurpose, drawUniform } from './random.ts'
+import {
+  scaleToIntegerRange,
+  randomFromKey,
+  sampleExponential,
+  hashId,
+  pickRandom,
+  randomStreamIds,
+  sampleUniform,
+} from './random.ts'
 
 const seed = fc.integer({ min: 0, max: Number.MAX_SAFE_INTEGER })
 const unitFloat = fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true })
@@ -22,25 +30,25 @@ describe('golden values, never to be changed', () => {
     const n1 = hashId('n1')
     const n2 = hashId('n2')
     const append = hashId('append')
-    expect(keyedDraw(0, drawPurpose.delay, 0, 0, 0, 0, 0, 0)).toBe(0.20165977841927885)
-    expect(keyedDraw(7, drawPurpose.delay, n1, n2, append, 150_000, 0, 0)).toBe(0.33609233445054953)
-    expect(keyedDraw(7, drawPurpose.loss, n1, n2, append, 150_000, 0, 0)).toBe(0.6451389688899236)
-    expect(keyedDraw(7, drawPurpose.delay, n1, n2, append, 150_000, 3, 2)).toBe(0.24031203498847298)
+    expect(randomFromKey(0, randomStreamIds.delay, 0, 0, 0, 0, 0, 0)).toBe(0.20165977841927885)
+    expect(randomFromKey(7, randomStreamIds.delay, n1, n2, append, 150_000, 0, 0)).toBe(0.33609233445054953)
+    expect(randomFromKey(7, randomStreamIds.loss, n1, n2, append, 150_000, 0, 0)).toBe(0.6451389688899236)
+    expect(randomFromKey(7, randomStreamIds.delay, n1, n2, append, 150_000, 3, 2)).toBe(0.24031203498847298)
     expect(
-      keyedDraw(Number.MAX_SAFE_INTEGER, drawPurpose.timer, n1, 0, hashId('election'), 5_000_000_000_123, 0, 0),
+      randomFromKey(Number.MAX_SAFE_INTEGER, randomStreamIds.timer, n1, 0, hashId('election'), 5_000_000_000_123, 0, 0),
     ).toBe(0.04973152176983964)
   })
 
   test('derived draws return the pinned values', () => {
-    expect(drawUniform(0, 'backoff')).toBe(0.07577972927702958)
-    expect(drawUniform(0.3141592653589793, 'backoff')).toBe(0.04417857613415188)
+    expect(sampleUniform(0, 'backoff')).toBe(0.07577972927702958)
+    expect(sampleUniform(0.3141592653589793, 'backoff')).toBe(0.04417857613415188)
     expect(pickRandom(0.3141592653589793, 'peer', ['n1', 'n2', 'n3', 'n4', 'n5'])).toBe('n2')
-    expect(drawExponential(0.3141592653589793, 'gap')).toBe(0.1493463876269957)
-    expect(drawExponential(0.75, 'gap')).toBe(1.5650429345914625)
+    expect(sampleExponential(0.3141592653589793, 'gap')).toBe(0.1493463876269957)
+    expect(sampleExponential(0.75, 'gap')).toBe(1.5650429345914625)
   })
 
   test('the purpose codes are unchanged', () => {
-    expect(drawPurpose).toEqual({
+    expect(randomStreamIds).toEqual({
       delay: 1,
       loss: 2,
       tail: 3,
@@ -58,7 +66,7 @@ describe('golden values, never to be changed', () => {
   })
 })
 
-describe('keyedDraw', () => {
+describe('randomFromKey', () => {
   const key = fc.record({
     a: fc.integer(),
     b: fc.integer(),
@@ -71,9 +79,9 @@ describe('keyedDraw', () => {
   test('returns the same value in [0, 1) for a key, regardless of earlier draws', () => {
     fc.assert(
       fc.property(seed, key, seed, key, (s, x, otherSeed, y) => {
-        const first = keyedDraw(s, drawPurpose.delay, x.a, x.b, x.kind, x.at, x.k, x.copy)
-        keyedDraw(otherSeed, drawPurpose.loss, y.a, y.b, y.kind, y.at, y.k, y.copy)
-        expect(keyedDraw(s, drawPurpose.delay, x.a, x.b, x.kind, x.at, x.k, x.copy)).toBe(first)
+        const first = randomFromKey(s, randomStreamIds.delay, x.a, x.b, x.kind, x.at, x.k, x.copy)
+        randomFromKey(otherSeed, randomStreamIds.loss, y.a, y.b, y.kind, y.at, y.k, y.copy)
+        expect(randomFromKey(s, randomStreamIds.delay, x.a, x.b, x.kind, x.at, x.k, x.copy)).toBe(first)
         expect(first).toBeGreaterThanOrEqual(0)
         expect(first).toBeLessThan(1)
       }),
@@ -88,10 +96,10 @@ describe('keyedDraw', () => {
         fc.constantFrom('seed', 'seedHigh', 'what', 'a', 'b', 'kind', 'at', 'atHigh', 'k', 'copy'),
         (s, x, part) => {
           const add = (name: string, value: number, by = 1): number => (part === name ? value + by : value)
-          const base = keyedDraw(s, drawPurpose.delay, x.a, x.b, x.kind, x.at, x.k, x.copy)
-          const changed = keyedDraw(
+          const base = randomFromKey(s, randomStreamIds.delay, x.a, x.b, x.kind, x.at, x.k, x.copy)
+          const changed = randomFromKey(
             add('seedHigh', add('seed', s), 2 ** 32),
-            add('what', drawPurpose.delay),
+            add('what', randomStreamIds.delay),
             add('a', x.a),
             add('b', x.b),
             add('kind', x.kind),
@@ -107,8 +115,8 @@ describe('keyedDraw', () => {
 
   test('distinguishes sender from receiver', () => {
     const [a, b] = [hashId('n1'), hashId('n2')]
-    expect(keyedDraw(1, drawPurpose.delay, a, b, 0, 0, 0, 0)).not.toBe(
-      keyedDraw(1, drawPurpose.delay, b, a, 0, 0, 0, 0),
+    expect(randomFromKey(1, randomStreamIds.delay, a, b, 0, 0, 0, 0)).not.toBe(
+      randomFromKey(1, randomStreamIds.delay, b, a, 0, 0, 0, 0),
     )
   })
 
@@ -122,7 +130,7 @@ describe('keyedDraw', () => {
   })
 
   test('is uniform (mean, variance, deciles) and consecutive draws are uncorrelated', () => {
-    const draws = samples.map((_, i) => keyedDraw(3, drawPurpose.delay, 1, 2, 3, i, 0, 0))
+    const draws = samples.map((_, i) => randomFromKey(3, randomStreamIds.delay, 1, 2, 3, i, 0, 0))
     const mean = meanOf(draws)
     expect(mean).toBeCloseTo(0.5, 2)
     expect(meanOf(draws.map((x) => (x - mean) * (x - mean)))).toBeCloseTo(1 / 12, 2)
@@ -139,26 +147,26 @@ describe("values derived from an event's random number", () => {
   test('`drawUniform` is in [0, 1) and depends only on the number and the label', () => {
     fc.assert(
       fc.property(unitFloat, fc.string(), (random, label) => {
-        const u = drawUniform(random, label)
-        expect(u).toBe(drawUniform(random, label))
+        const u = sampleUniform(random, label)
+        expect(u).toBe(sampleUniform(random, label))
         expect(u).toBeGreaterThanOrEqual(0)
         expect(u).toBeLessThan(1)
       }),
     )
-    expect(drawUniform(0.5, 'a')).not.toBe(drawUniform(0.5, 'b'))
+    expect(sampleUniform(0.5, 'a')).not.toBe(sampleUniform(0.5, 'b'))
   })
 
   test('`scaleToInteger` includes both bounds and stays within them', () => {
     fc.assert(
       fc.property(unitFloat, fc.integer({ min: -1000, max: 1000 }), fc.nat({ max: 1000 }), (u, min, width) => {
-        const integer = scaleToInteger(u, min, min + width)
+        const integer = scaleToIntegerRange(u, min, min + width)
         expect(Number.isInteger(integer)).toBe(true)
         expect(integer).toBeGreaterThanOrEqual(min)
         expect(integer).toBeLessThanOrEqual(min + width)
       }),
     )
-    expect(scaleToInteger(0, 10, 15)).toBe(10)
-    expect(scaleToInteger(1 - Number.EPSILON / 2, 10, 15)).toBe(15)
+    expect(scaleToIntegerRange(0, 10, 15)).toBe(10)
+    expect(scaleToIntegerRange(1 - Number.EPSILON / 2, 10, 15)).toBe(15)
   })
 
   test('`pickRandom` picks each item about equally often', () => {
@@ -176,7 +184,7 @@ describe("values derived from an event's random number", () => {
   })
 
   test('`drawExponential` has mean 1, variance 1 and median ln 2', () => {
-    const values = samples.map((random) => drawExponential(random, 'gap')).toSorted((a, b) => a - b)
+    const values = samples.map((random) => sampleExponential(random, 'gap')).toSorted((a, b) => a - b)
     const mean = meanOf(values)
     expect(Math.abs(mean - 1)).toBeLessThan(0.03)
     expect(Math.abs(meanOf(values.map((x) => (x - mean) * (x - mean))) - 1)).toBeLessThan(0.08)

@@ -47,7 +47,7 @@ export function hashId(id: string): number {
 }
 
 /** Codes that separate the random streams. Share links depend on these numbers, so do not change them. */
-export const drawPurpose = {
+export const randomStreamIds = {
   delay: 1,
   loss: 2,
   tail: 3,
@@ -64,13 +64,19 @@ export const drawPurpose = {
 } as const
 
 /** The state of both hash lanes after a key prefix that many draws share, so that it is hashed only once. */
-export interface DrawPrefix {
+export interface RandomKeyPrefix {
   readonly x: number
   readonly y: number
 }
 
 /** Hashes the constant part of a draw's key: the seed, the purpose, up to two id hashes and a kind. */
-export function hashDrawPrefix(seed: number, purpose: number, a: number, b: number, kind: number): DrawPrefix {
+export function hashRandomKeyPrefix(
+  seed: number,
+  purpose: number,
+  a: number,
+  b: number,
+  kind: number,
+): RandomKeyPrefix {
   let x = LANE_A
   let y = LANE_B
   for (const value of [seed, purpose ^ ((seed / TWO_32) << 8), a, b, kind]) {
@@ -82,7 +88,7 @@ export function hashDrawPrefix(seed: number, purpose: number, a: number, b: numb
 }
 
 /** Returns the number in [0, 1) for a key prefix, a time in µs and two counters. */
-export function drawWithPrefix({ x, y }: DrawPrefix, at: number, k: number, copy: number): number {
+export function randomFromKeyPrefix({ x, y }: RandomKeyPrefix, at: number, k: number, copy: number): number {
   const low = scramble(at)
   const high = scramble((at / TWO_32) ^ (copy << 20))
   const count = scramble(k)
@@ -92,8 +98,8 @@ export function drawWithPrefix({ x, y }: DrawPrefix, at: number, k: number, copy
   )
 }
 
-/** Returns the number in [0, 1) for a complete key. Use `drawWithPrefix` for repeated draws. */
-export const keyedDraw = (
+/** Returns the number in [0, 1) for a complete key. Use `randomFromKeyPrefix` for repeated draws. */
+export const randomFromKey = (
   seed: number,
   purpose: number,
   a: number,
@@ -102,10 +108,10 @@ export const keyedDraw = (
   at: number,
   k: number,
   copy: number,
-): number => drawWithPrefix(hashDrawPrefix(seed, purpose, a, b, kind), at, k, copy)
+): number => randomFromKeyPrefix(hashRandomKeyPrefix(seed, purpose, a, b, kind), at, k, copy)
 
 /** Derives an independent number in [0, 1) for `label` from an event's `random` value. */
-export function drawUniform(random: number, label: string): number {
+export function sampleUniform(random: number, label: string): number {
   const bits = random * TWO_53
   const low = scramble(bits | 0)
   const high = scramble((bits / TWO_32) | 0)
@@ -117,11 +123,12 @@ export function drawUniform(random: number, label: string): number {
 }
 
 /** Maps `u` in [0, 1) to an integer from `min` to `max`, inclusive. */
-export const scaleToInteger = (u: number, min: number, max: number): number => min + Math.floor(u * (max - min + 1))
+export const scaleToIntegerRange = (u: number, min: number, max: number): number =>
+  min + Math.floor(u * (max - min + 1))
 
 export function pickRandom<T>(random: number, label: string, items: readonly T[]): T {
   if (items.length === 0) throw new RangeError(`pickRandom(${label}): nothing to pick from`)
-  return items[scaleToInteger(drawUniform(random, label), 0, items.length - 1)] as T
+  return items[scaleToIntegerRange(sampleUniform(random, label), 0, items.length - 1)] as T
 }
 
 /**
@@ -129,13 +136,13 @@ export function pickRandom<T>(random: number, label: string, items: readonly T[]
  * `Math.log`, whose last bit differs between platforms. A decreasing run of odd length yields its first value as the
  * fraction; a run of even length adds 1.
  */
-export function drawExponential(random: number, label: string): number {
+export function sampleExponential(random: number, label: string): number {
   for (let whole = 0, draws = 0; whole < 64; whole++) {
-    const first = drawUniform(random, `${label}/${draws++}`)
+    const first = sampleUniform(random, `${label}/${draws++}`)
     let last = first
     let length = 1
     for (;;) {
-      const next = drawUniform(random, `${label}/${draws++}`)
+      const next = sampleUniform(random, `${label}/${draws++}`)
       if (next >= last) break
       last = next
       length++

@@ -1,18 +1,18 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { loadScenario } from '../../content/scenario-registry.ts'
-import { createRandomScenario } from '../../content/protocols/testing/random-faults.ts'
-import { loadProtocol, protocolIds } from '../../content/protocol-registry.ts'
+import { createRandomFaultScenario } from '../../content/protocols/testing/random-faults.ts'
+import { loadProtocolById, protocolIds } from '../../content/protocol-registry.ts'
 import { Run } from '../../runtime/run.ts'
-import { chunkedSlice } from './chunked-list.ts'
+import { chunkedListSlice } from './chunked-list.ts'
 import type { Intervention } from './interventions.ts'
-import { createPlan } from './plan.ts'
-import { applyVariant } from './parse-scenario.ts'
+import { createRunPlan } from './run-plan.ts'
+import { applyScenarioVariant } from './parse-scenario.ts'
 import {
   getLeaderlessTime,
   getLeadershipIntervals,
-  createFastRoleReducer,
-  getRoleReducer,
+  createFastRoleChangeReducer,
+  getRoleChangeReducer,
   getRoleChanges,
   getTermIntervals,
 } from './role-history.ts'
@@ -21,8 +21,8 @@ import { Simulation } from './simulation.ts'
 /** Runs a scenario to its end and returns the role changes up to `atMs`. */
 async function loadRoleChanges(id: string, atMs: number, script?: readonly Intervention[], variant?: string) {
   const loaded = await loadScenario(id)
-  const scenario = variant === undefined ? loaded : applyVariant(loaded, variant)
-  const run = Run.create({ ...scenario, ...(script && { script }) }, await loadProtocol(scenario.protocol))
+  const scenario = variant === undefined ? loaded : applyScenarioVariant(loaded, variant)
+  const run = Run.create({ ...scenario, ...(script && { script }) }, await loadProtocolById(scenario.protocol))
   run.timeline.advanceTo(run.plan.endsAt)
   return getRoleChanges(run.timeline, run.timeline.momentAt(atMs * 1000))
 }
@@ -68,15 +68,15 @@ test('startup counts as leaderless time only until the first leader is elected',
 })
 
 test('the fast role reducer finds the same leaders as the full one under random faults', async () => {
-  const protocols = await Promise.all(protocolIds.map(loadProtocol))
+  const protocols = await Promise.all(protocolIds.map(loadProtocolById))
   fc.assert(
     fc.property(fc.constantFrom(...protocols), fc.nat(1e6), (protocol, seed) => {
-      const plan = createPlan(createRandomScenario(protocol, seed), protocol)
-      const reducers = [getRoleReducer(protocol), createFastRoleReducer(protocol)]
+      const plan = createRunPlan(createRandomFaultScenario(protocol, seed), protocol)
+      const reducers = [getRoleChangeReducer(protocol), createFastRoleChangeReducer(protocol)]
       const simulation = new Simulation(plan, { reducers })
       simulation.runTo(plan.endsAt)
       const [full, fast] = reducers.map((reducer) =>
-        getLeadershipIntervals(chunkedSlice(simulation.getReducerState(reducer))),
+        getLeadershipIntervals(chunkedListSlice(simulation.getReducerState(reducer))),
       )
       expect(fast).toEqual(full)
     }),

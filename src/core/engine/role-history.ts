@@ -1,11 +1,11 @@
-import { emptyChunkedList, chunkedPush, chunkedSlice, type ChunkedList } from './chunked-list.ts'
-import type { Reducer, Micros, NodeId, NodeState, Protocol, View } from './protocol.ts'
+import { emptyChunkedList, chunkedListPush, chunkedListSlice, type ChunkedList } from './chunked-list.ts'
+import type { RunStepReducer, Micros, NodeId, NodeState, Protocol, NodeRoleDisplay } from './protocol.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
-import type { Moment, Timeline } from './timeline.ts'
+import type { RunMoment, Timeline } from './timeline.ts'
 import { getHighestEpochLeader } from './latest-leader.ts'
 
 /** A change in a node's role, label, epoch or up/down state, as reported by `Protocol.view`. */
-export interface RoleChange extends Pick<View, 'kind' | 'label' | 'epoch'> {
+export interface RoleChange extends Pick<NodeRoleDisplay, 'kind' | 'label' | 'epoch'> {
   readonly at: Micros
   readonly step: number
   /** The trace id of the event that caused the change, or -1 for the initial state. */
@@ -15,19 +15,19 @@ export interface RoleChange extends Pick<View, 'kind' | 'label' | 'epoch'> {
 }
 
 /** A reducer that records role changes. All narration, drawing and metrics about leaders use it. */
-export type RoleReducer = Reducer<ChunkedList<RoleChange>>
+export type RoleChangeReducer = RunStepReducer<ChunkedList<RoleChange>>
 
 /** Returns the role reducer that also sees label changes. Memoized, as timelines look it up by identity. */
-export const getRoleReducer: (protocol: Protocol) => RoleReducer = memoizeWeak(createRoleReducer)
+export const getRoleChangeReducer: (protocol: Protocol) => RoleChangeReducer = memoizeWeak(createRoleReducer)
 
 /** Returns a cheaper role reducer for batch runs. It ignores context changes and protocols without leaders. */
-export function createFastRoleReducer(protocol: Protocol): RoleReducer {
-  const roles = getRoleReducer(protocol)
+export function createFastRoleChangeReducer(protocol: Protocol): RoleChangeReducer {
+  const roles = getRoleChangeReducer(protocol)
   return {
     ...roles,
     start(nodes, config) {
       const changes = roles.start(nodes, config)
-      return hasLeaderRole(chunkedSlice(changes)) ? changes : emptyChunkedList()
+      return hasLeaderRole(chunkedListSlice(changes)) ? changes : emptyChunkedList()
     },
     step: (changes, event, before, after, config) =>
       changes.length === 0 || (before.leaf === after.leaf && before.up === after.up)
@@ -36,12 +36,12 @@ export function createFastRoleReducer(protocol: Protocol): RoleReducer {
   }
 }
 
-function createRoleReducer(protocol: Protocol): RoleReducer {
-  const viewOf = (node: NodeState): View =>
+function createRoleReducer(protocol: Protocol): RoleChangeReducer {
+  const viewOf = (node: NodeState): NodeRoleDisplay =>
     node.role === 'client' ? { kind: 'client', label: '' } : protocol.view(node)
   const toChange = (
     node: NodeState,
-    { kind, label, epoch }: View,
+    { kind, label, epoch }: NodeRoleDisplay,
     when: Pick<RoleChange, 'at' | 'step' | 'event'>,
   ): RoleChange => ({
     ...when,
@@ -55,28 +55,31 @@ function createRoleReducer(protocol: Protocol): RoleReducer {
     id: 'roles',
     start: (nodes) =>
       nodes.reduce(
-        (changes, node) => chunkedPush(changes, toChange(node, viewOf(node), { at: 0, step: 0, event: -1 })),
+        (changes, node) => chunkedListPush(changes, toChange(node, viewOf(node), { at: 0, step: 0, event: -1 })),
         emptyChunkedList<RoleChange>(),
       ),
     step(changes, { at, step, traceId: event }, before, after) {
       if (before === after) return changes
       const view = viewOf(after)
       const isUnchanged = before.up === after.up && isSameRole(viewOf(before), view)
-      return isUnchanged ? changes : chunkedPush(changes, toChange(after, view, { at, step, event }))
+      return isUnchanged ? changes : chunkedListPush(changes, toChange(after, view, { at, step, event }))
     },
   }
 }
 
-const isSameRole = (a: View, b: View): boolean => a.kind === b.kind && a.label === b.label && a.epoch === b.epoch
+const isSameRole = (a: NodeRoleDisplay, b: NodeRoleDisplay): boolean =>
+  a.kind === b.kind && a.label === b.label && a.epoch === b.epoch
 
 /** Returns the role changes up to a moment, oldest first. The timeline must include the role reducer. */
-export function getRoleChanges(timeline: Timeline, { step }: Moment): readonly RoleChange[] {
-  const changes = chunkedSlice(timeline.reducerStateAt(getRoleReducer(timeline.plan.protocol), timeline.frontier))
+export function getRoleChanges(timeline: Timeline, { step }: RunMoment): readonly RoleChange[] {
+  const changes = chunkedListSlice(
+    timeline.reducerStateAt(getRoleChangeReducer(timeline.plan.protocol), timeline.frontier),
+  )
   return changes.slice(0, changes.findLastIndex((change) => change.step <= step) + 1)
 }
 
 /** Turns start times into consecutive intervals. Drops empty intervals and merges equal neighbours. */
-export function toIntervals<T extends { readonly from: Micros }>(
+export function startTimesToIntervals<T extends { readonly from: Micros }>(
   starts: readonly T[],
   isEqual: (a: T, b: T) => boolean,
 ): readonly (T & { readonly to: Micros })[] {
@@ -107,7 +110,7 @@ export function getLeadershipIntervals(changes: readonly RoleChange[]): readonly
     else leading.delete(node)
     return { from: at, leaders: [...leading].toSorted() }
   })
-  return toIntervals(starts, (a, b) => a.leaders.join() === b.leaders.join())
+  return startTimesToIntervals(starts, (a, b) => a.leaders.join() === b.leaders.join())
 }
 
 const hasLeaderRole = (changes: readonly RoleChange[]): boolean =>
@@ -130,7 +133,7 @@ export interface TermInterval {
 }
 
 /** Yields each change with the leaders after it, including paused ones. The same map is mutated and reused. */
-export function* iterateLeaders(
+export function* iterateLeadersOverTime(
   changes: readonly RoleChange[],
 ): Generator<readonly [RoleChange, ReadonlyMap<NodeId, RoleChange>], void> {
   const leaders = new Map<NodeId, RoleChange>()
@@ -143,7 +146,7 @@ export function* iterateLeaders(
 
 /** Returns the terms that had a leader, oldest first. */
 export function getTermIntervals(changes: readonly RoleChange[]): readonly TermInterval[] {
-  const starts = Array.from(iterateLeaders(changes), ([{ at }, leaders]) => {
+  const starts = Array.from(iterateLeadersOverTime(changes), ([{ at }, leaders]) => {
     const latest = getHighestEpochLeader(leaders.values())
     return {
       from: at,
@@ -151,7 +154,7 @@ export function getTermIntervals(changes: readonly RoleChange[]): readonly TermI
       name: /\w*\d+$/.exec(latest?.label ?? '')?.[0] ?? `${latest?.epoch}`,
     }
   })
-  return toIntervals(starts, (a, b) => a.epoch === b.epoch).filter(
+  return startTimesToIntervals(starts, (a, b) => a.epoch === b.epoch).filter(
     (term): term is TermInterval => term.epoch !== undefined,
   )
 }

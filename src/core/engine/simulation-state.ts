@@ -1,28 +1,28 @@
 import { EventQueue } from './event-queue.ts'
-import type { Clock } from './clock.ts'
-import type { Config, Reducer, StepInfo, Message, Micros, NodeState, Op } from './protocol.ts'
-import type { PartitionPath, Intervention } from './interventions.ts'
-import { LinkTable } from './link-table.ts'
-import type { MessageKey } from './network.ts'
-import type { Plan, PlannedNode } from './plan.ts'
-import type { DrawPrefix } from './random.ts'
-import type { Stepper } from './statechart.ts'
-import type { LossReason, TraceEvent } from './trace.ts'
-import type { InterventionStatus, OperationRecord } from './world.ts'
+import type { NodeClock } from './node-clock.ts'
+import type { Config, RunStepReducer, HandledStepInfo, Message, Micros, NodeState, Op } from './protocol.ts'
+import type { DrawnPartitionLine, Intervention } from './interventions.ts'
+import { NetworkLinkTable } from './link-table.ts'
+import type { MessageRandomKey } from './network.ts'
+import type { Plan, PlannedNode } from './run-plan.ts'
+import type { RandomKeyPrefix } from './random.ts'
+import type { CompiledStatechart } from './compile-statechart.ts'
+import type { MessageLossReason, TraceEvent } from './trace.ts'
+import type { InterventionStatus, OperationRecord } from './world-snapshot-types.ts'
 
 /**
  * All mutable state of a running simulation. Most of the values that it holds are immutable.
  *
  * `simulation.ts` runs the event loop. The functions that operate on this state are in `node-lifecycle.ts`,
- * `send-message.ts`, `timers.ts`, `dispatch.ts`, `requests.ts` and `apply-intervention.ts`.
+ * `send-message.ts`, `timers.ts`, `dispatch.ts`, `submit-operations.ts` and `apply-intervention.ts`.
  */
 export class SimulationState {
   readonly plan: Plan
   readonly eventQueue: EventQueue<ScheduledEvent>
-  readonly links: LinkTable
+  readonly links: NetworkLinkTable
   readonly nodes: NodeRuntime[] = []
   readonly indexById = new Map<string, number>()
-  readonly reducers: readonly Reducer<unknown>[]
+  readonly reducers: readonly RunStepReducer<unknown>[]
   readonly trace: TraceEvent[] | null
 
   at: Micros = 0
@@ -37,20 +37,20 @@ export class SimulationState {
   reducerStates: unknown[] = []
   operations: OperationRecord[] = []
   heldMessages: HeldMessage[] = []
-  armedSelectors: ArmedSelector[] = []
+  armedSelectors: ArmedMessageFault[] = []
   /** True once a `tamper` intervention has been applied. State machines may then receive malformed messages. */
   wasTampered = false
   /** The highest copy number of each message that a `duplicate` intervention has copied. */
-  duplicateCounts: ReadonlyMap<MessageKey, number> = new Map()
+  duplicateCounts: ReadonlyMap<MessageRandomKey, number> = new Map()
   readonly statuses: Map<Intervention, InterventionStatus>
-  partition: Partition | null = null
+  partition: NetworkPartition | null = null
   /** The two hash lanes of the running checksum. */
   checksumA = 0x2545f491
   checksumB = 0x5bd1e995
 
   constructor(
     plan: Plan,
-    reducers: readonly Reducer<unknown>[],
+    reducers: readonly RunStepReducer<unknown>[],
     trace: TraceEvent[] | null,
     events: readonly ScheduledEvent[] = [],
   ) {
@@ -59,7 +59,7 @@ export class SimulationState {
     this.trace = trace
     this.config = plan.config
     this.eventQueue = new EventQueue(events)
-    this.links = new LinkTable(plan)
+    this.links = new NetworkLinkTable(plan)
     this.statuses = new Map()
   }
 
@@ -87,28 +87,28 @@ export class SimulationState {
       try {
         return reducer.start(nodes, this.config)
       } catch (error) {
-        return new FailedReducer(error)
+        return new ReducerErrorState(error)
       }
     })
   }
 
   /** Passes a step to every reducer. A reducer that throws is marked as failed, and the others continue. */
-  stepReducers(event: StepInfo, before: NodeState, after: NodeState): void {
+  stepReducers(event: HandledStepInfo, before: NodeState, after: NodeState): void {
     const { reducers, reducerStates, config } = this
     for (let i = 0; i < reducers.length; i++) {
       const state = reducerStates[i]
-      if (state instanceof FailedReducer) continue
+      if (state instanceof ReducerErrorState) continue
       try {
-        reducerStates[i] = (reducers[i] as Reducer<unknown>).step(state, event, before, after, config)
+        reducerStates[i] = (reducers[i] as RunStepReducer<unknown>).step(state, event, before, after, config)
       } catch (error) {
-        reducerStates[i] = new FailedReducer(error)
+        reducerStates[i] = new ReducerErrorState(error)
       }
     }
   }
 }
 
 /** Replaces the state of a reducer that has thrown. Reading that state rethrows the error. */
-export class FailedReducer {
+export class ReducerErrorState {
   readonly error: unknown
 
   constructor(error: unknown) {
@@ -116,11 +116,11 @@ export class FailedReducer {
   }
 }
 
-export interface Partition {
+export interface NetworkPartition {
   readonly sides: readonly (readonly string[])[]
   readonly sideOf: ReadonlyMap<number, number>
   readonly since: Micros
-  readonly path: PartitionPath | undefined
+  readonly path: DrawnPartitionLine | undefined
 }
 
 /** `workload` issues a request and `release` ends a message's hold. The other kinds are handled by a node. */
@@ -133,7 +133,7 @@ export class ScheduledEvent {
   readonly kind: ScheduledEventKind
   readonly nodeIndex: number
   readonly cause: number
-  readonly envelope: Envelope | null
+  readonly envelope: MessageEnvelope | null
   readonly timer: string | null
   /** The operator command of an `op` event, or the workload position of a `workload` event. */
   readonly request: Op | WorkloadCursor | null
@@ -146,7 +146,7 @@ export class ScheduledEvent {
     kind: ScheduledEventKind,
     nodeIndex: number,
     cause: number,
-    envelope: Envelope | null = null,
+    envelope: MessageEnvelope | null = null,
     timer: string | null = null,
     request: Op | WorkloadCursor | null = null,
     slowed = false,
@@ -178,17 +178,17 @@ export class ScheduledEvent {
 }
 
 /** A message in transit, with its routing data. */
-export interface Envelope {
+export interface MessageEnvelope {
   readonly from: number
   readonly to: number
   readonly message: Message
   /** Together with `copy`, identifies the message for keyed random draws. */
-  readonly key: MessageKey
+  readonly key: MessageRandomKey
   readonly copy: number
   /** The trace id of the message's `'send'` event. */
   readonly sendId: number
   /** Why the message will be lost halfway, or null if it will arrive. */
-  readonly loss: LossReason | null
+  readonly loss: MessageLossReason | null
 }
 
 export interface HeldMessage {
@@ -199,7 +199,7 @@ export interface HeldMessage {
 }
 
 /** A message intervention that is waiting for a matching message to be sent. */
-export interface ArmedSelector {
+export interface ArmedMessageFault {
   readonly intervention: Intervention
   readonly from: number
   readonly to: number
@@ -215,14 +215,14 @@ export interface WorkloadCursor {
 }
 
 /** The state of one named timer. It is kept when the timer stops, so that its queued event can be reused. */
-export interface TimerSlot {
+export interface NodeTimerState {
   readonly name: string
   /** The cached event type, such as `electionTimeout`. */
   readonly eventType: string
   readonly eventHash: number
   /** Key prefixes for drawing the timer's duration and the `random` value of its event. */
-  readonly durationPrefix: DrawPrefix
-  readonly randomPrefix: DrawPrefix
+  readonly durationPrefix: RandomKeyPrefix
+  readonly randomPrefix: RandomKeyPrefix
   running: boolean
   seq: number
   startedAt: Micros
@@ -242,10 +242,10 @@ export interface TimerSlot {
 export interface NodeRuntime {
   readonly index: number
   planned: PlannedNode
-  stepper: Stepper<unknown>
+  stepper: CompiledStatechart<unknown>
   state: NodeState
-  clock: Clock
-  timers: TimerSlot[]
+  clock: NodeClock
+  timers: NodeTimerState[]
   /** The last persisted value, and the value that survives a crash. They differ only under `noFsync`. */
   disk: unknown
   syncedDisk: unknown

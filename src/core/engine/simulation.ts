@@ -1,37 +1,50 @@
-import { applyIntervention, armSelector, skipIntervention, waitsForMessage } from './apply-intervention.ts'
-import { msToMicros, microsToMs, type Config, type Reducer, type Micros, type NodeState, type Op } from './protocol.ts'
+import {
+  applyIntervention,
+  armMessageSelector,
+  skipIntervention,
+  interventionAwaitsMessage,
+} from './apply-intervention.ts'
+import {
+  msToMicros,
+  microsToMs,
+  type Config,
+  type RunStepReducer,
+  type Micros,
+  type NodeState,
+  type Op,
+} from './protocol.ts'
 import {
   cloneNodeRuntime,
   SimulationState,
-  FailedReducer,
-  type ArmedSelector,
+  ReducerErrorState,
+  type ArmedMessageFault,
   type ScheduledEvent,
   type HeldMessage,
-  type Partition,
+  type NetworkPartition,
   type WorkloadCursor,
   type NodeRuntime,
-  type TimerSlot,
+  type NodeTimerState,
 } from './simulation-state.ts'
-import { createStepLimitError, getStepLimit } from './budget.ts'
-import { LimitExceededError } from './errors.ts'
+import { createStepLimitError, getStepLimit } from './run-budget.ts'
+import { InputLimitExceededError } from './scenario-errors.ts'
 import { deliverMessage, dispatchTimer } from './dispatch.ts'
 import type { Intervention } from './interventions.ts'
 import { crashOnBadInput } from './crash.ts'
 import * as lifecycle from './node-lifecycle.ts'
 import type { LinkSnapshot } from './link-table.ts'
-import type { Plan } from './plan.ts'
+import type { Plan } from './run-plan.ts'
 import { releaseHeldMessage } from './message-faults.ts'
-import { issueWorkloadRequest, startNextClientOp, runOperatorCommand, scheduleWorkload } from './requests.ts'
-import { computeChecksum } from './checksum.ts'
-import { postponeEvent, getExpiredTimer } from './timers.ts'
+import { issueWorkloadRequest, startNextClientOp, runOperatorCommand, scheduleWorkload } from './submit-operations.ts'
+import { computeSimulationChecksum } from './run-checksum.ts'
+import { postponeNodeEvent, getExpiredTimer } from './timers.ts'
 import type { TraceEvent } from './trace.ts'
-import type { InterventionStatus, OperationRecord, World } from './world.ts'
-import { buildWorld } from './world-snapshot.ts'
-import { type FuelUsage } from './cooperative-scheduler.ts'
+import type { InterventionStatus, OperationRecord, World } from './world-snapshot-types.ts'
+import { buildWorldSnapshot } from './build-world-snapshot.ts'
+import { type ProgramFuelUsage } from './cooperative-scheduler.ts'
 
 export interface SimulationOptions {
   // oxlint-disable-next-line no-explicit-any -- each reducer has its own state type
-  readonly reducers?: readonly Reducer<any>[]
+  readonly reducers?: readonly RunStepReducer<any>[]
   /** If given, trace events are appended to this array. */
   readonly trace?: TraceEvent[]
 }
@@ -39,7 +52,7 @@ export interface SimulationOptions {
 /** Guards against runs in which time never advances. No protocol needs this many steps in one instant. */
 const MAX_STEPS_PER_INSTANT = 100_000
 const createLivelockError = (at: Micros): Error =>
-  new LimitExceededError(
+  new InputLimitExceededError(
     '',
     `more than ${MAX_STEPS_PER_INSTANT} steps at ${microsToMs(at)} ms`,
     'a run in which time passes',
@@ -58,9 +71,9 @@ export interface SimulationSnapshot {
   readonly events: readonly ScheduledEvent[]
   readonly nodes: readonly NodeRuntime[]
   readonly links: readonly LinkSnapshot[]
-  readonly partition: Partition | null
+  readonly partition: NetworkPartition | null
   readonly heldMessages: readonly HeldMessage[]
-  readonly armedSelectors: readonly ArmedSelector[]
+  readonly armedSelectors: readonly ArmedMessageFault[]
   readonly duplicateCounts: SimulationState['duplicateCounts']
   readonly operations: readonly OperationRecord[]
   readonly statuses: ReadonlyMap<Intervention, InterventionStatus>
@@ -78,7 +91,7 @@ export class Simulation {
   readonly plan: Plan
   private readonly sim: SimulationState
   private readonly stepLimit: number
-  private readonly fuelUsage: Readonly<FuelUsage> | undefined
+  private readonly fuelUsage: Readonly<ProgramFuelUsage> | undefined
   private scriptIndex = 0
   /** Selectors before this script index have been armed. */
   private armedUpTo = 0
@@ -86,7 +99,7 @@ export class Simulation {
   private readonly skipReasons = new Map<Intervention, string>()
   private stepsAtInstantStart = 0
 
-  /** Throws a `LimitExceededError` if the plan has more nodes or requests than its budget allows. */
+  /** Throws a `InputLimitExceededError` if the plan has more nodes or requests than its budget allows. */
   constructor(plan: Plan, options: SimulationOptions = {}, snapshot?: SimulationSnapshot) {
     this.plan = plan
     this.stepLimit = getStepLimit(plan, plan.budget)
@@ -135,7 +148,7 @@ export class Simulation {
 
   /**
    * Handles one event or intervention. Returns false if nothing is due up to `until`. Throws `Interrupted`, or a
-   * `LimitExceededError` once the budget is used up. Neither changes the state.
+   * `InputLimitExceededError` once the budget is used up. Neither changes the state.
    */
   step(until: Micros = Infinity): boolean {
     const { fuelUsage } = this
@@ -165,7 +178,7 @@ export class Simulation {
       } else {
         const intervention = this.plan.script[this.scriptIndex++] as Intervention
         const skipReason = this.skipReasons.get(intervention)
-        if (skipReason === undefined && waitsForMessage(intervention)) continue
+        if (skipReason === undefined && interventionAwaitsMessage(intervention)) continue
         sim.steps++
         if (skipReason === undefined) applyIntervention(sim, intervention)
         else skipIntervention(sim, intervention, skipReason)
@@ -182,22 +195,22 @@ export class Simulation {
 
   /** Returns the current state, with clocks read at `at`, which may be later than the last event. */
   world(at: Micros = this.sim.at): World {
-    return buildWorld(this.sim, at)
+    return buildWorldSnapshot(this.sim, at)
   }
 
   /** Returns a reducer's current state. Rethrows its error if it has failed. */
-  getReducerState<State>(reducer: Reducer<State>): State {
+  getReducerState<State>(reducer: RunStepReducer<State>): State {
     const { reducers, reducerStates } = this.sim
     const index = reducers.indexOf(reducer)
     if (index < 0) throw new RangeError(`this simulation does not keep ${reducer.id}`)
     const state = reducerStates[index]
-    if (state instanceof FailedReducer) throw state.error
+    if (state instanceof ReducerErrorState) throw state.error
     return state as State
   }
 
   /** Returns a four-character checksum of all events and client responses so far. */
   checksum(): string {
-    return computeChecksum(this.sim)
+    return computeSimulationChecksum(this.sim)
   }
 
   /** Copies the state for a checkpoint. Call it only between instants. */
@@ -270,7 +283,7 @@ export class Simulation {
       const intervention = this.plan.script[this.armedUpTo]
       if (!intervention || msToMicros(intervention.atMs) > at) return
       this.armedUpTo++
-      const skipReason = waitsForMessage(intervention) ? armSelector(sim, intervention) : null
+      const skipReason = interventionAwaitsMessage(intervention) ? armMessageSelector(sim, intervention) : null
       if (skipReason !== null) skipReasons.set(intervention, skipReason)
     }
   }
@@ -296,7 +309,7 @@ export class Simulation {
     if (this.deferIfBusy(node, event)) return true
     switch (event.kind) {
       case 'timer':
-        this.fireTimer(node, timer as TimerSlot)
+        this.fireTimer(node, timer as NodeTimerState)
         return true
       case 'message':
         if (event.envelope) deliverMessage(sim, node, event, event.envelope)
@@ -333,12 +346,12 @@ export class Simulation {
       node.deferred.push(event)
     } else {
       node.busyUntil = Math.max(sim.at, node.busyUntil) + node.slowUs
-      postponeEvent(sim, node, event, event.reschedule(node.busyUntil, sim.seq++, true))
+      postponeNodeEvent(sim, node, event, event.reschedule(node.busyUntil, sim.seq++, true))
     }
     return true
   }
 
-  private fireTimer(node: NodeRuntime, timer: TimerSlot): void {
+  private fireTimer(node: NodeRuntime, timer: NodeTimerState): void {
     timer.queued = null
     timer.running = false
     dispatchTimer(this.sim, node, timer, timer.cause, false)

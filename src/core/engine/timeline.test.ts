@@ -1,26 +1,28 @@
 import fc from 'fast-check'
 import { describe, expect, test, vi } from 'vitest'
-import type { Reducer } from './protocol.ts'
+import type { RunStepReducer } from './protocol.ts'
 import type { Intervention } from './interventions.ts'
-import { createPlan } from './plan.ts'
+import { createRunPlan } from './run-plan.ts'
 import { Simulation } from './simulation.ts'
-import { Timeline, type Moment } from './timeline.ts'
-import { decodeIntervention } from './testing/arbitrary-intervention.ts'
-import { counterProtocol } from './testing/counter-protocol.ts'
+import { Timeline, type RunMoment } from './timeline.ts'
+import { interventionFromNumbers } from './testing/arbitrary-intervention.ts'
+import { counterTestProtocol } from './testing/counter-protocol.ts'
 import { allFieldsScenario } from './testing/all-fields-scenario.ts'
 import { busyCounterScenario } from './testing/busy-counter-scenario.ts'
 import { findFirstDifference } from './testing/test-run.ts'
-import type { World } from './world.ts'
+import type { World } from './world-snapshot-types.ts'
 
 const END_MS = 600
 const seed = fc.nat({ max: 1_000_000 })
-const intervention = fc.array(fc.nat(), { minLength: 12, maxLength: 12 }).map((numbers) => decodeIntervention(numbers))
+const intervention = fc
+  .array(fc.nat(), { minLength: 12, maxLength: 12 })
+  .map((numbers) => interventionFromNumbers(numbers))
 const script = fc
   .array(intervention, { minLength: 3, maxLength: 20 })
   .map((interventions): readonly Intervention[] => [...interventions, { atMs: 250, do: 'add', node: 'n4' }])
 
 /** Hashes every step into one number. */
-const digest: Reducer<{ readonly count: number; readonly sum: number }> = {
+const digest: RunStepReducer<{ readonly count: number; readonly sum: number }> = {
   id: 'past',
   start: (nodes) => ({ count: nodes.length, sum: 0 }),
   step: (state, event, before, after) => ({
@@ -39,7 +41,7 @@ const digest: Reducer<{ readonly count: number; readonly sum: number }> = {
 
 const createTimeline = (interventions: readonly Intervention[], runSeed: number): Timeline =>
   new Timeline(
-    createPlan(busyCounterScenario({ script: interventions, seed: runSeed, endMs: END_MS }), counterProtocol),
+    createRunPlan(busyCounterScenario({ script: interventions, seed: runSeed, endMs: END_MS }), counterTestProtocol),
     [digest],
   )
 
@@ -50,11 +52,11 @@ function runTimeline(interventions: readonly Intervention[], runSeed: number): T
 }
 
 interface Observed {
-  readonly moment: Moment
+  readonly moment: RunMoment
   readonly world: World
   readonly reducerState: unknown
 }
-const observe = (timeline: Timeline, moment: Moment): Observed => ({
+const observe = (timeline: Timeline, moment: RunMoment): Observed => ({
   moment,
   world: timeline.worldAt(moment),
   reducerState: timeline.reducerStateAt(digest, moment),
@@ -180,9 +182,9 @@ describe('forking near a checkpoint', () => {
   const denseTimeline = (network: object, interventions = denseScript): Timeline => {
     const merged = { delayMs: [5, 5] as [number, number], clientDelayMs: [2, 2] as [number, number], ...network }
     return new Timeline(
-      createPlan(
+      createRunPlan(
         busyCounterScenario({ nodes: 3, knobs: { beatMs: [2, 2] }, network: merged, script: interventions }),
-        counterProtocol,
+        counterTestProtocol,
       ),
       [digest],
     )
@@ -281,7 +283,7 @@ describe('forks', () => {
         expect(findFirstDifference(a.trace, trace)).toBeUndefined()
         expect(a.worldAt(a.frontier)).toEqual(end)
 
-        const replayed = new Timeline(createPlan(b.plan.scenario, counterProtocol), [digest])
+        const replayed = new Timeline(createRunPlan(b.plan.scenario, counterTestProtocol), [digest])
         replayed.advanceTo(replayed.plan.endsAt)
         expect(findFirstDifference(replayed.trace, b.trace)).toBeUndefined()
         expect(b.worldAt(b.frontier)).toEqual(replayed.worldAt(replayed.frontier))
@@ -381,7 +383,7 @@ describe('moments, steps and the trace', () => {
   })
 
   test('`reducerStateAt` throws for an unregistered reducer', () => {
-    const other: Reducer<null> = { id: 'other', start: () => null, step: () => null }
+    const other: RunStepReducer<null> = { id: 'other', start: () => null, step: () => null }
     const timeline = createTimeline([], 1)
     expect(() => timeline.reducerStateAt(other, timeline.frontier)).toThrow('this simulation does not keep other')
   })

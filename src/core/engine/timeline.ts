@@ -1,20 +1,20 @@
-import type { Reducer, Micros } from './protocol.ts'
+import type { RunStepReducer, Micros } from './protocol.ts'
 import type { Intervention } from './interventions.ts'
-import { withScript, withAnnotations, type Plan, type Annotations } from './plan.ts'
+import { planWithScript, planWithTitleAndStops, type Plan, type RunTitleAndStops } from './run-plan.ts'
 import { Simulation, type SimulationSnapshot } from './simulation.ts'
 import type { TraceEvent } from './trace.ts'
-import type { World } from './world.ts'
-import { extendBudget } from './budget.ts'
+import type { World } from './world-snapshot-types.ts'
+import { extendStepBudget } from './run-budget.ts'
 import { partitionPoint } from '../../lib/lists.ts'
 
 /** A point in a run: the time `at`, after `step` engine steps. */
-export interface Moment {
+export interface RunMoment {
   readonly at: Micros
   readonly step: number
 }
 
 // oxlint-disable-next-line no-explicit-any -- each reducer has its own state type
-type Reducers = readonly Reducer<any>[]
+type Reducers = readonly RunStepReducer<any>[]
 
 /** Steps between checkpoints. Replaying this many takes well under a frame. */
 const CHECKPOINT_STEPS = 512
@@ -62,7 +62,7 @@ export class Timeline {
     return this.events
   }
 
-  get frontier(): Moment {
+  get frontier(): RunMoment {
     return { at: this.head.at, step: this.head.steps }
   }
 
@@ -73,28 +73,28 @@ export class Timeline {
   }
 
   /** Simulates one more step and returns the new frontier, or undefined if the run has ended. */
-  advanceStep(): Moment | undefined {
+  advanceStep(): RunMoment | undefined {
     return this.recordStep(Math.max(this.plan.endsAt, this.head.at)) ? this.frontier : undefined
   }
 
   /** Returns the last moment at or before `at`, clamped to the frontier. */
-  momentAt(at: Micros): Moment {
+  momentAt(at: Micros): RunMoment {
     const step = partitionPoint(this.stepTimes, (time) => time <= at)
     return { at: Math.max(0, Math.min(at, this.head.at)), step }
   }
 
   /** Returns the moment just after a step, clamped to the frontier. Step 0 is the start of the run. */
-  momentOfStep(step: number): Moment {
+  momentOfStep(step: number): RunMoment {
     const clamped = Math.max(0, Math.min(step, this.stepTimes.length))
     return { at: clamped === 0 ? 0 : (this.stepTimes[clamped - 1] as Micros), step: clamped }
   }
 
   /** Returns the length of the trace at a moment. */
-  traceCount(moment: Moment): number {
+  traceCount(moment: RunMoment): number {
     return moment.step === 0 ? 0 : (this.traceCounts[Math.min(moment.step, this.traceCounts.length) - 1] ?? 0)
   }
 
-  worldAt(moment: Moment): World {
+  worldAt(moment: RunMoment): World {
     const { cachedWorld } = this
     if (cachedWorld && cachedWorld.step === moment.step && cachedWorld.at === moment.at) return cachedWorld.world
     const world = this.simulationAt(moment, this.worldCursor).world(moment.at)
@@ -103,12 +103,12 @@ export class Timeline {
   }
 
   /** Returns a reducer's state at a moment. Throws a `RangeError` if this timeline does not have the reducer. */
-  reducerStateAt<State>(reducer: Reducer<State>, moment: Moment): State {
+  reducerStateAt<State>(reducer: RunStepReducer<State>, moment: RunMoment): State {
     return this.simulationAt(moment, this.reducerCursor).getReducerState(reducer)
   }
 
   /** Returns a snapshot for resuming a simulation. `moment` must be at the end of an instant. */
-  snapshotAt(moment: Moment): SimulationSnapshot {
+  snapshotAt(moment: RunMoment): SimulationSnapshot {
     return this.simulationAt(moment, this.reducerCursor).snapshot()
   }
 
@@ -157,13 +157,13 @@ export class Timeline {
    * instant. Unchanged interventions must keep their identity. A later `endsAt` extends the budget.
    */
   fork(at: Micros, script: readonly Intervention[], endsAt = this.plan.endsAt): Timeline {
-    const budget = extendBudget(this.plan.budget, endsAt > this.plan.endsAt ? endsAt / this.plan.endsAt : 1)
-    return this.forkWithPlan(at, { ...withScript(this.plan, script, endsAt), budget })
+    const budget = extendStepBudget(this.plan.budget, endsAt > this.plan.endsAt ? endsAt / this.plan.endsAt : 1)
+    return this.forkWithPlan(at, { ...planWithScript(this.plan, script, endsAt), budget })
   }
 
   /** Returns a timeline of the same run with a new title or stops. Throws a `ScenarioError` if they are invalid. */
-  withAnnotations(annotations: Annotations): Timeline {
-    return this.forkWithPlan(this.frontier.at, withAnnotations(this.plan, annotations))
+  withAnnotations(annotations: RunTitleAndStops): Timeline {
+    return this.forkWithPlan(this.frontier.at, planWithTitleAndStops(this.plan, annotations))
   }
 
   private forkWithPlan(at: Micros, plan: Plan): Timeline {
@@ -196,7 +196,7 @@ export class Timeline {
     return true
   }
 
-  private simulationAt(moment: Moment, cursor: ReplayCursor): Simulation {
+  private simulationAt(moment: RunMoment, cursor: ReplayCursor): Simulation {
     const step = Math.min(moment.step, this.head.steps)
     if (step === this.head.steps) return this.head
     return cursor.seek(

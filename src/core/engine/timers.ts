@@ -1,8 +1,8 @@
-import { readMonotonicClock, monotonicToTrueTime, withDrift } from './clock.ts'
-import type { Clock } from './clock.ts'
-import type { EventContext, Micros } from './protocol.ts'
-import { ScheduledEvent, type SimulationState, type NodeRuntime, type TimerSlot } from './simulation-state.ts'
-import { scaleToInteger, drawWithPrefix, hashId, hashDrawPrefix, drawPurpose } from './random.ts'
+import { readMonotonicClock, monotonicToTrueTime, withClockDrift } from './node-clock.ts'
+import type { NodeClock } from './node-clock.ts'
+import type { MachineEventBase, Micros } from './protocol.ts'
+import { ScheduledEvent, type SimulationState, type NodeRuntime, type NodeTimerState } from './simulation-state.ts'
+import { scaleToIntegerRange, randomFromKeyPrefix, hashId, hashRandomKeyPrefix, randomStreamIds } from './random.ts'
 
 const UNDRAWN: Micros = -1
 
@@ -31,20 +31,20 @@ export function startNodeTimer(
 }
 
 /** Returns the true time at which a running timer fires. Draws its duration on the first call. */
-export function getTimerDeadline(clock: Clock, timer: TimerSlot): Micros {
+export function getTimerDeadline(clock: NodeClock, timer: NodeTimerState): Micros {
   if (timer.dueAt === UNDRAWN) {
     const { minMono, maxMono } = timer
     timer.dueMono =
       minMono >= maxMono
         ? minMono
-        : scaleToInteger(drawWithPrefix(timer.durationPrefix, timer.startedAt, timer.k, 0), minMono, maxMono)
+        : scaleToIntegerRange(randomFromKeyPrefix(timer.durationPrefix, timer.startedAt, timer.k, 0), minMono, maxMono)
     timer.dueAt = monotonicToTrueTime(clock, timer.dueMono)
   }
   return timer.dueAt
 }
 
-export function createTimerRandom({ randomPrefix, startedAt, k }: TimerSlot): EventContext['random'] {
-  return () => drawWithPrefix(randomPrefix, startedAt, k, 0)
+export function createTimerRandom({ randomPrefix, startedAt, k }: NodeTimerState): MachineEventBase['random'] {
+  return () => randomFromKeyPrefix(randomPrefix, startedAt, k, 0)
 }
 
 /** Stops a timer. Its event stays in the queue and is ignored when it comes up. */
@@ -57,7 +57,7 @@ export function stopNodeTimer(node: NodeRuntime, name: string): void {
  * Returns the timer for a dequeued event if it has expired, otherwise null. A restart leaves the old event in the
  * queue, because restarts are frequent; this function then queues a new one for the real deadline.
  */
-export function getExpiredTimer(sim: SimulationState, node: NodeRuntime, event: ScheduledEvent): TimerSlot | null {
+export function getExpiredTimer(sim: SimulationState, node: NodeRuntime, event: ScheduledEvent): NodeTimerState | null {
   const timer = findTimerForEvent(node, event)
   if (!timer) return null
   if (timer.running) {
@@ -70,7 +70,7 @@ export function getExpiredTimer(sim: SimulationState, node: NodeRuntime, event: 
 }
 
 /** Requeues an event for a slow or just resumed node, and updates the timer that refers to it, if any. */
-export function postponeEvent(
+export function postponeNodeEvent(
   sim: SimulationState,
   node: NodeRuntime,
   event: ScheduledEvent,
@@ -81,7 +81,7 @@ export function postponeEvent(
   sim.eventQueue.push(rescheduled)
 }
 
-function findTimerForEvent(node: NodeRuntime, event: ScheduledEvent): TimerSlot | null {
+function findTimerForEvent(node: NodeRuntime, event: ScheduledEvent): NodeTimerState | null {
   for (const timer of node.timers) if (timer.queued === event) return timer
   return null
 }
@@ -89,7 +89,7 @@ function findTimerForEvent(node: NodeRuntime, event: ScheduledEvent): TimerSlot 
 /** Changes the drift of a node's clock and reschedules its pending timers. */
 export function setClockDrift(sim: SimulationState, node: NodeRuntime, driftPpm: number): void {
   const { clock } = node
-  node.clock = withDrift(clock, sim.at, driftPpm)
+  node.clock = withClockDrift(clock, sim.at, driftPpm)
   for (const timer of node.timers) {
     if (!timer.running || getTimerDeadline(clock, timer) <= sim.at) continue
     timer.dueAt = Math.max(sim.at, monotonicToTrueTime(node.clock, timer.dueMono))
@@ -97,7 +97,7 @@ export function setClockDrift(sim: SimulationState, node: NodeRuntime, driftPpm:
   }
 }
 
-function enqueueTimer(sim: SimulationState, node: NodeRuntime, timer: TimerSlot): void {
+function enqueueTimer(sim: SimulationState, node: NodeRuntime, timer: NodeTimerState): void {
   const { queued } = timer
   const dueAt = getTimerDeadline(node.clock, timer)
   if (queued && queued.at <= dueAt) return
@@ -105,16 +105,16 @@ function enqueueTimer(sim: SimulationState, node: NodeRuntime, timer: TimerSlot)
   sim.eventQueue.push(timer.queued)
 }
 
-function getOrCreateTimer(sim: SimulationState, node: NodeRuntime, name: string): TimerSlot {
+function getOrCreateTimer(sim: SimulationState, node: NodeRuntime, name: string): NodeTimerState {
   for (const timer of node.timers) if (timer.name === name) return timer
   const eventType = `${name}Timeout`
-  const prefixFor = (purpose: number) => hashDrawPrefix(sim.plan.seed, purpose, node.planned.hash, 0, hashId(name))
-  const timer: TimerSlot = {
+  const prefixFor = (purpose: number) => hashRandomKeyPrefix(sim.plan.seed, purpose, node.planned.hash, 0, hashId(name))
+  const timer: NodeTimerState = {
     name,
     eventType,
     eventHash: hashId(eventType),
-    durationPrefix: prefixFor(drawPurpose.timer),
-    randomPrefix: prefixFor(drawPurpose.randomOfTimer),
+    durationPrefix: prefixFor(randomStreamIds.timer),
+    randomPrefix: prefixFor(randomStreamIds.randomOfTimer),
     running: false,
     dueAt: 0,
     seq: 0,

@@ -1,20 +1,22 @@
 import fc from 'fast-check'
 import { expect, test, vi } from 'vitest'
 import { runTestScenario } from './testing/test-run.ts'
-import { decodeIntervention } from './testing/arbitrary-intervention.ts'
-import { counterProtocol } from './testing/counter-protocol.ts'
+import { interventionFromNumbers } from './testing/arbitrary-intervention.ts'
+import { counterTestProtocol } from './testing/counter-protocol.ts'
 import { busyCounterScenario } from './testing/busy-counter-scenario.ts'
 import { isSignificantEvent, type TraceEvent } from './trace.ts'
 
 vi.setConfig({ testTimeout: 60_000 })
 
-const intervention = fc.array(fc.nat(), { minLength: 12, maxLength: 12 }).map((numbers) => decodeIntervention(numbers))
+const intervention = fc
+  .array(fc.nat(), { minLength: 12, maxLength: 12 })
+  .map((numbers) => interventionFromNumbers(numbers))
 /** Generates the trace of a run with a random script. */
 const anyTrace = fc
   .tuple(fc.array(intervention, { maxLength: 25 }), fc.nat({ max: 1_000_000 }))
   .map(([interventions, seed]): readonly TraceEvent[] => {
     const script = [...interventions, { atMs: 250, do: 'add', node: 'n4' } as const]
-    return runTestScenario(busyCounterScenario({ script, seed }), counterProtocol).trace
+    return runTestScenario(busyCounterScenario({ script, seed }), counterTestProtocol).trace
   })
 const fewRuns = { numRuns: 20 }
 
@@ -87,7 +89,7 @@ test('`isSignificantEvent` excludes routine traffic and first boots', () => {
       script: [{ atMs: 100, do: 'wipe', node: 'n1' }],
       workload: [{ atMs: 50, node: 'n2', op: 'order' }],
     }),
-    counterProtocol,
+    counterTestProtocol,
   )
   const kinds = new Set(trace.filter(isSignificantEvent).map((event) => event.kind))
   expect(kinds).toEqual(new Set(['call', 'note', 'script', 'start']))

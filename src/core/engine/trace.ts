@@ -1,4 +1,4 @@
-import type { Message, Micros, NodeId, NoteTier, Op, Outcome, Value } from './protocol.ts'
+import type { Message, Micros, NodeId, NoteSignificance, Op, OpOutcome, Value } from './protocol.ts'
 
 /**
  * Fields of every trace event. `id` is its index in the trace. `cause` is the id of the event that caused it, or -1 for
@@ -29,8 +29,8 @@ export interface MessageId {
  * Reasons for non-delivery: `blocked` (cut or partition), `lost` (random loss), `dropped` (by an intervention) and
  * `refused` (the receiver is down).
  */
-export const lossReasons = ['blocked', 'lost', 'dropped', 'refused'] as const
-export type LossReason = (typeof lossReasons)[number]
+export const messageLossReasons = ['blocked', 'lost', 'dropped', 'refused'] as const
+export type MessageLossReason = (typeof messageLossReasons)[number]
 
 export type TraceEvent = TraceEventBase &
   (
@@ -56,7 +56,7 @@ export type TraceEvent = TraceEventBase &
         readonly birth: MessageId
         readonly message: Message
         readonly send: number
-        readonly why: LossReason
+        readonly why: MessageLossReason
         readonly progress: number
       }
     | { readonly kind: 'timer'; readonly node: NodeId; readonly name: string; readonly forced: boolean }
@@ -65,7 +65,7 @@ export type TraceEvent = TraceEventBase &
         readonly kind: 'return'
         readonly node: NodeId
         readonly op: string
-        readonly outcome: Outcome
+        readonly outcome: OpOutcome
         readonly value?: Value
         readonly key?: string
         readonly late: boolean
@@ -75,7 +75,7 @@ export type TraceEvent = TraceEventBase &
         readonly node: NodeId
         readonly note: string
         readonly values: Readonly<Record<string, string | number>>
-        readonly tier: NoteTier
+        readonly tier: NoteSignificance
       }
     | { readonly kind: 'state'; readonly node: NodeId; readonly from: string; readonly to: string }
     | { readonly kind: 'persist'; readonly node: NodeId }
@@ -90,15 +90,15 @@ export type TraceEvent = TraceEventBase &
   )
 
 /** Notes emitted by the engine. `choked` (bad input) and `outOfDisk` crash the node; `notStored` does not. */
-export const engineNotes = ['choked', 'outOfDisk', 'notStored'] as const
-export type EngineNote = (typeof engineNotes)[number]
+export const engineTraceNotes = ['choked', 'outOfDisk', 'notStored'] as const
+export type EngineTraceNote = (typeof engineTraceNotes)[number]
 
 /** Returns true if the event is a crash caused by bad input or a full disk, not by a `crash` intervention. */
-export const isSelfCrash = (event: TraceEvent): boolean =>
+export const isSelfInflictedCrash = (event: TraceEvent): boolean =>
   event.kind === 'note' && (event.note === 'choked' || event.note === 'outOfDisk')
 
-export type TraceKind = TraceEvent['kind']
-export type TraceEventOf<K extends TraceKind> = Extract<TraceEvent, { kind: K }>
+export type TraceEventKind = TraceEvent['kind']
+export type TraceEventOf<K extends TraceEventKind> = Extract<TraceEvent, { kind: K }>
 
 /** Returns true if the event is not routine traffic. Shift+arrow steps between such events. */
 export function isSignificantEvent(event: TraceEvent): boolean {

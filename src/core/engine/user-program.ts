@@ -1,5 +1,5 @@
 import type { Message, Micros, NodeId, ProgramSource } from './protocol.ts'
-import { ScenarioError } from './errors.ts'
+import { ScenarioError } from './scenario-errors.ts'
 import type { TraceEvent } from './trace.ts'
 
 /**
@@ -14,24 +14,24 @@ export const PROGRAM_PROTOCOL_ID = 'program'
 const PROGRAM_API_VERSION = 1
 
 /** Returns the scenario fields that embed a program: `{ ...scenario, ...toProgramFields(text) }`. */
-export const toProgramFields = (text: string) =>
+export const toScenarioProgramFields = (text: string) =>
   ({ protocol: PROGRAM_PROTOCOL_ID, program: { v: PROGRAM_API_VERSION, text } }) as const
 
 /** The id of the invariant that no program error crashes a server. Reports errors in untraced runs. */
-export const NO_ERRORS_INVARIANT_ID = 'no-mistakes'
+export const NO_PROGRAM_ERRORS_ID = 'no-mistakes'
 
-export interface ProgramFailure {
+export interface ProgramErrorDetails {
   readonly line: number
   /** The error message as a fragment to follow a colon, without a capital or full stop. */
   readonly text: string
 }
 
 /** A program that failed to load: it has a syntax error, or its top-level code threw. */
-export class ProgramError extends ScenarioError implements ProgramFailure {
+export class ProgramLoadError extends ScenarioError implements ProgramErrorDetails {
   readonly line: number
   readonly text: string
 
-  constructor({ line, text }: ProgramFailure) {
+  constructor({ line, text }: ProgramErrorDetails) {
     super('program.text', `a mistake in line ${line} (${text})`, 'a program that can be read')
     this.message = `Line ${line} of the program: ${text}.`
     this.line = line
@@ -40,7 +40,7 @@ export class ProgramError extends ScenarioError implements ProgramFailure {
 }
 
 /** A server crash caused by a program error. `event` is the trace id of the note that reports it. */
-export interface ProgramCrash extends ProgramFailure {
+export interface ProgramCrash extends ProgramErrorDetails {
   readonly node: NodeId
   readonly at: Micros
   readonly event: number
@@ -54,7 +54,7 @@ export const getProgramCrashes = (trace: readonly TraceEvent[]): readonly Progra
   })
 
 /** Returns the line of the program's handler for a `start`, `timer` or `deliver` event, if it has one. */
-export function getHandlerLine({ handlers }: ProgramSource, event: TraceEvent): number | undefined {
+export function getHandlerSourceLine({ handlers }: ProgramSource, event: TraceEvent): number | undefined {
   if (event.kind === 'start') return handlers['on start']
   if (event.kind === 'timer') return handlers[`timer ${event.name}`]
   if (event.kind !== 'deliver') return undefined

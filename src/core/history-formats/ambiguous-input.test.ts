@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import type { Value } from '../engine/protocol.ts'
-import { checkHistoryText, getParseError, sequentialEdn } from './testing/history-helpers.ts'
+import { checkHistoryText, getHistoryParseError, buildSequentialEdnHistory } from './testing/history-helpers.ts'
 
-const check = (...operations: readonly string[]) => checkHistoryText(sequentialEdn(...operations))
+const check = (...operations: readonly string[]) => checkHistoryText(buildSequentialEdnHistory(...operations))
 const checkFrom = (value: Value, ...operations: readonly string[]) =>
-  checkHistoryText(sequentialEdn(...operations), { initial: { value } })
+  checkHistoryText(buildSequentialEdnHistory(...operations), { initial: { value } })
 const readX = (value: string) => `txn [[:r :x nil]] -> [[:r :x ${value}]]`
 
 describe('an initial value that is also written', () => {
@@ -65,7 +65,7 @@ describe('a read that is invoked with only its key', () => {
   })
 
   test('must not complete with another key', () => {
-    expect(getParseError(sequentialEdn('write [:a 1]', 'read :a -> [:b 1]'))).toContain('the key :b')
+    expect(getHistoryParseError(buildSequentialEdnHistory('write [:a 1]', 'read :a -> [:b 1]'))).toContain('the key :b')
   })
 })
 
@@ -80,10 +80,10 @@ test('a failed second add does not hide a lost element', () => {
 })
 
 test.each([
-  ['adds its value to a set', sequentialEdn('write 1', 'read nil -> [1]')],
-  ['only acknowledges', sequentialEdn('write "a" -> "done"')],
-  ['an :info completion differs', sequentialEdn('write 1 -> 2').replace(':ok', ':info')],
-  ['ignored: time', sequentialEdn('write 1, :time "10:00"')],
+  ['adds its value to a set', buildSequentialEdnHistory('write 1', 'read nil -> [1]')],
+  ['only acknowledges', buildSequentialEdnHistory('write "a" -> "done"')],
+  ['an :info completion differs', buildSequentialEdnHistory('write 1 -> 2').replace(':ok', ':info')],
+  ['ignored: time', buildSequentialEdnHistory('write 1, :time "10:00"')],
 ])('a note says "%s"', (note, text) => {
   expect(checkHistoryText(text).notes).toEqual([expect.stringContaining(note)])
 })

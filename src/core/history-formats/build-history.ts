@@ -1,46 +1,63 @@
-import { opKindsByModel, modelSupports } from '../checkers/history.ts'
-import type { Call, FaultBand, History, InitialValue, ModelName, CallInterval } from '../checkers/history.ts'
+import { opKindsByModel, modelSupportsOpKind } from '../checkers/history.ts'
+import type {
+  HistoryCall,
+  FaultBand,
+  OperationHistory,
+  HistoryInitialValue,
+  HistoryModelName,
+  CallTimeSpan,
+} from '../checkers/history.ts'
 import { toCanonicalEdn } from '../checkers/edn-literals.ts'
 import type { Value } from '../engine/protocol.ts'
 import { getEdnMapEntries, getEdnSetMembers, getEdnName } from './edn-value.ts'
-import { createKeyNamer } from './independent-keys.ts'
-import { buildImportNote, getModelImportNotes } from './import-notes.ts'
-import { historyErrorAtOp, type DraftOp, type DraftFaultBand } from './raw-operation.ts'
-import { getOpKindInModel, isSetModel, findValueMismatch, inferModel, modelTraits } from './infer-model.ts'
-import { assertSameSteps, getTxnKeys, parseTxnSteps } from './txn-steps.ts'
+import { createHistoryKeyNamer } from './jepsen-independent-keys.ts'
+import { buildHistoryImportNote, getModelImportNotes } from './import-notes.ts'
+import { historyErrorAtOp, type DraftHistoryOp, type DraftFaultBand } from './raw-operation.ts'
+import {
+  getOpKindInModel,
+  isSetModel,
+  findModelValueMismatch,
+  inferModelFromDraftOps,
+  historyModelTraits,
+} from './infer-model.ts'
+import { assertSameTxnSteps, getTxnKeys, parseTxnSteps } from './txn-steps.ts'
 
 /** The model and initial value of a history, if the user or the file specifies them. */
-export interface HistoryOptions {
-  readonly model?: ModelName
-  readonly initial?: InitialValue
+export interface HistoryImportOptions {
+  readonly model?: HistoryModelName
+  readonly initial?: HistoryInitialValue
 }
 
 /** The settings that were inferred because neither the user nor the file specified them. */
-export interface HistoryAssumptions {
+export interface InferredHistorySettings {
   /** The reason for choosing the model, if it was inferred. */
   readonly model?: string
   /** Whether the initial value is the model's default. */
   readonly initial?: true
 }
 
-/** Builds a history from parsed operations. Throws `HistoryError` if an operation does not fit the model. */
-export function buildHistory(
-  drafts: readonly DraftOp[],
+/** Builds a history from parsed operations. Throws `HistoryParseError` if an operation does not fit the model. */
+export function buildHistoryFromDrafts(
+  drafts: readonly DraftHistoryOp[],
   bands: readonly DraftFaultBand[],
-  options: HistoryOptions,
-): { readonly history: History; readonly assumed: HistoryAssumptions; readonly notes: readonly string[] } {
-  const model = options.model ?? inferModel(drafts)
+  options: HistoryImportOptions,
+): {
+  readonly history: OperationHistory
+  readonly assumed: InferredHistorySettings
+  readonly notes: readonly string[]
+} {
+  const model = options.model ?? inferModelFromDraftOps(drafts)
   const hasTimes = drafts.every(({ raw }) => raw.time !== undefined) && bands.every(({ times }) => times !== undefined)
   const isTimed = hasTimes && survivesRounding(drafts)
   const sorted = drafts.toSorted((a, b) => a.raw.start - b.raw.start)
   const processes = assignProcesses(sorted)
-  const nameKey = createKeyNamer(
+  const nameKey = createHistoryKeyNamer(
     drafts.flatMap(({ does, input, output }) => (does === 'txn' ? [input, output].flatMap(getTxnKeys) : [])),
   )
   const calls = sorted.map((draft, i) => buildCall(draft, processes[i] ?? '', { model, isTimed, nameKey }))
   const history = {
     model,
-    initial: normalizeInitial(options.initial ?? modelTraits[model].initial, model, calls),
+    initial: normalizeInitial(options.initial ?? historyModelTraits[model].initial, model, calls),
     calls,
     faults: bands.map(({ text, lines, times }): FaultBand => ({
       text,
@@ -50,14 +67,14 @@ export function buildHistory(
   return {
     history,
     assumed: {
-      ...(!options.model && { model: modelTraits[model].evidence }),
+      ...(!options.model && { model: historyModelTraits[model].evidence }),
       ...(!options.initial && { initial: true }),
     },
     notes: [
       ...(hasTimes && !isTimed
         ? ['The timestamps are not shown, because they are too close together to be nanoseconds.']
         : []),
-      ...buildImportNote(
+      ...buildHistoryImportNote(
         isSetModel(model) ? drafts.filter(({ does }) => does === 'write').map(({ raw }) => raw) : [],
         'A write adds its value to a set, and does not replace the previous value',
       ),
@@ -67,28 +84,28 @@ export function buildHistory(
 }
 
 /** Returns true if most timestamps stay distinct in whole microseconds. Seconds misread as nanoseconds do not. */
-function survivesRounding(drafts: readonly DraftOp[]): boolean {
+function survivesRounding(drafts: readonly DraftHistoryOp[]): boolean {
   const times = new Set(drafts.flatMap(({ raw: { time } }) => (time ? [time.start, time.end ?? time.start] : [])))
   return new Set([...times].map(Math.round)).size >= 0.9 * times.size
 }
 
-const roundInterval = ({ unit, start, end }: CallInterval): CallInterval => ({
+const roundInterval = ({ unit, start, end }: CallTimeSpan): CallTimeSpan => ({
   unit,
   start: Math.round(start),
   ...(end !== undefined && { end: Math.round(end) }),
 })
 
 interface Context {
-  readonly model: ModelName
+  readonly model: HistoryModelName
   readonly isTimed: boolean
   readonly nameKey: (key: Value) => string
 }
 
-function buildCall(draft: DraftOp, process: string, context: Context): Call {
+function buildCall(draft: DraftHistoryOp, process: string, context: Context): HistoryCall {
   const { model, isTimed } = context
   const { at, outcome, start, end, location, time, origin, isFinal } = draft.raw
   const does = getOpKindInModel(draft, model)
-  if (!modelSupports(model, does)) {
+  if (!modelSupportsOpKind(model, does)) {
     const names = opKindsByModel[model].join(', ')
     throw historyErrorAtOp(
       draft.raw,
@@ -114,7 +131,7 @@ function buildCall(draft: DraftOp, process: string, context: Context): Call {
   }
 }
 
-function parseValues(draft: DraftOp, { model, nameKey }: Context): Pick<Call, 'input' | 'output'> {
+function parseValues(draft: DraftHistoryOp, { model, nameKey }: Context): Pick<HistoryCall, 'input' | 'output'> {
   const { raw, does, input, output } = draft
   if (does === 'cas' && !(Array.isArray(input) && input.length === 2)) {
     throw historyErrorAtOp(
@@ -124,14 +141,14 @@ function parseValues(draft: DraftOp, { model, nameKey }: Context): Pick<Call, 'i
       'a pair of the value expected and the next one',
     )
   }
-  const mismatch = findValueMismatch(draft, model)
+  const mismatch = findModelValueMismatch(draft, model)
   if (mismatch) throw historyErrorAtOp(raw, does === 'read' ? 'out' : 'v', ...mismatch)
   // Ignore a read's input, because some clients copy the result into it.
   if (does === 'read' || does === 'dequeue')
     return { input: null, output: (isSetModel(model) ? getEdnSetMembers(output) : undefined) ?? output }
   if (does !== 'txn') return { input, output }
   const parseSteps = (value: Value, field: 'v' | 'out'): Value => {
-    const allowed = modelTraits[model].steps ?? []
+    const allowed = historyModelTraits[model].steps ?? []
     const steps = parseTxnSteps(value, allowed, nameKey)
     if (steps) return steps
     throw historyErrorAtOp(
@@ -145,12 +162,16 @@ function parseValues(draft: DraftOp, { model, nameKey }: Context): Pick<Call, 'i
     input: parseSteps(input ?? output, 'v'),
     output: output === null ? null : parseSteps(output, 'out'),
   }
-  if (input !== null && output !== null) assertSameSteps(raw, input, output)
+  if (input !== null && output !== null) assertSameTxnSteps(raw, input, output)
   return content
 }
 
 /** Normalizes an initial value. A multi-register accepts pairs, a map, or one value for all keys. */
-function normalizeInitial(initial: InitialValue, model: ModelName, calls: readonly Call[]): InitialValue {
+function normalizeInitial(
+  initial: HistoryInitialValue,
+  model: HistoryModelName,
+  calls: readonly HistoryCall[],
+): HistoryInitialValue {
   if (initial === 'any') return initial
   if (isSetModel(model)) return { value: getEdnSetMembers(initial.value) ?? initial.value }
   if (model !== 'multi-register') return initial
@@ -166,7 +187,7 @@ function normalizeInitial(initial: InitialValue, model: ModelName, calls: readon
  * Assigns process names so that each process has at most one open call. A call that overlaps an earlier call of its
  * process, or follows an indeterminate one, gets a new name. `drafts` must be sorted by start.
  */
-function assignProcesses(drafts: readonly DraftOp[]): readonly string[] {
+function assignProcesses(drafts: readonly DraftHistoryOp[]): readonly string[] {
   const busyUntil = new Map<string, number[]>()
   return drafts.map(({ raw: { process, start, end } }) => {
     const ends = busyUntil.get(process) ?? []

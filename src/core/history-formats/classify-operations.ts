@@ -2,27 +2,27 @@ import type { OpKind } from '../checkers/history.ts'
 import { toCanonicalEdn } from '../checkers/edn-literals.ts'
 import type { Value } from '../engine/protocol.ts'
 import { getEdnSetMembers } from './edn-value.ts'
-import { standardOpNames, isCounterUpdate, getOpKindByName } from './operation-names.ts'
-import { createKeyNamer } from './independent-keys.ts'
-import { historyErrorAtOp, type DraftOp, type RawOp } from './raw-operation.ts'
+import { standardOpNames, isIncrementOrDecrement, getOpKindByName } from './operation-names.ts'
+import { createHistoryKeyNamer } from './jepsen-independent-keys.ts'
+import { historyErrorAtOp, type DraftHistoryOp, type RawHistoryOp } from './raw-operation.ts'
 import { looksLikeTxn } from './txn-steps.ts'
 
-function normalizeInput({ f = '', input }: RawOp): Value {
-  if (!isCounterUpdate(f)) return input
+function normalizeInput({ f = '', input }: RawHistoryOp): Value {
+  if (!isIncrementOrDecrement(f)) return input
   const amount = input ?? 1
   return typeof amount === 'number' && f.startsWith('dec') ? -amount : amount
 }
 
 /**
  * Determines the kind of each operation from its `:f`. Transactions are recognized by their values instead, since
- * Jepsen's long-fork test calls them `:read` and `:write`, and Elle needs no `:f`. Throws `HistoryError` for an unknown
+ * Jepsen's long-fork test calls them `:read` and `:write`, and Elle needs no `:f`. Throws `HistoryParseError` for an unknown
  * function.
  */
-export function classifyOps(rawOps: readonly RawOp[]): readonly DraftOp[] {
+export function classifyOps(rawOps: readonly RawHistoryOp[]): readonly DraftHistoryOp[] {
   const areTransactions =
     rawOps.some(({ input }) => looksLikeTxn(input)) &&
     rawOps.every(({ input }) => input === null || (Array.isArray(input) && input.every(isStep)))
-  const nameKey = createKeyNamer(rawOps.map(({ key }) => key))
+  const nameKey = createHistoryKeyNamer(rawOps.map(({ key }) => key))
   return rawOps.flatMap(expandDrain).map((op) => {
     const does = areTransactions ? 'txn' : getKind(op)
     if (op.f === 'delete' && op.input !== null && !areTransactions)
@@ -45,7 +45,7 @@ export function classifyOps(rawOps: readonly RawOp[]): readonly DraftOp[] {
 }
 
 /** Expands a drain into one dequeue per element and a final empty one, within the drain's interval. */
-function expandDrain(op: RawOp): readonly RawOp[] {
+function expandDrain(op: RawHistoryOp): readonly RawHistoryOp[] {
   const { f, outcome, output, start, end, number } = op
   if (f !== 'drain' || outcome === 'failed') return [op]
   const elements = Array.isArray(output) ? (output as readonly Value[]) : getEdnSetMembers(output)
@@ -64,7 +64,7 @@ function expandDrain(op: RawOp): readonly RawOp[] {
 
 const isStep = (step: Value) => looksLikeTxn([step])
 
-function getKind(op: RawOp): OpKind {
+function getKind(op: RawHistoryOp): OpKind {
   const kind = op.f === undefined ? undefined : getOpKindByName(op.f)
   if (kind) return kind
   const found = op.f === undefined ? 'no function' : `the unknown function ${op.f}`

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { modelNames } from '../checkers/history.ts'
-import { HistoryError } from './error.ts'
+import { historyModelNames } from '../checkers/history.ts'
+import { HistoryParseError } from './history-parse-error.ts'
 import { readHistories } from './read-history.ts'
 
 const samples = {
@@ -26,7 +26,7 @@ const corrupted = (text: string) =>
     )
     .map(([at, length, inserted]) => text.slice(0, at) + inserted + text.slice(at + length))
 
-const anyOptions = fc.record({ model: fc.constantFrom(...modelNames) }, { requiredKeys: [] })
+const anyOptions = fc.record({ model: fc.constantFrom(...historyModelNames) }, { requiredKeys: [] })
 
 test.each(Object.entries(samples))('corrupted %s input either parses or throws a located HistoryError', (_, sample) => {
   expect(readHistories(sample, 'mine')).not.toHaveLength(0)
@@ -34,7 +34,7 @@ test.each(Object.entries(samples))('corrupted %s input either parses or throws a
     try {
       return `${readHistories(text, 'mine', options).length} read`
     } catch (error) {
-      return error instanceof HistoryError ? error.message : `thrown: ${String(error)}`
+      return error instanceof HistoryParseError ? error.message : `thrown: ${String(error)}`
     }
   }
   fc.assert(

@@ -1,12 +1,12 @@
 import { toCanonicalEdn, ednLiteral, getEdnLiteralText } from '../checkers/edn-literals.ts'
 import type { Value } from '../engine/protocol.ts'
-import { EdnReader, type EdnForm } from './edn.ts'
-import { historyErrorAt } from './error.ts'
-import { quoteTextAt, type SourceText } from './source.ts'
+import { EdnReader, type EdnForm } from './edn-reader.ts'
+import { historyErrorAt } from './history-parse-error.ts'
+import { quoteSourceAtOffset, type SourceText } from './source-text.ts'
 
 /**
  * Converts an EDN form to a value. Two values are equal exactly if Clojure's `=` holds for their forms: a list equals a
- * vector, and maps and sets are unordered. Throws `HistoryError` for invalid EDN and for a duplicate in a map or set.
+ * vector, and maps and sets are unordered. Throws `HistoryParseError` for invalid EDN and for a duplicate in a map or set.
  */
 export function ednFormToValue(form: EdnForm | undefined, source: SourceText): Value {
   if (form === undefined) return null
@@ -41,7 +41,7 @@ export function ednFormToValue(form: EdnForm | undefined, source: SourceText): V
       return ednLiteral(`#${form.tag}${form.tag === '' ? '' : ' '}${form.tag === 'uuid' ? text.toLowerCase() : text}`)
     }
     case 'invalid':
-      throw historyErrorAt(source, form.at, `found ${quoteTextAt(source.text, form.at)}`, form.expected)
+      throw historyErrorAt(source, form.at, `found ${quoteSourceAtOffset(source.text, form.at)}`, form.expected)
   }
 }
 

@@ -1,7 +1,12 @@
-import type { Outcome, Value } from '../engine/protocol.ts'
+import type { OpOutcome, Value } from '../engine/protocol.ts'
 import { getEdnName } from './edn-value.ts'
 import { isJsonObject } from './json-values.ts'
-import { getGoFields, porcupineOpError, type GoFields, type PorcupineOp } from './porcupine-operations.ts'
+import {
+  lowercaseJsonKeys,
+  porcupineOpError,
+  type LowercasedJsonFields,
+  type PorcupineOp,
+} from './porcupine-operations.ts'
 
 /**
  * Converts the requests of etcd's robustness tests (`tests/robustness/model`) to reads and writes. Each write gets the
@@ -13,7 +18,7 @@ type Step = readonly [does: 'read' | 'write', key: string, value: Value]
 /** The reads and writes that an etcd request performed atomically. */
 export interface EtcdTxn {
   readonly steps: readonly Step[]
-  readonly outcome: Outcome
+  readonly outcome: OpOutcome
   /** Set if the request was a compare-and-set that failed because the key did not hold `expected`. */
   readonly failedCas?: readonly [key: string, expected: Value, next: Value]
 }
@@ -23,19 +28,20 @@ const types = ['range', 'txn', 'leaseGrant', 'leaseRevoke', 'defragment', 'compa
 export const isEtcdRequest = (input: unknown): boolean =>
   isJsonObject(input) && types.includes(String(input['Type'])) && Object.keys(input).length > 1
 
-/** Returns each request's transactions (several if its effect is unknown). Throws `HistoryError`. */
+/** Returns each request's transactions (several if its effect is unknown). Throws `HistoryParseError`. */
 export function convertEtcdRequests(operations: readonly PorcupineOp[]): readonly (readonly EtcdTxn[])[] {
   const store = new Store(operations)
   return operations.map((operation) => store.convert(operation))
 }
 
-const parseList = (json: unknown): readonly GoFields[] => (Array.isArray(json) ? json.map(getGoFields) : [])
+const parseList = (json: unknown): readonly LowercasedJsonFields[] =>
+  Array.isArray(json) ? json.map(lowercaseJsonKeys) : []
 const parseString = (json: unknown): string => (typeof json === 'string' ? json : '')
 const parseNumber = (json: unknown): number =>
   json === undefined || json === null ? 0 : Number(getEdnName(json) ?? json)
 /** Returns the value, or its hash: etcd's tests record only the hash of a long value. */
 const parseValue = (json: unknown): Value => {
-  const { value, hash } = getGoFields(json)
+  const { value, hash } = lowercaseJsonKeys(json)
   return hash === undefined ? parseString(value) : `#${parseNumber(hash)}`
 }
 
@@ -46,19 +52,19 @@ interface Change {
   readonly lease: number
 }
 
-function parseChange(step: GoFields): Change | undefined {
-  const [put, deleted] = [getGoFields(step['put']), getGoFields(step['delete'])]
+function parseChange(step: LowercasedJsonFields): Change | undefined {
+  const [put, deleted] = [lowercaseJsonKeys(step['put']), lowercaseJsonKeys(step['delete'])]
   if (step['type'] === 'delete-operation') return { key: parseString(deleted['key']), value: null, lease: 0 }
   if (step['type'] !== 'put-operation') return undefined
   return { key: parseString(put['key']), value: parseValue(put['value']), lease: parseNumber(put['leaseid']) }
 }
 
-const getBranches = (input: GoFields): readonly (readonly GoFields[])[] => {
-  const txn = getGoFields(input['txn'])
+const getBranches = (input: LowercasedJsonFields): readonly (readonly LowercasedJsonFields[])[] => {
+  const txn = lowercaseJsonKeys(input['txn'])
   return [parseList(txn['operationsonsuccess']), parseList(txn['operationsonfailure'])]
 }
 
-const hasError = (output: GoFields): boolean => parseString(output['error']) !== ''
+const hasError = (output: LowercasedJsonFields): boolean => parseString(output['error']) !== ''
 
 /** The keys, revisions and leases of the etcd store, reconstructed from all requests. */
 class Store {
@@ -71,8 +77,8 @@ class Store {
 
   constructor(operations: readonly PorcupineOp[]) {
     for (const { input, output } of operations) {
-      const request = getGoFields(input)
-      const response = getGoFields(output)
+      const request = lowercaseJsonKeys(input)
+      const response = lowercaseJsonKeys(output)
       const revision = parseNumber(response['revision'])
       for (const { key, value, lease } of getBranches(request)
         .flat()
@@ -88,7 +94,7 @@ class Store {
     }
   }
 
-  #recordRows(result: GoFields): void {
+  #recordRows(result: LowercasedJsonFields): void {
     for (const row of parseList(result['kvs'])) {
       const key = parseString(row['key'])
       this.#keys.add(key)
@@ -97,24 +103,24 @@ class Store {
   }
 
   convert(operation: PorcupineOp): readonly EtcdTxn[] {
-    const request = getGoFields(operation.input)
-    const response = getGoFields(operation.output)
+    const request = lowercaseJsonKeys(operation.input)
+    const response = lowercaseJsonKeys(operation.output)
     const hasResponse = operation.output !== undefined && !hasError(response)
     // A rejected request, such as a read of a compacted revision, has no effect.
     if (parseString(response['clienterror']) !== '') return []
     switch (request['type']) {
       case 'range': {
-        const range = getGoFields(request['range'])
+        const range = lowercaseJsonKeys(request['range'])
         if (!hasResponse || parseNumber(range['revision']) > 0) return []
-        return committedTxn(this.#convertRange(operation, range, getGoFields(response['range'])))
+        return committedTxn(this.#convertRange(operation, range, lowercaseJsonKeys(response['range'])))
       }
       case 'txn':
         return hasResponse
-          ? this.#convertTxn(operation, request, getGoFields(response['txn']))
+          ? this.#convertTxn(operation, request, lowercaseJsonKeys(response['txn']))
           : indeterminateTxns(request)
       case 'leaseRevoke': {
         // Revoking a lease deletes the keys attached to it at that time, which the history does not record.
-        const keys = this.#keysByLease.get(parseNumber(getGoFields(request['leaserevoke'])['leaseid'])) ?? []
+        const keys = this.#keysByLease.get(parseNumber(lowercaseJsonKeys(request['leaserevoke'])['leaseid'])) ?? []
         return [...keys].map((key) => ({ steps: [['write', key, null]], outcome: 'unknown' }))
       }
       default:
@@ -122,18 +128,22 @@ class Store {
     }
   }
 
-  #convertTxn(operation: PorcupineOp, request: GoFields, response: GoFields): readonly EtcdTxn[] {
+  #convertTxn(
+    operation: PorcupineOp,
+    request: LowercasedJsonFields,
+    response: LowercasedJsonFields,
+  ): readonly EtcdTxn[] {
     const [onSuccess = [], onFailure = []] = getBranches(request)
     const hasFailed = response['failure'] === true
     const results = parseList(response['results'])
     const steps = (hasFailed ? onFailure : onSuccess).flatMap((step, index): readonly Step[] => {
       const change = parseChange(step)
       const result = results[index] ?? {}
-      if (!change) return this.#convertRange(operation, getGoFields(step['range']), result)
+      if (!change) return this.#convertRange(operation, lowercaseJsonKeys(step['range']), result)
       const isMissing = change.value === null && results[index] !== undefined && parseNumber(result['deleted']) === 0
       return [[isMissing ? 'read' : 'write', change.key, change.value]]
     })
-    const conditions = parseList(getGoFields(request['txn'])['conditions']).flatMap((condition) => {
+    const conditions = parseList(lowercaseJsonKeys(request['txn'])['conditions']).flatMap((condition) => {
       const key = parseString(condition['key'])
       const revision = parseNumber(condition['expectedrevision'])
       // Version conditions are skipped. Revision 0 means that the key does not exist.
@@ -150,7 +160,11 @@ class Store {
   }
 
   /** Converts a range result to one read per known key in the range. Missing keys read as `null`. */
-  #convertRange(operation: PorcupineOp, { start, end, limit, keysonly }: GoFields, result: GoFields): readonly Step[] {
+  #convertRange(
+    operation: PorcupineOp,
+    { start, end, limit, keysonly }: LowercasedJsonFields,
+    result: LowercasedJsonFields,
+  ): readonly Step[] {
     const rows = new Map(parseList(result['kvs']).map((row) => [parseString(row['key']), row]))
     for (const [key, row] of rows) this.#assertWriteKnown(operation, key, row)
     const [from, to] = [parseString(start), parseString(end)]
@@ -167,7 +181,7 @@ class Store {
   }
 
   /** Throws if a row was not written by any request, which suggests that a client's file is missing. */
-  #assertWriteKnown(operation: PorcupineOp, key: string, row: GoFields): void {
+  #assertWriteKnown(operation: PorcupineOp, key: string, row: LowercasedJsonFields): void {
     const revision = parseNumber(row['modrevision'])
     const value = parseValue(row['value'])
     if (revision === 0 || this.#revisions.has(revision) || this.#writes.has(JSON.stringify([key, value]))) return
@@ -179,16 +193,16 @@ class Store {
   }
 }
 
-const getRangeResults = (output: GoFields): readonly GoFields[] => [
-  getGoFields(output['range']),
-  ...parseList(getGoFields(output['txn'])['results']),
+const getRangeResults = (output: LowercasedJsonFields): readonly LowercasedJsonFields[] => [
+  lowercaseJsonKeys(output['range']),
+  ...parseList(lowercaseJsonKeys(output['txn'])['results']),
 ]
 
 const committedTxn = (steps: readonly Step[]): readonly EtcdTxn[] =>
   steps.length === 0 ? [] : [{ steps, outcome: 'ok' }]
 
 /** Returns an indeterminate transaction per branch: without a response, either or neither may have run. */
-const indeterminateTxns = (request: GoFields): readonly EtcdTxn[] =>
+const indeterminateTxns = (request: LowercasedJsonFields): readonly EtcdTxn[] =>
   getBranches(request).flatMap((branch): readonly EtcdTxn[] => {
     const steps = branch.flatMap((step) => parseChange(step) ?? []).map(({ key, value }): Step => ['write', key, value])
     return steps.length === 0 ? [] : [{ steps, outcome: 'unknown' }]

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { ModelName } from '../checkers/history.ts'
+import type { HistoryModelName } from '../checkers/history.ts'
 import { checkHistory } from '../checkers/check-history.ts'
 import type { Value } from '../engine/protocol.ts'
 import { readHistories } from './read-history.ts'
@@ -54,7 +54,12 @@ const call = (f: string, input: Value, output = input, process = 0): readonly Ev
   [process, 'ok', f, output],
 ]
 
-const histories: readonly (readonly [what: string, ModelName, holds: boolean | null, events: readonly Event[]])[] = [
+const histories: readonly (readonly [
+  what: string,
+  HistoryModelName,
+  holds: boolean | null,
+  events: readonly Event[],
+])[] = [
   ['a read returns the written value', 'register', true, [...call('write', 7), ...call('read', null, 7)]],
   ['a write is lost', 'register', false, [...call('write', 7), ...call('read', null)]],
   ['a read returns an unknown initial value', 'register', null, [...call('read', null, 3), ...call('write', 7)]],

@@ -1,21 +1,25 @@
 import { groupBy } from '../../lib/lists.ts'
-import type { Call, History } from '../checkers/history.ts'
-import { createLinearizabilityProblem, isInformativeRead, getTxnOps } from '../checkers/linearizability/problem.ts'
+import type { HistoryCall, OperationHistory } from '../checkers/history.ts'
+import {
+  createLinearizabilityProblem,
+  isInformativeRead,
+  getMultiRegisterOps,
+} from '../checkers/linearizability/problem.ts'
 import { toJsonWithEdn } from '../checkers/edn-literals.ts'
 import { describeInvocationTime } from '../checkers/operation-strings.ts'
 import type { Value } from '../engine/protocol.ts'
-import type { RawOp } from './raw-operation.ts'
+import type { RawHistoryOp } from './raw-operation.ts'
 
 /** Import notes tell the user what the history parser converted, ignored or guessed. */
 
-function buildNote(affected: readonly Pick<Call, 'when' | 'location'>[], text: string): readonly string[] {
+function buildNote(affected: readonly Pick<HistoryCall, 'when' | 'location'>[], text: string): readonly string[] {
   const [first] = affected
   if (!first) return []
   const count = affected.length === 1 ? '1 operation,' : `${affected.length} operations, the first`
   return [`${text} (${count} ${describeInvocationTime(first)}).`]
 }
 
-export const buildImportNote = (affected: readonly RawOp[], text: string): readonly string[] =>
+export const buildHistoryImportNote = (affected: readonly RawHistoryOp[], text: string): readonly string[] =>
   buildNote(
     affected.toSorted((a, b) => a.number - b.number).map(({ location }) => ({ when: location })),
     text,
@@ -29,11 +33,11 @@ export function describeIgnoredFields(ignored: ReadonlySet<string>): readonly st
 }
 
 /** Returns notes on the responses and initial values that the history's model reinterprets or ignores. */
-export function getModelImportNotes(history: History): readonly string[] {
+export function getModelImportNotes(history: OperationHistory): readonly string[] {
   const { model, initial, calls } = history
   const succeeded = calls.filter(({ outcome }) => outcome === 'ok')
   const reads = succeeded.filter(({ does }) => does === 'read')
-  const readsWhere = (models: readonly History['model'][], predicate: (output: Value) => boolean) =>
+  const readsWhere = (models: readonly OperationHistory['model'][], predicate: (output: Value) => boolean) =>
     models.includes(model) ? reads.filter(({ output }) => predicate(output)) : []
   const initialValue = initial === 'any' ? undefined : initial.value
   const ignoresInitial =
@@ -76,7 +80,7 @@ const hasDuplicates = (value: Value): boolean =>
 const hasReadStep = (steps: Value): boolean =>
   Array.isArray(steps) && steps.some((step: readonly Value[]) => step[0] === 'read' || step[0] === 'select')
 
-function uncheckedNilReads({ model, initial, calls }: History): readonly Call[] {
+function uncheckedNilReads({ model, initial, calls }: OperationHistory): readonly HistoryCall[] {
   const hasWildcards = initial === 'any' ? ['kv', 'list', 'set'] : []
   if (!['register', 'cas-register', 'multi-register', 'counter', ...hasWildcards].includes(model)) return []
   const objects = groupBy(calls, ({ key }) => (model === 'multi-register' ? '' : key))
@@ -85,7 +89,9 @@ function uncheckedNilReads({ model, initial, calls }: History): readonly Call[] 
       const problem = createLinearizabilityProblem(model, initial, keyCalls)
       return problem.calls.filter((call) =>
         call.does === 'txn'
-          ? getTxnOps(call).some(({ isRead, key, value }) => isRead && !isInformativeRead(problem, value, key))
+          ? getMultiRegisterOps(call).some(
+              ({ isRead, key, value }) => isRead && !isInformativeRead(problem, value, key),
+            )
           : call.does === 'read' && !isInformativeRead(problem, call.output),
       )
     })

@@ -1,21 +1,21 @@
-import type { OpKind, InitialValue, ModelName } from '../checkers/history.ts'
-import { isPlainString, toJsonWithEdn } from '../checkers/edn-literals.ts'
+import type { OpKind, HistoryInitialValue, HistoryModelName } from '../checkers/history.ts'
+import { isNonEdnString, toJsonWithEdn } from '../checkers/edn-literals.ts'
 import { inferFinalReads } from '../checkers/maelstrom/counter.ts'
 import type { Value } from '../engine/protocol.ts'
-import type { DraftOp } from './raw-operation.ts'
+import type { DraftHistoryOp } from './raw-operation.ts'
 import { isListOrSet, getEdnName, toList } from './edn-value.ts'
-import { isCounterUpdate } from './operation-names.ts'
+import { isIncrementOrDecrement } from './operation-names.ts'
 import type { TxnStepKind } from './txn-steps.ts'
 
 interface ModelTraits {
   /** The default initial value of every key. */
-  readonly initial: InitialValue
+  readonly initial: HistoryInitialValue
   /** The reason shown to the user when this model is inferred. */
   readonly evidence: string
   readonly steps?: readonly TxnStepKind[]
 }
 
-export const modelTraits: Readonly<Record<ModelName, ModelTraits>> = {
+export const historyModelTraits: Readonly<Record<HistoryModelName, ModelTraits>> = {
   register: { initial: { value: null }, evidence: 'it is read and written' },
   'cas-register': { initial: { value: null }, evidence: 'values are compared and set' },
   'multi-register': {
@@ -52,7 +52,7 @@ export const modelTraits: Readonly<Record<ModelName, ModelTraits>> = {
   },
 }
 
-export function inferModel(drafts: readonly DraftOp[]): ModelName {
+export function inferModelFromDraftOps(drafts: readonly DraftHistoryOp[]): HistoryModelName {
   const kinds = new Set(drafts.map(({ does }) => does))
   const readValues = drafts.flatMap(({ does, output }) => (does === 'read' && output !== null ? [output] : []))
   if (kinds.has('txn'))
@@ -63,7 +63,7 @@ export function inferModel(drafts: readonly DraftOp[]): ModelName {
   if (kinds.has('acquire') || kinds.has('release')) return 'mutex'
   if (kinds.has('enqueue') || kinds.has('dequeue')) return 'fifo-queue'
   const isCounter =
-    readValues.some((value) => typeof value === 'number') || drafts.some(({ raw }) => isCounterUpdate(raw.f))
+    readValues.some((value) => typeof value === 'number') || drafts.some(({ raw }) => isIncrementOrDecrement(raw.f))
   if (kinds.has('add')) {
     if (!endsWithFinalReads(drafts, isCounter)) return isCounter ? 'counter' : 'set'
     const subtracts = drafts.some(({ input }) => typeof input === 'number' && input < 0)
@@ -71,7 +71,7 @@ export function inferModel(drafts: readonly DraftOp[]): ModelName {
   }
   if (kinds.has('cas')) return 'cas-register'
   const inputs = drafts.flatMap(({ does, input }) => (does === 'read' ? [] : [input]))
-  const areStrings = [...readValues, ...inputs].every((value) => value === null || isPlainString(value))
+  const areStrings = [...readValues, ...inputs].every((value) => value === null || isNonEdnString(value))
   if (kinds.has('append')) return areStrings ? 'kv' : 'list'
   // Jepsen's comments test writes elements one at a time and reads them all at once.
   if (readValues.length > 0 && inputs.length > 0 && readValues.every(isListOrSet) && !inputs.some(isListOrSet))
@@ -84,9 +84,9 @@ export function inferModel(drafts: readonly DraftOp[]): ModelName {
  * final reads with `:final?` for counters but not for sets, and never in logs. Unmarked final reads are inferred from
  * the shape of the history.
  */
-function endsWithFinalReads(drafts: readonly DraftOp[], isCounter: boolean): boolean {
+function endsWithFinalReads(drafts: readonly DraftHistoryOp[], isCounter: boolean): boolean {
   if (drafts.some(({ raw }) => raw.isFinal)) return true
-  const matchesWorkload = ({ raw: { origin, f, key }, does, output }: DraftOp): boolean =>
+  const matchesWorkload = ({ raw: { origin, f, key }, does, output }: DraftHistoryOp): boolean =>
     key === null &&
     (f === 'add' || f === 'read') &&
     (isCounter
@@ -101,7 +101,7 @@ function endsWithFinalReads(drafts: readonly DraftOp[], isCounter: boolean): boo
   return drafts.every(({ raw }) => readers.has(raw.process) || crashed.has(raw.process))
 }
 
-function inferTxnModel(steps: readonly Value[]): ModelName {
+function inferTxnModel(steps: readonly Value[]): HistoryModelName {
   const parts = steps.map(toList).map(([name, , value]) => [getEdnName(name), value] as const)
   const names = new Set(parts.map(([name]) => name))
   if (names.has('append') || parts.some(([name, value]) => (name === 'r' || name === 'read') && Array.isArray(value)))
@@ -111,18 +111,19 @@ function inferTxnModel(steps: readonly Value[]): ModelName {
 }
 
 /** Returns the operation's kind under `model`. In set models, write, add and broadcast all mean insert. */
-export function getOpKindInModel({ does }: DraftOp, model: ModelName): OpKind {
+export function getOpKindInModel({ does }: DraftHistoryOp, model: HistoryModelName): OpKind {
   const isInsert = does === 'write' || does === 'add' || does === 'broadcast'
   if (!isInsert || !isSetModel(model)) return does
   return model === 'broadcast' ? 'broadcast' : 'add'
 }
 
-export const isSetModel = (model: ModelName): boolean => model === 'set' || model === 'g-set' || model === 'broadcast'
+export const isSetModel = (model: HistoryModelName): boolean =>
+  model === 'set' || model === 'g-set' || model === 'broadcast'
 
 /** Describes a value whose type the model cannot hold. This indicates a wrong model, not a violation. */
-export function findValueMismatch(
-  { does, input, output }: DraftOp,
-  model: ModelName,
+export function findModelValueMismatch(
+  { does, input, output }: DraftHistoryOp,
+  model: HistoryModelName,
 ): readonly [found: string, expected: string] | undefined {
   const isRead = does === 'read'
   const value = isRead ? output : input
@@ -134,7 +135,7 @@ export function findValueMismatch(
   if (model === 'counter' && typeof value !== 'number') return [describe(), 'a number, or another model, such as set']
   if ((model === 'g-counter' || model === 'pn-counter') && !Number.isSafeInteger(value))
     return [describe(), 'an integer, or another model, such as counter']
-  if (model === 'kv' && value !== null && !isPlainString(value))
+  if (model === 'kv' && value !== null && !isNonEdnString(value))
     return [describe(), 'a string, or another model, such as register']
   return undefined
 }

@@ -1,5 +1,5 @@
 import type { Micros, Value } from '../engine/protocol.ts'
-import type { SourceText } from './source.ts'
+import type { SourceText } from './source-text.ts'
 
 const types = ['invoke', 'ok', 'fail', 'info'] as const
 
@@ -39,7 +39,7 @@ export const isNemesisEvent = ({
 }): boolean => process === 'nemesis' || (type === 'info' && process !== undefined && !/^\d+$/.test(process))
 
 /** The number of input lines that were not read as operations, and the first such line. */
-export interface SkippedLines {
+export interface SkippedHistoryLines {
   readonly count: number
   readonly line: number
   readonly text: string

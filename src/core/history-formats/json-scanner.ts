@@ -1,5 +1,5 @@
-import { historyErrorAt } from './error.ts'
-import { quoteTextAt, type SourceText } from './source.ts'
+import { historyErrorAt } from './history-parse-error.ts'
+import { quoteSourceAtOffset, type SourceText } from './source-text.ts'
 
 /** A JSON (RFC 8259) scanner that locates errors. `JSON.parse` does not report positions consistently. */
 
@@ -36,7 +36,7 @@ export function findJsonSyntaxError(text: string, maxDepth = MAX_DEPTH): JsonSyn
   return scan(text, () => false, maxDepth)
 }
 
-/** Parses JSON. Throws a `HistoryError` with the line and column of a syntax error. */
+/** Parses JSON. Throws a `HistoryParseError` with the line and column of a syntax error. */
 export function parseJsonSource(source: SourceText): unknown {
   const { text } = source
   try {
@@ -45,7 +45,7 @@ export function parseJsonSource(source: SourceText): unknown {
     // Fall through to an error that includes the location.
   }
   const { offset, expected } = findJsonSyntaxError(text)
-  throw historyErrorAt(source, offset, `this is not JSON: found ${quoteTextAt(text, offset)}`, expected)
+  throw historyErrorAt(source, offset, `this is not JSON: found ${quoteSourceAtOffset(text, offset)}`, expected)
 }
 
 /** Returns the offset of the value at `path` in valid JSON, or of its nearest ancestor if it is missing. */

@@ -1,12 +1,12 @@
-import type { InitialValue } from '../checkers/history.ts'
+import type { HistoryInitialValue } from '../checkers/history.ts'
 import { toCanonicalEdn, escapeEdnString } from '../checkers/edn-literals.ts'
 import type { Value } from '../engine/protocol.ts'
-import { EdnReader, type EdnForm } from './edn.ts'
+import { EdnReader, type EdnForm } from './edn-reader.ts'
 import { ednMapLiteral, getEdnFormName, ednFormToValue } from './edn-value.ts'
-import { HistoryError } from './error.ts'
-import type { SourceText } from './source.ts'
+import { HistoryParseError } from './history-parse-error.ts'
+import type { SourceText } from './source-text.ts'
 
-/** Converts an EDN form to JSON data, keeping big integers exact as EDN literals. Throws `HistoryError`. */
+/** Converts an EDN form to JSON data, keeping big integers exact as EDN literals. Throws `HistoryParseError`. */
 export function ednFormToJson(form: EdnForm, source: SourceText): unknown {
   if (form.kind === 'list') return form.items.map((item) => ednFormToJson(item, source))
   if (form.kind !== 'map') return ednFormToValue(form, source)
@@ -28,7 +28,7 @@ export const isJsonObject = (json: unknown): json is Readonly<Record<string, unk
   typeof json === 'object' && json !== null && !Array.isArray(json)
 
 /** Parses an initial value typed by the user: `any`, one EDN or JSON value, or else an unquoted string. */
-export function parseInitialValue(text: string): InitialValue {
+export function parseInitialValue(text: string): HistoryInitialValue {
   if (text === 'any') return 'any'
   const source = { name: '', text, firstLine: 1 }
   const reader = new EdnReader(source, 0, /"\s*:[\s\d"[{-]|"\s*:(?:true|false|null)/.test(text) ? 'json' : 'edn')
@@ -36,7 +36,7 @@ export function parseInitialValue(text: string): InitialValue {
     const form = reader.next()
     if (form && form.kind !== 'symbol' && !reader.next()) return { value: ednFormToValue(form, source) }
   } catch (error) {
-    if (!(error instanceof HistoryError)) throw error
+    if (!(error instanceof HistoryParseError)) throw error
   }
   return { value: escapeEdnString(text) }
 }

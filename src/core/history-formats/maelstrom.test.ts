@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { checkHistoryText, getParseError, sequentialEdn } from './testing/history-helpers.ts'
+import { checkHistoryText, getHistoryParseError, buildSequentialEdnHistory } from './testing/history-helpers.ts'
 
 const final = (process: number, value: string) => `${process} read nil, :final? true -> ${value}, :final? true`
 const echo = (payload: string) => `{:echo ${payload}, :type "echo_ok", :in_reply_to 1}`
@@ -31,7 +31,7 @@ describe.each<readonly [model: string, holds: boolean | null, operations: readon
   ['list-append', true, ['txn [[:r 1 nil] [:append 1 2]]', 'txn [[:r 1 nil]] -> [[:r 1 [2]]]']],
   ['rw-register', false, ['txn [[:w 1 2]]', '1 txn [[:r 1 nil]]']],
 ])('%s is %s: %j', (model, holds, operations) => {
-  const edn = sequentialEdn(...operations)
+  const edn = buildSequentialEdnHistory(...operations)
 
   test('in history.edn', () => {
     expect(checkHistoryText(edn)).toMatchObject({ model, holds })
@@ -57,19 +57,23 @@ test('a final counter read must equal the acknowledged adds plus some indetermin
         ...acknowledged.map((delta) => `add ${delta}`),
         ...unknown.map((delta, i) => `${i + 1} add ${delta} -> :info`),
       ]
-      expect(checkHistoryText(sequentialEdn('add 0', ...adds, final(0, `${value}`))).holds).toBe(sums.includes(value))
+      expect(checkHistoryText(buildSequentialEdnHistory('add 0', ...adds, final(0, `${value}`))).holds).toBe(
+        sums.includes(value),
+      )
     }),
   )
 })
 
 test('a broadcast that is concurrent with the last read is not lost', () => {
-  const [invoke, ok] = sequentialEdn('1 broadcast 6').split('\n')
-  const [invokeRead, okRead] = sequentialEdn('read nil -> [5]').split('\n')
-  expect(checkHistoryText([sequentialEdn('broadcast 5'), invoke, invokeRead, ok, okRead].join('\n')).holds).toBe(true)
+  const [invoke, ok] = buildSequentialEdnHistory('1 broadcast 6').split('\n')
+  const [invokeRead, okRead] = buildSequentialEdnHistory('read nil -> [5]').split('\n')
+  expect(
+    checkHistoryText([buildSequentialEdnHistory('broadcast 5'), invoke, invokeRead, ok, okRead].join('\n')).holds,
+  ).toBe(true)
 })
 
 test('checks a counter without final reads for linearizability and suggests pn-counter', () => {
-  const text = sequentialEdn('add 1', 'read nil -> 0', 'read nil -> 1')
+  const text = buildSequentialEdnHistory('add 1', 'read nil -> 0', 'read nil -> 1')
   expect(checkHistoryText(text)).toMatchObject({ model: 'counter', holds: false, holdsAs: 'pn-counter' })
   expect(checkHistoryText(text, { model: 'pn-counter' }).holds).toBe(true)
 })
@@ -80,7 +84,7 @@ test.each([
   'assign ["1"]',
   'txn [[:poll] [:send "1" 5]]',
 ])('rejects the kafka workload: %s', (operation) => {
-  expect(getParseError(sequentialEdn('1 crash nil -> :info', operation))).toMatch(
+  expect(getHistoryParseError(buildSequentialEdnHistory('1 crash nil -> :info', operation))).toMatch(
     /^mine, line 3, .* Maelstrom's kafka workload, which is not supported/,
   )
 })

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { checkHistory } from '../checkers/check-history.ts'
 import type { Value } from '../engine/protocol.ts'
-import { readHistories, readHistoryAt } from './read-history.ts'
+import { readHistories, readHistoryAtIndex } from './read-history.ts'
 
 type Op = readonly [key: string, f: string, input: Value, output?: Value]
 
@@ -139,7 +139,7 @@ test('readHistoryAt applies options to one history, readHistories to the whole f
     ['visits', 'read', null, 1],
   ])
   expect(
-    readHistoryAt([{ name: 'mine', text }], 1, { model: 'counter', initial: { value: 3 } })?.history,
+    readHistoryAtIndex([{ name: 'mine', text }], 1, { model: 'counter', initial: { value: 3 } })?.history,
   ).toMatchObject({
     initial: { value: 3 },
     calls: [{ key: 'visits' }, { key: 'visits' }],

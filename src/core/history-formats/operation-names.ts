@@ -54,4 +54,4 @@ export function normalizeOpName(name: string): string | undefined {
 export const getOpKindByName = (standard: string): OpKind | undefined => opKinds.get(standard)
 
 /** Returns true if the operation name `f` is an increment or decrement (by its value, or by 1 if it has none). */
-export const isCounterUpdate = (f: string | undefined): boolean => /^(?:inc|dec)(?:rement)?$/.test(f ?? '')
+export const isIncrementOrDecrement = (f: string | undefined): boolean => /^(?:inc|dec)(?:rement)?$/.test(f ?? '')

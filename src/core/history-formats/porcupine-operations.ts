@@ -1,8 +1,8 @@
-import { readEdnForms } from './edn.ts'
+import { readEdnForms } from './edn-reader.ts'
 import { getEdnName } from './edn-value.ts'
-import { historyErrorAt, type HistoryError } from './error.ts'
+import { historyErrorAt, type HistoryParseError } from './history-parse-error.ts'
 import { isJsonObject, ednFormToJson } from './json-values.ts'
-import { LineCounter, type SourceText } from './source.ts'
+import { LineCounter, type SourceText } from './source-text.ts'
 
 /**
  * An operation parsed from the JSON of Porcupine's Go types: an Operation with ClientId, Input, Call, Output and
@@ -24,18 +24,18 @@ export interface PorcupineOp {
 }
 
 /** A JSON object with lowercased keys. Go capitalizes field names by default. */
-export type GoFields = Readonly<Record<string, unknown>>
-export const getGoFields = (json: unknown): GoFields =>
+export type LowercasedJsonFields = Readonly<Record<string, unknown>>
+export const lowercaseJsonKeys = (json: unknown): LowercasedJsonFields =>
   isJsonObject(json) ? Object.fromEntries(Object.entries(json).map(([name, value]) => [name.toLowerCase(), value])) : {}
 
 interface ParsedObject {
   readonly source: SourceText
   readonly at: number
   readonly line: number
-  readonly fields: GoFields
+  readonly fields: LowercasedJsonFields
 }
 
-/** Parses the files as one history, since each client may have its own file. Throws `HistoryError`. */
+/** Parses the files as one history, since each client may have its own file. Throws `HistoryParseError`. */
 export function parsePorcupineOps(sources: readonly SourceText[]): readonly PorcupineOp[] {
   const objects = sources.flatMap(parseObjects)
   return objects.some(({ fields }) => 'kind' in fields) ? fromEvents(objects) : fromOperations(objects)
@@ -44,7 +44,7 @@ export function parsePorcupineOps(sources: readonly SourceText[]): readonly Porc
 function parseObjects(source: SourceText): readonly ParsedObject[] {
   const lines = new LineCounter(source.text)
   return [...readEdnForms(source, 'json')].map((form) => {
-    const fields = getGoFields(ednFormToJson(form, source))
+    const fields = lowercaseJsonKeys(ednFormToJson(form, source))
     const isOperation = 'call' in fields || 'kind' in fields
     if (!isOperation)
       throw historyErrorAt(source, form.at, 'found no operation', 'one with Input, Call, Output and Return')
@@ -124,4 +124,4 @@ export const porcupineOpError = (
   { source, at }: Pick<PorcupineOp, 'source' | 'at'>,
   found: string,
   expected: string,
-): HistoryError => historyErrorAt(source, at, found, expected)
+): HistoryParseError => historyErrorAt(source, at, found, expected)

@@ -1,18 +1,18 @@
-import type { OpKind, CallInterval } from '../checkers/history.ts'
+import type { OpKind, CallTimeSpan } from '../checkers/history.ts'
 import { describeInvocationTime } from '../checkers/operation-strings.ts'
-import type { Outcome, Value } from '../engine/protocol.ts'
-import { historyErrorAt, type HistoryError } from './error.ts'
+import type { OpOutcome, Value } from '../engine/protocol.ts'
+import { historyErrorAt, type HistoryParseError } from './history-parse-error.ts'
 import { findJsonOffset, type JsonPath } from './json-scanner.ts'
-import type { SourceText } from './source.ts'
+import type { SourceText } from './source-text.ts'
 import { truncate } from '../../lib/truncate.ts'
 
 /** An operation as recorded in a history file, before its kind is determined. */
-export interface RawOp {
+export interface RawHistoryOp {
   /** The operation's source, for error messages. `at` is a text offset, or a path for JSON. */
   readonly source: SourceText
   readonly at: number | JsonPath
   /** The position of the completion, if it is a separate event. */
-  readonly completion?: Pick<RawOp, 'source' | 'at'>
+  readonly completion?: Pick<RawHistoryOp, 'source' | 'at'>
   /** The kind of Jepsen file that the operation came from, if any. Only maps can carry `:final?`. */
   readonly origin?: 'log' | 'maps'
   readonly isFinal?: true
@@ -25,19 +25,19 @@ export interface RawOp {
   readonly key: Value
   readonly input: Value
   readonly output: Value
-  readonly outcome: Outcome
+  readonly outcome: OpOutcome
   readonly start: number
   /** The position of the completion, or `Infinity` if the outcome is unknown. */
   readonly end: number
   /** The operation's line numbers, or its event numbers if lines do not identify it. */
-  readonly location: CallInterval
+  readonly location: CallTimeSpan
   /** The unrounded timestamps, if the file has them. */
-  readonly time?: CallInterval
+  readonly time?: CallTimeSpan
 }
 
 /** An operation whose kind, key and id are resolved, but which is not yet validated against a model. */
-export interface DraftOp {
-  readonly raw: RawOp
+export interface DraftHistoryOp {
+  readonly raw: RawHistoryOp
   readonly id: string
   readonly does: OpKind
   /** The key's name, or `''` if the history has only one object. */
@@ -61,16 +61,16 @@ interface Span {
 
 /** Creates an error located at an operation. For JSON input, the location is narrowed to `field`. */
 export function historyErrorAtOp(
-  { source, at }: Pick<RawOp, 'source' | 'at'>,
+  { source, at }: Pick<RawHistoryOp, 'source' | 'at'>,
   field: 'f' | 'v' | 'out' | 'id',
   found: string,
   expected: string,
-): HistoryError {
+): HistoryParseError {
   const offset = typeof at === 'number' ? at : findJsonOffset(source.text, [...at, field])
   return historyErrorAt(source, offset, found, expected)
 }
 
-export const completionMismatchError = (op: RawOp, found: string, expected: string): HistoryError =>
+export const completionMismatchError = (op: RawHistoryOp, found: string, expected: string): HistoryParseError =>
   historyErrorAtOp(
     op.completion ?? op,
     'out',

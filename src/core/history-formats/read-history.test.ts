@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { readShivizLog } from './read-shiviz.ts'
 import { readHistories } from './read-history.ts'
-import { summarizeCall, getParseError, readSingleHistory } from './testing/history-helpers.ts'
+import { callToTuple, getHistoryParseError, readSingleHistory } from './testing/history-helpers.ts'
 
 describe('Jepsen logs', () => {
   const log = (...lines: readonly string[]) => lines.map((line) => `INFO  jepsen.util - ${line}`).join('\n')
@@ -48,7 +48,7 @@ describe('Jepsen logs', () => {
   test('accepts other logger prefixes, or none', () => {
     const lines = ['0\t:invoke\t:read\tnil', '0\t:ok\t:read\t3']
     for (const prefix of ['', '2024-05-01 INFO [jepsen worker 0] jepsen.util: ', 'INFO jepsen.print - '])
-      expect(readSingleHistory(lines.map((line) => prefix + line).join('\n')).calls.map(summarizeCall)).toEqual([
+      expect(readSingleHistory(lines.map((line) => prefix + line).join('\n')).calls.map(callToTuple)).toEqual([
         ['0', 'read', '', null, 3, 'ok'],
       ])
   })
@@ -164,12 +164,12 @@ describe('Jepsen logs', () => {
       'line 1, column 21: found 7 for a cas; expected a pair of the value expected and the next one',
     ],
   ])('%j', (text, expected) => {
-    expect(getParseError(log(text))).toBe(`mine, ${expected}`)
+    expect(getHistoryParseError(log(text))).toBe(`mine, ${expected}`)
   })
 })
 
 test.each(['a web', '(web)', '3.4.5'])('rejects %s as a process', (process) => {
-  expect(getParseError(`0\t:invoke\t:read\tnil\n${process}\t:invoke\t:write\t1`)).toMatch(
+  expect(getHistoryParseError(`0\t:invoke\t:read\tnil\n${process}\t:invoke\t:write\t1`)).toMatch(
     /^mine, line 2, column 1: found .*; expected a (?:process: a )?number/,
   )
 })
@@ -227,23 +227,23 @@ describe('model inference', () => {
   })
 
   test('rejects an operation that the model does not support', () => {
-    expect(getParseError(history(':write → :value 1', ':add → :value 1'), { model: 'register' })).toBe(
+    expect(getHistoryParseError(history(':write → :value 1', ':add → :value 1'), { model: 'register' })).toBe(
       'mine, line 2, column 1: found add, which a register does not know; expected one of read, write, or another model',
     )
   })
 })
 
 test('rejects a vector clock log, and suggests a working pattern for a TLC trace', () => {
-  expect(getParseError('ping\nmill {"mill":1}')).toMatch(
+  expect(getHistoryParseError('ping\nmill {"mill":1}')).toMatch(
     /found a log with vector clocks; .* on the page: drop it there$/,
   )
-  expect(getParseError('[INFO] mill {"mill":1} ping')).toContain('found a log with vector clocks')
+  expect(getHistoryParseError('[INFO] mill {"mill":1} ping')).toContain('found a log with vector clocks')
   const states = ['n1', 'n2'].map(
     (host, i) =>
       `State ${i + 1}: <Step line 1, col 2>\n/\\ x = 1\n/\\ Host = ${host}\n/\\ Clock = "{\\"${host}\\":1}"\n`,
   )
   const log = `Error: Safe is violated.\n${states.join('\n')}`
-  const [, pattern = ''] = /second line: (.*) – then it opens/.exec(getParseError(log)) ?? []
+  const [, pattern = ''] = /second line: (.*) – then it opens/.exec(getHistoryParseError(log)) ?? []
   const { events, skipped } = readShivizLog(`${pattern}\n\n${log}`)
   expect(events.map(({ host, text }) => [host, text])).toEqual([
     ['n1', 'Step'],
@@ -258,13 +258,13 @@ test.each([
   ['\uFEFF<html>', "line 1, column 1: found '<html>'"],
   ['{', "line 1, column 2: found the end; expected '}' for the '{' of line 1, column 1"],
 ])('rejects %j as a history', (text, expected) => {
-  expect(getParseError(text)).toContain(`mine, ${expected}`)
+  expect(getHistoryParseError(text)).toContain(`mine, ${expected}`)
 })
 
 test.each(['2 :OK :read 3', '2\tok\tread\t3', '2\t:okay\t:read\t3'])(
   'reports a misspelled type instead of skipping the line: %s',
   (line) => {
     const log = `1\t:invoke\t:write\t7\n1\t:ok\t:write\t7\n2\t:invoke\t:read\tnil\n${line}\n`
-    expect(getParseError(log)).toMatch(/line 4, column 3: found .*; expected one of :invoke, :ok, :fail, :info/s)
+    expect(getHistoryParseError(log)).toMatch(/line 4, column 3: found .*; expected one of :invoke, :ok, :fail, :info/s)
   },
 )

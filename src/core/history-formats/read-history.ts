@@ -1,25 +1,28 @@
-import type { HistoryOptions } from './build-history.ts'
-import { historyErrorAt, HistoryError } from './error.ts'
+import type { HistoryImportOptions } from './build-history.ts'
+import { historyErrorAt, HistoryParseError } from './history-parse-error.ts'
 import { readJepsenMaps, startsWithJepsenOp } from './read-jepsen-maps.ts'
 import { hasJepsenLines, readJepsenLog } from './read-jepsen-log.ts'
 import { readJsonHistories } from './read-json.ts'
 import { findFirstJsonField } from './json-scanner.ts'
-import { haveDisjointClients, readPorcupine } from './read-porcupine.ts'
-import { importHistory, splitByModel, type ImportedHistory, type RawHistory } from './raw-history.ts'
+import { haveDisjointClients, readPorcupineHistory } from './read-porcupine.ts'
+import { importHistory, splitHistoryByModel, type ImportedHistory, type RawHistory } from './raw-history.ts'
 import { hasVectorClocks, isShivizLog } from './read-shiviz.ts'
 import { suggestShivizPattern } from './shiviz-pattern.ts'
-import { quoteTextAt, type SourceText } from './source.ts'
+import { quoteSourceAtOffset, type SourceText } from './source-text.ts'
 
 export interface TextFile {
   readonly name: string
   readonly text: string
 }
 
-/** Returns one history per model in a Jepsen log, EDN or JSON file. Throws `HistoryError`. */
-export const readHistories = (text: string, name: string, options: HistoryOptions = {}): readonly ImportedHistory[] =>
-  readHistoryFiles([{ name, text }], options).histories
+/** Returns one history per model in a Jepsen log, EDN or JSON file. Throws `HistoryParseError`. */
+export const readHistories = (
+  text: string,
+  name: string,
+  options: HistoryImportOptions = {},
+): readonly ImportedHistory[] => readHistoryFiles([{ name, text }], options).histories
 
-export interface SkippedFile {
+export interface SkippedHistoryFile {
   readonly name: string
   /** The error message, including the file name and location. */
   readonly why: string
@@ -27,46 +30,46 @@ export interface SkippedFile {
   readonly isHistory: boolean
 }
 
-/** Reads the histories in several files, skipping bad ones. Throws `HistoryError` if all are skipped. */
+/** Reads the histories in several files, skipping bad ones. Throws `HistoryParseError` if all are skipped. */
 export function readHistoryFiles(
   files: readonly TextFile[],
-  options: HistoryOptions = {},
-): { readonly histories: readonly ImportedHistory[]; readonly skipped: readonly SkippedFile[] } {
+  options: HistoryImportOptions = {},
+): { readonly histories: readonly ImportedHistory[]; readonly skipped: readonly SkippedHistoryFile[] } {
   const { parts, skipped } = readParts(files, options)
   return { histories: parts.map(({ imported }) => imported), skipped }
 }
 
 /** Reads the history at `index` and applies `options` only to it, since others may have other models. */
-export function readHistoryAt(
+export function readHistoryAtIndex(
   files: readonly TextFile[],
   index: number,
-  options: HistoryOptions,
+  options: HistoryImportOptions,
 ): ImportedHistory | undefined {
   const part = readParts(files, {}).parts[index]
   return part && importHistory(part.raw, options)
 }
 
-function readParts(files: readonly TextFile[], options: HistoryOptions) {
+function readParts(files: readonly TextFile[], options: HistoryImportOptions) {
   const sources = files.map(({ name, text }): SourceText => ({
     name,
     text: text.replace(/^\uFEFF/, ''),
     firstLine: 1,
   }))
-  const failures: (SkippedFile & { readonly error: HistoryError })[] = []
+  const failures: (SkippedHistoryFile & { readonly error: HistoryParseError })[] = []
   const parts = groupFiles(sources).flatMap((group) => {
     const [source] = group as [SourceText]
     const file = sources.indexOf(source)
     const isUnique = sources.filter((other) => getFileName(other) === getFileName(source)).length === 1
     const result = attempt(() =>
       (group.length > 1
-        ? [readPorcupine(group, group.map(getFileName).join(' + '))]
+        ? [readPorcupineHistory(group, group.map(getFileName).join(' + '))]
         : parseFile(source, isUnique ? getFileName(source) : source.name)
       )
-        .flatMap((raw) => (options.model === undefined ? splitByModel(raw) : [raw]))
+        .flatMap((raw) => (options.model === undefined ? splitHistoryByModel(raw) : [raw]))
         .map((part) => (file === 0 ? part : { ...part, file }))
         .map((raw) => ({ raw, imported: importHistory(raw, options) })),
     )
-    if (!(result instanceof HistoryError)) return result
+    if (!(result instanceof HistoryParseError)) return result
     const isHistory = attempt(() => looksLikeHistory(source)) === true
     failures.push({ name: source.name, why: result.message, isHistory, error: result })
     return []
@@ -76,11 +79,11 @@ function readParts(files: readonly TextFile[], options: HistoryOptions) {
   return { parts, skipped: failures.map(({ name, why, isHistory }) => ({ name, why, isHistory })) }
 }
 
-function attempt<T>(read: () => T): T | HistoryError {
+function attempt<T>(read: () => T): T | HistoryParseError {
   try {
     return read()
   } catch (error) {
-    if (error instanceof HistoryError) return error
+    if (error instanceof HistoryParseError) return error
     throw error
   }
 }
@@ -106,7 +109,7 @@ const getFileName = ({ name }: SourceText): string => name.split(/[/\\]/).at(-1)
 function parseFile(source: SourceText, id: string): readonly RawHistory[] {
   const format = detectFormat(source)
   if (format === 'faultline') return readJsonHistories(source, id)
-  if (format === 'porcupine') return [{ ...readPorcupine([source], id), hasLineNumbers: true }]
+  if (format === 'porcupine') return [{ ...readPorcupineHistory([source], id), hasLineNumbers: true }]
   return [{ id, ...readEvents(source, format), hasLineNumbers: true }]
 }
 
@@ -141,7 +144,7 @@ function describeUnknownFormat(text: string, start: number): readonly [found: st
   const histories = 'a history: Jepsen log lines, EDN or JSON'
   if (isShivizLog(text))
     return ['found a log with vector clocks', `${histories}. Such a log opens as a trace on the page: drop it there`]
-  const found = `found ${quoteTextAt(text, start)}`
+  const found = `found ${quoteSourceAtOffset(text, start)}`
   if (!hasVectorClocks(text)) return [found, histories]
   return [
     found,
@@ -158,7 +161,7 @@ function readEvents(
     return readJepsenMaps(source, format === 'json' ? 'json' : 'edn')
   } catch (error) {
     // A file that starts with a bracket but is not EDN may still be a log.
-    if (!(error instanceof HistoryError)) throw error
+    if (!(error instanceof HistoryParseError)) throw error
     if (hasJepsenLines(source)) return readJepsenLog(source)
     throw isShivizLog(source.text) ? historyErrorAt(source, 0, ...describeUnknownFormat(source.text, 0)) : error
   }

@@ -1,15 +1,15 @@
-import { EdnReader } from './edn.ts'
+import { EdnReader } from './edn-reader.ts'
 import {
   jepsenEventTypesText,
   isJepsenEventType,
   isNemesisEvent,
   type JepsenEvent,
-  type SkippedLines,
+  type SkippedHistoryLines,
 } from './jepsen-event.ts'
-import { historyErrorAt } from './error.ts'
+import { historyErrorAt } from './history-parse-error.ts'
 import { parseJepsenValue, parseJepsenFunction, parseJepsenProcess } from './read-jepsen-maps.ts'
-import { EventPairer } from './event-pairer.ts'
-import { quoteTextAt, splitSourceLines, type SourceText } from './source.ts'
+import { JepsenEventPairer } from './jepsen-event-pairer.ts'
+import { quoteSourceAtOffset, splitSourceLines, type SourceText } from './source-text.ts'
 
 /** Jepsen's logger prefix: `jepsen.util - `, `jepsen.print ` or `jepsen.util: [ 1350999542 ] `. */
 const loggerPrefix = /jepsen\.(?:util|print)\S*\s+(?:-\s+|\[[^\]]*\]\s+)?/
@@ -18,9 +18,11 @@ const opAfterPrefix = /(?:\d{1,12}|:[^\s:]+|"[^"]*")\s+:[\w-]+|[^\s,;:"\\()[\]{}
 const bareProcess = /^\s*(?:\d{1,12}|"[^"]*")\s+(?=\S)/
 const typeKeyword = /\s:(?:invoke|ok|fail|info)(?=\s|$)/
 
-/** Reads log lines such as `jepsen.util - 0 :invoke :read nil` and skips the rest. Throws `HistoryError`. */
-export function readJepsenLog(source: SourceText): ReturnType<EventPairer['finish']> & { leftOut?: SkippedLines } {
-  const pairer = new EventPairer('log')
+/** Reads log lines such as `jepsen.util - 0 :invoke :read nil` and skips the rest. Throws `HistoryParseError`. */
+export function readJepsenLog(
+  source: SourceText,
+): ReturnType<JepsenEventPairer['finish']> & { leftOut?: SkippedHistoryLines } {
+  const pairer = new JepsenEventPairer('log')
   const hasPrefix = hasPrefixedLines(source)
   let count = 0
   let first: SourceText | undefined
@@ -73,7 +75,7 @@ function findLastWord(text: string): number {
   return Math.max(at, 0)
 }
 
-/** Returns the offset of the line's operation, if any. Throws `HistoryError` if it is malformed. */
+/** Returns the offset of the line's operation, if any. Throws `HistoryParseError` if it is malformed. */
 function locateOp(line: SourceText, hasPrefix: boolean): number | undefined {
   const { text } = line
   const start = findOpStart(text)
@@ -84,12 +86,12 @@ function locateOp(line: SourceText, hasPrefix: boolean): number | undefined {
     throw historyErrorAt(
       line,
       process.length,
-      `found ${quoteTextAt(text, process.length)}`,
+      `found ${quoteSourceAtOffset(text, process.length)}`,
       `one of ${jepsenEventTypesText}`,
     )
   const at = text.search(typeKeyword)
   if (at < 0 || (hasPrefix && !loggerPrefix.test(text))) return undefined
-  const found = `found ${quoteTextAt(text, 0)} before ${text.slice(at).trim().split(/\s/, 1).join('')}`
+  const found = `found ${quoteSourceAtOffset(text, 0)} before ${text.slice(at).trim().split(/\s/, 1).join('')}`
   throw historyErrorAt(line, text.search(/\S/), found, 'a process: a number, a keyword, or a text in quotes')
 }
 
@@ -127,7 +129,7 @@ function parseEvent(line: SourceText, at: number): JepsenEvent {
     throw historyErrorAt(
       line,
       reader.offset,
-      `found ${quoteTextAt(rest.trimStart(), 0)} after the value`,
+      `found ${quoteSourceAtOffset(rest.trimStart(), 0)} after the value`,
       'one value, such as [key value]',
     )
   return { ...common, ...content }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { summarizeCall, getParseError, readSingleHistory } from './testing/history-helpers.ts'
+import { callToTuple, getHistoryParseError, readSingleHistory } from './testing/history-helpers.ts'
 
 describe('Jepsen EDN histories', () => {
   test('reads plain or tagged maps, in a vector or as a sequence', () => {
@@ -8,9 +8,9 @@ describe('Jepsen EDN histories', () => {
       '#jepsen.history.Op{:index 1, :process 0, :type :ok, :f :write, :value 3}',
     ]
     const calls = [['0', 'write', '', 3, null, 'ok']]
-    expect(readSingleHistory(`[${maps.join('\n')}]`).calls.map(summarizeCall)).toEqual(calls)
-    expect(readSingleHistory(`; a comment\n(${maps.join(' ')})`).calls.map(summarizeCall)).toEqual(calls)
-    expect(readSingleHistory(maps.join(' ')).calls.map(summarizeCall)).toEqual(calls)
+    expect(readSingleHistory(`[${maps.join('\n')}]`).calls.map(callToTuple)).toEqual(calls)
+    expect(readSingleHistory(`; a comment\n(${maps.join(' ')})`).calls.map(callToTuple)).toEqual(calls)
+    expect(readSingleHistory(maps.join(' ')).calls.map(callToTuple)).toEqual(calls)
   })
 
   test('reads :time as nanoseconds and falls back to line numbers if one is missing', () => {
@@ -30,7 +30,7 @@ describe('Jepsen EDN histories', () => {
       {:process 0 :type :ok :f :write :key "x" :value 1}
       {:process 0 :type :invoke :f :read :value #jepsen.independent/tuple [7 nil]}
       {:process 0 :type :ok :f :read :value #jepsen.independent/tuple [7 3]}`)
-    expect(calls.map(summarizeCall)).toEqual([
+    expect(calls.map(callToTuple)).toEqual([
       ['0', 'write', 'x', 1, null, 'ok'],
       ['0', 'read', '7', null, 3, 'ok'],
     ])
@@ -42,7 +42,7 @@ describe('Jepsen EDN histories', () => {
       {:process 0 :type :ok :f :cas :value [1 [2 3]]}
       {:process 0 :type :invoke :f :read :value [1 nil]}
       {:process 0 :type :ok :f :read :value [1 3]}`)
-    expect(calls.map(summarizeCall)).toEqual([
+    expect(calls.map(callToTuple)).toEqual([
       ['0', 'cas', '1', [2, 3], true, 'ok'],
       ['0', 'read', '1', null, 3, 'ok'],
     ])
@@ -54,7 +54,7 @@ describe('Jepsen EDN histories', () => {
       {:process 0 :type :ok :f :write :value [1 2]}
       {:process 0 :type :invoke :f :read :value [1 2]}
       {:process 0 :type :ok :f :read :value [1 2]}`)
-    expect(calls.map(summarizeCall)).toEqual([
+    expect(calls.map(callToTuple)).toEqual([
       ['0', 'write', '', [1, 2], null, 'ok'],
       ['0', 'read', '', null, [1, 2], 'ok'],
     ])
@@ -65,7 +65,7 @@ describe('Jepsen EDN histories', () => {
       {:process 0 :type :invoke :f :release}
       {:process 0 :type :fail :f :release :error :not-held}`)
     expect(history.model).toBe('mutex')
-    expect(history.calls.map(summarizeCall)).toEqual([['0', 'release', '', null, null, 'failed']])
+    expect(history.calls.map(callToTuple)).toEqual([['0', 'release', '', null, null, 'failed']])
   })
 
   test('renames a process that continues after an indeterminate operation', () => {
@@ -80,7 +80,7 @@ describe('Jepsen EDN histories', () => {
     const { calls } = readSingleHistory(`
       {:process 0 :type :invoke :f :write :value 7} {:process 0 :type :ok :f :write :value 7}
       {:process 0 :type :invoke :f :read} {:process 0 :type :ok :f :read :value "7"}`)
-    expect(calls.map(summarizeCall)).toEqual([
+    expect(calls.map(callToTuple)).toEqual([
       ['0', 'write', '', 7, null, 'ok'],
       ['0', 'read', '', null, '7', 'ok'],
     ])
@@ -95,7 +95,7 @@ describe('Jepsen EDN histories', () => {
       {:type :ok :f :write :key 2 :value 5}
       {:type :ok :f :read :key 1 :value 9}
       {:type :info :f :start-partition}`)
-    expect(calls.map(summarizeCall)).toEqual([
+    expect(calls.map(callToTuple)).toEqual([
       ['caller 1', 'read', '1', null, 9, 'ok'],
       ['caller 2', 'write', '2', 5, null, 'ok'],
       ['caller 3', 'write', '2', 6, null, 'failed'],
@@ -177,6 +177,6 @@ describe('Jepsen EDN histories', () => {
     ],
     ['{:process 0 :type :invoke', "line 1, column 26: found the end; expected '}' for the '{' of line 1, column 1"],
   ])('%s', (text, expected) => {
-    expect(getParseError(text)).toBe(`mine, ${expected}`)
+    expect(getHistoryParseError(text)).toBe(`mine, ${expected}`)
   })
 })

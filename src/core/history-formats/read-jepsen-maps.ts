@@ -1,19 +1,19 @@
 import { toCanonicalEdn } from '../checkers/edn-literals.ts'
-import { readEdnForms, type EdnForm } from './edn.ts'
+import { readEdnForms, type EdnForm } from './edn-reader.ts'
 import { getEdnFormName, ednFormToValue } from './edn-value.ts'
 import { jepsenEventTypesText, isJepsenEventType, isNemesisEvent, type JepsenEvent } from './jepsen-event.ts'
-import { historyErrorAt, HistoryError } from './error.ts'
+import { historyErrorAt, HistoryParseError } from './history-parse-error.ts'
 import { normalizeOpName } from './operation-names.ts'
-import { opFieldAliases } from './independent-keys.ts'
+import { opFieldAliases } from './jepsen-independent-keys.ts'
 import { describeIgnoredFields } from './import-notes.ts'
-import { EventPairer } from './event-pairer.ts'
-import { LineCounter, type SourceText } from './source.ts'
+import { JepsenEventPairer } from './jepsen-event-pairer.ts'
+import { LineCounter, type SourceText } from './source-text.ts'
 
 /**
  * Reads a Jepsen, Knossos, Elle or Porcupine history: a vector or sequence of EDN or JSON maps with `:type`, `:value`
- * and optionally `:process` (or `:client`), `:f`, `:key` and `:time` (ns). Throws `HistoryError`.
+ * and optionally `:process` (or `:client`), `:f`, `:key` and `:time` (ns). Throws `HistoryParseError`.
  */
-export function readJepsenMaps(source: SourceText, notation: 'edn' | 'json'): ReturnType<EventPairer['finish']> {
+export function readJepsenMaps(source: SourceText, notation: 'edn' | 'json'): ReturnType<JepsenEventPairer['finish']> {
   const lines = new LineCounter(source.text)
   const events: JepsenEvent[] = []
   const ignored = new Set<string>()
@@ -31,7 +31,7 @@ export function readJepsenMaps(source: SourceText, notation: 'edn' | 'json'): Re
     if (event.time === undefined && !isNil(fields.get('time'))) ignored.add('time')
   }
   const countsEvents = sharesLines(events)
-  const pairer = new EventPairer('maps')
+  const pairer = new JepsenEventPairer('maps')
   for (const event of events) pairer.add(countsEvents ? { ...event, line: event.position, unit: 'event' } : event)
   const { notes, ...paired } = pairer.finish()
   const times = events.flatMap(({ time, line }) => (time === undefined ? [] : [{ time, line }]))
@@ -119,7 +119,7 @@ function parseEvent(
   }
 }
 
-/** Returns an event's value, and its key for a tagged `jepsen.independent` tuple. Throws `HistoryError`. */
+/** Returns an event's value, and its key for a tagged `jepsen.independent` tuple. Throws `HistoryParseError`. */
 export function parseJepsenValue(
   form: EdnForm | undefined,
   { source, process, type }: Pick<JepsenEvent, 'source' | 'type'> & { readonly process: string | undefined },
@@ -132,7 +132,7 @@ export function parseJepsenValue(
   } catch (error) {
     // Error descriptions and nemesis values can contain any Clojure object.
     const isNeeded = (type === 'invoke' || type === 'ok') && !isNemesisEvent({ process, type })
-    if (isNeeded || !(error instanceof HistoryError)) throw error
+    if (isNeeded || !(error instanceof HistoryParseError)) throw error
     return { key: null, value: null }
   }
 }
@@ -147,7 +147,7 @@ export function parseJepsenProcess(form: EdnForm | undefined, source: SourceText
   return process
 }
 
-/** Parses an `:f`, normalizing the names of client operations. Throws `HistoryError`. */
+/** Parses an `:f`, normalizing the names of client operations. Throws `HistoryParseError`. */
 export function parseJepsenFunction(
   form: EdnForm | undefined,
   source: SourceText,

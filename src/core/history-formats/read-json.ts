@@ -1,9 +1,9 @@
-import { modelNames, type InitialValue } from '../checkers/history.ts'
+import { historyModelNames, type HistoryInitialValue } from '../checkers/history.ts'
 import { getEdnLiteralText } from '../checkers/edn-literals.ts'
-import { msToMicros, type Outcome } from '../engine/protocol.ts'
-import type { DraftOp, DraftFaultBand, RawOp } from './raw-operation.ts'
-import { historyErrorAt, type HistoryError } from './error.ts'
-import { EdnReader } from './edn.ts'
+import { msToMicros, type OpOutcome } from '../engine/protocol.ts'
+import type { DraftHistoryOp, DraftFaultBand, RawHistoryOp } from './raw-operation.ts'
+import { historyErrorAt, type HistoryParseError } from './history-parse-error.ts'
+import { EdnReader } from './edn-reader.ts'
 import { getEdnName } from './edn-value.ts'
 import { normalizeOpName } from './operation-names.ts'
 import { isJsonObject, ednFormToJson, jsonToValue } from './json-values.ts'
@@ -11,14 +11,14 @@ import { findFirstJsonField, parseJsonSource, isJsonTooDeep, findJsonOffset, typ
 import { classifyOps } from './classify-operations.ts'
 import { describeIgnoredFields } from './import-notes.ts'
 import type { RawHistory } from './raw-history.ts'
-import { splitSourceLines, type SourceText } from './source.ts'
+import { splitSourceLines, type SourceText } from './source-text.ts'
 import { truncate } from '../../lib/truncate.ts'
 
 const expectations = ['ok', 'illegal', 'unknown'] as const
 
 /**
  * Reads Faultline's JSON format, in which each operation includes its completion. Accepts one history, an array, JSON
- * Lines, or a bare list of operations. Throws `HistoryError`.
+ * Lines, or a bare list of operations. Throws `HistoryParseError`.
  */
 export function readJsonHistories(source: SourceText, id: string): readonly RawHistory[] {
   const objects = parseObjects(source)
@@ -65,8 +65,8 @@ export function isJsonLines(text: string): boolean {
 
 function parseHistory(fields: JsonFields): RawHistory {
   const id = fields.optional('id', parseString, 'a text')
-  const model = fields.optional('model', oneOf(modelNames), `one of ${modelNames.join(', ')}`)
-  const initial = fields.optional<InitialValue>(
+  const model = fields.optional('model', oneOf(historyModelNames), `one of ${historyModelNames.join(', ')}`)
+  const initial = fields.optional<HistoryInitialValue>(
     'initial',
     (json) => (json === 'any' ? json : parseValue(json)),
     'a value, or any',
@@ -93,14 +93,14 @@ function noteUnknownFields(operations: readonly JsonFields[]): readonly string[]
   return describeIgnoredFields(ignored)
 }
 
-function parseOps(operations: readonly JsonFields[]): readonly DraftOp[] {
+function parseOps(operations: readonly JsonFields[]): readonly DraftHistoryOp[] {
   const drafts = classifyOps(operations.map(parseOp))
   assertUnique(operations, drafts)
   return drafts
 }
 
-/** Throws `HistoryError` if two events share a position or two operations share an id. */
-function assertUnique(operations: readonly JsonFields[], drafts: readonly DraftOp[]): void {
+/** Throws `HistoryParseError` if two events share a position or two operations share an id. */
+function assertUnique(operations: readonly JsonFields[], drafts: readonly DraftHistoryOp[]): void {
   const positions = new Set<number>()
   const ids = new Set<string>()
   for (const [
@@ -131,13 +131,13 @@ function parseBand(fields: JsonFields): DraftFaultBand {
   }
 }
 
-const statuses = { ok: 'ok', fail: 'failed', info: 'unknown' } as const satisfies Record<string, Outcome>
+const statuses = { ok: 'ok', fail: 'failed', info: 'unknown' } as const satisfies Record<string, OpOutcome>
 const statusNames = ['ok', 'fail', 'info'] as const
 
 const parseName = (json: unknown) => getEdnName(json) ?? (parseNumber(json) === undefined ? undefined : String(json))
 const parseValue = (json: unknown) => ({ value: jsonToValue(json) })
 
-function parseOp(fields: JsonFields): RawOp {
+function parseOp(fields: JsonFields): RawHistoryOp {
   const number = (name: string) => fields.optional(name, parseNumber, 'a number')
   const start = fields.required('call', parseNumber, 'the place of its invocation, a number')
   const ret = fields.optional('ret', (json) => (json === null ? Infinity : parseNumber(json)), 'a number') ?? Infinity
@@ -199,7 +199,7 @@ class JsonFields {
     return Object.keys(this.fields)
   }
 
-  /** Returns the parsed field, or `undefined` if absent. Throws `HistoryError` if it is invalid. */
+  /** Returns the parsed field, or `undefined` if absent. Throws `HistoryParseError` if it is invalid. */
   optional<T>(name: string, read: (json: unknown) => T | undefined, expected: string): T | undefined {
     const json = Object.hasOwn(this.fields, name) ? this.fields[name] : undefined
     if (json === undefined) return undefined
@@ -219,7 +219,7 @@ class JsonFields {
     return list?.map((item, i) => new JsonFields(this.source, [...this.path, name, i], item, expected))
   }
 
-  errorAt(name: string, found: string, expected: string): HistoryError {
+  errorAt(name: string, found: string, expected: string): HistoryParseError {
     return historyErrorAt(this.source, findJsonOffset(this.source.text, [...this.path, name]), found, expected)
   }
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { checkHistory } from '../checkers/check-history.ts'
 import { readHistoryFiles, readHistories } from './read-history.ts'
-import { summarizeCall, getParseError, readSingleHistory } from './testing/history-helpers.ts'
+import { callToTuple, getHistoryParseError, readSingleHistory } from './testing/history-helpers.ts'
 
 const operation = (ClientId: number, Call: number, Return: number, Input: unknown, Output: unknown) =>
   JSON.stringify({ ClientId, Input, Call, Output, Return, Metadata: null })
@@ -26,7 +26,7 @@ describe('Porcupine JSON', () => {
     const texts = [lines.join('\n'), list, lines.map((line) => JSON.stringify(JSON.parse(line), null, 2)).join('\n')]
     for (const text of texts) {
       expect(readSingleHistory(text)).toMatchObject({ model: 'kv' })
-      expect(readSingleHistory(text).calls.map(summarizeCall)).toEqual(calls)
+      expect(readSingleHistory(text).calls.map(callToTuple)).toEqual(calls)
     }
   })
 
@@ -35,7 +35,7 @@ describe('Porcupine JSON', () => {
       { ClientId: Id % 2, Kind: false, Value: input, Id },
       { ClientId: Id % 2, Kind: true, Value: output, Id },
     ])
-    expect(readSingleHistory(JSON.stringify(events)).calls.map(summarizeCall)).toEqual(calls)
+    expect(readSingleHistory(JSON.stringify(events)).calls.map(callToTuple)).toEqual(calls)
     expect(readSingleHistory(JSON.stringify(events.slice(0, -1))).calls[2]).toMatchObject({
       outcome: 'unknown',
       end: Infinity,
@@ -53,7 +53,7 @@ describe('Porcupine JSON', () => {
     [{ op: 'enqueue', value: 5 }, null, ['enqueue', '', 5, null, 'ok']],
     [{ op: 'Lock' }, null, ['acquire', '', null, null, 'ok']],
   ])('%j → %j', (input, output, expected) => {
-    expect(readSingleHistory(operation(3, 1, 2, input, output)).calls.map(summarizeCall)).toEqual([['3', ...expected]])
+    expect(readSingleHistory(operation(3, 1, 2, input, output)).calls.map(callToTuple)).toEqual([['3', ...expected]])
   })
 
   test('treats operations that touch at an endpoint as concurrent', () => {
@@ -88,7 +88,7 @@ describe('Porcupine JSON', () => {
       '{"Kind":true,"Value":null,"Id":7}',
       'found a return without a call with the Id 7; expected a call, then its return',
     ],
-  ])('%s', (text, expected) => expect(getParseError(text)).toContain(expected))
+  ])('%s', (text, expected) => expect(getHistoryParseError(text)).toContain(expected))
 })
 
 describe('etcd robustness reports', () => {
@@ -125,7 +125,7 @@ describe('etcd robustness reports', () => {
       [get('k'), rangeResponse(1)],
     )
     const [report] = readHistories(text, 'operations.json')
-    expect(report?.history.calls.map(summarizeCall)).toEqual([
+    expect(report?.history.calls.map(callToTuple)).toEqual([
       ['0', 'write', 'k', '1', null, 'ok'],
       ['2', 'read', 'k', null, '1', 'ok'],
       ['4', 'write', 'k', '2', null, 'unknown'],
@@ -142,7 +142,7 @@ describe('etcd robustness reports', () => {
       [put('k', '2', ifRevision(2)), txnResponse(3)],
       [put('k', '3', ifRevision(2)), txnResponse(3, { Failure: true, Results: [] })],
     )
-    expect(readSingleHistory(text).calls.map(summarizeCall)).toEqual([
+    expect(readSingleHistory(text).calls.map(callToTuple)).toEqual([
       ['0', 'cas', 'k', [null, '1'], true, 'ok'],
       ['1', 'cas', 'k', ['1', '2'], true, 'ok'],
       ['2', 'cas', 'k', ['1', '3'], false, 'ok'],
@@ -171,7 +171,7 @@ describe('etcd robustness reports', () => {
     const [merged, ...rest] = readHistoryFiles(files).histories
     expect(rest).toEqual([])
     expect(merged && checkHistory(merged.history).holds).toBe(true)
-    expect(getParseError(read)).toContain(
+    expect(getHistoryParseError(read)).toContain(
       'found "1" in k, written at revision 2, which no request here wrote; expected the operations of all clients at once, a file each',
     )
     // Files that share a client are separate histories.

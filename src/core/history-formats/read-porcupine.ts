@@ -1,34 +1,34 @@
-import type { Value, Outcome } from '../engine/protocol.ts'
-import type { RawOp } from './raw-operation.ts'
+import type { Value, OpOutcome } from '../engine/protocol.ts'
+import type { RawHistoryOp } from './raw-operation.ts'
 import { convertEtcdRequests, isEtcdRequest, type EtcdTxn } from './etcd-requests.ts'
 import { classifyOps } from './classify-operations.ts'
 import { normalizeOpName } from './operation-names.ts'
-import { buildImportNote } from './import-notes.ts'
+import { buildHistoryImportNote } from './import-notes.ts'
 import {
-  getGoFields,
+  lowercaseJsonKeys,
   parsePorcupineOps,
   porcupineOpError,
   type PorcupineOp,
-  type GoFields,
+  type LowercasedJsonFields,
 } from './porcupine-operations.ts'
 import type { RawHistory } from './raw-history.ts'
-import type { SourceText } from './source.ts'
+import type { SourceText } from './source-text.ts'
 import { isJsonObject, jsonToValue } from './json-values.ts'
 
-/** Reads a Porcupine history from one file, or from one file per client. Throws `HistoryError`. */
-export function readPorcupine(sources: readonly SourceText[], id: string): RawHistory {
+/** Reads a Porcupine history from one file, or from one file per client. Throws `HistoryParseError`. */
+export function readPorcupineHistory(sources: readonly SourceText[], id: string): RawHistory {
   const operations = parsePorcupineOps(sources)
   if (operations.some(({ input }) => isEtcdRequest(input))) return { id, ...readEtcd(operations) }
   const hasLines = areOnOwnLines(operations)
   const rawOps = operations.map((operation) => buildOp(operation, parseContent(operation), hasLines))
-  const where = (predicate: (operation: PorcupineOp, raw: RawOp) => boolean) =>
+  const where = (predicate: (operation: PorcupineOp, raw: RawHistoryOp) => boolean) =>
     rawOps.filter((raw, i) => predicate(operations[i] as PorcupineOp, raw))
   const notes = [
-    ...buildImportNote(
-      where(({ input }) => ['number', 'boolean'].includes(typeof getFunctionField(getGoFields(input)))),
+    ...buildHistoryImportNote(
+      where(({ input }) => ['number', 'boolean'].includes(typeof getFunctionField(lowercaseJsonKeys(input)))),
       "Operation codes are read as in Porcupine's tests: 0, 1, 2 are get, put, append with a key, or else read, write, cas; true is read",
     ),
-    ...buildImportNote(
+    ...buildHistoryImportNote(
       where(({ output }, { outcome }) => output !== undefined && outcome === 'unknown'),
       'An operation that returned an error may or may not have taken effect',
     ),
@@ -61,7 +61,7 @@ function readEtcd(operations: readonly PorcupineOp[]): Omit<RawHistory, 'id'> {
     bands: [],
     declared: { initial: { value: null } },
     ...(first && {
-      leftOut: { count: skipped.length, line: first.line, text: String(getGoFields(first.input)['type']) },
+      leftOut: { count: skipped.length, line: first.line, text: String(lowercaseJsonKeys(first.input)['type']) },
     }),
   }
 }
@@ -88,7 +88,7 @@ function toTxnOp({ steps, outcome }: EtcdTxn): OpContent | undefined {
   return { f: 'txn', key: '', input, output: outcome === 'ok' ? steps : null, outcome }
 }
 
-function buildOp(operation: PorcupineOp, content: OpContent, hasLines: boolean, part = 0): RawOp {
+function buildOp(operation: PorcupineOp, content: OpContent, hasLines: boolean, part = 0): RawHistoryOp {
   const { source, at, line, client, start, end, times } = operation
   const isKnown = content.outcome !== 'unknown' && end < Infinity
   return {
@@ -114,7 +114,7 @@ interface OpContent {
   readonly key: Value
   readonly input: Value
   readonly output: Value
-  readonly outcome: Outcome
+  readonly outcome: OpOutcome
 }
 
 /** The accepted field names for an input's function, key and arguments. */
@@ -128,9 +128,9 @@ const aliases = {
 /** The numeric operation codes of Porcupine's tests and the MIT 6.5840 labs. */
 const opCodes = { keyValue: ['get', 'put', 'append'], register: ['read', 'write', 'cas'] } as const
 
-/** Parses an operation's input and output. Throws `HistoryError` if its function cannot be determined. */
+/** Parses an operation's input and output. Throws `HistoryParseError` if its function cannot be determined. */
 function parseContent(operation: PorcupineOp): OpContent {
-  const request = getGoFields(operation.input)
+  const request = lowercaseJsonKeys(operation.input)
   const f = parseFunction(request)
   if (f === undefined) {
     const excerpt = (JSON.stringify(operation.input) ?? 'nothing').slice(0, 60)
@@ -152,10 +152,10 @@ function parseContent(operation: PorcupineOp): OpContent {
   }
 }
 
-const getFunctionField = (request: GoFields): unknown =>
+const getFunctionField = (request: LowercasedJsonFields): unknown =>
   aliases.f.map((name) => request[name]).find((value) => value !== undefined && value !== null)
 
-function parseFunction(request: GoFields): string | undefined {
+function parseFunction(request: LowercasedJsonFields): string | undefined {
   const field = getFunctionField(request)
   if (typeof field === 'number') return opCodes['key' in request ? 'keyValue' : 'register'][field]
   if (typeof field === 'boolean') return field ? 'read' : 'write'
@@ -172,7 +172,7 @@ function parseFunction(request: GoFields): string | undefined {
 /** Parses an output, which is a bare value or an object with value and status fields. */
 function parseOutput(output: unknown, f: string): Pick<OpContent, 'output' | 'outcome'> {
   if (output === undefined) return { output: null, outcome: 'unknown' }
-  const response = getGoFields(output)
+  const response = lowercaseJsonKeys(output)
   const error = [response['err'], response['error']].find((value) => typeof value === 'string') ?? ''
   const isIndeterminate = ['unknown', 'timeout', 'timedout'].some((name) => response[name] === true)
   if (isIndeterminate || (error !== '' && !/^ok$|^errnokey$|not.?found|no.?such/i.test(error)))
@@ -194,5 +194,5 @@ function parseOutput(output: unknown, f: string): Pick<OpContent, 'output' | 'ou
 const opsWithResult = ['read', 'get', 'dequeue', 'drain', 'echo', 'generate']
 const statusFields = ['ok', 'found', 'exists', 'err', 'error', 'unknown', 'timeout', 'timedout']
 
-const getFirstValue = (fields: GoFields, keys: readonly string[]): Value =>
+const getFirstValue = (fields: LowercasedJsonFields, keys: readonly string[]): Value =>
   jsonToValue(keys.map((name) => fields[name]).find((value) => value !== undefined))

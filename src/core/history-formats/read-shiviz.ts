@@ -8,7 +8,7 @@ import { matchShivizEvents, parseShivizPattern } from './shiviz-pattern.ts'
 
 type Clock = Readonly<Record<string, number>>
 
-export interface LogEvent {
+export interface ShivizEvent {
   readonly host: string
   readonly text: string
   readonly clock: Clock
@@ -31,7 +31,7 @@ interface SkippedLine {
 export interface ShivizLog {
   readonly hosts: readonly string[]
   /** The events in causal order. */
-  readonly events: readonly LogEvent[]
+  readonly events: readonly ShivizEvent[]
   readonly skipped: readonly SkippedLine[]
 }
 
@@ -131,7 +131,7 @@ export function mergeShivizLogs(texts: readonly string[]): ShivizLog {
       return [{ ...event, file }]
     }),
   )
-  return { ...linkLogEvents(merged), skipped }
+  return { ...inferShivizMessages(merged), skipped }
 }
 
 function readMatches({ found, missed }: ReturnType<typeof matchShivizEvents>): ShivizLog {
@@ -148,7 +148,7 @@ function readMatches({ found, missed }: ReturnType<typeof matchShivizEvents>): S
     lineByEvent.set(`${clock[host]} ${host}`, line)
     return [{ host, clock, line, text }]
   })
-  return { ...linkLogEvents(parsed), skipped: skipped.toSorted((a, b) => a.line - b.line) }
+  return { ...inferShivizMessages(parsed), skipped: skipped.toSorted((a, b) => a.line - b.line) }
 }
 
 function readLines(text: string): ShivizLog {
@@ -193,7 +193,7 @@ function readLines(text: string): ShivizLog {
   flushText()
   const isLeading = drafts[0]?.before === ''
   const textOf = ({ rest, before, after }: DraftEvent) => rest || (isLeading || isTrailing ? after : before)
-  return { ...linkLogEvents(drafts.map((draft) => ({ ...draft, text: textOf(draft) }))), skipped }
+  return { ...inferShivizMessages(drafts.map((draft) => ({ ...draft, text: textOf(draft) }))), skipped }
 }
 
 /** Whether the clock has a numeric entry for the line's host, even if the clock is otherwise invalid. */
@@ -275,22 +275,24 @@ function parseDelimiter(pattern = ''): RegExp {
   }
 }
 
-export const happensBefore = (a: LogEvent, b: LogEvent): boolean =>
+export const happensBefore = (a: ShivizEvent, b: ShivizEvent): boolean =>
   a !== b && (b.clock[a.host] ?? 0) >= (a.clock[a.host] ?? 0)
 
-export const countClockEntries = (events: readonly Pick<LogEvent, 'clock'>[]): number =>
+export const countVectorClockEntries = (events: readonly Pick<ShivizEvent, 'clock'>[]): number =>
   events.reduce((sum, { clock }) => sum + Object.keys(clock).length, 0)
 
 /** Sorts events in causal order and infers the messages between them from their vector clocks. */
-export function linkLogEvents(unlinked: readonly Omit<LogEvent, 'from' | 'depth'>[]): Omit<ShivizLog, 'skipped'> {
+export function inferShivizMessages(
+  unlinked: readonly Omit<ShivizEvent, 'from' | 'depth'>[],
+): Omit<ShivizLog, 'skipped'> {
   const sumOf = (clock: Clock) => Object.values(clock).reduce((total, count) => total + count, 0)
   const sorted = unlinked
     .map((event) => ({ event, sum: sumOf(event.clock) }))
     .sort((a, b) => a.sum - b.sum || a.event.line - b.event.line)
     .map(({ event }) => event)
-  const findLatest = createLogEventFinder(sorted)
+  const findLatest = createShivizEventFinder(sorted)
   const lastByHost = new Map<string, number>()
-  const events: LogEvent[] = []
+  const events: ShivizEvent[] = []
   for (const [i, { host, clock, line, text, file }] of sorted.entries()) {
     const last = lastByHost.get(host)
     const known = last === undefined ? {} : (events[last]?.clock ?? {})
@@ -315,7 +317,7 @@ export function linkLogEvents(unlinked: readonly Omit<LogEvent, 'from' | 'depth'
  * Returns a function that finds the index of a host's latest event with a count in (`after`, `upTo`]. The event with
  * count `upTo` itself may not have been logged.
  */
-export function createLogEventFinder(events: readonly Pick<LogEvent, 'host' | 'clock'>[]) {
+export function createShivizEventFinder(events: readonly Pick<ShivizEvent, 'host' | 'clock'>[]) {
   const byHost = groupBy(
     events.map(({ host, clock }, index) => ({ host, count: clock[host] ?? 0, index })),
     ({ host }) => host,

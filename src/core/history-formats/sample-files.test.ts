@@ -1,25 +1,25 @@
 import { readFileSync } from 'node:fs'
 import { basename } from 'node:path'
 import { expect } from 'vitest'
-import { testCases } from '../../testing/test-cases.ts'
-import { fixturePath, testDataPath } from '../../testing/test-data.ts'
-import type { Call } from '../checkers/history.ts'
+import { testOwnAndThirdPartyCases } from '../../testing/third-party-cases.ts'
+import { historyFixturePath, testDataPath } from '../../testing/test-data.ts'
+import type { HistoryCall } from '../checkers/history.ts'
 import { readHistories } from './read-history.ts'
 import { importSingleHistory } from './testing/history-helpers.ts'
 
-const fixture = (id: string) => ({ id, path: fixturePath(id) })
+const fixture = (id: string) => ({ id, path: historyFixturePath(id) })
 const external = (name: string) => ({ id: basename(name), path: testDataPath(`linearizability/${name}`) })
 
 const read = (path: string) => readHistories(readFileSync(path, 'utf8'), basename(path))
 const readOne = (path: string) => importSingleHistory(readFileSync(path, 'utf8'), basename(path))
 
 /** Drops keys and failed operations: the JSON file records why a cas failed, but the log does not. */
-const comparable = (calls: readonly Call[]) =>
+const comparable = (calls: readonly HistoryCall[]) =>
   calls
     .filter(({ outcome, output }) => outcome !== 'failed' && output !== false)
     .map(({ process, does, input, output, outcome, start, end }) => [process, does, input, output, outcome, start, end])
 
-testCases(
+testOwnAndThirdPartyCases(
   'a Jepsen log has the same calls as its line in a .jsonl file',
   ['cas-ok.log', 'cas-stale.log'].map((name) => ({ ...fixture(name), jsonl: fixture('histories.jsonl') })),
   () =>
@@ -34,7 +34,7 @@ testCases(
   },
 )
 
-testCases(
+testOwnAndThirdPartyCases(
   'the model and the initial value are inferred, and every invocation becomes a call',
   [
     { ...fixture('cas-ok.log'), model: 'cas-register', calls: 9 },
@@ -57,7 +57,7 @@ testCases(
 )
 
 // Jepsen writes nanoseconds; `from` and `to` are microseconds.
-testCases(
+testOwnAndThirdPartyCases(
   'a fault lasts from the first start of the nemesis to its last stop',
   [{ ...fixture('mutex-two-holders.edn'), count: 2, from: 5000, to: 10_000 }],
   () => [{ ...external('raw/mutex-bad.edn'), count: 3, from: 5_326_397, to: 10_329_495 }],
@@ -68,7 +68,7 @@ testCases(
   },
 )
 
-testCases(
+testOwnAndThirdPartyCases(
   'a .jsonl file has one history per line, each with its expected verdict',
   [{ ...fixture('histories.jsonl'), count: 15 }],
   () =>

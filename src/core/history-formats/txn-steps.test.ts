@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import type { History } from '../checkers/history.ts'
-import { checkIsolation } from '../checkers/isolation/check.ts'
+import type { OperationHistory } from '../checkers/history.ts'
+import { checkIsolation } from '../checkers/isolation/check-isolation.ts'
 import { readHistories } from './read-history.ts'
 
-const read = (text: string, options = {}): History | undefined => readHistories(text, 'mine', options)[0]?.history
+const read = (text: string, options = {}): OperationHistory | undefined =>
+  readHistories(text, 'mine', options)[0]?.history
 const edn = (input: string, output = input): string =>
   `{:process 0 :type :invoke :f :txn :value ${input}} {:process 0 :type :ok :f :txn :value ${output}}`
 

@@ -2,7 +2,7 @@ import { toCanonicalEdn } from '../checkers/edn-literals.ts'
 import type { Value } from '../engine/protocol.ts'
 import { matchesRowPredicate, parseRowPredicate } from '../engine/row-predicate.ts'
 import { getEdnName, toList } from './edn-value.ts'
-import { completionMismatchError, type RawOp } from './raw-operation.ts'
+import { completionMismatchError, type RawHistoryOp } from './raw-operation.ts'
 
 export type TxnStepKind = 'read' | 'write' | 'append' | 'select'
 
@@ -77,8 +77,8 @@ export const getTxnKeys = (steps: Value): readonly Value[] =>
     return stepKinds.get(getEdnName(name)) === 'select' ? toList(value).map((row) => toList(row)[0] ?? null) : [key]
   })
 
-/** Throws `HistoryError` unless a completion repeats its invocation's steps, apart from read results. */
-export function assertSameSteps(op: RawOp, invoked: Value, completed: Value): void {
+/** Throws `HistoryParseError` unless a completion repeats its invocation's steps, apart from read results. */
+export function assertSameTxnSteps(op: RawHistoryOp, invoked: Value, completed: Value): void {
   const request = (step: Value | undefined): string => {
     const [name, key = null, value = null] = toList(step)
     const kind = stepKinds.get(getEdnName(name)) ?? null

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { happensBefore, readShivizLog, splitShivizRuns, type LogEvent } from './read-shiviz.ts'
-import { findClockConflict, hideHosts } from './vector-clocks.ts'
+import { happensBefore, readShivizLog, splitShivizRuns, type ShivizEvent } from './read-shiviz.ts'
+import { findVectorClockConflict, hideShivizHosts } from './vector-clocks.ts'
 
 const hosts = ['a', 'b', 'c', 'd']
 
@@ -23,13 +23,13 @@ const logs = fc
   })
 
 test('the clocks of a real execution have no conflict', () => {
-  fc.assert(fc.property(logs, ({ events }) => findClockConflict(events) === undefined))
+  fc.assert(fc.property(logs, ({ events }) => findVectorClockConflict(events) === undefined))
 })
 
 test('hiding hosts preserves happens-before among the remaining events', () => {
   fc.assert(
     fc.property(logs, fc.subarray(hosts), (log, hidden) => {
-      const { events } = hideHosts(log, new Set(hidden))
+      const { events } = hideShivizHosts(log, new Set(hidden))
       const visible = log.events.filter(({ host }) => !hidden.includes(host))
       expect(events.map(({ text }) => text)).toEqual(visible.map(({ text }) => text))
       // Follow only the host order and the message edges, which are what the diagram draws.
@@ -39,7 +39,7 @@ test('hiding hosts preserves happens-before among the remaining events', () => {
           (j) => j >= 0,
         )
         ancestors.push(new Set(parents.flatMap((j) => [j, ...(ancestors[j] ?? [])])))
-        const expected = visible.flatMap((other, j) => (happensBefore(other, visible[i] as LogEvent) ? [j] : []))
+        const expected = visible.flatMap((other, j) => (happensBefore(other, visible[i] as ShivizEvent) ? [j] : []))
         expect(ancestors[i]).toEqual(new Set(expected))
         expect(expected.every((j) => (events[j]?.depth ?? 0) < depth)).toBe(true)
       }
@@ -52,7 +52,7 @@ test('without a conflict, happens-before is a strict partial order', () => {
   fc.assert(
     fc.property(fc.array(event, { maxLength: 4 }), (entries) => {
       const { events } = readShivizLog(entries.map(([host, clock]) => `${host} ${JSON.stringify(clock)} x`).join('\n'))
-      if (findClockConflict(events)) return true
+      if (findVectorClockConflict(events)) return true
       return events.every((a) =>
         events.every((b) => !happensBefore(a, b) || events.every((c) => !happensBefore(b, c) || happensBefore(a, c))),
       )
@@ -66,7 +66,7 @@ test.each([
   ['decrease', ['b {"b":1} x', 'a {"a":1, "b":1} x', 'a {"a":2} forgets b']],
   ['decrease', ['a {"a":1} x', 'b {"a":1, "b":1} x', 'c {"b":1, "c":1} lacks a']],
 ])('finds a %s in %j', (kind, lines) => {
-  expect(findClockConflict(readShivizLog(lines.join('\n')).events)).toMatchObject({ kind })
+  expect(findVectorClockConflict(readShivizLog(lines.join('\n')).events)).toMatchObject({ kind })
 })
 
 test('keeps unnamed runs and runs with duplicate names', () => {

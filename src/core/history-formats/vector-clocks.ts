@@ -1,20 +1,20 @@
-import { createLogEventFinder, linkLogEvents, type ShivizLog, type LogEvent } from './read-shiviz.ts'
+import { createShivizEventFinder, inferShivizMessages, type ShivizLog, type ShivizEvent } from './read-shiviz.ts'
 
 /** Two events whose vector clocks no execution can produce. */
-export type ClockConflict = { readonly event: LogEvent; readonly cause: LogEvent } & (
+export type VectorClockConflict = { readonly event: ShivizEvent; readonly cause: ShivizEvent } & (
   | { readonly kind: 'cycle' }
   /** `event` causally follows `cause`, but its clock has a lower count for `host`. */
   | { readonly kind: 'decrease'; readonly host: string }
 )
 
-const countOf = ({ clock }: LogEvent, host: string): number => (Object.hasOwn(clock, host) ? (clock[host] ?? 0) : 0)
+const countOf = ({ clock }: ShivizEvent, host: string): number => (Object.hasOwn(clock, host) ? (clock[host] ?? 0) : 0)
 
 /**
  * Finds impossible vector clocks. A clock that includes an event must dominate that event's clock, and two events
  * cannot include each other. Events missing from the log are allowed.
  */
-export function findClockConflict(events: readonly LogEvent[]): ClockConflict | undefined {
-  const findLatest = createLogEventFinder(events)
+export function findVectorClockConflict(events: readonly ShivizEvent[]): VectorClockConflict | undefined {
+  const findLatest = createShivizEventFinder(events)
   const find = (host: string, upTo: number, after: number) => events[findLatest(host, upTo, after) ?? -1]
   for (const event of events) {
     const previous = find(event.host, countOf(event, event.host) - 1, 0)
@@ -33,8 +33,8 @@ export function findClockConflict(events: readonly LogEvent[]): ClockConflict | 
 }
 
 /** Removes the events of `hidden` hosts. A causal path through a hidden host becomes a single edge. */
-export function hideHosts(log: ShivizLog, hidden: ReadonlySet<string>): ShivizLog {
+export function hideShivizHosts(log: ShivizLog, hidden: ReadonlySet<string>): ShivizLog {
   if (hidden.size === 0) return log
-  const { events } = linkLogEvents(log.events.filter(({ host }) => !hidden.has(host)))
+  const { events } = inferShivizMessages(log.events.filter(({ host }) => !hidden.has(host)))
   return { ...log, hosts: log.hosts.filter((host) => !hidden.has(host)), events }
 }

@@ -1,11 +1,15 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { checkIsolation } from '../checkers/isolation/check.ts'
-import { checkLinearizability } from '../checkers/linearizability/check.ts'
+import { checkIsolation } from '../checkers/isolation/check-isolation.ts'
+import { checkLinearizability } from '../checkers/linearizability/check-linearizability.ts'
 import { buildRunHistory } from '../checkers/run-to-history.ts'
 import { FakeRun } from '../checkers/testing/fake-run.ts'
-import { callTemplates, buildRandomHistory, type CallTemplate } from '../checkers/testing/random-history.ts'
-import type { Call, History, InitialValue } from '../checkers/history.ts'
+import {
+  enumerateCallTemplates,
+  buildRandomHistory,
+  type RandomCallTemplate,
+} from '../checkers/testing/random-history.ts'
+import type { HistoryCall, OperationHistory, HistoryInitialValue } from '../checkers/history.ts'
 import type { Value } from '../engine/protocol.ts'
 import { isValidJepsenCounter, isValidToKnossos, type KnossosModel } from './testing/jepsen-oracle.ts'
 import { writeEdnHistory } from './write-edn.ts'
@@ -13,11 +17,11 @@ import { readSingleHistory } from './testing/history-helpers.ts'
 
 /** Checks exported EDN with a reimplementation of the target tool, and then by importing it again. */
 
-const keyed = (keys: readonly string[], ...kinds: readonly Parameters<typeof callTemplates>[]) =>
-  kinds.map(([does, inputs, outputs]) => callTemplates(does, inputs, outputs, keys))
+const keyed = (keys: readonly string[], ...kinds: readonly Parameters<typeof enumerateCallTemplates>[]) =>
+  kinds.map(([does, inputs, outputs]) => enumerateCallTemplates(does, inputs, outputs, keys))
 
 const templatesByModel: Readonly<
-  Record<KnossosModel, (keys: readonly string[]) => readonly (readonly CallTemplate[])[]>
+  Record<KnossosModel, (keys: readonly string[]) => readonly (readonly RandomCallTemplate[])[]>
 > = {
   register: (keys) => keyed(keys, ['read', [null], [null, 0, 1, 2]], ['write', [1, 2]]),
   'cas-register': (keys) =>
@@ -29,20 +33,20 @@ const templatesByModel: Readonly<
       ['read', 'x', null],
       ['read', 'x', 1],
       ['read', 'y', 2],
-    ].map((step): CallTemplate => ({
+    ].map((step): RandomCallTemplate => ({
       does: 'txn',
       key: '',
       input: [[step[0] ?? '', step[1] ?? '', null]],
       output: [step],
     })),
-    [1, 2].map((value): CallTemplate => {
+    [1, 2].map((value): RandomCallTemplate => {
       const steps = [['write', 'x', value], ['write', 'y', value]] // prettier-ignore
       return { does: 'txn', key: '', input: steps, output: steps }
     }),
   ],
 }
 
-const initials: Partial<Record<KnossosModel, readonly InitialValue[]>> = {
+const initials: Partial<Record<KnossosModel, readonly HistoryInitialValue[]>> = {
   register: [{ value: null }, { value: 0 }],
   set: [{ value: [] }, { value: [1] }],
 }
@@ -90,13 +94,15 @@ test.each(['list-append', 'rw-register'] as const)(
         [['select', ['=', 1], null], ['select', ['=', 1], [['x', 1]]]],
       ] // prettier-ignore
     const kinds = steps.flatMap((a) =>
-      steps.map((b): readonly CallTemplate[] => [{ does: 'txn', key: '', input: [a[0], b[0]], output: [a[1], b[1]] }]),
+      steps.map((b): readonly RandomCallTemplate[] => [
+        { does: 'txn', key: '', input: [a[0], b[0]], output: [a[1], b[1]] },
+      ]),
     )
     const initial = { value: isListAppend ? [] : null }
     fc.assert(
       fc.property(draws, (choices) => {
         const history = buildRandomHistory(choices, kinds, { model, initial })
-        const anomalies = (input: History) => checkIsolation(input).anomalies.map(({ type }) => type)
+        const anomalies = (input: OperationHistory) => checkIsolation(input).anomalies.map(({ type }) => type)
         fc.pre(history.calls.length > 0)
         expect(anomalies(readSingleHistory(writeEdnHistory(history), { model, initial }))).toEqual(anomalies(history))
       }),
@@ -137,7 +143,7 @@ test("exports a simulated run in Knossos's format", () => {
 })
 
 test('names transaction steps as Elle and Knossos do', () => {
-  const call: Call = {
+  const call: HistoryCall = {
     id: 'T1',
     process: 'c1',
     does: 'txn',
@@ -155,7 +161,7 @@ test('names transaction steps as Elle and Knossos do', () => {
     end: 1,
     when: { unit: 'line', start: 1, end: 2 },
   }
-  const text = (model: History['model'], calls = [call]) =>
+  const text = (model: OperationHistory['model'], calls = [call]) =>
     writeEdnHistory({ model, initial: 'any', calls, faults: [] })
   expect(text('list-append')).toBe(
     [

@@ -1,17 +1,17 @@
 import {
   groupCallsByKey,
-  modelSupports,
-  type Call,
+  modelSupportsOpKind,
+  type HistoryCall,
   type OpKind,
-  type History,
-  type ModelName,
+  type OperationHistory,
+  type HistoryModelName,
 } from '../checkers/history.ts'
 import {
-  asList,
+  valueAsList,
   createLinearizabilityProblem,
   isInformativeRead,
-  asText,
-  asNumber,
+  valueAsText,
+  valueAsNumber,
   type LinearizabilityProblem,
 } from '../checkers/linearizability/problem.ts'
 import type { Value } from '../engine/protocol.ts'
@@ -27,7 +27,7 @@ import { toList } from './edn-value.ts'
  * - An indeterminate operation has no completion.
  * - An unsuccessful cas or acquire is a `:fail`, as in Jepsen clients; these tools ignore the reason.
  */
-export function writeEdnHistory(history: History): string {
+export function writeEdnHistory(history: OperationHistory): string {
   const { model, calls } = history
   const formatter = new EdnFormatter(history)
   const processes = new Map<string, number>()
@@ -46,14 +46,14 @@ export function writeEdnHistory(history: History): string {
 
 interface Event {
   readonly position: number
-  readonly call: Call
+  readonly call: HistoryCall
   readonly type: 'invoke' | 'ok' | 'fail'
   readonly value: string
   /** The event's time in microseconds. */
   readonly at: number | undefined
 }
 
-function toEvents(call: Call, formatter: EdnFormatter): readonly Event[] {
+function toEvents(call: HistoryCall, formatter: EdnFormatter): readonly Event[] {
   const { does, input, output, outcome, start, end, when } = call
   const [startAt, endAt] = when.unit === 'us' ? [when.start, when.end] : []
   const invoked = formatter.formatInput(call, input)
@@ -68,23 +68,23 @@ function toEvents(call: Call, formatter: EdnFormatter): readonly Event[] {
 }
 
 /** Returns the `:f` that the model's external checker expects. */
-function getFunctionName(kind: OpKind, model: ModelName): string {
+function getFunctionName(kind: OpKind, model: HistoryModelName): string {
   if (model !== 'kv') return kind
   return kind === 'read' ? 'get' : kind === 'write' ? 'put' : kind
 }
 
 /** Formats values the way the model's external checker expects them. */
 class EdnFormatter {
-  private readonly model: ModelName
+  private readonly model: HistoryModelName
   private readonly hasManyKeys: boolean
   /** The EDN text for a register that holds `null`. */
   private readonly nullText: string
   private readonly problems: ReadonlyMap<string, LinearizabilityProblem>
 
-  constructor({ model, initial, calls }: History) {
+  constructor({ model, initial, calls }: OperationHistory) {
     const objects = groupCallsByKey(calls)
     this.model = model
-    this.hasManyKeys = objects.size > 1 && !modelSupports(model, 'txn')
+    this.hasManyKeys = objects.size > 1 && !modelSupportsOpKind(model, 'txn')
     this.problems = new Map(
       [...objects].map(([key, keyCalls]) => [key, createLinearizabilityProblem(model, initial, keyCalls)]),
     )
@@ -101,20 +101,20 @@ class EdnFormatter {
     return { key: '', text: this.hasManyKeys ? `[${this.format(key)} ${value}]` : value }
   }
 
-  formatInput({ does }: Call, input: Value): string {
+  formatInput({ does }: HistoryCall, input: Value): string {
     if (does === 'txn') return this.formatSteps(input)
     if (does === 'write' || does === 'cas') return this.formatStored(input)
     return this.format(input)
   }
 
   /** Formats a completion's value. Returns `undefined` if the result carries no information. */
-  formatOutput({ does, key, output }: Call, invoked: string): string | undefined {
+  formatOutput({ does, key, output }: HistoryCall, invoked: string): string | undefined {
     if (does === 'txn') return output === null ? invoked : this.formatSteps(output, this.problems.get(key))
     if (does === 'dequeue') return output === null ? undefined : this.format(output)
     if (does !== 'read') return invoked
     if (output === null && !this.isNullInformative(this.problems.get(key))) return undefined
     return this.model === 'set'
-      ? `#{${asList(output)
+      ? `#{${valueAsList(output)
           .map((item) => this.format(item))
           .join(' ')}}`
       : this.formatStored(output)
@@ -137,7 +137,7 @@ class EdnFormatter {
   }
 
   private formatStored(value: Value): string {
-    if (this.model === 'kv') return JSON.stringify(asText(value))
+    if (this.model === 'kv') return JSON.stringify(valueAsText(value))
     if (value === null) return this.nullText
     return Array.isArray(value)
       ? `[${toList(value)
@@ -164,7 +164,7 @@ function stepName(kind: Value | undefined, isKnossos: boolean): string {
 }
 
 /** Returns writes that set the initial value before all other calls. Elle's models need none. */
-function getInitialWrites({ model, initial, calls }: History): readonly Call[] {
+function getInitialWrites({ model, initial, calls }: OperationHistory): readonly HistoryCall[] {
   if (initial === 'any') return []
   const first = calls[0]
   const startTime = first?.when.unit === 'us' ? first.when.start : undefined
@@ -175,16 +175,16 @@ function getInitialWrites({ model, initial, calls }: History): readonly Call[] {
       case 'cas-register':
         return inputs('write', [initial.value])
       case 'kv':
-        return inputs('write', asText(initial.value) === '' ? [] : [initial.value])
+        return inputs('write', valueAsText(initial.value) === '' ? [] : [initial.value])
       case 'list':
-        return inputs('append', asList(initial.value))
+        return inputs('append', valueAsList(initial.value))
       case 'set':
-        return inputs('add', asList(initial.value))
+        return inputs('add', valueAsList(initial.value))
       case 'fifo-queue':
       case 'unordered-queue':
-        return inputs('enqueue', asList(initial.value))
+        return inputs('enqueue', valueAsList(initial.value))
       case 'counter':
-        return inputs('add', asNumber(initial.value) === 0 ? [] : [initial.value])
+        return inputs('add', valueAsNumber(initial.value) === 0 ? [] : [initial.value])
       case 'multi-register':
         return inputs('txn', [getInitialSteps(calls, initial.value)])
       default:
@@ -195,7 +195,7 @@ function getInitialWrites({ model, initial, calls }: History): readonly Call[] {
   const keyedWrites = (model === 'multi-register' ? keys.slice(0, 1) : keys).flatMap((key) =>
     writes().map((write) => ({ ...write, key })),
   )
-  return keyedWrites.map(({ does, input, key }, i): Call => {
+  return keyedWrites.map(({ does, input, key }, i): HistoryCall => {
     const start = (first?.start ?? 0) - keyedWrites.length + i
     const when =
       startTime === undefined
@@ -216,7 +216,7 @@ function getInitialWrites({ model, initial, calls }: History): readonly Call[] {
   })
 }
 
-function getInitialSteps(calls: readonly Call[], initial: Value): Value {
+function getInitialSteps(calls: readonly HistoryCall[], initial: Value): Value {
   const values = new Map(toList(initial).map((pair) => [toList(pair)[0] ?? null, toList(pair)[1] ?? null]))
   const usedKeys = calls.flatMap(({ input }) => toList(input).map((step) => toList(step)[1] ?? null))
   return [...new Set([...values.keys(), ...usedKeys])].map((key) => ['write', key, values.get(key) ?? null])

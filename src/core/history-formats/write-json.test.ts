@@ -1,8 +1,8 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { opKindsByModel, modelNames, type Call, type History } from '../checkers/history.ts'
+import { opKindsByModel, historyModelNames, type HistoryCall, type OperationHistory } from '../checkers/history.ts'
 import type { Value } from '../engine/protocol.ts'
-import { modelTraits } from './infer-model.ts'
+import { historyModelTraits } from './infer-model.ts'
 import { readHistories } from './read-history.ts'
 import { writeJsonHistory } from './write-json.ts'
 
@@ -17,9 +17,9 @@ const getOr = (byKind: Readonly<Record<string, Value | undefined>>, does: string
 }
 
 /** Generates valid histories. Each call has its own process, so no process has overlapping calls. */
-const history = (isTimed: boolean): fc.Arbitrary<History> =>
-  fc.constantFrom(...modelNames).chain((model) => {
-    const names = fc.constantFrom(...(modelTraits[model].steps ?? []), 'read' as const)
+const history = (isTimed: boolean): fc.Arbitrary<OperationHistory> =>
+  fc.constantFrom(...historyModelNames).chain((model) => {
+    const names = fc.constantFrom(...(historyModelTraits[model].steps ?? []), 'read' as const)
     const step = names.chain((name): fc.Arbitrary<Value> =>
       name === 'select'
         ? fc.tuple(fc.constant(name), predicate, rows)
@@ -38,7 +38,7 @@ const history = (isTimed: boolean): fc.Arbitrary<History> =>
       matched: fc.boolean(),
       durationMs: fc.integer({ min: 1, max: 9 }),
     })
-    const callAt = (sample: typeof draft extends fc.Arbitrary<infer T> ? T : never, i: number): Call => {
+    const callAt = (sample: typeof draft extends fc.Arbitrary<infer T> ? T : never, i: number): HistoryCall => {
       const { does, outcome, durationMs } = sample
       const start = i * 100
       const isKnown = outcome !== 'unknown'
@@ -78,7 +78,7 @@ const history = (isTimed: boolean): fc.Arbitrary<History> =>
     }
     const initial =
       model === 'multi-register'
-        ? fc.array(fc.tuple(key, value)).map((pairs): History['initial'] => ({ value: pairs }))
+        ? fc.array(fc.tuple(key, value)).map((pairs): OperationHistory['initial'] => ({ value: pairs }))
         : fc.oneof(
             fc.constant('any' as const),
             value.filter((item) => item !== 'any').map((item) => ({ value: item })),

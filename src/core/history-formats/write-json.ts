@@ -1,10 +1,10 @@
-import type { Call, History } from '../checkers/history.ts'
-import { microsToMs, type Micros, type Outcome } from '../engine/protocol.ts'
+import type { HistoryCall, OperationHistory } from '../checkers/history.ts'
+import { microsToMs, type Micros, type OpOutcome } from '../engine/protocol.ts'
 
-const statuses = { ok: 'ok', failed: 'fail', unknown: 'info' } as const satisfies Record<Outcome, string>
+const statuses = { ok: 'ok', failed: 'fail', unknown: 'info' } as const satisfies Record<OpOutcome, string>
 
 /** Formats a history as one line of JSON, which `readHistories` reads back unchanged. */
-export function writeJsonHistory({ model, initial, calls, faults }: History, id: string): string {
+export function writeJsonHistory({ model, initial, calls, faults }: OperationHistory, id: string): string {
   const isTimed = calls.every(({ when }) => when.unit === 'us')
   return JSON.stringify({
     id,
@@ -21,7 +21,7 @@ export function writeJsonHistory({ model, initial, calls, faults }: History, id:
   })
 }
 
-function serializeCall({ id, process, does, key, input, output, outcome, start, end, when }: Call) {
+function serializeCall({ id, process, does, key, input, output, outcome, start, end, when }: HistoryCall) {
   return {
     id,
     p: process,

@@ -1,7 +1,7 @@
 import type { NodeId, MessageLabel, Value } from '../engine/protocol.ts'
 
 /** A client request. `session` (one client incarnation) and `serial` let a server recognize a retry. */
-export interface RequestMessage {
+export interface ClientRequestMessage {
   readonly type: 'request'
   readonly id: string
   readonly session: string
@@ -13,7 +13,7 @@ export interface RequestMessage {
   readonly value?: Value
 }
 /** A server's response. `failed` guarantees that no copy of the request had, or will have, an effect. */
-export interface ResponseMessage {
+export interface ClientResponseMessage {
   readonly type: 'response'
   readonly id: string
   readonly outcome: 'ok' | 'failed'
@@ -28,7 +28,7 @@ interface RedirectMessage {
   readonly attempt?: number
   readonly leader?: NodeId
 }
-export type ClientMessage = RequestMessage | ResponseMessage | RedirectMessage
+export type ClientMessage = ClientRequestMessage | ClientResponseMessage | RedirectMessage
 
 /** Returns the label that the stage shows on a packet between a client and a server. */
 export function labelClientMessage(message: ClientMessage): MessageLabel {
@@ -47,12 +47,12 @@ export function labelClientMessage(message: ClientMessage): MessageLabel {
   }
 }
 
-function formatRequest({ op, key, value }: RequestMessage): string {
+function formatRequest({ op, key, value }: ClientRequestMessage): string {
   if (key === undefined) return op
   return value === undefined ? `${op} ${key}` : `${op} ${key} = ${String(value)}`
 }
 
-function formatResponse({ outcome, value, key }: ResponseMessage): string {
+function formatResponse({ outcome, value, key }: ClientResponseMessage): string {
   const detail = key ?? value
   return detail === undefined ? outcome : `${outcome} ${String(detail)}`
 }

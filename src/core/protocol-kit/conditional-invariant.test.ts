@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
 import { loadScenario } from '../../content/scenario-registry.ts'
 import type { Intervention } from '../engine/interventions.ts'
-import { applyVariant } from '../engine/parse-scenario.ts'
-import { loadProtocol } from '../../content/protocol-registry.ts'
-import { runToEnd } from '../../runtime/verdicts.ts'
+import { applyScenarioVariant } from '../engine/parse-scenario.ts'
+import { loadProtocolById } from '../../content/protocol-registry.ts'
+import { runScenarioHeadless } from '../../runtime/verdicts.ts'
 
 /** Runs a scenario (`K12` or `K12 fixed`). Returns whether `check` holds, or the reason why it is vacuous. */
 async function getVerdict(name: string, check: string, interventions: readonly Intervention[] = []) {
   const [id = '', variant] = name.split(' ')
   const base = await loadScenario(id)
-  const scenario = variant === undefined ? base : applyVariant(base, variant)
+  const scenario = variant === undefined ? base : applyScenarioVariant(base, variant)
   const script = [...scenario.script, ...interventions].toSorted((a, b) => a.atMs - b.atMs)
-  const { verdicts } = runToEnd({ ...scenario, script }, await loadProtocol(scenario.protocol))
+  const { verdicts } = runScenarioHeadless({ ...scenario, script }, await loadProtocolById(scenario.protocol))
   const { holds, isVacuous, why } = verdicts.find((verdict) => verdict.check === check) ?? {}
   return isVacuous ? why : holds
 }

@@ -1,4 +1,4 @@
-import type { Config, StepInfo, Invariant, NodeState } from '../engine/protocol.ts'
+import type { Config, HandledStepInfo, Invariant, NodeState } from '../engine/protocol.ts'
 
 interface ConditionalState<H> {
   readonly inner: H
@@ -9,7 +9,13 @@ interface ConditionalState<H> {
 export const conditionalInvariant = <H, S>(
   invariant: Pick<Invariant<H, S>, 'id' | 'title' | 'start' | 'step'>,
   whyVacuous: (inner: H) => string,
-  isConditionMet: (inner: H, event: StepInfo, before: NodeState<S>, after: NodeState<S>, config: Config) => boolean,
+  isConditionMet: (
+    inner: H,
+    event: HandledStepInfo,
+    before: NodeState<S>,
+    after: NodeState<S>,
+    config: Config,
+  ) => boolean,
 ): Invariant<ConditionalState<H>, S> => ({
   id: invariant.id,
   title: invariant.title,

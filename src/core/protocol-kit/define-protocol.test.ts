@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import type { Invariant, NodeState, View } from '../engine/protocol.ts'
+import type { Invariant, NodeState, NodeRoleDisplay } from '../engine/protocol.ts'
 import { runTestScenario } from '../engine/testing/test-run.ts'
-import { runToEnd } from '../../runtime/verdicts.ts'
-import { clusterScenario } from '../../content/protocols/testing/scenario-builders.ts'
+import { runScenarioHeadless } from '../../runtime/verdicts.ts'
+import { clusterTestScenario } from '../../content/protocols/testing/scenario-builders.ts'
 import { defineProtocol } from './define-protocol.ts'
-import { protocolSpec } from './protocol-spec.ts'
-import type { ConfigOf, Decision, EventOf } from './protocol-spec.ts'
+import { defineProtocolSpec } from './protocol-spec.ts'
+import type { ProtocolConfigOf, Decision, ProtocolEventOf } from './protocol-spec.ts'
 
 // A toy protocol: a lamp that stays lit for a while after a request, and persists how often it was lit.
 
@@ -28,9 +28,9 @@ const definitions = {
     dark: '{node} goes out.',
   },
 } as const
-const lamp = protocolSpec(definitions)
+const lamp = defineProtocolSpec(definitions)
 
-type Event = EventOf<typeof lamp>
+type Event = ProtocolEventOf<typeof lamp>
 type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
 
 const rules = {
@@ -64,7 +64,7 @@ const definition = {
   operations: [{ op: 'light', label: 'Light', by: 'client', takes: [] }],
   invariants: [roleRecorder],
   metrics: [],
-  view: ({ leaf, context }: NodeState<Lamp>): View => ({
+  view: ({ leaf, context }: NodeState<Lamp>): NodeRoleDisplay => ({
     kind: 'other',
     label: `${leaf.path} ${context.disk}`,
   }),
@@ -85,12 +85,12 @@ test('persists `disk` across a crash and adds the default client', () => {
     { atMs: 200, do: 'crash', node: 'n1' },
     { atMs: 210, do: 'restart', node: 'n1' },
   ] as const
-  const scenario = clusterScenario(protocol, { script, workload: [{ atMs: 10, op: 'light' }] })
+  const scenario = clusterTestScenario(protocol, { script, workload: [{ atMs: 10, op: 'light' }] })
   const run = runTestScenario(scenario, protocol)
   expect([run.view('n1', 30).label, run.view('n1').label, run.outcomes()]).toEqual(['lit 1', 'dark 1', ['ok@4']])
   expect(run.view('c1').kind).toBe('client')
   expect(protocol.label({ type: 'wave' }).text).toBe('waves')
-  runToEnd(scenario, protocol)
+  runScenarioHeadless(scenario, protocol)
   expect(new Set(checkedRoles)).toEqual(new Set(['server']))
 })
 
@@ -99,7 +99,7 @@ test('writes nothing to disk when `persistent` returns undefined', () => {
     ...definition,
     persistent: (_lamp, { disk }, config) => (config.rules.counts ? disk : undefined),
   })
-  const scenario = clusterScenario(forgetful, { rulesOff: ['counts'], workload: [{ atMs: 10, op: 'light' }] })
+  const scenario = clusterTestScenario(forgetful, { rulesOff: ['counts'], workload: [{ atMs: 10, op: 'light' }] })
   expect(runTestScenario(scenario, forgetful).node('n1').disk).toBeUndefined()
 })
 
@@ -118,10 +118,10 @@ test('type-checks notes, timers, messages, settings and the statechart against t
     // @ts-expect-error -- `times` is missing
     lamp.send('n1', { type: 'wave' })
     // @ts-expect-error -- unknown safety rule
-    void ((config: ConfigOf<typeof lamp>) => config.rules.count)
+    void ((config: ProtocolConfigOf<typeof lamp>) => config.rules.count)
     defineProtocol(
       // @ts-expect-error -- a number setting needs `min` and `max`
-      protocolSpec({ ...definitions, settings: { burnsMs: { kind: 'number', default: 1 } } }),
+      defineProtocolSpec({ ...definitions, settings: { burnsMs: { kind: 'number', default: 1 } } }),
       rules,
       definition,
     )

@@ -1,13 +1,22 @@
-import type { Invariant, Knob, MessageLabel, Metric, NodeState, Protocol, Role, View } from '../engine/protocol.ts'
+import type {
+  Invariant,
+  ProtocolKnob,
+  MessageLabel,
+  Metric,
+  NodeState,
+  Protocol,
+  NodeRole,
+  NodeRoleDisplay,
+} from '../engine/protocol.ts'
 import { labelClientMessage } from './client-messages.ts'
 import type { ClientMessage } from './client-messages.ts'
-import { clientSpec, createClientRole, defaultClientView } from './client.ts'
-import type { ClientExtension } from './client.ts'
+import { defaultClientSpec, createClientRole, defaultClientView } from './default-client.ts'
+import type { DefaultClientHooks } from './default-client.ts'
 import { DEFAULT_TOLERATED_FAULTS } from './tolerated-faults.ts'
-import { restrictToOwnNodes, hasJoinedCluster, unjoinedNodeSpec, unjoinedNodeRole } from './unjoined-node.ts'
-import { defineRole } from './role.ts'
-import type { RoleDefinition } from './role.ts'
-import type { ConfigOf, StateOf, ProtocolSpec } from './protocol-spec.ts'
+import { withDefaultsForForeignNodes, hasJoinedCluster, unjoinedNodeSpec, unjoinedNodeRole } from './unjoined-node.ts'
+import { defineNodeRole } from './define-node-role.ts'
+import type { NodeRoleDefinition } from './define-node-role.ts'
+import type { ProtocolConfigOf, ProtocolStateOf, ProtocolSpec } from './protocol-spec.ts'
 
 type PassThroughKey =
   | 'id'
@@ -33,7 +42,7 @@ type NodeQueryKey =
   | 'replicates'
 
 interface ProtocolDefinition<Spec extends ProtocolSpec, Rules>
-  extends Pick<Protocol, PassThroughKey | NodeQueryKey>, RoleDefinition<Spec, StateOf<Spec>, Rules> {
+  extends Pick<Protocol, PassThroughKey | NodeQueryKey>, NodeRoleDefinition<Spec, ProtocolStateOf<Spec>, Rules> {
   /** The role id that scenarios use for non-client nodes. Defaults to `server`. */
   readonly role?: string
   /** The faults that the protocol is designed to tolerate. Defaults to all but storage loss and forged messages. */
@@ -43,16 +52,20 @@ interface ProtocolDefinition<Spec extends ProtocolSpec, Rules>
    * nodes are not passed to invariants, metrics or `view`.
    */
   // oxlint-disable-next-line no-explicit-any -- each protocol has its own state type
-  readonly client?: Role | ClientExtension<any, any, any>
+  readonly client?: NodeRole | DefaultClientHooks<any, any, any>
   /** Returns the view of a custom client. If given, `view`, `visuals` and `replica` receive only servers. */
   // oxlint-disable-next-line no-explicit-any
-  clientView?(this: void, node: NodeState<any>): View
+  clientView?(this: void, node: NodeState<any>): NodeRoleDisplay
   // oxlint-disable-next-line no-explicit-any -- each reducer has its own state type
   readonly invariants: readonly Invariant<any>[]
   // oxlint-disable-next-line no-explicit-any
   readonly metrics: readonly Metric<any>[]
-  configWarnings?(config: ConfigOf<Spec>, servers: number, disks?: ReadonlyMap<string, unknown>): readonly string[]
-  view(node: NodeState<StateOf<Spec>>): ReturnType<Protocol['view']>
+  configWarnings?(
+    config: ProtocolConfigOf<Spec>,
+    servers: number,
+    disks?: ReadonlyMap<string, unknown>,
+  ): readonly string[]
+  view(node: NodeState<ProtocolStateOf<Spec>>): ReturnType<Protocol['view']>
   /** Returns a message's label on the stage, or `undefined` to use the default label for client messages. */
   label(message: Spec['definitions']['types']['messages'] | ClientMessage): MessageLabel | undefined
   /** Returns the data that a node stores. If omitted, no node stores any. */
@@ -60,7 +73,9 @@ interface ProtocolDefinition<Spec extends ProtocolSpec, Rules>
 }
 
 /** Checks each setting separately, so that a wrong setting causes one type error at its own location. */
-type CheckedSettings<Settings> = { readonly [Name in keyof Settings]: Settings[Name] extends Knob ? unknown : Knob }
+type CheckedSettings<Settings> = {
+  readonly [Name in keyof Settings]: Settings[Name] extends ProtocolKnob ? unknown : ProtocolKnob
+}
 
 /** Builds a `Protocol` from its spec, its handlers, and its statechart, invariants, metrics and views. */
 export function defineProtocol<Spec extends ProtocolSpec, Rules extends object>(
@@ -93,16 +108,20 @@ export function defineProtocol<Spec extends ProtocolSpec, Rules extends object>(
     tolerates: DEFAULT_TOLERATED_FAULTS,
     ...rest,
     roles: {
-      [roleId]: defineRole(spec as Spec, rules, serverRole as RoleDefinition<Spec, StateOf<Spec>, Rules>),
-      client: customClient ?? createClientRole(client as ClientExtension<unknown, never> | undefined),
+      [roleId]: defineNodeRole(
+        spec as Spec,
+        rules,
+        serverRole as NodeRoleDefinition<Spec, ProtocolStateOf<Spec>, Rules>,
+      ),
+      client: customClient ?? createClientRole(client as DefaultClientHooks<unknown, never> | undefined),
       newcomer: unjoinedNodeRole,
     },
-    knobs: { ...(settings as Protocol['knobs']), ...(!customClient && clientSpec.definitions.settings) },
+    knobs: { ...(settings as Protocol['knobs']), ...(!customClient && defaultClientSpec.definitions.settings) },
     rules: Object.entries(safety).map(([id, rule]) => ({ id, ...rule })),
-    timers: customClient ? timers : [...timers, ...clientSpec.definitions.timers],
+    timers: customClient ? timers : [...timers, ...defaultClientSpec.definitions.timers],
     noteTemplates: {
       ...unjoinedNodeSpec.definitions.sentences,
-      ...(!customClient && clientSpec.definitions.sentences),
+      ...(!customClient && defaultClientSpec.definitions.sentences),
       ...sentences,
     },
     invariants: rest.invariants.map((invariant) => serverOnlyInvariant(invariant, isChecked)),
@@ -112,7 +131,7 @@ export function defineProtocol<Spec extends ProtocolSpec, Rules extends object>(
     label: (message) => label(message) ?? labelClientMessage(message as ClientMessage),
   }
   // A custom client may be able to write on its own, for example while it holds a lock.
-  return restrictToOwnNodes(
+  return withDefaultsForForeignNodes(
     protocol,
     (node, query) => isOwnNode(node) || (query === 'acceptsWrites' && customClient !== undefined),
   )

@@ -1,5 +1,5 @@
 import type { EngineEffect } from '../engine/protocol.ts'
-import type { ClientMessage, RequestMessage } from './client-messages.ts'
+import type { ClientMessage, ClientRequestMessage } from './client-messages.ts'
 import type { Decision } from './protocol-spec.ts'
 
 /**
@@ -28,7 +28,7 @@ interface DedupState {
  * Returns the attempt history to keep across a restart. A real server would forget it, but duplicates would also be
  * lost with its TCP connection. Keeping the history models that; otherwise a client could get `failed` and then `ok`.
  */
-export const carryOverAttempts = (previousState: unknown): DedupState => {
+export const keepDedupStateOnRestart = (previousState: unknown): DedupState => {
   const { attempts } = (previousState ?? {}) as DedupState
   return attempts ? { attempts } : {}
 }
@@ -48,7 +48,7 @@ export function deduplicateRequests(
   event: IncomingEvent,
   decision: Decision<object>,
 ): Decision<object> {
-  const request = event.type === 'request' ? (event.message as RequestMessage) : undefined
+  const request = event.type === 'request' ? (event.message as ClientRequestMessage) : undefined
   // Fast path. A delayed rejection removes the pending request from the state, so it always has a patch.
   if (!request && !(decision.patch && server.attempts)) return decision
   const { patch, effects = NONE } = decision
@@ -72,14 +72,14 @@ export function deduplicateRequests(
 }
 
 /** Finds a request in the attempt history. Compares serials first, because comparing ids is ten times slower. */
-function findAttempt({ serial, attempt, id }: RequestMessage, attempts: readonly Attempt[]): Attempt | undefined {
+function findAttempt({ serial, attempt, id }: ClientRequestMessage, attempts: readonly Attempt[]): Attempt | undefined {
   for (const seen of attempts) {
     if (seen.serial === serial && seen.attempt === attempt && seen.id === id) return seen
   }
   return undefined
 }
 
-function recordAttempt(attempts: readonly Attempt[], request?: RequestMessage): readonly Attempt[] {
+function recordAttempt(attempts: readonly Attempt[], request?: ClientRequestMessage): readonly Attempt[] {
   if (request?.attempt === undefined) return attempts
   const { id, serial, attempt } = request
   // Evict half at once: evicting one per request would cost more than the rest of this module.
@@ -88,7 +88,7 @@ function recordAttempt(attempts: readonly Attempt[], request?: RequestMessage): 
 }
 
 type Rejection = Extract<EngineEffect, { readonly type: 'send' }> & {
-  readonly params: { readonly message: Exclude<ClientMessage, RequestMessage> }
+  readonly params: { readonly message: Exclude<ClientMessage, ClientRequestMessage> }
 }
 
 function hasRejection(effects: readonly EngineEffect[]): boolean {

@@ -1,19 +1,19 @@
 import { msToMicros } from '../engine/protocol.ts'
 import type {
   EngineEffect,
-  EventContext,
-  Knob,
+  MachineEventBase,
+  ProtocolKnob,
   Message,
   MessageEventOf,
   Micros,
   NodeId,
-  NoteTier,
-  OpEvent,
-  Outcome,
-  StartEvent,
+  NoteSignificance,
+  OpRequestEvent,
+  OpOutcome,
+  NodeStartEvent,
   Value,
 } from '../engine/protocol.ts'
-import type { ClientMessage, RequestMessage } from './client-messages.ts'
+import type { ClientMessage, ClientRequestMessage } from './client-messages.ts'
 
 /** The declarations of one protocol: state and message types, timers, settings, safety rules and notes. */
 interface Definitions {
@@ -21,7 +21,7 @@ interface Definitions {
   readonly types: { readonly state: object; readonly messages: Message }
   readonly timers: readonly string[]
   /** Loosely typed: `defineProtocol` checks each setting separately, so a type error points at that setting. */
-  readonly settings: Readonly<Record<string, { readonly kind: Knob['kind'] }>>
+  readonly settings: Readonly<Record<string, { readonly kind: ProtocolKnob['kind'] }>>
   /** Safety rules that can be switched off, each with its rationale and its section in the paper. */
   readonly safety: Readonly<Record<string, SafetyRule>>
   /** A text template for each note, cause first. The placeholder `{node}` is the node that emits the note. */
@@ -43,8 +43,8 @@ export interface Decision<State> {
 type Placeholder<Text> = Text extends `${string}{${infer Name}}${infer Rest}` ? Name | Placeholder<Rest> : never
 type PlaceholderValues<Text> = { readonly [Name in Exclude<Placeholder<Text>, 'node'>]: string | number }
 type NoteArgs<Text> = [Exclude<Placeholder<Text>, 'node'>] extends [never]
-  ? [values?: Readonly<Record<string, never>>, tier?: NoteTier]
-  : [values: PlaceholderValues<Text>, tier?: NoteTier]
+  ? [values?: Readonly<Record<string, never>>, tier?: NoteSignificance]
+  : [values: PlaceholderValues<Text>, tier?: NoteSignificance]
 
 /** A protocol's definitions, plus typed effect constructors for its handlers. */
 export interface ProtocolSpec<T extends Definitions = Definitions> {
@@ -57,7 +57,7 @@ export interface ProtocolSpec<T extends Definitions = Definitions> {
   startTimerUntil(this: void, name: T['timers'][number], until: Micros, mono: Micros): EngineEffect
   stopTimer(this: void, name: T['timers'][number]): EngineEffect
   /** Completes the operation `id`. For clients only. */
-  reply(this: void, id: string, outcome: Outcome, value?: Value): EngineEffect
+  reply(this: void, id: string, outcome: OpOutcome, value?: Value): EngineEffect
   /** Emits a note from `sentences` into the trace. `tier` defaults to `significant`. */
   note<Name extends keyof T['sentences'] & string>(
     this: void,
@@ -66,7 +66,7 @@ export interface ProtocolSpec<T extends Definitions = Definitions> {
   ): EngineEffect
 }
 
-export function protocolSpec<const T extends Definitions>(definitions: T): ProtocolSpec<T> {
+export function defineProtocolSpec<const T extends Definitions>(definitions: T): ProtocolSpec<T> {
   return {
     definitions,
     send: (to, message, bytes) => ({
@@ -87,7 +87,11 @@ export function protocolSpec<const T extends Definitions>(definitions: T): Proto
       params: { id, outcome, ...(value !== undefined && { value }) },
     }),
     // Avoids a rest parameter for speed: handlers emit many notes.
-    note: (name: string, values: Readonly<Record<string, string | number>> = {}, tier: NoteTier = 'significant') => ({
+    note: (
+      name: string,
+      values: Readonly<Record<string, string | number>> = {},
+      tier: NoteSignificance = 'significant',
+    ) => ({
       type: 'note',
       params: { note: name, values, tier },
     }),
@@ -105,20 +109,20 @@ type KnobValue<S> = S extends { readonly kind: 'number' }
         : never
 
 /** A protocol's configuration: the value of each setting, and whether each safety rule is on. */
-export type ConfigOf<Spec extends ProtocolSpec> = {
+export type ProtocolConfigOf<Spec extends ProtocolSpec> = {
   readonly [Name in keyof Spec['definitions']['settings']]: KnobValue<Spec['definitions']['settings'][Name]>
 } & { readonly rules: { readonly [Id in keyof Spec['definitions']['safety']]: boolean } }
 
-type Incoming<M extends Message> = 'request' extends M['type'] ? M : M | RequestMessage
+type Incoming<M extends Message> = 'request' extends M['type'] ? M : M | ClientRequestMessage
 type TimeoutOf<Timer extends string, C> = Timer extends string
-  ? EventContext<C> & { readonly type: `${Timer}Timeout` }
+  ? MachineEventBase<C> & { readonly type: `${Timer}Timeout` }
   : never
 
 /** Any event that a node of this protocol can receive. `op` is a client operation or an operator command. */
-export type EventOf<Spec extends ProtocolSpec> =
-  | StartEvent<ConfigOf<Spec>>
-  | OpEvent<ConfigOf<Spec>>
-  | MessageEventOf<Incoming<Spec['definitions']['types']['messages']>, ConfigOf<Spec>>
-  | TimeoutOf<Spec['definitions']['timers'][number], ConfigOf<Spec>>
+export type ProtocolEventOf<Spec extends ProtocolSpec> =
+  | NodeStartEvent<ProtocolConfigOf<Spec>>
+  | OpRequestEvent<ProtocolConfigOf<Spec>>
+  | MessageEventOf<Incoming<Spec['definitions']['types']['messages']>, ProtocolConfigOf<Spec>>
+  | TimeoutOf<Spec['definitions']['timers'][number], ProtocolConfigOf<Spec>>
 
-export type StateOf<Spec extends ProtocolSpec> = Spec['definitions']['types']['state']
+export type ProtocolStateOf<Spec extends ProtocolSpec> = Spec['definitions']['types']['state']

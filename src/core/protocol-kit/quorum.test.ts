@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { raftTable, testCases } from '../../testing/test-cases.ts'
+import { readEtcdRaftTestTable, testOwnAndThirdPartyCases } from '../../testing/third-party-cases.ts'
 import { getVoteResult, majorityOf, highestReachedByMajority } from './quorum.ts'
 import type { Vote, VoteResult } from './quorum.ts'
 
@@ -11,7 +11,7 @@ interface Row {
   readonly votes?: string
   readonly result: string
 }
-const loadRows = (...tables: string[]): Row[] => tables.flatMap((table) => raftTable(table).rows)
+const loadRows = (...tables: string[]): Row[] => tables.flatMap((table) => readEtcdRaftTestTable(table).rows)
 const parseList = (list: string | undefined) =>
   list === undefined || list === 'zero' ? [] : list.replace(/[() ]/g, '').split(',')
 
@@ -28,7 +28,7 @@ const parseIndexResult = (result: string) => (result.endsWith('∞') ? Infinity 
 const parseVoteResult = (result: string) => result.replace('Vote', '').toLowerCase()
 
 // A joint configuration (Raft §6) needs a majority of each of its two configurations. An empty configuration constrains nothing.
-testCases(
+testOwnAndThirdPartyCases(
   'finds the highest index stored on a majority of each configuration',
   [
     { configs: [[]], index: Infinity },
@@ -57,7 +57,7 @@ testCases(
   },
 )
 
-testCases<{ configs: Vote[][]; count: string }>(
+testOwnAndThirdPartyCases<{ configs: Vote[][]; count: string }>(
   'an election needs a majority of each configuration',
   [
     { configs: [[]], count: 'won' },

@@ -1,13 +1,13 @@
-import type { NodeState, Protocol, Role, View } from '../engine/protocol.ts'
-import { defineRole } from './role.ts'
-import { protocolSpec } from './protocol-spec.ts'
-import type { Decision as DecisionOf, EventOf } from './protocol-spec.ts'
+import type { NodeState, Protocol, NodeRole, NodeRoleDisplay } from '../engine/protocol.ts'
+import { defineNodeRole } from './define-node-role.ts'
+import { defineProtocolSpec } from './protocol-spec.ts'
+import type { Decision as DecisionOf, ProtocolEventOf } from './protocol-spec.ts'
 
 /**
  * A server that was added at run time and has not joined the cluster. It takes no part in the protocol: if it counted
  * itself as a member, its majorities might not overlap with those of the real members.
  */
-export const unjoinedNodeSpec = protocolSpec({
+export const unjoinedNodeSpec = defineProtocolSpec({
   types: {} as { state: object; messages: never },
   timers: [],
   settings: {},
@@ -20,7 +20,7 @@ export const unjoinedNodeSpec = protocolSpec({
 })
 const { note, send } = unjoinedNodeSpec
 
-type On<Type extends string> = Extract<EventOf<typeof unjoinedNodeSpec>, { readonly type: Type }>
+type On<Type extends string> = Extract<ProtocolEventOf<typeof unjoinedNodeSpec>, { readonly type: Type }>
 type Decision = DecisionOf<object>
 
 const rules = {
@@ -31,7 +31,7 @@ const rules = {
   ignoreCommand: (): Decision => ({ effects: [note('newcomerOrdered')] }),
 }
 
-export const unjoinedNodeRole: Role = defineRole(unjoinedNodeSpec, rules, {
+export const unjoinedNodeRole: NodeRole = defineNodeRole(unjoinedNodeSpec, rules, {
   start: () => ({}),
   chart: {
     initial: 'outside',
@@ -47,7 +47,7 @@ export const unjoinedNodeRole: Role = defineRole(unjoinedNodeSpec, rules, {
   },
 })
 
-export const unjoinedNodeView: View = { kind: 'other', label: 'in no cluster yet' }
+export const unjoinedNodeView: NodeRoleDisplay = { kind: 'other', label: 'in no cluster yet' }
 
 export const hasJoinedCluster = (node: NodeState): boolean => node.role !== 'newcomer'
 
@@ -65,7 +65,7 @@ const DEFAULT_RESULTS = {
 type NodeQuery = keyof typeof DEFAULT_RESULTS
 
 /** Wraps a protocol's per-node queries to return defaults for unjoined nodes and where `isOwnNode` is false. */
-export function restrictToOwnNodes(
+export function withDefaultsForForeignNodes(
   protocol: Protocol,
   isOwnNode: (node: NodeState, query?: NodeQuery) => boolean,
 ): Protocol {

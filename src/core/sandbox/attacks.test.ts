@@ -4,22 +4,26 @@ import { Run } from '../../runtime/run.ts'
 import { sandboxLimits } from './limits.ts'
 import { loadProgram } from './load-program.ts'
 import { runProgram, createProgramScenario } from './testing/run-program.ts'
-import { GARBLED_OUTPUT_MESSAGE, haltMessages, limitMessages } from './error-messages.ts'
+import { UNREADABLE_OUTPUT_ERROR, vmHaltMessages, sandboxLimitMessages } from './error-messages.ts'
 
 /** Wraps `attack` in a start handler, on line 3. */
 const atStart = (attack: string) => `on('start', () => {\n  note('before')\n  ${attack}\n  note('after')\n})`
 
 describe('stops a hostile program and reports the error with its line', () => {
   test.each([
-    ['an infinite loop', 'while (true) {}', haltMessages.fuel],
-    ['an infinite loop with try/catch', 'for (;;) try { for (;;); } catch {} finally { continue }', haltMessages.fuel],
-    ['a catastrophic regular expression', `void /(a+)+$/.test('a'.repeat(60) + '!')`, haltMessages.fuel],
-    ['a built-in that walks four billion holes', 'Array(2 ** 32 - 1).includes(1)', haltMessages.fuel],
-    ['a huge BigInt power', 'String(7n ** 300000n)', haltMessages.fuel],
-    ['a memory bomb', 'const all = []; for (;;) all.push(new ArrayBuffer(100000))', haltMessages.memory],
-    ['a huge allocation inside try/catch', `try { 'x'.repeat(2 ** 28) } catch {}`, haltMessages.memory],
-    ['infinite recursion', 'const down = () => 1 + down(); down()', haltMessages.stack],
-    ['deeply nested JSON', `JSON.parse('['.repeat(100000))`, haltMessages.stack],
+    ['an infinite loop', 'while (true) {}', vmHaltMessages.fuel],
+    [
+      'an infinite loop with try/catch',
+      'for (;;) try { for (;;); } catch {} finally { continue }',
+      vmHaltMessages.fuel,
+    ],
+    ['a catastrophic regular expression', `void /(a+)+$/.test('a'.repeat(60) + '!')`, vmHaltMessages.fuel],
+    ['a built-in that walks four billion holes', 'Array(2 ** 32 - 1).includes(1)', vmHaltMessages.fuel],
+    ['a huge BigInt power', 'String(7n ** 300000n)', vmHaltMessages.fuel],
+    ['a memory bomb', 'const all = []; for (;;) all.push(new ArrayBuffer(100000))', vmHaltMessages.memory],
+    ['a huge allocation inside try/catch', `try { 'x'.repeat(2 ** 28) } catch {}`, vmHaltMessages.memory],
+    ['infinite recursion', 'const down = () => 1 + down(); down()', vmHaltMessages.stack],
+    ['deeply nested JSON', `JSON.parse('['.repeat(100000))`, vmHaltMessages.stack],
     ['a chain of iterators', 'void [1].values().drop(0)', 'TypeError: not a function'],
     ['network access', `fetch('https://example.org')`, 'there is no network here but send(…)'],
     ['DOM access', 'document.title = 1', 'ReferenceError: document is not defined'],
@@ -32,22 +36,22 @@ describe('stops a hostile program and reports the error with its line', () => {
   test('reports which of two nested loops is infinite', async () => {
     const loops = (outer: string, inner: string) =>
       `on('start', () => {\nfor (let i = 0; i < 9; i++) {}\nwhile (${outer}) {\nfor (let i = 0; ${inner}; i++) {}\n}})`
-    expect((await runProgram(loops('true', 'i < 3'))).errors).toEqual([`3: ${haltMessages.fuel}`])
-    expect((await runProgram(loops('true', 'i >= 0'))).errors).toEqual([`4: ${haltMessages.fuel}`])
+    expect((await runProgram(loops('true', 'i < 3'))).errors).toEqual([`3: ${vmHaltMessages.fuel}`])
+    expect((await runProgram(loops('true', 'i >= 0'))).errors).toEqual([`4: ${vmHaltMessages.fuel}`])
   })
 
   test.each([
-    ['a getter that never ends', 'state.x = { get y() { for (;;); } }', `3: ${haltMessages.fuel}`],
-    ['a toJSON that never ends', 'state.x = { toJSON() { for (;;); } }', `3: ${haltMessages.fuel}`],
+    ['a getter that never ends', 'state.x = { get y() { for (;;); } }', `3: ${vmHaltMessages.fuel}`],
+    ['a toJSON that never ends', 'state.x = { toJSON() { for (;;); } }', `3: ${vmHaltMessages.fuel}`],
     [
       'circular state',
       'state.me = [state]',
       '1: state, disk and messages are plain data: nothing in them may hold itself',
     ],
-    ['huge state', `state.x = 'x'.repeat(${sandboxLimits.dataLength})`, `1: ${limitMessages.data}`],
-    ['a huge note', `note('x'.repeat(${sandboxLimits.dataLength}))`, `1: ${limitMessages.effects}`],
-    ['deep state', 'for (let i = 0; i < 40; i++) state.x = [state.x]', `1: ${limitMessages.depth}`],
-    ['very deep state', 'for (let i = 0; i < 9999; i++) state.x = [state.x]', `1: ${haltMessages.fuel}`],
+    ['huge state', `state.x = 'x'.repeat(${sandboxLimits.dataLength})`, `1: ${sandboxLimitMessages.data}`],
+    ['a huge note', `note('x'.repeat(${sandboxLimits.dataLength}))`, `1: ${sandboxLimitMessages.effects}`],
+    ['deep state', 'for (let i = 0; i < 40; i++) state.x = [state.x]', `1: ${sandboxLimitMessages.depth}`],
+    ['very deep state', 'for (let i = 0; i < 9999; i++) state.x = [state.x]', `1: ${vmHaltMessages.fuel}`],
     [
       'an array referenced a billion times',
       'for (let i = 0; i < 30; i++) state.x = [state.x, state.x]',
@@ -61,41 +65,41 @@ describe('stops a hostile program and reports the error with its line', () => {
     [
       'a getter that recursively calls reply()',
       `const list = () => Object.defineProperty([], 0, { get() { reply({ id: 1 }, list()) } }); state.x = list()`,
-      `3: ${haltMessages.stack}`,
+      `3: ${vmHaltMessages.stack}`,
     ],
     ['null state', 'state = null', '1: state must be an object: state = { … }'],
-    ['a forged result', `Array.prototype.toJSON = () => [1]`, `1: ${GARBLED_OUTPUT_MESSAGE}`],
+    ['a forged result', `Array.prototype.toJSON = () => [1]`, `1: ${UNREADABLE_OUTPUT_ERROR}`],
     [
       'a forged effect',
       `Array.prototype.toJSON = function () { return this[0] === 'note' ? ['send', '', 'n1', { type: 'request' }] : this }`,
-      `1: ${GARBLED_OUTPUT_MESSAGE}`,
+      `1: ${UNREADABLE_OUTPUT_ERROR}`,
     ],
     [
       'an exception that cannot be converted to a string',
       'throw { toString() { throw 1 } }',
-      `1: ${GARBLED_OUTPUT_MESSAGE}`,
+      `1: ${UNREADABLE_OUTPUT_ERROR}`,
     ],
   ])('%s', async (_name, attack, error) => {
     expect((await runProgram(atStart(attack))).errors).toEqual([error])
   })
 
   test.each([
-    ['an infinite loop in top-level code', '\nwhile (true) {}', 2, haltMessages.fuel],
-    ['code that escapes the wrapper function', '})(); for (;;); (() => {', 1, haltMessages.fuel],
+    ['an infinite loop in top-level code', '\nwhile (true) {}', 2, vmHaltMessages.fuel],
+    ['code that escapes the wrapper function', '})(); for (;;); (() => {', 1, vmHaltMessages.fuel],
     [
       'a name from Object.prototype',
       `\nserve('constructor', () => {})`,
       2,
       expect.stringContaining('cannot be a name'),
     ],
-    ['too many handlers', `for (let i = 0; i < 101; i++) on('m' + i, () => {})`, 1, limitMessages.names],
+    ['too many handlers', `for (let i = 0; i < 101; i++) on('m' + i, () => {})`, 1, sandboxLimitMessages.names],
   ])('rejects %s at load time', async (_name, program, line, text) => {
     await expect(loadProgram(program)).rejects.toMatchObject({ line, text })
   })
 })
 
 describe('per-run budgets', () => {
-  const actionsMessage = (servers: number) => limitMessages.actions(sandboxLimits.runActions / servers)
+  const actionsMessage = (servers: number) => sandboxLimitMessages.actions(sandboxLimits.runActions / servers)
 
   test('stops an endless zero-delay message exchange; a restart does not reset the budget', async () => {
     const program = `on('start', () => send(peers, 'ping'))\non('ping', () => send(peers, 'ping'))`
@@ -119,7 +123,7 @@ describe('per-run budgets', () => {
       nodes: 3,
       endMs: 60_000,
     })
-    expect(errors).toEqual(Array(3).fill(`1: ${limitMessages.fuel}`))
+    expect(errors).toEqual(Array(3).fill(`1: ${sandboxLimitMessages.fuel}`))
     // Cached results are charged too.
     const spent = { fuel: Math.floor(sandboxLimits.runFuel / 3) }
     expect(simulation.snapshot().nodes[0]?.state.context).toMatchObject({ spent })
@@ -145,7 +149,7 @@ describe('only state and disk persist between events', () => {
       JSON.stringify((await runProgram(text)).simulation.snapshot().nodes[0]?.state.context)
     const first = await spent(`${program}//a`)
     await runProgram(atStart(`const all = []; for (;;) all.push('x'.repeat(99999))`))
-    expect(first).toContain(haltMessages.fuel)
+    expect(first).toContain(vmHaltMessages.fuel)
     expect(await spent(`${program}//b`)).toBe(first)
   })
 

@@ -1,23 +1,23 @@
 import type { NodeId, Value } from '../engine/protocol.ts'
 import { toXmlSafeText } from '../engine/xml-safe-text.ts'
-import type { ProgramFailure } from '../engine/user-program.ts'
-import { protocolSpec } from '../protocol-kit/protocol-spec.ts'
-import type { ProgramData, ProgramDeclaration, ProgramManifest } from './guest-output.ts'
-import { toDisplayLine } from './error-messages.ts'
+import type { ProgramErrorDetails } from '../engine/user-program.ts'
+import { defineProtocolSpec } from '../protocol-kit/protocol-spec.ts'
+import type { ProgramStateFields, ProgramDeclaration, ProgramManifest } from './guest-output.ts'
+import { truncateToSafeLine } from './error-messages.ts'
 
-export interface ProgramServer {
+export interface ProgramServerState {
   readonly me: NodeId
   readonly peers: readonly NodeId[]
   /** Undefined until the first event, which initializes `state` and `disk` from the top-level code. */
-  readonly state?: ProgramData
-  readonly disk?: ProgramData
+  readonly state?: ProgramStateFields
+  readonly disk?: ProgramStateFields
   /** The program error that stopped this server. It ignores events until it restarts. */
-  readonly died?: ProgramFailure
+  readonly died?: ProgramErrorDetails
   /** The resources used across all incarnations, counted against the run limits in `limits.ts`. */
   readonly spent: { readonly fuel: number; readonly actions: number }
 }
 
-export const getDeclarations = (
+export const getProgramDeclarations = (
   { declared }: ProgramManifest,
   kind: ProgramDeclaration['kind'],
 ): readonly ProgramDeclaration[] => declared.filter((declaration) => declaration.kind === kind)
@@ -28,15 +28,15 @@ const toKnob = ({ value, label }: ProgramDeclaration) =>
     default: value,
     min: Math.min(0, value),
     max: Math.max(100_000, value),
-    label: toDisplayLine(label, 80),
+    label: truncateToSafeLine(label, 80),
   }) as const
 
-export const createProgramSpec = (manifest: ProgramManifest) =>
-  protocolSpec({
-    types: {} as { state: ProgramServer; messages: { readonly type: string } },
-    timers: getDeclarations(manifest, 'timer').map(({ name }) => name),
+export const createProgramProtocolSpec = (manifest: ProgramManifest) =>
+  defineProtocolSpec({
+    types: {} as { state: ProgramServerState; messages: { readonly type: string } },
+    timers: getProgramDeclarations(manifest, 'timer').map(({ name }) => name),
     settings: Object.fromEntries(
-      getDeclarations(manifest, 'setting').map((declaration) => [declaration.name, toKnob(declaration)]),
+      getProgramDeclarations(manifest, 'setting').map((declaration) => [declaration.name, toKnob(declaration)]),
     ),
     safety: {},
     sentences: {
@@ -44,35 +44,37 @@ export const createProgramSpec = (manifest: ProgramManifest) =>
       diedOfMistake: '{node} died in line {line} of the program: {text}.',
     },
   })
-export type ProgramSpec = ReturnType<typeof createProgramSpec>
+export type ProgramProtocolSpec = ReturnType<typeof createProgramProtocolSpec>
 
 /** Looks up a field in `disk`, then in `state`, so that `holds()` works wherever the program stores it. */
-export const getProgramField = ({ disk, state }: Pick<ProgramServer, 'state' | 'disk'>, name: string): unknown =>
-  disk?.[name] ?? state?.[name]
+export const getDiskOrStateField = (
+  { disk, state }: Pick<ProgramServerState, 'state' | 'disk'>,
+  name: string,
+): unknown => disk?.[name] ?? state?.[name]
 
 /** Converts program data to text. `String()` would throw for an object with a `toString` data field. */
 export const stringifyProgramData = (data: unknown): string =>
   typeof data === 'string' ? data : (JSON.stringify(data) ?? '')
 
 /** Converts program data to a `Value` for clients and checkers. Objects become JSON strings. */
-export function toClientValue(data: unknown): Value {
-  if (Array.isArray(data)) return data.map(toClientValue)
+export function programDataToValue(data: unknown): Value {
+  if (Array.isArray(data)) return data.map(programDataToValue)
   if (typeof data === 'number' || typeof data === 'boolean') return data
   return data === null || data === undefined ? null : toXmlSafeText(stringifyProgramData(data))
 }
 
 /** The states of a program's statechart. `state.role` selects one, because the UI reads roles from the chart. */
-export const programStates = ['running', 'follower', 'candidate', 'leader', 'died'] as const
+export const programStatechartStates = ['running', 'follower', 'candidate', 'leader', 'died'] as const
 
-export const LEADER_ROLES: readonly unknown[] = ['leader', 'primary', 'master']
+export const LEADER_ROLE_NAMES: readonly unknown[] = ['leader', 'primary', 'master']
 
-export function getProgramState({
+export function getProgramStatechartState({
   state,
   died,
-}: Pick<ProgramServer, 'state' | 'died'>): (typeof programStates)[number] {
+}: Pick<ProgramServerState, 'state' | 'died'>): (typeof programStatechartStates)[number] {
   const role = state?.['role']
   if (died) return 'died'
   if (role === undefined) return 'running'
-  if (LEADER_ROLES.includes(role)) return 'leader'
+  if (LEADER_ROLE_NAMES.includes(role)) return 'leader'
   return role === 'candidate' ? 'candidate' : 'follower'
 }

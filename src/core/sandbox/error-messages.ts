@@ -1,15 +1,15 @@
 import { inputLimits } from '../engine/input-limits.ts'
 import { toXmlSafeText } from '../engine/xml-safe-text.ts'
 import { sandboxLimits } from './limits.ts'
-import type { HaltReason } from './quickjs-vm.ts'
+import type { VmHaltReason } from './quickjs-vm.ts'
 
 /** Truncates text from a program and reduces it to one line that is safe in SVG. */
-export function toDisplayLine(text: string, maxLength: number = inputLimits.lineChars): string {
+export function truncateToSafeLine(text: string, maxLength: number = inputLimits.lineChars): string {
   const truncated = text.length > maxLength ? `${text.slice(0, maxLength - 1)}…` : text
   return toXmlSafeText(truncated).replaceAll(/[\t\n\r]/g, ' ')
 }
 
-export const haltMessages: Readonly<Record<HaltReason, string>> = {
+export const vmHaltMessages: Readonly<Record<VmHaltReason, string>> = {
   fuel: 'it takes too long over one event, as an endless loop would',
   memory: `it needs more than ${sandboxLimits.memoryBytes / 1024 / 1024} MB of memory`,
   stack: 'its calls, or its data, go too deep, as a function does that calls itself for ever',
@@ -17,7 +17,7 @@ export const haltMessages: Readonly<Record<HaltReason, string>> = {
 
 const dataKb = sandboxLimits.dataLength / 1024
 
-export const limitMessages = {
+export const sandboxLimitMessages = {
   fuel: 'it has used up its share of the computing that one run may take',
   actions: (share: number) =>
     `it has used up its ${share} events and messages of one run, as happens when servers answer each other for ever or a timer runs too often`,
@@ -27,14 +27,14 @@ export const limitMessages = {
   names: `it declares more than ${sandboxLimits.names} things of one kind`,
 }
 
-export const GARBLED_OUTPUT_MESSAGE = 'it has changed or thrown something so that its answer cannot be read'
+export const UNREADABLE_OUTPUT_ERROR = 'it has changed or thrown something so that its answer cannot be read'
 
-export const formatInvalidName = (name: string): string =>
-  `'${toDisplayLine(name, sandboxLimits.nameLength)}' cannot be a name here: take another word, of at most ${sandboxLimits.nameLength} characters`
+export const formatInvalidNameError = (name: string): string =>
+  `'${truncateToSafeLine(name, sandboxLimits.nameLength)}' cannot be a name here: take another word, of at most ${sandboxLimits.nameLength} characters`
 
 const friendlyMessages: readonly (readonly [RegExp, string])[] = [
-  [/^RangeError: Maximum call stack|^\w+Error: stack overflow/, haltMessages.stack],
-  [/^InternalError: out of memory/, haltMessages.memory],
+  [/^RangeError: Maximum call stack|^\w+Error: stack overflow/, vmHaltMessages.stack],
+  [/^InternalError: out of memory/, vmHaltMessages.memory],
   [/^TypeError: circular reference/, 'state, disk and messages are plain data: nothing in them may hold itself'],
   [/^ReferenceError: console is not/, "there is no console here: note('…') tells something in the run"],
   [
@@ -45,7 +45,7 @@ const friendlyMessages: readonly (readonly [RegExp, string])[] = [
 ]
 
 export const formatProgramError = (thrown: string): string =>
-  friendlyMessages.find(([pattern]) => pattern.test(thrown))?.[1] ?? toDisplayLine(thrown).replace(/[.\s]+$/, '')
+  friendlyMessages.find(([pattern]) => pattern.test(thrown))?.[1] ?? truncateToSafeLine(thrown).replace(/[.\s]+$/, '')
 
 /** Formats a compile error in the source text `line`, with a hint if it redeclares `state` or `disk`. */
 export const formatCompileError = (thrown: string, line: string): string =>

@@ -1,9 +1,14 @@
 import { memoizeWeak } from '../../lib/memoize.ts'
-import { sumDecodedLengths, parseHandlerResult, type HandlerResult, type FieldChanges } from './guest-output.ts'
-import { getSerializedData, type ProgramMemory, type SerializedProgramData } from './serialized-state.ts'
+import {
+  sumDecodedLengths,
+  parseProgramHandlerResult,
+  type ProgramHandlerResult,
+  type ProgramFieldChanges,
+} from './guest-output.ts'
+import { getSerializedProgramData, type ProgramStateAndDisk, type SerializedProgramData } from './serialized-state.ts'
 import type { VmHost } from './quickjs-vm.ts'
 import { encodeForQuickJs } from './quickjs-encoder.ts'
-import type { DecodedValue } from './quickjs-decoder.ts'
+import type { DecodedQuickJsValue } from './quickjs-decoder.ts'
 
 export interface ClockAndSeed {
   readonly wallMs: number
@@ -11,7 +16,7 @@ export interface ClockAndSeed {
 }
 
 /** The inputs that a program fetches on demand. A handler's result depends only on those that it fetched. */
-export interface GuestInputs extends ProgramMemory {
+export interface SandboxGuestInputs extends ProgramStateAndDisk {
   readonly me: string
   readonly peers: readonly string[]
   readonly clock?: ClockAndSeed
@@ -26,15 +31,15 @@ const DEFAULT_CLOCK: ClockAndSeed = { seed: 1, wallMs: 0 }
 const encodeCached = memoizeWeak((field: object) => encodeForQuickJs(field))
 const stringifyCached = memoizeWeak((peers: readonly string[]) => JSON.stringify(peers))
 
-function locateField({ state, disk }: GuestInputs, inputId: number): readonly [SerializedProgramData, number] {
-  const serialized = getSerializedData(state)
+function locateField({ state, disk }: SandboxGuestInputs, inputId: number): readonly [SerializedProgramData, number] {
+  const serialized = getSerializedProgramData(state)
   return inputId < serialized.large.length
     ? [serialized, inputId]
-    : [getSerializedData(disk), inputId - serialized.large.length]
+    : [getSerializedProgramData(disk), inputId - serialized.large.length]
 }
 
 /** Returns a short cache key that identifies the current value of an input. */
-export function getInputFingerprint(inputs: GuestInputs, inputId: number): string | number {
+export function getGuestInputCacheKey(inputs: SandboxGuestInputs, inputId: number): string | number {
   const { me, peers, clock = DEFAULT_CLOCK } = inputs
   if (inputId === IDENTITY_INPUT) return stringifyCached(peers) + me
   if (inputId === CLOCK_INPUT) return `${clock.seed} ${clock.wallMs}`
@@ -42,21 +47,21 @@ export function getInputFingerprint(inputs: GuestInputs, inputId: number): strin
   return largeIds[at] ?? 0
 }
 
-const changedLength = ({ changed }: FieldChanges): number => {
+const changedLength = ({ changed }: ProgramFieldChanges): number => {
   let length = 0
   for (const { text } of changed.values()) length += text.length
   return length
 }
 
 /** Serves a program's inputs and collects its outputs during one call into the VM. */
-export class GuestChannel implements VmHost {
+export class SandboxGuestChannel implements VmHost {
   readonly baseValue: unknown
   /** The ids of the inputs that the result depends on, in order of first use. */
   readonly dependencies = new Set<number>()
-  readonly #inputs: GuestInputs
-  readonly #outputs: DecodedValue[] = []
+  readonly #inputs: SandboxGuestInputs
+  readonly #outputs: DecodedQuickJsValue[] = []
 
-  constructor(inputs: GuestInputs) {
+  constructor(inputs: SandboxGuestInputs) {
     this.#inputs = inputs
     this.baseValue = [inputs.state, inputs.disk]
   }
@@ -71,7 +76,7 @@ export class GuestChannel implements VmHost {
     return typeof field === 'object' && field !== null ? encodeCached(field) : encodeForQuickJs(field)
   }
 
-  receive(output: DecodedValue): void {
+  receive(output: DecodedQuickJsValue): void {
     this.#outputs.push(output)
   }
 
@@ -79,10 +84,10 @@ export class GuestChannel implements VmHost {
     return sumDecodedLengths(this.#outputs)
   }
 
-  /** Parses the result. `length` is the size of its effects and changed fields. Throws `GuestError`. */
-  read(returned: string): { readonly result: HandlerResult; readonly length: number } {
-    const [state, disk] = [getSerializedData(this.#inputs.state), getSerializedData(this.#inputs.disk)]
-    const result = parseHandlerResult(returned, this.#outputs, state, disk)
+  /** Parses the result. `length` is the size of its effects and changed fields. Throws `SandboxGuestError`. */
+  read(returned: string): { readonly result: ProgramHandlerResult; readonly length: number } {
+    const [state, disk] = [getSerializedProgramData(this.#inputs.state), getSerializedProgramData(this.#inputs.disk)]
+    const result = parseProgramHandlerResult(returned, this.#outputs, state, disk)
     // A write without a read still depends on the old value, which decides whether the field has changed.
     this.#dependOn(state, 0, result.state.unread)
     this.#dependOn(disk, state.large.length, result.disk.unread)
@@ -93,7 +98,7 @@ export class GuestChannel implements VmHost {
 
   /** Marks every input as a dependency. Locating an error replays the event, which may fetch more inputs. */
   dependOnAll(): void {
-    const [state, disk] = [getSerializedData(this.#inputs.state), getSerializedData(this.#inputs.disk)]
+    const [state, disk] = [getSerializedProgramData(this.#inputs.state), getSerializedProgramData(this.#inputs.disk)]
     for (let inputId = IDENTITY_INPUT; inputId < state.large.length + disk.large.length; inputId++)
       this.dependencies.add(inputId)
   }

@@ -1,16 +1,21 @@
 import * as v from 'valibot'
-import { isRecord } from '../engine/errors.ts'
+import { isRecord } from '../engine/scenario-errors.ts'
 import { sandboxLimits } from './limits.ts'
-import type { DecodedValue } from './quickjs-decoder.ts'
-import { isValidProgramName, parseProgramEffect, type ProgramEffect } from './effects.ts'
-import { formatInvalidName, GARBLED_OUTPUT_MESSAGE, formatProgramError, limitMessages } from './error-messages.ts'
+import type { DecodedQuickJsValue } from './quickjs-decoder.ts'
+import { isValidDeclaredName, parseProgramEffect, type ProgramEffect } from './program-effects.ts'
+import {
+  formatInvalidNameError,
+  UNREADABLE_OUTPUT_ERROR,
+  formatProgramError,
+  sandboxLimitMessages,
+} from './error-messages.ts'
 
-/** Validates the shape and size of untrusted output from the sandbox. Invalid output throws `GuestError`. */
+/** Validates the shape and size of untrusted output from the sandbox. Invalid output throws `SandboxGuestError`. */
 
-export type ProgramData = Readonly<Record<string, unknown>>
+export type ProgramStateFields = Readonly<Record<string, unknown>>
 
 /** An exception or invalid output from a program. `guestStack` is its QuickJS stack trace, if known. */
-export class GuestError extends Error {
+export class SandboxGuestError extends Error {
   readonly guestStack: string
 
   constructor(text: string, guestStack = '') {
@@ -21,7 +26,7 @@ export class GuestError extends Error {
 
 const stack = v.fallback(v.string(), '')
 const time = v.pipe(v.number(), v.finite())
-const data = v.custom<ProgramData>(isRecord)
+const data = v.custom<ProgramStateFields>(isRecord)
 
 const declaredSchema = v.object({
   kind: v.picklist(['serve', 'on', 'timer', 'setting', 'holds']),
@@ -40,7 +45,7 @@ export type ProgramManifest = v.InferOutput<typeof manifestSchema>
 
 const thrownSchema = v.object({ thrown: v.object({ text: v.string(), stack }) })
 
-/** Parses JSON whose root counts as nesting level `depth`. Throws `GuestError`. */
+/** Parses JSON whose root counts as nesting level `depth`. Throws `SandboxGuestError`. */
 function parseJson(text: string, depth = 0): unknown {
   let value: unknown
   try {
@@ -48,7 +53,7 @@ function parseJson(text: string, depth = 0): unknown {
   } catch {
     throwGarbled()
   }
-  if (isTooDeep(value, depth)) throw new GuestError(limitMessages.depth)
+  if (isTooDeep(value, depth)) throw new SandboxGuestError(sandboxLimitMessages.depth)
   return value
 }
 
@@ -68,65 +73,69 @@ export const parseGuestException = (returned: string) =>
 
 function assertNoException(returned: string): void {
   const thrown = parseGuestException(returned)
-  if (thrown) throw new GuestError(formatProgramError(thrown.text), thrown.stack)
+  if (thrown) throw new SandboxGuestError(formatProgramError(thrown.text), thrown.stack)
 }
 
-/** Parses the declarations and initial data from a program's top-level code. Throws `GuestError`. */
-export function parseManifest(returned: string): ProgramManifest {
+/** Parses the declarations and initial data from a program's top-level code. Throws `SandboxGuestError`. */
+export function parseProgramManifest(returned: string): ProgramManifest {
   assertNoException(returned)
-  if (returned.length > 2 * sandboxLimits.dataLength) throw new GuestError(limitMessages.data)
+  if (returned.length > 2 * sandboxLimits.dataLength) throw new SandboxGuestError(sandboxLimitMessages.data)
   const manifest = validate(manifestSchema, parseJson(returned))
   const counts = new Map<string, number>()
   for (const declaration of manifest.declared) {
     const count = (counts.get(declaration.kind) ?? 0) + 1
     counts.set(declaration.kind, count)
-    if (count > sandboxLimits.names) throw new GuestError(limitMessages.names, declaration.stack)
+    if (count > sandboxLimits.names) throw new SandboxGuestError(sandboxLimitMessages.names, declaration.stack)
     // `rules` is already a key of the run's configuration.
     const isReserved = declaration.kind === 'setting' && declaration.name === 'rules'
-    if (!isValidProgramName(declaration.name) || isReserved)
-      throw new GuestError(formatInvalidName(declaration.name), declaration.stack)
+    if (!isValidDeclaredName(declaration.name) || isReserved)
+      throw new SandboxGuestError(formatInvalidNameError(declaration.name), declaration.stack)
   }
   return manifest
 }
 
 /** The field names of `state` or `disk` after an event, and the value and JSON of each changed field. */
-export interface FieldChanges {
+export interface ProgramFieldChanges {
   readonly names: readonly string[]
   readonly changed: ReadonlyMap<string, { readonly value: unknown; readonly text: string }>
   /** The large fields that the handler neither read nor wrote. */
   readonly unread: ReadonlySet<string>
 }
 
-export interface HandlerResult {
-  readonly state: FieldChanges
-  readonly disk: FieldChanges
+export interface ProgramHandlerResult {
+  readonly state: ProgramFieldChanges
+  readonly disk: ProgramFieldChanges
   readonly effects: readonly ProgramEffect[]
 }
 
 /** `state` or `disk` before an event, with the JSON of each field. */
-export interface PreviousProgramData {
-  readonly data: ProgramData | undefined
+export interface ProgramFieldsBeforeEvent {
+  readonly data: ProgramStateFields | undefined
   readonly texts: ReadonlyMap<string, string>
 }
 
 /** Returns true if a field's JSON is long enough to load lazily, so that a heartbeat need not load the log. */
-export const isLargeField = (text = ''): boolean => text.length >= 100
+export const isLazyLoadedField = (text = ''): boolean => text.length >= 100
 
 function throwGarbled(): never {
-  throw new GuestError(GARBLED_OUTPUT_MESSAGE)
+  throw new SandboxGuestError(UNREADABLE_OUTPUT_ERROR)
 }
 
-const toData = ({ value }: DecodedValue, depth: number): unknown =>
+const toData = ({ value }: DecodedQuickJsValue, depth: number): unknown =>
   typeof value === 'string' ? parseJson(value, depth) : value
 
-function diffFields(current: unknown, unreadFlags: unknown, { data: old, texts }: PreviousProgramData): FieldChanges {
+function diffFields(
+  current: unknown,
+  unreadFlags: unknown,
+  { data: old, texts }: ProgramFieldsBeforeEvent,
+): ProgramFieldChanges {
   if (!isRecord(current) || !isRecord(unreadFlags)) throwGarbled()
   const names = Object.keys(current)
   const changed = new Map<string, { value: unknown; text: string }>()
   const unread = new Set<string>()
   for (const field of names) {
     const value = current[field]
-    if (unreadFlags[field] === true && isLargeField(texts.get(field))) unread.add(field)
+    if (unreadFlags[field] === true && isLazyLoadedField(texts.get(field))) unread.add(field)
     else if (value !== old?.[field]) {
       const text = JSON.stringify(value)
       if (text !== texts.get(field)) changed.set(field, { value, text })
@@ -135,24 +144,24 @@ function diffFields(current: unknown, unreadFlags: unknown, { data: old, texts }
   return { names, changed, unread }
 }
 
-/** Parses a handler's `outputs`: its effects, then its new `state` and `disk`. Throws `GuestError`. */
-export function parseHandlerResult(
+/** Parses a handler's `outputs`: its effects, then its new `state` and `disk`. Throws `SandboxGuestError`. */
+export function parseProgramHandlerResult(
   returned: string,
-  outputs: readonly DecodedValue[],
-  state: PreviousProgramData,
-  disk: PreviousProgramData,
-): HandlerResult {
+  outputs: readonly DecodedQuickJsValue[],
+  state: ProgramFieldsBeforeEvent,
+  disk: ProgramFieldsBeforeEvent,
+): ProgramHandlerResult {
   assertNoException(returned)
   const last = outputs.at(-1)
   if (returned !== 'done' || !last) throwGarbled()
   const emitted = outputs.slice(0, -1)
-  if (sumDecodedLengths(emitted) > sandboxLimits.dataLength) throw new GuestError(limitMessages.effects)
-  if (last.length > 2 * sandboxLimits.dataLength) throw new GuestError(limitMessages.data)
+  if (sumDecodedLengths(emitted) > sandboxLimits.dataLength) throw new SandboxGuestError(sandboxLimitMessages.effects)
+  if (last.length > 2 * sandboxLimits.dataLength) throw new SandboxGuestError(sandboxLimitMessages.data)
   const effects = emitted.map((output) => parseProgramEffect(toData(output, 1)) ?? throwGarbled())
   const memory = toData(last, -2)
   if (!Array.isArray(memory)) throwGarbled()
   return { state: diffFields(memory[0], memory[2], state), disk: diffFields(memory[1], memory[3], disk), effects }
 }
 
-export const sumDecodedLengths = (outputs: readonly DecodedValue[]): number =>
+export const sumDecodedLengths = (outputs: readonly DecodedQuickJsValue[]): number =>
   outputs.reduce((sum, { length }) => sum + length, 0)

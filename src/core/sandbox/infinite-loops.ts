@@ -21,8 +21,8 @@ export const addLoopCounters = (text: string): string =>
     )
     .join('\n')
 
-export type LoopCounts = ReadonlyMap<unknown, unknown>
+export type LoopIterationsByLine = ReadonlyMap<unknown, unknown>
 
 /** Returns the line of the outermost loop whose iteration count grew between two samples. */
-export const findInfiniteLoop = (earlier: LoopCounts, later: LoopCounts): unknown =>
+export const findInfiniteLoop = (earlier: LoopIterationsByLine, later: LoopIterationsByLine): unknown =>
   [...later].find(([line, count]) => earlier.has(line) && earlier.get(line) !== count)?.[0]

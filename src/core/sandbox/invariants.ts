@@ -1,11 +1,11 @@
 import type { Invariant } from '../engine/protocol.ts'
 import type { OptionalCheckSpec, OptionalCheckId } from '../engine/optional-checks.ts'
-import { NO_ERRORS_INVARIANT_ID } from '../engine/user-program.ts'
+import { NO_PROGRAM_ERRORS_ID } from '../engine/user-program.ts'
 import { electionSafetyInvariant } from '../protocol-kit/election-safety.ts'
-import { getProgramField, getProgramState, type ProgramServer } from './definitions.ts'
+import { getDiskOrStateField, getProgramStatechartState, type ProgramServerState } from './definitions.ts'
 
-export const noProgramErrors: Invariant<null, ProgramServer> = {
-  id: NO_ERRORS_INVARIANT_ID,
+export const noProgramErrorsInvariant: Invariant<null, ProgramServerState> = {
+  id: NO_PROGRAM_ERRORS_ID,
   title: 'No server dies of a mistake in the program',
   start: () => null,
   step(state, _event, before, { id, context: { died } }) {
@@ -17,12 +17,12 @@ export const noProgramErrors: Invariant<null, ProgramServer> = {
   },
 }
 
-const getLeaderTerm = (server: ProgramServer): number | undefined => {
-  const term = getProgramField(server, 'term')
-  return getProgramState(server) === 'leader' && typeof term === 'number' ? term : undefined
+const getLeaderTerm = (server: ProgramServerState): number | undefined => {
+  const term = getDiskOrStateField(server, 'term')
+  return getProgramStatechartState(server) === 'leader' && typeof term === 'number' ? term : undefined
 }
 
-const electionSafety = electionSafetyInvariant<ProgramServer>({
+const electionSafety = electionSafetyInvariant<ProgramServerState>({
   id: 'one-leader-per-term',
   title: 'At most one leader in a term',
   getClaimedTerm(before, after) {
@@ -56,7 +56,7 @@ const commonChecks: readonly OptionalCheckId[] = [
 ]
 
 /** Returns the optional checkers for a program's operations. A checker that cannot read the data is undecided. */
-export function getProgramChecks(served: readonly string[]): readonly OptionalCheckSpec[] {
+export function getProgramOptionalChecks(served: readonly string[]): readonly OptionalCheckSpec[] {
   const writeOp = served.includes('write') ? 'write' : (served.find((op) => op !== 'read') ?? 'write')
   return [
     ...checksByOp

@@ -6,7 +6,7 @@ const KiB = 1024
  * links that reach it.
  */
 export const sandboxLimits = {
-  /** Fuel per event, in iterations of the interpreter's loops (see `fuel-meter.ts`). Equals about 30 ms. */
+  /** Fuel per event, in iterations of the interpreter's loops (see `wasm-fuel-meter.ts`). Equals about 30 ms. */
   eventFuel: 5_000_000,
   /** Fuel per run, divided equally among the servers. */
   runFuel: 1_000_000_000,

@@ -2,8 +2,8 @@ import wasmUrl from 'quickjs-wasi/quickjs.wasm?url'
 import type { Protocol } from '../engine/protocol.ts'
 import { toXmlSafeText } from '../engine/xml-safe-text.ts'
 import { createProgramProtocol } from './program-protocol.ts'
-import { platformGlobals } from './platform.ts'
-import { createInterpreter, Sandbox, type SandboxInterpreter } from './sandbox.ts'
+import { platformGlobals } from './platform-globals.ts'
+import { createSandboxInterpreter, ProgramSandbox, type SandboxInterpreter } from './sandbox.ts'
 
 /** Loaded on first use. Node and the single-file build inline it (`scripts/config/inline-quickjs.js`). */
 let interpreter: Promise<SandboxInterpreter> | undefined
@@ -17,7 +17,7 @@ async function load(): Promise<SandboxInterpreter> {
     const response = await platformGlobals.fetch(wasmUrl)
     if (!response.ok) throw new Error('The interpreter for programs could not be loaded.')
     const bytes = new Uint8Array(await response.arrayBuffer())
-    return await createInterpreter(bytes[0] === GZIP_MAGIC ? await decompress(bytes) : bytes)
+    return await createSandboxInterpreter(bytes[0] === GZIP_MAGIC ? await decompress(bytes) : bytes)
   } catch (error) {
     // Allow a retry once the network is back.
     interpreter = undefined
@@ -29,12 +29,12 @@ async function load(): Promise<SandboxInterpreter> {
 const cache = new Map<string, Protocol>()
 const CACHE_SIZE = 16
 
-/** Compiles a program. Equal text returns the same protocol, which caches rely on. Throws `ProgramError`. */
+/** Compiles a program. Equal text returns the same protocol, which caches rely on. Throws `ProgramLoadError`. */
 export async function loadProgram(source: string): Promise<Protocol> {
   const loaded = await (interpreter ??= load())
   // Normalize the text as the scenario parser does.
   const text = toXmlSafeText(source)
-  const protocol = cache.get(text) ?? createProgramProtocol(new Sandbox(loaded, text))
+  const protocol = cache.get(text) ?? createProgramProtocol(new ProgramSandbox(loaded, text))
   cache.delete(text)
   cache.set(text, protocol)
   for (const oldest of [...cache.keys()].slice(0, -CACHE_SIZE)) cache.delete(oldest)

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { inputLimits } from '../engine/input-limits.ts'
-import { getHandlerLine, ProgramError } from '../engine/user-program.ts'
+import { getHandlerSourceLine, ProgramLoadError } from '../engine/user-program.ts'
 import { parseScenario } from '../engine/parse-scenario.ts'
 import { protocolIds, loadProtocolFor } from '../../content/protocol-registry.ts'
 import { loadProgram } from './load-program.ts'
@@ -82,7 +82,7 @@ test('records the source lines of handlers and of sent messages, including refus
   const { source } = protocol
   const delivered = trace.filter((event) => event.kind === 'deliver')
   expect(
-    source && delivered.map((event) => [getHandlerLine(source, event), source.getSendLine(event.message)]),
+    source && delivered.map((event) => [getHandlerSourceLine(source, event), source.getSendLine(event.message)]),
   ).toEqual([
     [2, undefined],
     [undefined, 1],
@@ -104,7 +104,7 @@ describe('error messages for common mistakes', () => {
     [`on('start', () => {\n\n  note(1)\n`, 3, expect.stringContaining('SyntaxError')],
     [`\nevery('t', 'soon', () => {})`, 2, expect.stringContaining('a number of milliseconds')],
   ])('%j fails to load', async (program, line, text) => {
-    await expect(loadProgram(program)).rejects.toThrow(ProgramError)
+    await expect(loadProgram(program)).rejects.toThrow(ProgramLoadError)
     await expect(loadProgram(program)).rejects.toMatchObject({ line, text })
   })
 

@@ -1,25 +1,25 @@
-import type { BootInfo, ReplicaEntry, Message, NodeState, OperationSpec } from '../engine/protocol.ts'
-import type { ProgramProtocol } from '../engine/program-readability.ts'
+import type { NodeBootInfo, ReplicaEntry, Message, NodeState, ProtocolOperationSpec } from '../engine/protocol.ts'
+import type { UserProgramProtocol } from '../engine/program-data-readability.ts'
 import { PROGRAM_PROTOCOL_ID } from '../engine/user-program.ts'
 import { defineProtocol } from '../protocol-kit/define-protocol.ts'
-import type { ProgramData } from './guest-output.ts'
-import { getProgramChecks, noProgramErrors, oneLeaderPerTerm } from './invariants.ts'
-import { createReadabilityReducer } from './checker-requirements.ts'
-import { getMessageOrigin, createProgramAction } from './rules.ts'
-import type { Sandbox } from './sandbox.ts'
+import type { ProgramStateFields } from './guest-output.ts'
+import { getProgramOptionalChecks, noProgramErrorsInvariant, oneLeaderPerTerm } from './invariants.ts'
+import { createDataReadabilityReducer } from './data-readability-reducer.ts'
+import { getSendCallSite, createProgramAction } from './rules.ts'
+import type { ProgramSandbox } from './sandbox.ts'
 import {
-  getDeclarations,
-  getProgramState,
-  programStates,
-  createProgramSpec,
-  type ProgramServer,
+  getProgramDeclarations,
+  getProgramStatechartState,
+  programStatechartStates,
+  createProgramProtocolSpec,
+  type ProgramServerState,
 } from './definitions.ts'
-import { getProgramCopies, labelProgramMessage, getProgramVisuals, getProgramView } from './view.ts'
+import { getProgramReplicaEntries, labelProgramMessage, getProgramVisuals, getProgramRoleDisplay } from './view.ts'
 
 /** Do not name this file `protocol.ts`, or the registry would treat it as a built-in protocol. */
 
 /** Maelstrom's operation names, with their arguments and their semantics for the checkers. */
-const standardOps: Readonly<Record<string, Omit<OperationSpec, 'op' | 'by' | 'label'>>> = {
+const standardOps: Readonly<Record<string, Omit<ProtocolOperationSpec, 'op' | 'by' | 'label'>>> = {
   echo: { takes: ['value'], changes: false, template: 'echo ‘{value}’' },
   generate: { takes: [], changes: false },
   broadcast: { takes: ['value'], semantics: 'add', template: 'broadcast ‘{value}’' },
@@ -31,7 +31,7 @@ const standardOps: Readonly<Record<string, Omit<OperationSpec, 'op' | 'by' | 'la
 }
 
 /** Builds the spec of an operation that a program serves. Checkers see it only if the program calls `holds()`. */
-function buildOperationSpec(op: string, hasHolds: boolean): OperationSpec {
+function buildOperationSpec(op: string, hasHolds: boolean): ProtocolOperationSpec {
   const { semantics, ...rest } = standardOps[op] ?? { takes: ['key', 'value'] }
   return {
     op,
@@ -47,36 +47,39 @@ const concatChunks = ([first = [], ...others]: readonly (readonly ReplicaEntry[]
   others.length === 0 ? first : first.concat(...others)
 
 const guards = Object.fromEntries(
-  programStates.map((state) => [`is-${state}`, (server: ProgramServer) => getProgramState(server) === state]),
+  programStatechartStates.map((state) => [
+    `is-${state}`,
+    (server: ProgramServerState) => getProgramStatechartState(server) === state,
+  ]),
 )
 const states = Object.fromEntries(
-  programStates.map((state) => [
+  programStatechartStates.map((state) => [
     state,
     {
       on: { '*': { actions: 'react' } },
-      always: programStates
+      always: programStatechartStates
         .filter((other) => other !== state)
         .map((other) => ({ guard: `is-${other}`, target: other })),
     },
   ]),
 )
 
-const start = ({ self, members, disk, previousContext }: BootInfo): ProgramServer => ({
+const start = ({ self, members, disk, previousContext }: NodeBootInfo): ProgramServerState => ({
   me: self,
   peers: members.filter((id) => id !== self),
-  ...(disk !== undefined && { disk: disk as ProgramData }),
-  spent: (previousContext as ProgramServer | undefined)?.spent ?? { fuel: 0, actions: 0 },
+  ...(disk !== undefined && { disk: disk as ProgramStateFields }),
+  spent: (previousContext as ProgramServerState | undefined)?.spent ?? { fuel: 0, actions: 0 },
 })
 
 /** Whether the node accepts writes on its own. A `leader` is assumed to consult its peers first. */
-const isPrimary = ({ context }: NodeState<ProgramServer>): boolean =>
+const isPrimary = ({ context }: NodeState<ProgramServerState>): boolean =>
   context.state?.['role'] === 'primary' || context.state?.['role'] === 'master'
 
-export function createProgramProtocol(sandbox: Sandbox): ProgramProtocol {
+export function createProgramProtocol(sandbox: ProgramSandbox): UserProgramProtocol {
   const { manifest, text, handlers, fuelUsage } = sandbox
-  const spec = createProgramSpec(manifest)
-  const served = getDeclarations(manifest, 'serve').map(({ name }) => name)
-  const holds = getDeclarations(manifest, 'holds')
+  const spec = createProgramProtocolSpec(manifest)
+  const served = getProgramDeclarations(manifest, 'serve').map(({ name }) => name)
+  const holds = getProgramDeclarations(manifest, 'holds')
   const hasRoles = 'role' in manifest.state
   const hasTerms = 'term' in manifest.state || 'term' in manifest.disk
   const servesWrites = served.some((op) => op === 'write' || op === 'append' || op === 'add')
@@ -87,26 +90,26 @@ export function createProgramProtocol(sandbox: Sandbox): ProgramProtocol {
     title: 'A program',
     wallClockOps: served,
     operations: served.map((op) => buildOperationSpec(op, holds.length > 0)),
-    invariants: [noProgramErrors, ...(hasRoles || hasTerms ? [oneLeaderPerTerm] : [])],
-    optionalChecks: getProgramChecks(served),
+    invariants: [noProgramErrorsInvariant, ...(hasRoles || hasTerms ? [oneLeaderPerTerm] : [])],
+    optionalChecks: getProgramOptionalChecks(served),
     metrics: [],
     start,
-    chart: { initial: getProgramState(manifest), states },
-    view: ({ context }: NodeState<ProgramServer>) => getProgramView(context),
+    chart: { initial: getProgramStatechartState(manifest), states },
+    view: ({ context }: NodeState<ProgramServerState>) => getProgramRoleDisplay(context),
     label: labelProgramMessage,
-    visuals: ({ context }: NodeState<ProgramServer>) => getProgramVisuals(context, holds),
-    replica: ({ context }: NodeState<ProgramServer>) => concatChunks(getProgramCopies(context, holds)),
-    replicaChunks: ({ context }: NodeState<ProgramServer>) => getProgramCopies(context, holds),
+    visuals: ({ context }: NodeState<ProgramServerState>) => getProgramVisuals(context, holds),
+    replica: ({ context }: NodeState<ProgramServerState>) => concatChunks(getProgramReplicaEntries(context, holds)),
+    replicaChunks: ({ context }: NodeState<ProgramServerState>) => getProgramReplicaEntries(context, holds),
     replicates: holds.length > 0,
     ...(hasRoles && servesWrites && { acceptsWrites: isPrimary }),
   }
   // Event names are known only at run time, so the statechart cannot be type-checked.
   const protocol = defineProtocol(spec, { react: createProgramAction(sandbox, spec), ...guards }, definition as never)
-  const getSendLine = (message: Message) => sandbox.getStackLines(getMessageOrigin(message).stack)[0]
-  const hasOverwrittenType = (message: Message) => getMessageOrigin(message).overwritesType === true
+  const getSendLine = (message: Message) => sandbox.getStackLines(getSendCallSite(message).stack)[0]
+  const hasOverwrittenType = (message: Message) => getSendCallSite(message).overwritesType === true
   return {
     ...protocol,
     source: { text, handlers, getSendLine, hasOverwrittenType, fuelUsage },
-    readability: createReadabilityReducer(manifest),
+    readability: createDataReadabilityReducer(manifest),
   }
 }

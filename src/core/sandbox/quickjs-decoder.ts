@@ -2,11 +2,11 @@ import {
   TAG_ARRAY,
   TAG_FALSE,
   TAG_FLOAT,
-  QUICKJS_HEADER,
+  QUICKJS_BYTECODE_HEADER,
   TAG_INTEGER,
   TAG_NULL,
   TAG_OBJECT,
-  TAG_STRING_ATOM,
+  QUICKJS_TAG_STRING_ATOM,
   TAG_STRING,
   TAG_TRUE,
   TAG_UNDEFINED,
@@ -24,12 +24,12 @@ const CHUNK_SIZE = 1024
 /** The number of slots for reusing decoded strings. Must be a power of 2. */
 const STRING_CACHE_SIZE = 1024
 
-export interface DecodeLimits {
+export interface QuickJsDecodeLimits {
   readonly depth: number
   readonly length: number
 }
 
-export interface DecodedValue {
+export interface DecodedQuickJsValue {
   /** The decoded value, or `undefined` if it is not plain data. */
   readonly value: unknown
   /** A lower bound on the JSON length of the decoded data. */
@@ -47,14 +47,14 @@ export class QuickJsDecoder {
   readonly #bytes: Uint8Array
   readonly #view: DataView
   readonly #builtinAtoms: readonly (string | undefined)[]
-  readonly #max: DecodeLimits
+  readonly #max: QuickJsDecodeLimits
   readonly #stringCache = Array<string>(STRING_CACHE_SIZE).fill('')
   #names: (string | undefined)[] = []
   #at = 0
   #length = 0
 
   /** `builtinAtoms` lists QuickJS's predefined property names by index. */
-  constructor(bytes: Uint8Array, builtinAtoms: readonly (string | undefined)[], max: DecodeLimits) {
+  constructor(bytes: Uint8Array, builtinAtoms: readonly (string | undefined)[], max: QuickJsDecodeLimits) {
     this.#bytes = bytes
     this.#view = new DataView(bytes.buffer, bytes.byteOffset)
     this.#builtinAtoms = builtinAtoms
@@ -62,8 +62,8 @@ export class QuickJsDecoder {
   }
 
   /** Decodes the value at `address`. Subtrees that are unchanged from `base` keep their identity. */
-  read(address: number, base?: unknown): DecodedValue {
-    this.#at = address + QUICKJS_HEADER.length
+  read(address: number, base?: unknown): DecodedQuickJsValue {
+    this.#at = address + QUICKJS_BYTECODE_HEADER.length
     this.#length = 0
     try {
       this.#names = []
@@ -95,7 +95,7 @@ export class QuickJsDecoder {
 
   #atom(): string | undefined {
     const code = this.#byte()
-    if (code === TAG_STRING_ATOM) return this.#string(undefined)
+    if (code === QUICKJS_TAG_STRING_ATOM) return this.#string(undefined)
     if (code < IS_BUILTIN) throw notPlain
     return this.#builtinAtoms[(code % HAS_MORE) + (code & HAS_MORE ? HAS_MORE * this.#leb128() : 0)]
   }

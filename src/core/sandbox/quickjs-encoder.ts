@@ -4,9 +4,9 @@
 export const [TAG_NULL, TAG_UNDEFINED, TAG_FALSE, TAG_TRUE, TAG_INTEGER, TAG_FLOAT, TAG_STRING, TAG_OBJECT, TAG_ARRAY] =
   [1, 2, 3, 4, 5, 6, 7, 8, 9]
 /** The format version, followed by a checksum that QuickJS does not verify. */
-export const QUICKJS_HEADER = [29, 255, 255, 255, 255]
+export const QUICKJS_BYTECODE_HEADER = [29, 255, 255, 255, 255]
 /** The tag of a property name that is stored as a string in the atom table. */
-export const TAG_STRING_ATOM = 1
+export const QUICKJS_TAG_STRING_ATOM = 1
 /** The largest integer key that QuickJS stores as a number instead of a string. */
 const MAX_INDEX = 0x7fff_ffff
 
@@ -74,11 +74,11 @@ function writeValue(bytes: number[], value: unknown, atoms: AtomTable): void {
 
 export function encodeForQuickJs(value: unknown): Uint8Array {
   const atoms: AtomTable = { codes: new Map(), strings: [] }
-  const [head, body]: [number[], number[]] = [[...QUICKJS_HEADER], []]
+  const [head, body]: [number[], number[]] = [[...QUICKJS_BYTECODE_HEADER], []]
   writeValue(body, value, atoms)
   writeLeb128(head, atoms.strings.length)
   for (const name of atoms.strings) {
-    head.push(TAG_STRING_ATOM)
+    head.push(QUICKJS_TAG_STRING_ATOM)
     writeString(head, name)
   }
   const bytes = new Uint8Array(head.length + body.length)

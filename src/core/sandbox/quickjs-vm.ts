@@ -1,7 +1,7 @@
 import { sandboxLimits } from './limits.ts'
-import { injectFuelMeter } from './fuel-meter.ts'
-import { QuickJsDecoder, type DecodedValue } from './quickjs-decoder.ts'
-import { platformGlobals } from './platform.ts'
+import { injectWasmFuelMeter } from './wasm-fuel-meter.ts'
+import { QuickJsDecoder, type DecodedQuickJsValue } from './quickjs-decoder.ts'
+import { platformGlobals } from './platform-globals.ts'
 
 /**
  * A QuickJS VM whose memory can be snapshotted and restored. Each event starts from a snapshot, so no hidden state
@@ -9,13 +9,13 @@ import { platformGlobals } from './platform.ts'
  */
 
 /** The address of a value in VM memory. Valid in every snapshot taken after the value was created. */
-export type VmHandle = number
+export type VmValueHandle = number
 export type VmSnapshot = Uint8Array
 
 interface WasmGlobal {
   value: number
 }
-/** The C functions of the pinned version of `quickjs-wasi`, and the globals added by `fuel-meter.ts`. */
+/** The C functions of the pinned version of `quickjs-wasi`, and the globals added by `wasm-fuel-meter.ts`. */
 interface Exports {
   readonly memory: { readonly buffer: ArrayBuffer }
   readonly ['__stack_pointer']: WasmGlobal
@@ -27,20 +27,20 @@ interface Exports {
   qjs_init2(intrinsics: number): number
   qjs_set_max_stack_size(bytes: number): void
   qjs_set_gc_threshold(bytes: number): void
-  qjs_eval(code: number, length: number, file: number, flags: number): VmHandle
-  qjs_call(callee: VmHandle, self: VmHandle, count: number, values: number): VmHandle
-  qjs_new_string(text: number, length: number): VmHandle
-  qjs_get_string_len(value: VmHandle, length: number): number
-  qjs_get_prop_string(value: VmHandle, name: number): VmHandle
-  qjs_new_host_function(name: number, length: number, count: number): VmHandle
-  qjs_is_exception(value: VmHandle): number
-  qjs_get_exception(): VmHandle
+  qjs_eval(code: number, length: number, file: number, flags: number): VmValueHandle
+  qjs_call(callee: VmValueHandle, self: VmValueHandle, count: number, values: number): VmValueHandle
+  qjs_new_string(text: number, length: number): VmValueHandle
+  qjs_get_string_len(value: VmValueHandle, length: number): number
+  qjs_get_prop_string(value: VmValueHandle, name: number): VmValueHandle
+  qjs_new_host_function(name: number, length: number, count: number): VmValueHandle
+  qjs_is_exception(value: VmValueHandle): number
+  qjs_get_exception(): VmValueHandle
   qjs_get_context_ptr(): number
-  qjs_get_float64(value: VmHandle): number
-  qjs_is_string(value: VmHandle): number
-  qjs_get_true(): VmHandle
-  qjs_get_false(): VmHandle
-  qjs_free_value(value: VmHandle): void
+  qjs_get_float64(value: VmValueHandle): number
+  qjs_is_string(value: VmValueHandle): number
+  qjs_get_true(): VmValueHandle
+  qjs_get_false(): VmValueHandle
+  qjs_free_value(value: VmValueHandle): void
   js_free(context: number, address: number): void
   JS_WriteObject(context: number, length: number, value: bigint, flags: number): number
   JS_ReadObject(context: number, bytes: number, length: number, flags: number): bigint
@@ -61,7 +61,7 @@ const CONSTANT_BYTES = 110 * 1024
 const HEADER_BYTES = 64
 
 /** Stubs every import except `host_call`, so the VM has no clock, randomness, files or modules. */
-const createImports = (onHostCall: (...args: number[]) => VmHandle) =>
+const createImports = (onHostCall: (...args: number[]) => VmValueHandle) =>
   new Proxy({}, { get: (_all, name) => (name === 'host_call' ? onHostCall : () => 0) })
 
 /** The host's interface to the VM, through which a running program reads inputs and emits outputs. */
@@ -71,7 +71,7 @@ export interface VmHost {
   /** The value that the next output probably resembles. The decoder reuses its unchanged parts. */
   readonly baseValue: unknown
   /** Receives an output: plain data, or a JSON string for a value that was not plain. */
-  receive(decoded: DecodedValue): void
+  receive(decoded: DecodedQuickJsValue): void
 }
 
 /** The names of the host functions. They must differ in length, because calls are dispatched by name length. */
@@ -80,7 +80,7 @@ const hostFunctions = { fetch: 'fetch', give: 'give' } as const
 /** Data near or beyond the sandbox limits falls back to JSON, where the limits are enforced. */
 const DECODE_LIMITS = { depth: sandboxLimits.depth - 2, length: 2 * sandboxLimits.dataLength }
 
-export type HaltReason = 'fuel' | 'memory' | 'stack'
+export type VmHaltReason = 'fuel' | 'memory' | 'stack'
 
 export class QuickJsVm {
   readonly #exports: Exports
@@ -104,7 +104,7 @@ export class QuickJsVm {
       vm.#onHostCall(length === hostFunctions.give.length, values),
     )
     const imports = { env: stubs, wasi_snapshot_preview1: stubs }
-    const { instance } = await platformGlobals.WebAssembly.instantiate(injectFuelMeter(wasm), imports)
+    const { instance } = await platformGlobals.WebAssembly.instantiate(injectWasmFuelMeter(wasm), imports)
     const vm: QuickJsVm = new QuickJsVm(instance.exports as Exports)
     return vm
   }
@@ -159,11 +159,11 @@ export class QuickJsVm {
   }
 
   /** Creates `fetch` or `give`, the only two functions through which a program can reach the host. */
-  createHostFunction(name: keyof typeof hostFunctions): VmHandle {
+  createHostFunction(name: keyof typeof hostFunctions): VmValueHandle {
     return this.#exports.qjs_new_host_function(...this.#writeUtf8(hostFunctions[name]), 1)
   }
 
-  #onHostCall(isGive: boolean, values: number): VmHandle {
+  #onHostCall(isGive: boolean, values: number): VmValueHandle {
     const exports = this.#exports
     const value = this.#view.getUint32(values, true)
     if (!isGive) return this.#newValue(this.#host?.fetch(exports.qjs_get_float64(value)) ?? new Uint8Array())
@@ -179,7 +179,7 @@ export class QuickJsVm {
     return exports.qjs_get_true()
   }
 
-  #newValue(bytes: Uint8Array): VmHandle {
+  #newValue(bytes: Uint8Array): VmValueHandle {
     const exports = this.#exports
     // A handle is the address of an 8-byte `JSValue`.
     const [value, at] = [exports.malloc(8), exports.malloc(bytes.length)]
@@ -189,12 +189,12 @@ export class QuickJsVm {
     return value
   }
 
-  #decodeString(value: VmHandle): DecodedValue {
+  #decodeString(value: VmValueHandle): DecodedQuickJsValue {
     const text = this.#readString(value)
     return { value: text, length: text.length }
   }
 
-  #decodeValue(value: VmHandle): DecodedValue {
+  #decodeValue(value: VmValueHandle): DecodedQuickJsValue {
     const exports = this.#exports
     const at = exports.JS_WriteObject(this.#context, this.#slot, this.#view.getBigInt64(value, true), 0)
     if (at === 0) {
@@ -218,7 +218,7 @@ export class QuickJsVm {
   }
 
   /** Returns why the VM trapped. Call this after `evaluate` or `call` has thrown. */
-  getHaltReason(): HaltReason {
+  getHaltReason(): VmHaltReason {
     if (this.fuel < 0) return 'fuel'
     return this.#exports.sealed.value === 2 ? 'memory' : 'stack'
   }
@@ -231,7 +231,7 @@ export class QuickJsVm {
     this.#exports.free(this.#reserve)
   }
 
-  evaluate(code: string, file: string): { readonly value: VmHandle; readonly isThrown: boolean } {
+  evaluate(code: string, file: string): { readonly value: VmValueHandle; readonly isThrown: boolean } {
     const exports = this.#exports
     const [at, length] = this.#writeUtf8(code, this.#encoder.encode(code).length)
     const value = exports.qjs_eval(at, length, this.#writeUtf8(file)[0], 0)
@@ -241,19 +241,19 @@ export class QuickJsVm {
     return { value: isThrown ? exports.qjs_get_exception() : value, isThrown }
   }
 
-  getProperty(object: VmHandle, name: string): VmHandle {
+  getProperty(object: VmValueHandle, name: string): VmValueHandle {
     return this.#exports.qjs_get_prop_string(object, this.#writeUtf8(name)[0])
   }
 
   /** Calls a function in the VM and returns its result as a string, or `''` if it throws. */
-  call(callee: VmHandle, arg: VmHandle | string): string {
+  call(callee: VmValueHandle, arg: VmValueHandle | string): string {
     const exports = this.#exports
     this.#view.setUint32(this.#slot, typeof arg === 'string' ? this.#newString(arg) : arg, true)
     const result = exports.qjs_call(callee, callee, 1, this.#slot)
     return exports.qjs_is_exception(result) === 0 ? this.#readString(result) : ''
   }
 
-  #readString(value: VmHandle): string {
+  #readString(value: VmValueHandle): string {
     const at = this.#exports.qjs_get_string_len(value, this.#slot)
     return at === 0 ? '' : this.#readUtf8(at, this.#view.getUint32(this.#slot, true))
   }
@@ -262,7 +262,7 @@ export class QuickJsVm {
     return this.#decoder.decode(this.#bytes.subarray(address, address + length))
   }
 
-  #newString(text: string): VmHandle {
+  #newString(text: string): VmValueHandle {
     const [at, length] = this.#writeUtf8(text)
     const value = this.#exports.qjs_new_string(at, length)
     this.#exports.free(at)

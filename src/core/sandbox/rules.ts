@@ -1,17 +1,17 @@
-import { microsToMs, type EngineEffect, type EventContext, type Message, type NodeId } from '../engine/protocol.ts'
-import type { ProgramFailure } from '../engine/user-program.ts'
+import { microsToMs, type EngineEffect, type MachineEventBase, type Message, type NodeId } from '../engine/protocol.ts'
+import type { ProgramErrorDetails } from '../engine/user-program.ts'
 import { deduplicateRequests } from '../protocol-kit/duplicate-requests.ts'
-import type { RequestMessage } from '../protocol-kit/client-messages.ts'
+import type { ClientRequestMessage } from '../protocol-kit/client-messages.ts'
 import type { Decision } from '../protocol-kit/protocol-spec.ts'
 import { sandboxLimits } from './limits.ts'
-import type { HandlerInput, Sandbox } from './sandbox.ts'
-import { toClientValue, type ProgramServer, type ProgramSpec } from './definitions.ts'
-import type { ProgramEffect } from './effects.ts'
-import { toDisplayLine, limitMessages } from './error-messages.ts'
+import type { ProgramHandlerInput, ProgramSandbox } from './sandbox.ts'
+import { programDataToValue, type ProgramServerState, type ProgramProtocolSpec } from './definitions.ts'
+import type { ProgramEffect } from './program-effects.ts'
+import { truncateToSafeLine, sandboxLimitMessages } from './error-messages.ts'
 
 /** The single action of a program's protocol, which runs the handler and converts its effects. */
 
-type ProgramEvent = EventContext & { readonly type: string; readonly from?: NodeId; readonly message?: Message }
+type ProgramEvent = MachineEventBase & { readonly type: string; readonly from?: NodeId; readonly message?: Message }
 
 /** The key for a message's `send` call site. A symbol survives object spread but is not serialized. */
 const ORIGIN = Symbol('origin')
@@ -20,18 +20,18 @@ interface Origin {
   readonly overwritesType?: boolean
 }
 const withOrigin = (message: Message, origin: Origin): Message => Object.assign({}, message, { [ORIGIN]: origin })
-export const getMessageOrigin = (message: Message & { readonly [ORIGIN]?: Origin }): Origin =>
+export const getSendCallSite = (message: Message & { readonly [ORIGIN]?: Origin }): Origin =>
   message[ORIGIN] ?? { stack: '' }
 
-function selectHandler({ type, from, message }: ProgramEvent): Pick<HandlerInput, 'kind' | 'name' | 'message'> {
+function selectHandler({ type, from, message }: ProgramEvent): Pick<ProgramHandlerInput, 'kind' | 'name' | 'message'> {
   if (type === 'start') return { kind: 'on', name: 'start' }
   if (message === undefined) return { kind: 'timer', name: type.replace(/Timeout$/, '') }
   if (type !== 'request') return { kind: 'on', name: type, message }
-  const { id, op, key, value } = message as RequestMessage
+  const { id, op, key, value } = message as ClientRequestMessage
   return { kind: 'serve', name: op, message: { id, op, key, value, client: from } }
 }
 
-function buildInput({ me, peers, state, disk }: ProgramServer, event: ProgramEvent): HandlerInput {
+function buildInput({ me, peers, state, disk }: ProgramServerState, event: ProgramEvent): ProgramHandlerInput {
   const { kind, name, message } = selectHandler(event)
   const seed = Math.floor(event.random() * 0x1_0000_0000) | 0
   const { from, wall, config: settings } = event
@@ -54,12 +54,12 @@ const MAX_DELAY_MS = 100_000_000_000
 const clampDelay = (ms: number): number => Math.min(Math.max(0, ms), MAX_DELAY_MS)
 
 function toEngineEffects(
-  spec: ProgramSpec,
-  { me, peers }: ProgramServer,
+  spec: ProgramProtocolSpec,
+  { me, peers }: ProgramServerState,
   requested: ProgramEffect,
 ): readonly EngineEffect[] {
   const isServer = (id: unknown): id is NodeId => id === me || peers.includes(id as NodeId)
-  if (requested.do === 'note') return [spec.note('said', { text: toDisplayLine(requested.text) })]
+  if (requested.do === 'note') return [spec.note('said', { text: truncateToSafeLine(requested.text) })]
   if (requested.do === 'stop') return [spec.stopTimer(requested.timer)]
   if (requested.do === 'start') {
     return [
@@ -79,28 +79,29 @@ function toEngineEffects(
           type: 'response',
           id,
           outcome: 'ok',
-          ...(requested.value !== undefined && { value: toClientValue(requested.value) }),
+          ...(requested.value !== undefined && { value: programDataToValue(requested.value) }),
         }
       : { type: 'redirect', id, ...(isServer(requested.leader) && { leader: requested.leader }) }
   return [spec.send(client, withOrigin(response, requested))]
 }
 
 /** Returns true if `event` is a repeated request whose decision (and fuel cost) deduplication would discard. */
-const isIgnored = (server: object, event: ProgramEvent, decision: Decision<ProgramServer>): boolean =>
+const isIgnored = (server: object, event: ProgramEvent, decision: Decision<ProgramServerState>): boolean =>
   event.type === 'request' && deduplicateRequests(server, event, decision).patch === undefined
 
-export function createProgramAction(sandbox: Sandbox, spec: ProgramSpec) {
-  const die = (died: ProgramFailure, spent: ProgramServer['spent']): Decision<ProgramServer> => ({
+export function createProgramAction(sandbox: ProgramSandbox, spec: ProgramProtocolSpec) {
+  const die = (died: ProgramErrorDetails, spent: ProgramServerState['spent']): Decision<ProgramServerState> => ({
     patch: { died, spent },
     effects: [spec.note('diedOfMistake', { line: died.line, text: died.text }, 'surprising')],
   })
 
-  return (server: ProgramServer, event: ProgramEvent): Decision<ProgramServer> => {
+  return (server: ProgramServerState, event: ProgramEvent): Decision<ProgramServerState> => {
     if (server.died || isIgnored(server, event, { patch: {} })) return {}
     const input = buildInput(server, event)
     const perServer = (total: number) => Math.floor(total / (server.peers.length + 1))
     const fuelLeft = perServer(sandboxLimits.runFuel) - server.spent.fuel
-    if (fuelLeft <= 0) return die({ line: sandbox.getHandlerLine(input), text: limitMessages.fuel }, server.spent)
+    if (fuelLeft <= 0)
+      return die({ line: sandbox.getHandlerLine(input), text: sandboxLimitMessages.fuel }, server.spent)
 
     const output = sandbox.handle(input, fuelLeft)
     const fuel = server.spent.fuel + output.fuel
@@ -113,7 +114,7 @@ export function createProgramAction(sandbox: Sandbox, spec: ProgramSpec) {
     const spent = { fuel, actions: server.spent.actions + 1 + counted.length }
     const share = perServer(sandboxLimits.runActions)
     if (spent.actions > share)
-      return die({ line: sandbox.getHandlerLine(input), text: limitMessages.actions(share) }, spent)
+      return die({ line: sandbox.getHandlerLine(input), text: sandboxLimitMessages.actions(share) }, spent)
     const { state, disk } = output
     const decision = { patch: { state, ...(disk !== server.disk && { disk }), spent }, effects }
     return isIgnored(server, event, decision) ? { patch: { spent } } : decision

@@ -1,34 +1,34 @@
-import { ProgramError, type ProgramFailure } from '../engine/user-program.ts'
+import { ProgramLoadError, type ProgramErrorDetails } from '../engine/user-program.ts'
 import {
-  parseManifest,
-  GuestError,
+  parseProgramManifest,
+  SandboxGuestError,
   parseGuestException,
-  type HandlerResult,
-  type ProgramData,
+  type ProgramHandlerResult,
+  type ProgramStateFields,
   type ProgramManifest,
 } from './guest-output.ts'
-import { applyMemoryChanges, getSerializedData } from './serialized-state.ts'
+import { applyStateAndDiskChanges, getSerializedProgramData } from './serialized-state.ts'
 import {
-  GuestChannel,
+  SandboxGuestChannel,
   CLOCK_INPUT,
-  getInputFingerprint,
+  getGuestInputCacheKey,
   IDENTITY_INPUT,
   type ClockAndSeed,
-  type GuestInputs,
+  type SandboxGuestInputs,
 } from './guest-channel.ts'
 import { sandboxLimits } from './limits.ts'
-import { findInfiniteLoop, LOOP_COUNTER_NAME, addLoopCounters, type LoopCounts } from './infinite-loops.ts'
-import { QuickJsVm, type VmHandle, type VmSnapshot } from './quickjs-vm.ts'
-import { ResultCache } from './result-cache.ts'
-import type { ProgramEffect } from './effects.ts'
-import { GARBLED_OUTPUT_MESSAGE, haltMessages, limitMessages, formatCompileError } from './error-messages.ts'
+import { findInfiniteLoop, LOOP_COUNTER_NAME, addLoopCounters, type LoopIterationsByLine } from './infinite-loops.ts'
+import { QuickJsVm, type VmValueHandle, type VmSnapshot } from './quickjs-vm.ts'
+import { InputTrackingMemoCache } from './input-tracking-cache.ts'
+import type { ProgramEffect } from './program-effects.ts'
+import { UNREADABLE_OUTPUT_ERROR, vmHaltMessages, sandboxLimitMessages, formatCompileError } from './error-messages.ts'
 import world from './world.js?raw'
-import { type FuelUsage } from '../engine/cooperative-scheduler.ts'
+import { type ProgramFuelUsage } from '../engine/cooperative-scheduler.ts'
 
 /** Runs a student's program in QuickJS. Each event starts from a memory snapshot and is metered. */
 
 /** The server identity and settings that a program's top-level code can read. */
-interface ServerConfig extends Pick<GuestInputs, 'me' | 'peers'> {
+interface ServerConfig extends Pick<SandboxGuestInputs, 'me' | 'peers'> {
   readonly settings: object
 }
 
@@ -40,7 +40,7 @@ const getTopLevelArgs = ({ peers, settings }: ServerConfig) => ({
   settings,
 })
 
-export interface HandlerInput extends ServerConfig, GuestInputs {
+export interface ProgramHandlerInput extends ServerConfig, SandboxGuestInputs {
   /** The kind of handler to call. A booting server gets kind `on` and name `start`. */
   readonly kind: 'serve' | 'on' | 'timer'
   readonly name: string
@@ -49,10 +49,10 @@ export interface HandlerInput extends ServerConfig, GuestInputs {
   readonly clock: ClockAndSeed
 }
 
-type Metered<T> = { readonly fuel: number } & (T | { readonly failure: ProgramFailure })
+type Metered<T> = { readonly fuel: number } & (T | { readonly failure: ProgramErrorDetails })
 type Output = Metered<{
-  readonly state: ProgramData
-  readonly disk: ProgramData
+  readonly state: ProgramStateFields
+  readonly disk: ProgramStateFields
   readonly effects: readonly ProgramEffect[]
 }>
 
@@ -60,12 +60,12 @@ type Output = Metered<{
 const entryPoints = ['load', 'prepare', 'handle', 'told', 'here', 'turns'] as const
 
 /** A QuickJS VM with `world.js` loaded but no program. */
-export interface SandboxInterpreter extends Readonly<Record<(typeof entryPoints)[number], VmHandle>> {
+export interface SandboxInterpreter extends Readonly<Record<(typeof entryPoints)[number], VmValueHandle>> {
   readonly vm: QuickJsVm
   readonly emptySnapshot: VmSnapshot
 }
 
-export async function createInterpreter(wasm: Uint8Array): Promise<SandboxInterpreter> {
+export async function createSandboxInterpreter(wasm: Uint8Array): Promise<SandboxInterpreter> {
   const vm = await QuickJsVm.create(wasm)
   const { value } = vm.evaluate(world, 'world.js')
   vm.call(vm.getProperty(value, 'fetchBy'), vm.createHostFunction('fetch'))
@@ -95,7 +95,7 @@ const STEP_FUEL = 1000
 const getParseFuel = (length: number): number => 25 * Math.max(0, length - 32 * 1024)
 
 /** The result of running a handler. `length` approximates its JSON size. */
-type Execution = Metered<HandlerResult> & { readonly length: number }
+type Execution = Metered<ProgramHandlerResult> & { readonly length: number }
 
 /** The VM state after the top-level code has run. Without a snapshot, that code is rerun for each event. */
 interface Prepared {
@@ -105,23 +105,23 @@ interface Prepared {
 }
 
 /** Caches that affect only speed, not results or fuel. Heartbeats and compared runs repeat many events. */
-const preparedCache = new ResultCache<Prepared>(16 * MAX_SNAPSHOT_BYTES)
-const resultCache = new ResultCache<Execution>(8 * 1024 * 1024)
+const preparedCache = new InputTrackingMemoCache<Prepared>(16 * MAX_SNAPSHOT_BYTES)
+const resultCache = new InputTrackingMemoCache<Execution>(8 * 1024 * 1024)
 let nextSerial = 0
 
 interface Call {
-  readonly entry: VmHandle
+  readonly entry: VmValueHandle
   readonly input: string
-  readonly createChannel: () => GuestChannel
+  readonly createChannel: () => SandboxGuestChannel
 }
 
-export class Sandbox {
+export class ProgramSandbox {
   readonly text: string
   /** The program's declarations when it is loaded as one of three servers. */
   readonly manifest: ProgramManifest
   /** The line number of each handler, keyed by kind and name, e.g. `on start`. */
   readonly handlers: Readonly<Record<string, number>>
-  readonly fuelUsage: FuelUsage = { total: 0, computed: 0 }
+  readonly fuelUsage: ProgramFuelUsage = { total: 0, computed: 0 }
   readonly #interpreter: SandboxInterpreter
   readonly #lines: readonly string[]
   readonly #compiled: VmSnapshot
@@ -129,7 +129,7 @@ export class Sandbox {
   /** Keyed by the `peers` array, which is unique to each incarnation of a server. */
   readonly #incarnations = new WeakMap<object, { readonly settings: object; readonly key: string }>()
 
-  /** Compiles the program and runs its top-level code. Throws `ProgramError`. */
+  /** Compiles the program and runs its top-level code. Throws `ProgramLoadError`. */
   constructor(interpreter: SandboxInterpreter, text: string) {
     this.#interpreter = interpreter
     this.text = text
@@ -150,35 +150,35 @@ export class Sandbox {
   }
 
   /** Returns the line on which an event's handler is declared, for errors that have no line of their own. */
-  getHandlerLine({ kind, name }: Pick<HandlerInput, 'kind' | 'name'>): number {
+  getHandlerLine({ kind, name }: Pick<ProgramHandlerInput, 'kind' | 'name'>): number {
     return this.handlers[`${kind} ${name}`] ?? 1
   }
 
   /** Runs the handler for one event. `fuelLeft` is the remainder of this server's budget for the run. */
-  handle(input: HandlerInput, fuelLeft: number): Output {
+  handle(input: ProgramHandlerInput, fuelLeft: number): Output {
     const result = this.#executeCached(input, fuelLeft)
     if ('failure' in result) return result
     const { fuel, effects } = result
     try {
-      return { fuel, effects, ...applyMemoryChanges(input, result) }
+      return { fuel, effects, ...applyStateAndDiskChanges(input, result) }
     } catch (error) {
       return { fuel, failure: this.#toFailure(error, this.getHandlerLine(input)) }
     }
   }
 
-  #executeCached(input: HandlerInput, fuelLeft: number): Metered<HandlerResult> {
+  #executeCached(input: ProgramHandlerInput, fuelLeft: number): Metered<ProgramHandlerResult> {
     const prepared = this.#prepareCached(input)
     const { kind, name, from, message } = input
     const event = JSON.stringify({ kind, name, from, message })
     const fuel = Math.min(sandboxLimits.eventFuel, fuelLeft - prepared.fuel)
-    const [state, disk] = [getSerializedData(input.state), getSerializedData(input.disk)]
+    const [state, disk] = [getSerializedProgramData(input.state), getSerializedProgramData(input.disk)]
     // The key includes the fuel, because a smaller budget can stop the handler earlier.
     const key = `${prepared.serial} ${fuel} ${state.summaryId} ${disk.summaryId}${event}`
-    const fingerprint = (inputId: number) => getInputFingerprint(input, inputId)
+    const fingerprint = (inputId: number) => getGuestInputCacheKey(input, inputId)
     const cached = resultCache.get(key, fingerprint)
     let result = cached
     if (!result) {
-      const channel = new GuestChannel(input)
+      const channel = new SandboxGuestChannel(input)
       result = this.#execute(input, event, prepared, fuel, channel)
       // Cache clock-dependent results too, so that stepping back through a slow program is fast.
       resultCache.set(key, channel.dependencies, fingerprint, result, result.length + RESULT_BYTES)
@@ -190,11 +190,17 @@ export class Sandbox {
     return result
   }
 
-  #execute(input: HandlerInput, event: string, prepared: Prepared, fuel: number, channel: GuestChannel): Execution {
+  #execute(
+    input: ProgramHandlerInput,
+    event: string,
+    prepared: Prepared,
+    fuel: number,
+    channel: SandboxGuestChannel,
+  ): Execution {
     const { vm, handle } = this.#interpreter
     const line = this.getHandlerLine(input)
-    const createChannel = () => new GuestChannel(input)
-    const failed = (spent: number, failure: ProgramFailure): Execution => {
+    const createChannel = () => new SandboxGuestChannel(input)
+    const failed = (spent: number, failure: ProgramErrorDetails): Execution => {
       channel.dependOnAll()
       return { fuel: prepared.fuel + spent, failure, length: 0 }
     }
@@ -203,7 +209,7 @@ export class Sandbox {
       vm.resume(prepared.snapshot ?? this.#compiled, fuel, channel)
       returned = vm.call(handle, serializeInput(input, event, prepared.snapshot === undefined))
     } catch {
-      if (vm.fuel < 0 && fuel < sandboxLimits.eventFuel) return failed(fuel, { line, text: limitMessages.fuel })
+      if (vm.fuel < 0 && fuel < sandboxLimits.eventFuel) return failed(fuel, { line, text: sandboxLimitMessages.fuel })
       // Charge for the two replays that locate the error.
       return failed(
         3 * fuel,
@@ -224,20 +230,20 @@ export class Sandbox {
     const { vm, emptySnapshot, load, told } = this.#interpreter
     let returned = ''
     try {
-      vm.resume(emptySnapshot, 4 * sandboxLimits.eventFuel, new GuestChannel(SAMPLE_SERVER))
+      vm.resume(emptySnapshot, 4 * sandboxLimits.eventFuel, new SandboxGuestChannel(SAMPLE_SERVER))
       const { value, isThrown } = vm.evaluate(wrapProgram(text), 'program.js')
       returned = vm.call(isThrown ? told : load, value)
       const snapshot = isThrown ? undefined : vm.snapshot()
       if (snapshot) return snapshot
     } catch {
-      throw new ProgramError({ line: 1, text: haltMessages[vm.getHaltReason()] })
+      throw new ProgramLoadError({ line: 1, text: vmHaltMessages[vm.getHaltReason()] })
     }
-    throw new ProgramError(this.#toCompileFailure(returned))
+    throw new ProgramLoadError(this.#toCompileFailure(returned))
   }
 
-  #toCompileFailure(returned: string): ProgramFailure {
+  #toCompileFailure(returned: string): ProgramErrorDetails {
     try {
-      const { text = GARBLED_OUTPUT_MESSAGE, stack = '' } = parseGuestException(returned) ?? {}
+      const { text = UNREADABLE_OUTPUT_ERROR, stack = '' } = parseGuestException(returned) ?? {}
       // An unclosed bracket is detected only in the wrapper, so report the last line.
       const line = this.getStackLines(stack)[0] ?? this.text.trimEnd().split('\n').length
       return { line, text: formatCompileError(text, this.#lines[line - 1] ?? '') }
@@ -249,18 +255,18 @@ export class Sandbox {
   #readManifest(): ProgramManifest {
     const { vm, prepare } = this.#interpreter
     const input = JSON.stringify({ ...getTopLevelArgs(SAMPLE_SERVER), isRead: true })
-    const createChannel = () => new GuestChannel(SAMPLE_SERVER)
+    const createChannel = () => new SandboxGuestChannel(SAMPLE_SERVER)
     let returned: string
     try {
       vm.resume(this.#compiled, sandboxLimits.eventFuel, createChannel())
       returned = vm.call(prepare, input)
     } catch {
-      throw new ProgramError(this.#diagnoseHalt({ entry: prepare, input, createChannel }, 1))
+      throw new ProgramLoadError(this.#diagnoseHalt({ entry: prepare, input, createChannel }, 1))
     }
     try {
-      return parseManifest(returned)
+      return parseProgramManifest(returned)
     } catch (error) {
-      throw new ProgramError(this.#toFailure(error, 1))
+      throw new ProgramLoadError(this.#toFailure(error, 1))
     }
   }
 
@@ -271,10 +277,10 @@ export class Sandbox {
       incarnation = { settings, key: JSON.stringify([this.#serial, getTopLevelArgs(server)]) }
       this.#incarnations.set(peers, incarnation)
     }
-    const fingerprint = () => getInputFingerprint(server, IDENTITY_INPUT)
+    const fingerprint = () => getGuestInputCacheKey(server, IDENTITY_INPUT)
     const cached = preparedCache.get(incarnation.key, fingerprint)
     if (cached) return cached
-    const channel = new GuestChannel({ me, peers })
+    const channel = new SandboxGuestChannel({ me, peers })
     const { snapshot, fuel } = this.#prepare(server, channel)
     const { length } = snapshot ?? this.#compiled
     // Charge fuel for restoring the snapshot.
@@ -288,7 +294,7 @@ export class Sandbox {
     )
   }
 
-  #prepare(server: ServerConfig, channel: GuestChannel): Omit<Prepared, 'serial'> {
+  #prepare(server: ServerConfig, channel: SandboxGuestChannel): Omit<Prepared, 'serial'> {
     const { vm, prepare } = this.#interpreter
     try {
       vm.resume(this.#compiled, sandboxLimits.eventFuel, channel)
@@ -303,21 +309,21 @@ export class Sandbox {
     }
   }
 
-  #toFailure(error: unknown, fallbackLine: number): ProgramFailure {
-    if (!(error instanceof GuestError)) throw error
+  #toFailure(error: unknown, fallbackLine: number): ProgramErrorDetails {
+    if (!(error instanceof SandboxGuestError)) throw error
     return { line: this.getStackLines(error.guestStack)[0] ?? fallbackLine, text: error.message }
   }
 
-  #diagnoseHalt(call: Call, fallbackLine: number): ProgramFailure {
+  #diagnoseHalt(call: Call, fallbackLine: number): ProgramErrorDetails {
     const { vm, here } = this.#interpreter
     const reason = vm.getHaltReason()
     // Ignore the trace of a stack overflow, because its depth differs between browsers.
     const [callLine] = reason === 'stack' ? [] : this.getStackLines(this.#callAfterHalt(here))
     const loop = reason === 'fuel' ? this.#findLoopLine(call) : undefined
-    return { line: loop ?? callLine ?? fallbackLine, text: haltMessages[reason] }
+    return { line: loop ?? callLine ?? fallbackLine, text: vmHaltMessages[reason] }
   }
 
-  #callAfterHalt(entry: VmHandle): string {
+  #callAfterHalt(entry: VmValueHandle): string {
     const { vm } = this.#interpreter
     try {
       vm.revive(DIAGNOSTIC_FUEL)
@@ -329,7 +335,7 @@ export class Sandbox {
 
   #findLoopLine({ entry, input, createChannel }: Call): number | undefined {
     const { vm, turns } = this.#interpreter
-    const countLoops = (snapshot: VmSnapshot, fuel: number): LoopCounts => {
+    const countLoops = (snapshot: VmSnapshot, fuel: number): LoopIterationsByLine => {
       try {
         vm.resume(snapshot, fuel, createChannel())
         vm.call(entry, input)
@@ -352,7 +358,7 @@ export class Sandbox {
 }
 
 /** Builds the JSON argument of `handle` in `world.js`. `event` is already JSON. */
-function serializeInput(input: HandlerInput, event: string, runsTopLevel: boolean): string {
+function serializeInput(input: ProgramHandlerInput, event: string, runsTopLevel: boolean): string {
   const topLevel = runsTopLevel ? `,${JSON.stringify(getTopLevelArgs(input))}` : ''
-  return `[${event},${getSerializedData(input.state).summary},${getSerializedData(input.disk).summary}${topLevel}]`
+  return `[${event},${getSerializedProgramData(input.state).summary},${getSerializedProgramData(input.disk).summary}${topLevel}]`
 }

@@ -1,17 +1,17 @@
 import {
-  isLargeField,
-  GuestError,
-  type PreviousProgramData,
-  type ProgramData,
-  type FieldChanges,
+  isLazyLoadedField,
+  SandboxGuestError,
+  type ProgramFieldsBeforeEvent,
+  type ProgramStateFields,
+  type ProgramFieldChanges,
 } from './guest-output.ts'
 import { sandboxLimits } from './limits.ts'
 import { BoundedCache } from './bounded-cache.ts'
-import { GARBLED_OUTPUT_MESSAGE, limitMessages } from './error-messages.ts'
+import { UNREADABLE_OUTPUT_ERROR, sandboxLimitMessages } from './error-messages.ts'
 
 /** Caches the JSON of a program's `state` and `disk`, which is passed to the sandbox with each event. */
 
-export interface SerializedProgramData extends PreviousProgramData {
+export interface SerializedProgramData extends ProgramFieldsBeforeEvent {
   /** The names of the large fields, which are loaded lazily. */
   readonly large: readonly string[]
   /** Two comma-separated JSON values: the data with 0 for each large field, and those fields' names. */
@@ -26,17 +26,17 @@ const ids = new BoundedCache<number>(4 * 1024 * 1024)
 let lastId = 0
 const intern = (text: string): number => ids.get(text) ?? ids.set(text, ++lastId, text.length + 100)
 
-const cache = new WeakMap<ProgramData, SerializedProgramData>()
+const cache = new WeakMap<ProgramStateFields, SerializedProgramData>()
 
-function serialize(data: ProgramData, texts: ReadonlyMap<string, string>): SerializedProgramData {
+function serialize(data: ProgramStateFields, texts: ReadonlyMap<string, string>): SerializedProgramData {
   const large: string[] = []
   const largeIds: number[] = []
   let [small, length] = ['', 1]
   for (const [name, text] of texts) {
     const quoted = JSON.stringify(name)
-    small += `${small && ','}${quoted}:${isLargeField(text) ? 0 : text}`
+    small += `${small && ','}${quoted}:${isLazyLoadedField(text) ? 0 : text}`
     length += quoted.length + text.length + 2
-    if (!isLargeField(text)) continue
+    if (!isLazyLoadedField(text)) continue
     large.push(name)
     largeIds.push(intern(text))
   }
@@ -58,21 +58,24 @@ const INITIAL: SerializedProgramData = {
   length: 0,
 }
 
-export const getSerializedData = (data: ProgramData | undefined): SerializedProgramData =>
+export const getSerializedProgramData = (data: ProgramStateFields | undefined): SerializedProgramData =>
   data === undefined
     ? INITIAL
     : (cache.get(data) ??
       serialize(data, new Map(Object.entries(data).map(([name, value]) => [name, JSON.stringify(value)]))))
 
-/** Applies field changes. Unchanged data and fields keep their identity. Throws `GuestError`. */
-function applyChanges(before: ProgramData | undefined, { names, changed }: FieldChanges): ProgramData {
-  const old = getSerializedData(before).texts
+/** Applies field changes. Unchanged data and fields keep their identity. Throws `SandboxGuestError`. */
+function applyChanges(
+  before: ProgramStateFields | undefined,
+  { names, changed }: ProgramFieldChanges,
+): ProgramStateFields {
+  const old = getSerializedProgramData(before).texts
   if (before && changed.size === 0 && old.size === names.length) return before
   const texts = new Map<string, string>()
   const fields = names.map((name) => {
     const field = changed.get(name)
     const text = field?.text ?? old.get(name)
-    if (text === undefined) throw new GuestError(GARBLED_OUTPUT_MESSAGE)
+    if (text === undefined) throw new SandboxGuestError(UNREADABLE_OUTPUT_ERROR)
     texts.set(name, text)
     return [name, field ? field.value : before?.[name]] as const
   })
@@ -81,18 +84,18 @@ function applyChanges(before: ProgramData | undefined, { names, changed }: Field
   return data
 }
 
-export interface ProgramMemory {
-  readonly state?: ProgramData | undefined
-  readonly disk?: ProgramData | undefined
+export interface ProgramStateAndDisk {
+  readonly state?: ProgramStateFields | undefined
+  readonly disk?: ProgramStateFields | undefined
 }
 
-/** Returns `state` and `disk` after an event. Throws `GuestError` if they exceed the size limit. */
-export function applyMemoryChanges(
-  before: ProgramMemory,
-  changed: Readonly<Record<keyof ProgramMemory, FieldChanges>>,
+/** Returns `state` and `disk` after an event. Throws `SandboxGuestError` if they exceed the size limit. */
+export function applyStateAndDiskChanges(
+  before: ProgramStateAndDisk,
+  changed: Readonly<Record<keyof ProgramStateAndDisk, ProgramFieldChanges>>,
 ) {
   const [state, disk] = [applyChanges(before.state, changed.state), applyChanges(before.disk, changed.disk)]
-  if (getSerializedData(state).length + getSerializedData(disk).length > sandboxLimits.dataLength)
-    throw new GuestError(limitMessages.data)
+  if (getSerializedProgramData(state).length + getSerializedProgramData(disk).length > sandboxLimits.dataLength)
+    throw new SandboxGuestError(sandboxLimitMessages.data)
   return { state, disk }
 }

@@ -1,34 +1,36 @@
-import type { ReplicaEntry, MessageLabel, Message, View } from '../engine/protocol.ts'
-import { isRecord } from '../engine/errors.ts'
-import { createRow, type Visual, type Item } from '../engine/visuals.ts'
+import type { ReplicaEntry, MessageLabel, Message, NodeRoleDisplay } from '../engine/protocol.ts'
+import { isRecord } from '../engine/scenario-errors.ts'
+import { createRowVisual, type ProtocolVisual, type CollectionItem } from '../engine/protocol-visuals.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import { labelClientMessage, type ClientMessage } from '../protocol-kit/client-messages.ts'
 import type { ProgramDeclaration } from './guest-output.ts'
 import {
-  getProgramField,
-  getProgramState,
+  getDiskOrStateField,
+  getProgramStatechartState,
   stringifyProgramData,
-  toClientValue,
-  type ProgramServer,
+  programDataToValue,
+  type ProgramServerState,
 } from './definitions.ts'
-import { toDisplayLine } from './error-messages.ts'
+import { truncateToSafeLine } from './error-messages.ts'
 
 /** Generic views of a program's servers, whose fields are not known in advance. */
 
 /** Limits that fit the stage: characters per item, rows per server, and latest items per row. */
 const [MAX_CHARS, MAX_ROWS, MAX_ITEMS] = [60, 12, 200]
 
-const formatShort = (data: unknown): string => toDisplayLine(stringifyProgramData(data), MAX_CHARS)
+const formatShort = (data: unknown): string => truncateToSafeLine(stringifyProgramData(data), MAX_CHARS)
 
-export function getProgramView(server: ProgramServer): View {
+export function getProgramRoleDisplay(server: ProgramServerState): NodeRoleDisplay {
   if (server.died) return { kind: 'other', label: `died, line ${server.died.line}`, isBadgeError: true }
-  const state = getProgramState(server)
-  const term = getProgramField(server, 'term')
-  const role = toDisplayLine(stringifyProgramData(server.state?.['role']), 20).toUpperCase()
+  const state = getProgramStatechartState(server)
+  const term = getDiskOrStateField(server, 'term')
+  const role = truncateToSafeLine(stringifyProgramData(server.state?.['role']), 20).toUpperCase()
   return {
     kind: state === 'running' || state === 'died' ? 'other' : state,
     label:
-      state === 'running' || term === undefined ? role : `${role} T${toDisplayLine(stringifyProgramData(term), 12)}`,
+      state === 'running' || term === undefined
+        ? role
+        : `${role} T${truncateToSafeLine(stringifyProgramData(term), 12)}`,
     ...(typeof term === 'number' && { epoch: term }),
   }
 }
@@ -51,7 +53,7 @@ const isStoredRequest = (value: unknown): value is StoredRequest =>
   isRecord(value) && typeof value['id'] === 'string' && /^[^@]+@[\d.]+$/.test(value['id'])
 
 const findNestedRequests = memoizeWeak((entry: object): readonly StoredRequest[] => {
-  const nested = getOrderedValues(entry).flatMap(findStoredRequests)
+  const nested = getOrderedValues(entry).flatMap(findRequestsInLogEntry)
   // A wrapper can have an id and an op too, but it has no key or value.
   if (isStoredRequest(entry) && entry.op !== undefined && (entry.key ?? entry.value) !== undefined) {
     // Put the entry before its nested requests. If they include a copy of it, put it last to replace that copy.
@@ -65,7 +67,7 @@ const findNestedRequests = memoizeWeak((entry: object): readonly StoredRequest[]
 })
 
 /** Returns the requests in a log entry, including nested ones, as in `{ term, command }` or a batch. */
-export const findStoredRequests = (entry: unknown): readonly StoredRequest[] =>
+export const findRequestsInLogEntry = (entry: unknown): readonly StoredRequest[] =>
   typeof entry === 'object' && entry !== null ? findNestedRequests(entry) : []
 
 /** Returns an array's items, or an object's values sorted by key so that insertion order does not matter. */
@@ -79,8 +81,8 @@ function getOrderedValues(collection: unknown): readonly unknown[] {
     .map((name) => collection[name])
 }
 
-function getCommitCount(server: ProgramServer, { sure }: ProgramDeclaration): number {
-  const count = sure === undefined ? 0 : getProgramField(server, sure)
+function getCommitCount(server: ProgramServerState, { sure }: ProgramDeclaration): number {
+  const count = sure === undefined ? 0 : getDiskOrStateField(server, sure)
   return typeof count === 'number' ? count : 0
 }
 
@@ -89,9 +91,9 @@ const NONE: readonly ReplicaEntry[] = []
 /** Returns a write's stored and committed replica entries. Memoized so that the entries keep their identity. */
 const toReplicaEntry = memoizeWeak(
   (request: StoredRequest): Readonly<Record<'stored' | 'committed', ReplicaEntry>> | undefined => {
-    const key = toDisplayLine(stringifyProgramData(request.key))
+    const key = truncateToSafeLine(stringifyProgramData(request.key))
     if (request.op === 'read' || key in {}) return undefined
-    const [value, op] = [toClientValue(request.value), request.id]
+    const [value, op] = [programDataToValue(request.value), request.id]
     return { stored: { key, value, op, state: 'stored' }, committed: { key, value, op, state: 'committed' } }
   },
 )
@@ -99,7 +101,7 @@ const toReplicaEntry = memoizeWeak(
 function collectCopies(field: unknown, commitCount: number): readonly ReplicaEntry[] {
   const copies: ReplicaEntry[] = []
   getOrderedValues(field).forEach((entry, index) => {
-    for (const request of findStoredRequests(entry)) {
+    for (const request of findRequestsInLogEntry(entry)) {
       const copy = toReplicaEntry(request)
       if (copy) copies.push(index < commitCount ? copy.committed : copy.stored)
     }
@@ -111,12 +113,12 @@ function collectCopies(field: unknown, commitCount: number): readonly ReplicaEnt
 const copiesCache = new WeakMap<object, { readonly commitCount: number; readonly copies: readonly ReplicaEntry[] }>()
 
 /** Returns the replica entries of each `holds()` field, which is a list or map of requests. */
-export const getProgramCopies = (
-  server: ProgramServer,
+export const getProgramReplicaEntries = (
+  server: ProgramServerState,
   holds: readonly ProgramDeclaration[],
 ): readonly (readonly ReplicaEntry[])[] =>
   holds.map((declared) => {
-    const field = getProgramField(server, declared.name)
+    const field = getDiskOrStateField(server, declared.name)
     if (typeof field !== 'object' || field === null) return NONE
     const commitCount = getCommitCount(server, declared)
     const cached = copiesCache.get(field)
@@ -133,12 +135,12 @@ function formatRequest({ op, key, value }: StoredRequest): string {
     : formatShort(`${stringifyProgramData(key)} = ${stringifyProgramData(value)}`)
 }
 
-const namedItem = (name: string, data: unknown): Item => ({
+const namedItem = (name: string, data: unknown): CollectionItem => ({
   at: formatShort(name),
   text: formatShort(data),
 })
 
-function buildItems(field: object, commitCount: number | undefined, isDeclared: boolean): readonly Item[] {
+function buildItems(field: object, commitCount: number | undefined, isDeclared: boolean): readonly CollectionItem[] {
   const entries: readonly [string, unknown][] = Object.entries(field)
   const first = Math.max(0, entries.length - MAX_ITEMS)
   return entries.slice(first).map(([name, entry], i) => {
@@ -146,7 +148,7 @@ function buildItems(field: object, commitCount: number | undefined, isDeclared: 
     const state = commitCount !== undefined && {
       state: Number(name) < commitCount ? ('sure' as const) : ('open' as const),
     }
-    const [request, another] = findStoredRequests(entry)
+    const [request, another] = findRequestsInLogEntry(entry)
     const isRequest = request && !another && (isDeclared || request === entry)
     if (isRequest) return { at, text: formatRequest(request), op: request.id, ...state }
     return { ...(Array.isArray(field) ? { at, text: formatShort(entry) } : namedItem(name, entry)), ...state }
@@ -154,7 +156,10 @@ function buildItems(field: object, commitCount: number | undefined, isDeclared: 
 }
 
 /** Draws the fields of `disk` and `state`: one row per list or object, and one row for all other values. */
-export function getProgramVisuals(server: ProgramServer, holds: readonly ProgramDeclaration[]): readonly Visual[] {
+export function getProgramVisuals(
+  server: ProgramServerState,
+  holds: readonly ProgramDeclaration[],
+): readonly ProtocolVisual[] {
   const fields = Object.entries({ ...server.disk, ...server.state, ...server.disk }).filter(([name]) => name !== 'role')
   const isRow = ([, field]: readonly [string, unknown]): boolean => typeof field === 'object' && field !== null
   const rows = fields
@@ -163,7 +168,7 @@ export function getProgramVisuals(server: ProgramServer, holds: readonly Program
     .map(([name, field]) => {
       const declared = holds.find((declaration) => declaration.name === name)
       const commitCount = declared?.sure === undefined ? undefined : getCommitCount(server, declared)
-      return createRow(
+      return createRowVisual(
         formatShort(name),
         formatShort(name),
         buildItems(field as object, commitCount, declared !== undefined),
@@ -172,7 +177,7 @@ export function getProgramVisuals(server: ProgramServer, holds: readonly Program
   const rest = fields.filter((entry) => !isRow(entry)).slice(0, MAX_ITEMS)
   return [
     ...rows,
-    createRow(
+    createRowVisual(
       'the rest',
       'Variables',
       rest.map(([name, field]) => namedItem(name, field)),

@@ -1,22 +1,22 @@
 import { useMemo, type ReactNode } from 'react'
-import { hasFixedDelays } from '../../runtime/batch/jitter.ts'
+import { hasConstantNetworkDelay } from '../../runtime/batch/jitter.ts'
 import { formatNumber } from '../../view-model/narration/format-metrics.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Checkbox } from '../../ui/components/Select.tsx'
 import { usePlayerState, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { translate } from '../../lib/i18n.ts'
 import {
-  canIncludeFix,
-  getChosenParameters,
+  canIncludeFixInSweep,
+  getChosenSweepParameters,
   countSeedSpecificInterventions,
-  getSweepPlan,
-  startCurrentBatch,
-} from './series.ts'
-import { ParameterPicker } from './ParameterPicker.tsx'
-import { cancelBatch, setBatchOptions, useBatchStore } from './store.ts'
-import { getSelectedAxes } from './sweep.ts'
+  withOptionalSweepJitter,
+  startBatchOfCurrentScenario,
+} from './plan-batch-series.ts'
+import { SweepParameterPicker } from './SweepParameterPicker.tsx'
+import { cancelBatch, setBatchFormOptions, useBatchStore } from './store.ts'
+import { getSelectedSweepAxes } from './sweep-spec.ts'
 import { strings } from './strings.ts'
-import { pluralParams } from './format.ts'
+import { pluralParams } from './format-batch-stats.ts'
 
 export function BatchForm({ isRunning, children }: { isRunning: boolean; children: ReactNode }) {
   const workspace = useWorkspace()
@@ -24,9 +24,9 @@ export function BatchForm({ isRunning, children }: { isRunning: boolean; childre
   const options = useBatchStore((state) => state.options)
   const { seedCount, seedsPerPoint, withFix, addJitter } = options
   const currentPlan = workspace.player.run().plan
-  const plan = useMemo(() => getSweepPlan(currentPlan, addJitter), [currentPlan, addJitter])
-  const axes = getSelectedAxes(plan, getChosenParameters(workspace, options))
-  const hasFix = canIncludeFix(workspace, axes)
+  const plan = useMemo(() => withOptionalSweepJitter(currentPlan, addJitter), [currentPlan, addJitter])
+  const axes = getSelectedSweepAxes(plan, getChosenSweepParameters(workspace, options))
+  const hasFix = canIncludeFixInSweep(workspace, axes)
   const points = axes.reduce((count, { values }) => count * values.length, hasFix && withFix ? 2 : 1)
   const seedSpecificCount = countSeedSpecificInterventions(currentPlan.scenario)
   const fixTitle = workspace.origin.variants?.find(({ id }) => id === 'fixed')?.title
@@ -35,15 +35,15 @@ export function BatchForm({ isRunning, children }: { isRunning: boolean; childre
       noValidate
       onSubmit={(event) => {
         event.preventDefault()
-        startCurrentBatch(workspace)
+        startBatchOfCurrentScenario(workspace)
       }}
     >
       {children}
       <fieldset disabled={isRunning} className="mb-3 min-w-0">
-        <ParameterPicker
+        <SweepParameterPicker
           plan={plan}
           axes={axes}
-          onChoose={(chosen) => setBatchOptions({ parameters: { workspace, chosen } })}
+          onChoose={(chosen) => setBatchFormOptions({ parameters: { workspace, chosen } })}
         />
       </fieldset>
       {axes.length > 0 && (
@@ -58,7 +58,7 @@ export function BatchForm({ isRunning, children }: { isRunning: boolean; childre
             sizes={[50, 200, 1000]}
             chosen={seedsPerPoint}
             disabled={isRunning}
-            onChoose={(size) => setBatchOptions({ seedsPerPoint: size })}
+            onChoose={(size) => setBatchFormOptions({ seedsPerPoint: size })}
           />
         ) : (
           <SizePicker
@@ -66,7 +66,7 @@ export function BatchForm({ isRunning, children }: { isRunning: boolean; childre
             sizes={[100, 1000, 10_000]}
             chosen={seedCount}
             disabled={isRunning}
-            onChoose={(size) => setBatchOptions({ seedCount: size })}
+            onChoose={(size) => setBatchFormOptions({ seedCount: size })}
           />
         )}
         {isRunning ? (
@@ -82,12 +82,12 @@ export function BatchForm({ isRunning, children }: { isRunning: boolean; childre
       <fieldset disabled={isRunning} className="mt-2">
         <legend className="sr-only">{strings.scenarioOptions()}</legend>
         {hasFix && (
-          <Checkbox checked={withFix} onChange={(isOn) => setBatchOptions({ withFix: isOn })}>
+          <Checkbox checked={withFix} onChange={(isOn) => setBatchFormOptions({ withFix: isOn })}>
             {strings.compareWithFix()} <span className="text-muted">{translate(fixTitle ?? '')}</span>
           </Checkbox>
         )}
-        {hasFixedDelays(currentPlan.scenario) && (
-          <Checkbox checked={addJitter} onChange={(isOn) => setBatchOptions({ addJitter: isOn })}>
+        {hasConstantNetworkDelay(currentPlan.scenario) && (
+          <Checkbox checked={addJitter} onChange={(isOn) => setBatchFormOptions({ addJitter: isOn })}>
             {strings.varyDelays()} <span className="text-muted">{strings.varyDelaysHint()}</span>
           </Checkbox>
         )}

@@ -1,30 +1,30 @@
 import { useMemo } from 'react'
-import { hasFixedDelays } from '../../runtime/batch/jitter.ts'
-import { getOutcomeColumns, findWorstOutcome } from '../../runtime/batch/outcome.ts'
+import { hasConstantNetworkDelay } from '../../runtime/batch/jitter.ts'
+import { getCheckAndMetricColumns, findRunWithMostViolations } from '../../runtime/batch/run-outcome.ts'
 import { formatNumber } from '../../view-model/narration/format-metrics.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { ViolationIcon } from '../../ui/components/Icon.tsx'
 import { DrawerPanel } from '../../ui/components/DrawerPanel.tsx'
-import { Section } from '../../ui/components/Section.tsx'
-import { useUi } from '../../ui/state/ui-store.ts'
+import { TitledSection } from '../../ui/components/TitledSection.tsx'
+import { useUiStore } from '../../ui/state/ui-store.ts'
 import { useWorkspace } from '../../ui/state/usePlayer.ts'
 import { translate } from '../../lib/i18n.ts'
 import { VerdictBars } from './VerdictBars.tsx'
-import { startCurrentBatch } from './series.ts'
+import { startBatchOfCurrentScenario } from './plan-batch-series.ts'
 import { MetricDistribution } from './MetricDistribution.tsx'
-import { PredictionTable } from './PredictionTable.tsx'
+import { PredictedVsMeasuredTable } from './PredictedVsMeasuredTable.tsx'
 import './batch.css'
 import { openBatchRun } from './open-run.ts'
 import { MetricPicker, useSelectedMetric } from './MetricPicker.tsx'
 import { BatchForm } from './BatchForm.tsx'
-import { setBatchOptions, useBatchStore, type BatchState, type BatchSeries } from './store.ts'
+import { setBatchFormOptions, useBatchStore, type BatchState, type BatchSeries } from './store.ts'
 import { SweepResults } from './SweepResults.tsx'
 import { strings } from './strings.ts'
-import { pluralParams } from './format.ts'
+import { pluralParams } from './format-batch-stats.ts'
 
 /** The "Many runs" panel, which runs the scenario with many seeds and shows how often each outcome occurs. */
 export function BatchPanel() {
-  const openDrawer = useUi((ui) => ui.openDrawer)
+  const openDrawer = useUiStore((ui) => ui.openDrawer)
   const workspace = useWorkspace()
   const batch = useBatchStore((state) => (state.batch?.workspace === workspace ? state.batch : null))
   return (
@@ -91,7 +91,7 @@ function getAnnouncement(batch: BatchState): string {
 
 function Results({ batch }: { batch: BatchState }) {
   const { workspace, series, sweep } = batch
-  const columns = useMemo(() => getOutcomeColumns(workspace.protocol, workspace.origin), [workspace])
+  const columns = useMemo(() => getCheckAndMetricColumns(workspace.protocol, workspace.origin), [workspace])
   const selection = useSelectedMetric(batch, columns)
   if (sweep) {
     return (
@@ -105,9 +105,9 @@ function Results({ batch }: { batch: BatchState }) {
       <NoVariationNotice batch={batch} />
       <WorstRunButton batch={batch} />
       <VerdictBars workspace={workspace} series={series} columns={columns} />
-      <PredictionTable series={series} columns={columns} />
+      <PredictedVsMeasuredTable series={series} columns={columns} />
       {selection && 'measure' in selection.metric && (
-        <Section title={strings.distribution()}>
+        <TitledSection title={strings.distribution()}>
           <MetricPicker {...selection} columns={columns} />
           <MetricDistribution
             workspace={workspace}
@@ -115,7 +115,7 @@ function Results({ batch }: { batch: BatchState }) {
             columns={columns}
             measure={selection.metric.measure}
           />
-        </Section>
+        </TitledSection>
       )}
     </>
   )
@@ -125,8 +125,8 @@ function Results({ batch }: { batch: BatchState }) {
 function NoVariationNotice({ batch: { workspace, status, series, sweep } }: { batch: BatchState }) {
   if (status !== 'done' || series.length === 0 || !series.every(hasNoVariation)) return null
   const rerunWithJitter = () => {
-    setBatchOptions({ addJitter: true })
-    startCurrentBatch(workspace)
+    setBatchFormOptions({ addJitter: true })
+    startBatchOfCurrentScenario(workspace)
   }
   return (
     <div className="mb-6 rounded-card border-[1.5px] border-border px-4 pt-3 pb-2">
@@ -145,7 +145,7 @@ function hasNoVariation({ scenario, outcomes }: BatchSeries): boolean {
   const firstKey = String([first?.verdicts, first?.measures])
   return (
     outcomes.length > 1 &&
-    hasFixedDelays(scenario) &&
+    hasConstantNetworkDelay(scenario) &&
     outcomes.every(({ verdicts, measures }) => String([verdicts, measures]) === firstKey)
   )
 }
@@ -153,7 +153,7 @@ function hasNoVariation({ scenario, outcomes }: BatchSeries): boolean {
 /** Opens the run with the most violations. Hidden if all runs have the same verdicts. */
 function WorstRunButton({ batch: { workspace, series } }: { batch: BatchState }) {
   const [base] = series
-  const worst = base && findWorstOutcome(base.outcomes)
+  const worst = base && findRunWithMostViolations(base.outcomes)
   if (!worst || base.outcomes.every(({ verdicts }) => String(verdicts) === String(worst.outcome.verdicts))) return null
   const { outcome, violations } = worst
   return (

@@ -1,17 +1,17 @@
 import { formatNumber } from '../../view-model/narration/format-metrics.ts'
 import { useState, type KeyboardEvent } from 'react'
 import { findBinIndex, type HistogramBin } from '../../runtime/batch/histogram.ts'
-import { isCensored, type SampleEntry } from '../../runtime/batch/sample.ts'
-import type { SampleSummary } from '../../runtime/batch/summary.ts'
+import { isCensored, type SeedMetricValue } from '../../runtime/batch/metric-sample.ts'
+import type { SampleSummaryStats } from '../../runtime/batch/sample-summary-stats.ts'
 import { strings } from './strings.ts'
-import { formatBin, pluralParams } from './format.ts'
+import { formatHistogramBinRange, pluralParams } from './format-batch-stats.ts'
 
 interface HistogramProps {
   readonly bins: readonly HistogramBin[]
   readonly isDiscrete: boolean
   /** The value of each run. Censored values fall in no bin. */
-  readonly entries: readonly SampleEntry[]
-  readonly summary: SampleSummary
+  readonly entries: readonly SeedMetricValue[]
+  readonly summary: SampleSummaryStats
   readonly published: number | undefined
   readonly currentRun: { readonly name: string; readonly seed: number } | undefined
   readonly onOpen: (seed: number) => void
@@ -36,7 +36,7 @@ export function Histogram({
   const value = entries.find(({ seed }) => seed === currentRun?.seed)?.amount
   const describeBar = (bin: number) =>
     strings.bar({
-      bin: formatBin(bins[bin] ?? { from: 0, to: 0 }, isDiscrete),
+      bin: formatHistogramBinRange(bins[bin] ?? { from: 0, to: 0 }, isDiscrete),
       ...pluralParams(seeds[bin]?.length ?? 0),
     })
   return (
@@ -113,7 +113,7 @@ function Marker({ at, name, isSecond = false }: { at: number; name: string; isSe
 /** Returns the seeds in each bin, in ascending order. */
 function groupSeedsByBin(
   bins: readonly HistogramBin[],
-  entries: readonly SampleEntry[],
+  entries: readonly SeedMetricValue[],
 ): readonly (readonly number[])[] {
   const seeds = bins.map((): number[] => [])
   for (const { seed, amount } of entries.toSorted((a, b) => a.seed - b.seed)) {

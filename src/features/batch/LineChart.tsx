@@ -1,9 +1,9 @@
 import { useState, type CSSProperties, type KeyboardEvent, type MouseEvent } from 'react'
-import { isCensored } from '../../runtime/batch/sample.ts'
+import { isCensored } from '../../runtime/batch/metric-sample.ts'
 import { formatNumber } from '../../view-model/narration/format-metrics.ts'
 import './line-chart.css'
-import { buildChartLayout, getAdjacentPairs, CENSORED_LANE, getToleranceRange } from './chart-layout.ts'
-import type { ChartLayout, ChartLine, PointIndex, ChartTick } from './chart-layout.ts'
+import { buildLineChartLayout, getAdjacentPairs, CHART_CENSORED_VALUE_LANE, getToleranceRange } from './chart-layout.ts'
+import type { LineChartLayout, LineChartSeries, ChartPointIndex, SweepChartTick } from './chart-layout.ts'
 import { strings } from './strings.ts'
 
 interface LineChartProps {
@@ -11,13 +11,13 @@ interface LineChartProps {
   readonly xLabel: string
   readonly yLabel: string
   /** Sorted by `x`. */
-  readonly ticks: readonly ChartTick[]
-  readonly lines: readonly ChartLine[]
-  readonly selected?: PointIndex | undefined
+  readonly ticks: readonly SweepChartTick[]
+  readonly lines: readonly LineChartSeries[]
+  readonly selected?: ChartPointIndex | undefined
   /** Text shown below the chart while no point is hovered or selected. */
   readonly hint?: string | undefined
   /** Called on a click on or near a point, and on Enter. */
-  readonly onSelect: (index: PointIndex) => void
+  readonly onSelect: (index: ChartPointIndex) => void
 }
 
 /**
@@ -25,8 +25,8 @@ interface LineChartProps {
  * one tab stop: Left and Right move along a line, Up and Down switch lines.
  */
 export function LineChart({ xLabel, yLabel, ticks, lines, selected, hint, onSelect }: LineChartProps) {
-  const [hovered, setHovered] = useState<PointIndex>()
-  const layout = buildChartLayout(ticks, lines)
+  const [hovered, setHovered] = useState<ChartPointIndex>()
+  const layout = buildLineChartLayout(ticks, lines)
   const active = hovered ?? selected
   const activeLine = Math.min(active?.line ?? 0, lines.length - 1)
   return (
@@ -69,10 +69,10 @@ export function LineChart({ xLabel, yLabel, ticks, lines, selected, hint, onSele
 
 const toStyle = (left: number, top: number): CSSProperties => ({ left: `${left}%`, top: `${top}%` })
 
-function YLabels({ layout: { yAxis, hasCensored, top } }: { layout: ChartLayout }) {
+function YLabels({ layout: { yAxis, hasCensored, top } }: { layout: LineChartLayout }) {
   const labels = [
     ...yAxis.ticks.map((value) => [formatNumber(value), top(value)] as const),
-    ...(hasCensored ? [[strings.censored(), CENSORED_LANE.middle] as const] : []),
+    ...(hasCensored ? [[strings.censored(), CHART_CENSORED_VALUE_LANE.middle] as const] : []),
   ]
   return (
     <div className="curve-levels" aria-hidden="true">
@@ -85,18 +85,18 @@ function YLabels({ layout: { yAxis, hasCensored, top } }: { layout: ChartLayout 
   )
 }
 
-function Grid({ layout: { yAxis, hasCensored, top } }: { layout: ChartLayout }) {
+function Grid({ layout: { yAxis, hasCensored, top } }: { layout: LineChartLayout }) {
   return (
     <>
       <path className="curve-level" d={yAxis.ticks.map((value) => `M0,${top(value)}H100`).join('')} />
-      {hasCensored && <path className="curve-lane" d={`M0,${2 * CENSORED_LANE.middle}H100`} />}
+      {hasCensored && <path className="curve-lane" d={`M0,${2 * CHART_CENSORED_VALUE_LANE.middle}H100`} />}
     </>
   )
 }
 
 interface LineProps {
-  readonly layout: ChartLayout
-  readonly lines: readonly ChartLine[]
+  readonly layout: LineChartLayout
+  readonly lines: readonly LineChartSeries[]
   readonly line: number
 }
 
@@ -149,7 +149,7 @@ function Strokes({ layout: { left, top }, lines, line }: LineProps) {
   )
 }
 
-function Points({ layout: { left, top }, lines, line, marked }: LineProps & { marked: PointIndex | undefined }) {
+function Points({ layout: { left, top }, lines, line, marked }: LineProps & { marked: ChartPointIndex | undefined }) {
   return (
     <div aria-hidden="true" className={getLineClass(line)}>
       {Array.from(lines[line]?.points.entries() ?? [], ([step, { amount, published, isInvalid }]) => {
@@ -178,15 +178,15 @@ function Points({ layout: { left, top }, lines, line, marked }: LineProps & { ma
 }
 
 interface ColumnsProps extends Pick<LineChartProps, 'lines' | 'onSelect'> {
-  readonly layout: ChartLayout
+  readonly layout: LineChartLayout
   /** The point that keyboard navigation starts from. */
-  readonly active: PointIndex
-  readonly onHover: (index: PointIndex | undefined) => void
+  readonly active: ChartPointIndex
+  readonly onHover: (index: ChartPointIndex | undefined) => void
 }
 
 /** Renders a full-height button for each tick. The pointer selects the nearest point in that column. */
 function Columns({ layout: { columns, left, top }, lines, active, onHover, onSelect }: ColumnsProps) {
-  const findNearestPoint = ({ currentTarget, clientX, clientY }: MouseEvent, step: number): PointIndex => {
+  const findNearestPoint = ({ currentTarget, clientX, clientY }: MouseEvent, step: number): ChartPointIndex => {
     const box = currentTarget.closest('.curve-plot')?.getBoundingClientRect() ?? new DOMRect()
     const distances = lines.map(({ points }, line) => {
       const amount = points[step]?.amount ?? null
@@ -235,7 +235,7 @@ function Columns({ layout: { columns, left, top }, lines, active, onHover, onSel
 const MAX_LABEL_CHARS = 36
 
 /** Renders the x-axis labels. Crowded labels use two rows, and some are skipped if that is not enough. */
-function XLabels({ ticks, columns }: { ticks: readonly ChartTick[]; columns: readonly number[] }) {
+function XLabels({ ticks, columns }: { ticks: readonly SweepChartTick[]; columns: readonly number[] }) {
   const crowding = Math.ceil(
     (ticks.length * (Math.max(...ticks.map(({ label }) => label.length)) + 1)) / MAX_LABEL_CHARS,
   )
@@ -254,7 +254,7 @@ function XLabels({ ticks, columns }: { ticks: readonly ChartTick[]; columns: rea
   )
 }
 
-function Legend({ lines }: { lines: readonly ChartLine[] }) {
+function Legend({ lines }: { lines: readonly LineChartSeries[] }) {
   const hasPublished = lines.some(({ points }) => points.some(({ published }) => published))
   return (
     <ul className="curve-legend">

@@ -1,10 +1,15 @@
 import { useMemo } from 'react'
-import type { Scenario } from '../../core/engine/scenario.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { buildHistogramBins } from '../../runtime/batch/histogram.ts'
-import type { OutcomeColumns } from '../../runtime/batch/outcome.ts'
-import { isCensored, findRunAtPercentile, buildSample, type MetricSample } from '../../runtime/batch/sample.ts'
-import { summarizeSample, type SampleSummary } from '../../runtime/batch/summary.ts'
-import { describeCensored } from '../../view-model/narration/parameter-labels.ts'
+import type { BatchCheckAndMetricColumns } from '../../runtime/batch/run-outcome.ts'
+import {
+  isCensored,
+  findRunAtPercentile,
+  buildMetricSample,
+  type MetricSample,
+} from '../../runtime/batch/metric-sample.ts'
+import { summarizeSample, type SampleSummaryStats } from '../../runtime/batch/sample-summary-stats.ts'
+import { describeCensoredNumber } from '../../view-model/narration/sweep-parameter-labels.ts'
 import { formatNumber } from '../../view-model/narration/format-metrics.ts'
 import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
 import { usePlayerState } from '../../ui/state/usePlayer.ts'
@@ -13,12 +18,12 @@ import { Histogram } from './Histogram.tsx'
 import { openBatchRun } from './open-run.ts'
 import type { BatchSeries } from './store.ts'
 import { strings } from './strings.ts'
-import { formatBin, formatMean } from './format.ts'
+import { formatHistogramBinRange, formatSampleMean } from './format-batch-stats.ts'
 
 interface MetricDistributionProps {
   readonly workspace: Workspace
   readonly series: readonly BatchSeries[]
-  readonly columns: OutcomeColumns
+  readonly columns: BatchCheckAndMetricColumns
   readonly measure: string
 }
 
@@ -27,7 +32,7 @@ export function MetricDistribution({ workspace, series, columns, measure }: Metr
   const { runs, shown } = usePlayerState()
   const isTouchScreen = useMediaQuery('(pointer: coarse)')
   const { bins, isDiscrete, samples } = useMemo(() => {
-    const seriesSamples = series.map(({ outcomes }) => buildSample(outcomes, { measure }, columns))
+    const seriesSamples = series.map(({ outcomes }) => buildMetricSample(outcomes, { measure }, columns))
     const values = seriesSamples
       .flatMap(({ entries }) => entries.flatMap(({ amount }) => (isCensored(amount) ? [] : [amount])))
       .sort((a, b) => a - b)
@@ -44,7 +49,7 @@ export function MetricDistribution({ workspace, series, columns, measure }: Metr
     bins.length === 1 &&
     samples.every(({ censoredCount, missingCount }) => censoredCount + missingCount === 0)
   ) {
-    return <p className="text-14">{strings.inEveryRun({ value: formatBin(only, isDiscrete) })}</p>
+    return <p className="text-14">{strings.inEveryRun({ value: formatHistogramBinRange(only, isDiscrete) })}</p>
   }
   return series.map((item, i) => {
     const sample = samples[i]
@@ -55,7 +60,7 @@ export function MetricDistribution({ workspace, series, columns, measure }: Metr
       <section key={item.title} aria-label={item.title} className="mb-4">
         <h4 className="flex flex-wrap justify-between gap-x-3 text-13 text-muted">
           <span className="font-semibold text-ink">{series.length > 1 && item.title}</span>
-          <span>{summary ? formatMean(summary) : strings.nothingToMeasure()}</span>
+          <span>{summary ? formatSampleMean(summary) : strings.nothingToMeasure()}</span>
         </h4>
         {summary && summary.notYet < summary.runs && (
           <Histogram
@@ -81,7 +86,7 @@ export function MetricDistribution({ workspace, series, columns, measure }: Metr
 
 interface PercentileButtonsProps {
   readonly sample: MetricSample
-  readonly summary: SampleSummary
+  readonly summary: SampleSummaryStats
   readonly onOpen: (seed: number) => void
 }
 
@@ -104,7 +109,7 @@ function PercentileButtons({ sample, summary: { min, median, p95, max }, onOpen 
             <button
               type="button"
               title={strings.openSeed({ seed })}
-              aria-label={strings.openPercentile({ stop: name, value: describeCensored(amount), seed })}
+              aria-label={strings.openPercentile({ stop: name, value: describeCensoredNumber(amount), seed })}
               onClick={() => onOpen(seed)}
             >
               <span className="text-13 text-muted">{name}</span>

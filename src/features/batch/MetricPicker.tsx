@@ -1,30 +1,30 @@
 import { useMemo } from 'react'
-import type { OutcomeColumns } from '../../runtime/batch/outcome.ts'
+import type { BatchCheckAndMetricColumns } from '../../runtime/batch/run-outcome.ts'
 import {
   getBatchMetricId,
-  getAvailableMetrics,
-  getDefaultMetric,
-  type AvailableMetrics,
-} from '../../runtime/batch/metrics.ts'
-import type { BatchMetric } from '../../runtime/batch/sample.ts'
+  getPlottableMetricIds,
+  getDefaultPlotMetric,
+  type PlottableMetricIds,
+} from '../../runtime/batch/plottable-metrics.ts'
+import type { BatchMetric } from '../../runtime/batch/metric-sample.ts'
 import { getMetricLabel } from '../../view-model/narration/format-metrics.ts'
 import { useBatchStore, type BatchState } from './store.ts'
 import { strings } from './strings.ts'
-import { getCheckTitle } from './format.ts'
+import { getCheckTitle } from './format-batch-stats.ts'
 
-export interface MetricSelection {
+export interface BatchMetricSelection {
   readonly metric: BatchMetric
-  readonly available: AvailableMetrics
+  readonly available: PlottableMetricIds
 }
 
 /** Returns the user's metric if available, else the default, else `undefined`. Only sweeps can plot a check. */
 export function useSelectedMetric(
   { workspace, series, sweep }: BatchState,
-  columns: OutcomeColumns,
-): MetricSelection | undefined {
+  columns: BatchCheckAndMetricColumns,
+): BatchMetricSelection | undefined {
   const chosen = useBatchStore((state) => state.metric)
   return useMemo(() => {
-    const all = getAvailableMetrics(
+    const all = getPlottableMetricIds(
       series.flatMap(({ outcomes }) => outcomes),
       columns,
     )
@@ -32,7 +32,7 @@ export function useSelectedMetric(
     const { varying, constant, violated } = available
     if (chosen && ('check' in chosen ? violated : [...varying, ...constant]).includes(getBatchMetricId(chosen)))
       return { metric: chosen, available }
-    const measure = getDefaultMetric(available, workspace.origin)
+    const measure = getDefaultPlotMetric(available, workspace.origin)
     return measure === undefined ? undefined : { metric: { measure }, available }
   }, [workspace, series, sweep, columns, chosen])
 }
@@ -41,7 +41,7 @@ export function MetricPicker({
   metric,
   available: { varying, constant, violated },
   columns,
-}: MetricSelection & { columns: OutcomeColumns }) {
+}: BatchMetricSelection & { columns: BatchCheckAndMetricColumns }) {
   const toOption = (id: string) => [id, getMetricLabel(id, columns.measures)] as const
   const groups = [
     [strings.varies(), varying.map(toOption)],

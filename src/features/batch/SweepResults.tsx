@@ -1,29 +1,34 @@
 import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react'
-import type { OutcomeColumns } from '../../runtime/batch/outcome.ts'
-import { getWorstPercentile } from '../../runtime/batch/metrics.ts'
-import { findRunAtPercentile, type SampleEntry, type BatchMetric } from '../../runtime/batch/sample.ts'
-import { describeCensored } from '../../view-model/narration/parameter-labels.ts'
+import type { BatchCheckAndMetricColumns } from '../../runtime/batch/run-outcome.ts'
+import { getWorstPercentile } from '../../runtime/batch/plottable-metrics.ts'
+import { findRunAtPercentile, type SeedMetricValue, type BatchMetric } from '../../runtime/batch/metric-sample.ts'
+import { describeCensoredNumber } from '../../view-model/narration/sweep-parameter-labels.ts'
 import { getMetricLabel } from '../../view-model/narration/format-metrics.ts'
 import { RadioGroup } from '../../ui/components/Select.tsx'
-import { Section } from '../../ui/components/Section.tsx'
+import { TitledSection } from '../../ui/components/TitledSection.tsx'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { VerdictBars } from './VerdictBars.tsx'
 import { LineChart } from './LineChart.tsx'
 import { MetricDistribution } from './MetricDistribution.tsx'
-import type { PointIndex } from './chart-layout.ts'
-import { isStageCovered, openRunPair, openBatchRun, type NamedSeed } from './open-run.ts'
-import { toChartPoint, getSweepPoints, type PlotStatistic, type SweepPointStats } from './sweep-points.ts'
-import { MetricPicker, type MetricSelection } from './MetricPicker.tsx'
-import { useBatchStore, type BatchState, type SweepLayout } from './store.ts'
+import type { ChartPointIndex } from './chart-layout.ts'
+import { isStageCoveredByPanel, openBatchRunPair, openBatchRun, type NamedRunSeed } from './open-run.ts'
+import {
+  sweepStatsToChartPoint,
+  getSweepPointStats,
+  type PlotStatistic,
+  type SweepPointStats,
+} from './sweep-point-stats.ts'
+import { MetricPicker, type BatchMetricSelection } from './MetricPicker.tsx'
+import { useBatchStore, type BatchState, type SweepChartLabels } from './store.ts'
 import { SweepTable } from './SweepTable.tsx'
 import { strings } from './strings.ts'
-import { getCheckTitle } from './format.ts'
+import { getCheckTitle } from './format-batch-stats.ts'
 
 interface SweepResultsProps {
   readonly batch: BatchState
-  readonly sweep: SweepLayout
-  readonly columns: OutcomeColumns
-  readonly selection: MetricSelection | undefined
+  readonly sweep: SweepChartLabels
+  readonly columns: BatchCheckAndMetricColumns
+  readonly selection: BatchMetricSelection | undefined
   /** Content to render below the chart. */
   readonly children: ReactNode
 }
@@ -31,13 +36,13 @@ interface SweepResultsProps {
 /** Shows the chart of a sweep and the detailed results of the selected point. */
 export function SweepResults({ batch, sweep, columns, selection, children }: SweepResultsProps) {
   const metric = selection?.metric
-  const points = useMemo(() => getSweepPoints(batch, sweep, metric, columns), [batch, sweep, metric, columns])
+  const points = useMemo(() => getSweepPointStats(batch, sweep, metric, columns), [batch, sweep, metric, columns])
   const selected = useBatchStore((state) => state.selectedPoint)
   const selectedPoint = selected && points[selected.line]?.[selected.step]
   return (
     <>
       {selection && (
-        <Section title={strings.curve()}>
+        <TitledSection title={strings.curve()}>
           <MetricPicker {...selection} columns={columns} />
           <SweepChart
             workspace={batch.workspace}
@@ -47,7 +52,7 @@ export function SweepResults({ batch, sweep, columns, selection, children }: Swe
             columns={columns}
             selected={selected}
           />
-        </Section>
+        </TitledSection>
       )}
       <InvalidPoints points={points.flat()} />
       {selectedPoint && metric && (
@@ -60,11 +65,11 @@ export function SweepResults({ batch, sweep, columns, selection, children }: Swe
 
 interface SweepChartProps {
   readonly workspace: Workspace
-  readonly sweep: SweepLayout
+  readonly sweep: SweepChartLabels
   readonly points: readonly (readonly SweepPointStats[])[]
   readonly metric: BatchMetric
-  readonly columns: OutcomeColumns
-  readonly selected: PointIndex | undefined
+  readonly columns: BatchCheckAndMetricColumns
+  readonly selected: ChartPointIndex | undefined
 }
 
 /** Draws the sweep's chart. Scrolls into view on mount, because the form above it fills the panel. */
@@ -82,18 +87,18 @@ function SweepChart({ workspace, sweep, points, metric, columns, selected }: Swe
     : getMetricLabel(metric.measure, columns.measures)
   const lines = points.map((line, i) => ({
     title: sweep.lines[i]?.title ?? '',
-    points: line.map((point) => toChartPoint(point, statistic)),
+    points: line.map((point) => sweepStatsToChartPoint(point, statistic)),
   }))
-  const select = (next: PointIndex) => {
+  const select = (next: ChartPointIndex) => {
     useBatchStore.setState({ selectedPoint: next })
     const point = points[next.line]?.[next.step]
     const [typical, extreme] = point ? getNotableRuns(point, metric, workspace) : []
     // Opening a run would close a panel that covers the stage, so leave that to the buttons below the chart.
-    if (!point?.series || !typical || isStageCovered()) return
-    if (extreme) openRunPair(workspace, point.series, typical, extreme)
+    if (!point?.series || !typical || isStageCoveredByPanel()) return
+    if (extreme) openBatchRunPair(workspace, point.series, typical, extreme)
     else openBatchRun(workspace, point.series, typical.seed)
   }
-  const hint = (isStageCovered() ? strings.choosePointHint : strings.pointOpensHint)({
+  const hint = (isStageCoveredByPanel() ? strings.choosePointHint : strings.pointOpensHint)({
     extreme: getExtremeLabel(metric, workspace),
   })
   const legend = [
@@ -140,7 +145,7 @@ function getNotableRuns(
   { sample }: SweepPointStats,
   metric: BatchMetric,
   workspace: Workspace,
-): readonly (NamedSeed & SampleEntry)[] {
+): readonly (NamedRunSeed & SeedMetricValue)[] {
   const typical = sample && findRunAtPercentile(sample, 50)
   const extreme = sample && findRunAtPercentile(sample, getWorstPercentile(metric, workspace.origin) ?? 100)
   if (!typical || !extreme) return []
@@ -177,7 +182,7 @@ function PointDetails({ workspace, point, metric, columns }: PointDetailsProps) 
   const check = 'check' in metric ? metric.check : undefined
   return (
     <>
-      <Section title={point.title}>
+      <TitledSection title={point.title}>
         <ul className="many-stops many-pair">
           {getNotableRuns(point, metric, workspace).map(({ name, seed, amount }) => (
             <li key={name}>
@@ -193,7 +198,7 @@ function PointDetails({ workspace, point, metric, columns }: PointDetailsProps) 
                       ? amount === 1
                         ? strings.violated()
                         : strings.notViolated()
-                      : describeCensored(amount),
+                      : describeCensoredNumber(amount),
                   })}
                 </span>
               </button>
@@ -203,7 +208,7 @@ function PointDetails({ workspace, point, metric, columns }: PointDetailsProps) 
         {'measure' in metric && (
           <MetricDistribution workspace={workspace} series={seriesList} columns={columns} measure={metric.measure} />
         )}
-      </Section>
+      </TitledSection>
       <VerdictBars workspace={workspace} series={seriesList} columns={columns} />
     </>
   )

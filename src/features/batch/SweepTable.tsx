@@ -1,12 +1,12 @@
-import { joinWithCommas } from '../../view-model/scene/display-names.ts'
-import { formatCensored } from '../../view-model/narration/parameter-labels.ts'
-import { formatCheckSummary, describeEmptyPoint, type SweepPointStats } from './sweep-points.ts'
-import type { SweepLayout } from './store.ts'
+import { joinWithCommas } from '../../view-model/scene/format-names-and-times.ts'
+import { formatCensoredNumber } from '../../view-model/narration/sweep-parameter-labels.ts'
+import { formatViolatedRunCount, describeEmptySweepPoint, type SweepPointStats } from './sweep-point-stats.ts'
+import type { SweepChartLabels } from './store.ts'
 import { strings } from './strings.ts'
-import { describeMissingValues } from './format.ts'
+import { describeRunsWithoutValue } from './format-batch-stats.ts'
 
 interface SweepTableProps {
-  readonly sweep: SweepLayout
+  readonly sweep: SweepChartLabels
   readonly points: readonly (readonly SweepPointStats[])[]
   /** The name of the plotted metric. */
   readonly caption: string
@@ -60,18 +60,18 @@ function Row({ label, point, isCheck }: { label: string; point: SweepPointStats;
       <th scope="row">
         {label}
         {summary && !isCheck && (
-          <span className="block font-normal text-muted">{joinWithCommas(describeMissingValues(summary))}</span>
+          <span className="block font-normal text-muted">{joinWithCommas(describeRunsWithoutValue(summary))}</span>
         )}
       </th>
       {summary && !isCheck ? (
         statistics.map((statistic) => (
           <td key={statistic} className="whitespace-nowrap">
-            {formatCensored(summary[statistic])}
+            {formatCensoredNumber(summary[statistic])}
           </td>
         ))
       ) : (
         <td colSpan={isCheck ? 1 : statistics.length}>
-          {summary ? formatCheckSummary(summary) : describeEmptyPoint(point)}
+          {summary ? formatViolatedRunCount(summary) : describeEmptySweepPoint(point)}
         </td>
       )}
     </tr>

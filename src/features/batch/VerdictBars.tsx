@@ -1,19 +1,19 @@
 import type { ReactNode } from 'react'
-import { VERDICT_VIOLATED, type OutcomeColumns } from '../../runtime/batch/outcome.ts'
+import { VERDICT_VIOLATED, type BatchCheckAndMetricColumns } from '../../runtime/batch/run-outcome.ts'
 import { countVerdicts, type VerdictCounts } from '../../runtime/batch/totals.ts'
 import { translate } from '../../lib/i18n.ts'
 import { Icon } from '../../ui/components/Icon.tsx'
-import { Section } from '../../ui/components/Section.tsx'
+import { TitledSection } from '../../ui/components/TitledSection.tsx'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { openBatchRun } from './open-run.ts'
 import type { BatchSeries } from './store.ts'
 import { strings } from './strings.ts'
-import { pluralParams, formatVerdictCounts } from './format.ts'
+import { pluralParams, formatVerdictCounts } from './format-batch-stats.ts'
 
 interface VerdictBarsProps {
   readonly workspace: Workspace
   readonly series: readonly BatchSeries[]
-  readonly columns: OutcomeColumns
+  readonly columns: BatchCheckAndMetricColumns
 }
 
 interface CheckRow {
@@ -40,7 +40,7 @@ export function VerdictBars({ workspace, series, columns }: VerdictBarsProps) {
   const held = rows.filter(holds)
   const undecidedRows = rows.filter(isUndecided)
   return (
-    <Section title={strings.violationRates()}>
+    <TitledSection title={strings.violationRates()}>
       <ul>
         {listed.map((row) => (
           <li key={row.id} className="mb-3">
@@ -78,7 +78,7 @@ export function VerdictBars({ workspace, series, columns }: VerdictBarsProps) {
       <CollapsedRows rows={undecidedRows} icon={<span aria-hidden="true">…</span>}>
         {strings.someUndecided({ count: undecidedRows.length })}
       </CollapsedRows>
-    </Section>
+    </TitledSection>
   )
 }
 

@@ -4,7 +4,7 @@ import { niceNumbers } from '../../runtime/batch/histogram.ts'
 const MIN_GAP_FRACTION = 0.45
 
 /** Maps ascending `xs` to fractions of the chart's width, leaving half the mean gap free at each end. */
-export function getXPositions(xs: readonly number[]): readonly number[] {
+export function getChartXFractions(xs: readonly number[]): readonly number[] {
   const [first = 0] = xs
   const gap = ((xs.at(-1) ?? 0) - first) / (xs.length - 1)
   const isByValue = gap > 0 && xs.slice(1).every((x, i) => x - (xs[i] ?? 0) >= MIN_GAP_FRACTION * gap)

@@ -1,12 +1,12 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { getXPositions, buildYAxis } from './chart-axes.ts'
-import { buildChartLayout, getAdjacentPairs, CENSORED_LANE } from './chart-layout.ts'
+import { getChartXFractions, buildYAxis } from './chart-axes.ts'
+import { buildLineChartLayout, getAdjacentPairs, CHART_CENSORED_VALUE_LANE } from './chart-layout.ts'
 
 test('spaces x ticks by value, or evenly if they would be crowded', () => {
-  expect(getXPositions([0, 10, 30])).toEqual([1 / 6, (2 / 3 + 0.5) / 3, 5 / 6])
-  expect(getXPositions([0, 1, 300])).toEqual([1 / 6, 3 / 6, 5 / 6])
-  expect(getXPositions([7])).toEqual([0.5])
+  expect(getChartXFractions([0, 10, 30])).toEqual([1 / 6, (2 / 3 + 0.5) / 3, 5 / 6])
+  expect(getChartXFractions([0, 1, 300])).toEqual([1 / 6, 3 / 6, 5 / 6])
+  expect(getChartXFractions([7])).toEqual([0.5])
 })
 
 test('the y axis covers every value with 2 to 8 ticks', () => {
@@ -29,11 +29,11 @@ test('the y axis covers every value with 2 to 8 ticks', () => {
 test('draws censored values above the axis without stretching it, and no line over a gap', () => {
   const ticks = [0, 1].map((x) => ({ x, label: '' }))
   const points = [{ atLeast: 2019 }, 150].map((amount) => ({ amount, description: '' }))
-  const { yAxis, top } = buildChartLayout(ticks, [{ title: '', points }])
+  const { yAxis, top } = buildLineChartLayout(ticks, [{ title: '', points }])
   expect([yAxis.ticks.at(-1), top({ atLeast: 2019 }), top(150)]).toEqual([
     150,
-    CENSORED_LANE.middle,
-    CENSORED_LANE.axisTop,
+    CHART_CENSORED_VALUE_LANE.middle,
+    CHART_CENSORED_VALUE_LANE.axisTop,
   ])
   expect(getAdjacentPairs([1, undefined, 3, 4])).toEqual([[3, 4]])
 })

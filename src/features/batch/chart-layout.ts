@@ -1,10 +1,10 @@
-import { isCensored, type CensoredNumber } from '../../runtime/batch/sample.ts'
-import type { SweepPoint } from '../../runtime/batch/sweep.ts'
-import { getXPositions, buildYAxis, type YAxis } from './chart-axes.ts'
+import { isCensored, type CensoredNumber } from '../../runtime/batch/metric-sample.ts'
+import type { SweepPoint } from '../../runtime/batch/apply-sweep-point.ts'
+import { getChartXFractions, buildYAxis, type YAxis } from './chart-axes.ts'
 
 /** Chart data and layout. Positions are percentages of the plot area, measured from its top left corner. */
 
-export type ChartTick = Pick<SweepPoint, 'label' | 'x'>
+export type SweepChartTick = Pick<SweepPoint, 'label' | 'x'>
 
 export interface LineChartPoint {
   /** The plotted value, or `null` if there is no result yet. */
@@ -18,7 +18,7 @@ export interface LineChartPoint {
   readonly description: string
 }
 
-export interface ChartLine {
+export interface LineChartSeries {
   /** The legend entry, shown if the chart has several lines. */
   readonly title: string
   /** One point per tick. */
@@ -26,40 +26,44 @@ export interface ChartLine {
 }
 
 /** Identifies a chart point by the index of its line and the index of its tick (`step`). */
-export interface PointIndex {
+export interface ChartPointIndex {
   readonly line: number
   readonly step: number
 }
 
-export interface ChartLayout {
+export interface LineChartLayout {
   readonly yAxis: YAxis
   readonly hasCensored: boolean
   /** The x position of each tick. */
   readonly columns: readonly number[]
-  readonly left: (index: PointIndex) => number
+  readonly left: (index: ChartPointIndex) => number
   readonly top: (amount: CensoredNumber) => number
 }
 
 /** The lane above the y axis for censored values: the y position of its middle, and where the axis starts. */
-export const CENSORED_LANE = { middle: 5, axisTop: 17 }
+export const CHART_CENSORED_VALUE_LANE = { middle: 5, axisTop: 17 }
 const MARGIN = 4
 /** Horizontal offset between lines, so that lines with equal values do not hide each other. */
 const LINE_OFFSET = 1.8
 
-export function buildChartLayout(ticks: readonly ChartTick[], lines: readonly ChartLine[]): ChartLayout {
+export function buildLineChartLayout(
+  ticks: readonly SweepChartTick[],
+  lines: readonly LineChartSeries[],
+): LineChartLayout {
   const amounts = lines.flatMap(({ points }) => points.flatMap(getAmounts))
   const numbers = amounts.filter((amount) => typeof amount === 'number')
   const yAxis = buildYAxis(numbers.length > 0 ? numbers : [0])
   const hasCensored = numbers.length < amounts.length
-  const height = 100 - MARGIN - (hasCensored ? CENSORED_LANE.axisTop : MARGIN)
-  const columns = getXPositions(ticks.map(({ x }) => x)).map((fraction) => 100 * fraction)
+  const height = 100 - MARGIN - (hasCensored ? CHART_CENSORED_VALUE_LANE.axisTop : MARGIN)
+  const columns = getChartXFractions(ticks.map(({ x }) => x)).map((fraction) => 100 * fraction)
   const offset = Math.min(LINE_OFFSET, 50 / (ticks.length * lines.length))
   return {
     yAxis,
     hasCensored,
     columns,
     left: ({ line, step }) => (columns[step] ?? 0) + (line - (lines.length - 1) / 2) * offset,
-    top: (amount) => (isCensored(amount) ? CENSORED_LANE.middle : 100 - MARGIN - height * yAxis.fractionOf(amount)),
+    top: (amount) =>
+      isCensored(amount) ? CHART_CENSORED_VALUE_LANE.middle : 100 - MARGIN - height * yAxis.fractionOf(amount),
   }
 }
 

@@ -1,6 +1,6 @@
-import { useUi } from '../../ui/state/ui-store.ts'
-import { showEvidence } from '../../ui/state/inspector-actions.ts'
-import { getRunStatus } from '../../view-model/narration/run-status.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
+import { seekToViolationEvidence } from '../../ui/state/inspector-actions.ts'
+import { getRunVerdictSummary } from '../../view-model/narration/verdict-summary.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import type { BatchSeries } from './store.ts'
 import { strings } from './strings.ts'
@@ -12,28 +12,33 @@ export function openBatchRun(workspace: Workspace, series: BatchSeries, seed: nu
   const { id: run, isNew } = showRun(workspace, series, seed)
   if (violatedCheck !== undefined) runInterruptibly(() => showViolation(workspace, violatedCheck))
   const message = isNew ? (openRunCount === 1 ? strings.opened : strings.openedBesideOthers) : strings.runShown
-  useUi.getState().showToast({ text: message({ run, seed }), undo: isNew })
-  if (isStageCovered()) useUi.getState().openDrawer(null)
+  useUiStore.getState().showToast({ text: message({ run, seed }), undo: isNew })
+  if (isStageCoveredByPanel()) useUiStore.getState().openDrawer(null)
 }
 
 /** Opens two runs of a series and shows the first. */
-export function openRunPair(workspace: Workspace, series: BatchSeries, first: NamedSeed, second: NamedSeed): void {
+export function openBatchRunPair(
+  workspace: Workspace,
+  series: BatchSeries,
+  first: NamedRunSeed,
+  second: NamedRunSeed,
+): void {
   const firstRun = showRun(workspace, series, first.seed)
   const secondRun = showRun(workspace, series, second.seed)
   showRun(workspace, series, first.seed)
-  useUi.getState().showToast({
+  useUiStore.getState().showToast({
     text: strings.openedPair({ run: firstRun.id, is: first.name, other: secondRun.id, otherIs: second.name }),
   })
 }
 
-export interface NamedSeed {
+export interface NamedRunSeed {
   readonly seed: number
   readonly name: string
 }
 
 /** Returns true if the panel covers the stage, so that an opened run would not be visible. */
-export const isStageCovered = (): boolean =>
-  useUi.getState().theme === 'projector' || !matchMedia('(min-width: 1000px)').matches
+export const isStageCoveredByPanel = (): boolean =>
+  useUiStore.getState().theme === 'projector' || !matchMedia('(min-width: 1000px)').matches
 
 function showRun({ player }: Workspace, { scenario, difference }: BatchSeries, seed: number) {
   const run = player.run().derive({ ...scenario, seed }, scenario)
@@ -53,8 +58,8 @@ function showViolation({ player }: Workspace, check: string): void {
   const run = player.run()
   const { timeline, plan } = run
   timeline.advanceTo(plan.endsAt)
-  const violation = getRunStatus(run, timeline.momentAt(plan.endsAt)).violated.find(
+  const violation = getRunVerdictSummary(run, timeline.momentAt(plan.endsAt)).violated.find(
     (violated) => violated.check === check,
   )
-  if (violation) showEvidence(player, violation)
+  if (violation) seekToViolationEvidence(player, violation)
 }

@@ -1,16 +1,16 @@
 import { inputLimits } from '../../core/engine/input-limits.ts'
-import type { BatchMetric } from '../../runtime/batch/sample.ts'
+import type { BatchMetric } from '../../runtime/batch/metric-sample.ts'
 import type { SweepRange } from '../../runtime/batch/sweep-values.ts'
-import type { PointIndex, ChartTick } from './chart-layout.ts'
-import { mergeOutcomes, type RunOutcome } from '../../runtime/batch/outcome.ts'
-import { useUi } from '../../ui/state/ui-store.ts'
+import type { ChartPointIndex, SweepChartTick } from './chart-layout.ts'
+import { mergeOutcomesBySeed, type BatchRunOutcome } from '../../runtime/batch/run-outcome.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
-import type { BatchRequest, SliceResult, RunFailure } from './worker.ts'
+import type { BatchRequest, BatchSliceResult, BatchRunError } from './worker.ts'
 import { runBatchInWorkers } from './worker-pool.ts'
 import { strings } from './strings.ts'
-import { pluralParams } from './format.ts'
+import { pluralParams } from './format-batch-stats.ts'
 import { create } from 'zustand'
-import type { Expectation, Scenario } from '../../core/engine/scenario.ts'
+import type { ScenarioExpectation, Scenario } from '../../core/engine/scenario-schema.ts'
 
 /** Results are buffered and written to the store at this interval, because workers report more often. */
 const FLUSH_INTERVAL_MS = 150
@@ -29,7 +29,7 @@ export function startBatch(
   // The current run is known to terminate, but a run with an extreme parameter value may not.
   const request: BatchRequest = { scenarios, firstSeed, seedCount, ...(sweep && { maxSteps: inputLimits.steps }) }
   const startedAt = performance.now()
-  let pending: SliceResult[] = []
+  let pending: BatchSliceResult[] = []
   let timer: ReturnType<typeof setTimeout> | undefined
   let batch: BatchState = {
     workspace,
@@ -63,7 +63,7 @@ export function startBatch(
     },
     onFinished: () => {
       flush({ status: 'done' })
-      const { drawer, showToast } = useUi.getState()
+      const { drawer, showToast } = useUiStore.getState()
       if (drawer !== 'many') showToast({ text: strings.done(pluralParams(batch.total)) })
     },
   })
@@ -77,7 +77,7 @@ export function startBatch(
 /** Cancels the batch immediately and keeps the results so far. */
 export const cancelBatch = (): void => stopCurrentBatch()
 
-function mergeResult(batch: BatchState, { outcomes, failures }: SliceResult): BatchState {
+function mergeResult(batch: BatchState, { outcomes, failures }: BatchSliceResult): BatchState {
   const count = outcomes.reduce((sum, { length }) => sum + length, failures.length)
   return {
     ...batch,
@@ -85,7 +85,7 @@ function mergeResult(batch: BatchState, { outcomes, failures }: SliceResult): Ba
     failures: [...batch.failures, ...failures],
     series: batch.series.map((series, index) => ({
       ...series,
-      outcomes: mergeOutcomes(series.outcomes, outcomes[index] ?? []),
+      outcomes: mergeOutcomesBySeed(series.outcomes, outcomes[index] ?? []),
     })),
   }
 }
@@ -100,44 +100,44 @@ export interface BatchSeries {
   readonly inlineTitle: string
   /** How the series differs from the current run apart from the seed, such as `the fix`. */
   readonly difference: string | undefined
-  readonly pointIndex?: PointIndex
+  readonly pointIndex?: ChartPointIndex
   readonly scenario: Scenario
   /** The author's expectations. Empty if the scenario has been edited. */
-  readonly expect: readonly Expectation[]
+  readonly expect: readonly ScenarioExpectation[]
   /** The outcomes received so far, sorted by seed. */
-  readonly outcomes: readonly RunOutcome[]
+  readonly outcomes: readonly BatchRunOutcome[]
 }
 
 /** The x axis and the lines of a parameter sweep's chart. */
-export interface SweepLayout {
+export interface SweepChartLabels {
   /** The parameter's name and unit. */
   readonly xLabel: string
   /** The x-axis ticks. `title` is the parameter's name and value. */
-  readonly ticks: readonly (ChartTick & { readonly title: string })[]
+  readonly ticks: readonly (SweepChartTick & { readonly title: string })[]
   readonly lines: readonly Pick<BatchSeries, 'title' | 'inlineTitle'>[]
   /** Points that have no series because their scenario is invalid. */
-  readonly invalid: readonly { readonly pointIndex: PointIndex; readonly reason: string }[]
+  readonly invalid: readonly { readonly pointIndex: ChartPointIndex; readonly reason: string }[]
 }
 
 export interface BatchSpec {
   readonly series: readonly BatchSeries[]
   /** `undefined` if only the seed varies. */
-  readonly sweep: SweepLayout | undefined
+  readonly sweep: SweepChartLabels | undefined
 }
 
 /** A selected sweep parameter. Without a `range`, its default values are used. */
-export interface ParameterChoice {
+export interface SweepParameterChoice {
   readonly id: string
   readonly range?: SweepRange | undefined
 }
 
 /** The values of the batch setup form. */
-export interface BatchOptions {
+export interface BatchFormOptions {
   readonly seedCount: number
   readonly withFix: boolean
   readonly addJitter: boolean
   /** The x-axis parameter, then an optional one with a line per value. Valid only for `workspace`. */
-  readonly parameters?: { readonly workspace: Workspace; readonly chosen: readonly ParameterChoice[] }
+  readonly parameters?: { readonly workspace: Workspace; readonly chosen: readonly SweepParameterChoice[] }
   readonly seedsPerPoint: number
 }
 
@@ -149,17 +149,17 @@ export interface BatchState extends BatchSpec {
   /** The number of runs across all series. */
   readonly total: number
   readonly done: number
-  readonly failures: readonly RunFailure[]
+  readonly failures: readonly BatchRunError[]
   readonly workerError: string
   readonly elapsedMs: number
 }
 
 interface BatchStore {
-  readonly options: BatchOptions
+  readonly options: BatchFormOptions
   readonly batch: BatchState | null
   /** The selected metric, or `undefined` until the user picks one. */
   readonly metric?: BatchMetric
-  readonly selectedPoint?: PointIndex | undefined
+  readonly selectedPoint?: ChartPointIndex | undefined
 }
 
 /** The batch options and results. The store is global so that they survive closing the panel. */
@@ -168,5 +168,5 @@ export const useBatchStore = create<BatchStore>()(() => ({
   batch: null,
 }))
 
-export const setBatchOptions = (change: Partial<BatchOptions>): void =>
+export const setBatchFormOptions = (change: Partial<BatchFormOptions>): void =>
   useBatchStore.setState(({ options }) => ({ options: { ...options, ...change } }))

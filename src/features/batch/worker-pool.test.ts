@@ -1,22 +1,22 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { scenario } from '../../content/scenarios/e1-asynchronous-replication.ts'
-import { runBatchInWorkers, type PoolWorker } from './worker-pool.ts'
-import type { BatchRequest, SliceResult } from './worker.ts'
+import { runBatchInWorkers, type BatchPoolWorker } from './worker-pool.ts'
+import type { BatchRequest, BatchSliceResult } from './worker.ts'
 
 interface PendingCall {
   readonly from: number
   readonly stride: number
-  readonly resolve: (result: SliceResult) => void
+  readonly resolve: (result: BatchSliceResult) => void
   readonly reject: (error: Error) => void
 }
 
 /** A worker that the test controls: it completes one seed of its oldest call, or dies. */
-class FakeWorker implements PoolWorker {
+class FakeWorker implements BatchPoolWorker {
   readonly #calls: PendingCall[] = []
   isTerminated = false
 
-  runSlice = (_: BatchRequest, from: number, stride: number): Promise<SliceResult> =>
+  runSlice = (_: BatchRequest, from: number, stride: number): Promise<BatchSliceResult> =>
     new Promise((resolve, reject) => {
       this.#calls.push({ from, stride, resolve, reject })
     })

@@ -1,5 +1,5 @@
 import { createWorkerClient, getWorkerCount, type WorkerClient } from '../../ui/browser/worker-client.ts'
-import type { BatchRequest, SliceResult, BatchWorkerApi } from './worker.ts'
+import type { BatchRequest, BatchSliceResult, BatchWorkerApi } from './worker.ts'
 
 const MAX_WORKERS = 8
 /** Calls in flight per worker. The next call is already queued, so a worker never waits for the main thread. */
@@ -8,13 +8,13 @@ const PIPELINE_DEPTH = 2
 const SHARDS_PER_WORKER = 4
 
 interface BatchListener {
-  readonly onResult: (result: SliceResult) => void
+  readonly onResult: (result: BatchSliceResult) => void
   /** Called when a worker dies. The remaining workers take over its seeds; if none remain, the batch ends. */
   readonly onWorkerDied: (remaining: number) => void
   readonly onFinished: () => void
 }
 
-export interface PoolWorker {
+export interface BatchPoolWorker {
   /** Rejects if the worker has died. */
   readonly runSlice: BatchWorkerApi['runSlice']
   readonly terminate: () => void
@@ -23,7 +23,7 @@ export interface PoolWorker {
 export const createBatchWorker = (): WorkerClient<BatchWorkerApi> =>
   createWorkerClient<BatchWorkerApi>(new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' }))
 
-function createPoolWorker(): PoolWorker {
+function createPoolWorker(): BatchPoolWorker {
   const { api, guard, terminate } = createBatchWorker()
   return { runSlice: (...args) => guard(api.runSlice(...args)), terminate }
 }
@@ -40,7 +40,7 @@ export function runBatchInWorkers(
   const stride = Math.min(SHARDS_PER_WORKER * size, batch.seedCount)
   const queue = Array.from({ length: stride }, (_, from) => from)
   let remaining = stride
-  const drainQueue = async (worker: PoolWorker) => {
+  const drainQueue = async (worker: BatchPoolWorker) => {
     for (let from = queue.shift(); from !== undefined; from = queue.shift()) {
       const slice = await worker.runSlice(batch, from, stride).catch(() => undefined)
       if (!slice || !workers.has(worker)) {
@@ -55,7 +55,7 @@ export function runBatchInWorkers(
       listener.onFinished()
     }
   }
-  const removeWorker = (worker: PoolWorker) => {
+  const removeWorker = (worker: BatchPoolWorker) => {
     if (workers.delete(worker)) {
       worker.terminate()
       listener.onWorkerDied(workers.size)

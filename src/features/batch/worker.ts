@@ -1,10 +1,14 @@
 import { expose } from 'comlink'
-import { LimitExceededError } from '../../core/engine/errors.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
+import { InputLimitExceededError } from '../../core/engine/scenario-errors.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
-import { replaySolution, type ExerciseSolution, type ExerciseSpec } from '../../runtime/exercise-grading/grade.ts'
-import { runWithSeed, type RunOutcome } from '../../runtime/batch/outcome.ts'
-import { extendedBudget } from '../../core/engine/budget.ts'
+import {
+  simulateAndGradeSolution,
+  type ExerciseSolution,
+  type ExerciseSpec,
+} from '../../runtime/exercise-grading/grade.ts'
+import { runWithSeed, type BatchRunOutcome } from '../../runtime/batch/run-outcome.ts'
+import { extendedRunBudget } from '../../core/engine/run-budget.ts'
 
 /** Duration of one time slice, after which the worker returns its partial results. */
 const TIME_SLICE_MS = 80
@@ -14,34 +18,34 @@ export interface BatchRequest {
   readonly scenarios: readonly Scenario[]
   readonly firstSeed: number
   readonly seedCount: number
-  /** Step limit per run; exceeding it abandons the scenario. Defaults to `extendedBudget.maxSteps`. */
+  /** Step limit per run; exceeding it abandons the scenario. Defaults to `extendedRunBudget.maxSteps`. */
   readonly maxSteps?: number
 }
 
-export interface SliceResult {
+export interface BatchSliceResult {
   /** The offset from `firstSeed` at which to resume. */
   readonly next: number
   /** The outcomes of each scenario in the batch, sorted by seed. */
-  readonly outcomes: readonly (readonly RunOutcome[])[]
-  readonly failures: readonly RunFailure[]
+  readonly outcomes: readonly (readonly BatchRunOutcome[])[]
+  readonly failures: readonly BatchRunError[]
 }
 
-export interface RunFailure {
+export interface BatchRunError {
   readonly scenarioIndex: number
   readonly seed: number
   readonly reason: string
 }
 
 /** Scenarios that exceeded the step limit, by index. Never reset, because a worker serves only one batch. */
-const abandoned = new Map<number, RunFailure>()
+const abandoned = new Map<number, BatchRunError>()
 
 /** Runs the seed offsets `from`, `from + stride` and so on, without traces, until the time slice ends. */
-async function runSlice(batch: BatchRequest, from: number, stride: number): Promise<SliceResult> {
-  const { scenarios, firstSeed, seedCount, maxSteps = extendedBudget.maxSteps } = batch
-  const budget = { ...extendedBudget, maxSteps }
+async function runSlice(batch: BatchRequest, from: number, stride: number): Promise<BatchSliceResult> {
+  const { scenarios, firstSeed, seedCount, maxSteps = extendedRunBudget.maxSteps } = batch
+  const budget = { ...extendedRunBudget, maxSteps }
   const protocol = await loadProtocolFor(scenarios[0] ?? { protocol: '' })
-  const outcomes: RunOutcome[][] = scenarios.map(() => [])
-  const failures: RunFailure[] = []
+  const outcomes: BatchRunOutcome[][] = scenarios.map(() => [])
+  const failures: BatchRunError[] = []
   const startedAt = performance.now()
   let next = from
   for (; next < seedCount && performance.now() - startedAt < TIME_SLICE_MS; next += stride) {
@@ -53,7 +57,7 @@ async function runSlice(batch: BatchRequest, from: number, stride: number): Prom
         else outcomes[index]?.push(runWithSeed(seed, scenario, protocol, budget))
       } catch (error) {
         const failure = { scenarioIndex: index, seed, reason: error instanceof Error ? error.message : String(error) }
-        if (error instanceof LimitExceededError) abandoned.set(index, failure)
+        if (error instanceof InputLimitExceededError) abandoned.set(index, failure)
         failures.push(failure)
       }
     }
@@ -63,7 +67,7 @@ async function runSlice(batch: BatchRequest, from: number, stride: number): Prom
 
 /** Replays a student's solution to an exercise. */
 const replay = async (solution: ExerciseSolution, exercise: ExerciseSpec) =>
-  replaySolution(solution, exercise, await loadProtocolFor(exercise.authored))
+  simulateAndGradeSolution(solution, exercise, await loadProtocolFor(exercise.authored))
 
 const api = { runSlice, replay }
 export type BatchWorkerApi = typeof api

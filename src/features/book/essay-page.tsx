@@ -1,26 +1,26 @@
 import { useEffect, useRef, type ReactNode } from 'react'
 import { chapterCovers } from '../../view-model/essay/chapter-covers.ts'
 import { EssayError } from '../../view-model/essay/essay-error.ts'
-import type { Essay } from '../../view-model/essay/essay.ts'
+import type { Essay } from '../../view-model/essay/essay-ast.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { yieldToBrowser } from '../../ui/state/time-slicing.ts'
 import { readInlinedAsset } from '../../ui/browser/inlined-asset.ts'
-import { markPagePartLoading } from '../../ui/browser/prerender-handoff.ts'
-import { useTheme } from '../../ui/state/theme.ts'
-import { getUrlsFromLab, getFigureLabUrl } from './urls.ts'
-import { hydrateFigures } from './interactive/hydrate.ts'
-import { loadFigureData } from './figure-data.ts'
-import type { FigureData, ParsedChapter } from './chapter.ts'
+import { markPagePartLoading } from '../../ui/browser/page-ready-flag.ts'
+import { useApplyTheme } from '../../ui/state/theme.ts'
+import { getUrlsRelativeToLabPage, getFigureLabUrl } from './urls.ts'
+import { hydrateFigures } from './interactive/hydrate-figures.ts'
+import { loadFigureHydrationData } from './load-figure-data.ts'
+import type { FigureHydrationData, ParsedChapter } from './chapter-data.ts'
 import { EssayArticle, EssayHeader } from './components/EssayArticle.tsx'
 import { BookLayout, ChapterFileInput, TableOfContents, ChapterNav } from './components/BookLayout.tsx'
-import { acceptChapterFiles } from './custom/file-drop.ts'
-import { CUSTOM_ESSAY_ID, loadCustomChapter } from './custom/storage.ts'
+import { listenForChapterFileDrops } from './custom/chapter-file-drop.ts'
+import { CUSTOM_ESSAY_ID, loadCustomChapter } from './custom/custom-chapter-storage.ts'
 import { strings } from './strings.ts'
 import { runLongTask, isAbortError } from '../../ui/state/long-task.ts'
 
 /** Renders an essay that has no static page: a custom chapter, or any part of the book in the single-file build. */
 export async function loadEssayPage(id: string): Promise<ReactNode> {
-  acceptChapterFiles(getUrlsFromLab().lab)
+  listenForChapterFileDrops(getUrlsRelativeToLabPage().lab)
   // The app's loading screen buffers key presses until the page is marked as ready.
   markPagePartLoading()()
   if (id === CUSTOM_ESSAY_ID) return loadCustomPage()
@@ -39,11 +39,11 @@ async function loadCustomPage(): Promise<ReactNode> {
   if (!custom) return renderPrompt(strings.book(), strings.dropTitle(), strings.dropHint())
   const errorPage = (reason: string) => renderPrompt(custom.file, strings.openFailed(), reason)
   if (custom.markdown === null) return errorPage(strings.tooLarge())
-  const { openEssay } = await import('../../view-model/essay/open-essay.ts')
+  const { compileEssay } = await import('../../view-model/essay/compile-essay.ts')
   const { markdown } = custom
   try {
     const essay = await runLongTask(strings.checkingFigures(), (signal) =>
-      openEssay(markdown, () => yieldToBrowser().then(() => signal.throwIfAborted())),
+      compileEssay(markdown, () => yieldToBrowser().then(() => signal.throwIfAborted())),
     )
     return await renderEssay(essay, undefined)
   } catch (error) {
@@ -58,7 +58,10 @@ const renderPrompt = (kicker: string, title: string, question: string): ReactNod
 
 async function renderEssay(essay: Essay, number: number | undefined): Promise<ReactNode> {
   const content = (
-    <HydratedFigures data={await loadFigureData(essay)} labUrl={getFigureLabUrl(getUrlsFromLab(), number)}>
+    <HydratedFigures
+      data={await loadFigureHydrationData(essay)}
+      labUrl={getFigureLabUrl(getUrlsRelativeToLabPage(), number)}
+    >
       <EssayArticle essay={essay} number={number} />
     </HydratedFigures>
   )
@@ -69,15 +72,23 @@ async function renderEssay(essay: Essay, number: number | undefined): Promise<Re
 function renderPage(title: string, main: ReactNode, footer?: ReactNode, figures: Essay['figures'] = []): ReactNode {
   document.title = strings.title({ title })
   return (
-    <BookLayout context={{ urls: getUrlsFromLab(), covers: chapterCovers, figures }} footer={footer}>
+    <BookLayout context={{ urls: getUrlsRelativeToLabPage(), covers: chapterCovers, figures }} footer={footer}>
       {main}
     </BookLayout>
   )
 }
 
-function HydratedFigures({ data, labUrl, children }: { data: FigureData; labUrl: string; children: ReactNode }) {
+function HydratedFigures({
+  data,
+  labUrl,
+  children,
+}: {
+  data: FigureHydrationData
+  labUrl: string
+  children: ReactNode
+}) {
   const box = useRef<HTMLDivElement>(null)
-  useTheme()
+  useApplyTheme()
   useEffect(() => {
     if (box.current) return hydrateFigures(box.current, data, { labUrl, loadProtocol: loadProtocolFor })
   }, [data, labUrl])

@@ -1,15 +1,15 @@
-import type { ChapterId } from '../../view-model/essay/chapter-order.ts'
+import type { ChapterNumberAndName } from '../../view-model/essay/chapter-order.ts'
 
 /** URLs of the lab and the book, relative to the current page. */
 export interface BookUrls {
   /** The lab's URL, without query string or fragment. */
   readonly lab: string
   readonly contents: string
-  readonly chapter: (chapter: ChapterId) => string
+  readonly chapter: (chapter: ChapterNumberAndName) => string
 }
 
 /** The lab and book URLs for use on a page of the book. */
-export const urlsFromBook: BookUrls = {
+export const urlsRelativeToBookPage: BookUrls = {
   lab: '../',
   contents: './index.html',
   chapter: ({ name }) => `./${name}.html`,
@@ -23,7 +23,7 @@ export const getFigureLabUrl = ({ lab }: BookUrls, chapter: number | undefined):
 export const isSingleFileBuild = import.meta.env.MODE === 'single-file'
 
 /** Returns the lab and book URLs for use on the lab page. */
-export const getUrlsFromLab = (): BookUrls => ({
+export const getUrlsRelativeToLabPage = (): BookUrls => ({
   lab: isSingleFileBuild ? location.pathname : './',
   contents: isSingleFileBuild ? '?essay' : './book/index.html',
   chapter: ({ name, number }) => (isSingleFileBuild ? `?essay=${number}` : `./book/${name}.html`),

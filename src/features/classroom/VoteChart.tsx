@@ -1,11 +1,11 @@
-import type { Stop } from '../../core/engine/scenario.ts'
-import type { RecordedVotes } from '../../runtime/lecture/lecture.ts'
+import type { LessonStop } from '../../core/engine/scenario-schema.ts'
+import type { RecordedVotes } from '../../runtime/lecture/lecture-schema.ts'
 import { translate } from '../../lib/i18n.ts'
 import { formatEpochDay } from '../../ui/locale/calendar-day.ts'
 import { strings } from './strings.ts'
 import './room.css'
 
-type Options = NonNullable<Stop['options']>
+type Options = NonNullable<LessonStop['options']>
 
 interface VoteChartProps {
   readonly options: Options
@@ -19,7 +19,7 @@ interface VoteChartProps {
 export const sumVotes = (counts: readonly number[]): number => counts.reduce((sum, count) => sum + count, 0)
 
 /** Formats the number of correct votes, or the total if no option is marked as correct. */
-export function formatVoteScore(options: Options, counts: readonly number[]): string {
+export function formatCorrectVoteCount(options: Options, counts: readonly number[]): string {
   const count = sumVotes(counts)
   if (!options.some(({ right }) => right)) return strings.votes({ count })
   return strings.correctCount({ right: sumVotes(counts.filter((_, index) => options[index]?.right)), count })

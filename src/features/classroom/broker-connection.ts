@@ -1,5 +1,5 @@
 import type { MqttClient } from 'mqtt'
-import type { MqttMessage } from '../../runtime/classroom/lecturer.ts'
+import type { MqttMessage } from '../../runtime/classroom/lecturer-state-machine.ts'
 import { classroomLimits } from '../../runtime/classroom/messages.ts'
 import { toBase64url } from '../../runtime/share-link/base64url.ts'
 
@@ -42,7 +42,7 @@ export interface BrokerConnection {
 export const loadMqtt = async () => (await import('mqtt')).default
 
 /** Returns 32 random bytes as base64url. Avoids `crypto.subtle`, which is unavailable over plain HTTP. */
-export const generateSecret = (): string => toBase64url(crypto.getRandomValues(new Uint8Array(32)))
+export const generateBase64urlSecret = (): string => toBase64url(crypto.getRandomValues(new Uint8Array(32)))
 
 const CONNECT_TIMEOUT_MS = 6000
 /** The base delay before a reconnect. Up to 100% jitter is added, so that phones do not all reconnect at once. */

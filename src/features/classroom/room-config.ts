@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import { queryParam } from '../../ui/browser/query-param.ts'
+import { createQueryParamAccessor } from '../../ui/browser/query-param.ts'
 import { webStorageItem } from '../../ui/browser/web-storage.ts'
 import { readMetaTag } from '../../ui/browser/meta-tag.ts'
 
@@ -14,16 +14,16 @@ export const brokerConfig =
     : { url: new URL(brokerMeta, location.href).href.replace(/^http/, 'ws'), isEmbedded: brokerMeta.startsWith('/') }
 
 /** The `?room=K7QM` parameter. If its value is empty, the page asks for a room code. */
-export const roomParam = queryParam('room')
+export const roomCodeUrlParam = createQueryParamAccessor('room')
 
 /** The lecturer's room state, stored to survive a reload. */
-export const roomStorage = webStorageItem('sessionStorage', 'faultline.room')
+export const lecturerRoomStorage = webStorageItem('sessionStorage', 'faultline.room')
 
 interface RoleState {
   readonly role: 'lecturer' | 'phone' | null
 }
 
 export const useClassroomRole = create<RoleState>()(() => {
-  if (globalThis.location && roomParam.read() !== null) return { role: 'phone' }
-  return { role: roomStorage.read() === null ? null : 'lecturer' }
+  if (globalThis.location && roomCodeUrlParam.read() !== null) return { role: 'phone' }
+  return { role: lecturerRoomStorage.read() === null ? null : 'lecturer' }
 })

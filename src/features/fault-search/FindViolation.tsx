@@ -1,18 +1,18 @@
 import { useEffect, useRef, useState } from 'react'
 import { loadScenario } from '../../content/scenario-registry.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import type { SettingUnderTest } from '../../runtime/fault-search/setting-under-test.ts'
-import type { Counterexample, SearchRequest } from '../../runtime/fault-search/search.ts'
+import type { Counterexample, FaultSearchRequest } from '../../runtime/fault-search/search.ts'
 import {
   buildCounterexampleReport,
-  describeSearchProgress,
+  describeFaultSearchProgress,
 } from '../../view-model/narration/search/counterexample-report.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { useUi } from '../../ui/state/ui-store.ts'
-import { useOpener, useWorkspace } from '../../ui/state/usePlayer.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
+import { useWorkspaceOpener, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { createCustomWorkspace } from '../../ui/state/custom-workspace.ts'
 import { addFixRun } from '../lesson/compare-fix.tsx'
-import { SearchButton } from './SearchButton.tsx'
+import { FaultSearchButton } from './FaultSearchButton.tsx'
 import { useFaultSearch } from './useFaultSearch.ts'
 import { strings } from './strings.ts'
 
@@ -37,16 +37,16 @@ export function FindViolation({ scenario, underTest, name }: FindViolationProps)
       {state?.status === 'found' ? (
         <CounterexampleCard found={state.found} request={request} />
       ) : (
-        <SearchButton
+        <FaultSearchButton
           search={search}
           label={strings.findViolation()}
           ariaLabel={name && strings.findViolationFor({ suspect: name })}
         >
           {state && state.stage !== 'shrinking' && (
-            <p className="font-semibold text-ink">{describeSearchProgress(state, false)}</p>
+            <p className="font-semibold text-ink">{describeFaultSearchProgress(state, false)}</p>
           )}
           {state && <p>{strings[state.stage]()}</p>}
-        </SearchButton>
+        </FaultSearchButton>
       )}
     </div>
   )
@@ -59,9 +59,9 @@ async function loadLibraryScenarios(protocol: string): Promise<readonly Scenario
   )
 }
 
-function CounterexampleCard({ found, request }: { found: Counterexample; request: SearchRequest }) {
+function CounterexampleCard({ found, request }: { found: Counterexample; request: FaultSearchRequest }) {
   const { protocol, player } = useWorkspace()
-  const opener = useOpener()
+  const opener = useWorkspaceOpener()
   const [{ headline, steps, why, remarks, scenario }] = useState(() =>
     buildCounterexampleReport(found, request, protocol, player.run().plan.budget),
   )
@@ -77,7 +77,7 @@ function CounterexampleCard({ found, request }: { found: Counterexample; request
       const workspace = await createCustomWorkspace(failing, protocol)
       if (withFix) addFixRun(workspace)
       workspace.player.play()
-      useUi.setState({ tab: 'evidence', isInspectorOpen: false })
+      useUiStore.setState({ tab: 'evidence', isInspectorOpen: false })
       return workspace
     })
   return (

@@ -2,7 +2,7 @@ import { proxy, type Remote } from 'comlink'
 import { useEffect, useRef, useState } from 'react'
 import type { FaultSearchProgress } from '../../runtime/fault-search/search.ts'
 import { createWorkerClient, getWorkerCount } from '../../ui/browser/worker-client.ts'
-import type { SearchWorkerApi, SearchProgressListener } from './worker.ts'
+import type { FaultSearchWorkerApi, FaultSearchProgressListener } from './worker.ts'
 
 /** The state of a fault search. `runs` counts all workers, including the runs before a stop and resume. */
 export type FaultSearchState<Result> = FaultSearchProgress &
@@ -14,9 +14,9 @@ export type FaultSearchState<Result> = FaultSearchProgress &
 
 /** Runs the search in one worker. Each worker gets a different seed. */
 type SearchFn<Result> = (
-  api: Remote<SearchWorkerApi>,
+  api: Remote<FaultSearchWorkerApi>,
   seed: number,
-  report: SearchProgressListener,
+  report: FaultSearchProgressListener,
 ) => Promise<{ readonly found?: Result; readonly runs: number }>
 
 const MAX_WORKERS = 4
@@ -41,7 +41,7 @@ export function useFaultSearch<Result>(search: SearchFn<Result>) {
     endPrevious()
     const size = getWorkerCount(MAX_WORKERS)
     const workers = Array.from({ length: size }, () =>
-      createWorkerClient<SearchWorkerApi>(new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' })),
+      createWorkerClient<FaultSearchWorkerApi>(new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' })),
     )
     const timer = setTimeout(stop, TIMEOUT_MS)
     const progressByWorker = workers.map((): FaultSearchProgress => ({ runs: 0, stage: 'own' }))
@@ -59,7 +59,7 @@ export function useFaultSearch<Result>(search: SearchFn<Result>) {
       if (next.status !== 'running') end()
     }
     const runWorker = async ({ api, guard }: (typeof workers)[number], i: number) => {
-      const report: SearchProgressListener = (progress) => {
+      const report: FaultSearchProgressListener = (progress) => {
         progressByWorker[i] = { runs: 0, stage: 'own', ...progressByWorker[i], ...progress }
         update((total) => ({ ...total, status: 'running' }))
       }

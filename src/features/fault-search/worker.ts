@@ -1,17 +1,21 @@
 import { expose } from 'comlink'
-import type { Scenario } from '../../core/engine/scenario.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import type { ExerciseSpec } from '../../runtime/exercise-grading/grade.ts'
-import { searchForViolation, type FaultSearchProgress, type SearchRequest } from '../../runtime/fault-search/search.ts'
+import {
+  searchForViolation,
+  type FaultSearchProgress,
+  type FaultSearchRequest,
+} from '../../runtime/fault-search/search.ts'
 import { findSimplestSolution } from '../../runtime/fault-search/goal-solver.ts'
 
 /** The Web Worker for the fault search. A search never yields, so the caller stops it by terminating the worker. */
 
-export type SearchProgressListener = (progress: Partial<FaultSearchProgress>) => void
+export type FaultSearchProgressListener = (progress: Partial<FaultSearchProgress>) => void
 
 const PROGRESS_INTERVAL_MS = 100
 
-function throttle(report: SearchProgressListener): SearchProgressListener {
+function throttle(report: FaultSearchProgressListener): FaultSearchProgressListener {
   let last: { readonly at: number; readonly stage?: FaultSearchProgress['stage'] | undefined } = { at: 0 }
   return (progress) => {
     const now = { at: performance.now(), stage: progress.stage }
@@ -25,10 +29,10 @@ function throttle(report: SearchProgressListener): SearchProgressListener {
 const SHRINK_TIMEOUT_MS = 1400
 
 async function findViolation(
-  request: SearchRequest,
+  request: FaultSearchRequest,
   library: readonly Scenario[],
   seed: number,
-  report: SearchProgressListener,
+  report: FaultSearchProgressListener,
 ) {
   const protocol = await loadProtocolFor(request.scenario)
   const throttled = throttle(report)
@@ -43,7 +47,7 @@ async function findViolation(
 
 const SOLUTION_TIMEOUT_SECONDS = 2
 
-async function findSolution(exercise: ExerciseSpec, seed: number, report: SearchProgressListener) {
+async function findSolution(exercise: ExerciseSpec, seed: number, report: FaultSearchProgressListener) {
   const protocol = await loadProtocolFor(exercise.authored)
   return findSimplestSolution(exercise, protocol, {
     seed,
@@ -53,6 +57,6 @@ async function findSolution(exercise: ExerciseSpec, seed: number, report: Search
 }
 
 const api = { findViolation, findSolution }
-export type SearchWorkerApi = typeof api
+export type FaultSearchWorkerApi = typeof api
 
 expose(api)

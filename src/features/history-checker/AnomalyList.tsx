@@ -1,18 +1,22 @@
 import { useMemo, useState } from 'react'
-import { groupAnomaliesByType, type Anomaly, type TxnDependency } from '../../core/checkers/isolation/anomalies.ts'
+import {
+  groupAnomaliesByType,
+  type IsolationAnomaly,
+  type TxnDependency,
+} from '../../core/checkers/isolation/anomalies.ts'
 import type { IsolationResult } from '../../core/checkers/isolation/result.ts'
 import { translate } from '../../lib/i18n.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { Section } from '../../ui/components/Section.tsx'
+import { TitledSection } from '../../ui/components/TitledSection.tsx'
 import { layOutStatechart } from '../../view-model/scene/statechart/layout.ts'
 import { StatechartDiagram } from '../statechart/StatechartDiagram.tsx'
-import { type CallSelection, CallRows } from './LinearizabilityEvidence.tsx'
-import type { DisplayedHistory } from './store.ts'
+import { type HistoryCallSelectionProps, HistoryCallRows } from './LinearizabilityEvidence.tsx'
+import type { DisplayedHistoryCheck } from './store.ts'
 import { strings } from './strings.ts'
-import { formatAnomalyName, formatDependency } from './format.ts'
+import { formatAnomalyName, formatTxnDependency } from './format-check-results.ts'
 
-interface SelectionProps extends CallSelection {
-  readonly checked: DisplayedHistory
+interface SelectionProps extends HistoryCallSelectionProps {
+  readonly checked: DisplayedHistoryCheck
 }
 
 /** A history can have thousands of anomalies, so each type shows one at first and this many more per click. */
@@ -26,7 +30,7 @@ export function AnomalyList({
   return (
     <>
       {rulesOut.length > 0 && (
-        <Section title={strings.ruledOut()}>
+        <TitledSection title={strings.ruledOut()}>
           <ul className="flex flex-wrap gap-1.5">
             {rulesOut.map((level) => (
               <li
@@ -37,7 +41,7 @@ export function AnomalyList({
               </li>
             ))}
           </ul>
-        </Section>
+        </TitledSection>
       )}
       {groupAnomaliesByType(anomalies).map((group) => (
         <AnomalyGroup key={group[0] && formatAnomalyName(group[0])} group={group} {...selection} />
@@ -46,7 +50,7 @@ export function AnomalyList({
   )
 }
 
-function AnomalyGroup({ group, ...selection }: SelectionProps & { group: readonly Anomaly[] }) {
+function AnomalyGroup({ group, ...selection }: SelectionProps & { group: readonly IsolationAnomaly[] }) {
   const [count, setCount] = useState(1)
   const hidden = group.length - count
   return (
@@ -64,14 +68,14 @@ function AnomalyGroup({ group, ...selection }: SelectionProps & { group: readonl
   )
 }
 
-function AnomalyDetail({ anomaly, ...selection }: SelectionProps & { anomaly: Anomaly }) {
+function AnomalyDetail({ anomaly, ...selection }: SelectionProps & { anomaly: IsolationAnomaly }) {
   const { transactions, why, cycle } = anomaly
   return (
     <section className="mb-8">
       <h3 className="text-18 font-bold">{formatAnomalyName(anomaly)}</h3>
       <p className="mt-1 text-14">{translate(why)}</p>
       <div className="mt-3">
-        <CallRows ids={transactions} {...selection} />
+        <HistoryCallRows ids={transactions} {...selection} />
       </div>
       {cycle && (
         <>
@@ -80,7 +84,7 @@ function AnomalyDetail({ anomaly, ...selection }: SelectionProps & { anomaly: An
             {cycle.map((edge) => (
               <li key={`${edge.from} ${edge.to}`} className="py-1">
                 <span className="font-semibold whitespace-nowrap">
-                  {edge.from} —{formatDependency(edge)}→ {edge.to}
+                  {edge.from} —{formatTxnDependency(edge)}→ {edge.to}
                 </span>{' '}
                 <span className="text-muted">{translate(edge.why)}</span>
               </li>
@@ -104,7 +108,7 @@ function CycleDiagram({ cycle }: { cycle: readonly TxnDependency[] }) {
           id,
           from: edge.from,
           to: edge.to,
-          event: formatDependency(edge),
+          event: formatTxnDependency(edge),
           guard: null,
           otherwise: false,
         })),

@@ -1,4 +1,4 @@
-import type { History } from '../../core/checkers/history.ts'
+import type { OperationHistory } from '../../core/checkers/history.ts'
 import { translate } from '../../lib/i18n.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { LongTaskProgress } from '../../ui/components/LongTaskProgress.tsx'
@@ -6,13 +6,13 @@ import { FullPageDialog } from '../../ui/components/FullPageDialog.tsx'
 import { NoticeBar } from '../../ui/notifications/NoticeBar.tsx'
 import { HistoryResult } from './HistoryResult.tsx'
 import { FilePickerButton } from '../../ui/components/FilePickerButton.tsx'
-import { HistoryList } from './HistoryList.tsx'
-import { closeHistories, joinFileNames, useHistoryChecker } from './store.ts'
+import { HistoryVerdictList } from './HistoryVerdictList.tsx'
+import { closeHistoryChecker, joinFileNames, useHistoryCheckerStore } from './store.ts'
 import { strings } from './strings.ts'
 
 /** The full-page dialog that shows the check results for history files. */
 export function HistoryChecker() {
-  const opened = useHistoryChecker((state) => state.opened)
+  const opened = useHistoryCheckerStore((state) => state.opened)
   if (!opened) return null
   const { files, entries, skipped, checked } = opened
   const entry = checked && entries[checked.index]
@@ -21,11 +21,11 @@ export function HistoryChecker() {
       label={strings.checkOf({ file: joinFileNames(files) })}
       title={joinFileNames(files)}
       subtitle={checked ? formatHistorySize(checked.history) : ''}
-      onClose={closeHistories}
+      onClose={closeHistoryChecker}
       actions={
         <>
           <FilePickerButton className="text-14 max-tablet:hidden">{strings.anotherFile()}</FilePickerButton>
-          <Button variant="filled" className="text-14" aria-keyshortcuts="Escape" onClick={closeHistories}>
+          <Button variant="filled" className="text-14" aria-keyshortcuts="Escape" onClick={closeHistoryChecker}>
             {strings.backToRun()}
           </Button>
         </>
@@ -44,7 +44,7 @@ export function HistoryChecker() {
         </details>
       )}
       <div className="flex flex-1 flex-col max-laptop:flex-none laptop:min-h-0 laptop:flex-row">
-        {entries.length > 1 && <HistoryList opened={opened} />}
+        {entries.length > 1 && <HistoryVerdictList opened={opened} />}
         <div className="flex min-w-0 flex-1 flex-col laptop:min-h-0">
           {entry && (
             <HistoryResult
@@ -62,7 +62,7 @@ export function HistoryChecker() {
   )
 }
 
-function formatHistorySize({ calls }: History): string {
+function formatHistorySize({ calls }: OperationHistory): string {
   const processes = new Set(calls.map((call) => call.process)).size
   const count = calls.length
   return processes === 1 ? strings.callsOfOneProcess({ count }) : strings.callsOfProcesses({ count, processes })

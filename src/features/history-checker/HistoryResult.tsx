@@ -1,30 +1,30 @@
 import { useMemo, useState, useEffect } from 'react'
-import { SelectRow, TextField } from '../../ui/components/form-fields.tsx'
+import { SelectFieldRow, TextField } from '../../ui/components/form-fields.tsx'
 import type { HistoryCheckResult } from '../../core/checkers/check-history.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon, ViolationIcon } from '../../ui/components/Icon.tsx'
 import { AnomalyList } from './AnomalyList.tsx'
-import { CallsChart } from './CallsChart.tsx'
-import type { CheckOverrides, HistoryEntry, HistoryFileExcerpt } from './check-session.ts'
-import { fetchExcerpt, showHistory, type DisplayedHistory } from './store.ts'
+import { HistoryCallsChart } from './HistoryCallsChart.tsx'
+import type { HistoryModelOverrides, ImportedHistoryMetadata, HistoryFileExcerpt } from './check-session.ts'
+import { fetchHistoryFileExcerpt, checkAndShowHistory, type DisplayedHistoryCheck } from './store.ts'
 import { strings } from './strings.ts'
-import { LinearizabilityEvidence, WorkloadEvidence } from './LinearizabilityEvidence.tsx'
+import { LinearizabilityEvidence, MaelstromWorkloadEvidence } from './LinearizabilityEvidence.tsx'
 import {
-  describeAssumptions,
-  formatCheckHeadline,
-  formatInitialValue,
+  describeGuessedHistoryModel,
+  formatHistoryVerdictHeadline,
+  formatRegisterInitialValue,
   isIsolationResult,
   translateAsSentence,
-  formatProcess,
-  formatCallSpan,
-} from './format.ts'
-import { type Call, modelNames, type InitialValue } from '../../core/checkers/history.ts'
+  formatHistoryProcessName,
+  formatCallTimeSpan,
+} from './format-check-results.ts'
+import { type HistoryCall, historyModelNames, type HistoryInitialValue } from '../../core/checkers/history.ts'
 import { parseInitialValue } from '../../core/history-formats/json-values.ts'
 import { formatHistoryOp } from '../../view-model/scene/format-requests.ts'
 
 interface HistoryResultProps {
-  readonly checked: DisplayedHistory
-  readonly entry: HistoryEntry
+  readonly checked: DisplayedHistoryCheck
+  readonly entry: ImportedHistoryMetadata
   /** True if several histories or files were opened, so the verdict must say which one it is about. */
   readonly showId: boolean
 }
@@ -46,12 +46,18 @@ export function HistoryResult({ checked, entry, showId }: HistoryResultProps) {
       <Verdict
         checked={checked}
         entry={entry}
-        title={formatCheckHeadline(checked, calls)}
+        title={formatHistoryVerdictHeadline(checked, calls)}
         {...(showId && { historyId: entry.id })}
       />
       <div className="flex flex-col laptop:min-h-0 laptop:flex-1 laptop:flex-row">
         <div className="flex min-w-0 flex-col laptop:min-h-0 laptop:flex-1">
-          <CallsChart checked={checked} selected={selected} onSelect={select} selectedKey={key} onKeyChange={setKey} />
+          <HistoryCallsChart
+            checked={checked}
+            selected={selected}
+            onSelect={select}
+            selectedKey={key}
+            onKeyChange={setKey}
+          />
           {call && <CallDetail key={call.id} call={call} checked={checked} />}
         </div>
         <aside
@@ -64,7 +70,7 @@ export function HistoryResult({ checked, entry, showId }: HistoryResultProps) {
           {isIsolationResult(result) ? (
             <AnomalyList isolation={result} {...selection} />
           ) : 'rule' in result ? (
-            <WorkloadEvidence result={result} {...selection} />
+            <MaelstromWorkloadEvidence result={result} {...selection} />
           ) : (
             <LinearizabilityEvidence result={result} {...selection} />
           )}
@@ -81,8 +87,8 @@ const getFirstViolatingCall = (result: HistoryCheckResult): string | undefined =
 }
 
 interface VerdictProps {
-  readonly checked: DisplayedHistory
-  readonly entry: HistoryEntry
+  readonly checked: DisplayedHistoryCheck
+  readonly entry: ImportedHistoryMetadata
   readonly title: string
   readonly historyId?: string
 }
@@ -91,7 +97,7 @@ function Verdict({ checked, entry, title, historyId }: VerdictProps) {
   const { result, index, overrides } = checked
   const { holds } = result
   const { holdsIf, holdsAs } = { holdsIf: undefined, holdsAs: undefined, ...result }
-  const assumed = describeAssumptions(checked, entry)
+  const assumed = describeGuessedHistoryModel(checked, entry)
   const colorClass =
     holds === null
       ? 'border-border bg-panel'
@@ -123,16 +129,16 @@ function Verdict({ checked, entry, title, historyId }: VerdictProps) {
           <Button
             variant="outline"
             className="mt-2 text-14"
-            onClick={() => void showHistory(index, { ...overrides, initial: holdsIf })}
+            onClick={() => void checkAndShowHistory(index, { ...overrides, initial: holdsIf })}
           >
-            {strings.checkWithInitial({ value: formatInitialValue(holdsIf) })}
+            {strings.checkWithInitial({ value: formatRegisterInitialValue(holdsIf) })}
           </Button>
         )}
         {holdsAs && (
           <Button
             variant="outline"
             className="mt-2 text-14"
-            onClick={() => void showHistory(index, { ...overrides, model: holdsAs })}
+            onClick={() => void checkAndShowHistory(index, { ...overrides, model: holdsAs })}
           >
             {strings.checkAs({ model: holdsAs })}
           </Button>
@@ -154,10 +160,10 @@ function VerdictIcon({ holds }: { holds: boolean | null }) {
 const outcomeLabels = { ok: strings.answered, failed: strings.failed, unknown: strings.noAnswer } as const
 
 /** Shows the selected call and its source lines. */
-function CallDetail({ call, checked }: { call: Call; checked: DisplayedHistory }) {
+function CallDetail({ call, checked }: { call: HistoryCall; checked: DisplayedHistoryCheck }) {
   const { index } = checked
   const [excerpt, setExcerpt] = useState<HistoryFileExcerpt>()
-  useEffect(() => void fetchExcerpt(index, call.id).then(setExcerpt), [index, call.id])
+  useEffect(() => void fetchHistoryFileExcerpt(index, call.id).then(setExcerpt), [index, call.id])
   return (
     <section
       aria-label={strings.selectedCall()}
@@ -171,7 +177,8 @@ function CallDetail({ call, checked }: { call: Call; checked: DisplayedHistory }
           {formatHistoryOp(call)}
         </span>
         <span className="text-14 text-muted">
-          {formatProcess(call.process)} · {formatCallSpan(call, checked)} · {outcomeLabels[call.outcome]()}
+          {formatHistoryProcessName(call.process)} · {formatCallTimeSpan(call, checked)} ·{' '}
+          {outcomeLabels[call.outcome]()}
         </span>
       </p>
       {excerpt && <SourceLines excerpt={excerpt} />}
@@ -204,32 +211,32 @@ function SourceLines({ excerpt: { marked, lines } }: { excerpt: HistoryFileExcer
 
 interface OverridesFormProps {
   readonly index: number
-  readonly entry: HistoryEntry
-  readonly overrides: CheckOverrides
+  readonly entry: ImportedHistoryMetadata
+  readonly overrides: HistoryModelOverrides
 }
 
 /** Lets the user recheck the history with another model or initial value. */
 function OverridesForm({ index, entry, overrides }: OverridesFormProps) {
-  const recheck = (model: string, initial: InitialValue | undefined) => {
-    const other = modelNames.find((name) => name === model && name !== entry.model)
-    void showHistory(index, { ...(other && { model: other }), ...(initial && { initial }) })
+  const recheck = (model: string, initial: HistoryInitialValue | undefined) => {
+    const other = historyModelNames.find((name) => name === model && name !== entry.model)
+    void checkAndShowHistory(index, { ...(other && { model: other }), ...(initial && { initial }) })
   }
   const model = overrides.model ?? entry.model
   return (
     <div className="mb-6">
-      <SelectRow
+      <SelectFieldRow
         label={strings.model()}
         value={model}
-        choices={modelNames.map((name) => ({ value: name, label: name }))}
+        choices={historyModelNames.map((name) => ({ value: name, label: name }))}
         onChange={(name) => recheck(name, overrides.initial)}
       />
       <TextField
         label={strings.initialValue()}
-        value={formatInitialValue(overrides.initial ?? entry.initial)}
+        value={formatRegisterInitialValue(overrides.initial ?? entry.initial)}
         suggestions={[strings.anything()]}
         // An empty field restores the file's value.
         onChange={(text) => {
-          const isDefault = text === '' || text === formatInitialValue(entry.initial)
+          const isDefault = text === '' || text === formatRegisterInitialValue(entry.initial)
           recheck(model, isDefault ? undefined : parseInitialField(text))
         }}
       />
@@ -237,5 +244,5 @@ function OverridesForm({ index, entry, overrides }: OverridesFormProps) {
   )
 }
 
-const parseInitialField = (text: string): InitialValue =>
+const parseInitialField = (text: string): HistoryInitialValue =>
   text === strings.anything() ? 'any' : parseInitialValue(text.trim())

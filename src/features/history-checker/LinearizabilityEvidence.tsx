@@ -1,17 +1,20 @@
 import type { LinearizabilityResult, LinearizabilityViolation } from '../../core/checkers/linearizability/result.ts'
-import type { WorkloadResult } from '../../core/checkers/maelstrom/result.ts'
+import type { MaelstromCheckResult } from '../../core/checkers/maelstrom/result.ts'
 import { formatHistoryOp } from '../../view-model/scene/format-requests.ts'
 import { ViolationIcon, Icon } from '../../ui/components/Icon.tsx'
-import { Section } from '../../ui/components/Section.tsx'
-import type { DisplayedHistory } from './store.ts'
+import { TitledSection } from '../../ui/components/TitledSection.tsx'
+import type { DisplayedHistoryCheck } from './store.ts'
 import { strings } from './strings.ts'
-import { formatProcess, formatCallSpan, translateAsSentence } from './format.ts'
+import { formatHistoryProcessName, formatCallTimeSpan, translateAsSentence } from './format-check-results.ts'
 import { useState, type ReactNode } from 'react'
-import type { Call } from '../../core/checkers/history.ts'
+import type { HistoryCall } from '../../core/checkers/history.ts'
 import { translate } from '../../lib/i18n.ts'
 import { Button } from '../../ui/components/Button.tsx'
 
-type EvidenceProps = CallSelection & { readonly checked: DisplayedHistory; readonly result: LinearizabilityResult }
+type EvidenceProps = HistoryCallSelectionProps & {
+  readonly checked: DisplayedHistoryCheck
+  readonly result: LinearizabilityResult
+}
 
 /** Shows a valid linearization, or the calls that prove that none exists. */
 export function LinearizabilityEvidence({ result, checked, ...selection }: EvidenceProps) {
@@ -20,53 +23,53 @@ export function LinearizabilityEvidence({ result, checked, ...selection }: Evide
   }
   if (result.holds) {
     return (
-      <Section title={strings.linearization()}>
+      <TitledSection title={strings.linearization()}>
         <Linearization ids={result.order} {...selection} />
-      </Section>
+      </TitledSection>
     )
   }
   const { part, culprit, order, places } = result
   return (
     <>
-      <Section title={strings.failingPart({ part: part.length, count: selection.calls.size })}>
+      <TitledSection title={strings.failingPart({ part: part.length, count: selection.calls.size })}>
         <ExpandableTail ids={part} initialCount={12}>
-          {(ids) => <CallRows ids={ids} checked={checked} culprit={culprit} {...selection} />}
+          {(ids) => <HistoryCallRows ids={ids} checked={checked} culprit={culprit} {...selection} />}
         </ExpandableTail>
-      </Section>
-      <Section title={strings.longestOrder()}>
+      </TitledSection>
+      <TitledSection title={strings.longestOrder()}>
         <PartialLinearization order={order} places={places} {...selection} />
-      </Section>
+      </TitledSection>
     </>
   )
 }
 
 /** Shows a Maelstrom workload's rule and the calls that violate it. */
-export function WorkloadEvidence({
+export function MaelstromWorkloadEvidence({
   result,
   ...rest
-}: Omit<EvidenceProps, 'result'> & { readonly result: WorkloadResult }) {
+}: Omit<EvidenceProps, 'result'> & { readonly result: MaelstromCheckResult }) {
   return (
     <>
       <p className="mb-6 text-14">{translate(result.rule)}</p>
       {result.operations.length > 0 && (
-        <Section title={strings.involved()}>
+        <TitledSection title={strings.involved()}>
           <ExpandableTail ids={result.operations} initialCount={12}>
-            {(ids) => <CallRows ids={ids} {...rest} />}
+            {(ids) => <HistoryCallRows ids={ids} {...rest} />}
           </ExpandableTail>
-        </Section>
+        </TitledSection>
       )}
     </>
   )
 }
 
-interface CallRowsProps extends CallSelection {
+interface CallRowsProps extends HistoryCallSelectionProps {
   readonly ids: readonly string[]
-  readonly checked: DisplayedHistory
+  readonly checked: DisplayedHistoryCheck
   readonly culprit?: string
 }
 
 /** Lists calls as selectable rows, each with its process and time span. */
-export const CallRows = ({ ids, checked, culprit, calls, selected, onSelect }: CallRowsProps) => (
+export const HistoryCallRows = ({ ids, checked, culprit, calls, selected, onSelect }: CallRowsProps) => (
   <ol>
     {ids
       .flatMap((id) => calls.get(id) ?? [])
@@ -88,7 +91,10 @@ export const CallRows = ({ ids, checked, culprit, calls, selected, onSelect }: C
                 {isCulprit && <span className="sr-only">{strings.culprit({ call: text })}</span>}
               </span>
               <span className="text-13 text-muted">
-                {strings.processAndTime({ process: formatProcess(call.process), when: formatCallSpan(call, checked) })}
+                {strings.processAndTime({
+                  process: formatHistoryProcessName(call.process),
+                  when: formatCallTimeSpan(call, checked),
+                })}
               </span>
             </button>
           </li>
@@ -97,8 +103,8 @@ export const CallRows = ({ ids, checked, culprit, calls, selected, onSelect }: C
   </ol>
 )
 
-export interface CallSelection {
-  readonly calls: ReadonlyMap<string, Call>
+export interface HistoryCallSelectionProps {
+  readonly calls: ReadonlyMap<string, HistoryCall>
   readonly selected: string | undefined
   readonly onSelect: (id: string) => void
 }
@@ -127,7 +133,7 @@ function ExpandableTail({ ids, initialCount = PAGE_SIZE, children }: ExpandableT
   )
 }
 
-type OrderProps = CallSelection & Pick<ExpandableTailProps, 'ids' | 'initialCount'>
+type OrderProps = HistoryCallSelectionProps & Pick<ExpandableTailProps, 'ids' | 'initialCount'>
 
 /** Lists calls in linearization order. */
 const Linearization = ({ calls, selected, onSelect, ...tailProps }: OrderProps) => (
@@ -156,9 +162,9 @@ const Linearization = ({ calls, selected, onSelect, ...tailProps }: OrderProps) 
 type LongestOrder = Pick<LinearizabilityViolation, 'order' | 'places'>
 
 /** Shows the longest valid order, and why the violating call does not fit at each position that was tried. */
-export const PartialLinearization = ({ order, places, ...selection }: CallSelection & LongestOrder) => (
+export const PartialLinearization = ({ order, places, ...selection }: HistoryCallSelectionProps & LongestOrder) => (
   <ol>
-    {splitLinearization({ order, places }).map(({ ids, why }) => (
+    {splitOrderAtTriedPositions({ order, places }).map(({ ids, why }) => (
       <li key={ids.at(-1)}>
         <Linearization ids={ids} initialCount={2} {...selection} />
         {why !== undefined && (
@@ -180,7 +186,7 @@ interface OrderSegment {
 }
 
 /** Splits a linearization order at each position that was tried for the violating call. */
-export function splitLinearization({ order, places }: LongestOrder): readonly OrderSegment[] {
+export function splitOrderAtTriedPositions({ order, places }: LongestOrder): readonly OrderSegment[] {
   const segments: OrderSegment[] = []
   let from = 0
   for (const { after, why } of places) {

@@ -1,31 +1,31 @@
-import type { Call, InitialValue, ModelName } from '../../core/checkers/history.ts'
+import type { HistoryCall, HistoryInitialValue, HistoryModelName } from '../../core/checkers/history.ts'
 import { checkHistory, type HistoryCheckResult } from '../../core/checkers/check-history.ts'
 import { toDisplayCall } from '../../core/checkers/history-labels.ts'
-import type { HistoryAssumptions } from '../../core/history-formats/build-history.ts'
-import type { SkippedLines } from '../../core/history-formats/jepsen-event.ts'
+import type { InferredHistorySettings } from '../../core/history-formats/build-history.ts'
+import type { SkippedHistoryLines } from '../../core/history-formats/jepsen-event.ts'
 import {
   readHistoryFiles,
-  readHistoryAt,
+  readHistoryAtIndex,
   type TextFile,
-  type SkippedFile,
+  type SkippedHistoryFile,
 } from '../../core/history-formats/read-history.ts'
 import type { ImportedHistory } from '../../core/history-formats/raw-history.ts'
 
 /** Overrides for the model and initial value that a history file specifies. */
-export interface CheckOverrides {
-  readonly model?: ModelName
-  readonly initial?: InitialValue
+export interface HistoryModelOverrides {
+  readonly model?: HistoryModelName
+  readonly initial?: HistoryInitialValue
 }
 
 /** Metadata of one history in a file, available before it is checked. */
-export interface HistoryEntry {
+export interface ImportedHistoryMetadata {
   readonly id: string
-  readonly model: ModelName
-  readonly initial: InitialValue
+  readonly model: HistoryModelName
+  readonly initial: HistoryInitialValue
   /** Which of `model` and `initial` were guessed because the file does not specify them. */
-  readonly assumed: HistoryAssumptions
+  readonly assumed: InferredHistorySettings
   readonly calls: number
-  readonly skippedLines?: SkippedLines
+  readonly skippedLines?: SkippedHistoryLines
   /** The verdict that the file declares for this history. */
   readonly expected?: 'ok' | 'illegal' | 'unknown'
 }
@@ -53,11 +53,11 @@ export class HistoryCheckSession {
   private readonly lines: string[][] = []
   /** Cached results of checks without overrides, by history index. */
   private readonly results: HistoryCheckResult[] = []
-  private currentCalls: readonly Call[] = []
-  private skippedFiles: readonly SkippedFile[] = []
+  private currentCalls: readonly HistoryCall[] = []
+  private skippedFiles: readonly SkippedHistoryFile[] = []
 
-  /** Parses the files and lists their histories. Throws `HistoryError` for invalid input. */
-  read(files: readonly TextFile[]): readonly HistoryEntry[] {
+  /** Parses the files and lists their histories. Throws `HistoryParseError` for invalid input. */
+  read(files: readonly TextFile[]): readonly ImportedHistoryMetadata[] {
     this.files = files
     const { histories, skipped } = readHistoryFiles(files)
     this.histories = histories
@@ -74,12 +74,12 @@ export class HistoryCheckSession {
   }
 
   /** The files that `read` could not read. */
-  skipped(): readonly SkippedFile[] {
+  skipped(): readonly SkippedHistoryFile[] {
     return this.skippedFiles
   }
 
-  /** Checks one history; fetch its calls with `calls`. Throws `HistoryError` if the overrides do not fit it. */
-  check(index: number, overrides: CheckOverrides, reportProgress?: (fraction: number) => void) {
+  /** Checks one history; fetch its calls with `calls`. Throws `HistoryParseError` if the overrides do not fit it. */
+  check(index: number, overrides: HistoryModelOverrides, reportProgress?: (fraction: number) => void) {
     const { history, result, notes } = this.runCheck(index, overrides, reportProgress)
     const { calls, ...rest } = history
     this.currentCalls = calls
@@ -88,7 +88,7 @@ export class HistoryCheckSession {
   }
 
   /** Returns the next calls of the history that was checked last, formatted for display. Empty after the last call. */
-  calls(from: number): readonly Call[] {
+  calls(from: number): readonly HistoryCall[] {
     return this.currentCalls.slice(from, from + CALLS_PER_CHUNK).map(toDisplayCall)
   }
 
@@ -113,13 +113,15 @@ export class HistoryCheckSession {
     return { marked, lines: getLinesWithContext(this.lines[file], marked) }
   }
 
-  private runCheck(index: number, overrides: CheckOverrides, reportProgress?: (fraction: number) => void) {
+  private runCheck(index: number, overrides: HistoryModelOverrides, reportProgress?: (fraction: number) => void) {
     const imported = this.getHistory(index)
     const { assumed } = imported
     const usesDefaults = overrides.model === undefined && overrides.initial === undefined
     const cached = usesDefaults ? this.results[index] : undefined
     // Reparse only this history, because the new model may not support the operations of the others.
-    const { history, notes = [] } = usesDefaults ? imported : (readHistoryAt(this.files, index, overrides) ?? imported)
+    const { history, notes = [] } = usesDefaults
+      ? imported
+      : (readHistoryAtIndex(this.files, index, overrides) ?? imported)
     let reportedAt = performance.now()
     const result =
       cached ??

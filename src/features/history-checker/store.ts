@@ -1,28 +1,28 @@
 import { proxy } from 'comlink'
 import { create } from 'zustand'
-import type { Call, History } from '../../core/checkers/history.ts'
+import type { HistoryCall, OperationHistory } from '../../core/checkers/history.ts'
 import type { HistoryCheckResult } from '../../core/checkers/check-history.ts'
 import { inputLimits } from '../../core/engine/input-limits.ts'
-import type { TextFile, SkippedFile } from '../../core/history-formats/read-history.ts'
+import type { TextFile, SkippedHistoryFile } from '../../core/history-formats/read-history.ts'
 import { translate } from '../../lib/i18n.ts'
 import { runLongTask, isAbortError } from '../../ui/state/long-task.ts'
 import { createWorkerClient, type WorkerClient } from '../../ui/browser/worker-client.ts'
-import { useUi } from '../../ui/state/ui-store.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
 import type {
-  CheckOverrides,
-  HistoryEntry,
+  HistoryModelOverrides,
+  ImportedHistoryMetadata,
   HistoryCheckSession,
   HistoryFileExcerpt,
   HistoryVerdict,
 } from './check-session.ts'
 import { strings } from './strings.ts'
 
-export interface DisplayedHistory {
+export interface DisplayedHistoryCheck {
   /** Unique to each check, for use as a React key. */
   readonly requestId: number
   readonly index: number
-  readonly overrides: CheckOverrides
-  readonly history: History
+  readonly overrides: HistoryModelOverrides
+  readonly history: OperationHistory
   readonly result: HistoryCheckResult
   /** Notes on what the parser converted, ignored or guessed. */
   readonly notes: readonly string[]
@@ -31,22 +31,24 @@ export interface DisplayedHistory {
 }
 
 /** The open history files (usually one) and their check results. */
-export interface HistoryFiles {
+export interface OpenHistoryFilesState {
   readonly files: readonly TextFile[]
-  readonly entries: readonly HistoryEntry[]
-  readonly skipped: readonly Pick<SkippedFile, 'name' | 'why'>[]
+  readonly entries: readonly ImportedHistoryMetadata[]
+  readonly skipped: readonly Pick<SkippedHistoryFile, 'name' | 'why'>[]
   /** The verdicts so far, without overrides, in the order of `entries`. */
   readonly verdicts: readonly HistoryVerdict[]
   /** True while the remaining histories are being checked. */
   readonly isChecking: boolean
   /** The displayed history, or `undefined` until the first check finishes. */
-  readonly checked?: DisplayedHistory
+  readonly checked?: DisplayedHistoryCheck
 }
 
-export const useHistoryChecker = create<{ readonly opened: HistoryFiles | null }>()(() => ({ opened: null }))
+export const useHistoryCheckerStore = create<{ readonly opened: OpenHistoryFilesState | null }>()(() => ({
+  opened: null,
+}))
 
-const update = (patch: Partial<HistoryFiles>): void =>
-  useHistoryChecker.setState(({ opened }) => ({ opened: opened && { ...opened, ...patch } }))
+const update = (patch: Partial<OpenHistoryFilesState>): void =>
+  useHistoryCheckerStore.setState(({ opened }) => ({ opened: opened && { ...opened, ...patch } }))
 
 export const joinFileNames = (files: readonly { readonly name: string }[]): string =>
   files.map(({ name }) => name).join(' + ')
@@ -58,16 +60,16 @@ const createCheckWorker = (): WorkerClient<HistoryCheckSession> =>
 
 /** The worker that has parsed the open files, or `null` after it was stopped. */
 let worker: WorkerClient<HistoryCheckSession> | null = null
-/** The id of the latest `showHistory` call. Errors from earlier calls are ignored. */
+/** The id of the latest `checkAndShowHistory` call. Errors from earlier calls are ignored. */
 let requestId = 0
 
 /** Reads the files and shows their first history. The current view stays open until reading succeeds; then `onRead` is called. */
-export async function openHistories(inputs: readonly File[], onRead: () => void): Promise<void> {
+export async function openHistoryFiles(inputs: readonly File[], onRead: () => void): Promise<void> {
   const file = joinFileNames(inputs)
   const size = inputs.reduce((sum, input) => sum + input.size, 0)
   const maxBytes = inputLimits.logFileBytes
   if (size > maxBytes) return showError(strings.tooLarge({ file, size: Math.ceil(size / MiB), most: maxBytes / MiB }))
-  useUi.setState({ drawer: null, menu: null, notice: null })
+  useUiStore.setState({ drawer: null, menu: null, notice: null })
   const next = createCheckWorker()
   try {
     const { files, entries, skipped } = await runLongTask(strings.reading({ file }), async () => {
@@ -90,8 +92,8 @@ export async function openHistories(inputs: readonly File[], onRead: () => void)
     worker = next
     onRead()
     const isChecking = entries.length > 1
-    useHistoryChecker.setState({ opened: { files, entries, skipped, verdicts: [], isChecking } })
-    void showHistory(0)
+    useHistoryCheckerStore.setState({ opened: { files, entries, skipped, verdicts: [], isChecking } })
+    void checkAndShowHistory(0)
     if (isChecking) {
       await checkAll(next, entries.length).catch((error: unknown) => {
         releaseWorker()
@@ -112,8 +114,8 @@ async function checkAll({ guard, api }: WorkerClient<HistoryCheckSession>, count
 }
 
 /** Checks the history at `index` and displays the result. */
-export async function showHistory(index: number, overrides: CheckOverrides = {}): Promise<void> {
-  const { opened } = useHistoryChecker.getState()
+export async function checkAndShowHistory(index: number, overrides: HistoryModelOverrides = {}): Promise<void> {
+  const { opened } = useHistoryCheckerStore.getState()
   const entry = opened?.entries[index]
   if (!opened || !entry) return
   requestId += 1
@@ -123,8 +125,8 @@ export async function showHistory(index: number, overrides: CheckOverrides = {})
     const checked = await runLongTask(text, async (_, reportProgress) => {
       const { guard, api } = ensureWorker(opened)
       const { history, ...rest } = await guard(api.check(index, overrides, proxy(reportProgress)))
-      const calls: Call[] = []
-      let chunk: readonly Call[]
+      const calls: HistoryCall[] = []
+      let chunk: readonly HistoryCall[]
       do {
         chunk = await guard(api.calls(calls.length))
         calls.push(...chunk)
@@ -141,14 +143,14 @@ export async function showHistory(index: number, overrides: CheckOverrides = {})
 }
 
 /** Fetches the source lines of a call, or `undefined` if the file does not have one line per event. */
-export async function fetchExcerpt(index: number, id: string): Promise<HistoryFileExcerpt | undefined> {
-  const { opened } = useHistoryChecker.getState()
+export async function fetchHistoryFileExcerpt(index: number, id: string): Promise<HistoryFileExcerpt | undefined> {
+  const { opened } = useHistoryCheckerStore.getState()
   if (!opened) return undefined
   const { guard, api } = ensureWorker(opened)
   return guard(api.excerpt(index, id))
 }
 
-function ensureWorker({ files }: HistoryFiles): WorkerClient<HistoryCheckSession> {
+function ensureWorker({ files }: OpenHistoryFilesState): WorkerClient<HistoryCheckSession> {
   if (!worker) {
     worker = createCheckWorker()
     void worker.api.read(files)
@@ -160,19 +162,19 @@ function ensureWorker({ files }: HistoryFiles): WorkerClient<HistoryCheckSession
 function releaseWorker(): void {
   worker?.terminate()
   worker = null
-  useHistoryChecker.setState(({ opened }) => ({
+  useHistoryCheckerStore.setState(({ opened }) => ({
     opened: opened && (opened.checked || opened.entries.length > 1) ? { ...opened, isChecking: false } : null,
   }))
 }
 
-export function stopChecking(): void {
+export function cancelHistoryCheck(): void {
   releaseWorker()
-  useUi.getState().longTask?.cancel()
+  useUiStore.getState().longTask?.cancel()
 }
 
-export function closeHistories(): void {
-  stopChecking()
-  useHistoryChecker.setState({ opened: null })
+export function closeHistoryChecker(): void {
+  cancelHistoryCheck()
+  useHistoryCheckerStore.setState({ opened: null })
 }
 
 const isHistoryError = (error: unknown): error is Error => error instanceof Error && error.name === 'HistoryError'
@@ -184,4 +186,4 @@ function reportFailure(error: unknown, file: string): void {
   else showError(strings.checkAborted({ file }))
 }
 
-const showError = (text: string): void => useUi.getState().setNotice({ text, actions: [] })
+const showError = (text: string): void => useUiStore.getState().setNotice({ text, actions: [] })

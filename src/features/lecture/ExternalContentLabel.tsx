@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { useUi } from '../../ui/state/ui-store.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
 import { useWorkspace } from '../../ui/state/usePlayer.ts'
 import { refreshLectures, useLectureStore } from './lecture-store.ts'
 import { getLecturePosition, useLecturePosition } from '../../ui/state/lecture-position.ts'
@@ -30,7 +30,7 @@ function useExternalContent(): ExternalContent | undefined {
   // A part counts as the user's own if its lecture does.
   const isOwn = position?.lecture ? !isLectureExternal : isNamed
   // The exercise's text is not shown in projector mode.
-  const isPresenting = useUi(({ theme }) => theme === 'projector')
+  const isPresenting = useUiStore(({ theme }) => theme === 'projector')
   const hasGoal = !isPresenting && position?.lecture?.parts[position.part]?.goal !== undefined
   const hasCustomText = workspace.hasCustomText === true || hasGoal
   if (hasCustomText && !isOwn) return 'run'

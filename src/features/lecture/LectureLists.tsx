@@ -1,17 +1,17 @@
 import { useEffect } from 'react'
 import { refreshLectures, useLectureStore } from './lecture-store.ts'
-import { editLecture } from './editor/editor-store.ts'
+import { openLectureInEditor } from './editor/editor-store.ts'
 import { UnreadableRecords } from '../saved-work/UnreadableRecords.tsx'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { strings } from '../library/strings.ts'
-import type { Lecture, LecturePart } from '../../runtime/lecture/lecture.ts'
+import type { Lecture, LecturePart } from '../../runtime/lecture/lecture-schema.ts'
 import { translate } from '../../lib/i18n.ts'
-import { getPartMinutes, usePartInfo } from './part-info.ts'
+import { getLecturePartMinutes, useLecturePartInfo } from './part-info.ts'
 import { openLecturePart } from './open-part.ts'
-import { PartThumbnail } from './PartThumbnail.tsx'
-import { useUi } from '../../ui/state/ui-store.ts'
-import { useOpener } from '../../ui/state/usePlayer.ts'
+import { LecturePartThumbnail } from './LecturePartThumbnail.tsx'
+import { useUiStore } from '../../ui/state/ui-store.ts'
+import { useWorkspaceOpener } from '../../ui/state/usePlayer.ts'
 import { courseSchedules, buildCourseLectures, getPresetLectures } from '../library/course-plans.ts'
 import type { UniversityCourse } from '../library/syllabus.ts'
 import { SourceLink } from '../lesson/ScenarioSources.tsx'
@@ -25,13 +25,13 @@ export function LectureList() {
       <section className="pt-2">
         <div className="mb-2 flex flex-wrap items-center gap-x-4 gap-y-1">
           <h2 className="text-20 font-bold">{strings.yourLectures()}</h2>
-          <Button variant="filled" onClick={() => editLecture({ lecture: 1, title: '', parts: [] })}>
+          <Button variant="filled" onClick={() => openLectureInEditor({ lecture: 1, title: '', parts: [] })}>
             <Icon name="plus" size={18} /> {strings.makeLecture()}
           </Button>
         </div>
         <ul>
           {saved.map(({ id, lecture }) => (
-            <LectureRow key={id} lecture={lecture} onOpen={() => editLecture(lecture, id)} />
+            <LectureRow key={id} lecture={lecture} onOpen={() => openLectureInEditor(lecture, id)} />
           ))}
         </ul>
         <UnreadableRecords storeName="lectures" records={unreadable} refresh={refreshLectures} />
@@ -40,7 +40,7 @@ export function LectureList() {
         <h2 className="mb-2 text-20 font-bold">{strings.presetLectures()}</h2>
         <ul>
           {getPresetLectures().map((lecture) => (
-            <LectureRow key={lecture.title} lecture={lecture} onOpen={() => editLecture(lecture)} />
+            <LectureRow key={lecture.title} lecture={lecture} onOpen={() => openLectureInEditor(lecture)} />
           ))}
         </ul>
       </section>
@@ -64,7 +64,7 @@ function LectureRow({ lecture: { title, parts }, onOpen }: LectureRowProps) {
         <span className="block text-14 text-muted">
           {strings.lectureSize({
             scenarios: strings.found({ count: parts.length }),
-            minutes: strings.minutes({ count: parts.reduce((sum, part) => sum + getPartMinutes(part), 0) }),
+            minutes: strings.minutes({ count: parts.reduce((sum, part) => sum + getLecturePartMinutes(part), 0) }),
           })}
         </span>
       </button>
@@ -79,11 +79,11 @@ function LectureRow({ lecture: { title, parts }, onOpen }: LectureRowProps) {
 }
 
 function PartButton({ part }: { part: LecturePart }) {
-  const opener = useOpener()
-  const info = usePartInfo(part)
+  const opener = useWorkspaceOpener()
+  const info = useLecturePartInfo(part)
   const title = translate(info?.title ?? '')
   const open = async () => {
-    useUi.getState().openDrawer(null)
+    useUiStore.getState().openDrawer(null)
     await opener.workspace(() => openLecturePart(part))
   }
   return (
@@ -95,14 +95,14 @@ function PartButton({ part }: { part: LecturePart }) {
         className="flex min-h-11 w-full items-center"
         onClick={() => void open()}
       >
-        <PartThumbnail part={part} info={info} className="flex-1 hover:border-ink" />
+        <LecturePartThumbnail part={part} info={info} className="flex-1 hover:border-ink" />
       </button>
     </li>
   )
 }
 
 /** Lists lectures for a course by week, or by topic if it has no schedule, and the topics not covered. */
-export function CoursePlan({ course }: { course: UniversityCourse }) {
+export function CourseLectureSchedule({ course }: { course: UniversityCourse }) {
   const plan = courseSchedules[course]
   const { steps, others } = buildCourseLectures(course)
   const missing = [...steps, ...others].filter(({ parts }) => parts.length === 0)
@@ -130,7 +130,7 @@ const LectureRows = ({ rows }: { rows: readonly Lecture[] }) => (
     {rows
       .filter(({ parts }) => parts.length > 0)
       .map((lecture) => (
-        <LectureRow key={lecture.title} lecture={lecture} onOpen={() => editLecture(lecture)} />
+        <LectureRow key={lecture.title} lecture={lecture} onOpen={() => openLectureInEditor(lecture)} />
       ))}
   </ul>
 )

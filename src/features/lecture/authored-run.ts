@@ -1,4 +1,4 @@
-import { isAuthoredRun } from '../../core/engine/user-edits.ts'
+import { isUneditedRun } from '../../core/engine/user-script-edits.ts'
 import { findAuthoredRunIndex } from '../../runtime/lecture/slides.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import type { Run } from '../../runtime/run.ts'
@@ -14,7 +14,7 @@ export const setAuthoredRun = ({ player }: Workspace, authored: Run): void => vo
 export function resolveAuthoredRun(workspace: Workspace): Run {
   const { player } = workspace
   const first = player.getState().runs[0]?.run ?? player.run()
-  const authored = authoredRuns.get(player) ?? (isAuthoredRun(first.plan) ? first : deriveAuthoredRun(first))
+  const authored = authoredRuns.get(player) ?? (isUneditedRun(first.plan) ? first : deriveAuthoredRun(first))
   authoredRuns.set(player, authored)
   return authored
 }

@@ -1,24 +1,24 @@
 import { afterEach, describe, expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
-import type { RunEntry } from '../../runtime/player/run-list.ts'
-import { openPreset, type Workspace } from '../../ui/state/workspace.ts'
+import type { RunListEntry } from '../../runtime/player/run-list.ts'
+import { openPresetScenario, type Workspace } from '../../ui/state/workspace.ts'
 import { setNarrationPreference } from '../lesson/progress/store.ts'
 import { openLecturePart } from './open-part.ts'
-import { syncNarration } from '../lesson/store.ts'
+import { syncPlayerNarrationMode } from '../lesson/store.ts'
 import { hasEditedStops } from '../lesson/edited-stops.ts'
 
 afterEach(() => setNarrationPreference('fading'))
 
-const getShownEntry = ({ player }: Workspace): RunEntry => {
+const getShownEntry = ({ player }: Workspace): RunListEntry => {
   const { runs, shown } = player.getState()
-  return runs[shown] as RunEntry
+  return runs[shown] as RunListEntry
 }
 
 describe('unedited scenarios and variants have no custom annotations', () => {
   test.each(scenarioIds)('%s', async (id) => {
     const { variants = [] } = await loadScenario(id)
     for (const variant of [undefined, ...variants.map((item) => item.id)]) {
-      const workspace = await openPreset(id, variant)
+      const workspace = await openPresetScenario(id, variant)
       expect(hasEditedStops(getShownEntry(workspace), workspace.origin)).toBe(false)
     }
   })
@@ -28,13 +28,13 @@ test.each([
   ['an added stop', [{ when: 1000, say: 'Look.' }]],
   ['no stops', []],
 ])('%s counts as a custom annotation', async (_, stops) => {
-  const workspace = await openPreset('E1')
+  const workspace = await openPresetScenario('E1')
   workspace.player.annotate({ stops })
   expect(hasEditedStops(getShownEntry(workspace), workspace.origin)).toBe(true)
 })
 
 test('a moved stop counts as a custom annotation, but a speaker note does not', async () => {
-  const workspace = await openPreset('E1')
+  const workspace = await openPresetScenario('E1')
   const [first, second] = workspace.origin.stops ?? []
   if (!first || !second) throw new Error('E1 has two stops')
   workspace.player.annotate({ stops: [first, { ...second, note: 'Wait for it.' }] })
@@ -45,8 +45,8 @@ test('a moved stop counts as a custom annotation, but a speaker note does not', 
 
 test('pauses at every stop of an annotated run, whatever the narration setting', async () => {
   setNarrationPreference('none')
-  const workspace = await openPreset('E1')
-  const unsubscribe = syncNarration(workspace)
+  const workspace = await openPresetScenario('E1')
+  const unsubscribe = syncPlayerNarrationMode(workspace)
   expect(workspace.player.getState().narration).toBe('none')
   workspace.player.annotate({ stops: [{ when: 1000, say: 'Look.' }] })
   expect(workspace.player.getState().narration).toBe('each')
@@ -58,6 +58,6 @@ test('pauses at every stop of an annotated run, whatever the narration setting',
 test('pauses at every stop of a lecture part, whatever the narration setting', async () => {
   setNarrationPreference('none')
   const workspace = await openLecturePart({ scenario: 'E1' })
-  syncNarration(workspace)()
+  syncPlayerNarrationMode(workspace)()
   expect(workspace.player.getState().narration).toBe('each')
 })

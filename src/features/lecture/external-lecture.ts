@@ -1,4 +1,4 @@
-import { isSameLecture, type Lecture } from '../../runtime/lecture/lecture.ts'
+import { isSameLecture, type Lecture } from '../../runtime/lecture/lecture-schema.ts'
 import { toAudienceLecture } from '../../runtime/share-link/lecture-link.ts'
 import { buildCourseLectures, getPresetLectures } from '../library/course-plans.ts'
 import { universityCourses } from '../library/syllabus.ts'

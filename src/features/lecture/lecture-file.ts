@@ -1,23 +1,23 @@
-import { isRecord } from '../../core/engine/errors.ts'
-import { parseLecture, type Lecture, type LecturePart } from '../../runtime/lecture/lecture.ts'
-import { LinkError } from '../../runtime/share-link/error.ts'
+import { isRecord } from '../../core/engine/scenario-errors.ts'
+import { parseLecture, type Lecture, type LecturePart } from '../../runtime/lecture/lecture-schema.ts'
+import { ShareLinkError } from '../../runtime/share-link/error.ts'
 import { translate } from '../../lib/i18n.ts'
-import { FileError } from '../saved-work/file-error.ts'
-import { toFileError, parseJsonFile } from '../saved-work/workspace-file.ts'
+import { FileOpenError } from '../saved-work/file-error.ts'
+import { scenarioErrorToFileError, parseJsonFile } from '../saved-work/workspace-file.ts'
 import { strings } from '../saved-work/strings.ts'
-import { preloadPartInfo } from './part-info.ts'
+import { preloadLecturePartInfo } from './part-info.ts'
 import { forEachWithProgress } from '../../ui/state/time-slicing.ts'
-import { openPartLink } from './open-part.ts'
+import { openLecturePartLink } from './open-part.ts'
 import { type LongTaskContext } from '../../ui/state/long-task.ts'
 
 const LATEST_VERSION = 1
 
-/** Parses a lecture file and checks that every part opens. Throws `FileError`. `file` is the file's name. */
+/** Parses a lecture file and checks that every part opens. Throws `FileOpenError`. `file` is the file's name. */
 export async function readLectureFile(content: string, file: string): Promise<Lecture> {
   const json = parseJsonFile(content, file)
   const found = isRecord(json) ? json['lecture'] : undefined
   if (typeof found === 'number' && found > LATEST_VERSION) {
-    throw new FileError(strings.newerFile({ file, found, newest: LATEST_VERSION }))
+    throw new FileOpenError(strings.newerFile({ file, found, newest: LATEST_VERSION }))
   }
   let path = ''
   try {
@@ -28,17 +28,17 @@ export async function readLectureFile(content: string, file: string): Promise<Le
     })
     return lecture
   } catch (error) {
-    if (!(error instanceof LinkError)) throw toFileError(file, error, path)
-    throw new FileError(strings.invalidLink({ file, place: `${path}.run`, problem: translate(error.message) }))
+    if (!(error instanceof ShareLinkError)) throw scenarioErrorToFileError(file, error, path)
+    throw new FileOpenError(strings.invalidLink({ file, place: `${path}.run`, problem: translate(error.message) }))
   }
 }
 
 /**
- * Checks that an untrusted part opens and that its run terminates. Throws `LinkError` or `ScenarioError` if not, and
+ * Checks that an untrusted part opens and that its run terminates. Throws `ShareLinkError` or `ScenarioError` if not, and
  * `AbortError` if cancelled.
  */
 export async function validateLecturePart(part: LecturePart, task: LongTaskContext): Promise<void> {
   // Built-in scenarios were already checked at build time.
-  if (part.run !== undefined) await openPartLink(part.run, task)
-  await preloadPartInfo(part, task.signal)
+  if (part.run !== undefined) await openLecturePartLink(part.run, task)
+  await preloadLecturePartInfo(part, task.signal)
 }

@@ -1,11 +1,11 @@
 import { create } from 'zustand'
-import { ScenarioError } from '../../core/engine/errors.ts'
-import { parseLecture, type Lecture } from '../../runtime/lecture/lecture.ts'
-import { parseLectureRecords, findUnreadableRecords, type LectureRecord } from '../saved-work/records.ts'
+import { ScenarioError } from '../../core/engine/scenario-errors.ts'
+import { parseLecture, type Lecture } from '../../runtime/lecture/lecture-schema.ts'
+import { parseLectureRecords, findUnreadableRecords, type SavedLectureRecord } from '../saved-work/record-schemas.ts'
 import { describeStorageError } from '../saved-work/storage-errors.ts'
 import { workspaceDb } from '../saved-work/database.ts'
 
-interface SavedLecture extends LectureRecord {
+interface SavedLecture extends SavedLectureRecord {
   readonly lecture: Lecture
 }
 
@@ -40,7 +40,7 @@ async function tryStorage(operation: () => Promise<void>): Promise<void> {
 }
 
 /** Parses a stored lecture. Returns an empty array if the record is corrupt or from a newer version. */
-function parseRecord(record: LectureRecord): readonly SavedLecture[] {
+function parseRecord(record: SavedLectureRecord): readonly SavedLecture[] {
   try {
     return [{ ...record, lecture: parseLecture(record.lecture) }]
   } catch (error) {

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
-import type { Lecture } from '../../runtime/lecture/lecture.ts'
-import { useUi } from '../../ui/state/ui-store.ts'
-import { encodeLecture } from '../../runtime/share-link/lecture-link.ts'
-import { formatLectureHash, getLectureHash } from './lecture-url.ts'
+import type { Lecture } from '../../runtime/lecture/lecture-schema.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
+import { encodeLectureLink } from '../../runtime/share-link/lecture-link.ts'
+import { addPartNumberToLectureUrl, getLectureUrlHash } from './lecture-url.ts'
 import { useLectureStore } from './lecture-store.ts'
-import { openLinkBundle } from './open-bundle.ts'
+import { openLinkBundle } from './open-link-bundle.ts'
 import { getEditedLecture, importLecture } from './editor/editor-store.ts'
-import { enterLecturePosition, useLecturePosition } from '../../ui/state/lecture-position.ts'
+import { activateLecturePosition, useLecturePosition } from '../../ui/state/lecture-position.ts'
 
 const lecture: Lecture = { lecture: 1, title: 'Mine', parts: [{ scenario: 'E3' }, { scenario: 'F1' }] }
-const link = encodeLecture(lecture)
+const link = encodeLectureLink(lecture)
 
 test.each([
   ['the first part', link, 'E3', 0],
@@ -17,16 +17,16 @@ test.each([
 ])('opens %s of a lecture and keeps it in the URL', async (_, hash, id, part) => {
   const workspace = await openLinkBundle(`https://a.example/lab/${hash}`)
   expect(workspace.origin.id).toBe(id)
-  enterLecturePosition(workspace)
+  activateLecturePosition(workspace)
   expect(useLecturePosition.getState()).toMatchObject({ lecture, part })
-  expect(await getLectureHash(workspace)).toBe(hash)
+  expect(await getLectureUrlHash(workspace)).toBe(hash)
 })
 
 test('opens an editor link without saving; importing it twice saves one copy', async () => {
   for (const expected of [[], [lecture]]) {
-    useUi.getState().openDrawer(null)
-    await openLinkBundle(formatLectureHash(link, -1))
-    expect(useUi.getState().drawer).toBe('lecture')
+    useUiStore.getState().openDrawer(null)
+    await openLinkBundle(addPartNumberToLectureUrl(link, -1))
+    expect(useUiStore.getState().drawer).toBe('lecture')
     expect(getEditedLecture()).toEqual(lecture)
     expect(useLectureStore.getState().lectures.map((saved) => saved.lecture)).toEqual(expected)
     await importLecture(lecture)
@@ -35,9 +35,9 @@ test('opens an editor link without saving; importing it twice saves one copy', a
 })
 
 test("restores the slide when the current part's link is opened again", async () => {
-  enterLecturePosition(await openLinkBundle(link))
+  activateLecturePosition(await openLinkBundle(link))
   useLecturePosition.setState({ slide: 2 })
-  enterLecturePosition(await openLinkBundle(link))
+  activateLecturePosition(await openLinkBundle(link))
   expect(useLecturePosition.getState()).toMatchObject({ lecture, part: 0, slide: 2 })
 })
 

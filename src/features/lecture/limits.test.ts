@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs'
 import { expect, test, vi } from 'vitest'
 import { loadScenario } from '../../content/scenario-registry.ts'
-import { encodeBundle } from '../../runtime/share-link/bundle.ts'
+import { encodeLinkBundle } from '../../runtime/share-link/lecture-bundle-codec.ts'
 import { encodeLinkFormatA } from '../../runtime/share-link/run-link.ts'
 import { isAbortError } from '../../ui/state/long-task.ts'
-import { useUi } from '../../ui/state/ui-store.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
 import { readLectureFile } from './lecture-file.ts'
-import { openLinkBundle } from './open-bundle.ts'
+import { openLinkBundle } from './open-link-bundle.ts'
 
 vi.setConfig({ testTimeout: 30_000 })
 
@@ -27,15 +27,15 @@ test('the size limit of a link applies to the sum of its deflated parts', async 
   const stops = Array.from({ length: 70 }, () => ({ when: { note: 'elected' }, say: 'a'.repeat(4000) }))
   const scenario = { ...(await loadScenario('E3')), stops }
   const run = { base: { scenario }, edits: {}, protocolVersion: 1, checksum: 'AAAA' }
-  expect(() => encodeBundle({ lecture: {}, runs: [run, run] })).not.toThrow()
-  expect(() => encodeBundle({ lecture: {}, runs: Array.from({ length: 6 }, () => run) })).toThrow('too much text')
+  expect(() => encodeLinkBundle({ lecture: {}, runs: [run, run] })).not.toThrow()
+  expect(() => encodeLinkBundle({ lecture: {}, runs: Array.from({ length: 6 }, () => run) })).toThrow('too much text')
 })
 
 test('all parts of a lecture share one progress bar, and Cancel stops them', async () => {
   const run = encodeLinkFormatA({ base: { preset: 'E3' }, edits: {}, protocolVersion: 1, checksum: 'AAAA' })
   const file = JSON.stringify({ lecture: 1, title: 'A', parts: Array.from({ length: 10 }, () => ({ run })) })
   const tasks = new Set<unknown>()
-  const unsubscribe = useUi.subscribe(({ longTask }) => {
+  const unsubscribe = useUiStore.subscribe(({ longTask }) => {
     if (longTask) tasks.add(longTask.cancel)
     if ((longTask?.progress ?? 0) >= 0.3) longTask?.cancel()
   })

@@ -1,47 +1,47 @@
-import type { Lecture, LecturePart } from '../../runtime/lecture/lecture.ts'
+import type { Lecture, LecturePart } from '../../runtime/lecture/lecture-schema.ts'
 import { getSlides, type Slide, goToSlide } from '../../runtime/lecture/slides.ts'
-import { locateAllStops } from '../../runtime/player/sync.ts'
-import { getActiveStops } from '../../runtime/player/stops.ts'
-import { openPreset, openSharedLink, type Workspace } from '../../ui/state/workspace.ts'
-import { getFixedRun } from '../../ui/state/variant-runs.ts'
+import { simulateAndLocateStops } from '../../runtime/player/position-sync.ts'
+import { getActiveStops } from '../../runtime/player/lesson-stops.ts'
+import { openPresetScenario, openSharedLink, type Workspace } from '../../ui/state/workspace.ts'
+import { getRunWithFixApplied } from '../../ui/state/fix-variant-runs.ts'
 import { addAuthoredRun } from '../lesson/counterfactual/authored-run.ts'
 import { addFixRun, findFixRunIndex } from '../lesson/compare-fix.tsx'
-import { setExercise } from '../lesson/goal-task.ts'
-import { holdAtStops, setLecturePosition, type LecturePosition } from '../../ui/state/lecture-position.ts'
+import { assignExerciseToWorkspace } from '../lesson/goal-task.ts'
+import { enablePauseAtLectureStops, setLecturePosition, type LecturePosition } from '../../ui/state/lecture-position.ts'
 import { resolveAuthoredRun, indexOfAuthoredRun, setAuthoredRun } from './authored-run.ts'
-import { recordRunWithProgress } from '../../ui/state/time-slicing.ts'
+import { simulateRunWithProgress } from '../../ui/state/time-slicing.ts'
 import { type LongTaskContext } from '../../ui/state/long-task.ts'
-import { toLinkError } from '../../runtime/share-link/error.ts'
+import { toShareLinkError } from '../../runtime/share-link/error.ts'
 
-/** Opens a part, paused at its first slide. Throws `LinkError` with a user-facing message. */
+/** Opens a part, paused at its first slide. Throws `ShareLinkError` with a user-facing message. */
 export async function openLecturePart(part: LecturePart): Promise<Workspace> {
-  const workspace = await openPartRun(part)
+  const workspace = await openLecturePartRun(part)
   setAuthoredRun(workspace, workspace.player.run())
-  holdAtStops(workspace)
-  if (part.goal) setExercise(workspace, part.goal, workspace)
-  showSlide(workspace, getPartSlides(workspace, part)[0])
+  enablePauseAtLectureStops(workspace)
+  if (part.goal) assignExerciseToWorkspace(workspace, part.goal, workspace)
+  showSlide(workspace, getLecturePartSlides(workspace, part)[0])
   return workspace
 }
 
-/** Opens a part's run at its start. Throws `LinkError` with a user-facing message. */
-export const openPartRun = ({ scenario = '', variant, run }: LecturePart): Promise<Workspace> =>
-  run === undefined ? openPreset(scenario, variant) : openPartLink(run)
+/** Opens a part's run at its start. Throws `ShareLinkError` with a user-facing message. */
+export const openLecturePartRun = ({ scenario = '', variant, run }: LecturePart): Promise<Workspace> =>
+  run === undefined ? openPresetScenario(scenario, variant) : openLecturePartLink(run)
 
-/** Opens a part's link, and also records the fixed run if it has stops to show. Throws `LinkError`. */
-export async function openPartLink(link: string, task?: LongTaskContext): Promise<Workspace> {
+/** Opens a part's link, and also records the fixed run if it has stops to show. Throws `ShareLinkError`. */
+export async function openLecturePartLink(link: string, task?: LongTaskContext): Promise<Workspace> {
   const workspace = await openSharedLink(link, task)
-  const fixed = getFixedRun(workspace.player.run(), workspace)
+  const fixed = getRunWithFixApplied(workspace.player.run(), workspace)
   try {
-    if (fixed && getActiveStops(fixed.plan).length > 0) await recordRunWithProgress(fixed, task)
+    if (fixed && getActiveStops(fixed.plan).length > 0) await simulateRunWithProgress(fixed, task)
   } catch (error) {
-    throw toLinkError(error)
+    throw toShareLinkError(error)
   }
   return workspace
 }
 
 /**
  * Opens a part at the slide that `pickSlide` selects, restoring `answers`. The lecture position takes effect once the
- * workspace is displayed. Throws `LinkError` with a user-facing message.
+ * workspace is displayed. Throws `ShareLinkError` with a user-facing message.
  */
 export async function openLectureAt(
   lecture: Lecture,
@@ -52,19 +52,19 @@ export async function openLectureAt(
   const part = lecture.parts[partIndex]
   if (!part) throw new RangeError(`there is no part ${partIndex}`)
   const workspace = await openLecturePart(part)
-  const slides = getPartSlides(workspace, part)
+  const slides = getLecturePartSlides(workspace, part)
   const slideIndex = pickSlide(slides)
   if (slideIndex !== 0) showSlide(workspace, slides[slideIndex], answers)
   setLecturePosition({ lecture, part: partIndex, slide: slideIndex, answers }, workspace)
   return workspace
 }
 
-export function getPartSlides(workspace: Workspace, part: LecturePart): readonly Slide[] {
+export function getLecturePartSlides(workspace: Workspace, part: LecturePart): readonly Slide[] {
   const authored = workspace.player.getState().runs[indexOfAuthoredRun(workspace)]?.run ?? resolveAuthoredRun(workspace)
-  const fixed = getFixedRun(authored, workspace)
+  const fixed = getRunWithFixApplied(authored, workspace)
   return getSlides(
-    locateAllStops(authored),
-    fixed && (getActiveStops(fixed.plan).length > 0 ? locateAllStops(fixed) : []),
+    simulateAndLocateStops(authored),
+    fixed && (getActiveStops(fixed.plan).length > 0 ? simulateAndLocateStops(fixed) : []),
     part,
   )
 }

@@ -1,21 +1,21 @@
 import { useEffect, useMemo, useState } from 'react'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
-import { ScenarioError, formatValue } from '../../core/engine/errors.ts'
-import { applyVariant } from '../../core/engine/parse-scenario.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
+import { ScenarioError, formatValueForError } from '../../core/engine/scenario-errors.ts'
+import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
-import type { LecturePart } from '../../runtime/lecture/lecture.ts'
-import { LinkError } from '../../runtime/share-link/error.ts'
-import { openShareLink } from '../../runtime/share-link/share-run.ts'
-import { locateAllStops } from '../../runtime/player/sync.ts'
-import { getActiveStops } from '../../runtime/player/stops.ts'
+import type { LecturePart } from '../../runtime/lecture/lecture-schema.ts'
+import { ShareLinkError } from '../../runtime/share-link/error.ts'
+import { openShareLink } from '../../runtime/share-link/create-and-open-link.ts'
+import { simulateAndLocateStops } from '../../runtime/player/position-sync.ts'
+import { getActiveStops } from '../../runtime/player/lesson-stops.ts'
 import { scenarioCards } from '../../content/scenario-cards.ts'
 import { translate } from '../../lib/i18n.ts'
 import { strings } from './playback/strings.ts'
-import { enqueueBackgroundJob, recordRun, createRun } from '../../ui/state/time-slicing.ts'
+import { enqueueBackgroundJob, simulateRunTimeSliced, createTimeSlicedRun } from '../../ui/state/time-slicing.ts'
 import { omit } from '../../lib/omit.ts'
 
-export interface PartInfo {
+export interface LecturePartInfo {
   /** The scenario's title, untranslated. */
   readonly title: string
   /** The id of the built-in scenario that the part is based on. Selects the thumbnail. */
@@ -28,22 +28,22 @@ export interface PartInfo {
 const DEFAULT_MINUTES = 5
 
 /** Returns the part's planned duration, defaulting to its scenario's. */
-export const getPartMinutes = ({ minutes, scenario = '' }: LecturePart): number =>
+export const getLecturePartMinutes = ({ minutes, scenario = '' }: LecturePart): number =>
   minutes ?? scenarioCards.get(scenario)?.minutes ?? DEFAULT_MINUTES
 
-/** Loads a part's title and questions. Throws `ScenarioError` or `LinkError` if the part cannot be opened. */
-async function computePartInfo(part: LecturePart, signal?: AbortSignal): Promise<PartInfo> {
-  const { id, scenario, authored } = await loadPartScenario(part)
+/** Loads a part's title and questions. Throws `ScenarioError` or `ShareLinkError` if the part cannot be opened. */
+async function computePartInfo(part: LecturePart, signal?: AbortSignal): Promise<LecturePartInfo> {
+  const { id, scenario, authored } = await loadLecturePartScenario(part)
   const { from = 1, to = Infinity } = part
   const isWhole = from === 1 && to === Infinity
   let stops = scenario.stops ?? []
   if (!isWhole || authored) {
-    const run = createRun(scenario, await loadProtocolFor(scenario), authored)
+    const run = createTimeSlicedRun(scenario, await loadProtocolFor(scenario), authored)
     // The order of the stops is known only once the run has been simulated.
-    if (!isWhole) await recordRun(run, () => signal?.throwIfAborted())
+    if (!isWhole) await simulateRunTimeSliced(run, () => signal?.throwIfAborted())
     stops = isWhole
       ? getActiveStops(run.plan)
-      : locateAllStops(run)
+      : simulateAndLocateStops(run)
           .slice(from - 1, to)
           .map(({ stop }) => stop)
   }
@@ -61,35 +61,35 @@ interface PartScenario {
   readonly authored?: Scenario
 }
 
-export async function loadPartScenario({ scenario: id = '', variant, run }: LecturePart): Promise<PartScenario> {
+export async function loadLecturePartScenario({ scenario: id = '', variant, run }: LecturePart): Promise<PartScenario> {
   if (run === undefined) {
     if (!scenarioCards.has(id))
-      throw new ScenarioError('scenario', formatValue(id), 'the id of a scenario of the library')
+      throw new ScenarioError('scenario', formatValueForError(id), 'the id of a scenario of the library')
     const origin = await loadScenario(id)
-    return { id, scenario: variant === undefined ? origin : applyVariant(origin, variant) }
+    return { id, scenario: variant === undefined ? origin : applyScenarioVariant(origin, variant) }
   }
   const registry = { ids: scenarioIds, loadScenario, loadProtocolFor }
   const { origin, isPreset, scenario, authored } = await openShareLink(run, registry)
   return { ...(isPreset && { id: origin.id }), scenario, authored }
 }
 
-const infoCache = new Map<string, PartInfo | null>()
+const infoCache = new Map<string, LecturePartInfo | null>()
 const cacheKey = ({ scenario, variant, run, from, to }: LecturePart) =>
   JSON.stringify([scenario, variant, run, from, to])
 
-/** Caches the part's info so that it renders immediately. Throws `ScenarioError` or `LinkError`. */
-export async function preloadPartInfo(part: LecturePart, signal?: AbortSignal): Promise<LecturePart> {
+/** Caches the part's info so that it renders immediately. Throws `ScenarioError` or `ShareLinkError`. */
+export async function preloadLecturePartInfo(part: LecturePart, signal?: AbortSignal): Promise<LecturePart> {
   const key = cacheKey(part)
   if (!infoCache.get(key)) infoCache.set(key, await computePartInfo(part, signal))
   return part
 }
 
 /** Returns the id of the scenario whose thumbnail represents the part, if it is known. */
-export const getPartThumbnailId = (part: LecturePart): string | undefined =>
+export const getLecturePartThumbnailId = (part: LecturePart): string | undefined =>
   part.scenario ?? infoCache.get(cacheKey(part))?.id
 
 /** Returns the info available so far and loads the rest. Returns `null` if the part cannot be opened. */
-export function usePartInfo(part: LecturePart): PartInfo | null | undefined {
+export function useLecturePartInfo(part: LecturePart): LecturePartInfo | null | undefined {
   const key = cacheKey(part)
   const [, setLoaded] = useState('')
   useEffect(() => {
@@ -97,9 +97,9 @@ export function usePartInfo(part: LecturePart): PartInfo | null | undefined {
     const load = async () => {
       if (!isMounted) return
       try {
-        if (!infoCache.has(key)) await preloadPartInfo(part)
+        if (!infoCache.has(key)) await preloadLecturePartInfo(part)
       } catch (error) {
-        if (!(error instanceof LinkError) && !(error instanceof ScenarioError)) throw error
+        if (!(error instanceof ShareLinkError) && !(error instanceof ScenarioError)) throw error
         infoCache.set(key, null)
       }
       setLoaded(key)
@@ -112,15 +112,15 @@ export function usePartInfo(part: LecturePart): PartInfo | null | undefined {
   return infoCache.has(key) ? infoCache.get(key) : getInfoFromCard(part)
 }
 
-export function usePartTitle(part: LecturePart): string {
+export function useLecturePartTitle(part: LecturePart): string {
   // The title does not depend on the range of stops, and resolving a range simulates the run.
   const whole = useMemo(() => omit(part, 'from', 'to'), [part])
-  const info = usePartInfo(infoCache.has(cacheKey(part)) ? part : whole)
+  const info = useLecturePartInfo(infoCache.has(cacheKey(part)) ? part : whole)
   return info === null ? strings.cannotOpen() : translate(info?.title ?? '…')
 }
 
 /** Returns a part's info from its scenario card. `undefined` for a variant, whose title differs. */
-function getInfoFromCard({ scenario = '', variant }: LecturePart): PartInfo | undefined {
+function getInfoFromCard({ scenario = '', variant }: LecturePart): LecturePartInfo | undefined {
   const card = variant === undefined ? scenarioCards.get(scenario) : undefined
   return card && { title: card.title, id: card.id }
 }

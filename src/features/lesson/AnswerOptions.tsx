@@ -1,5 +1,5 @@
-import type { StopAnswer } from '../../runtime/player/session.ts'
-import { formatTime } from '../../view-model/scene/display-names.ts'
+import type { LessonStopAnswer } from '../../runtime/player/session.ts'
+import { formatTime } from '../../view-model/scene/format-names-and-times.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { usePlayer, usePlayerState } from '../../ui/state/usePlayer.ts'
 import { GlossaryText } from './glossary/GlossaryText.tsx'
@@ -9,7 +9,7 @@ import './lesson.css'
 
 interface AnswerOptionsProps {
   readonly options: readonly string[]
-  readonly onAnswer: (answer: StopAnswer) => unknown
+  readonly onAnswer: (answer: LessonStopAnswer) => unknown
 }
 
 /** The answer buttons for the prediction question shown below the stage. */

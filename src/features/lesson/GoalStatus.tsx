@@ -1,20 +1,20 @@
 import { useEffect } from 'react'
 import { translate } from '../../lib/i18n.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { Section } from '../../ui/components/Section.tsx'
-import { recordProgress } from './progress/store.ts'
-import { useUi } from '../../ui/state/ui-store.ts'
+import { TitledSection } from '../../ui/components/TitledSection.tsx'
+import { recordScenarioProgress } from './progress/store.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
 import { usePlayerState, usePlayerSelector, useWorkspace } from '../../ui/state/usePlayer.ts'
-import { showSolution, getAttemptStatus, startAttempt, type AttemptStatus } from './goal-attempt.ts'
+import { showSolution, getGoalAttemptStatus, startGoalAttempt, type GoalAttemptStatus } from './goal-attempt.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
-import { findAuthoredAndEdited, switchToRun } from './counterfactual/authored-run.ts'
+import { findAuthoredAndEditedRuns, switchToRun } from './counterfactual/authored-run.ts'
 import { updateLessonState, useIsInExercise, useIsGoalOpen } from './store.ts'
 import { getGoalTask, type GoalTask } from './goal-task.ts'
 import { strings } from './strings.ts'
 import { isFaultKind } from '../../core/engine/interventions.ts'
-import { getMaxSettings } from '../../core/checkers/goal.ts'
-import type { GoalSpec } from '../../core/engine/scenario.ts'
-import { countChanges } from '../../core/checkers/learner-changes.ts'
+import { getMaxSettingChanges } from '../../core/checkers/evaluate-learner-goal.ts'
+import type { LearnerGoalSpec } from '../../core/engine/scenario-schema.ts'
+import { countLearnerChanges } from '../../core/checkers/learner-changes.ts'
 import { CaptionBox } from './caption/CaptionBox.tsx'
 
 /** Returns the translated goal, or `undefined` if the goal is not open. */
@@ -33,24 +33,24 @@ export function GoalStatus() {
 export function GoalSection() {
   const workspace = useWorkspace()
   const goal = useGoalText()
-  const statusText = usePlayerSelector(() => describeStatus(getAttemptStatus(workspace), getGoalTask(workspace)))
+  const statusText = usePlayerSelector(() => describeStatus(getGoalAttemptStatus(workspace), getGoalTask(workspace)))
   return (
     goal && (
-      <Section title={strings.yourTurn()}>
+      <TitledSection title={strings.yourTurn()}>
         <p className="font-semibold">{goal}</p>
         <p className="mt-1 text-muted">{statusText}</p>
-      </Section>
+      </TitledSection>
     )
   )
 }
 
-const hasReached = (status: AttemptStatus): boolean => status.kind === 'attempt' && status.state === 'reached'
+const hasReached = (status: GoalAttemptStatus): boolean => status.kind === 'attempt' && status.state === 'reached'
 
 /** Switches to the student's edited run, if there is one, and opens the submission form. */
 function openSubmitForm(workspace: Workspace): void {
-  const { edited } = findAuthoredAndEdited(workspace)
+  const { edited } = findAuthoredAndEditedRuns(workspace)
   if (edited !== undefined && edited !== workspace.player.getState().shown) switchToRun(workspace.player, edited)
-  useUi.getState().openDrawer('handIn')
+  useUiStore.getState().openDrawer('handIn')
 }
 
 function GoalControls() {
@@ -59,10 +59,10 @@ function GoalControls() {
   const task = getGoalTask(workspace)
   const { hint, solution, isExercise = false } = task ?? {}
   const { narration } = usePlayerState()
-  const status = usePlayerSelector(() => getAttemptStatus(workspace))
+  const status = usePlayerSelector(() => getGoalAttemptStatus(workspace))
   const isReached = hasReached(status)
   useEffect(() => {
-    if (isReached && isPreset && !isExercise) recordProgress(origin.id, { reached: true })
+    if (isReached && isPreset && !isExercise) recordScenarioProgress(origin.id, { reached: true })
   }, [isReached, isPreset, isExercise, origin.id])
   const isSolution = status.kind === 'solution'
   const isInExercise = useIsInExercise()
@@ -80,7 +80,7 @@ function GoalControls() {
         </Button>
       )}
       {status.kind !== 'attempt' && (
-        <Button variant="link" className="goal-act" onClick={() => startAttempt(workspace)}>
+        <Button variant="link" className="goal-act" onClick={() => startGoalAttempt(workspace)}>
           {strings.begin()}
         </Button>
       )}
@@ -111,7 +111,7 @@ function GoalControls() {
 }
 
 /** Describes the attempt's result or, while it is undecided, the changes made and allowed. */
-function describeStatus(status: AttemptStatus, task: GoalTask | undefined): string {
+function describeStatus(status: GoalAttemptStatus, task: GoalTask | undefined): string {
   if (status.kind === 'solution') return strings.isSolution()
   if (status.kind === 'none') return ''
   const { state, reason, isUntouched } = status
@@ -123,13 +123,13 @@ function describeStatus(status: AttemptStatus, task: GoalTask | undefined): stri
 }
 
 function describeChanges(
-  status: Extract<AttemptStatus, { kind: 'attempt' }>,
-  goal: GoalSpec | undefined,
+  status: Extract<GoalAttemptStatus, { kind: 'attempt' }>,
+  goal: LearnerGoalSpec | undefined,
   par: number | undefined,
 ): string {
   const { faults, settings } = status.changeCount
   const { faultsMax, may } = goal ?? {}
-  const settingsMax = goal ? getMaxSettings(goal) : 0
+  const settingsMax = goal ? getMaxSettingChanges(goal) : 0
   const { move = [], alter = [], change = [] } = may ?? {}
   const isMovable = !may || [...move, ...alter, ...change].some(isFaultKind)
   const added =
@@ -153,7 +153,7 @@ function describeChanges(
 /** Shows the goal's hint in place of the caption until it is dismissed. */
 export function GoalHint() {
   const workspace = useWorkspace()
-  const isReached = usePlayerSelector(() => hasReached(getAttemptStatus(workspace)))
+  const isReached = usePlayerSelector(() => hasReached(getGoalAttemptStatus(workspace)))
   // Close the hint, or it would hide the message that the goal is reached.
   useEffect(() => {
     if (isReached) updateLessonState(workspace, { isHintOpen: false })
@@ -177,7 +177,7 @@ export function GoalHint() {
  * minimum: the soak test searches for a solution with fewer faults and fails if it finds one.
  */
 export const getParFaultCount = ({ solution, authored }: Pick<GoalTask, 'solution' | 'authored'>): number | undefined =>
-  solution && countChanges({ ...authored, script: solution }, authored).faults
+  solution && countLearnerChanges({ ...authored, script: solution }, authored).faults
 
 const describeParFaultCount = (par: number): string => (par === 0 ? strings.parZero() : strings.par({ count: par }))
 

@@ -1,21 +1,27 @@
 import type { PlayerStatus } from '../../runtime/player/player.ts'
-import type { ShownStop } from '../../runtime/player/session.ts'
-import { isStopOutdated } from '../../runtime/player/stops.ts'
+import type { ShownLessonStop } from '../../runtime/player/session.ts'
+import { isStopOutdated } from '../../runtime/player/lesson-stops.ts'
 import { Caption } from './caption/Caption.tsx'
 import { useScrollToCaption, CaptionBox } from './caption/CaptionBox.tsx'
 import { usePlayer, usePlayerState, usePlayerSelector } from '../../ui/state/usePlayer.ts'
 import { translate } from '../../lib/i18n.ts'
-import { useSideQuestion } from './side-question.ts'
+import { useAdHocQuestion } from './ad-hoc-question.ts'
 import { isAtLessonEnd } from './lesson-end.ts'
 import { strings } from './strings.ts'
-import { getQuestionOutcome, toAnswerParam, buildAnswerCallout, useCallout, findStopEvent } from './question-outcome.ts'
+import {
+  getChosenAndCorrectOptions,
+  toAnswerTemplateParam,
+  buildAnswerCallout,
+  useShowStageCallout,
+  findAnswerRevealEvent,
+} from './question-outcome.ts'
 import { GlossaryText } from './glossary/GlossaryText.tsx'
 import { GoalStatus } from './GoalStatus.tsx'
 import { Button } from '../../ui/components/Button.tsx'
 
 interface LessonCaptionProps {
   /** The current stop; `undefined` at the end of the run or for a side question. */
-  readonly stop: ShownStop | undefined
+  readonly stop: ShownLessonStop | undefined
   readonly status: PlayerStatus
 }
 
@@ -23,7 +29,7 @@ interface LessonCaptionProps {
 export function LessonCaption({ stop, status }: LessonCaptionProps) {
   useScrollToCaption(status === 'asking' ? stop : undefined)
   const state = usePlayerState()
-  const sideQuestion = useSideQuestion()
+  const sideQuestion = useAdHocQuestion()
   const player = usePlayer()
   const heading = stop && isStopOutdated(player.run().plan, stop) ? strings.outdatedStop() : undefined
   if (stop && stop.stop.ask === undefined) return <Explanation stop={stop} heading={heading} />
@@ -40,19 +46,20 @@ export function LessonCaption({ stop, status }: LessonCaptionProps) {
 }
 
 /** Shows a stop that has no question. If it resolves an earlier question, also shows the learner's answer. */
-function Explanation({ stop: shown, heading }: { stop: ShownStop; heading: string | undefined }) {
+function Explanation({ stop: shown, heading }: { stop: ShownLessonStop; heading: string | undefined }) {
   const { stop, question } = shown
   const player = usePlayer()
   const callout = usePlayerSelector(
     () =>
-      question && buildAnswerCallout(player, question, findStopEvent(player.run(), shown, player.getState().moment)),
+      question &&
+      buildAnswerCallout(player, question, findAnswerRevealEvent(player.run(), shown, player.getState().moment)),
   )
-  useCallout(callout)
-  const chosen = question && getQuestionOutcome(question).chosen
+  useShowStageCallout(callout)
+  const chosen = question && getChosenAndCorrectOptions(question).chosen
   return (
     <CaptionBox tone="plain" heading={heading} text={translate(stop.say)} action={<ContinueButton />}>
       {chosen && (
-        <p className="said-why">{strings[chosen.right ? 'youSaidRight' : 'youSaid'](toAnswerParam(chosen))}</p>
+        <p className="said-why">{strings[chosen.right ? 'youSaidRight' : 'youSaid'](toAnswerTemplateParam(chosen))}</p>
       )}
     </CaptionBox>
   )
@@ -79,17 +86,21 @@ function Question({ question, subtitle, heading }: QuestionProps) {
 }
 
 /** Shows whether the answer was right, and why. Playback stays paused until the learner continues. */
-function AnswerFeedback({ stop, heading }: { stop: ShownStop; heading: string | undefined }) {
-  const { chosen, correct } = getQuestionOutcome(stop)
+function AnswerFeedback({ stop, heading }: { stop: ShownLessonStop; heading: string | undefined }) {
+  const { chosen, correct } = getChosenAndCorrectOptions(stop)
   const { because } = stop.stop
   return (
     <CaptionBox
       tone="plain"
       heading={heading}
-      text={correct ? strings[chosen && !chosen.right ? 'wrong' : 'right'](toAnswerParam(correct)) : strings.noAnswer()}
+      text={
+        correct
+          ? strings[chosen && !chosen.right ? 'wrong' : 'right'](toAnswerTemplateParam(correct))
+          : strings.noAnswer()
+      }
       action={<ContinueButton />}
     >
-      {!correct && chosen && <p className="said-why">{strings.youSaid(toAnswerParam(chosen))}</p>}
+      {!correct && chosen && <p className="said-why">{strings.youSaid(toAnswerTemplateParam(chosen))}</p>}
       {because && (
         <p className="said-why">
           <GlossaryText text={translate(because)} />

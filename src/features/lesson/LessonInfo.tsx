@@ -1,15 +1,15 @@
 import { translate } from '../../lib/i18n.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { RadioGroup } from '../../ui/components/Select.tsx'
-import { Section } from '../../ui/components/Section.tsx'
+import { TitledSection } from '../../ui/components/TitledSection.tsx'
 import { useWorkspace } from '../../ui/state/usePlayer.ts'
 import { findChapterCover } from '../../view-model/essay/chapter-covers.ts'
-import { getUrlsFromLab } from '../book/urls.ts'
-import { startAttempt } from './goal-attempt.ts'
+import { getUrlsRelativeToLabPage } from '../book/urls.ts'
+import { startGoalAttempt } from './goal-attempt.ts'
 import { ScenarioSources } from './ScenarioSources.tsx'
 import { getGoalTask } from './goal-task.ts'
 import { strings } from './strings.ts'
-import { setNarrationPreference, useProgress } from './progress/store.ts'
+import { setNarrationPreference, useLearnerProgress } from './progress/store.ts'
 
 /** Shows a lesson's goal, principle, essay link, narration setting and sources. */
 export function LessonInfo() {
@@ -20,22 +20,22 @@ export function LessonInfo() {
   return (
     <>
       {(task ?? lesson?.goal) !== undefined && (
-        <Section title={strings.yourTurn()}>
+        <TitledSection title={strings.yourTurn()}>
           <p>{translate(task?.say ?? lesson?.goal ?? '')}</p>
           {task && (
-            <Button variant="outline" className="mt-2 text-14" onClick={() => startAttempt(workspace)}>
+            <Button variant="outline" className="mt-2 text-14" onClick={() => startGoalAttempt(workspace)}>
               {strings.begin()}
             </Button>
           )}
           {task?.hint !== undefined && <Details title={strings.hint()}>{translate(task.hint)}</Details>}
           {lesson && <Details title={strings.principle()}>{translate(lesson.principle)}</Details>}
-        </Section>
+        </TitledSection>
       )}
       <EssayLink chapter={origin.chapter} />
       {isPreset && <NarrationSetting />}
-      <Section title={strings.sources()}>
+      <TitledSection title={strings.sources()}>
         <ScenarioSources scenario={origin} />
-      </Section>
+      </TitledSection>
     </>
   )
 }
@@ -57,9 +57,9 @@ const choices = [
 ] as const
 
 function NarrationSetting() {
-  const preference = useProgress((progress) => progress.telling)
+  const preference = useLearnerProgress((progress) => progress.telling)
   return (
-    <Section title={strings.narration()}>
+    <TitledSection title={strings.narration()}>
       <RadioGroup
         label={strings.narration()}
         options={choices.map(({ id, title }) => ({ id, title: title() }))}
@@ -67,7 +67,7 @@ function NarrationSetting() {
         onChange={setNarrationPreference}
         className="flex-col"
       />
-    </Section>
+    </TitledSection>
   )
 }
 
@@ -76,11 +76,11 @@ function EssayLink({ chapter }: { chapter: string }) {
   const cover = findChapterCover(chapter)
   if (!cover) return null
   return (
-    <Section title={strings.essay()}>
-      <a href={getUrlsFromLab().chapter(cover)} className="block min-h-11 text-14">
+    <TitledSection title={strings.essay()}>
+      <a href={getUrlsRelativeToLabPage().chapter(cover)} className="block min-h-11 text-14">
         <span className="block underline underline-offset-4">{translate(cover.title)}</span>{' '}
         <span className="text-muted">{translate(cover.question)}</span>
       </a>
-    </Section>
+    </TitledSection>
   )
 }

@@ -1,8 +1,8 @@
-import type { Scenario } from '../../core/engine/scenario.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { translate } from '../../lib/i18n.ts'
 import { strings } from './strings.ts'
 import type { ReactNode } from 'react'
-import { LinkHost } from '../../ui/components/LinkHost.tsx'
+import { LinkHostname } from '../../ui/components/LinkHostname.tsx'
 
 /** Lists a scenario's sources, and how its model differs from them. */
 export function ScenarioSources({ scenario: { sources, model } }: { scenario: Pick<Scenario, 'sources' | 'model'> }) {
@@ -56,7 +56,7 @@ export function SourceLink({ url, attribution, children }: SourceLinkProps) {
         {children}
       </a>{' '}
       <span className={`text-muted wrap-anywhere ${attribution === undefined ? '' : '-mt-2 block pb-1'}`}>
-        <LinkHost url={url} />
+        <LinkHostname url={url} />
         {attribution !== undefined && ` · ${attribution}`}
       </span>
     </>

@@ -1,10 +1,10 @@
 import { use } from 'react'
-import type { RunEntry } from '../../runtime/player/run-list.ts'
+import type { RunListEntry } from '../../runtime/player/run-list.ts'
 import { translate } from '../../lib/i18n.ts'
-import { isFixedVersion, getFixedRun, compareWithVariant } from '../../ui/state/variant-runs.ts'
-import { OpenerContext, usePlayerState, useWorkspace } from '../../ui/state/usePlayer.ts'
+import { isSameRunWithFix, getRunWithFixApplied, compareWithVariant } from '../../ui/state/fix-variant-runs.ts'
+import { WorkspaceOpenerContext, usePlayerState, useWorkspace } from '../../ui/state/usePlayer.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
-import { showLogs, useLogOrder } from '../log-view/log-view-state.ts'
+import { showServerLogView, useLogViewSortOrder } from '../log-view/log-view-state.ts'
 import { strings as logStrings } from '../log-view/strings.ts'
 import { strings as transportStrings } from '../../ui/timeline/transport/strings.ts'
 import { Button } from '../../ui/components/Button.tsx'
@@ -20,15 +20,15 @@ interface Fix {
 export function useScenarioFix(): Fix | undefined {
   const workspace = useWorkspace()
   const { beside } = usePlayerState()
-  const isFullApp = use(OpenerContext) !== null
+  const isFullApp = use(WorkspaceOpenerContext) !== null
   const run = workspace.player.run()
-  const logOrder = useLogOrder()
+  const logOrder = useLogViewSortOrder()
   // For logs sorted by wall clock, the fix is to sort them in causal order.
   if (workspace.origin.logs && logOrder !== null && logOrder !== 'cause') {
-    return { title: logStrings.byCause(), show: () => showLogs(workspace.player, 'cause') }
+    return { title: logStrings.byCause(), show: () => showServerLogView(workspace.player, 'cause') }
   }
   const fix = workspace.origin.variants?.find(({ id }) => id === 'fixed')
-  if (!fix || beside || !getFixedRun(run, workspace)) return undefined
+  if (!fix || beside || !getRunWithFixApplied(run, workspace)) return undefined
   return { title: translate(fix.title), show: isFullApp ? () => showFix(workspace) : undefined }
 }
 
@@ -41,7 +41,7 @@ function showFix(workspace: Workspace): void {
 /** Returns the index of the fixed version of the current run, or -1 if it has not been added. */
 export function findFixRunIndex({ player, origin, isPreset }: Workspace): number {
   const run = player.run()
-  const isFix = (entry: RunEntry) => !entry.isHidden && isFixedVersion(run, entry.run, { origin, isPreset })
+  const isFix = (entry: RunListEntry) => !entry.isHidden && isSameRunWithFix(run, entry.run, { origin, isPreset })
   return player.getState().runs.findIndex(isFix)
 }
 

@@ -1,8 +1,8 @@
-import type { NarrationMode } from '../../runtime/player/stops.ts'
+import type { StopPausingMode } from '../../runtime/player/lesson-stops.ts'
 import { scenarioCards, type ScenarioCard } from '../../content/scenario-cards.ts'
 import type { ScenarioProgress } from './progress/store.ts'
 
-export interface Chapter {
+export interface CurriculumChapter {
   readonly title: string
   readonly cards: readonly ScenarioCard[]
 }
@@ -10,7 +10,7 @@ export interface Chapter {
 const allCards = [...scenarioCards.values()]
 
 /** The chapters in teaching order, sorted by the number that starts each title. */
-export const curriculumChapters: readonly Chapter[] = [...new Set(allCards.map(({ chapter }) => chapter))]
+export const curriculumChapters: readonly CurriculumChapter[] = [...new Set(allCards.map(({ chapter }) => chapter))]
   .map((title) => ({ title, cards: allCards.filter(({ chapter }) => chapter === title) }))
   .toSorted((a, b) => parseInt(a.title, 10) - parseInt(b.title, 10))
 
@@ -27,7 +27,10 @@ export function getNextScenario(id: string): ScenarioCard | undefined {
  * the rest. This fades worked examples (Renkl & Atkinson 2003). Never returns `none`: the goal follows the narration
  * instead of replacing it.
  */
-export function getFadingNarration(id: string, progress: Readonly<Record<string, ScenarioProgress>>): NarrationMode {
+export function getNarrationModeForProgress(
+  id: string,
+  progress: Readonly<Record<string, ScenarioProgress>>,
+): StopPausingMode {
   const chapter = curriculumChapters.find(({ cards }) => cards.some((card) => card.id === id))
   return chapter?.cards.some((card) => card.id !== id && progress[card.id]?.seen) ? 'half' : 'full'
 }

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
 import type { UntimedIntervention } from '../../runtime/player/player.ts'
-import { getCaption } from '../../view-model/narration/caption.ts'
-import { getFixedRun } from '../../ui/state/variant-runs.ts'
-import { openPreset, type Workspace } from '../../ui/state/workspace.ts'
+import { getStageCaption } from '../../view-model/narration/caption.ts'
+import { getRunWithFixApplied } from '../../ui/state/fix-variant-runs.ts'
+import { openPresetScenario, type Workspace } from '../../ui/state/workspace.ts'
 
 const isAtStop = ({ player }: Workspace) => player.getState().stop !== undefined
-const captionOf = ({ player }: Workspace) => getCaption(player.run(), player.getState().moment).text
+const captionOf = ({ player }: Workspace) => getStageCaption(player.run(), player.getState().moment).text
 
 async function openEdited(id: string, atMs: number, intervention: UntimedIntervention): Promise<Workspace> {
-  const workspace = await openPreset(id)
+  const workspace = await openPresetScenario(id)
   workspace.player.seek(atMs * 1000)
   workspace.player.intervene(intervention)
   return workspace
@@ -23,7 +23,7 @@ describe('an edited run skips authored stops and captions', () => {
   })
 
   test('E3: crashing S1 at the question removes the question, and undo restores it', async () => {
-    const workspace = await openPreset('E3')
+    const workspace = await openPresetScenario('E3')
     const { player } = workspace
     player.seek(6_000_000)
     expect([player.getState().status, isAtStop(workspace)]).toEqual(['asking', true])
@@ -46,9 +46,9 @@ describe('an edited run skips authored stops and captions', () => {
   })
 
   test("a fixed run starts with the fix's title instead of the scenario's question", async () => {
-    const { player, ...rest } = await openPreset('E3')
-    const fixed = getFixedRun(player.run(), rest)
+    const { player, ...rest } = await openPresetScenario('E3')
+    const fixed = getRunWithFixApplied(player.run(), rest)
     if (!fixed) throw new Error('expected E3 to have a fix')
-    expect(getCaption(fixed, { at: 0, step: 0 }).text).toBe('OK only once a majority has it')
+    expect(getStageCaption(fixed, { at: 0, step: 0 }).text).toBe('OK only once a majority has it')
   })
 })

@@ -1,14 +1,14 @@
-import type { Scenario, Stop } from '../../core/engine/scenario.ts'
-import type { RunEntry } from '../../runtime/player/run-list.ts'
-import { getStopKey } from '../../runtime/player/stops.ts'
+import type { Scenario, LessonStop } from '../../core/engine/scenario-schema.ts'
+import type { RunListEntry } from '../../runtime/player/run-list.ts'
+import { getStopAnswerKey } from '../../runtime/player/lesson-stops.ts'
 
 /** Returns true if the run's stops differ in text or timing from those of the scenario it was derived from. */
-export function hasEditedStops({ run, variant, source }: RunEntry, origin: Scenario): boolean {
+export function hasEditedStops({ run, variant, source }: RunListEntry, origin: Scenario): boolean {
   return serializeStops(run.plan.scenario.stops) !== serializeStops(getVariantStops(source?.origin ?? origin, variant))
 }
 
-const serializeStops = (stops: readonly Stop[] = []): string =>
-  JSON.stringify(stops.map((stop) => [getStopKey(stop), stop.when]))
+const serializeStops = (stops: readonly LessonStop[] = []): string =>
+  JSON.stringify(stops.map((stop) => [getStopAnswerKey(stop), stop.when]))
 
 /** Returns the stops of `variant`. A variant does not inherit the base scenario's stops. */
 function getVariantStops({ stops, variants = [] }: Scenario, variant: string | undefined): Scenario['stops'] {

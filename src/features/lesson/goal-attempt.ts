@@ -1,11 +1,11 @@
-import type { Scenario } from '../../core/engine/scenario.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import {
   findChangedLockedFields,
-  evaluateAttempt,
-  type AttemptResult,
-  type UnmetRequirement,
+  evaluateGoalAttempt,
+  type GoalAttemptResult,
+  type UnmetGoalRequirement,
 } from '../../runtime/exercise-grading/attempt.ts'
-import type { RunEntry } from '../../runtime/player/run-list.ts'
+import type { RunListEntry } from '../../runtime/player/run-list.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { strings as runStrings } from './counterfactual/strings.ts'
 import { updateLessonState } from './store.ts'
@@ -16,20 +16,20 @@ import { fillTemplate, translate } from '../../lib/i18n.ts'
 import { getFaultNames } from './fault-names.ts'
 import { getMetricLabel, formatNumber } from '../../view-model/narration/format-metrics.ts'
 
-export type AttemptStatus =
+export type GoalAttemptStatus =
   /** The displayed run is not an attempt at the goal, e.g. it uses another variant or seed. */
   | { readonly kind: 'none' }
   | { readonly kind: 'solution' }
   | {
       readonly kind: 'attempt'
-      readonly changeCount: AttemptResult['changeCount']
-      readonly state: AttemptResult['state']
+      readonly changeCount: GoalAttemptResult['changeCount']
+      readonly state: GoalAttemptResult['state']
       /** The message that explains why the goal is not reached. */
       readonly reason: string
       readonly isUntouched: boolean
     }
 
-export function getAttemptStatus(workspace: Workspace): AttemptStatus {
+export function getGoalAttemptStatus(workspace: Workspace): GoalAttemptStatus {
   const { player, origin } = workspace
   const { runs, shown, moment } = player.getState()
   const entry = runs[shown]
@@ -38,7 +38,7 @@ export function getAttemptStatus(workspace: Workspace): AttemptStatus {
   if (entry.kind === 'solution') return { kind: 'solution' }
   if (!isAttempt(entry, origin, task)) return { kind: 'none' }
   const { run } = entry
-  const result = evaluateAttempt(run, moment, task.authored, task.reached)
+  const result = evaluateGoalAttempt(run, moment, task.authored, task.reached)
   const { state, changeCount } = result
   const isUntouched = serializeEditable(run.plan.scenario) === serializeEditable(task.authored)
   return { kind: 'attempt', changeCount, state, reason: explainMissedGoal(result), isUntouched }
@@ -46,7 +46,7 @@ export function getAttemptStatus(workspace: Workspace): AttemptStatus {
 
 const serializeEditable = ({ script, knobs, rulesOff }: Scenario) => JSON.stringify([script, knobs, rulesOff])
 
-function isAttempt({ run, source, variant, kind, title }: RunEntry, origin: Scenario, task: GoalTask): boolean {
+function isAttempt({ run, source, variant, kind, title }: RunListEntry, origin: Scenario, task: GoalTask): boolean {
   if (variant !== task.variant || (source?.origin ?? origin).id !== origin.id) return false
   // The original run gets a title when it is added again beside the learner's run.
   if (title !== undefined && title !== runStrings.authoredRun() && kind !== 'attempt') return false
@@ -66,7 +66,7 @@ function openGoalRun(workspace: Workspace, kind: 'attempt' | 'solution', script:
   player.addRun(run, { kind, title: strings[kind](), source: { origin, isPreset, variant } })
 }
 
-export const startAttempt = (workspace: Workspace): void => openGoalRun(workspace, 'attempt', undefined)
+export const startGoalAttempt = (workspace: Workspace): void => openGoalRun(workspace, 'attempt', undefined)
 
 export function showSolution(workspace: Workspace): void {
   openGoalRun(workspace, 'solution', getGoalTask(workspace)?.solution)
@@ -74,13 +74,13 @@ export function showSolution(workspace: Workspace): void {
 }
 
 /** Explains why a run misses its goal: the first disallowed change, or else the first unmet requirement. */
-export function explainMissedGoal({ excess, unmet }: Pick<AttemptResult, 'excess' | 'unmet'>): string {
+export function explainMissedGoal({ excess, unmet }: Pick<GoalAttemptResult, 'excess' | 'unmet'>): string {
   const [firstExcess] = excess
   const [firstUnmet] = unmet
   return firstExcess ? describeExcess(firstExcess) : firstUnmet ? describeUnmet(firstUnmet) : ''
 }
 
-function describeExcess(excess: AttemptResult['excess'][number]): string {
+function describeExcess(excess: GoalAttemptResult['excess'][number]): string {
   const title = translate(excess.title ?? '')
   switch (excess.is) {
     case 'faults':
@@ -105,7 +105,7 @@ function describeExcess(excess: AttemptResult['excess'][number]): string {
   }
 }
 
-function describeUnmet(unmet: UnmetRequirement): string {
+function describeUnmet(unmet: UnmetGoalRequirement): string {
   const title = translate(unmet.title ?? '')
   if (unmet.is === 'atRisk') return strings.writesAtRisk()
   if (unmet.whyUndecided !== undefined) return strings.undecided({ promise: title, why: unmet.whyUndecided })

@@ -1,13 +1,13 @@
-import { isAuthoredRun } from '../../core/engine/user-edits.ts'
+import { isUneditedRun } from '../../core/engine/user-script-edits.ts'
 import { withoutCaptions } from '../../core/engine/parse-scenario.ts'
-import type { GoalSpec, Scenario } from '../../core/engine/scenario.ts'
+import type { LearnerGoalSpec, Scenario } from '../../core/engine/scenario-schema.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 
 /** A goal for the learner (its text `say` and its conditions `reached`) and the scenario it applies to. */
 export interface GoalTask {
   readonly say: string
-  readonly reached: GoalSpec
+  readonly reached: LearnerGoalSpec
   /** The scenario without user edits. */
   readonly authored: Scenario
   readonly variant: string | undefined
@@ -20,7 +20,7 @@ export interface GoalTask {
 const exercises = new WeakMap<Player, GoalTask>()
 
 /** Assigns a lecturer's exercise to a workspace. The scenario and hint are taken from `source`. */
-export function setExercise(
+export function assignExerciseToWorkspace(
   { player }: Workspace,
   { say, reached }: Pick<GoalTask, 'say' | 'reached'>,
   source: Workspace,
@@ -29,7 +29,7 @@ export function setExercise(
   if (!run) return
   const { scenario } = run.plan
   // Captions and stops describe the authored run, so drop them from an edited run.
-  const authored = isAuthoredRun(run.plan) ? scenario : { ...withoutCaptions(scenario), stops: [] }
+  const authored = isUneditedRun(run.plan) ? scenario : { ...withoutCaptions(scenario), stops: [] }
   const { goal, hint } = source.origin.lesson ?? {}
   exercises.set(player, {
     say,

@@ -1,9 +1,9 @@
-import { isAuthoredRun } from '../../core/engine/user-edits.ts'
+import { isUneditedRun } from '../../core/engine/user-script-edits.ts'
 import type { PlayerState } from '../../runtime/player/player.ts'
 
 /** Returns true at the end of an authored run that has a lesson and stops. Attempts have no stops. */
 export function isAtLessonEnd({ status, beside, runs, shown }: PlayerState): boolean {
   const plan = runs[shown]?.run.plan
-  if (status !== 'ended' || beside || !plan || !isAuthoredRun(plan)) return false
+  if (status !== 'ended' || beside || !plan || !isUneditedRun(plan)) return false
   return plan.authored.lesson !== undefined && (plan.scenario.stops ?? []).length > 0
 }

@@ -1,41 +1,41 @@
 import { describe, expect, test } from 'vitest'
 import { loadScenario } from '../../content/scenario-registry.ts'
-import { loadProtocol } from '../../content/protocol-registry.ts'
+import { loadProtocolById } from '../../content/protocol-registry.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
-import { applyPlayerPosition, getPlayerPosition } from '../../runtime/player/sync.ts'
+import { applyPlayerPosition, getPlayerPosition } from '../../runtime/player/position-sync.ts'
 import { createPlayer, type Player } from '../../runtime/player/player.ts'
 import { Run } from '../../runtime/run.ts'
 import { momentAtMs, runDefaultScenario } from '../../view-model/narration/testing/sample-runs.ts'
-import { buildAnswerCallout, findDecidingEvent, findStopEvent } from './question-outcome.ts'
+import { buildAnswerCallout, findEventDecidingQuestion, findAnswerRevealEvent } from './question-outcome.ts'
 
 const QUESTION_US = 4_000_000
 const summarize = (event: TraceEvent | undefined) =>
   event && { kind: event.kind, ms: event.at / 1000, ...('node' in event && { node: event.node }) }
 
-describe('findDecidingEvent', () => {
+describe('findEventDecidingQuestion', () => {
   const run = runDefaultScenario()
 
   test('returns the first surprising note after the question, once it has occurred', () => {
-    expect(findDecidingEvent(run, QUESTION_US, momentAtMs(run, 6000))).toBeUndefined()
-    const event = findDecidingEvent(run, QUESTION_US, momentAtMs(run, 9700))
+    expect(findEventDecidingQuestion(run, QUESTION_US, momentAtMs(run, 6000))).toBeUndefined()
+    const event = findEventDecidingQuestion(run, QUESTION_US, momentAtMs(run, 9700))
     expect(event).toMatchObject({ kind: 'note', note: 'rolledBack', node: 'n1' })
   })
 
   test('returns the same step when called later in the run', () => {
-    const { step } = findDecidingEvent(run, QUESTION_US, momentAtMs(run, 9700)) ?? {}
-    expect(findDecidingEvent(run, QUESTION_US, momentAtMs(run, 12_000))?.step).toBe(step)
+    const { step } = findEventDecidingQuestion(run, QUESTION_US, momentAtMs(run, 9700)) ?? {}
+    expect(findEventDecidingQuestion(run, QUESTION_US, momentAtMs(run, 12_000))?.step).toBe(step)
   })
 
   test('ignores events before the question', () => {
-    expect(findDecidingEvent(run, 11_000_000, momentAtMs(run, 12_000))).toBeUndefined()
+    expect(findEventDecidingQuestion(run, 11_000_000, momentAtMs(run, 12_000))).toBeUndefined()
   })
 
   test('returns an invariant violation (Raft Figure 8)', async () => {
     const scenario = await loadScenario('F3')
-    const figure8 = Run.create(scenario, await loadProtocol(scenario.protocol))
+    const figure8 = Run.create(scenario, await loadProtocolById(scenario.protocol))
     figure8.timeline.advanceTo(figure8.plan.endsAt)
-    expect(summarize(findDecidingEvent(figure8, 650_000, momentAtMs(figure8, 819)))).toBeUndefined()
-    expect(summarize(findDecidingEvent(figure8, 650_000, momentAtMs(figure8, 900)))).toMatchObject({
+    expect(summarize(findEventDecidingQuestion(figure8, 650_000, momentAtMs(figure8, 819)))).toBeUndefined()
+    expect(summarize(findEventDecidingQuestion(figure8, 650_000, momentAtMs(figure8, 900)))).toMatchObject({
       ms: 820,
       node: 'n3',
     })
@@ -45,7 +45,7 @@ describe('findDecidingEvent', () => {
 /** Answers a scenario's first question and advances to the stop that reveals the answer. */
 async function playToReveal(answer: number | 'skip', id = 'E3', variant?: string): Promise<Player> {
   const scenario = await loadScenario(id)
-  const run = Run.create(scenario, await loadProtocol(scenario.protocol))
+  const run = Run.create(scenario, await loadProtocolById(scenario.protocol))
   const player = createPlayer({ run, variant, at: 0 })
   player.stepStop(1)
   player.answer(answer)
@@ -57,7 +57,7 @@ async function playToReveal(answer: number | 'skip', id = 'E3', variant?: string
 const calloutOf = (player: Player) => {
   const { stop, moment } = player.getState()
   if (!stop?.question) throw new Error('expected a stop that resolves a question')
-  return buildAnswerCallout(player, stop.question, findStopEvent(player.run(), stop, moment))
+  return buildAnswerCallout(player, stop.question, findAnswerRevealEvent(player.run(), stop, moment))
 }
 
 describe('the answer callout', () => {
@@ -82,7 +82,7 @@ describe('the answer callout', () => {
   test('is placed at the note that triggered the stop (E1: the promotion of S2)', async () => {
     const player = await playToReveal(0, 'E1')
     const { stop, moment } = player.getState()
-    const event = stop && findStopEvent(player.run(), stop, moment)
+    const event = stop && findAnswerRevealEvent(player.run(), stop, moment)
     expect(event).toMatchObject({ kind: 'note', note: 'promoted' })
     expect(calloutOf(player)?.at).toEqual([event && 'node' in event && event.node])
   })

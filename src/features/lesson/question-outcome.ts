@@ -1,18 +1,21 @@
-import type { ShownStop } from '../../runtime/player/session.ts'
+import type { ShownLessonStop } from '../../runtime/player/session.ts'
 import { translate } from '../../lib/i18n.ts'
 import { useEffect } from 'react'
 import type { TraceEvent } from '../../core/engine/trace.ts'
 import type { Player } from '../../runtime/player/player.ts'
-import { useUi, type Callout } from '../../ui/state/ui-store.ts'
+import { useUiStore, type PredictionCallout } from '../../ui/state/ui-store.ts'
 import { strings } from './strings.ts'
 import type { Micros } from '../../core/engine/protocol.ts'
-import type { Moment } from '../../core/engine/timeline.ts'
+import type { RunMoment } from '../../core/engine/timeline.ts'
 import type { Run } from '../../runtime/run.ts'
 import { verdictsAt } from '../../runtime/verdicts.ts'
 import { getRecentNarratedEvents } from '../../view-model/narration/caption.ts'
 
 /** Returns the option that the learner chose and the correct option. */
-export function getQuestionOutcome({ stop: { options = [] }, answer }: Pick<ShownStop, 'stop' | 'answer'>) {
+export function getChosenAndCorrectOptions({
+  stop: { options = [] },
+  answer,
+}: Pick<ShownLessonStop, 'stop' | 'answer'>) {
   return {
     chosen: typeof answer === 'number' ? options[answer] : undefined,
     correct: options.find((option) => option.right),
@@ -20,7 +23,9 @@ export function getQuestionOutcome({ stop: { options = [] }, answer }: Pick<Show
 }
 
 /** Returns an option's translated text without its final period, as the `{answer}` parameter of a string. */
-export const toAnswerParam = ({ say }: { readonly say: string }) => ({ answer: translate(say).replace(/\.$/, '') })
+export const toAnswerTemplateParam = ({ say }: { readonly say: string }) => ({
+  answer: translate(say).replace(/\.$/, ''),
+})
 
 /**
  * Builds the stage callout with the chosen and the correct answer, placed at the event that decided the question.
@@ -28,24 +33,24 @@ export const toAnswerParam = ({ say }: { readonly say: string }) => ({ answer: t
  */
 export function buildAnswerCallout(
   player: Player,
-  question: ShownStop,
+  question: ShownLessonStop,
   event: TraceEvent | undefined,
-): Callout | undefined {
+): PredictionCallout | undefined {
   const { runs, shown } = player.getState()
   const at = event && getCalloutAnchor(event)
-  const { chosen, correct } = getQuestionOutcome(question)
+  const { chosen, correct } = getChosenAndCorrectOptions(question)
   const run = runs[shown]?.id
   if (!at || !correct || run === undefined) return undefined
   const isCorrect = chosen?.right === true
   const lines = [
-    ...(chosen ? [{ text: strings.calloutAnswer(toAnswerParam(chosen)), isCorrect }] : []),
-    ...(isCorrect ? [] : [{ text: toAnswerParam(correct).answer, isCorrect: true }]),
+    ...(chosen ? [{ text: strings.calloutAnswer(toAnswerTemplateParam(chosen)), isCorrect }] : []),
+    ...(isCorrect ? [] : [{ text: toAnswerTemplateParam(correct).answer, isCorrect: true }]),
   ]
   return { run, at, lines }
 }
 
 /** Returns the event's node, or both ends of the link for a message that was lost in flight. */
-function getCalloutAnchor(event: TraceEvent): Callout['at'] | undefined {
+function getCalloutAnchor(event: TraceEvent): PredictionCallout['at'] | undefined {
   if (event.kind === 'script') return event.nodes.length > 2 ? undefined : event.nodes
   if (event.kind !== 'gone') return [event.node]
   const { from, to } = event.birth
@@ -53,16 +58,16 @@ function getCalloutAnchor(event: TraceEvent): Callout['at'] | undefined {
 }
 
 /** Shows `callout` on the stage while the calling component is mounted. */
-export function useCallout(callout: Callout | undefined): void {
+export function useShowStageCallout(callout: PredictionCallout | undefined): void {
   const json = JSON.stringify(callout)
   useEffect(() => {
-    useUi.setState({ callout: json === undefined ? null : (JSON.parse(json) as Callout) })
-    return () => useUi.setState({ callout: null })
+    useUiStore.setState({ callout: json === undefined ? null : (JSON.parse(json) as PredictionCallout) })
+    return () => useUiStore.setState({ callout: null })
   }, [json])
 }
 
 /** Finds the first event after `since` that decides a question: a surprising note, invariant violation or lost write. */
-export function findDecidingEvent(run: Run, since: Micros, moment: Moment): TraceEvent | undefined {
+export function findEventDecidingQuestion(run: Run, since: Micros, moment: RunMoment): TraceEvent | undefined {
   const { timeline, plan } = run
   const { trace } = timeline
   const start = timeline.traceCount(timeline.momentAt(since))
@@ -86,7 +91,7 @@ export function findDecidingEvent(run: Run, since: Micros, moment: Moment): Trac
 }
 
 /** Finds the event for a stop that reveals an answer: its trigger note, the deciding event or the last narrated one. */
-export function findStopEvent(run: Run, stop: ShownStop, moment: Moment): TraceEvent | undefined {
+export function findAnswerRevealEvent(run: Run, stop: ShownLessonStop, moment: RunMoment): TraceEvent | undefined {
   const { trace } = run.timeline
   const { when } = stop.stop
   if (typeof when !== 'number') {
@@ -96,5 +101,7 @@ export function findStopEvent(run: Run, stop: ShownStop, moment: Moment): TraceE
       if (event?.kind === 'note' && event.note === when.note) return event
     }
   }
-  return findDecidingEvent(run, stop.question?.at ?? stop.at, moment) ?? getRecentNarratedEvents(run, moment, 1)[0]
+  return (
+    findEventDecidingQuestion(run, stop.question?.at ?? stop.at, moment) ?? getRecentNarratedEvents(run, moment, 1)[0]
+  )
 }

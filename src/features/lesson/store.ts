@@ -1,12 +1,12 @@
 import { create } from 'zustand'
-import type { RunEntry } from '../../runtime/player/run-list.ts'
-import type { NarrationMode } from '../../runtime/player/stops.ts'
-import { isHeldAtStops } from '../../ui/state/lecture-position.ts'
-import { useProgress } from './progress/store.ts'
-import { useUi } from '../../ui/state/ui-store.ts'
+import type { RunListEntry } from '../../runtime/player/run-list.ts'
+import type { StopPausingMode } from '../../runtime/player/lesson-stops.ts'
+import { pausesAtLectureStops } from '../../ui/state/lecture-position.ts'
+import { useLearnerProgress } from './progress/store.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
 import { usePlayerState, useWorkspace } from '../../ui/state/usePlayer.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
-import { getFadingNarration } from './curriculum.ts'
+import { getNarrationModeForProgress } from './curriculum.ts'
 import { hasEditedStops } from './edited-stops.ts'
 import { getGoalTask } from './goal-task.ts'
 
@@ -28,30 +28,30 @@ export function updateLessonState(workspace: Workspace, patch: Omit<LessonState,
 }
 
 /** Returns true for the scenario's main run, as opposed to a variant, fix or attempt. */
-const isBaseRun = ({ variant, title }: RunEntry) => variant === undefined && title === undefined
+const isBaseRun = ({ variant, title }: RunListEntry) => variant === undefined && title === undefined
 
 /** Returns the narration mode for the displayed run. Presentations and demos ignore the learner's preference. */
-function getNarrationMode(workspace: Workspace): NarrationMode {
-  if (isHeldAtStops(workspace)) return 'each'
+function getNarrationMode(workspace: Workspace): StopPausingMode {
+  if (pausesAtLectureStops(workspace)) return 'each'
   const { runs, shown } = workspace.player.getState()
   const entry = runs[shown]
   const state = useLessonStore.getState()
   const wantsNarration = state.workspace === workspace && state.wantsNarration === true
   if (!workspace.isPreset || wantsNarration || !entry || !isBaseRun(entry)) return 'full'
   if (hasEditedStops(entry, workspace.origin)) return 'each'
-  if (useUi.getState().theme === 'projector') return 'full'
-  const { telling, scenarios } = useProgress.getState()
-  return telling === 'fading' ? getFadingNarration(workspace.origin.id, scenarios) : telling
+  if (useUiStore.getState().theme === 'projector') return 'full'
+  const { telling, scenarios } = useLearnerProgress.getState()
+  return telling === 'fading' ? getNarrationModeForProgress(workspace.origin.id, scenarios) : telling
 }
 
-export function syncNarration(workspace: Workspace): () => void {
+export function syncPlayerNarrationMode(workspace: Workspace): () => void {
   const { player } = workspace
   const update = () => {
     const narration = getNarrationMode(workspace)
     if (player.getState().narration !== narration) player.setNarration(narration)
   }
   update()
-  const unsubscribes = [player, useProgress, useLessonStore, useUi].map((store) => store.subscribe(update))
+  const unsubscribes = [player, useLearnerProgress, useLessonStore, useUiStore].map((store) => store.subscribe(update))
   return () => unsubscribes.forEach((unsubscribe) => unsubscribe())
 }
 
@@ -63,7 +63,7 @@ export function useIsHintOpen(): boolean {
 
 /** Returns true while a student works on a lecturer's exercise. The goal then cannot be dismissed. */
 export function useIsInExercise(): boolean {
-  const isPresenting = useUi(({ theme }) => theme === 'projector')
+  const isPresenting = useUiStore(({ theme }) => theme === 'projector')
   return getGoalTask(useWorkspace())?.isExercise === true && !isPresenting
 }
 

@@ -1,6 +1,6 @@
 import { findChapterCover } from '../../view-model/essay/chapter-covers.ts'
 import { translate } from '../../lib/i18n.ts'
-import { getUrlsFromLab } from '../book/urls.ts'
+import { getUrlsRelativeToLabPage } from '../book/urls.ts'
 import { strings } from './strings.ts'
 
 /** The first card of a chapter, which links to its essay. `chapter` is a title such as `5 · Leaders and replicas`. */
@@ -9,7 +9,7 @@ export function EssayCard({ chapter }: { chapter: string }) {
   if (!cover) return null
   return (
     <li className="max-tablet:shrink-0">
-      <a href={getUrlsFromLab().chapter(cover)} data-card className="group block">
+      <a href={getUrlsRelativeToLabPage().chapter(cover)} data-card className="group block">
         <span className="flex aspect-[20/11] items-end rounded-card border border-line bg-panel p-4 text-18 leading-tight font-semibold text-balance group-hover:border-ink">
           {translate(cover.question)}
         </span>{' '}

@@ -1,13 +1,13 @@
 import { useEffect, useState } from 'react'
 import { translate } from '../../lib/i18n.ts'
-import { curriculumChapters, type Chapter } from '../lesson/curriculum.ts'
-import { useProgress } from '../lesson/progress/store.ts'
-import { isScenarioDone } from './completion.ts'
+import { curriculumChapters, type CurriculumChapter } from '../lesson/curriculum.ts'
+import { useLearnerProgress } from '../lesson/progress/store.ts'
+import { isScenarioDone } from './scenario-completion.ts'
 import { strings } from './strings.ts'
 
 interface LibraryNavProps {
   /** The chapters with the cards that pass the filters or match the search. */
-  readonly visible: readonly Chapter[]
+  readonly visible: readonly CurriculumChapter[]
   /** Whether search results are shown. They are ranked, not grouped by chapter. */
   readonly isSearching: boolean
   readonly onSelect: (title: string) => void
@@ -15,7 +15,7 @@ interface LibraryNavProps {
 
 /** The list of chapters. Highlights the one in view and disables those without matches. */
 export function LibraryNav({ visible, isSearching, onSelect }: LibraryNavProps) {
-  const scenarios = useProgress((progress) => progress.scenarios)
+  const scenarios = useLearnerProgress((progress) => progress.scenarios)
   const current = useCurrentChapter(isSearching ? [] : visible.map(({ title }) => title))
   return (
     <nav aria-label={strings.chapters()} className="max-laptop:hidden">

@@ -3,19 +3,19 @@ import type { ScenarioCard } from '../../content/scenario-cards.ts'
 import { translate } from '../../lib/i18n.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
-import { useWorkspace, useOpener } from '../../ui/state/usePlayer.ts'
-import { useProgress } from '../lesson/progress/store.ts'
-import { getProgressLabels } from './completion.ts'
+import { useWorkspace, useWorkspaceOpener } from '../../ui/state/usePlayer.ts'
+import { useLearnerProgress } from '../lesson/progress/store.ts'
+import { getScenarioProgressLabels } from './scenario-completion.ts'
 import { ScenarioThumbnail } from './thumbnails/ScenarioThumbnail.tsx'
 import { strings } from './strings.ts'
 import { loadScenario } from '../../content/scenario-registry.ts'
 import { loadProtocolTitles } from '../../content/protocol-registry.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { ScenarioSources } from '../lesson/ScenarioSources.tsx'
 import { getFaultNames } from '../lesson/fault-names.ts'
 import { courseTopics } from './syllabus.ts'
 import { getScenarioTitle } from './course-plans.ts'
-import { useUi } from '../../ui/state/ui-store.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
 
 interface ScenarioGridProps {
   readonly id?: string
@@ -59,7 +59,7 @@ function Card({ card, matchedTerms }: CardProps) {
   const { id, title, question, minutes = 0 } = card
   const open = useOpenScenario()
   const { origin } = useWorkspace()
-  const progressLabels = getProgressLabels(useProgress(({ scenarios }) => scenarios[id]))
+  const progressLabels = getScenarioProgressLabels(useLearnerProgress(({ scenarios }) => scenarios[id]))
   const [isExpanded, setExpanded] = useState(false)
   const detailsId = useId()
   const scenario = translate(title)
@@ -182,8 +182,8 @@ function DetailRow({ title, children }: { title: string; children: ReactNode }) 
 
 /** Returns a function that closes the library and opens a scenario or one of its variants. */
 function useOpenScenario(): (id: string, variant?: string) => Promise<void> {
-  const opener = useOpener()
-  const openDrawer = useUi((ui) => ui.openDrawer)
+  const opener = useWorkspaceOpener()
+  const openDrawer = useUiStore((ui) => ui.openDrawer)
   return async (id, variant) => {
     openDrawer(null)
     await opener.preset(id, variant)

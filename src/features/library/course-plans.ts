@@ -1,4 +1,4 @@
-import type { Lecture } from '../../runtime/lecture/lecture.ts'
+import type { Lecture } from '../../runtime/lecture/lecture-schema.ts'
 import { scenarioCards } from '../../content/scenario-cards.ts'
 import { translate } from '../../lib/i18n.ts'
 import { courseTopics, type UniversityCourse } from './syllabus.ts'

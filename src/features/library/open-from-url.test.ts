@@ -1,11 +1,11 @@
 import { beforeEach, expect, test, vi } from 'vitest'
-import { useUi } from '../../ui/state/ui-store.ts'
-import { openRequestedScenario } from './open-from-url.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
+import { openScenarioFromUrl } from './open-from-url.ts'
 
 const assign = vi.fn<(url: string) => void>()
 beforeEach(() => {
   vi.stubGlobal('location', { search: '?scenario=E7&theme=dark', assign })
-  useUi.getState().setNotice(null)
+  useUiStore.getState().setNotice(null)
 })
 
 test.each([
@@ -14,12 +14,12 @@ test.each([
   ['f1', 'FIXED', 'F1', /^$/],
   ['F1', 'mended', 'F1', /^“Split votes” has no variant “mended”; it has these: fixed/],
 ])('scenario %s with variant %s opens %s and reports any unknown id', async (id, variant, expectedId, notice) => {
-  expect((await openRequestedScenario(id, variant)).origin.id).toBe(expectedId)
-  expect(useUi.getState().notice?.text ?? '').toMatch(notice)
+  expect((await openScenarioFromUrl(id, variant)).origin.id).toBe(expectedId)
+  expect(useUiStore.getState().notice?.text ?? '').toMatch(notice)
 })
 
 test('the notice links to the nearest scenario', async () => {
-  await openRequestedScenario('E7')
-  useUi.getState().notice?.actions[0]?.onClick()
+  await openScenarioFromUrl('E7')
+  useUiStore.getState().notice?.actions[0]?.onClick()
   expect(assign).toHaveBeenCalledWith('?scenario=E6&theme=dark')
 })

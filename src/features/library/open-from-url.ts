@@ -1,13 +1,13 @@
 import { translate } from '../../lib/i18n.ts'
-import { useUi } from '../../ui/state/ui-store.ts'
-import { openDefaultWorkspace, openPreset, type Workspace } from '../../ui/state/workspace.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
+import { openDefaultWorkspace, openPresetScenario, type Workspace } from '../../ui/state/workspace.ts'
 import { strings } from './strings.ts'
 
 /**
  * Opens the scenario and variant named in the URL, ignoring case. For an unknown id, shows a notice (with the closest
  * scenario id, if any) and falls back to the default scenario or the base variant.
  */
-export async function openRequestedScenario(id: string, variant?: string): Promise<Workspace> {
+export async function openScenarioFromUrl(id: string, variant?: string): Promise<Workspace> {
   const { loadScenario, findNearestScenarioId, scenarioIds } = await import('../../content/scenario-registry.ts')
   if (scenarioIds.every((knownId) => knownId.toLowerCase() !== id.toLowerCase())) {
     const nearestId = findNearestScenarioId(id)
@@ -27,7 +27,7 @@ export async function openRequestedScenario(id: string, variant?: string): Promi
   if (variant !== undefined && found === undefined) {
     showNotice(strings.noVariant({ id: variant, scenario: translate(title), variants: variantIds.join(', ') || '–' }))
   }
-  return openPreset(id, found)
+  return openPresetScenario(id, found)
 }
 
 function showNotice(text: string, suggestedParams?: Readonly<Record<string, string>>): void {
@@ -36,5 +36,5 @@ function showNotice(text: string, suggestedParams?: Readonly<Record<string, stri
     ...suggestedParams,
   })
   const open = { label: strings.openNearest(), onClick: () => location.assign(`?${query}`) }
-  useUi.getState().setNotice({ text, actions: suggestedParams ? [open] : [] })
+  useUiStore.getState().setNotice({ text, actions: suggestedParams ? [open] : [] })
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { scenarioIds } from '../../content/scenario-registry.ts'
 import { scenarioCards } from '../../content/scenario-cards.ts'
-import { curriculumChapters, getNextScenario, getFadingNarration } from '../lesson/curriculum.ts'
+import { curriculumChapters, getNextScenario, getNarrationModeForProgress } from '../lesson/curriculum.ts'
 import { getFaultNames } from '../lesson/fault-names.ts'
 import { courseSchedules } from './course-plans.ts'
 import { courseTopics } from './syllabus.ts'
@@ -32,10 +32,10 @@ test('getNextScenario visits every scenario once and then ends', () => {
 
 test('narration is full for the first scenario seen in a chapter and half for the rest', () => {
   const seen = { seen: true } as const
-  expect(getFadingNarration('F3', {})).toBe('full')
-  expect(getFadingNarration('F1', { F3: seen })).toBe('half')
-  expect(getFadingNarration('F2', { F1: seen, F3: seen })).toBe('half')
-  expect(getFadingNarration('F3', { F3: seen, E1: seen, F1: {} })).toBe('full')
+  expect(getNarrationModeForProgress('F3', {})).toBe('full')
+  expect(getNarrationModeForProgress('F1', { F3: seen })).toBe('half')
+  expect(getNarrationModeForProgress('F2', { F1: seen, F3: seen })).toBe('half')
+  expect(getNarrationModeForProgress('F3', { F3: seen, E1: seen, F1: {} })).toBe('full')
 })
 
 test.each(Object.entries(courseSchedules))(

@@ -1,7 +1,7 @@
 import { useRef, useState, type CSSProperties, useLayoutEffect, type RefObject } from 'react'
-import { logOrders, type LogOrder } from '../../core/engine/scenario.ts'
-import { getNodeName, formatTime } from '../../view-model/scene/display-names.ts'
-import { formatLogLine, getMergedLog } from '../../view-model/scene/logs/merged-log.ts'
+import { eventLogSortOrders, type EventLogSortOrder } from '../../core/engine/scenario-schema.ts'
+import { getNodeName, formatTime } from '../../view-model/scene/format-names-and-times.ts'
+import { formatLogLine, getMergedServerLog } from '../../view-model/scene/logs/merged-log.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
@@ -16,8 +16,8 @@ const orderLabels = { clock: strings.clock, request: strings.request, cause: str
 const orderHints = { clock: strings.byClock, request: strings.byRequest, cause: strings.byCause } as const
 
 interface LogViewProps {
-  readonly order: LogOrder
-  readonly onSort: (order: LogOrder) => void
+  readonly order: EventLogSortOrder
+  readonly onSort: (order: EventLogSortOrder) => void
   readonly onClose: () => void
 }
 
@@ -39,7 +39,7 @@ export function LogView({ order, onSort, onClose }: LogViewProps) {
       <div className="logs-bar">
         <fieldset aria-label={strings.sortBy()} className="logs-sort">
           <span aria-hidden="true">{strings.sortBy()}</span>
-          {logOrders.map((option) => (
+          {eventLogSortOrders.map((option) => (
             <button key={option} type="button" aria-pressed={option === order} onClick={() => onSort(option)}>
               {orderLabels[option]()}
             </button>
@@ -81,12 +81,12 @@ export function LogView({ order, onSort, onClose }: LogViewProps) {
   )
 }
 
-const getLogLines = (player: Player, order: LogOrder) =>
-  getMergedLog(player.run().timeline).linesAt(player.getState().moment, order)
+const getLogLines = (player: Player, order: EventLogSortOrder) =>
+  getMergedServerLog(player.run().timeline).linesAt(player.getState().moment, order)
 
-function getDisplayLines(player: Player, order: LogOrder, pickedId: number | undefined) {
+function getDisplayLines(player: Player, order: EventLogSortOrder, pickedId: number | undefined) {
   const { timeline, plan } = player.run()
-  const log = getMergedLog(timeline)
+  const log = getMergedServerLog(timeline)
   const lines = getLogLines(player, order).slice(-MAX_LINES)
   const selectedId = lines.find(({ id }) => id === pickedId)?.id
   const getRelation = selectedId === undefined ? undefined : log.relationTo(selectedId)

@@ -1,20 +1,30 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react'
 import { curveNatural, line } from 'd3-shape'
-import { getUserEdits, isAuthoredRun } from '../../core/engine/user-edits.ts'
+import { getUserScriptEdits, isUneditedRun } from '../../core/engine/user-script-edits.ts'
 import { msToMicros } from '../../core/engine/protocol.ts'
 import { chapterCovers } from '../../view-model/essay/chapter-covers.ts'
-import { welcomePartition, getWelcomeMessage, type WelcomeMessage } from '../../view-model/narration/welcome-tour.ts'
+import {
+  welcomeTourPartition,
+  getWelcomeTourMessage,
+  type WelcomeTourMessage,
+} from '../../view-model/narration/welcome-tour.ts'
 import { strings as transportStrings } from '../../ui/timeline/transport/strings.ts'
-import { intervene } from '../../ui/state/intervene.ts'
+import { applyUserInterventions } from '../../ui/state/intervene.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Logo } from '../../ui/components/Icon.tsx'
-import { useUi } from '../../ui/state/ui-store.ts'
-import { useOpener, usePlayer, usePlayerState, usePlayerSelector, useWorkspace } from '../../ui/state/usePlayer.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
+import {
+  useWorkspaceOpener,
+  usePlayer,
+  usePlayerState,
+  usePlayerSelector,
+  useWorkspace,
+} from '../../ui/state/usePlayer.ts'
 import { openDefaultWorkspace } from '../../ui/state/workspace.ts'
 import { translate } from '../../lib/i18n.ts'
-import { getUrlsFromLab } from '../book/urls.ts'
+import { getUrlsRelativeToLabPage } from '../book/urls.ts'
 import { strings as headerStrings } from '../../ui/header-strings.ts'
-import { getFixedRun } from '../../ui/state/variant-runs.ts'
+import { getRunWithFixApplied } from '../../ui/state/fix-variant-runs.ts'
 import { startOnboarding } from './reveal-ui.ts'
 import { strings } from './strings.ts'
 import './welcome.css'
@@ -24,7 +34,8 @@ const PAUSE_DELAY_MS = 900
 /** The fixed run starts this long before the partition, so that one write is acknowledged first. */
 const FIX_LEAD_TIME = msToMicros(2000)
 
-const useWelcomeMessage = () => usePlayerSelector((player) => getWelcomeMessage(player.run(), player.getState().moment))
+const useWelcomeMessage = () =>
+  usePlayerSelector((player) => getWelcomeTourMessage(player.run(), player.getState().moment))
 
 /** Runs onboarding while mounted, which is until the full UI is shown. */
 export function OnboardingEffect() {
@@ -36,19 +47,19 @@ export function OnboardingEffect() {
 /** Header shown during onboarding, with links that skip it. */
 export function WelcomeHeader() {
   const player = usePlayer()
-  const opener = useOpener()
+  const opener = useWorkspaceOpener()
   // If the user has already intervened, keep that run.
   const skip = () =>
-    isAuthoredRun(player.run().plan)
+    isUneditedRun(player.run().plan)
       ? void opener.workspace(openDefaultWorkspace)
-      : useUi.setState({ onboardingStep: null })
+      : useUiStore.setState({ onboardingStep: null })
   return (
     <header className="page-header flex items-center gap-3 px-4 laptop:px-6">
       <Logo />
       <h1 className="flex-1 text-18 font-bold">{headerStrings.faultline()}</h1>
       <nav aria-label={headerStrings.page()} className="flex shrink-0 items-center gap-1">
         <FirstEssayLink />
-        <Button className="min-w-20 text-14" onClick={() => useUi.getState().openDrawer('library')}>
+        <Button className="min-w-20 text-14" onClick={() => useUiStore.getState().openDrawer('library')}>
           {headerStrings.library()}
         </Button>
         <Button className="min-w-16 text-14" onClick={skip}>
@@ -64,7 +75,7 @@ function FirstEssayLink() {
   if (!cover) return null
   return (
     <a
-      href={getUrlsFromLab().chapter(cover)}
+      href={getUrlsRelativeToLabPage().chapter(cover)}
       className="flex min-h-11 min-w-12 items-center justify-center rounded-card text-14 font-semibold hover:bg-panel tablet:min-w-52"
     >
       <span className="tablet:hidden">{strings.read()}</span>
@@ -73,7 +84,7 @@ function FirstEssayLink() {
   )
 }
 
-const hintPath = line().curve(curveNatural)(welcomePartition.along.map(([x, y]) => [x, 8 + y * 0.84])) ?? ''
+const hintPath = line().curve(curveNatural)(welcomeTourPartition.along.map(([x, y]) => [x, 8 + y * 0.84])) ?? ''
 
 /** Stage overlay with an animated finger that shows where to draw the partition. */
 export function PartitionHint() {
@@ -100,7 +111,7 @@ export function WelcomeCaption() {
   const isPaused = usePlayerState().status === 'paused'
   if (prediction && step !== 'healed' && step !== 'lost') setPrediction(undefined)
   useEffect(() => {
-    if (step === undefined) useUi.setState({ onboardingStep: 'timeline' })
+    if (step === undefined) useUiStore.setState({ onboardingStep: 'timeline' })
     if (step !== 'bet' && step !== 'lost' && step !== 'safe') return undefined
     player.holdPlayback(PAUSE_DELAY_MS)
     const timer = setTimeout(() => player.pause(), PAUSE_DELAY_MS)
@@ -123,23 +134,23 @@ export function WelcomeCaption() {
   )
   const heal = (answer: typeof prediction) => () => {
     setPrediction(answer)
-    intervene(player, { do: 'heal' })
+    applyUserInterventions(player, { do: 'heal' })
   }
   const seeFix = () => {
-    const partitionAt = msToMicros(getUserEdits(player.run().plan)[0]?.intervention.atMs ?? 0)
-    const fixed = getFixedRun(player.run(), workspace)
+    const partitionAt = msToMicros(getUserScriptEdits(player.run().plan)[0]?.intervention.atMs ?? 0)
+    const fixed = getRunWithFixApplied(player.run(), workspace)
     if (fixed) player.addRun(fixed, { title: transportStrings.withFix(), kind: 'fix' })
     player.seek(partitionAt - FIX_LEAD_TIME)
     player.play()
   }
   const breakMore = () => {
-    useUi.setState({ onboardingStep: 'tools' })
+    useUiStore.setState({ onboardingStep: 'tools' })
     // Reset to a healthy cluster. Undo restores the partition.
     player.editScript([])
     player.play()
   }
-  const buttons: Partial<Record<WelcomeMessage['step'], ReactNode>> = {
-    invite: renderButton(strings.drawForMe(), 'outline', () => intervene(player, welcomePartition)),
+  const buttons: Partial<Record<WelcomeTourMessage['step'], ReactNode>> = {
+    invite: renderButton(strings.drawForMe(), 'outline', () => applyUserInterventions(player, welcomeTourPartition)),
     bet: (
       <>
         {renderButton(strings.predictKept({ count: message.count }), 'outline', heal('predictedKept'))}
@@ -154,7 +165,7 @@ export function WelcomeCaption() {
     ),
     safe: (
       <>
-        {renderButton(strings.lessons(), 'filled', () => useUi.getState().openDrawer('library'))}
+        {renderButton(strings.lessons(), 'filled', () => useUiStore.getState().openDrawer('library'))}
         {renderButton(strings.breakMore(), 'outline', breakMore)}
       </>
     ),

@@ -1,4 +1,4 @@
-import { writeStatusLabels } from '../../lib/write-status.ts'
+import { writeDurabilityLabels } from '../../lib/write-status.ts'
 import { defineStrings } from '../../lib/i18n.ts'
 
 export const strings = defineStrings('welcome', {
@@ -8,7 +8,7 @@ export const strings = defineStrings('welcome', {
   readFirst: 'Read first: {title}',
   drawForMe: 'Draw it for me',
   predictKept: { one: 'It stays', other: 'They stay' },
-  predictLost: { one: `It is ${writeStatusLabels.lost}`, other: `They are ${writeStatusLabels.lost}` },
+  predictLost: { one: `It is ${writeDurabilityLabels.lost}`, other: `They are ${writeDurabilityLabels.lost}` },
   predictedKept: 'You trusted that OK, as she did.',
   predictedLost: 'You saw it coming.',
   showFix: 'How to lose none',

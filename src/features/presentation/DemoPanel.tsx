@@ -1,21 +1,21 @@
 import { translate } from '../../lib/i18n.ts'
-import { formatTime } from '../../view-model/scene/display-names.ts'
+import { formatTime } from '../../view-model/scene/format-names-and-times.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { Section } from '../../ui/components/Section.tsx'
+import { TitledSection } from '../../ui/components/TitledSection.tsx'
 import { usePlayer, usePlayerState, usePlayerSelector, useWorkspace } from '../../ui/state/usePlayer.ts'
-import { addStopHere, applyAnnotationsOrToast } from '../stop-editor/store.ts'
-import { StopList } from '../stop-editor/StopList.tsx'
+import { addStopAtPlayhead, setRunTitleAndStopsOrToast } from '../stop-editor/store.ts'
+import { LessonStopList } from '../stop-editor/LessonStopList.tsx'
 import { strings } from '../stop-editor/strings.ts'
 import { useMemo } from 'react'
 import { TextField } from '../../ui/components/form-fields.tsx'
 import { MAX_QR_URL_BYTES, utf8ByteLength } from '../qr-code/encode.ts'
-import { LinkBox } from '../share/LinkBox.tsx'
+import { ShareLinkBox } from '../share/ShareLinkBox.tsx'
 import { downloadScenario } from '../share/download-scenario.ts'
 import { toShareUrl } from '../share/share-url.ts'
-import { useLink } from '../share/useLink.ts'
-import { useUi } from '../../ui/state/ui-store.ts'
+import { useShareLink } from '../share/useShareLink.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
-import { createRewoundWorkspace } from '../../ui/state/workspace-helpers.ts'
+import { createRewoundWorkspace } from '../../ui/state/workspace-title-and-rewind.ts'
 import { openSpeakerWindow } from './shortcuts.ts'
 
 /** Lets a lecturer edit a demo's title and stops, then share or present it. */
@@ -23,22 +23,22 @@ export function DemoPanel() {
   const player = usePlayer()
   usePlayerState()
   const rename = (title: string) =>
-    title !== '' && applyAnnotationsOrToast(player, { title }, strings.renamed({ title }))
+    title !== '' && setRunTitleAndStopsOrToast(player, { title }, strings.renamed({ title }))
   return (
     <>
       <div className="mb-6">
         <TextField label={strings.title()} value={translate(player.run().plan.scenario.title)} onChange={rename} />
       </div>
-      <Section title={strings.stops()}>
+      <TitledSection title={strings.stops()}>
         <p className="mb-3 text-14">{strings.about()}</p>
         <div className="mb-3 flex flex-wrap items-center gap-x-3">
-          <Button variant="filled" onClick={() => addStopHere(player)}>
+          <Button variant="filled" onClick={() => addStopAtPlayhead(player)}>
             {strings.addHere()}
           </Button>
           <CurrentTime />
         </div>
-        <StopList />
-      </Section>
+        <LessonStopList />
+      </TitledSection>
       <ShareDemo />
     </>
   )
@@ -55,13 +55,13 @@ function ShareDemo() {
   const run = player.run()
   // oxlint-disable-next-line react-hooks/exhaustive-deps -- the rewound workspace also depends on the run
   const rewound = useMemo(() => createRewoundWorkspace(workspace), [workspace, run])
-  const result = useLink(rewound)
+  const result = useShareLink(rewound)
   const bytes = result && 'link' in result ? utf8ByteLength(toShareUrl(result.link)) : 0
   const tooLong = run.plan.scenario.stops?.length ? strings.tooLongWithStops : strings.tooLongForCode
   return (
-    <Section title={strings.exportTitle()}>
+    <TitledSection title={strings.exportTitle()}>
       <p className="mb-2 text-14 text-muted">{strings.opensAtBeginning()}</p>
-      {result && 'link' in result && <LinkBox link={result.link} title={translate(run.plan.scenario.title)} />}
+      {result && 'link' in result && <ShareLinkBox link={result.link} title={translate(run.plan.scenario.title)} />}
       {result && 'problem' in result && <p className="text-14">{result.problem}</p>}
       {bytes > MAX_QR_URL_BYTES && <p className="mt-2 text-14">{tooLong({ bytes, most: MAX_QR_URL_BYTES })}</p>}
       <div className="mt-3 flex flex-col items-start gap-2">
@@ -69,7 +69,7 @@ function ShareDemo() {
           variant="outline"
           onClick={() => {
             player.seekToStart()
-            useUi.getState().openDrawer('qr')
+            useUiStore.getState().openDrawer('qr')
           }}
         >
           {strings.showCode()}
@@ -82,7 +82,7 @@ function ShareDemo() {
         </Button>
         <p className="text-14 text-muted">{strings.presentHint()}</p>
       </div>
-    </Section>
+    </TitledSection>
   )
 }
 
@@ -90,6 +90,6 @@ function ShareDemo() {
 function startDemo({ player }: Workspace): void {
   player.seekToStart()
   player.setSession({ ...player.session(), answers: new Map(), stop: null, isPreparedDemo: true }, false)
-  useUi.setState({ theme: 'projector', isInspectorOpen: false, toast: null })
+  useUiStore.setState({ theme: 'projector', isInspectorOpen: false, toast: null })
   openSpeakerWindow()
 }

@@ -1,7 +1,7 @@
 import { useRef, type PointerEvent } from 'react'
 import { createPortal } from 'react-dom'
 import { Button } from '../../ui/components/Button.tsx'
-import { useDismiss } from '../../ui/hooks/useDismiss.ts'
+import { useEscapeOrClickOutside } from '../../ui/hooks/useEscapeOrClickOutside.ts'
 import { presentationStore } from './presentation-store.ts'
 import { strings } from './strings.ts'
 
@@ -10,7 +10,7 @@ const stopDrawing = () => presentationStore.setState({ isDrawing: false })
 /** Lets the presenter draw over the stage. Strokes fade out, and the stage receives no pointer events. */
 export function DrawingOverlay() {
   const box = useRef<HTMLDivElement>(null)
-  useDismiss(box, true, stopDrawing, true)
+  useEscapeOrClickOutside(box, true, stopDrawing, true)
   const stage = document.querySelector('.page-stage')
   if (!stage) return null
   return createPortal(

@@ -1,14 +1,14 @@
 import { useEffect, useRef } from 'react'
 import { createWorkspaceSwitcher } from '../lecture/playback/navigate.ts'
 import { useWindowSync } from './speaker/WindowSync.ts'
-import { useOpener, useWorkspace } from '../../ui/state/usePlayer.ts'
+import { useWorkspaceOpener, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { lazyComponent } from '../../ui/components/lazy-component.tsx'
-import { useUi } from '../../ui/state/ui-store.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
 import { ExternalContentBadge } from '../lecture/ExternalContentBadge.tsx'
 import { DrawingOverlay } from './DrawingOverlay.tsx'
 import { Spotlight } from './Spotlight.tsx'
 import { usePresentation, presentationStore } from './presentation-store.ts'
-import { StopNumber } from './StopNumber.tsx'
+import { TypedStopNumber } from './TypedStopNumber.tsx'
 import './presentation.css'
 import { Modal } from '../../ui/components/FullPageDialog.tsx'
 import { strings } from './strings.ts'
@@ -19,9 +19,9 @@ const PresentationMenu = lazyComponent(() => import('./PresentationMenu.tsx'), '
 /** Renders the presentation overlays and keeps the audience window in sync with the speaker window. */
 export function PresentationLayer() {
   const workspace = useWorkspace()
-  const opener = useOpener()
+  const opener = useWorkspaceOpener()
   const { lectureId, isBlackedOut, isSpotlightOn, isDrawing } = usePresentation((state) => state)
-  const isPresenting = useUi(({ theme }) => theme === 'projector')
+  const isPresenting = useUiStore(({ theme }) => theme === 'projector')
   useWindowSync(lectureId, 'audience', workspace, createWorkspaceSwitcher(workspace, opener))
   return (
     <>
@@ -29,7 +29,7 @@ export function PresentationLayer() {
       {isPresenting && <Corner />}
       {isSpotlightOn && <Spotlight />}
       {isDrawing && <DrawingOverlay />}
-      <StopNumber />
+      <TypedStopNumber />
       {isBlackedOut && <Blackout />}
     </>
   )

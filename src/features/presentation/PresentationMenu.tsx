@@ -1,8 +1,8 @@
 import { useEffect } from 'react'
 import { Button as AriaButton, Menu, MenuItem, MenuTrigger, Popover, Separator } from 'react-aria-components'
 import { Icon } from '../../ui/components/Icon.tsx'
-import { useStageMenu } from '../../ui/hooks/useStageMenu.ts'
-import { useUi, type DrawerId } from '../../ui/state/ui-store.ts'
+import { useStageDropdownState } from '../../ui/hooks/useStageDropdownState.ts'
+import { useUiStore, type DrawerId } from '../../ui/state/ui-store.ts'
 import { toggleBlackout, toggleDrawing, toggleSpotlight, openSpeakerWindow } from './shortcuts.ts'
 import { strings } from './strings.ts'
 import '../../ui/components/stage-menu.css'
@@ -13,7 +13,7 @@ interface MenuEntry {
   readonly action: () => void
 }
 
-const drawerAction = (drawer: DrawerId) => () => useUi.getState().openDrawer(drawer)
+const drawerAction = (drawer: DrawerId) => () => useUiStore.getState().openDrawer(drawer)
 
 const presentationEntries: readonly MenuEntry[] = [
   { title: strings.liveVoting, action: drawerAction('room') },
@@ -36,15 +36,15 @@ const appEntries: readonly MenuEntry[] = [
   {
     title: strings.inspector,
     key: 'I',
-    action: () => useUi.setState(({ isInspectorOpen }) => ({ isInspectorOpen: !isInspectorOpen })),
+    action: () => useUiStore.setState(({ isInspectorOpen }) => ({ isInspectorOpen: !isInspectorOpen })),
   },
   { title: strings.help, key: '?', action: drawerAction('help') },
-  { title: strings.end, action: () => useUi.getState().setTheme('system') },
+  { title: strings.end, action: () => useUiStore.getState().setTheme('system') },
 ]
 
 /** A menu of the presentation's commands for mouse users, because presentation mode hides the header. */
 export function PresentationMenu() {
-  const { isOpen, setOpen, wrapperRef, choose } = useStageMenu()
+  const { isOpen, setOpen, wrapperRef, choose } = useStageDropdownState()
   useEffect(
     () => () => {
       document.documentElement.removeAttribute('data-dim')

@@ -1,6 +1,6 @@
 import { useEffect, useId, useRef, useState } from 'react'
-import { useDismiss } from '../../ui/hooks/useDismiss.ts'
-import { getElementTarget } from '../../ui/stage/input/hit-test.ts'
+import { useEscapeOrClickOutside } from '../../ui/hooks/useEscapeOrClickOutside.ts'
+import { getElementStageTarget } from '../../ui/stage/input/element-target-map.ts'
 import { presentationStore } from './presentation-store.ts'
 import { strings } from './strings.ts'
 import { getFocusedOrSelectedNode } from '../../ui/stage/input/focused-node.ts'
@@ -32,7 +32,7 @@ export function Spotlight() {
   const [target, setTarget] = useState<SpotlightTarget>()
   const box = useRef<HTMLDivElement>(null)
   const mask = useId()
-  useDismiss(box, true, () => presentationStore.setState({ isSpotlightOn: false }), true)
+  useEscapeOrClickOutside(box, true, () => presentationStore.setState({ isSpotlightOn: false }), true)
   useEffect(() => {
     const update = () =>
       setTarget((previous) => {
@@ -90,7 +90,7 @@ function boxOf(element: Element | null): Box {
 
 function measureNode(id: string | undefined): SpotlightTarget | undefined {
   const elements = [...document.querySelectorAll('.stage .node')].filter((element) => {
-    const elementTarget = getElementTarget(element)
+    const elementTarget = getElementStageTarget(element)
     return elementTarget?.kind === 'node' && elementTarget.id === id
   })
   const name = elements[0]?.querySelector('.name')?.textContent

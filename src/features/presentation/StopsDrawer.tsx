@@ -1,9 +1,9 @@
-import { locateAllStops } from '../../runtime/player/sync.ts'
+import { simulateAndLocateStops } from '../../runtime/player/position-sync.ts'
 import { showStopEditor } from '../stop-editor/store.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { DrawerPanel } from '../../ui/components/DrawerPanel.tsx'
-import { Section } from '../../ui/components/Section.tsx'
-import { useUi } from '../../ui/state/ui-store.ts'
+import { TitledSection } from '../../ui/components/TitledSection.tsx'
+import { useUiStore } from '../../ui/state/ui-store.ts'
 import { usePlayer, usePlayerState } from '../../ui/state/usePlayer.ts'
 import { strings } from './strings.ts'
 import { goToStop } from '../stop-editor/go-to-stop.ts'
@@ -14,32 +14,32 @@ export function StopsDrawer() {
   const player = usePlayer()
   // Re-render when the run changes, because another run may reach other stops.
   usePlayerState()
-  const openDrawer = useUi((ui) => ui.openDrawer)
+  const openDrawer = useUiStore((ui) => ui.openDrawer)
   const close = () => openDrawer(null)
   return (
     <DrawerPanel title={strings.stopsAndDemo()} onClose={close}>
-      <Section title={strings.stops()}>
+      <TitledSection title={strings.stops()}>
         <p className="mb-3 text-14 text-muted">
-          {locateAllStops(player.run()).length === 0 ? stopStrings.noStopsInScenario() : strings.aboutStops()}
+          {simulateAndLocateStops(player.run()).length === 0 ? stopStrings.noStopsInScenario() : strings.aboutStops()}
         </p>
-        <StopButtons onNavigate={close} />
+        <JumpToStopButtons onNavigate={close} />
         <p className="mt-5 mb-3 text-14">{strings.aboutPreparing()}</p>
         <Button variant="outline" onClick={showStopEditor}>
           {strings.prepare()}
         </Button>
-      </Section>
+      </TitledSection>
     </DrawerPanel>
   )
 }
 
 /** One button for each stop that the run reaches. */
-export function StopButtons({ onNavigate }: { onNavigate?: () => void }) {
+export function JumpToStopButtons({ onNavigate }: { onNavigate?: () => void }) {
   const player = usePlayer()
   const { stop } = usePlayerState()
   return (
     <fieldset className="flex flex-wrap gap-2">
       <legend className="sr-only">{strings.stops()}</legend>
-      {locateAllStops(player.run()).map(({ index }, position) => (
+      {simulateAndLocateStops(player.run()).map(({ index }, position) => (
         <Button
           key={index}
           variant="outline"

@@ -1,12 +1,12 @@
 import { useMemo, useState, type ReactNode } from 'react'
-import type { Lecture } from '../../runtime/lecture/lecture.ts'
+import type { Lecture } from '../../runtime/lecture/lecture-schema.ts'
 import { translate } from '../../lib/i18n.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { usePartTitle } from '../lecture/part-info.ts'
+import { useLecturePartTitle } from '../lecture/part-info.ts'
 import { createLecturePartLink, type LecturePartLink } from './shorten-link.ts'
-import { QrPoster } from './QrPoster.tsx'
+import { LargeQrCodeView } from './LargeQrCodeView.tsx'
 import { strings } from './strings.ts'
-import { getAudienceLinkResult } from '../share/useLink.ts'
+import { getAudienceLinkResult } from '../share/useShareLink.ts'
 import { fitsInQrCode } from './encode.ts'
 
 interface LectureQrCodeProps {
@@ -21,7 +21,7 @@ export function LectureQrCode({ lecture, children }: LectureQrCodeProps) {
   const title = translate(lecture.title) || strings.lecture()
   if (selected) return <PartQrCode {...selected} lectureTitle={title} onBack={() => setSelected(undefined)} />
   return (
-    <QrPoster
+    <LargeQrCodeView
       title={title}
       result={result}
       description={strings.scanLecture()}
@@ -30,7 +30,7 @@ export function LectureQrCode({ lecture, children }: LectureQrCodeProps) {
       details={<p className="text-20">{strings.parts({ count: lecture.parts.length })}</p>}
     >
       {children}
-    </QrPoster>
+    </LargeQrCodeView>
   )
 }
 
@@ -84,7 +84,7 @@ function PartRow({ part, number, onChoose }: PartRowProps) {
       >
         <span className="w-6 shrink-0 text-end text-muted tabular-nums">{number}</span>
         <span className="min-w-0">
-          <span className="block font-semibold wrap-anywhere">{usePartTitle(part)}</span>
+          <span className="block font-semibold wrap-anywhere">{useLecturePartTitle(part)}</span>
           {part.goal && (
             <span className="block text-16 wrap-anywhere">{strings.exercise({ goal: translate(part.goal.say) })}</span>
           )}
@@ -103,8 +103,8 @@ interface PartQrCodeProps extends SelectedPart {
 function PartQrCode({ part, number, partLink, lectureTitle, onBack }: PartQrCodeProps) {
   const { goal } = part
   return (
-    <QrPoster
-      title={usePartTitle(part)}
+    <LargeQrCodeView
+      title={useLecturePartTitle(part)}
       result={partLink}
       description={`${goal ? strings.scanExercise() : strings.scanPart()}${partLink.areStopsOmitted ? ` ${strings.stopsOmitted()}` : ''}`}
       fallbackDrawer="lecture"
@@ -119,6 +119,6 @@ function PartQrCode({ part, number, partLink, lectureTitle, onBack }: PartQrCode
       <Button variant="outline" className="self-start" onClick={onBack}>
         {strings.otherPart()}
       </Button>
-    </QrPoster>
+    </LargeQrCodeView>
   )
 }

@@ -1,22 +1,22 @@
 import { useEffect, useMemo, useState, type ReactNode } from 'react'
-import type { Lecture } from '../../runtime/lecture/lecture.ts'
+import type { Lecture } from '../../runtime/lecture/lecture-schema.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { Modal } from '../../ui/components/FullPageDialog.tsx'
 import { useWorkspace } from '../../ui/state/usePlayer.ts'
-import { isLecturePart, useLecturePosition } from '../../ui/state/lecture-position.ts'
+import { isLectureWorkspace, useLecturePosition } from '../../ui/state/lecture-position.ts'
 import { LectureQrCode } from './LectureQrCode.tsx'
-import { closeQrDialog, useQrSubject } from '../share/qr-state.ts'
+import { closeQrDialog, useQrDialogLecture } from '../share/qr-dialog-store.ts'
 import { strings } from './strings.ts'
 import './qr.css'
-import { formatTime } from '../../view-model/scene/display-names.ts'
+import { formatTime } from '../../view-model/scene/format-names-and-times.ts'
 import { translate } from '../../lib/i18n.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
-import { useLink } from '../share/useLink.ts'
-import { QrPoster } from './QrPoster.tsx'
+import { useShareLink } from '../share/useShareLink.ts'
+import { LargeQrCodeView } from './LargeQrCodeView.tsx'
 import { withoutCustomStops, withoutUserEdits } from './shorten-link.ts'
 import { fitsInQrCode } from './encode.ts'
-import { peekChecksum } from '../share/workspace-link.ts'
+import { getRunChecksumIfCheap } from '../share/workspace-link.ts'
 
 /** Keys that close the dialog: the shortcut that opens it, and the two keys of a presentation clicker. */
 const closingKeys = ['e', 'PageUp', 'PageDown']
@@ -24,7 +24,7 @@ const closingKeys = ['e', 'PageUp', 'PageDown']
 /** Full-page dialog with a QR code for the current moment or a lecture. Pauses the run. */
 export function QrDialog() {
   const workspace = useWorkspace()
-  const lecture = useQrSubject((state) => state.lecture)
+  const lecture = useQrDialogLecture((state) => state.lecture)
   const currentLecture = useLecturePosition((state) => state.lecture)
   useEffect(() => workspace.player.pause(), [workspace])
   return (
@@ -39,7 +39,7 @@ export function QrDialog() {
         else currentTarget.focus()
       }}
       // Return to the drawer that opened the dialog.
-      onClose={() => closeQrDialog(lecture && !isLecturePart(workspace) ? 'lecture' : null)}
+      onClose={() => closeQrDialog(lecture && !isLectureWorkspace(workspace) ? 'lecture' : null)}
     >
       <Button
         variant="outline"
@@ -51,11 +51,11 @@ export function QrDialog() {
       </Button>
       {lecture ? (
         <LectureQrCode lecture={lecture}>
-          {isLecturePart(workspace) && <SwitchButton text={strings.showMoment()} lecture={null} />}
+          {isLectureWorkspace(workspace) && <SwitchButton text={strings.showMoment()} lecture={null} />}
         </LectureQrCode>
       ) : (
         <RunQrCode workspace={workspace}>
-          {currentLecture && isLecturePart(workspace) && (
+          {currentLecture && isLectureWorkspace(workspace) && (
             <SwitchButton text={strings.showLecture()} lecture={currentLecture} />
           )}
         </RunQrCode>
@@ -65,7 +65,7 @@ export function QrDialog() {
 }
 
 const SwitchButton = ({ text, lecture }: { text: string; lecture: Lecture | null }) => (
-  <Button variant="outline" className="self-start" onClick={() => useQrSubject.setState({ lecture })}>
+  <Button variant="outline" className="self-start" onClick={() => useQrDialogLecture.setState({ lecture })}>
     {text}
   </Button>
 )
@@ -80,10 +80,10 @@ interface ShortenedRun {
 function RunQrCode({ workspace, children }: { workspace: Workspace; children: ReactNode }) {
   const [shortened, setShortened] = useState<ShortenedRun>()
   const shown = shortened?.workspace ?? workspace
-  const result = useLink(shown)
+  const result = useShareLink(shown)
   const { timeline, plan } = shown.player.run()
   return (
-    <QrPoster
+    <LargeQrCodeView
       title={translate(plan.scenario.title)}
       result={result}
       description={shortened?.description ?? strings.scan()}
@@ -93,13 +93,13 @@ function RunQrCode({ workspace, children }: { workspace: Workspace; children: Re
         <>
           <p className="text-20">{strings.pausedAt({ time: formatTime(shown.player.getState().at, plan) })}</p>
           <output aria-label={strings.checksum()} className="qr-checksum">
-            {peekChecksum(timeline)}
+            {getRunChecksumIfCheap(timeline)}
           </output>
         </>
       }
     >
       {children}
-    </QrPoster>
+    </LargeQrCodeView>
   )
 }
 
@@ -139,7 +139,7 @@ interface ShortenButtonProps extends ShortenedRun, Pick<ShortenOptionsProps, 'on
 
 /** Button that selects a shortened run. Renders nothing if that link is also too long. */
 function ShortenButton({ text, workspace, description, onChoose }: ShortenButtonProps) {
-  const result = useLink(workspace)
+  const result = useShareLink(workspace)
   if (!result || 'problem' in result || !fitsInQrCode(result.link)) return null
   return (
     <Button variant="outline" onClick={() => onChoose({ workspace, description })}>

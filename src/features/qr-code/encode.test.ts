@@ -2,14 +2,14 @@ import * as fc from 'fast-check'
 import jsQR from 'jsqr'
 import { describe, expect, test } from 'vitest'
 import { scenarioIds } from '../../content/scenario-registry.ts'
-import { loadProtocol } from '../../content/protocol-registry.ts'
+import { loadProtocolById } from '../../content/protocol-registry.ts'
 import { createPlayer } from '../../runtime/player/player.ts'
 import { Run } from '../../runtime/run.ts'
 import { addWorkloadOp } from '../scenario-editor/edits/workload.ts'
 import { createLinkWithChecksum } from '../share/workspace-link.ts'
-import { openPreset } from '../../ui/state/workspace.ts'
+import { openPresetScenario } from '../../ui/state/workspace.ts'
 import { MAX_QR_URL_BYTES, encodeQrCode, qrToSvgPath, type QrModules } from './encode.ts'
-import { createDraft } from '../scenario-editor/open-draft.ts'
+import { createStarterScenarioDraft } from '../scenario-editor/open-draft.ts'
 
 const HOST = 'https://somebody.example.org/faultline/at/'
 const letters = fc.constantFrom('A', 'b', '0', '9', '_', '-', '#', '/', ':', '.')
@@ -53,8 +53,8 @@ test('qrToSvgPath fills exactly the dark modules', () => {
 })
 
 test('a custom scenario with three stops, a question and two faults fits in a QR code', async () => {
-  const raft = await loadProtocol('raft')
-  const origin = addWorkloadOp(createDraft(raft).scenario, raft)
+  const raft = await loadProtocolById('raft')
+  const origin = addWorkloadOp(createStarterScenarioDraft(raft).scenario, raft)
   const player = createPlayer({ run: Run.create(origin, raft), at: 500_000 })
   player.intervene({ do: 'cut', from: 'n1', to: 'n3' }, { do: 'cut', from: 'n2', to: 'n3' })
   player.seek(691_001)
@@ -80,7 +80,7 @@ test('a custom scenario with three stops, a question and two faults fits in a QR
 describe('every scenario with two added faults fits in a QR code', () => {
   test.each(scenarioIds)('%s', async (id) => {
     for (const fraction of [0.2, 0.8]) {
-      const workspace = await openPreset(id)
+      const workspace = await openPresetScenario(id)
       const { player } = workspace
       const { endsAt, nodes } = player.run().plan
       player.seek(Math.round(fraction * endsAt))

@@ -1,5 +1,5 @@
 import { encode } from 'uqr'
-import { toShareUrl, shareSite } from '../share/share-url.ts'
+import { toShareUrl, shareLinkDeployment } from '../share/share-url.ts'
 
 /** Capacity of a version 12 QR code (65×65) at level L. A denser code won't scan from the back of a room. */
 export const MAX_QR_URL_BYTES = 367
@@ -35,6 +35,6 @@ export function qrToSvgPath(modules: QrModules): string {
 }
 
 /** False if share links work only on this machine. */
-export const isReachableFromPhones = shareSite.reach !== 'machine' && shareSite.reach !== 'nowhere'
+export const isReachableFromPhones = shareLinkDeployment.reach !== 'machine' && shareLinkDeployment.reach !== 'nowhere'
 
 export const fitsInQrCode = (link: string): boolean => utf8ByteLength(toShareUrl(link)) <= MAX_QR_URL_BYTES

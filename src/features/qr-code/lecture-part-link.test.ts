@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
-import { loadProtocol, loadProtocolFor } from '../../content/protocol-registry.ts'
-import { gradeLink, replaySolution } from '../../runtime/exercise-grading/grade.ts'
-import { decodeLecture } from '../../runtime/share-link/lecture-link.ts'
-import { createShareLink, openShareLink } from '../../runtime/share-link/share-run.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import { loadProtocolById, loadProtocolFor } from '../../content/protocol-registry.ts'
+import { gradeSubmittedLink, simulateAndGradeSolution } from '../../runtime/exercise-grading/grade.ts'
+import { decodeLectureLink } from '../../runtime/share-link/lecture-link.ts'
+import { createShareLink, openShareLink } from '../../runtime/share-link/create-and-open-link.ts'
 import { MAX_QR_URL_BYTES } from './encode.ts'
 import { createLecturePartLink } from './shorten-link.ts'
-import { createDraft } from '../scenario-editor/open-draft.ts'
+import { createStarterScenarioDraft } from '../scenario-editor/open-draft.ts'
 
 const registry = { ids: scenarioIds, loadScenario, loadProtocolFor }
 const safeMode = await loadScenario('E3')
-const protocol = await loadProtocol(safeMode.protocol)
+const protocol = await loadProtocolById(safeMode.protocol)
 const fits = (link: string) => 'https://course.example/faultline/'.length + link.length <= MAX_QR_URL_BYTES
 const goal = { say: 'Lose nothing.', reached: { expect: [{ measure: 'ackedLost', max: 0 }], faultsMax: 1 } }
 const linkMeta = { protocolVersion: 2, checksum: 'AAAA' }
@@ -26,12 +26,12 @@ test('a part link keeps the exercise and drops the speaker note', () => {
   const { link = '', areStopsOmitted } =
     createLecturePartLink({ scenario: 'E3', from: 2, note: 'Slowly.', goal }, fits) ?? {}
   expect(areStopsOmitted).toBe(false)
-  expect(decodeLecture(link).parts).toEqual([{ scenario: 'E3', from: 2, goal }])
+  expect(decodeLectureLink(link).parts).toEqual([{ scenario: 'E3', from: 2, goal }])
 })
 
 test.each<[string, Scenario, boolean]>([
   ['a library scenario', safeMode, true],
-  ['a custom scenario', createDraft(protocol).scenario, false],
+  ['a custom scenario', createStarterScenarioDraft(protocol).scenario, false],
 ])('drops overlong stops from %s, which can still be graded', async (...args) => {
   const [, origin, isPreset] = args
   const script = [pause, ...origin.script]
@@ -39,7 +39,7 @@ test.each<[string, Scenario, boolean]>([
   const run = createShareLink({ origin: isPreset ? origin : scenario, isPreset, scenario, ...linkMeta }, protocol)
   const { link = '', areStopsOmitted } = createLecturePartLink({ run, from: 3, to: 4, goal }, fits) ?? {}
   expect(areStopsOmitted).toBe(true)
-  const [part] = decodeLecture(link).parts
+  const [part] = decodeLectureLink(link).parts
   expect(part).toEqual({ run: expect.any(String), goal })
   const opened = await openShareLink(part?.run ?? '', registry)
   expect(opened.scenario.script).toEqual(script)
@@ -48,8 +48,11 @@ test.each<[string, Scenario, boolean]>([
   const { scenario: authored } = await openShareLink(run, registry)
   const edits = { script: [...script, { atMs: 3000, do: 'crash', node: 'n3' } as const] }
   const submission = createShareLink({ ...opened, scenario: { ...opened.scenario, ...edits }, ...linkMeta }, protocol)
-  const grade = await gradeLink(submission, { goal: goal.reached, authored }, registry, async (...replayArgs) =>
-    replaySolution(...replayArgs, protocol),
+  const grade = await gradeSubmittedLink(
+    submission,
+    { goal: goal.reached, authored },
+    registry,
+    async (...replayArgs) => simulateAndGradeSolution(...replayArgs, protocol),
   )
   expect(grade).toMatchObject({ kind: 'graded', changeCount: { faults: 1 } })
 })

@@ -1,21 +1,21 @@
 import { expect, test } from 'vitest'
-import type { Stop } from '../../core/engine/scenario.ts'
+import type { LessonStop } from '../../core/engine/scenario-schema.ts'
 import { createWorkspaceLink } from '../share/workspace-link.ts'
-import { loadProtocol } from '../../content/protocol-registry.ts'
+import { loadProtocolById } from '../../content/protocol-registry.ts'
 import { createPlayer } from '../../runtime/player/player.ts'
 import { Run } from '../../runtime/run.ts'
-import { openPreset, openSharedLink, type Workspace } from '../../ui/state/workspace.ts'
+import { openPresetScenario, openSharedLink, type Workspace } from '../../ui/state/workspace.ts'
 import { MAX_QR_URL_BYTES, utf8ByteLength } from './encode.ts'
 import { withoutCustomStops, withoutUserEdits } from './shorten-link.ts'
-import { createDraft } from '../scenario-editor/open-draft.ts'
+import { createStarterScenarioDraft } from '../scenario-editor/open-draft.ts'
 
-const stops: readonly Stop[] = ['one', 'two', 'three'].map((name, i) => ({
+const stops: readonly LessonStop[] = ['one', 'two', 'three'].map((name, i) => ({
   when: 500 * i,
   say: `What a lecturer says at stop ${name}, in as many words as it takes (${name.repeat(40)}).`,
 }))
 
 async function createAnnotatedWorkspace() {
-  const workspace = await openPreset('E1')
+  const workspace = await openPresetScenario('E1')
   workspace.player.seek(1_000_000)
   workspace.player.intervene({ do: 'crash', node: 'n2' })
   workspace.player.annotate({ title: 'Mine', stops })
@@ -37,8 +37,8 @@ test('withoutCustomStops keeps the run and the moment, and fits in a QR code', a
 })
 
 test('withoutCustomStops removes all stops from a custom scenario', async () => {
-  const raft = await loadProtocol('raft')
-  const scenario = { ...createDraft(raft).scenario, stops }
+  const raft = await loadProtocolById('raft')
+  const scenario = { ...createStarterScenarioDraft(raft).scenario, stops }
   const player = createPlayer({ run: Run.create(scenario, raft), at: 500_000 })
   player.intervene({ do: 'crash', node: 'n2' })
   const workspace: Workspace = { origin: scenario, isPreset: false, protocol: raft, player }
@@ -61,7 +61,7 @@ test('withoutUserEdits restores the original title and script', async () => {
 })
 
 test('withoutCustomStops returns undefined if the title and stops are unchanged', async () => {
-  const workspace = await openPreset('E1')
+  const workspace = await openPresetScenario('E1')
   workspace.player.intervene({ do: 'crash', node: 'n2' })
   expect(withoutCustomStops(workspace)).toBeUndefined()
 })

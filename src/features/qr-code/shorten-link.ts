@@ -1,9 +1,9 @@
-import { applyVariant } from '../../core/engine/parse-scenario.ts'
+import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
 import type { Run } from '../../runtime/run.ts'
 import { createSingleRunWorkspace, getShownRunSource, type Workspace } from '../../ui/state/workspace.ts'
-import { toAudienceLecture, encodeLecture } from '../../runtime/share-link/lecture-link.ts'
+import { toAudienceLecture, encodeLectureLink } from '../../runtime/share-link/lecture-link.ts'
 import { decodeRunLink, encodeRunLink } from '../../runtime/share-link/run-link.ts'
-import type { Lecture, LecturePart } from '../../runtime/lecture/lecture.ts'
+import type { Lecture, LecturePart } from '../../runtime/lecture/lecture-schema.ts'
 
 /** Returns a workspace with the shown run's original scenario at the same moment, without user edits. */
 export const withoutUserEdits = (workspace: Workspace): Workspace =>
@@ -23,7 +23,7 @@ export function withoutCustomStops(workspace: Workspace): Workspace | undefined 
 
 function getAuthoredRun(workspace: Workspace): Run {
   const { origin, variant } = getShownRunSource(workspace)
-  return workspace.player.run().derive(variant === undefined ? origin : applyVariant(origin, variant))
+  return workspace.player.run().derive(variant === undefined ? origin : applyScenarioVariant(origin, variant))
 }
 
 /** An audience link to a single lecture part, including its exercise. */
@@ -43,7 +43,7 @@ export function createLecturePartLink(part: LecturePart, fits: (link: string) =>
 
 const encodePart = (part: LecturePart): string => {
   const lecture: Lecture = { lecture: 1, title: '', parts: [part] }
-  return encodeLecture(toAudienceLecture(lecture))
+  return encodeLectureLink(toAudienceLecture(lecture))
 }
 
 /** Removes a part's custom stops. Also drops `from` and `to`, which refer to those stops. */

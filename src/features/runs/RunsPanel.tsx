@@ -1,24 +1,24 @@
 import { memoizeWeak } from '../../lib/memoize.ts'
 import { useId, useState } from 'react'
-import type { RunEntry } from '../../runtime/player/run-list.ts'
+import type { RunListEntry } from '../../runtime/player/run-list.ts'
 import { getRunLabel } from './compare/compared-runs.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon, ViolationIcon } from '../../ui/components/Icon.tsx'
 import { DrawerPanel } from '../../ui/components/DrawerPanel.tsx'
-import { useUi } from '../../ui/state/ui-store.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
 import { usePlayer, usePlayerState, usePlayerSelector } from '../../ui/state/usePlayer.ts'
-import { describeFork } from '../../view-model/narration/compare/setup-differences.ts'
+import { describeRunFork } from '../../view-model/narration/compare/setup-differences.ts'
 import './runs.css'
 import { strings } from './strings.ts'
-import { NameField } from '../../ui/components/NameField.tsx'
-import type { Moment } from '../../core/engine/timeline.ts'
+import { InlineRenameField } from '../../ui/components/InlineRenameField.tsx'
+import type { RunMoment } from '../../core/engine/timeline.ts'
 import type { Run } from '../../runtime/run.ts'
 import { verdictsAt } from '../../runtime/verdicts.ts'
 import type { Player } from '../../runtime/player/player.ts'
 
 export function RunsPanel() {
   const { runs } = usePlayerState()
-  const openDrawer = useUi((ui) => ui.openDrawer)
+  const openDrawer = useUiStore((ui) => ui.openDrawer)
   const radioGroup = useId()
   return (
     <DrawerPanel title={strings.title()} onClose={() => openDrawer(null)}>
@@ -36,7 +36,7 @@ export function RunsPanel() {
   )
 }
 
-function RunSubtree({ node, radioGroup }: { node: RunTreeNode<RunEntry>; radioGroup: string }) {
+function RunSubtree({ node, radioGroup }: { node: RunTreeNode<RunListEntry>; radioGroup: string }) {
   const { entry, index, children } = node
   return (
     <li className="limb">
@@ -71,7 +71,7 @@ function PrunedRuns() {
               <div className="min-w-0 text-14">
                 <p className="font-semibold wrap-anywhere">{getRunLabel(entry)}</p>
                 <p className="text-muted">
-                  {describeFork(
+                  {describeRunFork(
                     entry,
                     runs.find((other) => other.id === entry.parent),
                   )}
@@ -93,7 +93,7 @@ function PrunedRuns() {
 }
 
 interface RunItemProps {
-  readonly entry: RunEntry
+  readonly entry: RunListEntry
   readonly index: number
   readonly radioGroup: string
 }
@@ -125,7 +125,7 @@ function RunItem({ entry, index, radioGroup }: RunItemProps) {
             <span className="block text-16 font-semibold wrap-anywhere">{name || strings.run({ id })}</span>
           )}
           <span className="block text-14 text-muted">
-            {describeFork(
+            {describeRunFork(
               entry,
               runs.find((other) => other.id === parent),
             )}
@@ -134,7 +134,7 @@ function RunItem({ entry, index, radioGroup }: RunItemProps) {
         </span>
       </label>
       {isRenaming && (
-        <NameField
+        <InlineRenameField
           label={strings.nameOf({ id })}
           name={name}
           onSubmit={(text) => {
@@ -205,12 +205,12 @@ function ViolationCount({ index }: { index: number }) {
 
 /** Memoized because running the checkers is expensive. */
 const countViolations = memoizeWeak(
-  (frontier: Moment, run: Run) => verdictsAt(run, frontier).filter(({ holds }) => holds === false).length,
+  (frontier: RunMoment, run: Run) => verdictsAt(run, frontier).filter(({ holds }) => holds === false).length,
 )
 
 const getRunId = (player: Player, index: number): string => player.getState().runs[index]?.id ?? ''
 
-const showUndoToast = (text: string): void => useUi.getState().showToast({ text, undo: true })
+const showUndoToast = (text: string): void => useUiStore.getState().showToast({ text, undo: true })
 
 function renameRun(player: Player, index: number, name: string): void {
   const id = getRunId(player, index)
@@ -235,7 +235,7 @@ export interface RunTreeNode<Entry> {
   readonly children: readonly RunTreeNode<Entry>[]
 }
 
-type Lineage = Pick<RunEntry, 'id' | 'parent' | 'isHidden'>
+type Lineage = Pick<RunListEntry, 'id' | 'parent' | 'isHidden'>
 
 /** Arranges the unpruned runs in creation order, each under its nearest unpruned ancestor. */
 export function buildRunTree<Entry extends Lineage>(runs: readonly Entry[]): readonly RunTreeNode<Entry>[] {

@@ -2,34 +2,34 @@ import { useEffect, useState, type ReactNode } from 'react'
 import { translate } from '../../lib/i18n.ts'
 import { FilePickerButton } from '../../ui/components/FilePickerButton.tsx'
 import { Button } from '../../ui/components/Button.tsx'
-import { InlineForm } from '../../ui/components/InlineForm.tsx'
+import { SingleFieldForm } from '../../ui/components/SingleFieldForm.tsx'
 import { DrawerPanel } from '../../ui/components/DrawerPanel.tsx'
-import { Section } from '../../ui/components/Section.tsx'
-import { useUi } from '../../ui/state/ui-store.ts'
-import { useOpener, useWorkspace, usePlayerState } from '../../ui/state/usePlayer.ts'
+import { TitledSection } from '../../ui/components/TitledSection.tsx'
+import { useUiStore } from '../../ui/state/ui-store.ts'
+import { useWorkspaceOpener, useWorkspace, usePlayerState } from '../../ui/state/usePlayer.ts'
 import {
   refreshSavedWork,
   deleteAutosave,
-  exportNamedRecord,
-  deleteNamedRecord,
-  renameNamedRecord,
+  downloadNamedSave,
+  deleteNamedSave,
+  renameNamedSave,
   exportWorkspace,
   saveWorkspace,
-} from './actions.ts'
-import { openAutosave, openNamedRecord } from './deserialize.ts'
-import type { AutosaveRecord, NamedRecord } from './records.ts'
+} from './saved-work-actions.ts'
+import { openAutosave, openNamedSave } from './restore-workspace.ts'
+import type { AutosaveRecord, NamedSaveRecord } from './record-schemas.ts'
 import { MAX_AUTOSAVES } from './autosave-slots.ts'
 import { useSavedWork } from './saved-work-store.ts'
 import { UnreadableRecords } from './UnreadableRecords.tsx'
 import { strings } from './strings.ts'
-import { NameField } from '../../ui/components/NameField.tsx'
-import { getWorkspaceTitle } from '../../ui/state/workspace-helpers.ts'
-import type { NamedSaveRef, Workspace } from '../../ui/state/workspace.ts'
-import { formatTimeAgo, formatRecordSummary } from './relative-time.ts'
+import { InlineRenameField } from '../../ui/components/InlineRenameField.tsx'
+import { getWorkspaceTitle } from '../../ui/state/workspace-title-and-rewind.ts'
+import type { SavedWorkspaceRef, Workspace } from '../../ui/state/workspace.ts'
+import { formatTimeAgo, formatSaveRunCountAndAge } from './relative-time.ts'
 import { hasUserChanges, hasUnsavedChanges } from './unsaved-changes.ts'
 
 export function SavedWorkPanel() {
-  const openDrawer = useUi((ui) => ui.openDrawer)
+  const openDrawer = useUiStore((ui) => ui.openDrawer)
   const named = useSavedWork((state) => state.named)
   const unreadable = useSavedWork((state) => state.unreadable)
   useEffect(() => {
@@ -41,10 +41,10 @@ export function SavedWorkPanel() {
   }, [])
   return (
     <DrawerPanel title={strings.title()} onClose={() => openDrawer(null)}>
-      <Section title={strings.currentWork()}>
+      <TitledSection title={strings.currentWork()}>
         <SaveForm />
-      </Section>
-      <Section title={strings.named()}>
+      </TitledSection>
+      <TitledSection title={strings.named()}>
         {named.length === 0 && <p className="text-14 text-muted">{strings.nothingNamed()}</p>}
         <ul>
           {named.map((record) => (
@@ -52,14 +52,14 @@ export function SavedWorkPanel() {
           ))}
         </ul>
         <UnreadableRecords storeName="works" records={unreadable} refresh={refreshSavedWork} />
-      </Section>
+      </TitledSection>
       <AutosaveList />
-      <Section title={strings.fromFile()}>
+      <TitledSection title={strings.fromFile()}>
         <p className="mb-2 text-14 text-muted">{strings.fromFileHint()}</p>
         <FilePickerButton variant="outline" label={strings.workFile()}>
           {strings.chooseFile()}
         </FilePickerButton>
-      </Section>
+      </TitledSection>
       <p className="text-14 text-muted">{strings.storageHint()}</p>
     </DrawerPanel>
   )
@@ -69,14 +69,14 @@ function AutosaveList() {
   const autosaves = useSavedWork((state) => state.orphaned)
   if (autosaves.length === 0) return null
   return (
-    <Section title={strings.autosaves()}>
+    <TitledSection title={strings.autosaves()}>
       <p className="mb-2 text-14 text-muted">{strings.autosavesHint({ most: MAX_AUTOSAVES })}</p>
       <ul>
         {autosaves.map((slot) => (
           <AutosaveRow key={slot.id} slot={slot} />
         ))}
       </ul>
-    </Section>
+    </TitledSection>
   )
 }
 
@@ -91,7 +91,7 @@ interface RowProps {
 const Row = ({ record, isCurrent = false, children, actions }: RowProps) => (
   <li className={`mb-2 rounded-card border-[1.5px] px-3 pt-2 pb-1 ${isCurrent ? 'border-ink' : 'border-line'}`}>
     {children}
-    <p className="text-14 text-muted">{formatRecordSummary(record)}</p>
+    <p className="text-14 text-muted">{formatSaveRunCountAndAge(record)}</p>
     <div className="-ms-1 flex flex-wrap gap-x-3">
       {actions.map(({ label, text, onClick }) => (
         <Button key={label} variant="link" className="text-14" aria-label={label} onClick={onClick}>
@@ -103,9 +103,9 @@ const Row = ({ record, isCurrent = false, children, actions }: RowProps) => (
 )
 
 function useOpen(): (load: () => Promise<Workspace>) => void {
-  const opener = useOpener()
+  const opener = useWorkspaceOpener()
   return (load) => {
-    useUi.getState().openDrawer(null)
+    useUiStore.getState().openDrawer(null)
     void opener.workspace(load)
   }
 }
@@ -124,31 +124,31 @@ function AutosaveRow({ slot }: { slot: AutosaveRecord }) {
   )
 }
 
-function NamedRow({ named }: { named: NamedRecord }) {
+function NamedRow({ named }: { named: NamedSaveRecord }) {
   const { id, name, title } = named
   const workspace = useWorkspace()
   const open = useOpen()
   const isCurrent = useSavedWork(({ currentSave }) => currentSave?.id === id)
   const [isRenaming, setRenaming] = useState(false)
   const actions = [
-    { label: strings.openWork({ name }), text: strings.open(), onClick: () => open(() => openNamedRecord(named)) },
+    { label: strings.openWork({ name }), text: strings.open(), onClick: () => open(() => openNamedSave(named)) },
     { label: strings.renameWork({ name }), text: strings.rename(), onClick: () => setRenaming(true) },
-    { label: strings.saveWorkAsFile({ name }), text: strings.file(), onClick: () => exportNamedRecord(named) },
+    { label: strings.saveWorkAsFile({ name }), text: strings.file(), onClick: () => downloadNamedSave(named) },
     {
       label: strings.removeWork({ name }),
       text: strings.remove(),
-      onClick: () => void deleteNamedRecord(named, workspace),
+      onClick: () => void deleteNamedSave(named, workspace),
     },
   ]
   return (
     <Row record={named} isCurrent={isCurrent} actions={actions}>
       {isRenaming ? (
-        <NameField
+        <InlineRenameField
           label={strings.renameLabel({ name })}
           name={name}
           onSubmit={(text) => {
             setRenaming(false)
-            if (text !== '' && text !== name) void renameNamedRecord(named, text)
+            if (text !== '' && text !== name) void renameNamedSave(named, text)
           }}
           onCancel={() => setRenaming(false)}
         />
@@ -168,7 +168,7 @@ function SaveForm() {
   return (
     <>
       <p className="mb-3 text-14">{describeSaveStatus(workspace, currentSave)}</p>
-      <InlineForm
+      <SingleFieldForm
         key={suggested}
         label={strings.nameLabel()}
         submitLabel={strings.save()}
@@ -182,7 +182,7 @@ function SaveForm() {
   )
 }
 
-function describeSaveStatus(workspace: Workspace, currentSave: NamedSaveRef | null): string {
+function describeSaveStatus(workspace: Workspace, currentSave: SavedWorkspaceRef | null): string {
   if (!currentSave) return hasUserChanges(workspace) ? strings.notNamed() : strings.untouched()
   const { name, savedAt } = currentSave
   const ago = formatTimeAgo(savedAt, Date.now())

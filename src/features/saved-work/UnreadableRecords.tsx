@@ -1,12 +1,12 @@
 import { downloadText } from '../../ui/browser/download.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { useUi } from '../../ui/state/ui-store.ts'
-import { type StoreName, workspaceDb } from './database.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
+import { type IndexedDbStoreName, workspaceDb } from './database.ts'
 import { reportStorageError } from './storage-errors.ts'
 import { strings } from './strings.ts'
 
 interface UnreadableRecordsProps {
-  readonly storeName: StoreName
+  readonly storeName: IndexedDbStoreName
   readonly records: readonly unknown[]
   readonly refresh: () => Promise<void>
 }
@@ -25,7 +25,7 @@ export function UnreadableRecords({ storeName, records, refresh }: UnreadableRec
   const remove = async () => {
     await updateAll(() => undefined)
     const undo = () => void updateAll((record) => record)
-    useUi.getState().showToast({ text: strings.unreadableRemoved({ count }), undo })
+    useUiStore.getState().showToast({ text: strings.unreadableRemoved({ count }), undo })
   }
   return (
     <div className="mb-2 text-14 text-muted">

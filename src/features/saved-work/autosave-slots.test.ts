@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { parseAutosaveRecords } from './records.ts'
+import { parseAutosaveRecords } from './record-schemas.ts'
 import { getOrphanedAutosaves, pruneAutosaves, MAX_AUTOSAVES } from './autosave-slots.ts'
-import { createFakeDb } from './testing/fake-database.ts'
+import { createFakeWorkspaceDb } from './testing/fake-database.ts'
 
 const slot = (savedAt: number, isUnsaved = true) => ({
   id: `s${savedAt}`,
@@ -11,7 +11,7 @@ const slot = (savedAt: number, isUnsaved = true) => ({
   isUnsaved,
   work: {},
 })
-const getIds = async (db: ReturnType<typeof createFakeDb>) =>
+const getIds = async (db: ReturnType<typeof createFakeWorkspaceDb>) =>
   parseAutosaveRecords(await db.getAll('slots')).map(({ id }) => id)
 
 test('lists unsaved autosaves of closed tabs, newest first', () => {
@@ -21,7 +21,7 @@ test('lists unsaved autosaves of closed tabs, newest first', () => {
 
 test('prunes the oldest autosaves, but not those of open tabs or unreadable ones', async () => {
   const unreadable = { id: 'strange', of: 'the future' }
-  const db = createFakeDb({ slots: [...Array.from({ length: 25 }, (_, i) => slot(i + 1)), unreadable] })
+  const db = createFakeWorkspaceDb({ slots: [...Array.from({ length: 25 }, (_, i) => slot(i + 1)), unreadable] })
   await pruneAutosaves(db, parseAutosaveRecords(await db.getAll('slots')), new Set(['s1', 's2']))
   const ids = await getIds(db)
   expect(ids).toHaveLength(MAX_AUTOSAVES + 2)
@@ -31,7 +31,7 @@ test('prunes the oldest autosaves, but not those of open tabs or unreadable ones
 })
 
 test('limits saved and unsaved autosaves separately', async () => {
-  const db = createFakeDb({ slots: Array.from({ length: 60 }, (_, i) => slot(i + 1, i < 20)) })
+  const db = createFakeWorkspaceDb({ slots: Array.from({ length: 60 }, (_, i) => slot(i + 1, i < 20)) })
   await pruneAutosaves(db, parseAutosaveRecords(await db.getAll('slots')), new Set())
   const remaining = parseAutosaveRecords(await db.getAll('slots'))
   expect(remaining.filter(({ isUnsaved }) => isUnsaved)).toHaveLength(20)

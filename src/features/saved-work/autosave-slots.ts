@@ -1,4 +1,4 @@
-import { type AutosaveRecord, generateRecordId } from './records.ts'
+import { type AutosaveRecord, generateRecordId } from './record-schemas.ts'
 import type { WorkspaceDb } from './database.ts'
 
 /** The number of autosaves to retain, not counting those of open tabs. */
@@ -64,7 +64,7 @@ function lockSlot(slot: string, signal: AbortSignal): Promise<boolean> {
 
 const emptySnapshot = (): LockManagerSnapshot => ({})
 
-export async function getActiveSlots(): Promise<ReadonlySet<string>> {
+export async function getLockedAutosaveSlots(): Promise<ReadonlySet<string>> {
   const { held = [] } = 'locks' in navigator ? await navigator.locks.query().catch(emptySnapshot) : emptySnapshot()
   return new Set([...ownSlots, ...held.map(({ name = '' }) => name.slice(LOCK_PREFIX.length))])
 }

@@ -1,23 +1,23 @@
-import type { LectureRecord, NamedRecord, AutosaveRecord } from './records.ts'
+import type { SavedLectureRecord, NamedSaveRecord, AutosaveRecord } from './record-schemas.ts'
 import { openDB, type IDBPDatabase } from 'idb'
 
 /** IndexedDB storage for named workspaces (`works`), per-tab autosaves (`slots`) and lectures. */
 
-export type StoreName = 'works' | 'slots' | 'lectures'
+export type IndexedDbStoreName = 'works' | 'slots' | 'lectures'
 
-type StoredRecord = NamedRecord | AutosaveRecord | LectureRecord
+type StoredRecord = NamedSaveRecord | AutosaveRecord | SavedLectureRecord
 
 /** Every method rejects with a `DOMException` if storage is unavailable or denied. */
 export interface WorkspaceDb {
-  getAll(storeName: StoreName): Promise<readonly unknown[]>
-  put(storeName: StoreName, record: StoredRecord): Promise<void>
+  getAll(storeName: IndexedDbStoreName): Promise<readonly unknown[]>
+  put(storeName: IndexedDbStoreName, record: StoredRecord): Promise<void>
   /** Atomically replaces a record with the result of `updater`, or deletes it if that is `undefined`. */
-  update(storeName: StoreName, id: string, updater: (current: unknown) => unknown): Promise<void>
+  update(storeName: IndexedDbStoreName, id: string, updater: (current: unknown) => unknown): Promise<void>
 }
 
 /** Version 2 added the `lectures` store. */
 const VERSION = 2
-const storeNames: readonly StoreName[] = ['works', 'slots', 'lectures']
+const storeNames: readonly IndexedDbStoreName[] = ['works', 'slots', 'lectures']
 
 let dbPromise: Promise<IDBPDatabase> | undefined
 

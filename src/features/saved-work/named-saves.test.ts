@@ -1,50 +1,50 @@
 import { expect, test } from 'vitest'
-import { makeUniqueName, saveNamedRecord } from './actions.ts'
-import { parseNamedRecords } from './records.ts'
-import { createFakeDb } from './testing/fake-database.ts'
+import { makeUniqueName, writeNamedSave } from './saved-work-actions.ts'
+import { parseNamedSaveRecords } from './record-schemas.ts'
+import { createFakeWorkspaceDb } from './testing/fake-database.ts'
 
 const record = (name: string, savedAt: number) => ({ name, title: 'Split votes', runs: 1, savedAt, work: {} })
-const listNames = async (db: ReturnType<typeof createFakeDb>) =>
-  parseNamedRecords(await db.getAll('works')).map(({ name, savedAt }) => `${name} at ${savedAt}`)
+const listNames = async (db: ReturnType<typeof createFakeWorkspaceDb>) =>
+  parseNamedSaveRecords(await db.getAll('works')).map(({ name, savedAt }) => `${name} at ${savedAt}`)
 
 test('overwrites a record that is saved again under the same name', async () => {
-  const db = createFakeDb()
-  const first = await saveNamedRecord(db, record('Mine', 1), undefined)
-  const second = await saveNamedRecord(db, record('Mine', 2), first)
+  const db = createFakeWorkspaceDb()
+  const first = await writeNamedSave(db, record('Mine', 1), undefined)
+  const second = await writeNamedSave(db, record('Mine', 2), first)
   expect(second.id).toBe(first.id)
   expect(await listNames(db)).toEqual(['Mine at 2'])
 })
 
 test('keeps both versions if another tab has saved the record in the meantime', async () => {
-  const db = createFakeDb()
-  const first = await saveNamedRecord(db, record('Mine', 1), undefined)
-  await saveNamedRecord(db, record('Mine', 2), first)
-  const copy = await saveNamedRecord(db, record('Mine', 3), first)
+  const db = createFakeWorkspaceDb()
+  const first = await writeNamedSave(db, record('Mine', 1), undefined)
+  await writeNamedSave(db, record('Mine', 2), first)
+  const copy = await writeNamedSave(db, record('Mine', 3), first)
   expect(copy.name).toBe('Mine (2)')
   expect(await listNames(db)).toEqual(['Mine (2) at 3', 'Mine at 2'])
 })
 
 test('recreates a record that another tab has deleted', async () => {
-  const db = createFakeDb()
-  const first = await saveNamedRecord(db, record('Mine', 1), undefined)
+  const db = createFakeWorkspaceDb()
+  const first = await writeNamedSave(db, record('Mine', 1), undefined)
   await db.update('works', first.id, () => undefined)
-  await saveNamedRecord(db, record('Mine', 2), first)
+  await writeNamedSave(db, record('Mine', 2), first)
   expect(await listNames(db)).toEqual(['Mine at 2'])
 })
 
 test('does not overwrite a record written by a newer version', async () => {
   const unreadable = { id: 'a', savedAt: 1, format: 'of the future' }
-  const db = createFakeDb({ works: [unreadable] })
-  await saveNamedRecord(db, record('Mine', 2), { id: 'a', savedAt: 1 })
+  const db = createFakeWorkspaceDb({ works: [unreadable] })
+  await writeNamedSave(db, record('Mine', 2), { id: 'a', savedAt: 1 })
   expect(await db.getAll('works')).toContainEqual(unreadable)
   expect(await listNames(db)).toEqual(['Mine at 2'])
 })
 
 test('leaves the existing record intact if storage is full', async () => {
-  const db = createFakeDb()
-  const first = await saveNamedRecord(db, record('Mine', 1), undefined)
+  const db = createFakeWorkspaceDb()
+  const first = await writeNamedSave(db, record('Mine', 1), undefined)
   db.failWrites('QuotaExceededError')
-  await expect(saveNamedRecord(db, record('Mine', 2), first)).rejects.toThrow(DOMException)
+  await expect(writeNamedSave(db, record('Mine', 2), first)).rejects.toThrow(DOMException)
   expect(await listNames(db)).toEqual(['Mine at 1'])
 })
 

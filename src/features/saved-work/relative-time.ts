@@ -1,5 +1,5 @@
 import { strings } from './strings.ts'
-import type { AutosaveRecord } from './records.ts'
+import type { AutosaveRecord } from './record-schemas.ts'
 
 const MINUTE_MS = 60_000
 const HOUR_MS = 60 * MINUTE_MS
@@ -15,6 +15,6 @@ export function formatTimeAgo(then: number, now: number): string {
 }
 
 /** Formats a saved workspace's run count and age, such as "3 runs · 5 minutes ago". */
-export function formatRecordSummary({ runs, savedAt }: Pick<AutosaveRecord, 'runs' | 'savedAt'>): string {
+export function formatSaveRunCountAndAge({ runs, savedAt }: Pick<AutosaveRecord, 'runs' | 'savedAt'>): string {
   return strings.summary({ runs: strings.runs({ count: runs }), ago: formatTimeAgo(savedAt, Date.now()) })
 }

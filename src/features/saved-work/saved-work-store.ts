@@ -1,11 +1,11 @@
 import { create } from 'zustand'
-import type { NamedSaveRef } from '../../ui/state/workspace.ts'
-import type { NamedRecord, AutosaveRecord } from './records.ts'
+import type { SavedWorkspaceRef } from '../../ui/state/workspace.ts'
+import type { NamedSaveRecord, AutosaveRecord } from './record-schemas.ts'
 
 interface SavedWorkState {
   /** The name and record under which the open workspace was last saved. */
-  readonly currentSave: NamedSaveRef | null
-  readonly named: readonly NamedRecord[]
+  readonly currentSave: SavedWorkspaceRef | null
+  readonly named: readonly NamedSaveRecord[]
   /** Autosaves from tabs that have been closed. */
   readonly orphaned: readonly AutosaveRecord[]
   readonly unreadable: readonly unknown[]

@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest'
 import { scenario as sampleScenario } from '../../runtime/share-link/testing/sample-scenario.ts'
 import type { Player } from '../../runtime/player/player.ts'
-import { openPreset, type Workspace } from '../../ui/state/workspace.ts'
-import { FileError } from './file-error.ts'
-import { isWorkspaceOrScenario, hasPredictions, withSavedAnswers } from './workspace-file.ts'
+import { openPresetScenario, type Workspace } from '../../ui/state/workspace.ts'
+import { FileOpenError } from './file-error.ts'
+import { isWorkspaceOrScenario, hasAnsweredAnyQuestion, withSavedAnswers } from './workspace-file.ts'
 import { serializeWorkspace } from './serialize.ts'
-import { openFileContent, restoreWorkspace } from './deserialize.ts'
-import { hasUserChanges, hasUnsavedChanges, markSaved } from './unsaved-changes.ts'
+import { openWorkspaceOrScenarioText, restoreWorkspace } from './restore-workspace.ts'
+import { hasUserChanges, hasUnsavedChanges, markWorkspaceSaved } from './unsaved-changes.ts'
 
 /** Creates three runs: A played to 2 s, B with S1 crashing at 1 s, and C, which is pruned. */
 async function createEditedWorkspace(id = 'F1'): Promise<Workspace> {
-  const workspace = await openPreset(id)
+  const workspace = await openPresetScenario(id)
   const { player } = workspace
   player.seek(2_000_000)
   player.seek(1_000_000)
@@ -37,7 +37,8 @@ const snapshot = (player: Player) => {
     })),
   }
 }
-const roundTrip = (workspace: Workspace) => openFileContent(JSON.stringify(serializeWorkspace(workspace)), 'mine.json')
+const roundTrip = (workspace: Workspace) =>
+  openWorkspaceOrScenarioText(JSON.stringify(serializeWorkspace(workspace)), 'mine.json')
 
 describe('workspace round trip', () => {
   test('preserves runs, names, forks and the playback position', async () => {
@@ -46,7 +47,7 @@ describe('workspace round trip', () => {
   })
 
   test('preserves a moment within an instant, so that intervening there does not fork', async () => {
-    const workspace = await openPreset('F1')
+    const workspace = await openPresetScenario('F1')
     for (let step = 0; step < 7; step++) workspace.player.step(1, 'message')
     const { player } = await roundTrip(workspace)
     expect(snapshot(player)).toEqual(snapshot(workspace.player))
@@ -55,7 +56,7 @@ describe('workspace round trip', () => {
   })
 
   test('preserves a custom scenario and its variant', async () => {
-    const preset = await openPreset('E3', 'fixed')
+    const preset = await openPresetScenario('E3', 'fixed')
     const origin = { ...preset.origin, id: 'Mine' }
     const workspace = { ...preset, origin, isPreset: false }
     const opened = await roundTrip(workspace)
@@ -65,7 +66,7 @@ describe('workspace round trip', () => {
   })
 
   test('stores a run that is too large for a link as a scenario', async () => {
-    const workspace = await openPreset('F1')
+    const workspace = await openPresetScenario('F1')
     const names = Array.from({ length: 9000 }, (_, i) => `a stop that says ${(i * 7919) % 9973} ${i * i}`)
     const large = {
       ...serializeWorkspace(workspace).runs[0]!,
@@ -84,8 +85,8 @@ describe('workspace round trip', () => {
   })
 
   test('opens a plain scenario file', async () => {
-    const { scenario } = (await openPreset('E3')).player.run().plan
-    const workspace = await openFileContent(JSON.stringify(scenario), 'e3.json')
+    const { scenario } = (await openPresetScenario('E3')).player.run().plan
+    const workspace = await openWorkspaceOrScenarioText(JSON.stringify(scenario), 'e3.json')
     expect(workspace.player.run().plan.scenario.id).toBe('E3')
     expect(workspace.isPreset).toBe(false)
   })
@@ -93,7 +94,7 @@ describe('workspace round trip', () => {
 
 describe('saved answers', () => {
   async function createAnsweredWorkspace(): Promise<Workspace> {
-    const workspace = await openPreset('E3')
+    const workspace = await openPresetScenario('E3')
     workspace.player.stepStop(1)
     workspace.player.answer(2)
     workspace.player.pause()
@@ -110,7 +111,7 @@ describe('saved answers', () => {
     const workspace = await createAnsweredWorkspace()
     const file = withSavedAnswers(serializeWorkspace(workspace), workspace)
     expect(file.answers).toHaveLength(1)
-    const opened = await openFileContent(JSON.stringify(file), 'mine.json')
+    const opened = await openWorkspaceOrScenarioText(JSON.stringify(file), 'mine.json')
     expect(opened.player.session().answers).toEqual(workspace.player.session().answers)
     expect(isAskedAgain(opened)).toBe(false)
   })
@@ -123,11 +124,11 @@ describe('saved answers', () => {
   })
 
   test('counts an answer as a prediction, but not a skipped question', async () => {
-    expect(hasPredictions(await createAnsweredWorkspace())).toBe(true)
-    const { player } = await openPreset('E3')
+    expect(hasAnsweredAnyQuestion(await createAnsweredWorkspace())).toBe(true)
+    const { player } = await openPresetScenario('E3')
     player.stepStop(1)
     player.answer('skip')
-    expect(hasPredictions({ ...(await openPreset('E3')), player })).toBe(false)
+    expect(hasAnsweredAnyQuestion({ ...(await openPresetScenario('E3')), player })).toBe(false)
   })
 })
 
@@ -136,9 +137,9 @@ describe('invalid files', () => {
     const file = structuredClone(serializeWorkspace(await createEditedWorkspace())) as Record<string, any>
     const content = change(file) ?? file
     const text = typeof content === 'string' ? content : JSON.stringify(content)
-    const problem = await openFileContent(text, 'mine.json').catch((error: unknown) => error)
-    expect(problem).toBeInstanceOf(FileError)
-    return (problem as FileError).message
+    const problem = await openWorkspaceOrScenarioText(text, 'mine.json').catch((error: unknown) => error)
+    expect(problem).toBeInstanceOf(FileOpenError)
+    return (problem as FileOpenError).message
   }
 
   test.each([
@@ -195,7 +196,7 @@ test.each([
 
 describe('unsaved changes', () => {
   test('does not count viewing a preset as a change', async () => {
-    const workspace = await openPreset('F1')
+    const workspace = await openPresetScenario('F1')
     workspace.player.seek(1_000_000)
     expect(hasUserChanges(workspace)).toBe(false)
     expect(hasUnsavedChanges(workspace)).toBe(false)
@@ -204,7 +205,7 @@ describe('unsaved changes', () => {
   test('counts edits since the last save, but not seeking', async () => {
     const workspace = await createEditedWorkspace()
     expect(hasUnsavedChanges(workspace)).toBe(true)
-    markSaved(workspace)
+    markWorkspaceSaved(workspace)
     expect(hasUnsavedChanges(workspace)).toBe(false)
     workspace.player.seek(1_800_000)
     expect(hasUnsavedChanges(workspace)).toBe(false)
@@ -217,7 +218,7 @@ describe('unsaved changes', () => {
   test('treats a workspace as unsaved after markSaved with no runs', async () => {
     const workspace = await roundTrip(await createEditedWorkspace())
     expect(hasUnsavedChanges(workspace)).toBe(false)
-    markSaved(workspace, [])
+    markWorkspaceSaved(workspace, [])
     expect(hasUnsavedChanges(workspace)).toBe(true)
   })
 })

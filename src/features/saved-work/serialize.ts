@@ -1,16 +1,16 @@
 import { memoizeWeak } from '../../lib/memoize.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { toStandaloneScenario } from '../../core/engine/parse-scenario.ts'
-import { toPortableRun } from '../../runtime/player/stops.ts'
-import { LinkError } from '../../runtime/share-link/error.ts'
-import { createShareLink } from '../../runtime/share-link/share-run.ts'
-import type { RunEntry, RunSource } from '../../runtime/player/run-list.ts'
+import { runToSharedScenario } from '../../runtime/player/lesson-stops.ts'
+import { ShareLinkError } from '../../runtime/share-link/error.ts'
+import { createShareLink } from '../../runtime/share-link/create-and-open-link.ts'
+import type { RunListEntry, RunSourceScenario } from '../../runtime/player/run-list.ts'
 import type { Run } from '../../runtime/run.ts'
-import { toLinkMoment } from '../../ui/state/link-moment.ts'
+import { toShareLinkMoment } from '../../ui/state/share-link-moment.ts'
 import { runTimeSliced } from '../../ui/state/time-slicing.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
-import type { SavedOrigin, SavedRun, WorkspaceFile } from './workspace-file.ts'
-import { ignoreScenarioError } from '../../core/engine/errors.ts'
+import type { SavedOriginScenario, SavedRun, WorkspaceFile } from './workspace-file.ts'
+import { ignoreScenarioError } from '../../core/engine/scenario-errors.ts'
 
 export function serializeWorkspace(workspace: Workspace): WorkspaceFile {
   const { runs, shown, moment } = workspace.player.getState()
@@ -20,7 +20,7 @@ export function serializeWorkspace(workspace: Workspace): WorkspaceFile {
     origin: toSavedOrigin(workspace),
     runs: runs.map((entry) => serializeRun(entry, workspace, indexById)),
     shown,
-    moment: toLinkMoment(workspace.player.run().timeline, moment),
+    moment: toShareLinkMoment(workspace.player.run().timeline, moment),
   }
 }
 
@@ -31,10 +31,10 @@ export async function serializeWorkspaceAsync(workspace: Workspace): Promise<Wor
   return file as WorkspaceFile
 }
 
-const toSavedOrigin = ({ origin, isPreset }: Pick<RunSource, 'origin' | 'isPreset'>): SavedOrigin =>
+const toSavedOrigin = ({ origin, isPreset }: Pick<RunSourceScenario, 'origin' | 'isPreset'>): SavedOriginScenario =>
   isPreset ? origin.id : origin
 
-function serializeRun(entry: RunEntry, workspace: Workspace, indexById: ReadonlyMap<string, number>): SavedRun {
+function serializeRun(entry: RunListEntry, workspace: Workspace, indexById: ReadonlyMap<string, number>): SavedRun {
   const { run, variant, source, kind, title, name, parent, forkedAt, isHidden, frontier } = entry
   const parentIndex = parent === undefined ? undefined : indexById.get(parent)
   return {
@@ -47,20 +47,20 @@ function serializeRun(entry: RunEntry, workspace: Workspace, indexById: Readonly
     ...(parentIndex !== undefined && { parent: parentIndex }),
     ...(forkedAt !== undefined && { forkedAt }),
     ...(isHidden && { isPruned: isHidden }),
-    seen: toLinkMoment(run.timeline, frontier),
+    seen: toShareLinkMoment(run.timeline, frontier),
   }
 }
 
 /** Returns a run's share link, or its scenario if too large. Memoized, because the checksum needs the full run. */
 const toLinkOrScenario = memoizeWeak(
-  (run: Run, source: Pick<RunSource, 'origin' | 'isPreset'>, variant: string | undefined): string | Scenario =>
-    tryCreateLink(run, source, variant) ?? toStandaloneScenario(toPortableRun(run), source.isPreset),
+  (run: Run, source: Pick<RunSourceScenario, 'origin' | 'isPreset'>, variant: string | undefined): string | Scenario =>
+    tryCreateLink(run, source, variant) ?? toStandaloneScenario(runToSharedScenario(run), source.isPreset),
 )
 
 /** Returns a run's share link, or `undefined` if the run is too large for one. */
 function tryCreateLink(
   run: Run,
-  { origin, isPreset }: Pick<RunSource, 'origin' | 'isPreset'>,
+  { origin, isPreset }: Pick<RunSourceScenario, 'origin' | 'isPreset'>,
   variant: string | undefined,
 ): string | undefined {
   const { protocol } = run.plan
@@ -74,13 +74,13 @@ function tryCreateLink(
     origin,
     isPreset,
     ...(variant !== undefined && { variant }),
-    ...toPortableRun(run),
+    ...runToSharedScenario(run),
     ...fingerprint,
   }
   try {
     return createShareLink(shared, protocol)
   } catch (error) {
-    if (!(error instanceof LinkError)) throw error
+    if (!(error instanceof ShareLinkError)) throw error
     return undefined
   }
 }

@@ -1,18 +1,18 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { loadScenario } from '../../content/scenario-registry.ts'
-import { loadProtocol } from '../../content/protocol-registry.ts'
-import { createPlan } from '../../core/engine/plan.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
-import type { LinkDocument } from '../../runtime/share-link/document.ts'
+import { loadProtocolById } from '../../content/protocol-registry.ts'
+import { createRunPlan } from '../../core/engine/run-plan.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { ShareLinkPayload } from '../../runtime/share-link/link-payload-codec.ts'
 import { encodeLinkFormatA } from '../../runtime/share-link/run-link.ts'
 import { Run } from '../../runtime/run.ts'
 import { parseWorkspaceFile } from './workspace-file.ts'
-import { openFileContent, restoreWorkspace } from './deserialize.ts'
-import { openPreset, openSharedLink } from '../../ui/state/workspace.ts'
+import { openWorkspaceOrScenarioText, restoreWorkspace } from './restore-workspace.ts'
+import { openPresetScenario, openSharedLink } from '../../ui/state/workspace.ts'
 import { isAbortError } from '../../ui/state/long-task.ts'
-import { recordRunWithProgress } from '../../ui/state/time-slicing.ts'
-import { useUi } from '../../ui/state/ui-store.ts'
-import { extendedBudget, defaultBudget, getStepLimit } from '../../core/engine/budget.ts'
+import { simulateRunWithProgress } from '../../ui/state/time-slicing.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
+import { extendedRunBudget, defaultRunBudget, getStepLimit } from '../../core/engine/run-budget.ts'
 import { serializeWorkspace } from './serialize.ts'
 import { createPlayer } from '../../runtime/player/player.ts'
 
@@ -26,7 +26,7 @@ const e3 = await loadScenario('E3')
 const { variants: _variants, stops: _stops, lesson: _lesson, ...base } = e3
 const bare: Scenario = { ...base, expect: [] }
 
-const link = (document: Partial<LinkDocument>) =>
+const link = (document: Partial<ShareLinkPayload>) =>
   encodeLinkFormatA({ base: { preset: 'E3' }, edits: {}, protocolVersion: 1, checksum: 'K7QX', ...document })
 
 const getOutcome = (open: Promise<unknown>): Promise<string> =>
@@ -46,14 +46,14 @@ describe('oversized runs', () => {
   test('lowers the step limit for a run with 100 nodes', async () => {
     // The client is the 100th node.
     const nodes = Array.from({ length: 99 }, (_, i) => ({ id: `n${i + 1}` }))
-    const plan = createPlan({ ...bare, nodes }, await loadProtocol('primary-backup'))
-    expect(getStepLimit(plan, defaultBudget)).toBe(20_000)
+    const plan = createRunPlan({ ...bare, nodes }, await loadProtocolById('primary-backup'))
+    expect(getStepLimit(plan, defaultRunBudget)).toBe(20_000)
   })
 
-  const budget = { ...defaultBudget, maxSteps: 5000 }
+  const budget = { ...defaultRunBudget, maxSteps: 5000 }
   const getRunOutcome = async (change: Partial<Scenario>) => {
-    const protocol = await loadProtocol('primary-backup')
-    const play = async () => recordRunWithProgress(Run.create({ ...bare, ...change }, protocol, undefined, budget))
+    const protocol = await loadProtocolById('primary-backup')
+    const play = async () => simulateRunWithProgress(Run.create({ ...bare, ...change }, protocol, undefined, budget))
     return getOutcome(play())
   }
 
@@ -96,12 +96,12 @@ describe('oversized runs', () => {
   })
 
   test('saves a run that exceeds its budget and reopens it in the same browser', async () => {
-    const protocol = await loadProtocol('primary-backup')
+    const protocol = await loadProtocolById('primary-backup')
     const run = Run.create({ ...bare, workload: [], endMs: YEARS_MS }, protocol, undefined, budget)
     const file = serializeWorkspace({ origin: e3, isPreset: true, protocol, player: createPlayer({ run, at: 7000 }) })
-    const { maxSteps } = extendedBudget
-    Object.assign(extendedBudget, { maxSteps: 5000 })
-    onTestFinished(() => void Object.assign(extendedBudget, { maxSteps }))
+    const { maxSteps } = extendedRunBudget
+    Object.assign(extendedRunBudget, { maxSteps: 5000 })
+    onTestFinished(() => void Object.assign(extendedRunBudget, { maxSteps }))
     const { player } = await restoreWorkspace(file, 'Mine', true)
     expect(player.getState().at).toBe(7000)
     expect(player.run().plan.scenario.endMs).toBe(YEARS_MS)
@@ -109,7 +109,7 @@ describe('oversized runs', () => {
 
   test('rejects a script that adds hundreds of nodes', async () => {
     const script = Array.from({ length: 200 }, (_, i) => ({ atMs: i, do: 'add', node: `x${i}` }))
-    expect(await getOutcome(openFileContent(JSON.stringify({ ...bare, script }), 'a.json'))).toMatch(
+    expect(await getOutcome(openWorkspaceOrScenarioText(JSON.stringify({ ...bare, script }), 'a.json'))).toMatch(
       /At script it has 204 nodes with those that are added; expected at most 128 on a page/,
     )
   })
@@ -120,7 +120,7 @@ test('opens a long run on a slow machine in time slices, reporting progress', as
   let now = 0
   vi.spyOn(performance, 'now').mockImplementation(() => (now += 100))
   const progress: number[] = []
-  const unsubscribe = useUi.subscribe(
+  const unsubscribe = useUiStore.subscribe(
     ({ longTask }) => longTask?.progress !== undefined && progress.push(longTask.progress),
   )
   const { player } = await openSharedLink(link({ edits: { endMs: 60_000 } }))
@@ -129,17 +129,17 @@ test('opens a long run on a slow machine in time slices, reporting progress', as
   expect(player.run().plan.endsAt).toBe(60_000_000)
   expect(progress.length).toBeGreaterThan(20)
   expect(progress).toEqual(progress.toSorted((a, b) => a - b))
-  expect(useUi.getState().longTask).toBeNull()
+  expect(useUiStore.getState().longTask).toBeNull()
 })
 
 test('aborts opening a link when the user cancels or opens another one', async () => {
   const endless = link({ edits: { endMs: YEARS_MS } })
   const cancelled = openSharedLink(endless)
-  const unsubscribe = useUi.subscribe(({ longTask }) => longTask?.progress && longTask.cancel())
+  const unsubscribe = useUiStore.subscribe(({ longTask }) => longTask?.progress && longTask.cancel())
   await expect(cancelled).rejects.toSatisfy(isAbortError)
   unsubscribe()
   const superseded = openSharedLink(endless)
-  await vi.waitFor(() => expect(useUi.getState().longTask).not.toBeNull())
+  await vi.waitFor(() => expect(useUiStore.getState().longTask).not.toBeNull())
   await Promise.all([expect(superseded).rejects.toSatisfy(isAbortError), openSharedLink(link({}))])
 })
 
@@ -149,10 +149,10 @@ test("clamps a link's moment to the end of the run", async () => {
 })
 
 test('records a run to its end without changing its checksum', async () => {
-  const run = Run.create(bare, await loadProtocol('primary-backup'))
-  await recordRunWithProgress(run)
+  const run = Run.create(bare, await loadProtocolById('primary-backup'))
+  await simulateRunWithProgress(run)
   expect(run.timeline.advanceStep()).toBeUndefined()
   const checksum = run.timeline.checksum()
-  expect(checksum).toBe(Run.create(bare, await loadProtocol('primary-backup')).timeline.checksum())
-  expect(checksum).not.toBe((await openPreset('E1')).player.run().timeline.checksum())
+  expect(checksum).toBe(Run.create(bare, await loadProtocolById('primary-backup')).timeline.checksum())
+  expect(checksum).not.toBe((await openPresetScenario('E1')).player.run().timeline.checksum())
 })

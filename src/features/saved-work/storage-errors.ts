@@ -1,4 +1,4 @@
-import { useUi } from '../../ui/state/ui-store.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
 import { strings } from './strings.ts'
 
 /** Returns the user-facing message for a storage error. Rethrows anything but a `DOMException`. */
@@ -19,5 +19,5 @@ export function reportStorageError(error: unknown, isUserAction: boolean): void 
   const text = describeStorageError(error)
   if (reported.has(text) && !isUserAction) return
   reported.add(text)
-  useUi.getState().setNotice({ text, actions: [] })
+  useUiStore.getState().setNotice({ text, actions: [] })
 }

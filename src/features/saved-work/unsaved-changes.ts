@@ -1,19 +1,22 @@
-import type { RunEntry } from '../../runtime/player/run-list.ts'
+import type { RunListEntry } from '../../runtime/player/run-list.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 
 /** Each workspace's runs at the time it was last saved under a name or to a file. */
-const savedRuns = new WeakMap<Player, readonly RunEntry[]>()
+const savedRuns = new WeakMap<Player, readonly RunListEntry[]>()
 
 /** Records `runs` as saved. Pass `[]` to mark the whole workspace as unsaved. */
-export function markSaved({ player }: Workspace, runs: readonly RunEntry[] = player.getState().runs): void {
+export function markWorkspaceSaved(
+  { player }: Workspace,
+  runs: readonly RunListEntry[] = player.getState().runs,
+): void {
   savedRuns.set(player, runs)
 }
 
 /** Returns true if the user changed the preset or link that was opened. Viewing the fix is not a change. */
 export function hasUserChanges({ player }: Workspace): boolean {
   const { runs, past } = player.session()
-  const isFix = (entry?: RunEntry) => entry?.kind === 'fix'
+  const isFix = (entry?: RunListEntry) => entry?.kind === 'fix'
   const fixes = runs.filter((entry) => isFix(entry) && !isFix(runs.find(({ id }) => id === entry.parent))).length
   return savedRuns.has(player) || runs.length > 1 + fixes || past.length > fixes
 }
@@ -24,7 +27,7 @@ export function hasUnsavedChanges(workspace: Workspace): boolean {
 }
 
 /** Compares two lists of runs, including names and hidden flags but not the playback position. */
-export const areRunsEqual = (before: readonly RunEntry[], after: readonly RunEntry[]): boolean =>
+export const areRunsEqual = (before: readonly RunListEntry[], after: readonly RunListEntry[]): boolean =>
   before.length === after.length &&
   after.every(({ run, name, isHidden }, index) => {
     const previous = before[index]

@@ -1,34 +1,34 @@
 import { useEffect, useRef } from 'react'
 import { translate } from '../../lib/i18n.ts'
 import { useStableCallback } from '../../ui/hooks/useStableCallback.ts'
-import { useUi } from '../../ui/state/ui-store.ts'
-import { useOpener, useWorkspace } from '../../ui/state/usePlayer.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
+import { useWorkspaceOpener, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { formatTimeAgo } from './relative-time.ts'
-import { parseAutosaveRecords, type AutosaveRecord } from './records.ts'
-import { getOrphanedAutosaves, getActiveSlots, pruneAutosaves, claimAutosaveSlot } from './autosave-slots.ts'
+import { parseAutosaveRecords, type AutosaveRecord } from './record-schemas.ts'
+import { getOrphanedAutosaves, getLockedAutosaveSlots, pruneAutosaves, claimAutosaveSlot } from './autosave-slots.ts'
 import { strings } from './strings.ts'
 import { workspaceDb } from './database.ts'
 import { hasStopDrafts, getStopDrafts } from '../stop-editor/store.ts'
-import { getWorkspaceTitle } from '../../ui/state/workspace-helpers.ts'
+import { getWorkspaceTitle } from '../../ui/state/workspace-title-and-rewind.ts'
 import { computeRunChecksum } from '../../ui/state/time-slicing.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
-import { saveLastSlot } from './last-session.ts'
+import { saveTabAutosaveSlot } from './tab-reload-state.ts'
 import { useSavedWork } from './saved-work-store.ts'
 import { reportStorageError } from './storage-errors.ts'
 import { hasUserChanges, hasUnsavedChanges } from './unsaved-changes.ts'
-import { hasPredictions, withSavedAnswers } from './workspace-file.ts'
+import { hasAnsweredAnyQuestion, withSavedAnswers } from './workspace-file.ts'
 
 /** Autosaves the open workspace and offers to restore unsaved work from earlier sessions. */
 export function useAutosave(): void {
   const workspace = useWorkspace()
-  const opener = useOpener()
+  const opener = useWorkspaceOpener()
   const offered = useRef<Notice>(undefined)
   const offer = useStableCallback((text: string, label: string, slot: AutosaveRecord, hasMore: boolean) => {
     const open = async () => {
-      const { openAutosave } = await import('./deserialize.ts')
+      const { openAutosave } = await import('./restore-workspace.ts')
       await opener.workspace(() => openAutosave(slot))
     }
-    const seeAll = { label: strings.seeAll(), onClick: () => useUi.getState().openDrawer('saved') }
+    const seeAll = { label: strings.seeAll(), onClick: () => useUiStore.getState().openDrawer('saved') }
     offered.current = {
       text,
       actions: [{ label, onClick: () => void open() }, ...(hasMore ? [seeAll] : [])],
@@ -40,7 +40,7 @@ export function useAutosave(): void {
     const { player } = workspace
     const [run, { at }] = [player.run(), player.getState()]
     return player.subscribe(() => {
-      const { notice, setNotice } = useUi.getState()
+      const { notice, setNotice } = useUiStore.getState()
       const hasMovedOn = player.getState().at !== at || player.run() !== run
       if (notice && notice === offered.current && hasMovedOn) setNotice(null)
     })
@@ -66,14 +66,14 @@ export function useAutosave(): void {
 }
 
 /** Returns true in projector mode, where no offer to restore an autosave is shown. */
-const isPresenting = () => useUi.getState().theme === 'projector'
+const isPresenting = () => useUiStore.getState().theme === 'projector'
 
-type Notice = NonNullable<ReturnType<typeof useUi.getState>['notice']>
+type Notice = NonNullable<ReturnType<typeof useUiStore.getState>['notice']>
 
 /** Shows `notice` once no other notice is displayed. */
 function queueNotice(notice: Notice): void {
-  if (!useUi.getState().notice) return useUi.getState().setNotice(notice)
-  const unsubscribe = useUi.subscribe(({ notice: other }) => {
+  if (!useUiStore.getState().notice) return useUiStore.getState().setNotice(notice)
+  const unsubscribe = useUiStore.subscribe(({ notice: other }) => {
     if (other) return
     unsubscribe()
     // Let the dismissed notice's action run first, because it may show another notice.
@@ -82,7 +82,7 @@ function queueNotice(notice: Notice): void {
 }
 
 async function loadOrphanedAutosaves(): Promise<readonly AutosaveRecord[]> {
-  const [slots, active] = await Promise.all([workspaceDb.getAll('slots').catch(ignoreError), getActiveSlots()])
+  const [slots, active] = await Promise.all([workspaceDb.getAll('slots').catch(ignoreError), getLockedAutosaveSlots()])
   return getOrphanedAutosaves(parseAutosaveRecords(slots), active)
 }
 
@@ -115,7 +115,7 @@ function startAutosave(workspace: Workspace, onAbandoned: (slot: AutosaveRecord)
   void slotPromise.then((id) => (slot = id))
   useSavedWork.setState({ currentSave: named })
 
-  const shouldSave = () => hasUserChanges(workspace) || hasPredictions(workspace) || hasStopDrafts(player)
+  const shouldSave = () => hasUserChanges(workspace) || hasAnsweredAnyQuestion(workspace) || hasStopDrafts(player)
   async function write(id: string): Promise<AutosaveRecord | undefined> {
     if (!shouldSave()) {
       if (isWritten) await workspaceDb.update('slots', id, () => undefined)
@@ -139,7 +139,11 @@ function startAutosave(workspace: Workspace, onAbandoned: (slot: AutosaveRecord)
     // Write first: if the page is unloading, later requests will not run.
     await workspaceDb.put('slots', record)
     if (!isWritten)
-      await pruneAutosaves(workspaceDb, parseAutosaveRecords(await workspaceDb.getAll('slots')), await getActiveSlots())
+      await pruneAutosaves(
+        workspaceDb,
+        parseAutosaveRecords(await workspaceDb.getAll('slots')),
+        await getLockedAutosaveSlots(),
+      )
     isWritten = true
     return record
   }
@@ -168,7 +172,7 @@ function startAutosave(workspace: Workspace, onAbandoned: (slot: AutosaveRecord)
   addEventListener(
     'pagehide',
     () => {
-      saveLastSlot(shouldSave() ? slot : undefined)
+      saveTabAutosaveSlot(shouldSave() ? slot : undefined)
       void tryWrite()
     },
     { signal },

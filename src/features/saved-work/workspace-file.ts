@@ -1,22 +1,22 @@
 import * as v from 'valibot'
 import { inputLimits } from '../../core/engine/input-limits.ts'
-import { isRecord, ScenarioError, formatValue } from '../../core/engine/errors.ts'
+import { isRecord, ScenarioError, formatValueForError } from '../../core/engine/scenario-errors.ts'
 import { parseWithSchema } from '../../core/engine/parse-scenario.ts'
-import { scenarioSchema, type Scenario } from '../../core/engine/scenario.ts'
+import { scenarioSchema, type Scenario } from '../../core/engine/scenario-schema.ts'
 import {
   objectSchema,
   booleanSchema,
-  linkTextSchema,
+  shareLinkFragmentSchema,
   listSchema,
   textSchema,
   boundedTextSchema,
   integerRangeSchema,
   type DeepReadonly,
-} from '../../core/engine/schema.ts'
+} from '../../core/engine/schema-primitives.ts'
 import { isJsonTooDeep } from '../../core/history-formats/json-scanner.ts'
-import { FileError } from './file-error.ts'
+import { FileOpenError } from './file-error.ts'
 import { strings } from './strings.ts'
-import type { StopAnswer } from '../../runtime/player/session.ts'
+import type { LessonStopAnswer } from '../../runtime/player/session.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 
 /**
@@ -31,7 +31,7 @@ const MAX_RUNS = 1000
 /** The id of a built-in scenario, or a full scenario. */
 const originSchema = v.lazy((input) => (typeof input === 'string' ? textSchema : scenarioSchema))
 /** A share link's hash, or the full scenario of the run. */
-const playsSchema = v.lazy((input) => (typeof input === 'string' ? linkTextSchema : scenarioSchema))
+const playsSchema = v.lazy((input) => (typeof input === 'string' ? shareLinkFragmentSchema : scenarioSchema))
 
 const naturalSchema = integerRangeSchema(0, Number.MAX_SAFE_INTEGER)
 /** `at` is in µs. `steps` counts the steps taken at that instant, and is omitted if all were taken. */
@@ -75,9 +75,9 @@ const workspaceSchema = objectSchema({
 
 export type WorkspaceFile = DeepReadonly<v.InferOutput<typeof workspaceSchema>>
 export type SavedRun = WorkspaceFile['runs'][number]
-export type SavedOrigin = string | Scenario
+export type SavedOriginScenario = string | Scenario
 
-/** Parses the text of a saved workspace or a scenario file. Throws `FileError`. */
+/** Parses the text of a saved workspace or a scenario file. Throws `FileOpenError`. */
 export function parseWorkspaceOrScenario(content: string, fileName: string): WorkspaceFile | Scenario {
   const json = parseJsonFile(content, fileName)
   return isRecord(json) && 'faultline' in json
@@ -87,15 +87,15 @@ export function parseWorkspaceOrScenario(content: string, fileName: string): Wor
 
 export function parseJsonFile(content: string, fileName: string): unknown {
   const json = tryParseFileContent(content)
-  if (json === undefined) throw new FileError(strings.notJson({ file: fileName }))
+  if (json === undefined) throw new FileOpenError(strings.notJson({ file: fileName }))
   return json
 }
 
-/** Validates a saved workspace from IndexedDB or a file. Throws `FileError`. */
+/** Validates a saved workspace from IndexedDB or a file. Throws `FileOpenError`. */
 export function parseWorkspaceFile(json: unknown, fileName: string): WorkspaceFile {
   const version = isRecord(json) ? json['faultline'] : undefined
   if (typeof version === 'number' && version > LATEST_VERSION) {
-    throw new FileError(strings.newerFile({ file: fileName, found: version, newest: LATEST_VERSION }))
+    throw new FileOpenError(strings.newerFile({ file: fileName, found: version, newest: LATEST_VERSION }))
   }
   return withFileErrors(fileName, () => {
     const saved = parseWithSchema(workspaceSchema, json, '', inputLimits.linkChars)
@@ -108,16 +108,16 @@ function withFileErrors<Result>(file: string, parse: () => Result): Result {
   try {
     return parse()
   } catch (error) {
-    throw toFileError(file, error)
+    throw scenarioErrorToFileError(file, error)
   }
 }
 
-/** Converts a `ScenarioError` to a `FileError`. `basePath` is the scenario's JSON path in the file. */
-export function toFileError(file: string, error: unknown, basePath = ''): unknown {
+/** Converts a `ScenarioError` to a `FileOpenError`. `basePath` is the scenario's JSON path in the file. */
+export function scenarioErrorToFileError(file: string, error: unknown, basePath = ''): unknown {
   if (!(error instanceof ScenarioError)) return error
   const { path, found, expected } = error
   const fullPath = [basePath, path].filter((part) => part !== '').join('.') || strings.rootPath()
-  return new FileError(strings.invalidFile({ file, place: fullPath, found, expected }))
+  return new FileOpenError(strings.invalidFile({ file, place: fullPath, found, expected }))
 }
 
 function validateRunIndexes({ runs, shown: shownIndex }: WorkspaceFile): void {
@@ -125,11 +125,12 @@ function validateRunIndexes({ runs, shown: shownIndex }: WorkspaceFile): void {
     throw new ScenarioError('runs', `a list of ${runs.length}`, `1 to ${MAX_RUNS} runs`)
   }
   for (const [i, { parent = -1 }] of runs.entries()) {
-    if (parent >= i) throw new ScenarioError(`runs[${i}].parent`, formatValue(parent), 'the place of an earlier run')
+    if (parent >= i)
+      throw new ScenarioError(`runs[${i}].parent`, formatValueForError(parent), 'the place of an earlier run')
   }
   const found = runs[shownIndex]
   if (!found || found.isPruned) {
-    throw new ScenarioError('shown', formatValue(shownIndex), 'the place of a run that is not pruned')
+    throw new ScenarioError('shown', formatValueForError(shownIndex), 'the place of a run that is not pruned')
   }
 }
 
@@ -156,7 +157,7 @@ export function isWorkspaceOrScenario(content: string): boolean {
 }
 
 /** Returns true if the learner answered at least one question instead of skipping it. */
-export const hasPredictions = ({ player }: Workspace): boolean =>
+export const hasAnsweredAnyQuestion = ({ player }: Workspace): boolean =>
   [...player.session().answers.values()].some((answer) => answer !== 'skip')
 
 /** Adds the learner's answers to an autosave. Named saves and files omit them, because others may see those. */
@@ -166,5 +167,5 @@ export const withSavedAnswers = (file: WorkspaceFile, { player }: Workspace): Wo
   answers: [...player.session().answers].map(([stop, given]) => ({ stop, given })),
 })
 
-export const getSavedAnswers = ({ answers = [] }: WorkspaceFile): ReadonlyMap<string, StopAnswer> =>
+export const getSavedAnswers = ({ answers = [] }: WorkspaceFile): ReadonlyMap<string, LessonStopAnswer> =>
   new Map(answers.map(({ stop, given }) => [stop, given]))

@@ -3,32 +3,32 @@ import { Tab, TabList, TabPanel, Tabs } from 'react-aria-components/Tabs'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { FullPageDialog } from '../../ui/components/FullPageDialog.tsx'
-import { useUi } from '../../ui/state/ui-store.ts'
-import { useOpener, useWorkspace } from '../../ui/state/usePlayer.ts'
-import { openDraft, autosaveDrafts } from './open-draft.ts'
-import { EditorBoard } from './board/EditorBoard.tsx'
-import { redoDraft, undoDraft, useDraft, type ScenarioDraft } from './draft.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
+import { useWorkspaceOpener, useWorkspace } from '../../ui/state/usePlayer.ts'
+import { openScenarioDraft, autosaveDrafts } from './open-draft.ts'
+import { ScenarioEditorBoard } from './board/ScenarioEditorBoard.tsx'
+import { redoDraftEdit, undoDraftEdit, useScenarioDraftStore, type ScenarioDraft } from './draft-store.ts'
 import { ScenarioSettings } from './panel/ScenarioSettings.tsx'
-import { runDraft, setDraftText, resetDraftText } from './run-draft.ts'
+import { runScenarioDraft, setDraftJsonText, resetDraftJsonText } from './run-draft.ts'
 import { NoticeBar } from '../../ui/notifications/NoticeBar.tsx'
-import { finishEdit, useScenarioEditor } from './editor-store.ts'
+import { announceScenarioEdit, useScenarioEditor } from './editor-store.ts'
 import { strings } from './strings.ts'
 import './scenario-editor.css'
 import { findScenarioWarning } from './text/warnings.ts'
 import { JsonEditor } from './text/JsonEditor.tsx'
 import { prettyPrintJson } from './text/format-json.ts'
-import { createRun } from '../../ui/state/time-slicing.ts'
-import { unlimitedBudget } from '../../core/engine/budget.ts'
+import { createTimeSlicedRun } from '../../ui/state/time-slicing.ts'
+import { unlimitedRunBudget } from '../../core/engine/run-budget.ts'
 
 /** The full-page scenario editor. It pauses the current run, and the draft is kept when it closes. */
 export function ScenarioEditor() {
   const { player, protocol, origin } = useWorkspace()
-  const present = useDraft((state) => state.present)
-  const openDrawer = useUi((ui) => ui.openDrawer)
+  const present = useScenarioDraftStore((state) => state.present)
+  const openDrawer = useUiStore((ui) => ui.openDrawer)
   const close = () => openDrawer(null)
   useEffect(() => player.pause(), [player])
   useEffect(() => {
-    void openDraft(protocol, origin)
+    void openScenarioDraft(protocol, origin)
     return autosaveDrafts()
   }, [protocol, origin])
   return (
@@ -59,18 +59,18 @@ function onKeyDown(event: KeyboardEvent<HTMLDialogElement>): void {
 }
 
 const undo = () => {
-  undoDraft()
-  finishEdit(strings.undone())
+  undoDraftEdit()
+  announceScenarioEdit(strings.undone())
 }
 const redo = () => {
-  redoDraft()
-  finishEdit(strings.redone())
+  redoDraftEdit()
+  announceScenarioEdit(strings.redone())
 }
 
 function EditorActions({ onClose }: { onClose: () => void }) {
-  const opener = useOpener()
-  const canUndo = useDraft(({ past }) => past.length > 0)
-  const canRedo = useDraft(({ future }) => future.length > 0)
+  const opener = useWorkspaceOpener()
+  const canUndo = useScenarioDraftStore(({ past }) => past.length > 0)
+  const canRedo = useScenarioDraftStore(({ future }) => future.length > 0)
   return (
     <div className="ms-auto flex shrink-0 items-center gap-1">
       <Button aria-label={strings.undo()} disabled={!canUndo} onClick={undo}>
@@ -79,7 +79,7 @@ function EditorActions({ onClose }: { onClose: () => void }) {
       <Button aria-label={strings.redo()} disabled={!canRedo} onClick={redo}>
         <Icon name="redo" />
       </Button>
-      <Button variant="filled" className="mx-1 text-14" onClick={() => void runDraft(opener)}>
+      <Button variant="filled" className="mx-1 text-14" onClick={() => void runScenarioDraft(opener)}>
         <span className="hidden tablet:block">
           <Icon name="play" size={18} />
         </span>
@@ -103,7 +103,10 @@ function EditorTabs({ draft }: { draft: ScenarioDraft }) {
   const { scenario, protocol } = draft
   const tab = useScenarioEditor((state) => state.tab)
   // The board simulates only a fixed number of steps, and must also show a draft that is too large to run.
-  const run = useMemo(() => createRun(scenario, protocol, undefined, unlimitedBudget), [scenario, protocol])
+  const run = useMemo(
+    () => createTimeSlicedRun(scenario, protocol, undefined, unlimitedRunBudget),
+    [scenario, protocol],
+  )
   return (
     <Tabs
       selectedKey={tab}
@@ -123,7 +126,7 @@ function EditorTabs({ draft }: { draft: ScenarioDraft }) {
       </TabList>
       <TabPanel id="board" className={panelClass}>
         <div className="builder-by-hand">
-          <EditorBoard run={run} />
+          <ScenarioEditorBoard run={run} />
           <section aria-label={strings.settings()} className="builder-settings p-5">
             <ScenarioSettings plan={run.plan} />
           </section>
@@ -143,11 +146,11 @@ function TextTab({ draft: { scenario, protocol, text, problem } }: { draft: Scen
   const warning = useMemo(() => findScenarioWarning(shown, scenario, protocol), [shown, scenario, protocol])
   return (
     <div className="builder-as-text">
-      <JsonEditor text={shown} problem={problem} warning={warning} onChange={(next) => void setDraftText(next)} />
+      <JsonEditor text={shown} problem={problem} warning={warning} onChange={(next) => void setDraftJsonText(next)} />
       {problem && (
         <p className="flex flex-wrap items-center gap-x-3 text-14">
           {strings.boardShowsLastValid()}
-          <Button variant="outline" className="text-14" onClick={resetDraftText}>
+          <Button variant="outline" className="text-14" onClick={resetDraftJsonText}>
             {strings.regenerateText()}
           </Button>
         </p>

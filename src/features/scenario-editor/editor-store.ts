@@ -1,10 +1,10 @@
 import { create } from 'zustand'
 import type { NodeId } from '../../core/engine/protocol.ts'
-import { useUi, type MenuAnchor } from '../../ui/state/ui-store.ts'
-import type { BoardPosition } from './edits/node-list.ts'
+import { useUiStore, type MenuAnchor } from '../../ui/state/ui-store.ts'
+import type { BoardPosition } from './edits/node-spec-queries.ts'
 
 /** A pointer target on the editor's board: a node, a link or an empty spot. */
-export type BoardTarget =
+export type EditorBoardPointerTarget =
   | { readonly kind: 'node'; readonly id: NodeId }
   | { readonly kind: 'link'; readonly from: NodeId; readonly to: NodeId }
   | { readonly kind: 'empty'; readonly at: BoardPosition }
@@ -12,12 +12,16 @@ export type BoardTarget =
 interface EditorState {
   readonly tab: 'board' | 'text'
   readonly selected: NodeId | null
-  readonly menu: { readonly target: BoardTarget; readonly anchor: MenuAnchor; readonly isLinking: boolean } | null
+  readonly menu: {
+    readonly target: EditorBoardPointerTarget
+    readonly anchor: MenuAnchor
+    readonly isLinking: boolean
+  } | null
   /** A description of the last edit, for screen readers. */
   readonly announcement: string
 }
 
-/** The scenario editor's UI state. The draft itself is in `useDraft`. */
+/** The scenario editor's UI state. The draft itself is in `useScenarioDraftStore`. */
 export const useScenarioEditor = create<EditorState>()(() => ({
   tab: 'board',
   selected: null,
@@ -26,10 +30,10 @@ export const useScenarioEditor = create<EditorState>()(() => ({
 }))
 
 /** Shows why an edit was rejected. The notice stays until it is dismissed or another edit succeeds. */
-export const showEditError = (text: string): void => useUi.getState().setNotice({ text, actions: [] })
+export const showScenarioEditError = (text: string): void => useUiStore.getState().setNotice({ text, actions: [] })
 
 /** Announces a successful edit, closes the context menu and clears any error notice. */
-export function finishEdit(announcement = ''): void {
+export function announceScenarioEdit(announcement = ''): void {
   useScenarioEditor.setState({ announcement, menu: null })
-  useUi.setState(({ notice }) => ({ notice: notice?.actions.length === 0 ? null : notice }))
+  useUiStore.setState(({ notice }) => ({ notice: notice?.actions.length === 0 ? null : notice }))
 }

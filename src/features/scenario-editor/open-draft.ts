@@ -1,42 +1,42 @@
-import { loadProtocol, loadProtocolFor } from '../../content/protocol-registry.ts'
+import { loadProtocolById, loadProtocolFor } from '../../content/protocol-registry.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
-import { isSameJsonValue } from '../../runtime/share-link/edits.ts'
-import { getCustomStops } from '../../runtime/player/stops.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import { isSameJsonValue } from '../../runtime/share-link/scenario-diff.ts'
+import { getUserAddedStops } from '../../runtime/player/lesson-stops.ts'
 import type { Run } from '../../runtime/run.ts'
-import { pushDraft, useDraft, type ScenarioDraft } from './draft.ts'
+import { pushUndoableDraft, useScenarioDraftStore, type ScenarioDraft } from './draft-store.ts'
 import { toCustomScenario, withProtocol, createStarterScenario } from './edits/new-scenario.ts'
 import { wasDraftRun } from './run-draft.ts'
 import { useScenarioEditor } from './editor-store.ts'
 import { strings } from './strings.ts'
-import { isRecord, ScenarioError } from '../../core/engine/errors.ts'
-import { withDeletedServers } from '../../core/engine/deleted-servers.ts'
-import { createPlan } from '../../core/engine/plan.ts'
+import { isRecord, ScenarioError } from '../../core/engine/scenario-errors.ts'
+import { withDeletedServerRefs } from '../../core/engine/deleted-server-references.ts'
+import { createRunPlan } from '../../core/engine/run-plan.ts'
 import { parseScenario } from '../../core/engine/parse-scenario.ts'
 import { parseScenarioText } from './text/parse-scenario.ts'
 
 /** Switches to another draft. The previous one stays available through Undo and the list of other drafts. */
 export function switchToDraft(next: ScenarioDraft): void {
-  const { present, otherDrafts } = useDraft.getState()
+  const { present, otherDrafts } = useScenarioDraftStore.getState()
   const others = present && !isUntouched(present) ? [present, ...otherDrafts] : otherDrafts
-  pushDraft(next)
-  useDraft.setState({ otherDrafts: others.filter((draft) => draft !== next) })
+  pushUndoableDraft(next)
+  useScenarioDraftStore.setState({ otherDrafts: others.filter((draft) => draft !== next) })
   useScenarioEditor.setState({ selected: null })
 }
 
 async function restoreDrafts(): Promise<void> {
-  if (useDraft.getState().present) return
+  if (useScenarioDraftStore.getState().present) return
   const otherDrafts = await loadSavedDrafts()
-  if (!useDraft.getState().present) useDraft.setState({ otherDrafts })
+  if (!useScenarioDraftStore.getState().present) useScenarioDraftStore.setState({ otherDrafts })
 }
 
 /** Resumes a draft that has not been run or that matches `openScenario`. Otherwise starts a new one. */
-export async function openDraft(protocol: Protocol, openScenario?: Scenario): Promise<void> {
+export async function openScenarioDraft(protocol: Protocol, openScenario?: Scenario): Promise<void> {
   await restoreDrafts()
-  const { present, otherDrafts } = useDraft.getState()
+  const { present, otherDrafts } = useScenarioDraftStore.getState()
   const isOpen = ({ scenario }: ScenarioDraft) => isSameJsonValue(scenario, openScenario)
   if (!present || (wasDraftRun(present) && !isOpen(present))) {
-    switchToDraft(otherDrafts.find(isOpen) ?? createDraft(protocol))
+    switchToDraft(otherDrafts.find(isOpen) ?? createStarterScenarioDraft(protocol))
   }
 }
 
@@ -44,23 +44,23 @@ export async function openDraftFromRun({ plan }: Run, isPreset: boolean): Promis
   const { scenario, protocol } = plan
   await restoreDrafts()
   const titles = { chapter: strings.defaultChapter(), question: strings.defaultQuestion() }
-  const stops = getCustomStops(plan)
+  const stops = getUserAddedStops(plan)
   const custom = { ...toCustomScenario(scenario, titles), ...(stops.length > 0 && { stops }) }
   switchToDraft(toDraft(isPreset ? custom : scenario, protocol))
   useScenarioEditor.setState({ tab: 'board' })
 }
 
 /** Starts a new draft with the current protocol. */
-export function startNewDraft(): void {
-  const { present } = useDraft.getState()
-  if (present) switchToDraft(createDraft(present.protocol))
+export function startNewScenarioDraft(): void {
+  const { present } = useScenarioDraftStore.getState()
+  if (present) switchToDraft(createStarterScenarioDraft(present.protocol))
   useScenarioEditor.setState({ announcement: strings.newDraftStarted() })
 }
 
 export async function setDraftProtocol(id: string): Promise<void> {
-  const protocol = await loadProtocol(id)
-  const { present } = useDraft.getState()
-  if (present) pushDraft(toDraft(withProtocol(present.scenario, protocol), protocol))
+  const protocol = await loadProtocolById(id)
+  const { present } = useScenarioDraftStore.getState()
+  if (present) pushUndoableDraft(toDraft(withProtocol(present.scenario, protocol), protocol))
 }
 
 /** The `localStorage` key of the saved drafts, which are stored newest first. */
@@ -71,7 +71,7 @@ const MAX_SAVED_DRAFTS = 4
 /** Saves the drafts after every change. Returns a function that unsubscribes. */
 export function autosaveDrafts(): () => void {
   const write = () => {
-    const { present, otherDrafts } = useDraft.getState()
+    const { present, otherDrafts } = useScenarioDraftStore.getState()
     if (!present || isUntouched(present)) return
     const drafts = [present, ...otherDrafts.filter((draft) => draft.scenario !== present.scenario)]
     try {
@@ -82,7 +82,7 @@ export function autosaveDrafts(): () => void {
     }
   }
   write()
-  return useDraft.subscribe(write)
+  return useScenarioDraftStore.subscribe(write)
 }
 
 /** Loads the drafts from earlier visits, skipping invalid ones. */
@@ -96,8 +96,8 @@ async function parseSavedDraft(saved: unknown): Promise<ScenarioDraft | undefine
   try {
     const parsed = parseScenario(saved['scenario'])
     const protocol = await loadProtocolFor(parsed)
-    const scenario = withDeletedServers(parsed, protocol)
-    createPlan(scenario, protocol)
+    const scenario = withDeletedServerRefs(parsed, protocol)
+    createRunPlan(scenario, protocol)
     const text = typeof saved['text'] === 'string' ? saved['text'] : null
     const result = text === null ? undefined : await parseScenarioText(text)
     const problem = result && 'problem' in result ? result.problem : null
@@ -123,7 +123,7 @@ const toDraft = (scenario: Scenario, protocol: Protocol): ScenarioDraft => ({
   problem: null,
 })
 
-export const createDraft = (protocol: Protocol): ScenarioDraft =>
+export const createStarterScenarioDraft = (protocol: Protocol): ScenarioDraft =>
   toDraft(
     createStarterScenario(protocol, {
       title: strings.defaultTitle(),
@@ -135,4 +135,4 @@ export const createDraft = (protocol: Protocol): ScenarioDraft =>
 
 /** Returns true if the draft still equals a new one, so it is not worth saving. */
 const isUntouched = ({ scenario, protocol, text }: ScenarioDraft): boolean =>
-  text === null && JSON.stringify(scenario) === JSON.stringify(createDraft(protocol).scenario)
+  text === null && JSON.stringify(scenario) === JSON.stringify(createStarterScenarioDraft(protocol).scenario)

@@ -1,11 +1,11 @@
-import { markSaved } from '../saved-work/unsaved-changes.ts'
+import { markWorkspaceSaved } from '../saved-work/unsaved-changes.ts'
 import type { WorkspaceOpener, Workspace } from '../../ui/state/workspace.ts'
 import { isAbortError } from '../../ui/state/long-task.ts'
-import { useUi } from '../../ui/state/ui-store.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { setCollapsibleOpen } from '../../ui/components/Collapsible.tsx'
-import { describeScenarioError, useDraft, type ScenarioDraft, pushDraft } from './draft.ts'
-import { finishEdit, showEditError, useScenarioEditor } from './editor-store.ts'
+import { describeScenarioError, useScenarioDraftStore, type ScenarioDraft, pushUndoableDraft } from './draft-store.ts'
+import { announceScenarioEdit, showScenarioEditError, useScenarioEditor } from './editor-store.ts'
 import { strings } from './strings.ts'
 import { createCustomWorkspace } from '../../ui/state/custom-workspace.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
@@ -17,30 +17,30 @@ const ranScenarios = new WeakSet<Scenario>()
 export const wasDraftRun = ({ scenario }: ScenarioDraft): boolean => ranScenarios.has(scenario)
 
 /** Opens the draft in a new workspace and plays it. If it cannot run, shows the error and changes nothing. */
-export async function runDraft(opener: WorkspaceOpener): Promise<void> {
+export async function runScenarioDraft(opener: WorkspaceOpener): Promise<void> {
   await pendingParse
-  const { present } = useDraft.getState()
+  const { present } = useScenarioDraftStore.getState()
   if (!present) return
   const { problem } = present
   const { tab } = useScenarioEditor.getState()
   if (tab === 'text' && problem) {
-    return showEditError(strings.invalidText({ line: problem.line, problem: problem.message }))
+    return showScenarioEditError(strings.invalidText({ line: problem.line, problem: problem.message }))
   }
   let workspace: Workspace
   try {
     workspace = await createCustomWorkspace(present.scenario, present.protocol)
   } catch (error) {
-    if (!isAbortError(error)) showEditError(describeScenarioError(error))
+    if (!isAbortError(error)) showScenarioEditError(describeScenarioError(error))
     return
   }
   // The draft already stores this scenario, so the workspace has nothing to save until it is edited.
-  markSaved(workspace)
+  markWorkspaceSaved(workspace)
   workspace.player.play()
   ranScenarios.add(present.scenario)
-  finishEdit()
-  useUi.getState().openDrawer(null)
+  announceScenarioEdit()
+  useUiStore.getState().openDrawer(null)
   // The next step after building a cluster is to script it.
-  useUi.getState().openTab('script')
+  useUiStore.getState().openTab('script')
   setCollapsibleOpen('stops', true)
   await opener.workspace(() => Promise.resolve(workspace))
 }
@@ -53,11 +53,11 @@ const PARSE_DEBOUNCE_MS = 150
 let pendingParse: Promise<void> = Promise.resolve()
 
 /** Stores the text as typed. Once it parses as a valid scenario, that becomes the draft's scenario. */
-export function setDraftText(text: string): Promise<void> {
-  const { present } = useDraft.getState()
+export function setDraftJsonText(text: string): Promise<void> {
+  const { present } = useScenarioDraftStore.getState()
   if (!present) return pendingParse
-  finishEdit()
-  pushDraft({ ...present, text, undoGroup: UNDO_GROUP })
+  announceScenarioEdit()
+  pushUndoableDraft({ ...present, text, undoGroup: UNDO_GROUP })
   pendingParse = parseDraftText(text)
   return pendingParse
 }
@@ -65,7 +65,7 @@ export function setDraftText(text: string): Promise<void> {
 async function parseDraftText(text: string): Promise<void> {
   // Returns `undefined` if a later edit has replaced this text.
   const getUnchangedDraft = () => {
-    const draft = useDraft.getState().present
+    const draft = useScenarioDraftStore.getState().present
     return draft?.text === text ? draft : undefined
   }
   await new Promise((resolve) => {
@@ -76,12 +76,13 @@ async function parseDraftText(text: string): Promise<void> {
   const protocol = 'scenario' in parsed ? await loadProtocolFor(parsed.scenario) : undefined
   const current = getUnchangedDraft()
   if (!current) return
-  if ('problem' in parsed) pushDraft({ ...current, problem: parsed.problem })
-  else if (protocol) pushDraft({ scenario: parsed.scenario, protocol, text, problem: null, undoGroup: UNDO_GROUP })
+  if ('problem' in parsed) pushUndoableDraft({ ...current, problem: parsed.problem })
+  else if (protocol)
+    pushUndoableDraft({ scenario: parsed.scenario, protocol, text, problem: null, undoGroup: UNDO_GROUP })
 }
 
 /** Discards the typed text, so that it is regenerated from the last valid scenario. */
-export function resetDraftText(): void {
-  const { present } = useDraft.getState()
-  if (present) pushDraft({ scenario: present.scenario, protocol: present.protocol, text: null, problem: null })
+export function resetDraftJsonText(): void {
+  const { present } = useScenarioDraftStore.getState()
+  if (present) pushUndoableDraft({ scenario: present.scenario, protocol: present.protocol, text: null, problem: null })
 }

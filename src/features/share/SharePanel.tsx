@@ -1,45 +1,45 @@
 import { useMemo } from 'react'
-import { formatTime } from '../../view-model/scene/display-names.ts'
+import { formatTime } from '../../view-model/scene/format-names-and-times.ts'
 import { translate } from '../../lib/i18n.ts'
 import { EmbedSection } from './embed/EmbedSection.tsx'
 import { Button } from '../../ui/components/Button.tsx'
 import { lazyComponent } from '../../ui/components/lazy-component.tsx'
-import { InlineForm } from '../../ui/components/InlineForm.tsx'
+import { SingleFieldForm } from '../../ui/components/SingleFieldForm.tsx'
 import { DrawerPanel } from '../../ui/components/DrawerPanel.tsx'
-import { Section } from '../../ui/components/Section.tsx'
-import { DownloadOffline } from './DownloadOffline.tsx'
-import { useUi } from '../../ui/state/ui-store.ts'
-import { useOpener, usePlayerState, useWorkspace } from '../../ui/state/usePlayer.ts'
-import { isLecturePart, useLecturePosition } from '../../ui/state/lecture-position.ts'
-import { LinkBox } from './LinkBox.tsx'
-import { HistoryExport } from './HistoryExport.tsx'
+import { TitledSection } from '../../ui/components/TitledSection.tsx'
+import { DownloadOfflineAppSection } from './DownloadOfflineAppSection.tsx'
+import { useUiStore } from '../../ui/state/ui-store.ts'
+import { useWorkspaceOpener, usePlayerState, useWorkspace } from '../../ui/state/usePlayer.ts'
+import { isLectureWorkspace, useLecturePosition } from '../../ui/state/lecture-position.ts'
+import { ShareLinkBox } from './ShareLinkBox.tsx'
+import { OperationHistoryExport } from './OperationHistoryExport.tsx'
 import { downloadScenario } from './download-scenario.ts'
-import { useLink, getAudienceLinkResult } from './useLink.ts'
+import { useShareLink, getAudienceLinkResult } from './useShareLink.ts'
 import { strings } from './strings.ts'
-import type { Lecture } from '../../runtime/lecture/lecture.ts'
-import { openQrDialog } from './qr-state.ts'
-import { peekChecksum } from './workspace-link.ts'
+import type { Lecture } from '../../runtime/lecture/lecture-schema.ts'
+import { openQrDialog } from './qr-dialog-store.ts'
+import { getRunChecksumIfCheap } from './workspace-link.ts'
 
 const MediaExport = lazyComponent(() => import('./media/MediaExport.tsx'), 'MediaExport')
 
 export function SharePanel() {
-  const openDrawer = useUi((ui) => ui.openDrawer)
+  const openDrawer = useUiStore((ui) => ui.openDrawer)
   const workspace = useWorkspace()
   const lecture = useLecturePosition((position) => position.lecture)
   const { at } = usePlayerState()
   const { plan, timeline } = workspace.player.run()
-  const result = useLink(workspace)
+  const result = useShareLink(workspace)
 
   return (
     <DrawerPanel title={strings.share()} onClose={() => openDrawer(null)}>
-      {lecture && isLecturePart(workspace) && <LectureLink lecture={lecture} />}
-      <Section title={strings.pausedAt({ time: formatTime(at, plan) })}>
-        {result && 'link' in result && <LinkBox link={result.link} title={translate(plan.scenario.title)} />}
+      {lecture && isLectureWorkspace(workspace) && <LectureLink lecture={lecture} />}
+      <TitledSection title={strings.pausedAt({ time: formatTime(at, plan) })}>
+        {result && 'link' in result && <ShareLinkBox link={result.link} title={translate(plan.scenario.title)} />}
         {result && 'problem' in result && <p className="text-14">{result.problem}</p>}
         <p className="mt-4 text-14">
           {strings.checksumHint()}{' '}
           <output aria-label={strings.checksum()} className="font-mono text-20 font-bold">
-            {peekChecksum(timeline)}
+            {getRunChecksumIfCheap(timeline)}
           </output>
         </p>
         <div className="mt-4 flex flex-col items-start gap-2">
@@ -50,48 +50,48 @@ export function SharePanel() {
             {strings.saveRun()}
           </Button>
         </div>
-      </Section>
+      </TitledSection>
       {result && 'link' in result && <EmbedSection link={result.link} />}
-      <Section title={strings.allRuns()}>
+      <TitledSection title={strings.allRuns()}>
         <p className="mb-2 text-14 text-muted">{strings.allRunsHint()}</p>
         <Button variant="outline" onClick={() => openDrawer('saved')}>
           {strings.openSaved()}
         </Button>
-      </Section>
+      </TitledSection>
       <MediaExport />
-      <HistoryExport />
+      <OperationHistoryExport />
       <OpenLink />
-      <DownloadOffline />
+      <DownloadOfflineAppSection />
     </DrawerPanel>
   )
 }
 
 function OpenLink() {
-  const opener = useOpener()
+  const opener = useWorkspaceOpener()
   return (
-    <Section title={strings.openLink()}>
-      <InlineForm
+    <TitledSection title={strings.openLink()}>
+      <SingleFieldForm
         label={strings.linkToOpen()}
         submitLabel={strings.open()}
         urlPlaceholder={strings.linkExample()}
         onSubmit={(link) => void opener.link(link)}
       />
-    </Section>
+    </TitledSection>
   )
 }
 
 function LectureLink({ lecture }: { lecture: Lecture }) {
   const result = useMemo(() => getAudienceLinkResult(lecture), [lecture])
   return (
-    <Section title={strings.wholeLecture()}>
+    <TitledSection title={strings.wholeLecture()}>
       {'link' in result ? (
-        <LinkBox link={result.link} title={translate(lecture.title) || strings.lecture()} />
+        <ShareLinkBox link={result.link} title={translate(lecture.title) || strings.lecture()} />
       ) : (
         <p className="text-14">{result.problem}</p>
       )}
       <Button variant="outline" className="mt-4" onClick={() => openQrDialog(lecture)}>
         {strings.showQrCode()}
       </Button>
-    </Section>
+    </TitledSection>
   )
 }

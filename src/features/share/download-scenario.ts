@@ -1,10 +1,13 @@
 import { toStandaloneScenario } from '../../core/engine/parse-scenario.ts'
-import { toPortableRun } from '../../runtime/player/stops.ts'
+import { runToSharedScenario } from '../../runtime/player/lesson-stops.ts'
 import { translate } from '../../lib/i18n.ts'
 import { downloadText, toSafeFileName } from '../../ui/browser/download.ts'
 import { getShownRunSource, type Workspace } from '../../ui/state/workspace.ts'
 
 export function downloadScenario(workspace: Workspace): void {
-  const scenario = toStandaloneScenario(toPortableRun(workspace.player.run()), getShownRunSource(workspace).isPreset)
+  const scenario = toStandaloneScenario(
+    runToSharedScenario(workspace.player.run()),
+    getShownRunSource(workspace).isPreset,
+  )
   downloadText(toSafeFileName(translate(scenario.title)), JSON.stringify(scenario, null, 2), 'application/json')
 }

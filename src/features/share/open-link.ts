@@ -1,12 +1,12 @@
 import type { Workspace } from '../../ui/state/workspace.ts'
 
 /** Loaded on demand, because notices are rare and not needed for the first paint. */
-const loadNotices = () => import('./open-notices.ts')
+const loadNotices = () => import('./workspace-open-notices.ts')
 
 /** Shows a file, link or scenario error to the user, and rethrows any other error. */
-export async function showOpenError(error: unknown): Promise<void> {
-  const { reportOpenError } = await loadNotices()
-  reportOpenError(error)
+export async function showFileOrLinkError(error: unknown): Promise<void> {
+  const { reportWorkspaceOpenError } = await loadNotices()
+  reportWorkspaceOpenError(error)
 }
 
 /** Tells the user whether a link reproduced the run that was shared. */
@@ -18,7 +18,7 @@ export async function verifySharedRun(workspace: Workspace): Promise<void> {
 
 const OWN_SUFFIX = / own$/
 
-export const markOwnHistoryState = (state: unknown): string => `${String(state).replace(OWN_SUFFIX, '')} own`
+export const markHistoryStateAsOwnLink = (state: unknown): string => `${String(state).replace(OWN_SUFFIX, '')} own`
 
-export const isOwnHistoryEntry = (link: string): boolean =>
+export const isLinkFromOwnBrowserHistory = (link: string): boolean =>
   link === location.hash && OWN_SUFFIX.test(String(history.state))

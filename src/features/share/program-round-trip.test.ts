@@ -2,19 +2,19 @@
 import { expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import { inputLimits } from '../../core/engine/input-limits.ts'
-import { toProgramFields } from '../../core/engine/user-program.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
+import { toScenarioProgramFields } from '../../core/engine/user-program.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { createProgramScenario } from '../../core/sandbox/testing/run-program.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
-import { gradeLink, replaySolution } from '../../runtime/exercise-grading/grade.ts'
-import { createShareLink } from '../../runtime/share-link/share-run.ts'
-import { runToEnd } from '../../runtime/verdicts.ts'
+import { gradeSubmittedLink, simulateAndGradeSolution } from '../../runtime/exercise-grading/grade.ts'
+import { createShareLink } from '../../runtime/share-link/create-and-open-link.ts'
+import { runScenarioHeadless } from '../../runtime/verdicts.ts'
 import { openSharedLink } from '../../ui/state/workspace.ts'
 import { findScenarioWarning } from '../scenario-editor/text/warnings.ts'
 import { parseScenarioText } from '../scenario-editor/text/parse-scenario.ts'
 import { prettyPrintJson } from '../scenario-editor/text/format-json.ts'
 import { serializeWorkspace } from '../saved-work/serialize.ts'
-import { openFileContent } from '../saved-work/deserialize.ts'
+import { openWorkspaceOrScenarioText } from '../saved-work/restore-workspace.ts'
 
 /** Checks that a program of the maximum length passes through every entry point for scenarios. */
 
@@ -27,7 +27,7 @@ const scenario = createProgramScenario(text, {
   script: [{ atMs: 50, do: 'cut', from: 'n1', to: 'n2', type: 'news' }],
 })
 const protocol = await loadProtocolFor(scenario)
-const { checksum } = runToEnd(scenario, protocol)
+const { checksum } = runScenarioHeadless(scenario, protocol)
 const createLink = (run: Scenario) =>
   createShareLink(
     { origin: run, isPreset: false, scenario: run, protocolVersion: protocol.version, checksum },
@@ -41,10 +41,10 @@ test('opens a program from a link and marks it as third-party content', async ()
 })
 
 test('round-trips a program through a scenario file and a saved workspace', async () => {
-  const workspace = await openFileContent(JSON.stringify(scenario), 'mine.json')
+  const workspace = await openWorkspaceOrScenarioText(JSON.stringify(scenario), 'mine.json')
   workspace.player.intervene({ do: 'crash', node: 'n2' })
   const saved = serializeWorkspace(workspace)
-  expect(serializeWorkspace(await openFileContent(JSON.stringify(saved), 'saved.json'))).toEqual(saved)
+  expect(serializeWorkspace(await openWorkspaceOrScenarioText(JSON.stringify(saved), 'saved.json'))).toEqual(saved)
 })
 
 test('parses a program in the editor and reports errors by program line', async () => {
@@ -57,10 +57,12 @@ test('grades a submission only if its program is unchanged', async () => {
   const exercise = { authored: scenario, goal: { expect: [] } }
   const registry = { ids: scenarioIds, loadScenario, loadProtocolFor }
   const grade = (run: Scenario) =>
-    gradeLink(createLink(run), exercise, registry, async (solution, spec) => replaySolution(solution, spec, protocol))
+    gradeSubmittedLink(createLink(run), exercise, registry, async (solution, spec) =>
+      simulateAndGradeSolution(solution, spec, protocol),
+    )
   const edited = { ...scenario, script: [] }
   expect(await grade(edited)).toMatchObject({ kind: 'graded' })
-  expect(await grade({ ...edited, ...toProgramFields('') })).toMatchObject({
+  expect(await grade({ ...edited, ...toScenarioProgramFields('') })).toMatchObject({
     kind: 'lockedFieldsChanged',
     changedFields: ['program'],
   })

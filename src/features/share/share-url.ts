@@ -1,8 +1,8 @@
 import { readMetaTag } from '../../ui/browser/meta-tag.ts'
-import { getReachability, type Reachability } from './reachability.ts'
+import { getUrlReach, type UrlReach } from './url-reach.ts'
 
 /** The deployment that shared links point to. */
-export interface ShareSite {
+export interface ShareLinkDeployment {
   /** The base URL. If it is empty, only the hash part of a link is shared. */
   readonly url: string
   /**
@@ -10,27 +10,27 @@ export interface ShareSite {
    * - `frame`: apparently public, but this page is embedded in another page.
    * - `nowhere`: not served over HTTP, such as a local file or a generated page.
    */
-  readonly reach: Reachability | 'frame' | 'nowhere'
+  readonly reach: UrlReach | 'frame' | 'nowhere'
 }
 
 /** Returns the site for share links: this page if it is public and unframed, otherwise `hostedUrl` if set. */
-export function getShareSite(href: string, isFramed: boolean, hostedUrl: string): ShareSite {
+export function getShareLinkDeployment(href: string, isFramed: boolean, hostedUrl: string): ShareLinkDeployment {
   const { protocol, origin, pathname } = new URL(href)
   const isOnWeb = /^https?:$/.test(protocol)
-  const ownReach = isOnWeb ? getReachability(new URL(href)) : 'nowhere'
+  const ownReach = isOnWeb ? getUrlReach(new URL(href)) : 'nowhere'
   if (ownReach === 'everyone' && !isFramed) return { url: `${origin}${pathname}`, reach: ownReach }
-  if (hostedUrl !== '') return { url: hostedUrl, reach: getReachability(new URL(hostedUrl)) }
+  if (hostedUrl !== '') return { url: hostedUrl, reach: getUrlReach(new URL(hostedUrl)) }
   return { url: isOnWeb ? `${origin}${pathname}` : '', reach: ownReach === 'everyone' ? 'frame' : ownReach }
 }
 
 /** The URL at which phones reach this page under `npm start -- --classroom`; otherwise empty. */
 export const classroomUrl = readMetaTag('faultline-address')
 
-export const shareSite = getShareSite(
+export const shareLinkDeployment = getShareLinkDeployment(
   globalThis.location?.href ?? 'about:blank',
   globalThis.parent !== globalThis.self,
   import.meta.env.FAULTLINE_URL || classroomUrl,
 )
 
 /** Builds the full URL for sharing. `hash` includes the leading `#`. */
-export const toShareUrl = (hash: string): string => `${shareSite.url}${hash}`
+export const toShareUrl = (hash: string): string => `${shareLinkDeployment.url}${hash}`

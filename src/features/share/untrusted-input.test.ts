@@ -3,27 +3,27 @@ import { expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import corpus from '../../runtime/share-link/corpus.json'
 import { wrapLinkBody } from '../../runtime/share-link/envelope.ts'
-import { FileError } from '../saved-work/file-error.ts'
+import { FileOpenError } from '../saved-work/file-error.ts'
 import { serializeWorkspace } from '../saved-work/serialize.ts'
-import { openFileContent } from '../saved-work/deserialize.ts'
-import { LinkError } from '../../runtime/share-link/error.ts'
+import { openWorkspaceOrScenarioText } from '../saved-work/restore-workspace.ts'
+import { ShareLinkError } from '../../runtime/share-link/error.ts'
 import { isAbortError } from '../../ui/state/long-task.ts'
-import { useUi } from '../../ui/state/ui-store.ts'
-import { openPreset, openSharedLink } from '../../ui/state/workspace.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
+import { openPresetScenario, openSharedLink } from '../../ui/state/workspace.ts'
 
 /** Fuzz tests: any input must open and run to its end, be rejected with a message, or be cancellable. */
 
 /** Returns the checksum, the rejection message or 'stopped'. Any other error fails the test. */
 async function getOutcome(open: Promise<{ player: { run(): { timeline: { checksum(): string } } } }>) {
   const before = process.cpuUsage()
-  const unsubscribe = useUi.subscribe(({ longTask }) => {
+  const unsubscribe = useUiStore.subscribe(({ longTask }) => {
     if (process.cpuUsage(before).user > 300_000) longTask?.cancel()
   })
   try {
     const { player } = await open
     return player.run().timeline.checksum()
   } catch (error) {
-    if (error instanceof LinkError || error instanceof FileError) return error.message
+    if (error instanceof ShareLinkError || error instanceof FileOpenError) return error.message
     if (isAbortError(error)) return 'stopped'
     throw error
   } finally {
@@ -57,7 +57,7 @@ test('handles links with mutated bytes and a valid integrity check', async () =>
 const scenarios = await Promise.all(scenarioIds.map(loadScenario))
 const workspaces = await Promise.all(
   ['E3', 'F1'].map(async (id) => {
-    const workspace = await openPreset(id)
+    const workspace = await openPresetScenario(id)
     workspace.player.seek(1_000_000)
     workspace.player.intervene({ do: 'crash', node: 'n2' })
     return serializeWorkspace(workspace)
@@ -96,7 +96,7 @@ test('handles files with a field replaced by an arbitrary value', async () => {
   await fc.assert(
     fc.asyncProperty(change, async ([json, path, replacement]) => {
       const text = JSON.stringify(withValue(json, path, replacement)) ?? ''
-      expect(await getOutcome(openFileContent(text, 'a.json'))).toMatch(/\w/)
+      expect(await getOutcome(openWorkspaceOrScenarioText(text, 'a.json'))).toMatch(/\w/)
     }),
     { numRuns: 500 },
   )
@@ -109,7 +109,7 @@ test('handles files with deleted or replaced characters', async () => {
     fc.asyncProperty(fc.constantFrom(...texts), edit, async (text, [offset, cut, replacement]) => {
       const at = offset % text.length
       expect(
-        await getOutcome(openFileContent(text.slice(0, at) + replacement + text.slice(at + cut), 'a.json')),
+        await getOutcome(openWorkspaceOrScenarioText(text.slice(0, at) + replacement + text.slice(at + cut), 'a.json')),
       ).toMatch(/\w/)
     }),
     { numRuns: 300 },

@@ -2,18 +2,18 @@ import { expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import { withoutCaptions } from '../../core/engine/parse-scenario.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
-import { openShareLink } from '../../runtime/share-link/share-run.ts'
+import { openShareLink } from '../../runtime/share-link/create-and-open-link.ts'
 import { createPlayer } from '../../runtime/player/player.ts'
 import { Run } from '../../runtime/run.ts'
-import { openPreset } from '../../ui/state/workspace.ts'
-import { createUncheckedLink, createWorkspaceLink } from './workspace-link.ts'
-import { extendedBudget } from '../../core/engine/budget.ts'
+import { openPresetScenario } from '../../ui/state/workspace.ts'
+import { createLinkWithoutChecksum, createWorkspaceLink } from './workspace-link.ts'
+import { extendedRunBudget } from '../../core/engine/run-budget.ts'
 
 test('creates an unchecked link without simulating the run', async () => {
-  const workspace = await openPreset('E3')
+  const workspace = await openPresetScenario('E3')
   const { timeline } = workspace.player.run()
   const frontierBefore = timeline.frontier.at
-  const opened = await openShareLink(await createUncheckedLink(workspace), {
+  const opened = await openShareLink(await createLinkWithoutChecksum(workspace), {
     ids: scenarioIds,
     loadScenario,
     loadProtocolFor,
@@ -24,9 +24,9 @@ test('creates an unchecked link without simulating the run', async () => {
 })
 
 test('refuses to create a link for a run that exceeds the limits, and says why', async () => {
-  const { origin, protocol } = await openPreset('E3')
+  const { origin, protocol } = await openPresetScenario('E3')
   const overloaded = { ...withoutCaptions(origin), workload: [{ every: 0.5, op: 'write', key: 'x' }] }
-  const player = createPlayer({ run: Run.create(overloaded, protocol, undefined, extendedBudget), at: 0 })
+  const player = createPlayer({ run: Run.create(overloaded, protocol, undefined, extendedRunBudget), at: 0 })
   await expect(createWorkspaceLink({ origin: overloaded, isPreset: false, protocol, player })).rejects.toThrow(
     /^No page opens a link to this run: at workload\[0\] it has \d+ requests up to here\. Let it end sooner/,
   )

@@ -1,23 +1,23 @@
-import { ignoreScenarioError, LimitExceededError } from '../../core/engine/errors.ts'
-import { toPortableRun } from '../../runtime/player/stops.ts'
-import { LinkError } from '../../runtime/share-link/error.ts'
+import { ignoreScenarioError, InputLimitExceededError } from '../../core/engine/scenario-errors.ts'
+import { runToSharedScenario } from '../../runtime/player/lesson-stops.ts'
+import { ShareLinkError } from '../../runtime/share-link/error.ts'
 import { computeRunChecksum } from '../../ui/state/time-slicing.ts'
 import { getShownRunSource, type Workspace } from '../../ui/state/workspace.ts'
-import { toLinkMoment } from '../../ui/state/link-moment.ts'
-import { createStepLimitError, defaultBudget, getStepLimit } from '../../core/engine/budget.ts'
+import { toShareLinkMoment } from '../../ui/state/share-link-moment.ts'
+import { createStepLimitError, defaultRunBudget, getStepLimit } from '../../core/engine/run-budget.ts'
 import { type Timeline } from '../../core/engine/timeline.ts'
 
-/** Returns the URL hash for the displayed run and moment. Throws `LinkError`, also if the run is too long. */
+/** Returns the URL hash for the displayed run and moment. Throws `ShareLinkError`, also if the run is too long. */
 export async function createWorkspaceLink(workspace: Workspace): Promise<string> {
   const { timeline, plan } = workspace.player.run()
   try {
     // A run that the user extended has a larger step budget than the page that opens the link.
-    const limit = getStepLimit(plan, defaultBudget)
+    const limit = getStepLimit(plan, defaultRunBudget)
     if (timeline.simulatedSteps <= limit) await computeRunChecksum(timeline)
     if (timeline.simulatedSteps > limit) throw createStepLimitError(plan, limit)
   } catch (error) {
-    if (!(error instanceof LimitExceededError)) throw error
-    throw new LinkError(
+    if (!(error instanceof InputLimitExceededError)) throw error
+    throw new ShareLinkError(
       `No page opens a link to this run: at ${error.path} it has ${error.found}.`,
       'Let it end sooner, or ask for less.',
     )
@@ -26,7 +26,7 @@ export async function createWorkspaceLink(workspace: Workspace): Promise<string>
 }
 
 /** Creates a link without simulating the run. The checksum is a placeholder; protocol version 1 skips the check. */
-export const createUncheckedLink = (workspace: Workspace): Promise<string> =>
+export const createLinkWithoutChecksum = (workspace: Workspace): Promise<string> =>
   createLinkWithChecksum('AAAA', workspace, 1)
 
 export async function createLinkWithChecksum(
@@ -34,7 +34,7 @@ export async function createLinkWithChecksum(
   workspace: Workspace,
   protocolVersion?: number,
 ): Promise<string> {
-  const { createShareLink } = await import('../../runtime/share-link/share-run.ts')
+  const { createShareLink } = await import('../../runtime/share-link/create-and-open-link.ts')
   const { player } = workspace
   const { moment } = player.getState()
   const { origin, isPreset, variant } = getShownRunSource(workspace)
@@ -45,8 +45,8 @@ export async function createLinkWithChecksum(
       origin,
       isPreset,
       ...(variant !== undefined && { variant }),
-      ...toPortableRun(run),
-      moment: toLinkMoment(run.timeline, moment),
+      ...runToSharedScenario(run),
+      moment: toShareLinkMoment(run.timeline, moment),
       protocolVersion: protocolVersion ?? protocol.version,
       checksum,
     },
@@ -57,6 +57,6 @@ export async function createLinkWithChecksum(
 /** Steps simulated during a render. Most runs are shorter, so their checksum appears immediately. */
 const STEPS_IN_RENDER = 5000
 
-/** Returns the checksum if it is known or cheap to compute, else ''. `useLink` re-renders once it is known. */
-export const peekChecksum = (timeline: Timeline): string =>
+/** Returns the checksum if it is known or cheap to compute, else ''. `useShareLink` re-renders once it is known. */
+export const getRunChecksumIfCheap = (timeline: Timeline): string =>
   ignoreScenarioError(() => timeline.advanceChecksum(STEPS_IN_RENDER)) ? timeline.checksum() : ''

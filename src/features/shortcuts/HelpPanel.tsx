@@ -1,8 +1,8 @@
 import { RadioGroup, Checkbox } from '../../ui/components/Select.tsx'
 import { DrawerPanel } from '../../ui/components/DrawerPanel.tsx'
-import { Section } from '../../ui/components/Section.tsx'
+import { TitledSection } from '../../ui/components/TitledSection.tsx'
 import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
-import { useUi, type Theme } from '../../ui/state/ui-store.ts'
+import { useUiStore, type Theme } from '../../ui/state/ui-store.ts'
 import { strings } from './strings.ts'
 
 type Text = () => string
@@ -71,43 +71,43 @@ const themes: readonly { readonly id: Theme; readonly title: Text }[] = [
 ]
 
 export function HelpPanel() {
-  const openDrawer = useUi((ui) => ui.openDrawer)
+  const openDrawer = useUiStore((ui) => ui.openDrawer)
   // Assume that touch devices have no keyboard.
   const hasKeyboard = !useMediaQuery('(pointer: coarse)')
-  const { letterKeys: isOn, setLetterKeys, theme, setTheme } = useUi()
+  const { letterKeys: isOn, setLetterKeys, theme, setTheme } = useUiStore()
   return (
     <DrawerPanel title={strings.help()} onClose={() => openDrawer(null)}>
-      <Section title={strings.pointerSection()}>
+      <TitledSection title={strings.pointerSection()}>
         <ul className="list-disc space-y-1.5 ps-5 text-14">
           {pointerTips.map((tip) => (
             <li key={tip()}>{tip()}</li>
           ))}
         </ul>
-      </Section>
+      </TitledSection>
       {hasKeyboard && (
         <>
-          <Section title={strings.keys()}>
+          <TitledSection title={strings.keys()}>
             <KeyList keys={keys} />
-          </Section>
-          <Section title={strings.letterKeys()}>
+          </TitledSection>
+          <TitledSection title={strings.letterKeys()}>
             <Checkbox checked={isOn} onChange={setLetterKeys}>
               {strings.enableLetterKeys()}
             </Checkbox>
             <KeyList keys={letterKeys} />
-          </Section>
+          </TitledSection>
         </>
       )}
-      <Section title={strings.colours()}>
+      <TitledSection title={strings.colours()}>
         <RadioGroup
           label={strings.colours()}
           options={themes.map(({ id, title }) => ({ id, title: title() }))}
           value={theme}
           onChange={setTheme}
         />
-      </Section>
-      <Section title={strings.about()}>
+      </TitledSection>
+      <TitledSection title={strings.about()}>
         <p className="text-14 text-muted">{strings.version({ version: import.meta.env.FAULTLINE_VERSION })}</p>
-      </Section>
+      </TitledSection>
     </DrawerPanel>
   )
 }

@@ -1,20 +1,24 @@
 import type { Player } from '../../runtime/player/player.ts'
-import { intervene } from '../../ui/state/intervene.ts'
-import { toggleCompare } from '../runs/compare/compared-runs.ts'
-import { addStopHere } from '../stop-editor/store.ts'
-import { toggleLogs } from '../log-view/log-view-state.ts'
-import { presentationKeys } from '../presentation/shortcuts.ts'
-import { toggleTimeView } from '../../ui/timeline/views/TimeViewSwitch.tsx'
+import { applyUserInterventions } from '../../ui/state/intervene.ts'
+import { toggleRunComparison } from '../runs/compare/compared-runs.ts'
+import { addStopAtPlayhead } from '../stop-editor/store.ts'
+import { toggleServerLogView } from '../log-view/log-view-state.ts'
+import { presentationKeyBindings } from '../presentation/shortcuts.ts'
+import { toggleTimelineView } from '../../ui/timeline/views/TimelineViewSwitch.tsx'
 import { getMenuActions } from '../../ui/stage/input/get-menu-actions.ts'
-import { listenForShortcuts, controlHandlesKey, isTextField } from '../../ui/browser/keyboard-shortcuts.ts'
-import { useUi } from '../../ui/state/ui-store.ts'
-import { deactivateTool, activateTool, applyActiveTool } from '../../ui/stage/tools/active-tool.ts'
-import { toolShortcuts, faultTools } from '../../ui/stage/tools/fault-tools.ts'
-import { setLoopEdge, formatLoop, type LoopEdge } from '../../ui/timeline/stepping/playback-loop.ts'
-import { runUntil } from '../../ui/timeline/stepping/run-until.ts'
-import { stepSignificant } from '../../ui/timeline/stepping/next-violation.ts'
+import { listenForShortcuts, focusedControlHandlesKey, isTextField } from '../../ui/browser/keyboard-shortcuts.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
+import { deactivateFaultTool, toggleFaultTool, applyActiveFaultTool } from '../../ui/stage/tools/active-tool.ts'
+import { faultToolShortcuts, faultTools } from '../../ui/stage/tools/fault-tools.ts'
+import {
+  setLoopEdgeAtPlayhead,
+  formatPlaybackLoop,
+  type PlaybackLoopEdge,
+} from '../../ui/timeline/stepping/playback-loop.ts'
+import { seekUntilCondition } from '../../ui/timeline/stepping/run-until.ts'
+import { stepToSignificantEvent } from '../../ui/timeline/stepping/next-violation.ts'
 import { strings } from './strings.ts'
-import type { StageTarget } from '../../ui/state/stage-target.ts'
+import type { StageClickTarget } from '../../ui/state/stage-target.ts'
 import { getFocusedOrSelectedNode } from '../../ui/stage/input/focused-node.ts'
 
 /** Handler for a presentation clicker's back and forward buttons. */
@@ -26,8 +30,8 @@ const playbackKeys: Readonly<Record<string, Handler>> = {
   ' ': (player) => player.toggle(),
   ArrowLeft: (player) => player.stepEvent(-1),
   ArrowRight: (player) => player.stepEvent(1),
-  'Shift+ArrowLeft': (player) => stepSignificant(player, -1),
-  'Shift+ArrowRight': (player) => stepSignificant(player, 1),
+  'Shift+ArrowLeft': (player) => stepToSignificantEvent(player, -1),
+  'Shift+ArrowRight': (player) => stepToSignificantEvent(player, 1),
   PageUp: (_, navigate) => navigate(-1),
   PageDown: (_, navigate) => navigate(1),
   Home: (player) => player.seekToStart(),
@@ -37,35 +41,35 @@ const playbackKeys: Readonly<Record<string, Handler>> = {
 /** Single-key shortcuts. Active only if the stage area or nothing has focus, and can be disabled (WCAG 2.1.4). */
 const letterShortcuts: Readonly<Record<string, Handler>> = {
   '.': (player) => player.toggle(),
-  h: () => toggleTimeView('calls'),
-  x: toggleCompare,
-  t: () => toggleTimeView('messages'),
-  g: () => toggleTimeView('charts'),
-  j: toggleLogs,
-  i: () => useUi.setState(({ isInspectorOpen }) => ({ isInspectorOpen: !isInspectorOpen })),
-  '?': () => useUi.getState().openDrawer('help'),
-  e: () => useUi.getState().openDrawer('qr'),
+  h: () => toggleTimelineView('calls'),
+  x: toggleRunComparison,
+  t: () => toggleTimelineView('messages'),
+  g: () => toggleTimelineView('charts'),
+  j: toggleServerLogView,
+  i: () => useUiStore.setState(({ isInspectorOpen }) => ({ isInspectorOpen: !isInspectorOpen })),
+  '?': () => useUiStore.getState().openDrawer('help'),
+  e: () => useUiStore.getState().openDrawer('qr'),
   u: (player) => player.undo(),
-  a: addStopHere,
+  a: addStopAtPlayhead,
   f: () => void (document.fullscreenElement ? document.exitFullscreen() : document.documentElement.requestFullscreen()),
-  r: () => useUi.getState().openDrawer('runs'),
+  r: () => useUiStore.getState().openDrawer('runs'),
   m: (player) => player.step(1, 'message'),
   'Shift+m': (player) => player.step(-1, 'message'),
   n: (player) => stepNodeEvent(player, 1),
   'Shift+n': (player) => stepNodeEvent(player, -1),
-  v: (player) => runUntil(player, 'broken'),
-  l: (player) => runUntil(player, 'leader'),
-  q: (player) => runUntil(player, 'quiet'),
+  v: (player) => seekUntilCondition(player, 'broken'),
+  l: (player) => seekUntilCondition(player, 'leader'),
+  q: (player) => seekUntilCondition(player, 'quiet'),
   '[': (player) => setLoopPoint(player, 'from'),
   ']': (player) => setLoopPoint(player, 'to'),
   '\\': (player) => {
     if (!player.getState().loop) return
     player.loop(null)
-    useUi.getState().showToast({ text: strings.loopCleared() })
+    useUiStore.getState().showToast({ text: strings.loopCleared() })
   },
-  ...presentationKeys,
+  ...presentationKeyBindings,
   ...Object.fromEntries(
-    faultTools.map((tool) => [toolShortcuts[tool], (player: Player) => activateTool(player, tool)]),
+    faultTools.map((tool) => [faultToolShortcuts[tool], (player: Player) => toggleFaultTool(player, tool)]),
   ),
   w: writeToNode,
 }
@@ -94,19 +98,19 @@ const findModifierHandler = (event: KeyboardEvent, focused: Element): Handler | 
 
 function findHandler(event: KeyboardEvent, focused: Element): Handler | undefined {
   const name = getKeyName(event)
-  const { tool, toolTargets, theme, setTheme } = useUi.getState()
+  const { tool, toolTargets, theme, setTheme } = useUiStore.getState()
   // A digit selects a tool target if a tool is active, otherwise a quiz answer, otherwise a stop.
   const target = tool && toolTargets[Number(name) - 1]
-  if (target) return (player) => void applyActiveTool(player, target, getFocusCenter())
+  if (target) return (player) => void applyActiveFaultTool(player, target, getFocusCenter())
   if (tool && /^\d$/.test(name)) return undefined
   const answer = /^[1-9]$/.test(name) && document.querySelectorAll<HTMLElement>('.answer')[Number(name) - 1]
   if (answer && !isTextField(focused)) return () => answer.click()
-  if (tool && name === 'Escape') return deactivateTool
+  if (tool && name === 'Escape') return deactivateFaultTool
   // Escape ends the presentation, as in slide software.
   if (theme === 'projector' && name === 'Escape' && isInStageArea(focused)) return () => setTheme('system')
   const playbackHandler = playbackKeys[name]
-  if (playbackHandler && !controlHandlesKey(focused, event.key)) return playbackHandler
-  return isInStageArea(focused) && useUi.getState().letterKeys ? letterShortcuts[name] : undefined
+  if (playbackHandler && !focusedControlHandlesKey(focused, event.key)) return playbackHandler
+  return isInStageArea(focused) && useUiStore.getState().letterKeys ? letterShortcuts[name] : undefined
 }
 
 /** Regions where letter shortcuts work: everywhere that focus may land after a click or after a menu closes. */
@@ -123,10 +127,10 @@ function writeToNode(player: Player): void {
   const action = getMenuActions(target, player.world(), plan).find(({ id }) => id === 'op-write')
   if (!action) return
   if (!action.form) {
-    intervene(player, action.intervention)
+    applyUserInterventions(player, action.intervention)
     return
   }
-  useUi.getState().openMenu(target, getFocusCenter(), action.id)
+  useUiStore.getState().openMenu(target, getFocusCenter(), action.id)
 }
 
 function getFocusCenter(): { readonly x: number; readonly y: number } {
@@ -134,16 +138,17 @@ function getFocusCenter(): { readonly x: number; readonly y: number } {
   return { x: left + width / 2, y: top + height / 2 }
 }
 
-function setLoopPoint(player: Player, edge: LoopEdge): void {
-  setLoopEdge(player, edge)
-  if (player.getState().loop) useUi.getState().showToast({ text: strings.loopSet({ stretch: formatLoop(player) }) })
+function setLoopPoint(player: Player, edge: PlaybackLoopEdge): void {
+  setLoopEdgeAtPlayhead(player, edge)
+  if (player.getState().loop)
+    useUiStore.getState().showToast({ text: strings.loopSet({ stretch: formatPlaybackLoop(player) }) })
 }
 
 /** Steps to the next or previous event of the focused or selected node. */
 function stepNodeEvent(player: Player, direction: 1 | -1): void {
   const node = getFocusedOrSelectedNode()
   if (node) player.step(direction, { node: node.id })
-  else useUi.getState().showToast({ text: strings.selectNode() })
+  else useUiStore.getState().showToast({ text: strings.selectNode() })
 }
 
 /** Returns the focused or selected node, or else the first node. */
@@ -152,4 +157,4 @@ function getTargetNode(player: Player): NodeTarget | undefined {
   return getFocusedOrSelectedNode() ?? (first && { kind: 'node', id: first.id })
 }
 
-type NodeTarget = Extract<StageTarget, { kind: 'node' }>
+type NodeTarget = Extract<StageClickTarget, { kind: 'node' }>

@@ -1,12 +1,17 @@
 import { useMemo } from 'react'
 import { layOutStatechart } from '../../view-model/scene/statechart/layout.ts'
 import { usePlayer, usePlayerSelector } from '../../ui/state/usePlayer.ts'
-import { getStatechartStatus, type StatechartStatus, type EventSummary, type RunningTimer } from './node-status.ts'
+import {
+  getStatechartStatus,
+  type StatechartStatus,
+  type StatechartEventSummary,
+  type NodeTimerCountdown,
+} from './node-status.ts'
 import { StatechartDiagram } from './StatechartDiagram.tsx'
 import { strings } from './strings.ts'
 import { strings as modelStrings } from '../../view-model/scene/statechart/strings.ts'
-import { joinWithCommas } from '../../view-model/scene/display-names.ts'
-import { exitsState } from '../../view-model/scene/statechart/handled-events.ts'
+import { joinWithCommas } from '../../view-model/scene/format-names-and-times.ts'
+import { transitionExitsState } from '../../view-model/scene/statechart/handled-events.ts'
 import {
   buildStatechartModel,
   formatTransitionTrigger,
@@ -65,11 +70,11 @@ function describeState({ name: node, up, activeStates, change }: StatechartStatu
   return up === 'paused' ? strings.isInSincePaused(values) : strings.isInSince(values)
 }
 
-function describeLastEvent({ at: time, event, transitions }: EventSummary): string {
+function describeLastEvent({ at: time, event, transitions }: StatechartEventSummary): string {
   return transitions.length > 0 ? strings.eventHandled({ time, event }) : strings.eventIgnored({ time, event })
 }
 
-function Guards({ guards }: Pick<EventSummary, 'guards'>) {
+function Guards({ guards }: Pick<StatechartEventSummary, 'guards'>) {
   if (guards.length === 0) return null
   return (
     <ul aria-label={strings.guardsAtEvent()} className="mt-1 flex flex-wrap gap-x-4">
@@ -84,7 +89,7 @@ function Guards({ guards }: Pick<EventSummary, 'guards'>) {
   )
 }
 
-function Timers({ timers, paused }: { timers: readonly RunningTimer[]; paused: boolean }) {
+function Timers({ timers, paused }: { timers: readonly NodeTimerCountdown[]; paused: boolean }) {
   if (timers.length === 0) return null
   return (
     <ul aria-label={strings.runningTimers()} className="statechart-timers my-3 text-14">
@@ -173,6 +178,6 @@ const getStateName = (chart: StatechartModel, id: string): string =>
 function describeTransition(chart: StatechartModel, transition: StatechartTransition): string {
   const { from, to, edge } = transition
   const what = formatTransitionTrigger(transition)
-  if (to === null || !exitsState(edge)) return strings.internalTransition({ what })
+  if (to === null || !transitionExitsState(edge)) return strings.internalTransition({ what })
   return to === from ? strings.selfTransition({ what }) : strings.transitionTo({ what, state: getStateName(chart, to) })
 }

@@ -8,8 +8,8 @@ import {
 import { toRoundedSvgPath } from '../../view-model/scene/statechart/geometry.ts'
 import {
   statechartSizes,
-  type PlacedArrow,
-  type PlacedState,
+  type PlacedTransitionArrow,
+  type PlacedStatechartState,
   type StatechartLayout,
 } from '../../view-model/scene/statechart/layout.ts'
 import { strings as modelStrings } from '../../view-model/scene/statechart/strings.ts'
@@ -88,7 +88,7 @@ const PseudoStates = memo(function PseudoStates({ layout: { initialDots, anyStat
 })
 
 interface StateProps {
-  readonly placed: PlacedState
+  readonly placed: PlacedStatechartState
   readonly status: StatechartStatus['up'] | undefined
   readonly innermost: boolean
   readonly taken: number | undefined
@@ -138,7 +138,7 @@ const State = memo(function State({ placed, status, innermost, taken }: StatePro
 })
 
 interface ArrowProps {
-  readonly placed: PlacedArrow
+  readonly placed: PlacedTransitionArrow
   readonly taken: number | undefined
 }
 

@@ -1,15 +1,15 @@
-import { getNodeName, formatTime, camelCaseToWords } from '../../view-model/scene/display-names.ts'
+import { getNodeName, formatTime, camelCaseToWords } from '../../view-model/scene/format-names-and-times.ts'
 import {
   buildStatechartModel,
   getStateAndAncestors,
-  findChartTransition,
+  findStatechartTransition,
   type StatechartModel,
 } from '../../view-model/scene/statechart/statechart-model.ts'
-import { type HandledEvent, getRecentHandledEvents } from '../../view-model/scene/statechart/handled-events.ts'
+import { type MachineEventTrace, getRecentHandledEvents } from '../../view-model/scene/statechart/handled-events.ts'
 import { formatDuration } from '../../view-model/scene/format-duration.ts'
-import type { View, NodeId } from '../../core/engine/protocol.ts'
-import type { Plan } from '../../core/engine/plan.ts'
-import type { NodeView } from '../../core/engine/world.ts'
+import type { NodeRoleDisplay, NodeId } from '../../core/engine/protocol.ts'
+import type { Plan } from '../../core/engine/run-plan.ts'
+import type { NodeSnapshot } from '../../core/engine/world-snapshot-types.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import { strings } from './strings.ts'
 
@@ -19,17 +19,17 @@ export interface StatechartStatus {
   readonly name: string
   readonly role: string
   readonly up: 'up' | 'down' | 'paused'
-  readonly kind: View['kind']
+  readonly kind: NodeRoleDisplay['kind']
   /** Ids of the active states, innermost first. */
   readonly activeStates: readonly string[]
-  readonly last: EventSummary | undefined
+  readonly last: StatechartEventSummary | undefined
   /** The last event that changed the node's state. */
-  readonly change: EventSummary | undefined
-  readonly timers: readonly RunningTimer[]
+  readonly change: StatechartEventSummary | undefined
+  readonly timers: readonly NodeTimerCountdown[]
 }
 
 /** An event that a node handled, with the transitions it took and the guards it evaluated. */
-export interface EventSummary {
+export interface StatechartEventSummary {
   readonly at: string
   readonly event: string
   /** Ids of the transitions taken; empty if the event was ignored. */
@@ -37,7 +37,7 @@ export interface EventSummary {
   readonly guards: readonly { readonly guard: string; readonly passed: boolean }[]
 }
 
-export interface RunningTimer {
+export interface NodeTimerCountdown {
   readonly name: string
   readonly remaining: string
   readonly percentLeft: number
@@ -68,17 +68,17 @@ export function getStatechartStatus(player: Player, nodeId: NodeId | undefined):
 }
 
 function summarizeEvent(
-  { event, type, edges, guards }: HandledEvent,
+  { event, type, edges, guards }: MachineEventTrace,
   chart: StatechartModel,
   plan: Plan,
-): EventSummary {
+): StatechartEventSummary {
   return {
     at: formatTime(event.at, plan),
     event:
       event.kind === 'deliver'
         ? strings.eventFrom({ event: camelCaseToWords(type), node: getNodeName(plan, event.birth.from) })
         : camelCaseToWords(type),
-    transitions: edges.flatMap((edge) => findChartTransition(chart, edge)?.id ?? []),
+    transitions: edges.flatMap((edge) => findStatechartTransition(chart, edge)?.id ?? []),
     guards: guards
       .filter(
         ({ guard, passed }, i) =>
@@ -89,10 +89,10 @@ function summarizeEvent(
 }
 
 function getRunningTimer(
-  { name, startedAt, dueAt }: NodeView['timers'][number],
+  { name, startedAt, dueAt }: NodeSnapshot['timers'][number],
   at: number,
   { protocol }: Plan,
-): RunningTimer {
+): NodeTimerCountdown {
   const remaining = Math.max(0, dueAt - at)
   return {
     name: camelCaseToWords(name),

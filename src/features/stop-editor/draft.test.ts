@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { ScenarioError } from '../../core/engine/errors.ts'
-import { counterProtocol, counterScenario } from '../../core/engine/testing/counter-protocol.ts'
+import { ScenarioError } from '../../core/engine/scenario-errors.ts'
+import { counterTestProtocol, counterTestScenario } from '../../core/engine/testing/counter-protocol.ts'
 import { Run } from '../../runtime/run.ts'
 import {
   countAnswerFields,
@@ -71,7 +71,7 @@ describe('stop form validation', () => {
     ['answers', withQuestion({ answers: ['x'.repeat(301), 'that'] }), 'It takes at most 300 characters.'],
     ['note', draft({ say: 'Look.', note: 'x'.repeat(4001) }), 'It takes at most 4000 characters.'],
   ])('reports text over the length limit on its field: %s', (field, long, message) => {
-    const run = Run.create(counterScenario(), counterProtocol)
+    const run = Run.create(counterTestScenario(), counterTestProtocol)
     const thrown = (() => {
       try {
         return run.annotate({ stops: [{ when: 0, say: 'before' }, draftToStop(long)] })

@@ -1,18 +1,18 @@
 import * as v from 'valibot'
-import type { ScenarioError } from '../../core/engine/errors.ts'
-import { stopTimeSchema, type Stop } from '../../core/engine/scenario.ts'
+import type { ScenarioError } from '../../core/engine/scenario-errors.ts'
+import { lessonStopTimeSchema, type LessonStop } from '../../core/engine/scenario-schema.ts'
 import { translate } from '../../lib/i18n.ts'
 import { strings } from './strings.ts'
-import type { StopAnchor } from './stops.ts'
+import type { StopAnchor } from './stop-order-and-anchors.ts'
 
 /** The state of the stop form, which is also saved in browser storage. */
 export const stopDraftSchema = v.object({
   /** The key of the stop being edited, or empty for a new stop. */
   of: v.string(),
-  when: stopTimeSchema,
+  when: lessonStopTimeSchema,
   /** The anchors that the user can choose from. */
   places: v.pipe(
-    v.array(v.object({ when: stopTimeSchema, time: v.string(), event: v.exactOptional(v.string()) })),
+    v.array(v.object({ when: lessonStopTimeSchema, time: v.string(), event: v.exactOptional(v.string()) })),
     v.readonly(),
   ),
   say: v.string(),
@@ -31,7 +31,7 @@ export type StopFormErrors = Readonly<Partial<Record<Field, string>>>
 const MAX_ANSWERS = 4
 const MIN_ANSWERS = 2
 
-export function toStopDraft(stop: Stop, key: string, places: readonly StopAnchor[]): StopDraft {
+export function toStopDraft(stop: LessonStop, key: string, places: readonly StopAnchor[]): StopDraft {
   const { when, say, ask = '', options = [], because = '', note = '' } = stop
   const right = options.findIndex((option) => option.right)
   return {
@@ -50,7 +50,7 @@ export function toStopDraft(stop: Stop, key: string, places: readonly StopAnchor
 const isBlank = (text: string) => text.trim() === ''
 
 /** Converts a draft to a stop. Drops blank answers, and all answers if the question is blank. */
-export function draftToStop({ when, say, ask, answers, right, because, note }: StopDraft): Stop {
+export function draftToStop({ when, say, ask, answers, right, because, note }: StopDraft): LessonStop {
   const options = answers.flatMap((answer, index) =>
     isBlank(answer) ? [] : [{ say: answer.trim(), ...(index === right && { right: true }) }],
   )
@@ -80,7 +80,7 @@ export function validateStopDraft(draft: StopDraft): StopFormErrors {
   return { ...(isBlank(draft.say) && { say: strings.noText() }), ...(answers !== undefined && { answers }) }
 }
 
-function validateAnswers(options: NonNullable<Stop['options']>): string | undefined {
+function validateAnswers(options: NonNullable<LessonStop['options']>): string | undefined {
   if (options.length < MIN_ANSWERS) return strings.tooFewAnswers()
   if (new Set(options.map(({ say }) => say)).size < options.length) return strings.duplicateAnswers()
   if (!options.some(({ right }) => right)) return strings.noCorrectAnswer()

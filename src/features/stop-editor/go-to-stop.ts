@@ -1,5 +1,5 @@
-import { locateAllStops, jumpToStop } from '../../runtime/player/sync.ts'
-import { useUi } from '../../ui/state/ui-store.ts'
+import { simulateAndLocateStops, jumpToStop } from '../../runtime/player/position-sync.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
 import { strings } from './strings.ts'
 import type { Player } from '../../runtime/player/player.ts'
 
@@ -8,8 +8,8 @@ export function goToStop(player: Player, number: number): void {
   const session = jumpToStop(player.session(), number)
   if (session) player.setSession(session, false)
   else {
-    const count = locateAllStops(player.run()).length
-    useUi
+    const count = simulateAndLocateStops(player.run()).length
+    useUiStore
       .getState()
       .showToast({ text: count === 0 ? strings.noStopsInScenario() : strings.noSuchStop({ number, count }) })
   }

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { openPreset } from '../../ui/state/workspace.ts'
-import { addStopHere, restoreStopDrafts, setStopDraft, getStopDrafts } from './store.ts'
+import { openPresetScenario } from '../../ui/state/workspace.ts'
+import { addStopAtPlayhead, restoreStopDrafts, setStopDraft, getStopDrafts } from './store.ts'
 
 test('restores a saved stop draft with all its text and skips invalid drafts', async () => {
-  const [{ player }, { player: reloaded }] = [await openPreset('E1'), await openPreset('E1')]
+  const [{ player }, { player: reloaded }] = [await openPresetScenario('E1'), await openPresetScenario('E1')]
   player.seek(1_000_000)
-  addStopHere(player)
+  addStopAtPlayhead(player)
   const [draft] = getStopDrafts(player)
   if (draft)
     setStopDraft(player, { ...draft, say: 'The spare', ask: 'Who notices?', answers: ['Nobody', ''], right: 0 })

@@ -2,13 +2,13 @@ import * as v from 'valibot'
 import { create } from 'zustand'
 import type { Player } from '../../runtime/player/player.ts'
 import { setCollapsibleOpen } from '../../ui/components/Collapsible.tsx'
-import { useUi } from '../../ui/state/ui-store.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
 import { usePlayer } from '../../ui/state/usePlayer.ts'
 import { toStopDraft, stopDraftSchema, type StopDraft } from './draft.ts'
-import { type ListedStop, getStopAnchors } from './stops.ts'
+import { type LessonStopListEntry, getStopAnchors } from './stop-order-and-anchors.ts'
 import { assertXmlSafeText } from '../../core/engine/xml-safe-text.ts'
-import { ScenarioError } from '../../core/engine/errors.ts'
-import type { Annotations } from '../../core/engine/plan.ts'
+import { ScenarioError } from '../../core/engine/scenario-errors.ts'
+import type { RunTitleAndStops } from '../../core/engine/run-plan.ts'
 import { translate } from '../../lib/i18n.ts'
 
 type FocusField = 'say' | 'ask'
@@ -43,10 +43,10 @@ export function useStopDrafts(): readonly StopDraft[] {
   return useStopEditor((state) => selectDrafts(state, player))
 }
 
-export const useRequestedFocus = (draft: StopDraft): FocusField | undefined =>
+export const useStopFormFocusRequest = (draft: StopDraft): FocusField | undefined =>
   useStopEditor(({ focusRequest }) => (focusRequest?.stopKey === draft.of ? focusRequest.field : undefined))
 
-export const clearFocusRequest = (): void => useStopEditor.setState({ focusRequest: null })
+export const clearStopFormFocusRequest = (): void => useStopEditor.setState({ focusRequest: null })
 
 /** Stores a draft, replacing any draft of the same stop, and optionally focuses `field`. */
 export function setStopDraft(player: Player, draft: StopDraft, field?: FocusField): void {
@@ -64,7 +64,7 @@ export const removeStopDraft = (player: Player, { of }: StopDraft): void =>
   )
 
 /** Opens the form for a new stop at the playhead. If that form is already open, it moves there and keeps its text. */
-export function addStopHere(player: Player): void {
+export function addStopAtPlayhead(player: Player): void {
   player.pause()
   const { at, moment } = player.getState()
   const anchors = getStopAnchors(player.run(), { ...moment, at })
@@ -74,13 +74,16 @@ export function addStopHere(player: Player): void {
   showStopEditor()
 }
 
-export const editStop = (player: Player, { stop, key, moment }: ListedStop, field: FocusField = 'say'): void =>
-  setStopDraft(player, toStopDraft(stop, key, moment ? getStopAnchors(player.run(), moment) : []), field)
+export const openStopEditForm = (
+  player: Player,
+  { stop, key, moment }: LessonStopListEntry,
+  field: FocusField = 'say',
+): void => setStopDraft(player, toStopDraft(stop, key, moment ? getStopAnchors(player.run(), moment) : []), field)
 
 /** Opens the stop list in the inspector, including in projector mode, where the inspector is normally hidden. */
 export function showStopEditor(): void {
   setCollapsibleOpen('stops', true)
-  useUi.setState(({ theme, isInspectorOpen }) => ({
+  useUiStore.setState(({ theme, isInspectorOpen }) => ({
     tab: 'script',
     drawer: null,
     isInspectorOpen: isInspectorOpen || theme === 'projector',
@@ -95,7 +98,11 @@ export function restoreStopDrafts(player: Player, saved: readonly unknown[]): vo
 }
 
 /** Changes the current run's title or stops and shows a toast with Undo. Returns the error if they are invalid. */
-export function applyAnnotations(player: Player, annotations: Annotations, message: string): ScenarioError | undefined {
+export function setRunTitleAndStops(
+  player: Player,
+  annotations: RunTitleAndStops,
+  message: string,
+): ScenarioError | undefined {
   try {
     assertXmlSafeText(annotations)
     player.annotate(annotations)
@@ -103,12 +110,12 @@ export function applyAnnotations(player: Player, annotations: Annotations, messa
     if (!(error instanceof ScenarioError)) throw error
     return error
   }
-  useUi.getState().showToast({ text: message, undo: true })
+  useUiStore.getState().showToast({ text: message, undo: true })
   return undefined
 }
 
-/** Like `applyAnnotations`, but shows an error as a toast. For callers without a form field to show it in. */
-export function applyAnnotationsOrToast(player: Player, annotations: Annotations, message: string): void {
-  const error = applyAnnotations(player, annotations, message)
-  if (error) useUi.getState().showToast({ text: translate(error.message) })
+/** Like `setRunTitleAndStops`, but shows an error as a toast. For callers without a form field to show it in. */
+export function setRunTitleAndStopsOrToast(player: Player, annotations: RunTitleAndStops, message: string): void {
+  const error = setRunTitleAndStops(player, annotations, message)
+  if (error) useUiStore.getState().showToast({ text: translate(error.message) })
 }

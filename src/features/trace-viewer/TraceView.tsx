@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react'
-import { happensBefore, type ShivizLog, type LogEvent } from '../../core/history-formats/read-shiviz.ts'
-import { hideHosts } from '../../core/history-formats/vector-clocks.ts'
+import { happensBefore, type ShivizLog, type ShivizEvent } from '../../core/history-formats/read-shiviz.ts'
+import { hideShivizHosts } from '../../core/history-formats/vector-clocks.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { CheckboxGroup } from '../../ui/components/CheckboxGroup.tsx'
 import { Collapsible } from '../../ui/components/Collapsible.tsx'
@@ -8,61 +8,61 @@ import { downloadText } from '../../ui/browser/download.ts'
 import { FullPageDialog } from '../../ui/components/FullPageDialog.tsx'
 import { NoticeBar } from '../../ui/notifications/NoticeBar.tsx'
 import { strings as shareStrings } from '../share/strings.ts'
-import { closeTrace, useOpenTrace, type OpenTrace } from './trace-store.ts'
-import { getLogEventKey, TraceChart } from './TraceChart.tsx'
+import { closeTraceViewer, useTraceViewerStore, type OpenedShivizTrace } from './trace-store.ts'
+import { getShivizEventKey, ShivizTraceChart } from './ShivizTraceChart.tsx'
 import { strings } from './strings.ts'
-import { LinkError } from '../../runtime/share-link/error.ts'
+import { ShareLinkError } from '../../runtime/share-link/error.ts'
 import { encodeTraceLink } from '../../runtime/share-link/trace-link.ts'
 import { LongTaskProgress } from '../../ui/components/LongTaskProgress.tsx'
-import { LinkBox } from '../share/LinkBox.tsx'
+import { ShareLinkBox } from '../share/ShareLinkBox.tsx'
 import { ToastBar } from '../../ui/notifications/ToastBar.tsx'
 
 /** Maximum number of events listed. A longer list would slow the page down; users can narrow the search instead. */
 const MAX_LISTED = 200
 
 export function TraceView() {
-  const open = useOpenTrace((state) => state.open)
+  const open = useTraceViewerStore((state) => state.open)
   return open && <TraceDialog open={open} />
 }
 
 /** The hidden hosts and the selected event. They do not carry over to another trace. */
 interface ViewState {
-  readonly trace: OpenTrace
+  readonly trace: OpenedShivizTrace
   readonly hidden: ReadonlySet<string>
   readonly selectedKey?: string
 }
 
 const NO_HOSTS: ReadonlySet<string> = new Set()
 
-function TraceDialog({ open }: { open: OpenTrace }) {
+function TraceDialog({ open }: { open: OpenedShivizTrace }) {
   const { name, log: fullLog, isFromLink = false, skipped = [] } = open
   const [query, setQuery] = useState('')
   const [stored, setViewState] = useState<ViewState>()
   const viewState: ViewState = stored?.trace === open ? stored : { trace: open, hidden: NO_HOSTS }
   const { hidden, selectedKey } = viewState
-  const log = useMemo(() => hideHosts(fullLog, hidden), [fullLog, hidden])
+  const log = useMemo(() => hideShivizHosts(fullLog, hidden), [fullLog, hidden])
   const messages = useMemo(() => getEdgeKeys(fullLog), [fullLog])
-  const selected = log.events.find((event) => getLogEventKey(event) === selectedKey)
-  const setSelected = (event: LogEvent) => setViewState({ ...viewState, selectedKey: getLogEventKey(event) })
+  const selected = log.events.find((event) => getShivizEventKey(event) === selectedKey)
+  const setSelected = (event: ShivizEvent) => setViewState({ ...viewState, selectedKey: getShivizEventKey(event) })
   const showHosts = (hosts: readonly string[]) =>
     setViewState({ ...viewState, hidden: new Set(fullLog.hosts.filter((host) => !hosts.includes(host))) })
   const term = query.trim().toLowerCase()
-  const isMatch = ({ host, text }: LogEvent) => term !== '' && `${host} ${text}`.toLowerCase().includes(term)
+  const isMatch = ({ host, text }: ShivizEvent) => term !== '' && `${host} ${text}`.toLowerCase().includes(term)
   const listed = term === '' ? log.events : log.events.filter(isMatch)
   return (
     <FullPageDialog
       label={strings.traceOf({ file: name })}
       title={name}
       subtitle={isFromLink ? `${shareStrings.fromLink()} · ${describeLogSize(fullLog)}` : describeLogSize(fullLog)}
-      onClose={closeTrace}
+      onClose={closeTraceViewer}
       actions={
-        <Button variant="filled" className="text-14" aria-keyshortcuts="Escape" onClick={closeTrace}>
+        <Button variant="filled" className="text-14" aria-keyshortcuts="Escape" onClick={closeTraceViewer}>
           {strings.backToTheRun()}
         </Button>
       }
     >
       <div className="flex min-h-0 flex-1 flex-col laptop:flex-row">
-        <TraceChart
+        <ShivizTraceChart
           log={log}
           isIndirect={(sender, receiver) => !messages.has(getEdgeKey(sender, receiver))}
           selected={selected}
@@ -102,7 +102,7 @@ function TraceDialog({ open }: { open: OpenTrace }) {
           </output>
           <ul aria-label={strings.events()} className="min-h-33 flex-1 overflow-y-auto">
             {listed.slice(0, MAX_LISTED).map((event) => (
-              <li key={getLogEventKey(event)}>
+              <li key={getShivizEventKey(event)}>
                 <Button
                   variant="bare"
                   aria-pressed={event === selected}
@@ -123,13 +123,13 @@ function TraceDialog({ open }: { open: OpenTrace }) {
   )
 }
 
-const getEdgeKey = (sender: LogEvent, receiver: LogEvent): string =>
-  `${getLogEventKey(sender)}\n${getLogEventKey(receiver)}`
+const getEdgeKey = (sender: ShivizEvent, receiver: ShivizEvent): string =>
+  `${getShivizEventKey(sender)}\n${getShivizEventKey(receiver)}`
 
 const getEdgeKeys = ({ events }: ShivizLog): ReadonlySet<string> =>
   new Set(events.flatMap((event) => event.from.map((index) => getEdgeKey(events[index] ?? event, event))))
 
-function EventDetails({ event, open }: { event: LogEvent | undefined; open: OpenTrace }) {
+function EventDetails({ event, open }: { event: ShivizEvent | undefined; open: OpenedShivizTrace }) {
   const { log, files } = open
   if (!event) return <p className="text-14 text-muted">{strings.choose()}</p>
   const file = files?.[event.file ?? -1]
@@ -164,7 +164,7 @@ const toShivizText = ({ events }: ShivizLog) =>
     ...events.flatMap(({ host, clock, text }) => [`${host} ${JSON.stringify(clock)}`, text]),
   ].join('\n')
 
-function ShareTrace({ name, log }: OpenTrace) {
+function ShareTrace({ name, log }: OpenedShivizTrace) {
   const [link, setLink] = useState<string | null>()
   return (
     <div className="pb-1">
@@ -181,7 +181,7 @@ function ShareTrace({ name, log }: OpenTrace) {
         </Button>
       </div>
       {link === null && <output className="text-14 text-muted">{strings.tooLarge()}</output>}
-      {link && <LinkBox link={link} title={name} />}
+      {link && <ShareLinkBox link={link} title={name} />}
     </div>
   )
 }
@@ -190,7 +190,7 @@ function tryEncodeLink(name: string, { events }: ShivizLog): string | undefined 
   try {
     return encodeTraceLink({ name, events })
   } catch (error) {
-    if (!(error instanceof LinkError)) throw error
+    if (!(error instanceof ShareLinkError)) throw error
     return undefined
   }
 }

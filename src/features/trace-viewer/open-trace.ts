@@ -1,20 +1,20 @@
 import { inputLimits } from '../../core/engine/input-limits.ts'
-import { isShivizLog, type LogEvent } from '../../core/history-formats/read-shiviz.ts'
+import { isShivizLog, type ShivizEvent } from '../../core/history-formats/read-shiviz.ts'
 import { parseShivizPattern } from '../../core/history-formats/shiviz-pattern.ts'
-import type { ClockConflict } from '../../core/history-formats/vector-clocks.ts'
+import type { VectorClockConflict } from '../../core/history-formats/vector-clocks.ts'
 import { isAbortError, runLongTask } from '../../ui/state/long-task.ts'
-import { useUi } from '../../ui/state/ui-store.ts'
-import { closeHistories } from '../history-checker/store.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
+import { closeHistoryChecker } from '../history-checker/store.ts'
 import { translate } from '../../lib/i18n.ts'
-import { useOpenTrace, type OpenTrace } from './trace-store.ts'
-import type { TraceSource, ParsedTrace, TraceParseResult, TraceWorkerApi } from './worker.ts'
+import { useTraceViewerStore, type OpenedShivizTrace } from './trace-store.ts'
+import type { TraceFileTextsOrLink, ParsedShivizTrace, TraceParseResult, TraceParserWorkerApi } from './worker.ts'
 import { strings } from './strings.ts'
 import { createWorkerClient } from '../../ui/browser/worker-client.ts'
 
 /** Time limit for parsing with a file's own regular expression, which may backtrack catastrophically. */
 const PATTERN_TIMEOUT_SECONDS = 20
 
-export async function isTraceFile(file: File): Promise<boolean> {
+export async function isShivizLogFile(file: File): Promise<boolean> {
   const head = await file
     .slice(0, 20_000)
     .text()
@@ -23,13 +23,13 @@ export async function isTraceFile(file: File): Promise<boolean> {
 }
 
 /** Merges ShiViz log files, such as one per process, and opens them. Asks before skipping unreadable lines. */
-export async function openTraceFiles(files: readonly File[], skipped: readonly string[]): Promise<void> {
+export async function openShivizLogFiles(files: readonly File[], skipped: readonly string[]): Promise<void> {
   const names = files.map((file) => file.name)
   const name = names.join(' + ')
   const texts = await Promise.all(files.map((file) => file.text()))
   const hasPattern = texts.some((text) => parseShivizPattern(text) !== undefined)
   const runs = await loadRuns(texts, name, hasPattern ? 1000 * PATTERN_TIMEOUT_SECONDS : undefined)
-  const toTrace = (run: ParsedTrace): OpenTrace => ({
+  const toTrace = (run: ParsedShivizTrace): OpenedShivizTrace => ({
     name: run.name === undefined ? name : `${name} · ${run.name}`,
     log: run.log,
     skipped,
@@ -39,7 +39,7 @@ export async function openTraceFiles(files: readonly File[], skipped: readonly s
   if (!first) return
   if (rest.length === 0) validateAndShow(toTrace(first), first.conflict)
   else {
-    useUi.getState().setNotice({
+    useUiStore.getState().setNotice({
       text: strings.whichRun({ file: name, count: runs.length }),
       actions: runs.map((run) => ({
         label: run.name ?? name,
@@ -56,9 +56,13 @@ export async function openTraceLink(link: string): Promise<void> {
 }
 
 /** Parses `source`. Returns no runs if the user cancels, or on an error, which it reports in a notice. */
-async function loadRuns(source: TraceSource, name: string, timeoutMs?: number): Promise<readonly ParsedTrace[]> {
+async function loadRuns(
+  source: TraceFileTextsOrLink,
+  name: string,
+  timeoutMs?: number,
+): Promise<readonly ParsedShivizTrace[]> {
   const fail = (text: string) => {
-    useUi.getState().setNotice({ text, actions: [] })
+    useUiStore.getState().setNotice({ text, actions: [] })
     return []
   }
   try {
@@ -80,8 +84,8 @@ async function loadRuns(source: TraceSource, name: string, timeoutMs?: number): 
   }
 }
 
-function describeConflict(conflict: ClockConflict, { name, files }: OpenTrace): string {
-  const locate = ({ host, line, file }: LogEvent): string => {
+function describeConflict(conflict: VectorClockConflict, { name, files }: OpenedShivizTrace): string {
+  const locate = ({ host, line, file }: ShivizEvent): string => {
     const fileName = files?.[file ?? -1]
     const place =
       fileName === undefined ? strings.line({ number: line }) : strings.lineOf({ file: fileName, number: line })
@@ -93,10 +97,10 @@ function describeConflict(conflict: ClockConflict, { name, files }: OpenTrace): 
     : strings.clockDecrease({ ...events, host: conflict.host })
 }
 
-function validateAndShow(trace: OpenTrace, conflict: ClockConflict | undefined): void {
+function validateAndShow(trace: OpenedShivizTrace, conflict: VectorClockConflict | undefined): void {
   const { name, log, files = [] } = trace
   const [first] = log.skipped
-  const { setNotice } = useUi.getState()
+  const { setNotice } = useUiStore.getState()
   if (log.events.length === 0) setNotice({ text: strings.noReadableLines({ file: name }), actions: [] })
   else if (conflict) setNotice({ text: describeConflict(conflict, trace), actions: [] })
   else if (first) {
@@ -109,19 +113,19 @@ function validateAndShow(trace: OpenTrace, conflict: ClockConflict | undefined):
   } else show(trace)
 }
 
-function show(trace: OpenTrace): void {
-  closeHistories()
-  useUi.setState({ drawer: null, menu: null, notice: null })
-  useOpenTrace.setState({ open: trace })
+function show(trace: OpenedShivizTrace): void {
+  closeHistoryChecker()
+  useUiStore.setState({ drawer: null, menu: null, notice: null })
+  useTraceViewerStore.setState({ open: trace })
 }
 
 /**
  * Parses in a worker, because an untrusted log may have a runaway pattern or millions of clock entries. Throws
  * `AbortError` if the user cancels, and `TimeoutError` after `timeoutMs`.
  */
-const parseInWorker = (source: TraceSource, name: string, timeoutMs?: number): Promise<TraceParseResult> =>
+const parseInWorker = (source: TraceFileTextsOrLink, name: string, timeoutMs?: number): Promise<TraceParseResult> =>
   runLongTask(strings.reading({ file: name }), async (signal) => {
-    const { api, guard, terminate } = createWorkerClient<TraceWorkerApi>(
+    const { api, guard, terminate } = createWorkerClient<TraceParserWorkerApi>(
       new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' }),
     )
     signal.addEventListener('abort', terminate)

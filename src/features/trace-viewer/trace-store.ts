@@ -2,7 +2,7 @@ import { create } from 'zustand'
 import type { ShivizLog } from '../../core/history-formats/read-shiviz.ts'
 
 /** A user-supplied log that is open in the trace viewer. */
-export interface OpenTrace {
+export interface OpenedShivizTrace {
   readonly name: string
   readonly log: ShivizLog
   readonly isFromLink?: boolean
@@ -12,9 +12,9 @@ export interface OpenTrace {
   readonly skipped?: readonly string[]
 }
 
-export const useOpenTrace = create<{ readonly open: OpenTrace | null }>()(() => ({ open: null }))
+export const useTraceViewerStore = create<{ readonly open: OpenedShivizTrace | null }>()(() => ({ open: null }))
 
-export const closeTrace = (): void => useOpenTrace.setState({ open: null })
+export const closeTraceViewer = (): void => useTraceViewerStore.setState({ open: null })
 
 /** Returns true if `text` looks like a trace link. Does not check that the link is valid. */
 export const isTraceLink = (text: string): boolean => /(?:#|%23)B[^#]*$/.test(text)

@@ -1,50 +1,50 @@
 import { expose } from 'comlink'
 import { inputLimits } from '../../core/engine/input-limits.ts'
 import {
-  countClockEntries,
-  linkLogEvents,
+  countVectorClockEntries,
+  inferShivizMessages,
   mergeShivizLogs,
   splitShivizRuns,
   type ShivizLog,
 } from '../../core/history-formats/read-shiviz.ts'
-import { findClockConflict, type ClockConflict } from '../../core/history-formats/vector-clocks.ts'
+import { findVectorClockConflict, type VectorClockConflict } from '../../core/history-formats/vector-clocks.ts'
 import { decodeTraceLink } from '../../runtime/share-link/trace-link.ts'
 
-export interface ParsedTrace {
+export interface ParsedShivizTrace {
   /** The name of the run. Absent if the files contain a single run. */
   readonly name?: string
   readonly log: ShivizLog
   /** Set if the vector clocks are inconsistent, in which case the log cannot be shown. */
-  readonly conflict?: ClockConflict | undefined
+  readonly conflict?: VectorClockConflict | undefined
 }
 
 /** The contents of log files, or a link's fragment including `#`. */
-export type TraceSource = readonly string[] | string
+export type TraceFileTextsOrLink = readonly string[] | string
 export interface TraceParseResult {
-  readonly runs: readonly ParsedTrace[]
+  readonly runs: readonly ParsedShivizTrace[]
   /** Total number of vector clock entries. Set only if it exceeds the limit. */
   readonly clockEntries?: number
   /** Number of runs in one file. Set only if it exceeds the limit. */
   readonly runCount?: number
 }
 
-/** Throws `LinkError` if `source` is a string that is not a valid trace link. */
-function parseTraces(source: TraceSource): TraceParseResult {
+/** Throws `ShareLinkError` if `source` is a string that is not a valid trace link. */
+function parseTraces(source: TraceFileTextsOrLink): TraceParseResult {
   const runCount = typeof source === 'string' ? 1 : Math.max(...source.map((text) => splitShivizRuns(text).length))
   if (runCount > inputLimits.shortListItems) return { runs: [], runCount }
   const runs = typeof source === 'string' ? [parseLink(source)] : parseFiles(source)
-  const clockEntries = runs.reduce((sum, { log }) => sum + countClockEntries(log.events), 0)
+  const clockEntries = runs.reduce((sum, { log }) => sum + countVectorClockEntries(log.events), 0)
   if (clockEntries > inputLimits.vectorClockEntries) return { runs: [], clockEntries }
-  return { runs: runs.map((run) => ({ ...run, conflict: findClockConflict(run.log.events) })) }
+  return { runs: runs.map((run) => ({ ...run, conflict: findVectorClockConflict(run.log.events) })) }
 }
 
-function parseLink(link: string): ParsedTrace {
+function parseLink(link: string): ParsedShivizTrace {
   const { name, events } = decodeTraceLink(link)
-  return { name, log: { ...linkLogEvents(events), skipped: [] } }
+  return { name, log: { ...inferShivizMessages(events), skipped: [] } }
 }
 
 /** Returns all runs in the files. Runs with the same name in different files are merged. */
-function parseFiles(texts: readonly string[]): readonly ParsedTrace[] {
+function parseFiles(texts: readonly string[]): readonly ParsedShivizTrace[] {
   const runs = texts.map(splitShivizRuns)
   const names = [...new Set(runs.flatMap((fileRuns) => fileRuns.map(({ name }) => name)))]
   if (names.length < 2) return [{ log: mergeShivizLogs(texts) }]
@@ -54,6 +54,6 @@ function parseFiles(texts: readonly string[]): readonly ParsedTrace[] {
   }))
 }
 
-export type TraceWorkerApi = typeof parseTraces
+export type TraceParserWorkerApi = typeof parseTraces
 
 expose(parseTraces)

@@ -1,39 +1,46 @@
 import { useEffect, useMemo, useState, type ReactNode } from 'react'
 import { inputLimits } from '../../core/engine/input-limits.ts'
-import { compareWithPublished, hasWideTolerance, type StudyComparison } from '../../runtime/validation/compare.ts'
-import type { KnownDiscrepancy, Experiment } from '../../runtime/validation/study.ts'
-import { loadProtocol } from '../../content/protocol-registry.ts'
-import { getOutcomeColumns, type OutcomeColumns } from '../../runtime/batch/outcome.ts'
+import {
+  compareWithPublished,
+  hasWideTolerance,
+  type PublishedValueComparison,
+} from '../../runtime/validation/compare-with-published.ts'
+import type { KnownPaperDiscrepancy, ValidationExperiment } from '../../runtime/validation/study-types.ts'
+import { loadProtocolById } from '../../content/protocol-registry.ts'
+import { getCheckAndMetricColumns, type BatchCheckAndMetricColumns } from '../../runtime/batch/run-outcome.ts'
 import { formatNumber } from '../../view-model/narration/format-metrics.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { useOpener } from '../../ui/state/usePlayer.ts'
+import { useWorkspaceOpener } from '../../ui/state/usePlayer.ts'
 import { translate } from '../../lib/i18n.ts'
 import { ScenarioSources } from '../lesson/ScenarioSources.tsx'
 import { LineChart } from '../batch/LineChart.tsx'
 import type { LineChartPoint } from '../batch/chart-layout.ts'
-import { isPublishedStudy, type ValidationEntry } from './entries.ts'
-import { fitsStage, openStudyPoint } from './open-point.ts'
-import { runExperiment, stopExperiment, useValidation, type ExperimentState } from './store.ts'
+import { isPublishedStudy, type ValidationPageEntry } from './experiment-entries.ts'
+import { canStudyPointFitOnStage, openStudyPoint } from './open-study-point.ts'
+import { runExperiment, stopExperiment, useValidationPageStore, type ExperimentState } from './store.ts'
 import { StudyTable } from './StudyTable.tsx'
 import {
   getPublishedValues,
-  formatMatchSummary,
+  formatStudyMatchSummary,
   formatTitleWithUnit,
   formatMeasuredValue,
   formatPublishedValue,
-} from './format.ts'
+} from './format-study-values.ts'
 import { strings } from './strings.ts'
 
 /** Shows an experiment's published and measured values, with its assumptions and source. */
-export function ExperimentDetails({ entry }: { entry: ValidationEntry }) {
+export function ExperimentDetails({ entry }: { entry: ValidationPageEntry }) {
   const { id, experiment } = entry
-  const opener = useOpener()
-  const state = useValidation(({ experiments }) => experiments[id])
+  const opener = useWorkspaceOpener()
+  const state = useValidationPageStore(({ experiments }) => experiments[id])
   const columns = useOutcomeColumns(experiment.scenario.protocol)
   const comparisons = columns ? compareWithPublished(experiment, columns, state?.outcomes ?? []) : []
-  const fitting = useMemo(() => experiment.points.filter((point) => fitsStage(experiment, point)), [experiment])
-  const canOpen = ({ point }: StudyComparison) => fitting.includes(point)
-  const open = (row: StudyComparison) => void (canOpen(row) && openStudyPoint(opener, experiment, row))
+  const fitting = useMemo(
+    () => experiment.points.filter((point) => canStudyPointFitOnStage(experiment, point)),
+    [experiment],
+  )
+  const canOpen = ({ point }: PublishedValueComparison) => fitting.includes(point)
+  const open = (row: PublishedValueComparison) => void (canOpen(row) && openStudyPoint(opener, experiment, row))
   return (
     <div className="gap-x-12 pb-8 laptop:grid laptop:grid-cols-[3fr_2fr]">
       <div className="min-w-0">
@@ -67,12 +74,12 @@ export function ExperimentDetails({ entry }: { entry: ValidationEntry }) {
 }
 
 /** Returns `undefined` while the protocol loads, and `null` if loading fails. */
-function useOutcomeColumns(protocol: string): OutcomeColumns | null | undefined {
-  const [columns, setColumns] = useState<OutcomeColumns | null>()
+function useOutcomeColumns(protocol: string): BatchCheckAndMetricColumns | null | undefined {
+  const [columns, setColumns] = useState<BatchCheckAndMetricColumns | null>()
   useEffect(
     () =>
-      void loadProtocol(protocol)
-        .then(getOutcomeColumns, () => null)
+      void loadProtocolById(protocol)
+        .then(getCheckAndMetricColumns, () => null)
         .then(setColumns),
     [protocol],
   )
@@ -80,9 +87,9 @@ function useOutcomeColumns(protocol: string): OutcomeColumns | null | undefined 
 }
 
 interface ControlsProps {
-  readonly entry: ValidationEntry
+  readonly entry: ValidationPageEntry
   readonly state: ExperimentState | undefined
-  readonly comparisons: readonly StudyComparison[]
+  readonly comparisons: readonly PublishedValueComparison[]
 }
 
 function Controls({ entry: { id, experiment, study }, state, comparisons }: ControlsProps) {
@@ -92,7 +99,8 @@ function Controls({ entry: { id, experiment, study }, state, comparisons }: Cont
   const isRunning = state?.status === 'running'
   const statusTexts = {
     running: () => '',
-    done: () => (comparisons.length === 0 ? '' : strings.done({ verdict: formatMatchSummary(comparisons, study) })),
+    done: () =>
+      comparisons.length === 0 ? '' : strings.done({ verdict: formatStudyMatchSummary(comparisons, study) }),
     stopped: () =>
       state?.error === undefined ? strings.stopped({ done, runs }) : strings.failed({ why: translate(state.error) }),
   }
@@ -111,9 +119,9 @@ function Controls({ entry: { id, experiment, study }, state, comparisons }: Cont
 }
 
 /** Shows the known discrepancies, assumptions, tolerance and source of an experiment. */
-function Methodology({ entry: { experiment, study } }: { entry: ValidationEntry }) {
+function Methodology({ entry: { experiment, study } }: { entry: ValidationPageEntry }) {
   const values = getPublishedValues(experiment)
-  const reasons = (cause: KnownDiscrepancy['cause']) => [
+  const reasons = (cause: KnownPaperDiscrepancy['cause']) => [
     ...new Set(values.flatMap(({ discrepancy }) => (discrepancy?.cause === cause ? discrepancy.why : []))),
   ]
   return (
@@ -154,10 +162,10 @@ function TextSection({ title, texts, children }: { title: string; texts: readonl
 }
 
 interface StudyChartProps {
-  readonly axis: Experiment['axis']
+  readonly axis: ValidationExperiment['axis']
   /** The comparisons of one series. */
-  readonly rows: readonly StudyComparison[]
-  readonly onOpen: (row: StudyComparison) => void
+  readonly rows: readonly PublishedValueComparison[]
+  readonly onOpen: (row: PublishedValueComparison) => void
 }
 
 /** Plots a study's results against the published values. Needs a numeric axis and at least three points. */
@@ -175,7 +183,7 @@ function StudyChart({ axis, rows, onOpen }: StudyChartProps) {
   )
 }
 
-function toPoint({ point, actual, published }: StudyComparison): LineChartPoint {
+function toPoint({ point, actual, published }: PublishedValueComparison): LineChartPoint {
   const { value, tolerance, bound } = published
   return {
     amount: actual,

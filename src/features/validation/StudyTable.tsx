@@ -1,19 +1,24 @@
-import type { StudyComparison } from '../../runtime/validation/compare.ts'
-import type { StudySeries } from '../../runtime/validation/study.ts'
+import type { PublishedValueComparison } from '../../runtime/validation/compare-with-published.ts'
+import type { StudySeries } from '../../runtime/validation/study-types.ts'
 import { translate } from '../../lib/i18n.ts'
-import { isPublishedStudy, type ValidationEntry } from './entries.ts'
+import { isPublishedStudy, type ValidationPageEntry } from './experiment-entries.ts'
 import type { ExperimentState } from './store.ts'
-import { formatTitleWithUnit, formatMeasuredValue, formatPublishedValue, formatTolerance } from './format.ts'
+import {
+  formatTitleWithUnit,
+  formatMeasuredValue,
+  formatPublishedValue,
+  formatTolerance,
+} from './format-study-values.ts'
 import { strings } from './strings.ts'
 
 interface StudyTableProps {
-  readonly entry: ValidationEntry
+  readonly entry: ValidationPageEntry
   readonly series: StudySeries
-  readonly rows: readonly StudyComparison[]
+  readonly rows: readonly PublishedValueComparison[]
   /** `undefined` if the experiment has not been run. */
   readonly status: ExperimentState['status'] | undefined
-  readonly canOpen: (row: StudyComparison) => boolean
-  readonly onOpen: (row: StudyComparison) => void
+  readonly canOpen: (row: PublishedValueComparison) => boolean
+  readonly onOpen: (row: PublishedValueComparison) => void
 }
 
 /** Shows the published and measured values of one series side by side. */
@@ -54,7 +59,13 @@ export function StudyTable({ entry, series, rows, status, canOpen, onOpen }: Stu
   )
 }
 
-function PointLabel({ row: { point, published }, onOpen }: { row: StudyComparison; onOpen: (() => void) | undefined }) {
+function PointLabel({
+  row: { point, published },
+  onOpen,
+}: {
+  row: PublishedValueComparison
+  onOpen: (() => void) | undefined
+}) {
   const label = translate(point.label)
   return (
     <>
@@ -79,7 +90,7 @@ function PointLabel({ row: { point, published }, onOpen }: { row: StudyCompariso
 function MeasuredValue({
   row: { actual, isMatch, published },
   status,
-}: { row: StudyComparison } & Pick<StudyTableProps, 'status'>) {
+}: { row: PublishedValueComparison } & Pick<StudyTableProps, 'status'>) {
   const hasVerdict = status === 'done' && isMatch !== null
   return (
     <>
@@ -89,7 +100,7 @@ function MeasuredValue({
       <span className="block text-13">
         {hasVerdict && (
           <>
-            <MatchIcon isMatch={isMatch} /> {isMatch ? strings.matches() : strings.differs()}
+            <CheckOrCrossIcon isMatch={isMatch} /> {isMatch ? strings.matches() : strings.differs()}
           </>
         )}
         {!hasVerdict && published.discrepancy && strings.knownToDiffer()}
@@ -98,7 +109,7 @@ function MeasuredValue({
   )
 }
 
-export const MatchIcon = ({ isMatch }: { isMatch: boolean }) => (
+export const CheckOrCrossIcon = ({ isMatch }: { isMatch: boolean }) => (
   <span aria-hidden="true" className={`font-bold ${isMatch ? 'text-committed' : 'text-lost'}`}>
     {isMatch ? '✓' : '≠'}
   </span>

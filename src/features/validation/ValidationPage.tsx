@@ -2,29 +2,34 @@ import { useEffect, useRef, useState, type ReactNode } from 'react'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { FullPageDialog } from '../../ui/components/FullPageDialog.tsx'
-import { useUi } from '../../ui/state/ui-store.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
 import { usePlayer } from '../../ui/state/usePlayer.ts'
 import { translate } from '../../lib/i18n.ts'
-import { readValidationParam, writeValidationParam } from './url.ts'
-import { isPublishedStudy, loadScenarioEntries, studyEntries, type ValidationEntry } from './entries.ts'
+import { readValidationParam, writeValidationParam } from './url-param.ts'
+import {
+  isPublishedStudy,
+  loadScenarioValidationEntries,
+  validationStudyEntries,
+  type ValidationPageEntry,
+} from './experiment-entries.ts'
 import { ExperimentDetails } from './ExperimentDetails.tsx'
-import { useValidation } from './store.ts'
-import { MatchIcon } from './StudyTable.tsx'
-import { getExpectedMatches, formatMatchSummary } from './format.ts'
+import { useValidationPageStore } from './store.ts'
+import { CheckOrCrossIcon } from './StudyTable.tsx'
+import { getExpectedStudyMatches, formatStudyMatchSummary } from './format-study-values.ts'
 import { strings } from './strings.ts'
 
-const close = () => useUi.getState().openDrawer(null)
+const close = () => useUiStore.getState().openDrawer(null)
 
 /** The "Is it true?" page, which compares the simulator with published results, including known mismatches. */
 export function ValidationPage() {
   const player = usePlayer()
   useEffect(() => {
     // Keep playing during onboarding, so that the welcome screen is still animated when this page closes.
-    if (useUi.getState().onboardingStep === null) player.pause()
+    if (useUiStore.getState().onboardingStep === null) player.pause()
   }, [player])
   useUrlSync()
-  const [scenarios, setScenarios] = useState<readonly ValidationEntry[] | null>()
-  useEffect(() => void loadScenarioEntries().then(setScenarios, () => setScenarios(null)), [])
+  const [scenarios, setScenarios] = useState<readonly ValidationPageEntry[] | null>()
+  useEffect(() => void loadScenarioValidationEntries().then(setScenarios, () => setScenarios(null)), [])
   return (
     <FullPageDialog
       label={strings.title()}
@@ -38,8 +43,11 @@ export function ValidationPage() {
     >
       <div className="mx-auto w-full max-w-6xl shrink-0 px-4 pt-6 pb-16 laptop:px-6">
         <p className="max-w-prose text-18">{strings.intro()}</p>
-        <Group title={strings.published()} entries={studyEntries.filter(isPublishedStudy)} />
-        <Group title={strings.derivedStudies()} entries={studyEntries.filter((entry) => !isPublishedStudy(entry))} />
+        <Group title={strings.published()} entries={validationStudyEntries.filter(isPublishedStudy)} />
+        <Group
+          title={strings.derivedStudies()}
+          entries={validationStudyEntries.filter((entry) => !isPublishedStudy(entry))}
+        />
         <Group title={strings.scenarioExpectations()} entries={scenarios ?? []}>
           {!scenarios && <p className="text-muted">{scenarios === null ? strings.notLoaded() : strings.loading()}</p>}
         </Group>
@@ -50,10 +58,10 @@ export function ValidationPage() {
 
 /** Keeps the URL in sync with the open page and its expanded entry. */
 function useUrlSync(): void {
-  const expandedId = useValidation((state) => state.expandedId)
+  const expandedId = useValidationPageStore((state) => state.expandedId)
   useEffect(() => {
     const id = readValidationParam()
-    if (id) useValidation.setState({ expandedId: id })
+    if (id) useValidationPageStore.setState({ expandedId: id })
     return () => writeValidationParam(null)
   }, [])
   useEffect(() => writeValidationParam(expandedId), [expandedId])
@@ -65,7 +73,7 @@ function Group({
   children,
 }: {
   title: string
-  entries: readonly ValidationEntry[]
+  entries: readonly ValidationPageEntry[]
   children?: ReactNode
 }) {
   return (
@@ -79,14 +87,14 @@ function Group({
   )
 }
 
-function CollapsibleEntry({ entry }: { entry: ValidationEntry }) {
+function CollapsibleEntry({ entry }: { entry: ValidationPageEntry }) {
   const { id, experiment, study } = entry
-  const isOpen = useValidation(({ expandedId }) => expandedId === id)
+  const isOpen = useValidationPageStore(({ expandedId }) => expandedId === id)
   const frame = useRef<HTMLDivElement>(null)
   useEffect(() => {
     if (isOpen) frame.current?.scrollIntoView()
   }, [isOpen])
-  const results = getExpectedMatches(experiment)
+  const results = getExpectedStudyMatches(experiment)
   return (
     <div ref={frame} className="scroll-mt-14 border-t border-line">
       <h3>
@@ -94,7 +102,7 @@ function CollapsibleEntry({ entry }: { entry: ValidationEntry }) {
           type="button"
           aria-expanded={isOpen}
           className="group w-full items-center gap-6 py-3 text-start tablet:flex"
-          onClick={() => useValidation.setState({ expandedId: isOpen ? '' : id })}
+          onClick={() => useValidationPageStore.setState({ expandedId: isOpen ? '' : id })}
         >
           <span className="block flex-1">
             <span className="block font-semibold underline decoration-border decoration-1 underline-offset-4 group-hover:decoration-ink">
@@ -105,7 +113,8 @@ function CollapsibleEntry({ entry }: { entry: ValidationEntry }) {
             </span>
           </span>
           <span className="block text-14">
-            <MatchIcon isMatch={results.every(({ isMatch }) => isMatch)} /> {formatMatchSummary(results, study)}
+            <CheckOrCrossIcon isMatch={results.every(({ isMatch }) => isMatch)} />{' '}
+            {formatStudyMatchSummary(results, study)}
           </span>
         </button>
       </h3>

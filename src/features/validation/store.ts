@@ -1,7 +1,7 @@
 import { create } from 'zustand'
-import type { Experiment } from '../../runtime/validation/study.ts'
-import { mergeOutcomes, type RunOutcome } from '../../runtime/batch/outcome.ts'
-import { applySweepPoint } from '../../runtime/batch/sweep.ts'
+import type { ValidationExperiment } from '../../runtime/validation/study-types.ts'
+import { mergeOutcomesBySeed, type BatchRunOutcome } from '../../runtime/batch/run-outcome.ts'
+import { applySweepPoint } from '../../runtime/batch/apply-sweep-point.ts'
 import { runBatchInWorkers } from '../batch/worker-pool.ts'
 import { strings } from './strings.ts'
 
@@ -12,7 +12,7 @@ const FLUSH_INTERVAL_MS = 250
 export interface ExperimentState {
   readonly status: 'running' | 'done' | 'stopped'
   /** The outcomes of each point, sorted by seed. */
-  readonly outcomes: readonly (readonly RunOutcome[])[]
+  readonly outcomes: readonly (readonly BatchRunOutcome[])[]
   /** The reason why some runs are missing, if any are. */
   readonly error?: string
 }
@@ -24,7 +24,7 @@ interface ValidationStore {
 }
 
 /** The validation page's state. The store is global so that results survive opening a run and coming back. */
-export const useValidation = create<ValidationStore>()(() => ({ expandedId: '', experiments: {} }))
+export const useValidationPageStore = create<ValidationStore>()(() => ({ expandedId: '', experiments: {} }))
 
 let stopCurrent = () => {}
 
@@ -32,7 +32,7 @@ let stopCurrent = () => {}
 export const stopExperiment = (): void => stopCurrent()
 
 /** Runs an experiment in workers, stopping any that is already running. */
-export function runExperiment(id: string, { scenario, points, seeds: seedCount }: Experiment): void {
+export function runExperiment(id: string, { scenario, points, seeds: seedCount }: ValidationExperiment): void {
   stopExperiment()
   let state: ExperimentState = { status: 'running', outcomes: points.map(() => []) }
   let timer: ReturnType<typeof setTimeout> | undefined
@@ -40,7 +40,7 @@ export function runExperiment(id: string, { scenario, points, seeds: seedCount }
     clearTimeout(timer)
     timer = undefined
     state = { ...state, ...change }
-    useValidation.setState(({ experiments }) => ({ experiments: { ...experiments, [id]: state } }))
+    useValidationPageStore.setState(({ experiments }) => ({ experiments: { ...experiments, [id]: state } }))
   }
   const scenarios = points.map((point) => applySweepPoint(scenario, point))
   const terminate = runBatchInWorkers(
@@ -49,7 +49,7 @@ export function runExperiment(id: string, { scenario, points, seeds: seedCount }
       onResult: ({ outcomes, failures: [failure] }) => {
         state = {
           ...state,
-          outcomes: state.outcomes.map((before, index) => mergeOutcomes(before, outcomes[index] ?? [])),
+          outcomes: state.outcomes.map((before, index) => mergeOutcomesBySeed(before, outcomes[index] ?? [])),
           ...(failure && { error: failure.reason }),
         }
         timer ??= setTimeout(flush, FLUSH_INTERVAL_MS)

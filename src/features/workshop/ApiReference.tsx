@@ -1,5 +1,5 @@
 import { DrawerPanel } from '../../ui/components/DrawerPanel.tsx'
-import { Section } from '../../ui/components/Section.tsx'
+import { TitledSection } from '../../ui/components/TitledSection.tsx'
 import { defineStrings } from '../../lib/i18n.ts'
 
 const strings = defineStrings('programInterface', {
@@ -76,7 +76,7 @@ export const ApiReference = ({ onClose }: { onClose: () => void }) => (
       {strings.about()}
     </p>
     {sections.map(([title, ...entries]) => (
-      <Section key={title()} title={title()}>
+      <TitledSection key={title()} title={title()}>
         <dl className="text-14">
           {entries.map(([code, description]) => (
             <div key={code} className="mb-2">
@@ -87,7 +87,7 @@ export const ApiReference = ({ onClose }: { onClose: () => void }) => (
             </div>
           ))}
         </dl>
-      </Section>
+      </TitledSection>
     ))}
   </DrawerPanel>
 )

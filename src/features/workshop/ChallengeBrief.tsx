@@ -1,20 +1,20 @@
 import { useState } from 'react'
-import { challenges } from '../../content/challenges/registry.ts'
-import type { Challenge } from '../../content/challenges/challenge.ts'
+import { codingChallenges } from '../../content/challenges/registry.ts'
+import type { CodingChallenge } from '../../content/challenges/challenge.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
-import { useOpener } from '../../ui/state/usePlayer.ts'
+import { useWorkspaceOpener } from '../../ui/state/usePlayer.ts'
 import { translate } from '../../lib/i18n.ts'
-import { enterWorkshop } from './enter.ts'
+import { enterWorkshop } from './enter-workshop.ts'
 import { useStoredPrograms } from './program-storage.ts'
 import { strings } from './strings.ts'
 
-export function ChallengeNav({ current }: { current: Challenge | undefined }) {
-  const opener = useOpener()
+export function ChallengeNav({ current }: { current: CodingChallenge | undefined }) {
+  const opener = useWorkspaceOpener()
   const stored = useStoredPrograms(({ programs }) => programs)
   return (
     <nav aria-label={strings.challenges()} className="flex shrink-0 gap-1.5 overflow-x-auto px-4 py-2">
-      {challenges.map(({ id, number, title }) => {
+      {codingChallenges.map(({ id, number, title }) => {
         const isDone = stored.get(id)?.solution !== undefined
         const name = strings[isDone ? 'challengeSolved' : 'challenge']({ number, title: translate(title) })
         return (
@@ -38,12 +38,12 @@ export function ChallengeNav({ current }: { current: Challenge | undefined }) {
 }
 
 /** Collapsible description of a challenge, with hints that are revealed one at a time. */
-export function ChallengeBrief({ challenge: { number, minutes, intro, task, hints } }: { challenge: Challenge }) {
+export function ChallengeBrief({ challenge: { number, minutes, intro, task, hints } }: { challenge: CodingChallenge }) {
   const [hintCount, setHintCount] = useState(0)
   return (
     <details open className="shrink-0 px-4 text-15 leading-snug laptop:max-h-[48%] laptop:overflow-y-auto">
       <summary className="cursor-pointer py-1 text-14 font-semibold text-muted -outline-offset-2">
-        {strings.task({ number, all: challenges.length, minutes })}
+        {strings.task({ number, all: codingChallenges.length, minutes })}
       </summary>
       <p>
         <InlineCode text={intro} />

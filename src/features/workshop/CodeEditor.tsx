@@ -2,11 +2,11 @@ import { useEffect, useRef } from 'react'
 import { useStableCallback } from '../../ui/hooks/useStableCallback.ts'
 import { usePlayer } from '../../ui/state/usePlayer.ts'
 import type { ProgramDiagnostic } from './editor/lint.ts'
-import { mountEditor } from './editor/mount.ts'
-import { syncLineHighlights, seekToNextExecution } from './sync-highlights.ts'
-import { LineButton } from './LineButton.tsx'
+import { mountCodeMirrorEditor } from './editor/mount-codemirror.ts'
+import { syncLineHighlights, seekToNextLineExecution } from './sync-highlights.ts'
+import { GoToCodeLineButton } from './GoToCodeLineButton.tsx'
 import { useWorkshopUi } from './ui-state.ts'
-import { useUi } from '../../ui/state/ui-store.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
 import { strings } from './strings.ts'
 
 interface CodeEditorProps {
@@ -30,12 +30,12 @@ export function CodeEditor({ text, matchesRun, diagnostics, onType }: CodeEditor
     onType(newText)
   })
   const onSeekLine = useStableCallback((line: number) => {
-    if (matchesRun) seekToNextExecution(player, line)
-    else useUi.getState().showToast({ text: strings.stale() })
+    if (matchesRun) seekToNextLineExecution(player, line)
+    else useUiStore.getState().showToast({ text: strings.stale() })
   })
   useEffect(() => {
     if (!host.current) return undefined
-    const mounted = mountEditor(host.current, editorText.current, { onChange, onSeekLine })
+    const mounted = mountCodeMirrorEditor(host.current, editorText.current, { onChange, onSeekLine })
     useWorkshopUi.setState({ editor: mounted })
     return () => {
       useWorkshopUi.setState({ editor: null })
@@ -66,7 +66,7 @@ export const DiagnosticList = ({
     {problem !== undefined && <span data-severity="error">{problem}</span>}
     {diagnostics.slice(0, MAX_DIAGNOSTICS_SHOWN).map(({ line, text, severity }) => (
       <span key={line} data-severity={severity}>
-        <LineButton line={line} /> {text}
+        <GoToCodeLineButton line={line} /> {text}
       </span>
     ))}
   </output>

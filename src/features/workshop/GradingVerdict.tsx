@@ -1,19 +1,19 @@
 import { useState, type KeyboardEvent, type ReactNode } from 'react'
 import type { Micros } from '../../core/engine/protocol.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
-import { challenges } from '../../content/challenges/registry.ts'
-import type { Challenge } from '../../content/challenges/challenge.ts'
-import { GRADING_RUNS, type GradedRun } from '../../runtime/challenge-grading/grade.ts'
-import { getArrowKeyStep } from '../../ui/browser/arrow-keys.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import { codingChallenges } from '../../content/challenges/registry.ts'
+import type { CodingChallenge } from '../../content/challenges/challenge.ts'
+import { GRADING_RUN_COUNT, type GradedRun } from '../../runtime/challenge-grading/grade.ts'
+import { getArrowKeyDirection } from '../../ui/browser/arrow-keys.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { openInspector } from '../../ui/state/inspector-actions.ts'
-import { useUi } from '../../ui/state/ui-store.ts'
-import { useOpener, usePlayerSelector, useWorkspace } from '../../ui/state/usePlayer.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
+import { useWorkspaceOpener, usePlayerSelector, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { translate } from '../../lib/i18n.ts'
-import { enterWorkshop } from './enter.ts'
+import { enterWorkshop } from './enter-workshop.ts'
 import { countPassedRuns, formatGradingSummary, countUndecidedRuns, type GradingResults } from './grader-pool.ts'
-import { LineButton } from './LineButton.tsx'
-import { findLineForFailureStep } from './line-events.ts'
+import { GoToCodeLineButton } from './GoToCodeLineButton.tsx'
+import { findLineForFailureStep } from './program-line-events.ts'
 import { ShownRunVerdict } from './ShownRunVerdict.tsx'
 import { showWorkshopPanel } from './ui-state.ts'
 import type { GradingState, GradingFailure } from './useGrading.ts'
@@ -23,7 +23,7 @@ import { strings } from './strings.ts'
 type ShowRun = (scenario: Scenario, at?: Micros) => void
 
 interface GradingVerdictProps {
-  readonly challenge: Challenge
+  readonly challenge: CodingChallenge
   readonly grading: GradingState
   /** True if the editor text has changed since it was graded. */
   readonly isStale: boolean
@@ -36,14 +36,14 @@ export function GradingVerdict({ challenge, grading, isStale, onShow }: GradingV
   const status = getOverallStatus(results)
   const count = results.filter(Boolean).length
   return (
-    <VerdictSection
+    <GradingVerdictLayout
       status={isStale ? 'open' : status}
       headline={isStale ? strings.notGraded() : getHeadline(grading)}
       aside={failure && !isStale && <FailureSteps failure={failure} onShow={onShow} />}
     >
       {/* Announce only final results, not every update while typing. */}
       <p aria-live="polite" className="sr-only">
-        {!isStale && (failure || (status !== 'broken' && count === GRADING_RUNS) || error) && getHeadline(grading)}
+        {!isStale && (failure || (status !== 'broken' && count === GRADING_RUN_COUNT) || error) && getHeadline(grading)}
       </p>
       <div inert={isStale} className={isStale ? 'opacity-40' : ''}>
         <div className="clear-both flex items-center gap-x-3 max-laptop:flex-wrap">
@@ -61,22 +61,24 @@ export function GradingVerdict({ challenge, grading, isStale, onShow }: GradingV
         {failure && <p className="mt-1 leading-snug">{translate(failure.why)}</p>}
         {status === 'held' && <NextChallenge after={challenge} />}
       </div>
-    </VerdictSection>
+    </GradingVerdictLayout>
   )
 }
 
 function getOverallStatus(results: GradingResults): VerdictSectionProps['status'] {
   if (results.some((graded) => graded?.violation)) return 'broken'
   if (countUndecidedRuns(results) > 0) return 'undecided'
-  return countPassedRuns(results) === GRADING_RUNS ? 'held' : 'open'
+  return countPassedRuns(results) === GRADING_RUN_COUNT ? 'held' : 'open'
 }
 
 function getHeadline({ results, failure, error }: GradingState): string {
   if (failure) return translate(failure.headline)
   if (results.some((graded) => graded?.violation)) return error === undefined ? strings.shrinking() : strings.violated()
   if (error !== undefined) return strings.gradingFailed()
-  if (results.includes(undefined)) return strings.grading({ count: GRADING_RUNS })
-  return countPassedRuns(results) === GRADING_RUNS ? strings.passed({ count: GRADING_RUNS }) : strings.undecided()
+  if (results.includes(undefined)) return strings.grading({ count: GRADING_RUN_COUNT })
+  return countPassedRuns(results) === GRADING_RUN_COUNT
+    ? strings.passed({ count: GRADING_RUN_COUNT })
+    : strings.undecided()
 }
 
 interface VerdictSectionProps {
@@ -88,8 +90,8 @@ interface VerdictSectionProps {
 }
 
 /** Layout of the verdict below the stage, with a button that toggles the evidence panel. */
-export function VerdictSection({ status, headline, children, aside }: VerdictSectionProps) {
-  const isInspectorOpen = useUi((ui) => ui.isInspectorOpen)
+export function GradingVerdictLayout({ status, headline, children, aside }: VerdictSectionProps) {
+  const isInspectorOpen = useUiStore((ui) => ui.isInspectorOpen)
   return (
     <section aria-label={strings.verdict()} className="page-verdict" data-is={status}>
       <div>
@@ -97,7 +99,9 @@ export function VerdictSection({ status, headline, children, aside }: VerdictSec
           variant="link"
           className="float-end -my-2 text-14 max-laptop:hidden"
           aria-expanded={isInspectorOpen}
-          onClick={() => (isInspectorOpen ? useUi.setState({ isInspectorOpen: false }) : openInspector('evidence'))}
+          onClick={() =>
+            isInspectorOpen ? useUiStore.setState({ isInspectorOpen: false }) : openInspector('evidence')
+          }
         >
           {isInspectorOpen ? strings.closePanel() : strings.openPanel()}
         </Button>
@@ -122,7 +126,7 @@ const dotLabels = {
 }
 
 function moveDotFocus(event: KeyboardEvent<HTMLElement>): void {
-  const step = getArrowKeyStep(event)
+  const step = getArrowKeyDirection(event)
   if (step === undefined) return
   event.preventDefault()
   const dots = [...event.currentTarget.querySelectorAll<HTMLElement>('button:enabled')]
@@ -182,7 +186,7 @@ function FailureSteps({ failure, onShow }: { failure: GradingFailure; onShow: Sh
               <span className="w-[4.6em] shrink-0 font-normal whitespace-nowrap">{time}</span>{' '}
               {kind === 'broken' ? strings.violationHere() : translate(what)}
             </button>
-            {line !== undefined && <LineButton line={line} />}
+            {line !== undefined && <GoToCodeLineButton line={line} />}
           </li>
         ))}
       </ol>
@@ -190,9 +194,9 @@ function FailureSteps({ failure, onShow }: { failure: GradingFailure; onShow: Sh
   )
 }
 
-function NextChallenge({ after }: { after: Challenge }) {
-  const opener = useOpener()
-  const next = challenges[after.number]
+function NextChallenge({ after }: { after: CodingChallenge }) {
+  const opener = useWorkspaceOpener()
+  const next = codingChallenges[after.number]
   return (
     <p className="mt-1 flex flex-wrap items-center gap-x-4">
       <Button variant="filled" onClick={() => (next ? enterWorkshop(opener, next.id) : showWorkshopPanel('programs'))}>

@@ -1,11 +1,11 @@
 import { useRef, useState } from 'react'
-import type { Scenario } from '../../core/engine/scenario.ts'
-import type { Challenge } from '../../content/challenges/challenge.ts'
-import { GRADING_RUNS } from '../../runtime/challenge-grading/grade.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { CodingChallenge } from '../../content/challenges/challenge.ts'
+import { GRADING_RUN_COUNT } from '../../runtime/challenge-grading/grade.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { DrawerPanel } from '../../ui/components/DrawerPanel.tsx'
 import { downloadText, toSafeFileName } from '../../ui/browser/download.ts'
-import { useOpener } from '../../ui/state/usePlayer.ts'
+import { useWorkspaceOpener } from '../../ui/state/usePlayer.ts'
 import { translate } from '../../lib/i18n.ts'
 import { TextArea } from '../../ui/components/TextArea.tsx'
 import { tableToCsv } from '../../ui/browser/table-export.ts'
@@ -20,19 +20,19 @@ import { showWorkshopPanel } from './ui-state.ts'
 import { strings } from './strings.ts'
 
 /** Panel for grading a class's submissions for a challenge. */
-export function ProgramSubmissions({ challenge }: { challenge: Challenge }) {
+export function ProgramSubmissions({ challenge }: { challenge: CodingChallenge }) {
   const submissions = useProgramSubmissions(({ submissions: all }) => all).filter(
     (entry) => entry.challenge === challenge,
   )
   const [text, setText] = useState('')
   const fileInput = useRef<HTMLInputElement>(null)
   const graded = submissions.filter(({ result }) => result !== undefined)
-  const passed = graded.filter(({ passedCount }) => passedCount === GRADING_RUNS).length
+  const passed = graded.filter(({ passedCount }) => passedCount === GRADING_RUN_COUNT).length
   return (
     <DrawerPanel title={strings.submissions()} onClose={() => showWorkshopPanel(null)}>
       <TextArea
         label={strings.paste()}
-        hint={strings.gradingHelp({ count: GRADING_RUNS })}
+        hint={strings.gradingHelp({ count: GRADING_RUN_COUNT })}
         value={text}
         onChange={setText}
       />
@@ -73,7 +73,7 @@ export function ProgramSubmissions({ challenge }: { challenge: Challenge }) {
 }
 
 function SubmissionRow({ submission: { name, why, result, worstRun } }: { submission: ProgramSubmission }) {
-  const opener = useOpener()
+  const opener = useWorkspaceOpener()
   const open = (scenario: Scenario) =>
     opener.workspace(async () => ({ ...(await openAsNewProgram(scenario)), hasCustomText: true }))
   return (
@@ -90,7 +90,7 @@ function SubmissionRow({ submission: { name, why, result, worstRun } }: { submis
   )
 }
 
-function downloadGrades({ title }: Challenge, submissions: readonly ProgramSubmission[]): void {
+function downloadGrades({ title }: CodingChallenge, submissions: readonly ProgramSubmission[]): void {
   const header = [strings.nameColumn(), strings.passedColumn(), strings.verdict(), strings.commentColumn()]
   const rows = submissions.map(({ name, passedCount = '', result = strings.pending(), why = '' }) => [
     name,

@@ -4,14 +4,19 @@ import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { DrawerPanel } from '../../ui/components/DrawerPanel.tsx'
 import { downloadText, toSafeFileName } from '../../ui/browser/download.ts'
-import { Section } from '../../ui/components/Section.tsx'
-import { useUi } from '../../ui/state/ui-store.ts'
-import { useOpener, useWorkspace } from '../../ui/state/usePlayer.ts'
+import { TitledSection } from '../../ui/components/TitledSection.tsx'
+import { useUiStore } from '../../ui/state/ui-store.ts'
+import { useWorkspaceOpener, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { translate } from '../../lib/i18n.ts'
 import { formatTimeAgo } from '../saved-work/relative-time.ts'
-import { getPreviousSolution, getProgramText, replaceProgramText, type ProgramEditingProps } from './editing-context.ts'
-import { enterWorkshop } from './enter.ts'
-import { CompatibleScenarios } from './CompatibleScenarios.tsx'
+import {
+  getPreviousChallengeSolution,
+  getProgramText,
+  replaceProgramText,
+  type ProgramEditingProps,
+} from './editing-context.ts'
+import { enterWorkshop } from './enter-workshop.ts'
+import { ScenariosForProgram } from './ScenariosForProgram.tsx'
 import { openAsNewProgram } from './open-program.ts'
 import {
   deleteStoredProgram,
@@ -22,12 +27,12 @@ import {
 } from './program-storage.ts'
 import { showWorkshopPanel } from './ui-state.ts'
 import { strings } from './strings.ts'
-import { toProgramFields } from '../../core/engine/user-program.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
+import { toScenarioProgramFields } from '../../core/engine/user-program.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
 
 /** Panel for importing and exporting the program, running it in other scenarios and opening stored programs. */
 export function ProgramsPanel(props: ProgramEditingProps) {
-  const opener = useOpener()
+  const opener = useWorkspaceOpener()
   const others = sortProgramsByRecency(useStoredPrograms(({ programs }) => programs)).filter(
     ({ key, scenario }) => scenario !== undefined && key !== props.context.key,
   )
@@ -38,27 +43,27 @@ export function ProgramsPanel(props: ProgramEditingProps) {
   return (
     <DrawerPanel title={strings.programs()} onClose={() => showWorkshopPanel(null)}>
       <CurrentProgram {...props} />
-      <Section title={strings.beyondChallenges()}>
+      <TitledSection title={strings.beyondChallenges()}>
         <Button variant="outline" className="text-14" onClick={openBlank}>
           {strings.blank()}
         </Button>
-        <CompatibleScenarios />
-      </Section>
+        <ScenariosForProgram />
+      </TitledSection>
       {props.context.challenge && (
-        <Section title={strings.forTeachers()}>
+        <TitledSection title={strings.forTeachers()}>
           <Button variant="outline" className="text-14" onClick={() => showWorkshopPanel('submissions')}>
             {strings.gradeSubmissions()}
           </Button>
-        </Section>
+        </TitledSection>
       )}
-      <Section title={strings.otherPrograms()}>
+      <TitledSection title={strings.otherPrograms()}>
         <p className="text-14 text-muted">{strings.storedLocally()}</p>
         <ul>
           {others.map((program) => (
             <ProgramRow key={program.key} program={program} />
           ))}
         </ul>
-      </Section>
+      </TitledSection>
     </DrawerPanel>
   )
 }
@@ -67,7 +72,7 @@ function CurrentProgram(props: ProgramEditingProps) {
   const { context, text } = props
   const workspace = useWorkspace()
   const fileInput = useRef<HTMLInputElement>(null)
-  const { openDrawer, showToast } = useUi()
+  const { openDrawer, showToast } = useUiStore()
   const importFile = async (file: File | undefined) => {
     if (!file) return
     // A character takes at most four bytes.
@@ -77,9 +82,11 @@ function CurrentProgram(props: ProgramEditingProps) {
     replaceProgramText(props, workspace, content.replaceAll(/\r\n?/g, '\n'))
   }
   const starter =
-    context.challenge && getPreviousSolution(context.challenge) !== undefined ? context.challenge.starter : undefined
+    context.challenge && getPreviousChallengeSolution(context.challenge) !== undefined
+      ? context.challenge.starter
+      : undefined
   return (
-    <Section title={strings.thisProgram()}>
+    <TitledSection title={strings.thisProgram()}>
       {text !== getProgramText(workspace) && <p className="mb-2 text-14">{strings.linkIsOlder()}</p>}
       <div className="flex flex-wrap gap-2 text-14">
         <Button variant="outline" onClick={() => openDrawer('share')}>
@@ -107,12 +114,12 @@ function CurrentProgram(props: ProgramEditingProps) {
         accept=".js,.txt"
         onChange={({ target }) => void importFile(target.files?.[0]).finally(() => (target.value = ''))}
       />
-    </Section>
+    </TitledSection>
   )
 }
 
 function ProgramRow({ program }: { program: StoredProgram }) {
-  const opener = useOpener()
+  const opener = useWorkspaceOpener()
   const title = translate(program.title)
   const open = () => {
     showWorkshopPanel(null)
@@ -120,7 +127,7 @@ function ProgramRow({ program }: { program: StoredProgram }) {
   }
   const remove = () => {
     deleteStoredProgram(program.key)
-    useUi.getState().showToast({ text: strings.removed({ title }), undo: () => storeProgram(program) })
+    useUiStore.getState().showToast({ text: strings.removed({ title }), undo: () => storeProgram(program) })
   }
   return (
     <li className="flex items-center border-b border-line">
@@ -158,7 +165,7 @@ export const createBlankProgramScenario = (): Scenario => ({
   chapter: strings.workshop(),
   question: strings.question(),
   sources: [],
-  ...toProgramFields(BLANK_PROGRAM),
+  ...toScenarioProgramFields(BLANK_PROGRAM),
   nodes: 3,
   clients: 2,
   network: { delayMs: [10, 20], clientDelayMs: [4, 8] },

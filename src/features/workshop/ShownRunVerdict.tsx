@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
-import type { Plan } from '../../core/engine/plan.ts'
-import type { Challenge } from '../../content/challenges/challenge.ts'
-import { humanizeText } from '../../view-model/scene/narrate.ts'
+import type { Plan } from '../../core/engine/run-plan.ts'
+import type { CodingChallenge } from '../../content/challenges/challenge.ts'
+import { humanizeIdsAndTimes } from '../../view-model/scene/narrate-events.ts'
 import type { GradedRun } from '../../runtime/challenge-grading/grade.ts'
 import { usePlayerState, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { translate } from '../../lib/i18n.ts'
@@ -14,7 +14,7 @@ export function ShownRunVerdict({
   challenge,
   grading: { results, failure },
 }: {
-  challenge: Challenge
+  challenge: CodingChallenge
   grading: GradingState
 }) {
   const { origin, player } = useWorkspace()
@@ -29,7 +29,7 @@ export function ShownRunVerdict({
   return (
     <p className="my-1 border-s-4 border-ink ps-2 leading-snug">
       <strong>{label}</strong> {graded.holds === null && `${strings.isUndecided()} `}
-      {graded.holds || why === undefined ? strings.allHold() : translate(humanizeText(why, plan))}
+      {graded.holds || why === undefined ? strings.allHold() : translate(humanizeIdsAndTimes(why, plan))}
       {graded.violation && (
         <button
           type="button"
@@ -43,7 +43,7 @@ export function ShownRunVerdict({
   )
 }
 
-function useGradedRun(challenge: Challenge, plan: Plan | undefined): GradedRun | undefined {
+function useGradedRun(challenge: CodingChallenge, plan: Plan | undefined): GradedRun | undefined {
   const [state, setState] = useState<{ readonly plan: Plan; readonly graded: GradedRun }>()
   useEffect(() => {
     if (!plan) return undefined

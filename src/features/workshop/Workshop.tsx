@@ -1,33 +1,33 @@
 import { useEffect, useMemo } from 'react'
 import { getProgramCrashes } from '../../core/engine/user-program.ts'
-import { GRADING_RUNS } from '../../runtime/challenge-grading/grade.ts'
+import { GRADING_RUN_COUNT } from '../../runtime/challenge-grading/grade.ts'
 import type { Run } from '../../runtime/run.ts'
 import { useStableCallback } from '../../ui/hooks/useStableCallback.ts'
-import { useUi } from '../../ui/state/ui-store.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
 import { usePlayerState, useWorkspace } from '../../ui/state/usePlayer.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { translate } from '../../lib/i18n.ts'
-import { NoChallengeVerdict } from './NoChallengeVerdict.tsx'
+import { UngradedProgramNotice } from './UngradedProgramNotice.tsx'
 import { ChallengeBrief, ChallengeNav } from './ChallengeBrief.tsx'
 import {
-  getEditingContext,
-  isOwnAttempt,
+  getProgramEditingContext,
+  isOwnChallengeAttempt,
   getProgramText,
-  updateProgram,
-  type EditingContext,
+  updateStoredProgram,
+  type ProgramEditingContext,
 } from './editing-context.ts'
 import { lintProgram, type ProgramDiagnostic } from './editor/lint.ts'
 import { workshopParam } from './url-param.ts'
 import { terminateGraders, countPassedRuns, countUndecidedRuns } from './grader-pool.ts'
-import { findLinesOverwritingType } from './line-events.ts'
+import { findLinesSendingTypeField } from './program-line-events.ts'
 import { CodeEditor, DiagnosticList } from './CodeEditor.tsx'
 import { getStoredProgram, useStoredPrograms } from './program-storage.ts'
-import { showWorkshopPanel, showWorkshopSide, useWorkshopUi } from './ui-state.ts'
-import { StepSummary } from './StepSummary.tsx'
-import { WorkshopPanels, EditorToolbar, ProgramCopyNotice } from './EditorToolbar.tsx'
+import { showWorkshopPanel, showProgramOrRunPane, useWorkshopUi } from './ui-state.ts'
+import { ProgramStepSummary } from './ProgramStepSummary.tsx'
+import { WorkshopPanels, ProgramEditorToolbar, NotOwnAttemptNotice } from './ProgramEditorToolbar.tsx'
 import { useGradingPrefetch, useGrading } from './useGrading.ts'
-import { useReplay, useDebouncedText, type ReplayProblem } from './useReplay.ts'
-import { useStagedRun } from './useStagedRun.ts'
+import { useProgramRerun, useDebouncedText, type ProgramRerunProblem } from './useProgramRerun.ts'
+import { useGradedRunOnStage } from './useGradedRunOnStage.ts'
 import { GradingVerdict } from './GradingVerdict.tsx'
 import { strings } from './strings.ts'
 import './workshop.css'
@@ -35,17 +35,17 @@ import './workshop.css'
 /** Adds the program editor and grader to the page. `setWorkspace` swaps runs without asking for confirmation. */
 export function Workshop({ setWorkspace }: { setWorkspace: (workspace: Workspace) => void }) {
   const workspace = useWorkspace()
-  const context = getEditingContext(workspace)
+  const context = getProgramEditingContext(workspace)
   useEffect(() => {
-    useUi.setState({ hasProgramEditor: true })
+    useUiStore.setState({ hasProgramEditor: true })
     return () => {
-      useUi.setState({ hasProgramEditor: false })
+      useUiStore.setState({ hasProgramEditor: false })
       showWorkshopPanel(null)
       workshopParam.write(null)
       terminateGraders()
     }
   }, [])
-  const isStored = useStoredPrograms(({ programs }) => programs.has(context.key)) || isOwnAttempt(context)
+  const isStored = useStoredPrograms(({ programs }) => programs.has(context.key)) || isOwnChallengeAttempt(context)
   useEffect(() => workshopParam.write(isStored ? context.key : null), [context, isStored])
   return (
     <>
@@ -60,7 +60,7 @@ function SideTabs() {
   return (
     <div className="page-sides" data-side={side}>
       {(['program', 'run'] as const).map((tab) => (
-        <button key={tab} type="button" aria-pressed={tab === side} onClick={() => showWorkshopSide(tab)}>
+        <button key={tab} type="button" aria-pressed={tab === side} onClick={() => showProgramOrRunPane(tab)}>
           {tab === 'run' ? strings.runSide() : strings.programSide()}
         </button>
       ))}
@@ -72,7 +72,7 @@ function ProgramEditorPane({
   context,
   setWorkspace,
 }: {
-  context: EditingContext
+  context: ProgramEditingContext
   setWorkspace: (workspace: Workspace) => void
 }) {
   const workspace = useWorkspace()
@@ -81,52 +81,59 @@ function ProgramEditorPane({
   const [debounced, played] = [useDebouncedText(text), getProgramText(workspace)]
   const grading = useGrading(challenge, played)
   useGradingPrefetch(challenge, text, played)
-  const { replay, show } = useStagedRun(context, grading, setWorkspace)
-  const problem = useReplay(workspace, debounced, replay)
+  const { replay, show } = useGradedRunOnStage(context, grading, setWorkspace)
+  const problem = useProgramRerun(workspace, debounced, replay)
   const diagnostics = useDiagnostics(debounced, problem, grading.failure?.run)
-  useRecordProgress(context, countPassedRuns(grading.results) === GRADING_RUNS, countUndecidedRuns(grading.results) > 0)
+  useRecordProgress(
+    context,
+    countPassedRuns(grading.results) === GRADING_RUN_COUNT,
+    countUndecidedRuns(grading.results) > 0,
+  )
   const isStale = text !== played
   return (
     <>
       <section aria-label={strings.workshop()} className="page-program" data-unplayable={problem && ''}>
-        <ChallengeNav current={isOwnAttempt(context) ? challenge : undefined} />
-        <ProgramCopyNotice context={context} text={text} />
+        <ChallengeNav current={isOwnChallengeAttempt(context) ? challenge : undefined} />
+        <NotOwnAttemptNotice context={context} text={text} />
         {challenge && <ChallengeBrief challenge={challenge} />}
         <CodeEditor
           text={text}
           matchesRun={!isStale}
           diagnostics={text === debounced ? diagnostics : undefined}
-          onType={(typed) => updateProgram(context, workspace, { text: typed })}
+          onType={(typed) => updateStoredProgram(context, workspace, { text: typed })}
         />
         <DiagnosticList
           diagnostics={diagnostics}
           problem={problem && 'message' in problem ? problem.message : undefined}
         />
-        <EditorToolbar context={context} text={text} />
+        <ProgramEditorToolbar context={context} text={text} />
       </section>
       {challenge ? (
         <GradingVerdict challenge={challenge} grading={grading} isStale={isStale} onShow={show} />
       ) : (
-        <NoChallengeVerdict />
+        <UngradedProgramNotice />
       )}
-      <StepSummary isStale={isStale} />
+      <ProgramStepSummary isStale={isStale} />
       <WorkshopPanels context={context} text={text} />
     </>
   )
 }
 
 /** Saves the last runnable and last passing text. Stores nothing for an unedited program, unless it is a solution. */
-function useRecordProgress(context: EditingContext, hasPassed: boolean, isUndecided: boolean): void {
+function useRecordProgress(context: ProgramEditingContext, hasPassed: boolean, isUndecided: boolean): void {
   const workspace = useWorkspace()
   const record = useStableCallback((current: Workspace, isSolution: boolean, isNoSolution: boolean) => {
     const [stored, played] = [getStoredProgram(context.key), getProgramText(current)]
-    if (isSolution && isOwnAttempt(context) && stored?.solution !== played)
-      updateProgram(context, current, { played, solution: played })
+    if (isSolution && isOwnChallengeAttempt(context) && stored?.solution !== played)
+      updateStoredProgram(context, current, { played, solution: played })
     // An earlier version of the checks may have passed this program.
     else if (isNoSolution && stored?.solution === played)
-      updateProgram(context, current, { played, solution: undefined })
-    else if (stored?.text === played && (isOwnAttempt(context) ? stored.played !== played : !current.sharedScript))
-      updateProgram(context, current, { played })
+      updateStoredProgram(context, current, { played, solution: undefined })
+    else if (
+      stored?.text === played &&
+      (isOwnChallengeAttempt(context) ? stored.played !== played : !current.sharedScript)
+    )
+      updateStoredProgram(context, current, { played })
   })
   useEffect(() => record(workspace, hasPassed, isUndecided), [workspace, hasPassed, isUndecided, record])
 }
@@ -134,7 +141,7 @@ function useRecordProgress(context: EditingContext, hasPassed: boolean, isUndeci
 /** Returns at most one diagnostic per line: compile errors first, then run-time errors, then lint warnings. */
 function useDiagnostics(
   text: string,
-  problem: ReplayProblem | undefined,
+  problem: ProgramRerunProblem | undefined,
   failureRun: Run | undefined,
 ): readonly ProgramDiagnostic[] {
   const { runs, shown } = usePlayerState()
@@ -155,7 +162,7 @@ function useDiagnostics(
     // Only a run can reveal a `type` field that comes from a spread or a variable.
     const isAlreadyReported = lintWarnings.some((warning) => warning.text === strings.typeOverwritten())
     const overwriting = matching.flatMap((candidate) =>
-      candidate && !isAlreadyReported ? findLinesOverwritingType(candidate) : [],
+      candidate && !isAlreadyReported ? findLinesSendingTypeField(candidate) : [],
     )
     const warnings = overwriting.map((line): ProgramDiagnostic => ({
       line,

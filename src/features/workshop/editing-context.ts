@@ -1,9 +1,9 @@
-import type { Challenge } from '../../content/challenges/challenge.ts'
-import { challenges } from '../../content/challenges/registry.ts'
+import type { CodingChallenge } from '../../content/challenges/challenge.ts'
+import { codingChallenges } from '../../content/challenges/registry.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import { findChallengeForScenario, buildChallengeScenario } from '../../runtime/challenge-grading/base-scenario.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
-import { isLecturePart } from '../../ui/state/lecture-position.ts'
+import { isLectureWorkspace } from '../../ui/state/lecture-position.ts'
 import { workshopParam } from './url-param.ts'
 import {
   createProgramKey,
@@ -14,13 +14,13 @@ import {
   type StoredProgram,
 } from './program-storage.ts'
 import { strings } from './strings.ts'
-import { useUi } from '../../ui/state/ui-store.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
 
 /** Identifies the program being edited and where it is saved. Persists when the run is replaced. */
-export interface EditingContext {
+export interface ProgramEditingContext {
   /** Key of the `StoredProgram`, which is created on the first keystroke. */
   readonly key: string
-  readonly challenge: Challenge | undefined
+  readonly challenge: CodingChallenge | undefined
   /** The editor text until the program is first saved. */
   readonly initialText: string
 }
@@ -28,27 +28,27 @@ export interface EditingContext {
 export const getProgramText = ({ origin }: Workspace): string => origin.program?.text ?? ''
 
 /** Returns true for the user's own attempt at the challenge, as opposed to a copy or someone else's program. */
-export const isOwnAttempt = ({ key, challenge }: EditingContext): boolean => key === challenge?.id
+export const isOwnChallengeAttempt = ({ key, challenge }: ProgramEditingContext): boolean => key === challenge?.id
 
 /** Returns the user's solution to the previous challenge, if this challenge builds on it. */
-export const getPreviousSolution = ({ extendsPrevious, number }: Challenge): string | undefined =>
-  extendsPrevious ? getStoredProgram(challenges[number - 2]?.id ?? '')?.solution : undefined
+export const getPreviousChallengeSolution = ({ extendsPrevious, number }: CodingChallenge): string | undefined =>
+  extendsPrevious ? getStoredProgram(codingChallenges[number - 2]?.id ?? '')?.solution : undefined
 
-export const createChallengeContext = (challenge: Challenge): EditingContext => ({
+export const createChallengeEditingContext = (challenge: CodingChallenge): ProgramEditingContext => ({
   key: challenge.id,
   challenge,
-  initialText: getPreviousSolution(challenge) ?? challenge.starter,
+  initialText: getPreviousChallengeSolution(challenge) ?? challenge.starter,
 })
 
-const contexts = new WeakMap<Player, EditingContext>()
+const contexts = new WeakMap<Player, ProgramEditingContext>()
 
-export function withEditingContext(workspace: Workspace, context: EditingContext): Workspace {
+export function withProgramEditingContext(workspace: Workspace, context: ProgramEditingContext): Workspace {
   contexts.set(workspace.player, context)
   return workspace
 }
 
 /** Returns the editing context, inferring it if needed. Unknown programs get a new key and overwrite nothing. */
-export function getEditingContext(workspace: Workspace): EditingContext {
+export function getProgramEditingContext(workspace: Workspace): ProgramEditingContext {
   const context = contexts.get(workspace.player) ?? inferContext(workspace)
   contexts.set(workspace.player, context)
   return context
@@ -62,7 +62,7 @@ function wasReloaded(): boolean {
   return navigation !== undefined && navigation.type !== 'navigate'
 }
 
-function inferContext(workspace: Workspace): EditingContext {
+function inferContext(workspace: Workspace): ProgramEditingContext {
   const [text, challenge] = [getProgramText(workspace), findChallengeForScenario(workspace.origin)]
   const matchesScenario = ({ key, scenario }: StoredProgram) =>
     key === challenge?.id || (scenario as { id?: unknown } | null | undefined)?.id === workspace.origin.id
@@ -71,18 +71,23 @@ function inferContext(workspace: Workspace): EditingContext {
   keyAtReload = null
   if (stored)
     return challenge?.id === stored.key
-      ? createChallengeContext(challenge)
+      ? createChallengeEditingContext(challenge)
       : { key: stored.key, challenge, initialText: text }
   if (!challenge) return { key: createProgramKey(), challenge, initialText: text }
-  const own = createChallengeContext(challenge)
+  const own = createChallengeEditingContext(challenge)
   // In a lecture, the starter program opens the user's own attempt.
   const isOwn =
-    (text === own.initialText && !getStoredProgram(own.key)) || (text === challenge.starter && isLecturePart(workspace))
+    (text === own.initialText && !getStoredProgram(own.key)) ||
+    (text === challenge.starter && isLectureWorkspace(workspace))
   return isOwn ? own : { key: createProgramKey(), challenge, initialText: text }
 }
 
 /** Updates the context's stored program, creating it if needed. */
-export function updateProgram(context: EditingContext, workspace: Workspace, change: Partial<StoredProgram>): void {
+export function updateStoredProgram(
+  context: ProgramEditingContext,
+  workspace: Workspace,
+  change: Partial<StoredProgram>,
+): void {
   const { origin, hasCustomText = false } = workspace
   storeProgram({
     key: context.key,
@@ -90,13 +95,13 @@ export function updateProgram(context: EditingContext, workspace: Workspace, cha
     played: getProgramText(workspace),
     ...getStoredProgram(context.key),
     title: context.challenge?.title ?? origin.title,
-    ...(!isOwnAttempt(context) && { scenario: origin, hasSentWords: hasCustomText }),
+    ...(!isOwnChallengeAttempt(context) && { scenario: origin, hasSentWords: hasCustomText }),
     ...change,
   })
 }
 
 /** Replaces the program's text, and saves the old text as a separate program unless a copy exists. */
-export function overwriteProgram(context: EditingContext, workspace: Workspace, text: string): void {
+export function overwriteProgramWithBackup(context: ProgramEditingContext, workspace: Workspace, text: string): void {
   const stored = getStoredProgram(context.key)
   const others = [...useStoredPrograms.getState().programs.values()].filter(({ key }) => key !== context.key)
   const known = [text, context.challenge?.starter, ...others.map((other) => other.text)]
@@ -107,11 +112,11 @@ export function overwriteProgram(context: EditingContext, workspace: Workspace, 
       (context.challenge ? buildChallengeScenario(context.challenge, stored.played) : workspace.origin)
     storeProgram({ ...stored, key: createProgramKey(), title: strings.earlier({ title }), scenario })
   }
-  updateProgram(context, workspace, { text })
+  updateStoredProgram(context, workspace, { text })
 }
 
 export interface ProgramEditingProps {
-  readonly context: EditingContext
+  readonly context: ProgramEditingContext
   readonly text: string
 }
 
@@ -121,6 +126,8 @@ export function replaceProgramText(
   workspace: Workspace,
   newText: string,
 ): void {
-  overwriteProgram(context, workspace, newText)
-  useUi.getState().showToast({ text: strings.replaced(), undo: () => updateProgram(context, workspace, { text }) })
+  overwriteProgramWithBackup(context, workspace, newText)
+  useUiStore
+    .getState()
+    .showToast({ text: strings.replaced(), undo: () => updateStoredProgram(context, workspace, { text }) })
 }

@@ -1,6 +1,6 @@
 import type { Remote } from 'comlink'
-import type { Challenge } from '../../content/challenges/challenge.ts'
-import { GRADING_RUNS, type GradedRun } from '../../runtime/challenge-grading/grade.ts'
+import type { CodingChallenge } from '../../content/challenges/challenge.ts'
+import { GRADING_RUN_COUNT, type GradedRun } from '../../runtime/challenge-grading/grade.ts'
 import { createWorkerClient, getWorkerCount, type WorkerClient } from '../../ui/browser/worker-client.ts'
 import { strings } from './strings.ts'
 import type { GraderApi } from './worker.ts'
@@ -78,11 +78,11 @@ export async function runGraderJob<Result>(job: Job<Result>, signal?: AbortSigna
 
 /** Prefetched first run of a draft. `result` is `undefined` if it failed or was cancelled. */
 let draft:
-  | { readonly challenge: Challenge; readonly text: string; readonly result: Promise<GradedRun | undefined> }
+  | { readonly challenge: CodingChallenge; readonly text: string; readonly result: Promise<GradedRun | undefined> }
   | undefined
 
 /** Starts grading run 1 of a draft that will probably be graded soon. */
-export function prefetchFirstRun(challenge: Challenge, text: string, signal: AbortSignal): void {
+export function startGradingFirstRunEarly(challenge: CodingChallenge, text: string, signal: AbortSignal): void {
   draft = {
     challenge,
     text,
@@ -90,7 +90,12 @@ export function prefetchFirstRun(challenge: Challenge, text: string, signal: Abo
   }
 }
 
-async function gradeOneRun(challenge: Challenge, text: string, run: number, signal: AbortSignal): Promise<GradedRun> {
+async function gradeOneRun(
+  challenge: CodingChallenge,
+  text: string,
+  run: number,
+  signal: AbortSignal,
+): Promise<GradedRun> {
   const cached = run === 1 && draft?.challenge === challenge && draft.text === text ? await draft.result : undefined
   return cached ?? runGraderJob((grader) => grader.gradeRun(challenge, text, run), signal)
 }
@@ -98,11 +103,11 @@ async function gradeOneRun(challenge: Challenge, text: string, run: number, sign
 /** Results of a challenge's runs, in order. `undefined` means not graded yet. */
 export type GradingResults = readonly (GradedRun | undefined)[]
 
-export const EMPTY_GRADING_RESULTS: GradingResults = Array.from({ length: GRADING_RUNS })
+export const EMPTY_GRADING_RESULTS: GradingResults = Array.from({ length: GRADING_RUN_COUNT })
 
 /** Grades all runs of a challenge in parallel. Awaits `onProgress` after each run. */
 export async function gradeAllRuns(
-  challenge: Challenge,
+  challenge: CodingChallenge,
   text: string,
   signal: AbortSignal,
   onProgress?: (results: GradingResults) => Promise<void>,

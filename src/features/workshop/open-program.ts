@@ -1,22 +1,22 @@
 import { inputLimits } from '../../core/engine/input-limits.ts'
 import { msToMicros, type Micros, type Protocol } from '../../core/engine/protocol.ts'
-import { ScenarioError, formatValue } from '../../core/engine/errors.ts'
-import { ProgramError, toProgramFields } from '../../core/engine/user-program.ts'
+import { ScenarioError, formatValueForError } from '../../core/engine/scenario-errors.ts'
+import { ProgramLoadError, toScenarioProgramFields } from '../../core/engine/user-program.ts'
 import { parseScenario } from '../../core/engine/parse-scenario.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { omit } from '../../lib/omit.ts'
-import { challenges } from '../../content/challenges/registry.ts'
-import type { Challenge } from '../../content/challenges/challenge.ts'
+import { codingChallenges } from '../../content/challenges/registry.ts'
+import type { CodingChallenge } from '../../content/challenges/challenge.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { createPlayer } from '../../runtime/player/player.ts'
 import type { Run } from '../../runtime/run.ts'
 import { findChallengeForScenario, buildChallengeScenario } from '../../runtime/challenge-grading/base-scenario.ts'
 import { runLongTask } from '../../ui/state/long-task.ts'
-import { createRun, runTimeSliced } from '../../ui/state/time-slicing.ts'
+import { createTimeSlicedRun, runTimeSliced } from '../../ui/state/time-slicing.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { translate } from '../../lib/i18n.ts'
 import { createCustomWorkspace } from '../../ui/state/custom-workspace.ts'
-import { createChallengeContext, withEditingContext } from './editing-context.ts'
+import { createChallengeEditingContext, withProgramEditingContext } from './editing-context.ts'
 import { runGraderJob } from './grader-pool.ts'
 import {
   createProgramKey,
@@ -50,7 +50,7 @@ export function getFirstActivityTime({ timeline }: Run): Micros {
 
 /** Simulates while the user types: shows no progress indicator and does not cancel other loads. */
 async function simulateInBackground(scenario: Scenario, protocol: Protocol, signal: AbortSignal): Promise<Workspace> {
-  const run = createRun(scenario, protocol)
+  const run = createTimeSlicedRun(scenario, protocol)
   await runTimeSliced(() => {
     signal.throwIfAborted()
     return !run.timeline.advanceStep()
@@ -80,13 +80,13 @@ function getRequestedOps(scenario: Scenario): readonly string[] {
 function assertOpsServed(scenario: Scenario, { source }: Protocol): void {
   const op = source && getRequestedOps(scenario).find((name) => source.handlers[`serve ${name}`] === undefined)
   if (!source || op === undefined) return
-  throw new ProgramError({ line: source.text.trimEnd().split('\n').length, text: strings.unservedOp({ op }) })
+  throw new ProgramLoadError({ line: source.text.trimEnd().split('\n').length, text: strings.unservedOp({ op }) })
 }
 
 /** Replaces a scenario's program. Drops stops, lessons and expectations, which described the old program. */
 export const withProgram = (scenario: Scenario, text: string): Scenario => ({
   ...omit(scenario, 'stops', 'beats', 'lesson', 'variants', 'card', 'model'),
-  ...toProgramFields(text),
+  ...toScenarioProgramFields(text),
   title: findChallengeForScenario(scenario)?.title ?? scenario.title,
   question: findChallengeForScenario(scenario)?.intro.replaceAll('`', '') ?? strings.question(),
   expect: [],
@@ -96,7 +96,7 @@ export const withProgram = (scenario: Scenario, text: string): Scenario => ({
 export async function replayWithProgram({ player }: Workspace, text: string, signal: AbortSignal): Promise<Workspace> {
   if (text.length > inputLimits.programChars) {
     const line = text.slice(0, inputLimits.programChars).split('\n').length
-    throw new ProgramError({ line, text: strings.tooLong({ most: inputLimits.programChars }) })
+    throw new ProgramLoadError({ line, text: strings.tooLong({ most: inputLimits.programChars }) })
   }
   const { plan } = player.run()
   const scenario = withProgram({ ...plan.scenario, script: plan.script }, text)
@@ -108,12 +108,12 @@ export async function replayWithProgram({ player }: Workspace, text: string, sig
     return workspace
   } catch (error) {
     // The script may name a timer or message type that the program no longer has.
-    if (!challenge || !(error instanceof ScenarioError) || error instanceof ProgramError) throw error
+    if (!challenge || !(error instanceof ScenarioError) || error instanceof ProgramLoadError) throw error
     return openFirstRun(challenge, text, signal)
   }
 }
 
-async function openFirstRun(challenge: Challenge, text: string, signal?: AbortSignal): Promise<Workspace> {
+async function openFirstRun(challenge: CodingChallenge, text: string, signal?: AbortSignal): Promise<Workspace> {
   // Ignore failures here: the grading panel reports them.
   const grade = (abortSignal: AbortSignal) =>
     runGraderJob((grader) => grader.gradeRun(challenge, text, 1), abortSignal).catch(() => undefined)
@@ -124,15 +124,15 @@ async function openFirstRun(challenge: Challenge, text: string, signal?: AbortSi
 }
 
 /** Opens a challenge with its last runnable text. Newer edits are tried once the editor shows them. */
-export async function openChallenge(challenge: Challenge): Promise<Workspace> {
-  const context = createChallengeContext(challenge)
+export async function openChallenge(challenge: CodingChallenge): Promise<Workspace> {
+  const context = createChallengeEditingContext(challenge)
   const workspace = await openFirstRun(challenge, getStoredProgram(context.key)?.played ?? context.initialText).catch(
     (error: unknown) => {
       if (!(error instanceof ScenarioError)) throw error
       return openFirstRun(challenge, challenge.starter)
     },
   )
-  return withEditingContext(workspace, context)
+  return withProgramEditingContext(workspace, context)
 }
 
 async function openStoredProgram({
@@ -146,23 +146,23 @@ async function openStoredProgram({
   const workspace = await (challenge && isBare(scenario)
     ? openFirstRun(challenge, initialText)
     : openProgramScenario(scenario))
-  return withEditingContext({ ...workspace, hasCustomText }, { key, challenge, initialText })
+  return withProgramEditingContext({ ...workspace, hasCustomText }, { key, challenge, initialText })
 }
 
 /** Opens a scenario's program under a new storage key. */
 export const openAsNewProgram = async (scenario: Scenario): Promise<Workspace> =>
-  withEditingContext(await openProgramScenario(scenario), {
+  withProgramEditingContext(await openProgramScenario(scenario), {
     key: createProgramKey(),
     challenge: findChallengeForScenario(scenario),
     initialText: scenario.program?.text ?? '',
   })
 
 /** Returns the most recently edited challenge or, if that is solved, the next unsolved one. */
-function findResumeChallenge(): Challenge | undefined {
+function findResumeChallenge(): CodingChallenge | undefined {
   const [last] = sortProgramsByRecency(useStoredPrograms.getState().programs).flatMap(({ key }) =>
-    challenges.filter(({ id }) => id === key),
+    codingChallenges.filter(({ id }) => id === key),
   )
-  const rest = challenges.slice((last?.number ?? 1) - 1)
+  const rest = codingChallenges.slice((last?.number ?? 1) - 1)
   return rest.find(({ id }) => getStoredProgram(id)?.solution === undefined) ?? last
 }
 
@@ -171,9 +171,9 @@ export function openWorkshopTarget(target: string): Promise<Workspace> {
   const challenge =
     target === ''
       ? findResumeChallenge()
-      : challenges.find(({ id, number }) => id === target || number === Number(target))
+      : codingChallenges.find(({ id, number }) => id === target || number === Number(target))
   if (challenge) return openChallenge(challenge)
   const stored = getStoredProgram(target)
   if (stored) return openStoredProgram(stored)
-  throw new ScenarioError('workshop', formatValue(target), `a rung from 1 to ${challenges.length}`)
+  throw new ScenarioError('workshop', formatValueForError(target), `a rung from 1 to ${codingChallenges.length}`)
 }

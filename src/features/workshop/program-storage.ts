@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import { isRecord } from '../../core/engine/errors.ts'
+import { isRecord } from '../../core/engine/scenario-errors.ts'
 import { tryParseJson, webStorageItem } from '../../ui/browser/web-storage.ts'
 
 /** Stores the user's programs in `localStorage`, one key each, so that tabs do not overwrite each other. */

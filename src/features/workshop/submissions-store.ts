@@ -2,13 +2,13 @@ import { create } from 'zustand'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import { inputLimits } from '../../core/engine/input-limits.ts'
 import { parseScenario } from '../../core/engine/parse-scenario.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
-import type { Challenge } from '../../content/challenges/challenge.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { CodingChallenge } from '../../content/challenges/challenge.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { findShareLinks } from '../../runtime/share-link/find-links.ts'
-import { openShareLink } from '../../runtime/share-link/share-run.ts'
+import { openShareLink } from '../../runtime/share-link/create-and-open-link.ts'
 import { findChallengeForScenario } from '../../runtime/challenge-grading/base-scenario.ts'
-import { describeUndecided } from '../../view-model/narration/workshop/describe-undecided.ts'
+import { describeUndecidedChecks } from '../../view-model/narration/workshop/describe-undecided-checks.ts'
 import { translate } from '../../lib/i18n.ts'
 import { runGraderJob, countPassedRuns, formatGradingSummary, gradeAllRuns } from './grader-pool.ts'
 import { strings } from './strings.ts'
@@ -16,7 +16,7 @@ import { yieldToBrowser } from '../../ui/state/time-slicing.ts'
 
 /** A program submitted for a challenge. Only the program text is used; the runs come from the challenge. */
 export interface ProgramSubmission {
-  readonly challenge: Challenge
+  readonly challenge: CodingChallenge
   /** Deduplication key: the link, or the file's name and content. */
   readonly key: string
   readonly name: string
@@ -58,23 +58,23 @@ function enqueue(submission: ProgramSubmission, read: () => Promise<SubmittedPro
   queue = queue.then(yieldToBrowser).then(process)
 }
 
-async function gradeProgram(challenge: Challenge, text: string): Promise<Partial<ProgramSubmission>> {
+async function gradeProgram(challenge: CodingChallenge, text: string): Promise<Partial<ProgramSubmission>> {
   const results = await gradeAllRuns(challenge, text, new AbortController().signal)
   const worst = results.find((graded) => graded?.violation) ?? results.find((graded) => !graded?.holds) ?? results[0]
   const failure = worst?.violation && (await runGraderJob((grader) => grader.report(worst)))
-  const undecided = worst?.holds === null ? describeUndecided(results, await loadProtocolFor(worst.scenario)) : []
+  const undecided = worst?.holds === null ? describeUndecidedChecks(results, await loadProtocolFor(worst.scenario)) : []
   const result = [`${formatGradingSummary(results)}.`, ...(failure ? [failure.headline] : undecided)].join(' ')
   return { passedCount: countPassedRuns(results), result, ...(worst && { worstRun: worst.scenario }) }
 }
 
-function extractProgramText(scenario: Scenario, challenge: Challenge): string {
+function extractProgramText(scenario: Scenario, challenge: CodingChallenge): string {
   if (!scenario.program || findChallengeForScenario(scenario) !== challenge)
     throw new Error(strings.wrongChallenge({ title: scenario.title }))
   return scenario.program.text
 }
 
 /** Adds a submission for each share link in `text`. Returns the number of links. */
-export function addSubmissionLinks(challenge: Challenge, text: string): number {
+export function addSubmissionLinks(challenge: CodingChallenge, text: string): number {
   const links = findShareLinks(text)
   for (const { link, label } of links) {
     enqueue({ challenge, key: link, name: label || strings.noName() }, async () => {
@@ -86,7 +86,7 @@ export function addSubmissionLinks(challenge: Challenge, text: string): number {
 }
 
 /** Adds submissions from a file: program source, scenario JSON, or any text that contains share links. */
-export async function addSubmissionFile(challenge: Challenge, file: File): Promise<void> {
+export async function addSubmissionFile(challenge: CodingChallenge, file: File): Promise<void> {
   const { name } = file
   const content = file.size > inputLimits.workFileBytes ? undefined : await file.text().catch(() => undefined)
   if (content !== undefined && !/\.js(?:on)?$/i.test(name) && addSubmissionLinks(challenge, content) > 0) return

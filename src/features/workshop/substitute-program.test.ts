@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
-import { toProgramFields } from '../../core/engine/user-program.ts'
+import { toScenarioProgramFields } from '../../core/engine/user-program.ts'
 import { runProgram } from '../../core/sandbox/testing/run-program.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
-import { substituteProgram } from './substitute-program.ts'
+import { adaptScenarioToProgram } from './substitute-program.ts'
 
 const challengesDir = new URL('../../content/challenges/', import.meta.url)
 const solutions = () =>
@@ -13,7 +13,7 @@ const solutions = () =>
     .map((name) => readFileSync(new URL(`${name}/solution.js`, challengesDir), 'utf8'))
 
 const protocolServing = (op: string) =>
-  loadProtocolFor(toProgramFields(`serve('${op}', () => {})\nevery('silence', 500, () => {})`))
+  loadProtocolFor(toScenarioProgramFields(`serve('${op}', () => {})\nevery('silence', 500, () => {})`))
 
 /** Slow, so it runs only with `LADDER=all`, like the full grading matrix in `content/challenges/registry.test.ts`. */
 it.runIf(process.env['LADDER'] === 'all')(
@@ -22,10 +22,10 @@ it.runIf(process.env['LADDER'] === 'all')(
   async () => {
     const scenarios = await Promise.all(scenarioIds.map((id) => loadScenario(id)))
     for (const text of solutions()) {
-      const protocol = await loadProtocolFor(toProgramFields(text))
+      const protocol = await loadProtocolFor(toScenarioProgramFields(text))
       for (const original of scenarios) {
         const { scenario } =
-          substituteProgram(original, protocol, text.includes("'silence'") ? 'silence' : undefined) ?? {}
+          adaptScenarioToProgram(original, protocol, text.includes("'silence'") ? 'silence' : undefined) ?? {}
         const { errors = [] } = scenario ? await runProgram(text, scenario) : {}
         expect(errors, original.id).toEqual([])
       }
@@ -36,7 +36,7 @@ it.runIf(process.env['LADDER'] === 'all')(
 describe("substituteProgram in Raft's Figure 8 scenario", () => {
   it('keeps the faults, maps the election timer and drops the authored text', async () => {
     const original = await loadScenario('F3')
-    const { scenario, omittedCount } = substituteProgram(original, await protocolServing('append'), 'silence')!
+    const { scenario, omittedCount } = adaptScenarioToProgram(original, await protocolServing('append'), 'silence')!
     expect(omittedCount).toBe(0)
     expect(JSON.stringify(scenario.script)).toBe(JSON.stringify(original.script).replaceAll('election', 'silence'))
     expect(scenario.question).not.toBe(original.question)
@@ -45,12 +45,12 @@ describe("substituteProgram in Raft's Figure 8 scenario", () => {
   })
 
   it('counts the interventions that it omits', async () => {
-    expect(substituteProgram(await loadScenario('F3'), await protocolServing('append'), undefined)?.omittedCount).toBe(
-      5,
-    )
+    expect(
+      adaptScenarioToProgram(await loadScenario('F3'), await protocolServing('append'), undefined)?.omittedCount,
+    ).toBe(5)
   })
 
   it('returns undefined if the program does not serve the workload', async () => {
-    expect(substituteProgram(await loadScenario('F3'), await protocolServing('echo'), 'silence')).toBeUndefined()
+    expect(adaptScenarioToProgram(await loadScenario('F3'), await protocolServing('echo'), 'silence')).toBeUndefined()
   })
 })

@@ -1,15 +1,15 @@
 import type { Protocol } from '../../core/engine/protocol.ts'
-import { ignoreScenarioError } from '../../core/engine/errors.ts'
+import { ignoreScenarioError } from '../../core/engine/scenario-errors.ts'
 import type { Intervention } from '../../core/engine/interventions.ts'
-import { createPlan } from '../../core/engine/plan.ts'
-import { toProgramFields } from '../../core/engine/user-program.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
+import { createRunPlan } from '../../core/engine/run-plan.ts'
+import { toScenarioProgramFields } from '../../core/engine/user-program.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { omit } from '../../lib/omit.ts'
 import { translate } from '../../lib/i18n.ts'
 import { strings } from './strings.ts'
 
 /** A library scenario whose protocol has been replaced by a program. */
-export interface SubstitutedScenario {
+export interface ScenarioAdaptedToProgram {
   readonly scenario: Scenario
   /** Number of interventions dropped because they name the built-in protocol's messages, timers or settings. */
   readonly omittedCount: number
@@ -21,11 +21,11 @@ export interface SubstitutedScenario {
  *
  * Returns `undefined` if nodes have distinct roles, the program does not serve the workload, or nothing would happen.
  */
-export function substituteProgram(
+export function adaptScenarioToProgram(
   original: Scenario,
   protocol: Protocol,
   electionTimer: string | undefined,
-): SubstitutedScenario | undefined {
+): ScenarioAdaptedToProgram | undefined {
   const { nodes, clients, network, seed, endMs, quietMs, pace, workload = [], knobs = {} } = original
   const hasRoles = [nodes, clients].some((list) => typeof list === 'object' && list.some(({ role }) => role))
   const script = original.script.flatMap((intervention) => adaptIntervention(intervention, electionTimer))
@@ -40,7 +40,7 @@ export function substituteProgram(
     chapter: strings.workshop(),
     question: strings.libraryQuestion({ title }),
     sources: [],
-    ...toProgramFields(protocol.source?.text ?? ''),
+    ...toScenarioProgramFields(protocol.source?.text ?? ''),
     knobs: Object.fromEntries(Object.entries(knobs).filter(([name]) => CLIENT_KNOBS.includes(name))),
     nodes: typeof nodes === 'number' ? nodes : nodes.map((node) => omit(node, 'disk')),
     ...(clients !== undefined && { clients }),
@@ -68,5 +68,5 @@ function adaptIntervention(intervention: Intervention, electionTimer: string | u
 }
 
 function isPlayable(scenario: Scenario, protocol: Protocol): boolean {
-  return ignoreScenarioError(() => createPlan(scenario, protocol)) !== undefined
+  return ignoreScenarioError(() => createRunPlan(scenario, protocol)) !== undefined
 }

@@ -1,17 +1,17 @@
 import { msToMicros } from '../../core/engine/protocol.ts'
 import type { Player } from '../../runtime/player/player.ts'
-import { useUi } from '../../ui/state/ui-store.ts'
-import { NO_HIGHLIGHTS } from './editor/line-highlights.ts'
-import type { ProgramEditor } from './editor/mount.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
+import { NO_LINE_HIGHLIGHTS } from './editor/line-highlights.ts'
+import type { CodeEditorHandle } from './editor/mount-codemirror.ts'
 import {
-  getLineEventsUpTo,
-  getLastStepEvents,
-  findNextExecution,
-  findSendEvent,
+  getProgramLineEventsUpTo,
+  getLastStepLineEvents,
+  findNextLineExecution,
+  findLineThatSentMessage,
   countLineExecutions,
-  type LineEvent,
-} from './line-events.ts'
-import { showWorkshopSide, useWorkshopUi } from './ui-state.ts'
+  type ProgramLineEvent,
+} from './program-line-events.ts'
+import { showProgramOrRunPane, useWorkshopUi } from './ui-state.ts'
 import { strings } from './strings.ts'
 import { runInterruptibly } from '../../ui/state/time-slicing.ts'
 
@@ -19,27 +19,27 @@ import { runInterruptibly } from '../../ui/state/time-slicing.ts'
 const GLOW_SECONDS = 0.35
 
 /** Returns the events to highlight: the send of the hovered or selected message if paused, else the last step. */
-export function getShownLineEvents(player: Player): readonly LineEvent[] {
+export function getLineEventsToHighlight(player: Player): readonly ProgramLineEvent[] {
   const { moment, status } = player.getState()
-  const { selection } = useUi.getState()
+  const { selection } = useUiStore.getState()
   const messageId =
     useWorkshopUi.getState().hoveredMessage ?? (selection?.kind === 'message' ? selection.messageId : null)
-  const sender = messageId && status !== 'playing' ? findSendEvent(player.run(), messageId) : undefined
+  const sender = messageId && status !== 'playing' ? findLineThatSentMessage(player.run(), messageId) : undefined
   const isInFlight =
     sender?.event.kind === 'send' && sender.event.step <= moment.step && sender.event.arrivesAt >= moment.at
-  return sender && isInFlight ? [sender] : getLastStepEvents(getLineEventsUpTo(player.run(), moment))
+  return sender && isInFlight ? [sender] : getLastStepLineEvents(getProgramLineEventsUpTo(player.run(), moment))
 }
 
 /** Keeps the editor's highlights in sync with the player, which must run the same text. Returns a cleanup function. */
-export function syncLineHighlights(player: Player, editor: ProgramEditor): () => void {
+export function syncLineHighlights(player: Player, editor: CodeEditorHandle): () => void {
   let lastKey = ''
   const update = (shouldScroll: boolean) => {
     const { at, moment, status, speed } = player.getState()
     const run = player.run()
-    const lineEvents = getLineEventsUpTo(run, moment)
+    const lineEvents = getProgramLineEventsUpTo(run, moment)
     const since = at - msToMicros(run.plan.pace * speed * GLOW_SECONDS)
     const active =
-      status === 'playing' ? lineEvents.filter(({ event }) => event.at >= since) : getShownLineEvents(player)
+      status === 'playing' ? lineEvents.filter(({ event }) => event.at >= since) : getLineEventsToHighlight(player)
     const lines = active.map(({ line }) => line)
     const key = `${lineEvents.length} ${lines.join(' ')}`
     if (key === lastKey) return
@@ -51,21 +51,22 @@ export function syncLineHighlights(player: Player, editor: ProgramEditor): () =>
   }
   update(false)
   const onChange = () => update(true)
-  const unsubscribes = [player.onFrame, player.subscribe, useUi.subscribe, useWorkshopUi.subscribe].map((subscribe) =>
-    subscribe(onChange),
+  const unsubscribes = [player.onFrame, player.subscribe, useUiStore.subscribe, useWorkshopUi.subscribe].map(
+    (subscribe) => subscribe(onChange),
   )
   return () => {
     unsubscribes.forEach((unsubscribe) => unsubscribe())
-    editor.highlight(NO_HIGHLIGHTS)
+    editor.highlight(NO_LINE_HIGHLIGHTS)
   }
 }
 
-export const seekToNextExecution = (player: Player, line: number): void => runInterruptibly(() => seekNow(player, line))
+export const seekToNextLineExecution = (player: Player, line: number): void =>
+  runInterruptibly(() => seekNow(player, line))
 
 function seekNow(player: Player, line: number): void {
-  const next = findNextExecution(player.run(), line, player.getState().moment)
-  if (!next) return useUi.getState().showToast({ text: strings.lineNeverHit({ line }) })
-  useUi.getState().select(null)
+  const next = findNextLineExecution(player.run(), line, player.getState().moment)
+  if (!next) return useUiStore.getState().showToast({ text: strings.lineNeverHit({ line }) })
+  useUiStore.getState().select(null)
   player.seekToMoment(next)
-  showWorkshopSide('run')
+  showProgramOrRunPane('run')
 }

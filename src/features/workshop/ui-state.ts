@@ -1,13 +1,13 @@
 import { create } from 'zustand'
 import type { MessageId } from '../../core/engine/trace.ts'
-import type { ProgramEditor } from './editor/mount.ts'
+import type { CodeEditorHandle } from './editor/mount-codemirror.ts'
 
 interface WorkshopUiState {
   /** The side that is shown on screens too narrow for both. */
   readonly side: 'program' | 'run'
   readonly panel: 'reference' | 'programs' | 'submissions' | null
   readonly hoveredMessage: MessageId | null
-  readonly editor: ProgramEditor | null
+  readonly editor: CodeEditorHandle | null
 }
 
 export const useWorkshopUi = create<WorkshopUiState>()(() => ({
@@ -17,7 +17,7 @@ export const useWorkshopUi = create<WorkshopUiState>()(() => ({
   editor: null,
 }))
 
-export function showWorkshopSide(side: WorkshopUiState['side']): void {
+export function showProgramOrRunPane(side: WorkshopUiState['side']): void {
   useWorkshopUi.setState({ side })
   // On phones the page may be scrolled down to the verdict, which is below the stage.
   if (side === 'run')
@@ -26,8 +26,8 @@ export function showWorkshopSide(side: WorkshopUiState['side']): void {
 
 export const showWorkshopPanel = (panel: WorkshopUiState['panel']): void => useWorkshopUi.setState({ panel })
 
-export function goToLine(line: number): void {
-  showWorkshopSide('program')
+export function goToEditorLine(line: number): void {
+  showProgramOrRunPane('program')
   // Wait a frame, because a hidden editor cannot take focus.
   requestAnimationFrame(() => useWorkshopUi.getState().editor?.goTo(line))
 }

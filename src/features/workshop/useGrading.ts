@@ -1,22 +1,22 @@
 import { useEffect, useState } from 'react'
-import { toProgramFields } from '../../core/engine/user-program.ts'
-import type { Challenge } from '../../content/challenges/challenge.ts'
+import { toScenarioProgramFields } from '../../core/engine/user-program.ts'
+import type { CodingChallenge } from '../../content/challenges/challenge.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import type { Run } from '../../runtime/run.ts'
-import type { FailureReport } from '../../view-model/narration/workshop/failure-report.ts'
-import { describeUndecided } from '../../view-model/narration/workshop/describe-undecided.ts'
-import { createRun, runTimeSliced } from '../../ui/state/time-slicing.ts'
+import type { ProgramFailureReport } from '../../view-model/narration/workshop/failure-report.ts'
+import { describeUndecidedChecks } from '../../view-model/narration/workshop/describe-undecided-checks.ts'
+import { createTimeSlicedRun, runTimeSliced } from '../../ui/state/time-slicing.ts'
 import { useStableCallback } from '../../ui/hooks/useStableCallback.ts'
 import {
   runGraderJob,
   EMPTY_GRADING_RESULTS,
   gradeAllRuns,
-  prefetchFirstRun,
+  startGradingFirstRunEarly,
   type GradingResults,
 } from './grader-pool.ts'
 
 /** A minimal failure report with its fully simulated run. */
-export interface GradingFailure extends FailureReport {
+export interface GradingFailure extends ProgramFailureReport {
   readonly run: Run
 }
 
@@ -31,7 +31,7 @@ export interface GradingState {
 }
 
 /** Grades `text` against all runs of the challenge, restarting when it changes. Never returns stale results. */
-export function useGrading(challenge: Challenge | undefined, text: string): GradingState {
+export function useGrading(challenge: CodingChallenge | undefined, text: string): GradingState {
   const [state, setState] = useState<GradingState>()
   useEffect(() => {
     if (!challenge) return undefined
@@ -55,9 +55,9 @@ export function useGrading(challenge: Challenge | undefined, text: string): Grad
 const PREFETCH_DELAY_MS = 100
 
 /** Starts grading a draft's first run during the debounce delay after the last keystroke. */
-export function useGradingPrefetch(challenge: Challenge | undefined, draft: string, gradedText: string): void {
+export function useGradingPrefetch(challenge: CodingChallenge | undefined, draft: string, gradedText: string): void {
   const prefetch = useStableCallback((text: string, signal: AbortSignal) => {
-    if (challenge && text !== gradedText) prefetchFirstRun(challenge, text, signal)
+    if (challenge && text !== gradedText) startGradingFirstRunEarly(challenge, text, signal)
   })
   useEffect(() => {
     const abort = new AbortController()
@@ -70,22 +70,22 @@ export function useGradingPrefetch(challenge: Challenge | undefined, draft: stri
 }
 
 async function grade(
-  challenge: Challenge,
+  challenge: CodingChallenge,
   text: string,
   signal: AbortSignal,
   update: (patch: Partial<GradingState>) => void,
 ) {
   let isShrinking = false
-  const protocol = await loadProtocolFor(toProgramFields(text))
+  const protocol = await loadProtocolFor(toScenarioProgramFields(text))
   await gradeAllRuns(challenge, text, signal, async (results) => {
-    update({ results, undecided: describeUndecided(results, protocol) })
+    update({ results, undecided: describeUndecidedChecks(results, protocol) })
     // Use the lowest-numbered failure, not the first to finish, so that the counterexample is deterministic.
     const first = results.find((graded) => !graded || graded.violation)
     if (!first || isShrinking) return
     isShrinking = true
     const report = await runGraderJob((worker) => worker.shrink(challenge, first), signal)
     if (!report) return
-    const run = createRun(report.scenario, protocol)
+    const run = createTimeSlicedRun(report.scenario, protocol)
     await runTimeSliced(() => signal.aborted || !run.timeline.advanceStep())
     update({ failure: { ...report, run } })
   })

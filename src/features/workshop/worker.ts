@@ -1,7 +1,7 @@
 import { expose } from 'comlink'
-import { toProgramFields, ProgramError } from '../../core/engine/user-program.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
-import type { Challenge } from '../../content/challenges/challenge.ts'
+import { toScenarioProgramFields, ProgramLoadError } from '../../core/engine/user-program.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { CodingChallenge } from '../../content/challenges/challenge.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { gradeScenario, gradeRun, type GradedRun } from '../../runtime/challenge-grading/grade.ts'
 import { buildFailureReport, buildMinimalFailureReport } from '../../view-model/narration/workshop/failure-report.ts'
@@ -9,18 +9,18 @@ import { buildFailureReport, buildMinimalFailureReport } from '../../view-model/
 /** Web Worker that grades programs. It never yields, so the only way to cancel is to terminate it. */
 
 const graderApi = {
-  gradeRun: async (challenge: Challenge, text: string, run: number) =>
-    gradeRun(challenge, await loadProtocolFor(toProgramFields(text)), run),
+  gradeRun: async (challenge: CodingChallenge, text: string, run: number) =>
+    gradeRun(challenge, await loadProtocolFor(toScenarioProgramFields(text)), run),
   /** Grades run 1, or returns `undefined` if the draft does not compile, which must not terminate the worker. */
-  gradeDraft: (challenge: Challenge, text: string): Promise<GradedRun | undefined> =>
+  gradeDraft: (challenge: CodingChallenge, text: string): Promise<GradedRun | undefined> =>
     graderApi.gradeRun(challenge, text, 1).catch((error: unknown) => {
-      if (error instanceof ProgramError) return undefined
+      if (error instanceof ProgramLoadError) return undefined
       throw error
     }),
-  gradeScenario: async (challenge: Challenge, scenario: Scenario) =>
+  gradeScenario: async (challenge: CodingChallenge, scenario: Scenario) =>
     gradeScenario(challenge, await loadProtocolFor(scenario), scenario),
   report: async (graded: GradedRun) => buildFailureReport(await loadProtocolFor(graded.scenario), graded),
-  shrink: async (challenge: Challenge, graded: GradedRun) =>
+  shrink: async (challenge: CodingChallenge, graded: GradedRun) =>
     buildMinimalFailureReport(challenge, await loadProtocolFor(graded.scenario), graded),
 }
 export type GraderApi = typeof graderApi

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { createPlan } from '../../core/engine/plan.ts'
+import { createRunPlan } from '../../core/engine/run-plan.ts'
 import { protocol } from '../../content/protocols/primary-backup/protocol.ts'
 import { scenario as e1 } from '../../content/scenarios/e1-asynchronous-replication.ts'
-import { runWithSeed } from './outcome.ts'
-import { hasFixedDelays, withJitter } from './jitter.ts'
+import { runWithSeed } from './run-outcome.ts'
+import { hasConstantNetworkDelay, withJitter } from './jitter.ts'
 
 test('widens fixed delays and leaves ranges unchanged', () => {
   const network = {
@@ -27,15 +27,15 @@ test('widens fixed delays and leaves ranges unchanged', () => {
     ],
     regions: [{ a: 'eu', b: 'us', delayMs: [40, 60] }],
   })
-  expect(hasFixedDelays({ ...e1, network })).toBe(true)
-  expect(hasFixedDelays(varied)).toBe(false)
+  expect(hasConstantNetworkDelay({ ...e1, network })).toBe(true)
+  expect(hasConstantNetworkDelay(varied)).toBe(false)
 })
 
 test('treats the default delays as fixed', () => {
   const { network: _, ...noNetwork } = e1
-  expect(hasFixedDelays(noNetwork)).toBe(true)
+  expect(hasConstantNetworkDelay(noNetwork)).toBe(true)
   expect(withJitter(noNetwork).network).toEqual({ delayMs: [8, 15], clientDelayMs: [1.6, 3] })
-  expect(createPlan(withJitter(noNetwork), protocol).scenario.network).toBeDefined()
+  expect(createRunPlan(withJitter(noNetwork), protocol).scenario.network).toBeDefined()
 })
 
 test('E1 gives different metrics per seed only with jitter', () => {
@@ -47,5 +47,5 @@ test('E1 gives different metrics per seed only with jitter', () => {
 
 test('does not treat delays drawn from a distribution as fixed', () => {
   const extraDelays = [{ mix: [{ is: 'exponential', meanMs: 5 }] }] as const
-  expect(hasFixedDelays({ ...e1, network: { delayMs: [0, 0], extraDelays } })).toBe(false)
+  expect(hasConstantNetworkDelay({ ...e1, network: { delayMs: [0, 0], extraDelays } })).toBe(false)
 })

@@ -1,4 +1,4 @@
-import type { NetworkSpec, Scenario } from '../../core/engine/scenario.ts'
+import type { NetworkSpec, Scenario } from '../../core/engine/scenario-schema.ts'
 
 /** Authored scenarios use fixed delays, which are easy to follow. A batch needs jitter so that seeds differ. */
 
@@ -14,13 +14,13 @@ const round = (ms: number): number => Math.round(ms * 1000) / 1000
 
 const isFixed = (delay: Delay | undefined): boolean => delay !== undefined && delay[0] === delay[1]
 
-export const hasExtraDelays = (network: NetworkSpec = {}): boolean =>
+export const hasExtraDelayDistributions = (network: NetworkSpec = {}): boolean =>
   [network, ...(network.links ?? [])].some(({ extraDelays = [] }) => extraDelays.length > 0)
 
 /** Returns true if any delay is constant. Networks with `extraDelays` distributions count as varying. */
-export function hasFixedDelays({ network }: Scenario): boolean {
+export function hasConstantNetworkDelay({ network }: Scenario): boolean {
   const { delayMs, clientDelayMs, links = [], regions = [] } = withDefaultDelays(network)
-  if (hasExtraDelays(network)) return false
+  if (hasExtraDelayDistributions(network)) return false
   return [delayMs, clientDelayMs, ...[...links, ...regions].map((entry) => entry.delayMs)].some(isFixed)
 }
 

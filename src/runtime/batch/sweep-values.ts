@@ -7,7 +7,7 @@ export interface SweepRange {
   readonly steps: number
 }
 
-export interface ParameterScale {
+export interface SweepParameterScale {
   readonly min: number
   readonly max: number
   /** All values are multiples of this number. */
@@ -22,13 +22,13 @@ export const DEFAULT_SWEEP_STEPS = 9
 export const roundFloatError = (value: number): number => Number(value.toFixed(6))
 
 /** Returns the largest of 1, 2, 5, 10, … that does not exceed `limit`, but at least `resolution`. */
-export const getNiceGap = (limit: number, resolution: number): number =>
+export const getNiceStepSize = (limit: number, resolution: number): number =>
   Math.max(niceNumbers.findLast((nice) => nice <= limit) ?? 0, resolution)
 
 /** Returns a range of at most `steps` values that surrounds and includes `current`. */
-export function getRangeAround(
+export function getSweepRangeAround(
   current: number,
-  { min, max, defaults }: ParameterScale,
+  { min, max, defaults }: SweepParameterScale,
   steps = DEFAULT_SWEEP_STEPS,
 ): SweepRange {
   const stepsWithin = (distance: number) => Math.max(Math.floor(roundFloatError(distance / defaults.gap)), 0)
@@ -44,7 +44,10 @@ export function getRangeAround(
 }
 
 /** Returns up to `steps` distinct values from the range, ascending and rounded for readability. */
-export function getRangeValues({ from, to, steps }: SweepRange, { resolution }: ParameterScale): readonly number[] {
+export function getSweepRangeValues(
+  { from, to, steps }: SweepRange,
+  { resolution }: SweepParameterScale,
+): readonly number[] {
   const [low, high] = [Math.min(from, to), Math.max(from, to)]
   const gap = (high - low) / Math.max(steps - 1, 1)
   const precision = Math.max(resolution, niceNumbers.findLast((nice, i) => i % 3 === 0 && nice <= gap / 10) ?? 0)

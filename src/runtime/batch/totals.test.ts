@@ -4,17 +4,17 @@ import {
   VERDICT_VIOLATED,
   VERDICT_HELD,
   VERDICT_UNDECIDED,
-  type RunOutcome,
+  type BatchRunOutcome,
   type VerdictCode,
-  findWorstOutcome,
-} from './outcome.ts'
+  findRunWithMostViolations,
+} from './run-outcome.ts'
 import { computeMetricStats, computeBatchTotals, getSortedMetricValues } from './totals.ts'
 
 const makeOutcome = (
   seed: number,
   verdicts: readonly VerdictCode[],
   ...measures: readonly (number | null)[]
-): RunOutcome => ({
+): BatchRunOutcome => ({
   seed,
   checksum: 'ABCD',
   verdicts,
@@ -73,7 +73,7 @@ test('the median and p95 split the values at 50% and 95%', () => {
 })
 
 test('findWorstOutcome returns the run with the most violations', () => {
-  expect(findWorstOutcome(three)).toEqual({ outcome: three[1], violations: 2 })
-  expect(findWorstOutcome(three.slice(0, 1))).toBeUndefined()
-  expect(findWorstOutcome([])).toBeUndefined()
+  expect(findRunWithMostViolations(three)).toEqual({ outcome: three[1], violations: 2 })
+  expect(findRunWithMostViolations(three.slice(0, 1))).toBeUndefined()
+  expect(findRunWithMostViolations([])).toBeUndefined()
 })

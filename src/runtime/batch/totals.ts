@@ -1,5 +1,11 @@
 import { median, percentile } from '../../core/checkers/service-metrics.ts'
-import { VERDICT_VIOLATED, VERDICT_HELD, VERDICT_UNDECIDED, type OutcomeColumns, type RunOutcome } from './outcome.ts'
+import {
+  VERDICT_VIOLATED,
+  VERDICT_HELD,
+  VERDICT_UNDECIDED,
+  type BatchCheckAndMetricColumns,
+  type BatchRunOutcome,
+} from './run-outcome.ts'
 
 /** Aggregate results of a batch. `sim --seeds N --json` prints this object, so its keys must not change. */
 export interface BatchTotals {
@@ -25,7 +31,10 @@ export interface MetricStats {
   readonly max: number
 }
 
-export function computeBatchTotals({ checks, measures }: OutcomeColumns, outcomes: readonly RunOutcome[]): BatchTotals {
+export function computeBatchTotals(
+  { checks, measures }: BatchCheckAndMetricColumns,
+  outcomes: readonly BatchRunOutcome[],
+): BatchTotals {
   const counts = countVerdicts(outcomes, checks.length)
   const censored = measures
     .map(({ id }, measure) => [id, outcomes.filter(({ notYet }) => notYet?.[measure] !== undefined).length] as const)
@@ -43,7 +52,7 @@ export function computeBatchTotals({ checks, measures }: OutcomeColumns, outcome
 const NO_VERDICTS: VerdictCounts = { held: 0, broke: 0, undecided: 0 }
 
 /** Returns the verdict counts of each check, in column order. */
-export function countVerdicts(outcomes: readonly RunOutcome[], checkCount: number): readonly VerdictCounts[] {
+export function countVerdicts(outcomes: readonly BatchRunOutcome[], checkCount: number): readonly VerdictCounts[] {
   const tallies = Array.from({ length: checkCount }, () => [0, 0, 0] as [number, number, number])
   for (const { verdicts } of outcomes) {
     for (const [check, counts] of tallies.entries()) counts[verdicts[check] ?? VERDICT_UNDECIDED]++
@@ -55,7 +64,7 @@ export function countVerdicts(outcomes: readonly RunOutcome[], checkCount: numbe
   }))
 }
 
-export const getSortedMetricValues = (outcomes: readonly RunOutcome[], index: number): readonly number[] =>
+export const getSortedMetricValues = (outcomes: readonly BatchRunOutcome[], index: number): readonly number[] =>
   outcomes
     .map(({ measures }) => measures[index])
     .filter((value) => typeof value === 'number')

@@ -1,13 +1,13 @@
-import type { CheckInput } from '../../core/checkers/checker.ts'
-import { MAX_IN_FLIGHT } from '../../core/checkers/eventual-consistency.ts'
+import type { CheckerInput } from '../../core/checkers/checker.ts'
+import { MAX_IN_FLIGHT_MESSAGES } from '../../core/checkers/eventual-consistency.ts'
 import type { CheckerSuite } from '../../core/checkers/checker-suite.ts'
 import { msToMicros, type NodeState, type Protocol } from '../../core/engine/protocol.ts'
-import { LimitExceededError } from '../../core/engine/errors.ts'
+import { InputLimitExceededError } from '../../core/engine/scenario-errors.ts'
 import { getInterventionTraits, type Intervention } from '../../core/engine/interventions.ts'
-import { createPlan, withScript, type Plan } from '../../core/engine/plan.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
+import { createRunPlan, planWithScript, type Plan } from '../../core/engine/run-plan.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
-import type { OperationRecord, World } from '../../core/engine/world.ts'
+import type { OperationRecord, World } from '../../core/engine/world-snapshot-types.ts'
 import { buildFinalCheckInput } from '../check-input.ts'
 
 /** An intervention without `atMs`, for the nemesis to inject immediately. */
@@ -40,7 +40,7 @@ export class AdaptiveNemesis {
 
   constructor(scenario: Scenario, protocol: Protocol, suite: CheckerSuite) {
     this.suite = suite
-    this.plan = createPlan(scenario, protocol)
+    this.plan = createRunPlan(scenario, protocol)
     this.simulation = new Simulation(this.plan, { reducers: suite.reducers })
   }
 
@@ -86,11 +86,11 @@ export class AdaptiveNemesis {
 
   /**
    * Simulates 1 to `timeoutMs` ms until `condition` holds, and returns whether it does. Throws `MessageFloodError` or
-   * `LimitExceededError`.
+   * `InputLimitExceededError`.
    */
   waitUntil(condition: () => boolean, timeoutMs: number): boolean {
     if (this.pending.length > 0) {
-      this.plan = withScript(this.plan, [...this.plan.script, ...this.pending])
+      this.plan = planWithScript(this.plan, [...this.plan.script, ...this.pending])
       this.simulation = new Simulation(this.plan, { reducers: this.suite.reducers }, this.simulation.snapshot())
       this.pending = []
     }
@@ -107,18 +107,19 @@ export class AdaptiveNemesis {
     this.simulation.runTo(msToMicros(ms))
     this.nowMs = ms
     if (this.steps > MAX_STEPS)
-      throw new LimitExceededError('endMs', `more than ${MAX_STEPS} steps`, 'servers that do less')
+      throw new InputLimitExceededError('endMs', `more than ${MAX_STEPS} steps`, 'servers that do less')
     // Double the limit, because this count includes client messages, which the flood check ignores.
-    if (this.steps - before > 10 && this.world.inFlight.length > 2 * MAX_IN_FLIGHT) throw new MessageFloodError()
+    if (this.steps - before > 10 && this.world.inFlight.length > 2 * MAX_IN_FLIGHT_MESSAGES)
+      throw new MessageFloodError()
   }
 
   get planSoFar(): Plan {
     const script = this.plan.script.filter(({ atMs }) => atMs <= this.nowMs)
-    return withScript(this.plan, script, msToMicros(Math.max(1, this.nowMs)))
+    return planWithScript(this.plan, script, msToMicros(Math.max(1, this.nowMs)))
   }
 
   /** Returns the input for the checkers. `plan` must be the current `planSoFar`. */
-  getCheckInput(plan: Plan): CheckInput {
+  getCheckInput(plan: Plan): CheckerInput {
     return buildFinalCheckInput(plan, this.suite, this.simulation)
   }
 }

@@ -1,17 +1,17 @@
 import { toNodeSpecs } from '../../core/engine/display-names.ts'
-import { toProgramFields } from '../../core/engine/user-program.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
-import { challenges } from '../../content/challenges/registry.ts'
-import type { Challenge } from '../../content/challenges/challenge.ts'
+import { toScenarioProgramFields } from '../../core/engine/user-program.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import { codingChallenges } from '../../content/challenges/registry.ts'
+import type { CodingChallenge } from '../../content/challenges/challenge.ts'
 
-const getScenarioId = ({ id }: Challenge): string => `rung-${id}`
+const getScenarioId = ({ id }: CodingChallenge): string => `rung-${id}`
 
 /**
  * Builds a scenario with the challenge's servers, clients and network, running `program` with an empty script. The
  * protocol loaded from it can be reused for all runs of the challenge. Lectures embed a challenge as a link to this
  * scenario with the starter code.
  */
-export function buildChallengeScenario(challenge: Challenge, program: string): Scenario {
+export function buildChallengeScenario(challenge: CodingChallenge, program: string): Scenario {
   const { delayMs = [10, 10], ...linkFaults } = challenge.links
   const servers = toNodeSpecs('n', challenge.servers).map(({ id }) => id)
   const links = servers.flatMap((from, i) =>
@@ -24,7 +24,7 @@ export function buildChallengeScenario(challenge: Challenge, program: string): S
     chapter: 'Workshop',
     question: 'What does this program do?',
     sources: [],
-    ...toProgramFields(program),
+    ...toScenarioProgramFields(program),
     knobs: challenge.knobs,
     nodes: challenge.servers,
     clients: challenge.clients,
@@ -38,5 +38,8 @@ export function buildChallengeScenario(challenge: Challenge, program: string): S
 }
 
 /** Returns the challenge that a base scenario, test run or counterexample belongs to, if any. */
-export const findChallengeForScenario = ({ id, program }: Pick<Scenario, 'id' | 'program'>): Challenge | undefined =>
-  program && challenges.find((challenge) => getScenarioId(challenge) === id)
+export const findChallengeForScenario = ({
+  id,
+  program,
+}: Pick<Scenario, 'id' | 'program'>): CodingChallenge | undefined =>
+  program && codingChallenges.find((challenge) => getScenarioId(challenge) === id)

@@ -1,31 +1,34 @@
 import { createAckedWritesChecker } from '../../core/checkers/acked-writes-survive.ts'
-import { checkSafely, type Checker, type CheckInput } from '../../core/checkers/checker.ts'
+import { runCheckerSafely, type Checker, type CheckerInput } from '../../core/checkers/checker.ts'
 import { optionalCheckers, type OptionalCheckerContext } from '../../core/checkers/optional-checkers.ts'
 import { quiescenceChecker } from '../../core/checkers/eventual-consistency.ts'
 import { createInvariantChecker } from '../../core/checkers/invariant-checker.ts'
-import { createLinearizableChecker, createRunLinearizabilityCheck } from '../../core/checkers/linearizable.ts'
-import { missingDataFinding, requireReadableData } from '../../core/checkers/missing-data.ts'
+import {
+  createLinearizableChecker,
+  createRunLinearizabilityCheck,
+} from '../../core/checkers/linearizability-checker.ts'
+import { missingDataFinding, skipCheckerIfUnreadable } from '../../core/checkers/unreadable-program-data.ts'
 import { createDuplicateEffectsChecker } from '../../core/checkers/no-duplicate-effects.ts'
-import { getStableIntervals } from '../../core/checkers/stable-intervals.ts'
-import { createCheckerSuite, withOptionalReducers, type CheckerSuite } from '../../core/checkers/checker-suite.ts'
+import { getLivenessCheckIntervals } from '../../core/checkers/stable-fault-intervals.ts'
+import { createCheckerSuite, withOptionalCheckReducers, type CheckerSuite } from '../../core/checkers/checker-suite.ts'
 import type { Verdict } from '../../core/checkers/verdict.ts'
 import { msToMicros, type Protocol } from '../../core/engine/protocol.ts'
-import type { Plan } from '../../core/engine/plan.ts'
-import { getReadabilityReducer } from '../../core/engine/program-readability.ts'
-import { NO_ERRORS_INVARIANT_ID } from '../../core/engine/user-program.ts'
+import type { Plan } from '../../core/engine/run-plan.ts'
+import { getDataReadabilityReducer } from '../../core/engine/program-data-readability.ts'
+import { NO_PROGRAM_ERRORS_ID } from '../../core/engine/user-program.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
-import type { GuaranteeId, Challenge } from '../../content/challenges/challenge.ts'
-import { getMissedRequestLimit } from './test-clients.ts'
+import type { ChallengeCheckId, CodingChallenge } from '../../content/challenges/challenge.ts'
+import { getUnansweredRequestLimit } from './test-clients.ts'
 
 /** Checkers for grading. Where possible they use the client history, not the state that a program reports. */
 
-export const getGradingSuite = memoizeWeak((protocol: Protocol): CheckerSuite =>
-  withOptionalReducers(createCheckerSuite(protocol)),
+export const getGradingCheckerSuite = memoizeWeak((protocol: Protocol): CheckerSuite =>
+  withOptionalCheckReducers(createCheckerSuite(protocol)),
 )
 
 /** Builds the checker for each guarantee, or `undefined` if it is not required of this program. */
 const checkerFactories: Readonly<
-  Record<GuaranteeId, (context: OptionalCheckerContext, challenge: Challenge) => Checker | undefined>
+  Record<ChallengeCheckId, (context: OptionalCheckerContext, challenge: CodingChallenge) => Checker | undefined>
 > = {
   ...optionalCheckers,
   'falls-silent': ({ stable }) => withGossipHint(quiescenceChecker(stable)),
@@ -34,30 +37,30 @@ const checkerFactories: Readonly<
   'one-leader-per-term': ({ suite }) => findInvariantChecker(suite, 'one-leader-per-term') ?? missingRoleAndTerm,
   // With a fixed leader, the task does not ask for a commit count.
   'sure-entries-agree': (context, { quorum }) =>
-    quorum === 'first' && !getReadabilityReducer(context.suite.protocol)?.hasCommitCount
+    quorum === 'first' && !getDataReadabilityReducer(context.suite.protocol)?.hasCommitCount
       ? undefined
       : optionalCheckers['sure-entries-agree'](context),
 }
 
 /** Returns the verdicts in reporting order. Program errors come first, since they may cause the rest. */
 export function checkChallengeGuarantees(
-  challenge: Challenge,
+  challenge: CodingChallenge,
   suite: CheckerSuite,
   plan: Plan,
-  input: CheckInput,
+  input: CheckerInput,
 ): readonly Verdict[] {
   const context = {
     suite,
-    stable: getStableIntervals(plan, msToMicros(challenge.gracePeriodMs)),
+    stable: getLivenessCheckIntervals(plan, msToMicros(challenge.gracePeriodMs)),
     requests: { change: challenge.requests, read: 'read' },
     availability: {
       ops: [challenge.requests, 'read'],
       needs: challenge.quorum,
-      inARow: getMissedRequestLimit(challenge),
+      inARow: getUnansweredRequestLimit(challenge),
     },
   }
   const runChecker = (checker: Checker | undefined) =>
-    checker ? [checkSafely(checker, () => requireReadableData(checker).check(input))] : []
+    checker ? [runCheckerSafely(checker, () => skipCheckerIfUnreadable(checker).check(input))] : []
   const required = challenge.guarantees.flatMap((id) => runChecker(checkerFactories[id](context, challenge)))
   const hasBadRead = required.some(({ check, holds }) => check === 'linearizable' && holds === false)
   // These checkers read program state, so use them only to explain a bad read, and only with a replica as evidence.
@@ -68,7 +71,7 @@ export function checkChallengeGuarantees(
     ...runChecker(withGossipHint(quiescenceChecker())),
     ...causes.filter(({ evidence }) => evidence.nodes),
   ].filter(({ check, holds }) => holds === false && !required.some((verdict) => verdict.check === check))
-  return [...runChecker(findInvariantChecker(suite, NO_ERRORS_INVARIANT_ID)), ...extra, ...required]
+  return [...runChecker(findInvariantChecker(suite, NO_PROGRAM_ERRORS_ID)), ...extra, ...required]
 }
 
 function findInvariantChecker({ invariants }: CheckerSuite, id: string): Checker | undefined {
@@ -110,13 +113,13 @@ function noAckedWritesLost({ copyChanges, durability }: CheckerSuite): Checker {
 }
 
 /** Checks linearizability from the client history alone. A read with no value counts as an empty list. */
-function clientLinearizability({ requests }: Challenge, { protocol, initialData }: CheckerSuite): Checker {
+function clientLinearizability({ requests }: CodingChallenge, { protocol, initialData }: CheckerSuite): Checker {
   const change = requests === 'append' ? 'append' : 'write'
   const operations = (['read', change] as const).map(
     (op) => ({ op, semantics: op, label: op, by: 'client', takes: [] }) as const,
   )
   const checker = createLinearizableChecker(createRunLinearizabilityCheck({ ...protocol, operations }, initialData))
-  const withLists = (input: CheckInput): CheckInput => ({
+  const withLists = (input: CheckerInput): CheckerInput => ({
     ...input,
     operations: input.operations.map((record) =>
       record.op.op === 'read' ? { ...record, value: record.value ?? [] } : record,

@@ -1,21 +1,21 @@
 import type { Verdict } from '../../core/checkers/verdict.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
 import { createKeyedRng } from '../../core/engine/keyed-rng.ts'
-import { ScenarioError } from '../../core/engine/errors.ts'
-import { createPlan } from '../../core/engine/plan.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
+import { ScenarioError } from '../../core/engine/scenario-errors.ts'
+import { createRunPlan } from '../../core/engine/run-plan.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
-import type { Challenge, TestCaseId } from '../../content/challenges/challenge.ts'
+import type { CodingChallenge, ChallengeTestCaseId } from '../../content/challenges/challenge.ts'
 import { buildFinalCheckInput } from '../check-input.ts'
-import { TestClients } from './test-clients.ts'
+import { GradingClientDriver } from './test-clients.ts'
 import { AdaptiveNemesis, MessageFloodError } from './adaptive-nemesis.ts'
-import { getGradingSuite, checkChallengeGuarantees } from './checkers.ts'
-import { TestCluster } from './test-cluster.ts'
+import { getGradingCheckerSuite, checkChallengeGuarantees } from './checkers.ts'
+import { GradingClusterDriver } from './test-cluster.ts'
 import { buildChallengeScenario } from './base-scenario.ts'
 import { testCasesById } from './cases/registry.ts'
 
 /** The number of runs that a program must pass to solve a challenge. */
-export const GRADING_RUNS = 20
+export const GRADING_RUN_COUNT = 20
 
 export interface GradedRun {
   /** An ordinary scenario that includes the program and replays this run exactly. */
@@ -27,7 +27,7 @@ export interface GradedRun {
   /** The violation to report first. */
   readonly violation?: Verdict
   /** The test cases that were started. A run stops after the first one that causes a violation. */
-  readonly testCases: readonly TestCaseId[]
+  readonly testCases: readonly ChallengeTestCaseId[]
   readonly steps: number
 }
 
@@ -41,7 +41,7 @@ function toGradedRun(run: Omit<GradedRun, 'holds' | 'violation'>): GradedRun {
  * Generates and grades run number `run` (from 1) in a single pass, because the faults depend on the run's state.
  * `protocol` must be loaded from the program. The same program and number always give the same run.
  */
-export function gradeRun(challenge: Challenge, protocol: Protocol, run: number): GradedRun {
+export function gradeRun(challenge: CodingChallenge, protocol: Protocol, run: number): GradedRun {
   const rng = createKeyedRng(run, 'order/')
   const order = challenge.testCases.toSorted((a, b) => rng.fraction(a) - rng.fraction(b))
   return runTestCases(challenge, protocol, run, [...order, challenge.finalCase])
@@ -49,28 +49,28 @@ export function gradeRun(challenge: Challenge, protocol: Protocol, run: number):
 
 /** Runs the given test cases in order, stopping at the first violation. */
 export function runTestCases(
-  challenge: Challenge,
+  challenge: CodingChallenge,
   protocol: Protocol,
   seed: number,
-  order: readonly TestCaseId[],
+  order: readonly ChallengeTestCaseId[],
 ): GradedRun {
   const base = { ...buildChallengeScenario(challenge, protocol.source?.text ?? ''), seed }
   const unserved = checkRequestsServed(protocol, challenge)
   if (unserved) return toGradedRun({ scenario: base, verdicts: [unserved], testCases: [], steps: 0 })
-  const suite = getGradingSuite(protocol)
+  const suite = getGradingCheckerSuite(protocol)
   const nemesis = new AdaptiveNemesis(base, protocol, suite)
   let draws = 0
   const nextRng = () => createKeyedRng(seed, `${draws++}/`)
-  const servers = new TestCluster(nemesis, challenge, protocol, nextRng)
+  const servers = new GradingClusterDriver(nemesis, challenge, protocol, nextRng)
   const context = {
     challenge,
     protocol,
     nemesis,
     nextRng,
     servers,
-    clients: new TestClients(nemesis, challenge, nextRng),
+    clients: new GradingClientDriver(nemesis, challenge, nextRng),
   }
-  const started: TestCaseId[] = []
+  const started: ChallengeTestCaseId[] = []
   const runSoFar = () => ({ scenario: buildReplayScenario(base, nemesis), testCases: started, steps: nemesis.steps })
   const verdicts = () => {
     const plan = nemesis.planSoFar
@@ -102,10 +102,10 @@ function buildReplayScenario(base: Scenario, { planSoFar }: AdaptiveNemesis): Sc
 }
 
 /** Checks any scenario, such as a hand-edited run, against the challenge's guarantees. Throws `ScenarioError`. */
-export function gradeScenario(challenge: Challenge, protocol: Protocol, scenario: Scenario): GradedRun {
+export function gradeScenario(challenge: CodingChallenge, protocol: Protocol, scenario: Scenario): GradedRun {
   const unserved = checkRequestsServed(protocol, challenge)
   if (unserved) return toGradedRun({ scenario, verdicts: [unserved], testCases: [], steps: 0 })
-  const [plan, suite] = [createPlan(scenario, protocol), getGradingSuite(protocol)]
+  const [plan, suite] = [createRunPlan(scenario, protocol), getGradingCheckerSuite(protocol)]
   const simulation = new Simulation(plan, { reducers: suite.reducers })
   simulation.runTo(plan.endsAt)
   const verdicts = checkChallengeGuarantees(challenge, suite, plan, buildFinalCheckInput(plan, suite, simulation))
@@ -113,7 +113,7 @@ export function gradeScenario(challenge: Challenge, protocol: Protocol, scenario
 }
 
 /** Returns a failing verdict if the program has no handler for an operation that the challenge needs. */
-function checkRequestsServed({ operations }: Protocol, { requests }: Challenge): Verdict | undefined {
+function checkRequestsServed({ operations }: Protocol, { requests }: CodingChallenge): Verdict | undefined {
   const required =
     requests === 'nothing' ? [] : requests === 'echo' || requests === 'generate' ? [requests] : [requests, 'read']
   const missing = required.find((op) => !operations.some((operation) => operation.op === op))

@@ -1,7 +1,7 @@
 import { microsToMs, type Protocol } from '../../core/engine/protocol.ts'
-import { ignoreScenarioError } from '../../core/engine/errors.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
-import type { Challenge } from '../../content/challenges/challenge.ts'
+import { ignoreScenarioError } from '../../core/engine/scenario-errors.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { CodingChallenge } from '../../content/challenges/challenge.ts'
 import { ddmin } from '../fault-search/ddmin.ts'
 import { removeIdleClients, shrinkScenario } from '../fault-search/shrink.ts'
 import { gradeScenario, runTestCases, type GradedRun } from './grade.ts'
@@ -19,7 +19,7 @@ const ISOLATION_SEEDS = 3
  * Shrinks a failing run to a minimal one that violates the same guarantee. Other runs are returned unchanged. The
  * checkers accept a correct program under any script, so a shrunk run is still a valid test.
  */
-export function shrinkFailure(challenge: Challenge, protocol: Protocol, run: GradedRun): GradedRun {
+export function shrinkFailure(challenge: CodingChallenge, protocol: Protocol, run: GradedRun): GradedRun {
   const { violation } = run
   if (!violation || run.steps === 0) return run
   let stepsUsed = 0
@@ -50,7 +50,7 @@ export function shrinkFailure(challenge: Challenge, protocol: Protocol, run: Gra
 
 /** Tries to reproduce the failure with only the test case in which it occurred. */
 function isolateTestCase(
-  challenge: Challenge,
+  challenge: CodingChallenge,
   protocol: Protocol,
   { testCases, scenario }: GradedRun,
   failsSameCheck: (run: GradedRun) => boolean,

@@ -1,48 +1,48 @@
 import { toNodeSpecs } from '../../core/engine/display-names.ts'
 import { msToMicros, type NodeId, type Value } from '../../core/engine/protocol.ts'
 import type { KeyedRng } from '../../core/engine/keyed-rng.ts'
-import type { OperationRecord } from '../../core/engine/world.ts'
-import type { Challenge } from '../../content/challenges/challenge.ts'
+import type { OperationRecord } from '../../core/engine/world-snapshot-types.ts'
+import type { CodingChallenge } from '../../content/challenges/challenge.ts'
 import type { AdaptiveNemesis } from './adaptive-nemesis.ts'
 
-export interface ClientRequest {
+export interface GradingClientRequest {
   readonly op: string
   readonly key?: string
   readonly value?: Value
 }
 
 /** Returns the current record of a request, or `undefined` if the client has not sent it yet. */
-export type RequestHandle = () => OperationRecord | undefined
+export type OperationRecordGetter = () => OperationRecord | undefined
 
-export const TEST_KEYS = ['tea', 'milk'] as const
+export const GRADING_WORKLOAD_KEYS = ['tea', 'milk'] as const
 const GREETINGS = ['good morning', 'is it raining', 'who is there', 'tea for two', 'can you hear me']
 
 const RETRY_DELAY_MS = 150
 
 /** Returns how many consecutive unanswered requests make a violation: 1 if only the program can be the cause. */
-export const getMissedRequestLimit = ({ gracePeriodMs, quorum }: Challenge): number =>
+export const getUnansweredRequestLimit = ({ gracePeriodMs, quorum }: CodingChallenge): number =>
   gracePeriodMs > 0 ? 3 : quorum === 'all' ? 1 : 2
 
 /** Drives the clients of a test run. Values are random, so a program cannot hard-code responses. */
-export class TestClients {
+export class GradingClientDriver {
   private readonly nemesis: AdaptiveNemesis
-  private readonly challenge: Challenge
+  private readonly challenge: CodingChallenge
   private readonly nextRng: () => KeyedRng
-  private readonly lastRequests = new Map<NodeId, RequestHandle>()
+  private readonly lastRequests = new Map<NodeId, OperationRecordGetter>()
   private counter = 0
 
-  constructor(nemesis: AdaptiveNemesis, challenge: Challenge, nextRng: () => KeyedRng) {
+  constructor(nemesis: AdaptiveNemesis, challenge: CodingChallenge, nextRng: () => KeyedRng) {
     this.nemesis = nemesis
     this.challenge = challenge
     this.nextRng = nextRng
   }
 
   randomKey(): string {
-    return this.nextRng().pick('key', TEST_KEYS)
+    return this.nextRng().pick('key', GRADING_WORKLOAD_KEYS)
   }
 
   /** Creates a request of the challenge's main operation. Written and broadcast values are unique in a run. */
-  makeWrite(key = this.randomKey()): ClientRequest {
+  makeWrite(key = this.randomKey()): GradingClientRequest {
     const { requests: op } = this.challenge
     const rng = this.nextRng()
     const step = rng.integer('step', 1, 9)
@@ -54,7 +54,7 @@ export class TestClients {
   }
 
   /** Creates a read request, or another write if the challenge has no read operation. */
-  makeRead(key = this.randomKey()): ClientRequest {
+  makeRead(key = this.randomKey()): GradingClientRequest {
     const { requests } = this.challenge
     if (requests === 'echo' || requests === 'generate') return this.makeWrite()
     return requests === 'write' || requests === 'append' ? { op: 'read', key } : { op: 'read' }
@@ -69,7 +69,7 @@ export class TestClients {
     return this.nextRng().pick('client', idle().length > 0 ? idle().slice(0, 2) : all)
   }
 
-  send(to: NodeId, request: ClientRequest, client = this.pickIdleClient()): RequestHandle {
+  send(to: NodeId, request: GradingClientRequest, client = this.pickIdleClient()): OperationRecordGetter {
     const { nemesis } = this
     const at = msToMicros(nemesis.nextMs)
     nemesis.inject({ do: 'op', client, to, ...request })
@@ -79,7 +79,7 @@ export class TestClients {
   }
 
   /** Waits up to `timeoutMs` for the request to finish and returns whether it succeeded. */
-  awaitOk(handle: RequestHandle, timeoutMs = this.maxWaitMs): boolean {
+  awaitOk(handle: OperationRecordGetter, timeoutMs = this.maxWaitMs): boolean {
     this.nemesis.waitUntil(() => isFinished(handle), timeoutMs)
     return handle()?.outcome === 'ok'
   }
@@ -95,7 +95,7 @@ export class TestClients {
   retryUntilOk(attempt: () => boolean): boolean {
     const { nemesis, challenge } = this
     const deadlineMs = Math.max(nemesis.nextMs, nemesis.lastDisruptionMs) + challenge.gracePeriodMs
-    for (let lateAttempts = 0; lateAttempts < getMissedRequestLimit(challenge);) {
+    for (let lateAttempts = 0; lateAttempts < getUnansweredRequestLimit(challenge);) {
       if (nemesis.nextMs >= deadlineMs) lateAttempts++
       if (attempt()) return true
       nemesis.wait(Math.max(RETRY_DELAY_MS, Math.floor((deadlineMs - nemesis.nowMs) / 8)))
@@ -110,5 +110,5 @@ export class TestClients {
   }
 }
 
-const isFinished = (handle: RequestHandle | undefined): boolean =>
+const isFinished = (handle: OperationRecordGetter | undefined): boolean =>
   handle === undefined || (handle()?.outcome ?? 'open') !== 'open'

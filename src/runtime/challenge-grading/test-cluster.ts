@@ -1,15 +1,21 @@
 import { MIN_LEADER_TENURE } from '../../core/checkers/leader-liveness.ts'
 import { toNodeSpecs } from '../../core/engine/display-names.ts'
-import { microsToMs, type NodeId, type NodeState, type Protocol, type View } from '../../core/engine/protocol.ts'
+import {
+  microsToMs,
+  type NodeId,
+  type NodeState,
+  type Protocol,
+  type NodeRoleDisplay,
+} from '../../core/engine/protocol.ts'
 import type { KeyedRng } from '../../core/engine/keyed-rng.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import { getHighestEpochLeader } from '../../core/engine/latest-leader.ts'
-import type { TimerView } from '../../core/engine/world.ts'
-import type { Challenge } from '../../content/challenges/challenge.ts'
+import type { TimerSnapshot } from '../../core/engine/world-snapshot-types.ts'
+import type { CodingChallenge } from '../../content/challenges/challenge.ts'
 import type { AdaptiveNemesis } from './adaptive-nemesis.ts'
 
 /** Upper bound on a message's delay in challenges with elections. */
-export const ONE_WAY_MS = 18
+export const MAX_ONE_WAY_DELAY_MS = 18
 export const ROUND_TRIP_MS = 35
 
 /** Long enough for a typical heartbeat to arrive. */
@@ -18,14 +24,14 @@ export const HEARTBEAT_WAIT_MS = 120
 const viewOf = memoizeWeak((node: NodeState, protocol: Protocol) => ({ ...protocol.view(node), id: node.id }))
 
 /** Inspects and controls the servers of a test run by role, without relying on the program's own names. */
-export class TestCluster {
+export class GradingClusterDriver {
   readonly ids: readonly NodeId[]
   private readonly nemesis: AdaptiveNemesis
-  private readonly challenge: Challenge
+  private readonly challenge: CodingChallenge
   private readonly protocol: Protocol
   private readonly nextRng: () => KeyedRng
 
-  constructor(nemesis: AdaptiveNemesis, challenge: Challenge, protocol: Protocol, nextRng: () => KeyedRng) {
+  constructor(nemesis: AdaptiveNemesis, challenge: CodingChallenge, protocol: Protocol, nextRng: () => KeyedRng) {
     this.nemesis = nemesis
     this.challenge = challenge
     this.protocol = protocol
@@ -40,7 +46,7 @@ export class TestCluster {
     )
   }
 
-  views(among = this.ids): readonly (View & { readonly id: NodeId })[] {
+  views(among = this.ids): readonly (NodeRoleDisplay & { readonly id: NodeId })[] {
     return this.nemesis.states
       .filter(({ up, id }) => up === 'up' && among.includes(id))
       .map((node) => viewOf(node, this.protocol))
@@ -86,7 +92,7 @@ export class TestCluster {
   }
 
   /** Returns the node's longest running timer, which is assumed to be its election timer. */
-  longestTimer(node: NodeId): TimerView | undefined {
+  longestTimer(node: NodeId): TimerSnapshot | undefined {
     const timers = this.nemesis.world.nodes.find(({ state }) => state.id === node)?.timers ?? []
     return timers.toSorted((a, b) => b.dueAt - b.startedAt - (a.dueAt - a.startedAt))[0]
   }

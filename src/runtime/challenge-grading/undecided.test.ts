@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { getReadabilityReducer } from '../../core/engine/program-readability.ts'
-import { toProgramFields } from '../../core/engine/user-program.ts'
-import type { Challenge, TestCaseId } from '../../content/challenges/challenge.ts'
-import { challenges } from '../../content/challenges/registry.ts'
+import { getDataReadabilityReducer } from '../../core/engine/program-data-readability.ts'
+import { toScenarioProgramFields } from '../../core/engine/user-program.ts'
+import type { CodingChallenge, ChallengeTestCaseId } from '../../content/challenges/challenge.ts'
+import { codingChallenges } from '../../content/challenges/registry.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { gradeRun, runTestCases, type GradedRun } from './grade.ts'
 
 const read = (path: string) => readFileSync(join(import.meta.dirname, path), 'utf8')
-const challengeAt = (number: number) => challenges[number - 1] as Challenge
+const challengeAt = (number: number) => codingChallenges[number - 1] as CodingChallenge
 const solutions: Readonly<Record<number, string>> = {
   8: read('../../content/challenges/08-leader-election/solution.js'),
   9: read('../../content/challenges/09-log-replication/solution.js'),
@@ -27,9 +27,16 @@ const applyEdits = (text: string, edits: readonly SourceEdit[]): string =>
   }, text)
 
 /** Grades one short run made of `testCases` and the challenge's final test case. */
-async function grade(number: number, text: string, testCases: readonly TestCaseId[] = ['busy']): Promise<GradedRun> {
+async function grade(
+  number: number,
+  text: string,
+  testCases: readonly ChallengeTestCaseId[] = ['busy'],
+): Promise<GradedRun> {
   const challenge = challengeAt(number)
-  return runTestCases(challenge, await loadProtocolFor(toProgramFields(text)), 1, [...testCases, challenge.finalCase])
+  return runTestCases(challenge, await loadProtocolFor(toScenarioProgramFields(text)), 1, [
+    ...testCases,
+    challenge.finalCase,
+  ])
 }
 
 const LOG_CHECK = 'sure-entries-agree'
@@ -274,7 +281,7 @@ test('a stale read is not blamed on a retry that is stored twice but applied onc
 describe('a program without an election does not pass', () => {
   const withTerm = (term: string) =>
     loadProtocolFor(
-      toProgramFields(`
+      toScenarioProgramFields(`
         state = { role: 'follower', term: '', seen: {}, tick: 0 }
         on('hello', (_, from) => { state.seen[from] = state.tick })
         every('beat', 100, () => {
@@ -308,8 +315,8 @@ test('a run that is stopped because of too many responses does not pass', async 
 })
 
 test('a checker that throws is undecided', async () => {
-  const protocol = await loadProtocolFor(toProgramFields(solutions[8] ?? ''))
-  const readability = { ...getReadabilityReducer(protocol), whyUnreadable: () => expect.unreachable() }
+  const protocol = await loadProtocolFor(toScenarioProgramFields(solutions[8] ?? ''))
+  const readability = { ...getDataReadabilityReducer(protocol), whyUnreadable: () => expect.unreachable() }
   const { holds, verdicts } = gradeRun(challengeAt(8), Object.assign({}, protocol, { readability }), 1)
   expect(holds).toBeNull()
   expect(verdicts.at(-1)?.why).toContain('could not be judged')

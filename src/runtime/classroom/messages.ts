@@ -1,7 +1,12 @@
 import * as v from 'valibot'
 import { inputLimits } from '../../core/engine/input-limits.ts'
-import { shortListSchema, listSchema, integerRangeSchema, type DeepReadonly } from '../../core/engine/schema.ts'
-import { signMessage, verifyMessage, type SecretKey } from './signatures.ts'
+import {
+  shortListSchema,
+  listSchema,
+  integerRangeSchema,
+  type DeepReadonly,
+} from '../../core/engine/schema-primitives.ts'
+import { signMessage, verifyMessage, type RoomSigningKey } from './signatures.ts'
 
 /** The messages of live voting. They hold only share links and numbers. An empty message means that the sender left. */
 
@@ -61,8 +66,8 @@ const broadcastSchema = v.strictObject({
 })
 
 /** The state that the lecturer publishes to all phones in the room. */
-export type Broadcast = DeepReadonly<v.InferOutput<typeof broadcastSchema>>
-export type BroadcastContent = Pick<Broadcast, keyof typeof contentFields>
+export type LecturerBroadcast = DeepReadonly<v.InferOutput<typeof broadcastSchema>>
+export type LecturerBroadcastContent = Pick<LecturerBroadcast, keyof typeof contentFields>
 
 export const voteSchema = v.strictObject({ question: id, choice })
 export const submissionMessageSchema = v.strictObject({ exercise: id, link })
@@ -87,14 +92,14 @@ export function parseJsonMessage<Schema extends v.GenericSchema>(
   }
 }
 
-export const encodeBroadcast = (secret: SecretKey, broadcast: Broadcast): string =>
+export const signLecturerBroadcast = (secret: RoomSigningKey, broadcast: LecturerBroadcast): string =>
   signMessage(secret, JSON.stringify(broadcast))
 
 /** Verifies and parses a broadcast. Returns `undefined` if it is malformed or its signer does not match `code`. */
-export function decodeBroadcast(
+export function verifyLecturerBroadcast(
   text: string,
   code: string,
-): { readonly code: string; readonly broadcast: Broadcast } | undefined {
+): { readonly code: string; readonly broadcast: LecturerBroadcast } | undefined {
   const verified = text.length > classroomLimits.broadcast ? undefined : verifyMessage(text, code)
   const broadcast = verified && parseJsonMessage(broadcastSchema, verified.body, classroomLimits.broadcast)
   return verified && broadcast && { code: verified.code, broadcast }

@@ -8,7 +8,7 @@ import { strToU8 } from 'fflate'
 
 /** 32 characters (five bits each). Omits I, O, 0 and 1, which are easy to confuse on a projector. */
 const LETTERS = 'ABCDEFGHJKLMNPQRSTUVWXYZ23456789'
-export const SHORT_CODE_LENGTH = 4
+export const SHORT_ROOM_CODE_LENGTH = 4
 const FULL_CODE_LENGTH = 16
 const ID_LENGTH = 22
 
@@ -17,7 +17,7 @@ const hashToLetters = (bytes: Uint8Array, length: number): string =>
 
 export const roomCodeFromKey = (publicKey: Uint8Array): string => hashToLetters(publicKey, FULL_CODE_LENGTH)
 
-export const shortRoomCode = (code: string): string => code.slice(0, SHORT_CODE_LENGTH)
+export const shortRoomCode = (code: string): string => code.slice(0, SHORT_ROOM_CODE_LENGTH)
 
 /** Normalizes a typed or scanned room code to upper case without separators. Returns `undefined` if invalid. */
 export function parseRoomCode(text: string): string | undefined {
@@ -35,10 +35,10 @@ export const deriveMqttClientId = (code: string, secret: string): string =>
 /** Returns a 32-bit hash of a string, used as the id of a question, an exercise or a submission. */
 export const hashToUint32 = (text: string): number => new DataView(sha512(strToU8(text)).buffer).getUint32(0)
 
-export const broadcastTopic = (code: string): string => `faultline/${shortRoomCode(code)}/say`
+export const getLecturerMqttTopic = (code: string): string => `faultline/${shortRoomCode(code)}/say`
 
 /** Returns the MQTT topic of one phone, or by default a wildcard that matches all phones in the room. */
-export const voteTopic = (code: string, phone = '+'): string => `faultline/${shortRoomCode(code)}/vote/${phone}`
+export const getVoteMqttTopic = (code: string, phone = '+'): string => `faultline/${shortRoomCode(code)}/vote/${phone}`
 
 /** Parses an MQTT topic. `phone` is absent for the lecturer's topic. Returns `undefined` for any other topic. */
 export function parseRoomTopic(topic: string): { readonly room: string; readonly phone?: string } | undefined {

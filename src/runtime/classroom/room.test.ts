@@ -1,45 +1,56 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { countVotesByOption, isResponseLimitReached, countParticipants } from './inbox.ts'
-import { deriveMqttClientId, parseRoomCode, broadcastTopic, shortRoomCode, voteTopic } from './room-code.ts'
+import { countVotesByOption, isResponseLimitReached, countParticipants } from './lecturer-inbox.ts'
 import {
-  reduceLecturer,
-  createLecturerState,
-  type LecturerState,
-  type LecturerEvent,
+  deriveMqttClientId,
+  parseRoomCode,
+  getLecturerMqttTopic,
+  shortRoomCode,
+  getVoteMqttTopic,
+} from './room-code.ts'
+import {
+  reduceLecturerSession,
+  createLecturerSessionState,
+  type LecturerSessionState,
+  type LecturerSessionEvent,
   type MqttMessage,
-} from './lecturer.ts'
+} from './lecturer-state-machine.ts'
 import {
   classroomLimits,
-  decodeBroadcast,
+  verifyLecturerBroadcast,
   parseStudentMessage,
-  encodeBroadcast,
-  type Broadcast,
-  type BroadcastContent,
+  signLecturerBroadcast,
+  type LecturerBroadcast,
+  type LecturerBroadcastContent,
 } from './messages.ts'
 import {
-  getCurrentChoice,
+  getCurrentVoteChoice,
   isVoteCounted,
   isSubmissionReceived,
-  reducePhone,
-  createPhoneState,
-  type PhoneState,
-  type PhoneEvent,
-} from './student.ts'
-import { roomCodeFromSecret, createConnectionProof, verifyConnectionProof, signMessage } from './signatures.ts'
-import { collidingSecrets } from './testing/colliding-secrets.ts'
+  reduceStudentPhone,
+  createStudentPhoneState,
+  type StudentPhoneState,
+  type StudentPhoneEvent,
+} from './student-state-machine.ts'
+import {
+  roomCodeFromSecret,
+  createLecturerBrokerPassword,
+  verifyLecturerBrokerPassword,
+  signMessage,
+} from './signatures.ts'
+import { secretsWithSameRoomCode } from './testing/colliding-secrets.ts'
 
-const [secret, collidingSecret] = collidingSecrets
+const [secret, collidingSecret] = secretsWithSameRoomCode
 const code = roomCodeFromSecret(secret)
 const link = '#Cabcdefgh'
 const question = { id: 7, link, options: 4 }
-const broadcastAt = (turn: number, more: Partial<Broadcast> = {}, signer: string = secret) =>
-  encodeBroadcast(signer, { v: 1, turn, since: 1, ...more })
-const receive = (phone: PhoneState, ...texts: readonly string[]) =>
-  texts.reduce((before, text) => reducePhone(before, { type: 'received', text })[0], phone)
-const broadcastEvent = (text: string): LecturerEvent => ({
+const broadcastAt = (turn: number, more: Partial<LecturerBroadcast> = {}, signer: string = secret) =>
+  signLecturerBroadcast(signer, { v: 1, turn, since: 1, ...more })
+const receive = (phone: StudentPhoneState, ...texts: readonly string[]) =>
+  texts.reduce((before, text) => reduceStudentPhone(before, { type: 'received', text })[0], phone)
+const broadcastEvent = (text: string): LecturerSessionEvent => ({
   type: 'received',
-  messages: [{ topic: broadcastTopic(code), text, isRetained: false }],
+  messages: [{ topic: getLecturerMqttTopic(code), text, isRetained: false }],
 })
 
 /** A lecturer and phones on a fake broker that has no access control and does not queue messages. */
@@ -49,17 +60,19 @@ class Room {
   queue: string[] = []
   readonly history: string[] = []
   subscriptions: readonly string[] | 'all' = 'all'
-  lecturer: LecturerState = createLecturerState(secret)
-  readonly phones: PhoneState[]
+  lecturer: LecturerSessionState = createLecturerSessionState(secret)
+  readonly phones: StudentPhoneState[]
 
-  constructor(count: number, content: BroadcastContent = { question }) {
-    this.phones = Array.from({ length: count }, (_, i) => createPhoneState(deriveMqttClientId(code, `${i}`), code))
+  constructor(count: number, content: LecturerBroadcastContent = { question }) {
+    this.phones = Array.from({ length: count }, (_, i) =>
+      createStudentPhoneState(deriveMqttClientId(code, `${i}`), code),
+    )
     this.dispatch({ type: 'setContent', content })
     this.settle()
   }
 
-  dispatch(event: LecturerEvent): void {
-    const [next, effects] = reduceLecturer(this.lecturer, event, this.nowMs)
+  dispatch(event: LecturerSessionEvent): void {
+    const [next, effects] = reduceLecturerSession(this.lecturer, event, this.nowMs)
     this.lecturer = next
     for (const effect of effects) {
       if (effect.do === 'publish') this.publish(effect.text)
@@ -85,15 +98,15 @@ class Room {
     if (this.lecturer.status === 'offline' || (this.subscriptions !== 'all' && !this.subscriptions.includes(phone)))
       return
     const messages = texts.map((text): MqttMessage => ({
-      topic: voteTopic(code, phone),
+      topic: getVoteMqttTopic(code, phone),
       text,
       isRetained: false,
     }))
     this.dispatch({ type: 'received', messages })
   }
 
-  dispatchToPhone(i: number, event: PhoneEvent): void {
-    const [next, outgoing] = reducePhone(this.phones[i] as PhoneState, event)
+  dispatchToPhone(i: number, event: StudentPhoneEvent): void {
+    const [next, outgoing] = reduceStudentPhone(this.phones[i] as StudentPhoneState, event)
     this.phones[i] = next
     if (!isOffline(next.status)) this.sendFrom(next.id, ...outgoing.map((message) => JSON.stringify(message)))
   }
@@ -113,7 +126,7 @@ class Room {
   counts = () => countVotesByOption(this.lecturer.inbox, question.id, question.options)
 }
 
-const isOffline = (status: PhoneState['status']) => status === 'connecting' || status === 'unreachable'
+const isOffline = (status: StudentPhoneState['status']) => status === 'connecting' || status === 'unreachable'
 
 describe('room code', () => {
   test('is parsed in lower case and with spaces, but rejects ambiguous characters', () => {
@@ -128,39 +141,43 @@ describe('room code', () => {
 
   test('when scanned, rejects another lecturer with the same first four letters', () => {
     expect(shortRoomCode(roomCodeFromSecret(collidingSecret))).toBe(shortRoomCode(code))
-    expect(receive(createPhoneState('P', code), broadcastAt(9, {}, collidingSecret))).toMatchObject({
+    expect(receive(createStudentPhoneState('P', code), broadcastAt(9, {}, collidingSecret))).toMatchObject({
       broadcast: null,
       dropped: 1,
     })
   })
 
   test('when typed, pins the first key across reloads until another code is scanned', () => {
-    const { session } = receive(createPhoneState('P', shortRoomCode(code)), broadcastAt(1))
-    const reloaded = createPhoneState('P', shortRoomCode(code), JSON.stringify(session))
+    const { session } = receive(createStudentPhoneState('P', shortRoomCode(code)), broadcastAt(1))
+    const reloaded = createStudentPhoneState('P', shortRoomCode(code), JSON.stringify(session))
     expect(receive(reloaded, broadcastAt(9, {}, collidingSecret))).toMatchObject({ broadcast: null, dropped: 1 })
     expect(
       receive(
-        createPhoneState('P', roomCodeFromSecret(collidingSecret), JSON.stringify(session)),
+        createStudentPhoneState('P', roomCodeFromSecret(collidingSecret), JSON.stringify(session)),
         broadcastAt(1, {}, collidingSecret),
       ).status,
     ).toBe('joined')
   })
 
   test('is given up on a collision before the first broadcast, but never afterwards', () => {
-    const [opening] = reduceLecturer(createLecturerState(secret), { type: 'up' }, 0)
-    expect(reduceLecturer(opening, broadcastEvent(broadcastAt(5, {}, collidingSecret)), 10)).toMatchObject([
+    const [opening] = reduceLecturerSession(createLecturerSessionState(secret), { type: 'up' }, 0)
+    expect(reduceLecturerSession(opening, broadcastEvent(broadcastAt(5, {}, collidingSecret)), 10)).toMatchObject([
       { status: 'taken' },
       [],
     ])
     const room = new Room(0)
     room.publish(broadcastAt(5, {}, collidingSecret))
     room.settle()
-    expect([room.lecturer.status, decodeBroadcast(room.retained, code)?.code]).toEqual(['open', code])
+    expect([room.lecturer.status, verifyLecturerBroadcast(room.retained, code)?.code]).toEqual(['open', code])
   })
 
   test('has an ownership proof that is valid for one connection and is never a broadcast', () => {
-    const proofs = [createConnectionProof(secret, 'A'), createConnectionProof(secret, 'B'), broadcastAt(1)]
-    expect(proofs.map((proof) => verifyConnectionProof(proof, 'A'))).toEqual([code, undefined, undefined])
+    const proofs = [
+      createLecturerBrokerPassword(secret, 'A'),
+      createLecturerBrokerPassword(secret, 'B'),
+      broadcastAt(1),
+    ]
+    expect(proofs.map((proof) => verifyLecturerBrokerPassword(proof, 'A'))).toEqual([code, undefined, undefined])
   })
 })
 
@@ -169,9 +186,9 @@ describe('message validation', () => {
     const text = broadcastAt(3, { question })
     fc.assert(
       fc.property(fc.nat(text.length - 1), fc.string({ minLength: 1, maxLength: 1 }), (i, character) => {
-        const read = decodeBroadcast(text.slice(0, i) + character + text.slice(i + 1), code)
+        const read = verifyLecturerBroadcast(text.slice(0, i) + character + text.slice(i + 1), code)
         // The last base64url character has unused bits.
-        expect([undefined, decodeBroadcast(text, code)]).toContainEqual(read)
+        expect([undefined, verifyLecturerBroadcast(text, code)]).toContainEqual(read)
       }),
       { numRuns: 30 },
     )
@@ -180,7 +197,7 @@ describe('message validation', () => {
   test('rejects a public key that is off the curve or would match every signature', () => {
     const keys = ['_'.repeat(43), 'A'.repeat(43), `Ag${'A'.repeat(41)}`, `AQ${'A'.repeat(41)}`]
     const texts = keys.map((key) => `${key}.AQ${'A'.repeat(84)}.{"v":1,"turn":1,"since":1}`)
-    expect(texts.map((text) => decodeBroadcast(text, ''))).toEqual(keys.map(() => undefined))
+    expect(texts.map((text) => verifyLecturerBroadcast(text, ''))).toEqual(keys.map(() => undefined))
   })
 
   test.each([
@@ -190,13 +207,13 @@ describe('message validation', () => {
     { turn: -1 },
   ])('rejects a signed broadcast that fails the schema: %#', (more) => {
     expect(
-      decodeBroadcast(signMessage(secret, JSON.stringify({ v: 1, turn: 1, since: 1, ...more })), code),
+      verifyLecturerBroadcast(signMessage(secret, JSON.stringify({ v: 1, turn: 1, since: 1, ...more })), code),
     ).toBeUndefined()
   })
 
   test('counts any invalid phone message as dropped and leaves the votes unchanged', () => {
     const room = new Room(1)
-    const { id } = room.phones[0] as PhoneState
+    const { id } = room.phones[0] as StudentPhoneState
     const invalid = ['{"question":7,"choice":4}', '{"question":7,"choice":0.5}', `{"exercise":1,"link":"${link}"}`]
     fc.assert(
       fc.property(fc.oneof(fc.json(), fc.string({ minLength: 1 }), fc.constantFrom(...invalid)), (text) => {
@@ -226,17 +243,17 @@ describe('voting', () => {
         const room = new Room(3)
         const chosen = new Map<number, number>()
         for (const action of actions) {
-          const phone = room.phones[action.index] as PhoneState
+          const phone = room.phones[action.index] as StudentPhoneState
           if (action.kind === 'choose' && phone.broadcast) {
             room.dispatchToPhone(action.index, { type: 'choose', choice: action.choice })
             chosen.set(action.index, action.choice)
           }
           if (action.kind === 'sleep') room.dispatchToPhone(action.index, { type: 'down' })
           if (action.kind === 'reload')
-            room.phones[action.index] = createPhoneState(phone.id, code, JSON.stringify(phone.session))
+            room.phones[action.index] = createStudentPhoneState(phone.id, code, JSON.stringify(phone.session))
           if (action.kind === 'lecturer reloads') {
             // Simulates a browser that stores only the key.
-            room.lecturer = { ...createLecturerState(secret), isOwn: true, content: { question } }
+            room.lecturer = { ...createLecturerSessionState(secret), isOwn: true, content: { question } }
             room.nowMs += 100
             room.publish('')
           }
@@ -252,7 +269,7 @@ describe('voting', () => {
         room.settle()
         const counts = [0, 1, 2, 3].map((option) => [...chosen.values()].filter((choice) => choice === option).length)
         expect(room.counts()).toEqual(counts)
-        expect(room.phones.map(getCurrentChoice)).toEqual([0, 1, 2].map((i) => chosen.get(i)))
+        expect(room.phones.map(getCurrentVoteChoice)).toEqual([0, 1, 2].map((i) => chosen.get(i)))
         expect(room.phones.map(({ status }) => status)).toEqual(['joined', 'joined', 'joined'])
       }),
       { numRuns: Number(process.env['RUNS'] ?? 25) },
@@ -296,15 +313,18 @@ describe('voting', () => {
       broadcastAt(1, { question }),
       broadcastAt(2, { question: { ...question, votes: [0, 0, 0, 0] } }),
     ]
-    expect(receive(createPhoneState('P', code), closed, open)).toMatchObject({ broadcast: { turn: 2 }, dropped: 1 })
-    const emptied = receive(createPhoneState('P', code), open, '')
-    expect(reducePhone(emptied, { type: 'choose', choice: 3 })[1]).toEqual([{ question: 7, choice: 3 }])
+    expect(receive(createStudentPhoneState('P', code), closed, open)).toMatchObject({
+      broadcast: { turn: 2 },
+      dropped: 1,
+    })
+    const emptied = receive(createStudentPhoneState('P', code), open, '')
+    expect(reduceStudentPhone(emptied, { type: 'choose', choice: 3 })[1]).toEqual([{ question: 7, choice: 3 }])
   })
 
   test('unsubscribes from a flooding phone and recovers the votes lost in the flood', () => {
     const room = new Room(2)
-    const [ana, eve] = room.phones as [PhoneState, PhoneState]
-    room.phones[0] = reducePhone(ana, { type: 'choose', choice: 2 })[0]
+    const [ana, eve] = room.phones as [StudentPhoneState, StudentPhoneState]
+    room.phones[0] = reduceStudentPhone(ana, { type: 'choose', choice: 2 })[0]
     room.sendFrom(eve.id, ...Array<string>(1000).fill('{"isHere":true}'))
     expect(room.subscriptions).toEqual([ana.id])
     expect(room.lecturer.dropped).toBeGreaterThan(900)
@@ -324,10 +344,10 @@ test('a submission is resent until it has a receipt, and a phone’s last one co
   room.dispatchToPhone(0, { type: 'submit', submission: first })
   room.dispatch({ type: 'down' })
   room.dispatchToPhone(0, { type: 'submit', submission: last })
-  expect(isSubmissionReceived(room.phones[0] as PhoneState, last)).toBe(false)
+  expect(isSubmissionReceived(room.phones[0] as StudentPhoneState, last)).toBe(false)
   room.settle()
   expect([...(room.lecturer.inbox.submissions.get(3)?.values() ?? [])]).toMatchObject([{ link: last.link }])
-  expect(isSubmissionReceived(room.phones[0] as PhoneState, last)).toBe(true)
+  expect(isSubmissionReceived(room.phones[0] as StudentPhoneState, last)).toBe(true)
 })
 
 test('closing a room notifies the phones and clears the retained message', () => {
@@ -343,6 +363,6 @@ test('a lecturer tab yields the room to another tab with a newer broadcast', () 
 })
 
 test('a lecturer reconnects if its broadcasts are not echoed', () => {
-  const [connected] = reduceLecturer({ ...createLecturerState(secret), isOwn: true }, { type: 'up' }, 1)
-  expect(reduceLecturer(connected, { type: 'tick' }, 10_000)[1]).toEqual([{ do: 'reconnect' }])
+  const [connected] = reduceLecturerSession({ ...createLecturerSessionState(secret), isOwn: true }, { type: 'up' }, 1)
+  expect(reduceLecturerSession(connected, { type: 'tick' }, 10_000)[1]).toEqual([{ do: 'reconnect' }])
 })

@@ -10,11 +10,12 @@ import { roomCodeFromKey } from './room-code.ts'
 hashes.sha512 = sha512
 
 /** A private key: 32 random bytes, encoded as base64url. */
-export type SecretKey = string
+export type RoomSigningKey = string
 
-export const roomCodeFromSecret = (secret: SecretKey): string => roomCodeFromKey(getPublicKey(fromBase64url(secret)))
+export const roomCodeFromSecret = (secret: RoomSigningKey): string =>
+  roomCodeFromKey(getPublicKey(fromBase64url(secret)))
 
-export function signMessage(secret: SecretKey, body: string): string {
+export function signMessage(secret: RoomSigningKey, body: string): string {
   const key = fromBase64url(secret)
   return [toBase64url(getPublicKey(key)), toBase64url(sign(strToU8(body), key)), body].join('.')
 }
@@ -42,11 +43,11 @@ export function verifyMessage(text: string, code: string): VerifiedMessage | und
 }
 
 /** Returns the lecturer's broker password. It signs the connection id, so that phones cannot replay it. */
-export const createConnectionProof = (secret: SecretKey, connection: string): string =>
+export const createLecturerBrokerPassword = (secret: RoomSigningKey, connection: string): string =>
   signMessage(secret, `I am ${connection}`)
 
 /** Returns the signer's room code if `proof` is valid for this connection, otherwise `undefined`. */
-export function verifyConnectionProof(proof: string, connection: string): string | undefined {
+export function verifyLecturerBrokerPassword(proof: string, connection: string): string | undefined {
   const message = verifyMessage(proof, '')
   return message?.body === `I am ${connection}` ? message.code : undefined
 }

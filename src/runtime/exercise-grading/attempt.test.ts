@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { loadScenario } from '../../content/scenario-registry.ts'
 import type { Intervention } from '../../core/engine/interventions.ts'
-import { loadProtocol } from '../../content/protocol-registry.ts'
+import { loadProtocolById } from '../../content/protocol-registry.ts'
 import { Run } from '../run.ts'
-import { evaluateAttempt } from './attempt.ts'
+import { evaluateGoalAttempt } from './attempt.ts'
 
 /** Runs a scenario with `script` and returns the state of its goal at the end. */
 async function getGoalState(id: string, script: readonly Intervention[]): Promise<string> {
@@ -12,11 +12,11 @@ async function getGoalState(id: string, script: readonly Intervention[]): Promis
   if (!goal) throw new Error(`${id} has no goal`)
   const run = Run.create(
     { ...authored, stops: [], script: [...script] },
-    await loadProtocol(authored.protocol),
+    await loadProtocolById(authored.protocol),
     authored,
   )
   run.timeline.advanceTo(run.plan.endsAt)
-  return evaluateAttempt(run, run.timeline.momentAt(run.plan.endsAt), authored, goal).state
+  return evaluateGoalAttempt(run, run.timeline.momentAt(run.plan.endsAt), authored, goal).state
 }
 
 test('D11: delaying the payment reaches the goal, but dropping it does not', async () => {

@@ -1,32 +1,37 @@
-import { countChanges, type ChangeCount } from '../../core/checkers/learner-changes.ts'
-import { evaluateGoal, type GoalAttempt, type DisallowedChange, type UnmetCondition } from '../../core/checkers/goal.ts'
+import { countLearnerChanges, type LearnerChangeCounts } from '../../core/checkers/learner-changes.ts'
+import {
+  evaluateGoal,
+  type GoalEvaluation,
+  type DisallowedLearnerChange,
+  type UnmetGoalCondition,
+} from '../../core/checkers/evaluate-learner-goal.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
-import { type Plan, createPlan } from '../../core/engine/plan.ts'
+import { type Plan, createRunPlan } from '../../core/engine/run-plan.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
-import type { GoalSpec, Scenario } from '../../core/engine/scenario.ts'
-import type { Moment } from '../../core/engine/timeline.ts'
+import type { LearnerGoalSpec, Scenario } from '../../core/engine/scenario-schema.ts'
+import type { RunMoment } from '../../core/engine/timeline.ts'
 import { simulateToTime } from '../player/session.ts'
 import type { Run } from '../run.ts'
-import { runToEnd, metricAt, metricsAt, verdictsAt } from '../verdicts.ts'
+import { runScenarioHeadless, metricAt, metricsAt, verdictsAt } from '../verdicts.ts'
 
 /** Adds the display name of the guarantee, metric, setting or operation concerned, if it has one. */
 type WithTitle<T> = T & { readonly title?: string | undefined }
 
-export type UnmetRequirement = WithTitle<UnmetCondition> & {
+export type UnmetGoalRequirement = WithTitle<UnmetGoalCondition> & {
   /** The checker's message if a required check cannot read the program's data. */
   readonly whyUndecided?: string
 }
 
 /** A run's progress toward a goal at a given moment. */
-export interface AttemptResult {
-  readonly state: GoalAttempt['state']
-  readonly changeCount: ChangeCount
-  readonly excess: readonly WithTitle<DisallowedChange>[]
-  readonly unmet: readonly UnmetRequirement[]
+export interface GoalAttemptResult {
+  readonly state: GoalEvaluation['state']
+  readonly changeCount: LearnerChangeCounts
+  readonly excess: readonly WithTitle<DisallowedLearnerChange>[]
+  readonly unmet: readonly UnmetGoalRequirement[]
 }
 
 interface AuthoredRun {
-  /** The scenario as normalized by `createPlan`. */
+  /** The scenario as normalized by `createRunPlan`. */
   readonly scenario: Scenario
   /** Returns the ids of the guarantees that are violated at the end. Simulates the run on first use. */
   readonly getViolations: () => readonly string[]
@@ -35,10 +40,10 @@ interface AuthoredRun {
 const getAuthoredRun = memoizeWeak((authored: Scenario, { protocol, budget }: Plan): AuthoredRun => {
   let violations: readonly string[] | undefined
   return {
-    scenario: createPlan(authored, protocol).scenario,
+    scenario: createRunPlan(authored, protocol).scenario,
     getViolations: () => {
-      violations ??= runToEnd(authored, protocol, authored.seed, budget).verdicts.flatMap(({ check, holds }) =>
-        holds === false ? [check] : [],
+      violations ??= runScenarioHeadless(authored, protocol, authored.seed, budget).verdicts.flatMap(
+        ({ check, holds }) => (holds === false ? [check] : []),
       )
       return violations
     },
@@ -46,7 +51,12 @@ const getAuthoredRun = memoizeWeak((authored: Scenario, { protocol, budget }: Pl
 })
 
 /** Evaluates `run` against `goal` at `moment`. `authored` is the exercise's scenario without user edits. */
-export function evaluateAttempt(run: Run, moment: Moment, authored: Scenario, goal: GoalSpec): AttemptResult {
+export function evaluateGoalAttempt(
+  run: Run,
+  moment: RunMoment,
+  authored: Scenario,
+  goal: LearnerGoalSpec,
+): GoalAttemptResult {
   const { scenario, endsAt, protocol } = run.plan
   const isOver = moment.at >= endsAt
   const verdicts = verdictsAt(run, moment)
@@ -58,7 +68,7 @@ export function evaluateAttempt(run: Run, moment: Moment, authored: Scenario, go
   const getTitle = createTitleLookup(protocol, verdicts)
   return {
     state,
-    changeCount: countChanges(scenario, original.scenario),
+    changeCount: countLearnerChanges(scenario, original.scenario),
     excess: disallowed.map((item) => ({ ...item, title: getTitle(item) })),
     unmet: unmet.map((item) => {
       const checkId = item.is === 'expected' && 'check' in item.condition ? item.condition.check : undefined
@@ -71,7 +81,7 @@ export function evaluateAttempt(run: Run, moment: Moment, authored: Scenario, go
 function createTitleLookup(
   { knobs, rules, operations, metrics }: Protocol,
   verdicts: ReturnType<typeof verdictsAt>,
-): (item: UnmetCondition | DisallowedChange) => string | undefined {
+): (item: UnmetGoalCondition | DisallowedLearnerChange) => string | undefined {
   const checkTitle = (id: string) => verdicts.find(({ check }) => check === id)?.title
   const settingTitle = (name: string) => knobs[name]?.label ?? rules.find(({ id }) => id === name)?.title
   return (item) => {
@@ -96,15 +106,15 @@ function createTitleLookup(
 }
 
 /** Returns true if the unedited run already reaches the goal, leaving nothing to solve. */
-export function isGoalAlreadyReached(run: Run, goal: GoalSpec): boolean {
+export function isGoalAlreadyReached(run: Run, goal: LearnerGoalSpec): boolean {
   const { timeline, plan } = run
-  return evaluateAttempt(run, simulateToTime(timeline, plan.endsAt), plan.scenario, goal).state === 'reached'
+  return evaluateGoalAttempt(run, simulateToTime(timeline, plan.endsAt), plan.scenario, goal).state === 'reached'
 }
 
 /** The scenario fields that an exercise fixes and a student may not change. */
 const LOCKED_FIELDS = ['nodes', 'clients', 'network', 'seed', 'workload', 'program'] as const
-export type LockedField = (typeof LOCKED_FIELDS)[number]
+export type LockedScenarioField = (typeof LOCKED_FIELDS)[number]
 
 /** Returns the locked fields in which `run` differs from the authored scenario. */
-export const findChangedLockedFields = (run: Scenario, authored: Scenario): readonly LockedField[] =>
+export const findChangedLockedFields = (run: Scenario, authored: Scenario): readonly LockedScenarioField[] =>
   LOCKED_FIELDS.filter((field) => JSON.stringify(run[field]) !== JSON.stringify(authored[field]))

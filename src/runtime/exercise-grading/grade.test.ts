@@ -1,35 +1,37 @@
 import { describe, expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
-import type { GoalSpec, Scenario } from '../../core/engine/scenario.ts'
-import { createPlan } from '../../core/engine/plan.ts'
-import { loadProtocol, loadProtocolFor } from '../../content/protocol-registry.ts'
+import type { LearnerGoalSpec, Scenario } from '../../core/engine/scenario-schema.ts'
+import { createRunPlan } from '../../core/engine/run-plan.ts'
+import { loadProtocolById, loadProtocolFor } from '../../content/protocol-registry.ts'
 import { createSubmissionLink } from '../share-link/run-link.ts'
-import { encodeLecture } from '../share-link/lecture-link.ts'
-import { createShareLink } from '../share-link/share-run.ts'
-import { runToEnd } from '../verdicts.ts'
-import { gradeLink, replaySolution, type ExerciseSpec, type SubmissionGrade } from './grade.ts'
+import { encodeLectureLink } from '../share-link/lecture-link.ts'
+import { createShareLink } from '../share-link/create-and-open-link.ts'
+import { runScenarioHeadless } from '../verdicts.ts'
+import { gradeSubmittedLink, simulateAndGradeSolution, type ExerciseSpec, type SubmissionGrade } from './grade.ts'
 
 const registry = { ids: scenarioIds, loadScenario, loadProtocolFor }
 const origin = await loadScenario('E3')
-const protocol = await loadProtocol(origin.protocol)
-const authored = createPlan(origin, protocol).scenario
+const protocol = await loadProtocolById(origin.protocol)
+const authored = createRunPlan(origin, protocol).scenario
 const { reached: goal = { expect: [] }, solution = [] } = origin.lesson ?? {}
 
 /** Builds a link to an edited run. `checksum` overrides the real checksum. */
 async function makeRunLink(changes: Partial<Scenario>, base = origin, checksum?: string): Promise<string> {
-  const baseProtocol = await loadProtocol(base.protocol)
+  const baseProtocol = await loadProtocolById(base.protocol)
   const scenario = { ...base, stops: [], ...changes }
   const shared = {
     protocolVersion: baseProtocol.version,
-    checksum: checksum ?? runToEnd(scenario, baseProtocol).checksum,
+    checksum: checksum ?? runScenarioHeadless(scenario, baseProtocol).checksum,
   }
   return createShareLink({ origin: base, isPreset: true, scenario, ...shared }, baseProtocol)
 }
 const grade = (link: string, exercise: ExerciseSpec = { goal, authored }): Promise<SubmissionGrade> =>
-  gradeLink(link, exercise, registry, async (submitted, spec) => replaySolution(submitted, spec, protocol))
+  gradeSubmittedLink(link, exercise, registry, async (submitted, spec) =>
+    simulateAndGradeSolution(submitted, spec, protocol),
+  )
 const crash = (node: string) => ({ atMs: 100, do: 'crash', node }) as const
 
-describe('gradeLink', () => {
+describe('gradeSubmittedLink', () => {
   test('accepts a solution and returns the student’s name and explanation', async () => {
     const handedIn = { name: 'Ana', why: 'S1 stood down after one write. Nobody else had it.' }
     const link = createSubmissionLink(await makeRunLink({ script: solution }), handedIn)
@@ -71,9 +73,9 @@ describe('gradeLink', () => {
   })
 
   test('grades at the exercise’s end time, not the link’s', async () => {
-    const strictGoal: GoalSpec = { expect: [{ measure: 'ok', max: 10 }] }
+    const strictGoal: LearnerGoalSpec = { expect: [{ measure: 'ok', max: 10 }] }
     const early = { script: [crash('n3')], endMs: 1000 }
-    expect(runToEnd({ ...origin, ...early }, protocol).measures['ok']).toBeLessThanOrEqual(10)
+    expect(runScenarioHeadless({ ...origin, ...early }, protocol).measures['ok']).toBeLessThanOrEqual(10)
     const result = await grade(await makeRunLink(early), { goal: strictGoal, authored })
     expect(result).toMatchObject({ state: 'missed', hasChecksumMismatch: false })
   })
@@ -101,7 +103,7 @@ describe('gradeLink', () => {
       makeRunLink({ script: solution }).then((link) => link.replace(/.$/, 'x')),
       /changed on the way|more at its end/,
     ],
-    ['a lecture', encodeLecture({ lecture: 1, title: '', parts: [{ scenario: 'E3' }] }), /holds a lecture/],
+    ['a lecture', encodeLectureLink({ lecture: 1, title: '', parts: [{ scenario: 'E3' }] }), /holds a lecture/],
   ])('reports an invalid link: %s', async (_, link, problem) => {
     expect(await grade(await link)).toEqual({ kind: 'invalid', problem: expect.stringMatching(problem) })
   })

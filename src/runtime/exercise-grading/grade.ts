@@ -1,31 +1,36 @@
 import type { Protocol } from '../../core/engine/protocol.ts'
-import type { GoalSpec, Scenario } from '../../core/engine/scenario.ts'
-import type { SubmissionDetails } from '../share-link/document.ts'
-import { isSameJsonValue } from '../share-link/edits.ts'
-import { toLinkError, LinkError } from '../share-link/error.ts'
-import { openShareLink, type ScenarioLoader, type OpenedRun } from '../share-link/share-run.ts'
+import type { LearnerGoalSpec, Scenario } from '../../core/engine/scenario-schema.ts'
+import type { StudentNameAndExplanation } from '../share-link/link-payload-codec.ts'
+import { isSameJsonValue } from '../share-link/scenario-diff.ts'
+import { toShareLinkError, ShareLinkError } from '../share-link/error.ts'
+import { openShareLink, type ScenarioLoader, type RunOpenedFromLink } from '../share-link/create-and-open-link.ts'
 import { simulateToTime } from '../player/session.ts'
 import { Run } from '../run.ts'
-import { findChangedLockedFields, evaluateAttempt, type LockedField, type AttemptResult } from './attempt.ts'
+import {
+  findChangedLockedFields,
+  evaluateGoalAttempt,
+  type LockedScenarioField,
+  type GoalAttemptResult,
+} from './attempt.ts'
 
 /** An exercise's goal and the scenario in which it must be reached. */
 export interface ExerciseSpec {
-  readonly goal: GoalSpec
+  readonly goal: LearnerGoalSpec
   readonly authored: Scenario
 }
 
 /** The grade of a submitted link. */
-export type SubmissionGrade = Partial<SubmissionDetails> &
+export type SubmissionGrade = Partial<StudentNameAndExplanation> &
   (
     | { readonly kind: 'invalid'; readonly problem: string }
     | { readonly kind: 'otherScenario'; readonly title: string }
-    | { readonly kind: 'lockedFieldsChanged'; readonly changedFields: readonly LockedField[] }
+    | { readonly kind: 'lockedFieldsChanged'; readonly changedFields: readonly LockedScenarioField[] }
     /** The student made no changes. */
     | { readonly kind: 'unchanged' }
     | GradedSubmission
   )
 
-interface GradedSubmission extends AttemptResult {
+interface GradedSubmission extends GoalAttemptResult {
   readonly kind: 'graded'
   readonly solution: ExerciseSolution
   /** True if the replay differs from the student's run, which was then made with another Faultline version. */
@@ -35,7 +40,7 @@ interface GradedSubmission extends AttemptResult {
 /** The parts of a scenario that a student may change. */
 export type ExerciseSolution = Required<Pick<Scenario, 'script' | 'knobs' | 'rulesOff'>>
 
-interface ReplayResult extends AttemptResult {
+interface ReplayResult extends GoalAttemptResult {
   readonly checksum: string
 }
 
@@ -46,7 +51,7 @@ type ReplaySolution = (solution: ExerciseSolution, exercise: ExerciseSpec) => Pr
  * Grades a submitted link by replaying it. Only the script and settings come from the link. The cluster, end time and
  * goal come from the exercise, and results claimed by the link are ignored.
  */
-export async function gradeLink(
+export async function gradeSubmittedLink(
   link: string,
   exercise: ExerciseSpec,
   registry: ScenarioLoader,
@@ -56,14 +61,14 @@ export async function gradeLink(
     const opened = await openShareLink(link, registry)
     return { ...opened.handedIn, ...(await gradeOpenedRun(opened, exercise, replay)) }
   } catch (error) {
-    const linkError = toLinkError(error)
-    if (linkError instanceof LinkError) return { kind: 'invalid', problem: linkError.message }
+    const linkError = toShareLinkError(error)
+    if (linkError instanceof ShareLinkError) return { kind: 'invalid', problem: linkError.message }
     throw error
   }
 }
 
 async function gradeOpenedRun(
-  { scenario, shared }: OpenedRun,
+  { scenario, shared }: RunOpenedFromLink,
   exercise: ExerciseSpec,
   replay: ReplaySolution,
 ): Promise<SubmissionGrade> {
@@ -85,13 +90,13 @@ async function gradeOpenedRun(
 }
 
 /** Simulates and evaluates a solution. Throws `ScenarioError` if the run exceeds the step budget. */
-export function replaySolution(
+export function simulateAndGradeSolution(
   solution: ExerciseSolution,
   { authored, goal }: ExerciseSpec,
   protocol: Protocol,
 ): ReplayResult {
   const run = Run.create({ ...authored, stops: [], beats: [], ...solution }, protocol)
   const { timeline, plan } = run
-  const result = evaluateAttempt(run, simulateToTime(timeline, plan.endsAt), authored, goal)
+  const result = evaluateGoalAttempt(run, simulateToTime(timeline, plan.endsAt), authored, goal)
   return { ...result, checksum: timeline.checksum() }
 }

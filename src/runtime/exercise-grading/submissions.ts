@@ -1,4 +1,4 @@
-import type { FoundLink } from '../share-link/find-links.ts'
+import type { PastedShareLink } from '../share-link/find-links.ts'
 import type { SubmissionGrade } from './grade.ts'
 
 export interface SubmissionRow {
@@ -12,7 +12,10 @@ export interface SubmissionRow {
 }
 
 /** Appends new links in order. A link that is already listed only increments its `count`. */
-export function addSubmissions(rows: readonly SubmissionRow[], links: readonly FoundLink[]): readonly SubmissionRow[] {
+export function addSubmissions(
+  rows: readonly SubmissionRow[],
+  links: readonly PastedShareLink[],
+): readonly SubmissionRow[] {
   const all = new Map(rows.map((row) => [row.link, row]))
   for (const { link, label: text } of links) {
     const existing = all.get(link) ?? { link, count: 0, labels: [] }

@@ -1,11 +1,11 @@
 import { toNodeSpecs } from '../../core/engine/display-names.ts'
 import { microsToMs, type OpSemantics, type NodeId, type Protocol } from '../../core/engine/protocol.ts'
 import type { FaultTargets } from '../../core/engine/random-faults.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
 
 /** The scenario that random faults are added to, with facts collected from one run without them. */
-export interface Baseline extends FaultTargets {
+export interface FaultSearchBaseline extends FaultTargets {
   readonly protocol: Protocol
   readonly scenario: Scenario
   readonly keys: readonly string[]
@@ -13,11 +13,11 @@ export interface Baseline extends FaultTargets {
   readonly collections: ReadonlyMap<string, OpSemantics>
   /** The protocol's timeouts and lease durations. Faults shorter than these usually have no effect. */
   readonly timeoutsMs: readonly number[]
-  readonly anchors: readonly FaultAnchor[]
+  readonly anchors: readonly FaultTimingAnchor[]
 }
 
 /** An event in the baseline run. Random faults are placed close to such events. */
-export interface FaultAnchor {
+export interface FaultTimingAnchor {
   readonly atMs: number
   readonly node: NodeId
   readonly message?: { readonly from: NodeId; readonly to: NodeId; readonly type: string }
@@ -25,11 +25,15 @@ export interface FaultAnchor {
   readonly cumulativeWeight: number
 }
 
-export const isCollectionOp = (semantics: OpSemantics | undefined): semantics is 'add' | 'append' =>
+export const isAddOrAppendOp = (semantics: OpSemantics | undefined): semantics is 'add' | 'append' =>
   semantics === 'add' || semantics === 'append'
 
 /** Builds a baseline from a scenario and the trace of its run. Without a trace, it has no anchors. */
-export function buildBaseline(protocol: Protocol, scenario: Scenario, trace: readonly TraceEvent[] = []): Baseline {
+export function buildFaultSearchBaseline(
+  protocol: Protocol,
+  scenario: Scenario,
+  trace: readonly TraceEvent[] = [],
+): FaultSearchBaseline {
   const requests = [...(scenario.workload ?? []), ...scenario.script.filter((entry) => entry.do === 'op')]
   const servers = toNodeSpecs('n', scenario.nodes).map(({ id }) => id)
   const dataRequests = requests.filter(
@@ -48,10 +52,10 @@ export function buildBaseline(protocol: Protocol, scenario: Scenario, trace: rea
     collections: new Map(
       dataRequests.flatMap(({ op, key }) => {
         const { semantics } = protocol.operations.find((operation) => operation.op === op) ?? {}
-        return key !== undefined && isCollectionOp(semantics) ? [[key, semantics] as const] : []
+        return key !== undefined && isAddOrAppendOp(semantics) ? [[key, semantics] as const] : []
       }),
     ),
-    timeoutsMs: getTimeoutsMs(protocol, scenario.knobs).filter((ms) => ms < scenario.endMs),
+    timeoutsMs: getTimeoutKnobValuesMs(protocol, scenario.knobs).filter((ms) => ms < scenario.endMs),
     anchors: findAnchors(trace),
   }
 }
@@ -59,21 +63,24 @@ export function buildBaseline(protocol: Protocol, scenario: Scenario, trace: rea
 const BURST_MS = 30
 
 /** Keeps only the anchors close to the given one. Some bugs need several faults to hit the same request. */
-export function narrowToAnchor(baseline: Baseline, { atMs }: FaultAnchor): Baseline {
+export function narrowBaselineToAnchor(
+  baseline: FaultSearchBaseline,
+  { atMs }: FaultTimingAnchor,
+): FaultSearchBaseline {
   const near = baseline.anchors.filter((anchor) => Math.abs(anchor.atMs - atMs) <= BURST_MS)
   return { ...baseline, anchors: near.map((anchor, i) => ({ ...anchor, cumulativeWeight: i + 1 })) }
 }
 
 /** Returns the values of the protocol's millisecond knobs, using the upper end of ranges. */
-export const getTimeoutsMs = ({ knobs }: Protocol, overrides: Scenario['knobs'] = {}): readonly number[] =>
+export const getTimeoutKnobValuesMs = ({ knobs }: Protocol, overrides: Scenario['knobs'] = {}): readonly number[] =>
   Object.entries(knobs)
     .filter(([, { unit }]) => unit === 'ms')
     .map(([name, knob]) => [overrides[name] ?? knob.default].flat().at(-1))
     .filter((ms): ms is number => typeof ms === 'number' && ms > 0)
 
 /** Weights the nth event of each kind by 1/n, so that rare events are not drowned out by heartbeats. */
-function findAnchors(trace: readonly TraceEvent[]): readonly FaultAnchor[] {
-  const anchors: FaultAnchor[] = []
+function findAnchors(trace: readonly TraceEvent[]): readonly FaultTimingAnchor[] {
+  const anchors: FaultTimingAnchor[] = []
   const seen = new Map<string, number>()
   let cumulativeWeight = 0
   for (const event of trace) {

@@ -1,21 +1,21 @@
-import type { Knob, Protocol } from '../../core/engine/protocol.ts'
+import type { ProtocolKnob, Protocol } from '../../core/engine/protocol.ts'
 import type { KeyedRng } from '../../core/engine/keyed-rng.ts'
-import { applyVariant } from '../../core/engine/parse-scenario.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
+import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { stripNarration } from './trial-runner.ts'
-import { getTimeoutsMs } from './baseline.ts'
+import { getTimeoutKnobValuesMs } from './baseline.ts'
 
 /** Generates random configurations, which expose more violations than sophisticated faults do. */
 
 /** A library scenario or variant. Variants count because some rules only matter in the fixed configuration. */
-export interface LibraryRun {
+export interface LibraryScenarioOrVariant {
   readonly id: string
   readonly scenario: Scenario
 }
 
-export const getLibraryRuns = (library: readonly Scenario[]): readonly LibraryRun[] =>
+export const listScenariosAndVariants = (library: readonly Scenario[]): readonly LibraryScenarioOrVariant[] =>
   library.flatMap((authored) =>
-    [authored, ...(authored.variants ?? []).map(({ id }) => applyVariant(authored, id))].map((scenario) => ({
+    [authored, ...(authored.variants ?? []).map(({ id }) => applyScenarioVariant(authored, id))].map((scenario) => ({
       id: authored.id,
       scenario: stripNarration(scenario),
     })),
@@ -35,7 +35,7 @@ export function randomBaseScenario(protocol: Protocol, template: Scenario, rng: 
       )
       .map(([name, knob]) => [name, randomKnobValue(knob, knob.default, rng.scope(name))]),
   )
-  const longestMs = Math.max(0, ...getTimeoutsMs(protocol, knobs).filter((ms) => 4 * ms <= MAX_RUN_MS))
+  const longestMs = Math.max(0, ...getTimeoutKnobValuesMs(protocol, knobs).filter((ms) => 4 * ms <= MAX_RUN_MS))
   const { v, id, title, chapter, question } = template
   return {
     v,
@@ -71,7 +71,7 @@ function randomNetwork({ tolerates }: Protocol, rng: KeyedRng): Pick<Scenario, '
 const MAX_COUNT_KNOB = 20
 
 /** Returns a random valid value for `knob` near `current`. */
-export function randomKnobValue(knob: Knob, current: unknown, rng: KeyedRng): unknown {
+export function randomKnobValue(knob: ProtocolKnob, current: unknown, rng: KeyedRng): unknown {
   if (knob.kind === 'choice') return rng.pick('choice', knob.choices)
   if (knob.kind === 'flag') return rng.chance('flag', 0.5)
   const clamp = (value: number) => Math.min(knob.max, Math.max(knob.min, value))

@@ -18,7 +18,7 @@ export function ddmin<T>(items: readonly T[], predicate: ShrinkPredicate<readonl
 }
 
 /** Replaces each item with its first simpler form that satisfies `predicate`. Returns the same array if none does. */
-export function simplifyEach<T>(
+export function shrinkEachItem<T>(
   items: readonly T[],
   getSimplerForms: (item: T) => readonly T[],
   predicate: ShrinkPredicate<readonly T[]>,
@@ -48,7 +48,7 @@ function getRoundings(value: number): readonly number[] {
 }
 
 /** Returns a function that lists copies of an item with `field` rounded in different ways. */
-export const roundField =
+export const createFieldRoundingShrinker =
   (field: string) =>
   <T extends object>(item: T): readonly T[] => {
     const value = (item as Record<string, unknown>)[field]
@@ -56,4 +56,4 @@ export const roundField =
   }
 
 /** The intervention fields that shrinking may round. */
-export const ROUNDABLE_FIELDS = ['atMs', 'forMs', 'offsetMs', 'delayMs', 'driftPpm', 'pct', 'kbps']
+export const ROUNDABLE_FAULT_FIELDS = ['atMs', 'forMs', 'offsetMs', 'delayMs', 'driftPpm', 'pct', 'kbps']

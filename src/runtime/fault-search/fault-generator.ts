@@ -1,13 +1,13 @@
 import type { Protocol } from '../../core/engine/protocol.ts'
 import type { KeyedRng } from '../../core/engine/keyed-rng.ts'
-import { buildRandomFault, getOtherNodes, type FaultPlacement } from '../../core/engine/random-faults.ts'
+import { buildRandomFault, getOtherNodes, type FaultTimeAndTarget } from '../../core/engine/random-faults.ts'
 import { getInterventionTraits, type Intervention } from '../../core/engine/interventions.ts'
 import { partitionPoint } from '../../lib/lists.ts'
-import type { FaultAnchor, Baseline } from './baseline.ts'
+import type { FaultTimingAnchor, FaultSearchBaseline } from './baseline.ts'
 
 /** Generates random faults that start just after a baseline event and last about as long as a timeout. */
 
-export type FaultKinds = Protocol['tolerates']
+export type ToleratedFaultKinds = Protocol['tolerates']
 
 const START_DELAYS_MS = [0, 0, 1, 1, 2, 3, 5, 8, 10, 11, 15, 20, 30, 50, 100, 200, 400]
 const DURATIONS_MS = [1, 5, 10, 20, 50, 100, 200, 300, 500, 800, 1000, 1500, 2000, 3000]
@@ -21,7 +21,10 @@ export function randomSubset<T>(items: readonly T[], rng: KeyedRng): readonly T[
 }
 
 /** Returns a weighted random baseline event, or occasionally an arbitrary time and server. */
-export function randomAnchor({ anchors, servers, scenario }: Baseline, rng: KeyedRng): FaultAnchor {
+export function pickRandomFaultAnchor(
+  { anchors, servers, scenario }: FaultSearchBaseline,
+  rng: KeyedRng,
+): FaultTimingAnchor {
   const weight = rng.fraction('anchor') * (anchors.at(-1)?.cumulativeWeight ?? 0)
   const anchor = anchors[partitionPoint(anchors, ({ cumulativeWeight }) => cumulativeWeight < weight)]
   if (anchor && rng.chance('anchored', 0.85)) return anchor
@@ -33,7 +36,11 @@ export function randomAnchor({ anchors, servers, scenario }: Baseline, rng: Keye
 }
 
 /** Returns the interventions that start and end one random fault. */
-export function randomFault(baseline: Baseline, kinds: FaultKinds, rng: KeyedRng): readonly Intervention[] {
+export function randomFault(
+  baseline: FaultSearchBaseline,
+  kinds: ToleratedFaultKinds,
+  rng: KeyedRng,
+): readonly Intervention[] {
   if (kinds.length === 0) return []
   const kind = rng.pick('kind', kinds)
   const target = randomTarget(baseline, kind, rng)
@@ -43,16 +50,20 @@ export function randomFault(baseline: Baseline, kinds: FaultKinds, rng: KeyedRng
     return targets.flatMap((item) => buildRandomFault('crash', { ...item, recoverAtMs: item.atMs + 1 }, baseline, rng))
   // A duplicate is most harmful when it arrives late.
   const isLate = kind === 'duplicate' && kinds.includes('hold') && rng.chance('late', 0.5)
-  const faultKinds: FaultKinds = isLate ? [kind, 'hold'] : [kind]
+  const faultKinds: ToleratedFaultKinds = isLate ? [kind, 'hold'] : [kind]
   return targets.flatMap((item) => faultKinds.flatMap((faultKind) => buildRandomFault(faultKind, item, baseline, rng)))
 }
 
 /** Picks the time, duration and nodes of a fault. Returns `undefined` if there are fewer than two nodes. */
-function randomTarget(baseline: Baseline, kind: FaultKinds[number], rng: KeyedRng): FaultPlacement | undefined {
+function randomTarget(
+  baseline: FaultSearchBaseline,
+  kind: ToleratedFaultKinds[number],
+  rng: KeyedRng,
+): FaultTimeAndTarget | undefined {
   const { servers, clients, timeoutsMs, scenario } = baseline
   const nodes = [...servers, ...clients]
   if (nodes.length < 2) return undefined
-  const { atMs: anchorMs, node: anchorNode, message } = randomAnchor(baseline, rng)
+  const { atMs: anchorMs, node: anchorNode, message } = pickRandomFaultAnchor(baseline, rng)
   const stretch = rng.chance('stretched', 0.3) ? Math.max(1, scenario.endMs / TYPICAL_RUN_MS) : 1
   // Link and message faults must already be active when the message is sent.
   const hitsMessages = ['link', 'message'].includes(getInterventionTraits(kind).target)
@@ -86,11 +97,11 @@ const MAX_SERVERS_HIT = 8
 
 /** Extends a crash or message fault to all servers, or all but one. */
 function spreadTarget(
-  target: FaultPlacement,
-  kind: FaultKinds[number],
-  { servers }: Baseline,
+  target: FaultTimeAndTarget,
+  kind: ToleratedFaultKinds[number],
+  { servers }: FaultSearchBaseline,
   rng: KeyedRng,
-): readonly FaultPlacement[] {
+): readonly FaultTimeAndTarget[] {
   const spared = rng.chance('spares', 0.5) && rng.pick('spared', servers)
   const hit = servers.filter((id) => id !== spared).slice(0, MAX_SERVERS_HIT)
   if (kind === 'crash' || kind === 'restart') return hit.map((node) => ({ ...target, node }))

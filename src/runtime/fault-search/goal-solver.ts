@@ -1,26 +1,35 @@
-import { countChanges, getInterventionName, type ChangeCount } from '../../core/checkers/learner-changes.ts'
-import { findDisallowedChanges, getMaxSettings } from '../../core/checkers/goal.ts'
-import { subtractScript } from '../../core/engine/user-edits.ts'
+import {
+  countLearnerChanges,
+  getInterventionName,
+  type LearnerChangeCounts,
+} from '../../core/checkers/learner-changes.ts'
+import { findDisallowedChanges, getMaxSettingChanges } from '../../core/checkers/evaluate-learner-goal.ts'
+import { subtractInterventions } from '../../core/engine/user-script-edits.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
 import { createKeyedRng, type KeyedRng } from '../../core/engine/keyed-rng.ts'
-import { ignoreScenarioError } from '../../core/engine/errors.ts'
+import { ignoreScenarioError } from '../../core/engine/scenario-errors.ts'
 import { interventionKinds, isFaultKind, type Intervention } from '../../core/engine/interventions.ts'
-import { sortByTime, createPlan } from '../../core/engine/plan.ts'
-import type { GoalSpec, Scenario } from '../../core/engine/scenario.ts'
-import { replaySolution, type ExerciseSpec } from '../exercise-grading/grade.ts'
-import { stripNarration, TrialRunner, hasLowerCost, STEPS_PER_SECOND } from './trial-runner.ts'
-import { randomAnchor, randomFault } from './fault-generator.ts'
-import { buildBaseline, type Baseline } from './baseline.ts'
+import { sortInterventionsByTime, createRunPlan } from '../../core/engine/run-plan.ts'
+import type { LearnerGoalSpec, Scenario } from '../../core/engine/scenario-schema.ts'
+import { simulateAndGradeSolution, type ExerciseSpec } from '../exercise-grading/grade.ts'
+import {
+  stripNarration,
+  FaultSearchTrialRunner,
+  isLexicographicallyLess,
+  SIM_STEPS_PER_CPU_SECOND,
+} from './trial-runner.ts'
+import { pickRandomFaultAnchor, randomFault } from './fault-generator.ts'
+import { buildFaultSearchBaseline, type FaultSearchBaseline } from './baseline.ts'
 import { randomOperatorCommand, randomRequests } from './workload-generator.ts'
 import { randomKnobValue } from './config-generator.ts'
-import { ddmin, simplifyEach, roundField, ROUNDABLE_FIELDS } from './ddmin.ts'
+import { ddmin, shrinkEachItem, createFieldRoundingShrinker, ROUNDABLE_FAULT_FIELDS } from './ddmin.ts'
 
 type Script = Scenario['script']
 
 export interface GoalSolution {
   /** The complete script, including the remaining authored interventions and `set` interventions. */
   readonly script: Script
-  readonly changeCount: ChangeCount
+  readonly changeCount: LearnerChangeCounts
   /** The number of interventions added, moved or removed. */
   readonly editCount: number
 }
@@ -38,10 +47,10 @@ export function findSimplestSolution(
   protocol: Protocol,
   { seed = 0, seconds, onProgress }: SolverOptions,
 ): { readonly found?: GoalSolution; readonly runs: number } {
-  const authored = createPlan(stripNarration(scenario), protocol).scenario
-  const runner = new TrialRunner(protocol)
+  const authored = createRunPlan(stripNarration(scenario), protocol).scenario
+  const runner = new FaultSearchTrialRunner(protocol)
   const trace = runner.recordTrace(authored) ?? []
-  const baseline = buildBaseline(protocol, authored, trace)
+  const baseline = buildFaultSearchBaseline(protocol, authored, trace)
   let runs = 0
   let best: GoalSolution | undefined
   const reachesGoal = (script: Script): boolean => {
@@ -50,22 +59,24 @@ export function findSimplestSolution(
     // Skip candidates that exceed the goal's limits or use more faults than the best so far.
     const isAllowed =
       findDisallowedChanges(solution, authored, goal).length === 0 &&
-      countChanges(solution, authored).faults <= faultsMax
+      countLearnerChanges(solution, authored).faults <= faultsMax
     // Estimate the cost of the replay from the length of the baseline trace.
     runner.addSteps(isAllowed ? trace.length : 0)
     if (!isAllowed) return false
     runs++
     onProgress?.({ runs })
-    return ignoreScenarioError(() => replaySolution(solution, { authored, goal }, protocol))?.state === 'reached'
+    return (
+      ignoreScenarioError(() => simulateAndGradeSolution(solution, { authored, goal }, protocol))?.state === 'reached'
+    )
   }
   const consider = (script: Script) => {
     if (!reachesGoal(script)) return
     const candidate = shrinkSolution(script, authored, reachesGoal)
-    if (!best || hasLowerCost(costsOf(candidate), costsOf(best))) best = candidate
+    if (!best || isLexicographicallyLess(costsOf(candidate), costsOf(best))) best = candidate
   }
   const initial = [...requiredSettings(goal, protocol), ...authored.script]
   consider(initial)
-  for (let i = 0; runner.stepsUsed < seconds * STEPS_PER_SECOND; i++)
+  for (let i = 0; runner.stepsUsed < seconds * SIM_STEPS_PER_CPU_SECOND; i++)
     consider(randomMutations(initial, baseline, goal, createKeyedRng(seed).scope(i)))
   return { ...(best && { found: best }), runs }
 }
@@ -77,18 +88,18 @@ const toSetIntervention = ({ knobs }: Protocol, name: string, value: unknown): I
     ? { atMs: 0, do: 'set', knob: name, value }
     : { atMs: 0, do: 'set', rule: name, on: value === true }
 
-const requiredSettings = ({ settings = {} }: GoalSpec, protocol: Protocol): Script =>
+const requiredSettings = ({ settings = {} }: LearnerGoalSpec, protocol: Protocol): Script =>
   Object.entries(settings).flatMap(([name, value]) =>
     value === null ? [] : [toSetIntervention(protocol, name, value)],
   )
 
-type Mutation = (script: Script, baseline: Baseline, goal: GoalSpec, rng: KeyedRng) => Script
+type Mutation = (script: Script, baseline: FaultSearchBaseline, goal: LearnerGoalSpec, rng: KeyedRng) => Script
 
-function randomMutations(initial: Script, baseline: Baseline, goal: GoalSpec, rng: KeyedRng): Script {
+function randomMutations(initial: Script, baseline: FaultSearchBaseline, goal: LearnerGoalSpec, rng: KeyedRng): Script {
   const { may, faultsMax = Infinity } = goal
   const mutations = [
     ...(faultsMax > 0 ? [addFault, addFault] : []),
-    ...(getMaxSettings(goal) > 0 ? [changeSetting, changeSetting] : []),
+    ...(getMaxSettingChanges(goal) > 0 ? [changeSetting, changeSetting] : []),
     ...(initial.some((entry) => mayChange(entry, goal)) ? [editIntervention] : []),
     ...(!may || may.ask?.length ? [addRequest] : []),
   ]
@@ -96,7 +107,7 @@ function randomMutations(initial: Script, baseline: Baseline, goal: GoalSpec, rn
   for (let i = mutations.length === 0 ? 0 : rng.pick('changes', [1, 1, 1, 2, 2, 3, 4, 5]); i > 0; i--) {
     script = rng.pick(`change${i}`, mutations)(script, baseline, goal, rng.scope(i))
   }
-  return sortByTime(script)
+  return sortInterventionsByTime(script)
 }
 
 const addFault: Mutation = (script, baseline, { faultKinds = interventionKinds }, rng) => {
@@ -115,11 +126,11 @@ const changeSetting: Mutation = (script, baseline, { settings }, rng) => {
   const value = knob
     ? randomKnobValue(knob, scenario.knobs?.[name] ?? knob.default, rng)
     : (scenario.rulesOff ?? []).includes(name)
-  const atMs = rng.chance('later', 0.2) ? Math.ceil(randomAnchor(baseline, rng).atMs) : 0
+  const atMs = rng.chance('later', 0.2) ? Math.ceil(pickRandomFaultAnchor(baseline, rng).atMs) : 0
   return [{ ...toSetIntervention(protocol, name, value), atMs }, ...script]
 }
 
-function mayChange(entry: Intervention, { may }: GoalSpec): boolean {
+function mayChange(entry: Intervention, { may }: LearnerGoalSpec): boolean {
   const { move = [], alter = [], change = [], ask = [] } = may ?? {}
   return entry.do !== 'set' && (!may || [...move, ...alter, ...change, ...ask].includes(getInterventionName(entry)))
 }
@@ -138,7 +149,7 @@ const editIntervention: Mutation = (script, baseline, goal, rng) => {
   if (edit === 'other' && 'node' in entry) return script.with(index, { ...entry, node: other })
   const nearbyMs = entry.atMs + rng.pick('sign', [-1, 1]) * rng.pick('by', [1, 5, 20, 50, 100, 300, 500, 1000])
   const atMs =
-    edit === 'near' ? nearbyMs : Math.ceil(randomAnchor(baseline, rng).atMs) + rng.pick('after', [0, 1, 5, 20])
+    edit === 'near' ? nearbyMs : Math.ceil(pickRandomFaultAnchor(baseline, rng).atMs) + rng.pick('after', [0, 1, 5, 20])
   return script.with(index, { ...entry, atMs: Math.min(baseline.scenario.endMs - 1, Math.max(0, atMs)) })
 }
 
@@ -163,8 +174,8 @@ interface ScriptEdit {
 }
 
 function diffScripts(script: Script, authored: Script): readonly ScriptEdit[] {
-  const unpaired = [...subtractScript(authored, script)]
-  const paired = subtractScript(script, authored).map((added) => {
+  const unpaired = [...subtractInterventions(authored, script)]
+  const paired = subtractInterventions(script, authored).map((added) => {
     const index = unpaired.findIndex((entry) => getInterventionName(entry) === getInterventionName(added))
     return { added, removed: index < 0 ? undefined : unpaired.splice(index, 1)[0] }
   })
@@ -175,12 +186,12 @@ function diffScripts(script: Script, authored: Script): readonly ScriptEdit[] {
 function shrinkSolution(first: Script, authored: Scenario, reachesGoal: (script: Script) => boolean): GoalSolution {
   const scriptOf = (edits: readonly ScriptEdit[]): Script => {
     const added = edits.flatMap((edit) => edit.added ?? [])
-    const unchanged = subtractScript(
+    const unchanged = subtractInterventions(
       authored.script,
       edits.flatMap((edit) => edit.removed ?? []),
     )
     // Settings go first among interventions at the same time.
-    return sortByTime([
+    return sortInterventionsByTime([
       ...added.filter((entry) => entry.do === 'set'),
       ...unchanged,
       ...added.filter((entry) => entry.do !== 'set'),
@@ -188,16 +199,17 @@ function shrinkSolution(first: Script, authored: Scenario, reachesGoal: (script:
   }
   const stillReaches = (edits: readonly ScriptEdit[]) => reachesGoal(scriptOf(edits))
   const all = diffScripts(first, authored.script)
-  const shortest = ROUNDABLE_FIELDS.reduce(
+  const shortest = ROUNDABLE_FAULT_FIELDS.reduce(
     (best, field) =>
-      simplifyEach(
+      shrinkEachItem(
         best,
-        (edit) => (edit.added ? roundField(field)(edit.added).map((added) => ({ ...edit, added })) : []),
+        (edit) =>
+          edit.added ? createFieldRoundingShrinker(field)(edit.added).map((added) => ({ ...edit, added })) : [],
         stillReaches,
       ),
     ddmin(all, stillReaches),
   )
   // Keep the original if nothing shrank: rebuilding may reorder simultaneous interventions.
   const script = shortest === all ? first : scriptOf(shortest)
-  return { script, changeCount: countChanges({ ...authored, script }, authored), editCount: shortest.length }
+  return { script, changeCount: countLearnerChanges({ ...authored, script }, authored), editCount: shortest.length }
 }

@@ -1,61 +1,61 @@
-import { startsFault } from '../../core/checkers/learner-changes.ts'
+import { interventionStartsFault } from '../../core/checkers/learner-changes.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
 import { createKeyedRng, type KeyedRng } from '../../core/engine/keyed-rng.ts'
 import type { Intervention } from '../../core/engine/interventions.ts'
-import { sortByTime } from '../../core/engine/plan.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
-import { withSetting } from '../../core/engine/setting.ts'
-import { STEPS_PER_SECOND, type TrialRunner } from './trial-runner.ts'
-import { hasRandomLoss } from './network-randomness.ts'
+import { sortInterventionsByTime } from '../../core/engine/run-plan.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import { scenarioWithSetting } from '../../core/engine/knob-or-rule-setting.ts'
+import { SIM_STEPS_PER_CPU_SECOND, type FaultSearchTrialRunner } from './trial-runner.ts'
+import { hasRandomLoss } from './random-to-scripted-loss.ts'
 import type { SettingUnderTest } from './setting-under-test.ts'
-import { randomAnchor, randomFault, randomSubset, type FaultKinds } from './fault-generator.ts'
-import { narrowToAnchor, buildBaseline, type Baseline } from './baseline.ts'
+import { pickRandomFaultAnchor, randomFault, randomSubset, type ToleratedFaultKinds } from './fault-generator.ts'
+import { narrowBaselineToAnchor, buildFaultSearchBaseline, type FaultSearchBaseline } from './baseline.ts'
 import {
-  getOperationsBy,
+  getOperationsByIssuer,
   randomFollowUpReads,
   randomOperatorCommand,
   randomRequests,
   randomWorkloadOps,
 } from './workload-generator.ts'
-import { randomBaseScenario, type LibraryRun } from './config-generator.ts'
+import { randomBaseScenario, type LibraryScenarioOrVariant } from './config-generator.ts'
 
 /** Generates unguided random runs: picks a configuration, runs it as a baseline, then adds random faults. */
 
 /** The source of a run's configuration: the user's scenario, a library scenario, or random generation. */
-export type ConfigOrigin = { readonly is: 'own' | 'drawn' } | { readonly is: 'library'; readonly id: string }
+export type SearchScenarioSource = { readonly is: 'own' | 'drawn' } | { readonly is: 'library'; readonly id: string }
 
-export interface SearchRound {
-  readonly origin: ConfigOrigin
+export interface FaultSearchRound {
+  readonly origin: SearchScenarioSource
   /** Lazily generated runs, starting with the baseline. */
   readonly runs: Iterable<Scenario>
 }
 
-export interface GeneratorInput {
+export interface SearchRoundGeneratorInput {
   /** The user's scenario, with the setting under test applied from the start. */
   readonly original: Scenario
   /** If omitted, only the user's own configuration is searched. */
   readonly underTest?: SettingUnderTest | undefined
-  readonly libraryRuns: readonly LibraryRun[]
+  readonly libraryRuns: readonly LibraryScenarioOrVariant[]
   readonly seed: number
 }
 
 const MAX_RUNS_PER_ROUND = 40
 const MAX_FAULTS = 6
-const MAX_ROUND_STEPS = 0.25 * STEPS_PER_SECOND
+const MAX_ROUND_STEPS = 0.25 * SIM_STEPS_PER_CPU_SECOND
 /** For this many simulation steps, the search tries only the user's configuration. */
-const OWN_CONFIG_STEPS = 2 * STEPS_PER_SECOND
+const OWN_CONFIG_STEPS = 2 * SIM_STEPS_PER_CPU_SECOND
 /** After this many simulation steps, a second safety rule may be disabled, since some rules back each other up. */
-const SINGLE_RULE_STEPS = 5 * STEPS_PER_SECOND
+const SINGLE_RULE_STEPS = 5 * SIM_STEPS_PER_CPU_SECOND
 const MAX_LIBRARY_RUN_MS = 12_000
 
 /** Yields rounds forever. Later phases start with the library scenarios, which were written to show why rules matter. */
 export function* generateSearchRounds(
-  runner: TrialRunner,
-  { original, underTest, libraryRuns, seed }: GeneratorInput,
-): Generator<SearchRound> {
+  runner: FaultSearchTrialRunner,
+  { original, underTest, libraryRuns, seed }: SearchRoundGeneratorInput,
+): Generator<FaultSearchRound> {
   const { protocol } = runner
   let round = 0
-  function* roundsUntil(maxSteps: number, pickConfig: (rng: KeyedRng) => BaseConfig): Generator<SearchRound> {
+  function* roundsUntil(maxSteps: number, pickConfig: (rng: KeyedRng) => BaseConfig): Generator<FaultSearchRound> {
     while (runner.stepsUsed < maxSteps) {
       const rng = createKeyedRng(seed).scope(++round)
       const { origin, scenario } = pickConfig(rng.scope('setting'))
@@ -72,13 +72,13 @@ export function* generateSearchRounds(
   }))
   const withTestedSetting = ({ origin, scenario }: BaseConfig, otherRulesOff: readonly string[] = []): BaseConfig => ({
     origin,
-    scenario: withSetting({ ...scenario, rulesOff: [...otherRulesOff] }, underTest.current),
+    scenario: scenarioWithSetting({ ...scenario, rulesOff: [...otherRulesOff] }, underTest.current),
   })
   // Another disabled rule may mask the violation or be needed for it, so try both.
   const pickOwn = (rng: KeyedRng): BaseConfig => (rng.chance('others', 0.5) ? own : withTestedSetting(own))
   yield* roundsUntil(OWN_CONFIG_STEPS, pickOwn)
 
-  const singleRun = ({ origin, scenario }: BaseConfig): SearchRound => ({ origin, runs: [scenario] })
+  const singleRun = ({ origin, scenario }: BaseConfig): FaultSearchRound => ({ origin, runs: [scenario] })
   const pickAny = (rng: KeyedRng, otherRulesOff?: readonly string[]): BaseConfig => {
     const roll = rng.fraction('turn')
     if (roll < 0.15) return otherRulesOff ? withTestedSetting(own, otherRulesOff) : pickOwn(rng)
@@ -102,7 +102,7 @@ export function* generateSearchRounds(
 }
 
 interface BaseConfig {
-  readonly origin: ConfigOrigin
+  readonly origin: SearchScenarioSource
   readonly scenario: Scenario
 }
 
@@ -124,31 +124,31 @@ function varyWorkload(protocol: Protocol, scenario: Scenario, rng: KeyedRng): Sc
   return {
     ...scenario,
     seed: rng.chance('reseeds', 0.5) ? rng.integer('seed', 1, 999) : scenario.seed,
-    script: rng.chance('faults', 0.3) ? script : script.filter((entry) => !startsFault(entry)),
+    script: rng.chance('faults', 0.3) ? script : script.filter((entry) => !interventionStartsFault(entry)),
     workload: [
       ...workload,
-      ...randomWorkloadOps(buildBaseline(protocol, scenario), count, isRecurring, rng.scope('requests')),
+      ...randomWorkloadOps(buildFaultSearchBaseline(protocol, scenario), count, isRecurring, rng.scope('requests')),
     ],
   }
 }
 
-function* generateRoundRuns(runner: TrialRunner, scenario: Scenario, rng: KeyedRng): Generator<Scenario> {
+function* generateRoundRuns(runner: FaultSearchTrialRunner, scenario: Scenario, rng: KeyedRng): Generator<Scenario> {
   const { protocol, stepsUsed: startSteps } = runner
   const trace = runner.recordTrace(scenario)
   yield scenario
   if (!trace) return
-  const baseline = buildBaseline(protocol, scenario, trace)
+  const baseline = buildFaultSearchBaseline(protocol, scenario, trace)
   const kinds = randomSubset(protocol.tolerates, rng.scope('kinds'))
   for (let i = 1; i < MAX_RUNS_PER_ROUND && runner.stepsUsed - startSteps < MAX_ROUND_STEPS; i++)
     yield addRandomFaults(baseline, kinds, rng.scope(`storm${i}`))
 }
 
-function addRandomFaults(fullBaseline: Baseline, kinds: FaultKinds, rng: KeyedRng): Scenario {
+function addRandomFaults(fullBaseline: FaultSearchBaseline, kinds: ToleratedFaultKinds, rng: KeyedRng): Scenario {
   const baseline = rng.chance('burst', 0.4)
-    ? narrowToAnchor(fullBaseline, randomAnchor(fullBaseline, rng))
+    ? narrowBaselineToAnchor(fullBaseline, pickRandomFaultAnchor(fullBaseline, rng))
     : fullBaseline
   const { protocol, scenario } = baseline
-  const commands = getOperationsBy(protocol, 'operator')
+  const commands = getOperationsByIssuer(protocol, 'operator')
   const faults = Array.from({ length: rng.integer('faults', 1, MAX_FAULTS) }, (_, i): readonly Intervention[] => {
     const faultRng = rng.scope(i)
     return commands.length > 0 && faultRng.chance('order', 0.25)
@@ -157,7 +157,7 @@ function addRandomFaults(fullBaseline: Baseline, kinds: FaultKinds, rng: KeyedRn
   })
   const more = randomRequests(
     baseline,
-    getOperationsBy(protocol, 'client'),
+    getOperationsByIssuer(protocol, 'client'),
     rng.pick('more', [0, 0, 0, 0, 1, 2]),
     rng.scope('requests'),
   )
@@ -168,6 +168,6 @@ function addRandomFaults(fullBaseline: Baseline, kinds: FaultKinds, rng: KeyedRn
       ...more,
       ...randomFollowUpReads(baseline, faults.flat(), rng.scope('looks')),
     ],
-    script: sortByTime([...scenario.script, ...faults.flat()]),
+    script: sortInterventionsByTime([...scenario.script, ...faults.flat()]),
   }
 }

@@ -1,26 +1,33 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { createPlan } from '../../core/engine/plan.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
+import { createRunPlan } from '../../core/engine/run-plan.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { protocol as messageDelivery } from '../../content/protocols/message-delivery/protocol.ts'
 import { protocol as primaryBackup } from '../../content/protocols/primary-backup/protocol.ts'
 import { protocol as quorum } from '../../content/protocols/quorum-replication/protocol.ts'
 import { protocol as raft } from '../../content/protocols/raft/protocol.ts'
-import { findViolatedChecks, clusterScenario, writeOp } from '../../content/protocols/testing/scenario-builders.ts'
-import { createRandomScenario } from '../../content/protocols/testing/random-faults.ts'
+import {
+  findViolatedChecks,
+  clusterTestScenario,
+  workloadWriteOp,
+} from '../../content/protocols/testing/scenario-builders.ts'
+import { createRandomFaultScenario } from '../../content/protocols/testing/random-faults.ts'
 import { shrinkFaultScenario } from '../../content/protocols/testing/fault-tolerance-suite.ts'
 import { scenario as d11 } from '../../content/scenarios/d11-chandy-lamport-snapshots.ts'
 import { protocol as chandyLamport } from '../../content/protocols/chandy-lamport/protocol.ts'
-import { replaySolution } from '../exercise-grading/grade.ts'
-import { TrialRunner } from './trial-runner.ts'
-import { isCausedBySetting } from './attribution.ts'
-import { countFaultsAndCommands, getSearchScenario, searchForViolation } from './search.ts'
+import { simulateAndGradeSolution } from '../exercise-grading/grade.ts'
+import { FaultSearchTrialRunner } from './trial-runner.ts'
+import { isViolationCausedBySetting } from './violation-attribution.ts'
+import { countFaultsAndCommands, getFaultSearchScenario, searchForViolation } from './search.ts'
 import { ddmin } from './ddmin.ts'
 import { withFixedConfig, knobUnderTest, ruleUnderTest } from './setting-under-test.ts'
 import { findSimplestSolution } from './goal-solver.ts'
 
 describe('search with a safety rule disabled', () => {
-  const request = { scenario: clusterScenario(raft, { endMs: 1500 }), underTest: ruleUnderTest('up-to-date-log-wins') }
+  const request = {
+    scenario: clusterTestScenario(raft, { endMs: 1500 }),
+    underTest: ruleUnderTest('up-to-date-log-wins'),
+  }
   const find = () => searchForViolation(request, raft, { library: [], maxRuns: 60 })
   const { found, runs } = find()
   const { scenario = request.scenario, check = '' } = found ?? {}
@@ -48,25 +55,25 @@ describe('search with a safety rule disabled', () => {
 
   test('disables the rule from the start if the script disabled it later', () => {
     const script = [{ atMs: 700, ...request.underTest.current }]
-    const searched = getSearchScenario({ ...request, scenario: { ...request.scenario, script } }, raft)
+    const searched = getFaultSearchScenario({ ...request, scenario: { ...request.scenario, script } }, raft)
     expect([searched.script, searched.rulesOff]).toEqual([[], ['up-to-date-log-wins']])
   })
 })
 
 test('finds no violation in correct Raft and stops at maxRuns', () => {
-  const request = { scenario: clusterScenario(raft, { endMs: 1000 }) }
+  const request = { scenario: clusterTestScenario(raft, { endMs: 1000 }) }
   expect(searchForViolation(request, raft, { library: [], maxRuns: 45 })).toEqual({ runs: 45 })
 })
 
 test('withFixedConfig applies the current settings to the whole run', () => {
   const script = [{ atMs: 5, ...ruleUnderTest('apply-once').previous }]
-  const plan = createPlan(clusterScenario(raft, { rulesOff: ['apply-once'], script }), raft)
+  const plan = createRunPlan(clusterTestScenario(raft, { rulesOff: ['apply-once'], script }), raft)
   const searched = withFixedConfig(plan, { ...plan.config, rules: { 'apply-once': true } })
   expect(searched).toMatchObject({ rulesOff: [], knobs: {}, script: [] })
 })
 
 test('removes random loss from the counterexample’s network', () => {
-  const scenario = clusterScenario(raft, { endMs: 1500, network: { lossPct: 5 } })
+  const scenario = clusterTestScenario(raft, { endMs: 1500, network: { lossPct: 5 } })
   const { found } = searchForViolation({ scenario, underTest: ruleUnderTest('up-to-date-log-wins') }, raft, {
     library: [],
     maxRuns: 45,
@@ -75,18 +82,18 @@ test('removes random loss from the counterexample’s network', () => {
 })
 
 test('overwriting a set with a write does not count as a lost write', () => {
-  const workload = [{ atMs: 200, op: 'add', key: 'x', value: 1 }, writeOp(1000, 3)]
-  expect(findViolatedChecks(clusterScenario(quorum, { workload }), quorum)).not.toContain('acked-writes-survive')
+  const workload = [{ atMs: 200, op: 'add', key: 'x', value: 1 }, workloadWriteOp(1000, 3)]
+  expect(findViolatedChecks(clusterTestScenario(quorum, { workload }), quorum)).not.toContain('acked-writes-survive')
 })
 
-describe('isCausedBySetting', () => {
-  const runner = new TrialRunner(primaryBackup)
+describe('isViolationCausedBySetting', () => {
+  const runner = new FaultSearchTrialRunner(primaryBackup)
   /** Builds a run in which a write is acknowledged and the primary is wiped before any replica receives it. */
   const lostWriteScenario = (ack: string, crashAtMs: number, overrides: Partial<Scenario> = {}) =>
-    clusterScenario(primaryBackup, {
+    clusterTestScenario(primaryBackup, {
       knobs: { ack, failover: 'automatic' },
       endMs: 4000,
-      workload: [writeOp(500, 1)],
+      workload: [workloadWriteOp(500, 1)],
       script: [
         { atMs: 100, do: 'slowLink', from: 'n1', to: 'n2', delayMs: 300 },
         { atMs: 100, do: 'slowLink', from: 'n1', to: 'n3', delayMs: 300 },
@@ -107,12 +114,17 @@ describe('isCausedBySetting', () => {
   test('is false if the write is also lost with the rule enabled', () => {
     const scenario = lostWriteScenario('async', 600, { rulesOff: ['fencing'] })
     expect(findViolatedChecks(scenario, primaryBackup, 'fencing')).toContain(lost)
-    expect(isCausedBySetting(runner, scenario, lost, ruleUnderTest('fencing'))).toBe(false)
+    expect(isViolationCausedBySetting(runner, scenario, lost, ruleUnderTest('fencing'))).toBe(false)
   })
 
   test('is true if reverting the setting fixes this run and the perturbed runs', () => {
     expect(
-      isCausedBySetting(runner, lostWriteScenario('async', 600), lost, knobUnderTest('ack', 'async', 'majority')),
+      isViolationCausedBySetting(
+        runner,
+        lostWriteScenario('async', 600),
+        lost,
+        knobUnderTest('ack', 'async', 'majority'),
+      ),
     ).toBe(true)
   })
 
@@ -120,21 +132,31 @@ describe('isCausedBySetting', () => {
     const startElection = (atMs: number, node: string) => ({ atMs, do: 'timeout', node, timer: 'election' }) as const
     const wiped = ['n1', 'n2', 'n3'].map((node) => ({ atMs: 100, do: 'wipe', node }) as const)
     const script = [startElection(10, 'n1'), ...wiped, startElection(110, 'n2')]
-    const scenario = clusterScenario(raft, { endMs: 500, rulesOff: ['apply-once'], script })
+    const scenario = clusterTestScenario(raft, { endMs: 500, rulesOff: ['apply-once'], script })
     expect(findViolatedChecks(scenario, raft, 'apply-once')).toContain('one-leader-per-term')
-    expect(isCausedBySetting(new TrialRunner(raft), scenario, 'one-leader-per-term', ruleUnderTest('apply-once'))).toBe(
-      false,
-    )
+    expect(
+      isViolationCausedBySetting(
+        new FaultSearchTrialRunner(raft),
+        scenario,
+        'one-leader-per-term',
+        ruleUnderTest('apply-once'),
+      ),
+    ).toBe(false)
   })
 
   test('is false if no perturbed run reproduces the violation', () => {
     const scenario = lostWriteScenario('async', 600)
-    class SingleRunRunner extends TrialRunner {
-      override findViolations: TrialRunner['findViolations'] = (run, selection) =>
+    class SingleRunRunner extends FaultSearchTrialRunner {
+      override findViolations: FaultSearchTrialRunner['findViolations'] = (run, selection) =>
         run === scenario ? runner.findViolations(run, selection) : []
     }
     expect(
-      isCausedBySetting(new SingleRunRunner(primaryBackup), scenario, lost, knobUnderTest('ack', 'async', 'majority')),
+      isViolationCausedBySetting(
+        new SingleRunRunner(primaryBackup),
+        scenario,
+        lost,
+        knobUnderTest('ack', 'async', 'majority'),
+      ),
     ).toBe(false)
   })
 
@@ -148,7 +170,9 @@ describe('isCausedBySetting', () => {
         ),
     )
     expect(timeoutMs).toBeDefined()
-    expect(isCausedBySetting(runner, scenario, lost, knobUnderTest('clientTimeoutMs', 1000, timeoutMs))).toBe(false)
+    expect(isViolationCausedBySetting(runner, scenario, lost, knobUnderTest('clientTimeoutMs', 1000, timeoutMs))).toBe(
+      false,
+    )
   })
 })
 
@@ -162,7 +186,10 @@ test('ddmin keeps exactly the required items', () => {
 })
 
 test('shrinks a failing random scenario to at most three faults and requests', () => {
-  const failed = { ...createRandomScenario(messageDelivery, 1, () => ({ nodes: 2, untilMs: 500 })), rulesOff: ['keys'] }
+  const failed = {
+    ...createRandomFaultScenario(messageDelivery, 1, () => ({ nodes: 2, untilMs: 500 })),
+    rulesOff: ['keys'],
+  }
   expect(findViolatedChecks(failed, messageDelivery, 'keys')).toContain('no-duplicate-effects')
   const shrunk = shrinkFaultScenario(failed, messageDelivery, 'no-duplicate-effects')
   expect(findViolatedChecks(shrunk, messageDelivery, 'keys')).toContain('no-duplicate-effects')
@@ -174,5 +201,5 @@ test('findSimplestSolution returns a permitted solution that reaches the goal', 
   const { found: best } = findSimplestSolution(exercise, chandyLamport, { seconds: 0.3 })
   expect(best?.changeCount).toMatchObject({ faults: 1, kinds: ['hold'], settings: 0 })
   const solution = { script: best?.script ?? [], knobs: d11.knobs ?? {}, rulesOff: d11.rulesOff ?? [] }
-  expect(replaySolution(solution, exercise, chandyLamport).state).toBe('reached')
+  expect(simulateAndGradeSolution(solution, exercise, chandyLamport).state).toBe('reached')
 })

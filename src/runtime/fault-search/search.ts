@@ -1,18 +1,32 @@
-import { startsFault } from '../../core/checkers/learner-changes.ts'
+import { interventionStartsFault } from '../../core/checkers/learner-changes.ts'
 import type { Verdict } from '../../core/checkers/verdict.ts'
-import { isJsonEqual } from '../../core/engine/user-edits.ts'
+import { isJsonEqual } from '../../core/engine/user-script-edits.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
-import { createPlan } from '../../core/engine/plan.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
-import { withSetting } from '../../core/engine/setting.ts'
-import { stripNarration, TrialRunner, hasLowerCost, STEPS_PER_SECOND } from './trial-runner.ts'
-import { violatesCheck, isCausedBySetting, QUICK_CONTROL_RUNS, CONTROL_RUNS } from './attribution.ts'
+import { createRunPlan } from '../../core/engine/run-plan.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import { scenarioWithSetting } from '../../core/engine/knob-or-rule-setting.ts'
+import {
+  stripNarration,
+  FaultSearchTrialRunner,
+  isLexicographicallyLess,
+  SIM_STEPS_PER_CPU_SECOND,
+} from './trial-runner.ts'
+import {
+  violatesCheck,
+  isViolationCausedBySetting,
+  CONTROL_RUNS_WHILE_SHRINKING,
+  ATTRIBUTION_CONTROL_RUNS,
+} from './violation-attribution.ts'
 import type { SettingUnderTest } from './setting-under-test.ts'
-import { getLibraryRuns } from './config-generator.ts'
+import { listScenariosAndVariants } from './config-generator.ts'
 import { shrinkScenario } from './shrink.ts'
-import { generateSearchRounds, type ConfigOrigin, type GeneratorInput } from './scenario-generator.ts'
+import {
+  generateSearchRounds,
+  type SearchScenarioSource,
+  type SearchRoundGeneratorInput,
+} from './scenario-generator.ts'
 
-export interface SearchRequest {
+export interface FaultSearchRequest {
   readonly scenario: Scenario
   /** The setting that must cause the violation. If omitted, any violation under the current settings counts. */
   readonly underTest?: SettingUnderTest | undefined
@@ -24,7 +38,7 @@ export interface Counterexample {
   readonly scenario: Scenario
   readonly check: string
   /** The source of the configuration. Settings that the failure does not need are reset to the user's. */
-  readonly origin: ConfigOrigin
+  readonly origin: SearchScenarioSource
   /** The number of other seeds, out of `REPRODUCTION_SEEDS`, with which the same violation occurs. */
   readonly failingSeeds: number
 }
@@ -53,29 +67,29 @@ interface SearchOptions {
 }
 
 /** For this many simulation steps, most runs check only the protocol's invariants. */
-const INVARIANT_PHASE_STEPS = 6 * STEPS_PER_SECOND
+const INVARIANT_PHASE_STEPS = 6 * SIM_STEPS_PER_CPU_SECOND
 /** The step budget for removing unrelated faults that obscure the cause of a violation. */
-const ISOLATION_STEPS = 0.15 * STEPS_PER_SECOND
+const ISOLATION_STEPS = 0.15 * SIM_STEPS_PER_CPU_SECOND
 
 /** The step budget for shrinking the first counterexample. `improvementSteps` limits the search for a shorter one. */
-const SHRINK_STEPS = 1.2 * STEPS_PER_SECOND
+const SHRINK_STEPS = 1.2 * SIM_STEPS_PER_CPU_SECOND
 const improvementSteps = ({ scenario }: Counterexample): number =>
-  (countFaultsAndCommands(scenario) > 1 ? 1.6 : 0.8) * STEPS_PER_SECOND
+  (countFaultsAndCommands(scenario) > 1 ? 1.6 : 0.8) * SIM_STEPS_PER_CPU_SECOND
 
 /**
  * Searches for a small scenario that violates a guarantee. Deterministic for a given request and seed. Finding nothing
  * does not prove correctness. Throws `ScenarioError` if the request's scenario is invalid.
  */
 export function searchForViolation(
-  request: SearchRequest,
+  request: FaultSearchRequest,
   protocol: Protocol,
   { library, seed = 0, maxRuns = Infinity, onProgress, shouldStop }: SearchOptions,
 ): { readonly found?: Counterexample; readonly runs: number } {
-  const runner = new TrialRunner(protocol)
-  const input: GeneratorInput = {
-    original: getSearchScenario(request, protocol),
+  const runner = new FaultSearchTrialRunner(protocol)
+  const input: SearchRoundGeneratorInput = {
+    original: getFaultSearchScenario(request, protocol),
     underTest: request.underTest,
-    libraryRuns: getLibraryRuns(library.filter((entry) => entry.protocol === protocol.id)),
+    libraryRuns: listScenariosAndVariants(library.filter((entry) => entry.protocol === protocol.id)),
     seed,
   }
   let best: Counterexample | undefined
@@ -101,39 +115,39 @@ export function searchForViolation(
       const startSteps = runner.stepsUsed
       const found = buildCounterexample(runner, { ...violation, origin }, input, best && isOver)
       if (!best) [best, stepLimit] = [found, startSteps + improvementSteps(found)]
-      else if (hasLowerCost(costsOf(found, runner), costsOf(best, runner))) best = found
+      else if (isLexicographicallyLess(costsOf(found, runner), costsOf(best, runner))) best = found
     }
   }
   return { runs }
 }
 
 /** Returns the user's scenario with the setting under test applied for the whole run. */
-export function getSearchScenario({ scenario, underTest }: SearchRequest, protocol: Protocol): Scenario {
+export function getFaultSearchScenario({ scenario, underTest }: FaultSearchRequest, protocol: Protocol): Scenario {
   const run = stripNarration(scenario)
-  if (!underTest) return createPlan(run, protocol).scenario
+  if (!underTest) return createRunPlan(run, protocol).scenario
   const { knob, rule } = underTest.current
   const script = run.script.filter((entry) => entry.do !== 'set' || entry.knob !== knob || entry.rule !== rule)
-  return createPlan(withSetting({ ...run, script }, underTest.current), protocol).scenario
+  return createRunPlan(scenarioWithSetting({ ...run, script }, underTest.current), protocol).scenario
 }
 
 type Violation = Pick<Counterexample, 'scenario' | 'check'>
 
 /** Returns the first violation caused by the setting under test. Adds checks with another cause to `ruledOut`. */
 function findCausedViolation(
-  runner: TrialRunner,
+  runner: FaultSearchTrialRunner,
   scenario: Scenario,
   selection: 'all' | 'invariants',
-  input: GeneratorInput,
+  input: SearchRoundGeneratorInput,
   ruledOut: Set<string>,
 ): Violation | undefined {
   const { underTest } = input
   for (const { check } of runner.findViolations(scenario, selection) ?? []) {
     if (!underTest) return { scenario, check }
-    if (ruledOut.has(check) || !isCausedBySetting(runner, scenario, check, underTest, 0)) continue
-    if (isCausedBySetting(runner, scenario, check, underTest)) return { scenario, check }
+    if (ruledOut.has(check) || !isViolationCausedBySetting(runner, scenario, check, underTest, 0)) continue
+    if (isViolationCausedBySetting(runner, scenario, check, underTest)) return { scenario, check }
     // Other faults may violate the same guarantee by chance, so remove them and test again.
     const reduced = shrinkViolation(runner, { scenario, check }, input, createStepDeadline(runner, ISOLATION_STEPS), 0)
-    if (reduced !== scenario && isCausedBySetting(runner, reduced, check, underTest))
+    if (reduced !== scenario && isViolationCausedBySetting(runner, reduced, check, underTest))
       return { scenario: reduced, check }
     ruledOut.add(check)
   }
@@ -141,15 +155,15 @@ function findCausedViolation(
 }
 
 /** Returns a function that becomes true once `steps` more steps have been used. */
-function createStepDeadline(runner: TrialRunner, steps: number): () => boolean {
+function createStepDeadline(runner: FaultSearchTrialRunner, steps: number): () => boolean {
   const stepLimit = runner.stepsUsed + steps
   return () => runner.stepsUsed >= stepLimit
 }
 
 function shrinkViolation(
-  runner: TrialRunner,
+  runner: FaultSearchTrialRunner,
   { scenario, check }: Violation,
-  { original, underTest }: GeneratorInput,
+  { original, underTest }: SearchRoundGeneratorInput,
   isOver: () => boolean,
   controlRuns: number,
 ): Scenario {
@@ -157,15 +171,15 @@ function shrinkViolation(
     !isOver() &&
     (!underTest || hasTestedSetting(candidate, underTest)) &&
     violatesCheck(runner, candidate, check) === true &&
-    (!underTest || isCausedBySetting(runner, candidate, check, underTest, controlRuns))
+    (!underTest || isViolationCausedBySetting(runner, candidate, check, underTest, controlRuns))
   return shrinkScenario(scenario, { protocol: runner.protocol, original, reproduces })
 }
 
 /** Shrinks a violation and tries it with other seeds. Without `isOver`, each shrink attempt gets a full budget. */
 function buildCounterexample(
-  runner: TrialRunner,
+  runner: FaultSearchTrialRunner,
   first: Omit<Counterexample, 'failingSeeds'>,
-  input: GeneratorInput,
+  input: SearchRoundGeneratorInput,
   isOver?: () => boolean,
 ): Counterexample {
   const { check } = first
@@ -175,12 +189,18 @@ function buildCounterexample(
     first,
     input,
     isOver ?? createStepDeadline(runner, SHRINK_STEPS),
-    QUICK_CONTROL_RUNS,
+    CONTROL_RUNS_WHILE_SHRINKING,
   )
-  const isSound = !underTest || isCausedBySetting(runner, quick, check, underTest)
+  const isSound = !underTest || isViolationCausedBySetting(runner, quick, check, underTest)
   const scenario = isSound
     ? quick
-    : shrinkViolation(runner, first, input, isOver ?? createStepDeadline(runner, SHRINK_STEPS), CONTROL_RUNS)
+    : shrinkViolation(
+        runner,
+        first,
+        input,
+        isOver ?? createStepDeadline(runner, SHRINK_STEPS),
+        ATTRIBUTION_CONTROL_RUNS,
+      )
   const others = Array.from({ length: REPRODUCTION_SEEDS }, (_, i) => ({ ...scenario, seed: scenario.seed + i + 1 }))
   return {
     ...first,
@@ -200,7 +220,7 @@ function hasTestedSetting(
 export const countFaultsAndCommands = ({ script, workload = [] }: Scenario): number =>
   script.filter(
     (entry) =>
-      startsFault(entry) ||
+      interventionStartsFault(entry) ||
       (entry.do === 'op' ? entry.client === undefined : ['add', 'remove', 'set'].includes(entry.do)),
   ).length + workload.filter(({ node }) => node !== undefined).length
 
@@ -212,11 +232,14 @@ const isMinimal = ({ scenario, failingSeeds }: Counterexample): boolean =>
  * Ranks counterexamples. In order, prefers fewer disabled rules, fewer faults and commands, a protocol invariant,
  * faults over commands, failing with other seeds, the user's configuration, and a shorter script.
  */
-const costsOf = ({ scenario, check, origin, failingSeeds }: Counterexample, runner: TrialRunner): readonly number[] => [
+const costsOf = (
+  { scenario, check, origin, failingSeeds }: Counterexample,
+  runner: FaultSearchTrialRunner,
+): readonly number[] => [
   scenario.rulesOff?.length ?? 0,
   countFaultsAndCommands(scenario),
   Number(!runner.isInvariant(check)),
-  -scenario.script.filter(startsFault).length,
+  -scenario.script.filter(interventionStartsFault).length,
   Number(failingSeeds < REPRODUCTION_SEEDS / 2),
   Number(origin.is !== 'own'),
   scenario.script.length + (scenario.workload?.length ?? 0),

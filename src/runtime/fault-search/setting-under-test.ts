@@ -1,13 +1,13 @@
-import { isJsonEqual } from '../../core/engine/user-edits.ts'
+import { isJsonEqual } from '../../core/engine/user-script-edits.ts'
 import type { Config } from '../../core/engine/protocol.ts'
-import type { Plan } from '../../core/engine/plan.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
-import type { Setting } from '../../core/engine/setting.ts'
+import type { Plan } from '../../core/engine/run-plan.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { KnobOrRuleSetting } from '../../core/engine/knob-or-rule-setting.ts'
 
 /** A disabled safety rule or a changed knob that the fault search tests, with its previous value. */
 export interface SettingUnderTest {
-  readonly current: Setting
-  readonly previous: Setting
+  readonly current: KnobOrRuleSetting
+  readonly previous: KnobOrRuleSetting
 }
 
 export const ruleUnderTest = (rule: string): SettingUnderTest => ({

@@ -1,15 +1,21 @@
-import { startsFault, getInterventionTarget } from '../../core/checkers/learner-changes.ts'
-import { isJsonEqual } from '../../core/engine/user-edits.ts'
+import { interventionStartsFault, getInterventionTarget } from '../../core/checkers/learner-changes.ts'
+import { isJsonEqual } from '../../core/engine/user-script-edits.ts'
 import { toNodeSpecs } from '../../core/engine/display-names.ts'
 import { microsToMs, type Protocol } from '../../core/engine/protocol.ts'
 import { getInterventionTraits, type Intervention } from '../../core/engine/interventions.ts'
-import { createPlan } from '../../core/engine/plan.ts'
-import type { OpSpec, Scenario } from '../../core/engine/scenario.ts'
-import { withSetting } from '../../core/engine/setting.ts'
+import { createRunPlan } from '../../core/engine/run-plan.ts'
+import type { WorkloadOpSpec, Scenario } from '../../core/engine/scenario-schema.ts'
+import { scenarioWithSetting } from '../../core/engine/knob-or-rule-setting.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import { omit } from '../../lib/omit.ts'
-import { hasRandomLoss, withScriptedLoss } from './network-randomness.ts'
-import { ddmin, ROUNDABLE_FIELDS, simplifyEach, roundField, type ShrinkPredicate } from './ddmin.ts'
+import { hasRandomLoss, withScriptedLoss } from './random-to-scripted-loss.ts'
+import {
+  ddmin,
+  ROUNDABLE_FAULT_FIELDS,
+  shrinkEachItem,
+  createFieldRoundingShrinker,
+  type ShrinkPredicate,
+} from './ddmin.ts'
 
 interface ShrinkContext {
   readonly protocol: Protocol
@@ -76,7 +82,7 @@ const shrinkScript = createListPass('script', (interventions, reproduces) => {
   return ddmin(needed === all ? interventions : forTargets(needed), reproduces)
 })
 
-export const isRecurringOp = ({ every, poissonPerSecond }: OpSpec): boolean =>
+export const isRecurringOp = ({ every, poissonPerSecond }: WorkloadOpSpec): boolean =>
   every !== undefined || poissonPerSecond !== undefined
 
 const shrinkTransactions = createListPass('workload', (requests, reproduces) =>
@@ -99,9 +105,9 @@ function shrinkWorkload(scenario: Scenario, context: ShrinkContext): Scenario {
 
 /** Replaces recurring requests with the single requests that they produced, so that most can be removed. */
 function expandWorkload(scenario: Scenario, protocol: Protocol): Scenario {
-  const simulation = new Simulation(createPlan(scenario, protocol))
+  const simulation = new Simulation(createRunPlan(scenario, protocol))
   simulation.runTo(simulation.plan.endsAt)
-  const requests = simulation.world().operations.map(({ op, client, calledAt }): OpSpec => ({
+  const requests = simulation.world().operations.map(({ op, client, calledAt }): WorkloadOpSpec => ({
     atMs: microsToMs(calledAt),
     client,
     ...omit(op, 'id'),
@@ -144,7 +150,7 @@ function restoreSettings(scenario: Scenario, { protocol, original, reproduces }:
   ]
   const changes = [
     ...(scenario.rulesOff ?? []).map(
-      (rule) => (current: Scenario) => withSetting(current, { do: 'set', rule, on: true }),
+      (rule) => (current: Scenario) => scenarioWithSetting(current, { do: 'set', rule, on: true }),
     ),
     (current: Scenario) => ({ ...current, knobs: original.knobs ?? {} }),
     ...Object.keys(protocol.knobs).map(restoreKnob),
@@ -185,7 +191,7 @@ export function removeIdleClients(scenario: Scenario, { original, reproduces }: 
 function simplifyFaults(scenario: Scenario, context: ShrinkContext): Scenario {
   let best = scenario
   for (const entry of scenario.script.filter(
-    (other) => startsFault(other) && getInterventionTraits(other.do).lasting,
+    (other) => interventionStartsFault(other) && getInterventionTraits(other.do).lasting,
   )) {
     const isSameFault = (other: Intervention) =>
       other.do === entry.do && getInterventionTarget(other) === getInterventionTarget(entry)
@@ -193,17 +199,17 @@ function simplifyFaults(scenario: Scenario, context: ShrinkContext): Scenario {
     if (!isJsonEqual(script, best.script)) best = firstReproducing(best, [{ ...best, script }], context.reproduces)
   }
   return createListPass('script', (interventions, reproduces) =>
-    simplifyEach(interventions, getSimplerForms, reproduces),
+    shrinkEachItem(interventions, getSimplerForms, reproduces),
   )(best, context)
 }
 
 function toBasicFault(entry: Intervention): Intervention {
   const { atMs } = entry
   if (entry.do === 'lossy' || entry.do === 'slowLink' || entry.do === 'bandwidth') {
-    return { atMs, do: startsFault(entry) ? 'cut' : 'heal', from: entry.from, to: entry.to }
+    return { atMs, do: interventionStartsFault(entry) ? 'cut' : 'heal', from: entry.from, to: entry.to }
   }
   if (entry.do !== 'slow' && entry.do !== 'diskFull') return entry
-  return { atMs, do: startsFault(entry) ? 'crash' : 'restart', node: entry.node }
+  return { atMs, do: interventionStartsFault(entry) ? 'crash' : 'restart', node: entry.node }
 }
 
 function getSimplerForms(entry: Intervention): readonly Intervention[] {
@@ -219,12 +225,14 @@ function getSimplerForms(entry: Intervention): readonly Intervention[] {
 function roundNumbers(scenario: Scenario, context: ShrinkContext): Scenario {
   const passes = [
     createListPass('workload', (requests, reproduces) =>
-      simplifyEach(requests, (request) => (request.to === undefined ? [] : [omit(request, 'to')]), reproduces),
+      shrinkEachItem(requests, (request) => (request.to === undefined ? [] : [omit(request, 'to')]), reproduces),
     ),
-    createListPass('workload', (requests, reproduces) => simplifyEach(requests, roundField('atMs'), reproduces)),
-    ...ROUNDABLE_FIELDS.map((field) =>
+    createListPass('workload', (requests, reproduces) =>
+      shrinkEachItem(requests, createFieldRoundingShrinker('atMs'), reproduces),
+    ),
+    ...ROUNDABLE_FAULT_FIELDS.map((field) =>
       createListPass('script', (interventions, reproduces) =>
-        simplifyEach(interventions, roundField(field), reproduces),
+        shrinkEachItem(interventions, createFieldRoundingShrinker(field), reproduces),
       ),
     ),
   ]

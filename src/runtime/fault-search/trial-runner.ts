@@ -1,15 +1,15 @@
-import { getScenarioSuite, createCheckerSuite, type CheckerSuite } from '../../core/checkers/checker-suite.ts'
+import { getScenarioCheckerSuite, createCheckerSuite, type CheckerSuite } from '../../core/checkers/checker-suite.ts'
 import type { Verdict } from '../../core/checkers/verdict.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
-import { ignoreScenarioError } from '../../core/engine/errors.ts'
-import { createPlan } from '../../core/engine/plan.ts'
-import { getReadabilityReducer } from '../../core/engine/program-readability.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
+import { ignoreScenarioError } from '../../core/engine/scenario-errors.ts'
+import { createRunPlan } from '../../core/engine/run-plan.ts'
+import { getDataReadabilityReducer } from '../../core/engine/program-data-readability.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
 import { omit } from '../../lib/omit.ts'
 import { buildFinalCheckInput } from '../check-input.ts'
-import { getSelectedVerdicts } from '../verdicts.ts'
+import { runSelectedCheckers } from '../verdicts.ts'
 
 /** Removes narration, variants and expectations, which may not be true of a modified run. */
 export const stripNarration = (scenario: Scenario): Scenario => ({
@@ -22,14 +22,14 @@ export const stripNarration = (scenario: Scenario): Scenario => ({
 const RUN_OVERHEAD_STEPS = 150
 
 /** The approximate number of steps that one laptop core simulates and checks per second. */
-export const STEPS_PER_SECOND = 150_000
+export const SIM_STEPS_PER_CPU_SECOND = 150_000
 
 /** Returns true if cost vector `a` is lexicographically smaller than `b`. */
-export const hasLowerCost = (a: readonly number[], b: readonly number[]): boolean =>
+export const isLexicographicallyLess = (a: readonly number[], b: readonly number[]): boolean =>
   (a.map((cost, i) => cost - (b[i] ?? 0)).find((diff) => diff !== 0) ?? 0) < 0
 
 /** Runs the trials of a search and counts steps, its only measure of time, so results match on every machine. */
-export class TrialRunner {
+export class FaultSearchTrialRunner {
   readonly protocol: Protocol
   private readonly suite: CheckerSuite
   private steps = 0
@@ -54,19 +54,19 @@ export class TrialRunner {
     scenario: Scenario,
     selection: 'all' | 'invariants' | { readonly check: string },
   ): readonly Verdict[] | undefined {
-    const suite = getScenarioSuite(this.suite, scenario)
+    const suite = getScenarioCheckerSuite(this.suite, scenario)
     const isSelected = (id: string) =>
       selection === 'all' || (selection === 'invariants' ? this.isInvariant(id) : id === selection.check)
     // Skip the reducers that invariants do not need. They cost as much as the run itself.
     const isCheap = selection === 'invariants' || (selection !== 'all' && this.isInvariant(selection.check))
     const invariantReducers = [
       ...suite.invariants.map(({ monitor }) => monitor),
-      getReadabilityReducer(this.protocol) ?? [],
+      getDataReadabilityReducer(this.protocol) ?? [],
     ].flat()
     const simulation = this.simulate(scenario, { reducers: isCheap ? invariantReducers : suite.reducers })
     if (!simulation) return undefined
     if (!isCheap) this.steps += simulation.steps
-    const verdicts = getSelectedVerdicts(buildFinalCheckInput(simulation.plan, suite, simulation), suite, isSelected)
+    const verdicts = runSelectedCheckers(buildFinalCheckInput(simulation.plan, suite, simulation), suite, isSelected)
     this.undecided ??= verdicts.find(({ lacksData }) => lacksData)
     return verdicts.filter(({ holds }) => holds === false)
   }
@@ -86,7 +86,7 @@ export class TrialRunner {
     let simulation: Simulation | undefined
     // A random scenario may be invalid, and with a safety rule off, servers may exchange messages forever.
     const finished = ignoreScenarioError(() => {
-      const plan = createPlan(scenario, this.protocol)
+      const plan = createRunPlan(scenario, this.protocol)
       simulation = new Simulation(plan, options)
       simulation.runTo(plan.endsAt)
       return simulation

@@ -1,10 +1,10 @@
-import type { NodeId, OperationSpec, Protocol } from '../../core/engine/protocol.ts'
+import type { NodeId, ProtocolOperationSpec, Protocol } from '../../core/engine/protocol.ts'
 import type { KeyedRng } from '../../core/engine/keyed-rng.ts'
 import type { Intervention, InterventionOf } from '../../core/engine/interventions.ts'
-import type { OpSpec } from '../../core/engine/scenario.ts'
+import type { WorkloadOpSpec } from '../../core/engine/scenario-schema.ts'
 import { omit } from '../../lib/omit.ts'
-import { randomAnchor, randomSubset } from './fault-generator.ts'
-import { isCollectionOp, type Baseline } from './baseline.ts'
+import { pickRandomFaultAnchor, randomSubset } from './fault-generator.ts'
+import { isAddOrAppendOp, type FaultSearchBaseline } from './baseline.ts'
 
 /** Generates random client requests and operator commands from a protocol's operation specs. */
 
@@ -13,20 +13,22 @@ type SingleRequest = Omit<InterventionOf<'op'>, 'do'>
 
 const MAX_VALUE = 99
 
-export const getOperationsBy = ({ operations }: Protocol, issuer: OperationSpec['by']): readonly OperationSpec[] =>
-  operations.filter(({ by }) => by === issuer)
+export const getOperationsByIssuer = (
+  { operations }: Protocol,
+  issuer: ProtocolOperationSpec['by'],
+): readonly ProtocolOperationSpec[] => operations.filter(({ by }) => by === issuer)
 
 /**
  * Generates `count` requests, most followed by a read, since many violations only show in a read. With `isRecurring`,
  * each is repeated so that it is more likely to coincide with a fault.
  */
 export function randomWorkloadOps(
-  baseline: Baseline,
+  baseline: FaultSearchBaseline,
   count: number,
   isRecurring: boolean,
   rng: KeyedRng,
-): readonly OpSpec[] {
-  const all = getOperationsBy(baseline.protocol, 'client')
+): readonly WorkloadOpSpec[] {
+  const all = getOperationsByIssuer(baseline.protocol, 'client')
   const writes = randomSubset(
     all.filter(({ semantics }) => semantics !== 'read'),
     rng.scope('kinds'),
@@ -50,7 +52,7 @@ export function randomWorkloadOps(
 }
 
 /** Makes a request recurring. A numeric value is dropped so that each repetition gets its own. */
-function toRecurring(request: SingleRequest, rng: KeyedRng): OpSpec {
+function toRecurring(request: SingleRequest, rng: KeyedRng): WorkloadOpSpec {
   if (request.txn) return request
   const every = rng.pick('every', [50, 100, 200, 400])
   const base = typeof request.value === 'number' ? omit(request, 'value') : request
@@ -59,8 +61,8 @@ function toRecurring(request: SingleRequest, rng: KeyedRng): OpSpec {
 
 /** Generates `count` requests, some close together to cause races. Returns none without clients or operations. */
 export function randomRequests(
-  baseline: Baseline,
-  operations: readonly OperationSpec[],
+  baseline: FaultSearchBaseline,
+  operations: readonly ProtocolOperationSpec[],
   count: number,
   rng: KeyedRng,
 ): readonly SingleRequest[] {
@@ -84,24 +86,24 @@ export function randomRequests(
 }
 
 /** Returns a value that no earlier request uses, so that every write can be identified. */
-function unusedValue(earlier: readonly OpSpec[], rng: KeyedRng): number {
+function unusedValue(earlier: readonly WorkloadOpSpec[], rng: KeyedRng): number {
   const used = new Set(earlier.flatMap(({ value, txn = [] }) => [value, ...txn.map((step) => step.value)].flat()))
   let value = rng.integer('value', 1, MAX_VALUE)
   while (used.has(value)) value++
   return value
 }
 
-function randomTime({ scenario }: Baseline, last: OpSpec | undefined, rng: KeyedRng): number {
+function randomTime({ scenario }: FaultSearchBaseline, last: WorkloadOpSpec | undefined, rng: KeyedRng): number {
   if (last && rng.chance('close', 0.5)) return (last.atMs ?? 0) + rng.pick('after', [0, 0, 5, 20, 50, 100, 200, 500])
   return 10 * rng.integer('at', 2, Math.max(2, Math.floor(scenario.endMs * 0.065)))
 }
 
 /** Returns a near-simultaneous copy of a request from another client, with a new value and possibly other rows. */
 function racingRequest(
-  { atMs = 0, op, key, value: old, to, txn }: OpSpec,
+  { atMs = 0, op, key, value: old, to, txn }: WorkloadOpSpec,
   client: NodeId,
   value: number,
-  { keys }: Baseline,
+  { keys }: FaultSearchBaseline,
   rng: KeyedRng,
 ): SingleRequest {
   const swaps = rng.chance('swaps', 0.5)
@@ -124,12 +126,12 @@ function racingRequest(
 interface RequestContext {
   readonly atMs: number
   readonly value: number
-  readonly earlier: readonly OpSpec[]
+  readonly earlier: readonly WorkloadOpSpec[]
 }
 
 function randomRequest(
-  baseline: Baseline,
-  operations: readonly OperationSpec[],
+  baseline: FaultSearchBaseline,
+  operations: readonly ProtocolOperationSpec[],
   { atMs, value, earlier }: RequestContext,
   rng: KeyedRng,
 ): SingleRequest {
@@ -158,14 +160,23 @@ function randomRequest(
 }
 
 /** Picks a key of the matching type (register, set or list), usually the first so that requests conflict. */
-function randomKey({ semantics }: OperationSpec, { keys, collections }: Baseline, rng: KeyedRng): string {
-  const kind = isCollectionOp(semantics) ? semantics : undefined
+function randomKey(
+  { semantics }: ProtocolOperationSpec,
+  { keys, collections }: FaultSearchBaseline,
+  rng: KeyedRng,
+): string {
+  const kind = isAddOrAppendOp(semantics) ? semantics : undefined
   const fitting = keys.filter((key) => semantics === 'read' || collections.get(key) === kind)
   if (fitting.length === 0) return { add: 'set', append: 'list', none: 'register' }[kind ?? 'none']
   return rng.pick('key', rng.chance('first', 0.7) ? fitting.slice(0, 1) : fitting)
 }
 
-function randomTxnSteps({ keys }: Baseline, fromMs: number, value: number, rng: KeyedRng): NonNullable<OpSpec['txn']> {
+function randomTxnSteps(
+  { keys }: FaultSearchBaseline,
+  fromMs: number,
+  value: number,
+  rng: KeyedRng,
+): NonNullable<WorkloadOpSpec['txn']> {
   let atMs = fromMs
   return Array.from({ length: rng.integer('steps', 1, 4) }, (_, i) => {
     const itemRng = rng.scope(`step${i}`)
@@ -180,11 +191,11 @@ function randomTxnSteps({ keys }: Baseline, fromMs: number, value: number, rng: 
 
 /** Picks the server, pair of servers or list of servers that the operation takes as its argument. */
 function randomServerArgument(
-  { serverArgument }: OperationSpec,
-  { servers }: Baseline,
+  { serverArgument }: ProtocolOperationSpec,
+  { servers }: FaultSearchBaseline,
   recipient: NodeId | undefined,
   rng: KeyedRng,
-): Pick<OpSpec, 'key' | 'value'> {
+): Pick<WorkloadOpSpec, 'key' | 'value'> {
   const spared = serverArgument?.except === 'first' ? servers[0] : serverArgument?.except && recipient
   const exclude = (ids: readonly NodeId[], excluded: NodeId | undefined) =>
     ids.length > 1 ? ids.filter((id) => id !== excluded) : ids
@@ -198,15 +209,15 @@ function randomServerArgument(
 
 /** Returns a random operator command, timed just after a baseline event. */
 export function randomOperatorCommand(
-  baseline: Baseline,
-  operations: readonly OperationSpec[],
+  baseline: FaultSearchBaseline,
+  operations: readonly ProtocolOperationSpec[],
   rng: KeyedRng,
 ): InterventionOf<'op'> {
   const operation = rng.pick('op', operations)
   const node = rng.pick('by', rng.chance('first', 0.5) ? baseline.servers.slice(0, 1) : baseline.servers)
   const { op, serverArgument, takes } = operation
   return {
-    atMs: Math.ceil(randomAnchor(baseline, rng).atMs) + rng.pick('after', [0, 1, 5, 20, 100]),
+    atMs: Math.ceil(pickRandomFaultAnchor(baseline, rng).atMs) + rng.pick('after', [0, 1, 5, 20, 100]),
     do: 'op',
     node,
     op,
@@ -219,12 +230,12 @@ export function randomOperatorCommand(
 
 /** Returns up to two requests (reads, or any request and a read) shortly after a random intervention. */
 export function randomFollowUpReads(
-  baseline: Baseline,
+  baseline: FaultSearchBaseline,
   interventions: readonly Intervention[],
   rng: KeyedRng,
 ): readonly SingleRequest[] {
   const { clients, protocol, scenario } = baseline
-  const clientOps = getOperationsBy(protocol, 'client')
+  const clientOps = getOperationsByIssuer(protocol, 'client')
   const reads = clientOps.filter(({ semantics }) => semantics === 'read')
   if (clients.length === 0 || reads.length === 0 || interventions.length === 0) return []
   const earlier = scenario.workload ?? []

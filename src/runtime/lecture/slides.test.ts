@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { counterProtocol, counterScenario } from '../../core/engine/testing/counter-protocol.ts'
-import { locateAllStops } from '../player/sync.ts'
+import { counterTestProtocol, counterTestScenario } from '../../core/engine/testing/counter-protocol.ts'
+import { simulateAndLocateStops } from '../player/position-sync.ts'
 import { createPlayer } from '../player/player.ts'
 import { Run } from '../run.ts'
 import {
@@ -8,8 +8,8 @@ import {
   getSlides,
   getSlideAction,
   type Slide,
-  type SlideNavigation,
-  type SlideAction,
+  type SlideNavigationState,
+  type SlideNavigationAction,
   goToSlide,
 } from './slides.ts'
 
@@ -19,8 +19,8 @@ const stops = [
   { when: 200, say: 'Two.' },
   { when: 300, say: 'Three.', ask: 'And now?', options },
 ]
-const run = Run.create(counterScenario({ pace: 1000, stops }), counterProtocol)
-const located = locateAllStops(run)
+const run = Run.create(counterTestScenario({ pace: 1000, stops }), counterTestProtocol)
+const located = simulateAndLocateStops(run)
 const names = (slides: readonly Slide[]) =>
   slides
     .map((slide) => `${slide.isFixed ? 'fixed ' : ''}${slide.kind}${'stopIndex' in slide ? slide.stopIndex + 1 : ''}`)
@@ -50,9 +50,9 @@ describe('getSlides', () => {
 
 describe('getSlideAction', () => {
   const slides = getSlides(located, [], {})
-  const play: SlideAction = { to: 'play' }
-  const at = (slide: number): SlideAction => ({ to: 'scene', slide })
-  test.each<[string, Partial<SlideNavigation>, 1 | -1, SlideAction]>([
+  const play: SlideNavigationAction = { to: 'play' }
+  const at = (slide: number): SlideNavigationAction => ({ to: 'scene', slide })
+  test.each<[string, Partial<SlideNavigationState>, 1 | -1, SlideNavigationAction]>([
     ['next plays from the start to the first question', { position: 0 }, 1, play],
     ['next jumps to the following slide during playback', { position: 0.5, isPlaying: true }, 1, at(1)],
     ['next resumes playback when paused between slides', { position: 0.5 }, 1, play],

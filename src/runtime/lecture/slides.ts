@@ -1,11 +1,17 @@
-import type { Moment } from '../../core/engine/timeline.ts'
+import type { RunMoment } from '../../core/engine/timeline.ts'
 import { isMomentAfter } from '../player/stepping.ts'
-import { type LocatedStop, getStopKey, getActiveStops } from '../player/stops.ts'
-import type { LecturePart } from './lecture.ts'
-import { isSameRun } from '../../core/engine/user-edits.ts'
-import { locateAllStops } from '../player/sync.ts'
-import type { RunEntry } from '../player/run-list.ts'
-import { answerStop, setPlayhead, showStop, simulateToTime, type PlayerSession } from '../player/session.ts'
+import { type StopWithMoment, getStopAnswerKey, getActiveStops } from '../player/lesson-stops.ts'
+import type { LecturePart } from './lecture-schema.ts'
+import { isSameRun } from '../../core/engine/user-script-edits.ts'
+import { simulateAndLocateStops } from '../player/position-sync.ts'
+import type { RunListEntry } from '../player/run-list.ts'
+import {
+  answerStopQuestion,
+  setPlayhead,
+  showLessonStop,
+  simulateToTime,
+  type PlayerSession,
+} from '../player/session.ts'
 import type { Run } from '../run.ts'
 
 /** One clicker step of a lecture part. */
@@ -21,7 +27,7 @@ export type Slide = {
     }
 )
 
-type Stops = readonly LocatedStop[]
+type Stops = readonly StopWithMoment[]
 
 /** Returns the slides of a lecture part: the stops in its range, then those of the fixed run if there is one. */
 export function getSlides(
@@ -51,7 +57,7 @@ const getStopSlides = (stops: Stops, isFixed: boolean) =>
 
 /** The player state from which the current slide is derived. */
 interface PlaybackState {
-  readonly moment: Moment
+  readonly moment: RunMoment
   /** The chronological index of the stop that is shown, while the playhead is on it. */
   readonly stopIndex?: number | undefined
   readonly isAnswered: boolean
@@ -77,7 +83,7 @@ export function getSlidePosition(slides: readonly Slide[], stops: Stops, playbac
   return passed + 0.5
 }
 
-export type SlideAction =
+export type SlideNavigationAction =
   /** Resume playback, which pauses automatically at the next slide. */
   | { readonly to: 'play' }
   | { readonly to: 'scene'; readonly slide: number }
@@ -89,13 +95,13 @@ export type SlideAction =
  * Returns the slide to record as the lecture's progress, given the `previous` one (or `null`) and the `position` from
  * `getSlidePosition`. Progress moves back only when the playhead is on a stop; plain rewinding does not count.
  */
-export function getSlideProgress(slides: readonly Slide[], previous: number | null, position: number): number | null {
+export function getSlideToResumeAt(slides: readonly Slide[], previous: number | null, position: number): number | null {
   const current = Math.floor(position)
   const isAtStop = current === position && 'stopIndex' in (slides[current] ?? {})
   return isAtStop || current > (previous ?? 0) ? current : previous
 }
 
-export interface SlideNavigation {
+export interface SlideNavigationState {
   readonly slides: readonly Slide[]
   readonly position: number
   readonly isPlaying: boolean
@@ -108,9 +114,9 @@ export interface SlideNavigation {
  * "next" plays to the following slide, and a second one during playback jumps there.
  */
 export function getSlideAction(
-  { slides, position, isPlaying, isFirst, isLast }: SlideNavigation,
+  { slides, position, isPlaying, isFirst, isLast }: SlideNavigationState,
   direction: 1 | -1,
-): SlideAction {
+): SlideNavigationAction {
   if (direction === -1) {
     const slide = Math.ceil(position) - 1
     return slide >= 0 ? { to: 'scene', slide } : { to: isFirst ? 'nowhere' : 'before' }
@@ -124,7 +130,7 @@ export function getSlideAction(
 }
 
 /** Returns the index of the lecture's authored run in the run list, or -1 if a user edit has replaced it. */
-export const findAuthoredRunIndex = (runs: readonly RunEntry[], authoredRun: Run): number =>
+export const findAuthoredRunIndex = (runs: readonly RunListEntry[], authoredRun: Run): number =>
   runs.findIndex(({ run, isHidden }) => !isHidden && (run === authoredRun || isSameAuthoredRun(run, authoredRun)))
 
 /** Compares two runs. An unedited attempt has the authored run's events but no stops, so it must not match. */
@@ -142,11 +148,13 @@ export function goToSlide(session: PlayerSession, slide: Slide, authoredIndex: n
   const run = session.runs[shown]?.run
   if (!authored || !run) return session
   const { timeline } = run
-  const stops = locateAllStops(run)
+  const stops = simulateAndLocateStops(run)
   const until = 'stopIndex' in slide ? slide.stopIndex : slide.kind === 'begin' ? 0 : stops.length
-  const before = [...(slide.isFixed ? locateAllStops(authored.run) : []), ...stops.slice(0, until)]
-  const answers = new Map(before.map(({ stop }) => [getStopKey(stop), session.answers.get(getStopKey(stop)) ?? 'skip']))
-  for (const { stop } of stops.slice(until)) answers.delete(getStopKey(stop))
+  const before = [...(slide.isFixed ? simulateAndLocateStops(authored.run) : []), ...stops.slice(0, until)]
+  const answers = new Map(
+    before.map(({ stop }) => [getStopAnswerKey(stop), session.answers.get(getStopAnswerKey(stop)) ?? 'skip']),
+  )
+  for (const { stop } of stops.slice(until)) answers.delete(getStopAnswerKey(stop))
   const beside = slide.isFixed ? authored.id : null
   const reset: PlayerSession = { ...session, shown, beside, loop: null, stop: null, narration: 'each', answers }
   const target = stops[until]
@@ -154,6 +162,8 @@ export function goToSlide(session: PlayerSession, slide: Slide, authoredIndex: n
   if (!('stopIndex' in slide)) return setPlayhead(reset, simulateToTime(timeline, 0))
   // Show the previous stop first, so that this stop can reveal the outcome of its question.
   const last = stops[until - 1]
-  const atStop = showStop(last ? showStop(reset, last) : reset, target)
-  return slide.kind === 'answer' ? answerStop(atStop, session.answers.get(getStopKey(target.stop)) ?? 'skip') : atStop
+  const atStop = showLessonStop(last ? showLessonStop(reset, last) : reset, target)
+  return slide.kind === 'answer'
+    ? answerStopQuestion(atStop, session.answers.get(getStopAnswerKey(target.stop)) ?? 'skip')
+    : atStop
 }

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
-import { loadProtocol, loadProtocolFor } from '../../content/protocol-registry.ts'
-import { createShareLink, openShareLink } from '../share-link/share-run.ts'
+import { loadProtocolById, loadProtocolFor } from '../../content/protocol-registry.ts'
+import { createShareLink, openShareLink } from '../share-link/create-and-open-link.ts'
 import { Run } from '../run.ts'
 import { createPlayer, type Player } from './player.ts'
 
 async function loadPlayer(id: string): Promise<Player> {
   const scenario = await loadScenario(id)
-  return createPlayer({ run: Run.create(scenario, await loadProtocol(scenario.protocol)), at: 0 })
+  return createPlayer({ run: Run.create(scenario, await loadProtocolById(scenario.protocol)), at: 0 })
 }
 
 /** Steps from stop to stop until the playhead no longer moves, and returns the times in seconds. */
@@ -43,7 +43,7 @@ test('steps to the authored stops again after the intervention is undone', async
 
 test('finds the same automatic stops in an edited run opened from a link', async () => {
   const origin = await loadScenario('E3')
-  const protocol = await loadProtocol(origin.protocol)
+  const protocol = await loadProtocolById(origin.protocol)
   const authoredRun = Run.create(origin, protocol)
   const run = authoredRun.edit([...authoredRun.plan.script, { atMs: 5060, do: 'crash', node: 'n1' }])
   const link = createShareLink(
@@ -66,7 +66,7 @@ describe('a prepared demo', () => {
   /** Creates a demo with one crash and one question, followed only by heartbeats. */
   async function demo(isPreparedDemo: boolean): Promise<Player> {
     const scenario = await loadScenario('F2')
-    const run = Run.create(scenario, await loadProtocol(scenario.protocol))
+    const run = Run.create(scenario, await loadProtocolById(scenario.protocol))
       .intervene({ at: 1_000_000, step: 0 }, { atMs: 0, do: 'crash', node: 'n3' })
       .annotate({ stops: [{ when: 1000, say: 'S3 is dead.', ask: 'Who notices?' }] })
     run.timeline.advanceTo(run.plan.endsAt)

@@ -1,16 +1,16 @@
 import { memoizeWeak } from '../../lib/memoize.ts'
 import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
 import { getLeadershipIntervals, getRoleChanges } from '../../core/engine/role-history.ts'
-import type { Moment } from '../../core/engine/timeline.ts'
+import type { RunMoment } from '../../core/engine/timeline.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
 import type { Run } from '../run.ts'
-import { getLocatedStops, getActiveStops } from './stops.ts'
+import { getReachedStops, getActiveStops } from './lesson-stops.ts'
 
 /** Events less than this much playback time apart are merged into one stop. */
 const MERGE_SECONDS = 0.5
 
 /** Simulates a run to its end and returns the moments of interventions, surprising notes and leader changes. */
-export function findAutoStops(run: Run): readonly Moment[] {
+export function findAutoStops(run: Run): readonly RunMoment[] {
   const { timeline } = run
   const { endsAt, pace } = timeline.plan
   timeline.advanceTo(endsAt)
@@ -51,7 +51,7 @@ export function findIdleStart(run: Run): Micros {
 const getIdleStart = memoizeWeak((run: Run): Micros => {
   const { timeline, plan } = run
   const last = Math.max(
-    ...[...findAutoStops(run), ...getLocatedStops(timeline).map(({ moment }) => moment)].map(({ at }) => at),
+    ...[...findAutoStops(run), ...getReachedStops(timeline).map(({ moment }) => moment)].map(({ at }) => at),
   )
   return last + msToMicros(plan.pace * AFTERMATH_SECONDS)
 })

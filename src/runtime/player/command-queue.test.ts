@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { defaultBudget } from '../../core/engine/budget.ts'
-import { createScheduler, Interrupted } from '../../core/engine/cooperative-scheduler.ts'
+import { defaultRunBudget } from '../../core/engine/run-budget.ts'
+import { createCooperativeScheduler, SimulationInterrupted } from '../../core/engine/cooperative-scheduler.ts'
 import { createProgramScenario } from '../../core/sandbox/testing/run-program.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { Run } from '../run.ts'
@@ -12,13 +12,13 @@ async function createSlicedPlayer(name: string) {
     `every('${name}', 50, () => { state.at = Date.now(); Array(2000).includes(1) })`,
   )
   const retries: { attempt: () => void; stopped: (() => void) | undefined }[] = []
-  const scheduler = createScheduler({
+  const scheduler = createCooperativeScheduler({
     nowMs: () => 0,
     turnFuel: 50_000,
     afterPause: () => {},
     retry: (attempt, stopped) => retries.push({ attempt, stopped }),
   })
-  const run = Run.create(scenario, await loadProtocolFor(scenario), undefined, { ...defaultBudget, scheduler })
+  const run = Run.create(scenario, await loadProtocolFor(scenario), undefined, { ...defaultRunBudget, scheduler })
   const drain = () => {
     let slices = 1
     while (!scheduler.attempt(retries[0]!.attempt)) slices++
@@ -29,7 +29,7 @@ async function createSlicedPlayer(name: string) {
 
 test('a repeatedly interrupted run has the same trace as an uninterrupted one', async () => {
   const { run } = await createSlicedPlayer('a')
-  expect(() => run.timeline.advanceTo(run.plan.endsAt)).toThrow(Interrupted)
+  expect(() => run.timeline.advanceTo(run.plan.endsAt)).toThrow(SimulationInterrupted)
   while (!run.plan.budget.scheduler.attempt(() => run.timeline.advanceTo(run.plan.endsAt)));
   const { timeline } = Run.create(run.plan.scenario, run.plan.protocol)
   timeline.advanceTo(run.plan.endsAt)

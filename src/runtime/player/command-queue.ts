@@ -1,14 +1,14 @@
-import { Interrupted, type Scheduler } from '../../core/engine/cooperative-scheduler.ts'
+import { SimulationInterrupted, type CooperativeScheduler } from '../../core/engine/cooperative-scheduler.ts'
 
 /** Delivers player events in order, even if simulating one of them takes several time slices. */
-export class CommandQueue<Event> {
-  readonly #scheduler: Scheduler
+export class PlayerCommandQueue<Event> {
+  readonly #scheduler: CooperativeScheduler
   readonly #prepare: (event: Event) => void
   readonly #deliver: (event: Event) => void
   #pending: Event[] = []
 
   /** `prepare` simulates what an event needs and may be interrupted. `deliver` must not be interrupted. */
-  constructor(scheduler: Scheduler, prepare: (event: Event) => void, deliver: (event: Event) => void) {
+  constructor(scheduler: CooperativeScheduler, prepare: (event: Event) => void, deliver: (event: Event) => void) {
     this.#scheduler = scheduler
     this.#prepare = prepare
     this.#deliver = deliver
@@ -40,7 +40,7 @@ export class CommandQueue<Event> {
         this.#deliver(next)
       }
     } catch (error) {
-      if (!(error instanceof Interrupted)) pending.splice(0)
+      if (!(error instanceof SimulationInterrupted)) pending.splice(0)
       throw error
     }
   }

@@ -24,7 +24,7 @@ function countSharedEvents(a: Timeline, b: Timeline): number {
 }
 
 /** Returns the trace index of the first event at which two runs differ, or `undefined` if none does. */
-export function findDivergence(a: Timeline, b: Timeline): number | undefined {
+export function findFirstDifferingEvent(a: Timeline, b: Timeline): number | undefined {
   const shared = countSharedEvents(a, b)
   const [eventA, eventB] = [a.trace[shared], b.trace[shared]]
   // If one trace ends here, the runs differ only if it was simulated past the other's next event.

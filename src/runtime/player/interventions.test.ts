@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { ScenarioError } from '../../core/engine/errors.ts'
-import { counterProtocol } from '../../core/engine/testing/counter-protocol.ts'
+import { ScenarioError } from '../../core/engine/scenario-errors.ts'
+import { counterTestProtocol } from '../../core/engine/testing/counter-protocol.ts'
 import { Run } from '../run.ts'
 import type { Player } from './player.ts'
 import { createRun, createTestPlayer, playheadMs, letters, playFor } from './testing/test-player.ts'
@@ -57,7 +57,7 @@ describe('interventions', () => {
     player.intervene({ do: 'crash', node: 'n3' })
     expect(player.getState().moment.at).toBe(moment.at)
     expect(player.getState().moment.step).toBeGreaterThan(moment.step + 1)
-    expect(finalWorld(player.run())).toEqual(finalWorld(Run.create(player.run().plan.scenario, counterProtocol)))
+    expect(finalWorld(player.run())).toEqual(finalWorld(Run.create(player.run().plan.scenario, counterTestProtocol)))
   })
 
   test('a run built by seeking and forking equals a fresh run of the same script', () => {
@@ -74,7 +74,9 @@ describe('interventions', () => {
           player.seek(at * 1000)
           player.intervene({ do: kind, node: id })
         }
-        expect(finalWorld(player.run())).toEqual(finalWorld(Run.create(player.run().plan.scenario, counterProtocol)))
+        expect(finalWorld(player.run())).toEqual(
+          finalWorld(Run.create(player.run().plan.scenario, counterTestProtocol)),
+        )
       }),
       { numRuns: 30 },
     )

@@ -1,30 +1,36 @@
 import { createActor } from 'xstate'
 import { microsToMs, type Micros } from '../../core/engine/protocol.ts'
 import type { Intervention, InterventionKind, InterventionOf } from '../../core/engine/interventions.ts'
-import type { Annotations } from '../../core/engine/plan.ts'
-import type { Stop } from '../../core/engine/scenario.ts'
-import type { Moment, Timeline } from '../../core/engine/timeline.ts'
-import type { World } from '../../core/engine/world.ts'
+import type { RunTitleAndStops } from '../../core/engine/run-plan.ts'
+import type { LessonStop } from '../../core/engine/scenario-schema.ts'
+import type { RunMoment, Timeline } from '../../core/engine/timeline.ts'
+import type { World } from '../../core/engine/world-snapshot-types.ts'
 import type { Run } from '../run.ts'
-import { locateSideBySideRun, getShownEntry, type SideBySideRun, type RunEntry, type AddedRunInfo } from './run-list.ts'
 import {
-  applyInterventionRun,
-  getInterventionTime,
-  addRun,
+  locateSideBySideRun,
+  getShownRunEntry,
+  type SideBySideRun,
+  type RunListEntry,
+  type AddedRunInfo,
+} from './run-list.ts'
+import {
+  showRunWithIntervention,
+  getNewInterventionTime,
+  addRunToSession,
   compareWithRun,
   applyEditedRun,
   hideRun,
   redoEdit,
   renameRun,
-  restoreRun,
+  unhideRun,
   applyAnnotatedRun,
-  showRun,
+  selectShownRun,
   undoEdit,
-} from './undo-history.ts'
-import { CommandQueue } from './command-queue.ts'
-import { playerMachine, type PlayerEvent } from './machine.ts'
-import type { StepFilter } from './stepping.ts'
-import { getPlaybackAdvance } from './pace.ts'
+} from './run-edits-and-undo.ts'
+import { PlayerCommandQueue } from './command-queue.ts'
+import { playerMachine, type PlayerEvent } from './player-machine.ts'
+import type { SteppingEventFilter } from './stepping.ts'
+import { getPlaybackAdvance } from './caption-cue-pacing.ts'
 import {
   createPlayerSession,
   extendShownRun,
@@ -33,15 +39,15 @@ import {
   stepToStop,
   seekToTime,
   seekToMoment,
-  type StopAnswer,
-  type LoopInterval,
+  type LessonStopAnswer,
+  type PlaybackLoopInterval,
   type PlayerOptions,
   type PlayerSession,
-  type ShownStop,
+  type ShownLessonStop,
 } from './session.ts'
-import { getStopKey, type NarrationMode } from './stops.ts'
+import { getStopAnswerKey, type StopPausingMode } from './lesson-stops.ts'
 import { findIdleStart } from './auto-stops.ts'
-import { getMessageSlowIntervals, getScriptedSlowIntervals, HOLD_SPEED } from './slow-motion.ts'
+import { getMessageSlowMotion, getScriptedSlowMotion, SPEED_DURING_ANIMATION } from './slow-motion.ts'
 
 export type UntimedIntervention = {
   [K in InterventionKind]: Omit<InterventionOf<K>, 'atMs'>
@@ -57,14 +63,14 @@ export interface PlayerState {
   /** The playhead time, which also advances between events during playback. */
   readonly at: Micros
   /** The last simulation step at or before the playhead. */
-  readonly moment: Moment
+  readonly moment: RunMoment
   readonly speed: number
-  readonly runs: readonly RunEntry[]
+  readonly runs: readonly RunListEntry[]
   readonly shown: number
   readonly beside?: SideBySideRun
-  readonly loop?: LoopInterval
-  readonly stop?: ShownStop
-  readonly narration: NarrationMode
+  readonly loop?: PlaybackLoopInterval
+  readonly stop?: ShownLessonStop
+  readonly narration: StopPausingMode
   readonly canUndo: boolean
   readonly canRedo: boolean
   /** A counter that increases on every change except the playhead's motion during playback. */
@@ -89,8 +95,8 @@ export interface Player {
   toggle(): void
   seek(at: Micros): void
   /** Seeks to a moment that the shown run has already simulated. */
-  seekToMoment(moment: Moment): void
-  step(direction: 1 | -1, filter: StepFilter): void
+  seekToMoment(moment: RunMoment): void
+  step(direction: 1 | -1, filter: SteppingEventFilter): void
   stepEvent(direction: 1 | -1): void
   stepSignificant(direction: 1 | -1): void
   stepStop(direction: 1 | -1): void
@@ -103,7 +109,7 @@ export interface Player {
   /** Replaces the script. Unchanged interventions must keep their object identity. */
   editScript(interventions: readonly Intervention[]): void
   /** Changes the shown run's title and stops, but not its events. Throws `ScenarioError` if a stop is invalid. */
-  annotate(annotations: Annotations): void
+  annotate(annotations: RunTitleAndStops): void
   undo(): void
   redo(): void
   /** Adds and shows another run at the same playhead. */
@@ -116,13 +122,13 @@ export interface Player {
   /** Hides a run until it is restored. */
   hide(runIndex: number): void
   restore(runIndex: number): void
-  loop(interval: LoopInterval | null): void
-  answer(option: StopAnswer): void
+  loop(interval: PlaybackLoopInterval | null): void
+  answer(option: LessonStopAnswer): void
   /** Records the answer to an authored question that the edited run no longer asks. */
-  answerAuthored(stop: Stop, answer: StopAnswer): void
+  answerAuthored(stop: LessonStop, answer: LessonStopAnswer): void
   continueFromStop(): void
   /** Sets which lesson stops pause playback from now on. */
-  setNarration(narration: NarrationMode): void
+  setNarration(narration: StopPausingMode): void
   /** Returns the complete session. A modified copy can be applied with `setSession`. */
   session(): PlayerSession
   setSession(session: PlayerSession, isPlaying: boolean): void
@@ -135,7 +141,7 @@ export function createPlayer(options: PlayerOptions): Player {
   const frameListeners = new Set<(at: Micros) => void>()
   // The `arriving` state is transient, so it is never observed here.
   const getStatus = () => actor.getSnapshot().value as PlayerStatus
-  const shownRun = () => getShownEntry(actor.getSnapshot().context).run
+  const shownRun = () => getShownRunEntry(actor.getSnapshot().context).run
   let state = toPlayerState(actor.getSnapshot().context, getStatus(), 0)
   let holdMs = 0
   let worldCache: { readonly timeline: Timeline; readonly world: World } | undefined
@@ -145,7 +151,7 @@ export function createPlayer(options: PlayerOptions): Player {
     const session = previewEvent(actor.getSnapshot().context, state.status, event)
     locateSideBySideRun(session, session.beside)
   }
-  const events = new CommandQueue(scheduler, prepare, deliver)
+  const events = new PlayerCommandQueue(scheduler, prepare, deliver)
   const send = (event: PlayerEvent) => events.send(event)
 
   function deliver(event: PlayerEvent): void {
@@ -195,7 +201,7 @@ export function createPlayer(options: PlayerOptions): Player {
   function getAdvanceUs(elapsedMs: number): number {
     if (holdMs > 0) {
       holdMs -= elapsedMs
-      return elapsedMs * HOLD_SPEED
+      return elapsedMs * SPEED_DURING_ANIMATION
     }
     const { exactAt, isPreparedDemo } = actor.getSnapshot().context
     const run = shownRun()
@@ -206,7 +212,7 @@ export function createPlayer(options: PlayerOptions): Player {
     const idleFrom = isPreparedDemo ? findIdleStart(run) : Infinity
     const us = getPlaybackAdvance(plan, exactAt, elapsedMs, { speed, idleFrom })
     timeline.advanceTo(Math.min(Math.floor(exactAt + us), plan.endsAt))
-    const slowIntervals = [...getScriptedSlowIntervals(plan), ...getMessageSlowIntervals(timeline)]
+    const slowIntervals = [...getScriptedSlowMotion(plan), ...getMessageSlowMotion(timeline)]
     return getPlaybackAdvance(plan, exactAt, elapsedMs, { speed, slowIntervals, idleFrom })
   }
 
@@ -254,13 +260,13 @@ export function createPlayer(options: PlayerOptions): Player {
     seekToEnd: () => move((session) => seekToTime(session, Infinity)),
     setSpeed: (speed) => change((session) => ({ ...session, speed: Math.min(Math.max(speed, MIN_SPEED), MAX_SPEED) })),
     intervene: (...interventions) => {
-      const at = getInterventionTime(actor.getSnapshot().context)
+      const at = getNewInterventionTime(actor.getSnapshot().context)
       const placed = interventions.map((intervention) => ({ ...intervention, atMs: microsToMs(at) }))
       const run = placed.reduce(
         (before, intervention) => before.intervene({ ...state.moment, at }, intervention),
         getRunForEdit(),
       )
-      change((session) => applyInterventionRun(session, run))
+      change((session) => showRunWithIntervention(session, run))
     },
     editScript: (interventions) => {
       const run = getRunForEdit().edit(interventions)
@@ -272,18 +278,18 @@ export function createPlayer(options: PlayerOptions): Player {
     },
     undo: () => move(undoEdit),
     redo: () => move(redoEdit),
-    addRun: (run, added) => move((session) => addRun(session, run, added)),
+    addRun: (run, added) => move((session) => addRunToSession(session, run, added)),
     // Switching between two compared runs keeps playing.
     show: (index) =>
-      move((session) => showRun(session, index), state.status === 'playing' && state.beside?.index === index),
+      move((session) => selectShownRun(session, index), state.status === 'playing' && state.beside?.index === index),
     compare: (index) => move((session) => compareWithRun(session, index)),
     rename: (index, name) => change((session) => renameRun(session, index, name)),
     hide: (index) => move((session) => hideRun(session, index)),
-    restore: (index) => change((session) => restoreRun(session, index)),
+    restore: (index) => change((session) => unhideRun(session, index)),
     loop: (loop) => change((session) => ({ ...session, loop })),
     answer: (answer) => send({ type: 'answer', answer }),
     answerAuthored: (stop, answer) =>
-      change((session) => ({ ...session, answers: new Map(session.answers).set(getStopKey(stop), answer) })),
+      change((session) => ({ ...session, answers: new Map(session.answers).set(getStopAnswerKey(stop), answer) })),
     continueFromStop: () => send({ type: 'leaveStop' }),
     setNarration: (narration) => change((session) => ({ ...session, narration })),
     session: () => actor.getSnapshot().context,

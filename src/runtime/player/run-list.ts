@@ -1,26 +1,26 @@
 import type { Micros } from '../../core/engine/protocol.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
-import type { Moment } from '../../core/engine/timeline.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { RunMoment } from '../../core/engine/timeline.ts'
 import type { Run } from '../run.ts'
 import { countSharedSteps } from './divergence.ts'
 
 /** The scenario that a run came from, if it is not the open one. `origin` is the scenario before its variant. */
-export interface RunSource {
+export interface RunSourceScenario {
   readonly origin: Scenario
   readonly isPreset: boolean
   readonly variant: string | undefined
 }
 
 /** The role of a run added by the app: the learner's attempt at the goal, the solution, or the run with the fix. */
-export type RunKind = 'attempt' | 'solution' | 'fix'
+export type AddedRunRole = 'attempt' | 'solution' | 'fix'
 
-export interface RunEntry {
+export interface RunListEntry {
   /** A letter: A, B, C, … */
   readonly id: string
   readonly run: Run
   readonly variant: string | undefined
-  readonly source?: RunSource
-  readonly kind?: RunKind
+  readonly source?: RunSourceScenario
+  readonly kind?: AddedRunRole
   /** A description of how this run differs, for a run that is not a fork. */
   readonly title?: string
   /** The name given by the user. If empty, the run is shown by its letter. */
@@ -31,46 +31,46 @@ export interface RunEntry {
   /** True if the run is hidden until the user restores it. */
   readonly isHidden: boolean
   /** The furthest moment shown to the user. The timeline may have been simulated further. */
-  readonly frontier: Moment
+  readonly frontier: RunMoment
 }
 
-export type AddedRunInfo = Pick<RunEntry, 'kind' | 'title' | 'source'>
+export type AddedRunInfo = Pick<RunListEntry, 'kind' | 'title' | 'source'>
 
 /** The part of the player's state that undo restores. */
-export interface UndoableState {
-  readonly runs: readonly RunEntry[]
+export interface UndoablePlayerState {
+  readonly runs: readonly RunListEntry[]
   /** The index in `runs` of the run on screen. */
   readonly shown: number
   /** The playhead in simulated µs, including the fraction left over from slow motion. */
   readonly exactAt: number
-  readonly moment: Moment
+  readonly moment: RunMoment
 }
 
 /** The second run of a side-by-side comparison: its index in the run list and its moment at the playhead. */
 export interface SideBySideRun {
   readonly index: number
-  readonly moment: Moment
+  readonly moment: RunMoment
 }
 
-export function getShownEntry(session: UndoableState): RunEntry {
+export function getShownRunEntry(session: UndoablePlayerState): RunListEntry {
   const entry = session.runs[session.shown]
   if (!entry) throw new RangeError(`there is no run number ${session.shown}`)
   return entry
 }
 
-export function withRunEntry<S extends UndoableState>(session: S, entry: RunEntry, index = session.shown): S {
+export function withRunEntry<S extends UndoablePlayerState>(session: S, entry: RunListEntry, index = session.shown): S {
   return { ...session, runs: session.runs.with(index, entry) }
 }
 
 /** Returns the moment of run `id` at the playhead: the same step if both runs share it, else the last at that time. */
-export function locateSideBySideRun(session: UndoableState, id: string | null): SideBySideRun | undefined {
+export function locateSideBySideRun(session: UndoablePlayerState, id: string | null): SideBySideRun | undefined {
   const index = session.runs.findIndex((entry) => entry.id === id && !entry.isHidden)
   const entry = session.runs[index]
   if (!entry || index === session.shown) return undefined
   const { timeline } = entry.run
   const { moment } = session
   timeline.advanceTo(Math.min(moment.at, timeline.plan.endsAt))
-  const shown = getShownEntry(session).run.timeline
+  const shown = getShownRunEntry(session).run.timeline
   // The last step of an instant is known only once the timeline has been simulated through it.
   shown.advanceTo(moment.at)
   const isSharedStep = moment.step < shown.momentAt(moment.at).step && moment.step <= countSharedSteps(timeline, shown)

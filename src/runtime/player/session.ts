@@ -1,58 +1,64 @@
 import type { Micros } from '../../core/engine/protocol.ts'
-import type { Stop } from '../../core/engine/scenario.ts'
-import type { Moment, Timeline } from '../../core/engine/timeline.ts'
+import type { LessonStop } from '../../core/engine/scenario-schema.ts'
+import type { RunMoment, Timeline } from '../../core/engine/timeline.ts'
 import type { Run } from '../run.ts'
-import { locateSideBySideRun, getShownEntry, withRunEntry, type RunEntry, type UndoableState } from './run-list.ts'
-import { isMomentAfter, laterMoment, findNextMoment, findPreviousMoment, type StepFilter } from './stepping.ts'
+import {
+  locateSideBySideRun,
+  getShownRunEntry,
+  withRunEntry,
+  type RunListEntry,
+  type UndoablePlayerState,
+} from './run-list.ts'
+import { isMomentAfter, laterMoment, findNextMoment, findPreviousMoment, type SteppingEventFilter } from './stepping.ts'
 import {
   findAdjacentStop,
-  getLocatedStops,
-  getStopKey,
+  getReachedStops,
+  getStopAnswerKey,
   getActiveStops,
   getPausingStops,
-  type LocatedStop,
-  type NarrationMode,
-} from './stops.ts'
+  type StopWithMoment,
+  type StopPausingMode,
+} from './lesson-stops.ts'
 import { findAutoStops } from './auto-stops.ts'
 
 /** An answer to a stop's question: the index of an option, or `'skip'` to see the outcome without answering. */
-export type StopAnswer = number | 'skip'
+export type LessonStopAnswer = number | 'skip'
 
 /** The lesson stop that is currently shown. Playback waits while `answer` is undefined. */
-export interface ShownStop {
+export interface ShownLessonStop {
   readonly index: number
-  readonly stop: Stop
+  readonly stop: LessonStop
   readonly at: Micros
-  readonly answer?: StopAnswer
+  readonly answer?: LessonStopAnswer
   /** The preceding, answered question whose outcome this stop reveals. */
-  readonly question?: ShownStop
+  readonly question?: ShownLessonStop
 }
 
 /** An entry of the undo history: the runs, the playhead and the stop that was shown. */
-export type UndoEntry = UndoableState & Pick<PlayerSession, 'stop'>
+export type UndoEntry = UndoablePlayerState & Pick<PlayerSession, 'stop'>
 
 /** The player's complete state. Immutable, except that the timelines of its runs are simulated lazily. */
-export interface PlayerSession extends UndoableState {
+export interface PlayerSession extends UndoablePlayerState {
   readonly speed: number
-  readonly answers: ReadonlyMap<string, StopAnswer>
-  readonly stop: ShownStop | null
-  readonly narration: NarrationMode
+  readonly answers: ReadonlyMap<string, LessonStopAnswer>
+  readonly stop: ShownLessonStop | null
+  readonly narration: StopPausingMode
   /** The id of the run shown side by side with the current one, or `null`. */
   readonly beside: string | null
   /** The interval that plays repeatedly, if any. */
-  readonly loop: LoopInterval | null
+  readonly loop: PlaybackLoopInterval | null
   /** True while the run is a demo that someone prepared for the viewer, who has not edited it yet. */
   readonly isPreparedDemo: boolean
   readonly past: readonly UndoEntry[]
   readonly future: readonly UndoEntry[]
 }
 
-export interface LoopInterval {
+export interface PlaybackLoopInterval {
   readonly from: Micros
   readonly to: Micros
 }
 
-const START: Moment = { at: 0, step: 0 }
+const START: RunMoment = { at: 0, step: 0 }
 
 export interface PlayerOptions {
   readonly run: Run
@@ -61,9 +67,9 @@ export interface PlayerOptions {
   /** The number of steps already done at time `at`. Defaults to all of them. */
   readonly steps?: number | undefined
   /** All runs of a saved workspace, including `run`. Defaults to `run` alone. */
-  readonly runs?: readonly RunEntry[] | undefined
+  readonly runs?: readonly RunListEntry[] | undefined
   /** Earlier answers. Their questions are not asked again. */
-  readonly answers?: ReadonlyMap<string, StopAnswer> | undefined
+  readonly answers?: ReadonlyMap<string, LessonStopAnswer> | undefined
   /** True if the run is a demo that someone prepared for the viewer. */
   readonly isPreparedDemo?: boolean | undefined
 }
@@ -96,28 +102,28 @@ export function createPlayerSession({
   }
   let session = moveForward(fresh, moment)
   while (session.stop && isWaitingAtStop(session) && session.stop.at < at) {
-    session = moveForward(leaveStop(session), moment)
+    session = moveForward(dismissLessonStop(session), moment)
   }
   // Do not record the skipped stops as answered, so that they are asked if the user rewinds.
   return session === fresh ? session : { ...session, answers }
 }
 
-const timelineOf = (session: UndoableState) => getShownEntry(session).run.timeline
+const timelineOf = (session: UndoablePlayerState) => getShownRunEntry(session).run.timeline
 
 export const isWaitingAtStop = ({ stop }: PlayerSession): boolean => stop !== null && stop.answer === undefined
 
 export const isPlayheadAtEnd = (session: PlayerSession): boolean =>
-  session.exactAt >= getShownEntry(session).run.plan.endsAt
+  session.exactAt >= getShownRunEntry(session).run.plan.endsAt
 
 /** Moves the playhead to an already simulated moment, ignoring any stops in between. */
-export function setPlayhead(session: PlayerSession, moment: Moment, exactAt: number = moment.at): PlayerSession {
+export function setPlayhead(session: PlayerSession, moment: RunMoment, exactAt: number = moment.at): PlayerSession {
   const moved = markSeen({ ...session, moment, exactAt }, session.shown, moment)
   const beside = locateSideBySideRun(moved, moved.beside)
   return beside ? markSeen(moved, beside.index, beside.moment) : moved
 }
 
 /** Records that the run at `index` has been shown up to `moment`. */
-function markSeen(session: PlayerSession, index: number, moment: Moment): PlayerSession {
+function markSeen(session: PlayerSession, index: number, moment: RunMoment): PlayerSession {
   const entry = session.runs[index]
   if (!entry) return session
   const frontier = laterMoment(entry.frontier, moment)
@@ -130,8 +136,8 @@ function withoutLaterStop(session: PlayerSession): PlayerSession {
   return stop && exactAt < stop.at ? { ...session, stop: null } : session
 }
 
-export function showStop(session: PlayerSession, { index, stop, moment }: LocatedStop): PlayerSession {
-  const answer = session.answers.get(getStopKey(stop))
+export function showLessonStop(session: PlayerSession, { index, stop, moment }: StopWithMoment): PlayerSession {
+  const answer = session.answers.get(getStopAnswerKey(stop))
   const before = session.stop
   const question = stop.ask === undefined && before?.stop.ask !== undefined ? before : undefined
   return {
@@ -154,42 +160,42 @@ export function showStop(session: PlayerSession, { index, stop, moment }: Locate
  */
 function moveForward(
   session: PlayerSession,
-  moment: Moment,
+  moment: RunMoment,
   exactAt?: number,
   includesCurrent = session.moment.at === 0 || session.stop !== null,
 ): PlayerSession {
   if (isWaitingAtStop(session)) return moveFromStop(session, moment, exactAt)
   const timeline = timelineOf(session)
   const pausing = getPausingStops(timeline.plan, session.narration)
-  const blocking = getLocatedStops(timeline).find(
+  const blocking = getReachedStops(timeline).find(
     ({ stop, moment: stopMoment }) =>
       pausing.includes(stop) &&
       (includesCurrent ? !isMomentAfter(session.moment, stopMoment) : isMomentAfter(stopMoment, session.moment)) &&
       !isMomentAfter(stopMoment, moment) &&
-      !session.answers.has(getStopKey(stop)),
+      !session.answers.has(getStopAnswerKey(stop)),
   )
-  return blocking ? showStop(session, blocking) : setPlayhead(session, moment, exactAt)
+  return blocking ? showLessonStop(session, blocking) : setPlayhead(session, moment, exactAt)
 }
 
 /** Moves forward from the current stop. A plain stop is dismissed; an unanswered question blocks. */
-function moveFromStop(session: PlayerSession, moment: Moment, exactAt: number | undefined): PlayerSession {
+function moveFromStop(session: PlayerSession, moment: RunMoment, exactAt: number | undefined): PlayerSession {
   if (session.stop?.stop.ask !== undefined || !isMomentAfter(moment, session.moment)) return session
-  const dismissed = leaveStop(session)
+  const dismissed = dismissLessonStop(session)
   return isWaitingAtStop(dismissed) ? dismissed : moveForward(dismissed, moment, exactAt)
 }
 
 /** Hides the current stop after a jump, and shows any unanswered stop at the new position. */
-export const refreshStop = (session: PlayerSession): PlayerSession =>
+export const refreshLessonStop = (session: PlayerSession): PlayerSession =>
   moveForward({ ...session, stop: null }, session.moment, session.exactAt, true)
 
 /** Simulates up to time `at` and returns the moment after all steps at that time. */
-export function simulateToTime(timeline: Timeline, at: Micros): Moment {
+export function simulateToTime(timeline: Timeline, at: Micros): RunMoment {
   timeline.advanceTo(at)
   return { at, step: timeline.momentAt(at).step }
 }
 
 /** Simulates up to time `at` and returns the moment after `steps` of the steps at that time (by default, all). */
-export function simulateToStep(timeline: Timeline, at: Micros, steps?: number): Moment {
+export function simulateToStep(timeline: Timeline, at: Micros, steps?: number): RunMoment {
   const instantEnd = simulateToTime(timeline, at)
   if (steps === undefined) return instantEnd
   const before = at === 0 ? 0 : timeline.momentAt(at - 1).step
@@ -214,13 +220,13 @@ export function advancePlayhead(session: PlayerSession, us: number): PlayerSessi
 }
 
 /** Moves the playhead to an already simulated moment. Going forward, it halts at the first unanswered stop. */
-export function seekToMoment(session: PlayerSession, moment: Moment): PlayerSession {
+export function seekToMoment(session: PlayerSession, moment: RunMoment): PlayerSession {
   return isMomentAfter(session.moment, moment)
     ? withoutLaterStop(setPlayhead(session, moment))
     : moveForward(session, moment)
 }
 
-export function stepPlayhead(session: PlayerSession, direction: 1 | -1, filter: StepFilter): PlayerSession {
+export function stepPlayhead(session: PlayerSession, direction: 1 | -1, filter: SteppingEventFilter): PlayerSession {
   const timeline = timelineOf(session)
   const at = Math.floor(session.exactAt)
   if (direction === -1) {
@@ -240,49 +246,49 @@ export function stepToStop(session: PlayerSession, direction: 1 | -1): PlayerSes
   const timeline = timelineOf(session)
   const { stop: shown } = session
   if (shown?.stop.options && shown.at === session.exactAt) {
-    if (direction === 1 && isWaitingAtStop(session)) return answerStop(session, 'skip')
+    if (direction === 1 && isWaitingAtStop(session)) return answerStopQuestion(session, 'skip')
     if (direction === -1 && !isWaitingAtStop(session)) return askAgain(session, shown)
   }
   if (getActiveStops(timeline.plan).length === 0) {
-    const autoStops = findAutoStops(getShownEntry(session).run)
+    const autoStops = findAutoStops(getShownRunEntry(session).run)
     const next =
       direction === 1
         ? autoStops.find((moment) => isMomentAfter(moment, session.moment))
         : autoStops.findLast((moment) => isMomentAfter(session.moment, moment))
     return seekToTime(session, next?.at ?? (direction === 1 ? timeline.plan.endsAt : 0))
   }
-  const { frontier } = getShownEntry(session)
-  const reached = getLocatedStops(timeline).filter(({ moment }) => !isMomentAfter(moment, frontier))
+  const { frontier } = getShownRunEntry(session)
+  const reached = getReachedStops(timeline).filter(({ moment }) => !isMomentAfter(moment, frontier))
   const adjacent = findAdjacentStop(reached, direction, session.moment, session.stop?.index)
-  if (direction === -1) return adjacent ? showStop(session, adjacent) : seekToTime(session, 0)
-  const dismissed = isWaitingAtStop(session) ? leaveStop(session) : session
-  if (adjacent) return showStop(dismissed, adjacent)
+  if (direction === -1) return adjacent ? showLessonStop(session, adjacent) : seekToTime(session, 0)
+  const dismissed = isWaitingAtStop(session) ? dismissLessonStop(session) : session
+  if (adjacent) return showLessonStop(dismissed, adjacent)
   const { narration } = session
   return { ...seekToTime({ ...dismissed, narration: 'each' }, timeline.plan.endsAt), narration }
 }
 
 /** Records the answer to the current stop. Does nothing if no stop is shown. */
-export function answerStop(session: PlayerSession, answer: StopAnswer): PlayerSession {
+export function answerStopQuestion(session: PlayerSession, answer: LessonStopAnswer): PlayerSession {
   if (!session.stop) return session
-  const answers = new Map(session.answers).set(getStopKey(session.stop.stop), answer)
+  const answers = new Map(session.answers).set(getStopAnswerKey(session.stop.stop), answer)
   return { ...session, answers, stop: { ...session.stop, answer } }
 }
 
 /** Dismisses the current stop, and shows the next one if it is at the same moment. */
-export function leaveStop(session: PlayerSession): PlayerSession {
-  const dismissed = answerStop(session, session.stop?.answer ?? 'skip')
+export function dismissLessonStop(session: PlayerSession): PlayerSession {
+  const dismissed = answerStopQuestion(session, session.stop?.answer ?? 'skip')
   const stop = dismissed.stop?.stop.ask === undefined ? null : dismissed.stop
   return moveForward({ ...dismissed, stop }, dismissed.moment, dismissed.exactAt, true)
 }
 
 /** Clears the answer to the current stop, so that its question is asked again. */
-function askAgain(session: PlayerSession, { index, stop, at }: ShownStop): PlayerSession {
+function askAgain(session: PlayerSession, { index, stop, at }: ShownLessonStop): PlayerSession {
   const answers = new Map(session.answers)
-  answers.delete(getStopKey(stop))
+  answers.delete(getStopAnswerKey(stop))
   return { ...session, answers, stop: { index, stop, at } }
 }
 
 export function extendShownRun(session: PlayerSession): PlayerSession {
-  const entry = getShownEntry(session)
+  const entry = getShownRunEntry(session)
   return withRunEntry(session, { ...entry, run: entry.run.extend() })
 }

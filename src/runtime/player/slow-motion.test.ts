@@ -1,15 +1,15 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { applyVariant } from '../../core/engine/parse-scenario.ts'
+import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
 import { protocol } from '../../content/protocols/primary-backup/protocol.ts'
 import { scenario } from '../../content/scenarios/e3-write-concern.ts'
 import { scenario as e1 } from '../../content/scenarios/e1-asynchronous-replication.ts'
 import { Run } from '../run.ts'
 import { createPlayer, type Player } from './player.ts'
-import { getMessageSlowIntervals, ANIMATION_MS, getScriptedSlowIntervals } from './slow-motion.ts'
+import { getMessageSlowMotion, FAULT_ANIMATION_MS, getScriptedSlowMotion } from './slow-motion.ts'
 
 const FRAME_MS = 16
-const opening = () => Run.create(applyVariant(scenario, 'opening'), protocol)
+const opening = () => Run.create(applyScenarioVariant(scenario, 'opening'), protocol)
 const startPlayer = (run: Run): Player => {
   const player = createPlayer({ run, at: 0 })
   player.play()
@@ -30,7 +30,7 @@ describe('slow motion', () => {
   test('holds playback during the partition animation', () => {
     const player = startPlayer(opening())
     playUntil(player, 3050)
-    expect(playUntil(player, 3050.1)).toBeGreaterThanOrEqual(ANIMATION_MS.cut)
+    expect(playUntil(player, 3050.1)).toBeGreaterThanOrEqual(FAULT_ANIMATION_MS.cut)
   })
 
   test('slows the first message of each type to half a second, but not later ones', () => {
@@ -40,7 +40,7 @@ describe('slow motion', () => {
     expect(playUntil(player, 2)).toBeGreaterThanOrEqual(450)
     playUntil(player, 2000)
     expect(playUntil(player, 2002)).toBeLessThan(100)
-    const slowedMessages = getMessageSlowIntervals(run.timeline).map(({ from }) => from)
+    const slowedMessages = getMessageSlowMotion(run.timeline).map(({ from }) => from)
     expect(slowedMessages.length).toBeLessThan(20)
   })
 
@@ -55,7 +55,7 @@ describe('slow motion', () => {
     const { at } = player.getState()
     for (let ms = 0; ms < 1500; ms += FRAME_MS) player.tick(FRAME_MS)
     expect(player.getState().at - at).toBeLessThan(player.run().plan.pace * 1500 * 0.26)
-    expect(getScriptedSlowIntervals(player.run().plan).length).toBeGreaterThan(0)
+    expect(getScriptedSlowMotion(player.run().plan).length).toBeGreaterThan(0)
   })
 
   test('holdPlayback holds the playhead until the next seek', () => {

@@ -1,25 +1,25 @@
-import { getUserEdits, isAuthoredRun } from '../../core/engine/user-edits.ts'
+import { getUserScriptEdits, isUneditedRun } from '../../core/engine/user-script-edits.ts'
 import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
 import type { InterventionKind } from '../../core/engine/interventions.ts'
-import type { Plan } from '../../core/engine/plan.ts'
+import type { Plan } from '../../core/engine/run-plan.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { Timeline } from '../../core/engine/timeline.ts'
 import type { TraceEventOf } from '../../core/engine/trace.ts'
 
 /** An interval of simulated time that must take at least `minDurationMs` of real time to play. */
-export interface SlowInterval {
+export interface SlowMotionInterval {
   readonly from: Micros
   readonly to: Micros
   readonly minDurationMs: number
 }
 
 /** Durations of the stage's animations for instantaneous events, in real-time ms. */
-export const ANIMATION_MS = { crack: 250, cut: 400, crash: 300, conflict: 850, tear: 300 }
+export const FAULT_ANIMATION_MS = { crack: 250, cut: 400, crash: 300, conflict: 850, tear: 300 }
 
 const HOLD_MS_BY_KIND: Partial<Record<InterventionKind, number>> = {
-  partition: ANIMATION_MS.cut,
-  heal: ANIMATION_MS.cut,
-  crash: ANIMATION_MS.crash,
+  partition: FAULT_ANIMATION_MS.cut,
+  heal: FAULT_ANIMATION_MS.cut,
+  crash: FAULT_ANIMATION_MS.crash,
 }
 /** Playback pauses briefly (a hold) for only this many interventions of each kind. */
 const MAX_HOLDS_PER_KIND = 3
@@ -28,27 +28,27 @@ const FLIGHT_MS = 500
 /** Playback runs at quarter speed for this long after a user edit. */
 const AFTER_EDIT = { durationMs: 1500, speedFactor: 1 / 4 }
 /** Playback speed while it waits for an animation, in simulated µs per real ms. Not 0, so views keep updating. */
-export const HOLD_SPEED = 0.1
+export const SPEED_DURING_ANIMATION = 0.1
 
-const holdAt = (at: Micros, minDurationMs: number): SlowInterval => ({
+const holdAt = (at: Micros, minDurationMs: number): SlowMotionInterval => ({
   from: at,
-  to: at + Math.ceil(minDurationMs * HOLD_SPEED),
+  to: at + Math.ceil(minDurationMs * SPEED_DURING_ANIMATION),
   minDurationMs,
 })
 
 /** Returns the slow intervals known before playback: scripted faults, announced violations and user edits. */
-export const getScriptedSlowIntervals = memoizeWeak((plan: Plan): readonly SlowInterval[] => {
+export const getScriptedSlowMotion = memoizeWeak((plan: Plan): readonly SlowMotionInterval[] => {
   const counts = new Map<InterventionKind, number>()
-  const faults = plan.script.flatMap(({ atMs, do: kind }): readonly SlowInterval[] => {
+  const faults = plan.script.flatMap(({ atMs, do: kind }): readonly SlowMotionInterval[] => {
     const minDurationMs = HOLD_MS_BY_KIND[kind]
     const count = (counts.get(kind) ?? 0) + 1
     counts.set(kind, count)
     return minDurationMs === undefined || count > MAX_HOLDS_PER_KIND ? [] : [holdAt(msToMicros(atMs), minDurationMs)]
   })
-  const violations = ((isAuthoredRun(plan) && plan.scenario.beats) || []).flatMap(({ atMs, isBroken }) =>
-    isBroken ? holdAt(msToMicros(atMs), ANIMATION_MS.conflict) : [],
+  const violations = ((isUneditedRun(plan) && plan.scenario.beats) || []).flatMap(({ atMs, isBroken }) =>
+    isBroken ? holdAt(msToMicros(atMs), FAULT_ANIMATION_MS.conflict) : [],
   )
-  const afterEdits = getUserEdits(plan).flatMap(({ intervention, isRemoved }): readonly SlowInterval[] => {
+  const afterEdits = getUserScriptEdits(plan).flatMap(({ intervention, isRemoved }): readonly SlowMotionInterval[] => {
     const { durationMs, speedFactor } = AFTER_EDIT
     const from = msToMicros(intervention.atMs)
     return isRemoved
@@ -61,7 +61,7 @@ export const getScriptedSlowIntervals = memoizeWeak((plan: Plan): readonly SlowI
 interface SlowMessageCache {
   scannedCount: number
   readonly seenTypes: Set<string>
-  readonly intervals: SlowInterval[]
+  readonly intervals: SlowMotionInterval[]
 }
 
 const getMessageCache = memoizeWeak((_timeline: Timeline): SlowMessageCache => ({
@@ -70,15 +70,15 @@ const getMessageCache = memoizeWeak((_timeline: Timeline): SlowMessageCache => (
   intervals: [],
 }))
 
-const NO_INTERVALS: readonly SlowInterval[] = []
+const NO_INTERVALS: readonly SlowMotionInterval[] = []
 
 /**
  * Returns slow intervals for the first message of each type and for messages that arrive at a caption cue. Applies only
  * to an authored run with captions. Incremental: scans only the trace events added since the last call.
  */
-export function getMessageSlowIntervals(timeline: Timeline): readonly SlowInterval[] {
+export function getMessageSlowMotion(timeline: Timeline): readonly SlowMotionInterval[] {
   const { trace, plan } = timeline
-  if (!isAuthoredRun(plan) || !plan.scenario.beats) return NO_INTERVALS
+  if (!isUneditedRun(plan) || !plan.scenario.beats) return NO_INTERVALS
   const cache = getMessageCache(timeline)
   for (; cache.scannedCount < trace.length; cache.scannedCount++) {
     const event = trace[cache.scannedCount]

@@ -1,9 +1,9 @@
 import { msToMicros, type Micros, type NodeId } from '../../core/engine/protocol.ts'
-import type { Plan } from '../../core/engine/plan.ts'
+import type { Plan } from '../../core/engine/run-plan.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { Player } from './player.ts'
 import { isMomentAfter } from './stepping.ts'
-import { getLocatedStops, getPausingStops } from './stops.ts'
+import { getReachedStops, getPausingStops } from './lesson-stops.ts'
 
 /** Returns true if violations must be hidden, because they would give away the answer to the first question. */
 export function isOutcomeHidden(player: Player): boolean {
@@ -13,7 +13,7 @@ export function isOutcomeHidden(player: Player): boolean {
   const compared = beside && runs[beside.index]
   return [player.run(), ...(compared ? [compared.run] : [])].some(({ plan, timeline }) => {
     // Ignore questions behind the playhead: the user has either skipped them or just written them.
-    const passed = getLocatedStops(timeline).filter((located) => isMomentAfter(moment, located.moment))
+    const passed = getReachedStops(timeline).filter((located) => isMomentAfter(moment, located.moment))
     return getPausingStops(plan, narration).some(
       (stop) => stop.ask !== undefined && passed.every((located) => located.stop !== stop),
     )
@@ -21,20 +21,20 @@ export function isOutcomeHidden(player: Player): boolean {
 }
 
 /** The nodes whose state is hidden from time `since`, because a question asks about it. */
-export interface HiddenNodes {
+export interface SpoilerHiddenNodes {
   readonly nodes: ReadonlySet<NodeId>
   readonly since: Micros
 }
 
-const NONE_HIDDEN: HiddenNodes = { nodes: new Set(), since: Infinity }
+const NONE_HIDDEN: SpoilerHiddenNodes = { nodes: new Set(), since: Infinity }
 
-const getNodesToHide = memoizeWeak(({ scenario }: Plan): HiddenNodes => {
+const getNodesToHide = memoizeWeak(({ scenario }: Plan): SpoilerHiddenNodes => {
   const cue = scenario.beats?.find(({ hides }) => hides)
   return cue ? { nodes: new Set(cue.hides), since: msToMicros(cue.atMs) } : NONE_HIDDEN
 })
 
 /** Returns the nodes hidden at time `at`. The same object is returned while nothing changes. */
-export function getHiddenNodes(player: Player, at = player.getState().at): HiddenNodes {
+export function getSpoilerHiddenNodes(player: Player, at = player.getState().at): SpoilerHiddenNodes {
   const hidden = getNodesToHide(player.run().plan)
   return at >= hidden.since && isOutcomeHidden(player) ? hidden : NONE_HIDDEN
 }

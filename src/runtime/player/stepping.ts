@@ -1,21 +1,21 @@
 import { type Micros, type NodeId, msToMicros } from '../../core/engine/protocol.ts'
-import type { Moment, Timeline } from '../../core/engine/timeline.ts'
+import type { RunMoment, Timeline } from '../../core/engine/timeline.ts'
 import { isSignificantEvent, type TraceEvent } from '../../core/engine/trace.ts'
-import type { Plan } from '../../core/engine/plan.ts'
+import type { Plan } from '../../core/engine/run-plan.ts'
 
 /** Returns true if moment `a` comes after `b`, comparing by time and then by step. */
-export const isMomentAfter = (a: Moment, b: Moment): boolean => a.at > b.at || (a.at === b.at && a.step > b.step)
+export const isMomentAfter = (a: RunMoment, b: RunMoment): boolean => a.at > b.at || (a.at === b.at && a.step > b.step)
 
-export const laterMoment = (a: Moment, b: Moment): Moment => (isMomentAfter(a, b) ? a : b)
+export const laterMoment = (a: RunMoment, b: RunMoment): RunMoment => (isMomentAfter(a, b) ? a : b)
 
 /** The events to step to: all, significant ones, message deliveries and losses, or those of one node. */
-export type StepFilter = 'event' | 'significant' | 'message' | { readonly node: NodeId }
+export type SteppingEventFilter = 'event' | 'significant' | 'message' | { readonly node: NodeId }
 
 /**
  * Returns true if stepping with `filter` stops at `event`. A client's state change is not significant, because its
  * requests and responses already show it.
  */
-function matchesFilter(event: TraceEvent, filter: StepFilter, { plan }: Timeline): boolean {
+function matchesFilter(event: TraceEvent, filter: SteppingEventFilter, { plan }: Timeline): boolean {
   if (filter === 'event') return true
   if (filter === 'message') return event.kind === 'deliver' || event.kind === 'gone'
   if (typeof filter === 'object') {
@@ -26,7 +26,11 @@ function matchesFilter(event: TraceEvent, filter: StepFilter, { plan }: Timeline
 }
 
 /** Returns the moment of the next matching event, simulating further if needed, or `undefined` if there is none. */
-export function findNextMoment(timeline: Timeline, moment: Moment, filter: StepFilter): Moment | undefined {
+export function findNextMoment(
+  timeline: Timeline,
+  moment: RunMoment,
+  filter: SteppingEventFilter,
+): RunMoment | undefined {
   let id = timeline.traceCount(moment)
   for (;;) {
     for (; id < timeline.trace.length; id++) {
@@ -41,9 +45,9 @@ export function findNextMoment(timeline: Timeline, moment: Moment, filter: StepF
 export function findPreviousMoment(
   timeline: Timeline,
   at: Micros,
-  moment: Moment,
-  filter: StepFilter,
-): Moment | undefined {
+  moment: RunMoment,
+  filter: SteppingEventFilter,
+): RunMoment | undefined {
   for (let id = timeline.traceCount(moment) - 1; id >= 0; id--) {
     const event = timeline.trace[id]
     if (!event || !matchesFilter(event, filter, timeline)) continue
@@ -60,7 +64,7 @@ export const getQuietPeriodUs = ({ pace }: Plan): Micros => msToMicros(QUIET_SEC
  * Returns the next moment that is followed by `QUIET_SECONDS` without significant events or open requests, or
  * `undefined` if there is none. Simulates further as needed, up to the run's end.
  */
-export function findNextQuietMoment(timeline: Timeline, now: Moment): Moment | undefined {
+export function findNextQuietMoment(timeline: Timeline, now: RunMoment): RunMoment | undefined {
   const { endsAt } = timeline.plan
   const quietUs = getQuietPeriodUs(timeline.plan)
   let last = findNextMoment(timeline, now, 'significant')

@@ -1,6 +1,6 @@
 import { inputLimits } from '../../core/engine/input-limits.ts'
 import { base64urlLength, fromBase64url, indexOfNonBase64url, toBase64url } from './base64url.ts'
-import { REMEDY_COPY_AGAIN, LinkError, REMEDY_RELOAD, REMEDY_USE_FILE } from './error.ts'
+import { COPY_LINK_AGAIN_HINT, ShareLinkError, RELOAD_PAGE_HINT, SAVE_AS_FILE_HINT } from './error.ts'
 
 /**
  * The outer format of a share link, the same in every version: `#`, the version letter, then in base64url:
@@ -37,7 +37,7 @@ function lengthToBytes(length: number): number[] {
 }
 
 /**
- * Wraps a body in a link fragment. Throws `LinkError` if it is too long. URL detectors drop a trailing `-` or `_`, so
+ * Wraps a body in a link fragment. Throws `ShareLinkError` if it is too long. URL detectors drop a trailing `-` or `_`, so
  * such a body is padded with a zero byte, which every version must allow.
  */
 export function wrapLinkBody(letter: string, body: Uint8Array): string {
@@ -45,7 +45,7 @@ export function wrapLinkBody(letter: string, body: Uint8Array): string {
   const crc = computeCrc(letter, length, body)
   const text = `#${letter}${toBase64url(Uint8Array.from([...length, crc >> 8, crc & 255, ...body]))}`
   if (text.length > inputLimits.linkChars) {
-    throw new LinkError(`A link to this run would have ${text.length} characters.`, REMEDY_USE_FILE)
+    throw new ShareLinkError(`A link to this run would have ${text.length} characters.`, SAVE_AS_FILE_HINT)
   }
   return /[-_]$/.test(text) ? wrapLinkBody(letter, Uint8Array.from([...body, 0])) : text
 }
@@ -57,17 +57,17 @@ function extractFragment(text: string): string | undefined {
 }
 
 const notALinkError = () =>
-  new LinkError(
+  new ShareLinkError(
     'This is not a Faultline link.',
     'Such a link has a # followed by letters, digits, - and _ without spaces.',
   )
-const corruptedError = () => new LinkError('The link was changed on the way.', REMEDY_COPY_AGAIN)
+const corruptedError = () => new ShareLinkError('The link was changed on the way.', COPY_LINK_AGAIN_HINT)
 
-/** Extracts the version letter and body from a URL or a fragment. Throws `LinkError` if the link is invalid. */
+/** Extracts the version letter and body from a URL or a fragment. Throws `ShareLinkError` if the link is invalid. */
 export function unwrapLinkBody(text: string): { readonly letter: string; readonly body: Uint8Array } {
   // Reject huge input before doing any work on it.
   if (text.length > inputLimits.linkChars) {
-    throw new LinkError(
+    throw new ShareLinkError(
       `This is too long to be a link: it has ${text.length} characters, and none has more than ${inputLimits.linkChars}.`,
       'A run of that size comes as a file: open that.',
     )
@@ -81,9 +81,9 @@ export function unwrapLinkBody(text: string): { readonly letter: string; readonl
   if (badIndex >= 0) {
     // Add 2 for the `#` and the version letter, and 1 because positions are 1-based.
     const position = `character ${badIndex + 3}`
-    throw new LinkError(
+    throw new ShareLinkError(
       `The link has a character that links never have: '${String.fromCodePoint(encoded.codePointAt(badIndex) ?? 0)}' (${position} from the #).`,
-      REMEDY_COPY_AGAIN,
+      COPY_LINK_AGAIN_HINT,
       position,
     )
   }
@@ -92,23 +92,23 @@ export function unwrapLinkBody(text: string): { readonly letter: string; readonl
   if (!header) throw corruptedError()
   const { bodyBytes, lengthBytes, totalChars } = header
   if (encoded.length < totalChars) {
-    throw new LinkError(
+    throw new ShareLinkError(
       `The link is cut short: ${encoded.length + 2} of its ${totalChars + 2} characters are here.`,
-      REMEDY_COPY_AGAIN,
+      COPY_LINK_AGAIN_HINT,
     )
   }
   if (encoded.length > totalChars) {
-    throw new LinkError(
+    throw new ShareLinkError(
       `The link has ${encoded.length - totalChars} characters more at its end than it was made with.`,
-      REMEDY_COPY_AGAIN,
+      COPY_LINK_AGAIN_HINT,
     )
   }
   const body = fromBase64url(encoded).subarray(lengthBytes + 2, lengthBytes + 2 + bodyBytes)
   if (wrapLinkBody(letter, body) !== `#${link}`) throw corruptedError()
   if (!isVersion(letter)) {
-    throw new LinkError(
+    throw new ShareLinkError(
       `The link was made by a newer Faultline (version ${letter}); this program reads up to ${LATEST_VERSION}.`,
-      REMEDY_RELOAD,
+      RELOAD_PAGE_HINT,
     )
   }
   return { letter, body }

@@ -1,7 +1,7 @@
-import { LimitExceededError, ScenarioError } from '../../core/engine/errors.ts'
+import { InputLimitExceededError, ScenarioError } from '../../core/engine/scenario-errors.ts'
 
 /** An error in opening or creating a share link. No part of the link has been applied. */
-export class LinkError extends Error {
+export class ShareLinkError extends Error {
   override readonly name = 'LinkError'
   readonly problem: string
   readonly remedy: string
@@ -16,17 +16,17 @@ export class LinkError extends Error {
   }
 }
 
-export const REMEDY_COPY_AGAIN = 'Copy it again, from its beginning to its end.'
-export const REMEDY_USE_FILE = 'Save the run as a file instead.'
-export const REMEDY_RELOAD = 'Reload the page, or update the program, and open it again.'
+export const COPY_LINK_AGAIN_HINT = 'Copy it again, from its beginning to its end.'
+export const SAVE_AS_FILE_HINT = 'Save the run as a file instead.'
+export const RELOAD_PAGE_HINT = 'Reload the page, or update the program, and open it again.'
 
-/** Converts a `ScenarioError` to a `LinkError` with its path. Returns other errors unchanged. */
-export function toLinkError(error: unknown): unknown {
+/** Converts a `ScenarioError` to a `ShareLinkError` with its path. Returns other errors unchanged. */
+export function toShareLinkError(error: unknown): unknown {
   if (!(error instanceof ScenarioError)) return error
-  return new LinkError(
+  return new ShareLinkError(
     `The link holds a run that this program cannot play. At ${error.path || 'the scenario'} it has ${error.found}; ` +
       `expected ${error.expected}.`,
-    error instanceof LimitExceededError
+    error instanceof InputLimitExceededError
       ? 'Ask for a smaller one.'
       : 'If it was made by a newer Faultline, reload the page or update the program.',
     error.path,

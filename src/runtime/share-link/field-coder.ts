@@ -1,12 +1,12 @@
 import { BASE64URL_ALPHABET, isBase64url } from './base64url.ts'
-import { isRecord } from '../../core/engine/errors.ts'
-import { createCodecError, type BitCoder } from './range-coder.ts'
+import { isRecord } from '../../core/engine/scenario-errors.ts'
+import { createLinkCodecError, type BitCoder } from './range-coder.ts'
 
 /**
  * A function that codes one value in either direction. When encoding, it writes `value`. When decoding, it ignores
- * `value` and returns what it reads. All methods of `FieldCoder` work this way; `context` selects the adaptive odds.
+ * `value` and returns what it reads. All methods of `ShareLinkFieldCoder` work this way; `context` selects the adaptive odds.
  */
-export type ValueCoder<T, Decoded = T> = (value: T | undefined) => Decoded
+export type TwoWayValueCodec<T, Decoded = T> = (value: T | undefined) => Decoded
 
 /** Limits on untrusted links, far above what a real link needs. */
 const MAX_ITEMS = 20_000
@@ -19,9 +19,9 @@ const SMALL_INT_BITS = 4
 
 const VALUE_KINDS = ['null', 'false', 'true', 'number', 'text', 'list', 'record'] as const
 
-export type WordsByVocabulary = ReadonlyMap<string, readonly string[]>
+export type LinkCodecDictionaries = ReadonlyMap<string, readonly string[]>
 
-export class FieldCoder {
+export class ShareLinkFieldCoder {
   readonly coder: BitCoder
   /** The known words of each vocabulary, in order of first occurrence. */
   readonly #words: Map<string, string[]>
@@ -29,12 +29,12 @@ export class FieldCoder {
   /** The total uncompressed size declared by the deflated parts of this link so far. */
   unpackedBytes = 0
 
-  constructor(coder: BitCoder, words: WordsByVocabulary = new Map()) {
+  constructor(coder: BitCoder, words: LinkCodecDictionaries = new Map()) {
     this.coder = coder
     this.#words = new Map([...words].map(([vocabulary, known]) => [vocabulary, [...known]]))
   }
 
-  get words(): WordsByVocabulary {
+  get words(): LinkCodecDictionaries {
     return this.#words
   }
 
@@ -42,7 +42,11 @@ export class FieldCoder {
     return this.coder.bit(context, value)
   }
 
-  optional<T, Decoded = T>(context: string, value: T | undefined, code: ValueCoder<T, Decoded>): Decoded | undefined {
+  optional<T, Decoded = T>(
+    context: string,
+    value: T | undefined,
+    code: TwoWayValueCodec<T, Decoded>,
+  ): Decoded | undefined {
     return this.flag(`${context}?`, value !== undefined) ? code(value) : undefined
   }
 
@@ -82,7 +86,7 @@ export class FieldCoder {
     if (!this.flag(`${context}>0`, length > 0)) return 0
     if (!this.flag(`${context}>15`, length > SMALL_INT_BITS)) return 1 + this.symbol(`${context}<16`, 2, length - 1)
     const large = SMALL_INT_BITS + 1 + this.symbol(`${context}>`, 6, length - SMALL_INT_BITS - 1)
-    if (large > MAX_INT_BITS) throw createCodecError(this.coder, 'a number that is too large')
+    if (large > MAX_INT_BITS) throw createLinkCodecError(this.coder, 'a number that is too large')
     return large
   }
 
@@ -126,14 +130,14 @@ export class FieldCoder {
     view.setFloat64(0, value)
     for (let i = 0; i < 8; i++) view.setUint8(i, this.evenSymbol(8, view.getUint8(i)))
     const decoded = view.getFloat64(0)
-    if (!Number.isFinite(decoded)) throw createCodecError(this.coder, 'a number that is none')
+    if (!Number.isFinite(decoded)) throw createLinkCodecError(this.coder, 'a number that is none')
     return decoded
   }
 
   text(context: string, value = ''): string {
     const isUrlSafe = this.flag(`${context}~`, isBase64url(value))
     const length = this.uint(`${context}.length`, value.length)
-    if (length > MAX_TEXT_LENGTH) throw createCodecError(this.coder, 'a text that is too long')
+    if (length > MAX_TEXT_LENGTH) throw createLinkCodecError(this.coder, 'a text that is too long')
     let text = ''
     for (let i = 0; i < length; i++) {
       text += isUrlSafe
@@ -148,7 +152,7 @@ export class FieldCoder {
     let known = this.#words.get(vocabulary)
     if (!known) this.#words.set(vocabulary, (known = []))
     const number = this.uint(vocabulary, value === undefined ? 0 : known.indexOf(value) + 1)
-    if (number > known.length) throw createCodecError(this.coder, 'a word that it does not spell')
+    if (number > known.length) throw createLinkCodecError(this.coder, 'a word that it does not spell')
     const word = known[number - 1] ?? this.text(`${vocabulary}.new`, value)
     if (number === 0) known.push(word)
     return word
@@ -158,20 +162,20 @@ export class FieldCoder {
   list<T, Decoded = T>(
     context: string,
     values: readonly T[] | undefined,
-    code: ValueCoder<T, Decoded>,
+    code: TwoWayValueCodec<T, Decoded>,
     maxLength = Infinity,
   ): Decoded[] {
     const length = this.uint(`${context}.length`, values?.length)
     if (this.coder.isDecoding && length > maxLength)
-      throw createCodecError(this.coder, `more than ${maxLength} ${context}`)
+      throw createLinkCodecError(this.coder, `more than ${maxLength} ${context}`)
     this.#items += length
-    if (this.#items > MAX_ITEMS) throw createCodecError(this.coder, 'too many things')
+    if (this.#items > MAX_ITEMS) throw createLinkCodecError(this.coder, 'too many things')
     return Array.from({ length }, (_, i) => code(values?.[i]))
   }
 
   /** Codes any small JSON value. */
   value(context: string, value?: unknown, depth = 0): unknown {
-    if (depth > MAX_DEPTH) throw createCodecError(this.coder, 'a value that is too deep')
+    if (depth > MAX_DEPTH) throw createLinkCodecError(this.coder, 'a value that is too deep')
     switch (VALUE_KINDS[this.symbol(`${context}:${depth}`, 3, VALUE_KINDS.indexOf(kindOf(value)))]) {
       case 'null':
         return null
@@ -190,7 +194,7 @@ export class FieldCoder {
       case 'record':
         return this.record(context, isRecord(value) ? value : undefined, depth)
       case undefined:
-        throw createCodecError(this.coder, 'a value of no known kind')
+        throw createLinkCodecError(this.coder, 'a value of no known kind')
     }
   }
 
@@ -199,7 +203,7 @@ export class FieldCoder {
     return Object.fromEntries(
       this.list(`${context}{}`, entries, (entry) => {
         const name = this.word('field', entry?.[0])
-        if (name === '__proto__') throw createCodecError(this.coder, 'a field named __proto__')
+        if (name === '__proto__') throw createLinkCodecError(this.coder, 'a field named __proto__')
         return [name, this.value(`${context}.${name}`, entry?.[1], depth + 1)]
       }),
     )

@@ -1,6 +1,6 @@
 import { inputLimits } from '../../core/engine/input-limits.ts'
 import { readLinkHeader, unwrapLinkBody } from './envelope.ts'
-import { LinkError } from './error.ts'
+import { ShareLinkError } from './error.ts'
 
 const LINK_START = /(?:#|%23)([A-Z][\w-]{8,})/g
 /** Matches a line break that a mail client inserted into a long URL, and captures the continuation. */
@@ -9,13 +9,13 @@ const LINE_WRAP = /^=?[ \t]*\r?\n[> \t]*([\w-]+)/
 const HYPERLINK_GAP = /^"?[ \t]*(?:>|\]\(|<)[^\n]*$/
 
 /** A link fragment (from `#`), labelled with the rest of its line, which is often a student's name. */
-export interface FoundLink {
+export interface PastedShareLink {
   readonly link: string
   readonly label: string
 }
 
 /** Finds all share links in pasted text, including damaged ones. */
-export function findShareLinks(text: string): readonly FoundLink[] {
+export function findShareLinks(text: string): readonly PastedShareLink[] {
   const found: { readonly link: string; readonly from: number; readonly to: number }[] = []
   for (const match of text.matchAll(LINK_START)) {
     const last = found.at(-1)
@@ -71,7 +71,7 @@ function isIntact(link: string): boolean {
     unwrapLinkBody(link)
     return true
   } catch (error) {
-    if (error instanceof LinkError) return false
+    if (error instanceof ShareLinkError) return false
     throw error
   }
 }

@@ -1,11 +1,11 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { wrapLinkBody } from './envelope.ts'
-import { FieldCoder } from './field-coder.ts'
+import { ShareLinkFieldCoder } from './field-coder.ts'
 import { deflateJson } from './deflate-json.ts'
 import { decodeRunLink, encodeLinkFormatA } from './run-link.ts'
 import { scenario } from './testing/sample-scenario.ts'
-import { encodeLinkWith } from './bundle.ts'
+import { encodeVersionedLink } from './lecture-bundle-codec.ts'
 import { getLinkErrorMessage } from './testing/link-error.ts'
 
 /** The number of fuzzing iterations. Set `RUNS` for a longer search. */
@@ -97,9 +97,9 @@ describe('malicious links fail only with LinkError, within a second', () => {
     expect(process.cpuUsage(before).user).toBeLessThan(1_000_000)
     return message
   }
-  const craftLink = (write: (fields: FieldCoder) => void): string => encodeLinkWith('A', write)
+  const craftLink = (write: (fields: ShareLinkFieldCoder) => void): string => encodeVersionedLink('A', write)
 
-  const absent = (fields: FieldCoder, ...names: readonly string[]) => {
+  const absent = (fields: ShareLinkFieldCoder, ...names: readonly string[]) => {
     for (const name of names) fields.flag(`${name}?`, false)
   }
 

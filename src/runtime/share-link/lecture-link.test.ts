@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
-import type { Scenario, Stop } from '../../core/engine/scenario.ts'
-import { loadProtocol, loadProtocolFor } from '../../content/protocol-registry.ts'
-import type { Lecture } from '../lecture/lecture.ts'
-import { toAudienceLecture, decodeLecture, encodeLecture } from './lecture-link.ts'
+import type { Scenario, LessonStop } from '../../core/engine/scenario-schema.ts'
+import { loadProtocolById, loadProtocolFor } from '../../content/protocol-registry.ts'
+import type { Lecture } from '../lecture/lecture-schema.ts'
+import { toAudienceLecture, decodeLectureLink, encodeLectureLink } from './lecture-link.ts'
 import { encodeLinkFormatA } from './run-link.ts'
-import { createShareLink, openShareLink } from './share-run.ts'
+import { createShareLink, openShareLink } from './create-and-open-link.ts'
 
 const loader = { ids: scenarioIds, loadScenario, loadProtocolFor }
 const origin = await loadScenario('E3')
-const protocol = await loadProtocol(origin.protocol)
+const protocol = await loadProtocolById(origin.protocol)
 const stops = origin.stops ?? []
 
 const createLink = (scenario: Partial<Scenario>) =>
@@ -18,7 +18,7 @@ const createLink = (scenario: Partial<Scenario>) =>
     protocol,
   )
 /** Returns the stops with `change` applied to the last one. */
-const withLast = (change: Partial<Stop>) =>
+const withLast = (change: Partial<LessonStop>) =>
   stops.map((stop, i) => (i === stops.length - 1 ? { ...stop, ...change } : stop))
 const question = 'Ana was told OK by the old leader. Will her order still be there tomorrow?'
 const customQuestionLink = createLink({ stops: withLast({ ask: question }) })
@@ -38,7 +38,7 @@ test('a lecture round-trips through its link', () => {
       { run: createLink({ seed: 9 }) },
     ],
   }
-  expect(decodeLecture(encodeLecture(lecture))).toEqual(lecture)
+  expect(decodeLectureLink(encodeLectureLink(lecture))).toEqual(lecture)
 })
 
 describe('edited stops round-trip through a stop diff', () => {
@@ -107,7 +107,7 @@ describe('toAudienceLecture', () => {
 describe('link length', () => {
   test('a lecture of seven built-in scenarios is under 60 characters', () => {
     const parts = ['A1', 'B2', 'C1', 'D2', 'E2', 'H1', 'G1'].map((scenario) => ({ scenario }))
-    expect(encodeLecture({ lecture: 1, title: 'One lecture, 50 minutes', parts }).length).toBeLessThan(60)
+    expect(encodeLectureLink({ lecture: 1, title: 'One lecture, 50 minutes', parts }).length).toBeLessThan(60)
   })
 
   test('a scenario with one changed question is under 70 characters', () => {

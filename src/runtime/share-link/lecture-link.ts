@@ -1,23 +1,23 @@
-import { parseLecture, type Lecture } from '../lecture/lecture.ts'
+import { parseLecture, type Lecture } from '../lecture/lecture-schema.ts'
 import { unwrapLinkBody } from './envelope.ts'
-import { REMEDY_COPY_AGAIN, toLinkError, LinkError } from './error.ts'
+import { COPY_LINK_AGAIN_HINT, toShareLinkError, ShareLinkError } from './error.ts'
 import { decodeRunLink, encodeRunLink } from './run-link.ts'
-import { startsWithLecture, encodeBundle, decodeBundle } from './bundle.ts'
-import { isRecord } from '../../core/engine/errors.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
-import type { LinkDocument } from './document.ts'
-import { withoutAnswers } from './stop-diff.ts'
+import { bundleHasLecture, encodeLinkBundle, decodeLinkBundle } from './lecture-bundle-codec.ts'
+import { isRecord } from '../../core/engine/scenario-errors.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { ShareLinkPayload } from './link-payload-codec.ts'
+import { stripAnswersFromStops } from './lesson-stop-diff.ts'
 
-/** Encodes a lecture as a link. Throws `LinkError` if it is too large or contains an invalid run link. */
-export function encodeLecture(lecture: Lecture): string {
+/** Encodes a lecture as a link. Throws `ShareLinkError` if it is too large or contains an invalid run link. */
+export function encodeLectureLink(lecture: Lecture): string {
   const runs = lecture.parts.flatMap(({ run }) => (run === undefined ? [] : [decodeRunLink(run)]))
   // The runs are stored after the lecture, in the order of their parts.
   const parts = lecture.parts.map((part) => (part.run === undefined ? part : { ...part, run: '' }))
-  return encodeBundle({ lecture: { ...lecture, parts }, runs })
+  return encodeLinkBundle({ lecture: { ...lecture, parts }, runs })
 }
 
-/** Decodes a link to a lecture. Throws only `LinkError`, whatever the input. */
-export function decodeLecture(text: string): Lecture {
+/** Decodes a link to a lecture. Throws only `ShareLinkError`, whatever the input. */
+export function decodeLectureLink(text: string): Lecture {
   const steps = decodeLectureInSteps(text)
   for (;;) {
     const step = steps.next()
@@ -29,12 +29,12 @@ export function decodeLecture(text: string): Lecture {
 export function* decodeLectureInSteps(text: string): Generator<number, Lecture> {
   const { letter, body } = unwrapLinkBody(text)
   try {
-    const { lecture, runs } = letter === 'C' ? decodeBundle(body) : { runs: [] }
-    if (lecture === undefined) throw new LinkError('The link holds no lecture.', 'Open it in a page of its own.')
+    const { lecture, runs } = letter === 'C' ? decodeLinkBundle(body) : { runs: [] }
+    if (lecture === undefined) throw new ShareLinkError('The link holds no lecture.', 'Open it in a page of its own.')
     const parsed = parseLecture(lecture)
     const links: string[] = []
     if (parsed.parts.filter(({ run }) => run !== undefined).length !== runs.length) {
-      throw new LinkError('The link holds a lecture without all of its runs.', REMEDY_COPY_AGAIN)
+      throw new ShareLinkError('The link holds a lecture without all of its runs.', COPY_LINK_AGAIN_HINT)
     }
     for (const run of runs) {
       yield links.length / runs.length
@@ -46,14 +46,14 @@ export function* decodeLectureInSteps(text: string): Generator<number, Lecture> 
     }))
     return parseLecture({ ...parsed, parts })
   } catch (error) {
-    throw toLinkError(error)
+    throw toShareLinkError(error)
   }
 }
 
 export function isLectureLink(text: string): boolean {
   try {
     const { letter, body } = unwrapLinkBody(text)
-    return letter === 'C' && startsWithLecture(body)
+    return letter === 'C' && bundleHasLecture(body)
   } catch {
     return false
   }
@@ -61,31 +61,31 @@ export function isLectureLink(text: string): boolean {
 
 /**
  * Returns the students' copy of a lecture: without speaker notes, timings and votes, and without the answers in its
- * custom runs. Throws `LinkError` if a run link is invalid.
+ * custom runs. Throws `ShareLinkError` if a run link is invalid.
  */
 export function toAudienceLecture(lecture: Lecture): Lecture {
   const parts = lecture.parts.map((part) => {
     const { note: _, minutes: __, votes: ___, ...publicPart } = part
     return publicPart.run === undefined
       ? publicPart
-      : { ...publicPart, run: encodeRunLink(toAudienceRun(decodeRunLink(publicPart.run))) }
+      : { ...publicPart, run: encodeRunLink(stripAnswersFromRunLink(decodeRunLink(publicPart.run))) }
   })
   return { ...lecture, parts }
 }
 
 /** Removes the speaker notes, correct answers and explanations from a link document. */
-export function toAudienceRun(run: LinkDocument): LinkDocument {
+export function stripAnswersFromRunLink(run: ShareLinkPayload): ShareLinkPayload {
   const { base, edits, retold } = run
   return {
     ...run,
     ...('scenario' in base && { base: { scenario: withoutSolutions(base.scenario) as Scenario } }),
     edits: withoutStopAnswers(edits),
-    ...(retold && { retold: { ...withoutAnswers(retold), isForAudience: true } }),
+    ...(retold && { retold: { ...stripAnswersFromStops(retold), isForAudience: true } }),
   }
 }
 
 const withoutStopAnswers = <T extends object>(part: T): T =>
-  'stops' in part ? { ...part, stops: withoutAnswers(part.stops) } : part
+  'stops' in part ? { ...part, stops: stripAnswersFromStops(part.stops) } : part
 
 /** Removes the answers and lesson notes from a scenario or a variant's patch, including nested variants. */
 function withoutSolutions(part: object): object {

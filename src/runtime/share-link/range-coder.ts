@@ -1,4 +1,4 @@
-import { REMEDY_COPY_AGAIN, LinkError, REMEDY_USE_FILE } from './error.ts'
+import { COPY_LINK_AGAIN_HINT, ShareLinkError, SAVE_AS_FILE_HINT } from './error.ts'
 
 /**
  * An adaptive binary range coder. A bit that is easy to predict costs a fraction of a bit to store.
@@ -19,11 +19,11 @@ export interface BitCoder {
   bitWithOdds(odds: Readonly<Odds>, bit: boolean): boolean
 }
 
-/** Returns the `LinkError` for content that cannot be decoded or encoded, depending on the coder's direction. */
-export const createCodecError = ({ isDecoding }: BitCoder, problem: string): LinkError =>
+/** Returns the `ShareLinkError` for content that cannot be decoded or encoded, depending on the coder's direction. */
+export const createLinkCodecError = ({ isDecoding }: BitCoder, problem: string): ShareLinkError =>
   isDecoding
-    ? new LinkError(`The link holds ${problem}: no Faultline writes such a link.`, REMEDY_COPY_AGAIN)
-    : new LinkError(`The run holds ${problem}, which links cannot carry.`, REMEDY_USE_FILE)
+    ? new ShareLinkError(`The link holds ${problem}: no Faultline writes such a link.`, COPY_LINK_AGAIN_HINT)
+    : new ShareLinkError(`The run holds ${problem}, which links cannot carry.`, SAVE_AS_FILE_HINT)
 
 /** The weight that one observed bit adds to a context's odds. A new context starts at 1 for each bit value. */
 const OBSERVATION_WEIGHT = 6
@@ -38,7 +38,7 @@ interface Odds {
   no: number
   yes: number
 }
-export type OddsByContext = ReadonlyMap<string, Readonly<Odds>>
+export type BitProbabilitiesByContext = ReadonlyMap<string, Readonly<Odds>>
 
 const EVEN_ODDS: Readonly<Odds> = { no: 1, yes: 1 }
 
@@ -49,7 +49,7 @@ function scaleDown({ no, yes }: Readonly<Odds>, maxWeight: number): Odds {
 class ContextModel {
   readonly #odds: Map<string, Readonly<Odds>>
 
-  constructor(initialOdds?: OddsByContext) {
+  constructor(initialOdds?: BitProbabilitiesByContext) {
     this.#odds = new Map(initialOdds)
   }
 
@@ -68,13 +68,13 @@ class ContextModel {
     )
   }
 
-  scaledDown(maxWeight: number): OddsByContext {
+  scaledDown(maxWeight: number): BitProbabilitiesByContext {
     return new Map([...this.#odds].map(([context, odds]) => [context, scaleDown(odds, maxWeight)]))
   }
 }
 
 /** A coder that produces no output and only learns odds, which are used to prime the real coders. */
-export class OddsLearner implements BitCoder {
+export class BitProbabilityLearner implements BitCoder {
   readonly isDecoding = false
   readonly #model = new ContextModel()
 
@@ -92,7 +92,7 @@ export class OddsLearner implements BitCoder {
   }
 
   /** Returns the learned odds, scaled down to `maxWeight` so that a link's own data soon outweighs them. */
-  getLearnedOdds(maxWeight: number): OddsByContext {
+  getLearnedOdds(maxWeight: number): BitProbabilitiesByContext {
     return this.#model.scaledDown(maxWeight)
   }
 }
@@ -105,7 +105,7 @@ abstract class RangeCoder implements BitCoder {
   readonly #model: ContextModel
   #bitCount = 0
 
-  constructor(initialOdds?: OddsByContext) {
+  constructor(initialOdds?: BitProbabilitiesByContext) {
     this.#model = new ContextModel(initialOdds)
   }
 
@@ -129,7 +129,7 @@ abstract class RangeCoder implements BitCoder {
 
   #count(): void {
     this.#bitCount += 1
-    if (this.#bitCount > MAX_CODED_BITS) throw createCodecError(this, 'too much')
+    if (this.#bitCount > MAX_CODED_BITS) throw createLinkCodecError(this, 'too much')
   }
 }
 
@@ -184,15 +184,15 @@ export class RangeDecoder extends RangeCoder {
   #value = 0
   #range = FULL_RANGE - 1
 
-  constructor(bytes: Uint8Array, initialOdds?: OddsByContext) {
+  constructor(bytes: Uint8Array, initialOdds?: BitProbabilitiesByContext) {
     super(initialOdds)
     this.#bytes = bytes
     for (let index = 0; index < LOOKAHEAD_BYTES; index++) this.#shift()
   }
 
-  /** Throws `LinkError` if any input is left unread. */
+  /** Throws `ShareLinkError` if any input is left unread. */
   finish(): void {
-    if (this.#offset < this.#bytes.length) throw createCodecError(this, 'more than it announces')
+    if (this.#offset < this.#bytes.length) throw createLinkCodecError(this, 'more than it announces')
   }
 
   protected code(odds: Readonly<Odds>): boolean {
@@ -212,7 +212,7 @@ export class RangeDecoder extends RangeCoder {
   }
 
   #shift(): void {
-    if (this.#offset > this.#bytes.length + LOOKAHEAD_BYTES) throw createCodecError(this, 'less than it announces')
+    if (this.#offset > this.#bytes.length + LOOKAHEAD_BYTES) throw createLinkCodecError(this, 'less than it announces')
     this.#value = this.#value * 256 + (this.#bytes[this.#offset++] ?? 0)
   }
 }

@@ -1,10 +1,10 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { toXmlSafeText } from '../../core/engine/xml-safe-text.ts'
-import { interventionSchema, toggleFaultKinds, type Intervention } from '../../core/engine/interventions.ts'
-import type { LinkDocument } from './document.ts'
+import { interventionSchema, onOffNodeFaultKinds, type Intervention } from '../../core/engine/interventions.ts'
+import type { ShareLinkPayload } from './link-payload-codec.ts'
 import { decodeRunLink, encodeLinkFormatA } from './run-link.ts'
-import { interventionShapes } from './script.ts'
+import { interventionWireLayouts } from './intervention-codec.ts'
 import { scenario } from './testing/sample-scenario.ts'
 
 /** Arbitrary UTF-16 strings, with invalid code units replaced by the replacement character. */
@@ -68,7 +68,7 @@ const anyIntervention: fc.Arbitrary<Intervention> = fc.oneof(
     driftPpm: fc.oneof(fc.integer({ min: -500_000, max: 1_000_000 }), fc.constant(0.5)),
   }),
   arbitraryIntervention('timeout', { node, timer: name }),
-  ...toggleFaultKinds.map((kind) => arbitraryIntervention(kind, { node, on: flag })),
+  ...onOffNodeFaultKinds.map((kind) => arbitraryIntervention(kind, { node, on: flag })),
   arbitraryIntervention('add', { node }, { role: name }),
   arbitraryIntervention('partition', {
     sides: fc.array(fc.array(node, { maxLength: 4 }), { minLength: 2, maxLength: 3 }),
@@ -127,7 +127,7 @@ const edits = fc.record(
 )
 
 /** Any document that link format A can represent. */
-const anyDocument: fc.Arbitrary<LinkDocument> = fc.record(
+const anyDocument: fc.Arbitrary<ShareLinkPayload> = fc.record(
   {
     base: fc.oneof({ weight: 4, arbitrary: fc.record({ preset: id }) }, fc.constant({ scenario })),
     variant: id,
@@ -139,7 +139,7 @@ const anyDocument: fc.Arbitrary<LinkDocument> = fc.record(
   { requiredKeys: ['base', 'edits', 'protocolVersion', 'checksum'] },
 )
 
-const plain: LinkDocument = {
+const plain: ShareLinkPayload = {
   base: { preset: 'E3' },
   variant: 'opening',
   edits: { script: { removed: [], added: [{ atMs: 5050, do: 'crash', node: 'n1' }] } },
@@ -192,7 +192,7 @@ describe('decodes a pasted link', () => {
 test('the frozen shapes list every field of an intervention, except for the known later additions', () => {
   const unlisted = interventionSchema.options.flatMap(({ entries }) => {
     const { atMs: _, withinMs: _withinMs, do: kind, ...fields } = entries
-    const known = interventionShapes
+    const known = interventionWireLayouts
       .find((shape) => shape.verb === kind.literal)
       ?.fields.map(({ name: field }) => field)
     return Object.keys(fields)

@@ -2,9 +2,9 @@ import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import corpus from './traces.json' with { type: 'json' }
 import { RangeEncoder } from './range-coder.ts'
-import { codeDeflatedJson } from './document.ts'
+import { codeDeflatedJson } from './link-payload-codec.ts'
 import { wrapLinkBody } from './envelope.ts'
-import { FieldCoder } from './field-coder.ts'
+import { ShareLinkFieldCoder } from './field-coder.ts'
 import { decodeRunLink, encodeLinkFormatA } from './run-link.ts'
 import { decodeTraceLink, encodeTraceLink } from './trace-link.ts'
 import { getLinkErrorMessage } from './testing/link-error.ts'
@@ -60,7 +60,7 @@ describe('throws a descriptive LinkError for', () => {
         const hosts = Array.from({ length: 3000 }, (_, i) => `h${i}`)
         // The first event's clock lists all hosts, which inflates the clocks of all later events.
         const events = hosts.map((_, i) => [0, '', 1, i === 0 ? hosts.map((__, index) => [index, 1]) : []])
-        codeDeflatedJson(new FieldCoder(encoder), { name: '', hosts, events })
+        codeDeflatedJson(new ShareLinkFieldCoder(encoder), { name: '', hosts, events })
         decodeTraceLink(wrapLinkBody('B', encoder.finish()))
       },
       /^The link holds a trace of 3000 hosts and 3000 events: no page can show so many\. Share a part/,

@@ -1,10 +1,10 @@
 import * as v from 'valibot'
 import { inputLimits } from '../../core/engine/input-limits.ts'
 import { RangeDecoder, RangeEncoder } from './range-coder.ts'
-import { codeDeflatedJson } from './document.ts'
+import { codeDeflatedJson } from './link-payload-codec.ts'
 import { wrapLinkBody, unwrapLinkBody } from './envelope.ts'
-import { REMEDY_COPY_AGAIN, LinkError } from './error.ts'
-import { FieldCoder } from './field-coder.ts'
+import { COPY_LINK_AGAIN_HINT, ShareLinkError } from './error.ts'
+import { ShareLinkFieldCoder } from './field-coder.ts'
 
 /** Link format B: an imported event log with vector clocks, which can be viewed but not simulated. */
 
@@ -16,7 +16,7 @@ interface ClockedEvent {
   readonly line: number
 }
 
-export interface LinkedTrace {
+export interface TraceLinkPayload {
   readonly name: string
   readonly events: readonly ClockedEvent[]
 }
@@ -33,28 +33,28 @@ const schema = v.strictObject({
 })
 type PackedTrace = v.InferOutput<typeof schema>
 
-/** Encodes a trace as a link. Throws `LinkError` if it is too large. */
-export function encodeTraceLink(trace: LinkedTrace): string {
+/** Encodes a trace as a link. Throws `ShareLinkError` if it is too large. */
+export function encodeTraceLink(trace: TraceLinkPayload): string {
   const encoder = new RangeEncoder()
-  codeDeflatedJson(new FieldCoder(encoder), packTrace(trace))
+  codeDeflatedJson(new ShareLinkFieldCoder(encoder), packTrace(trace))
   return wrapLinkBody('B', encoder.finish())
 }
 
-/** Decodes a link to a trace. Throws only `LinkError`, whatever the input. */
-export function decodeTraceLink(text: string): LinkedTrace {
+/** Decodes a link to a trace. Throws only `ShareLinkError`, whatever the input. */
+export function decodeTraceLink(text: string): TraceLinkPayload {
   const { letter, body } = unwrapLinkBody(text)
-  if (letter !== 'B') throw new LinkError('The link holds a run, not a trace.', REMEDY_COPY_AGAIN)
+  if (letter !== 'B') throw new ShareLinkError('The link holds a run, not a trace.', COPY_LINK_AGAIN_HINT)
   const decoder = new RangeDecoder(body)
-  const json = codeDeflatedJson(new FieldCoder(decoder), undefined)
+  const json = codeDeflatedJson(new ShareLinkFieldCoder(decoder), undefined)
   decoder.finish()
   const { success, output } = v.safeParse(schema, json)
   const decoded = success ? unpackTrace(output) : undefined
-  if (!decoded) throw new LinkError('The link holds a trace that cannot be read.', REMEDY_COPY_AGAIN)
+  if (!decoded) throw new ShareLinkError('The link holds a trace that cannot be read.', COPY_LINK_AGAIN_HINT)
   return decoded
 }
 
 /** Delta-encodes a trace. A host's own clock entry is assumed to increase by one unless it is listed. */
-function packTrace({ name, events }: LinkedTrace): PackedTrace {
+function packTrace({ name, events }: TraceLinkPayload): PackedTrace {
   const hosts = [...new Set(events.flatMap(({ host, clock }) => [host, ...Object.keys(clock)]))]
   const hostIndices = new Map(hosts.map((host, index) => [host, index]))
   const clocks = new Map<string, ClockedEvent['clock']>()
@@ -94,9 +94,9 @@ function countClockEntries(events: PackedTrace['events']): number {
 }
 
 /** Expands a delta-encoded trace. Returns `undefined` if it refers to an unknown host. */
-function unpackTrace({ name, hosts, events }: PackedTrace): LinkedTrace | undefined {
+function unpackTrace({ name, hosts, events }: PackedTrace): TraceLinkPayload | undefined {
   if (countClockEntries(events) > inputLimits.vectorClockEntries) {
-    throw new LinkError(
+    throw new ShareLinkError(
       `The link holds a trace of ${hosts.length} hosts and ${events.length} events: no page can show so many.`,
       'Share a part of it: fewer hosts, or fewer events.',
     )

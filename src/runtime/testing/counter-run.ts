@@ -1,12 +1,12 @@
 import type { Intervention } from '../../core/engine/interventions.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
-import { counterProtocol, counterScenario } from '../../core/engine/testing/counter-protocol.ts'
-import type { World } from '../../core/engine/world.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import { counterTestProtocol, counterTestScenario } from '../../core/engine/testing/counter-protocol.ts'
+import type { World } from '../../core/engine/world-snapshot-types.ts'
 import { Run } from '../run.ts'
 
-export const createRun = (change: Partial<Scenario> = {}, protocol: Protocol = counterProtocol): Run =>
-  Run.create(counterScenario(change), protocol)
+export const createRun = (change: Partial<Scenario> = {}, protocol: Protocol = counterTestProtocol): Run =>
+  Run.create(counterTestScenario(change), protocol)
 
 export function finalWorld({ plan, timeline }: Run): World {
   timeline.advanceTo(plan.endsAt)

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { createPlan } from '../../core/engine/plan.ts'
-import { loadProtocol } from '../../content/protocol-registry.ts'
-import { getOutcomeColumns } from '../batch/outcome.ts'
-import { applySweepPoint } from '../batch/sweep.ts'
-import { isExpectedResult } from './compare.ts'
+import { createRunPlan } from '../../core/engine/run-plan.ts'
+import { loadProtocolById } from '../../content/protocol-registry.ts'
+import { getCheckAndMetricColumns } from '../batch/run-outcome.ts'
+import { applySweepPoint } from '../batch/apply-sweep-point.ts'
+import { isStudyResultExpected } from './compare-with-published.ts'
 import { runStudy } from './run-study.ts'
 import { validationStudies } from './registry.ts'
 
@@ -12,11 +12,11 @@ const isFull = process.env['STUDIES'] === 'all'
 
 describe.each([...validationStudies])('%s', (_id, study) => {
   test('has sorted, valid points and series that the protocol provides', async () => {
-    const protocol = await loadProtocol(study.scenario.protocol)
-    const { checks, measures } = getOutcomeColumns(protocol)
+    const protocol = await loadProtocolById(study.scenario.protocol)
+    const { checks, measures } = getCheckAndMetricColumns(protocol)
     const xs = study.points.map(({ x }) => x)
     expect(xs).toEqual([...new Set(xs)].sort((a, b) => a - b))
-    for (const point of study.points) createPlan(applySweepPoint(study.scenario, point), protocol)
+    for (const point of study.points) createRunPlan(applySweepPoint(study.scenario, point), protocol)
     const usedSeries = new Set(study.points.flatMap(({ published }) => Object.keys(published)))
     expect(usedSeries).toEqual(new Set(Object.keys(study.series)))
     for (const series of Object.values(study.series)) {
@@ -27,7 +27,7 @@ describe.each([...validationStudies])('%s', (_id, study) => {
 
   test('produces a value for its first point', async () => {
     const first = { ...study, points: study.points.slice(0, 1) }
-    const comparisons = runStudy(first, await loadProtocol(study.scenario.protocol), 1)
+    const comparisons = runStudy(first, await loadProtocolById(study.scenario.protocol), 1)
     expect(comparisons.map(({ actual }) => actual)).not.toContain(null)
   })
 
@@ -35,9 +35,9 @@ describe.each([...validationStudies])('%s', (_id, study) => {
     'is within tolerance except for documented discrepancies',
     { timeout: 3_600_000 },
     async () => {
-      const comparisons = runStudy(study, await loadProtocol(study.scenario.protocol))
+      const comparisons = runStudy(study, await loadProtocolById(study.scenario.protocol))
       const mismatches = comparisons
-        .filter((comparison) => !isExpectedResult(comparison))
+        .filter((comparison) => !isStudyResultExpected(comparison))
         .map(
           ({ series, point, actual, published }) =>
             `${series.title}, ${point.label}: ${JSON.stringify(actual)} for ${published.value}`,

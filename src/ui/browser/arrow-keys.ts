@@ -1,7 +1,7 @@
 import type { KeyboardEvent } from 'react'
 
 /** Returns 1 for the arrow key to the next control, -1 for the previous one, and `undefined` for other keys. */
-export function getArrowKeyStep({ key, currentTarget }: KeyboardEvent, isColumn = false): 1 | -1 | undefined {
+export function getArrowKeyDirection({ key, currentTarget }: KeyboardEvent, isColumn = false): 1 | -1 | undefined {
   const isRtl = getComputedStyle(currentTarget).direction === 'rtl'
   const row = isRtl ? ['ArrowLeft', 'ArrowRight'] : ['ArrowRight', 'ArrowLeft']
   const [next, previous] = isColumn ? ['ArrowDown', 'ArrowUp'] : row

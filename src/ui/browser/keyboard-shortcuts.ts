@@ -7,7 +7,7 @@ export const isTextField = (element: Element): boolean =>
   element.matches('textarea, input:not([type=radio], [type=checkbox], [type=range], [type=file])')
 
 /** Whether the focused control itself handles a navigation key: Space, an arrow, Home, End, PageUp or PageDown. */
-export function controlHandlesKey(focused: Element, key: string): boolean {
+export function focusedControlHandlesKey(focused: Element, key: string): boolean {
   if (focused.matches('button, a, summary, [type=checkbox]') && key === ' ') return true
   // Presentation remotes send PageUp and PageDown, which these controls do not use.
   if (key.startsWith('Page') && focused.matches('[type=radio], [type=number], [role=tab]')) return false

@@ -1,2 +1,2 @@
 /** Puts non-breaking spaces around `=`, `+` and `>`, so that an expression such as `R = 1` does not wrap. */
-export const withNonBreakingOperators = (text: string): string => text.replaceAll(/ ([=+>]) /g, '\u00A0$1\u00A0')
+export const withNbspAroundOperators = (text: string): string => text.replaceAll(/ ([=+>]) /g, '\u00A0$1\u00A0')

@@ -1,4 +1,4 @@
-export const queryParam = (name: string) => ({
+export const createQueryParamAccessor = (name: string) => ({
   read: (): string | null => new URLSearchParams(location.search).get(name),
   /** Sets the parameter, or removes it if `value` is `null`, without adding a history entry. */
   write: (value: string | null): void => {

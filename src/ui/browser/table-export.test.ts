@@ -1,9 +1,9 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { tableToCsv, sanitizeCell, tableToHtml, tableToTsv, type Table } from './table-export.ts'
+import { tableToCsv, sanitizeCsvCell, tableToHtml, tableToTsv, type SpreadsheetRows } from './table-export.ts'
 
 /** Parses CSV leniently, as a spreadsheet does: a cell is an optional quoted part followed by raw text. */
-function parseCsv(csv: string, separator: string): Table {
+function parseCsv(csv: string, separator: string): SpreadsheetRows {
   const cell = new RegExp(`(?:"((?:[^"]|"")*)")?([^\\n${separator}]*)(${separator}|\\r?\\n)`, 'gy')
   const rows: string[][] = [[]]
   for (const [, quoted = '', rest = '', end] of csv.matchAll(cell)) {
@@ -24,7 +24,7 @@ describe('CSV export of untrusted text', () => {
       fc.property(table, fc.constantFrom(',', ';'), (rows, separator) => {
         const csv = tableToCsv(rows, separator)
         expect(csv.startsWith('\uFEFF')).toBe(true)
-        expect(parseCsv(csv.slice(1), separator)).toEqual(rows.map((row) => row.map(sanitizeCell)))
+        expect(parseCsv(csv.slice(1), separator)).toEqual(rows.map((row) => row.map(sanitizeCsvCell)))
       }),
     )
   })
@@ -50,7 +50,7 @@ test.each([
   ['It is gone;=1+1', 'It is gone; =1+1'],
   ['S1 → S2: x = 2, -1 and a-b', 'S1 → S2: x = 2, -1 and a-b'],
 ])('sanitizes %j to %j', (text, expected) => {
-  expect(sanitizeCell(text)).toBe(expected)
+  expect(sanitizeCsvCell(text)).toBe(expected)
 })
 
 test('copies each row as one line of TSV and one HTML table row', () => {

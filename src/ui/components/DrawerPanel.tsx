@@ -1,8 +1,8 @@
 import { useEffect, useRef, type ReactNode } from 'react'
 import { Button } from './Button.tsx'
 import { Icon } from './Icon.tsx'
-import { DrawerContext } from './Section.tsx'
-import { useDismiss } from '../hooks/useDismiss.ts'
+import { IsInDrawerContext } from './TitledSection.tsx'
+import { useEscapeOrClickOutside } from '../hooks/useEscapeOrClickOutside.ts'
 import { useReturnFocus } from '../hooks/useReturnFocus.ts'
 import { strings } from './strings.ts'
 
@@ -16,7 +16,7 @@ interface DrawerPanelProps {
 export function DrawerPanel({ title, onClose, children }: DrawerPanelProps) {
   const panel = useRef<HTMLDialogElement>(null)
   useReturnFocus()
-  useDismiss(panel, true, onClose, true)
+  useEscapeOrClickOutside(panel, true, onClose, true)
   useEffect(() => panel.current?.focus(), [])
   return (
     <dialog
@@ -34,7 +34,7 @@ export function DrawerPanel({ title, onClose, children }: DrawerPanelProps) {
       </div>
       {/* `flex-auto`, not `flex-1`: with a zero basis, WebKit grows this only if the drawer has a fixed height. */}
       <div className="min-h-0 flex-auto overflow-y-auto p-5">
-        <DrawerContext value>{children}</DrawerContext>
+        <IsInDrawerContext value>{children}</IsInDrawerContext>
       </div>
     </dialog>
   )

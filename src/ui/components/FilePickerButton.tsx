@@ -1,7 +1,7 @@
 import { useRef, type ComponentProps } from 'react'
 import { Button } from './Button.tsx'
 import { strings } from './strings.ts'
-import { useOpener } from '../state/usePlayer.ts'
+import { useWorkspaceOpener } from '../state/usePlayer.ts'
 
 interface FilePickerButtonProps extends Omit<ComponentProps<typeof Button>, 'onClick'> {
   readonly label?: string
@@ -9,7 +9,7 @@ interface FilePickerButtonProps extends Omit<ComponentProps<typeof Button>, 'onC
 
 /** A button that opens the file picker, as an alternative to drag and drop. */
 export function FilePickerButton({ label = strings.historyFile(), ...props }: FilePickerButtonProps) {
-  const opener = useOpener()
+  const opener = useWorkspaceOpener()
   const input = useRef<HTMLInputElement>(null)
   return (
     <>

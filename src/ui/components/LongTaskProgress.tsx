@@ -1,16 +1,16 @@
 import { useEffect, useState } from 'react'
 import { Button } from './Button.tsx'
 import { strings } from './strings.ts'
-import { useUi } from '../state/ui-store.ts'
+import { useUiStore } from '../state/ui-store.ts'
 
 export function LongTaskProgress() {
-  const isRunning = useUi((ui) => ui.longTask !== null)
+  const isRunning = useUiStore((ui) => ui.longTask !== null)
   return isRunning && <DelayedProgress />
 }
 
 /** Shows the progress of a long task after a short delay, so that fast tasks show no indicator. */
 function DelayedProgress() {
-  const task = useUi((ui) => ui.longTask)
+  const task = useUiStore((ui) => ui.longTask)
   const [isVisible, setVisible] = useState(false)
   useEffect(() => {
     const timer = setTimeout(() => setVisible(true), 300)

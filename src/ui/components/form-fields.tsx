@@ -59,7 +59,7 @@ interface SelectRowProps extends FieldProps {
   readonly choices: readonly { readonly value: string; readonly label: string }[]
 }
 
-export const SelectRow = ({ label, value, onChange, choices }: SelectRowProps) => (
+export const SelectFieldRow = ({ label, value, onChange, choices }: SelectRowProps) => (
   <label className={rowClass}>
     <span className="shrink-0">{label}</span>
     <select className={inputClass} value={value} onChange={(event) => onChange(event.target.value)}>
@@ -83,7 +83,7 @@ interface NumberRowProps {
   readonly onChange: (value: number) => void
 }
 
-export function NumberRow({ label, unit, value, min = 0, max = MAX_MS, onChange }: NumberRowProps) {
+export function NumberFieldRow({ label, unit, value, min = 0, max = MAX_MS, onChange }: NumberRowProps) {
   return (
     <KnobRow
       knob={{ kind: 'number', default: value, label, min, max, ...(unit !== undefined && { unit }) }}
@@ -100,7 +100,7 @@ interface RangeRowProps {
   readonly onChange: (value: readonly [number, number]) => void
 }
 
-export function RangeRow({ label, unit, value, onChange }: RangeRowProps) {
+export function MinMaxFieldRow({ label, unit, value, onChange }: RangeRowProps) {
   return (
     <KnobRow
       knob={{ kind: 'range', default: value, label, unit, min: 0, max: MAX_MS }}

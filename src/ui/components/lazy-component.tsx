@@ -1,7 +1,7 @@
 import { useEffect, useLayoutEffect, useRef, useState, type ComponentType, type ReactNode } from 'react'
-import { useUi } from '../state/ui-store.ts'
+import { useUiStore } from '../state/ui-store.ts'
 import { strings } from '../strings.ts'
-import { markPagePartLoading } from '../browser/prerender-handoff.ts'
+import { markPagePartLoading } from '../browser/page-ready-flag.ts'
 import { ErrorBoundary } from './error-boundary/ErrorBoundary.tsx'
 import { strings as viewNames } from './error-boundary/strings.ts'
 
@@ -33,7 +33,7 @@ export function lazyComponent<Name extends string, Props extends object>(
         setLoaded(true)
       } catch {
         const retry = { label: strings.tryAgain(), onClick: () => void loadAndRender() }
-        useUi.getState().setNotice({ text: strings.chunkLoadFailed(), actions: [retry] })
+        useUiStore.getState().setNotice({ text: strings.chunkLoadFailed(), actions: [retry] })
       }
     }
     if (!Loaded) return <Pending loadAndRender={loadAndRender}>{fallback}</Pending>

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
 import { momentAtMs, runDefaultScenario } from '../../view-model/narration/testing/sample-runs.ts'
-import { getRunStatus } from '../../view-model/narration/run-status.ts'
+import { getRunVerdictSummary } from '../../view-model/narration/verdict-summary.ts'
 import { describeViolationChanges, describeRoleChange } from './LiveRegion.tsx'
 import { loadScenario } from '../../content/scenario-registry.ts'
-import { loadProtocol } from '../../content/protocol-registry.ts'
+import { loadProtocolById } from '../../content/protocol-registry.ts'
 import { Run } from '../../runtime/run.ts'
 
 test('announces a violation once when it appears and when it disappears', () => {
   const run = runDefaultScenario()
-  const before = getRunStatus(run, momentAtMs(run, 4000)).violated
-  const after = getRunStatus(run, momentAtMs(run, 6000)).violated
+  const before = getRunVerdictSummary(run, momentAtMs(run, 4000)).violated
+  const after = getRunVerdictSummary(run, momentAtMs(run, 6000)).violated
   expect(describeViolationChanges(before, after)).toMatch(
     /^Broken: One writer at a time\. S1 and S2 have both been primary/,
   )
@@ -20,7 +20,7 @@ test('announces a violation once when it appears and when it disappears', () => 
 
 async function getRoleAnnouncements(id: string, untilMs: number): Promise<readonly string[]> {
   const scenario = await loadScenario(id)
-  const { timeline } = Run.create(scenario, await loadProtocol(scenario.protocol))
+  const { timeline } = Run.create(scenario, await loadProtocolById(scenario.protocol))
   timeline.advanceTo(untilMs * 1000)
   return timeline.trace.flatMap((event) => (event.kind === 'state' ? describeRoleChange(event, timeline) : []))
 }

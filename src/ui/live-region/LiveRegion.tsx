@@ -1,17 +1,17 @@
 import { useEffect, useRef } from 'react'
-import type { Stop } from '../../core/engine/scenario.ts'
+import type { LessonStop } from '../../core/engine/scenario-schema.ts'
 import type { TraceEvent, TraceEventOf } from '../../core/engine/trace.ts'
 import type { Player } from '../../runtime/player/player.ts'
-import { getCues } from '../../runtime/player/pace.ts'
-import { formatTime, getNodeName } from '../../view-model/scene/display-names.ts'
-import { isCaptionWorthy, narrateEvent, toSentence } from '../../view-model/scene/narrate.ts'
+import { getCaptionCues } from '../../runtime/player/caption-cue-pacing.ts'
+import { formatTime, getNodeName } from '../../view-model/scene/format-names-and-times.ts'
+import { isCaptionWorthy, narrateEvent, toSentence } from '../../view-model/scene/narrate-events.ts'
 import { translate } from '../../lib/i18n.ts'
-import { getCaption, getRecentNarratedEvents } from '../../view-model/narration/caption.ts'
+import { getStageCaption, getRecentNarratedEvents } from '../../view-model/narration/caption.ts'
 import { usePlayer } from '../state/usePlayer.ts'
-import { getRunStatus, type DisplayVerdict } from '../../view-model/narration/run-status.ts'
+import { getRunVerdictSummary, type DisplayVerdict } from '../../view-model/narration/verdict-summary.ts'
 import { strings } from './strings.ts'
 import type { Timeline } from '../../core/engine/timeline.ts'
-import { getNodeView } from '../../view-model/scene/protocol-view-cache.ts'
+import { getCachedProtocolView } from '../../view-model/scene/protocol-view-cache.ts'
 import { formatRole } from '../../view-model/scene/node-model.ts'
 
 const DIGEST_INTERVAL_MS = 1000
@@ -65,19 +65,19 @@ export function LiveRegion() {
   return <output ref={region} className="sr-only" />
 }
 
-const getViolations = (player: Player) => getRunStatus(player.run(), player.getState().moment).violated
+const getViolations = (player: Player) => getRunVerdictSummary(player.run(), player.getState().moment).violated
 
 const getTraceCount = (player: Player) => player.run().timeline.traceCount(player.getState().moment)
 
-const describeStop = ({ say, ask }: Stop) =>
+const describeStop = ({ say, ask }: LessonStop) =>
   ask === undefined ? translate(say) : `${translate(say)} ${translate(ask)}`
 
 function describePosition(player: Player): string {
   const run = player.run()
   const { at, moment } = player.getState()
-  const { tone, heading, text } = getCaption(run, moment)
+  const { tone, heading, text } = getStageCaption(run, moment)
   // Authored captions describe the current state; generated captions describe the most recent event.
-  const [last] = getCues(run.plan).length > 0 || tone === 'broken' ? [] : getRecentNarratedEvents(run, moment, 1)
+  const [last] = getCaptionCues(run.plan).length > 0 || tone === 'broken' ? [] : getRecentNarratedEvents(run, moment, 1)
   const isPast = last !== undefined && last.at < at
   return strings[isPast ? 'positionAfterEvent' : 'position']({
     time: formatTime(at, run.plan),
@@ -124,7 +124,7 @@ export function describeRoleChange({ node, step }: TraceEventOf<'state'>, timeli
   const { plan } = timeline
   const labelAfter = (steps: number): string => {
     const found = timeline.worldAt(timeline.momentOfStep(steps)).nodes.find(({ state }) => state.id === node)
-    return found && !found.client ? formatRole(getNodeView(plan.protocol, found.state)) : ''
+    return found && !found.client ? formatRole(getCachedProtocolView(plan.protocol, found.state)) : ''
   }
   const before = labelAfter(step - 1)
   const label = labelAfter(step)

@@ -1,4 +1,4 @@
-import type { Template, Locale } from '../../lib/i18n.ts'
+import type { I18nTemplate, Locale } from '../../lib/i18n.ts'
 
 /**
  * Pseudo-locales for testing translation readiness: accented text of twice the length, and right-to-left text. Text
@@ -29,7 +29,7 @@ const lengthen = (text: string): string => {
         .trim()}`
 }
 
-const mapTemplate = (template: Template, transform: (text: string) => string): Template =>
+const mapTemplate = (template: I18nTemplate, transform: (text: string) => string): I18nTemplate =>
   typeof template === 'string'
     ? transform(template)
     : { one: transform(template.one), other: transform(template.other) }

@@ -2,14 +2,14 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, test } from 'vitest'
-import { englishLocale, setLocale, type Template } from '../../lib/i18n.ts'
+import { englishLocale, setLocale, type I18nTemplate } from '../../lib/i18n.ts'
 
 type StringTable = Readonly<Record<string, (values: object) => string>>
 
 interface Entry {
   readonly namespace: string
   readonly key: string
-  readonly template: Template
+  readonly template: I18nTemplate
 }
 
 /** Lists a string table's templates by formatting each string with a locale that records its lookups. */
@@ -39,7 +39,7 @@ const tables: readonly (readonly Entry[])[] = await Promise.all(
 )
 const entries = tables.flat()
 
-const getPluralForms = (template: Template) =>
+const getPluralForms = (template: I18nTemplate) =>
   typeof template === 'string' ? [template] : [template.one, template.other]
 
 /** Ignores `{count}`, which the singular form may omit. */

@@ -1,11 +1,11 @@
 import { Button } from '../components/Button.tsx'
 import { Icon } from '../components/Icon.tsx'
-import { useUi } from '../state/ui-store.ts'
+import { useUiStore } from '../state/ui-store.ts'
 import { strings } from './strings.ts'
 
 export function NoticeBar() {
-  const notice = useUi((ui) => ui.notice)
-  const notify = useUi((ui) => ui.setNotice)
+  const notice = useUiStore((ui) => ui.notice)
+  const notify = useUiStore((ui) => ui.setNotice)
   if (!notice) return null
   return (
     <div

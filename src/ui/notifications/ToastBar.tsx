@@ -1,7 +1,7 @@
 import { useEffect, useSyncExternalStore } from 'react'
 import { Button } from '../components/Button.tsx'
 import { Icon } from '../components/Icon.tsx'
-import { useUi } from '../state/ui-store.ts'
+import { useUiStore } from '../state/ui-store.ts'
 import { usePlayer, usePlayerState } from '../state/usePlayer.ts'
 import { strings } from './strings.ts'
 
@@ -11,8 +11,8 @@ const PLAIN_TOAST_MS = 5000
 
 export function ToastBar() {
   const player = usePlayer()
-  const toast = useUi((ui) => ui.toast)
-  const dismiss = useUi((ui) => ui.dismissToast)
+  const toast = useUiStore((ui) => ui.toast)
+  const dismiss = useUiStore((ui) => ui.dismissToast)
   useEffect(() => {
     if (!toast) return undefined
     const timer = setTimeout(dismiss, toast.undo ? UNDO_TOAST_MS : PLAIN_TOAST_MS)

@@ -1,14 +1,14 @@
 import type { Player } from '../../runtime/player/player.ts'
-import { getHiddenNodes } from '../../runtime/player/spoilers.ts'
+import { getSpoilerHiddenNodes } from '../../runtime/player/spoilers.ts'
 import { AtRiskWritesCache } from '../state/at-risk-writes.ts'
-import { subscribeThrottled } from '../state/throttled-subscribe.ts'
+import { subscribeToPlayerThrottled } from '../state/throttled-subscribe.ts'
 import { observeStageSize } from './draw/resize-observer.ts'
 import { StageRenderer } from './draw/stage-renderer.ts'
 import { browserFrameClock } from './draw/animator.ts'
 import { buildStageFrame } from './draw/frame-diff.ts'
-import { OverlayCache } from './overlay/overlay-cache.ts'
+import { ProtocolOverlayCache } from './overlay/overlay-cache.ts'
 
-export interface StageBinding {
+export interface StagePlayerBinding {
   readonly renderer: StageRenderer
   /** Measures the stage again. Call it when the text scale may have changed. */
   readonly measure: () => void
@@ -17,7 +17,11 @@ export interface StageBinding {
 }
 
 /** Draws a player's run into `svg` and keeps it up to date. Errors after the first draw go to `onError`. */
-export function bindStageToPlayer(svg: SVGSVGElement, player: Player, onError: (error: unknown) => void): StageBinding {
+export function bindStageToPlayer(
+  svg: SVGSVGElement,
+  player: Player,
+  onError: (error: unknown) => void,
+): StagePlayerBinding {
   const guarded =
     <Args extends readonly unknown[], Result>(fn: (...args: Args) => Result) =>
     (...args: Args): Result | undefined => {
@@ -35,7 +39,7 @@ export function bindStageToPlayer(svg: SVGSVGElement, player: Player, onError: (
   }
   const renderer = new StageRenderer(svg, () => reduced.matches, clock)
   const atRisk = new AtRiskWritesCache(player)
-  const overlayCache = new OverlayCache(player, () => redraw())
+  const overlayCache = new ProtocolOverlayCache(player, () => redraw())
 
   const draw = (): void => {
     const { at, moment, status } = player.getState()
@@ -44,7 +48,7 @@ export function bindStageToPlayer(svg: SVGSVGElement, player: Player, onError: (
     renderer.draw({
       ...buildStageFrame(player.run(), moment, at),
       risks: atRisk.get(),
-      hidden: getHiddenNodes(player).nodes,
+      hidden: getSpoilerHiddenNodes(player).nodes,
       overlay: overlayCache.get(),
       isPlaying,
     })
@@ -59,7 +63,7 @@ export function bindStageToPlayer(svg: SVGSVGElement, player: Player, onError: (
   const cleanups = [
     player.onFrame(redraw),
     player.subscribe(redraw),
-    subscribeThrottled(
+    subscribeToPlayerThrottled(
       player,
       guarded(() => atRisk.refresh()),
     ),

@@ -1,20 +1,20 @@
 import type { Player } from '../../runtime/player/player.ts'
-import { markPagePartLoading } from '../browser/prerender-handoff.ts'
-import { useUi } from '../state/ui-store.ts'
+import { markPagePartLoading } from '../browser/page-ready-flag.ts'
+import { useUiStore } from '../state/ui-store.ts'
 import { bindStageToPlayer } from './bind-player.ts'
 
 /** Mounts the interactive stage in `svg` and returns an unmount function. Errors after mounting go to `onError`. */
 export function mountStage(svg: SVGSVGElement, player: Player, onError: (error: unknown) => void): () => void {
   const binding = bindStageToPlayer(svg, player, onError)
   const { renderer } = binding
-  const select = (): void => renderer.highlighter.select(useUi.getState().selection)
-  const markDiffering = (): void => renderer.highlighter.setDiffering(useUi.getState().differingNodes)
+  const select = (): void => renderer.highlighter.select(useUiStore.getState().selection)
+  const markDiffering = (): void => renderer.highlighter.setDiffering(useUiStore.getState().differingNodes)
   select()
   markDiffering()
   renderer.highlighter.setTabStop(undefined)
 
   const cleanups = [
-    useUi.subscribe((ui, before) => {
+    useUiStore.subscribe((ui, before) => {
       if (ui.selection !== before.selection) select()
       if (ui.differingNodes !== before.differingNodes) markDiffering()
       if (ui.theme !== before.theme) requestAnimationFrame(binding.measure)
@@ -25,9 +25,9 @@ export function mountStage(svg: SVGSVGElement, player: Player, onError: (error: 
     const markLoaded = markPagePartLoading()
     const [
       { attachStageInput: attachInput },
-      { attachCallout },
+      { attachPredictionCallout },
       { attachConflictLine },
-      { FaultEffects },
+      { FaultAnimations },
       { addResponseCards },
     ] = await Promise.all([
       import('./input/attach-input.ts'),
@@ -36,13 +36,13 @@ export function mountStage(svg: SVGSVGElement, player: Player, onError: (error: 
       import('./draw/fault-effects.ts'),
       import('./draw/response-cards.ts'),
     ])
-    renderer.faultEffects = new FaultEffects(renderer)
+    renderer.faultEffects = new FaultAnimations(renderer)
     if (!isUnmounted) {
       addResponseCards(renderer)
       cleanups.push(
         attachInput(svg, renderer, player),
         attachConflictLine(renderer, player),
-        attachCallout(renderer, player),
+        attachPredictionCallout(renderer, player),
       )
     }
     markLoaded()

@@ -1,10 +1,10 @@
-import type { Moment } from '../../core/engine/timeline.ts'
+import type { RunMoment } from '../../core/engine/timeline.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import { isOutcomeHidden } from '../../runtime/player/spoilers.ts'
 import type { Run } from '../../runtime/run.ts'
-import type { WriteRisks } from '../../view-model/scene/node-storage.ts'
+import type { AckedWriteRiskByOp } from '../../view-model/scene/node-storage.ts'
 
-export function getAtRiskWrites(run: Run, moment: Moment): WriteRisks {
+export function getAtRiskWrites(run: Run, moment: RunMoment): AckedWriteRiskByOp {
   const risks = new Map<string, 'atRisk' | 'lost'>()
   for (const [op, { fate }] of run.writeStatusesAt(moment)) {
     if (fate === 'atRisk' || fate === 'lost') risks.set(op, fate)
@@ -15,17 +15,17 @@ export function getAtRiskWrites(run: Run, moment: Moment): WriteRisks {
 /** Caches the at-risk writes of a player's run. Empty while they would reveal the answer to a question. */
 export class AtRiskWritesCache {
   private readonly player: Player
-  private readonly getMoment: (player: Player) => Moment
-  private ops: WriteRisks = new Map()
-  private computedFor: { readonly run: Run; readonly moment: Moment; readonly isHidden: boolean } | undefined
+  private readonly getMoment: (player: Player) => RunMoment
+  private ops: AckedWriteRiskByOp = new Map()
+  private computedFor: { readonly run: Run; readonly moment: RunMoment; readonly isHidden: boolean } | undefined
 
-  constructor(player: Player, getMoment = (source: Player): Moment => source.getState().moment) {
+  constructor(player: Player, getMoment = (source: Player): RunMoment => source.getState().moment) {
     this.player = player
     this.getMoment = getMoment
   }
 
   /** Returns the same map until its content changes. During playback, returns the result of the last `refresh`. */
-  get(): WriteRisks {
+  get(): AckedWriteRiskByOp {
     if (!this.computedFor || this.player.getState().status !== 'playing') this.refresh()
     return this.ops
   }
@@ -38,7 +38,7 @@ export class AtRiskWritesCache {
     const isHidden = isOutcomeHidden(player)
     if (computedFor?.run === run && computedFor.moment === moment && computedFor.isHidden === isHidden) return
     this.computedFor = { run, moment, isHidden }
-    const ops: WriteRisks = isHidden ? new Map() : getAtRiskWrites(run, moment)
+    const ops: AckedWriteRiskByOp = isHidden ? new Map() : getAtRiskWrites(run, moment)
     const isSame = ops.size === this.ops.size && [...ops].every(([op, risk]) => this.ops.get(op) === risk)
     if (!isSame) this.ops = ops
   }

@@ -1,10 +1,14 @@
 import type { Micros } from '../../core/engine/protocol.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import { isAskingQuestion } from './is-asking-question.ts'
-import { getRunStatus, type RunStatus, type DisplayVerdict } from '../../view-model/narration/run-status.ts'
+import {
+  getRunVerdictSummary,
+  type RunVerdictSummary,
+  type DisplayVerdict,
+} from '../../view-model/narration/verdict-summary.ts'
 
 /** The status of a guarantee so far. An undecided or vacuous guarantee does not count as holding. */
-type Status = keyof RunStatus
+type Status = keyof RunVerdictSummary
 
 export interface GuaranteeStatus extends DisplayVerdict {
   readonly status: Status
@@ -12,7 +16,7 @@ export interface GuaranteeStatus extends DisplayVerdict {
   readonly needsExplanation: boolean
 }
 
-export interface GuaranteeList {
+export interface GroupedGuaranteeStatuses {
   /** The guarantees that the scenario is about, and all violated ones. */
   readonly primary: readonly GuaranteeStatus[]
   readonly rest: readonly GuaranteeStatus[]
@@ -25,12 +29,12 @@ export interface GuaranteeList {
 /** Number of primary guarantees if the scenario's expectations name none. */
 const DEFAULT_PRIMARY_COUNT = 3
 
-export function getGuaranteeList(player: Player): GuaranteeList {
+export function getGuaranteeList(player: Player): GroupedGuaranteeStatuses {
   const run = player.run()
   const { at, moment } = player.getState()
   const { endsAt } = run.plan
   const hasEnded = at >= endsAt
-  const { violated, holding, undecided, vacuous } = getRunStatus(run, moment)
+  const { violated, holding, undecided, vacuous } = getRunVerdictSummary(run, moment)
   const withStatus = (status: Status, verdicts: readonly DisplayVerdict[]) =>
     verdicts.map((verdict): GuaranteeStatus => {
       const { since, violatedAt = since, evidence } = verdict

@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest'
 import { createPlayer } from '../../runtime/player/player.ts'
-import { showEvidence } from './inspector-actions.ts'
-import { getRunStatus } from '../../view-model/narration/run-status.ts'
-import { useUi } from './ui-store.ts'
+import { seekToViolationEvidence } from './inspector-actions.ts'
+import { getRunVerdictSummary } from '../../view-model/narration/verdict-summary.ts'
+import { useUiStore } from './ui-store.ts'
 import { runLibraryScenario } from '../../view-model/narration/testing/sample-runs.ts'
 
 // J1: a write is overwritten before it is acknowledged. E1: its server never restarts. D1: two replicas never converge.
 test.each(['J1', 'E1', 'D1'])('%s: showEvidence seeks to a moment at which the violation is visible', async (id) => {
   const run = await runLibraryScenario(id)
   const player = createPlayer({ run, at: run.plan.endsAt })
-  const { violated } = getRunStatus(run, player.getState().moment)
+  const { violated } = getRunVerdictSummary(run, player.getState().moment)
   expect(violated).not.toEqual([])
   for (const verdict of violated) {
-    showEvidence(player, verdict)
+    seekToViolationEvidence(player, verdict)
     const { moment } = player.getState()
-    expect(getRunStatus(run, moment).violated.map(({ check }) => check)).toContain(verdict.check)
-    expect(useUi.getState().selection).not.toBeNull()
+    expect(getRunVerdictSummary(run, moment).violated.map(({ check }) => check)).toContain(verdict.check)
+    expect(useUiStore.getState().selection).not.toBeNull()
   }
 })

@@ -1,25 +1,25 @@
 import type { NodeId } from '../../core/engine/protocol.ts'
-import type { OperationRecord } from '../../core/engine/world.ts'
+import type { OperationRecord } from '../../core/engine/world-snapshot-types.ts'
 import type { Player } from '../../runtime/player/player.ts'
-import { useUi, type InspectorTab } from './ui-store.ts'
-import type { DisplayVerdict } from '../../view-model/narration/run-status.ts'
+import { useUiStore, type InspectorTab } from './ui-store.ts'
+import type { DisplayVerdict } from '../../view-model/narration/verdict-summary.ts'
 
 /** Seeks to the moment when a violation became detectable, and selects its operation or node. */
-export function showEvidence(player: Player, { evidence, since }: DisplayVerdict): void {
+export function seekToViolationEvidence(player: Player, { evidence, since }: DisplayVerdict): void {
   const [op] = evidence.operations ?? []
   const [node] = evidence.nodes ?? []
-  const { select } = useUi.getState()
+  const { select } = useUiStore.getState()
   if (op !== undefined) select({ kind: 'op', id: op })
   else if (node !== undefined) select({ kind: 'node', id: node })
   if (since !== undefined) player.seek(since)
 }
 
 /** Selects an operation and seeks to its response, or to its call if it has no response. */
-export function showOperation(
+export function selectAndSeekToOperation(
   player: Player,
   { op, calledAt, returnedAt = calledAt }: Pick<OperationRecord, 'op' | 'calledAt' | 'returnedAt'>,
 ): void {
-  useUi.getState().select({ kind: 'op', id: op.id })
+  useUiStore.getState().select({ kind: 'op', id: op.id })
   player.seek(returnedAt)
 }
 
@@ -27,7 +27,7 @@ export function showOperation(
 export const WIDE_SCREEN_QUERY = '(min-width: 1000px)'
 
 export function openInspector(tab: InspectorTab): void {
-  useUi.setState(({ isInspectorOpen, hasProgramEditor }) => ({
+  useUiStore.setState(({ isInspectorOpen, hasProgramEditor }) => ({
     tab,
     onboardingStep: null,
     isInspectorOpen: isInspectorOpen || hasProgramEditor || !matchMedia(WIDE_SCREEN_QUERY).matches,
@@ -35,7 +35,7 @@ export function openInspector(tab: InspectorTab): void {
 }
 
 export function inspectNode(id: NodeId): void {
-  useUi.getState().select({ kind: 'node', id })
+  useUiStore.getState().select({ kind: 'node', id })
   // During the first onboarding step, a click on a server must not reveal the whole UI.
-  if (useUi.getState().onboardingStep !== 'stage') openInspector('node')
+  if (useUiStore.getState().onboardingStep !== 'stage') openInspector('node')
 }

@@ -1,10 +1,10 @@
-import { ScenarioError } from '../../core/engine/errors.ts'
+import { ScenarioError } from '../../core/engine/scenario-errors.ts'
 import { describeIntervention } from '../../view-model/scene/intervention-labels.ts'
 import type { UntimedIntervention, Player } from '../../runtime/player/player.ts'
-import { getStopsForExport } from '../../runtime/player/stops.ts'
+import { getStopsForExport } from '../../runtime/player/lesson-stops.ts'
 import type { Run } from '../../runtime/run.ts'
 import { translate } from '../../lib/i18n.ts'
-import { useUi } from './ui-store.ts'
+import { useUiStore } from './ui-store.ts'
 import { strings } from '../strings.ts'
 
 /** Runs `edit`. If it throws a `ScenarioError`, shows the message in a toast and returns false. */
@@ -14,13 +14,13 @@ export function tryScenarioEdit(edit: () => void): boolean {
     return true
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error
-    useUi.getState().showToast({ text: translate(error.message) })
+    useUiStore.getState().showToast({ text: translate(error.message) })
     return false
   }
 }
 
 /** Adds the user's interventions to the script and shows a toast with an Undo button. */
-export function intervene(player: Player, ...interventions: readonly UntimedIntervention[]): void {
+export function applyUserInterventions(player: Player, ...interventions: readonly UntimedIntervention[]): void {
   const previousRun = player.run()
   const runCount = player.getState().runs.length
   if (!tryScenarioEdit(() => player.intervene(...interventions))) return
@@ -34,7 +34,7 @@ export function intervene(player: Player, ...interventions: readonly UntimedInte
       ? strings.actionApplied({ act: description })
       : strings.actionForkedRun({ act: description, id: forkId })
   if (!warnOfOutdatedStops(player, previousRun, message)) {
-    useUi.getState().showToast({ text: message, undo: true, editCount: player.session().past.length })
+    useUiStore.getState().showToast({ text: message, undo: true, editCount: player.session().past.length })
   }
 }
 
@@ -43,7 +43,7 @@ export function warnOfOutdatedStops(player: Player, previousRun: Run, message = 
   const count = countOutdatedStops(player.run()) - countOutdatedStops(previousRun)
   if (count <= 0) return false
   const text = strings.outdatedStops({ done: message, count }).trim()
-  useUi.getState().showToast({ text, undo: true, editCount: player.session().past.length, hasExtraInfo: true })
+  useUiStore.getState().showToast({ text, undo: true, editCount: player.session().past.length, hasExtraInfo: true })
   return true
 }
 

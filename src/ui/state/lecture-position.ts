@@ -1,6 +1,6 @@
 import { create } from 'zustand'
-import type { Lecture } from '../../runtime/lecture/lecture.ts'
-import type { StopAnswer } from '../../runtime/player/session.ts'
+import type { Lecture } from '../../runtime/lecture/lecture-schema.ts'
+import type { LessonStopAnswer } from '../../runtime/player/session.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import type { Workspace } from './workspace.ts'
 
@@ -12,7 +12,7 @@ export interface LecturePosition {
   /** Index of the current slide within the part, or `null` if there is none to return to. */
   readonly slide: number | null
   /** The answers given so far, keyed by each stop's text and question. */
-  readonly answers: readonly (readonly [stop: string, given: StopAnswer])[]
+  readonly answers: readonly (readonly [stop: string, given: LessonStopAnswer])[]
 }
 
 const NO_LECTURE: LecturePosition = { lecture: null, part: 0, slide: null, answers: [] }
@@ -22,7 +22,7 @@ export const useLecturePosition = create<LecturePosition>()(() => NO_LECTURE)
 const positions = new WeakMap<Player, LecturePosition>()
 
 /** Whether the workspace belongs to the lecture, as opposed to a scenario opened in between. */
-export const isLecturePart = (workspace: Workspace): boolean =>
+export const isLectureWorkspace = (workspace: Workspace): boolean =>
   (getLecturePosition(workspace)?.lecture ?? null) !== null
 
 export const getLecturePosition = ({ player }: Workspace): LecturePosition | undefined => positions.get(player)
@@ -30,19 +30,19 @@ export const getLecturePosition = ({ player }: Workspace): LecturePosition | und
 /** Sets the lecture position that takes effect when the workspace is shown. */
 export function setLecturePosition(position: LecturePosition, workspace: Workspace): void {
   positions.set(workspace.player, position)
-  if (position.lecture) holdAtStops(workspace)
+  if (position.lecture) enablePauseAtLectureStops(workspace)
 }
 
 const heldPlayers = new WeakSet<Player>()
 
 /** Makes the workspace's run pause at the lecturer's stops, even when it is shown outside the lecture. */
-export const holdAtStops = ({ player }: Workspace): void => void heldPlayers.add(player)
-export const isHeldAtStops = ({ player }: Workspace): boolean => heldPlayers.has(player)
+export const enablePauseAtLectureStops = ({ player }: Workspace): void => void heldPlayers.add(player)
+export const pausesAtLectureStops = ({ player }: Workspace): boolean => heldPlayers.has(player)
 
 let current: Player | undefined
 
 /** Applies the lecture position of a workspace that is now being shown. */
-export function enterLecturePosition(workspace: Workspace): void {
+export function activateLecturePosition(workspace: Workspace): void {
   const { player } = workspace
   if (player === current) return
   current = player

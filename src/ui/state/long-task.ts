@@ -1,4 +1,4 @@
-import { useUi } from './ui-store.ts'
+import { useUiStore } from './ui-store.ts'
 
 /** Reports progress from 0 to 1. */
 export type ProgressCallback = (progress: number) => void
@@ -19,19 +19,19 @@ export async function runLongTask<Result>(
   const controller = new AbortController()
   const { signal } = controller
   const cancel = () => controller.abort()
-  const isCurrent = () => useUi.getState().longTask?.cancel === cancel
-  useUi.getState().longTask?.cancel()
-  useUi.setState({ longTask: { text, cancel } })
+  const isCurrent = () => useUiStore.getState().longTask?.cancel === cancel
+  useUiStore.getState().longTask?.cancel()
+  useUiStore.setState({ longTask: { text, cancel } })
   try {
     return await Promise.race([
       // A worker may report progress after the task has ended.
-      work(signal, (progress) => isCurrent() && useUi.setState({ longTask: { text, progress, cancel } })),
+      work(signal, (progress) => isCurrent() && useUiStore.setState({ longTask: { text, progress, cancel } })),
       new Promise<never>((_, reject) => {
         signal.addEventListener('abort', () => reject(signal.reason as Error))
       }),
     ])
   } finally {
-    if (isCurrent()) useUi.setState({ longTask: null })
+    if (isCurrent()) useUiStore.setState({ longTask: null })
   }
 }
 

@@ -2,7 +2,7 @@ import type { NodeId } from '../../core/engine/protocol.ts'
 import type { MessageId } from '../../core/engine/trace.ts'
 
 /** A stage element that the user can click: a node, message, link or region. */
-export type StageTarget =
+export type StageClickTarget =
   | { readonly kind: 'node'; readonly id: NodeId }
   | { readonly kind: 'message'; readonly messageId: MessageId }
   | { readonly kind: 'link'; readonly from: NodeId; readonly to: NodeId }

@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import { useMediaQuery } from '../hooks/useMediaQuery.ts'
 import { WIDE_SCREEN_QUERY } from './inspector-actions.ts'
-import { useUi, type Theme } from './ui-store.ts'
+import { useUiStore, type Theme } from './ui-store.ts'
 
 const themes: readonly Theme[] = ['light', 'dark', 'projector']
 
@@ -12,14 +12,14 @@ export function parseThemeParam(query: string): Theme {
 
 /** Whether presentation mode is on. Always false on narrow screens, which have no space for its large text. */
 export function useIsPresenting(): boolean {
-  const isPresenting = useUi(({ theme }) => theme === 'projector')
+  const isPresenting = useUiStore(({ theme }) => theme === 'projector')
   const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
   return isPresenting && isWide
 }
 
 /** Sets `data-theme` on the root element. Without it, `color-scheme` follows the system setting. */
-export function useTheme(): void {
-  const requested = useUi((ui) => ui.theme)
+export function useApplyTheme(): void {
+  const requested = useUiStore((ui) => ui.theme)
   const isPresenting = useIsPresenting()
   const theme = requested === 'projector' && !isPresenting ? 'light' : requested
   useEffect(() => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Player } from '../../runtime/player/player.ts'
-import { subscribeThrottled } from './throttled-subscribe.ts'
+import { subscribeToPlayerThrottled } from './throttled-subscribe.ts'
 
 function exceedFrameBudget(): void {
   const startedAt = performance.now()
@@ -21,7 +21,7 @@ test('during playback, runs one slow task per frame: all polls first, then the r
   }
   for (const name of ['a', 'b']) {
     const [poll, render] = [slowTask(`poll ${name}`), slowTask(`render ${name}`)]
-    subscribeThrottled(player, () => {
+    subscribeToPlayerThrottled(player, () => {
       poll()
       return render
     })

@@ -15,7 +15,11 @@ type Flush = (render: () => void) => void
  * Calls `poll` immediately after each discrete player change, and a few times per second during playback. During
  * playback, polls and renders are spread over several frames to avoid dropped frames. Returns an unsubscribe function.
  */
-export function subscribeThrottled(player: Player, poll: Poll, flush: Flush = (render) => render()): () => void {
+export function subscribeToPlayerThrottled(
+  player: Player,
+  poll: Poll,
+  flush: Flush = (render) => render(),
+): () => void {
   const polls = getPlaybackPolls(player)
   polls.set(poll, flush)
   const unsubscribe = player.subscribe(() => poll()?.())

@@ -1,7 +1,7 @@
-import { defaultBudget, type RunBudget } from '../../core/engine/budget.ts'
-import { createScheduler, immediateScheduler } from '../../core/engine/cooperative-scheduler.ts'
+import { defaultRunBudget, type RunBudget } from '../../core/engine/run-budget.ts'
+import { createCooperativeScheduler, nonYieldingScheduler } from '../../core/engine/cooperative-scheduler.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import type { Timeline } from '../../core/engine/timeline.ts'
 import { Run } from '../../runtime/run.ts'
 import { runLongTask, isAbortError, type LongTaskContext } from './long-task.ts'
@@ -62,8 +62,8 @@ function retry(work: () => void, onCancel?: () => void): void {
 /** Interrupts long computations in the browser. Prerendering and tests have no page to keep responsive. */
 const scheduler =
   typeof document === 'undefined'
-    ? immediateScheduler
-    : createScheduler({
+    ? nonYieldingScheduler
+    : createCooperativeScheduler({
         turnFuel: SLICE_FUEL,
         nowMs: () => performance.now(),
         afterPause: (resume) => void yieldToBrowser().then(resume),
@@ -76,42 +76,42 @@ export function runInterruptibly(work: () => void): void {
 }
 
 /** Creates a run for the main thread that yields to the browser. Use `run.derive` to vary an existing run. */
-export const createRun = (
+export const createTimeSlicedRun = (
   scenario: Scenario,
   protocol: Protocol,
   authored?: Scenario,
-  budget: RunBudget = defaultBudget,
+  budget: RunBudget = defaultRunBudget,
 ): Run =>
   // oxlint-disable-next-line no-restricted-properties -- this is the wrapper that the rule recommends
   Run.create(scenario, protocol, authored, { ...budget, scheduler })
 
-/** Computes the run's checksum in time slices. Rejects with `LimitExceededError` if the run is over budget. */
+/** Computes the run's checksum in time slices. Rejects with `InputLimitExceededError` if the run is over budget. */
 export const computeRunChecksum = (timeline: Timeline): Promise<void> =>
   runTimeSliced(() => timeline.advanceChecksum(STEPS_PER_CHECK))
 
 /**
  * Records a run to its end in time slices, without a progress bar. `beforeYield` may throw to stop it. Rejects with a
- * `LimitExceededError` if the run exceeds its budget.
+ * `InputLimitExceededError` if the run exceeds its budget.
  */
-export async function recordRun({ timeline }: Run, beforeYield?: () => void): Promise<void> {
+export async function simulateRunTimeSliced({ timeline }: Run, beforeYield?: () => void): Promise<void> {
   await runTimeSliced(() => !timeline.advanceStep(), beforeYield)
 }
 
 /**
  * Records a run to its end and computes its checksum, with a progress bar. A later jump then replays only the steps since a checkpoint.
- * `task` is the enclosing task, if the run is one of many. Rejects with a `LimitExceededError` if the run exceeds its budget, and with an
+ * `task` is the enclosing task, if the run is one of many. Rejects with a `InputLimitExceededError` if the run exceeds its budget, and with an
  * `AbortError` if the user cancels or opens something else.
  */
-export async function recordRunWithProgress(run: Run, task?: LongTaskContext): Promise<void> {
+export async function simulateRunWithProgress(run: Run, task?: LongTaskContext): Promise<void> {
   if (!task)
-    return runLongTask(strings.recordingRun(), (signal, report) => recordRunWithProgress(run, { signal, report }))
+    return runLongTask(strings.recordingRun(), (signal, report) => simulateRunWithProgress(run, { signal, report }))
   const { timeline, plan } = run
   const beforeYield = () => {
     task.signal.throwIfAborted()
     task.report(timeline.frontier.at / plan.endsAt)
   }
   await yieldToBrowser()
-  await recordRun(run, beforeYield)
+  await simulateRunTimeSliced(run, beforeYield)
   await runTimeSliced(() => timeline.advanceChecksum(STEPS_PER_CHECK), beforeYield)
 }
 

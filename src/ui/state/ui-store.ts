@@ -1,11 +1,11 @@
 import { create } from 'zustand'
 import type { NodeId } from '../../core/engine/protocol.ts'
-import type { LogOrder } from '../../core/engine/scenario.ts'
+import type { EventLogSortOrder } from '../../core/engine/scenario-schema.ts'
 import type { Player } from '../../runtime/player/player.ts'
-import type { StageTarget } from './stage-target.ts'
+import type { StageClickTarget } from './stage-target.ts'
 import type { FaultTool } from './stage-target.ts'
 
-export type Selection = StageTarget | { readonly kind: 'op'; readonly id: string }
+export type SelectedTargetOrOp = StageClickTarget | { readonly kind: 'op'; readonly id: string }
 
 export interface MenuAnchor {
   readonly x: number
@@ -23,13 +23,13 @@ interface Toast {
 }
 
 /** A page-wide message that stays until the user picks an action or dismisses it. */
-export interface Notice {
+export interface PageNotice {
   readonly text: string
   readonly actions: readonly { readonly label: string; readonly onClick: () => void }[]
 }
 
 /** A stage label that compares the user's predictions with the outcome, next to the relevant node or link. */
-export interface Callout {
+export interface PredictionCallout {
   readonly run: string
   /** One node, or the two ends of a link. */
   readonly at: readonly NodeId[]
@@ -63,28 +63,28 @@ export type DrawerId =
 export type Theme = 'system' | 'light' | 'dark' | 'projector'
 export type InspectorTab = 'evidence' | 'node' | 'script'
 
-export type TimeView = 'lanes' | 'calls' | 'messages' | 'charts'
+export type TimelineViewId = 'lanes' | 'calls' | 'messages' | 'charts'
 
 interface UiState {
-  readonly selection: Selection | null
+  readonly selection: SelectedTargetOrOp | null
   /** Nodes whose state differs between two compared runs. */
   readonly differingNodes: ReadonlySet<string>
-  readonly callout: Callout | null
+  readonly callout: PredictionCallout | null
   /** The open context menu. `action` is the id of an entry whose form opens immediately. */
-  readonly menu: { readonly target: StageTarget; readonly anchor: MenuAnchor; readonly action?: string } | null
+  readonly menu: { readonly target: StageClickTarget; readonly anchor: MenuAnchor; readonly action?: string } | null
   readonly tool: FaultTool | null
   /** Targets of the active tool, in the order of their number keys. */
-  readonly toolTargets: readonly StageTarget[]
+  readonly toolTargets: readonly StageClickTarget[]
   readonly drawer: DrawerId | null
   /** The user's choice for one player: show only the logs, in this order, or show the stage (`order` is `null`). */
-  readonly logs: { readonly player: Player; readonly order: LogOrder | null } | null
+  readonly logs: { readonly player: Player; readonly order: EventLogSortOrder | null } | null
   readonly tab: InspectorTab
-  readonly timeView: TimeView
+  readonly timeView: TimelineViewId
   /** Whether the time view covers the stage instead of replacing the lanes. */
   readonly isTimeViewExpanded: boolean
   /** The current toast. There is only one, because its Undo button reverts the last edit. */
   readonly toast: (Toast & { readonly id: number }) | null
-  readonly notice: Notice | null
+  readonly notice: PageNotice | null
   readonly longTask: LongTask | null
   readonly theme: Theme
   /** Whether the app is embedded in another page, where it has no inspector or drawers. */
@@ -97,21 +97,21 @@ interface UiState {
   readonly onboardingStep: 'stage' | 'timeline' | 'tools' | null
   /** Whether single-letter shortcuts are enabled. Some voice and keyboard users need them off (WCAG 2.1.4). */
   readonly letterKeys: boolean
-  readonly select: (selection: Selection | null) => void
-  readonly openMenu: (target: StageTarget, anchor: MenuAnchor, action?: string) => void
+  readonly select: (selection: SelectedTargetOrOp | null) => void
+  readonly openMenu: (target: StageClickTarget, anchor: MenuAnchor, action?: string) => void
   readonly closeMenu: () => void
   readonly openDrawer: (drawer: DrawerId | null) => void
   readonly openTab: (tab: InspectorTab) => void
-  readonly showTimeView: (view: TimeView, isExpanded?: boolean) => void
+  readonly showTimeView: (view: TimelineViewId, isExpanded?: boolean) => void
   readonly showToast: (toast: Toast) => void
   readonly dismissToast: () => void
-  readonly setNotice: (notice: Notice | null) => void
+  readonly setNotice: (notice: PageNotice | null) => void
   readonly setTheme: (theme: Theme) => void
   readonly setLetterKeys: (on: boolean) => void
 }
 
 /** Store for UI state: selection, panels and settings. Never holds simulation state. */
-export const useUi = create<UiState>()((set) => ({
+export const useUiStore = create<UiState>()((set) => ({
   selection: null,
   differingNodes: new Set(),
   callout: null,

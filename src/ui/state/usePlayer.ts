@@ -1,7 +1,7 @@
 import { createContext, use, useEffect, useReducer, useRef, useSyncExternalStore } from 'react'
 import { flushSync } from 'react-dom'
 import { useStableCallback } from '../hooks/useStableCallback.ts'
-import { subscribeThrottled } from './throttled-subscribe.ts'
+import { subscribeToPlayerThrottled } from './throttled-subscribe.ts'
 import type { Player, PlayerState } from '../../runtime/player/player.ts'
 import type { WorkspaceOpener, Workspace } from './workspace.ts'
 
@@ -13,10 +13,10 @@ export function useWorkspace(): Workspace {
   return workspace
 }
 
-export const OpenerContext = createContext<WorkspaceOpener | null>(null)
+export const WorkspaceOpenerContext = createContext<WorkspaceOpener | null>(null)
 
-export function useOpener(): WorkspaceOpener {
-  const opener = use(OpenerContext)
+export function useWorkspaceOpener(): WorkspaceOpener {
+  const opener = use(WorkspaceOpenerContext)
   if (!opener) throw new Error('useOpener needs an OpenerContext')
   return opener
 }
@@ -48,7 +48,7 @@ export function usePlayerSelector<View>(selector: (player: Player) => View): Vie
   useEffect(() => {
     renderedJson.current = JSON.stringify(view)
   })
-  useEffect(() => subscribeThrottled(player, poll, flushSync), [player, poll])
+  useEffect(() => subscribeToPlayerThrottled(player, poll, flushSync), [player, poll])
 
   return view
 }

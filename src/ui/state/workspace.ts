@@ -1,14 +1,14 @@
 import type { Micros, Protocol } from '../../core/engine/protocol.ts'
-import { applyVariant } from '../../core/engine/parse-scenario.ts'
+import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
 import type { Intervention } from '../../core/engine/interventions.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
-import type { RunFingerprint, OpenedRun } from '../../runtime/share-link/share-run.ts'
-import type { RunSource } from '../../runtime/player/run-list.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { RunFingerprint, RunOpenedFromLink } from '../../runtime/share-link/create-and-open-link.ts'
+import type { RunSourceScenario } from '../../runtime/player/run-list.ts'
 import { createPlayer, type Player } from '../../runtime/player/player.ts'
 import { loadDefaultScenario } from '../../content/default-scenario.ts'
 import type { Run } from '../../runtime/run.ts'
-import type { Notice } from './ui-store.ts'
-import { createRun, recordRunWithProgress } from './time-slicing.ts'
+import type { PageNotice } from './ui-store.ts'
+import { createTimeSlicedRun, simulateRunWithProgress } from './time-slicing.ts'
 import { type LongTaskContext } from './long-task.ts'
 
 /** The open scenario, loaded from a preset or a link, and the player for its runs. */
@@ -24,7 +24,7 @@ export interface Workspace {
   readonly sharedScript?: readonly Intervention[]
   /** Whether the share link contains text that is not part of the library scenario. */
   readonly hasCustomText?: boolean
-  readonly notice?: Notice
+  readonly notice?: PageNotice
   /** Storage location, if the workspace was opened from saved work. */
   readonly saved?: SavedRef
 }
@@ -32,18 +32,18 @@ export interface Workspace {
 /** The origin of saved work: its autosave slot, its named save, and the name suggested by its file. */
 interface SavedRef {
   readonly slot?: string
-  readonly named?: NamedSaveRef
+  readonly named?: SavedWorkspaceRef
   readonly name?: string
 }
 
-export interface NamedSaveRef {
+export interface SavedWorkspaceRef {
   readonly id: string
   readonly name: string
   /** Unix time in milliseconds. */
   readonly savedAt: number
 }
 
-export function getShownRunSource({ player, origin, isPreset }: Workspace): RunSource {
+export function getShownRunSource({ player, origin, isPreset }: Workspace): RunSourceScenario {
   const { runs, shown } = player.getState()
   const { source, variant } = runs[shown] ?? {}
   return { ...(source ?? { origin, isPreset }), variant }
@@ -67,11 +67,11 @@ export interface WorkspaceOpener {
 }
 
 // Loaded lazily: not needed for the first paint unless the URL contains a share link.
-const importShareLink = () => import('../../runtime/share-link/share-run.ts')
+const importShareLink = () => import('../../runtime/share-link/create-and-open-link.ts')
 const importScenarios = () => import('../../content/scenario-registry.ts')
 const importProtocols = () => import('../../content/protocol-registry.ts')
 
-export async function openPreset(id: string, variant?: string): Promise<Workspace> {
+export async function openPresetScenario(id: string, variant?: string): Promise<Workspace> {
   const [{ loadScenario }, { loadProtocolFor }] = await Promise.all([importScenarios(), importProtocols()])
   const origin = await loadScenario(id)
   return createPresetWorkspace(origin, await loadProtocolFor(origin), variant)
@@ -87,31 +87,31 @@ async function openDefaultVariant(variant: string): Promise<Workspace> {
 }
 
 function createPresetWorkspace(origin: Scenario, protocol: Protocol, variant?: string): Workspace {
-  const scenario = variant === undefined ? origin : applyVariant(origin, variant)
-  const player = createPlayer({ run: createRun(scenario, protocol), variant, at: 0 })
+  const scenario = variant === undefined ? origin : applyScenarioVariant(origin, variant)
+  const player = createPlayer({ run: createTimeSlicedRun(scenario, protocol), variant, at: 0 })
   return { origin, isPreset: true, protocol, player }
 }
 
-/** Creates the run of a link and records it to its end. Throws a `LinkError` if the run is invalid or exceeds its budget. */
+/** Creates the run of a link and records it to its end. Throws a `ShareLinkError` if the run is invalid or exceeds its budget. */
 async function createValidatedRun(
-  { origin, isPreset, scenario, authored }: OpenedRun,
+  { origin, isPreset, scenario, authored }: RunOpenedFromLink,
   protocol: Protocol,
   task?: LongTaskContext,
 ): Promise<Run> {
-  const { toLinkError } = await import('../../runtime/share-link/error.ts')
+  const { toShareLinkError } = await import('../../runtime/share-link/error.ts')
   // Imported lazily because it pulls in all checkers, which the first paint does not need.
   const { assertKnownCheckIds } = await import('../../runtime/verdicts.ts')
   try {
     if (!isPreset) assertKnownCheckIds(origin, protocol)
-    const run = createRun(scenario, protocol, authored)
-    await recordRunWithProgress(run, task)
+    const run = createTimeSlicedRun(scenario, protocol, authored)
+    await simulateRunWithProgress(run, task)
     return run
   } catch (error) {
-    throw toLinkError(error)
+    throw toShareLinkError(error)
   }
 }
 
-/** Opens a share link, paused at the linked moment. Throws a user-readable `LinkError`, without side effects. */
+/** Opens a share link, paused at the linked moment. Throws a user-readable `ShareLinkError`, without side effects. */
 export async function openSharedLink(text: string, task?: LongTaskContext): Promise<Workspace> {
   const [{ openShareLink, hasCustomText }, { scenarioIds, loadScenario }, { loadProtocolFor }] = await Promise.all([
     importShareLink(),

@@ -18,5 +18,5 @@ export function usePlayheadEffect(effect: (player: Player) => void): void {
 /** Playhead positions are rounded to this many steps. Finer movement is invisible but still costs a repaint. */
 const STEPS = 5000
 
-export const getRunFraction = (at: number, player: Player): number =>
+export const getRunProgressFraction = (at: number, player: Player): number =>
   Math.min(1, Math.round((at / player.run().plan.endsAt) * STEPS) / STEPS)

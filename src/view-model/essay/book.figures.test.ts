@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { chapters } from './chapters.ts'
-import type { Figure, CaptionRule } from './figure.ts'
-import { loadFigureSource, openEssay } from './open-essay.ts'
+import type { EssayFigure, CaptionRule } from './figure-types.ts'
+import { loadFigureScenarioAndProtocol, compileEssay } from './compile-essay.ts'
 import { parseEssay } from './parser/parse-essay.ts'
 import { createMetricReader } from './figure-metrics.ts'
 import { findCaptionRule } from './authored-caption.ts'
-import { getAllSettings } from './figure-settings.ts'
-import type { FigureSource } from './precompute-captions.ts'
-import { FigureDriver } from './testing/figure-driver.ts'
+import { getAllControlCombinations } from './figure-settings.ts'
+import type { FigureScenarioAndProtocol } from './precompute-captions.ts'
+import { FigureTestDriver } from './testing/figure-driver.ts'
 
 /** These tests run each figure with every setting and with short sequences of actions. */
 
@@ -17,7 +17,7 @@ const LONG_GAPS_MS = [1000, 2000, 1000]
 const MAX_SEQUENCES = 100
 
 /** Yields the driver at each sample time, then recurses with each action up to `maxDepth` actions. */
-function* explore(driver: FigureDriver, depth: number, maxDepth: number): Generator<FigureDriver> {
+function* explore(driver: FigureTestDriver, depth: number, maxDepth: number): Generator<FigureTestDriver> {
   let now = driver
   for (const ms of SAMPLE_GAPS_MS) yield (now = now.wait(ms))
   let later = now
@@ -27,13 +27,13 @@ function* explore(driver: FigureDriver, depth: number, maxDepth: number): Genera
 }
 
 /** Yields the states to check: each setting and, for a live figure, each short action sequence. */
-function* exploreFigure(figure: Figure, source: FigureSource): Generator<FigureDriver> {
-  const settings = getAllSettings(figure)
+function* exploreFigure(figure: EssayFigure, source: FigureScenarioAndProtocol): Generator<FigureTestDriver> {
+  const settings = getAllControlCombinations(figure)
   const actionCount = Object.keys(figure.acts).length
   const maxDepth =
     [4, 3].find((length) => length <= actionCount + 1 && settings.length * actionCount ** length <= MAX_SEQUENCES) ?? 2
   for (const setting of settings) {
-    const driver = FigureDriver.create(figure, source, setting)
+    const driver = FigureTestDriver.create(figure, source, setting)
     yield* figure.runs === 'live' ? explore(driver, 0, maxDepth) : [driver]
   }
 }
@@ -45,10 +45,10 @@ describe.each(chapters)('$name', async ({ markdown }) => {
     'opens as an untrusted file, with valid links and all precomputed captions used',
     { timeout: 120_000 },
     async () => {
-      const { figures } = await openEssay(text, () => Promise.resolve())
+      const { figures } = await compileEssay(text, () => Promise.resolve())
       for (const figure of figures.filter(({ over }) => over !== undefined)) {
         const captions = Object.values(figure.table ?? {}).map(({ lead, rest }) => stripBold(lead + rest))
-        expect(captions).toHaveLength(getAllSettings(figure).length)
+        expect(captions).toHaveLength(getAllControlCombinations(figure).length)
         expect(figure.says.filter(({ say }) => !captions.some((caption) => matchesTemplate(say, caption)))).toEqual([])
       }
     },
@@ -61,7 +61,7 @@ describe.each(chapters)('$name', async ({ markdown }) => {
     async (figure) => {
       const usedRules = new Set<CaptionRule | undefined>()
       const uncaptioned: string[] = []
-      for (const { snapshot } of exploreFigure(figure, await loadFigureSource(figure))) {
+      for (const { snapshot } of exploreFigure(figure, await loadFigureScenarioAndProtocol(figure))) {
         const rule = findCaptionRule(snapshot, createMetricReader(snapshot))
         usedRules.add(rule)
         if (!rule) uncaptioned.push(JSON.stringify([snapshot.setting, snapshot.run.plan.script, snapshot.moment.at]))

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
 import {
   checkProseNumbers,
-  citedFrom,
+  markPhrasesAsCited,
   measureLibraryScenario,
-  rounded,
-  seconds,
-  phraseIf,
-  spelled,
-  spelledCap,
-} from './testing/check-prose.ts'
-import type { FigureDriver } from './testing/figure-driver.ts'
+  formatRoundedInteger,
+  formatMsAsSeconds,
+  expectedPhraseIf,
+  spellOutNumber,
+  spellOutNumberCapitalized,
+} from './testing/check-prose-numbers.ts'
+import type { FigureTestDriver } from './testing/figure-driver.ts'
 
 /** These tests check every number in the prose of chapters 1 to 6 against the simulator or a cited source. */
 
@@ -22,7 +22,7 @@ test('chapter 1 (Why distribute?): the numbers in the prose match the simulation
     const yearsPerFailure = 100 / weeks.scenarioNumber('knobs.afrPct')
     const boss = await figure('boss')
     const [obeying, electing] = [boss().wait(100), boss({ rule: 'elect' }).wait(100)]
-    const destroyed = (times: number): FigureDriver =>
+    const destroyed = (times: number): FigureTestDriver =>
       times === 0
         ? electing
         : destroyed(times - 1)
@@ -33,35 +33,35 @@ test('chapter 1 (Why distribute?): the numbers in the prose match the simulation
     const oneMs = await measureLibraryScenario('A9', 'fixed', 'answeredAfterMs')
     const rounds = price().scenarioNumber('nodes.0.disk.rounds')
     return [
-      `about ${spelled(weeks.scenarioNumber('knobs.afrPct'))} break each year`,
-      `one breakdown in ${spelled(yearsPerFailure)} years`,
-      phraseIf(weeks.count('serviceYears') === 100, 'one year of a hundred shops'),
-      `${spelledCap(weeks.count('failures'))} servers broke`,
-      `what had cost ${rounded(weeks.count('downHours'))} hours costs ${rounded(day.count('downHours'))}`,
-      `one breakdown in ${rounded((yearsPerFailure * weeks.count('downHours')) / day.count('downHours'))} years`,
-      phraseIf(pair.scenarioNumber('knobs.failoverSeconds') === 30, 'takes over within half a minute'),
-      `${spelledCap(pair.count('failures'))} servers break this year`,
-      ...citedFrom('the names in the figure', 'App 1', 'App 2', 'Database 1'),
-      ...citedFrom('the book', 'Chapter 6'),
-      ...citedFrom('Battle: Los Angeles', 'a film from 2011'),
-      phraseIf(
+      `about ${spellOutNumber(weeks.scenarioNumber('knobs.afrPct'))} break each year`,
+      `one breakdown in ${spellOutNumber(yearsPerFailure)} years`,
+      expectedPhraseIf(weeks.count('serviceYears') === 100, 'one year of a hundred shops'),
+      `${spellOutNumberCapitalized(weeks.count('failures'))} servers broke`,
+      `what had cost ${formatRoundedInteger(weeks.count('downHours'))} hours costs ${formatRoundedInteger(day.count('downHours'))}`,
+      `one breakdown in ${formatRoundedInteger((yearsPerFailure * weeks.count('downHours')) / day.count('downHours'))} years`,
+      expectedPhraseIf(pair.scenarioNumber('knobs.failoverSeconds') === 30, 'takes over within half a minute'),
+      `${spellOutNumberCapitalized(pair.count('failures'))} servers break this year`,
+      ...markPhrasesAsCited('the names in the figure', 'App 1', 'App 2', 'Database 1'),
+      ...markPhrasesAsCited('the book', 'Chapter 6'),
+      ...markPhrasesAsCited('Battle: Los Angeles', 'a film from 2011'),
+      expectedPhraseIf(
         obeying.perform('destroy').wait(2100).count('idleHealthyDrones') === 6,
         'After that there are six drones',
       ),
-      phraseIf(
+      expectedPhraseIf(
         [1, 2, 3].every((times) => destroyed(times).count('now.leaders') === 1),
         'Within a second there is another',
       ),
-      phraseIf(destroyed(4).wait(5000).count('now.leaders') === 0, 'Once four are gone, nobody takes over.'),
-      `${rounded(electing.count('msgsPerSecondCalm'))} messages a second, where ${rounded(obeying.count('msgsPerSecondCalm'))} were enough`,
-      `in ${spelled(rounds)} rounds`,
-      `does it in ${rounded(oneMs)} milliseconds`,
-      `They take ${rounded(sixMs(10))}.`,
-      `takes ${spelled((6 * 10 * rounds) / oneMs)} times as long`,
-      phraseIf(10 * rounds * 2 === sixMs(10), 'Half of the time'),
-      phraseIf(sixMs(20) === 2 * oneMs, 'At 20 the six draw level with the one'),
-      `at 100 they need ${seconds(sixMs(100))} s where it would need ${seconds(10 * oneMs)}`,
-      ...citedFrom(
+      expectedPhraseIf(destroyed(4).wait(5000).count('now.leaders') === 0, 'Once four are gone, nobody takes over.'),
+      `${formatRoundedInteger(electing.count('msgsPerSecondCalm'))} messages a second, where ${formatRoundedInteger(obeying.count('msgsPerSecondCalm'))} were enough`,
+      `in ${spellOutNumber(rounds)} rounds`,
+      `does it in ${formatRoundedInteger(oneMs)} milliseconds`,
+      `They take ${formatRoundedInteger(sixMs(10))}.`,
+      `takes ${spellOutNumber((6 * 10 * rounds) / oneMs)} times as long`,
+      expectedPhraseIf(10 * rounds * 2 === sixMs(10), 'Half of the time'),
+      expectedPhraseIf(sixMs(20) === 2 * oneMs, 'At 20 the six draw level with the one'),
+      `at 100 they need ${formatMsAsSeconds(sixMs(100))} s where it would need ${formatMsAsSeconds(10 * oneMs)}`,
+      ...markPhrasesAsCited(
         'McSherry, Isard and Murray, HotOS 2015',
         'In 2015',
         'with 128 processor cores',
@@ -84,23 +84,23 @@ test('chapter 2 (Messages): the numbers in the prose match the simulation', slow
     const [orders, signed] = [bill(), bill({ orders: 'signed' })]
     const { calledAt = 0, returnedAt = 0 } = orders.requests[1] ?? {}
     return [
-      phraseIf(gapsIf('second') === 1, 'Ben gets 1 and 3, and knows that there was a 2'),
-      phraseIf(gapsIf('third') === 0, 'He gets 1 and 2'),
-      `it takes ${spelled(confirmed.count('messages'))} messages instead of ${spelled(plain.count('messages'))}`,
-      `there after ${rounded(plain.count('lastDeliveredAtMs'))} ms and shown after ${rounded(confirmed.count('lastDeliveredAtMs'))}`,
-      `buys something for ${rounded(silence.scenarioNumber('workload.0.value'))}`,
-      phraseIf(silence.scenarioNumber('knobs.clientTimeoutMs') === 1000, 'if it hears nothing for a second'),
-      phraseIf(
+      expectedPhraseIf(gapsIf('second') === 1, 'Ben gets 1 and 3, and knows that there was a 2'),
+      expectedPhraseIf(gapsIf('third') === 0, 'He gets 1 and 2'),
+      `it takes ${spellOutNumber(confirmed.count('messages'))} messages instead of ${spellOutNumber(plain.count('messages'))}`,
+      `there after ${formatRoundedInteger(plain.count('lastDeliveredAtMs'))} ms and shown after ${formatRoundedInteger(confirmed.count('lastDeliveredAtMs'))}`,
+      `buys something for ${formatRoundedInteger(silence.scenarioNumber('workload.0.value'))}`,
+      expectedPhraseIf(silence.scenarioNumber('knobs.clientTimeoutMs') === 1000, 'if it hears nothing for a second'),
+      expectedPhraseIf(
         memory.where('keeps', (driver) => driver.count('chargesOfOne') === 1)[0] === 1100,
         'Drag it past one second',
       ),
-      `${spelled(orders.requests.length)} times, for ${rounded(orders.scenarioNumber('workload.0.value'))} each`,
-      `The second answer takes ${rounded((returnedAt - calledAt) / 1000)} ms`,
-      `turns the ${rounded(orders.scenarioNumber('workload.0.value'))} into ${rounded(orders.scenarioNumber('script.5.patch.amount'))}`,
-      `has taken ${rounded(orders.count('overpaid'))} too much`,
-      `there are now ${spelled(signed.count('unknown'))} orders`,
-      `${spelledCap(signed.count('charges') - signed.count('ok'))} of them have been paid for`,
-      `The six orders took ${rounded(orders.count('messagesSent'))} messages`,
+      `${spellOutNumber(orders.requests.length)} times, for ${formatRoundedInteger(orders.scenarioNumber('workload.0.value'))} each`,
+      `The second answer takes ${formatRoundedInteger((returnedAt - calledAt) / 1000)} ms`,
+      `turns the ${formatRoundedInteger(orders.scenarioNumber('workload.0.value'))} into ${formatRoundedInteger(orders.scenarioNumber('script.5.patch.amount'))}`,
+      `has taken ${formatRoundedInteger(orders.count('overpaid'))} too much`,
+      `there are now ${spellOutNumber(signed.count('unknown'))} orders`,
+      `${spellOutNumberCapitalized(signed.count('charges') - signed.count('ok'))} of them have been paid for`,
+      `The six orders took ${formatRoundedInteger(orders.count('messagesSent'))} messages`,
     ]
   })
   expect(errors).toEqual([])
@@ -123,20 +123,23 @@ test('chapter 3 (Failure): the numbers in the prose match the simulation', slow,
     const collidingHours = hours.where('hour', (driver) => driver.count('unknown') > 0).length
     const [day, servers] = [hours().scenarioNumber('workload.0.untilMs') / 1000, 7]
     return [
-      `lies idle for ${spelled(idleMs('lent') / 1000)} seconds, where ${spelled(idleMs('given') / 1000)} were enough`,
-      `falls asleep for ${spelled((shortTimeout.scenarioNumber('script.1.atMs') - shortTimeout.scenarioNumber('script.0.atMs')) / 1000)} seconds`,
-      `Give it ${seconds(enoughMs)} s, and it is spared, but now a real death stays unknown for ${seconds(bet({ patience: enoughMs }).count('crashDetectedMs'))}`,
-      phraseIf(shortTimeout.scenarioNumber('knobs.beatMs') === 1000, 'exactly the time between two heartbeats'),
-      `${rounded(shortTimeout.count('falseSuspicions'))} times in ${spelled(shortTimeout.scenarioNumber('endMs') / 1000)} seconds`,
-      `So ${seconds(enoughMs)} is right`,
-      ...citedFrom('GitHub availability this week, 14 September 2012', 'In 2012'),
-      ...citedFrom('Alquraan et al., OSDI 2018', 'a study of 136 failures', 'in 29 cases out of a hundred'),
-      phraseIf(Math.round(probesPerSecond) === 12, 'a dozen more messages a second'),
-      ...citedFrom('Gill, Jain and Nagappan, SIGCOMM 2011', '41 network links failed'),
-      `${spelled(collidingHours)} hours at which it meets another, and ${spelled(day - collidingHours)} at which nobody notices`,
-      `has ${day} to choose from, the second has ${day - 1} that are still free, the third ${day - 2}, and the last only ${spelled(day - servers + 1)}`,
-      `On ${rounded(100 * collisionProbability(servers, day))} days out of a hundred`,
-      phraseIf(collisionProbability(22, 365) < 0.5 && collisionProbability(23, 365) > 0.5, 'two people out of 23'),
+      `lies idle for ${spellOutNumber(idleMs('lent') / 1000)} seconds, where ${spellOutNumber(idleMs('given') / 1000)} were enough`,
+      `falls asleep for ${spellOutNumber((shortTimeout.scenarioNumber('script.1.atMs') - shortTimeout.scenarioNumber('script.0.atMs')) / 1000)} seconds`,
+      `Give it ${formatMsAsSeconds(enoughMs)} s, and it is spared, but now a real death stays unknown for ${formatMsAsSeconds(bet({ patience: enoughMs }).count('crashDetectedMs'))}`,
+      expectedPhraseIf(shortTimeout.scenarioNumber('knobs.beatMs') === 1000, 'exactly the time between two heartbeats'),
+      `${formatRoundedInteger(shortTimeout.count('falseSuspicions'))} times in ${spellOutNumber(shortTimeout.scenarioNumber('endMs') / 1000)} seconds`,
+      `So ${formatMsAsSeconds(enoughMs)} is right`,
+      ...markPhrasesAsCited('GitHub availability this week, 14 September 2012', 'In 2012'),
+      ...markPhrasesAsCited('Alquraan et al., OSDI 2018', 'a study of 136 failures', 'in 29 cases out of a hundred'),
+      expectedPhraseIf(Math.round(probesPerSecond) === 12, 'a dozen more messages a second'),
+      ...markPhrasesAsCited('Gill, Jain and Nagappan, SIGCOMM 2011', '41 network links failed'),
+      `${spellOutNumber(collidingHours)} hours at which it meets another, and ${spellOutNumber(day - collidingHours)} at which nobody notices`,
+      `has ${day} to choose from, the second has ${day - 1} that are still free, the third ${day - 2}, and the last only ${spellOutNumber(day - servers + 1)}`,
+      `On ${formatRoundedInteger(100 * collisionProbability(servers, day))} days out of a hundred`,
+      expectedPhraseIf(
+        collisionProbability(22, 365) < 0.5 && collisionProbability(23, 365) > 0.5,
+        'two people out of 23',
+      ),
       `there are ${(servers * (servers - 1)) / 2} pairs`,
     ]
   })
@@ -153,19 +156,19 @@ test('chapter 4 (Time): the numbers in the prose match the simulation', slow, as
     const doubt = await figure('doubt')
     const [enoughMs] = doubt.where('wait', (driver) => driver.count('ackedLost') === 0)
     return [
-      `${spelledCap((harmless.at(-1) ?? 0) / 1000)} seconds is the limit.`,
-      `stamps “seven” with the time ${seconds(fast.scenarioNumber('workload.0.atMs') + fast.scenarioNumber('script.0.offsetMs'))}`,
-      `stamps “eight” with ${seconds(fast.scenarioNumber('workload.1.atMs'))}`,
-      ...citedFrom('Lamport, CACM 1978', 'in 1978'),
-      phraseIf(answering[0] === 1000, 'As long as he looks a second after her, or more'),
+      `${spellOutNumberCapitalized((harmless.at(-1) ?? 0) / 1000)} seconds is the limit.`,
+      `stamps “seven” with the time ${formatMsAsSeconds(fast.scenarioNumber('workload.0.atMs') + fast.scenarioNumber('script.0.offsetMs'))}`,
+      `stamps “eight” with ${formatMsAsSeconds(fast.scenarioNumber('workload.1.atMs'))}`,
+      ...markPhrasesAsCited('Lamport, CACM 1978', 'in 1978'),
+      expectedPhraseIf(answering[0] === 1000, 'As long as he looks a second after her, or more'),
       `her last note has the number ${partitioned.count('c1.ok')}`,
       `his note gets the number ${partitioned.count('c2.ok')}`,
-      phraseIf(healed.metric('S2.has.dinner') === 'Ana’s', 'Ben’s note is gone'),
-      phraseIf(
+      expectedPhraseIf(healed.metric('S2.has.dinner') === 'Ana’s', 'Ben’s note is gone'),
+      expectedPhraseIf(
         enoughMs === 2 * doubt().scenarioNumber('script.0.offsetMs'),
-        `At ${rounded(enoughMs)}, twice the error`,
+        `At ${formatRoundedInteger(enoughMs)}, twice the error`,
       ),
-      ...citedFrom('Corbett et al., OSDI 2012', 'In 2012', 'within 7 ms', 'seldom more than 14'),
+      ...markPhrasesAsCited('Corbett et al., OSDI 2012', 'In 2012', 'within 7 ms', 'seldom more than 14'),
     ]
   })
   expect(errors).toEqual([])
@@ -175,18 +178,18 @@ test('chapter 5 (Leaders and replicas): the numbers in the prose match the simul
   const errors = await checkProseNumbers(5, async (figure) => {
     const worth = await figure('worth')
     const lost = (alone: number): number => worth({ alone }).count('ackedLost')
-    const okMs = (on: string): string => rounded(worth({ on }).count('ackLatencyMs'))
+    const okMs = (on: string): string => formatRoundedInteger(worth({ on }).count('ackLatencyMs'))
     const [tooLate] = (await figure('nothing')).where('notices', (driver) => driver.count('olderGivenBack') === 0)
     return [
-      ...citedFrom('MongoDB Manual, Rollbacks During Replica Set Failover', '“w: 1”', 'before version 5.0'),
-      ...citedFrom('GitHub, October 21 post-incident analysis', 'in October 2018', 'for 43 seconds'),
-      `types ${spelled(1000 / worth().scenarioNumber('workload.0.every'))} characters a second`,
-      `accepted ${spelled(lost(1000))} characters`,
-      ...citedFrom('the book', 'chapter 3'),
-      `Make it 0.3 s, and ${spelled(lost(300))} are lost. Make it 2.9 s, and ${lost(2900)} are`,
+      ...markPhrasesAsCited('MongoDB Manual, Rollbacks During Replica Set Failover', '“w: 1”', 'before version 5.0'),
+      ...markPhrasesAsCited('GitHub, October 21 post-incident analysis', 'in October 2018', 'for 43 seconds'),
+      `types ${spellOutNumber(1000 / worth().scenarioNumber('workload.0.every'))} characters a second`,
+      `accepted ${spellOutNumber(lost(1000))} characters`,
+      ...markPhrasesAsCited('the book', 'chapter 3'),
+      `Make it 0.3 s, and ${spellOutNumber(lost(300))} are lost. Make it 2.9 s, and ${lost(2900)} are`,
       `${okMs('two')} ms for each character instead of ${okMs('one')}`,
-      `takes ${seconds(tooLate)} s or more`,
-      ...citedFrom('GitLab, Postmortem of database outage of January 31', 'in January 2017'),
+      `takes ${formatMsAsSeconds(tooLate)} s or more`,
+      ...markPhrasesAsCited('GitLab, Postmortem of database outage of January 31', 'in January 2017'),
     ]
   })
   expect(errors).toEqual([])
@@ -197,7 +200,8 @@ test('chapter 6 (Consensus): the numbers in the prose match the simulation', slo
     const corridor = await figure('corridor')
     const leading = corridor.where('wait', (driver) => driver.count('now.leaders') === 1).at(-1) ?? 0
     const randomTimeouts = await figure('lots')
-    const meanS = (longest: number): string => seconds(randomTimeouts.overSeeds('mean.leaderlessMs', { longest }), 2)
+    const meanS = (longest: number): string =>
+      formatMsAsSeconds(randomTimeouts.overSeeds('mean.leaderlessMs', { longest }), 2)
     const runs = randomTimeouts().snapshot.figure.over ?? 0
     const door = await figure('door')
     const blue = door.where('later', (driver) => driver.metric('c1.told') === 'blue').at(-1) ?? 0
@@ -207,17 +211,17 @@ test('chapter 6 (Consensus): the numbers in the prose match the simulation', slo
       `At ${leading + 1} they still collide, and at ${leading} S2 leads`,
       `A message takes ${corridor().scenarioNumber('network.delayMs.0')} ms`,
       `between ${randomTimeouts().scenarioNumber('knobs.electionTimeoutMs.0')} and`,
-      `sums up ${spelled(runs)}`,
+      `sums up ${spellOutNumber(runs)}`,
       `It takes about ${meanS(200)} s`,
-      phraseIf(
+      expectedPhraseIf(
         randomTimeouts.overSeeds('runs.splitVotes', { longest: 120 }) > runs / 2,
         'below 120 ms, they collide more often than not',
       ),
       `and it takes ${meanS(120)}`,
       `up to 520, they hardly ever collide, but they sit around longer: ${meanS(520)}`,
-      ...citedFrom('Fischer, Lynch and Paterson, JACM 1985', 'In 1985'),
+      ...markPhrasesAsCited('Fischer, Lynch and Paterson, JACM 1985', 'In 1985'),
       `a gap of ${blue + 5} ms he is still too late. With ${blue}, his ticket`,
-      ...citedFrom('Lamport, The Part-Time Parliament', 'published in 1998'),
+      ...markPhrasesAsCited('Lamport, The Part-Time Parliament', 'published in 1998'),
       `It takes ${liar({ officers: 'three' }).count('wordsHeard')} messages instead of ${liar().count('wordsHeard')}`,
     ]
   })

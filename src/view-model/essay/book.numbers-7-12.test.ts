@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
 import {
   checkProseNumbers,
-  citedFrom,
+  markPhrasesAsCited,
   measureLibraryScenario,
-  rounded,
-  seconds,
-  phraseIf,
-  spelled,
-  spelledCap,
-} from './testing/check-prose.ts'
-import type { FigureDriver } from './testing/figure-driver.ts'
+  formatRoundedInteger,
+  formatMsAsSeconds,
+  expectedPhraseIf,
+  spellOutNumber,
+  spellOutNumberCapitalized,
+} from './testing/check-prose-numbers.ts'
+import type { FigureTestDriver } from './testing/figure-driver.ts'
 
 /** Checks every number in the prose of chapters 7 to 12 against the simulator or a cited source. */
 
@@ -28,21 +28,21 @@ test('chapter 7 (Copies without a leader): the numbers in the prose match the si
     const all = chairs({ keeps: 'each' }).count('leastCount')
     return [
       `arrived ${gossip.count('gossipEntries')} times`,
-      `his answer after ${rounded(continents().count('readLatencyMs'))} ms`,
+      `his answer after ${formatRoundedInteger(continents().count('readLatencyMs'))} ms`,
       `waits ${fresh} ms or more`,
-      `${rounded(fresh * FIBER_KM_PER_MS)} kilometres`,
-      phraseIf(
+      `${formatRoundedInteger(fresh * FIBER_KM_PER_MS)} kilometres`,
+      expectedPhraseIf(
         continents.where('later', (driver) => driver.metric('c2.told') !== 'barn', { asks: 'two' }).length === 0,
         'However soon he looks',
       ),
       `It takes ${askingTwoMs} ms`,
-      `will need ${seconds(100 * askingTwoMs)} seconds`,
-      `invites ${spelled(guests.count('c1.ok'))} people`,
-      phraseIf(guests.count('ok') === 100, `Of a hundred guests, ${100 - guests.count('ackedLost')} are left`),
-      ...citedFrom('DeCandia et al., SOSP 2007', 'in 2007'),
-      `${spelledCap(all - chairs().count('mostCount'))} chairs are gone`,
-      `${spelled(all)} chairs`,
-      ...citedFrom('the story', 'a barn for fifty people'),
+      `will need ${formatMsAsSeconds(100 * askingTwoMs)} seconds`,
+      `invites ${spellOutNumber(guests.count('c1.ok'))} people`,
+      expectedPhraseIf(guests.count('ok') === 100, `Of a hundred guests, ${100 - guests.count('ackedLost')} are left`),
+      ...markPhrasesAsCited('DeCandia et al., SOSP 2007', 'in 2007'),
+      `${spellOutNumberCapitalized(all - chairs().count('mostCount'))} chairs are gone`,
+      `${spellOutNumber(all)} chairs`,
+      ...markPhrasesAsCited('the story', 'a barn for fifty people'),
     ]
   })
   expect(errors).toEqual([])
@@ -63,34 +63,34 @@ test('chapter 8 (Consistency and availability): the numbers in the prose match t
       ['ok', 'oversold'].map((id) => measureLibraryScenario('H2', undefined, id)),
     )
     return [
-      phraseIf(
+      expectedPhraseIf(
         tooLong === patience().scenarioNumber('knobs.quorumTimeoutMs'),
         'Keep the line down for as long as C will wait',
       ),
       `it is ${await measureLibraryScenario('A13', 'fixed', 'readLatencyMs')} ms`,
-      phraseIf(
+      expectedPhraseIf(
         (await measureLibraryScenario('A13', 'ana-waits', 'readLatencyMs')) === 1,
         'has his answer in a millisecond',
       ),
       `Ana waits for ${await measureLibraryScenario('A13', 'ana-waits', 'ackLatencyMs')}`,
-      `${spelledCap(asked)} questions are asked`,
-      `${spelledCap(answered)} go to the larger side`,
-      `the other ${spelled(answered)} questions`,
-      `${spelledCap(fifty({ asks: 'all' }).count('ok'))} answers out of ${spelled(asked)}`,
-      `the photo has ${spelled(promise().count('leastCount'))}`,
+      `${spellOutNumberCapitalized(asked)} questions are asked`,
+      `${spellOutNumberCapitalized(answered)} go to the larger side`,
+      `the other ${spellOutNumber(answered)} questions`,
+      `${spellOutNumberCapitalized(fifty({ asks: 'all' }).count('ok'))} answers out of ${spellOutNumber(asked)}`,
+      `the photo has ${spellOutNumber(promise().count('leastCount'))}`,
       `An account holds ${held}, which was paid in as ${paid[0]}, ${paid[1]} and ${paid[2]}`,
       `asks for ${Math.abs(Number(amounts.at(-1)?.value))}`,
       `sees ${held}, and pays`,
       `the result is minus ${-money.count('leastCount')}`,
-      `${spelled(tickets)} tickets for ${spelled((tickets ?? 0) - (twice ?? 0))} seats`,
-      `for ${spelled(asked - answered)} question in ${spelled(asked)}`,
+      `${spellOutNumber(tickets)} tickets for ${spellOutNumber((tickets ?? 0) - (twice ?? 0))} seats`,
+      `for ${spellOutNumber(asked - answered)} question in ${spellOutNumber(asked)}`,
     ]
   })
   expect(errors).toEqual([])
 })
 
 /** Returns the values read by a client's first transaction, in order. */
-const getReadValues = ({ requests }: FigureDriver, client: string): readonly number[] =>
+const getReadValues = ({ requests }: FigureTestDriver, client: string): readonly number[] =>
   [requests.find((request) => request.client === client)?.value]
     .flat()
     .flatMap((step) => (Array.isArray(step) && step[0] === 'read' ? [Number(step[2])] : []))
@@ -106,18 +106,18 @@ test('chapter 9 (Transactions): the numbers in the prose match the simulation', 
     const [decided = 0] = banks.where('dies', (driver) => driver.count('total') < 2000, { bank: 'quit' })
     const sent = 2000 - banks({ bank: 'quit', dies: decided }).count('total')
     return [
-      `The photo has ${spelled(likes().count('total'))}`,
-      `had read ${spelled(before)}, and ${spelled(before)} plus one is ${spelled(before + 1)}`,
-      `At ${seconds(gapMs)} s or more, his phone reads Ana’s ${spelled(getReadValues(likes({ later: gapMs }), 'c2')[0])}, and there are ${spelled(before + 2)}`,
-      `Ben’s ${spelled(before + 1)} arrives`,
-      `has ${spelled(coins().count('total'))} coins, ${spelled(safe)} in the safe and ${spelled(getReadValues(coins(), 'c2')[0])} in the till`,
-      `She finds ${spelled(coins().count('seenTotal'))}`,
-      `and ${spelled(till)} in the till when she looked`,
-      `it has ${spelled(safeAgain)}`,
-      `Ana finds ${spelled(coins({ sees: 'moment' }).count('seenTotal'))}`,
-      ...citedFrom('the release notes of PostgreSQL 9.1', 'until 2011'),
+      `The photo has ${spellOutNumber(likes().count('total'))}`,
+      `had read ${spellOutNumber(before)}, and ${spellOutNumber(before)} plus one is ${spellOutNumber(before + 1)}`,
+      `At ${formatMsAsSeconds(gapMs)} s or more, his phone reads Ana’s ${spellOutNumber(getReadValues(likes({ later: gapMs }), 'c2')[0])}, and there are ${spellOutNumber(before + 2)}`,
+      `Ben’s ${spellOutNumber(before + 1)} arrives`,
+      `has ${spellOutNumber(coins().count('total'))} coins, ${spellOutNumber(safe)} in the safe and ${spellOutNumber(getReadValues(coins(), 'c2')[0])} in the till`,
+      `She finds ${spellOutNumber(coins().count('seenTotal'))}`,
+      `and ${spellOutNumber(till)} in the till when she looked`,
+      `it has ${spellOutNumber(safeAgain)}`,
+      `Ana finds ${spellOutNumber(coins({ sees: 'moment' }).count('seenTotal'))}`,
+      ...markPhrasesAsCited('the release notes of PostgreSQL 9.1', 'until 2011'),
       `Ana sends ${sent}`,
-      `a little later, at ${seconds(decided)} s`,
+      `a little later, at ${formatMsAsSeconds(decided)} s`,
       `has paid out the ${sent}`,
     ]
   })
@@ -135,7 +135,7 @@ test('chapter 10 (One real design): the numbers in the prose match the simulatio
       workload: workload.map((request) => ({ ...request, to: 'n1' })),
     }
     const single = (await figure('prices', { change: singleServer, places: {}, upright: {} }))()
-    const waitMs = (driver: FigureDriver): number => driver.count('c1.longestWaitMs.order')
+    const waitMs = (driver: FigureTestDriver): number => driver.count('c1.longestWaitMs.order')
     const [rolled, atB] = (await figure('dice'))().requests.map(({ value }) => String(value))
     const plug = await figure('plug')
     const okMs = (log: string): number => plug({ log }).count('ackLatencyMs')
@@ -143,21 +143,21 @@ test('chapter 10 (One real design): the numbers in the prose match the simulatio
       plug.where('pull', (driver) => driver.count('ackedLost') >= minLost, { log: 'after' }).length
     return [
       `the sixth person waits for ${(await figure('seats'))({ turns: 'single' }).count('longestWaitMs')}`,
-      ...citedFrom('Harizopoulos et al., SIGMOD 2008', 'in 2008'),
+      ...markPhrasesAsCited('Harizopoulos et al., SIGMOD 2008', 'in 2008'),
       `each seat after ${waitMs(baseline)} ms, and in two seconds the four get ${baseline.count('ok')} orders done`,
-      phraseIf(waitMs(asked) > 10 * waitMs(baseline), 'more than ten times as long'),
+      expectedPhraseIf(waitMs(asked) > 10 * waitMs(baseline), 'more than ten times as long'),
       `get ${asked.count('ok')} calls done, where a single server would do ${single.count('ok')}`,
-      `as long as ${spelled(asked.scenarioNumber('network.delayMs.0') / asked.scenarioNumber('knobs.callMs'))} orders`,
-      phraseIf(
+      `as long as ${spellOutNumber(asked.scenarioNumber('network.delayMs.0') / asked.scenarioNumber('knobs.callMs'))} orders`,
+      expectedPhraseIf(
         Math.round((10 * prices({ every: 1000 }).count('ok')) / baseline.count('ok')) === 6,
         'still lose nearly half',
       ),
-      ...citedFrom('the first figure', 'seat 1 is Ana’s'),
+      ...markPhrasesAsCited('the first figure', 'seat 1 is Ana’s'),
       `Ana is told ${rolled}`,
       `believes in ${atB}`,
-      ...citedFrom('VoltDB, pull request 6750', 'Since about 2020'),
-      `${spelled(plug().count('ackedLost'))} sales are gone`,
-      phraseIf(losing(2) > 0 && losing(3) === 0, 'up to two sales'),
+      ...markPhrasesAsCited('VoltDB, pull request 6750', 'Since about 2020'),
+      `${spellOutNumber(plug().count('ackedLost'))} sales are gone`,
+      expectedPhraseIf(losing(2) > 0 && losing(3) === 0, 'up to two sales'),
       `takes ${okMs('before')} ms instead of ${okMs('none')}`,
     ]
   })
@@ -179,11 +179,11 @@ test('chapter 11 (Scale): the numbers in the prose match the simulation', slow, 
     const [baseline, busy, busier] = [orderMs(2), orderMs(8), orderMs(9)]
     const shelves = await figure('shelves')
     const moved = (count: number, rule: string): string =>
-      rounded(shelves({ shelves: count, rule }).count('movedShare'))
+      formatRoundedInteger(shelves({ shelves: count, rule }).count('movedShare'))
     const staying = Array.from({ length: 12 }, (_, i) => i).filter((i) => i % 3 === i % 4)
     const last = await figure('last')
-    const sumS = (patience: number): string => spelled(last({ patience }).count('answeredAfterMs') / 1000)
-    const countWorkerMessages = ({ snapshot }: FigureDriver, type: string, untilMs = Infinity): number =>
+    const sumS = (patience: number): string => spellOutNumber(last({ patience }).count('answeredAfterMs') / 1000)
+    const countWorkerMessages = ({ snapshot }: FigureTestDriver, type: string, untilMs = Infinity): number =>
       snapshot.run.timeline.trace.filter(
         (event) =>
           event.kind === 'send' &&
@@ -193,31 +193,31 @@ test('chapter 11 (Scale): the numbers in the prose match the simulation', slow, 
       ).length
     const till = await figure('till')
     return [
-      ...citedFrom('Beaver et al., OSDI 2010', 'In 2010'),
-      `An order takes ${rounded(busy)} ms on average`,
-      `${rounded(lines().count('besideIdlePct'))} orders out of a hundred`,
-      `now take ${rounded(orderMs(8, 'shared'))} ms`,
-      `from 8 to 9. That is just one more a second, and an order takes ${rounded(busier)} ms`,
-      `predicts ${rounded(queueingMs(1, 0.8))} ms and ${rounded(queueingMs(4, 0.8))} ms`,
-      `100 ms ÷ 0.1, or ${rounded(queueingMs(1, 0.9))} ms`,
+      ...markPhrasesAsCited('Beaver et al., OSDI 2010', 'In 2010'),
+      `An order takes ${formatRoundedInteger(busy)} ms on average`,
+      `${formatRoundedInteger(lines().count('besideIdlePct'))} orders out of a hundred`,
+      `now take ${formatRoundedInteger(orderMs(8, 'shared'))} ms`,
+      `from 8 to 9. That is just one more a second, and an order takes ${formatRoundedInteger(busier)} ms`,
+      `predicts ${formatRoundedInteger(queueingMs(1, 0.8))} ms and ${formatRoundedInteger(queueingMs(4, 0.8))} ms`,
+      `100 ms ÷ 0.1, or ${formatRoundedInteger(queueingMs(1, 0.9))} ms`,
       `1/(n + 1), which gives ${100 / (3 + 1)} % and ${(100 / (11 + 1)).toFixed(1)} %`,
-      phraseIf(busier - busy > busy - baseline, 'more waiting than all the steps before it'),
-      phraseIf(Math.round(Number(moved(3, 'remainder')) / 25) === 3, 'Three quarters of the baskets'),
-      phraseIf(staying.join() === '0,1,2', 'from 0 to 11, and divide each by 3, then by 4. Only 0, 1 and 2'),
+      expectedPhraseIf(busier - busy > busy - baseline, 'more waiting than all the steps before it'),
+      expectedPhraseIf(Math.round(Number(moved(3, 'remainder')) / 25) === 3, 'Three quarters of the baskets'),
+      expectedPhraseIf(staying.join() === '0,1,2', 'from 0 to 11, and divide each by 3, then by 4. Only 0, 1 and 2'),
       `With eleven servers it is ${moved(11, 'remainder')} %`,
       `With three servers ${moved(3, 'ring')} % of the baskets move, with eleven ${moved(11, 'ring')} %`,
-      `split into ${spelled(countWorkerMessages(last(), 'call', 5000))} parts`,
-      `After four seconds ${spelled(countWorkerMessages(last(), 'answer', 4200))} parts are done`,
+      `split into ${spellOutNumber(countWorkerMessages(last(), 'call', 5000))} parts`,
+      `After four seconds ${spellOutNumber(countWorkerMessages(last(), 'answer', 4200))} parts are done`,
       `At 5 s Ben has his sum after ${sumS(5000)}. At 2 s he has it after ${sumS(2000)}`,
-      `${spelledCap(countWorkerMessages(last({ patience: 2000 }), 'call'))} parts were begun`,
-      `Dana waits for ${spelled(till().count('c4.longestWaitMs') / 1000)} seconds`,
-      phraseIf(till({ report: 'pieces' }).count('longestWaitMs') === 250, 'more than a quarter of a second'),
-      ...citedFrom(
+      `${spellOutNumberCapitalized(countWorkerMessages(last({ patience: 2000 }), 'call'))} parts were begun`,
+      `Dana waits for ${spellOutNumber(till().count('c4.longestWaitMs') / 1000)} seconds`,
+      expectedPhraseIf(till({ report: 'pieces' }).count('longestWaitMs') === 250, 'more than a quarter of a second'),
+      ...markPhrasesAsCited(
         'the setting `reports` of the partitioned store',
         'into twenty pieces',
         'at twenty different moments',
       ),
-      ...citedFrom('chapter 9', 'the thirty coins'),
+      ...markPhrasesAsCited('chapter 9', 'the thirty coins'),
     ]
   })
   expect(errors).toEqual([])
@@ -236,22 +236,25 @@ test('chapter 12 (Living with it): the numbers in the prose match the simulation
     const weeks = operator().scenarioNumber('workload.5.atMs') / weekMin
     return [
       `waits for ${flaky().scenarioNumber('workload.1.atMs') - flaky().scenarioNumber('workload.0.atMs') - flaky().count('ackLatencyMs')} ms`,
-      phraseIf(flaky({ asks: 'same' }).count('staleReads') === 0, `${spelled(tries)} times out of ${spelled(tries)}`),
+      expectedPhraseIf(
+        flaky({ asks: 'same' }).count('staleReads') === 0,
+        `${spellOutNumber(tries)} times out of ${spellOutNumber(tries)}`,
+      ),
       `It is wrong ${wrong(20)} times`,
-      phraseIf(2 * wrong(100) === tries, 'At 100 it is wrong half of the time'),
-      phraseIf(wrong(180) === 1, 'At 180 it is wrong once'),
+      expectedPhraseIf(2 * wrong(100) === tries, 'At 100 it is wrong half of the time'),
+      expectedPhraseIf(wrong(180) === 1, 'At 180 it is wrong once'),
       `At ${green} all is green`,
       `may take ${flaky().scenarioNumber('network.delayMs.1')} ms`,
-      `takes ${rounded(await measureLibraryScenario('L1', 'fixed', 'readLatencyMs'))} ms instead of ${rounded(flaky().count('readLatencyMs'))}`,
-      ...citedFrom('Yuan et al., OSDI 2014', 'In 2014', '198 failures'),
-      `an error of ${seconds(lying)} s or more`,
+      `takes ${formatRoundedInteger(await measureLibraryScenario('L1', 'fixed', 'readLatencyMs'))} ms instead of ${formatRoundedInteger(flaky().count('readLatencyMs'))}`,
+      ...markPhrasesAsCited('Yuan et al., OSDI 2014', 'In 2014', '198 failures'),
+      `an error of ${formatMsAsSeconds(lying)} s or more`,
       `Now there are ${servers}`,
-      `${spelledCap(weeks)} weeks go well`,
-      `more than ${spelled(Math.floor(operator().count('longestWaitMs') / 480))} days`,
-      `she waits ${rounded(operator({ care: careMin - 1 }).count('longestWaitMs'))} minutes`,
-      `${spelledCap(careMin)} minutes for each of ${servers} servers makes ${rounded(careMin * servers)} minutes a week, and a working week of forty hours has ${rounded(weekMin)}`,
-      `By now it is ${rounded(weeks * (careMin * servers - weekMin))}`,
-      ...citedFrom('the book', 'twelve chapters'),
+      `${spellOutNumberCapitalized(weeks)} weeks go well`,
+      `more than ${spellOutNumber(Math.floor(operator().count('longestWaitMs') / 480))} days`,
+      `she waits ${formatRoundedInteger(operator({ care: careMin - 1 }).count('longestWaitMs'))} minutes`,
+      `${spellOutNumberCapitalized(careMin)} minutes for each of ${servers} servers makes ${formatRoundedInteger(careMin * servers)} minutes a week, and a working week of forty hours has ${formatRoundedInteger(weekMin)}`,
+      `By now it is ${formatRoundedInteger(weeks * (careMin * servers - weekMin))}`,
+      ...markPhrasesAsCited('the book', 'twelve chapters'),
     ]
   })
   expect(errors).toEqual([])

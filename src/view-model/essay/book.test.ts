@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { chapters } from './chapters.ts'
 import { extractCover } from './cover.ts'
-import { getInlineElements, getSectionTexts } from './essay.ts'
+import { getInlineElements, getSectionTexts } from './essay-ast.ts'
 import { parseEssay } from './parser/parse-essay.ts'
 
 /** These tests check the structure of each chapter. `book.figures.test.ts` runs the figures. */

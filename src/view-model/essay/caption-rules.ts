@@ -2,8 +2,8 @@ import { msToMicros } from '../../core/engine/protocol.ts'
 import { formatDuration } from '../scene/format-duration.ts'
 import { spellCount } from '../narration/counterfactual/phrases.ts'
 import { formatNumber } from '../narration/format-metrics.ts'
-import type { CaptionCondition, CaptionRule, FigureCaption } from './figure.ts'
-import type { MetricValue, MetricReader } from './figure-metrics.ts'
+import type { CaptionCondition, CaptionRule, FigureCaption } from './figure-types.ts'
+import type { FigureMetricValue, FigureMetricReader } from './figure-metrics.ts'
 
 /** Matches `{ok}`, `{waitMs:time}` (shown as `1.5 s`) and `{ok|One page is|# pages are}`. */
 const PLACEHOLDER = /\{([\w.-]+)(?::(time)|\|([^|{}]*)\|([^|{}]*))?\}/g
@@ -12,7 +12,7 @@ const getPlaceholders = ({ say }: CaptionRule): readonly string[] =>
   Array.from(say.matchAll(PLACEHOLDER), ([, name = '']) => name)
 
 /** Returns the names of all metrics used in a caption rule's conditions and template. */
-export const getReferencedMetrics = (rule: CaptionRule): readonly string[] => [
+export const getCaptionRuleMetrics = (rule: CaptionRule): readonly string[] => [
   ...rule.if.map(({ measure }) => measure),
   ...getPlaceholders(rule),
 ]
@@ -21,17 +21,17 @@ export const getReferencedMetrics = (rule: CaptionRule): readonly string[] => [
 export const isValidCaptionTemplate = ({ say }: CaptionRule): boolean => !/[{}]/.test(say.replaceAll(PLACEHOLDER, ''))
 
 /** Whether a caption rule applies: its conditions are met and every placeholder has a value. */
-export const matchesCaptionRule = (rule: CaptionRule, readMetric: MetricReader): boolean =>
+export const matchesCaptionRule = (rule: CaptionRule, readMetric: FigureMetricReader): boolean =>
   rule.if.every((condition) => isMet(condition, readMetric(condition.measure))) &&
   getPlaceholders(rule).every((name) => readMetric(name) !== null)
 
-function isMet({ min, max, is }: CaptionCondition, value: MetricValue): boolean {
+function isMet({ min, max, is }: CaptionCondition, value: FigureMetricValue): boolean {
   if (value === null || (is !== undefined && value !== is)) return false
   if (min === undefined && max === undefined) return true
   return typeof value === 'number' && value >= (min ?? -Infinity) && value <= (max ?? Infinity)
 }
 
-export function renderCaption({ say }: CaptionRule, readMetric: MetricReader): FigureCaption {
+export function fillCaptionTemplate({ say }: CaptionRule, readMetric: FigureMetricReader): FigureCaption {
   const text = say.replaceAll(
     PLACEHOLDER,
     (_, name: string, time: string | undefined, one: string | undefined, many = '', offset: number = 0) => {

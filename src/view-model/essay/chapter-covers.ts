@@ -1,8 +1,8 @@
 import type { EssayCover } from './cover.ts'
-import { sortChapters, type ChapterId } from './chapter-order.ts'
+import { sortChapters, type ChapterNumberAndName } from './chapter-order.ts'
 
 /** The cover of each book chapter, extracted at build time by `scripts/config/book.js`. */
-export const chapterCovers: readonly (ChapterId & EssayCover)[] = sortChapters(
+export const chapterCovers: readonly (ChapterNumberAndName & EssayCover)[] = sortChapters(
   import.meta.glob<EssayCover>('../../content/essays/[0-9]*.md', {
     query: '?cover',
     import: 'cover',
@@ -11,5 +11,5 @@ export const chapterCovers: readonly (ChapterId & EssayCover)[] = sortChapters(
 )
 
 /** Returns the essay cover for a library chapter title such as `5 · Leaders and replicas`. */
-export const findChapterCover = (chapter: string): (ChapterId & EssayCover) | undefined =>
+export const findChapterCover = (chapter: string): (ChapterNumberAndName & EssayCover) | undefined =>
   chapterCovers.find(({ number }) => chapter.startsWith(`${number} · `))

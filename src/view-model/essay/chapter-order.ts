@@ -1,5 +1,5 @@
 /** A book chapter's number and name, both taken from its file name. */
-export interface ChapterId {
+export interface ChapterNumberAndName {
   /** 1-based chapter number. */
   readonly number: number
   /** Base name of the chapter's file and page, e.g. `5-leaders-and-replicas`. */
@@ -9,7 +9,7 @@ export interface ChapterId {
 /** Converts per-file data, keyed by essay path, into a list sorted by chapter number. */
 export const sortChapters = <Data extends object>(
   files: Readonly<Record<string, Data>>,
-): readonly (ChapterId & Data)[] =>
+): readonly (ChapterNumberAndName & Data)[] =>
   Object.entries(files)
     .map(([path, data]) => {
       const name = path.slice('../../content/essays/'.length, -'.md'.length)

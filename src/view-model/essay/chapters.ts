@@ -1,10 +1,10 @@
-import { sortChapters, type ChapterId } from './chapter-order.ts'
+import { sortChapters, type ChapterNumberAndName } from './chapter-order.ts'
 
 /** Discovers the book's chapters from their files. A chapter's text is loaded on demand. */
 
 const files = import.meta.glob<string>('../../content/essays/[0-9]*.md', { query: '?raw', import: 'default' })
 
-export interface Chapter extends ChapterId {
+export interface Chapter extends ChapterNumberAndName {
   readonly markdown: () => Promise<string>
 }
 

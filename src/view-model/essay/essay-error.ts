@@ -1,4 +1,4 @@
-import { ScenarioError } from '../../core/engine/errors.ts'
+import { ScenarioError } from '../../core/engine/scenario-errors.ts'
 
 /** An error in an essay file. The message starts with the line number and says what was expected. */
 export class EssayError extends Error {
@@ -13,7 +13,7 @@ export class EssayError extends Error {
 }
 
 /** Converts a figure's `ScenarioError` to an `EssayError` with a line number. Returns other errors as is. */
-export const toFigureError = (error: unknown, name: string, getLine: (path: string) => number): unknown =>
+export const toEssayErrorWithLine = (error: unknown, name: string, getLine: (path: string) => number): unknown =>
   error instanceof ScenarioError
     ? new EssayError(getLine(error.path), `in the figure “${name}”, ${error.message}.`)
     : error

@@ -1,22 +1,22 @@
 import { describe, expect, test } from 'vitest'
 import { chapters } from './chapters.ts'
-import type { Figure, FigureSetting } from './figure.ts'
-import { loadFigureSource } from './open-essay.ts'
+import type { EssayFigure, FigureControlValues } from './figure-types.ts'
+import { loadFigureScenarioAndProtocol } from './compile-essay.ts'
 import { drainGenerator } from './run-to-end.ts'
 import { parseEssay } from './parser/parse-essay.ts'
-import { matchesCaptionRule, renderCaption } from './caption-rules.ts'
-import { formatControlValue } from './figure-settings.ts'
-import { buildCaptionTable } from './precompute-captions.ts'
-import { FigureDriver } from './testing/figure-driver.ts'
+import { matchesCaptionRule, fillCaptionTemplate } from './caption-rules.ts'
+import { formatFigureControlValue } from './figure-settings.ts'
+import { precomputeFigureCaptions } from './precompute-captions.ts'
+import { FigureTestDriver } from './testing/figure-driver.ts'
 
-async function loadFigure(chapter: number, name: string): Promise<Figure> {
+async function loadFigure(chapter: number, name: string): Promise<EssayFigure> {
   const { figures } = parseEssay((await chapters[chapter - 1]?.markdown()) ?? '').essay
-  return figures.find((figure) => figure.name === name) as Figure
+  return figures.find((figure) => figure.name === name) as EssayFigure
 }
 
-async function openFigure(chapter: number, name: string, setting?: FigureSetting): Promise<FigureDriver> {
+async function openFigure(chapter: number, name: string, setting?: FigureControlValues): Promise<FigureTestDriver> {
   const figure = await loadFigure(chapter, name)
-  return FigureDriver.create(figure, await loadFigureSource(figure), setting)
+  return FigureTestDriver.create(figure, await loadFigureScenarioAndProtocol(figure), setting)
 }
 
 describe('caption templates', () => {
@@ -29,7 +29,7 @@ describe('caption templates', () => {
     ['**Chi was sent**, {x|once|# times}.', 2, 'Chi was sent', ', two times.'],
     ['Gone: {x|one|# of them}.', 29, '', 'Gone: 29 of them.'],
   ])('renders %s with %d', (say, value, lead, rest) => {
-    expect(renderCaption({ if: [], say }, () => value)).toEqual({ lead, rest })
+    expect(fillCaptionTemplate({ if: [], say }, () => value)).toEqual({ lead, rest })
   })
 
   test('a rule does not match if a metric has no value', () => {
@@ -40,9 +40,9 @@ describe('caption templates', () => {
   test('a number control keeps the unit and decimals used in the prose', async () => {
     const figure = { ...(await loadFigure(4, 'dinner')), written: { s: '0.0 s', ms: '30 ms', rough: '5 s' } }
     const texts = [
-      formatControlValue(figure, 's', 2000),
-      formatControlValue(figure, 'ms', 1500),
-      formatControlValue(figure, 'rough', 6500),
+      formatFigureControlValue(figure, 's', 2000),
+      formatFigureControlValue(figure, 'ms', 1500),
+      formatFigureControlValue(figure, 'rough', 6500),
     ]
     expect(texts).toEqual(['2.0 s', '1,500 ms', '6.5 s'])
   })
@@ -118,7 +118,7 @@ test('precomputes a caption per setting and gives no mean for a censored duratio
     { if: [], say: 'They collide in {runs.splitVotes}.' },
   ]
   const figure = { ...base, over: 3, numbers: { longest }, says }
-  expect(drainGenerator(buildCaptionTable(figure, await loadFigureSource(figure)))).toEqual({
+  expect(drainGenerator(precomputeFigureCaptions(figure, await loadFigureScenarioAndProtocol(figure)))).toEqual({
     'longest=100': { lead: '', rest: 'They collide in 3.' },
     'longest=300': { lead: '', rest: expect.stringMatching(/^1\d\d ms$/) },
   })

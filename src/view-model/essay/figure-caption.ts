@@ -1,10 +1,10 @@
-import { getUserEditsUpTo } from '../../core/engine/user-edits.ts'
-import type { Moment } from '../../core/engine/timeline.ts'
+import { getUserEditsUpTo } from '../../core/engine/user-script-edits.ts'
+import type { RunMoment } from '../../core/engine/timeline.ts'
 import type { Run } from '../../runtime/run.ts'
-import { getCaption } from '../narration/caption.ts'
+import { getStageCaption } from '../narration/caption.ts'
 import { describeLastEditEffect } from '../narration/counterfactual/find-difference.ts'
-import { describeUserEdit } from '../narration/counterfactual/describe-action.ts'
-import type { Figure, FigureCaption, FigureSetting } from './figure.ts'
+import { describeUserEdit } from '../narration/counterfactual/describe-user-edit.ts'
+import type { EssayFigure, FigureCaption, FigureControlValues } from './figure-types.ts'
 import { getAuthoredCaption } from './authored-caption.ts'
 import { getCaptionMoment } from './run-to-end.ts'
 
@@ -12,13 +12,17 @@ import { getCaptionMoment } from './run-to-end.ts'
  * Returns a figure's caption: an authored one if it applies, otherwise a generated one. A live figure describes
  * `moment`; a `whole` figure is simulated to its end and describes that.
  *
- * Too slow to call on every frame. Throws `LimitExceededError` if the run has too many steps.
+ * Too slow to call on every frame. Throws `InputLimitExceededError` if the run has too many steps.
  */
-export const getFigureCaption = (figure: Figure, setting: FigureSetting, run: Run, moment: Moment): FigureCaption =>
-  getAuthoredCaption(figure, setting, run, moment) ?? generateCaption(figure, run, moment)
+export const getFigureCaption = (
+  figure: EssayFigure,
+  setting: FigureControlValues,
+  run: Run,
+  moment: RunMoment,
+): FigureCaption => getAuthoredCaption(figure, setting, run, moment) ?? generateCaption(figure, run, moment)
 
 /** Describes the last user edit and its effect or, without an edit, the latest event. */
-function generateCaption(figure: Figure, run: Run, shown: Moment): FigureCaption {
+function generateCaption(figure: EssayFigure, run: Run, shown: RunMoment): FigureCaption {
   const moment = getCaptionMoment(figure, run, shown)
   const edit = getUserEditsUpTo(run.plan, moment.at).at(-1)
   const change = describeLastEditEffect(run, moment)
@@ -26,7 +30,7 @@ function generateCaption(figure: Figure, run: Run, shown: Moment): FigureCaption
   const roleName = title && figure.stage?.roles?.[title]
   // Use the figure's own name for the leader role.
   const withRoleName = (text: string): string => (title && roleName ? text.replaceAll(title, () => roleName) : text)
-  if (!edit || !change) return { lead: withRoleName(getCaption(run, moment).text), rest: '' }
+  if (!edit || !change) return { lead: withRoleName(getStageCaption(run, moment).text), rest: '' }
   const { now, without } = change
   return {
     lead: describeUserEdit(edit, run.plan, moment.at),

@@ -1,37 +1,38 @@
-import { getUserEditsUpTo, getEditInterventions, type UserEdit } from '../../core/engine/user-edits.ts'
+import { getUserEditsUpTo, getEditInterventions, type UserScriptEdit } from '../../core/engine/user-script-edits.ts'
 import { findClosestMatch } from '../../lib/closest-match.ts'
 import { msToMicros, type Value } from '../../core/engine/protocol.ts'
-import { formatChoices, ScenarioError, formatValue } from '../../core/engine/errors.ts'
-import type { Moment } from '../../core/engine/timeline.ts'
-import type { NodeView, OperationRecord, World } from '../../core/engine/world.ts'
-import { getNodeName } from '../scene/display-names.ts'
+import { formatAllowedValues, ScenarioError, formatValueForError } from '../../core/engine/scenario-errors.ts'
+import type { RunMoment } from '../../core/engine/timeline.ts'
+import type { NodeSnapshot, OperationRecord, World } from '../../core/engine/world-snapshot-types.ts'
+import { getNodeName } from '../scene/format-names-and-times.ts'
 import { formatResponseValue } from '../scene/format-requests.ts'
 import type { Run } from '../../runtime/run.ts'
 import { metricAt } from '../../runtime/verdicts.ts'
 import { getLeadershipsUpTo } from '../narration/counterfactual/observable-state.ts'
-import type { Figure, FigureSetting } from './figure.ts'
-import { getDefaultSetting } from './figure-settings.ts'
-import { findMatchingAction } from './match-action.ts'
+import type { EssayFigure, FigureControlValues } from './figure-types.ts'
+import { getDefaultFigureSetting } from './figure-settings.ts'
+import { findMatchingFigureAction } from './match-figure-action.ts'
 
 /** This module defines the metrics for figure captions and conditions. `src/content/essays/README.md` lists them. */
 
 /** The value of a figure metric, or null if there is nothing to measure. */
-export type MetricValue = number | string | null
-export type MetricReader = (name: string) => MetricValue
+export type FigureMetricValue = number | string | null
+export type FigureMetricReader = (name: string) => FigureMetricValue
 
 /** A figure's run at the moment that its caption describes. */
-export interface FigureSnapshot {
-  readonly figure: Figure
-  readonly setting: FigureSetting
+export interface FigureRunAtMoment {
+  readonly figure: EssayFigure
+  readonly setting: FigureControlValues
   readonly run: Run
-  readonly moment: Moment
+  readonly moment: RunMoment
 }
 
-const getWorld = ({ run, moment }: FigureSnapshot): World => run.timeline.worldAt(moment)
-const getEdits = ({ run, moment }: FigureSnapshot): readonly UserEdit[] => getUserEditsUpTo(run.plan, moment.at)
-const getLeaders = ({ run, moment }: FigureSnapshot): readonly string[] =>
+const getWorld = ({ run, moment }: FigureRunAtMoment): World => run.timeline.worldAt(moment)
+const getEdits = ({ run, moment }: FigureRunAtMoment): readonly UserScriptEdit[] =>
+  getUserEditsUpTo(run.plan, moment.at)
+const getLeaders = ({ run, moment }: FigureRunAtMoment): readonly string[] =>
   getLeadershipsUpTo(run, moment).at(-1)?.leaders ?? []
-const countNodes = (up: NodeView['state']['up'], snapshot: FigureSnapshot): number =>
+const countNodes = (up: NodeSnapshot['state']['up'], snapshot: FigureRunAtMoment): number =>
   getWorld(snapshot).nodes.filter(({ state }) => state.up === up).length
 
 /** Metrics with the prefix `now.`, such as `now.cut`. They describe the current state only. */
@@ -49,17 +50,17 @@ const currentMetrics = {
   act(snapshot) {
     const interventions = getEdits(snapshot).flatMap(getEditInterventions)
     const last = interventions.filter(({ atMs }) => atMs === interventions.at(-1)?.atMs)
-    return (last.length > 0 ? findMatchingAction(snapshot.figure, last) : undefined) ?? null
+    return (last.length > 0 ? findMatchingFigureAction(snapshot.figure, last) : undefined) ?? null
   },
-} satisfies Record<string, (snapshot: FigureSnapshot) => MetricValue>
+} satisfies Record<string, (snapshot: FigureRunAtMoment) => FigureMetricValue>
 
 /** Returns a client's finished operations in order of completion. */
-const getFinishedOps = ({ state }: NodeView, snapshot: FigureSnapshot): readonly OperationRecord[] =>
+const getFinishedOps = ({ state }: NodeSnapshot, snapshot: FigureRunAtMoment): readonly OperationRecord[] =>
   getWorld(snapshot)
     .operations.filter(({ client, returnedAt }) => client === state.id && returnedAt !== undefined)
     .toSorted((a, b) => (a.returnedAt ?? 0) - (b.returnedAt ?? 0))
 
-const toMetricValue = (value: Value | undefined): MetricValue =>
+const toMetricValue = (value: Value | undefined): FigureMetricValue =>
   value === undefined || value === null ? null : typeof value === 'number' ? value : formatResponseValue(value)
 
 /** Per-node metrics: `n1.is`, `c1.told`, `n1.has.dinner`. Other names are run metrics for one client. */
@@ -74,10 +75,10 @@ const nodeMetrics = {
     const copies = client ? [] : run.plan.protocol.replica(state)
     return toMetricValue(copies.findLast((copy) => copy.key === key && copy.state !== 'undone')?.value)
   },
-} satisfies Record<string, (node: NodeView, snapshot: FigureSnapshot, key: string) => MetricValue>
+} satisfies Record<string, (node: NodeSnapshot, snapshot: FigureRunAtMoment, key: string) => FigureMetricValue>
 
 /** Returns how much a metric has grown since the last user edit, or since the start if there is none. */
-function getIncrease(snapshot: FigureSnapshot, metric: string): MetricValue {
+function getIncrease(snapshot: FigureRunAtMoment, metric: string): FigureMetricValue {
   const { run, moment } = snapshot
   const edit = getEdits(snapshot).at(-1)
   const before = edit ? metricAt(run, run.timeline.momentAt(msToMicros(edit.intervention.atMs) - 1), metric) : 0
@@ -88,19 +89,19 @@ function getIncrease(snapshot: FigureSnapshot, metric: string): MetricValue {
 const hasKey = <T extends object>(object: T, name: string): name is keyof T & string => Object.hasOwn(object, name)
 
 /** Returns a function that computes a figure's metrics by name and caches them. */
-export function createMetricReader(snapshot: FigureSnapshot): MetricReader {
-  const cache = new Map<string, MetricValue>()
+export function createMetricReader(snapshot: FigureRunAtMoment): FigureMetricReader {
+  const cache = new Map<string, FigureMetricValue>()
   return (name) => {
     if (!cache.has(name)) cache.set(name, readMetric(snapshot, name))
     return cache.get(name) ?? null
   }
 }
 
-function readMetric(snapshot: FigureSnapshot, name: string): MetricValue {
+function readMetric(snapshot: FigureRunAtMoment, name: string): FigureMetricValue {
   const [first = '', second, key = ''] = name.split('.')
   if (second === undefined) return metricAt(snapshot.run, snapshot.moment, first)
   if (first === 'new') return getIncrease(snapshot, second)
-  if (first === 'set') return { ...getDefaultSetting(snapshot.figure), ...snapshot.setting }[second] ?? null
+  if (first === 'set') return { ...getDefaultFigureSetting(snapshot.figure), ...snapshot.setting }[second] ?? null
   if (first === 'now') return hasKey(currentMetrics, second) ? currentMetrics[second](snapshot) : null
   const node = getWorld(snapshot).nodes.find(({ state }) => state.id === first)
   if (!node) return null
@@ -115,28 +116,33 @@ interface KnownNames {
 }
 
 /** Throws `ScenarioError` if `name` is not a metric that this figure can have. */
-export function assertKnownMetric(name: string, figure: Figure, { metrics, nodes }: KnownNames, path: string): void {
+export function assertKnownMetric(
+  name: string,
+  figure: EssayFigure,
+  { metrics, nodes }: KnownNames,
+  path: string,
+): void {
   const [first = '', second] = name.split('.')
   const namespaces = new Map<string, readonly string[]>([
     ...nodes.map((id) => [id, [...Object.keys(nodeMetrics), ...metrics]] as const),
     ['now', Object.keys(currentMetrics)],
     ['new', metrics],
-    ['set', Object.keys(getDefaultSetting(figure))],
+    ['set', Object.keys(getDefaultFigureSetting(figure))],
     ...(figure.over === undefined ? [] : (['mean', 'runs'] as const).map((prefix) => [prefix, metrics] as const)),
   ])
   const names = second === undefined ? metrics : namespaces.get(first)
   if (!names)
     throw new ScenarioError(
       path,
-      formatValue(name),
-      `before the dot ${formatChoices([...namespaces.keys()].toReversed())}`,
+      formatValueForError(name),
+      `before the dot ${formatAllowedValues([...namespaces.keys()].toReversed())}`,
     )
   const wanted = second ?? first
   if (names.includes(wanted)) return
   const suggestion = findClosestMatch(wanted, names)
   throw new ScenarioError(
     path,
-    formatValue(name),
-    formatChoices(suggestion ? [suggestion, ...names.filter((other) => other !== suggestion)] : names),
+    formatValueForError(name),
+    formatAllowedValues(suggestion ? [suggestion, ...names.filter((other) => other !== suggestion)] : names),
   )
 }

@@ -1,10 +1,10 @@
 import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
-import { isRecord, formatChoices, ScenarioError, formatValue } from '../../core/engine/errors.ts'
-import type { Plan, PlannedNode } from '../../core/engine/plan.ts'
-import { applyVariant, mergePatch, parseScenario } from '../../core/engine/parse-scenario.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
-import type { Figure, FigureSetting, StripSpec } from './figure.ts'
-import { getDefaultSetting } from './figure-settings.ts'
+import { isRecord, formatAllowedValues, ScenarioError, formatValueForError } from '../../core/engine/scenario-errors.ts'
+import type { Plan, PlannedNode } from '../../core/engine/run-plan.ts'
+import { applyScenarioVariant, applyJsonMergePatch, parseScenario } from '../../core/engine/parse-scenario.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { EssayFigure, FigureControlValues, StripChartSpec } from './figure-types.ts'
+import { getDefaultFigureSetting } from './figure-settings.ts'
 
 /** Merge patch that removes the library scenario's annotations, which describe a different run. */
 const CLEAR_ANNOTATIONS = {
@@ -18,16 +18,20 @@ const CLEAR_ANNOTATIONS = {
 }
 
 /** Applies a figure and the reader's setting to the library scenario. Throws `ScenarioError`. */
-export function buildFigureScenario(figure: Figure, base: Scenario, overrides: FigureSetting = {}): Scenario {
-  const setting = { ...getDefaultSetting(figure), ...overrides }
+export function buildFigureScenario(
+  figure: EssayFigure,
+  base: Scenario,
+  overrides: FigureControlValues = {},
+): Scenario {
+  const setting = { ...getDefaultFigureSetting(figure), ...overrides }
   const chosen = Object.entries(figure.choices).map(([name, { sets, of }]) => ({
     path: sets,
     value: of[String(setting[name])],
   }))
   const variant = (chosen.find(({ path }) => path === 'variant') ?? { value: figure.variant }).value
-  const authored = typeof variant === 'string' ? applyVariant(base, variant) : base
-  let draft = mergePatch(
-    mergePatch(authored, { ...CLEAR_ANNOTATIONS, question: base.title, stage: figure.stage ?? null }),
+  const authored = typeof variant === 'string' ? applyScenarioVariant(base, variant) : base
+  let draft = applyJsonMergePatch(
+    applyJsonMergePatch(authored, { ...CLEAR_ANNOTATIONS, question: base.title, stage: figure.stage ?? null }),
     figure.change ?? {},
   )
   for (const { path, value } of chosen) if (path !== 'variant') draft = updateAtPath(draft, path, () => value)
@@ -48,24 +52,28 @@ export function buildFigureScenario(figure: Figure, base: Scenario, overrides: F
 }
 
 /** Returns the time that a figure shows first, clamped to the run. Throws `ScenarioError`. */
-export function getFigureStartTime({ at, runs }: Figure, scenario: Scenario): Micros {
+export function getFigureStartTime({ at, runs }: EssayFigure, scenario: Scenario): Micros {
   if (at === undefined) return runs === 'live' ? 0 : msToMicros(scenario.endMs)
   const atMs = typeof at === 'number' ? at : getNumberAtPath(scenario, at[0]) + at[1]
   return msToMicros(Math.max(0, Math.min(atMs, scenario.endMs)))
 }
 
 /** Returns the nodes of a strip chart's lanes, top to bottom. Throws `ScenarioError` for an unknown id. */
-export function getStripLaneNodes({ nodes }: Plan, { lanes }: StripSpec): readonly PlannedNode[] {
+export function getStripLaneNodes({ nodes }: Plan, { lanes }: StripChartSpec): readonly PlannedNode[] {
   if (!lanes) return nodes.toSorted((a, b) => Number(b.client) - Number(a.client))
   return lanes.map((id, i) => {
     const node = nodes.find((planned) => planned.id === id)
     if (!node)
-      throw new ScenarioError(`strip.lanes[${i}]`, formatValue(id), formatChoices(nodes.map((planned) => planned.id)))
+      throw new ScenarioError(
+        `strip.lanes[${i}]`,
+        formatValueForError(id),
+        formatAllowedValues(nodes.map((planned) => planned.id)),
+      )
     return node
   })
 }
 
-function withPositions(scenario: Scenario, { places = {}, upright = {} }: Figure): Scenario {
+function withPositions(scenario: Scenario, { places = {}, upright = {} }: EssayFigure): Scenario {
   const place = (nodes: Scenario['nodes']): Scenario['nodes'] =>
     typeof nodes === 'number'
       ? nodes
@@ -86,7 +94,7 @@ const valueAt = (value: unknown, path: string): unknown => path.split('.').reduc
 export const getNumberAtPath = (scenario: Scenario, path: string): number => expectNumber(valueAt(scenario, path), path)
 
 function expectNumber(value: unknown, path: string): number {
-  if (typeof value !== 'number') throw new ScenarioError(path, formatValue(value), 'a number')
+  if (typeof value !== 'number') throw new ScenarioError(path, formatValueForError(value), 'a number')
   return value
 }
 

@@ -1,12 +1,12 @@
-import type { Moment } from '../../core/engine/timeline.ts'
+import type { RunMoment } from '../../core/engine/timeline.ts'
 import type { Run } from '../../runtime/run.ts'
-import type { Figure } from './figure.ts'
+import type { EssayFigure } from './figure-types.ts'
 
 /** Number of simulation steps that take about one animation frame. */
 const STEPS_PER_SLICE = 256
 
-/** Simulates a run to its end in time slices, yielding step counts. May throw `LimitExceededError`. */
-export function* simulateInSlices({ timeline, plan }: Run): Generator<number, Moment> {
+/** Simulates a run to its end in time slices, yielding step counts. May throw `InputLimitExceededError`. */
+export function* simulateInSlices({ timeline, plan }: Run): Generator<number, RunMoment> {
   for (let steps = 1; timeline.advanceStep(); steps++) {
     if (steps % STEPS_PER_SLICE === 0) yield STEPS_PER_SLICE
   }
@@ -23,8 +23,8 @@ export function drainGenerator<T>(slices: Generator<number, T>): T {
 }
 
 /** Simulates a run to its end synchronously and returns the last moment. */
-export const simulateToEnd = (run: Run): Moment => drainGenerator(simulateInSlices(run))
+export const simulateToEnd = (run: Run): RunMoment => drainGenerator(simulateInSlices(run))
 
 /** Returns the moment that a figure's caption describes: the end of a `whole` run, otherwise `shown`. */
-export const getCaptionMoment = ({ runs }: Figure, run: Run, shown: Moment): Moment =>
+export const getCaptionMoment = ({ runs }: EssayFigure, run: Run, shown: RunMoment): RunMoment =>
   runs === 'whole' ? simulateToEnd(run) : shown

@@ -1,16 +1,16 @@
-import { createCheckerSet } from '../../core/checkers/checker-set.ts'
-import { formatChoices, ScenarioError, formatValue } from '../../core/engine/errors.ts'
+import { createCheckersAndMetrics } from '../../core/checkers/checkers-and-metrics.ts'
+import { formatAllowedValues, ScenarioError, formatValueForError } from '../../core/engine/scenario-errors.ts'
 import { Run } from '../../runtime/run.ts'
-import type { Figure, FigureSetting } from './figure.ts'
+import type { EssayFigure, FigureControlValues } from './figure-types.ts'
 import { assertKnownMetric } from './figure-metrics.ts'
-import { isValidCaptionTemplate, getReferencedMetrics } from './caption-rules.ts'
+import { isValidCaptionTemplate, getCaptionRuleMetrics } from './caption-rules.ts'
 import { getStripLaneNodes, getFigureStartTime, getNumberAtPath, buildFigureScenario } from './figure-scenario.ts'
-import { getDefaultSetting } from './figure-settings.ts'
-import type { FigureSource } from './precompute-captions.ts'
+import { getDefaultFigureSetting } from './figure-settings.ts'
+import type { FigureScenarioAndProtocol } from './precompute-captions.ts'
 
 /** Returns the default setting, plus one setting for each other option and each end of a number's range. */
-function getBoundarySettings(figure: Figure): readonly FigureSetting[] {
-  const start = getDefaultSetting(figure)
+function getBoundarySettings(figure: EssayFigure): readonly FigureControlValues[] {
+  const start = getDefaultFigureSetting(figure)
   const others = [
     ...Object.entries(figure.choices).flatMap(([name, { of }]) =>
       Object.keys(of).map((option) => [name, option] as const),
@@ -24,7 +24,7 @@ function getBoundarySettings(figure: Figure): readonly FigureSetting[] {
  * Checks a figure against its scenario and returns unsimulated runs for its boundary settings, default first. Throws
  * `ScenarioError` for an invalid path, value, action, node id or metric name.
  */
-export function validateFigure(figure: Figure, { origin, protocol }: FigureSource): readonly Run[] {
+export function validateFigure(figure: EssayFigure, { origin, protocol }: FigureScenarioAndProtocol): readonly Run[] {
   const runs = getBoundarySettings(figure).map((setting) => {
     const scenario = buildFigureScenario(figure, origin, setting)
     const run = Run.create(scenario, protocol)
@@ -39,7 +39,7 @@ export function validateFigure(figure: Figure, { origin, protocol }: FigureSourc
   }
   for (const [path, ids] of Object.entries(idsByPath)) {
     const unknownId = ids.find((id) => !nodes.includes(id))
-    if (unknownId) throw new ScenarioError(path, formatValue(unknownId), formatChoices(nodes))
+    if (unknownId) throw new ScenarioError(path, formatValueForError(unknownId), formatAllowedValues(nodes))
   }
   for (const run of runs.slice(0, 1)) {
     assertValidActions(figure, run)
@@ -53,15 +53,15 @@ export const getAllNodeIds = (runs: readonly Run[]): readonly string[] => [
   ...new Set(runs.flatMap(({ plan }) => plan.nodes.map(({ id }) => id))),
 ]
 
-function assertValidStrip({ strip, runs }: Figure, { plan }: Run): void {
+function assertValidStrip({ strip, runs }: EssayFigure, { plan }: Run): void {
   if (!strip) return
   if (runs !== 'whole')
-    throw new ScenarioError('runs', formatValue(runs), '"whole", since a strip shows a run to its end')
+    throw new ScenarioError('runs', formatValueForError(runs), '"whole", since a strip shows a run to its end')
   getStripLaneNodes(plan, strip)
   if (strip.versus) getNumberAtPath(plan.scenario, strip.versus.of)
 }
 
-function assertValidActions({ acts }: Figure, run: Run): void {
+function assertValidActions({ acts }: EssayFigure, run: Run): void {
   for (const [name, interventions] of Object.entries(acts)) {
     try {
       interventions.reduce(
@@ -74,16 +74,16 @@ function assertValidActions({ acts }: Figure, run: Run): void {
   }
 }
 
-function assertValidCaptions(figure: Figure, { suite }: Run, nodes: readonly string[]): void {
-  const metrics = createCheckerSet(suite).metrics.map(({ id }) => id)
+function assertValidCaptions(figure: EssayFigure, { suite }: Run, nodes: readonly string[]): void {
+  const metrics = createCheckersAndMetrics(suite).metrics.map(({ id }) => id)
   for (const [i, rule] of figure.says.entries()) {
     if (!isValidCaptionTemplate(rule)) {
       throw new ScenarioError(
         `says[${i}].say`,
-        formatValue(rule.say),
+        formatValueForError(rule.say),
         'braces as in {ok}, {waitMs:time} or {ok|one|# many}',
       )
     }
-    for (const name of getReferencedMetrics(rule)) assertKnownMetric(name, figure, { metrics, nodes }, `says[${i}]`)
+    for (const name of getCaptionRuleMetrics(rule)) assertKnownMetric(name, figure, { metrics, nodes }, `says[${i}]`)
   }
 }

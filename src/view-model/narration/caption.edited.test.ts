@@ -1,24 +1,24 @@
 import { expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
-import { loadProtocol, loadProtocolFor } from '../../content/protocol-registry.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import { loadProtocolById, loadProtocolFor } from '../../content/protocol-registry.ts'
 import { describeLastEditEffect } from './counterfactual/find-difference.ts'
-import { createShareLink, openShareLink } from '../../runtime/share-link/share-run.ts'
+import { createShareLink, openShareLink } from '../../runtime/share-link/create-and-open-link.ts'
 import { Run } from '../../runtime/run.ts'
-import { getRunStatus } from './run-status.ts'
-import { getCaption } from './caption.ts'
+import { getRunVerdictSummary } from './verdict-summary.ts'
+import { getStageCaption } from './caption.ts'
 import { loadLibraryRun } from './testing/sample-runs.ts'
 
 /** These tests cover the captions of runs with user edits. */
 
 async function openRun(link: string): Promise<Run> {
   const { scenario, authored } = await openShareLink(link, { ids: scenarioIds, loadScenario, loadProtocolFor })
-  return Run.create(scenario, await loadProtocol(scenario.protocol), authored)
+  return Run.create(scenario, await loadProtocolById(scenario.protocol), authored)
 }
 
 function captionTextAt(run: Run, ms: number): string {
   run.timeline.advanceTo(ms * 1000)
-  const { text, detail } = getCaption(run, run.timeline.momentAt(ms * 1000))
+  const { text, detail } = getStageCaption(run, run.timeline.momentAt(ms * 1000))
   return [text, detail].filter(Boolean).join(' ')
 }
 
@@ -47,7 +47,7 @@ test('E9: does not claim that a successor lacks an update just because it is not
 test('D2: reports the lost write while the timestamp invariant still holds', async () => {
   const run = await loadLibraryRun('D2')
   expect(captionTextAt(run, 4500)).toMatch(/^Ana was told OK for x = new. It is lost\./)
-  const { holding } = getRunStatus(run, run.timeline.frontier)
+  const { holding } = getRunVerdictSummary(run, run.timeline.frontier)
   expect(holding.map(({ title }) => title)).toContain(
     'By its stamp, what a server drops is older than what it has instead',
   )
@@ -63,7 +63,7 @@ test('E2: counts writes that a crashed server would roll back on restart as lost
 test('shows a custom scenario’s question at time 0 even if it has later edits', async () => {
   const { id: _, beats: __, stops: ___, lesson: ____, variants: _____, ...rest } = await loadScenario('E3')
   const origin: Scenario = { ...rest, id: 'own', question: 'Who has the last word?' }
-  const protocol = await loadProtocol(origin.protocol)
+  const protocol = await loadProtocolById(origin.protocol)
   const edited = Run.create(origin, protocol).intervene(
     { at: 3_000_000, step: 0 },
     { atMs: 0, do: 'crash', node: 'n2' },

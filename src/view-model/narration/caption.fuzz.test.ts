@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
-import { loadProtocol, loadProtocolFor } from '../../content/protocol-registry.ts'
-import { applyRandomEdits, pickScenarioCase } from './counterfactual/testing/edited-runs.ts'
+import { loadProtocolById, loadProtocolFor } from '../../content/protocol-registry.ts'
+import { applyRandomEdits, pickScenarioCase } from './counterfactual/testing/randomly-edited-runs.ts'
 import { describeAppliedEdits } from './counterfactual/testing/verify-edited-run.ts'
-import { RunOracle } from './counterfactual/testing/run-oracle.ts'
+import { RunReplayTestOracle } from './counterfactual/testing/run-oracle.ts'
 import { lintSentence } from './counterfactual/testing/verify-wording.ts'
-import { openShareLink } from '../../runtime/share-link/share-run.ts'
+import { openShareLink } from '../../runtime/share-link/create-and-open-link.ts'
 import { Run } from '../../runtime/run.ts'
 import type { Micros } from '../../core/engine/protocol.ts'
 import { spellCount } from './counterfactual/phrases.ts'
-import { formatTime } from '../scene/display-names.ts'
-import { getRunStatus } from './run-status.ts'
-import { getCaption, type Caption } from './caption.ts'
+import { formatTime } from '../scene/format-names-and-times.ts'
+import { getRunVerdictSummary } from './verdict-summary.ts'
+import { getStageCaption, type StageCaption } from './caption.ts'
 import { libraryCases } from './counterfactual/testing/library-cases.ts'
 
 /** Set `SEEDS` and `FIRST_SEED` in the environment to run more or different seeds. */
@@ -20,18 +20,18 @@ const FIRST_SEED = Number(process.env['FIRST_SEED'] ?? 1)
 const MAX_FAILURES = 12
 
 /** Returns an error if the caption's number of lost writes differs from the oracle's. */
-function checkLostCount({ text }: Caption, run: RunOracle, at: Micros): readonly string[] {
+function checkLostCount({ text }: StageCaption, run: RunReplayTestOracle, at: Micros): readonly string[] {
   const lost = run.lostAt(at).length
   const [, many] = /told OK for (\w+) writes that are lost\.$/.exec(text) ?? []
   const claimed = /told OK for .* It is lost\.$/.test(text) ? 'one' : many
   return claimed !== undefined && claimed !== spellCount(lost) ? [`${lost} are lost`] : []
 }
 
-function findProblems(run: Run, oracle: RunOracle, at: Micros): readonly string[] {
+function findProblems(run: Run, oracle: RunReplayTestOracle, at: Micros): readonly string[] {
   const { plan, timeline } = run
   const moment = timeline.momentAt(at)
-  const caption = getCaption(run, moment)
-  const { violated, undecided, holding, vacuous } = getRunStatus(run, moment)
+  const caption = getStageCaption(run, moment)
+  const { violated, undecided, holding, vacuous } = getRunVerdictSummary(run, moment)
   const texts = [
     caption.text,
     caption.detail,
@@ -53,7 +53,7 @@ function checkSeed(seed: number): string | undefined {
   const edited = applyRandomEdits(pickScenarioCase(libraryCases, seed), seed)
   const { run, sampleTimes } = edited
   const { plan } = run
-  const oracle = new RunOracle(plan.scenario, plan.protocol)
+  const oracle = new RunReplayTestOracle(plan.scenario, plan.protocol)
   for (const at of sampleTimes) {
     const [problem] = findProblems(run, oracle, at)
     if (problem === undefined) continue
@@ -89,9 +89,9 @@ describe('captions and verdicts under random edits', () => {
       loadScenario,
       loadProtocolFor,
     })
-    const run = Run.create(scenario, await loadProtocol(scenario.protocol), authored)
+    const run = Run.create(scenario, await loadProtocolById(scenario.protocol), authored)
     run.timeline.advanceTo(run.plan.endsAt)
-    const oracle = new RunOracle(run.plan.scenario, run.plan.protocol)
+    const oracle = new RunReplayTestOracle(run.plan.scenario, run.plan.protocol)
     expect(findProblems(run, oracle, moment?.at ?? run.plan.endsAt)).toEqual([])
   })
 })

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { Run } from '../../runtime/run.ts'
 import { momentAtMs, runDefaultScenario } from './testing/sample-runs.ts'
-import { getCaption, getRecentNarratedEvents } from './caption.ts'
+import { getStageCaption, getRecentNarratedEvents } from './caption.ts'
 
 test('shows each authored caption cue until the next one', () => {
   const { scenario } = runDefaultScenario().plan
@@ -10,13 +10,13 @@ test('shows each authored caption cue until the next one', () => {
     runDefaultScenario().plan.protocol,
   )
   run.timeline.advanceTo(run.plan.endsAt)
-  expect(getCaption(run, momentAtMs(run, 1000)).text).toBe(scenario.question)
-  expect(getCaption(run, momentAtMs(run, 9700)).text).toBe('Ana writes.')
+  expect(getStageCaption(run, momentAtMs(run, 1000)).text).toBe(scenario.question)
+  expect(getStageCaption(run, momentAtMs(run, 9700)).text).toBe('Ana writes.')
 })
 
-describe('getCaption', () => {
+describe('getStageCaption', () => {
   const run = runDefaultScenario()
-  const captionAt = (ms: number) => getCaption(run, momentAtMs(run, ms))
+  const captionAt = (ms: number) => getStageCaption(run, momentAtMs(run, ms))
 
   test('shows the scenario’s question before any event', () => {
     expect(captionAt(0)).toEqual({ tone: 'plain', heading: '', text: run.plan.scenario.question, detail: '' })

@@ -1,20 +1,20 @@
-import { isAuthoredUpTo } from '../../core/engine/user-edits.ts'
+import { isRunUneditedUpTo } from '../../core/engine/user-script-edits.ts'
 import type { Micros } from '../../core/engine/protocol.ts'
-import type { Moment } from '../../core/engine/timeline.ts'
+import type { RunMoment } from '../../core/engine/timeline.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
-import { cueAt, getCues, getPreviousCueTime } from '../../runtime/player/pace.ts'
+import { captionCueAt, getCaptionCues, getPreviousCueTime } from '../../runtime/player/caption-cue-pacing.ts'
 import type { Run } from '../../runtime/run.ts'
-import { formatList, getNodeName, formatViolationTime } from '../scene/display-names.ts'
+import { formatList, getNodeName, formatViolationTime } from '../scene/format-names-and-times.ts'
 import { formatQuotedRequest } from '../scene/format-requests.ts'
-import { isCaptionWorthy, narrateWithSimultaneous, toSentence } from '../scene/narrate.ts'
-import { getHarm, getWritesWithStatus, getImpactAt } from './counterfactual/observable-state.ts'
-import { spellCount, describeImpact } from './counterfactual/phrases.ts'
-import { getRunStatus, type DisplayVerdict } from './run-status.ts'
+import { isCaptionWorthy, narrateSimultaneousEvents, toSentence } from '../scene/narrate-events.ts'
+import { getImpactBeyondLimit, getWritesWithStatus, getImpactMetricAt } from './counterfactual/observable-state.ts'
+import { spellCount, describeImpactMetric } from './counterfactual/phrases.ts'
+import { getRunVerdictSummary, type DisplayVerdict } from './verdict-summary.ts'
 import { translate } from '../../lib/i18n.ts'
 import { strings } from './strings.ts'
 
 /** The one-sentence caption under the stage. */
-export interface Caption {
+export interface StageCaption {
   /** `broken` marks a violated guarantee, which is shown in red with an octagon icon. */
   readonly tone: 'plain' | 'broken'
   /** The violated guarantee and the time of the violation. Empty for plain captions. */
@@ -25,7 +25,7 @@ export interface Caption {
 }
 
 /** Returns the last `count` narrated events up to `moment`, newest first. */
-export function getRecentNarratedEvents(run: Run, moment: Moment, count: number): readonly TraceEvent[] {
+export function getRecentNarratedEvents(run: Run, moment: RunMoment, count: number): readonly TraceEvent[] {
   const { timeline } = run
   const events: TraceEvent[] = []
   for (let id = timeline.traceCount(moment) - 1; id >= 0 && events.length < count; id--) {
@@ -39,9 +39,9 @@ export function getRecentNarratedEvents(run: Run, moment: Moment, count: number)
  * Returns the caption for a moment. Authored caption cues take priority. Without them, the latest violation is shown
  * until another event happens, and the most severe one at the end of the run.
  */
-export function getCaption(run: Run, moment: Moment): Caption {
+export function getStageCaption(run: Run, moment: RunMoment): StageCaption {
   const { plan } = run
-  const cue = cueAt(plan, moment.at)
+  const cue = captionCueAt(plan, moment.at)
   if (cue) {
     const caption = plain(translate(cue.text))
     const from = getPreviousCueTime(plan, cue)
@@ -50,7 +50,7 @@ export function getCaption(run: Run, moment: Moment): Caption {
       : undefined
     return violation ? { ...caption, ...describeViolation(violation, run, moment, caption.text) } : caption
   }
-  if (getCues(plan).length > 0) return plain(translate(plan.scenario.question))
+  if (getCaptionCues(plan).length > 0) return plain(translate(plan.scenario.question))
   const events = getRecentNarratedEvents(run, moment, 8)
   const latestEvent = events.find(({ kind }) => kind !== 'return')
   const isOver = moment.at >= plan.endsAt
@@ -58,29 +58,34 @@ export function getCaption(run: Run, moment: Moment): Caption {
   if (violation && (isOver || since(violation) >= (latestEvent?.at ?? 0)))
     return describeViolation(violation, run, moment)
   const [last] = events
-  if (last) return plain(narrateWithSimultaneous(last, { plan, trace: run.timeline.trace }))
-  if (isAuthoredUpTo(plan, moment.at)) return plain(translate(plan.authored.question))
+  if (last) return plain(narrateSimultaneousEvents(last, { plan, trace: run.timeline.trace }))
+  if (isRunUneditedUpTo(plan, moment.at)) return plain(translate(plan.authored.question))
   // If the user renamed the run, show its title.
   const { title } = plan.scenario
   return plain(title === plan.authored.title ? strings.nothingYet() : translate(title))
 }
 
-const plain = (text: string): Caption => ({ tone: 'plain', heading: '', text, detail: '' })
+const plain = (text: string): StageCaption => ({ tone: 'plain', heading: '', text, detail: '' })
 
 const since = ({ since: at = 0 }: DisplayVerdict) => at
 
 /** Returns the violated guarantees, newest first. */
-const getViolations = (run: Run, moment: Moment): readonly DisplayVerdict[] =>
-  getRunStatus(run, moment).violated.toSorted((a, b) => since(b) - since(a))
+const getViolations = (run: Run, moment: RunMoment): readonly DisplayVerdict[] =>
+  getRunVerdictSummary(run, moment).violated.toSorted((a, b) => since(b) - since(a))
 
 /** Returns the most severe violation. Lost acknowledged writes rank above protocol invariants. */
-function getWorstViolation(run: Run, moment: Moment): DisplayVerdict | undefined {
-  const { violated } = getRunStatus(run, moment)
+function getWorstViolation(run: Run, moment: RunMoment): DisplayVerdict | undefined {
+  const { violated } = getRunVerdictSummary(run, moment)
   return violated.find(({ check }) => check === 'acked-writes-survive') ?? violated[0]
 }
 
 /** Builds the caption for a violation. For lost writes, names the clients and gives the cause. */
-function describeViolation(violation: DisplayVerdict, run: Run, moment: Moment, authoredText?: string): Caption {
+function describeViolation(
+  violation: DisplayVerdict,
+  run: Run,
+  moment: RunMoment,
+  authoredText?: string,
+): StageCaption {
   const { plan } = run
   const time = formatViolationTime(violation, plan)
   const heading = strings.brokenAt({ promise: violation.title, time })
@@ -92,18 +97,18 @@ function describeViolation(violation: DisplayVerdict, run: Run, moment: Moment, 
 }
 
 /** Describes the scenario's impact metric if the harm began exactly when the guarantee was violated. */
-function describeHarm(run: Run, moment: Moment, violatedAt: Micros | undefined): string | undefined {
+function describeHarm(run: Run, moment: RunMoment, violatedAt: Micros | undefined): string | undefined {
   const { stakes } = run.plan.scenario
   if (!stakes || violatedAt === undefined) return undefined
-  const countAt = (at: Moment) => getImpactAt(run, at) ?? 0
+  const countAt = (at: RunMoment) => getImpactMetricAt(run, at) ?? 0
   const [before, then, now] = [run.timeline.momentAt(violatedAt - 1), run.timeline.momentAt(violatedAt), moment]
     .map(countAt)
-    .map((count) => ({ count, harm: getHarm(count, stakes) }))
+    .map((count) => ({ count, harm: getImpactBeyondLimit(count, stakes) }))
   const coincides = before?.harm === 0 && then !== undefined && then.harm > 0 && now !== undefined && now.harm > 0
-  return coincides ? toSentence(describeImpact(stakes.now, now.count)) : undefined
+  return coincides ? toSentence(describeImpactMetric(stakes.now, now.count)) : undefined
 }
 
-function describeLostWrites(run: Run, moment: Moment): string | undefined {
+function describeLostWrites(run: Run, moment: RunMoment): string | undefined {
   const { plan } = run
   const lost = getWritesWithStatus('lost', run, moment)
   const [first, ...more] = lost
@@ -116,7 +121,7 @@ function describeLostWrites(run: Run, moment: Moment): string | undefined {
 }
 
 /** Describes the step that lost the first write, preferring a protocol note from that step. */
-function describeLossCause(run: Run, moment: Moment): string {
+function describeLossCause(run: Run, moment: RunMoment): string {
   const { timeline, plan } = run
   const { trace } = timeline
   const statuses = run.writeStatusesAt(moment)
@@ -128,7 +133,7 @@ function describeLossCause(run: Run, moment: Moment): string {
   let id = event.id
   while (trace[id]?.step === event.step && !isNote(trace[id])) id++
   const note = trace[id]
-  return narrateWithSimultaneous(note?.step === event.step ? note : event, { plan, trace })
+  return narrateSimultaneousEvents(note?.step === event.step ? note : event, { plan, trace })
 }
 
 const isNote = (event: TraceEvent | undefined): boolean => event?.kind === 'note' && event.tier !== 'routine'

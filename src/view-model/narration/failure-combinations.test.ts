@@ -1,24 +1,24 @@
 import { expect, test } from 'vitest'
 import { loadScenario } from '../../content/scenario-registry.ts'
 import type { Intervention } from '../../core/engine/interventions.ts'
-import { applyVariant } from '../../core/engine/parse-scenario.ts'
-import { loadProtocol } from '../../content/protocol-registry.ts'
+import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
+import { loadProtocolById } from '../../content/protocol-registry.ts'
 import { Run } from '../../runtime/run.ts'
-import { buildCrashScript, getFailureCombinations } from './failure-combinations.ts'
+import { buildCrashScript, getServerCrashCombinations } from './failure-combinations.ts'
 
 const a8 = await loadScenario('A8')
-const protocol = await loadProtocol(a8.protocol)
+const protocol = await loadProtocolById(a8.protocol)
 
 test.each([
   ['neighbours', a8, 9],
-  ['groups', applyVariant(a8, 'fixed'), 3],
+  ['groups', applyScenarioVariant(a8, 'fixed'), 3],
 ])('with %s placement, exactly the fatal combinations stop the database', (_, scenario, fatal) => {
   const authored = Run.create(scenario, protocol)
-  const all = getFailureCombinations(authored)!
+  const all = getServerCrashCombinations(authored)!
   expect([all.combinations.length, all.combinations.filter(({ isFatal }) => isFatal).length]).toEqual([84, fatal])
   for (const combination of all.combinations) {
     const run = authored.edit(buildCrashScript(all, combination))
-    expect(getFailureCombinations(run)?.combinations.find(({ isCurrent }) => isCurrent)?.crashed).toEqual(
+    expect(getServerCrashCombinations(run)?.combinations.find(({ isCurrent }) => isCurrent)?.crashed).toEqual(
       combination.crashed,
     )
     run.timeline.advanceTo(4_000_000)
@@ -33,5 +33,5 @@ test.each<Intervention>([
   { atMs: 100, do: 'pause', node: 'n7' },
 ])('returns undefined if the script has an additional $do', (fault) => {
   const authored = Run.create(a8, protocol)
-  expect(getFailureCombinations(authored.edit([...authored.plan.script, fault]))).toBeUndefined()
+  expect(getServerCrashCombinations(authored.edit([...authored.plan.script, fault]))).toBeUndefined()
 })

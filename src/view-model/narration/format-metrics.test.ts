@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { createCheckerSet } from '../../core/checkers/checker-set.ts'
+import { createCheckersAndMetrics } from '../../core/checkers/checkers-and-metrics.ts'
 import { createCheckerSuite } from '../../core/checkers/checker-suite.ts'
 import { protocol as primaryBackup } from '../../content/protocols/primary-backup/protocol.ts'
 import { protocol as raft } from '../../content/protocols/raft/protocol.ts'
@@ -18,7 +18,7 @@ test('every common metric has a display name', () => {
   // Primary-backup also gets the row id metrics, because it assigns ids to inserted rows.
   for (const protocol of [primaryBackup, raft]) {
     const own = new Set(protocol.metrics.map(({ id }) => id))
-    const ids = createCheckerSet(createCheckerSuite(protocol)).metrics.map(({ id }) => id)
+    const ids = createCheckersAndMetrics(createCheckerSuite(protocol)).metrics.map(({ id }) => id)
     expect(ids.filter((id) => !own.has(id) && !Object.hasOwn(metricNames, id))).toEqual([])
   }
 })

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import type { Intervention } from '../../core/engine/interventions.ts'
-import { getUserEdits } from '../../core/engine/user-edits.ts'
+import { getUserScriptEdits } from '../../core/engine/user-script-edits.ts'
 import { verdictsAt } from '../../runtime/verdicts.ts'
-import { describeInterventions } from '../scene/intervention-labels.ts'
-import { getCaption } from './caption.ts'
-import { describeUserEdit } from './counterfactual/describe-action.ts'
-import { getRunPairAt } from './counterfactual/run-pair.ts'
+import { describeInterventionGroup } from '../scene/intervention-labels.ts'
+import { getStageCaption } from './caption.ts'
+import { describeUserEdit } from './counterfactual/describe-user-edit.ts'
+import { getCounterfactualPairAt } from './counterfactual/run-pair.ts'
 import { momentAtMs, runLibraryScenario, runDefaultScenario, runWithAdded } from './testing/sample-runs.ts'
 
 const crashes = (atMs: number, ...nodes: readonly string[]): Intervention[] =>
@@ -16,22 +16,24 @@ test('the verdict and the caption name all servers that crashed together', async
   const verdict = verdictsAt(run, momentAtMs(run, 6000)).find(({ check }) => check === 'acked-writes-survive')
   expect(verdict?.why).toMatch(/its last live copies went when n2, n3 and n4 crashed at 2005 ms\.$/)
   const edited = runWithAdded(run, ...crashes(50, 'n8', 'n9'))
-  expect(getCaption(edited, momentAtMs(edited, 50)).text).toMatch(/^S8 and S9 crash at the same time/)
+  expect(getStageCaption(edited, momentAtMs(edited, 50)).text).toMatch(/^S8 and S9 crash at the same time/)
 })
 
 test('treats simultaneous crashes as one edit and omits them all in the counterfactual', async () => {
   const authored = await runLibraryScenario('A8')
   const run = authored.edit(crashes(2005, 'n5', 'n6', 'n7'))
-  expect(getUserEdits(run.plan).map((edit) => describeUserEdit(edit, run.plan))).toEqual([
+  expect(getUserScriptEdits(run.plan).map((edit) => describeUserEdit(edit, run.plan))).toEqual([
     'Taken back: Crash S2, S3 and S4.',
     'You killed S5, S6 and S7.',
   ])
-  expect(getRunPairAt(run, run.plan.endsAt)?.without.plan.script).toEqual([])
+  expect(getCounterfactualPairAt(run, run.plan.endsAt)?.without.plan.script).toEqual([])
 })
 
 test('summarizes simultaneous link cuts with a count', () => {
   const cuts = ['n2', 'n3'].map((to) => ({ atMs: 500, do: 'cut', from: 'n1', to }) as const)
   const run = runDefaultScenario(cuts)
-  expect(describeInterventions(cuts, run.plan)).toMatch(/ and 1 more at the same time$/)
-  expect(getCaption(run, momentAtMs(run, 500)).text).toMatch(/One more change of this kind happens at the same time\.$/)
+  expect(describeInterventionGroup(cuts, run.plan)).toMatch(/ and 1 more at the same time$/)
+  expect(getStageCaption(run, momentAtMs(run, 500)).text).toMatch(
+    /One more change of this kind happens at the same time\.$/,
+  )
 })

@@ -1,13 +1,13 @@
-import { writeStatusLabels } from '../../lib/write-status.ts'
+import { writeDurabilityLabels } from '../../lib/write-status.ts'
 import { defineStrings } from '../../lib/i18n.ts'
 
 export const strings = defineStrings('tell', {
   nothingYet: 'Nothing has happened yet.',
   brokenAt: '{promise} · broken at {time}',
-  lost: `{client} was told OK for {write}. It is ${writeStatusLabels.lost}.`,
+  lost: `{client} was told OK for {write}. It is ${writeDurabilityLabels.lost}.`,
   lostMany: {
-    one: `{clients} was told OK for {number} writes that are ${writeStatusLabels.lost}.`,
-    other: `{clients} were told OK for {number} writes that are ${writeStatusLabels.lost}.`,
+    one: `{clients} was told OK for {number} writes that are ${writeDurabilityLabels.lost}.`,
+    other: `{clients} were told OK for {number} writes that are ${writeDurabilityLabels.lost}.`,
   },
 
   // The response that a client got, and where its write is stored.
@@ -21,9 +21,9 @@ export const strings = defineStrings('tell', {
   otherClientsRow: 'shown a row of {client}',
   committed: 'committed',
   rolledBack: 'rolled back',
-  thenLost: `OK, then ${writeStatusLabels.lost}`,
-  atRisk: `OK, ${writeStatusLabels.atRisk}`,
-  outOfReach: `OK, ${writeStatusLabels.outOfReach}`,
+  thenLost: `OK, then ${writeDurabilityLabels.lost}`,
+  atRisk: `OK, ${writeDurabilityLabels.atRisk}`,
+  outOfReach: `OK, ${writeDurabilityLabels.outOfReach}`,
   overwritten: 'replaced by another write',
   replacedButStored: 'replaced since, still {where}',
   removed: 'removed since',
@@ -41,7 +41,7 @@ export const strings = defineStrings('tell', {
   inMs: '{measure}, ms',
 })
 
-/** Names of the common metrics, by their ids in `core/checkers/checker-set.ts`. Protocols name their own. */
+/** Names of the common metrics, by their ids in `core/checkers/checkers-and-metrics.ts`. Protocols name their own. */
 export const metricNames = defineStrings('measures', {
   ok: 'Requests answered',
   failed: 'Requests failed',

@@ -2,23 +2,26 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { loadScenario } from '../../content/scenario-registry.ts'
 import type { Intervention } from '../../core/engine/interventions.ts'
-import { applyVariant } from '../../core/engine/parse-scenario.ts'
-import { loadProtocol } from '../../content/protocol-registry.ts'
+import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
+import { loadProtocolById } from '../../content/protocol-registry.ts'
 import { Run } from '../../runtime/run.ts'
 import { metricAt } from '../../runtime/verdicts.ts'
-import { welcomePartition, getWelcomeMessage, WELCOME_PARTITION_DEADLINE } from './welcome-tour.ts'
+import { welcomeTourPartition, getWelcomeTourMessage, WELCOME_PARTITION_DEADLINE } from './welcome-tour.ts'
 
-const untouched = Run.create(applyVariant(await loadScenario('E3'), 'welcome'), await loadProtocol('primary-backup'))
+const untouched = Run.create(
+  applyScenarioVariant(await loadScenario('E3'), 'welcome'),
+  await loadProtocolById('primary-backup'),
+)
 
 function messageAt(script: readonly Intervention[], atMs: number, ack = 'async') {
   const { scenario, protocol } = untouched.plan
   const run = Run.create({ ...scenario, script, knobs: { ...scenario.knobs, ack } }, protocol, scenario)
   run.timeline.advanceTo(atMs * 1000)
   const moment = run.timeline.momentAt(atMs * 1000)
-  return { ...getWelcomeMessage(run, moment), lost: metricAt(run, moment, 'ackedLost') }
+  return { ...getWelcomeTourMessage(run, moment), lost: metricAt(run, moment, 'ackedLost') }
 }
 
-const cut = { ...welcomePartition, atMs: 3000 }
+const cut = { ...welcomeTourPartition, atMs: 3000 }
 
 test('shows the expected text at each step of the tour', () => {
   const heal = { do: 'heal', atMs: 7000 } as const

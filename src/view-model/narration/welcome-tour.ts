@@ -1,11 +1,11 @@
-import { getUserEditsUpTo, getUserEdits, getFirstEditTime } from '../../core/engine/user-edits.ts'
+import { getUserEditsUpTo, getUserScriptEdits, getFirstEditTime } from '../../core/engine/user-script-edits.ts'
 import { msToMicros, type NodeId } from '../../core/engine/protocol.ts'
-import type { PartitionPath } from '../../core/engine/interventions.ts'
-import type { Moment } from '../../core/engine/timeline.ts'
-import { writeStatusLabels } from '../../lib/write-status.ts'
-import { getNodeName } from '../scene/display-names.ts'
+import type { DrawnPartitionLine } from '../../core/engine/interventions.ts'
+import type { RunMoment } from '../../core/engine/timeline.ts'
+import { writeDurabilityLabels } from '../../lib/write-status.ts'
+import { getNodeName } from '../scene/format-names-and-times.ts'
 import { arePartitioned } from '../scene/link-model.ts'
-import { toSentence } from '../scene/narrate.ts'
+import { toSentence } from '../scene/narrate-events.ts'
 import type { UntimedIntervention } from '../../runtime/player/player.ts'
 import type { Run } from '../../runtime/run.ts'
 import { defineStrings } from '../../lib/i18n.ts'
@@ -25,8 +25,8 @@ const strings = defineStrings('first story', {
   healed: 'Now the network heals.',
   oneMustStepDown: 'S1 goes on saying OK until it hears of {heir}. Only one of them can stay primary.',
   lost: {
-    one: `One write is ${writeStatusLabels.lost}.`,
-    other: `{number} writes are ${writeStatusLabels.lost}.`,
+    one: `One write is ${writeDurabilityLabels.lost}.`,
+    other: `{number} writes are ${writeDurabilityLabels.lost}.`,
   },
   why: {
     one: 'Ana was told OK for it. But {heir} never got it, and S1 now has to copy {heir}.',
@@ -39,7 +39,7 @@ const strings = defineStrings('first story', {
 })
 
 /** The partition that the welcome tour asks the user to draw. It separates S1 and Ana from S2 and S3. */
-export const welcomePartition = {
+export const welcomeTourPartition = {
   do: 'partition',
   sides: [
     ['n1', 'c1'],
@@ -51,14 +51,14 @@ export const welcomePartition = {
     [60, 50],
     [59, 75],
     [56, 100],
-  ] satisfies PartitionPath,
+  ] satisfies DrawnPartitionLine,
 } as const satisfies UntimedIntervention
 
 /** Without a partition by this time, the run restarts so that the welcome tour has time to finish. */
 export const WELCOME_PARTITION_DEADLINE = msToMicros(15_000)
 
 /** The text of the welcome tour at one moment. */
-export interface WelcomeMessage {
+export interface WelcomeTourMessage {
   /** `bet`: there are two primaries and the user must guess. `replay`, `safe`: the replay with the fix. */
   readonly step: 'invite' | 'cut' | 'bet' | 'healed' | 'lost' | 'again' | 'safe'
   readonly text: string
@@ -71,9 +71,9 @@ export interface WelcomeMessage {
  * Returns the welcome tour's message for a run of scenario E3, variant `welcome`. Returns `undefined` if the user did
  * anything but partition and heal, or the outcome is unexpected, since the text might then be false.
  */
-export function getWelcomeMessage(run: Run, moment: Moment): WelcomeMessage | undefined {
+export function getWelcomeTourMessage(run: Run, moment: RunMoment): WelcomeTourMessage | undefined {
   const { plan, timeline } = run
-  const [cut, heal, ...more] = getUserEdits(plan).map(({ intervention }) => intervention)
+  const [cut, heal, ...more] = getUserScriptEdits(plan).map(({ intervention }) => intervention)
   const isFixed = plan.scenario.knobs?.['ack'] === 'majority'
   const hasAuthoredSettings = getFirstEditTime(plan) === (cut ? msToMicros(cut.atMs) : Infinity)
   if (!(hasAuthoredSettings || (isFixed && heal)) || more.length > 0 || moment.at >= plan.endsAt) return undefined
@@ -81,7 +81,7 @@ export function getWelcomeMessage(run: Run, moment: Moment): WelcomeMessage | un
   if (cut.do !== 'partition' || !isWelcomePartition(cut) || (heal && (heal.do !== 'heal' || heal.from)))
     return undefined
   if (isFixed) return getFixedRunMessage(run, moment)
-  if (getUserEditsUpTo(plan, moment.at).length < getUserEdits(plan).length) return undefined
+  if (getUserEditsUpTo(plan, moment.at).length < getUserScriptEdits(plan).length) return undefined
 
   const lastPartitioned = heal ? timeline.momentAt(msToMicros(heal.atMs)) : moment
   const leaders = getLeadershipsUpTo(run, lastPartitioned).at(-1)?.leaders ?? []
@@ -110,7 +110,7 @@ export function getWelcomeMessage(run: Run, moment: Moment): WelcomeMessage | un
   }
 }
 
-function getFixedRunMessage(run: Run, moment: Moment): WelcomeMessage | undefined {
+function getFixedRunMessage(run: Run, moment: RunMoment): WelcomeTourMessage | undefined {
   if (getWritesWithStatus('lost', run, moment).length > 0) return undefined
   const isOver = [...run.writeStatusesAt(moment).values()].some(({ inactiveOn }) => inactiveOn.includes('n1'))
   return isOver
@@ -120,12 +120,12 @@ function getFixedRunMessage(run: Run, moment: Moment): WelcomeMessage | undefine
 
 const countValues = (count: number) => ({ count, number: spellCount(count) })
 
-/** Whether a partition has the same sides as `welcomePartition`, in either order. */
+/** Whether a partition has the same sides as `welcomeTourPartition`, in either order. */
 const isWelcomePartition = (cut: Parameters<typeof arePartitioned>[2]): boolean =>
   cut.sides.length === 2 &&
-  welcomePartition.sides[0].every((a) => welcomePartition.sides[1].every((b) => arePartitioned(a, b, cut)))
+  welcomeTourPartition.sides[0].every((a) => welcomeTourPartition.sides[1].every((b) => arePartitioned(a, b, cut)))
 
-function countWritesOnlyOn(node: NodeId, run: Run, moment: Moment): number {
+function countWritesOnlyOn(node: NodeId, run: Run, moment: RunMoment): number {
   const statuses = run.writeStatusesAt(moment)
   return getWritesWithStatus('atRisk', run, moment).filter(({ op }) => statuses.get(op.id)?.liveOn.join() === node)
     .length

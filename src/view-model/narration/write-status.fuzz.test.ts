@@ -1,21 +1,21 @@
 import { expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
-import { getUserEditsUpTo } from '../../core/engine/user-edits.ts'
-import type { Moment } from '../../core/engine/timeline.ts'
-import { loadProtocol } from '../../content/protocol-registry.ts'
-import { getNodeNameInSentence, formatTime } from '../scene/display-names.ts'
+import { getUserEditsUpTo } from '../../core/engine/user-script-edits.ts'
+import type { RunMoment } from '../../core/engine/timeline.ts'
+import { loadProtocolById } from '../../content/protocol-registry.ts'
+import { getNodeNameInSentence, formatTime } from '../scene/format-names-and-times.ts'
 import { formatQuotedRequest } from '../scene/format-requests.ts'
 import type { Run } from '../../runtime/run.ts'
-import { getCaption } from './caption.ts'
+import { getStageCaption } from './caption.ts'
 import { findEditEffect } from './counterfactual/find-difference.ts'
 import { spellCount, describeClientWrite } from './counterfactual/phrases.ts'
-import { describeFinding } from './counterfactual/describe-finding.ts'
-import { applyRandomEdits, getScenarioCases, pickScenarioCase } from './counterfactual/testing/edited-runs.ts'
+import { describeCounterfactualFinding } from './counterfactual/describe-finding.ts'
+import { applyRandomEdits, getScenarioCases, pickScenarioCase } from './counterfactual/testing/randomly-edited-runs.ts'
 import { describeAppliedEdits } from './counterfactual/testing/verify-edited-run.ts'
-import { getRunPairForEdit } from './counterfactual/run-pair.ts'
-import { summarizeOutcomes } from './compare/outcomes.ts'
-import { writeStatusLabels } from '../../lib/write-status.ts'
-import { getOperationRows } from './operation-rows.ts'
+import { getCounterfactualPairForEdit } from './counterfactual/run-pair.ts'
+import { summarizeComparedRuns } from './compare/outcomes.ts'
+import { writeDurabilityLabels } from '../../lib/write-status.ts'
+import { getOperationTableRows } from './operation-table-rows.ts'
 
 const scenarios = await Promise.all(scenarioIds.map(loadScenario))
 
@@ -23,7 +23,7 @@ const scenarios = await Promise.all(scenarioIds.map(loadScenario))
 const SEEDS = Number(process.env['SEEDS'] ?? 20)
 const FIRST_SEED = Number(process.env['FIRST_SEED'] ?? 1)
 
-const STATUS = `(?<fate>${Object.values(writeStatusLabels).join('|')})`
+const STATUS = `(?<fate>${Object.values(writeDurabilityLabels).join('|')})`
 /** Matches a counted status, e.g. `ten acknowledged writes are lost` or `none of Ana’s writes is lost`. */
 const COUNTED_WRITES = new RegExp(
   `(?<number>\\w+) (?:acknowledged writes?|of (?<who>[^,.]+?)’s writes|writes that) (?:is|are) ${STATUS}`,
@@ -36,10 +36,10 @@ const SINGLE_WRITE = new RegExp(
 )
 
 /** Returns the places where a text disagrees with the operation table about a write's status or a count. */
-function findMismatches(text: string, run: Run, moment: Moment): readonly string[] {
+function findMismatches(text: string, run: Run, moment: RunMoment): readonly string[] {
   const { plan, timeline } = run
   const { operations } = timeline.worldAt(moment)
-  const rows = getOperationRows(run, moment).flatMap(({ op: id, outcomeText }) => {
+  const rows = getOperationTableRows(run, moment).flatMap(({ op: id, outcomeText }) => {
     const record = operations.find(({ op }) => op.id === id)
     if (!record) return []
     const who = getNodeNameInSentence(plan, record.client)
@@ -55,7 +55,7 @@ function findMismatches(text: string, run: Run, moment: Moment): readonly string
     rows.filter(
       (row) =>
         (who === undefined || who.toLowerCase().endsWith(row.who.toLowerCase())) &&
-        (status === writeStatusLabels.kept ? row.outcomeText === 'OK' : row.outcomeText.endsWith(status)),
+        (status === writeDurabilityLabels.kept ? row.outcomeText === 'OK' : row.outcomeText.endsWith(status)),
     )
   const counted = [...text.matchAll(COUNTED_WRITES)].flatMap(({ 0: phrase, groups = {} }) => {
     const { number = '', who, fate = '' } = groups
@@ -80,7 +80,7 @@ test(
     // Scenarios without an impact metric are about acknowledged writes.
     const writeScenarios = scenarios.filter(({ stakes }) => stakes === undefined)
     const cases = await Promise.all(
-      writeScenarios.map(async (scenario) => getScenarioCases(scenario, await loadProtocol(scenario.protocol))),
+      writeScenarios.map(async (scenario) => getScenarioCases(scenario, await loadProtocolById(scenario.protocol))),
     )
     const failures: string[] = []
     for (let seed = FIRST_SEED; seed < FIRST_SEED + SEEDS && failures.length < 20; seed++) {
@@ -89,15 +89,20 @@ test(
       for (const at of sampleTimes) {
         const edit = getUserEditsUpTo(run.plan, at).at(-1)
         if (!edit) continue
-        const pair = getRunPairForEdit(run, edit)
+        const pair = getCounterfactualPairForEdit(run, edit)
         const moment = run.timeline.momentAt(at)
-        const { now, without = '' } = describeFinding(findEditEffect(pair, moment), run.plan, at >= run.plan.endsAt)
+        const { now, without = '' } = describeCounterfactualFinding(
+          findEditEffect(pair, moment),
+          run.plan,
+          at >= run.plan.endsAt,
+        )
         const otherMoment = pair.without.timeline.momentAt(at)
-        const [summary, other] = summarizeOutcomes({ run, moment }, { run: pair.without, moment: otherMoment }) ?? []
+        const [summary, other] =
+          summarizeComparedRuns({ run, moment }, { run: pair.without, moment: otherMoment }) ?? []
         const check = (source: string, text = '', checkedRun = run, when = moment) =>
           findMismatches(text, checkedRun, when).map((problem) => `${source} ${problem}`)
         const problems = [
-          ...check('caption', getCaption(run, moment).text),
+          ...check('caption', getStageCaption(run, moment).text),
           ...check('change', now),
           ...check('change', without, pair.without, otherMoment),
           ...check('compare', summary?.text),

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { loadScenario } from '../../content/scenario-registry.ts'
-import { loadProtocol } from '../../content/protocol-registry.ts'
+import { loadProtocolById } from '../../content/protocol-registry.ts'
 import type { Intervention } from '../../core/engine/interventions.ts'
-import { applyVariant } from '../../core/engine/parse-scenario.ts'
+import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
 import { Run } from '../../runtime/run.ts'
 import { getFaultBands } from './fault-intervals.ts'
 
-const opening = applyVariant(await loadScenario('E3'), 'opening')
-const protocol = await loadProtocol(opening.protocol)
+const opening = applyScenarioVariant(await loadScenario('E3'), 'opening')
+const protocol = await loadProtocolById(opening.protocol)
 
 const runToEnd = (script: readonly Intervention[] = opening.script): Run => {
   const run = Run.create({ ...opening, script }, protocol)

@@ -1,17 +1,17 @@
 import type { Micros, NodeId } from '../../core/engine/protocol.ts'
 import {
-  isToggleFault,
+  isOnOffNodeFault,
   getInterventionTraits,
   type Intervention,
   type InterventionKind,
 } from '../../core/engine/interventions.ts'
-import type { Plan } from '../../core/engine/plan.ts'
+import type { Plan } from '../../core/engine/run-plan.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
-import type { Moment, Timeline } from '../../core/engine/timeline.ts'
-import { isSelfCrash, type TraceEvent } from '../../core/engine/trace.ts'
-import { bandStrings } from './strings.ts'
-import { formatList, getNodeName } from './display-names.ts'
-import { toggleFaultStrings } from './fault-strings.ts'
+import type { RunMoment, Timeline } from '../../core/engine/timeline.ts'
+import { isSelfInflictedCrash, type TraceEvent } from '../../core/engine/trace.ts'
+import { faultBandStrings } from './strings.ts'
+import { formatList, getNodeName } from './format-names-and-times.ts'
+import { toggleFaultStrings } from './toggle-fault-strings.ts'
 import { describeIntervention } from './intervention-labels.ts'
 
 /** A labeled time span during which a fault was active. `to` is `Infinity` if it has not ended. */
@@ -68,7 +68,7 @@ const buildFaultIntervals = memoizeWeak((events: readonly TraceEvent[], plan: Pl
 })
 
 /** Returns the timeline bands for the lasting faults up to `moment`. Instantaneous faults have no band. */
-export function getFaultBands({ timeline }: { readonly timeline: Timeline }, moment: Moment): readonly FaultBand[] {
+export function getFaultBands({ timeline }: { readonly timeline: Timeline }, moment: RunMoment): readonly FaultBand[] {
   const bands: FaultInterval[] = []
   for (const interval of getFaultIntervals(timeline, timeline.traceCount(moment))) {
     // A fault that replaces an identical one continues its band.
@@ -81,13 +81,13 @@ export function getFaultBands({ timeline }: { readonly timeline: Timeline }, mom
 }
 
 /** The reason why a server is not running. */
-export type InactiveState = 'down' | 'paused'
+export type DownOrPaused = 'down' | 'paused'
 
-const toInactiveState = ({ kind }: FaultKey): InactiveState | undefined =>
+const toInactiveState = ({ kind }: FaultKey): DownOrPaused | undefined =>
   kind === 'down' || kind === 'paused' ? kind : undefined
 
 /** Returns true if an intervention of this kind has no visible effect while the server is in `state`. */
-export function isFaultMasked(kind: InterventionKind | undefined, state: InactiveState | undefined): boolean {
+export function isFaultMaskedByDowntime(kind: InterventionKind | undefined, state: DownOrPaused | undefined): boolean {
   const lasts = kind && getInterventionTraits(kind).lasting
   return state !== undefined && !!lasts && 'hiddenWhile' in lasts && lasts.hiddenWhile.includes(state)
 }
@@ -99,7 +99,7 @@ const isAlwaysMasked = (
 ): boolean =>
   bands.some(
     (other) =>
-      isFaultMasked(intervention?.do, toInactiveState(other)) &&
+      isFaultMaskedByDowntime(intervention?.do, toInactiveState(other)) &&
       other.nodes[0] === node &&
       other.from <= from &&
       to <= other.to,
@@ -110,11 +110,11 @@ export const isFaultActiveAt = ({ startedBy, endedBy }: FaultInterval, id: numbe
   startedBy < id && id <= endedBy
 
 /** Returns `down` or `paused` if the server was in that state at trace event `id`, and `undefined` otherwise. */
-export function getInactiveStateAt(
+export function getDownOrPausedAt(
   intervals: readonly FaultInterval[],
   node: NodeId | undefined,
   id: number,
-): InactiveState | undefined {
+): DownOrPaused | undefined {
   const found = intervals.find(
     (interval) => toInactiveState(interval) && interval.nodes[0] === node && isFaultActiveAt(interval, id),
   )
@@ -135,7 +135,7 @@ export const getPartitionIntervals = memoizeWeak((intervals: readonly FaultInter
 )
 
 /** Returns when the nodes separated by `partitions` are reconnected, allowing for overlapping partitions. */
-export function getReconnectTime(
+export function getPartitionHealTime(
   partitions: readonly PartitionInterval[],
   all: readonly PartitionInterval[],
   at = Math.max(...partitions.map(({ to }) => to)),
@@ -143,7 +143,7 @@ export function getReconnectTime(
   const overlapping = all.find(
     ({ from, to, sides }) => from <= at && at < to && partitions.some(separatesSamePair(sides)),
   )
-  return overlapping ? getReconnectTime(partitions, all, overlapping.to) : at
+  return overlapping ? getPartitionHealTime(partitions, all, overlapping.to) : at
 }
 
 /** Returns a predicate that tests whether a partition separates two nodes that `others` also separates. */
@@ -201,14 +201,14 @@ function getInterventionTransition(intervention: Intervention, nodes: readonly N
     case 'pause':
       return {
         ends: matchesFault('paused', nodes),
-        begins: { kind: 'paused', nodes, text: bandStrings.paused({ node: getNodeName(plan, node) }) },
+        begins: { kind: 'paused', nodes, text: faultBandStrings.paused({ node: getNodeName(plan, node) }) },
       }
     case 'resume':
       return { ends: matchesFault('paused', nodes) }
     case 'remove':
       return {
         ends: isInactiveFault(node),
-        begins: { kind: 'down', nodes, text: bandStrings.removed({ node: getNodeName(plan, node) }) },
+        begins: { kind: 'down', nodes, text: faultBandStrings.removed({ node: getNodeName(plan, node) }) },
       }
     case 'add':
       return { ends: isInactiveFault(node) }
@@ -228,8 +228,8 @@ function getSettingTransition(intervention: Intervention, nodes: readonly NodeId
       begins: {
         kind,
         nodes,
-        text: isToggleFault(intervention)
-          ? bandStrings.switched({
+        text: isOnOffNodeFault(intervention)
+          ? faultBandStrings.switched({
               node: getNodeName(plan, nodes[0] ?? ''),
               state: toggleFaultStrings[intervention.do].state(),
             })
@@ -257,7 +257,7 @@ const isInactiveFault = (node: NodeId) => (fault: FaultKey) =>
 
 const getCrashTransition = (node: NodeId, plan: Plan): FaultTransition => ({
   ends: isInactiveFault(node),
-  begins: { kind: 'down', nodes: [node], text: bandStrings.down({ node: getNodeName(plan, node) }) },
+  begins: { kind: 'down', nodes: [node], text: faultBandStrings.down({ node: getNodeName(plan, node) }) },
 })
 
 /** Describes a partition as `S1 cut off` if it isolates a single node, and otherwise by listing its sides. */
@@ -272,7 +272,7 @@ function describePartition(sides: readonly (readonly string[])[], plan: Plan): s
   const named = sides.flat().filter((id) => !clients.has(id))
   const coversAllServers = named.length === plan.nodes.length - clients.size
   if (coversAllServers && servers.length === 2 && singletons.length === 1 && only?.[0] !== undefined)
-    return bandStrings.cutOff({ node: only[0] })
+    return faultBandStrings.cutOff({ node: only[0] })
   return servers.map((side) => formatList(side)).join(' | ')
 }
 
@@ -295,7 +295,7 @@ export function getFaultEvents(trace: readonly TraceEvent[], count: number): rea
   for (; cache.scanned < Math.min(count, trace.length); cache.scanned++) {
     const event = trace[cache.scanned]
     if (!event) continue
-    const isFault = event.kind === 'script' || (event.kind === 'start' && event.again) || isSelfCrash(event)
+    const isFault = event.kind === 'script' || (event.kind === 'start' && event.again) || isSelfInflictedCrash(event)
     if (isFault) cache.events.push(event)
   }
   const events = cache.events.filter(({ id }) => id < count)

@@ -1,8 +1,8 @@
-import type { Micros, Op, OperationSpec, Outcome, Protocol, Value } from '../../core/engine/protocol.ts'
-import type { Plan } from '../../core/engine/plan.ts'
-import { wasAwaited, type OperationRecord } from '../../core/engine/world.ts'
+import type { Micros, Op, ProtocolOperationSpec, OpOutcome, Protocol, Value } from '../../core/engine/protocol.ts'
+import type { Plan } from '../../core/engine/run-plan.ts'
+import { wasResponseAwaited, type OperationRecord } from '../../core/engine/world-snapshot-types.ts'
 import { fillTemplate, translate } from '../../lib/i18n.ts'
-import { joinWithCommas, formatList, getNodeName, formatTime } from './display-names.ts'
+import { joinWithCommas, formatList, getNodeName, formatTime } from './format-names-and-times.ts'
 import { parseNodeIds } from './request-targets.ts'
 import { strings } from './intervention-label-strings.ts'
 
@@ -29,19 +29,19 @@ export function formatResponseValue(value: Value | undefined): string {
 }
 
 /** Returns true if the operation does not modify state. */
-export function isReadOnly({ op, txn }: Op, { operations }: Protocol): boolean {
+export function isReadOnlyOp({ op, txn }: Op, { operations }: Protocol): boolean {
   if (txn) return txn.every((step) => step.do !== 'write')
   const { semantics, changes } = operations.find((operation) => operation.op === op) ?? {}
   return semantics === 'read' || changes === false
 }
 
 /** Returns false for a transaction without arguments: it needs a list of steps, which no form can enter. */
-export const canSubmitFromForm = ({ semantics, takes }: OperationSpec): boolean =>
+export const canSubmitOpFromForm = ({ semantics, takes }: ProtocolOperationSpec): boolean =>
   semantics !== 'txn' || takes.length > 0
 
 /** Returns a number above all earlier values, so that each write is unique. For CAS, returns `[last, next]`. */
-export function nextUnusedValue(
-  { semantics }: OperationSpec,
+export function nextUniqueWriteValue(
+  { semantics }: ProtocolOperationSpec,
   earlier: readonly { readonly value?: Value | undefined }[],
 ): number | readonly [number, number] {
   const values = earlier.flatMap(({ value }) => value ?? [])
@@ -159,7 +159,7 @@ const formatRow = ([key, value]: readonly Value[]): string => `${formatOpValue(k
 
 /** Formats a delayed response as "answered late, at 3.63 s", without "late" if the client never waited. */
 export const formatLateResponse = (record: OperationRecord, at: Micros, plan: Plan): string =>
-  strings[wasAwaited(record) ? 'answeredLate' : 'answeredAt']({ time: formatTime(at, plan) })
+  strings[wasResponseAwaited(record) ? 'answeredLate' : 'answeredAt']({ time: formatTime(at, plan) })
 
 /** Returns true if the response says that the operation had no effect, such as a failed CAS or a busy lock. */
 export const isNegativeResponse = (
@@ -172,7 +172,7 @@ interface HistoryOp {
   readonly key: string
   readonly input: Value
   readonly output: Value
-  readonly outcome: Outcome
+  readonly outcome: OpOutcome
 }
 
 /** Formats an operation with its response: `x = 2`, `read x → 1`, `set x from 1 to 2 ✗`. */

@@ -1,10 +1,10 @@
-import type { Knob } from '../../core/engine/protocol.ts'
-import { isToggleFault, type Intervention } from '../../core/engine/interventions.ts'
-import type { Plan } from '../../core/engine/plan.ts'
-import { isLifecycleIntervention } from '../../core/engine/user-edits.ts'
+import type { ProtocolKnob } from '../../core/engine/protocol.ts'
+import { isOnOffNodeFault, type Intervention } from '../../core/engine/interventions.ts'
+import type { Plan } from '../../core/engine/run-plan.ts'
+import { isLifecycleIntervention } from '../../core/engine/user-script-edits.ts'
 import { translate } from '../../lib/i18n.ts'
-import { formatList, getNodeName, camelCaseToWords, formatTime } from './display-names.ts'
-import { toggleFaultStrings } from './fault-strings.ts'
+import { formatList, getNodeName, camelCaseToWords, formatTime } from './format-names-and-times.ts'
+import { toggleFaultStrings } from './toggle-fault-strings.ts'
 import { formatRequest } from './format-requests.ts'
 import { strings } from './intervention-label-strings.ts'
 import { strings as sceneStrings } from './strings.ts'
@@ -16,7 +16,7 @@ const formatSignedMs = (ms: number) => `${ms < 0 ? '−' : '+'}${formatMs(Math.a
 /** Returns an imperative label for an intervention: `Crash S1`, `Cut S1 ↔ S2`. */
 export function describeIntervention(intervention: Intervention, plan: Plan): string {
   const name = (id: string) => getNodeName(plan, id)
-  if (isToggleFault(intervention))
+  if (isOnOffNodeFault(intervention))
     return toggleFaultStrings[intervention.do][intervention.on ? 'startAction' : 'endAction']({
       node: name(intervention.node),
     })
@@ -113,7 +113,7 @@ export function describeIntervention(intervention: Intervention, plan: Plan): st
 }
 
 /** Returns one label for simultaneous interventions, such as `Crash S2, S3 and S4`. */
-export function describeInterventions(interventions: readonly Intervention[], plan: Plan): string {
+export function describeInterventionGroup(interventions: readonly Intervention[], plan: Plan): string {
   const [first, ...others] = interventions
   if (!first) return ''
   if (others.length === 0) return describeIntervention(first, plan)
@@ -149,9 +149,9 @@ function formatMessageTarget({ type, from, to, nth, sentAtMs }: MessageIntervent
 }
 
 /** Returns a knob's label without the explanation that follows a colon or parenthesis. */
-export const getKnobName = ({ label }: Knob): string => translate(label).split(/:| \(/, 1)[0] ?? ''
+export const getKnobName = ({ label }: ProtocolKnob): string => translate(label).split(/:| \(/, 1)[0] ?? ''
 
-export function formatKnobValueWithUnit({ unit }: Knob, value: unknown): string {
+export function formatKnobValueWithUnit({ unit }: ProtocolKnob, value: unknown): string {
   const text = translate(formatKnobValue(value))
   return unit === undefined ? text : `${text} ${translate(unit)}`
 }

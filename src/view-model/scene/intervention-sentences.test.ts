@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
 import type { Intervention } from '../../core/engine/interventions.ts'
-import { createPlan } from '../../core/engine/plan.ts'
-import { applyVariant } from '../../core/engine/parse-scenario.ts'
+import { createRunPlan } from '../../core/engine/run-plan.ts'
+import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
 import { Timeline } from '../../core/engine/timeline.ts'
 import { protocol } from '../../content/protocols/primary-backup/protocol.ts'
 import { scenario } from '../../content/scenarios/e3-write-concern.ts'
-import { narrateEvent } from './narrate.ts'
+import { narrateEvent } from './narrate-events.ts'
 
 function narrateScript(...script: readonly Intervention[]): readonly string[] {
-  const plan = createPlan({ ...applyVariant(scenario, 'opening'), script }, protocol)
+  const plan = createRunPlan({ ...applyScenarioVariant(scenario, 'opening'), script }, protocol)
   const timeline = new Timeline(plan, [])
   timeline.advanceTo(plan.endsAt)
   const { trace } = timeline

@@ -1,21 +1,21 @@
 import {
-  isToggleFault,
+  isOnOffNodeFault,
   type Intervention,
   type InterventionKind,
   type InterventionOf,
 } from '../../core/engine/interventions.ts'
-import type { Plan } from '../../core/engine/plan.ts'
+import type { Plan } from '../../core/engine/run-plan.ts'
 import { translate } from '../../lib/i18n.ts'
-import { camelCaseToWords } from './display-names.ts'
-import type { InactiveState } from './fault-intervals.ts'
-import { toggleFaultStrings } from './fault-strings.ts'
+import { camelCaseToWords } from './format-names-and-times.ts'
+import type { DownOrPaused } from './fault-intervals.ts'
+import { toggleFaultStrings } from './toggle-fault-strings.ts'
 import { strings } from './intervention-sentence-strings.ts'
-import { strings as narrateStrings } from './narrate-strings.ts'
+import { strings as narrateStrings } from './narrate-events-strings.ts'
 import { getKnobName, formatKnobValueWithUnit } from './intervention-labels.ts'
 import { formatRequest } from './format-requests.ts'
 import { strings as sceneStrings } from './strings.ts'
 
-/** Intervention kinds that `narrate.ts` describes itself. */
+/** Intervention kinds that `narrate-events.ts` describes itself. */
 type NarratedElsewhere = 'crash' | 'restart' | 'wipe' | 'pause' | 'resume' | 'partition' | 'heal'
 type NarratedIntervention = Extract<Intervention, { do: Exclude<InterventionKind, NarratedElsewhere> }>
 type LinkIntervention = InterventionOf<'cut' | 'lossy' | 'slowLink' | 'bandwidth'>
@@ -31,7 +31,7 @@ export function narrateIntervention(
   [node = '', other = '']: readonly string[],
   plan: Plan,
 ): string {
-  if (isToggleFault(intervention))
+  if (isOnOffNodeFault(intervention))
     return toggleFaultStrings[intervention.do][intervention.on ? 'started' : 'ended']({ node })
   switch (intervention.do) {
     case 'slow':
@@ -99,10 +99,10 @@ export function narrateIntervention(
 }
 
 /** Returns a sentence for an intervention that was applied to a server that is down or paused. */
-export function narrateOnInactiveNode(
+export function narrateFaultOnInactiveNode(
   intervention: NarratedIntervention,
   names: readonly string[],
-  inactiveState: InactiveState,
+  inactiveState: DownOrPaused,
   plan: Plan,
 ): string {
   const [node = ''] = names

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { loadScenario } from '../../content/scenario-registry.ts'
 import { msToMicros } from '../../core/engine/protocol.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { Run } from '../../runtime/run.ts'
 import { getLastResponses } from './last-responses.ts'
 import { getEffectivePartition } from './link-model.ts'
 import { buildNodeModels } from './node-model.ts'
-import { getVisibleWorld } from './visibility.ts'
+import { getWorldWithoutHiddenNodes } from './scenario-hidden-nodes.ts'
 
 async function runScenario(id: string, patch: Partial<Scenario>, atMs?: number) {
   const { beats: _, ...scenario } = { ...(await loadScenario(id)), ...patch }
@@ -57,7 +57,7 @@ test('shows responses to writes only if `stage.answers` has a template', async (
 test('hides the partition if a node is covered', async () => {
   const countSides = async (covered: readonly string[]) => {
     const { plan, world } = await runScenario('E3', { stage: { covered } }, 5600)
-    return getEffectivePartition(getVisibleWorld(world, plan), plan).sides.length
+    return getEffectivePartition(getWorldWithoutHiddenNodes(world, plan), plan).sides.length
   }
   expect([await countSides([]), await countSides(['n1'])]).toEqual([2, 0])
 })
@@ -65,7 +65,7 @@ test('hides the partition if a node is covered', async () => {
 test('stage options rename roles, show clocks and omit nodes without changing the run', async () => {
   const stage = { roles: { primary: 'leader', replica: '' }, clocks: true, without: ['n3'] }
   const { plan, world, checksum } = await runScenario('E3', { stage }, 1000)
-  const models = buildNodeModels(getVisibleWorld(world, plan), plan.protocol, (id) => id, new Map(), stage)
+  const models = buildNodeModels(getWorldWithoutHiddenNodes(world, plan), plan.protocol, (id) => id, new Map(), stage)
   const servers = models.filter(({ client }) => !client)
   expect(servers.map(({ id, label }) => [id, label])).toEqual([
     ['n1', 'leader'],

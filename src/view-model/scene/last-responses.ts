@@ -1,15 +1,15 @@
 import type { NodeId } from '../../core/engine/protocol.ts'
-import type { Plan } from '../../core/engine/plan.ts'
+import type { Plan } from '../../core/engine/run-plan.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
-import { wasAwaited, type OperationRecord, type World } from '../../core/engine/world.ts'
-import { getNodeName } from './display-names.ts'
+import { wasResponseAwaited, type OperationRecord, type World } from '../../core/engine/world-snapshot-types.ts'
+import { getNodeName } from './format-names-and-times.ts'
 import { replaceIdsWithNames } from './protocol-view-cache.ts'
-import { findResponder, formatCustomResponse, getResponseTemplate } from './receipts.ts'
-import { formatResponseValue, isReadOnly, formatOperationRecord, formatRequest } from './format-requests.ts'
+import { findRespondingNode, formatCustomResponse, getResponseTemplate } from './write-receipts.ts'
+import { formatResponseValue, isReadOnlyOp, formatOperationRecord, formatRequest } from './format-requests.ts'
 import { strings } from './strings.ts'
 
 /** The most recent response that a client received, as shown on the stage. */
-export interface LastResponse {
+export interface LastClientResponse {
   readonly client: NodeId
   /** The result, such as `gate = 5`, or the request if it did not succeed. */
   readonly text: string
@@ -24,12 +24,12 @@ export function getLastResponses(
   { nodes, operations }: World,
   trace: readonly TraceEvent[],
   plan: Plan,
-): readonly LastResponse[] {
+): readonly LastClientResponse[] {
   const last = new Map<NodeId, OperationRecord>()
   for (const record of operations) {
     const { op, client, returnId = -1 } = record
-    if (returnId <= (last.get(client)?.returnId ?? -1) || !wasAwaited(record)) continue
-    if (getResponseTemplate(op, plan) !== undefined || isReadOnly(op, plan.protocol)) last.set(client, record)
+    if (returnId <= (last.get(client)?.returnId ?? -1) || !wasResponseAwaited(record)) continue
+    if (getResponseTemplate(op, plan) !== undefined || isReadOnlyOp(op, plan.protocol)) last.set(client, record)
   }
   return nodes.flatMap(({ state, client }) => {
     const record = client ? last.get(state.id) : undefined
@@ -37,14 +37,14 @@ export function getLastResponses(
   })
 }
 
-function buildLastResponse(record: OperationRecord, trace: readonly TraceEvent[], plan: Plan): LastResponse {
+function buildLastResponse(record: OperationRecord, trace: readonly TraceEvent[], plan: Plan): LastClientResponse {
   const { client, op, outcome } = record
-  const base = { client, isReadOnly: isReadOnly(op, plan.protocol) }
+  const base = { client, isReadOnly: isReadOnlyOp(op, plan.protocol) }
   if (outcome !== 'ok') {
     const detail = outcome === 'failed' ? strings.refused() : strings.noResponse()
     return { ...base, text: formatRequest(op, plan), detail, isOk: false }
   }
-  const [server] = findResponder(record, trace)
+  const [server] = findRespondingNode(record, trace)
   const hasSeveralServers = plan.nodes.filter((node) => !node.client).length > 1
   const showsResponder = hasSeveralServers && server !== undefined && getRequestRecipients(record, trace).size === 1
   const text = replaceIdsWithNames(formatCustomResponse(record, plan) ?? formatDefaultResponse(record, plan), (id) =>

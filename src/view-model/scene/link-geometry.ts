@@ -1,6 +1,6 @@
 import { easeQuadInOut } from 'd3-ease'
 import type { NodeId } from '../../core/engine/protocol.ts'
-import { findCrackCrossing } from './layout/crack-path.ts'
+import { findCrackCrossing } from './layout/partition-crack-path.ts'
 import { lerpPoint, distance, type Point } from './layout/geometry.ts'
 import type { StageLayout } from './layout/stage-layout.ts'
 
@@ -18,14 +18,14 @@ export interface LinkPath {
 export type NodePositions = ReadonlyMap<NodeId, Point>
 
 /** Returns the distance from a node's center to its edge. */
-export type RadiusLookup = (id: NodeId) => number
+export type NodeRadiusLookup = (id: NodeId) => number
 
 export function getLinkPath(
   from: NodeId,
   to: NodeId,
   positions: NodePositions,
   layout: StageLayout,
-  radiusOf: RadiusLookup,
+  radiusOf: NodeRadiusLookup,
 ): LinkPath | undefined {
   const [a, b] = [positions.get(from), positions.get(to)]
   if (!a || !b) return undefined
@@ -59,7 +59,7 @@ export function getPacketPosition(
 ): Point {
   const { start, end, length, barrier } = path
   if (length < 1) return end
-  const extent = getExtentAlongPath(path, halfSize)
+  const extent = getBoxExtentAlongLink(path, halfSize)
   const inset = Math.min(extent / length, (1 - MIN_TRAVEL_FRACTION) / 2)
   const first = lerpPoint(start, end, inset)
   if (!isBlocked) return lerpPoint(first, lerpPoint(end, start, inset), progress)
@@ -68,7 +68,7 @@ export function getPacketPosition(
 }
 
 /** Returns how far a box of the given half size extends from its center along the path. */
-export const getExtentAlongPath = ({ start, end, length }: LinkPath, halfSize: Point): number =>
+export const getBoxExtentAlongLink = ({ start, end, length }: LinkPath, halfSize: Point): number =>
   (halfSize.x * Math.abs(end.x - start.x) + halfSize.y * Math.abs(end.y - start.y)) / Math.max(length, 1)
 
 const NO_SIZE: Point = { x: 0, y: 0 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { World } from '../../core/engine/world.ts'
+import type { World } from '../../core/engine/world-snapshot-types.ts'
 import { buildLinkModels, getEffectivePartition, type LinkModel } from './link-model.ts'
 import { stubInFlightMessage, stubLink, stubNode, stubPlan, stubWorld } from './testing/world-builders.ts'
 

@@ -1,10 +1,10 @@
 import type { Micros, NodeId } from '../../core/engine/protocol.ts'
-import type { PartitionPath } from '../../core/engine/interventions.ts'
-import type { Plan } from '../../core/engine/plan.ts'
+import type { DrawnPartitionLine } from '../../core/engine/interventions.ts'
+import type { Plan } from '../../core/engine/run-plan.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
-import type { LinkView, NodeView, World } from '../../core/engine/world.ts'
-import { joinWithCommas, type NameLookup } from './display-names.ts'
-import { usesRingLayout } from './layout/ring-threshold.ts'
+import type { FaultyLinkSnapshot, NodeSnapshot, World } from '../../core/engine/world-snapshot-types.ts'
+import { joinWithCommas, type NodeNameLookup } from './format-names-and-times.ts'
+import { usesRingLayout } from './layout/ring-layout-threshold.ts'
 import { formatDuration } from './format-duration.ts'
 import { strings } from './strings.ts'
 
@@ -50,13 +50,13 @@ const MAX_TOPOLOGY_LINKS = 512
 export function buildLinkModels(
   world: World,
   plan: Plan,
-  nameOf: NameLookup,
+  nameOf: NodeNameLookup,
   getLastContacted: (client: NodeId) => readonly NodeId[],
   hasNodeGroups = false,
 ): readonly LinkModel[] {
-  const busy = new Set(world.inFlight.map(({ messageId }) => pairKey(messageId.from, messageId.to)))
+  const busy = new Set(world.inFlight.map(({ messageId }) => unorderedNodePairKey(messageId.from, messageId.to)))
   for (const { state, client } of world.nodes) {
-    if (client) for (const server of getLastContacted(state.id)) busy.add(pairKey(state.id, server))
+    if (client) for (const server of getLastContacted(state.id)) busy.add(unorderedNodePairKey(state.id, server))
   }
   const partition = getEffectivePartition(world, plan)
   const isMesh = hasNodeGroups || world.nodes.filter(({ client }) => !client).length > MAX_SERVERS_WITHOUT_FADING
@@ -70,18 +70,18 @@ export function buildLinkModels(
   return models.length > limit ? models.filter((model) => model.faultLabel !== '') : models
 }
 
-type Pair = readonly [NodeView, NodeView]
+type Pair = readonly [NodeSnapshot, NodeSnapshot]
 
 /** Returns the pairs of nodes whose link may be drawn. */
 function getCandidatePairs({ nodes, links }: World, plan: Plan): readonly Pair[] {
   const allowed = getTopology(plan)
   // In a large cluster, checking every pair takes longer than a frame, so consider only modified links.
   const onlyModified = allowed === null && usesRingLayout(nodes.length)
-  const modified = onlyModified ? new Set(links.map(({ from, to }) => pairKey(from, to))) : undefined
+  const modified = onlyModified ? new Set(links.map(({ from, to }) => unorderedNodePairKey(from, to))) : undefined
   if (modified?.size === 0) return []
   return nodes.flatMap((a, i) =>
     nodes.slice(i + 1).flatMap((b): readonly Pair[] => {
-      const key = pairKey(a.state.id, b.state.id)
+      const key = unorderedNodePairKey(a.state.id, b.state.id)
       if (modified && !modified.has(key)) return []
       return (allowed ? allowed.has(key) : !a.client || !b.client) ? [[a, b]] : []
     }),
@@ -94,7 +94,7 @@ export interface EffectivePartition {
   readonly sides: readonly (readonly NodeId[])[]
   /** Start time, or `undefined` if there is no partition. */
   readonly since: Micros | undefined
-  readonly along: PartitionPath | undefined
+  readonly along: DrawnPartitionLine | undefined
 }
 
 /** Returns the current partition, including one formed by cutting every link between two groups of servers. */
@@ -124,7 +124,7 @@ export const getEffectivePartition = memoizeWeak((world: World, plan: Plan): Eff
  * its own if it reaches none.
  */
 function findConnectedGroups(
-  nodes: readonly NodeView[],
+  nodes: readonly NodeSnapshot[],
   canReach: (a: NodeId, b: NodeId) => boolean,
 ): readonly (readonly NodeId[])[] {
   const unvisited = new Set(nodes.flatMap(({ state, client }) => (client ? [] : state.id)))
@@ -151,7 +151,7 @@ function findConnectedGroups(
 }
 
 /** Returns a key for a pair of nodes that is the same in either order. */
-export const pairKey = (a: NodeId, b: NodeId): string => (a < b ? `${a}|${b}` : `${b}|${a}`)
+export const unorderedNodePairKey = (a: NodeId, b: NodeId): string => (a < b ? `${a}|${b}` : `${b}|${a}`)
 
 /** Returns true if `a` and `b` are on different sides of the partition, and false if either is on no side. */
 export function arePartitioned(a: NodeId, b: NodeId, { sides }: Pick<World, 'sides'>): boolean {
@@ -164,16 +164,17 @@ export const isLinkBlocked = (from: NodeId, to: NodeId, world: World): boolean =
   arePartitioned(from, to, world) || world.links.some((link) => link.cut && link.from === from && link.to === to)
 
 /** Returns true if the scenario's topology has a link between `a` and `b`. */
-export const areLinked = (a: NodeId, b: NodeId, plan: Plan): boolean => getTopology(plan)?.has(pairKey(a, b)) ?? true
+export const areLinked = (a: NodeId, b: NodeId, plan: Plan): boolean =>
+  getTopology(plan)?.has(unorderedNodePairKey(a, b)) ?? true
 
 /** Returns true if the scenario's topology has at least one link, whether or not it is drawn. */
-export const hasLinks = (plan: Plan): boolean => plan.nodes.length > 1 && getTopology(plan)?.size !== 0
+export const topologyHasLinks = (plan: Plan): boolean => plan.nodes.length > 1 && getTopology(plan)?.size !== 0
 
 const getTopology = memoizeWeak(({ scenario, nodes }: Plan): ReadonlySet<string> | null => {
   const ids = new Map(nodes.map(({ id }) => [id.toLowerCase(), id]))
   const resolveId = (id: string): NodeId => ids.get(id.toLowerCase()) ?? id
   const pairs = scenario.network?.topology
-  return pairs ? new Set(pairs.map(([a, b]) => pairKey(resolveId(a), resolveId(b)))) : null
+  return pairs ? new Set(pairs.map(([a, b]) => unorderedNodePairKey(resolveId(a), resolveId(b)))) : null
 })
 
 function buildLinkModel(
@@ -182,14 +183,14 @@ function buildLinkModel(
   client: boolean,
   severed: boolean,
   world: World,
-  nameOf: NameLookup,
+  nameOf: NodeNameLookup,
 ): Omit<LinkModel, 'idle' | 'isFaint'> {
   const find = (from: NodeId, to: NodeId) => world.links.find((link) => link.from === from && link.to === to)
   const [ab, ba] = [find(a, b), find(b, a)]
   const name = strings.link({ a: nameOf(a), b: nameOf(b) })
   const faultLabel = describeLinkFaults(ab, ba, [nameOf(a), nameOf(b)])
   return {
-    key: pairKey(a, b),
+    key: unorderedNodePairKey(a, b),
     a,
     b,
     client,
@@ -205,19 +206,22 @@ function buildLinkModel(
   }
 }
 
-function getLineStyle(...directions: readonly (LinkView | undefined)[]): LinkModel['lineStyle'] {
+function getLineStyle(...directions: readonly (FaultyLinkSnapshot | undefined)[]): LinkModel['lineStyle'] {
   if (directions.some((link) => link !== undefined && link.lossPct > 0)) return 'lossy'
   if (directions.some((link) => link !== undefined && link.slowUs > 0)) return 'slow'
   return directions.some((link) => link?.kbps !== undefined) ? 'narrow' : 'plain'
 }
 
 function describeLinkFaults(
-  ab: LinkView | undefined,
-  ba: LinkView | undefined,
+  ab: FaultyLinkSnapshot | undefined,
+  ba: FaultyLinkSnapshot | undefined,
   [a, b]: readonly [a: string, b: string],
 ): string {
   const formatters: Readonly<
-    Record<Exclude<keyof LinkView, 'from' | 'to' | 'since' | 'isPartialCut'>, (link: LinkView) => string>
+    Record<
+      Exclude<keyof FaultyLinkSnapshot, 'from' | 'to' | 'since' | 'isPartialCut'>,
+      (link: FaultyLinkSnapshot) => string
+    >
   > = {
     cut: (link) => (link.cut ? strings.isCut() : ''),
     slowUs: (link) => (link.slowUs > 0 ? strings.slowBy({ time: formatDuration(link.slowUs) }) : ''),

@@ -1,43 +1,44 @@
 import { describe, expect, test } from 'vitest'
-import type { View } from '../../core/engine/protocol.ts'
-import type { NodeView } from '../../core/engine/world.ts'
+import type { NodeRoleDisplay } from '../../core/engine/protocol.ts'
+import type { NodeSnapshot } from '../../core/engine/world-snapshot-types.ts'
 import { formatNodeClock, buildNodeModels, getTimerFractionLeft } from './node-model.ts'
-import { withNodeStatus, leaderView, stubNode, stubProtocol, stubWorld } from './testing/world-builders.ts'
+import { withNodeStatus, stubLeaderView, stubNode, stubProtocol, stubWorld } from './testing/world-builders.ts'
 
-const modelsOf = (...nodes: NodeView[]) =>
+const modelsOf = (...nodes: NodeSnapshot[]) =>
   buildNodeModels(stubWorld(nodes), stubProtocol, (id) => id.toUpperCase(), new Map())
-const modelOf = (protocolView: Partial<View>, view: Partial<NodeView> = {}) =>
+const modelOf = (protocolView: Partial<NodeRoleDisplay>, view: Partial<NodeSnapshot> = {}) =>
   modelsOf(stubNode('n1', protocolView, view))[0]!
 
 describe('stale leaders', () => {
   test('marks a leader as stale and names the leader with the higher epoch', () => {
-    const [old, current] = modelsOf(stubNode('n1', leaderView(3)), stubNode('n2', leaderView(4)))
+    const [old, current] = modelsOf(stubNode('n1', stubLeaderView(3)), stubNode('n2', stubLeaderView(4)))
     expect(old).toMatchObject({ stale: true, faultLabel: 'N2 has taken over' })
     expect(current).toMatchObject({ stale: false, faultLabel: '' })
   })
 
   test('ignores another leader that is down or has a lower epoch', () => {
     expect(
-      modelsOf(stubNode('n1', leaderView(3)), withNodeStatus(stubNode('n2', leaderView(4)), 'down'))[0]?.stale,
+      modelsOf(stubNode('n1', stubLeaderView(3)), withNodeStatus(stubNode('n2', stubLeaderView(4)), 'down'))[0]?.stale,
     ).toBe(false)
-    expect(modelsOf(stubNode('n1', leaderView(3)), stubNode('n2', leaderView(2)))[0]?.stale).toBe(false)
+    expect(modelsOf(stubNode('n1', stubLeaderView(3)), stubNode('n2', stubLeaderView(2)))[0]?.stale).toBe(false)
   })
 
   test('marks a paused leader as stale, but not a crashed one', () => {
     expect(
-      modelsOf(withNodeStatus(stubNode('n1', leaderView(3)), 'paused'), stubNode('n2', leaderView(4)))[0]?.stale,
+      modelsOf(withNodeStatus(stubNode('n1', stubLeaderView(3)), 'paused'), stubNode('n2', stubLeaderView(4)))[0]
+        ?.stale,
     ).toBe(true)
     expect(
-      modelsOf(withNodeStatus(stubNode('n1', leaderView(3)), 'down'), stubNode('n2', leaderView(4)))[0]?.stale,
+      modelsOf(withNodeStatus(stubNode('n1', stubLeaderView(3)), 'down'), stubNode('n2', stubLeaderView(4)))[0]?.stale,
     ).toBe(false)
   })
 })
 
 test('labels a node with its role, or with its status if it is down or paused', () => {
-  expect(modelOf(leaderView(3))).toMatchObject({ label: 'leader', term: '' })
-  const down = modelsOf(withNodeStatus(stubNode('n1', { ...leaderView(3), badge: '2/3' }), 'down'))[0]
+  expect(modelOf(stubLeaderView(3))).toMatchObject({ label: 'leader', term: '' })
+  const down = modelsOf(withNodeStatus(stubNode('n1', { ...stubLeaderView(3), badge: '2/3' }), 'down'))[0]
   expect(down).toMatchObject({ label: 'down', kind: 'other', badge: '', timer: undefined })
-  const paused = modelsOf(withNodeStatus(stubNode('n1', leaderView(3), { deferredCount: 4 }), 'paused'))[0]
+  const paused = modelsOf(withNodeStatus(stubNode('n1', stubLeaderView(3), { deferredCount: 4 }), 'paused'))[0]
   expect(paused).toMatchObject({ label: 'paused', kind: 'leader', faultLabel: '4 waiting' })
 })
 
@@ -48,7 +49,7 @@ test("lists a node's faults in its label and title", () => {
 })
 
 test.each(['down', 'paused'] as const)('does not show slowness on a node that is %s', (up) => {
-  const [model] = modelsOf(withNodeStatus(stubNode('n1', leaderView(3), { slowUs: 30_000 }), up))
+  const [model] = modelsOf(withNodeStatus(stubNode('n1', stubLeaderView(3), { slowUs: 30_000 }), up))
   expect(model?.faultLabel).toBe('')
 })
 
@@ -95,7 +96,7 @@ describe('getTimerFractionLeft', () => {
 
 describe('formatNodeClock', () => {
   const clock = (offset: number, driftPpm = 0) => ({ wall: 4_000_000 + offset, mono: 0, offset, driftPpm })
-  const textAt = (at: number, view: Partial<NodeView>) =>
+  const textAt = (at: number, view: Partial<NodeSnapshot>) =>
     formatNodeClock(
       buildNodeModels(
         stubWorld([stubNode('n1', {}, view)], { at: 4_000_000 }),

@@ -1,24 +1,29 @@
-import type { View, Micros, NodeId, NodeState, Protocol } from '../../core/engine/protocol.ts'
-import type { Visual, Collection } from '../../core/engine/visuals.ts'
-import { toggleFaultKinds, type ToggleFaultKind } from '../../core/engine/interventions.ts'
+import type { NodeRoleDisplay, Micros, NodeId, NodeState, Protocol } from '../../core/engine/protocol.ts'
+import type { ProtocolVisual, CollectionVisual } from '../../core/engine/protocol-visuals.ts'
+import { onOffNodeFaultKinds, type OnOffNodeFaultKind } from '../../core/engine/interventions.ts'
 import { getHighestEpochLeader } from '../../core/engine/latest-leader.ts'
-import type { StageOptions } from '../../core/engine/scenario.ts'
-import type { NodeView, TimerView, World } from '../../core/engine/world.ts'
+import type { StageDisplayOptions } from '../../core/engine/scenario-schema.ts'
+import type { NodeSnapshot, TimerSnapshot, World } from '../../core/engine/world-snapshot-types.ts'
 import { translate } from '../../lib/i18n.ts'
-import { getNodeView, getVisuals, getCollections } from './protocol-view-cache.ts'
-import { toggleFaultStrings } from './fault-strings.ts'
-import { buildCollectionModels, type ItemGroup, type CollectionModel, type WriteRisks } from './node-storage.ts'
-import { joinWithCommas, formatTime, type NameLookup, type TimeFormatContext } from './display-names.ts'
+import { getCachedProtocolView, getCachedNodeVisuals, getCachedNodeCollections } from './protocol-view-cache.ts'
+import { toggleFaultStrings } from './toggle-fault-strings.ts'
+import {
+  buildCollectionModels,
+  type StoredItemGroup,
+  type NodeCollectionViewModel,
+  type AckedWriteRiskByOp,
+} from './node-storage.ts'
+import { joinWithCommas, formatTime, type NodeNameLookup, type TimeFormatContext } from './format-names-and-times.ts'
 import { formatDuration, formatTimeOffset } from './format-duration.ts'
 import { strings } from './strings.ts'
 
 /** View model of a node. Valid until the next simulation step. */
-export interface NodeModel {
+export interface NodeViewModel {
   readonly id: NodeId
   readonly name: string
   readonly client: boolean
   readonly up: NodeState['up']
-  readonly kind: View['kind']
+  readonly kind: NodeRoleDisplay['kind']
   /** True for a leader that does not know that a leader with a higher epoch exists. */
   readonly stale: boolean
   /** The node's role (`leader`, `backup`), or its status if it is down or paused. */
@@ -27,16 +32,16 @@ export interface NodeModel {
   readonly term: string
   readonly badge: string
   readonly isBadgeError: boolean
-  readonly store: readonly CollectionModel[]
+  readonly store: readonly NodeCollectionViewModel[]
   /** True if the first row may wrap onto more lines. */
   readonly wraps?: true
   /** Warning about stored writes that are at risk or lost, or an empty string. */
   readonly storageWarning: string
   /** Short description of the node's faults, or an empty string. */
   readonly faultLabel: string
-  readonly timer: TimerView | undefined
+  readonly timer: TimerSnapshot | undefined
   /** A timer that the protocol asks to show, such as a lease, with its label. */
-  readonly countdown: { readonly text: string; readonly timer: TimerView } | undefined
+  readonly countdown: { readonly text: string; readonly timer: TimerSnapshot } | undefined
   /** The node's clock. Set if it differs from simulation time, or if the scenario shows all servers' clocks. */
   readonly clock: { readonly wall: Micros; readonly at: Micros; readonly driftPpm: number } | undefined
   /** Description for screen readers. */
@@ -60,23 +65,25 @@ const STATIC_KEYS = [
 ] as const
 
 /** Returns true if two models differ at most in timers and clock values, as most do between steps. */
-export const isSameNodeModel = (a: NodeModel, b: NodeModel | undefined): boolean =>
+export const isSameNodeModel = (a: NodeViewModel, b: NodeViewModel | undefined): boolean =>
   b !== undefined &&
   (a === b || ((a.clock === undefined) === (b.clock === undefined) && STATIC_KEYS.every((key) => a[key] === b[key])))
 
 export function buildNodeModels(
   world: World,
   protocol: Protocol,
-  nameOf: NameLookup,
-  risks: WriteRisks,
-  options: StageOptions = {},
-): readonly NodeModel[] {
+  nameOf: NodeNameLookup,
+  risks: AckedWriteRiskByOp,
+  options: StageDisplayOptions = {},
+): readonly NodeViewModel[] {
   const leader = findLatestLeader(world, protocol)
   const epochs = new Set(
-    world.nodes.flatMap(({ state }) => (state.up === 'down' ? [] : (getNodeView(protocol, state).epoch ?? []))),
+    world.nodes.flatMap(({ state }) =>
+      state.up === 'down' ? [] : (getCachedProtocolView(protocol, state).epoch ?? []),
+    ),
   )
   const stores = new Map(
-    world.nodes.map((view) => [view, getStoreModels(getCollections(protocol, view.state), risks, nameOf)]),
+    world.nodes.map((view) => [view, getStoreModels(getCachedNodeCollections(protocol, view.state), risks, nameOf)]),
   )
   const atRiskOn = (isDown: boolean): readonly string[] =>
     world.nodes
@@ -89,16 +96,19 @@ export function buildNodeModels(
   return world.nodes.map((view) =>
     buildNodeModel(
       view,
-      getNodeView(protocol, view.state),
+      getCachedProtocolView(protocol, view.state),
       stores.get(view) ?? [],
-      findCountdown(getVisuals(protocol, view.state), view),
+      findCountdown(getCachedNodeVisuals(protocol, view.state), view),
       context,
     ),
   )
 }
 
 /** Returns a model that shows only the node's name, for a node whose state is hidden from the viewer. */
-export const toSilentNodeModel = ({ id, name, client }: NodeModel, label = strings.silent()): NodeModel => ({
+export const toHiddenStateNodeModel = (
+  { id, name, client }: NodeViewModel,
+  label = strings.silent(),
+): NodeViewModel => ({
   id,
   name,
   client,
@@ -118,11 +128,11 @@ export const toSilentNodeModel = ({ id, name, client }: NodeModel, label = strin
   title: joinWithCommas([name, label]),
 })
 
-type Leader = Pick<View, 'epoch'> & { readonly id: NodeId }
+type Leader = Pick<NodeRoleDisplay, 'epoch'> & { readonly id: NodeId }
 
 function findLatestLeader({ nodes }: World, protocol: Protocol): Leader | undefined {
   const running = nodes.filter(({ state }) => state.up !== 'down')
-  const views = running.map(({ state }) => ({ id: state.id, ...getNodeView(protocol, state) }))
+  const views = running.map(({ state }) => ({ id: state.id, ...getCachedProtocolView(protocol, state) }))
   return getHighestEpochLeader(views.filter(({ kind }) => kind === 'leader'))
 }
 
@@ -130,14 +140,14 @@ function findLatestLeader({ nodes }: World, protocol: Protocol): Leader | undefi
 const EPOCH_SUFFIX = / ([A-Z])\d+(\??)$/
 
 /** Formats a role label in lower case without its epoch: `LEADER T4` → `leader`. */
-export const formatRole = ({ label, epoch }: Pick<View, 'label' | 'epoch'>): string =>
+export const formatRole = ({ label, epoch }: Pick<NodeRoleDisplay, 'label' | 'epoch'>): string =>
   (epoch === undefined ? translate(label) : translate(label).replace(EPOCH_SUFFIX, '$2')).replaceAll(
     /\b[A-Z]{2,}\b/g,
     (word) => word.toLowerCase(),
   )
 
 /** Returns the scenario's own name for a role, or the role itself. */
-export const getRoleAlias = ({ roles = {} }: StageOptions, role: string): string =>
+export const getRoleAlias = ({ roles = {} }: StageDisplayOptions, role: string): string =>
   (Object.hasOwn(roles, role) ? roles[role] : undefined) ?? role
 
 /** Values computed once per step and shared by all node models. */
@@ -145,21 +155,21 @@ interface SharedContext {
   readonly leader: Leader | undefined
   readonly showsTerms: boolean
   readonly at: Micros
-  readonly nameOf: NameLookup
+  readonly nameOf: NodeNameLookup
   /** At-risk operations stored on servers that are down. */
   readonly onDisks: ReadonlySet<string>
   /** Operations marked at risk although several running servers store them. During playback, risks lag behind. */
   readonly shared: ReadonlySet<string>
-  readonly options: StageOptions
+  readonly options: StageDisplayOptions
 }
 
 function buildNodeModel(
-  view: NodeView,
-  protocolView: View,
-  store: readonly CollectionModel[],
-  countdown: NodeModel['countdown'],
+  view: NodeSnapshot,
+  protocolView: NodeRoleDisplay,
+  store: readonly NodeCollectionViewModel[],
+  countdown: NodeViewModel['countdown'],
   { leader, showsTerms, at, nameOf, onDisks, shared, options }: SharedContext,
-): NodeModel {
+): NodeViewModel {
   const { state, client, timers, clock } = view
   const isDown = state.up === 'down'
   const stale =
@@ -213,7 +223,10 @@ function buildNodeModel(
 }
 
 /** Returns the first of the protocol's countdowns whose timer is running. */
-function findCountdown(visuals: readonly Visual[], { state, timers }: NodeView): NodeModel['countdown'] {
+function findCountdown(
+  visuals: readonly ProtocolVisual[],
+  { state, timers }: NodeSnapshot,
+): NodeViewModel['countdown'] {
   for (const visual of state.up === 'down' ? [] : visuals) {
     const timer = visual.is === 'dial' ? timers.find(({ name }) => name === visual.timer) : undefined
     if (visual.is === 'dial' && timer) return { text: translate(visual.text), timer }
@@ -227,42 +240,42 @@ export function formatNodeStatus(up: NodeState['up']): string {
   return up === 'down' ? strings.down() : strings.paused()
 }
 
-type FaultFormatter = (view: NodeView) => string
+type FaultFormatter = (view: NodeSnapshot) => string
 
 /** A formatter for each node fault. Each returns an empty string if its fault is not active. */
 const faultFormatters: Readonly<
-  Record<Exclude<keyof NodeView, 'state' | 'client' | 'clock' | 'timers' | 'disk' | 'inbox'>, FaultFormatter>
+  Record<Exclude<keyof NodeSnapshot, 'state' | 'client' | 'clock' | 'timers' | 'disk' | 'inbox'>, FaultFormatter>
 > = {
   // Slowness has no effect while a node is down or paused.
   slowUs: ({ state, slowUs }) =>
     slowUs > 0 && state.up === 'up' ? strings.slowBy({ time: formatDuration(slowUs) }) : '',
   ...(Object.fromEntries(
-    toggleFaultKinds.map((kind): [string, FaultFormatter] => [
+    onOffNodeFaultKinds.map((kind): [string, FaultFormatter] => [
       kind,
       (view) => (view[kind] ? toggleFaultStrings[kind].state() : ''),
     ]),
-  ) as Record<ToggleFaultKind, FaultFormatter>),
+  ) as Record<OnOffNodeFaultKind, FaultFormatter>),
   deferredCount: ({ state, deferredCount }) =>
     state.up === 'paused' && deferredCount > 0 ? strings.waiting({ count: deferredCount }) : '',
 }
 
 /** Returns a short label for each active fault of a node, such as "slow" or "disk full". */
-export const describeNodeFaults = (view: NodeView): readonly string[] =>
+export const describeNodeFaults = (view: NodeSnapshot): readonly string[] =>
   Object.values(faultFormatters)
     .map((format) => format(view))
     .filter((text) => text !== '')
 
-const getAtRiskOps = (store: readonly CollectionModel[]): readonly string[] =>
+const getAtRiskOps = (store: readonly NodeCollectionViewModel[]): readonly string[] =>
   store.flatMap(({ groups }) => groups.flatMap(({ state, ops }) => (state === 'risk' ? ops : [])))
 
 /** Returns the warning shown below the newest item. A warning about older items names them. */
 function getStorageWarning(
-  store: readonly CollectionModel[],
+  store: readonly NodeCollectionViewModel[],
   onDisks: ReadonlySet<string>,
   shared: ReadonlySet<string>,
 ): string {
   const describe = (
-    wanted: ItemGroup['state'],
+    wanted: StoredItemGroup['state'],
     generic: () => string,
     specific: (values: { readonly what: string }) => string,
     collections = store,
@@ -286,16 +299,16 @@ function getStorageWarning(
 }
 
 interface StoreCacheEntry {
-  readonly risks: WriteRisks
-  readonly collections: readonly CollectionModel[]
+  readonly risks: AckedWriteRiskByOp
+  readonly collections: readonly NodeCollectionViewModel[]
 }
-const storeCache = new WeakMap<readonly Collection[], StoreCacheEntry>()
+const storeCache = new WeakMap<readonly CollectionVisual[], StoreCacheEntry>()
 
 function getStoreModels(
-  rawCollections: readonly Collection[],
-  risks: WriteRisks,
-  nameOf: NameLookup,
-): readonly CollectionModel[] {
+  rawCollections: readonly CollectionVisual[],
+  risks: AckedWriteRiskByOp,
+  nameOf: NodeNameLookup,
+): readonly NodeCollectionViewModel[] {
   const cached = storeCache.get(rawCollections)
   if (cached?.risks === risks) return cached.collections
   const built = buildCollectionModels(rawCollections, risks, nameOf)
@@ -319,16 +332,20 @@ function isSaved(state: NodeState, disk: unknown): boolean {
 }
 
 /** Returns the remaining fraction of the node's next timer, from 1 to 0. A paused node's timer is frozen. */
-export function getTimerFractionLeft({ timer, up }: NodeModel, at: Micros, stepAt: Micros): number | undefined {
+export function getTimerFractionLeft({ timer, up }: NodeViewModel, at: Micros, stepAt: Micros): number | undefined {
   if (!timer || timer.dueAt <= timer.startedAt) return undefined
   return fractionLeft(timer, up === 'paused' ? stepAt : at)
 }
 
-const fractionLeft = ({ startedAt, dueAt }: TimerView, now: Micros): number =>
+const fractionLeft = ({ startedAt, dueAt }: TimerSnapshot, now: Micros): number =>
   Math.min(1, Math.max(0, (dueAt - now) / Math.max(1, dueAt - startedAt)))
 
 /** Returns the node's countdown at time `at`: its label and its remaining fraction, from 1 to 0. */
-export function getCountdownAt({ countdown, up }: NodeModel, at: Micros, stepAt: Micros): CountdownModel | undefined {
+export function getCountdownAt(
+  { countdown, up }: NodeViewModel,
+  at: Micros,
+  stepAt: Micros,
+): CountdownModel | undefined {
   if (!countdown) return undefined
   const now = up === 'paused' ? stepAt : at
   const time = formatDuration(Math.max(0, countdown.timer.dueAt - now))
@@ -343,20 +360,20 @@ export interface CountdownModel {
   readonly text: string
 }
 
-function getWallClockAt({ wall, at: since, driftPpm }: NonNullable<NodeModel['clock']>, at: Micros): Micros {
+function getWallClockAt({ wall, at: since, driftPpm }: NonNullable<NodeViewModel['clock']>, at: Micros): Micros {
   const elapsed = at - since
   return wall + elapsed + Math.floor((elapsed * driftPpm) / 1_000_000)
 }
 
 /** Formats the node's clock reading and its offset from simulation time: `4.26 s +50 ms`. */
-export function formatNodeClock({ clock }: NodeModel, at: Micros, context: TimeFormatContext): string {
+export function formatNodeClock({ clock }: NodeViewModel, at: Micros, context: TimeFormatContext): string {
   if (!clock) return ''
   const wall = getWallClockAt(clock, at)
   return `${formatTime(wall, context)} ${formatTimeOffset(wall - at, context.protocol)}`
 }
 
 /** Describes the node's clock as `clock 50 ms fast` or `clock is right`, for stages shown without a timeline. */
-export function describeClockSkew({ clock }: NodeModel, at: Micros, { protocol }: TimeFormatContext): string {
+export function describeClockSkew({ clock }: NodeViewModel, at: Micros, { protocol }: TimeFormatContext): string {
   if (!clock) return ''
   const skew = getWallClockAt(clock, at) - at
   if (skew === 0) return strings.clockCorrect()

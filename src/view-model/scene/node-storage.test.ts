@@ -1,11 +1,13 @@
 import { expect, test } from 'vitest'
-import type { ItemState, Item } from '../../core/engine/visuals.ts'
-import { groupItems } from './node-storage.ts'
+import type { CollectionItemStatus, CollectionItem } from '../../core/engine/protocol-visuals.ts'
+import { groupItemsIntoRanges } from './node-storage.ts'
 
-const items = (state: ItemState, ...texts: readonly string[]): readonly Item[] =>
+const items = (state: CollectionItemStatus, ...texts: readonly string[]): readonly CollectionItem[] =>
   texts.map((text) => ({ text, state, op: text }))
-const summarize = (all: readonly Item[], ...atRisk: readonly string[]) =>
-  groupItems(all, new Map(atRisk.map((op) => [op, 'atRisk' as const]))).map(({ text, state }) => `${text} ${state}`)
+const summarize = (all: readonly CollectionItem[], ...atRisk: readonly string[]) =>
+  groupItemsIntoRanges(all, new Map(atRisk.map((op) => [op, 'atRisk' as const]))).map(
+    ({ text, state }) => `${text} ${state}`,
+  )
 
 test('shows a single write in full, and consecutive writes as a range', () => {
   expect(summarize(items('sure', 'x = 1'))).toEqual(['x = 1 sure'])
@@ -21,7 +23,7 @@ test('starts a new group when the state changes', () => {
 test('marks a discarded write as lost only if it is unrecoverable', () => {
   const discarded = items('out', 'x = 3', 'x = 4')
   expect(summarize(discarded, 'x = 4')).toEqual(['3–4 out'])
-  const states = groupItems(
+  const states = groupItemsIntoRanges(
     [...discarded, ...items('sure', 'y = 1')],
     new Map([
       ['x = 4', 'lost'],

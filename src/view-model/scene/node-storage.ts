@@ -1,41 +1,41 @@
-import type { Collection, ItemState, Item } from '../../core/engine/visuals.ts'
+import type { CollectionVisual, CollectionItemStatus, CollectionItem } from '../../core/engine/protocol-visuals.ts'
 import { translate } from '../../lib/i18n.ts'
-import type { NameLookup } from './display-names.ts'
+import type { NodeNameLookup } from './format-names-and-times.ts'
 import { strings } from './strings.ts'
 
 /** One stored item, or several consecutive ones, drawn as a single cell under a node. */
-export interface ItemGroup {
+export interface StoredItemGroup {
   readonly text: string
   /** The cell's text without its key. Set only if all items of the collection have the same key. */
   readonly shortText?: string
   /** The timestamp or version shared by all items of the group. */
   readonly version?: string
   /** `risk`: acknowledged but stored only here. `lost`: acknowledged and unrecoverable. */
-  readonly state: ItemState | 'risk' | 'lost'
+  readonly state: CollectionItemStatus | 'risk' | 'lost'
   /** Ids of the operations that wrote the items. */
   readonly ops: readonly string[]
 }
 
 /** View model of one collection on a node, such as its log or a queue. */
-export interface CollectionModel extends Pick<Collection, 'key' | 'as'> {
+export interface NodeCollectionViewModel extends Pick<CollectionVisual, 'key' | 'as'> {
   readonly name: string
-  readonly groups: readonly ItemGroup[]
+  readonly groups: readonly StoredItemGroup[]
   /** True if the items are keyed by name and have no order, so no item is the newest. */
   readonly isTable: boolean
 }
 
 /** Acknowledged writes that are at risk or lost, by operation id. */
-export type WriteRisks = ReadonlyMap<string, 'atRisk' | 'lost'>
+export type AckedWriteRiskByOp = ReadonlyMap<string, 'atRisk' | 'lost'>
 
 /** Maximum collections per node, and maximum items of one state before they are replaced by a count. */
 const LIMITS = { collections: 2, items: 6, receiptItems: 3 }
 
 /** Builds the collections drawn on a node: its first row, boxes and queues. Other rows appear only in the panel. */
 export const buildCollectionModels = (
-  collections: readonly Collection[],
-  risks: WriteRisks,
-  nameOf: NameLookup = (id) => id,
-): readonly CollectionModel[] =>
+  collections: readonly CollectionVisual[],
+  risks: AckedWriteRiskByOp,
+  nameOf: NodeNameLookup = (id) => id,
+): readonly NodeCollectionViewModel[] =>
   collections
     .filter((collection) => collection.as !== 'row' || collection === collections.find(({ as }) => as === 'row'))
     .map(({ key, as, name, items }) => ({
@@ -43,7 +43,7 @@ export const buildCollectionModels = (
       as,
       name: translate(name),
       isTable: as === 'row' && items.every(({ at }) => typeof at === 'string'),
-      groups: groupItems(
+      groups: groupItemsIntoRanges(
         items.map((item) => ({ ...item, text: formatItem(item, nameOf) })),
         risks,
       ),
@@ -52,13 +52,13 @@ export const buildCollectionModels = (
     .slice(0, LIMITS.collections)
 
 /** Formats an item, prefixed with its column if the column has a name: `x = 2`. */
-function formatItem({ at, text }: Item, nameOf: NameLookup): string {
+function formatItem({ at, text }: CollectionItem, nameOf: NodeNameLookup): string {
   const label = nameOf(text)
   return typeof at === 'string' && label !== '' && at !== text ? `${nameOf(at)} = ${label}` : label
 }
 
 interface ItemRun {
-  readonly state: ItemGroup['state']
+  readonly state: StoredItemGroup['state']
   readonly version: string | undefined
   readonly ranges: ValueRange[]
   count: number
@@ -72,7 +72,11 @@ interface ValueRange {
 }
 
 /** Merges consecutive items into ranges such as `1–51`. With `isForReceipt`, keeps the key: `x = 1–51`. */
-export function groupItems(items: readonly Item[], risks: WriteRisks, isForReceipt = false): readonly ItemGroup[] {
+export function groupItemsIntoRanges(
+  items: readonly CollectionItem[],
+  risks: AckedWriteRiskByOp,
+  isForReceipt = false,
+): readonly StoredItemGroup[] {
   const runs: ItemRun[] = []
   for (const item of items) {
     const label = translate(item.text)
@@ -86,7 +90,7 @@ export function groupItems(items: readonly Item[], risks: WriteRisks, isForRecei
     addToRanges(run.ranges, label, item.op)
   }
   const keys = new Set(runs.flatMap(({ ranges }) => ranges.map(({ key }) => key)))
-  return runs.flatMap(({ state, version, ranges, count }): readonly ItemGroup[] =>
+  return runs.flatMap(({ state, version, ranges, count }): readonly StoredItemGroup[] =>
     ranges.length > (isForReceipt ? LIMITS.receiptItems : LIMITS.items)
       ? [
           {
@@ -106,7 +110,7 @@ export function groupItems(items: readonly Item[], risks: WriteRisks, isForRecei
   )
 }
 
-function getItemState({ state = 'plain', op }: Item, risks: WriteRisks): ItemGroup['state'] {
+function getItemState({ state = 'plain', op }: CollectionItem, risks: AckedWriteRiskByOp): StoredItemGroup['state'] {
   const risk = op === undefined ? undefined : risks.get(op)
   if (risk === 'lost') return 'lost'
   // A discarded copy is not marked as at risk: another server still has the write.

@@ -4,15 +4,15 @@ import type { UndeliveredMarker } from './undelivered-markers.ts'
 import { placePacketLabels, placeUndeliveredMarkers, type LabeledPacket } from './packet-labels.ts'
 import { placeNodeCaption } from './layout/node-captions.ts'
 import { rectAround } from './layout/geometry.ts'
-import { discOccupancy, overlapsOccupancy, type Occupancy } from './layout/occupancy.ts'
-import { getStageSizes } from './layout/stage-sizes.ts'
-import { testStages } from './layout/testing/overlaps.ts'
+import { circularOccupiedArea, overlapsOccupiedArea, type OccupiedStageArea } from './layout/occupied-areas.ts'
+import { getStageElementSizes } from './layout/stage-sizes.ts'
+import { testStageViewports } from './layout/testing/overlaps.ts'
 import { routeConflictLine } from './layout/conflict-line.ts'
-import type { ScenePacket } from './scene.ts'
+import type { ScenePacket } from './build-stage-scene.ts'
 
-const [laptop, phone] = [testStages.laptop, testStages.phone].map((box) => ({
+const [laptop, phone] = [testStageViewports.laptop, testStageViewports.phone].map((box) => ({
   box,
-  sizes: getStageSizes(58, box),
+  sizes: getStageElementSizes(58, box),
 })) as [StageMetrics, StageMetrics]
 type StageMetrics = Parameters<typeof placePacketLabels>[2]
 const measure = (text: string, px: number) => (text.length * px) / 2
@@ -38,7 +38,7 @@ test('never lets packet labels overlap an obstacle or each other', () => {
   const point = fc.record({ x: fc.integer({ min: 0, max: 500 }), y: fc.integer({ min: 0, max: 300 }) })
   fc.assert(
     fc.property(fc.array(point), fc.array(point), fc.boolean(), (positions, discs, isPaused) => {
-      const fixed = discs.map((center) => discOccupancy(center, 30))
+      const fixed = discs.map((center) => circularOccupiedArea(center, 30))
       const occupied = [...fixed]
       const packets = positions.map(({ x, y }) => packet(x, y))
       for (const { x, y, text, labelOffset } of placePacketLabels(packets, fixed, laptop, measure, isPaused)) {
@@ -48,7 +48,7 @@ test('never lets packet labels overlap an obstacle or each other', () => {
           measure(text, 14) / 2,
           7,
         )
-        expect(occupied.filter((area) => overlapsOccupancy(labelRect, area))).toEqual([])
+        expect(occupied.filter((area) => overlapsOccupiedArea(labelRect, area))).toEqual([])
         occupied.push(labelRect)
       }
     }),
@@ -63,14 +63,14 @@ test("keeps an undelivered marker off stored items, even at the sender's positio
     const marker = { x: 100, y: 200, from, text: 'not received', side: 'left' } as UndeliveredMarker
     const placed = placeUndeliveredMarkers([marker], [cell], laptop, measure).markers
     expect(
-      placed.map((placedMarker) => [placedMarker.text, !overlapsOccupancy(rectAround(placedMarker, 14, 14), cell)]),
+      placed.map((placedMarker) => [placedMarker.text, !overlapsOccupiedArea(rectAround(placedMarker, 14, 14), cell)]),
     ).toEqual([['not received', true]])
   }
 })
 
 test('places a caption below its node, wraps it before moving it, and never truncates it', () => {
   const node = { x: 400, y: 200, beside: 60, above: 60, below: 60 }
-  const captionWith = (...occupied: readonly Occupancy[]) => {
+  const captionWith = (...occupied: readonly OccupiedStageArea[]) => {
     const found = placeNodeCaption([{ kind: 'trouble', text: 'S5 has taken over' }], node, occupied, laptop, measure)
     return found && [found.slot.anchor, ...found.lines.map(({ text }) => text)]
   }
@@ -81,10 +81,10 @@ test('places a caption below its node, wraps it before moving it, and never trun
 })
 
 test('routes the conflict line directly from the receipt to the lost write', () => {
-  const occupied: readonly Occupancy[] = [
+  const occupied: readonly OccupiedStageArea[] = [
     { ...rectAround({ x: 100, y: 400 }, 30, 30), kind: 'client', nodeId: 'c1' },
     { ...rectAround({ x: 220, y: 400 }, 60, 25), kind: 'receipt', nodeId: 'c1' },
-    { ...discOccupancy({ x: 250, y: 100 }, 60), nodeId: 'n1' },
+    { ...circularOccupiedArea({ x: 250, y: 100 }, 60), nodeId: 'n1' },
     { ...rectAround({ x: 220, y: 220 }, 30, 13), kind: 'lost', nodeId: 'n1' },
   ]
   const [from, control, to] =

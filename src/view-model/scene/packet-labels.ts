@@ -1,9 +1,9 @@
 import type { UndeliveredMarker } from './undelivered-markers.ts'
 import { lerpPoint, distance, rectsOverlap, rectAround, type Point, type Rect } from './layout/geometry.ts'
-import { discOccupancy, isRectFree, type Occupancy, type MeasureText } from './layout/occupancy.ts'
+import { circularOccupiedArea, isRectFree, type OccupiedStageArea, type MeasureText } from './layout/occupied-areas.ts'
 import type { StageLayout } from './layout/stage-layout.ts'
-import { isPhone, type StageSizes } from './layout/stage-sizes.ts'
-import type { ScenePacket } from './scene.ts'
+import { isPhone, type StageElementSizes } from './layout/stage-sizes.ts'
+import type { ScenePacket } from './build-stage-scene.ts'
 
 type StageMetrics = Pick<StageLayout, 'box' | 'sizes'>
 
@@ -34,7 +34,7 @@ const MAX_LABEL_CHARS = 60
  */
 export function placePacketLabels(
   packets: readonly ScenePacket[],
-  fixed: readonly Occupancy[],
+  fixed: readonly OccupiedStageArea[],
   { box, sizes }: StageMetrics,
   measure: MeasureText,
   isPaused: boolean,
@@ -67,7 +67,7 @@ export function placePacketLabels(
       labelOffset: undefined,
       halfSize: { x: measure(text, pill) / 2 + 13 * unit, y: pill * 0.95 },
     }))
-    const pillAt = (position: Point, around: readonly Occupancy[]) =>
+    const pillAt = (position: Point, around: readonly OccupiedStageArea[]) =>
       pills.find(({ halfSize }) => isRectFree(rectAround(position, halfSize.x - 1, halfSize.y - 1), around, box))
     // Keep the same text along the whole path.
     const atMidpoint = pillAt(lerpPoint(path.start, path.end, 0.5), fixed)
@@ -94,7 +94,8 @@ export function placePacketLabels(
 
 const NO_OFFSET: Point = { x: 0, y: 0 }
 
-const getDotRadius = (isRoutine: boolean, { unit }: StageSizes): number => Math.max(5.5 * unit, 4) + (isRoutine ? 0 : 2)
+const getDotRadius = (isRoutine: boolean, { unit }: StageElementSizes): number =>
+  Math.max(5.5 * unit, 4) + (isRoutine ? 0 : 2)
 
 /** Directions to try for a label: above, below, right, left, then the corners. */
 const LABEL_DIRECTIONS = [
@@ -112,7 +113,7 @@ function placeLabelBeside(
   position: Point,
   radius: number,
   text: string,
-  occupied: readonly Occupancy[],
+  occupied: readonly OccupiedStageArea[],
   { box, sizes: { small } }: StageMetrics,
   measure: MeasureText,
   directions: readonly (readonly [number, number])[] = LABEL_DIRECTIONS,
@@ -126,12 +127,12 @@ function placeLabelBeside(
   return undefined
 }
 
-export interface PlacedMarker extends UndeliveredMarker {
+export interface PlacedUndeliveredMarker extends UndeliveredMarker {
   /** Offset from the marker to the center of its label. */
   readonly labelOffset: Point
 }
 
-export const getMarkerScale = ({ unit }: StageSizes): number => Math.max(unit, 0.8)
+export const getUndeliveredMarkerScale = ({ unit }: StageElementSizes): number => Math.max(unit, 0.8)
 const MARKER_RADIUS = 14
 /** Fallback positions for a marker, as fractions of the distance back to the sender. */
 const BACKTRACK_FRACTIONS = [0, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8]
@@ -143,13 +144,13 @@ const BACKTRACK_FRACTIONS = [0, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8]
  */
 export function placeUndeliveredMarkers(
   markers: readonly UndeliveredMarker[],
-  fixed: readonly Occupancy[],
+  fixed: readonly OccupiedStageArea[],
   stage: StageMetrics,
   measure: MeasureText,
-): { readonly markers: readonly PlacedMarker[]; readonly occupied: readonly Occupancy[] } {
+): { readonly markers: readonly PlacedUndeliveredMarker[]; readonly occupied: readonly OccupiedStageArea[] } {
   if (markers.length === 0) return { markers: [], occupied: fixed }
   const { box, sizes } = stage
-  const radius = MARKER_RADIUS * getMarkerScale(sizes)
+  const radius = MARKER_RADIUS * getUndeliveredMarkerScale(sizes)
   const nonDiscs = fixed.filter(({ kind }) => kind !== 'disc')
   const placed = markers.flatMap((marker) => {
     // A marker may overlap the edge of a disc, such as the node that refused the message.
@@ -167,8 +168,8 @@ export function placeUndeliveredMarkers(
     const position = [...back, ...around].toSorted((a, b) => distance(a, marker) - distance(b, marker)).find(isFree)
     return position ? [{ ...marker, ...position }] : []
   })
-  const occupied = [...fixed, ...placed.map((marker) => discOccupancy(marker, radius))]
-  const labeled = placed.map((marker): PlacedMarker => {
+  const occupied = [...fixed, ...placed.map((marker) => circularOccupiedArea(marker, radius))]
+  const labeled = placed.map((marker): PlacedUndeliveredMarker => {
     const side = marker.side === 'left' ? -1 : 1
     const directions = [[side, 0], [-side, 0], ...LABEL_DIRECTIONS] as const
     // Phones and ring layouts have no space for labels.

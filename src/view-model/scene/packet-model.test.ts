@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import type { Plan } from '../../core/engine/plan.ts'
-import type { InFlightMessage } from '../../core/engine/world.ts'
-import { buildPacketModels, getPacketProgress, getReducedMotionProgress } from './packet-model.ts'
-import { stubInFlightMessage, leaderView, stubNode, stubProtocol, stubWorld } from './testing/world-builders.ts'
+import type { Plan } from '../../core/engine/run-plan.ts'
+import type { InFlightMessage } from '../../core/engine/world-snapshot-types.ts'
+import { buildPacketModels, getPacketProgress, getReducedMotionPacketProgress } from './packet-model.ts'
+import { stubInFlightMessage, stubLeaderView, stubNode, stubProtocol, stubWorld } from './testing/world-builders.ts'
 
 const packets = (inFlight: readonly InFlightMessage[], sides: readonly (readonly string[])[] = []) =>
   buildPacketModels(
-    stubWorld([stubNode('n1', leaderView(1)), stubNode('n2'), stubNode('c1')], { inFlight, sides }),
+    stubWorld([stubNode('n1', stubLeaderView(1)), stubNode('n2'), stubNode('c1')], { inFlight, sides }),
     { protocol: stubProtocol } as Plan,
     (id) => id.replace(/^n(?=\d)/, 'N'),
   )
@@ -20,10 +20,10 @@ test('advances a packet with virtual time, and stops it while it is held', () =>
 })
 
 test('with reduced motion, queues packets at the middle and then near the receiver', () => {
-  expect([0, 0.5, 0.69].map((progress) => getReducedMotionProgress(progress, 0))).toEqual([0.45, 0.45, 0.45])
-  expect(getReducedMotionProgress(0.9, 0)).toBeGreaterThan(0.8)
-  expect(getReducedMotionProgress(0.5, 1)).toBeLessThan(getReducedMotionProgress(0.5, 0))
-  expect(getReducedMotionProgress(0.5, 99)).toBeGreaterThan(0)
+  expect([0, 0.5, 0.69].map((progress) => getReducedMotionPacketProgress(progress, 0))).toEqual([0.45, 0.45, 0.45])
+  expect(getReducedMotionPacketProgress(0.9, 0)).toBeGreaterThan(0.8)
+  expect(getReducedMotionPacketProgress(0.5, 1)).toBeLessThan(getReducedMotionPacketProgress(0.5, 0))
+  expect(getReducedMotionPacketProgress(0.5, 99)).toBeGreaterThan(0)
 })
 
 test('blocks a packet between different sides of a partition', () => {

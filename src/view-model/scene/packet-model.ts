@@ -1,9 +1,9 @@
-import type { View, Micros, NodeId, Protocol } from '../../core/engine/protocol.ts'
-import type { Plan } from '../../core/engine/plan.ts'
+import type { NodeRoleDisplay, Micros, NodeId, Protocol } from '../../core/engine/protocol.ts'
+import type { Plan } from '../../core/engine/run-plan.ts'
 import type { MessageId } from '../../core/engine/trace.ts'
-import type { InFlightMessage, World } from '../../core/engine/world.ts'
-import { getNodeView, getMessageLabel, formatMessageLabel } from './protocol-view-cache.ts'
-import type { NameLookup } from './display-names.ts'
+import type { InFlightMessage, World } from '../../core/engine/world-snapshot-types.ts'
+import { getCachedProtocolView, getMessageLabel, formatMessageLabel } from './protocol-view-cache.ts'
+import type { NodeNameLookup } from './format-names-and-times.ts'
 import { arePartitioned, getEffectivePartition } from './link-model.ts'
 import { strings } from './strings.ts'
 
@@ -23,7 +23,7 @@ export interface PacketModel {
   /** True if another in-flight message has the same label. This one is then drawn as an unlabeled dot. */
   readonly isRepeated: boolean
   /** The sender's current role kind, which sets the color. `client` if either end is a client. */
-  readonly tone: View['kind']
+  readonly tone: NodeRoleDisplay['kind']
   /** Position in arrival order, starting at 1. */
   readonly order: number
   readonly name: string
@@ -36,10 +36,10 @@ export const messageIdToKey = ({ from, to, type, sentAt, k, copy }: MessageId): 
 export const isSameMessageId = (a: MessageId, b: MessageId): boolean =>
   a.sentAt === b.sentAt && messageIdToKey(a) === messageIdToKey(b)
 
-export function buildPacketModels(world: World, plan: Plan, nameOf: NameLookup): readonly PacketModel[] {
+export function buildPacketModels(world: World, plan: Plan, nameOf: NodeNameLookup): readonly PacketModel[] {
   const { protocol } = plan
-  const tones = new Map<NodeId, View['kind']>(
-    world.nodes.map(({ state, client }) => [state.id, client ? 'client' : getNodeView(protocol, state).kind]),
+  const tones = new Map<NodeId, NodeRoleDisplay['kind']>(
+    world.nodes.map(({ state, client }) => [state.id, client ? 'client' : getCachedProtocolView(protocol, state).kind]),
   )
   const partition = getEffectivePartition(world, plan)
   const byArrival = world.inFlight.toSorted((a, b) => a.arrivesAt - b.arrivesAt)
@@ -107,7 +107,7 @@ export function getPacketProgress(
  * Returns a packet's progress for reduced motion: it waits just short of the middle, then near its receiver. Packets
  * that would overlap line up by `queueIndex`.
  */
-export const getReducedMotionProgress = (progress: number, queueIndex: number): number =>
+export const getReducedMotionPacketProgress = (progress: number, queueIndex: number): number =>
   Math.max(0.05, (isNearReceiver(progress) ? 0.88 : 0.45) - queueIndex * 0.12)
 
 export const isNearReceiver = (progress: number): boolean => progress >= 0.7

@@ -1,19 +1,20 @@
-import type { View, Message, NodeState, MessageLabel, Protocol } from '../../core/engine/protocol.ts'
-import type { Visual, Collection } from '../../core/engine/visuals.ts'
+import type { NodeRoleDisplay, Message, NodeState, MessageLabel, Protocol } from '../../core/engine/protocol.ts'
+import type { ProtocolVisual, CollectionVisual } from '../../core/engine/protocol-visuals.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import { translate } from '../../lib/i18n.ts'
 
 // Node states and messages are immutable, so the results of the protocol's callbacks are memoized per object.
 const views = memoizeWeak((state: NodeState, protocol: Protocol) => protocol.view(state))
 const visuals = memoizeWeak((state: NodeState, protocol: Protocol) => protocol.visuals?.(state) ?? [])
-const collections = memoizeWeak((list: readonly Visual[]) => list.filter((visual) => visual.is === 'place'))
+const collections = memoizeWeak((list: readonly ProtocolVisual[]) => list.filter((visual) => visual.is === 'place'))
 const labels = memoizeWeak((message: Message, protocol: Protocol) => protocol.label(message))
 
-export const getNodeView = (protocol: Protocol, state: NodeState): View => views(state, protocol)
-export const getVisuals = (protocol: Protocol, state: NodeState): readonly Visual[] => visuals(state, protocol)
+export const getCachedProtocolView = (protocol: Protocol, state: NodeState): NodeRoleDisplay => views(state, protocol)
+export const getCachedNodeVisuals = (protocol: Protocol, state: NodeState): readonly ProtocolVisual[] =>
+  visuals(state, protocol)
 /** Returns the collections to draw on a node, in the protocol's order. */
-export const getCollections = (protocol: Protocol, state: NodeState): readonly Collection[] =>
-  collections(getVisuals(protocol, state))
+export const getCachedNodeCollections = (protocol: Protocol, state: NodeState): readonly CollectionVisual[] =>
+  collections(getCachedNodeVisuals(protocol, state))
 export const getMessageLabel = (protocol: Protocol, message: Message): MessageLabel => labels(message, protocol)
 
 /** Replaces node ids in `text` with display names. Only whole words are replaced. */

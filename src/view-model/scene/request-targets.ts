@@ -1,15 +1,15 @@
-import type { Config, ServerArgument, NodeId, Value } from '../../core/engine/protocol.ts'
-import type { Plan } from '../../core/engine/plan.ts'
-import { getNodeName } from './display-names.ts'
+import type { Config, ServerIdArgumentSpec, NodeId, Value } from '../../core/engine/protocol.ts'
+import type { Plan } from '../../core/engine/run-plan.ts'
+import { getNodeName } from './format-names-and-times.ts'
 import { areLinked } from './link-model.ts'
 
 /** Returns true if the user can point `client` at `server`: they are linked and clients do not pick a server. */
-export const canDirectClientTo = (client: NodeId, server: NodeId, plan: Plan, config: Config): boolean =>
+export const canClientTargetServer = (client: NodeId, server: NodeId, plan: Plan, config: Config): boolean =>
   !plan.protocol.clientsPickServer?.(config) && areLinked(client, server, plan)
 
 /** Returns the valid values of a request argument that names servers: ids, or `from>to` pairs. */
 export function getServerArgumentOptions(
-  { in: position, except }: ServerArgument,
+  { in: position, except }: ServerIdArgumentSpec,
   servers: readonly NodeId[],
   recipient?: NodeId,
 ): readonly string[] {

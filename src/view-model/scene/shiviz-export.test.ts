@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { createPlan } from '../../core/engine/plan.ts'
+import { createRunPlan } from '../../core/engine/run-plan.ts'
 import { Timeline } from '../../core/engine/timeline.ts'
 import { protocol } from '../../content/protocols/primary-backup/protocol.ts'
 import { scenario } from '../../content/scenarios/e3-write-concern.ts'
@@ -7,7 +7,7 @@ import { formatShiVizLog } from './shiviz-export.ts'
 
 const crash = { do: 'crash', node: 'n3' } as const
 const script = [20, 30].map((atMs) => ({ ...crash, atMs }))
-const plan = createPlan({ ...scenario, script: [...script, ...scenario.script] }, protocol)
+const plan = createRunPlan({ ...scenario, script: [...script, ...scenario.script] }, protocol)
 const timeline = new Timeline(plan, [])
 timeline.advanceTo(1_200_000)
 const { trace } = timeline

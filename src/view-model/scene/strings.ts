@@ -1,4 +1,4 @@
-import { writeStatusLabels } from '../../lib/write-status.ts'
+import { writeDurabilityLabels } from '../../lib/write-status.ts'
 import { defineStrings } from '../../lib/i18n.ts'
 
 /** UI strings that describe a run, shared by the stage, the panels and the CLI. */
@@ -41,8 +41,8 @@ export const strings = defineStrings('scene', {
   onlyCopyOf: 'only here: {what}',
   copiesDown: 'copies are down',
   copiesDownOf: 'copies are down: {what}',
-  lostWrite: writeStatusLabels.lost,
-  lostWriteOf: `${writeStatusLabels.lost}: {what}`,
+  lostWrite: writeDurabilityLabels.lost,
+  lostWriteOf: `${writeDurabilityLabels.lost}: {what}`,
   unsaved: 'not all of it is on disk',
   slowBy: 'slow +{time}',
   waiting: { one: '{count} waiting', other: '{count} waiting' },
@@ -71,7 +71,7 @@ export const strings = defineStrings('scene', {
 })
 
 /** Short labels for the timeline bands that show how long a fault lasted. */
-export const bandStrings = defineStrings('bands', {
+export const faultBandStrings = defineStrings('bands', {
   paused: '{node} paused',
   switched: '{node}: {state}',
   removed: '{node} removed',
@@ -88,5 +88,5 @@ export const itemStateStrings = defineStrings('states', {
   out: '{text}, set aside',
   empty: '{text}, missing',
   risk: '{text}, only here',
-  lost: `{text}, told OK, ${writeStatusLabels.lost}`,
+  lost: `{text}, told OK, ${writeDurabilityLabels.lost}`,
 })

@@ -1,8 +1,8 @@
 import type { Micros, Protocol } from '../../core/engine/protocol.ts'
-import type { LossReason, TraceEvent, TraceEventOf } from '../../core/engine/trace.ts'
+import type { MessageLossReason, TraceEvent, TraceEventOf } from '../../core/engine/trace.ts'
 import { formatMessageLabel } from './protocol-view-cache.ts'
 import type { Point } from './layout/geometry.ts'
-import type { NameLookup } from './display-names.ts'
+import type { NodeNameLookup } from './format-names-and-times.ts'
 import { messageIdToKey } from './packet-model.ts'
 import { strings } from './strings.ts'
 import { getPacketPosition, easePacketProgress, type LinkPath } from './link-geometry.ts'
@@ -31,7 +31,7 @@ export function getUndeliveredEvents(
 /** A fading marker that shows where and why a message was not delivered. */
 export interface UndeliveredMarker extends Point {
   readonly key: string
-  readonly reason: LossReason
+  readonly reason: MessageLossReason
   readonly text: string
   /** The start of the message's path. */
   readonly from: Point
@@ -52,7 +52,7 @@ export function buildUndeliveredMarkers(
   at: Micros,
   lifetimeUs: Micros,
   protocol: Protocol,
-  nameOf: NameLookup,
+  nameOf: NodeNameLookup,
   getPath: (from: string, to: string) => LinkPath | undefined,
 ): readonly UndeliveredMarker[] {
   const markers = new Map<string, UndeliveredMarker>()
@@ -79,7 +79,7 @@ function buildMarker(
   age: number,
   path: LinkPath,
   label: string,
-  nameOf: NameLookup,
+  nameOf: NodeNameLookup,
 ): UndeliveredMarker {
   const { birth, why: reason } = event
   const { x, y } = getMarkerPosition(event, path)
@@ -109,10 +109,10 @@ const lossTexts = {
   lost: { label: strings.lost, title: strings.wasLost },
   dropped: { label: strings.dropped, title: strings.wasDropped },
   refused: { label: strings.notReceived, title: strings.wasRefused },
-} as const satisfies Record<LossReason, unknown>
+} as const satisfies Record<MessageLossReason, unknown>
 
 /** Returns a short label for why a message was not delivered, such as `not received`. */
-export const formatLossReason = (reason: LossReason): string => lossTexts[reason].label()
+export const formatLossReason = (reason: MessageLossReason): string => lossTexts[reason].label()
 
 function getMarkerPosition({ why, progress }: UndeliveredEvent, path: LinkPath): Point {
   if (why === 'blocked') return path.barrier

@@ -1,6 +1,6 @@
-import type { ChallengeData } from '../challenge.ts'
+import type { ChallengeDefinition } from '../challenge.ts'
 
-export const challenge: ChallengeData = {
+export const challenge: ChallengeDefinition = {
   id: 'logbook',
   title: 'The captain’s log',
   minutes: 45,

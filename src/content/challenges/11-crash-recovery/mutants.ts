@@ -1,6 +1,6 @@
-import type { Mutant } from '../mutant.ts'
+import type { SolutionMutant } from '../apply-mutant.ts'
 
-export const mutants: readonly Mutant[] = [
+export const mutants: readonly SolutionMutant[] = [
   {
     name: 'begin',
     flaw: 'Keeps all state only in memory.',

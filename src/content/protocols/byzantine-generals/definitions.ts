@@ -1,6 +1,6 @@
-import type { BootInfo, NodeId } from '../../../core/engine/protocol.ts'
-import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
+import type { NodeBootInfo, NodeId } from '../../../core/engine/protocol.ts'
+import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
+import type { Decision as DecisionOf, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 
 export type BattlePlan = 'attack' | 'retreat'
 
@@ -21,10 +21,11 @@ interface Report {
 export type GeneralsMessage = Order | Report
 
 /** Returns the plan in a message. Any invalid value from a traitor counts as `retreat`. */
-export const getPlan = ({ plan }: GeneralsMessage): BattlePlan => (plan === 'attack' ? 'attack' : 'retreat')
+export const getMessageBattlePlan = ({ plan }: GeneralsMessage): BattlePlan =>
+  plan === 'attack' ? 'attack' : 'retreat'
 
 /** The state of a general. The first server is the commander, and the others are its lieutenants. */
-export interface General {
+export interface GeneralState {
   readonly self: NodeId
   readonly members: readonly NodeId[]
   /** The number of the last order issued. Used only by the commander. */
@@ -37,23 +38,23 @@ export interface General {
   readonly decision: BattlePlan | null
 }
 
-export function initGeneral({ self, members, disk: stored }: BootInfo<never>): General {
-  const disk = (stored as General['disk'] | undefined) ?? { number: 0 }
+export function initGeneralState({ self, members, disk: stored }: NodeBootInfo<never>): GeneralState {
+  const disk = (stored as GeneralState['disk'] | undefined) ?? { number: 0 }
   return { self, members, disk, number: disk.number, receivedOrders: {}, decision: null }
 }
 
-export const getCommander = ({ members, self }: General): NodeId => members[0] ?? self
+export const getCommander = ({ members, self }: GeneralState): NodeId => members[0] ?? self
 
-export const getLieutenants = ({ members }: General): readonly NodeId[] => members.slice(1)
+export const getLieutenants = ({ members }: GeneralState): readonly NodeId[] => members.slice(1)
 
 /** Returns true if the general has received equally many `attack` and `retreat` values. */
-export function isTied({ receivedOrders }: General): boolean {
+export function isAttackRetreatTie({ receivedOrders }: GeneralState): boolean {
   const plans = Object.values(receivedOrders)
   return plans.length > 0 && 2 * plans.filter((plan) => plan === 'attack').length === plans.length
 }
 
-export const generalsSpec = protocolSpec({
-  types: {} as { state: General; messages: GeneralsMessage },
+export const byzantineGeneralsSpec = defineProtocolSpec({
+  types: {} as { state: GeneralState; messages: GeneralsMessage },
   timers: [],
   settings: {
     tie: {
@@ -76,6 +77,6 @@ export const generalsSpec = protocolSpec({
   },
 })
 
-export type Event = EventOf<typeof generalsSpec>
+export type Event = ProtocolEventOf<typeof byzantineGeneralsSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<General>
+export type Decision = DecisionOf<GeneralState>

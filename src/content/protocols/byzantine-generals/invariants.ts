@@ -1,6 +1,6 @@
-import type { StepInfo, Invariant, Metric, NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import { getCommander, getLieutenants, getPlan } from './definitions.ts'
-import type { General, GeneralsMessage, BattlePlan } from './definitions.ts'
+import type { HandledStepInfo, Invariant, Metric, NodeId, NodeState } from '../../../core/engine/protocol.ts'
+import { getCommander, getLieutenants, getMessageBattlePlan } from './definitions.ts'
+import type { GeneralState, GeneralsMessage, BattlePlan } from './definitions.ts'
 
 /** A global view of the latest order: what was sent, which generals lied, and what each lieutenant decided. */
 interface OrderRound {
@@ -23,9 +23,9 @@ const hasLoyalOrder = (round: OrderRound | null): boolean =>
 /** Updates the round after a general's step. Returns the same object if nothing relevant happened. */
 function trackRound(
   round: OrderRound | null,
-  event: StepInfo,
-  before: NodeState<General>,
-  after: NodeState<General>,
+  event: HandledStepInfo,
+  before: NodeState<GeneralState>,
+  after: NodeState<GeneralState>,
 ): OrderRound | null {
   const { id, context } = after
   const { number, decision } = context
@@ -53,7 +53,7 @@ function trackRound(
     : { ...updated, decisions: { ...updated.decisions, [id]: decision } }
 }
 
-function recordMessage(round: OrderRound, id: NodeId, { from, message }: StepInfo): OrderRound {
+function recordMessage(round: OrderRound, id: NodeId, { from, message }: HandledStepInfo): OrderRound {
   const incoming = message as GeneralsMessage | undefined
   if (
     from === undefined ||
@@ -62,7 +62,7 @@ function recordMessage(round: OrderRound, id: NodeId, { from, message }: StepInf
   )
     return round
   const isOrder = incoming.type === 'order'
-  const plan = getPlan(incoming)
+  const plan = getMessageBattlePlan(incoming)
   const isLie = plan !== (isOrder ? round.ordered : round.received[from])
   if (!isLie && (!isOrder || round.received[id] !== undefined)) return round
   return {
@@ -81,7 +81,7 @@ const consistencyCondition = (
   id: string,
   title: string,
   findViolation: (round: OrderRound) => { readonly why: string; readonly nodes: readonly NodeId[] } | undefined,
-): Invariant<OrderRound | null, General> => ({
+): Invariant<OrderRound | null, GeneralState> => ({
   id,
   title,
   start: () => null,
@@ -135,7 +135,7 @@ interface Decisions {
 }
 
 /** Counts lieutenants, loyal or not, whose decision differs from the commander's. Includes undecided ones. */
-const disagreeingLieutenants: Metric<Decisions, General> = {
+const disagreeingLieutenants: Metric<Decisions, GeneralState> = {
   id: 'astray',
   title: 'Officers who do not do as the commander does',
   unit: 'officers',
@@ -149,7 +149,7 @@ const disagreeingLieutenants: Metric<Decisions, General> = {
     ordered === null ? null : Object.values(decisions).filter((plan) => plan !== ordered).length,
 }
 
-const messagesReceived: Metric<number, General> = {
+const messagesReceived: Metric<number, GeneralState> = {
   id: 'wordsHeard',
   title: 'Orders and reports heard',
   unit: 'messages',

@@ -1,14 +1,14 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { invariants, metrics } from './invariants.ts'
 import * as rules from './rules.ts'
-import { initGeneral, generalsSpec } from './definitions.ts'
+import { initGeneralState, byzantineGeneralsSpec } from './definitions.ts'
 import { label, visuals, view } from './view.ts'
 
 /**
  * The oral messages algorithm OM(1), for one traitor (Lamport, Shostak & Pease, "The Byzantine Generals Problem",
  * 1982). In the paper a missing message counts as `retreat`; here lieutenants keep waiting for it.
  */
-export const protocol = defineProtocol(generalsSpec, rules, {
+export const protocol = defineProtocol(byzantineGeneralsSpec, rules, {
   id: 'generals',
   version: 1,
   title: 'Byzantine generals',
@@ -23,16 +23,16 @@ export const protocol = defineProtocol(generalsSpec, rules, {
   label,
   visuals,
   replicates: false,
-  start: initGeneral,
+  start: initGeneralState,
   chart: {
     initial: 'booting',
     states: {
       booting: { on: { start: [{ guard: 'isCommander', target: 'commander' }, { target: 'officer' }] } },
-      commander: { on: { request: { actions: 'issueOrder' } } },
+      commander: { on: { request: { actions: 'issueCommanderOrder' } } },
       officer: {
         on: {
-          order: { actions: 'handleOrder' },
-          report: { actions: 'handleReport' },
+          order: { actions: 'relayCommanderOrder' },
+          report: { actions: 'recordRelayedOrder' },
           request: { actions: 'redirectToCommander' },
         },
       },

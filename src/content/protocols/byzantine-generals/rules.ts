@@ -1,12 +1,18 @@
-import { getCommander, generalsSpec, isTied, getLieutenants, getPlan } from './definitions.ts'
-import type { Decision, Event, General, On, BattlePlan } from './definitions.ts'
+import {
+  getCommander,
+  byzantineGeneralsSpec,
+  isAttackRetreatTie,
+  getLieutenants,
+  getMessageBattlePlan,
+} from './definitions.ts'
+import type { Decision, Event, GeneralState, On, BattlePlan } from './definitions.ts'
 
-const { note, send } = generalsSpec
+const { note, send } = byzantineGeneralsSpec
 
-export const isCommander = (general: General): boolean => getCommander(general) === general.self
+export const isCommander = (general: GeneralState): boolean => getCommander(general) === general.self
 
 /** OM(1) step 1: the commander sends its order to every lieutenant and follows it too. */
-export function issueOrder(general: General, { from, message: { id, op } }: On<'request'>): Decision {
+export function issueCommanderOrder(general: GeneralState, { from, message: { id, op } }: On<'request'>): Decision {
   const plan: BattlePlan = op === 'attack' ? 'attack' : 'retreat'
   const number = general.disk.number + 1
   const lieutenants = getLieutenants(general)
@@ -20,17 +26,17 @@ export function issueOrder(general: General, { from, message: { id, op } }: On<'
   }
 }
 
-export const redirectToCommander = (general: General, { from, message: { id } }: On<'request'>): Decision => ({
+export const redirectToCommander = (general: GeneralState, { from, message: { id } }: On<'request'>): Decision => ({
   effects: [send(from, { type: 'redirect', id, leader: getCommander(general) })],
 })
 
 /** OM(1) step 2: a lieutenant relays the commander's order to every other lieutenant. */
-export function handleOrder(general: General, event: On<'order'>): Decision {
+export function relayCommanderOrder(general: GeneralState, event: On<'order'>): Decision {
   const { from, message } = event
   const updated = recordOrder(general, event)
   if (updated === general) return {}
   const { number } = message
-  const plan = getPlan(message)
+  const plan = getMessageBattlePlan(message)
   const others = getLieutenants(general).filter((lieutenant) => lieutenant !== general.self)
   const { patch, effects = [] } = decideByMajority(updated, event)
   return {
@@ -43,7 +49,7 @@ export function handleOrder(general: General, event: On<'order'>): Decision {
   }
 }
 
-export function handleReport(general: General, event: On<'report'>): Decision {
+export function recordRelayedOrder(general: GeneralState, event: On<'report'>): Decision {
   const updated = recordOrder(general, event)
   if (updated === general) return {}
   const { patch, effects = [] } = decideByMajority(updated, event)
@@ -51,9 +57,9 @@ export function handleReport(general: General, event: On<'report'>): Decision {
 }
 
 /** Records the first value from each sender. A newer order resets the state, and an older one is ignored. */
-function recordOrder(general: General, { from, message }: On<'order' | 'report'>): General {
+function recordOrder(general: GeneralState, { from, message }: On<'order' | 'report'>): GeneralState {
   const { number } = message
-  const plan = getPlan(message)
+  const plan = getMessageBattlePlan(message)
   if (number < general.number) return general
   if (number > general.number) return { ...general, number, receivedOrders: { [from]: plan }, decision: null }
   return general.receivedOrders[from] === undefined
@@ -62,12 +68,12 @@ function recordOrder(general: General, { from, message }: On<'order' | 'report'>
 }
 
 /** OM(1) step 3: once it has a value from every other general, a lieutenant follows the majority. */
-function decideByMajority(general: General, { config }: Event): Decision {
+function decideByMajority(general: GeneralState, { config }: Event): Decision {
   const { members, self, receivedOrders } = general
   if (members.some((id) => id !== self && receivedOrders[id] === undefined)) return {}
   const plans = Object.values(receivedOrders)
   const attack = plans.filter((plan) => plan === 'attack').length
-  if (isTied(general)) {
+  if (isAttackRetreatTie(general)) {
     if (config.tie === 'retreat') {
       return { patch: { decision: 'retreat' }, effects: [note('cannotTell', {}, 'surprising')] }
     }

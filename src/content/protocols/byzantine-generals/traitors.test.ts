@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario.ts'
-import { runToEnd } from '../../../runtime/verdicts.ts'
-import { clusterScenario } from '../testing/scenario-builders.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
+import { clusterTestScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 import type { BattlePlan } from './definitions.ts'
 
@@ -39,8 +39,15 @@ function findViolations(nodes: number, tie: string): readonly string[] {
   const violated = plans.flatMap((op) =>
     allTraitorScripts(nodes).flatMap((script) => {
       const workload = [{ atMs: 100, client: 'c1', op, to: 'n1' }]
-      const scenario = clusterScenario(protocol, { nodes, clients: 1, knobs: { tie }, workload, script, endMs: 500 })
-      const { verdicts, measures } = runToEnd(scenario, protocol)
+      const scenario = clusterTestScenario(protocol, {
+        nodes,
+        clients: 1,
+        knobs: { tie },
+        workload,
+        script,
+        endMs: 500,
+      })
+      const { verdicts, measures } = runScenarioHeadless(scenario, protocol)
       expect(measures['wordsHeard']).toBe((nodes - 1) ** 2)
       return verdicts.filter(({ holds }) => holds === false).map(({ check }) => check)
     }),
@@ -65,7 +72,7 @@ describe('one traitor', () => {
 test('order-obeyed is undecided while a lieutenant is still waiting for a report', () => {
   const workload = [{ atMs: 100, client: 'c1', op: 'attack', to: 'n1' }]
   const script: Scenario['script'] = [{ atMs: 5, do: 'drop', from: 'n3', to: 'n2', type: 'report', nth: 1 }]
-  const scenario = clusterScenario(protocol, { nodes: 3, clients: 1, workload, script, endMs: 500 })
-  const { verdicts } = runToEnd(scenario, protocol)
+  const scenario = clusterTestScenario(protocol, { nodes: 3, clients: 1, workload, script, endMs: 500 })
+  const { verdicts } = runScenarioHeadless(scenario, protocol)
   expect(verdicts.find(({ check }) => check === 'order-obeyed')?.holds).toBeNull()
 })

@@ -1,20 +1,24 @@
-import type { MessageLabel, NodeState, View } from '../../../core/engine/protocol.ts'
-import { createRow, type Visual, type ItemState } from '../../../core/engine/visuals.ts'
+import type { MessageLabel, NodeState, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
+import {
+  createRowVisual,
+  type ProtocolVisual,
+  type CollectionItemStatus,
+} from '../../../core/engine/protocol-visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { isCommander } from './rules.ts'
-import { isTied } from './definitions.ts'
-import type { General, GeneralsMessage, BattlePlan } from './definitions.ts'
+import { isAttackRetreatTie } from './definitions.ts'
+import type { GeneralState, GeneralsMessage, BattlePlan } from './definitions.ts'
 
 const DECISION_LABELS = { attack: 'ATTACKS', retreat: 'RETREATS' } as const
 
-export const view = ({ context }: NodeState<General>): View => ({
+export const view = ({ context }: NodeState<GeneralState>): NodeRoleDisplay => ({
   kind: isCommander(context) ? 'leader' : 'follower',
   label: context.decision === null ? 'waits' : DECISION_LABELS[context.decision],
 })
 
 /** Returns the visual that lists the plan that a lieutenant received from each general. */
-export const visuals = ({ context: general }: NodeState<General>): readonly Visual[] => [
-  createRow(
+export const visuals = ({ context: general }: NodeState<GeneralState>): readonly ProtocolVisual[] => [
+  createRowVisual(
     'voices',
     'Was told',
     general.members.flatMap((id) => {
@@ -25,9 +29,9 @@ export const visuals = ({ context: general }: NodeState<General>): readonly Visu
   ),
 ]
 
-function getItemState(general: General, plan: BattlePlan): ItemState {
+function getItemState(general: GeneralState, plan: BattlePlan): CollectionItemStatus {
   if (general.decision === null) return 'open'
-  if (isTied(general)) return 'doubt'
+  if (isAttackRetreatTie(general)) return 'doubt'
   return plan === general.decision ? 'plain' : 'out'
 }
 

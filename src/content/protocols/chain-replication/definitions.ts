@@ -1,9 +1,13 @@
-import type { BootInfo, Micros, NodeId, Value } from '../../../core/engine/protocol.ts'
-import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
+import type { NodeBootInfo, Micros, NodeId, Value } from '../../../core/engine/protocol.ts'
+import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
+import type {
+  ProtocolConfigOf,
+  Decision as DecisionOf,
+  ProtocolEventOf,
+} from '../../../core/protocol-kit/protocol-spec.ts'
 
 /** A client's write. `index` is its sequence number, assigned by the head. */
-export interface ChainUpdate {
+export interface SequencedChainWrite {
   readonly index: number
   readonly id: string
   readonly key: string
@@ -11,7 +15,7 @@ export interface ChainUpdate {
   readonly client: NodeId
 }
 
-export const formatUpdate = ({ key, value }: ChainUpdate): string => `${key} = ${String(value)}`
+export const formatUpdate = ({ key, value }: SequencedChainWrite): string => `${key} = ${String(value)}`
 
 /** The chain configuration that the master maintains. `chain` lists the head first and the tail last. */
 export interface ChainMembership {
@@ -27,7 +31,7 @@ interface Append {
   readonly epoch: number
   /** The index of the update that precedes `updates`, or 0 if the successor has all earlier updates. */
   readonly after: number
-  readonly updates: readonly ChainUpdate[]
+  readonly updates: readonly SequencedChainWrite[]
   /** The highest index that the tail has acknowledged. */
   readonly stored: number
 }
@@ -59,7 +63,7 @@ export type ChainMessage = Append | Ack | Heartbeat | MembershipMessage
 interface Disk {
   readonly membership: ChainMembership
   /** Hist (§3.1): all updates that this server has processed, in order. */
-  readonly hist: readonly ChainUpdate[]
+  readonly hist: readonly SequencedChainWrite[]
   /** The highest index that the tail has acknowledged. */
   readonly ackedIndex: number
   /** Whether the server has every acknowledged update. False while a joining server awaits the state transfer. */
@@ -68,12 +72,12 @@ interface Disk {
   readonly leaseHolder: NodeId | null
 }
 
-export interface ChainNode {
+export interface ChainNodeState {
   readonly self: NodeId
   readonly members: readonly NodeId[]
   readonly disk: Disk
   /** Sent (§3.1): updates forwarded to the successor that the tail may not have processed yet. */
-  readonly sent: readonly ChainUpdate[]
+  readonly sent: readonly SequencedChainWrite[]
   /** Expiry time of the tail's lease, on this server's clock. */
   readonly leaseUntil: Micros
   /** The number of queries served, which lets the invariants detect a step that served one. */
@@ -85,7 +89,7 @@ export interface ChainNode {
 }
 
 /** Returns a node's initial state. The first member is the master; the others form the chain in order. */
-export function initChainNode({ self, members, disk }: BootInfo<never>): ChainNode {
+export function initChainNode({ self, members, disk }: NodeBootInfo<never>): ChainNodeState {
   const chain = members.slice(1)
   const membership = { epoch: 1, chain, full: chain.length }
   return {
@@ -103,8 +107,8 @@ export function initChainNode({ self, members, disk }: BootInfo<never>): ChainNo
 const duration = { kind: 'number', min: 1, max: 60_000, unit: 'ms' } as const
 const paper = 'van Renesse & Schneider 2004, Chain Replication'
 
-export const chainSpec = protocolSpec({
-  types: {} as { state: ChainNode; messages: ChainMessage },
+export const chainReplicationSpec = defineProtocolSpec({
+  types: {} as { state: ChainNodeState; messages: ChainMessage },
   timers: ['beat', 'silence', 'resend'],
   settings: {
     repairedBy: {
@@ -176,7 +180,7 @@ export const chainSpec = protocolSpec({
   },
 })
 
-export type Config = ConfigOf<typeof chainSpec>
-export type Event = EventOf<typeof chainSpec>
+export type Config = ProtocolConfigOf<typeof chainReplicationSpec>
+export type Event = ProtocolEventOf<typeof chainReplicationSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<ChainNode>
+export type Decision = DecisionOf<ChainNodeState>

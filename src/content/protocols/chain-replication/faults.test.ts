@@ -1,15 +1,15 @@
 import { expect } from 'vitest'
 import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
 import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
-import type { FaultTestOptions, FaultTestRun } from '../testing/fault-tolerance-suite.ts'
+import type { FaultToleranceTestOptions, FaultTestRun } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
-import type { ChainNode } from './definitions.ts'
+import type { ChainNodeState } from './definitions.ts'
 
 /**
  * Fault test options, with short timeouts so that several failures fit in one run, and no random message loss. `endMs`
  * leaves time after the last fault for clients and a slow master to work off their backlogs.
  */
-const options: FaultTestOptions = {
+const options: FaultToleranceTestOptions = {
   protocol,
   overrides: ({ pick }) => ({
     nodes: pick('nodes', [3, 4, 5]),
@@ -30,7 +30,7 @@ const options: FaultTestOptions = {
 const clientBacklog = 'clients still had a backlog of requests when the replicas were compared'
 
 const getMembership = ({ world }: FaultTestRun) => {
-  const [master] = world.nodes.map(({ state }) => state.context as ChainNode)
+  const [master] = world.nodes.map(({ state }) => state.context as ChainNodeState)
   return master?.disk.membership ?? { epoch: 0, chain: [], full: 0 }
 }
 

@@ -1,13 +1,18 @@
-import { emptyChunkedList, chunkedPush, chunkedSlice, type ChunkedList } from '../../../core/engine/chunked-list.ts'
-import type { Invariant, NodeId, StepInfo } from '../../../core/engine/protocol.ts'
-import type { RequestMessage } from '../../../core/protocol-kit/client-messages.ts'
+import {
+  emptyChunkedList,
+  chunkedListPush,
+  chunkedListSlice,
+  type ChunkedList,
+} from '../../../core/engine/chunked-list.ts'
+import type { Invariant, NodeId, HandledStepInfo } from '../../../core/engine/protocol.ts'
+import type { ClientRequestMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { formatUpdate } from './definitions.ts'
-import type { ChainUpdate, ChainNode } from './definitions.ts'
+import type { SequencedChainWrite, ChainNodeState } from './definitions.ts'
 
-type Disk = ChainNode['disk']
+type Disk = ChainNodeState['disk']
 type Disks = Readonly<Record<NodeId, Disk>>
 
-const isSameUpdate = (a: ChainUpdate, b: ChainUpdate | undefined): boolean =>
+const isSameUpdate = (a: SequencedChainWrite, b: SequencedChainWrite | undefined): boolean =>
   a === b || (a.id === b?.id && a.key === b.key && JSON.stringify(a.value) === JSON.stringify(b.value))
 
 /** Returns true if a step kept all of Hist. A step either appends to Hist or replaces it with a shorter one. */
@@ -26,7 +31,7 @@ function findMismatch(disks: Disks, i: NodeId, j: NodeId, from = 0): number {
   return offset < 0 ? -1 : from + offset
 }
 
-const updatePropagation: Invariant<Disks, ChainNode> = {
+const updatePropagation: Invariant<Disks, ChainNodeState> = {
   id: 'update-propagation',
   title: 'Each server has what its successor has, in the same order',
   start: (nodes) => Object.fromEntries(nodes.map(({ id, context }) => [id, context.disk])),
@@ -62,23 +67,26 @@ const updatePropagation: Invariant<Disks, ChainNode> = {
 
 /** Returns the updates that this step acknowledges: newly stored ones at the tail, a retried one at the head. */
 function getAckedUpdates(
-  { type, message }: StepInfo,
-  { disk: oldDisk }: ChainNode,
-  { self, disk }: ChainNode,
-): readonly ChainUpdate[] {
+  { type, message }: HandledStepInfo,
+  { disk: oldDisk }: ChainNodeState,
+  { self, disk }: ChainNodeState,
+): readonly SequencedChainWrite[] {
   const { chain } = disk.membership
   if (disk.ackedIndex > oldDisk.ackedIndex && chain.at(-1) === self) {
     const first = disk.hist.findLastIndex(({ index }) => index <= oldDisk.ackedIndex) + 1
     return disk.hist.slice(first).filter(({ index }) => index <= disk.ackedIndex)
   }
   if (type !== 'request' || chain[0] !== self || disk !== oldDisk) return []
-  const { id, op } = message as RequestMessage
+  const { id, op } = message as ClientRequestMessage
   const existing = op === 'write' ? disk.hist.findLast((update) => update.id === id) : undefined
   return existing && existing.index <= disk.ackedIndex ? [existing] : []
 }
 
 /** Returns the last of `updates` that is not in `hist`. Searches from the end, where recent updates are. */
-function findLastMissing(updates: readonly ChainUpdate[], hist: readonly ChainUpdate[]): ChainUpdate | undefined {
+function findLastMissing(
+  updates: readonly SequencedChainWrite[],
+  hist: readonly SequencedChainWrite[],
+): SequencedChainWrite | undefined {
   const missing = new Set(updates.map(({ id }) => id))
   hist.findLast(({ id }) => {
     missing.delete(id)
@@ -88,22 +96,22 @@ function findLastMissing(updates: readonly ChainUpdate[], hist: readonly ChainUp
 }
 
 interface AckedUpdates {
-  readonly updates: ChunkedList<ChainUpdate>
+  readonly updates: ChunkedList<SequencedChainWrite>
   /** For each server, the length of the prefix of `updates` that it is known to hold. */
   readonly held: Readonly<Record<NodeId, number>>
 }
 
 /** Every query sees all acknowledged updates. Compares ids, because indexes are reused after a disk loss. */
-const queriesSeeAcked: Invariant<AckedUpdates, ChainNode> = {
+const queriesSeeAcked: Invariant<AckedUpdates, ChainNodeState> = {
   id: 'queries-see-acknowledged',
   title: 'A query sees every update that was acknowledged before',
   start: () => ({ updates: emptyChunkedList(), held: {} }),
   step(acked, event, { context: before }, { id, context: after }) {
-    const updates = getAckedUpdates(event, before, after).reduce(chunkedPush, acked.updates)
+    const updates = getAckedUpdates(event, before, after).reduce(chunkedListPush, acked.updates)
     const held = isExtended(before.disk, after.disk) ? acked.held : { ...acked.held, [id]: 0 }
     const state = updates === acked.updates && held === acked.held ? acked : { updates, held }
     if (after.queryCount <= before.queryCount) return { state }
-    const missed = findLastMissing(chunkedSlice(updates, held[id]), after.disk.hist)
+    const missed = findLastMissing(chunkedListSlice(updates, held[id]), after.disk.hist)
     if (!missed) return { state: { updates, held: { ...held, [id]: updates.length } } }
     const why = `${id} answered a query without the update ${formatUpdate(missed)}, which had been acknowledged.`
     return { state, violation: { why, nodes: [id] } }

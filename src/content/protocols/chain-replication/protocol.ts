@@ -1,7 +1,7 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { invariants } from './invariants.ts'
 import * as rules from './rules.ts'
-import { initChainNode, chainSpec } from './definitions.ts'
+import { initChainNode, chainReplicationSpec } from './definitions.ts'
 import { label, visuals, replica, view } from './view.ts'
 
 /**
@@ -9,7 +9,7 @@ import { label, visuals, replica, view } from './view.ts'
  * also serves queries. A master, which must not fail permanently, removes unresponsive servers. The paper assumes
  * fail-stop servers and reliable links; here the tail holds a lease and lost messages are resent.
  */
-export const protocol = defineProtocol(chainSpec, rules, {
+export const protocol = defineProtocol(chainReplicationSpec, rules, {
   id: 'chain-replication',
   version: 1,
   title: 'Chain replication',
@@ -39,47 +39,53 @@ export const protocol = defineProtocol(chainSpec, rules, {
       booting: {
         on: {
           start: [
-            { guard: 'isMaster', target: 'master', actions: 'startMaster' },
+            { guard: 'isChainMaster', target: 'master', actions: 'startChainMaster' },
             { target: 'server', actions: 'startChainServer' },
           ],
         },
       },
       master: {
         on: {
-          beat: { actions: 'handleHeartbeat' },
+          beat: { actions: 'answerChainHeartbeat' },
           silenceTimeout: { actions: 'removeFailedServers' },
-          request: { actions: 'redirectClient' },
+          request: { actions: 'redirectToHeadOrTail' },
         },
       },
       server: {
         initial: 'placed',
         on: {
-          append: { actions: 'handleAppend' },
-          stored: { actions: 'handleAck' },
-          lineup: { target: '.placed', actions: 'handleMembership' },
-          beatTimeout: { actions: 'sendHeartbeat' },
-          resendTimeout: { actions: 'resendUpdates' },
-          request: { actions: 'redirectClient' },
+          append: { actions: 'applyPredecessorUpdates' },
+          stored: { actions: 'handleSuccessorAck' },
+          lineup: { target: '.placed', actions: 'adoptChainMembership' },
+          beatTimeout: { actions: 'sendHeartbeatToMaster' },
+          resendTimeout: { actions: 'resendToSuccessor' },
+          request: { actions: 'redirectToHeadOrTail' },
         },
         states: {
           placed: {
             always: [
               { guard: 'isHeadAndTail', target: 'alone' },
-              { guard: 'isHead', target: 'head' },
-              { guard: 'isTail', target: 'tail' },
+              { guard: 'isChainHead', target: 'head' },
+              { guard: 'isChainTail', target: 'tail' },
               { guard: 'isOutsideChain', target: 'outside' },
               { target: 'middle' },
             ],
           },
           alone: {
-            on: { request: [{ guard: 'isUpdate', actions: 'handleUpdate' }, { actions: 'handleQuery' }] },
+            on: {
+              request: [{ guard: 'isUpdateRequest', actions: 'handleHeadUpdate' }, { actions: 'handleTailQuery' }],
+            },
           },
           head: {
-            on: { request: [{ guard: 'isUpdate', actions: 'handleUpdate' }, { actions: 'redirectClient' }] },
+            on: {
+              request: [{ guard: 'isUpdateRequest', actions: 'handleHeadUpdate' }, { actions: 'redirectToHeadOrTail' }],
+            },
           },
           middle: {},
           tail: {
-            on: { request: [{ guard: 'isUpdate', actions: 'redirectClient' }, { actions: 'handleQuery' }] },
+            on: {
+              request: [{ guard: 'isUpdateRequest', actions: 'redirectToHeadOrTail' }, { actions: 'handleTailQuery' }],
+            },
           },
           outside: {},
         },

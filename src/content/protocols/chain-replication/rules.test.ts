@@ -1,25 +1,30 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import type { Scenario } from '../../../core/engine/scenario.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
-import { findViolatedChecks, clusterScenario, readOp, writeOp } from '../testing/scenario-builders.ts'
-import { restartAt, crashAt, cutLinkAt, partitionAt } from '../testing/interventions.ts'
+import {
+  findViolatedChecks,
+  clusterTestScenario,
+  workloadReadOp,
+  workloadWriteOp,
+} from '../testing/scenario-builders.ts'
+import { restartAt, crashAt, cutLinkAt, partitionNetworkAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
 
 /** Base scenario: n1 is the master, n2 the head, n5 the tail. Heartbeat 200 ms, timeout 600 ms, lease 1,000 ms. */
 const chain: Partial<Scenario> = { nodes: 5, knobs: { clientTimeoutMs: 3000 } }
 const runChain = (overrides: Partial<Scenario>) =>
-  runTestScenario(clusterScenario(protocol, chain, overrides), protocol)
+  runTestScenario(clusterTestScenario(protocol, chain, overrides), protocol)
 const violationsWith = (overrides: Partial<Scenario>, ...rulesOff: readonly string[]) =>
-  findViolatedChecks(clusterScenario(protocol, chain, overrides), protocol, ...rulesOff)
+  findViolatedChecks(clusterTestScenario(protocol, chain, overrides), protocol, ...rulesOff)
 
 const servers = ['n2', 'n3', 'n4', 'n5']
 /** A write that is in flight from n3 to n4 at 1,015 ms, when some tests crash n4. */
-const firstWrite = writeOp(1000, 7, { to: 'n2' })
+const firstWrite = workloadWriteOp(1000, 7, { to: 'n2' })
 
 describe('§3 request processing', () => {
   test('an update enters at the head and is acknowledged by the tail after three hops', () => {
-    const run = runChain({ workload: [writeOp(1000, 7, { to: 'n2' })] })
+    const run = runChain({ workload: [workloadWriteOp(1000, 7, { to: 'n2' })] })
     expect(run.outcomes()).toEqual(['ok@34'])
     expect(servers.map((id) => run.items(id, 'log', 1022))).toEqual([
       ['x = 7, open'],
@@ -30,12 +35,12 @@ describe('§3 request processing', () => {
   })
 
   test('the tail serves a query without contacting other servers', () => {
-    const run = runChain({ workload: [writeOp(1000, 7, { to: 'n2' }), readOp(1100, { to: 'n5' })] })
+    const run = runChain({ workload: [workloadWriteOp(1000, 7, { to: 'n2' }), workloadReadOp(1100, { to: 'n5' })] })
     expect([run.outcomes()[1], run.responses()[1]]).toEqual(['ok@4', 7])
   })
 
   test('the master and a middle server redirect clients to the head or the tail', () => {
-    const run = runChain({ workload: [writeOp(1000, 7, { to: 'n1' }), readOp(1100, { to: 'n3' })] })
+    const run = runChain({ workload: [workloadWriteOp(1000, 7, { to: 'n1' }), workloadReadOp(1100, { to: 'n3' })] })
     expect(run.outcomes()).toEqual(['ok@38', 'ok@8'])
   })
 })
@@ -55,7 +60,7 @@ describe('§3.1 Sent, the list of in-process updates', () => {
 
   test('resends a lost update and holds back later updates until then', () => {
     const drop: Intervention = { atMs: 1000, do: 'drop', from: 'n3', to: 'n4', type: 'append' }
-    const workload = [firstWrite, writeOp(1050, 8, { to: 'n2', client: 'c2' })]
+    const workload = [firstWrite, workloadWriteOp(1050, 8, { to: 'n2', client: 'c2' })]
     const run = runChain({ clients: 2, workload, script: [drop] })
     expect(run.items('n4', 'log', 1150)).toEqual([])
     expect([run.outcomes().every((outcome) => outcome.startsWith('ok')), run.items('n5', 'log')]).toEqual([
@@ -69,7 +74,7 @@ describe('§3.1 coping with server failures', () => {
   test('head failure: the successor becomes head, and unforwarded updates are lost', () => {
     const script = [crashAt(1005, 'n2')]
     const run = runChain({
-      workload: [firstWrite, writeOp(2500, 8, { to: 'n3' })],
+      workload: [firstWrite, workloadWriteOp(2500, 8, { to: 'n3' })],
       script: [cutLinkAt(990, 'n2', 'n3'), ...script],
     })
     expect(run.view('n3').label).toBe('HEAD')
@@ -99,14 +104,14 @@ describe('§3.1 coping with server failures', () => {
 
   test('never removes the last up-to-date server from the chain', () => {
     const script = [...servers.map((id) => crashAt(1100, id)), restartAt(3000, 'n4')]
-    const run = runChain({ workload: [firstWrite, readOp(3900, { to: 'n4' })], script })
+    const run = runChain({ workload: [firstWrite, workloadReadOp(3900, { to: 'n4' })], script })
     expect(run.notes('removes')).toEqual(['removes n1@3200', 'removes n1@3200', 'removes n1@3200'])
     expect(run.node('n1').state.context).toMatchObject({ disk: { membership: { chain: ['n4'] } } })
     expect(run.responses()[1]).toBe(7)
   })
 
   test("serves queries without the master until the tail's lease expires", () => {
-    const workload = [1500, 3000].map((atMs) => readOp(atMs, { to: 'n5' }))
+    const workload = [1500, 3000].map((atMs) => workloadReadOp(atMs, { to: 'n5' }))
     const run = runChain({ workload, script: [crashAt(1100, 'n1')] })
     expect(run.outcomes()).toEqual(['ok@4', 'failed@4'])
   })
@@ -122,7 +127,7 @@ describe('§3.1 coping with server failures', () => {
 describe('disabling a safety rule', () => {
   test('`resend-after-repair`: updates lost with a crashed server never reach the tail', () => {
     const overrides = {
-      workload: [firstWrite, writeOp(4100, 8, { to: 'n2' })],
+      workload: [firstWrite, workloadWriteOp(4100, 8, { to: 'n2' })],
       script: [crashAt(1015, 'n4')],
       endMs: 6000,
     }
@@ -132,8 +137,8 @@ describe('disabling a safety rule', () => {
 
   test('`tail-has-lease`: a partitioned tail serves stale reads', () => {
     const overrides = {
-      workload: [firstWrite, writeOp(2700, 8, { to: 'n2' }), readOp(3000, { to: 'n5' })],
-      script: [partitionAt(1100, 'n1 n2 n3 n4', 'n5')],
+      workload: [firstWrite, workloadWriteOp(2700, 8, { to: 'n2' }), workloadReadOp(3000, { to: 'n5' })],
+      script: [partitionNetworkAt(1100, 'n1 n2 n3 n4', 'n5')],
     }
     expect(violationsWith(overrides)).toEqual([])
     expect(violationsWith(overrides, 'tail-has-lease')).toContain('queries-see-acknowledged')

@@ -1,38 +1,46 @@
 import { msToMicros, microsToMs } from '../../../core/engine/protocol.ts'
 import type { EngineEffect, Micros, NodeId } from '../../../core/engine/protocol.ts'
-import { chainSpec } from './definitions.ts'
-import type { Config, Decision, Event, ChainMembership, ChainNode, On, ChainUpdate } from './definitions.ts'
+import { chainReplicationSpec } from './definitions.ts'
+import type {
+  Config,
+  Decision,
+  Event,
+  ChainMembership,
+  ChainNodeState,
+  On,
+  SequencedChainWrite,
+} from './definitions.ts'
 
-const { note, send, startTimer } = chainSpec
+const { note, send, startTimer } = chainReplicationSpec
 
-const chainPosition = ({ self, disk }: ChainNode): number => disk.membership.chain.indexOf(self)
-const predecessorOf = (node: ChainNode): NodeId | undefined => node.disk.membership.chain[chainPosition(node) - 1]
-const successorOf = (node: ChainNode): NodeId | undefined =>
+const chainPosition = ({ self, disk }: ChainNodeState): number => disk.membership.chain.indexOf(self)
+const predecessorOf = (node: ChainNodeState): NodeId | undefined => node.disk.membership.chain[chainPosition(node) - 1]
+const successorOf = (node: ChainNodeState): NodeId | undefined =>
   isOutsideChain(node) ? undefined : node.disk.membership.chain[chainPosition(node) + 1]
 /** Returns true if the successor is still joining, and so may lack updates that this server has. */
-const isSuccessorJoining = (node: ChainNode): boolean =>
+const isSuccessorJoining = (node: ChainNodeState): boolean =>
   successorOf(node) !== undefined && chainPosition(node) + 1 >= node.disk.membership.full
 
-export const isMaster = ({ self, members }: ChainNode): boolean => members[0] === self
-export const isOutsideChain = (node: ChainNode): boolean => chainPosition(node) < 0
-export const isHead = ({ self, disk }: ChainNode): boolean => disk.membership.chain[0] === self
-export const isTail = ({ self, disk }: ChainNode): boolean => disk.membership.chain.at(-1) === self
-export const isHeadAndTail = (node: ChainNode): boolean => isHead(node) && isTail(node)
+export const isChainMaster = ({ self, members }: ChainNodeState): boolean => members[0] === self
+export const isOutsideChain = (node: ChainNodeState): boolean => chainPosition(node) < 0
+export const isChainHead = ({ self, disk }: ChainNodeState): boolean => disk.membership.chain[0] === self
+export const isChainTail = ({ self, disk }: ChainNodeState): boolean => disk.membership.chain.at(-1) === self
+export const isHeadAndTail = (node: ChainNodeState): boolean => isChainHead(node) && isChainTail(node)
 
-const lastIndex = (updates: readonly ChainUpdate[]): number => updates.at(-1)?.index ?? 0
-const updatesAfter = (index: number, updates: readonly ChainUpdate[]): readonly ChainUpdate[] =>
+const lastIndex = (updates: readonly SequencedChainWrite[]): number => updates.at(-1)?.index ?? 0
+const updatesAfter = (index: number, updates: readonly SequencedChainWrite[]): readonly SequencedChainWrite[] =>
   updates.filter((update) => update.index > index)
 
-export const isUpdate = (_node: ChainNode, { message }: On<'request'>): boolean => message.op === 'write'
+export const isUpdateRequest = (_node: ChainNodeState, { message }: On<'request'>): boolean => message.op === 'write'
 
-export function redirectClient(node: ChainNode, event: On<'request'>): Decision {
+export function redirectToHeadOrTail(node: ChainNodeState, event: On<'request'>): Decision {
   const { chain } = node.disk.membership
-  const leader = isUpdate(node, event) ? chain[0] : chain.at(-1)
+  const leader = isUpdateRequest(node, event) ? chain[0] : chain.at(-1)
   const { id } = event.message
   return { effects: [send(event.from, { type: 'redirect', id, ...(leader !== undefined && { leader }) })] }
 }
 
-export function handleQuery(node: ChainNode, { from, message, mono, config }: On<'request'>): Decision {
+export function handleTailQuery(node: ChainNodeState, { from, message, mono, config }: On<'request'>): Decision {
   const { id, key } = message
   if (!canReply(node, mono, config)) {
     return {
@@ -49,11 +57,11 @@ export function handleQuery(node: ChainNode, { from, message, mono, config }: On
   }
 }
 
-const canReply = ({ disk, leaseUntil }: ChainNode, mono: Micros, { rules }: Config): boolean =>
+const canReply = ({ disk, leaseUntil }: ChainNodeState, mono: Micros, { rules }: Config): boolean =>
   disk.isCurrent && (!rules['tail-has-lease'] || mono < leaseUntil)
 
 /** Update Processing (§3): the head assigns the next index to an update. Retried requests are deduplicated by id. */
-export function handleUpdate(node: ChainNode, event: On<'request'>): Decision {
+export function handleHeadUpdate(node: ChainNodeState, event: On<'request'>): Decision {
   const { from, message, config } = event
   const { id, key = '', value = null } = message
   const { hist, ackedIndex } = node.disk
@@ -65,7 +73,7 @@ export function handleUpdate(node: ChainNode, event: On<'request'>): Decision {
 }
 
 /** Appends `updates` to Hist (§3). The tail then replies to the clients; other servers forward and add to Sent. */
-function propagate(node: ChainNode, updates: readonly ChainUpdate[], event: Event): Decision {
+function propagate(node: ChainNodeState, updates: readonly SequencedChainWrite[], event: Event): Decision {
   const disk = { ...node.disk, hist: [...node.disk.hist, ...updates] }
   if (successorOf(node) === undefined) return generateReplies({ ...node, disk }, event)
   return {
@@ -74,21 +82,21 @@ function propagate(node: ChainNode, updates: readonly ChainUpdate[], event: Even
   }
 }
 
-function forward(node: ChainNode, updates: readonly ChainUpdate[], after = 0): readonly EngineEffect[] {
+function forward(node: ChainNodeState, updates: readonly SequencedChainWrite[], after = 0): readonly EngineEffect[] {
   const successor = successorOf(node)
   const { membership, ackedIndex, isCurrent } = node.disk
   if (successor === undefined || !isCurrent) return []
   return [send(successor, { type: 'append', epoch: membership.epoch, after, updates, stored: ackedIndex })]
 }
 
-const acknowledge = (node: ChainNode, index: number): readonly EngineEffect[] => {
+const acknowledge = (node: ChainNodeState, index: number): readonly EngineEffect[] => {
   const predecessor = predecessorOf(node)
   if (predecessor === undefined) return []
   return [send(predecessor, { type: 'stored', epoch: node.disk.membership.epoch, index })]
 }
 
 /** Reply Generation (§3): the tail acknowledges all unacknowledged updates, if it is allowed to reply. */
-function generateReplies(node: ChainNode, { mono, config }: Event): Decision {
+function generateReplies(node: ChainNodeState, { mono, config }: Event): Decision {
   const { disk } = node
   const unacked = updatesAfter(disk.ackedIndex, disk.hist)
   if (unacked.length === 0 || !canReply(node, mono, config)) return { patch: { disk }, effects: [] }
@@ -103,7 +111,7 @@ function generateReplies(node: ChainNode, { mono, config }: Event): Decision {
 }
 
 /** Applies updates from the predecessor. Links are not FIFO as in the paper, so it drops any that leave a gap. */
-export function handleAppend(node: ChainNode, event: On<'append'>): Decision {
+export function applyPredecessorUpdates(node: ChainNodeState, event: On<'append'>): Decision {
   const { from, message } = event
   const { membership, hist, ackedIndex, isCurrent } = node.disk
   const last = lastIndex(hist)
@@ -122,13 +130,13 @@ export function handleAppend(node: ChainNode, event: On<'append'>): Decision {
 }
 
 /** Handles a duplicate `append`: repeats the ack, or forwards Sent again if repair is driven by client retries. */
-const handleDuplicate = (node: ChainNode, { message, config }: On<'append'>): readonly EngineEffect[] => {
+const handleDuplicate = (node: ChainNodeState, { message, config }: On<'append'>): readonly EngineEffect[] => {
   const { ackedIndex } = node.disk
   if (lastIndex(message.updates) <= ackedIndex) return acknowledge(node, ackedIndex)
   return config.repairedBy === 'client' ? forward(node, node.sent) : []
 }
 
-export function handleAck(node: ChainNode, { from, message }: On<'stored'>): Decision {
+export function handleSuccessorAck(node: ChainNodeState, { from, message }: On<'stored'>): Decision {
   const { disk, sent } = node
   const { epoch, index } = message
   if (from !== successorOf(node) || epoch !== disk.membership.epoch) return {}
@@ -140,12 +148,12 @@ export function handleAck(node: ChainNode, { from, message }: On<'stored'>): Dec
 }
 
 /** Retransmits Sent. A joining successor gets retransmissions regardless of `repairedBy`. */
-export function resendUpdates(node: ChainNode, { config }: On<'resendTimeout'>): Decision {
+export function resendToSuccessor(node: ChainNodeState, { config }: On<'resendTimeout'>): Decision {
   const isDue = isSuccessorJoining(node) || (config.repairedBy === 'neighbour' && node.sent.length > 0)
   return { effects: [...(isDue ? forward(node, node.sent) : []), startTimer('resend', config.resendMs)] }
 }
 
-const heartbeatToMaster = ({ members, self, disk }: ChainNode, mono: Micros): EngineEffect =>
+const heartbeatToMaster = ({ members, self, disk }: ChainNodeState, mono: Micros): EngineEffect =>
   send(members[0] ?? self, {
     type: 'beat',
     askedAt: mono,
@@ -153,12 +161,12 @@ const heartbeatToMaster = ({ members, self, disk }: ChainNode, mono: Micros): En
     isCurrent: disk.isCurrent,
   })
 
-export const sendHeartbeat = (node: ChainNode, { mono, config }: Event): Decision => ({
+export const sendHeartbeatToMaster = (node: ChainNodeState, { mono, config }: Event): Decision => ({
   effects: [heartbeatToMaster(node, mono), startTimer('beat', config.beatMs)],
 })
 
 /** Starts a server's timers and rebuilds Sent, which is lost in a crash, from Hist. */
-export function startChainServer(node: ChainNode, event: On<'start'>): Decision {
+export function startChainServer(node: ChainNodeState, event: On<'start'>): Decision {
   const { hist, ackedIndex } = node.disk
   return {
     patch: { sent: isSuccessorJoining(node) ? hist : updatesAfter(ackedIndex, hist) },
@@ -171,7 +179,7 @@ export function startChainServer(node: ChainNode, event: On<'start'>): Decision 
 }
 
 /** Applies the master's chain configuration, which determines this server's neighbours and the tail's lease. */
-export function handleMembership(node: ChainNode, event: On<'lineup'>): Decision {
+export function adoptChainMembership(node: ChainNodeState, event: On<'lineup'>): Decision {
   const { epoch, chain, full, askedAt, isLeased } = event.message
   const { disk } = node
   const membership: ChainMembership = { epoch, chain, full }
@@ -181,13 +189,13 @@ export function handleMembership(node: ChainNode, event: On<'lineup'>): Decision
   const isNewEpoch = epoch > disk.membership.epoch
   const hasChanged = isNewEpoch || full > disk.membership.full
   const until = isLeased ? askedAt + msToMicros(event.config.leaseMs) : 0
-  const next: ChainNode = {
+  const next: ChainNodeState = {
     ...node,
     disk: hasChanged ? { ...disk, membership, isCurrent: disk.isCurrent || position < full } : disk,
     // A server that is no longer the tail gives up its lease.
     leaseUntil: position === chain.length - 1 ? Math.max(node.leaseUntil, until) : 0,
   }
-  const { patch, effects = [] } = isTail(next)
+  const { patch, effects = [] } = isChainTail(next)
     ? becomeTail(next, event)
     : isNewEpoch
       ? handleNewSuccessor(node, next, event)
@@ -199,13 +207,13 @@ export function handleMembership(node: ChainNode, event: On<'lineup'>): Decision
 }
 
 /** Failure of the Tail (§3.1): the new tail acknowledges the updates that the old tail had not acknowledged. */
-function becomeTail(node: ChainNode, event: Event): Decision {
+function becomeTail(node: ChainNodeState, event: Event): Decision {
   const { patch, effects = [] } = generateReplies(node, event)
   return { patch: { ...patch, sent: [] }, effects }
 }
 
 /** Failure of Other Servers (§3.1): sends Sent to the new successor before any later update. */
-function handleNewSuccessor(before: ChainNode, node: ChainNode, { config }: Event): Decision {
+function handleNewSuccessor(before: ChainNodeState, node: ChainNodeState, { config }: Event): Decision {
   const { disk, sent } = node
   const successor = successorOf(node) ?? ''
   if (isSuccessorJoining(node)) {
@@ -224,7 +232,7 @@ function handleNewSuccessor(before: ChainNode, node: ChainNode, { config }: Even
 }
 
 /** Discards the state of a server that was removed from the chain. The state may be stale, so it rejoins empty. */
-function leaveChain({ disk }: ChainNode, membership: ChainMembership): Decision {
+function leaveChain({ disk }: ChainNodeState, membership: ChainMembership): Decision {
   if (membership.epoch === disk.membership.epoch && !disk.isCurrent) return {}
   return {
     patch: { disk: { ...disk, membership, hist: [], ackedIndex: 0, isCurrent: false }, sent: [], leaseUntil: 0 },
@@ -233,13 +241,13 @@ function leaveChain({ disk }: ChainNode, membership: ChainMembership): Decision 
 }
 
 /** Starts the master's failure detector. Assumes a lease was just granted, because `grantedAt` is not persisted. */
-export const startMaster = ({ disk }: ChainNode, { mono, config }: On<'start'>): Decision => ({
+export const startChainMaster = ({ disk }: ChainNodeState, { mono, config }: On<'start'>): Decision => ({
   patch: { lastSeenAt: Object.fromEntries(disk.membership.chain.map((id) => [id, mono])), grantedAt: mono },
   effects: [startTimer('silence', config.beatMs)],
 })
 
 /** Replies to a heartbeat with the current chain configuration, and grants or renews the lease of the tail. */
-export function handleHeartbeat(node: ChainNode, event: On<'beat'>): Decision {
+export function answerChainHeartbeat(node: ChainNodeState, event: On<'beat'>): Decision {
   const { from, message, mono, config } = event
   const { membership, leaseHolder } = node.disk
   const lastSeenAt = { ...node.lastSeenAt, [from]: mono }
@@ -268,7 +276,7 @@ const sendMembership = (to: NodeId, membership: ChainMembership, askedAt: Micros
 
 /** Returns true if the master may grant a new lease. Counts from the last grant and adds a margin for clock drift. */
 function isLeaseExpired(
-  { disk, grantedAt }: ChainNode,
+  { disk, grantedAt }: ChainNodeState,
   mono: Micros,
   { rules, leaseMs, clockMarginPct }: Config,
 ): boolean {
@@ -280,20 +288,20 @@ function isLeaseExpired(
  * Extending a Chain (§3.1): appends `peer` as the new tail. Unlike in the paper, the old tail stops serving at once, so
  * queries are unavailable until the state transfer completes.
  */
-function extendChain(node: ChainNode, peer: NodeId): Decision {
+function extendChain(node: ChainNodeState, peer: NodeId): Decision {
   const { epoch, chain, full } = node.disk.membership
   return reconfigure(node, { epoch: epoch + 1, chain: [...chain, peer], full: Math.max(1, full) }, [
     note('admits', { peer }),
   ])
 }
 
-const reconfigure = (node: ChainNode, membership: ChainMembership, notes: readonly EngineEffect[]): Decision => ({
+const reconfigure = (node: ChainNodeState, membership: ChainMembership, notes: readonly EngineEffect[]): Decision => ({
   patch: { lastSeenAt: node.lastSeenAt, disk: { ...node.disk, membership } },
   effects: [...notes, ...membership.chain.map((id) => sendMembership(id, membership, 0))],
 })
 
 /** Removes servers whose heartbeats timed out, unless no up-to-date server would remain. */
-export function removeFailedServers(node: ChainNode, { mono, config }: On<'silenceTimeout'>): Decision {
+export function removeFailedServers(node: ChainNodeState, { mono, config }: On<'silenceTimeout'>): Decision {
   const { epoch, chain, full } = node.disk.membership
   const timer = startTimer('silence', config.beatMs)
   const getSilence = (id: NodeId): Micros => mono - (node.lastSeenAt[id] ?? mono)

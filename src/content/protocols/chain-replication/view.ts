@@ -1,10 +1,10 @@
-import type { ReplicaEntry, MessageLabel, NodeState, View } from '../../../core/engine/protocol.ts'
-import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
+import type { ReplicaEntry, MessageLabel, NodeState, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
+import { createRowVisual, type ProtocolVisual, type CollectionItem } from '../../../core/engine/protocol-visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { formatUpdate } from './definitions.ts'
-import type { ChainMessage, ChainNode, ChainUpdate } from './definitions.ts'
+import type { ChainMessage, ChainNodeState, SequencedChainWrite } from './definitions.ts'
 
-export function view({ leaf, context }: NodeState<ChainNode>): View {
+export function view({ leaf, context }: NodeState<ChainNodeState>): NodeRoleDisplay {
   const { membership, isCurrent } = context.disk
   const epoch = membership.epoch
   switch (leaf.path) {
@@ -26,7 +26,7 @@ export function view({ leaf, context }: NodeState<ChainNode>): View {
 }
 
 /** Returns the visuals of a node: the chain for the master, the update log for a server. */
-export function visuals({ leaf, context }: NodeState<ChainNode>): readonly Visual[] {
+export function visuals({ leaf, context }: NodeState<ChainNodeState>): readonly ProtocolVisual[] {
   const { membership, hist, ackedIndex } = context.disk
   if (leaf.path === 'master')
     return [
@@ -39,7 +39,7 @@ export function visuals({ leaf, context }: NodeState<ChainNode>): readonly Visua
       },
     ]
   return [
-    createRow(
+    createRowVisual(
       'log',
       'Log',
       hist.map((update) => toItem(update, update.index <= ackedIndex)),
@@ -47,7 +47,7 @@ export function visuals({ leaf, context }: NodeState<ChainNode>): readonly Visua
   ]
 }
 
-const toItem = (update: ChainUpdate, isStored: boolean): Item => ({
+const toItem = (update: SequencedChainWrite, isStored: boolean): CollectionItem => ({
   at: update.index,
   text: formatUpdate(update),
   state: isStored ? 'sure' : 'open',
@@ -55,7 +55,7 @@ const toItem = (update: ChainUpdate, isStored: boolean): Item => ({
   op: update.id,
 })
 
-export function replica({ context }: NodeState<ChainNode>): readonly ReplicaEntry[] {
+export function replica({ context }: NodeState<ChainNodeState>): readonly ReplicaEntry[] {
   const { hist, ackedIndex } = context.disk
   return hist.map(({ index, id, key, value }) => ({
     key,

@@ -1,6 +1,10 @@
-import type { BootInfo, NodeId } from '../../../core/engine/protocol.ts'
-import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
+import type { NodeBootInfo, NodeId } from '../../../core/engine/protocol.ts'
+import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
+import type {
+  ProtocolConfigOf,
+  Decision as DecisionOf,
+  ProtocolEventOf,
+} from '../../../core/protocol-kit/protocol-spec.ts'
 
 interface Payment {
   readonly type: 'payment'
@@ -19,7 +23,7 @@ interface Sequenced {
   readonly nth: number
 }
 
-export type ChannelMessage = Payment | Marker
+export type PaymentOrMarker = Payment | Marker
 
 /** Asks the sender to resend the sequence numbers from `nth` up to, but not including, `until`. */
 interface ResendRequest {
@@ -35,10 +39,10 @@ interface Report {
   readonly sum: number
 }
 
-export type BankMessage = (Payment & Sequenced) | (Marker & Sequenced) | ResendRequest | Report
+export type ChandyLamportMessage = (Payment & Sequenced) | (Marker & Sequenced) | ResendRequest | Report
 
 /** One bank's part of a snapshot: its recorded balance and the state of its incoming channels. */
-export interface LocalSnapshot {
+export interface BankLocalSnapshot {
   readonly id: string
   readonly starter: NodeId
   /** The bank's balance when it received its first marker or initiated the snapshot. */
@@ -50,7 +54,7 @@ export interface LocalSnapshot {
 }
 
 /** A snapshot that this bank initiated, with the sum of the reports so far. */
-export interface GlobalSnapshot {
+export interface GlobalSnapshotProgress {
   readonly id: string
   readonly client: NodeId
   readonly requestId: string
@@ -58,32 +62,37 @@ export interface GlobalSnapshot {
   readonly sum: number
 }
 
-export interface BufferedMessage {
+export interface OutOfOrderMessage {
   readonly from: NodeId
   readonly nth: number
-  readonly message: ChannelMessage
+  readonly message: PaymentOrMarker
 }
 
 export interface BankDisk {
   readonly balance: number
   /** Every message sent to each other bank, kept for retransmission. */
-  readonly sent: Readonly<Record<NodeId, readonly ChannelMessage[]>>
+  readonly sent: Readonly<Record<NodeId, readonly PaymentOrMarker[]>>
   /** The number of messages delivered from each bank, which is also the next expected sequence number. */
   readonly delivered: Readonly<Record<NodeId, number>>
   /** Messages that arrived out of order and are waiting for earlier ones. */
-  readonly buffered: readonly BufferedMessage[]
-  readonly localSnapshots: readonly LocalSnapshot[]
-  readonly globalSnapshots: readonly GlobalSnapshot[]
+  readonly buffered: readonly OutOfOrderMessage[]
+  readonly localSnapshots: readonly BankLocalSnapshot[]
+  readonly globalSnapshots: readonly GlobalSnapshotProgress[]
 }
 
-export interface Bank {
+export interface BankNodeState {
   readonly self: NodeId
   readonly others: readonly NodeId[]
   /** All mutable state. A bank persists every change before it sends any message. */
   readonly disk: BankDisk
 }
 
-export const initBank = ({ self, members, disk, config }: BootInfo<ConfigOf<typeof chandyLamportSpec>>): Bank => ({
+export const initBankNode = ({
+  self,
+  members,
+  disk,
+  config,
+}: NodeBootInfo<ProtocolConfigOf<typeof chandyLamportSpec>>): BankNodeState => ({
   self,
   others: members.filter((id) => id !== self),
   disk: (disk as BankDisk | undefined) ?? {
@@ -98,8 +107,8 @@ export const initBank = ({ self, members, disk, config }: BootInfo<ConfigOf<type
 
 const paper = (section: string) => `Chandy & Lamport 1985, Distributed Snapshots, ${section}`
 
-export const chandyLamportSpec = protocolSpec({
-  types: {} as { state: Bank; messages: BankMessage },
+export const chandyLamportSpec = defineProtocolSpec({
+  types: {} as { state: BankNodeState; messages: ChandyLamportMessage },
   timers: [],
   settings: {
     startsWith: {
@@ -143,6 +152,6 @@ export const chandyLamportSpec = protocolSpec({
   },
 })
 
-type Event = EventOf<typeof chandyLamportSpec>
+type Event = ProtocolEventOf<typeof chandyLamportSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<Bank>
+export type Decision = DecisionOf<BankNodeState>

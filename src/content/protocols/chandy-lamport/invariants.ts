@@ -1,11 +1,14 @@
-import type { Invariant, Metric, NodeId, NodeState, StepInfo } from '../../../core/engine/protocol.ts'
-import type { Bank, On, GlobalSnapshot } from './definitions.ts'
+import type { Invariant, Metric, NodeId, NodeState, HandledStepInfo } from '../../../core/engine/protocol.ts'
+import type { BankNodeState, On, GlobalSnapshotProgress } from './definitions.ts'
 
 /** Returns the global snapshot that completed in this step, if any. */
-function getCompletedSnapshot(before: NodeState<Bank>, after: NodeState<Bank>): GlobalSnapshot | undefined {
+function getCompletedSnapshot(
+  before: NodeState<BankNodeState>,
+  after: NodeState<BankNodeState>,
+): GlobalSnapshotProgress | undefined {
   const { globalSnapshots } = before.context.disk
   if (after.context.disk.globalSnapshots === globalSnapshots) return undefined
-  const wasOpen = ({ id }: GlobalSnapshot): boolean =>
+  const wasOpen = ({ id }: GlobalSnapshotProgress): boolean =>
     globalSnapshots.find((snapshot) => snapshot.id === id)?.awaitedBanks.length !== 0
   return after.context.disk.globalSnapshots.find((snapshot) => snapshot.awaitedBanks.length === 0 && wasOpen(snapshot))
 }
@@ -20,9 +23,9 @@ interface InFlightPayment {
 /** Tracks in-flight payments by their messages, because tampering, duplicates and lost disks also change balances. */
 function trackInFlight(
   inFlight: readonly InFlightPayment[],
-  { type, from, message }: StepInfo,
-  before: NodeState<Bank>,
-  { id, context: { disk } }: NodeState<Bank>,
+  { type, from, message }: HandledStepInfo,
+  before: NodeState<BankNodeState>,
+  { id, context: { disk } }: NodeState<BankNodeState>,
 ): readonly InFlightPayment[] {
   if (type === 'payment') {
     const { nth } = message as On<'payment'>['message']
@@ -52,7 +55,7 @@ const describeInFlight = ({ inFlight }: MoneyLedger): string =>
     ? `: ${inFlight.reduce((sum, { amount }) => sum + amount, 0)} had been sent and had not arrived`
     : ''
 
-const snapshotConservesMoney: Invariant<MoneyLedger, Bank> = {
+const snapshotConservesMoney: Invariant<MoneyLedger, BankNodeState> = {
   id: 'counts-all-money',
   title: 'A count finds all the money that the banks began with',
   of: 'count',
@@ -77,7 +80,7 @@ const snapshotConservesMoney: Invariant<MoneyLedger, Bank> = {
 export const invariants = [snapshotConservesMoney]
 
 /** The total found by the most recently completed snapshot. */
-const snapshotTotal: Metric<number | null, Bank> = {
+const snapshotTotal: Metric<number | null, BankNodeState> = {
   id: 'counted',
   title: 'Money counted',
   unit: 'euros',
@@ -88,7 +91,7 @@ const snapshotTotal: Metric<number | null, Bank> = {
 }
 
 /** The number of markers and reports received. */
-const snapshotMessages: Metric<number, Bank> = {
+const snapshotMessages: Metric<number, BankNodeState> = {
   id: 'countMessages',
   title: 'Messages for the count',
   unit: 'messages',

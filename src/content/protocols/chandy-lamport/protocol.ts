@@ -1,7 +1,7 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { invariants, metrics } from './invariants.ts'
 import * as rules from './rules.ts'
-import { initBank, chandyLamportSpec } from './definitions.ts'
+import { initBankNode, chandyLamportSpec } from './definitions.ts'
 import { label, visuals, view } from './view.ts'
 
 /**
@@ -36,15 +36,15 @@ export const protocol = defineProtocol(chandyLamportSpec, rules, {
   label,
   visuals,
   replicates: false,
-  start: initBank,
+  start: initBankNode,
   chart: {
     initial: 'open',
     on: {
       request: [{ guard: 'isSnapshotRequest', actions: 'initiateSnapshot' }, { actions: 'handlePayRequest' }],
-      payment: { actions: 'handleChannelMessage' },
-      marker: { actions: 'handleChannelMessage' },
+      payment: { actions: 'deliverInFifoOrder' },
+      marker: { actions: 'deliverInFifoOrder' },
       missing: { actions: 'handleResendRequest' },
-      report: { actions: 'handleReport' },
+      report: { actions: 'handleSnapshotReport' },
     },
     states: { open: {} },
   },

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario.ts'
-import { runToEnd } from '../../../runtime/verdicts.ts'
-import { crashAndRestart } from '../testing/interventions.ts'
-import { clusterScenario } from '../testing/scenario-builders.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
+import { crashAndRestart } from '../testing/intervention-builders.ts'
+import { clusterTestScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 
 /** Runs a scenario in which n1 pays n2 20 at 100 ms over a 100 ms link, and n2 starts a snapshot at 150 ms. */
@@ -14,7 +14,7 @@ function run(overrides: Partial<Scenario>) {
     { atMs: 140, client: 'c2', op: 'count', to: 'n2' },
   ]
   const network = { delayMs: [100, 100], clientDelayMs: [10, 10] } as const
-  return runToEnd(clusterScenario(protocol, { clients: 2, workload, network, ...overrides }), protocol)
+  return runScenarioHeadless(clusterTestScenario(protocol, { clients: 2, workload, network, ...overrides }), protocol)
 }
 
 describe('§3.2 markers', () => {

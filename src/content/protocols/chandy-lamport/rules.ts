@@ -1,6 +1,14 @@
 import type { EngineEffect, NodeId } from '../../../core/engine/protocol.ts'
 import { chandyLamportSpec } from './definitions.ts'
-import type { Bank, BankDisk, Decision, BufferedMessage, On, LocalSnapshot, ChannelMessage } from './definitions.ts'
+import type {
+  BankNodeState,
+  BankDisk,
+  Decision,
+  OutOfOrderMessage,
+  On,
+  BankLocalSnapshot,
+  PaymentOrMarker,
+} from './definitions.ts'
 
 const { note, send } = chandyLamportSpec
 
@@ -8,11 +16,11 @@ type Config = On<'start'>['config']
 
 /** A bank's updated state and its accumulated effects while it handles one event. */
 interface Step {
-  readonly bank: Bank
+  readonly bank: BankNodeState
   readonly effects: readonly EngineEffect[]
 }
 
-const beginStep = (bank: Bank): Step => ({ bank, effects: [] })
+const beginStep = (bank: BankNodeState): Step => ({ bank, effects: [] })
 const toDecision = ({ bank: { disk }, effects }: Step): Decision => ({ patch: { disk }, effects })
 
 const update = ({ bank, effects }: Step, change: Partial<BankDisk>, ...more: readonly EngineEffect[]): Step => ({
@@ -22,7 +30,7 @@ const update = ({ bank, effects }: Step, change: Partial<BankDisk>, ...more: rea
 
 // §2 FIFO channels
 
-function sendOnChannel(step: Step, to: NodeId, message: ChannelMessage): Step {
+function sendOnChannel(step: Step, to: NodeId, message: PaymentOrMarker): Step {
   const { sent } = step.bank.disk
   const before = sent[to] ?? []
   const nth = before.length
@@ -30,8 +38,8 @@ function sendOnChannel(step: Step, to: NodeId, message: ChannelMessage): Step {
 }
 
 /** Delivers messages in FIFO order, although the network may reorder, duplicate or drop them. */
-export function handleChannelMessage(bank: Bank, { from, message, config }: On<'payment' | 'marker'>): Decision {
-  const incoming: BufferedMessage = { from, nth: message.nth, message }
+export function deliverInFifoOrder(bank: BankNodeState, { from, message, config }: On<'payment' | 'marker'>): Decision {
+  const incoming: OutOfOrderMessage = { from, nth: message.nth, message }
   if (!config.rules['in-order']) return toDecision(deliver(beginStep(bank), incoming, config))
   const next = bank.disk.delivered[from] ?? 0
   if (incoming.nth < next || bank.disk.buffered.some((other) => isSameMessage(other, incoming))) return {}
@@ -44,14 +52,17 @@ export function handleChannelMessage(bank: Bank, { from, message, config }: On<'
   return toDecision(deliverInOrder(beginStep(bank), incoming, config))
 }
 
-export const handleResendRequest = (bank: Bank, { from, message: { nth, until } }: On<'missing'>): Decision => ({
+export const handleResendRequest = (
+  bank: BankNodeState,
+  { from, message: { nth, until } }: On<'missing'>,
+): Decision => ({
   effects: (bank.disk.sent[from] ?? []).slice(nth, until).map((message, i) => send(from, { ...message, nth: nth + i })),
 })
 
-const isSameMessage = (a: BufferedMessage, b: BufferedMessage): boolean => a.from === b.from && a.nth === b.nth
+const isSameMessage = (a: OutOfOrderMessage, b: OutOfOrderMessage): boolean => a.from === b.from && a.nth === b.nth
 
 /** Delivers the next message, followed by any buffered messages that were waiting for it. */
-function deliverInOrder(step: Step, next: BufferedMessage, config: Config): Step {
+function deliverInOrder(step: Step, next: OutOfOrderMessage, config: Config): Step {
   const { from, nth } = next
   const { delivered, buffered } = step.bank.disk
   const after = deliver(update(step, { delivered: { ...delivered, [from]: nth + 1 } }), next, config)
@@ -60,14 +71,14 @@ function deliverInOrder(step: Step, next: BufferedMessage, config: Config): Step
   return deliverInOrder(update(after, { buffered: buffered.filter((other) => other !== waiting) }), waiting, config)
 }
 
-function deliver(step: Step, { from, message }: BufferedMessage, config: Config): Step {
+function deliver(step: Step, { from, message }: OutOfOrderMessage, config: Config): Step {
   return message.type === 'payment'
     ? handlePayment(step, from, message.amount, config)
     : handleMarker(step, from, message, config)
 }
 
 /** Pays another bank. The recipient defaults to the next bank, and the amount to 1. */
-export function handlePayRequest(bank: Bank, { from, message: { id, key, value } }: On<'request'>): Decision {
+export function handlePayRequest(bank: BankNodeState, { from, message: { id, key, value } }: On<'request'>): Decision {
   const { others, disk } = bank
   const to = others.find((other) => other === key) ?? others.find((other) => other > bank.self) ?? others[0]
   const amount = typeof value === 'number' && value > 0 ? value : 1
@@ -85,7 +96,7 @@ function handlePayment(step: Step, from: NodeId, amount: number, { rules }: Conf
   const { localSnapshots, balance: before } = step.bank.disk
   const balance = before + amount
   const paid = update(step, { balance }, note('getsPaid', { from, amount, balance }))
-  const isRecordingChannel = ({ openChannels }: LocalSnapshot): boolean => openChannels.includes(from)
+  const isRecordingChannel = ({ openChannels }: BankLocalSnapshot): boolean => openChannels.includes(from)
   if (!rules['count-what-arrives'] || !localSnapshots.some(isRecordingChannel)) return paid
   const recorded = localSnapshots.map((snapshot) =>
     isRecordingChannel(snapshot) ? { ...snapshot, channelState: snapshot.channelState + amount } : snapshot,
@@ -95,9 +106,9 @@ function handlePayment(step: Step, from: NodeId, amount: number, { rules }: Conf
 
 // §3.2 The snapshot algorithm
 
-export const isSnapshotRequest = (_bank: Bank, { message }: On<'request'>): boolean => message.op === 'count'
+export const isSnapshotRequest = (_bank: BankNodeState, { message }: On<'request'>): boolean => message.op === 'count'
 
-export function initiateSnapshot(bank: Bank, { from, message, config }: On<'request'>): Decision {
+export function initiateSnapshot(bank: BankNodeState, { from, message, config }: On<'request'>): Decision {
   const { self, others, disk } = bank
   const id = `${self}/${disk.globalSnapshots.length + 1}`
   const snapshot = { id, client: from, requestId: message.id, awaitedBanks: [self, ...others], sum: 0 }
@@ -114,7 +125,7 @@ export function initiateSnapshot(bank: Bank, { from, message, config }: On<'requ
 function handleMarker(
   step: Step,
   from: NodeId,
-  { count: id, starter }: Extract<ChannelMessage, { type: 'marker' }>,
+  { count: id, starter }: Extract<PaymentOrMarker, { type: 'marker' }>,
   { rules }: Config,
 ): Step {
   const { others, disk } = step.bank
@@ -131,7 +142,7 @@ function handleMarker(
 /** Marker-Sending Rule: records the local state and sends markers before any further message. */
 function recordState(
   step: Step,
-  snapshot: Pick<LocalSnapshot, 'id' | 'starter' | 'openChannels'>,
+  snapshot: Pick<BankLocalSnapshot, 'id' | 'starter' | 'openChannels'>,
   recipients: readonly NodeId[],
 ): Step {
   const marker = { type: 'marker', count: snapshot.id, starter: snapshot.starter } as const
@@ -140,7 +151,7 @@ function recordState(
 }
 
 /** Stores a local snapshot, and reports it to the initiator once every channel's marker has arrived. */
-function saveSnapshot(step: Step, snapshot: LocalSnapshot): Step {
+function saveSnapshot(step: Step, snapshot: BankLocalSnapshot): Step {
   const { self, disk } = step.bank
   const saved = update(step, {
     localSnapshots: [...disk.localSnapshots.filter(({ id }) => id !== snapshot.id), snapshot],
@@ -151,7 +162,7 @@ function saveSnapshot(step: Step, snapshot: LocalSnapshot): Step {
   return update(saved, {}, send(snapshot.starter, { type: 'report', count: snapshot.id, sum }))
 }
 
-export const handleReport = (bank: Bank, { from, message: { count, sum } }: On<'report'>): Decision =>
+export const handleSnapshotReport = (bank: BankNodeState, { from, message: { count, sum } }: On<'report'>): Decision =>
   toDecision(addReport(beginStep(bank), from, count, sum))
 
 function addReport(step: Step, from: NodeId, id: string, reported: number): Step {

@@ -1,17 +1,17 @@
-import type { MessageLabel, NodeState, View } from '../../../core/engine/protocol.ts'
-import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
+import type { MessageLabel, NodeState, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
+import { createRowVisual, type ProtocolVisual, type CollectionItem } from '../../../core/engine/protocol-visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
-import type { Bank, BankMessage } from './definitions.ts'
+import type { BankNodeState, ChandyLamportMessage } from './definitions.ts'
 
-export const view = ({ context }: NodeState<Bank>): View => ({
+export const view = ({ context }: NodeState<BankNodeState>): NodeRoleDisplay => ({
   kind: 'other',
   label: `has ${context.disk.balance}`,
 })
 
 /** Returns the visual of the bank's latest local snapshot. */
-export function visuals({ context: { disk } }: NodeState<Bank>): readonly Visual[] {
+export function visuals({ context: { disk } }: NodeState<BankNodeState>): readonly ProtocolVisual[] {
   const snapshot = disk.localSnapshots.at(-1)
-  const recorded: readonly Item[] = snapshot
+  const recorded: readonly CollectionItem[] = snapshot
     ? [
         {
           at: 'had',
@@ -20,7 +20,7 @@ export function visuals({ context: { disk } }: NodeState<Bank>): readonly Visual
         },
       ]
     : []
-  const inFlight: readonly Item[] = snapshot?.channelState
+  const inFlight: readonly CollectionItem[] = snapshot?.channelState
     ? [
         {
           at: 'on the way',
@@ -29,10 +29,10 @@ export function visuals({ context: { disk } }: NodeState<Bank>): readonly Visual
         },
       ]
     : []
-  return [createRow('counted', 'Counted', [...recorded, ...inFlight])]
+  return [createRowVisual('counted', 'Counted', [...recorded, ...inFlight])]
 }
 
-export function label(message: BankMessage | ClientMessage): MessageLabel | undefined {
+export function label(message: ChandyLamportMessage | ClientMessage): MessageLabel | undefined {
   switch (message.type) {
     case 'payment':
       return { text: `${message.amount}`, routine: false }

@@ -1,7 +1,11 @@
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
-import type { ResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
+import type { ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
+import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
+import type {
+  ProtocolConfigOf,
+  Decision as DecisionOf,
+  ProtocolEventOf,
+} from '../../../core/protocol-kit/protocol-spec.ts'
 
 /** A lookup of the successor of `point`: the first peer at or after that point on the ring. */
 export interface ChordLookup {
@@ -49,13 +53,13 @@ interface AboutMessage {
 }
 
 /** The response to a client's lookup. `way` ends at the key's owner, or where the lookup failed. */
-export interface ChordLookupResponse extends ResponseMessage {
+export interface ChordLookupResponse extends ClientResponseMessage {
   readonly way: readonly NodeId[]
 }
 
 export type ChordMessage = ChordLookupResponse | FindMessage | GotMessage | FoundMessage | CheckMessage | AboutMessage
 
-export interface PendingRpc {
+export interface PendingChordRpc {
   readonly rpcId: number
   readonly to: NodeId
   readonly deadline: Micros
@@ -73,7 +77,7 @@ interface SuspectedPeer {
   readonly since: Micros
 }
 
-export interface ChordPeer {
+export interface ChordNodeState {
   readonly self: NodeId
   readonly members: readonly NodeId[]
   /** The safety rules in force when `successors` and `fingers` were initialized. */
@@ -84,7 +88,7 @@ export interface ChordPeer {
   /** §4.3: the finger table. Entry i is the first peer at least 2^i points clockwise. */
   readonly fingers: readonly NodeId[]
   readonly nextFinger: number
-  readonly pending: readonly PendingRpc[]
+  readonly pending: readonly PendingChordRpc[]
   readonly nextRpcId: number
   /** Peers that missed a reply deadline and have not been heard from since. */
   readonly suspected: readonly SuspectedPeer[]
@@ -95,8 +99,8 @@ export interface ChordPeer {
 const paper = 'Stoica, Morris, Karger, Kaashoek & Balakrishnan 2001, Chord'
 const durationKnob = { kind: 'number', min: 10, max: 3_600_000, unit: 'ms' } as const
 
-export const chordSpec = protocolSpec({
-  types: {} as { state: ChordPeer; messages: ChordMessage },
+export const chordSpec = defineProtocolSpec({
+  types: {} as { state: ChordNodeState; messages: ChordMessage },
   timers: ['stabilise', 'fingers', 'answer'],
   settings: {
     successors: {
@@ -150,7 +154,7 @@ export const chordSpec = protocolSpec({
 
 export const countLookupHops = ({ way }: ChordLookup): number => way.length - 1
 
-export type Config = ConfigOf<typeof chordSpec>
-export type Event = EventOf<typeof chordSpec>
+export type Config = ProtocolConfigOf<typeof chordSpec>
+export type Event = ProtocolEventOf<typeof chordSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<ChordPeer>
+export type Decision = DecisionOf<ChordNodeState>

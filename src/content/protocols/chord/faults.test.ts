@@ -1,13 +1,13 @@
 import { expect } from 'vitest'
 import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
 import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
-import type { FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
+import type { FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 import { getLiveSuccessor } from './rules/lookup.ts'
-import type { ChordPeer } from './definitions.ts'
+import type { ChordNodeState } from './definitions.ts'
 
 /** The links have no random loss, because one lost reply makes a peer suspect a healthy peer for a while. */
-const options: FaultTestOptions = {
+const options: FaultToleranceTestOptions = {
   protocol,
   overrides: ({ pick }) => ({
     nodes: pick('nodes', [5, 9, 16]),
@@ -32,7 +32,7 @@ testFaultTolerance('the ring stabilizes after crashed peers restart', {
   }),
   assertRun({ world }) {
     const peers = world.nodes.flatMap(({ state, client }) =>
-      client || state.up !== 'up' ? [] : [state.context as ChordPeer],
+      client || state.up !== 'up' ? [] : [state.context as ChordNodeState],
     )
     const expected = peers.map((_, i) => peers[(i + 1) % peers.length]?.self)
     if (peers.length > 1) expect(peers.map(getLiveSuccessor)).toEqual(expected)

@@ -3,23 +3,23 @@ import { serverOnlyInvariant, serverOnlyMetric } from '../../../core/protocol-ki
 import { conditionalInvariant } from '../../../core/protocol-kit/conditional-invariant.ts'
 import { hasLostAllSuccessors } from './rules/lookup.ts'
 import { countLookupHops } from './definitions.ts'
-import type { ChordPeer, ChordLookup } from './definitions.ts'
+import type { ChordNodeState, ChordLookup } from './definitions.ts'
 
 /** All peers that any peer has suspected so far. */
 type Suspects = readonly NodeId[]
 
-function addSuspects(suspects: Suspects, { context }: NodeState<ChordPeer>): Suspects {
+function addSuspects(suspects: Suspects, { context }: NodeState<ChordNodeState>): Suspects {
   const added = context.suspected.flatMap(({ id }) => (suspects.includes(id) ? [] : [id]))
   return added.length === 0 ? suspects : [...suspects, ...added]
 }
 
-const getFinishedLookup = (before: NodeState<ChordPeer>, after: NodeState<ChordPeer>): ChordLookup | null =>
+const getFinishedLookup = (before: NodeState<ChordNodeState>, after: NodeState<ChordNodeState>): ChordLookup | null =>
   after.context.lastLookup === before.context.lastLookup ? null : after.context.lastLookup
 
 /** §4.3: returns ⌈log₂ peers⌉. With evenly spaced peers, each hop at least halves the remaining distance. */
 const getMaxHops = (peers: number): number => 32 - Math.clz32(peers - 1)
 
-const logarithmicHops: Invariant<Suspects, ChordPeer> = {
+const logarithmicHops: Invariant<Suspects, ChordNodeState> = {
   id: 'halves-the-way',
   title: 'While all peers answer, each step of a search halves the way',
   start: () => [],
@@ -36,7 +36,7 @@ const logarithmicHops: Invariant<Suspects, ChordPeer> = {
 }
 
 /** The successor-list invariant (§5.2). Needs three or more peers: with two, one failure leaves no successor. */
-const survivesOneFailure: Invariant<Suspects, ChordPeer> = {
+const survivesOneFailure: Invariant<Suspects, ChordNodeState> = {
   id: 'one-death-parts-nobody',
   title: 'If one peer falls silent, all others still know who follows them',
   start: () => [],
@@ -70,7 +70,7 @@ interface HopTotals {
   readonly hops: number
 }
 
-const meanHops: Metric<HopTotals, ChordPeer> = {
+const meanHops: Metric<HopTotals, ChordNodeState> = {
   id: 'meanSteps',
   title: 'Steps to find a key, on average',
   unit: 'steps',
@@ -82,7 +82,7 @@ const meanHops: Metric<HopTotals, ChordPeer> = {
   value: ({ lookups, hops }) => (lookups === 0 ? null : Math.round((10 * hops) / lookups) / 10),
 }
 
-const maxKnownPeers: Metric<number, ChordPeer> = {
+const maxKnownPeers: Metric<number, ChordNodeState> = {
   id: 'peersKnown',
   title: 'Peers that one peer knows, at most',
   unit: 'peers',

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { ClientExtension } from '../../../core/protocol-kit/client.ts'
+import type { DefaultClientHooks } from '../../../core/protocol-kit/default-client.ts'
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
-import { initChordPeer } from './routing-table.ts'
+import { initChordNode } from './routing-table.ts'
 import { invariants, metrics } from './invariants.ts'
 import * as stabilization from './rules/stabilization.ts'
 import * as lookup from './rules/lookup.ts'
@@ -9,7 +9,7 @@ import { chordSpec, type ChordLookupResponse } from './definitions.ts'
 import { label, visuals, view } from './view.ts'
 
 /** A client extension that stores the path of the last lookup. */
-const lookupClient: ClientExtension<readonly NodeId[], ChordLookupResponse> = {
+const lookupClient: DefaultClientHooks<readonly NodeId[], ChordLookupResponse> = {
   memory: [],
   onResponse: (_memory, _op, { way }) => way,
 }
@@ -43,17 +43,17 @@ export const protocol = defineProtocol(
     label,
     visuals,
     replicates: false,
-    start: initChordPeer,
+    start: initChordNode,
     chart: {
       initial: 'searching',
       on: {
-        start: { actions: 'startMaintenanceTimers' },
-        request: { actions: 'startLookup' },
+        start: { actions: 'startStabilizationTimers' },
+        request: { actions: 'startChordLookup' },
         find: { actions: 'findSuccessor' },
-        got: { actions: 'handleFindAck' },
-        answerTimeout: { actions: 'handleRpcTimeout' },
-        stabiliseTimeout: { actions: 'stabilize' },
-        check: { actions: 'handleNotify' },
+        got: { actions: 'handleLookupHopAck' },
+        answerTimeout: { actions: 'handleChordRpcTimeout' },
+        stabiliseTimeout: { actions: 'stabilizeRing' },
+        check: { actions: 'handleChordNotify' },
         about: { actions: 'updateSuccessorList' },
         fingersTimeout: { actions: 'fixFingers' },
         found: { actions: 'updateFinger' },

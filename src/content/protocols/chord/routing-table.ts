@@ -1,9 +1,9 @@
-import type { BootInfo, NodeId } from '../../../core/engine/protocol.ts'
-import { ID_BITS, getFingerStart, isInHalfOpenInterval, getPeerRingPoint } from './identifier-ring.ts'
-import type { Config, ChordPeer } from './definitions.ts'
+import type { NodeBootInfo, NodeId } from '../../../core/engine/protocol.ts'
+import { CHORD_ID_BITS, getFingerStart, isInHalfOpenRingInterval, getPeerRingPoint } from './identifier-ring.ts'
+import type { Config, ChordNodeState } from './definitions.ts'
 
 /** Creates a peer whose routing table describes the full ring, as if no peer had failed. */
-export function initChordPeer({ self, members, config }: BootInfo<Config>): ChordPeer {
+export function initChordNode({ self, members, config }: NodeBootInfo<Config>): ChordNodeState {
   const previous = members.at(members.indexOf(self) - 1)
   return {
     self,
@@ -18,15 +18,15 @@ export function initChordPeer({ self, members, config }: BootInfo<Config>): Chor
   }
 }
 
-type RoutingTable = Pick<ChordPeer, 'rules' | 'successors' | 'fingers'>
+type RoutingTable = Pick<ChordNodeState, 'rules' | 'successors' | 'fingers'>
 
 function buildRoutingTable(self: NodeId, members: readonly NodeId[], config: Config): RoutingTable {
   const selfIndex = members.indexOf(self)
   const others = [...members.slice(selfIndex + 1), ...members.slice(0, selfIndex)]
   const selfPoint = getPeerRingPoint(members, self)
   const findSuccessor = (point: number): NodeId =>
-    others.find((other) => isInHalfOpenInterval(point, selfPoint, getPeerRingPoint(members, other))) ?? self
-  const fingers = Array.from({ length: ID_BITS }, (_, finger) => findSuccessor(getFingerStart(selfPoint, finger)))
+    others.find((other) => isInHalfOpenRingInterval(point, selfPoint, getPeerRingPoint(members, other))) ?? self
+  const fingers = Array.from({ length: CHORD_ID_BITS }, (_, finger) => findSuccessor(getFingerStart(selfPoint, finger)))
   return {
     rules: config.rules,
     successors: others.slice(0, getSuccessorListLength(config)),
@@ -35,7 +35,7 @@ function buildRoutingTable(self: NodeId, members: readonly NodeId[], config: Con
 }
 
 /** Rebuilds the peer's routing table if a safety rule was switched on or off since it was built. */
-export function syncRoutingTable(peer: ChordPeer, config: Config): ChordPeer {
+export function rebuildRoutesOnRuleChange(peer: ChordNodeState, config: Config): ChordNodeState {
   const { self, members, rules } = peer
   const isSame =
     rules.fingers === config.rules.fingers && rules['several-successors'] === config.rules['several-successors']

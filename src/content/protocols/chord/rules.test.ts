@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
-import { runToEnd } from '../../../runtime/verdicts.ts'
-import { findViolatedChecks, clusterScenario } from '../testing/scenario-builders.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
+import { findViolatedChecks, clusterTestScenario } from '../testing/scenario-builders.ts'
 import { getPeerRingPoint, getKeyRingPoint } from './identifier-ring.ts'
 import { protocol } from './protocol.ts'
 
@@ -22,7 +22,7 @@ const lookupScenario = (nodes: number, overrides: Partial<Scenario> = {}): Scena
     key: keys.get(point) ?? '',
     to: 'n1',
   }))
-  return clusterScenario(protocol, { nodes, knobs: noMaintenance, endMs: 14_000, workload, ...overrides })
+  return clusterTestScenario(protocol, { nodes, knobs: noMaintenance, endMs: 14_000, workload, ...overrides })
 }
 
 describe('§4.3 lookups', () => {
@@ -35,7 +35,7 @@ describe('§4.3 lookups', () => {
 
   test('takes 2.7 hops on average among 16 peers, and 7.5 without fingers', () => {
     const meanHops = (...rulesOff: readonly string[]) =>
-      runToEnd(lookupScenario(16, { rulesOff: [...rulesOff] }), protocol).measures['meanSteps']
+      runScenarioHeadless(lookupScenario(16, { rulesOff: [...rulesOff] }), protocol).measures['meanSteps']
     expect([meanHops(), meanHops('fingers')]).toEqual([2.7, 7.5])
   })
 })
@@ -44,7 +44,7 @@ test('switching fingers on speeds up the next lookup', () => {
   const script: Scenario['script'] = [{ atMs: 3000, do: 'set', rule: 'fingers', on: true }]
   const overrides = { nodes: 16, knobs: noMaintenance, rulesOff: ['fingers'], script }
   const run = runTestScenario(
-    clusterScenario(protocol, { ...overrides, workload: [findOp(100, 60), findOp(4000, 60)] }),
+    clusterTestScenario(protocol, { ...overrides, workload: [findOp(100, 60), findOp(4000, 60)] }),
     protocol,
   )
   expect(run.outcomes()).toEqual(['ok@154', 'ok@44'])
@@ -60,7 +60,7 @@ const crash = (atMs: number, ...nodes: readonly string[]): Scenario['script'] =>
 
 describe('§5.2 peer failures', () => {
   const runWith16Peers = (overrides: Partial<Scenario>) =>
-    runTestScenario(clusterScenario(protocol, { nodes: 16, ...overrides }), protocol)
+    runTestScenario(clusterTestScenario(protocol, { nodes: 16, ...overrides }), protocol)
 
   test('the successor takes over the keys of a crashed peer', () => {
     const run = runWith16Peers({ knobs: noMaintenance, workload: [findOp(200, 35)], script: crash(100, 'n10') })

@@ -1,13 +1,13 @@
-import type { MessageLabel, NodeId, NodeState, View } from '../../../core/engine/protocol.ts'
-import { createRow, type Visual } from '../../../core/engine/visuals.ts'
-import { defaultClientView } from '../../../core/protocol-kit/client.ts'
-import type { ClientContext } from '../../../core/protocol-kit/client.ts'
+import type { MessageLabel, NodeId, NodeState, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
+import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import { defaultClientView } from '../../../core/protocol-kit/default-client.ts'
+import type { DefaultClientState } from '../../../core/protocol-kit/default-client.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { clockwiseDistance, getPeerRingPoint } from './identifier-ring.ts'
 import { hasLostAllSuccessors } from './rules/lookup.ts'
-import type { ChordMessage, ChordPeer } from './definitions.ts'
+import type { ChordMessage, ChordNodeState } from './definitions.ts'
 
-export const view = (node: NodeState<ChordPeer>): View =>
+export const view = (node: NodeState<ChordNodeState>): NodeRoleDisplay =>
   isClient(node)
     ? defaultClientView(node)
     : {
@@ -18,12 +18,12 @@ export const view = (node: NodeState<ChordPeer>): View =>
       }
 
 /** Shows a peer's successors and fingers with their ring distances, or the path of a client's last lookup. */
-export function visuals(node: NodeState<ChordPeer>): readonly Visual[] {
+export function visuals(node: NodeState<ChordNodeState>): readonly ProtocolVisual[] {
   if (isClient(node)) return lookupPathVisuals(node)
   const { self, members, successors, fingers } = node.context
   const known = [...new Set([...successors, ...fingers])].filter((id) => id !== self)
   return [
-    createRow(
+    createRowVisual(
       'knows',
       'Knows',
       known.map((id) => {
@@ -36,8 +36,8 @@ export function visuals(node: NodeState<ChordPeer>): readonly Visual[] {
 
 const isClient = (node: NodeState): boolean => node.role === 'client'
 
-function lookupPathVisuals({ context }: NodeState): readonly Visual[] {
-  const nodeIds = (context as ClientContext).memory as readonly NodeId[]
+function lookupPathVisuals({ context }: NodeState): readonly ProtocolVisual[] {
+  const nodeIds = (context as DefaultClientState).memory as readonly NodeId[]
   if (nodeIds.length < 2) return []
   return [{ is: 'tie', key: 'way', as: 'chain', nodeIds, description: 'The way of the search' }]
 }

@@ -1,7 +1,11 @@
-import type { BootInfo } from '../../../core/engine/protocol.ts'
-import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
-import { placementSchemes, type ReplicaPlacement } from './placement.ts'
+import type { NodeBootInfo } from '../../../core/engine/protocol.ts'
+import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
+import type {
+  ProtocolConfigOf,
+  Decision as DecisionOf,
+  ProtocolEventOf,
+} from '../../../core/protocol-kit/protocol-spec.ts'
+import { replicaPlacementSchemes, type ReplicaPlacement } from './placement.ts'
 
 /** One node models a whole storage cluster, because the paper's clusters have more machines than a run allows. */
 
@@ -20,25 +24,25 @@ export interface CopysetsDisk {
   readonly losses: number
 }
 
-export interface StorageCluster {
+export interface CopysetsClusterState {
   /** `null` before the first start. */
   readonly disk: CopysetsDisk | null
 }
 
-export const initStorageCluster = ({ disk }: BootInfo<never>): StorageCluster => ({
+export const initCopysetsCluster = ({ disk }: NodeBootInfo<never>): CopysetsClusterState => ({
   disk: (disk as CopysetsDisk | undefined) ?? null,
 })
 
-export const getLastOutage = ({ disk }: StorageCluster): PowerOutage | undefined => disk?.outages.at(-1)
+export const getLastPowerOutage = ({ disk }: CopysetsClusterState): PowerOutage | undefined => disk?.outages.at(-1)
 
 /** Formats machine numbers for display, counting from 1: `3, 17 and 240`. */
-export function formatMachines(machines: readonly number[]): string {
+export function formatMachineNumbers(machines: readonly number[]): string {
   const numbers = machines.map((machine) => machine + 1)
   return `${numbers.slice(0, -1).join(', ')} and ${numbers.at(-1)}`
 }
 
-export const copysetsSpec = protocolSpec({
-  types: {} as { state: StorageCluster; messages: never },
+export const copysetsSpec = defineProtocolSpec({
+  types: {} as { state: CopysetsClusterState; messages: never },
   timers: [],
   settings: {
     machines: { kind: 'number', default: 1000, min: 5, max: 10_000, step: 1, label: 'Machines in a cluster' },
@@ -54,7 +58,7 @@ export const copysetsSpec = protocolSpec({
     scheme: {
       kind: 'choice',
       default: 'window',
-      choices: placementSchemes,
+      choices: replicaPlacementSchemes,
       label:
         'The copies of a chunk lie (anywhere) on any machines, (window) on one machine and some of those that follow it, (copysets) on one of a few fixed sets',
       costs: 'The fewer sets there are, the rarer is a loss, and the more is lost at once.',
@@ -86,7 +90,7 @@ export const copysetsSpec = protocolSpec({
   },
 })
 
-export type Config = ConfigOf<typeof copysetsSpec>
-export type Event = EventOf<typeof copysetsSpec>
+export type Config = ProtocolConfigOf<typeof copysetsSpec>
+export type Event = ProtocolEventOf<typeof copysetsSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<StorageCluster>
+export type Decision = DecisionOf<CopysetsClusterState>

@@ -1,16 +1,16 @@
 import type { Metric } from '../../../core/engine/protocol.ts'
 import { hasLostData } from './rules.ts'
-import { getLastOutage } from './definitions.ts'
-import type { StorageCluster } from './definitions.ts'
+import { getLastPowerOutage } from './definitions.ts'
+import type { CopysetsClusterState } from './definitions.ts'
 
 /** Data loss is a metric, not an invariant: every scheme can lose data, and they differ in how often. */
-const lossPct: Metric<{ readonly outages: number; readonly losses: number }, StorageCluster> = {
+const lossPct: Metric<{ readonly outages: number; readonly losses: number }, CopysetsClusterState> = {
   id: 'lossPct',
   title: 'Power outages that lost data, %',
   unit: '%',
   start: () => ({ outages: 0, losses: 0 }),
   step(state, _event, { context: before }, { context: after }) {
-    const isOutage = (getLastOutage(after)?.nth ?? 0) > (getLastOutage(before)?.nth ?? 0)
+    const isOutage = (getLastPowerOutage(after)?.nth ?? 0) > (getLastPowerOutage(before)?.nth ?? 0)
     return isOutage ? { outages: state.outages + 1, losses: state.losses + (hasLostData(after) ? 1 : 0) } : state
   },
   value: ({ outages, losses }) => (outages === 0 ? null : (100 * losses) / outages),

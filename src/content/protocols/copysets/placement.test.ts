@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { findDeadCopyset, sampleMachines, placementSchemes, type ReplicaPlacement } from './placement.ts'
+import { findDeadCopyset, sampleMachines, replicaPlacementSchemes, type ReplicaPlacement } from './placement.ts'
 
 const nineMachines = Array.from({ length: 9 }, (_, i) => i)
 const triples = nineMachines.flatMap((a) =>
@@ -29,7 +29,7 @@ describe('§3.2 the 84 combinations of three failures among nine machines', () =
 
 test('a dead copyset has R distinct dead machines and loses data on its own', () => {
   const placements = fc.record({
-    scheme: fc.constantFrom(...placementSchemes),
+    scheme: fc.constantFrom(...replicaPlacementSchemes),
     machines: fc.integer({ min: 5, max: 30 }),
     replicas: fc.integer({ min: 2, max: 5 }),
     scatterWidth: fc.constant(4),

@@ -1,14 +1,19 @@
-import { scaleToInteger, drawWithPrefix, hashDrawPrefix, drawUniform } from '../../../core/engine/random.ts'
+import {
+  scaleToIntegerRange,
+  randomFromKeyPrefix,
+  hashRandomKeyPrefix,
+  sampleUniform,
+} from '../../../core/engine/random.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
 
-export const placementSchemes = ['anywhere', 'window', 'copysets'] as const
+export const replicaPlacementSchemes = ['anywhere', 'window', 'copysets'] as const
 
 /**
  * Defines which machines may hold a chunk's replicas. Machines are numbered from 0. Counts are integers, and `replicas`
  * ≤ `machines`.
  */
 export interface ReplicaPlacement {
-  readonly scheme: (typeof placementSchemes)[number]
+  readonly scheme: (typeof replicaPlacementSchemes)[number]
   readonly machines: number
   readonly replicas: number
   readonly scatterWidth: number
@@ -22,7 +27,8 @@ type Machines = readonly number[]
 /** Picks `count` distinct machines uniformly at random. Slow if `count` is well above half of `machines`. */
 export function sampleMachines(random: number, machines: number, count: number): Machines {
   const drawn = new Set<number>()
-  for (let i = 0; drawn.size < count; i++) drawn.add(scaleToInteger(drawUniform(random, `${i}`), 0, machines - 1))
+  for (let i = 0; drawn.size < count; i++)
+    drawn.add(scaleToIntegerRange(sampleUniform(random, `${i}`), 0, machines - 1))
   return [...drawn].sort((a, b) => a - b)
 }
 
@@ -75,16 +81,16 @@ interface Permutation {
 /** §4: returns ⌈S / (R − 1)⌉ permutations, for scatter width S and R replicas. */
 const getPermutations = memoizeWeak(({ machines, replicas, scatterWidth, random }: ReplicaPlacement) =>
   Array.from({ length: Math.ceil(scatterWidth / (replicas - 1)) }, (_, i) =>
-    shuffle(machines, drawUniform(random, `permutation ${i}`)),
+    shuffle(machines, sampleUniform(random, `permutation ${i}`)),
   ),
 )
 
 /** Returns a random permutation, using the inside-out Fisher–Yates shuffle. */
 function shuffle(machines: number, random: number): Permutation {
   const [order, indexes] = [new Uint16Array(machines), new Uint16Array(machines)]
-  const prefix = hashDrawPrefix(Math.floor(random * Number.MAX_SAFE_INTEGER), 0, 0, 0, 0)
+  const prefix = hashRandomKeyPrefix(Math.floor(random * Number.MAX_SAFE_INTEGER), 0, 0, 0, 0)
   for (let machine = 0; machine < machines; machine++) {
-    const index = scaleToInteger(drawWithPrefix(prefix, 0, machine, 0), 0, machine)
+    const index = scaleToIntegerRange(randomFromKeyPrefix(prefix, 0, machine, 0), 0, machine)
     order[machine] = order[index] ?? 0
     order[index] = machine
   }

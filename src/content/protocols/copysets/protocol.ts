@@ -1,7 +1,7 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { metrics } from './invariants.ts'
 import * as rules from './rules.ts'
-import { initStorageCluster, copysetsSpec } from './definitions.ts'
+import { initCopysetsCluster, copysetsSpec } from './definitions.ts'
 import { visuals, view } from './view.ts'
 
 /** Cidon et al., "Copysets: Reducing the Frequency of Data Loss in Cloud Storage", 2013. */
@@ -27,13 +27,13 @@ export const protocol = defineProtocol(copysetsSpec, rules, {
   label: () => undefined,
   // Each node models a whole cluster, so nodes are not replicas of each other.
   replicates: false,
-  start: initStorageCluster,
+  start: initCopysetsCluster,
   chart: {
     initial: 'whole',
     on: {
-      start: { target: '.counting', actions: 'startCluster' },
+      start: { target: '.counting', actions: 'startCopysetsCluster' },
       op: { target: '.counting', actions: 'handlePowerOutage' },
-      request: { actions: 'serveLossCount' },
+      request: { actions: 'replyWithDataLossCount' },
     },
     states: {
       counting: { always: [{ guard: 'hasLostData', target: 'damaged' }, { target: 'whole' }] },

@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario.ts'
-import { runToEnd } from '../../../runtime/verdicts.ts'
-import { crashAndRestart } from '../testing/interventions.ts'
-import { clusterScenario } from '../testing/scenario-builders.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
+import { crashAndRestart } from '../testing/intervention-builders.ts'
+import { clusterTestScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 
 const lossPct = (script: Scenario['script']) =>
-  runToEnd(clusterScenario(protocol, { nodes: 1, knobs: { scheme: 'anywhere' }, script }), protocol).measures['lossPct']
+  runScenarioHeadless(clusterTestScenario(protocol, { nodes: 1, knobs: { scheme: 'anywhere' }, script }), protocol)
+    .measures['lossPct']
 
 test('§2.2 a restart counts as a power outage, but the first start does not', () => {
   const outage = crashAndRestart(100, 'n1', 200)

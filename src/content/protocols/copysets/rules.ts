@@ -1,13 +1,13 @@
 import { findDeadCopyset, sampleMachines, type ReplicaPlacement } from './placement.ts'
-import { copysetsSpec, getLastOutage, formatMachines } from './definitions.ts'
-import type { StorageCluster, Config, Decision, Event, On } from './definitions.ts'
+import { copysetsSpec, getLastPowerOutage, formatMachineNumbers } from './definitions.ts'
+import type { CopysetsClusterState, Config, Decision, Event, On } from './definitions.ts'
 
 const { note, send } = copysetsSpec
 
 const MAX_RECENT_OUTAGES = 12
 
 /** Creates the placement on the first start. A restart counts as a power outage. */
-export function startCluster(cluster: StorageCluster, event: On<'start'>): Decision {
+export function startCopysetsCluster(cluster: CopysetsClusterState, event: On<'start'>): Decision {
   if (cluster.disk) return handlePowerOutage(cluster, event)
   return { patch: { disk: { placement: createPlacement(event.config, event.random()), outages: [], losses: 0 } } }
 }
@@ -27,27 +27,30 @@ function updatePlacement(before: ReplicaPlacement, config: Config): ReplicaPlace
 }
 
 /** §2.2: kills a random sample of machines. They are replaced before the next outage, so outages are independent. */
-export function handlePowerOutage(cluster: StorageCluster, { config, random }: Event): Decision {
+export function handlePowerOutage(cluster: CopysetsClusterState, { config, random }: Event): Decision {
   const { disk } = cluster
   if (!disk) return {}
   const placement = updatePlacement(disk.placement, config)
   const { machines } = placement
   const dead = Math.round((machines * config.failPct) / 100)
   const lost = findDeadCopyset(placement, sampleMachines(random(), machines, dead)) ?? null
-  const outage = { nth: (getLastOutage(cluster)?.nth ?? 0) + 1, dead, lost }
+  const outage = { nth: (getLastPowerOutage(cluster)?.nth ?? 0) + 1, dead, lost }
   const outages = [...disk.outages, outage].slice(-MAX_RECENT_OUTAGES)
   return {
     patch: { disk: { placement, outages, losses: disk.losses + (lost ? 1 : 0) } },
     effects: [
       lost
-        ? note('loses', { dead, machines, set: formatMachines(lost) }, 'surprising')
+        ? note('loses', { dead, machines, set: formatMachineNumbers(lost) }, 'surprising')
         : note('survives', { dead, machines }),
     ],
   }
 }
 
-export const hasLostData = (cluster: StorageCluster): boolean => Boolean(getLastOutage(cluster)?.lost)
+export const hasLostData = (cluster: CopysetsClusterState): boolean => Boolean(getLastPowerOutage(cluster)?.lost)
 
-export const serveLossCount = ({ disk }: StorageCluster, { from, message: { id } }: On<'request'>): Decision => ({
+export const replyWithDataLossCount = (
+  { disk }: CopysetsClusterState,
+  { from, message: { id } }: On<'request'>,
+): Decision => ({
   effects: [send(from, { type: 'response', id, outcome: 'ok', value: disk?.losses ?? 0 })],
 })

@@ -1,6 +1,10 @@
-import type { BootInfo, Micros, NodeId } from '../../../core/engine/protocol.ts'
-import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
+import type { NodeBootInfo, Micros, NodeId } from '../../../core/engine/protocol.ts'
+import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
+import type {
+  ProtocolConfigOf,
+  Decision as DecisionOf,
+  ProtocolEventOf,
+} from '../../../core/protocol-kit/protocol-spec.ts'
 import { emptyCrdtState } from './types/crdt-state.ts'
 import type { CrdtState } from './types/crdt-state.ts'
 
@@ -11,7 +15,7 @@ interface DeltaId {
 }
 
 /** A gossip message with the sender's full state or, if `receipt` is set, a delta that must be acknowledged. */
-export interface GossipMessage {
+export interface CrdtGossipMessage {
   readonly type: 'gossip'
   /** The sender's replica id. A changed id means that the sender has lost its disk. */
   readonly entry: string
@@ -24,7 +28,7 @@ interface GossipAck {
   readonly receipt: DeltaId
 }
 
-export type CrdtMessage = GossipMessage | GossipAck
+export type CrdtMessage = CrdtGossipMessage | GossipAck
 
 export interface CrdtDisk {
   /** The replica id used in counter entries, dots and register writes. Empty until the first start. */
@@ -49,12 +53,12 @@ export interface CrdtReplica {
   /** The boot time on the local clock, which identifies this incarnation. */
   readonly incarnation: Micros
   /** The changes that each peer has not acknowledged yet. */
-  readonly deltaBuffers: Readonly<Record<NodeId, DeltaBuffer>>
+  readonly deltaBuffers: Readonly<Record<NodeId, CrdtDeltaBuffer>>
   /** The replica id in each peer's latest gossip message. */
   readonly peerReplicaIds: Readonly<Record<NodeId, string>>
 }
 
-export interface DeltaBuffer {
+export interface CrdtDeltaBuffer {
   readonly delta: CrdtState
   /** A sequence number, incremented whenever a change is merged into `delta`. */
   readonly seq: number
@@ -63,7 +67,7 @@ export interface DeltaBuffer {
 
 const NEW_DISK: CrdtDisk = { replicaId: '', dotCount: 0, state: emptyCrdtState, sessions: {} }
 
-export function initCrdtReplica({ self, members, disk: saved }: BootInfo<never>): CrdtReplica {
+export function initCrdtReplica({ self, members, disk: saved }: NodeBootInfo<never>): CrdtReplica {
   const disk = (saved as CrdtDisk | undefined) ?? NEW_DISK
   return { self, members, disk, incarnation: 0, deltaBuffers: {}, peerReplicaIds: {} }
 }
@@ -71,7 +75,7 @@ export function initCrdtReplica({ self, members, disk: saved }: BootInfo<never>)
 const cite = (section: string): string =>
   `Shapiro, Preguiça, Baquero & Zawirski 2011, A comprehensive study of CRDTs, ${section}`
 
-export const crdtSpec = protocolSpec({
+export const crdtSpec = defineProtocolSpec({
   types: {} as { state: CrdtReplica; messages: CrdtMessage },
   timers: ['gossip'],
   settings: {
@@ -166,7 +170,7 @@ export const crdtSpec = protocolSpec({
   },
 })
 
-export type Config = ConfigOf<typeof crdtSpec>
-type Event = EventOf<typeof crdtSpec>
+export type Config = ProtocolConfigOf<typeof crdtSpec>
+type Event = ProtocolEventOf<typeof crdtSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
 export type Decision = DecisionOf<CrdtReplica>

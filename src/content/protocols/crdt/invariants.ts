@@ -2,8 +2,8 @@ import type { Invariant, Metric, NodeId, NodeState, Value } from '../../../core/
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
 import type { CrdtMessage, CrdtReplica } from './definitions.ts'
-import { counterValue, countCounterEntries } from './types/pn-counter.ts'
-import { getAllOrSets, readCrdtValues, crdtStateSize, countTombstones } from './types/crdt-state.ts'
+import { pnCounterValue, countCounterEntries } from './types/pn-counter.ts'
+import { getAllOrSets, readCrdtValues, countCrdtStateEntries, countTombstones } from './types/crdt-state.ts'
 import type { CrdtState } from './types/crdt-state.ts'
 
 /** Returns an id for each increment, add and removal in a state. A removed add keeps its id. */
@@ -100,7 +100,7 @@ function createReplicaMetric(
   }
 }
 
-const counterValues = ({ counters }: CrdtState): readonly number[] => Object.values(counters).map(counterValue)
+const counterValues = ({ counters }: CrdtState): readonly number[] => Object.values(counters).map(pnCounterValue)
 const entryCounts = ({ counters }: CrdtState): readonly number[] => Object.values(counters).map(countCounterEntries)
 
 /** The total size of all received gossip messages, in entries. */
@@ -111,7 +111,7 @@ const gossipEntries: Metric<number, CrdtReplica> = {
   start: () => 0,
   step(total, { message }) {
     const received = message as CrdtMessage | ClientMessage | undefined
-    return received?.type === 'gossip' ? total + crdtStateSize(received.state) : total
+    return received?.type === 'gossip' ? total + countCrdtStateEntries(received.state) : total
   },
   value: (total) => total,
 }

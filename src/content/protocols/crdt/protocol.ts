@@ -68,10 +68,10 @@ export const protocol = defineProtocol(crdtSpec, rules, {
   chart: {
     initial: 'booting',
     states: {
-      booting: { on: { start: { target: 'serving', actions: 'startReplica' } } },
+      booting: { on: { start: { target: 'serving', actions: 'startCrdtReplica' } } },
       serving: {
         on: {
-          request: { actions: 'handleRequest' },
+          request: { actions: 'handleCrdtRequest' },
           gossipTimeout: { actions: 'sendGossip' },
           gossip: { actions: 'handleGossip' },
           gossipAck: { actions: 'handleGossipAck' },

@@ -1,14 +1,15 @@
 import { describe, expect, test } from 'vitest'
-import { runToEnd } from '../../../runtime/verdicts.ts'
-import { crashAndRestart, partitionAt } from '../testing/interventions.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
+import { crashAndRestart, partitionNetworkAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import { isolateReplicasAt, replicaOp, runCrdt, crdtScenario } from './testing/scenarios.ts'
+import { isolateReplicasAt, clientOpAtReplica, runCrdtScenario, crdtTestScenario } from './testing/scenarios.ts'
 
-const increments = (atMs: number) => ([1, 2, 3] as const).map((index) => replicaOp(atMs + index, index, 'increment', 5))
+const increments = (atMs: number) =>
+  ([1, 2, 3] as const).map((index) => clientOpAtReplica(atMs + index, index, 'increment', 5))
 
 describe('counters', () => {
   test('replies without coordination, and all replicas converge to the total', () => {
-    const run = runCrdt({ workload: increments(100) })
+    const run = runCrdtScenario({ workload: increments(100) })
     expect(run.values(108)).toEqual([5, 5, 5])
     expect(run.values()).toEqual([15, 15, 15])
     expect(run.worldAt(5000).operations.map(({ calledAt, returnedAt = 0 }) => returnedAt - calledAt)).toEqual([
@@ -17,14 +18,17 @@ describe('counters', () => {
   })
 
   test('accepts increments during a partition and loses none after it heals', () => {
-    const run = runCrdt({ script: [isolateReplicasAt(50), { atMs: 2000, do: 'heal' }], workload: increments(100) })
+    const run = runCrdtScenario({
+      script: [isolateReplicasAt(50), { atMs: 2000, do: 'heal' }],
+      workload: increments(100),
+    })
     expect(run.values(1999)).toEqual([5, 5, 5])
     expect(run.values()).toEqual([15, 15, 15])
   })
 
   test('records decrements in a separate entry per replica', () => {
-    const run = runCrdt({
-      workload: [...increments(100), replicaOp(1000, 1, 'decrement', 20), replicaOp(3000, 2, 'count')],
+    const run = runCrdtScenario({
+      workload: [...increments(100), clientOpAtReplica(1000, 1, 'decrement', 20), clientOpAtReplica(3000, 2, 'count')],
     })
     expect(run.values()).toEqual([-5, -5, -5])
     expect(run.responses().at(-1)).toBe(-5)
@@ -32,34 +36,34 @@ describe('counters', () => {
   })
 
   test.each([[-1], [0.5], ['two']])('rejects the amount %s, which is not a non-negative integer', (by) => {
-    expect(runCrdt({ workload: [replicaOp(100, 1, 'increment', by)] }).responses()).toEqual(['failed'])
+    expect(runCrdtScenario({ workload: [clientOpAtReplica(100, 1, 'increment', by)] }).responses()).toEqual(['failed'])
   })
 
   test('applies a duplicated request once', () => {
-    const run = runCrdt({
+    const run = runCrdtScenario({
       script: [{ atMs: 50, do: 'duplicate', from: 'c1', to: 'n1' }],
-      workload: [replicaOp(100, 1, 'increment', 5)],
+      workload: [clientOpAtReplica(100, 1, 'increment', 5)],
     })
     expect(run.values()).toEqual([5, 5, 5])
   })
 
   test('ignores a duplicate that arrives after a newer request', () => {
-    const run = runCrdt({
+    const run = runCrdtScenario({
       script: [
         { atMs: 50, do: 'duplicate', from: 'c1', to: 'n1' },
         { atMs: 101, do: 'hold', from: 'c1', to: 'n1', type: 'request', sentAtMs: 100, copy: 1, forMs: 500 },
       ],
-      workload: [replicaOp(100, 1, 'increment', 5), replicaOp(200, 1, 'increment', 1)],
+      workload: [clientOpAtReplica(100, 1, 'increment', 5), clientOpAtReplica(200, 1, 'increment', 1)],
     })
     expect(run.statuses()).toEqual(['applied', 'applied'])
     expect(run.values()).toEqual([6, 6, 6])
   })
 
   test('counts a request twice if the client retries on another replica', () => {
-    const run = runCrdt({
+    const run = runCrdtScenario({
       knobs: { clientRetries: 1, clientTimeoutMs: 300 },
       script: [{ atMs: 50, do: 'drop', from: 'n1', to: 'c1' }],
-      workload: [replicaOp(100, 1, 'increment', 5)],
+      workload: [clientOpAtReplica(100, 1, 'increment', 5)],
     })
     expect(run.values()).toEqual([10, 10, 10])
   })
@@ -67,9 +71,9 @@ describe('counters', () => {
 
 describe('counter limits', () => {
   const script = [isolateReplicasAt(1000), { atMs: 3000, do: 'heal' } as const]
-  const withdrawals = [replicaOp(2000, 1, 'decrement', 10), replicaOp(2001, 2, 'decrement', 10)]
+  const withdrawals = [clientOpAtReplica(2000, 1, 'decrement', 10), clientOpAtReplica(2001, 2, 'decrement', 10)]
   const withdrawWith = (limit: string) => {
-    const run = runCrdt({ knobs: { limit }, script, workload: [...increments(100), ...withdrawals] })
+    const run = runCrdtScenario({ knobs: { limit }, script, workload: [...increments(100), ...withdrawals] })
     return [run.values(), run.responses().slice(-2)]
   }
 
@@ -95,13 +99,13 @@ describe('counter limits', () => {
   })
 
   test('rejects a duplicate of a rejected request, even if it would now succeed', () => {
-    const run = runCrdt({
+    const run = runCrdtScenario({
       knobs: { limit: 'local' },
       script: [
         { atMs: 50, do: 'duplicate', from: 'c1', to: 'n1' },
         { atMs: 60, do: 'hold', from: 'c1', to: 'n1', forMs: 900 },
       ],
-      workload: [replicaOp(100, 1, 'decrement', 1), replicaOp(200, 2, 'increment', 5)],
+      workload: [clientOpAtReplica(100, 1, 'decrement', 1), clientOpAtReplica(200, 2, 'increment', 5)],
     })
     expect([run.responses(), run.values()]).toEqual([
       ['failed', 'ok'],
@@ -112,14 +116,14 @@ describe('counter limits', () => {
 
 describe('sets', () => {
   test('an add wins over a concurrent removal', () => {
-    const run = runCrdt({
+    const run = runCrdtScenario({
       script: [isolateReplicasAt(1000), { atMs: 3000, do: 'heal' }],
       workload: [
-        replicaOp(100, 1, 'add', 'milk'),
-        replicaOp(2000, 1, 'remove', 'milk'),
-        replicaOp(2000, 2, 'add', 'tea'),
-        replicaOp(2100, 3, 'add', 'milk'),
-        replicaOp(4900, 2, 'elements'),
+        clientOpAtReplica(100, 1, 'add', 'milk'),
+        clientOpAtReplica(2000, 1, 'remove', 'milk'),
+        clientOpAtReplica(2000, 2, 'add', 'tea'),
+        clientOpAtReplica(2100, 3, 'add', 'milk'),
+        clientOpAtReplica(4900, 2, 'elements'),
       ],
     })
     expect(run.values(2500)).toEqual([[], ['milk', 'tea'], ['milk']])
@@ -127,33 +131,33 @@ describe('sets', () => {
   })
 
   test('G7: a removed cart item stays removed if there is no concurrent add', () => {
-    const run = runCrdt({
+    const run = runCrdtScenario({
       script: [isolateReplicasAt(1000), { atMs: 3000, do: 'heal' }],
       workload: [
-        replicaOp(100, 1, 'add', 'milk'),
-        replicaOp(2000, 1, 'remove', 'milk'),
-        replicaOp(2000, 2, 'add', 'tea'),
-        replicaOp(2000, 3, 'add', 'biscuits'),
+        clientOpAtReplica(100, 1, 'add', 'milk'),
+        clientOpAtReplica(2000, 1, 'remove', 'milk'),
+        clientOpAtReplica(2000, 2, 'add', 'tea'),
+        clientOpAtReplica(2000, 3, 'add', 'biscuits'),
       ],
     })
     expect(run.values()).toEqual([1, 2, 3].map(() => ['biscuits', 'tea']))
   })
 
   test('removing a missing element succeeds and changes nothing', () => {
-    const run = runCrdt({ workload: [replicaOp(100, 1, 'remove', 'milk')] })
+    const run = runCrdtScenario({ workload: [clientOpAtReplica(100, 1, 'remove', 'milk')] })
     expect([run.responses(), run.notes('cannotRemove')]).toEqual([['ok'], ['cannotRemove n1@102']])
   })
 
   test('G5: a removed element reappears if its tombstone expires during a partition', () => {
     const runWith = (tombstoneMs: number) =>
-      runCrdt({
+      runCrdtScenario({
         knobs: { tombstoneMs },
         script: [
-          partitionAt(1000, 'n3 c3', 'n1 n2 c1 c2'),
+          partitionNetworkAt(1000, 'n3 c3', 'n1 n2 c1 c2'),
           { atMs: 3000, do: 'heal' },
           ...crashAndRestart(3000, 'n3', 3100),
         ],
-        workload: [replicaOp(100, 1, 'add', 'ghost'), replicaOp(2000, 1, 'remove', 'ghost')],
+        workload: [clientOpAtReplica(100, 1, 'add', 'ghost'), clientOpAtReplica(2000, 1, 'remove', 'ghost')],
       })
     expect(runWith(0).values()).toEqual([[], [], []])
     expect(runWith(2000).values()).toEqual([[], [], []])
@@ -162,27 +166,31 @@ describe('sets', () => {
 })
 
 describe('registers', () => {
-  const writes = [replicaOp(1500, 1, 'write', 'title'), replicaOp(1600, 2, 'write', 'time'), replicaOp(4000, 3, 'read')]
+  const writes = [
+    clientOpAtReplica(1500, 1, 'write', 'title'),
+    clientOpAtReplica(1600, 2, 'write', 'time'),
+    clientOpAtReplica(4000, 3, 'read'),
+  ]
   const script = [isolateReplicasAt(1000), { atMs: 2000, do: 'heal' } as const]
 
   test('last-writer: keeps the later of two concurrent writes', () => {
-    expect(runCrdt({ script, workload: writes }).responses().at(-1)).toBe('time')
+    expect(runCrdtScenario({ script, workload: writes }).responses().at(-1)).toBe('time')
   })
 
   test('multi-value: keeps concurrent writes until a later write replaces both', () => {
     const knobs = { register: 'multi-value' }
-    const run = runCrdt({
+    const run = runCrdtScenario({
       knobs,
       script,
-      workload: [...writes, replicaOp(4100, 3, 'write', 'both'), replicaOp(4800, 1, 'read')],
+      workload: [...writes, clientOpAtReplica(4100, 3, 'write', 'both'), clientOpAtReplica(4800, 1, 'read')],
     })
     expect(run.responses().slice(2)).toEqual([['time', 'title'], 'ok', 'both'])
   })
 
   test("a write replaces an observed value even if the writer's clock is behind", () => {
-    const run = runCrdt({
+    const run = runCrdtScenario({
       script: [{ atMs: 10, do: 'skew', node: 'n2', offsetMs: -60_000 }],
-      workload: [replicaOp(100, 1, 'write', 1), replicaOp(1000, 2, 'write', 2)],
+      workload: [clientOpAtReplica(100, 1, 'write', 1), clientOpAtReplica(1000, 2, 'write', 2)],
     })
     expect(run.values()).toEqual([2, 2, 2])
   })
@@ -190,7 +198,9 @@ describe('registers', () => {
 
 describe('gossip', () => {
   const entriesWith = (gossip: string) =>
-    runToEnd(crdtScenario({ knobs: { gossip }, workload: increments(100) }), protocol).measures['gossipEntries']
+    runScenarioHeadless(crdtTestScenario({ knobs: { gossip }, workload: increments(100) }), protocol).measures[
+      'gossipEntries'
+    ]
 
   test('stops sending deltas once acknowledged, but sends full states forever', () => {
     expect(entriesWith('delta')).toBeLessThan(30)
@@ -201,19 +211,19 @@ describe('gossip', () => {
     const overrides = {
       seed: 24,
       knobs: { gossip: mode, gossipMs: 1500, fanout: 1 },
-      workload: [replicaOp(400, 1, 'increment', 5)],
+      workload: [clientOpAtReplica(400, 1, 'increment', 5)],
     }
-    const { verdicts } = runToEnd(crdtScenario(overrides), protocol)
+    const { verdicts } = runScenarioHeadless(crdtTestScenario(overrides), protocol)
     expect(verdicts.find(({ check }) => check === 'replicas-converge')).toMatchObject({
       holds: null,
       why: 'The run did not come to rest: n1 still had something to tell n3.',
     })
-    const later = runToEnd(crdtScenario({ ...overrides, endMs: 20_000 }), protocol)
+    const later = runScenarioHeadless(crdtTestScenario({ ...overrides, endMs: 20_000 }), protocol)
     expect(later.verdicts.find(({ check }) => check === 'replicas-converge')).toMatchObject({ holds: true })
   })
 
   test('forwards updates to replicas that are not directly connected', () => {
-    const run = runCrdt({
+    const run = runCrdtScenario({
       network: {
         topology: [
           ['n1', 'n2'],
@@ -222,19 +232,19 @@ describe('gossip', () => {
         ],
       },
       clients: 1,
-      workload: [replicaOp(100, 1, 'increment', 5)],
+      workload: [clientOpAtReplica(100, 1, 'increment', 5)],
     })
     expect(run.values()).toEqual([5, 5, 5])
   })
 
   test('a wiped replica starts a new entry and receives the full state', () => {
-    const run = runCrdt({
+    const run = runCrdtScenario({
       script: [
         { atMs: 1000, do: 'crash', node: 'n1' },
         { atMs: 1001, do: 'wipe', node: 'n1' },
         { atMs: 2000, do: 'restart', node: 'n1' },
       ],
-      workload: [replicaOp(100, 1, 'increment', 5), replicaOp(2500, 1, 'increment', 1)],
+      workload: [clientOpAtReplica(100, 1, 'increment', 5), clientOpAtReplica(2500, 1, 'increment', 1)],
     })
     expect(run.replica('n1').disk.replicaId).toBe('n1@2000')
     expect(run.values()).toEqual([6, 6, 6])
@@ -246,13 +256,13 @@ describe('gossip', () => {
   })
 
   test('a replica with a full disk crashes and recovers its persisted state', () => {
-    const run = runCrdt({
+    const run = runCrdtScenario({
       script: [
         { atMs: 50, do: 'diskFull', node: 'n1', on: true },
         { atMs: 500, do: 'diskFull', node: 'n1', on: false },
         { atMs: 700, do: 'restart', node: 'n1' },
       ],
-      workload: [replicaOp(100, 1, 'increment', 5), replicaOp(1000, 2, 'increment', 1)],
+      workload: [clientOpAtReplica(100, 1, 'increment', 5), clientOpAtReplica(1000, 2, 'increment', 1)],
     })
     expect([run.responses(), run.values()]).toEqual([
       ['unknown', 'ok'],

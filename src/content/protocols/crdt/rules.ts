@@ -1,29 +1,35 @@
 import { msToMicros, microsToMs } from '../../../core/engine/protocol.ts'
 import type { EngineEffect, NodeId, Value } from '../../../core/engine/protocol.ts'
-import { drawUniform } from '../../../core/engine/random.ts'
+import { sampleUniform } from '../../../core/engine/random.ts'
 import { getOtherMembers } from '../../../core/protocol-kit/quorum.ts'
 import { crdtSpec } from './definitions.ts'
-import type { Config, Decision, CrdtDisk, GossipMessage, On, DeltaBuffer, CrdtReplica } from './definitions.ts'
-import { counterValue, emptyCounter, getCounterShare, counterDelta, getIncrements } from './types/pn-counter.ts'
-import type { CounterUpdate, CounterJoinMode } from './types/pn-counter.ts'
+import type { Config, Decision, CrdtDisk, CrdtGossipMessage, On, CrdtDeltaBuffer, CrdtReplica } from './definitions.ts'
+import {
+  pnCounterValue,
+  emptyPnCounter,
+  getReplicaCounterShare,
+  pnCounterDelta,
+  listPnCounterOps,
+} from './types/pn-counter.ts'
+import type { PnCounterUpdate, CounterJoinMode } from './types/pn-counter.ts'
 import {
   orSetAddDelta,
-  getSetElements,
+  getOrSetElements,
   emptyOrSet,
   removeWithoutTombstones,
-  isSameElement,
+  isSameOrSetElement,
   joinOrSets,
   orSetRemoveDelta,
 } from './types/or-set.ts'
 import type { OrSet } from './types/or-set.ts'
-import { nextWriteTimestamp } from './types/lww-register.ts'
+import { nextLwwTimestamp } from './types/lww-register.ts'
 import {
   pruneTombstones,
   joinCrdtStates,
   emptyCrdtState,
-  readMultiValue,
+  readMultiValueRegister,
   readCrdtValues,
-  crdtStateSize,
+  countCrdtStateEntries,
   formatCrdtValue,
   countTombstones,
 } from './types/crdt-state.ts'
@@ -34,12 +40,12 @@ const { note, send, startTimer } = crdtSpec
 type Request = On<'request'>
 
 /** Handles a client request locally and replies without waiting for other replicas. */
-export function handleRequest(replica: CrdtReplica, event: Request): Decision {
+export function handleCrdtRequest(replica: CrdtReplica, event: Request): Decision {
   switch (event.message.op) {
     case 'count':
-      return { effects: [replyOk(event, counterValue(counterOf(replica, event)))] }
+      return { effects: [replyOk(event, pnCounterValue(counterOf(replica, event)))] }
     case 'elements':
-      return { effects: [replyOk(event, getSetElements(setOf(replica, event)))] }
+      return { effects: [replyOk(event, getOrSetElements(setOf(replica, event)))] }
     case 'read':
       return { effects: [replyOk(event, readRegister(replica, event))] }
     default:
@@ -68,7 +74,7 @@ const DEFAULT_KEY = 'x'
 const keyOf = ({ message }: Request): string => message.key ?? DEFAULT_KEY
 const valueOf = ({ message }: Request): Value => message.value ?? null
 
-const counterOf = ({ disk }: CrdtReplica, event: Request) => disk.state.counters[keyOf(event)] ?? emptyCounter
+const counterOf = ({ disk }: CrdtReplica, event: Request) => disk.state.counters[keyOf(event)] ?? emptyPnCounter
 const setOf = ({ disk }: CrdtReplica, event: Request): OrSet => disk.state.sets[keyOf(event)] ?? emptyOrSet
 
 const replyOk = ({ from, message }: Request, value?: Value): EngineEffect =>
@@ -116,18 +122,20 @@ function handleDuplicate({ disk }: CrdtReplica, event: Request): Decision | unde
 /** The counter entry that all replicas share when the `own-entry` rule is off. */
 const SHARED_ENTRY = 'all'
 
-function updateCounter(replica: CrdtReplica, event: Request, side: CounterUpdate['side']): Decision {
+function updateCounter(replica: CrdtReplica, event: Request, side: PnCounterUpdate['side']): Decision {
   const { from: client, message, config } = event
   const key = keyOf(event)
   const by = message.value ?? 1
   if (typeof by !== 'number' || !Number.isSafeInteger(by) || by < 0) return { effects: [replyFailed(event)] }
   const counter = counterOf(replica, event)
   const entry = config.rules['own-entry'] ? replica.disk.replicaId : SHARED_ENTRY
-  const available = { none: by, local: counterValue(counter), share: getCounterShare(counter, entry) }[config.limit]
+  const available = { none: by, local: pnCounterValue(counter), share: getReplicaCounterShare(counter, entry) }[
+    config.limit
+  ]
   if (side === 'minus' && by > available) {
     return replyUnchanged(replica, event, 'failed', note('refusedLimit', { client, asked: by, key, has: available }))
   }
-  const delta = counterDelta(counter, { side, entry, by, op: message.id }, getJoinMode(config))
+  const delta = pnCounterDelta(counter, { side, entry, by, op: message.id }, getJoinMode(config))
   return applyDelta(replica, event, { ...emptyCrdtState, counters: { [key]: delta } })
 }
 
@@ -148,7 +156,7 @@ function remove(replica: CrdtReplica, event: Request): Decision {
   const { from: client, wall, config } = event
   const element = valueOf(event)
   const set = setOf(replica, event)
-  const removal = orSetRemoveDelta(set, (candidate) => isSameElement(candidate, element), wall)
+  const removal = orSetRemoveDelta(set, (candidate) => isSameOrSetElement(candidate, element), wall)
   if (Object.keys(removal.removed).length === 0) {
     const values = { element: String(element), key: keyOf(event), client }
     return replyUnchanged(replica, event, 'ok', note('cannotRemove', values))
@@ -161,7 +169,7 @@ function remove(replica: CrdtReplica, event: Request): Decision {
 
 function write(replica: CrdtReplica, event: Request): Decision {
   const key = keyOf(event)
-  const at = nextWriteTimestamp(replica.disk.state.registers[key], event.wall)
+  const at = nextLwwTimestamp(replica.disk.state.registers[key], event.wall)
   const written = { value: valueOf(event), op: event.message.id, at, entry: replica.disk.replicaId }
   return applyDelta(replica, event, { ...emptyCrdtState, registers: { [key]: written } })
 }
@@ -179,7 +187,7 @@ const siblingsOf = ({ disk }: CrdtReplica, event: Request): OrSet => disk.state.
 
 function readRegister(replica: CrdtReplica, event: Request): Value {
   if (event.config.register === 'last-writer') return replica.disk.state.registers[keyOf(event)]?.value ?? null
-  return readMultiValue(siblingsOf(replica, event))
+  return readMultiValueRegister(siblingsOf(replica, event))
 }
 
 const getJoinMode = (config: Config): CounterJoinMode => (config.rules['larger-wins'] ? 'larger' : 'sum')
@@ -197,15 +205,19 @@ function storeAndBuffer(
   return { disk: { ...replica.disk, ...changed }, deltaBuffers }
 }
 
-const bufferDelta = (buffer: DeltaBuffer = EMPTY_BUFFER, delta: CrdtState, config: Config): DeltaBuffer => ({
+const bufferDelta = (buffer: CrdtDeltaBuffer = EMPTY_BUFFER, delta: CrdtState, config: Config): CrdtDeltaBuffer => ({
   delta: buffer.isAcked ? delta : joinCrdtStates(buffer.delta, delta, getJoinMode(config)),
   seq: buffer.seq + 1,
   isAcked: false,
 })
 
-const EMPTY_BUFFER: DeltaBuffer = { delta: emptyCrdtState, seq: 0, isAcked: true }
+const EMPTY_BUFFER: CrdtDeltaBuffer = { delta: emptyCrdtState, seq: 0, isAcked: true }
 
-const clearBuffer = (buffer: DeltaBuffer): DeltaBuffer => ({ delta: emptyCrdtState, seq: buffer.seq, isAcked: true })
+const clearBuffer = (buffer: CrdtDeltaBuffer): CrdtDeltaBuffer => ({
+  delta: emptyCrdtState,
+  seq: buffer.seq,
+  isAcked: true,
+})
 
 /**
  * Drops expired tombstones from the state and the delta buffers, or returns `undefined` if there are none. Uses the
@@ -231,12 +243,12 @@ const HEADER_BYTES = 40
 const BYTES_PER_ENTRY = 20
 
 /** Assigns a replica id if the disk has none, and buffers the full state for every peer. */
-export function startReplica(replica: CrdtReplica, { mono, config }: On<'start'>): Decision {
+export function startCrdtReplica(replica: CrdtReplica, { mono, config }: On<'start'>): Decision {
   const { disk, self } = replica
   const peers = getOtherMembers(replica)
   // The `sum` merge is not idempotent, so the state must not be resent. Unsent deltas are lost in a crash.
   const delta = getJoinMode(config) === 'larger' ? disk.state : emptyCrdtState
-  const deltaBuffers: Record<NodeId, DeltaBuffer> = {}
+  const deltaBuffers: Record<NodeId, CrdtDeltaBuffer> = {}
   for (const id of peers) deltaBuffers[id] = bufferDelta(undefined, delta, config)
   const timer = startTimer('gossip', 0, config.gossipMs)
   if (disk.replicaId !== '') return { patch: { incarnation: mono, deltaBuffers }, effects: [timer] }
@@ -275,7 +287,7 @@ const clearSentBuffers = (
 
 function pickRandom(ids: readonly NodeId[], count: number, random: number): readonly NodeId[] {
   if (count >= ids.length) return ids
-  const ranks = new Map(ids.map((id) => [id, drawUniform(random, id)]))
+  const ranks = new Map(ids.map((id) => [id, sampleUniform(random, id)]))
   return ids.toSorted((a, b) => (ranks.get(a) ?? 0) - (ranks.get(b) ?? 0)).slice(0, count)
 }
 
@@ -293,8 +305,8 @@ function gossipTo(replica: CrdtReplica, id: NodeId, { config }: On<'gossipTimeou
   ]
 }
 
-const sendMessage = (id: NodeId, payload: Omit<GossipMessage, 'type'>): EngineEffect =>
-  send(id, { type: 'gossip', ...payload }, HEADER_BYTES + BYTES_PER_ENTRY * crdtStateSize(payload.state))
+const sendMessage = (id: NodeId, payload: Omit<CrdtGossipMessage, 'type'>): EngineEffect =>
+  send(id, { type: 'gossip', ...payload }, HEADER_BYTES + BYTES_PER_ENTRY * countCrdtStateEntries(payload.state))
 
 /** Merges a peer's gossip, and buffers it for the other peers if it changed the local state. */
 export function handleGossip(replica: CrdtReplica, event: On<'gossip'>): Decision {
@@ -352,10 +364,10 @@ function getLostUpdateNotes(
   from: NodeId,
 ): readonly EngineEffect[] {
   return Object.entries(remote.counters).flatMap(([key, counter]) => {
-    const own = local.counters[key] ?? emptyCounter
-    const surviving = new Set(getIncrements(state.counters[key] ?? emptyCounter).map(({ op }) => op))
-    if ([...getIncrements(own), ...getIncrements(counter)].every(({ op }) => surviving.has(op))) return []
-    return [note('overruled', { from, key, own: counterValue(own), theirs: counterValue(counter) }, 'surprising')]
+    const own = local.counters[key] ?? emptyPnCounter
+    const surviving = new Set(listPnCounterOps(state.counters[key] ?? emptyPnCounter).map(({ op }) => op))
+    if ([...listPnCounterOps(own), ...listPnCounterOps(counter)].every(({ op }) => surviving.has(op))) return []
+    return [note('overruled', { from, key, own: pnCounterValue(own), theirs: pnCounterValue(counter) }, 'surprising')]
   })
 }
 

@@ -1,11 +1,15 @@
 import { expect, test } from 'vitest'
 import { protocol } from './protocol.ts'
-import { isolateReplicasAt, replicaOp, runCrdt } from './testing/scenarios.ts'
+import { isolateReplicasAt, clientOpAtReplica, runCrdtScenario } from './testing/scenarios.ts'
 
 test('labels a replica with its current values', () => {
-  const run = runCrdt({
+  const run = runCrdtScenario({
     script: [isolateReplicasAt(1000)],
-    workload: [replicaOp(100, 1, 'increment', 5), replicaOp(200, 2, 'add', 'tea'), replicaOp(2000, 2, 'decrement', 1)],
+    workload: [
+      clientOpAtReplica(100, 1, 'increment', 5),
+      clientOpAtReplica(200, 2, 'add', 'tea'),
+      clientOpAtReplica(2000, 2, 'decrement', 1),
+    ],
   })
   const labels = (ms: number) => ['n1', 'n2', 'n3', 'c1'].map((id) => run.view(id, ms).label)
   expect(labels(50)).toEqual(['empty', 'empty', 'empty', 'idle'])
@@ -13,14 +17,14 @@ test('labels a replica with its current values', () => {
 })
 
 test('shows counters by entry, sets by element and registers by key', () => {
-  const run = runCrdt({
+  const run = runCrdtScenario({
     workload: [
-      replicaOp(100, 1, 'increment', 5, { key: 'likes' }),
-      replicaOp(200, 2, 'decrement', 2, { key: 'likes' }),
-      replicaOp(300, 1, 'add', 'tea', { key: 'cart' }),
-      replicaOp(400, 1, 'add', 'milk', { key: 'cart' }),
-      replicaOp(500, 1, 'remove', 'milk', { key: 'cart' }),
-      replicaOp(600, 1, 'write', 'blue', { key: 'colour' }),
+      clientOpAtReplica(100, 1, 'increment', 5, { key: 'likes' }),
+      clientOpAtReplica(200, 2, 'decrement', 2, { key: 'likes' }),
+      clientOpAtReplica(300, 1, 'add', 'tea', { key: 'cart' }),
+      clientOpAtReplica(400, 1, 'add', 'milk', { key: 'cart' }),
+      clientOpAtReplica(500, 1, 'remove', 'milk', { key: 'cart' }),
+      clientOpAtReplica(600, 1, 'write', 'blue', { key: 'colour' }),
     ],
   })
   expect(['counter likes', 'set cart', 'registers'].map((collection) => run.items('n3', collection))).toEqual([
@@ -31,12 +35,12 @@ test('shows counters by entry, sets by element and registers by key', () => {
 })
 
 test('labels messages with their content', () => {
-  const run = runCrdt({
+  const run = runCrdtScenario({
     script: [isolateReplicasAt(1000), { atMs: 3000, do: 'heal' }],
     workload: [
-      replicaOp(100, 1, 'increment', 5),
-      replicaOp(2000, 1, 'increment', 1),
-      replicaOp(2100, 1, 'add', 'tea', { key: 'cart' }),
+      clientOpAtReplica(100, 1, 'increment', 5),
+      clientOpAtReplica(2000, 1, 'increment', 1),
+      clientOpAtReplica(2100, 1, 'add', 'tea', { key: 'cart' }),
     ],
   })
   const labels = new Set(run.events('send').map(({ message }) => protocol.label(message).text))

@@ -1,14 +1,26 @@
-import type { ReplicaEntry, MessageLabel, NodeId, NodeState, Value, View } from '../../../core/engine/protocol.ts'
-import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
+import type {
+  ReplicaEntry,
+  MessageLabel,
+  NodeId,
+  NodeState,
+  Value,
+  NodeRoleDisplay,
+} from '../../../core/engine/protocol.ts'
+import { createRowVisual, type ProtocolVisual, type CollectionItem } from '../../../core/engine/protocol-visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
-import type { CrdtMessage, GossipMessage, CrdtReplica } from './definitions.ts'
-import { getCounterEntryIds, getCounterShare } from './types/pn-counter.ts'
+import type { CrdtMessage, CrdtGossipMessage, CrdtReplica } from './definitions.ts'
+import { getCounterEntryIds, getReplicaCounterShare } from './types/pn-counter.ts'
 import type { PnCounter } from './types/pn-counter.ts'
 import type { LwwRegister } from './types/lww-register.ts'
 import type { OrSet } from './types/or-set.ts'
-import { toReplicaEntries, readCrdtValues, crdtStateSize, formatCrdtValue } from './types/crdt-state.ts'
+import {
+  crdtStateToReplicaEntries,
+  readCrdtValues,
+  countCrdtStateEntries,
+  formatCrdtValue,
+} from './types/crdt-state.ts'
 
-export const view = ({ context }: NodeState<CrdtReplica>): View => ({
+export const view = ({ context }: NodeState<CrdtReplica>): NodeRoleDisplay => ({
   kind: 'other',
   label: summarize(context),
 })
@@ -23,22 +35,22 @@ function summarize({ disk }: CrdtReplica): string {
 }
 
 /** Returns a row for each counter, set and multi-value register, and one row for all last-writer-wins registers. */
-export function visuals({ context }: NodeState<CrdtReplica>): readonly Visual[] {
+export function visuals({ context }: NodeState<CrdtReplica>): readonly ProtocolVisual[] {
   const { counters, sets, registers, siblings } = context.disk.state
   return [
     ...Object.entries(counters).map(([key, counter]) =>
-      createRow(`counter ${key}`, `Counter ${key}`, counterItems(key, counter)),
+      createRowVisual(`counter ${key}`, `Counter ${key}`, counterItems(key, counter)),
     ),
-    ...Object.entries(sets).map(([key, set]) => createRow(`set ${key}`, `Set ${key}`, setItems(key, set))),
-    createRow('registers', 'Registers', Object.entries(registers).map(registerItem)),
+    ...Object.entries(sets).map(([key, set]) => createRowVisual(`set ${key}`, `Set ${key}`, setItems(key, set))),
+    createRowVisual('registers', 'Registers', Object.entries(registers).map(registerItem)),
     ...Object.entries(siblings).map(([key, { adds }]) =>
-      createRow(`register ${key}`, `Register ${key}`, setItems(key, { adds, removed: {} })),
+      createRowVisual(`register ${key}`, `Register ${key}`, setItems(key, { adds, removed: {} })),
     ),
   ]
 }
 
-const counterItems = (key: string, counter: PnCounter): readonly Item[] =>
-  getCounterEntryIds(counter).map((entry): Item => {
+const counterItems = (key: string, counter: PnCounter): readonly CollectionItem[] =>
+  getCounterEntryIds(counter).map((entry): CollectionItem => {
     const [up, down] = [counter.plus[entry]?.sum ?? 0, counter.minus[entry]?.sum ?? 0]
     return {
       at: entry,
@@ -48,8 +60,8 @@ const counterItems = (key: string, counter: PnCounter): readonly Item[] =>
   })
 
 /** Returns one item per distinct element. An element that was removed and added again is shown as present. */
-function setItems(key: string, { adds, removed }: OrSet): readonly Item[] {
-  const items = new Map<string, Item>()
+function setItems(key: string, { adds, removed }: OrSet): readonly CollectionItem[] {
+  const items = new Map<string, CollectionItem>()
   for (const { element, op } of Object.values(removed)) {
     const text = formatElement(element)
     items.set(text, { at: text, text, state: 'out', description: `${text} was removed from ${key}.`, op })
@@ -63,7 +75,7 @@ function setItems(key: string, { adds, removed }: OrSet): readonly Item[] {
 
 const formatElement = (element: Value): string => (element === '' ? '""' : formatCrdtValue(element))
 
-const registerItem = ([key, { value, op }]: readonly [string, LwwRegister]): Item => ({
+const registerItem = ([key, { value, op }]: readonly [string, LwwRegister]): CollectionItem => ({
   at: key,
   text: formatCrdtValue(value),
   description: `${key} = ${formatCrdtValue(value)}.`,
@@ -71,7 +83,7 @@ const registerItem = ([key, { value, op }]: readonly [string, LwwRegister]): Ite
 })
 
 export const replica = ({ context }: NodeState<CrdtReplica>): readonly ReplicaEntry[] =>
-  toReplicaEntries(context.disk.state)
+  crdtStateToReplicaEntries(context.disk.state)
 
 export const pendingPeers = ({ context }: NodeState<CrdtReplica>): readonly NodeId[] =>
   Object.entries(context.deltaBuffers).flatMap(([id, { isAcked }]) => (isAcked ? [] : [id]))
@@ -81,8 +93,8 @@ export function label(message: CrdtMessage | ClientMessage): MessageLabel | unde
     case 'gossip':
       return {
         text: describeGossip(message),
-        routine: crdtStateSize(message.state) === 0,
-        carries: toReplicaEntries({ ...message.state, counters: {} }).flatMap(({ op }) => op ?? []),
+        routine: countCrdtStateEntries(message.state) === 0,
+        carries: crdtStateToReplicaEntries({ ...message.state, counters: {} }).flatMap(({ op }) => op ?? []),
       }
     case 'gossipAck':
       return { text: 'got it', routine: true }
@@ -92,9 +104,9 @@ export function label(message: CrdtMessage | ClientMessage): MessageLabel | unde
 }
 
 /** Returns the label of a gossip message: its first counter entry or value, and how many more it carries. */
-function describeGossip({ state }: GossipMessage): string {
+function describeGossip({ state }: CrdtGossipMessage): string {
   const entries = Object.entries(state.counters).flatMap(([key, counter]) =>
-    getCounterEntryIds(counter).map((entry) => `${key}.${entry} = ${getCounterShare(counter, entry)}`),
+    getCounterEntryIds(counter).map((entry) => `${key}.${entry} = ${getReplicaCounterShare(counter, entry)}`),
   )
   const rest = readCrdtValues({ ...state, counters: {} }).map(([key, value]) => `${key} = ${formatCrdtValue(value)}`)
   const [first, ...more] = [...entries, ...rest]

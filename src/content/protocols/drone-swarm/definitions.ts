@@ -1,9 +1,13 @@
-import type { BootInfo, Micros, NodeId } from '../../../core/engine/protocol.ts'
-import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
+import type { NodeBootInfo, Micros, NodeId } from '../../../core/engine/protocol.ts'
+import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
+import type {
+  ProtocolConfigOf,
+  Decision as DecisionOf,
+  ProtocolEventOf,
+} from '../../../core/protocol-kit/protocol-spec.ts'
 
 /** A controller's order, which lets a drone act for `orderLastsMs`. */
-export interface ControllerOrder {
+export interface DroneOrderMessage {
   readonly type: 'order'
   readonly term: number
   /** The number of order broadcasts that the controller has made. */
@@ -40,7 +44,7 @@ interface NewerTerm {
   readonly term: number
 }
 
-export type SwarmMessage = ControllerOrder | Ready | Ack | VoteRequest | Vote | NewerTerm
+export type SwarmMessage = DroneOrderMessage | Ready | Ack | VoteRequest | Vote | NewerTerm
 
 interface Disk {
   readonly term: number
@@ -49,7 +53,7 @@ interface Disk {
 }
 
 /** The latest order that a member accepted. */
-interface AcceptedOrder extends Omit<ControllerOrder, 'type'> {
+interface AcceptedOrder extends Omit<DroneOrderMessage, 'type'> {
   readonly from: NodeId
   /** The receive time on the drone's clock, which `expiresAt` also uses. */
   readonly receivedAt: Micros
@@ -59,7 +63,7 @@ interface AcceptedOrder extends Omit<ControllerOrder, 'type'> {
 }
 
 /** The state of a swarm member. The first is the command centre, which controls term 1. The rest are drones. */
-export interface SwarmMember {
+export interface SwarmMemberState {
   readonly self: NodeId
   readonly members: readonly NodeId[]
   readonly disk: Disk
@@ -75,19 +79,19 @@ export interface SwarmMember {
   readonly lastQuorumAt: Micros
 }
 
-export function initSwarmMember({ self, members, disk: stored }: BootInfo<never>): SwarmMember {
+export function initSwarmMember({ self, members, disk: stored }: NodeBootInfo<never>): SwarmMemberState {
   const isCentre = members[0] === self
   const disk = (stored as Disk | undefined) ?? { term: 1, vote: isCentre ? self : null }
   return { self, members, disk, order: null, isActing: false, round: 0, supporters: [], startedAt: 0, lastQuorumAt: 0 }
 }
 
-export const isDrone = ({ self, members }: SwarmMember): boolean => members[0] !== self
+export const isDrone = ({ self, members }: SwarmMemberState): boolean => members[0] !== self
 
 const duration = { kind: 'number', min: 1, max: 60_000, unit: 'ms' } as const
 const raftPaper = 'Ongaro & Ousterhout 2014, In Search of an Understandable Consensus Algorithm'
 
-export const swarmSpec = protocolSpec({
-  types: {} as { state: SwarmMember; messages: SwarmMessage },
+export const droneSwarmSpec = defineProtocolSpec({
+  types: {} as { state: SwarmMemberState; messages: SwarmMessage },
   timers: ['nextOrder', 'majority', 'expiry', 'silence'],
   settings: {
     withoutOrders: {
@@ -175,7 +179,7 @@ export const swarmSpec = protocolSpec({
   },
 })
 
-export type Config = ConfigOf<typeof swarmSpec>
-export type Event = EventOf<typeof swarmSpec>
+export type Config = ProtocolConfigOf<typeof droneSwarmSpec>
+export type Event = ProtocolEventOf<typeof droneSwarmSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<SwarmMember>
+export type Decision = DecisionOf<SwarmMemberState>

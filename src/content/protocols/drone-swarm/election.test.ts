@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { runToEnd } from '../../../runtime/verdicts.ts'
-import { crashAndRestart, fireTimerAt, partitionAt } from '../testing/interventions.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
+import { crashAndRestart, fireTimerAt, partitionNetworkAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import { runSwarm, swarmScenario } from './testing/swarm-run.ts'
+import { runSwarmScenario, swarmTestScenario } from './testing/harness.ts'
 
 const knobs = { withoutOrders: 'elect' } as const
 const startElection = fireTimerAt(5250, 'n2', 'silence')
 
 describe('controller election', () => {
   test('a candidate wins with four of seven votes in one round trip and sends orders', () => {
-    const run = runSwarm({ knobs, script: [...crashAndRestart(5100, 'n1'), startElection] })
+    const run = runSwarmScenario({ knobs, script: [...crashAndRestart(5100, 'n1'), startElection] })
     expect(run.notes('stands', 'wins')).toEqual(['stands n2@5250', 'wins n2@5270'])
     expect(run.member('n7', 5279).order?.term).toBe(1)
     expect(run.member('n7', 5280).order).toMatchObject({ from: 'n2', term: 2, round: 1 })
@@ -19,7 +19,7 @@ describe('controller election', () => {
 
   test('a swarm of seven survives three crashes but not four', () => {
     const labelsAfterCrash = (...ids: string[]) =>
-      runSwarm({ knobs, script: ids.flatMap((id) => crashAndRestart(5100, id)) }).labels()
+      runSwarmScenario({ knobs, script: ids.flatMap((id) => crashAndRestart(5100, id)) }).labels()
     expect(labelsAfterCrash('n1', 'n2', 'n3').filter((label) => label === 'ACTS')).toHaveLength(3)
     expect(labelsAfterCrash('n1', 'n2', 'n3').filter((label) => label.startsWith('LEADS'))).toHaveLength(1)
     expect(labelsAfterCrash('n1', 'n2', 'n3', 'n4')).toEqual([...Array<string>(4).fill('-'), 'IDLE', 'IDLE', 'IDLE'])
@@ -30,12 +30,12 @@ describe('controller election', () => {
       ...crashAndRestart(5100, 'n1'),
       { atMs: 8000, do: 'set', knob: 'withoutOrders', value: 'elect' },
     ]
-    const run = runSwarm({ script })
+    const run = runSwarmScenario({ script })
     expect([run.activeCount(8000), run.activeCount(9300)]).toEqual([0, 6])
   })
 
   test.each([6000, 8000])('drones with non-expiring orders elect a controller once enabled at %i ms', (atMs) => {
-    const run = runSwarm({
+    const run = runSwarmScenario({
       script: [
         { atMs: 0, do: 'set', rule: 'orders-expire', on: false },
         ...crashAndRestart(5100, 'n1'),
@@ -47,10 +47,10 @@ describe('controller election', () => {
 })
 
 describe('a stale controller', () => {
-  const partition = partitionAt(5100, 'n1 n2 n3', 'n4 n5 n6 n7')
+  const partition = partitionNetworkAt(5100, 'n1 n2 n3', 'n4 n5 n6 n7')
 
   test('is rejected after a restart and steps down', () => {
-    const run = runSwarm({ knobs, script: crashAndRestart(5100, 'n1', 8000) })
+    const run = runSwarmScenario({ knobs, script: crashAndRestart(5100, 'n1', 8000) })
     expect(run.notes('refusesOrder', 'givesWay').map((note) => note.split(' ')[0])).toEqual([
       ...Array<string>(6).fill('refusesOrder'),
       'givesWay',
@@ -59,21 +59,21 @@ describe('a stale controller', () => {
   })
 
   test('steps down one election timeout after its last quorum, but only with acks on', () => {
-    const acked = runSwarm({ knobs: { ...knobs, acks: true }, script: [partition] })
+    const acked = runSwarmScenario({ knobs: { ...knobs, acks: true }, script: [partition] })
     expect(acked.notes('resigns')).toEqual(['resigns n1@6220'])
-    const unacked = runSwarm({ knobs, script: [partition] })
+    const unacked = runSwarmScenario({ knobs, script: [partition] })
     expect(unacked.notes('resigns')).toEqual([])
     expect(unacked.labels().slice(0, 3)).toEqual(['LEADS T1', 'ACTS', 'ACTS'])
   })
 
   test('never steps down if elections are off', () => {
-    const run = runSwarm({ knobs: { withoutOrders: 'stop', acks: true }, script: [partition] })
+    const run = runSwarmScenario({ knobs: { withoutOrders: 'stop', acks: true }, script: [partition] })
     expect(run.labels()).toEqual(['LEADS T1', 'ACTS', 'ACTS', 'IDLE', 'IDLE', 'IDLE', 'IDLE'])
   })
 
   test('lets its minority side stop until the partition heals, while the majority acts', () => {
     const script: Intervention[] = [partition, { atMs: 10_100, do: 'heal' }]
-    const run = runSwarm({ knobs: { ...knobs, acks: true }, script })
+    const run = runSwarmScenario({ knobs: { ...knobs, acks: true }, script })
     expect([8009, 8011, 10_100, 12_000].map((ms) => run.activeCount(ms))).toEqual([6, 4, 4, 6])
     expect(run.notes('stops').map((note) => note.split('@')[0])).toEqual(['stops n2', 'stops n3'])
   })
@@ -81,7 +81,7 @@ describe('a stale controller', () => {
 
 test('acknowledgements double the message rate', () => {
   const perSecond = (acks: boolean) =>
-    runToEnd(swarmScenario({ knobs: { acks }, script: crashAndRestart(5100, 'n1') }), protocol).measures[
+    runScenarioHeadless(swarmTestScenario({ knobs: { acks }, script: crashAndRestart(5100, 'n1') }), protocol).measures[
       'msgsPerSecondCalm'
     ]
   expect([perSecond(false), perSecond(true)]).toEqual([12, 24])
@@ -89,7 +89,10 @@ test('acknowledgements double the message rate', () => {
 
 test('warns if elections are on and the order interval exceeds the election timeout', () => {
   const getWarnings = (withoutOrders: string, orderEveryMs: number) =>
-    protocol.configWarnings?.(runSwarm({ knobs: { withoutOrders, orderEveryMs }, endMs: 1 }).timeline.plan.config, 7)
+    protocol.configWarnings?.(
+      runSwarmScenario({ knobs: { withoutOrders, orderEveryMs }, endMs: 1 }).timeline.plan.config,
+      7,
+    )
   expect([getWarnings('elect', 599), getWarnings('stop', 1000)]).toEqual([[], []])
   expect(getWarnings('elect', 1000)).toEqual([expect.stringMatching(/every 1000 ms, .* after 600 ms/)])
 })

@@ -5,7 +5,7 @@ import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
 import type { RandomScenarioOverrides } from '../testing/random-faults.ts'
 import type { FaultTestRun } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
-import type { SwarmMember } from './definitions.ts'
+import type { SwarmMemberState } from './definitions.ts'
 
 /** Sends orders ten times as often as the default. */
 const overrides = ({ integer }: KeyedRng): RandomScenarioOverrides => ({
@@ -18,7 +18,8 @@ const overrides = ({ integer }: KeyedRng): RandomScenarioOverrides => ({
   knobs: { withoutOrders: 'elect', orderEveryMs: 50, orderLastsMs: 200, electionTimeoutMs: [60, 120] },
 })
 
-const getDrones = ({ world }: FaultTestRun) => world.nodes.slice(1).map(({ state }) => state.context as SwarmMember)
+const getDrones = ({ world }: FaultTestRun) =>
+  world.nodes.slice(1).map(({ state }) => state.context as SwarmMemberState)
 
 testFaultTolerance('the invariants hold under tolerated faults', {
   protocol,

@@ -2,11 +2,11 @@ import { msToMicros, microsToMs } from '../../../core/engine/protocol.ts'
 import type { Invariant, Metric, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import { electionSafetyInvariant } from '../../../core/protocol-kit/election-safety.ts'
 import { isDrone } from './definitions.ts'
-import type { SwarmMember } from './definitions.ts'
+import type { SwarmMemberState } from './definitions.ts'
 
-const isCommanding = ({ leaf }: NodeState<SwarmMember>): boolean => leaf.path === 'alive.commanding'
+const isCommanding = ({ leaf }: NodeState<SwarmMemberState>): boolean => leaf.path === 'alive.commanding'
 
-const oneControllerPerTerm = electionSafetyInvariant<SwarmMember>({
+const oneControllerPerTerm = electionSafetyInvariant<SwarmMemberState>({
   id: 'one-controller-per-term',
   title: 'A term has at most one controller',
   getClaimedTerm: (_before, after) => (isCommanding(after) ? after.context.disk.term : undefined),
@@ -18,7 +18,7 @@ const oneControllerPerTerm = electionSafetyInvariant<SwarmMember>({
 const ROUNDING_TOLERANCE = msToMicros(1)
 
 /** Tracks when each paused drone resumed. A paused drone does not act, even if its state says so. */
-const noExpiredOrders: Invariant<Readonly<Record<NodeId, Micros>>, SwarmMember> = {
+const noExpiredOrders: Invariant<Readonly<Record<NodeId, Micros>>, SwarmMemberState> = {
   id: 'no-old-orders',
   title: 'No drone acted on an order that was too old',
   start: () => ({}),
@@ -39,7 +39,7 @@ const noExpiredOrders: Invariant<Readonly<Record<NodeId, Micros>>, SwarmMember> 
 }
 
 /** Tracks the highest term whose orders each drone has obeyed. */
-const obeyedTermsIncrease: Invariant<Readonly<Record<NodeId, number>>, SwarmMember> = {
+const obeyedTermsIncrease: Invariant<Readonly<Record<NodeId, number>>, SwarmMemberState> = {
   id: 'no-way-back',
   title: 'No drone goes back to an old controller',
   start: () => ({}),
@@ -56,12 +56,12 @@ const obeyedTermsIncrease: Invariant<Readonly<Record<NodeId, number>>, SwarmMemb
 
 export const invariants = [noExpiredOrders, oneControllerPerTerm, obeyedTermsIncrease]
 
-const isHealthyDrone = ({ up, context }: NodeState<SwarmMember>): boolean => up === 'up' && isDrone(context)
+const isHealthyDrone = ({ up, context }: NodeState<SwarmMemberState>): boolean => up === 'up' && isDrone(context)
 
 /** The term of the controller that a drone obeys, `'autonomous'` if it acts autonomously, or `null` if it is idle. */
 type OrderSource = number | 'autonomous' | null
 
-function getOrderSource({ leaf, context }: NodeState<SwarmMember>): OrderSource {
+function getOrderSource({ leaf, context }: NodeState<SwarmMemberState>): OrderSource {
   if (leaf.path === 'alive.carryingOn') return 'autonomous'
   return context.isActing && context.order ? context.order.term : null
 }
@@ -80,7 +80,7 @@ const createActivityMetric = (
   title: string,
   unit: string,
   value: (sources: readonly OrderSource[], state: SwarmActivity, at: Micros) => number | null,
-): Metric<SwarmActivity, SwarmMember> => ({
+): Metric<SwarmActivity, SwarmMemberState> => ({
   id,
   title,
   unit,
@@ -138,7 +138,7 @@ interface Gaps {
 }
 
 /** The longest time that a healthy drone went without a new order, after its first. */
-const longestGapMs: Metric<Gaps, SwarmMember> = {
+const longestGapMs: Metric<Gaps, SwarmMemberState> = {
   id: 'longestGapMs',
   title: 'Longest time that a healthy drone had no order',
   unit: 'ms',
@@ -164,7 +164,7 @@ const longestGapMs: Metric<Gaps, SwarmMember> = {
       : microsToMs(Object.values(lastOrderAt).reduce((max, last) => Math.max(max, at - last), longest)),
 }
 
-const candidacies: Metric<number, SwarmMember> = {
+const candidacies: Metric<number, SwarmMemberState> = {
   id: 'candidacies',
   unit: 'times',
   start: () => 0,
@@ -184,7 +184,7 @@ interface MessageRate {
 }
 
 /** The peak number of messages delivered between members per second, before the first fault, expiry or election. */
-const msgsPerSecondCalm: Metric<MessageRate, SwarmMember> = {
+const msgsPerSecondCalm: Metric<MessageRate, SwarmMemberState> = {
   id: 'msgsPerSecondCalm',
   title: 'Messages a second while nothing is wrong',
   unit: 'messages',

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { runToEnd } from '../../../runtime/verdicts.ts'
-import { crashAndRestart, partitionAt } from '../testing/interventions.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
+import { crashAndRestart, partitionNetworkAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import { swarmScenario } from './testing/swarm-run.ts'
+import { swarmTestScenario } from './testing/harness.ts'
 
 const measure = (endMs: number, script: readonly Intervention[], withoutOrders = 'stop') =>
-  runToEnd({ ...swarmScenario({ script, endMs }), knobs: { withoutOrders } }, protocol).measures
+  runScenarioHeadless({ ...swarmTestScenario({ script, endMs }), knobs: { withoutOrders } }, protocol).measures
 
-const partition = partitionAt(5100, 'n1 n2 n3', 'n4 n5 n6 n7')
+const partition = partitionNetworkAt(5100, 'n1 n2 n3', 'n4 n5 n6 n7')
 
 test('crashed and paused drones count as neither active nor idle', () => {
   const script: Intervention[] = [...crashAndRestart(1100, 'n2'), { atMs: 1200, do: 'pause', node: 'n3' }]

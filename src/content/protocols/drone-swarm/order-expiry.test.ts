@@ -1,20 +1,20 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { runToEnd } from '../../../runtime/verdicts.ts'
-import { crashAndRestart, fireTimerAt, partitionAt } from '../testing/interventions.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
+import { crashAndRestart, fireTimerAt, partitionNetworkAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import { runSwarm, swarmScenario } from './testing/swarm-run.ts'
+import { runSwarmScenario, swarmTestScenario } from './testing/harness.ts'
 
 describe('orders as leases', () => {
   test('drones act from the first order until 2 s after the last', () => {
-    const run = runSwarm({ script: crashAndRestart(5100, 'n1') })
+    const run = runSwarmScenario({ script: crashAndRestart(5100, 'n1') })
     expect([9.999, 10, 5100, 7009.999, 7010, 12_000].map((ms) => run.activeCount(ms))).toEqual([0, 6, 6, 6, 0, 0])
     expect(run.notes('stops')).toHaveLength(6)
   })
 
   test.each([10, 40, 90])('with a delay of %d ms, drones stop 2 s after the last order arrives', (delayMs) => {
-    const { measures } = runToEnd(
-      swarmScenario({ network: { delayMs: [delayMs, delayMs] }, script: crashAndRestart(5300, 'n1') }),
+    const { measures } = runScenarioHeadless(
+      swarmTestScenario({ network: { delayMs: [delayMs, delayMs] }, script: crashAndRestart(5300, 'n1') }),
       protocol,
     )
     expect(measures['activeUntilMs']).toBe(5000 + delayMs + 2000)
@@ -26,7 +26,7 @@ describe('orders as leases', () => {
       { atMs: 2, do: 'skew', node: 'n3', offsetMs: 5000 },
       ...crashAndRestart(5100, 'n1'),
     ]
-    const run = runSwarm({ script })
+    const run = runSwarmScenario({ script })
     expect(
       run
         .events('note')
@@ -43,16 +43,16 @@ describe('orders as leases', () => {
       { atMs: 4900, do: 'duplicate', from: 'n1', to: 'n3', type: 'order', nth: 1 },
       ...crashAndRestart(5600, 'n1'),
     ]
-    const run = runSwarm({ script })
+    const run = runSwarmScenario({ script })
     expect(run.member('n2', 6200).order).toMatchObject({ round: 12, receivedAt: 5_510_000 })
     expect([7509, 7511].map((ms) => run.activeCount(ms))).toEqual([6, 0])
   })
 
   test('idle drones request orders, and the controller responds immediately', () => {
-    const run = runSwarm({ script: crashAndRestart(5100, 'n1', 8200) })
+    const run = runSwarmScenario({ script: crashAndRestart(5100, 'n1', 8200) })
     expect(run.activeCount(8199)).toBe(0)
     expect(run.activeCount(8210)).toBe(6)
-    const slowOrders = runSwarm({ knobs: { orderEveryMs: 10_000 } })
+    const slowOrders = runSwarmScenario({ knobs: { orderEveryMs: 10_000 } })
     expect(slowOrders.activeCount(2011)).toBe(0)
     // Each drone has sent one request, 600 to 1,200 ms after it stopped.
     expect(slowOrders.activeCount(3231)).toBe(6)
@@ -64,31 +64,35 @@ describe('orders as leases', () => {
       { atMs: 5200, do: 'crash', node: 'n1' },
       { atMs: 9100, do: 'resume', node: 'n2' },
     ]
-    const { verdicts, measures } = runToEnd(swarmScenario({ script }), protocol)
+    const { verdicts, measures } = runScenarioHeadless(swarmTestScenario({ script }), protocol)
     expect(verdicts.map(({ holds }) => holds)).toEqual([true, true, true])
     expect(measures['idleHealthyDrones']).toBe(6)
   })
 })
 
 test("with 'carry on', drones act autonomously until orders resume", () => {
-  const run = runSwarm({ knobs: { withoutOrders: 'carry on' }, script: crashAndRestart(5100, 'n1', 9100) })
+  const run = runSwarmScenario({ knobs: { withoutOrders: 'carry on' }, script: crashAndRestart(5100, 'n1', 9100) })
   expect(run.labels(7010).slice(1)).toEqual(Array(6).fill('ALONE'))
   expect(run.labels(9111)).toEqual(['LEADS T1', ...Array<string>(6).fill('ACTS')])
 })
 
 test('a drone that fails to persist a newer term does not count as having obeyed it', () => {
   const script: Intervention[] = [
-    partitionAt(5200, 'n1', 'n2 n3 n4 n5 n6 n7'),
+    partitionNetworkAt(5200, 'n1', 'n2 n3 n4 n5 n6 n7'),
     { atMs: 5200, do: 'diskFull', node: 'n7', on: true },
     { atMs: 5200, do: 'cut', from: 'n2', to: 'n7', type: 'candidacy' },
     fireTimerAt(5250, 'n2', 'silence'),
-    partitionAt(5400, 'n1 n7', 'n2 n3 n4 n5 n6'),
+    partitionNetworkAt(5400, 'n1 n7', 'n2 n3 n4 n5 n6'),
     { atMs: 5400, do: 'diskFull', node: 'n7', on: false },
     { atMs: 5410, do: 'restart', node: 'n7' },
   ]
   const overrides = { knobs: { withoutOrders: 'elect' }, script, endMs: 6000 } as const
-  const run = runSwarm(overrides)
+  const run = runSwarmScenario(overrides)
   expect(run.notes('outOfDisk')).toEqual(['outOfDisk n7@5280'])
   expect(run.labels()).toEqual(['LEADS T1', 'LEADS T2', ...Array<string>(5).fill('ACTS')])
-  expect(runToEnd(swarmScenario(overrides), protocol).verdicts.map(({ holds }) => holds)).toEqual([true, true, true])
+  expect(runScenarioHeadless(swarmTestScenario(overrides), protocol).verdicts.map(({ holds }) => holds)).toEqual([
+    true,
+    true,
+    true,
+  ])
 })

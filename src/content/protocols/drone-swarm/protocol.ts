@@ -2,14 +2,14 @@ import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { invariants, metrics } from './invariants.ts'
 import * as rules from './rules.ts'
-import { initSwarmMember, swarmSpec } from './definitions.ts'
+import { initSwarmMember, droneSwarmSpec } from './definitions.ts'
 import { label, visuals, view } from './view.ts'
 
 /**
  * A controller and drones that act on its orders. An order is a lease (Gray & Cheriton, SOSP 1989): it expires, so a
  * drone that gets no more orders stops. Optionally, the drones then elect a new controller among themselves.
  */
-export const protocol = defineProtocol(swarmSpec, rules, {
+export const protocol = defineProtocol(droneSwarmSpec, rules, {
   id: 'swarm',
   version: 3,
   title: 'Orders that expire',
@@ -41,7 +41,7 @@ export const protocol = defineProtocol(swarmSpec, rules, {
         on: {
           start: [
             { guard: 'isInitialController', target: 'alive.commanding', actions: 'startAsController' },
-            { target: 'alive', actions: 'startAsFollower' },
+            { target: 'alive', actions: 'startAsSwarmFollower' },
           ],
         },
       },
@@ -49,25 +49,25 @@ export const protocol = defineProtocol(swarmSpec, rules, {
         initial: 'idle',
         on: {
           order: [
-            { guard: 'isStaleOrder', actions: 'rejectOrder' },
-            { target: '.deciding', actions: 'acceptOrder' },
+            { guard: 'isStaleDroneOrder', actions: 'rejectStaleDroneOrder' },
+            { target: '.deciding', actions: 'acceptDroneOrder' },
           ],
           expiryTimeout: [
-            { guard: 'doOrdersExpire', target: '.deciding', actions: ['expireOrder', 'awaitOrders'] },
+            { guard: 'doOrdersExpire', target: '.deciding', actions: ['expireDroneOrder', 'awaitControllerOrders'] },
             { actions: 'keepExpiredOrder' },
           ],
           silenceTimeout: [
             { guard: 'canStartElection', target: '.standing', actions: 'startElection' },
-            { target: '.deciding', actions: 'requestOrders' },
+            { target: '.deciding', actions: 'askControllerForOrders' },
           ],
           candidacy: [{ guard: 'canGrantVote', target: '.deciding', actions: 'grantVote' }, { actions: 'denyVote' }],
-          newerTerm: { guard: 'hasNewerTerm', target: '.deciding', actions: 'stepDown' },
+          newerTerm: { guard: 'hasNewerTerm', target: '.deciding', actions: 'stepDownForNewerTerm' },
           request: { actions: 'reportDroneStatus' },
         },
         states: {
           deciding: {
             always: [
-              { guard: 'hasActiveOrder', target: 'acting' },
+              { guard: 'isActingOnOrder', target: 'acting' },
               { guard: 'canActAutonomously', target: 'carryingOn' },
               { target: 'idle' },
             ],
@@ -79,20 +79,26 @@ export const protocol = defineProtocol(swarmSpec, rules, {
           standing: {
             on: {
               vote: [{ guard: 'winsElection', target: 'commanding', actions: 'winElection' }, { actions: 'countVote' }],
-              expiryTimeout: [{ guard: 'doOrdersExpire', actions: 'expireOrder' }, { actions: 'keepExpiredOrder' }],
+              expiryTimeout: [
+                { guard: 'doOrdersExpire', actions: 'expireDroneOrder' },
+                { actions: 'keepExpiredOrder' },
+              ],
             },
           },
           commanding: {
             exit: 'stopControllerTimers',
             on: {
-              nextOrderTimeout: { actions: 'broadcastOrder' },
-              ready: { actions: 'sendRequestedOrder' },
+              nextOrderTimeout: { actions: 'broadcastDroneOrder' },
+              ready: { actions: 'sendOrderToReadyDrone' },
               ack: { actions: 'recordOrderAck' },
               majorityTimeout: [
                 { guard: 'isCheckQuorumOn', target: 'deciding', actions: 'stepDownWithoutQuorum' },
                 { actions: 'stayController' },
               ],
-              expiryTimeout: [{ guard: 'doOrdersExpire', actions: 'expireOrder' }, { actions: 'keepExpiredOrder' }],
+              expiryTimeout: [
+                { guard: 'doOrdersExpire', actions: 'expireDroneOrder' },
+                { actions: 'keepExpiredOrder' },
+              ],
             },
           },
         },

@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { runToEnd } from '../../../runtime/verdicts.ts'
-import { crashAndRestart, cutLinkAt, fireTimerAt, partitionAt } from '../testing/interventions.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
+import { crashAndRestart, cutLinkAt, fireTimerAt, partitionNetworkAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import { swarmScenario } from './testing/swarm-run.ts'
+import { swarmTestScenario } from './testing/harness.ts'
 
 /** Each scenario passes with its safety rule on and violates an invariant with the rule off. */
 
 const startElection = (atMs: number, node: string) => fireTimerAt(atMs, node, 'silence')
 
-const halves = partitionAt(5200, 'n1 n2 n3 n4', 'n5 n6 n7')
+const halves = partitionNetworkAt(5200, 'n1 n2 n3 n4', 'n5 n6 n7')
 
 /** A partition in which no side has a majority. */
-const thirds = partitionAt(5200, 'n1', 'n2 n3 n4', 'n5 n6 n7')
+const thirds = partitionNetworkAt(5200, 'n1', 'n2 n3 n4', 'n5 n6 n7')
 
 test.each<readonly [rule: string, check: string, script: readonly Intervention[], why: string]>([
   // No side can elect a controller, so the last orders expire.
@@ -36,9 +36,9 @@ test.each<readonly [rule: string, check: string, script: readonly Intervention[]
     'vote-is-durable',
     'one-controller-per-term',
     [
-      partitionAt(5200, 'n2 n4 n5 n7', 'n1 n3 n6'),
+      partitionNetworkAt(5200, 'n2 n4 n5 n7', 'n1 n3 n6'),
       startElection(5250, 'n2'),
-      partitionAt(5300, 'n2 n4 n5', 'n1 n3 n6 n7'),
+      partitionNetworkAt(5300, 'n2 n4 n5', 'n1 n3 n6 n7'),
       ...crashAndRestart(5300, 'n7', 5310),
       startElection(5320, 'n3'),
     ],
@@ -51,9 +51,9 @@ test.each<readonly [rule: string, check: string, script: readonly Intervention[]
     'n3 and n5 have both been in command in term 2.',
   ],
 ])('turning off `%s` causes a violation', (rule, check, script, why) => {
-  const scenario = swarmScenario({ knobs: { withoutOrders: 'elect' }, script })
+  const scenario = swarmTestScenario({ knobs: { withoutOrders: 'elect' }, script })
   const getViolations = (rulesOff: string[]) =>
-    runToEnd({ ...scenario, rulesOff }, protocol).verdicts.flatMap((verdict) =>
+    runScenarioHeadless({ ...scenario, rulesOff }, protocol).verdicts.flatMap((verdict) =>
       verdict.holds === false ? [[verdict.check, verdict.why]] : [],
     )
   expect(getViolations([])).toEqual([])

@@ -1,17 +1,17 @@
 import { msToMicros, microsToMs } from '../../../core/engine/protocol.ts'
 import type { EngineEffect, Micros } from '../../../core/engine/protocol.ts'
 import { getOtherMembers, majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { isDrone, swarmSpec } from './definitions.ts'
-import type { Config, Decision, Event, SwarmMember, On, ControllerOrder } from './definitions.ts'
+import { isDrone, droneSwarmSpec } from './definitions.ts'
+import type { Config, Decision, Event, SwarmMemberState, On, DroneOrderMessage } from './definitions.ts'
 
-const { note, send, startTimer, stopTimer } = swarmSpec
+const { note, send, startTimer, stopTimer } = droneSwarmSpec
 
 const resetSilenceTimer = ({ electionTimeoutMs: [min, max] }: Config): EngineEffect => startTimer('silence', min, max)
 
 /** Returns whether this is the command centre in term 1. If a newer term exists, a `newerTerm` reply deposes it. */
-export const isInitialController = (member: SwarmMember): boolean => !isDrone(member) && member.disk.term === 1
+export const isInitialController = (member: SwarmMemberState): boolean => !isDrone(member) && member.disk.term === 1
 
-export function startAsController(member: SwarmMember, event: On<'start'>): Decision {
+export function startAsController(member: SwarmMemberState, event: On<'start'>): Decision {
   const { patch, effects } = becomeController(member, event)
   return {
     patch: { ...patch, ...rewriteDisk(member) },
@@ -23,10 +23,10 @@ export function startAsController(member: SwarmMember, event: On<'start'>): Deci
 }
 
 /** Copies `disk`, so that it is written again at every boot. */
-const rewriteDisk = ({ disk }: SwarmMember): Partial<SwarmMember> => ({ disk: { ...disk } })
+const rewriteDisk = ({ disk }: SwarmMemberState): Partial<SwarmMemberState> => ({ disk: { ...disk } })
 
-function becomeController(member: SwarmMember, event: Event): Required<Decision> {
-  const { patch, effects } = broadcastOrder({ ...member, round: 0 }, event)
+function becomeController(member: SwarmMemberState, event: Event): Required<Decision> {
+  const { patch, effects } = broadcastDroneOrder({ ...member, round: 0 }, event)
   return {
     patch: { ...patch, lastQuorumAt: event.mono },
     effects: [stopTimer('silence'), resetQuorumTimer(event.config), ...effects],
@@ -34,7 +34,7 @@ function becomeController(member: SwarmMember, event: Event): Required<Decision>
 }
 
 /** Sends a new order to all other members. A drone that is the controller also obeys its own order. */
-export function broadcastOrder(member: SwarmMember, { mono, config }: Event): Required<Decision> {
+export function broadcastDroneOrder(member: SwarmMemberState, { mono, config }: Event): Required<Decision> {
   const { self } = member
   const obeysSelf = isDrone(member)
   const round = member.round + 1
@@ -58,7 +58,7 @@ export function broadcastOrder(member: SwarmMember, { mono, config }: Event): Re
   }
 }
 
-const createOrder = ({ disk, round }: SwarmMember, givenAt: Micros): ControllerOrder => ({
+const createOrder = ({ disk, round }: SwarmMemberState, givenAt: Micros): DroneOrderMessage => ({
   type: 'order',
   term: disk.term,
   round,
@@ -66,7 +66,7 @@ const createOrder = ({ disk, round }: SwarmMember, givenAt: Micros): ControllerO
 })
 
 /** Sends an order immediately, so that the drone need not wait for the next broadcast. */
-export const sendRequestedOrder = (member: SwarmMember, { from, mono }: On<'ready'>): Decision => ({
+export const sendOrderToReadyDrone = (member: SwarmMemberState, { from, mono }: On<'ready'>): Decision => ({
   effects: [send(from, createOrder(member, mono))],
 })
 
@@ -74,7 +74,7 @@ const resetQuorumTimer = ({ electionTimeoutMs: [, max] }: Config): EngineEffect 
 
 /** Counts each member's acknowledgement once per order. */
 export function recordOrderAck(
-  { supporters, members, disk }: SwarmMember,
+  { supporters, members, disk }: SwarmMemberState,
   { from, message, mono, config }: On<'ack'>,
 ): Decision {
   if (message.term !== disk.term || supporters.includes(from)) return {}
@@ -84,15 +84,15 @@ export function recordOrderAck(
 }
 
 /** Returns whether CheckQuorum (Ongaro 2014, §6.2) applies, which needs elections and acknowledgements to be on. */
-export const isCheckQuorumOn = (_member: SwarmMember, { config }: On<'majorityTimeout'>): boolean =>
+export const isCheckQuorumOn = (_member: SwarmMemberState, { config }: On<'majorityTimeout'>): boolean =>
   config.withoutOrders === 'elect' && config.acks
 
-export const stayController = (_member: SwarmMember, { config }: On<'majorityTimeout'>): Decision => ({
+export const stayController = (_member: SwarmMemberState, { config }: On<'majorityTimeout'>): Decision => ({
   effects: [resetQuorumTimer(config)],
 })
 
 export const stepDownWithoutQuorum = (
-  { members, lastQuorumAt }: SwarmMember,
+  { members, lastQuorumAt }: SwarmMemberState,
   { mono, config }: On<'majorityTimeout'>,
 ): Decision => ({
   patch: { supporters: [] },
@@ -112,19 +112,19 @@ export const stopControllerTimers = (): Decision => ({
 
 /** An order's lifetime is measured from its arrival, on the drone's own clock. */
 
-export const startAsFollower = (member: SwarmMember, { mono, config }: On<'start'>): Decision => ({
+export const startAsSwarmFollower = (member: SwarmMemberState, { mono, config }: On<'start'>): Decision => ({
   patch: { ...rewriteDisk(member), startedAt: mono },
   effects: [resetSilenceTimer(config)],
 })
 
 /** Returns true if the order is from a stale term or was overtaken by a newer order. */
-export function isStaleOrder({ disk, order }: SwarmMember, { message, config }: On<'order'>): boolean {
+export function isStaleDroneOrder({ disk, order }: SwarmMemberState, { message, config }: On<'order'>): boolean {
   const { term, givenAt } = message
   if (term < disk.term) return config.rules['old-terms-are-refused']
   return order?.term === term && givenAt <= order.givenAt
 }
 
-export function rejectOrder({ disk }: SwarmMember, { from, message }: On<'order'>): Decision {
+export function rejectStaleDroneOrder({ disk }: SwarmMemberState, { from, message }: On<'order'>): Decision {
   const { term } = disk
   if (message.term === term) return {}
   return {
@@ -135,7 +135,7 @@ export function rejectOrder({ disk }: SwarmMember, { from, message }: On<'order'
   }
 }
 
-export function acceptOrder(member: SwarmMember, { from, message, mono, config }: On<'order'>): Decision {
+export function acceptDroneOrder(member: SwarmMemberState, { from, message, mono, config }: On<'order'>): Decision {
   const { term, round, givenAt } = message
   const expiresAt = mono + msToMicros(config.orderLastsMs)
   const isActing = isDrone(member)
@@ -153,12 +153,12 @@ export function acceptOrder(member: SwarmMember, { from, message, mono, config }
   }
 }
 
-export const hasActiveOrder = ({ isActing }: SwarmMember): boolean => isActing
+export const isActingOnOrder = ({ isActing }: SwarmMemberState): boolean => isActing
 
-export const doOrdersExpire = (_member: SwarmMember, { config }: On<'expiryTimeout'>): boolean =>
+export const doOrdersExpire = (_member: SwarmMemberState, { config }: On<'expiryTimeout'>): boolean =>
   config.rules['orders-expire']
 
-export function expireOrder({ order }: SwarmMember, { mono, config }: On<'expiryTimeout'>): Decision {
+export function expireDroneOrder({ order }: SwarmMemberState, { mono, config }: On<'expiryTimeout'>): Decision {
   const ageMs = Math.round(microsToMs(mono - (order?.receivedAt ?? mono)))
   const noteId = config.withoutOrders === 'carry on' ? 'carriesOn' : 'stops'
   return { patch: { isActing: false }, effects: [note(noteId, { ageMs })] }
@@ -168,7 +168,7 @@ export function expireOrder({ order }: SwarmMember, { mono, config }: On<'expiry
  * Keeps acting on an expired order. If elections were turned on after that order, starts the `silence` timer, but only
  * once: a timer that is restarted on every call might never fire.
  */
-export function keepExpiredOrder({ order }: SwarmMember, { config }: On<'expiryTimeout'>): Decision {
+export function keepExpiredOrder({ order }: SwarmMemberState, { config }: On<'expiryTimeout'>): Decision {
   const effects = [startTimer('expiry', config.orderEveryMs)]
   if (!order?.stoppedSilenceTimer || config.withoutOrders !== 'elect') return { effects }
   return {
@@ -177,30 +177,30 @@ export function keepExpiredOrder({ order }: SwarmMember, { config }: On<'expiryT
   }
 }
 
-export const awaitOrders = (_member: SwarmMember, { config }: On<'expiryTimeout'>): Decision => ({
+export const awaitControllerOrders = (_member: SwarmMemberState, { config }: On<'expiryTimeout'>): Decision => ({
   effects: [resetSilenceTimer(config)],
 })
 
 /** Asks the last known controller for an order. */
-export function requestOrders(member: SwarmMember, { config }: On<'silenceTimeout'>): Decision {
+export function askControllerForOrders(member: SwarmMemberState, { config }: On<'silenceTimeout'>): Decision {
   const { self, order } = member
   const knowsController = isDrone(member) && order !== null && order.from !== self
   return { effects: [resetSilenceTimer(config), ...(knowsController ? [send(order.from, { type: 'ready' })] : [])] }
 }
 
-export const canActAutonomously = (member: SwarmMember, { config }: Event): boolean =>
+export const canActAutonomously = (member: SwarmMemberState, { config }: Event): boolean =>
   isDrone(member) && member.order !== null && config.withoutOrders === 'carry on'
 
-export const reportDroneStatus = ({ isActing }: SwarmMember, { from, message }: On<'request'>): Decision => ({
+export const reportDroneStatus = ({ isActing }: SwarmMemberState, { from, message }: On<'request'>): Decision => ({
   effects: [send(from, { type: 'response', id: message.id, outcome: 'ok', value: isActing ? 'acts' : 'idle' })],
 })
 
 /** Elections follow Raft (Ongaro & Ousterhout 2014, §5.2). There is no log, so the first candidate gets the vote. */
 
-export const canStartElection = (member: SwarmMember, { config }: On<'silenceTimeout'>): boolean =>
+export const canStartElection = (member: SwarmMemberState, { config }: On<'silenceTimeout'>): boolean =>
   isDrone(member) && config.withoutOrders === 'elect'
 
-export function startElection(member: SwarmMember, { mono, config }: On<'silenceTimeout'>): Decision {
+export function startElection(member: SwarmMemberState, { mono, config }: On<'silenceTimeout'>): Decision {
   const { self, disk, order, members, startedAt } = member
   const term = disk.term + 1
   return {
@@ -218,12 +218,12 @@ export function startElection(member: SwarmMember, { mono, config }: On<'silence
   }
 }
 
-export function canGrantVote({ disk }: SwarmMember, { from, message, config }: On<'candidacy'>): boolean {
+export function canGrantVote({ disk }: SwarmMemberState, { from, message, config }: On<'candidacy'>): boolean {
   if (message.term !== disk.term) return message.term > disk.term
   return disk.vote === null || disk.vote === from || !config.rules['one-vote-per-term']
 }
 
-export function grantVote({ disk }: SwarmMember, { from, message, config }: On<'candidacy'>): Decision {
+export function grantVote({ disk }: SwarmMemberState, { from, message, config }: On<'candidacy'>): Decision {
   const { term } = message
   const { vote } = disk
   const isSecondVote = term === disk.term && vote !== null && vote !== from
@@ -237,34 +237,35 @@ export function grantVote({ disk }: SwarmMember, { from, message, config }: On<'
   }
 }
 
-export function denyVote({ self, disk }: SwarmMember, { from, message }: On<'candidacy'>): Decision {
+export function denyVote({ self, disk }: SwarmMemberState, { from, message }: On<'candidacy'>): Decision {
   const { term, vote } = disk
   if (message.term < term) return { effects: [send(from, { type: 'newerTerm', term })] }
   return vote === self ? {} : { effects: [note('hasVoted', { candidate: from, vote: vote ?? '', term })] }
 }
 
-const isNewVote = ({ disk, supporters }: SwarmMember, { from, message }: On<'vote'>): boolean =>
+const isNewVote = ({ disk, supporters }: SwarmMemberState, { from, message }: On<'vote'>): boolean =>
   message.term === disk.term && !supporters.includes(from)
 
 /** With `majority-of-all` off, only responders count, so the first vote from another member wins. */
-const getVotesNeeded = ({ members }: SwarmMember, config: Config): number =>
+const getVotesNeeded = ({ members }: SwarmMemberState, config: Config): number =>
   majorityOf(config.rules['majority-of-all'] ? members.length : 2)
 
-export const winsElection = (member: SwarmMember, event: On<'vote'>): boolean =>
+export const winsElection = (member: SwarmMemberState, event: On<'vote'>): boolean =>
   isNewVote(member, event) && member.supporters.length + 1 >= getVotesNeeded(member, event.config)
 
-export const countVote = (member: SwarmMember, event: On<'vote'>): Decision =>
+export const countVote = (member: SwarmMemberState, event: On<'vote'>): Decision =>
   isNewVote(member, event) ? { patch: { supporters: [...member.supporters, event.from] } } : {}
 
-export function winElection(member: SwarmMember, event: On<'vote'>): Decision {
+export function winElection(member: SwarmMemberState, event: On<'vote'>): Decision {
   const { patch, effects } = becomeController(member, event)
   const values = { votes: member.supporters.length + 1, size: member.members.length, term: member.disk.term }
   return { patch, effects: [...effects, note('wins', values)] }
 }
 
-export const hasNewerTerm = ({ disk }: SwarmMember, { message }: On<'newerTerm'>): boolean => message.term > disk.term
+export const hasNewerTerm = ({ disk }: SwarmMemberState, { message }: On<'newerTerm'>): boolean =>
+  message.term > disk.term
 
-export function stepDown(member: SwarmMember, { from, message, config }: On<'newerTerm'>): Decision {
+export function stepDownForNewerTerm(member: SwarmMemberState, { from, message, config }: On<'newerTerm'>): Decision {
   const { term } = message
   return {
     patch: { ...adoptTerm(member, term), supporters: [] },
@@ -273,5 +274,5 @@ export function stepDown(member: SwarmMember, { from, message, config }: On<'new
 }
 
 /** Moves to `term` and clears the vote, if `term` is newer. */
-const adoptTerm = ({ disk }: SwarmMember, term: number): Partial<SwarmMember> =>
+const adoptTerm = ({ disk }: SwarmMemberState, term: number): Partial<SwarmMemberState> =>
   term > disk.term ? { disk: { term, vote: null } } : {}

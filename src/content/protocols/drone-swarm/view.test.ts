@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
-import { crashAndRestart, fireTimerAt } from '../testing/interventions.ts'
+import { crashAndRestart, fireTimerAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import { runSwarm } from './testing/swarm-run.ts'
-import type { SwarmRun } from './testing/swarm-run.ts'
+import { runSwarmScenario } from './testing/harness.ts'
+import type { SwarmTestRun } from './testing/harness.ts'
 
 /** Returns a node's label and badge, such as `ACTS #11`. */
-const formatView = (run: SwarmRun, id: string, ms: number): string => {
+const formatView = (run: SwarmTestRun, id: string, ms: number): string => {
   const { label, badge } = run.view(id, ms)
   return badge === undefined ? label : `${label} ${badge}`
 }
 
 test('labels the controller, active drones with their order number, and idle drones', () => {
-  const run = runSwarm({ script: crashAndRestart(5100, 'n1') })
+  const run = runSwarmScenario({ script: crashAndRestart(5100, 'n1') })
   expect(['n1', 'n2'].map((id) => formatView(run, id, 0))).toEqual(['LEADS T1', 'READY'])
   expect([5100, 7100].map((ms) => formatView(run, 'n2', ms))).toEqual(['ACTS #11', 'IDLE ?'])
 })
@@ -25,7 +25,7 @@ test('a candidate shows its vote count and acts until its last order expires', (
     ...crashAndRestart(5100, 'n5'),
     startElection,
   ]
-  const run = runSwarm({ knobs: { withoutOrders: 'elect' }, script })
+  const run = runSwarmScenario({ knobs: { withoutOrders: 'elect' }, script })
   expect([5251, 5271].map((ms) => formatView(run, 'n2', ms))).toEqual(['ACTS 1/4', 'ACTS 3/4'])
   expect(run.view('n2', 5271)).toMatchObject({ kind: 'candidate', epoch: 2 })
   const candidates = ['n2', 'n6', 'n7'].filter((id) => run.view(id, 12_000).kind === 'candidate')
@@ -33,7 +33,7 @@ test('a candidate shows its vote count and acts until its last order expires', (
 })
 
 test('labels every message type', () => {
-  const run = runSwarm({
+  const run = runSwarmScenario({
     knobs: { withoutOrders: 'elect', acks: true },
     script: [
       ...crashAndRestart(5100, 'n1', 8000),

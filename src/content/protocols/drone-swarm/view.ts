@@ -1,11 +1,11 @@
-import type { MessageLabel, NodeState, View } from '../../../core/engine/protocol.ts'
-import type { Visual } from '../../../core/engine/visuals.ts'
+import type { MessageLabel, NodeState, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
+import type { ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import { isDrone } from './definitions.ts'
-import type { SwarmMember, SwarmMessage } from './definitions.ts'
+import type { SwarmMemberState, SwarmMessage } from './definitions.ts'
 
-export function view({ context: member, leaf }: NodeState<SwarmMember>): View {
+export function view({ context: member, leaf }: NodeState<SwarmMemberState>): NodeRoleDisplay {
   const { term } = member.disk
   switch (leaf.path) {
     case 'alive.commanding':
@@ -22,17 +22,17 @@ export function view({ context: member, leaf }: NodeState<SwarmMember>): View {
 }
 
 /** Shows a countdown until an active drone's order expires. */
-export const visuals = ({ context }: NodeState<SwarmMember>): readonly Visual[] =>
+export const visuals = ({ context }: NodeState<SwarmMemberState>): readonly ProtocolVisual[] =>
   isDrone(context) && context.isActing ? [{ is: 'dial', key: 'order', timer: 'expiry', text: 'order' }] : []
 
-function getStatusLabel(member: SwarmMember): string {
+function getStatusLabel(member: SwarmMemberState): string {
   if (!isDrone(member)) return 'STANDBY'
   if (member.isActing) return 'ACTS'
   return member.order === null ? 'READY' : 'IDLE'
 }
 
 /** Returns the round of a drone's current order as a badge, or `?` if the order has expired. */
-function getOrderBadge(member: SwarmMember): Pick<View, 'badge'> {
+function getOrderBadge(member: SwarmMemberState): Pick<NodeRoleDisplay, 'badge'> {
   const { order, isActing } = member
   if (order === null || !isDrone(member)) return {}
   return { badge: isActing ? `#${order.round}` : '?' }

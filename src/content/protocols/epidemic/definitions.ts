@@ -1,6 +1,10 @@
-import type { BootInfo, NodeId } from '../../../core/engine/protocol.ts'
-import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
+import type { NodeBootInfo, NodeId } from '../../../core/engine/protocol.ts'
+import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
+import type {
+  ProtocolConfigOf,
+  Decision as DecisionOf,
+  ProtocolEventOf,
+} from '../../../core/protocol-kit/protocol-spec.ts'
 
 /** The names of all updates that the sender is spreading. */
 interface Share {
@@ -39,7 +43,7 @@ interface Disk {
 }
 
 /** The state of a site (§1.4). It is infective for the `hot` updates and removed for the other `known` ones. */
-export interface EpidemicSite {
+export interface EpidemicSiteState {
   readonly self: NodeId
   readonly members: readonly NodeId[]
   readonly disk: Disk
@@ -48,7 +52,7 @@ export interface EpidemicSite {
   readonly sentCount: number
 }
 
-export const initEpidemicSite = ({ self, members, disk }: BootInfo<never>): EpidemicSite => ({
+export const initEpidemicSite = ({ self, members, disk }: NodeBootInfo<never>): EpidemicSiteState => ({
   self,
   members,
   disk: (disk as Disk | undefined) ?? { known: [] },
@@ -56,8 +60,8 @@ export const initEpidemicSite = ({ self, members, disk }: BootInfo<never>): Epid
   sentCount: 0,
 })
 
-export const epidemicSpec = protocolSpec({
-  types: {} as { state: EpidemicSite; messages: EpidemicMessage },
+export const epidemicSpec = defineProtocolSpec({
+  types: {} as { state: EpidemicSiteState; messages: EpidemicMessage },
   timers: ['cycle'],
   settings: {
     cycleMs: {
@@ -110,7 +114,7 @@ export const epidemicSpec = protocolSpec({
   },
 })
 
-export type Config = ConfigOf<typeof epidemicSpec>
-export type Event = EventOf<typeof epidemicSpec>
+export type Config = ProtocolConfigOf<typeof epidemicSpec>
+export type Event = ProtocolEventOf<typeof epidemicSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<EpidemicSite>
+export type Decision = DecisionOf<EpidemicSiteState>

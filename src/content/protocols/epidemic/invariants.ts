@@ -1,6 +1,6 @@
 import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { Metric, Micros } from '../../../core/engine/protocol.ts'
-import type { Config, EpidemicSite } from './definitions.ts'
+import type { Config, EpidemicSiteState } from './definitions.ts'
 
 /** The metrics of §1.4: residue, traffic and delay. There are no invariants, since a rumour may die out early. */
 
@@ -44,7 +44,7 @@ const createSpreadMetric = (
   unit: string,
   read: (stats: SpreadStats) => number,
   lowerBound: (stats: SpreadStats) => number | null,
-): Metric<SpreadStats, EpidemicSite> => ({
+): Metric<SpreadStats, EpidemicSiteState> => ({
   id,
   title,
   unit,

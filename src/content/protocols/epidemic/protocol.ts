@@ -27,7 +27,7 @@ export const protocol = defineProtocol(epidemicSpec, rules, {
   chart: {
     initial: 'quiet',
     on: {
-      start: { actions: 'startPulling' },
+      start: { actions: 'startPullGossipTimer' },
       cycleTimeout: { target: '.deciding', actions: 'runGossipCycle' },
       share: { target: '.deciding', actions: 'receiveRumours' },
       request: { target: '.deciding', actions: 'injectClientRumour' },
@@ -37,7 +37,7 @@ export const protocol = defineProtocol(epidemicSpec, rules, {
       deciding: { always: [{ guard: 'isInfective', target: 'infective' }, { target: 'quiet' }] },
       /** The site is susceptible or removed for every update. */
       quiet: {},
-      infective: { on: { pull: { actions: 'handlePull' }, feedback: { actions: 'handleFeedback' } } },
+      infective: { on: { pull: { actions: 'answerRumourPull' }, feedback: { actions: 'handleRumourFeedback' } } },
     },
   },
 })

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario.ts'
-import { runToEnd } from '../../../runtime/verdicts.ts'
-import { clusterScenario } from '../testing/scenario-builders.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
+import { clusterTestScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 
 /** Runs one rumour to the end. It is injected at 10 ms, the link delay, so that delays are whole cycles. */
 const spread = (nodes: number, knobs: Scenario['knobs'], overrides: Partial<Scenario> = {}) =>
-  runToEnd(
-    clusterScenario(
+  runScenarioHeadless(
+    clusterTestScenario(
       protocol,
       { nodes, clients: 0, knobs, workload: [{ atMs: 10, node: 'n1', op: 'plant', key: 'x' }] },
       overrides,

@@ -1,8 +1,8 @@
 import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { EngineEffect, NodeId } from '../../../core/engine/protocol.ts'
-import { scaleToInteger, drawUniform } from '../../../core/engine/random.ts'
+import { scaleToIntegerRange, sampleUniform } from '../../../core/engine/random.ts'
 import { epidemicSpec } from './definitions.ts'
-import type { Decision, Event, On, HotRumour, EpidemicSite } from './definitions.ts'
+import type { Decision, Event, On, HotRumour, EpidemicSiteState } from './definitions.ts'
 
 const { note, send, startTimerUntil } = epidemicSpec
 
@@ -17,13 +17,13 @@ function scheduleCycle({ type, mono, config }: Event): EngineEffect {
 }
 
 /** Starts the cycle timer in pull mode. In push mode it starts only when the site has a rumour. */
-export const startPulling = (_site: EpidemicSite, event: On<'start'>): Decision =>
+export const startPullGossipTimer = (_site: EpidemicSiteState, event: On<'start'>): Decision =>
   event.config.exchange === 'pull' ? { effects: [scheduleCycle(event)] } : {}
 
-export const isInfective = ({ hot }: EpidemicSite): boolean => hot.length > 0
+export const isInfective = ({ hot }: EpidemicSiteState): boolean => hot.length > 0
 
 /** Drops the rumours in which the site has lost interest, then contacts one other site. */
-export function runGossipCycle(site: EpidemicSite, event: On<'cycleTimeout'>): Decision {
+export function runGossipCycle(site: EpidemicSiteState, event: On<'cycleTimeout'>): Decision {
   const { config } = event
   const results = site.hot.map((rumour) => updateInterest(rumour, event))
   const hot = results.flatMap(({ rumour }) => rumour ?? [])
@@ -38,10 +38,10 @@ export function runGossipCycle(site: EpidemicSite, event: On<'cycleTimeout'>): D
 }
 
 /** Pushes to or pulls from a uniformly random other site. */
-function contactPartner(site: EpidemicSite, { config, random }: On<'cycleTimeout'>): Decision {
+function contactPartner(site: EpidemicSiteState, { config, random }: On<'cycleTimeout'>): Decision {
   const { self, members } = site
   if (members.length < 2) return {}
-  const drawn = members[scaleToInteger(drawUniform(random(), 'partner'), 0, members.length - 2)] ?? self
+  const drawn = members[scaleToIntegerRange(sampleUniform(random(), 'partner'), 0, members.length - 2)] ?? self
   const partner = drawn === self ? (members.at(-1) ?? self) : drawn
   return config.exchange === 'push' ? shareWith(site, partner) : { effects: [send(partner, { type: 'pull' })] }
 }
@@ -62,14 +62,17 @@ function updateInterest(rumour: HotRumour, { config, random }: On<'cycleTimeout'
   if (config.feedback && feedback === null) return { rumour: next }
   if (config.feedback && feedback === 'needed') return { rumour: { ...next, counter: 0 } }
   if (config.losesInterest === 'coin') {
-    const losesInterest = drawUniform(random(), `coin ${name}`) * config.k < 1
+    const losesInterest = sampleUniform(random(), `coin ${name}`) * config.k < 1
     return losesInterest ? { removalNote: note('tossedOut', { name }) } : { rumour: next }
   }
   const counter = rumour.counter + 1
   return counter >= config.k ? { removalNote: note('countedOut', { name, counter }) } : { rumour: { ...next, counter } }
 }
 
-export function handleFeedback({ hot }: EpidemicSite, { message: { needed, needless } }: On<'feedback'>): Decision {
+export function handleRumourFeedback(
+  { hot }: EpidemicSiteState,
+  { message: { needed, needless } }: On<'feedback'>,
+): Decision {
   const withFeedback = (rumour: HotRumour): HotRumour => {
     if (needed.includes(rumour.name)) return { ...rumour, feedback: 'needed' }
     return needless.includes(rumour.name) ? { ...rumour, feedback: rumour.feedback ?? 'needless' } : rumour
@@ -77,16 +80,16 @@ export function handleFeedback({ hot }: EpidemicSite, { message: { needed, needl
   return { patch: { hot: hot.map(withFeedback) } }
 }
 
-function shareWith({ hot, sentCount }: EpidemicSite, to: NodeId): Decision {
+function shareWith({ hot, sentCount }: EpidemicSiteState, to: NodeId): Decision {
   const names = hot.flatMap(({ name, isNew }) => (isNew ? [] : [name]))
   if (names.length === 0) return {}
   return { patch: { sentCount: sentCount + names.length }, effects: [send(to, { type: 'share', names })] }
 }
 
-export const handlePull = (site: EpidemicSite, { from }: On<'pull'>): Decision => shareWith(site, from)
+export const answerRumourPull = (site: EpidemicSiteState, { from }: On<'pull'>): Decision => shareWith(site, from)
 
 /** Learns the shared updates. Contacts in one cycle count as simultaneous, so two senders can both get `needed`. */
-export function receiveRumours(site: EpidemicSite, event: On<'share'>): Decision {
+export function receiveRumours(site: EpidemicSiteState, event: On<'share'>): Decision {
   const { from, message, config } = event
   const { patch, effects = [] } = learn(site, message.names, event, (name) => note('hears', { from, name }))
   if (!config.feedback) return { ...(patch && { patch }), effects }
@@ -102,7 +105,7 @@ export function receiveRumours(site: EpidemicSite, event: On<'share'>): Decision
 
 /** Stores the unknown updates and makes the site infective for them. */
 function learn(
-  { disk, hot }: EpidemicSite,
+  { disk, hot }: EpidemicSiteState,
   names: readonly string[],
   event: Event,
   createNote: (name: string) => EngineEffect,
@@ -116,14 +119,14 @@ function learn(
   }
 }
 
-const injectRumour = (site: EpidemicSite, name: string | undefined, event: Event): Decision =>
+const injectRumour = (site: EpidemicSiteState, name: string | undefined, event: Event): Decision =>
   learn(site, [name ?? 'news'], event, (newName) => note('planted', { name: newName }))
 
-export const injectOperatorRumour = (site: EpidemicSite, event: On<'op'>): Decision =>
+export const injectOperatorRumour = (site: EpidemicSiteState, event: On<'op'>): Decision =>
   injectRumour(site, event.op.key, event)
 
 /** Injects a client's rumour. The OK means only that this site has stored it. */
-export function injectClientRumour(site: EpidemicSite, event: On<'request'>): Decision {
+export function injectClientRumour(site: EpidemicSiteState, event: On<'request'>): Decision {
   const { from, message } = event
   const { patch = {}, effects = [] } = injectRumour(site, message.key, event)
   return { patch, effects: [...effects, send(from, { type: 'response', id: message.id, outcome: 'ok' })] }

@@ -1,19 +1,19 @@
-import type { MessageLabel, NodeState, View } from '../../../core/engine/protocol.ts'
-import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
+import type { MessageLabel, NodeState, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
+import { createRowVisual, type ProtocolVisual, type CollectionItem } from '../../../core/engine/protocol-visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
-import type { EpidemicMessage, EpidemicSite } from './definitions.ts'
+import type { EpidemicMessage, EpidemicSiteState } from './definitions.ts'
 
-export function view({ context: { disk, hot } }: NodeState<EpidemicSite>): View {
+export function view({ context: { disk, hot } }: NodeState<EpidemicSiteState>): NodeRoleDisplay {
   if (disk.known.length === 0) return { kind: 'other', label: 'knows nothing' }
   return { kind: 'other', label: hot.length > 0 ? `shares ${hot.length}` : `knows ${disk.known.length}` }
 }
 
-export function visuals({ context: { disk, hot } }: NodeState<EpidemicSite>): readonly Visual[] {
-  const toItem = (name: string): Item =>
+export function visuals({ context: { disk, hot } }: NodeState<EpidemicSiteState>): readonly ProtocolVisual[] {
+  const toItem = (name: string): CollectionItem =>
     hot.some((rumour) => rumour.name === name)
       ? { at: name, text: name, state: 'open', description: `It knows of ${name}, and is sharing it.` }
       : { at: name, text: name, description: `It knows of ${name}, and keeps it to itself.` }
-  return [createRow('known', 'Has heard of', disk.known.map(toItem))]
+  return [createRowVisual('known', 'Has heard of', disk.known.map(toItem))]
 }
 
 export function label(message: EpidemicMessage | ClientMessage): MessageLabel | undefined {

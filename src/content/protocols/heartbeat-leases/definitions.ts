@@ -1,7 +1,11 @@
-import type { BootInfo, Micros, NodeId, Value } from '../../../core/engine/protocol.ts'
-import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { ArrivalWindow } from './phi-accrual.ts'
+import type { NodeBootInfo, Micros, NodeId, Value } from '../../../core/engine/protocol.ts'
+import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
+import type {
+  ProtocolConfigOf,
+  Decision as DecisionOf,
+  ProtocolEventOf,
+} from '../../../core/protocol-kit/protocol-spec.ts'
+import type { HeartbeatArrivalWindow } from './phi-accrual.ts'
 
 /** A heartbeat. From a worker, it also requests a lease that starts at `askedAt`, on the worker's clock. */
 interface Beat {
@@ -59,7 +63,7 @@ interface Answer {
   readonly path: readonly NodeId[]
 }
 
-export type HeartbeatMessage = Beat | Invite | Grant | Probe | Ping | Pong | Reached | Forward | Answer
+export type HeartbeatProtocolMessage = Beat | Invite | Grant | Probe | Ping | Pong | Reached | Forward | Answer
 
 /** The failure detector's state for one monitored node. */
 export interface MonitoredPeer {
@@ -70,7 +74,7 @@ export interface MonitoredPeer {
   readonly via: NodeId | null
   readonly probedAt: Micros
   /** Recorded only by the φ accrual detector. */
-  readonly arrivals?: ArrivalWindow
+  readonly arrivals?: HeartbeatArrivalWindow
 }
 
 /** The owner and term of each task, by task name. */
@@ -84,7 +88,7 @@ interface Lease {
   readonly expiresAt: Micros
 }
 
-export interface HeartbeatNode {
+export interface HeartbeatNodeState {
   readonly self: NodeId
   /** All nodes, including this one. */
   readonly members: readonly NodeId[]
@@ -100,7 +104,7 @@ export interface HeartbeatNode {
   readonly work: Readonly<Record<string, { readonly pieces: number; readonly term: number }>>
 }
 
-export function initHeartbeatNode({ self, members, disk: stored }: BootInfo<never>): HeartbeatNode {
+export function initHeartbeatNode({ self, members, disk: stored }: NodeBootInfo<never>): HeartbeatNodeState {
   const disk = (stored as TaskOwners | undefined) ?? null
   return {
     self,
@@ -118,14 +122,14 @@ export function initHeartbeatNode({ self, members, disk: stored }: BootInfo<neve
 export const getFullArrivalWindow = (
   { arrivals }: MonitoredPeer,
   { detector, phiWindow }: Config,
-): ArrivalWindow | undefined =>
+): HeartbeatArrivalWindow | undefined =>
   detector === 'accrual' && arrivals && arrivals.intervals.length >= Math.floor(phiWindow) ? arrivals : undefined
 
 const duration = { kind: 'number', min: 1, max: 60_000, unit: 'ms' } as const
 const leasesPaper = 'Gray & Cheriton 1989, Leases: An Efficient Fault-Tolerant Mechanism'
 
-export const heartbeatSpec = protocolSpec({
-  types: {} as { state: HeartbeatNode; messages: HeartbeatMessage },
+export const heartbeatLeasesSpec = defineProtocolSpec({
+  types: {} as { state: HeartbeatNodeState; messages: HeartbeatProtocolMessage },
   timers: ['beat', 'silence', 'probe', 'handover', 'lease', 'work'],
   settings: {
     watch: {
@@ -254,7 +258,7 @@ export const heartbeatSpec = protocolSpec({
   },
 })
 
-export type Config = ConfigOf<typeof heartbeatSpec>
-export type Event = EventOf<typeof heartbeatSpec>
+export type Config = ProtocolConfigOf<typeof heartbeatLeasesSpec>
+export type Event = ProtocolEventOf<typeof heartbeatLeasesSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<HeartbeatNode>
+export type Decision = DecisionOf<HeartbeatNodeState>

@@ -2,7 +2,7 @@ import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import { EMPTY_ARRIVAL_WINDOW, getPhiTimeout, addArrivalInterval } from './phi-accrual.ts'
 import { getFullArrivalWindow } from './definitions.ts'
-import type { Config, Event, HeartbeatNode, MonitoredPeer } from './definitions.ts'
+import type { Config, Event, HeartbeatNodeState, MonitoredPeer } from './definitions.ts'
 
 /** Returns the time without a heartbeat after which the peer is suspected: fixed, or estimated by φ accrual. */
 function getTimeout(peer: MonitoredPeer, config: Config): Micros {
@@ -15,8 +15,8 @@ function getTimeout(peer: MonitoredPeer, config: Config): Micros {
 type Deadline = readonly [id: NodeId, at: Micros]
 
 /** Returns the peers with the given status and the times at which they time out, earliest first. */
-export function getPeerDeadlines(
-  peers: HeartbeatNode['peers'],
+export function getPeerSuspicionDeadlines(
+  peers: HeartbeatNodeState['peers'],
   status: 'trusted' | 'probed',
   config: Config,
 ): readonly Deadline[] {
@@ -32,11 +32,11 @@ export function getPeerDeadlines(
 
 /** Returns the peers that have timed out. If the timer fired early, returns the peer with the earliest deadline. */
 export function getOverduePeers(
-  { peers }: HeartbeatNode,
+  { peers }: HeartbeatNodeState,
   status: 'trusted' | 'probed',
   { mono, config }: Event,
 ): readonly NodeId[] {
-  const deadlines = getPeerDeadlines(peers, status, config)
+  const deadlines = getPeerSuspicionDeadlines(peers, status, config)
   const late = deadlines.filter(([, at]) => at <= mono)
   return (late.length > 0 ? late : deadlines.slice(0, 1)).map(([id]) => id)
 }

@@ -1,19 +1,19 @@
 import { expect } from 'vitest'
-import type { NodeView } from '../../../core/engine/world.ts'
+import type { NodeSnapshot } from '../../../core/engine/world-snapshot-types.ts'
 import type { RandomScenarioOverrides } from '../testing/random-faults.ts'
 import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
 import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
-import type { FaultTestOptions, FaultTestRun } from '../testing/fault-tolerance-suite.ts'
+import type { FaultToleranceTestOptions, FaultTestRun } from '../testing/fault-tolerance-suite.ts'
 import { getMembershipView } from './view.ts'
 import { protocol } from './protocol.ts'
-import type { HeartbeatNode } from './definitions.ts'
+import type { HeartbeatNodeState } from './definitions.ts'
 
 const fastKnobs = { beatMs: 60, timeoutMs: 200, leaseMs: 400, workMs: 40 }
 /** The run ends well after the last fault, because a slow node is still processing its backlog. */
 const stableNetwork: RandomScenarioOverrides = { network: { delayMs: [1, 20] }, endMs: 6000 }
 const regressionSeeds = { 701143: 'n1 had been slow and was still processing old messages' }
 
-const monitorOptions = (overrides: RandomScenarioOverrides = {}): FaultTestOptions => ({
+const monitorOptions = (overrides: RandomScenarioOverrides = {}): FaultToleranceTestOptions => ({
   protocol,
   overrides: ({ pick }) => ({
     nodes: pick('nodes', [3, 4, 5]),
@@ -22,7 +22,7 @@ const monitorOptions = (overrides: RandomScenarioOverrides = {}): FaultTestOptio
   }),
 })
 
-const contextOf = (view: NodeView | undefined) => view?.state.context as HeartbeatNode
+const contextOf = (view: NodeSnapshot | undefined) => view?.state.context as HeartbeatNodeState
 const ownersOf = ({ world }: FaultTestRun) => Object.entries(contextOf(world.nodes[0]).disk ?? {})
 
 testFaultTolerance('no task has two owners at once', {
@@ -56,7 +56,7 @@ testFaultTolerance("every member's view is complete again after the faults end",
   regressionSeeds,
   assertRun({ world }) {
     for (const { state } of world.nodes.filter(({ client }) => !client)) {
-      const context = state.context as HeartbeatNode
+      const context = state.context as HeartbeatNodeState
       expect(getMembershipView(context), state.id).toEqual(context.members)
     }
   },

@@ -1,16 +1,16 @@
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type {
-  StepInfo,
+  HandledStepInfo,
   Invariant,
   Metric,
   Micros,
   NodeId,
   NodeState,
-  Violation,
+  InvariantViolation,
 } from '../../../core/engine/protocol.ts'
-import { crashDetectionTimeMetric, falseSuspicionMetric } from '../../../core/protocol-kit/metrics.ts'
+import { crashDetectionTimeMetric, falseSuspicionMetric } from '../../../core/protocol-kit/failure-detection-metrics.ts'
 import { getFullArrivalWindow } from './definitions.ts'
-import type { Config, HeartbeatNode } from './definitions.ts'
+import type { Config, HeartbeatNodeState } from './definitions.ts'
 import { getMembershipView } from './view.ts'
 
 /** The node that last worked on each task, and the term of its assignment. */
@@ -18,8 +18,8 @@ type LastWorkers = Readonly<Record<string, { readonly node: NodeId; readonly ter
 
 /** Returns the task and term of each unit of work that the node did in this step. */
 function getWorkDone(
-  before: NodeState<HeartbeatNode>,
-  after: NodeState<HeartbeatNode>,
+  before: NodeState<HeartbeatNodeState>,
+  after: NodeState<HeartbeatNodeState>,
 ): readonly (readonly [string, number])[] {
   if (before.context.work === after.context.work) return []
   const { work } = before.context
@@ -28,17 +28,17 @@ function getWorkDone(
   )
 }
 
-const createViolation = (task: string, old: NodeId, owner: NodeId): Violation => ({
+const createViolation = (task: string, old: NodeId, owner: NodeId): InvariantViolation => ({
   why: `${old} worked on task ${task}, although ${owner} had taken it over.`,
   nodes: [old, owner],
   entries: [`T${task}`],
 })
 
-const holdsTask = ({ context }: NodeState<HeartbeatNode>, name: string): boolean =>
+const holdsTask = ({ context }: NodeState<HeartbeatNodeState>, name: string): boolean =>
   context.lease?.assignments.some(({ task }) => `T${task}` === name) ?? false
 
 /** Detects what fencing tokens would reject: work under an old term after work under a newer one. */
-const oneOwnerPerTask: Invariant<LastWorkers, HeartbeatNode> = {
+const oneOwnerPerTask: Invariant<LastWorkers, HeartbeatNodeState> = {
   id: 'one-owner-per-task',
   title: 'A task has one owner at a time',
   start: () => ({}),
@@ -66,10 +66,10 @@ export const invariants = [oneOwnerPerTask]
 /** The membership view of each running member, as a comma-separated string. */
 type Views = Readonly<Record<NodeId, string>>
 
-const getViewKey = (state: NodeState<HeartbeatNode>): string | undefined =>
+const getViewKey = (state: NodeState<HeartbeatNodeState>): string | undefined =>
   state.up === 'up' && state.leaf.path === 'member' ? getMembershipView(state.context).join() : undefined
 
-const views: Metric<Views, HeartbeatNode> = {
+const views: Metric<Views, HeartbeatNodeState> = {
   id: 'views',
   title: 'Different views of who is there',
   unit: 'memberships',
@@ -83,7 +83,10 @@ const views: Metric<Views, HeartbeatNode> = {
   value: (state) => new Set(Object.values(state)).size,
 }
 
-function getNewlyDropped(before: NodeState<HeartbeatNode>, after: NodeState<HeartbeatNode>): readonly NodeId[] {
+function getNewlyDropped(
+  before: NodeState<HeartbeatNodeState>,
+  after: NodeState<HeartbeatNodeState>,
+): readonly NodeId[] {
   if (before.context.peers === after.context.peers) return []
   const { peers } = before.context
   return Object.entries(after.context.peers).flatMap(([id, { status }]) =>
@@ -92,7 +95,7 @@ function getNewlyDropped(before: NodeState<HeartbeatNode>, after: NodeState<Hear
 }
 
 /** The φ detector's mistake rate: suspicions refuted by a late heartbeat. Excludes warm-up, as the paper does. */
-const lateBeats: Metric<{ readonly beats: number; readonly late: number }, HeartbeatNode> = {
+const lateBeats: Metric<{ readonly beats: number; readonly late: number }, HeartbeatNodeState> = {
   id: 'lateBeatsPct',
   title: 'Heartbeats that came after their sender was suspected, %',
   unit: '%',
@@ -105,9 +108,9 @@ const lateBeats: Metric<{ readonly beats: number; readonly late: number }, Heart
   value: ({ beats, late }) => (beats === 0 ? null : (100 * late) / beats),
 }
 
-const probeCountOf = (state: NodeState<HeartbeatNode>): number => state.context.probeCount
+const probeCountOf = (state: NodeState<HeartbeatNodeState>): number => state.context.probeCount
 
-const probeMsgs: Metric<number, HeartbeatNode> = {
+const probeMsgs: Metric<number, HeartbeatNodeState> = {
   id: 'probeMsgs',
   title: 'Probe messages',
   unit: 'messages',
@@ -121,8 +124,8 @@ type ActiveWorkers = Readonly<Record<string, readonly NodeId[]>>
 
 function updateActiveWorkers(
   state: ActiveWorkers,
-  before: NodeState<HeartbeatNode>,
-  after: NodeState<HeartbeatNode>,
+  before: NodeState<HeartbeatNodeState>,
+  after: NodeState<HeartbeatNodeState>,
 ): ActiveWorkers {
   const { lease, work } = before.context
   if (after.up === before.up && after.context.lease === lease && after.context.work === work) return state
@@ -140,7 +143,7 @@ function updateActiveWorkers(
   return Object.entries(next).every(([task, nodes]) => nodes === state[task]) ? state : next
 }
 
-const isAssigned = (state: NodeState<HeartbeatNode>, task: string): boolean =>
+const isAssigned = (state: NodeState<HeartbeatNodeState>, task: string): boolean =>
   state.up === 'up' && (state.context.lease?.assignments ?? []).some((assignment) => assignment.task === task)
 
 interface OwnerStats {
@@ -148,12 +151,12 @@ interface OwnerStats {
   readonly max: number
 }
 
-const ownersAtOnce: Metric<OwnerStats, HeartbeatNode> = {
+const ownersAtOnce: Metric<OwnerStats, HeartbeatNodeState> = {
   id: 'ownersAtOnce',
   title: 'Nodes on one task at once, at most',
   unit: 'owners',
   start: () => ({ active: {}, max: 0 }),
-  step(state, _event: StepInfo, before, after) {
+  step(state, _event: HandledStepInfo, before, after) {
     const active = updateActiveWorkers(state.active, before, after)
     if (active === state.active) return state
     return { active, max: Math.max(state.max, ...Object.values(active).map((nodes) => nodes.length)) }
@@ -168,7 +171,7 @@ interface IdleStats {
   readonly longest: Micros
 }
 
-const ownerlessMs: Metric<IdleStats, HeartbeatNode> = {
+const ownerlessMs: Metric<IdleStats, HeartbeatNodeState> = {
   id: 'ownerlessMs',
   title: 'Longest time that a task was nobody’s',
   unit: 'ms',
@@ -184,7 +187,7 @@ const ownerlessMs: Metric<IdleStats, HeartbeatNode> = {
 }
 
 /** The number of tasks that had a worker and have none now. */
-const tasksUndone: Metric<IdleStats, HeartbeatNode> = {
+const tasksUndone: Metric<IdleStats, HeartbeatNodeState> = {
   ...ownerlessMs,
   id: 'tasksUndone',
   title: 'Tasks that nobody does',

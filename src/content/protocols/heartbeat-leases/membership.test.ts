@@ -1,20 +1,21 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import type { Scenario } from '../../../core/engine/scenario.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
-import { runToEnd } from '../../../runtime/verdicts.ts'
-import { clusterScenario } from '../testing/scenario-builders.ts'
-import { cutLinkAt } from '../testing/interventions.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
+import { clusterTestScenario } from '../testing/scenario-builders.ts'
+import { cutLinkAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
 import { getKeyOwner } from './rules.ts'
-import { askOp } from './testing/cluster.ts'
+import { askKeyOwnerOp } from './testing/monitor-worker-fixtures.ts'
 
 const noHelpers: Partial<Scenario> = { knobs: { helpers: 0 } }
 const partialCut = [cutLinkAt(1050, 'n1', 'n3')]
 const crash: Intervention[] = [{ atMs: 1011, do: 'crash', node: 'n3' }]
 
-const runCluster = (overrides: Partial<Scenario>) => runTestScenario(clusterScenario(protocol, overrides), protocol)
-const measure = (overrides: Partial<Scenario>) => runToEnd(clusterScenario(protocol, overrides), protocol).measures
+const runCluster = (overrides: Partial<Scenario>) => runTestScenario(clusterTestScenario(protocol, overrides), protocol)
+const measure = (overrides: Partial<Scenario>) =>
+  runScenarioHeadless(clusterTestScenario(protocol, overrides), protocol).measures
 const getViews = (overrides: Partial<Scenario>): readonly string[] => {
   const run = runCluster(overrides)
   return ['n1', 'n2', 'n3'].map((id) => run.items(id, 'members').join(' '))
@@ -101,11 +102,11 @@ describe('crash detection', () => {
 })
 
 describe("a request for another node's key", () => {
-  const workload = [askOp(2000, 'n3', { to: 'n1' }), askOp(2200, 'n3', { to: 'n2' })]
+  const workload = [askKeyOwnerOp(2000, 'n3', { to: 'n1' }), askKeyOwnerOp(2200, 'n3', { to: 'n2' })]
 
   test('is forwarded to the owner and answered', () => {
     expect(runCluster({ workload }).outcomes()).toEqual(['ok@24', 'ok@24'])
-    expect(runCluster({ workload: [askOp(2000, 'n1', { to: 'n1' })] }).outcomes()).toEqual(['ok@4'])
+    expect(runCluster({ workload: [askKeyOwnerOp(2000, 'n1', { to: 'n1' })] }).outcomes()).toEqual(['ok@4'])
   })
 
   test('fails at a node that has dropped the owner', () => {
@@ -113,7 +114,7 @@ describe("a request for another node's key", () => {
   })
 
   test('times out if the cut link has not been detected yet', () => {
-    const early = [askOp(1100, 'n3', { to: 'n1' })]
+    const early = [askKeyOwnerOp(1100, 'n3', { to: 'n1' })]
     expect(runCluster({ script: partialCut, workload: early }).outcomes()).toEqual(['unknown@1000'])
   })
 

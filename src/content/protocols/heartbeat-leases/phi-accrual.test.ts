@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario.ts'
-import { runToEnd } from '../../../runtime/verdicts.ts'
-import { clusterScenario } from '../testing/scenario-builders.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
+import { clusterTestScenario } from '../testing/scenario-builders.ts'
 import { EMPTY_ARRIVAL_WINDOW, getPhiTimeout, addArrivalInterval } from './phi-accrual.ts'
 import { protocol } from './protocol.ts'
 
@@ -20,7 +20,10 @@ test.each([0.5, 1, 2, 2.25, 8, 16])('§IV-A at φ = %f, the probability of a lat
 
 describe('φ accrual failure detector', () => {
   const measure = (overrides: Partial<Scenario>) =>
-    runToEnd(clusterScenario(protocol, { nodes: 2, knobs: { detector: 'accrual' } }, overrides), protocol).measures
+    runScenarioHeadless(
+      clusterTestScenario(protocol, { nodes: 2, knobs: { detector: 'accrual' } }, overrides),
+      protocol,
+    ).measures
   /** Crashes n2. The tests pass a time just after a heartbeat arrives. */
   const crash = (atMs: number): Partial<Scenario> => ({ script: [{ atMs, do: 'crash', node: 'n2' }] })
 

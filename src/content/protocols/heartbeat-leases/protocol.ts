@@ -1,14 +1,14 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { invariants, metrics } from './invariants.ts'
 import * as rules from './rules.ts'
-import { initHeartbeatNode, heartbeatSpec } from './definitions.ts'
+import { initHeartbeatNode, heartbeatLeasesSpec } from './definitions.ts'
 import { label, visuals, view } from './view.ts'
 
 /**
  * Heartbeat failure detection in two setups: members that monitor each other, optionally with indirect probes, or one
  * monitor that assigns tasks to workers, with or without leases.
  */
-export const protocol = defineProtocol(heartbeatSpec, rules, {
+export const protocol = defineProtocol(heartbeatLeasesSpec, rules, {
   id: 'heartbeat',
   version: 2,
   title: 'Heartbeats and leases',
@@ -35,15 +35,19 @@ export const protocol = defineProtocol(heartbeatSpec, rules, {
     initial: 'booting',
     on: {
       request: { actions: 'routeToKeyOwner' },
-      forward: { actions: 'handleForward' },
-      answer: { actions: 'relayAnswer' },
+      forward: { actions: 'handleForwardedRequest' },
+      answer: { actions: 'relayAnswerToClient' },
     },
     states: {
       booting: {
         on: {
           start: [
-            { guard: 'isAllToAll', target: 'member', actions: ['startFailureDetector', 'broadcastHeartbeat'] },
-            { guard: 'isMonitor', target: 'monitor', actions: 'startMonitor' },
+            {
+              guard: 'isAllToAllMonitoring',
+              target: 'member',
+              actions: ['startFailureDetector', 'broadcastHeartbeat'],
+            },
+            { guard: 'isHeartbeatMonitor', target: 'monitor', actions: 'startHeartbeatMonitor' },
             { target: 'worker', actions: 'requestLease' },
           ],
         },
@@ -51,11 +55,11 @@ export const protocol = defineProtocol(heartbeatSpec, rules, {
       member: {
         on: {
           beatTimeout: { actions: 'broadcastHeartbeat' },
-          beat: { actions: 'handleHeartbeat' },
+          beat: { actions: 'markSenderAlive' },
           silenceTimeout: { actions: 'suspectOverduePeers' },
-          probe: { actions: 'handleProbe' },
+          probe: { actions: 'pingProbeTarget' },
           ping: { actions: 'handlePing' },
-          pong: { actions: 'handlePong' },
+          pong: { actions: 'relayPongToProber' },
           reached: { actions: 'handleProbeSuccess' },
           probeTimeout: { actions: 'handleProbeTimeout' },
         },
@@ -71,8 +75,8 @@ export const protocol = defineProtocol(heartbeatSpec, rules, {
         on: {
           beatTimeout: { actions: 'requestLease' },
           invite: { actions: 'requestLease' },
-          grant: { actions: 'handleGrant' },
-          workTimeout: { actions: 'workOnTasks' },
+          grant: { actions: 'acceptLeaseGrant' },
+          workTimeout: { actions: 'workOnLeasedTasks' },
           leaseTimeout: { actions: 'handleLeaseTimeout' },
         },
       },

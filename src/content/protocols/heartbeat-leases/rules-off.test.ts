@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { findViolatedChecks, clusterScenario } from '../testing/scenario-builders.ts'
-import { cutLinkAt } from '../testing/interventions.ts'
+import { findViolatedChecks, clusterTestScenario } from '../testing/scenario-builders.ts'
+import { cutLinkAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import { monitorCluster } from './testing/cluster.ts'
+import { monitorWorkerScenario } from './testing/monitor-worker-fixtures.ts'
 
 /** Each scenario passes with its safety rule on and violates an invariant with the rule off. */
 
 const getViolations = (script: readonly Intervention[], ...rulesOff: readonly string[]) =>
-  findViolatedChecks(clusterScenario(protocol, monitorCluster, { script }), protocol, ...rulesOff)
+  findViolatedChecks(clusterTestScenario(protocol, monitorWorkerScenario, { script }), protocol, ...rulesOff)
 
 test('without `leases`, a partitioned worker keeps working after it is replaced', () => {
   const script = [cutLinkAt(1051, 'n1', 'n2')]

@@ -1,29 +1,30 @@
 import { msToMicros, microsToMs } from '../../../core/engine/protocol.ts'
 import type { EngineEffect, Micros, NodeId } from '../../../core/engine/protocol.ts'
-import { hashId, drawUniform } from '../../../core/engine/random.ts'
+import { hashId, sampleUniform } from '../../../core/engine/random.ts'
 import { getOtherMembers } from '../../../core/protocol-kit/quorum.ts'
-import { updateArrivalWindow, getPeerDeadlines, getOverduePeers } from './failure-detector.ts'
-import { heartbeatSpec } from './definitions.ts'
-import type { Config, Decision, Event, HeartbeatNode, On, TaskOwners, MonitoredPeer } from './definitions.ts'
+import { updateArrivalWindow, getPeerSuspicionDeadlines, getOverduePeers } from './failure-detector.ts'
+import { heartbeatLeasesSpec } from './definitions.ts'
+import type { Config, Decision, Event, HeartbeatNodeState, On, TaskOwners, MonitoredPeer } from './definitions.ts'
 
-const { note, send, startTimer, startTimerUntil, stopTimer } = heartbeatSpec
+const { note, send, startTimer, startTimerUntil, stopTimer } = heartbeatLeasesSpec
 
-export const isAllToAll = (_node: HeartbeatNode, { config }: Event): boolean => config.watch === 'everyone'
+export const isAllToAllMonitoring = (_node: HeartbeatNodeState, { config }: Event): boolean =>
+  config.watch === 'everyone'
 
-export const isMonitor = ({ self, members }: HeartbeatNode): boolean => members[0] === self
+export const isHeartbeatMonitor = ({ self, members }: HeartbeatNodeState): boolean => members[0] === self
 
 // Failure detection
 
-type Peers = HeartbeatNode['peers']
+type Peers = HeartbeatNodeState['peers']
 
 const sendHeartbeat = (to: NodeId, mono: Micros): EngineEffect => send(to, { type: 'beat', askedAt: mono })
 
-export const broadcastHeartbeat = (context: HeartbeatNode, { mono, config }: Event): Decision => ({
+export const broadcastHeartbeat = (context: HeartbeatNodeState, { mono, config }: Event): Decision => ({
   effects: [...getOtherMembers(context).map((id) => sendHeartbeat(id, mono)), startTimer('beat', config.beatMs)],
 })
 
 /** Starts by trusting every peer, as if it had just sent a heartbeat. */
-export function startFailureDetector(context: HeartbeatNode, { mono, config }: On<'start'>): Decision {
+export function startFailureDetector(context: HeartbeatNodeState, { mono, config }: On<'start'>): Decision {
   const initial: MonitoredPeer = { status: 'trusted', lastHeartbeatAt: mono, via: null, probedAt: mono }
   const peers: Peers = Object.fromEntries(getOtherMembers(context).map((id) => [id, initial]))
   return { patch: { peers }, effects: resetSilenceTimer(peers, mono, config) }
@@ -31,12 +32,12 @@ export function startFailureDetector(context: HeartbeatNode, { mono, config }: O
 
 /** Sets the timer to the earliest deadline of any trusted peer. */
 function resetSilenceTimer(peers: Peers, mono: Micros, config: Config): readonly EngineEffect[] {
-  const [first] = getPeerDeadlines(peers, 'trusted', config)
+  const [first] = getPeerSuspicionDeadlines(peers, 'trusted', config)
   return [first ? startTimerUntil('silence', first[1], mono) : stopTimer('silence')]
 }
 
 /** Records a direct heartbeat or, if `via` is set, a successful indirect probe. */
-function markAlive(context: HeartbeatNode, id: NodeId, via: NodeId | null, event: Event): Required<Decision> {
+function markAlive(context: HeartbeatNodeState, id: NodeId, via: NodeId | null, event: Event): Required<Decision> {
   const { mono, config } = event
   const previous = context.peers[id]
   const peers: Peers = {
@@ -53,11 +54,11 @@ function markAlive(context: HeartbeatNode, id: NodeId, via: NodeId | null, event
   return { patch: { peers }, effects: [...notes, ...resetSilenceTimer(peers, mono, config)] }
 }
 
-export const handleHeartbeat = (context: HeartbeatNode, event: On<'beat'>): Decision =>
+export const markSenderAlive = (context: HeartbeatNodeState, event: On<'beat'>): Decision =>
   markAlive(context, event.from, null, event)
 
 /** Declares the peers dead. The detector cannot distinguish a crash from a pause or a network fault. */
-function declareDead(context: HeartbeatNode, ids: readonly NodeId[], { mono, config }: Event): Required<Decision> {
+function declareDead(context: HeartbeatNodeState, ids: readonly NodeId[], { mono, config }: Event): Required<Decision> {
   const peers = { ...context.peers }
   const notes: EngineEffect[] = []
   for (const id of ids) {
@@ -73,23 +74,23 @@ function declareDead(context: HeartbeatNode, ids: readonly NodeId[], { mono, con
 
 // Indirect probes (SWIM, Das et al. 2002, §3.1)
 
-export function suspectOverduePeers(context: HeartbeatNode, event: On<'silenceTimeout'>): Decision {
+export function suspectOverduePeers(context: HeartbeatNodeState, event: On<'silenceTimeout'>): Decision {
   const silent = getOverduePeers(context, 'trusted', event)
   return canProbe(context, event.config) ? probeIndirectly(context, silent, event) : declareDead(context, silent, event)
 }
 
-const canProbe = (context: HeartbeatNode, { helpers }: Config): boolean =>
+const canProbe = (context: HeartbeatNodeState, { helpers }: Config): boolean =>
   helpers > 0 && getTrustedPeers(context).length > 1
 
-const getTrustedPeers = ({ peers }: HeartbeatNode): readonly NodeId[] =>
+const getTrustedPeers = ({ peers }: HeartbeatNodeState): readonly NodeId[] =>
   Object.entries(peers).flatMap(([id, peer]) => (peer.status === 'trusted' ? [id] : []))
 
-function probeIndirectly(context: HeartbeatNode, silent: readonly NodeId[], event: Event): Decision {
+function probeIndirectly(context: HeartbeatNodeState, silent: readonly NodeId[], event: Event): Decision {
   const { mono, config } = event
   const random = event.random()
   const helpers = getTrustedPeers(context)
     .filter((id) => !silent.includes(id))
-    .toSorted((a, b) => drawUniform(random, a) - drawUniform(random, b))
+    .toSorted((a, b) => sampleUniform(random, a) - sampleUniform(random, b))
     .slice(0, config.helpers)
   if (helpers.length === 0) return declareDead(context, silent, event)
   const peers = { ...context.peers }
@@ -108,27 +109,27 @@ function probeIndirectly(context: HeartbeatNode, silent: readonly NodeId[], even
   }
 }
 
-function resetProbeTimer(peers: HeartbeatNode['peers'], mono: Micros, config: Config): readonly EngineEffect[] {
-  const [first] = getPeerDeadlines(peers, 'probed', config)
+function resetProbeTimer(peers: HeartbeatNodeState['peers'], mono: Micros, config: Config): readonly EngineEffect[] {
+  const [first] = getPeerSuspicionDeadlines(peers, 'probed', config)
   return [first ? startTimerUntil('probe', first[1], mono) : stopTimer('probe')]
 }
 
-const countProbeMessage = ({ probeCount }: HeartbeatNode, effect: EngineEffect): Decision => ({
+const countProbeMessage = ({ probeCount }: HeartbeatNodeState, effect: EngineEffect): Decision => ({
   patch: { probeCount: probeCount + 1 },
   effects: [effect],
 })
 
-export const handleProbe = (context: HeartbeatNode, { from, message }: On<'probe'>): Decision =>
+export const pingProbeTarget = (context: HeartbeatNodeState, { from, message }: On<'probe'>): Decision =>
   countProbeMessage(context, send(message.target, { type: 'ping', asker: from }))
 
-export const handlePing = (context: HeartbeatNode, { from, message }: On<'ping'>): Decision =>
+export const handlePing = (context: HeartbeatNodeState, { from, message }: On<'ping'>): Decision =>
   countProbeMessage(context, send(from, { type: 'pong', asker: message.asker }))
 
-export const handlePong = (context: HeartbeatNode, { from, message }: On<'pong'>): Decision =>
+export const relayPongToProber = (context: HeartbeatNodeState, { from, message }: On<'pong'>): Decision =>
   countProbeMessage(context, send(message.asker, { type: 'reached', target: from }))
 
 /** Trusts a probed peer again and routes to it through the helper. Ignored if the peer is no longer being probed. */
-export function handleProbeSuccess(context: HeartbeatNode, event: On<'reached'>): Decision {
+export function handleProbeSuccess(context: HeartbeatNodeState, event: On<'reached'>): Decision {
   const { from, message } = event
   const { target } = message
   if (context.peers[target]?.status !== 'probed') return {}
@@ -143,7 +144,7 @@ export function handleProbeSuccess(context: HeartbeatNode, event: On<'reached'>)
   }
 }
 
-export function handleProbeTimeout(context: HeartbeatNode, event: On<'probeTimeout'>): Decision {
+export function handleProbeTimeout(context: HeartbeatNodeState, event: On<'probeTimeout'>): Decision {
   const { mono, config } = event
   const { patch, effects } = declareDead(context, getOverduePeers(context, 'probed', event), event)
   return { patch, effects: [...effects, ...resetProbeTimer(patch.peers ?? context.peers, mono, config)] }
@@ -151,7 +152,7 @@ export function handleProbeTimeout(context: HeartbeatNode, event: On<'probeTimeo
 
 // Monitor: assigns tasks and grants leases
 
-export function startMonitor(context: HeartbeatNode, event: On<'start'>): Decision {
+export function startHeartbeatMonitor(context: HeartbeatNodeState, event: On<'start'>): Decision {
   const { mono, config } = event
   const workers = getOtherMembers(context)
   const detector = startFailureDetector(context, event)
@@ -169,10 +170,10 @@ const assignRoundRobin = (workers: readonly NodeId[], tasks: number): TaskOwners
     ]),
   )
 
-const ownersOf = ({ disk }: HeartbeatNode): TaskOwners => disk ?? {}
+const ownersOf = ({ disk }: HeartbeatNodeState): TaskOwners => disk ?? {}
 
 /** Responds to a worker's heartbeat with a lease on its tasks. */
-export function grantLease(context: HeartbeatNode, event: On<'beat'>): Decision {
+export function grantLease(context: HeartbeatNodeState, event: On<'beat'>): Decision {
   const { from, message, mono } = event
   const { patch, effects } = markAlive(context, from, null, event)
   const loans = Object.entries(ownersOf(context)).flatMap(([task, { node, term }]) =>
@@ -184,22 +185,22 @@ export function grantLease(context: HeartbeatNode, event: On<'beat'>): Decision 
   }
 }
 
-export function dropOverdueWorkers(context: HeartbeatNode, event: On<'silenceTimeout'>): Decision {
+export function dropOverdueWorkers(context: HeartbeatNodeState, event: On<'silenceTimeout'>): Decision {
   const { mono, config } = event
   const { patch, effects } = declareDead(context, getOverduePeers(context, 'trusted', event), event)
   return { patch, effects: [...effects, ...scheduleHandover({ ...context, ...patch }, mono, config)] }
 }
 
 /** Returns when a worker's tasks may be reassigned: its last grant, plus the lease, plus a margin for clock drift. */
-function getHandoverTime({ grantedAt }: HeartbeatNode, worker: NodeId, config: Config): Micros {
+function getHandoverTime({ grantedAt }: HeartbeatNodeState, worker: NodeId, config: Config): Micros {
   if (!config.rules['leases']) return 0
   const durationUs = Math.ceil((msToMicros(config.leaseMs) * (100 + config.clockMarginPct)) / 100)
   return (grantedAt[worker] ?? 0) + durationUs
 }
 
-const isDropped = ({ peers }: HeartbeatNode, id: NodeId): boolean => peers[id]?.status === 'dropped'
+const isDropped = ({ peers }: HeartbeatNodeState, id: NodeId): boolean => peers[id]?.status === 'dropped'
 
-function scheduleHandover(context: HeartbeatNode, mono: Micros, config: Config): readonly EngineEffect[] {
+function scheduleHandover(context: HeartbeatNodeState, mono: Micros, config: Config): readonly EngineEffect[] {
   const times = Object.values(ownersOf(context)).flatMap(({ node }) =>
     isDropped(context, node) ? [getHandoverTime(context, node, config)] : [],
   )
@@ -207,7 +208,7 @@ function scheduleHandover(context: HeartbeatNode, mono: Micros, config: Config):
 }
 
 /** Moves each expired task of a dropped worker to the least loaded trusted worker. Retries later if there is none. */
-export function reassignTasks(context: HeartbeatNode, { mono, config }: On<'handoverTimeout'>): Decision {
+export function reassignTasks(context: HeartbeatNodeState, { mono, config }: On<'handoverTimeout'>): Decision {
   const owners = { ...ownersOf(context) }
   const notes: EngineEffect[] = []
   const invited = new Set<NodeId>()
@@ -231,21 +232,21 @@ export function reassignTasks(context: HeartbeatNode, { mono, config }: On<'hand
   }
 }
 
-function findLeastLoaded(context: HeartbeatNode, owners: TaskOwners): NodeId | undefined {
+function findLeastLoaded(context: HeartbeatNodeState, owners: TaskOwners): NodeId | undefined {
   const countTasks = (id: NodeId): number => Object.values(owners).filter(({ node }) => node === id).length
   return getTrustedPeers(context).toSorted((a, b) => countTasks(a) - countTasks(b))[0]
 }
 
 // Worker: renews its lease and works on its tasks
 
-const monitorOf = ({ members, self }: HeartbeatNode): NodeId => members[0] ?? self
+const monitorOf = ({ members, self }: HeartbeatNodeState): NodeId => members[0] ?? self
 
-export const requestLease = (context: HeartbeatNode, { mono, config }: Event): Decision => ({
+export const requestLease = (context: HeartbeatNodeState, { mono, config }: Event): Decision => ({
   effects: [sendHeartbeat(monitorOf(context), mono), startTimer('beat', config.beatMs)],
 })
 
 /** Accepts a lease, unless the grant was overtaken by a newer one or expired in flight. */
-export function handleGrant(context: HeartbeatNode, { message, mono, config }: On<'grant'>): Decision {
+export function acceptLeaseGrant(context: HeartbeatNodeState, { message, mono, config }: On<'grant'>): Decision {
   const { askedAt: requestedAt, loans: assignments } = message
   const since = config.rules['count-from-request'] ? requestedAt : mono
   const expiresAt = since + msToMicros(config.leaseMs)
@@ -271,19 +272,19 @@ function updateWorkTimer(total: number, added: number, { workMs }: Config): read
 }
 
 function recordWork(
-  { work }: HeartbeatNode,
-  assignments: NonNullable<HeartbeatNode['lease']>['assignments'],
-): HeartbeatNode['work'] {
+  { work }: HeartbeatNodeState,
+  assignments: NonNullable<HeartbeatNodeState['lease']>['assignments'],
+): HeartbeatNodeState['work'] {
   const done = { ...work }
   for (const { task, term } of assignments) done[task] = { pieces: (work[task]?.pieces ?? 0) + 1, term }
   return done
 }
 
-const isLeaseExpired = ({ lease }: HeartbeatNode, mono: Micros, config: Config): boolean =>
+const isLeaseExpired = ({ lease }: HeartbeatNodeState, mono: Micros, config: Config): boolean =>
   lease !== null && mono >= lease.expiresAt && config.rules['leases']
 
 /** Checks the lease and does one unit of work. Only fencing would protect against a pause between the two. */
-export function workOnTasks(context: HeartbeatNode, event: On<'workTimeout'>): Decision {
+export function workOnLeasedTasks(context: HeartbeatNodeState, event: On<'workTimeout'>): Decision {
   const { mono, config } = event
   const { lease } = context
   if (!lease || lease.assignments.length === 0) return {}
@@ -292,13 +293,13 @@ export function workOnTasks(context: HeartbeatNode, event: On<'workTimeout'>): D
 }
 
 /** Stops working if the lease has expired. Restarts the timer if it fired early. */
-export function handleLeaseTimeout(context: HeartbeatNode, { mono, config }: On<'leaseTimeout'>): Decision {
+export function handleLeaseTimeout(context: HeartbeatNodeState, { mono, config }: On<'leaseTimeout'>): Decision {
   if (isLeaseExpired(context, mono, config)) return stopWork(context)
   const { expiresAt = 0 } = context.lease ?? {}
   return expiresAt > mono ? { effects: [startTimerUntil('lease', expiresAt, mono)] } : {}
 }
 
-const stopWork = ({ lease }: HeartbeatNode): Decision => ({
+const stopWork = ({ lease }: HeartbeatNodeState): Decision => ({
   patch: { lease: lease && { ...lease, assignments: [] } },
   effects: [stopTimer('work'), ...(lease?.assignments ?? []).map(({ task }) => note('leaseOver', { task }))],
 })
@@ -311,7 +312,7 @@ export function getKeyOwner(key: string, members: readonly NodeId[]): NodeId {
   return members[(hashId(key) >>> 0) % members.length] ?? key
 }
 
-export function routeToKeyOwner(context: HeartbeatNode, { from, message }: On<'request'>): Decision {
+export function routeToKeyOwner(context: HeartbeatNodeState, { from, message }: On<'request'>): Decision {
   const { id, key = '' } = message
   const owner = getKeyOwner(key, context.members)
   if (owner === context.self) return { effects: [send(from, { type: 'response', id, outcome: 'ok', value: owner })] }
@@ -324,10 +325,14 @@ export function routeToKeyOwner(context: HeartbeatNode, { from, message }: On<'r
 }
 
 /** Forwards a request to its owner, through the helper if the owner was last reached indirectly. */
-const forward = ({ self, peers }: HeartbeatNode, owner: NodeId, id: string, path: readonly NodeId[]): EngineEffect =>
-  send(peers[owner]?.via ?? owner, { type: 'forward', id, owner, path: [...path, self] })
+const forward = (
+  { self, peers }: HeartbeatNodeState,
+  owner: NodeId,
+  id: string,
+  path: readonly NodeId[],
+): EngineEffect => send(peers[owner]?.via ?? owner, { type: 'forward', id, owner, path: [...path, self] })
 
-export function handleForward(context: HeartbeatNode, { message }: On<'forward'>): Decision {
+export function handleForwardedRequest(context: HeartbeatNodeState, { message }: On<'forward'>): Decision {
   const { id, owner, path } = message
   if (owner !== context.self) return { effects: [send(owner, { ...message, path: [...path, context.self] })] }
   return { effects: [sendAnswer(path, id, owner)] }
@@ -339,7 +344,7 @@ function sendAnswer(path: readonly NodeId[], id: string, value: NodeId): EngineE
   return send(next, { type: 'answer', id, value, path: path.slice(0, -1) })
 }
 
-export function relayAnswer(_context: HeartbeatNode, { message }: On<'answer'>): Decision {
+export function relayAnswerToClient(_context: HeartbeatNodeState, { message }: On<'answer'>): Decision {
   const { id, value, path } = message
   const [client, ...nodes] = path
   if (client === undefined) return {}

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import type { Scenario } from '../../../core/engine/scenario.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 import type { TestRun } from '../../../core/engine/testing/test-run.ts'
-import { clusterScenario } from '../testing/scenario-builders.ts'
-import { cutLinkAt } from '../testing/interventions.ts'
+import { clusterTestScenario } from '../testing/scenario-builders.ts'
+import { cutLinkAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import { askOp, monitorCluster } from './testing/cluster.ts'
+import { askKeyOwnerOp, monitorWorkerScenario } from './testing/monitor-worker-fixtures.ts'
 
 const runCluster = (...overrides: readonly Partial<Scenario>[]) =>
-  runTestScenario(clusterScenario(protocol, ...overrides), protocol)
+  runTestScenario(clusterTestScenario(protocol, ...overrides), protocol)
 
 test("a member's view omits dropped peers and marks probed ones as in doubt", () => {
   const script = [cutLinkAt(1050, 'n1', 'n3')]
@@ -24,7 +24,7 @@ test("a member's view omits dropped peers and marks probed ones as in doubt", ()
 
 test('the monitor shows dropped workers and task owners; a worker shows its tasks', () => {
   const script: Intervention[] = [{ atMs: 1051, do: 'crash', node: 'n2' }]
-  const run = runCluster(monitorCluster, { script })
+  const run = runCluster(monitorWorkerScenario, { script })
   expect(protocol.view(run.node('n1').state)).toEqual({
     kind: 'other',
     label: '3 watched',
@@ -44,7 +44,7 @@ test('the monitor shows dropped workers and task owners; a worker shows its task
 })
 
 test('nodes show conflicting owners for a task that has two', () => {
-  const run = runCluster(monitorCluster, { script: [cutLinkAt(1051, 'n1', 'n2')], rulesOff: ['leases'] })
+  const run = runCluster(monitorWorkerScenario, { script: [cutLinkAt(1051, 'n1', 'n2')], rulesOff: ['leases'] })
   const ownerOfFirst = (id: string) => run.items(id, 'owners')[0]
   expect(['n1', 'n2', 'n4'].map(ownerOfFirst)).toEqual(['task 1: n4', 'task 1: n2', 'task 1: n4'])
 })
@@ -60,12 +60,12 @@ test('a crashed node shows only its initial label', () => {
 test('labels every message type', () => {
   const getPacketLabels = (run: TestRun) =>
     [...new Set(run.events('send').map(({ message }) => protocol.label(message).text))].toSorted()
-  const workload = [askOp(2000, 'n3', { to: 'n1' })]
+  const workload = [askKeyOwnerOp(2000, 'n3', { to: 'n1' })]
   expect(getPacketLabels(runCluster({ script: [cutLinkAt(1050, 'n1', 'n3')], workload }))).toEqual(
     ['answer', 'ask n3', 'beat', 'n1 lives', 'n3 lives', 'ok n3', 'ping', 'pong', 'try n1', 'try n3'].toSorted(),
   )
   const script: Intervention[] = [{ atMs: 1051, do: 'crash', node: 'n2' }]
-  expect(getPacketLabels(runCluster(monitorCluster, { script }))).toEqual([
+  expect(getPacketLabels(runCluster(monitorWorkerScenario, { script }))).toEqual([
     'ask me',
     'beat',
     'lease T1',

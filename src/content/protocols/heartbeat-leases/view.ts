@@ -1,13 +1,13 @@
-import type { MessageLabel, NodeId, NodeState, View } from '../../../core/engine/protocol.ts'
-import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
+import type { MessageLabel, NodeId, NodeState, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
+import { createRowVisual, type ProtocolVisual, type CollectionItem } from '../../../core/engine/protocol-visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
-import type { HeartbeatMessage, TaskAssignment, HeartbeatNode } from './definitions.ts'
+import type { HeartbeatProtocolMessage, TaskAssignment, HeartbeatNodeState } from './definitions.ts'
 
 /** Returns the members that a node has not declared dead, including itself. */
-export const getMembershipView = ({ self, members, peers }: HeartbeatNode): readonly NodeId[] =>
+export const getMembershipView = ({ self, members, peers }: HeartbeatNodeState): readonly NodeId[] =>
   members.filter((id) => id === self || peers[id]?.status !== 'dropped')
 
-export function view({ leaf, context }: NodeState<HeartbeatNode>): View {
+export function view({ leaf, context }: NodeState<HeartbeatNodeState>): NodeRoleDisplay {
   switch (leaf.path) {
     case 'member':
       return { kind: 'other', label: `${getMembershipView(context).length} in view` }
@@ -20,26 +20,26 @@ export function view({ leaf, context }: NodeState<HeartbeatNode>): View {
   }
 }
 
-function getDroppedBadge({ peers }: HeartbeatNode): Pick<View, 'badge'> {
+function getDroppedBadge({ peers }: HeartbeatNodeState): Pick<NodeRoleDisplay, 'badge'> {
   const count = Object.values(peers).filter(({ status }) => status === 'dropped').length
   return count === 0 ? {} : { badge: `${count} silent` }
 }
 
-const getAssignments = ({ lease }: HeartbeatNode): readonly TaskAssignment[] => lease?.assignments ?? []
+const getAssignments = ({ lease }: HeartbeatNodeState): readonly TaskAssignment[] => lease?.assignments ?? []
 
-function formatTaskCount(context: HeartbeatNode): string {
+function formatTaskCount(context: HeartbeatNodeState): string {
   const count = getAssignments(context).length
   return count === 0 ? 'no task' : `${count} task${count === 1 ? '' : 's'}`
 }
 
 /** Shows the membership view or tasks, the known task owners, the work done, and the indirectly reached peers. */
-export function visuals({ leaf, context }: NodeState<HeartbeatNode>): readonly Visual[] {
+export function visuals({ leaf, context }: NodeState<HeartbeatNodeState>): readonly ProtocolVisual[] {
   const { self, work, peers } = context
   return [
     leaf.path === 'member'
-      ? createRow('members', 'Members in view', getMembershipView(context).map(createMemberItem(context)))
-      : createRow('tasks', 'Tasks', getAssignments(context).map(createTaskItem(context))),
-    createRow(
+      ? createRowVisual('members', 'Members in view', getMembershipView(context).map(createMemberItem(context)))
+      : createRowVisual('tasks', 'Tasks', getAssignments(context).map(createTaskItem(context))),
+    createRowVisual(
       'owners',
       'Owners',
       getOwnerships(context).map(([task, node, term]) => ({
@@ -48,7 +48,7 @@ export function visuals({ leaf, context }: NodeState<HeartbeatNode>): readonly V
         description: `Task ${task} is lent to ${node}, as ${self} has it; loan ${term}.`,
       })),
     ),
-    createRow(
+    createRowVisual(
       'work',
       'Work done',
       Object.entries(work).map(([task, { pieces, term }]) => ({
@@ -57,10 +57,10 @@ export function visuals({ leaf, context }: NodeState<HeartbeatNode>): readonly V
         description: `Pieces of task ${task} done here: ${pieces}, the last of them under loan ${term}.`,
       })),
     ),
-    createRow(
+    createRowVisual(
       'reached',
       'Reached through',
-      Object.entries(peers).flatMap(([id, { via }]): readonly Item[] =>
+      Object.entries(peers).flatMap(([id, { via }]): readonly CollectionItem[] =>
         via === null
           ? []
           : [{ at: id, text: via, state: 'open', description: `${id} is not heard; ${via} has reached it.` }],
@@ -70,8 +70,8 @@ export function visuals({ leaf, context }: NodeState<HeartbeatNode>): readonly V
 }
 
 const createTaskItem =
-  ({ work }: HeartbeatNode) =>
-  ({ task, term }: TaskAssignment): Item => ({
+  ({ work }: HeartbeatNodeState) =>
+  ({ task, term }: TaskAssignment): CollectionItem => ({
     at: Number(task),
     text: `task ${task}`,
     description: `Works on task ${task}, loan ${term}; pieces done: ${work[task]?.pieces ?? 0}.`,
@@ -79,8 +79,8 @@ const createTaskItem =
 
 /** Builds the item for a member. Each member has a fixed column, so a dropped member leaves a gap. */
 const createMemberItem =
-  ({ peers }: HeartbeatNode) =>
-  (id: NodeId): Item => {
+  ({ peers }: HeartbeatNodeState) =>
+  (id: NodeId): CollectionItem => {
     const { status = 'trusted', via = null } = peers[id] ?? {}
     const isProbed = status === 'probed'
     const statusText = isProbed ? 'silent, others are asked' : via === null ? 'in' : `in, reached through ${via}`
@@ -89,12 +89,12 @@ const createMemberItem =
 
 type Ownership = readonly [task: string, node: NodeId, term: number]
 
-const getOwnerships = (context: HeartbeatNode): readonly Ownership[] => [
+const getOwnerships = (context: HeartbeatNodeState): readonly Ownership[] => [
   ...Object.entries(context.disk ?? {}).map(([task, { node, term }]): Ownership => [task, node, term]),
   ...getAssignments(context).map(({ task, term }): Ownership => [task, context.self, term]),
 ]
 
-export function label(message: HeartbeatMessage | ClientMessage): MessageLabel | undefined {
+export function label(message: HeartbeatProtocolMessage | ClientMessage): MessageLabel | undefined {
   switch (message.type) {
     case 'beat':
       return { text: 'beat', routine: true }

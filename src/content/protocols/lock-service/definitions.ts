@@ -1,8 +1,8 @@
 import * as v from 'valibot'
-import type { BootInfo, EngineEffect, Micros, NodeId, Op, Value, Role } from '../../../core/engine/protocol.ts'
+import type { NodeBootInfo, EngineEffect, Micros, NodeId, Op, Value, NodeRole } from '../../../core/engine/protocol.ts'
 import { hashId } from '../../../core/engine/random.ts'
-import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
+import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
+import type { Decision as DecisionOf, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 
 /** The fields of every message. `id` identifies the client operation. */
 interface BaseMessage {
@@ -43,13 +43,13 @@ interface Fetch extends BaseMessage {
 interface Contents extends BaseMessage {
   readonly type: 'contents'
   readonly token: number
-  readonly entries: readonly FileEntry[]
+  readonly entries: readonly FileEditEntry[]
 }
 /** A write that replaces the whole file. */
 interface Store extends BaseMessage {
   readonly type: 'store'
   readonly token: number
-  readonly entries: readonly FileEntry[]
+  readonly entries: readonly FileEditEntry[]
 }
 interface Stored extends BaseMessage {
   readonly type: 'stored'
@@ -91,21 +91,21 @@ export interface LockHolder extends LockWaiter {
 export type LocksByKey = Readonly<Record<string, LockState>>
 
 /** The value that one edit appended to a file. */
-export interface FileEntry {
+export interface FileEditEntry {
   readonly op: string
   readonly value: Value
   /** The fencing token under which the entry was written. */
   readonly token: number
 }
 
-export interface StoredFile {
-  readonly entries: readonly FileEntry[]
+export interface FencedFile {
+  readonly entries: readonly FileEditEntry[]
   /** The highest token received with any request. Fencing needs no other state. */
   readonly maxToken: number
   readonly lastWriteToken: number
 }
 
-type Files = Readonly<Record<string, StoredFile>>
+type Files = Readonly<Record<string, FencedFile>>
 
 /** A server's durable state. The first server stores the locks, and the others store the files. */
 interface Disk {
@@ -116,12 +116,12 @@ interface Disk {
 }
 
 /** The schema of an initial disk in a scenario. */
-export const diskSchema: Role['disk'] = (_serverId, { self, members }) =>
+export const lockServiceDiskSchema: NodeRole['disk'] = (_serverId, { self, members }) =>
   self === getLockServerId(members)
     ? v.strictObject({ token: v.pipe(v.number(), v.safeInteger(), v.minValue(0)) })
     : v.never(`no disk: only the first server, ${getLockServerId(members)}, stores the last token`)
 
-export interface LockServer {
+export interface LockServiceNodeState {
   readonly self: NodeId
   readonly members: readonly NodeId[]
   readonly disk: Disk
@@ -129,7 +129,7 @@ export interface LockServer {
 
 const EMPTY_DISK: Disk = { token: 0, locks: {}, files: {} }
 
-export const initLockServer = ({ self, members, disk }: BootInfo<never>): LockServer => ({
+export const initLockServiceNode = ({ self, members, disk }: NodeBootInfo<never>): LockServiceNodeState => ({
   self,
   members,
   disk: { ...EMPTY_DISK, ...(disk as Partial<Disk> | undefined) },
@@ -144,31 +144,31 @@ export function getStorageServerId(members: readonly NodeId[], key: string): Nod
 }
 
 /** The state of a client that edits a file under a lock. None of it is durable. */
-export interface LockClient {
+export interface LockClientState {
   readonly self: NodeId
   readonly servers: readonly NodeId[]
-  readonly task: EditTask | null
+  readonly task: LockedFileEdit | null
   /** The last write that timed out, kept so that a late response can still be reported to observers. */
-  readonly unresolvedWrite: LockTenure | null
+  readonly unresolvedWrite: LockAcquisition | null
 }
 
 /** One acquisition of a lock, identified by its operation and token. */
-export interface LockTenure {
+export interface LockAcquisition {
   readonly id: string
   readonly token: number
 }
 
-export interface EditTask {
+export interface LockedFileEdit {
   readonly op: Op
   readonly key: string
   readonly startedAt: Micros
   readonly token: number
   /** The end of the lease, on the client's clock. */
   readonly leaseExpiresAt: Micros
-  readonly entries: readonly FileEntry[]
+  readonly entries: readonly FileEditEntry[]
 }
 
-export const initLockClient = ({ self, members }: BootInfo<never>): LockClient => ({
+export const initLockClient = ({ self, members }: NodeBootInfo<never>): LockClientState => ({
   self,
   servers: members,
   task: null,
@@ -177,8 +177,8 @@ export const initLockClient = ({ self, members }: BootInfo<never>): LockClient =
 
 const duration = { kind: 'number', min: 1, max: 600_000, unit: 'ms' } as const
 
-export const lockServiceSpec = protocolSpec({
-  types: {} as { state: LockServer; messages: LockMessage },
+export const lockServiceSpec = defineProtocolSpec({
+  types: {} as { state: LockServiceNodeState; messages: LockMessage },
   timers: ['lease', 'ask', 'work', 'prepare', 'request'],
   settings: {
     leaseMs: {
@@ -286,7 +286,7 @@ const BYTES_PER_ENTRY = 40
 export const sendLockMessage = (to: NodeId, message: LockMessage): EngineEffect =>
   lockServiceSpec.send(to, message, BYTES + ('entries' in message ? BYTES_PER_ENTRY * message.entries.length : 0))
 
-export type Event = EventOf<typeof lockServiceSpec>
+export type Event = ProtocolEventOf<typeof lockServiceSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<LockServer>
-export type ClientDecision = DecisionOf<LockClient>
+export type Decision = DecisionOf<LockServiceNodeState>
+export type LockClientDecision = DecisionOf<LockClientState>

@@ -1,10 +1,10 @@
 import { expect } from 'vitest'
-import { createRandomScript } from '../../../core/engine/testing/random-script.ts'
+import { createRandomFaultScript } from '../../../core/engine/testing/random-fault-script.ts'
 import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
 import type { RandomScenarioOverrides } from '../testing/random-faults.ts'
 import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
 import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
-import type { FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
+import type { FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 
 const FAULTS_UNTIL_MS = 3000
@@ -34,7 +34,7 @@ const overrides = ({ pick, seed }: KeyedRng): RandomScenarioOverrides => ({
     key: 'file',
     value: client,
   })),
-  script: createRandomScript({
+  script: createRandomFaultScript({
     seed: seed + 1_000_000,
     kinds: ['pause', 'hold', 'slow'],
     servers: CLIENTS,
@@ -45,7 +45,7 @@ const overrides = ({ pick, seed }: KeyedRng): RandomScenarioOverrides => ({
   }),
 })
 
-const options: FaultTestOptions = { protocol, overrides }
+const options: FaultToleranceTestOptions = { protocol, overrides }
 
 testFaultTolerance('tokens are unique and order the writes, and no update is lost', options)
 

@@ -1,7 +1,7 @@
-import type { Invariant, Metric, NodeId, NodeState, Violation } from '../../../core/engine/protocol.ts'
+import type { Invariant, Metric, NodeId, NodeState, InvariantViolation } from '../../../core/engine/protocol.ts'
 import { serverOnlyInvariant } from '../../../core/protocol-kit/define-protocol.ts'
-import { pausedTimeMetric } from '../../../core/protocol-kit/metrics.ts'
-import type { StoredFile, LockMessage, LockServer } from './definitions.ts'
+import { pausedTimeMetric } from '../../../core/protocol-kit/failure-detection-metrics.ts'
+import type { FencedFile, LockMessage, LockServiceNodeState } from './definitions.ts'
 import { getHeldLockKey } from './view.ts'
 
 /** The operation for which each token was granted, as received by the clients. */
@@ -28,8 +28,8 @@ const uniqueTokens: Invariant<OpIdByToken> = {
 
 interface FileChange {
   readonly key: string
-  readonly before: StoredFile
-  readonly file: StoredFile
+  readonly before: FencedFile
+  readonly file: FencedFile
   readonly node: NodeId
 }
 
@@ -37,8 +37,8 @@ interface FileChange {
 const createFileInvariant = (
   id: string,
   title: string,
-  check: (change: FileChange) => Violation | undefined,
-): Invariant<null, LockServer> => ({
+  check: (change: FileChange) => InvariantViolation | undefined,
+): Invariant<null, LockServiceNodeState> => ({
   id,
   title,
   start: () => null,

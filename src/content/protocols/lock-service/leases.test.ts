@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario.ts'
-import { runToEnd } from '../../../runtime/verdicts.ts'
-import { crashAndRestart } from '../testing/interventions.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
+import { crashAndRestart } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import { editOp, formatFiles, lockScenario, runLockScenario } from './testing/cluster.ts'
+import { fileEditOp, formatFilesWithTokens, lockServiceTestScenario, runLockScenario } from './testing/harness.ts'
 
 const pauseClient = (fromMs: number, untilMs: number): Scenario['script'] => [
   { atMs: fromMs, do: 'pause', node: 'c1' },
@@ -12,34 +12,34 @@ const pauseClient = (fromMs: number, untilMs: number): Scenario['script'] => [
 
 describe('lock server', () => {
   test('an edit takes three round trips plus the work and prepare time, then releases', () => {
-    const run = runLockScenario({ workload: [editOp(100, 1, 'a')] })
-    expect([run.outcomes(), formatFiles(run)]).toEqual([['ok@85'], 'a·1'])
+    const run = runLockScenario({ workload: [fileEditOp(100, 1, 'a')] })
+    expect([run.outcomes(), formatFilesWithTokens(run)]).toEqual([['ok@85'], 'a·1'])
     expect([run.view('n1', 150).label, run.view('n1').label]).toEqual(['token 1 is out', 'lock is free'])
   })
 
   test('grants the lock to waiters in FIFO order', () => {
     const run = runLockScenario({
       clients: 3,
-      workload: [editOp(100, 1, 'a'), editOp(101, 3, 'c'), editOp(102, 2, 'b')],
+      workload: [fileEditOp(100, 1, 'a'), fileEditOp(101, 3, 'c'), fileEditOp(102, 2, 'b')],
     })
-    expect(formatFiles(run)).toBe('a·1 c·2 b·3')
+    expect(formatFilesWithTokens(run)).toBe('a·1 c·2 b·3')
     expect(run.notes('granted').length).toBe(3)
   })
 
   test('grants an expired lock to the next waiter', () => {
     const run = runLockScenario({
       script: pauseClient(130, 5000),
-      workload: [editOp(100, 1, 'a'), editOp(500, 2, 'b')],
+      workload: [fileEditOp(100, 1, 'a'), fileEditOp(500, 2, 'b')],
     })
     expect(run.notes('granted', 'ranOut')).toEqual(['granted n1@110', 'ranOut n1@1110', 'granted n1@1130'])
-    expect(formatFiles(run, 4000)).toBe('b·2')
+    expect(formatFilesWithTokens(run, 4000)).toBe('b·2')
   })
 
   test("expires a lease that the holder's slow clock still considers valid", () => {
     const run = runLockScenario({
       knobs: { workMs: 700 },
       script: [{ atMs: 50, do: 'drift', node: 'c1', driftPpm: -500_000 }],
-      workload: [editOp(100, 1, 'a'), editOp(500, 2, 'b')],
+      workload: [fileEditOp(100, 1, 'a'), fileEditOp(500, 2, 'b')],
     })
     expect(run.notes('ranOut', 'checked', 'refused').slice(0, 3)).toEqual([
       'ranOut n1@1110',
@@ -50,7 +50,7 @@ describe('lock server', () => {
 
   test('applies the lock-delay (Burrows 2006, §2.4) after expiry but not after a release', () => {
     const knobs = { lockDelayMs: 2000 }
-    const workload = [editOp(100, 1, 'a'), editOp(500, 2, 'b')]
+    const workload = [fileEditOp(100, 1, 'a'), fileEditOp(500, 2, 'b')]
     const run = runLockScenario({ knobs, script: pauseClient(130, 7000), workload })
     expect(run.notes('ranOut')).toEqual(['ranOut n1@3110'])
     expect(runLockScenario({ knobs, workload }).outcomes()).toEqual(['ok@85', 'ok@85'])
@@ -63,19 +63,19 @@ describe('lock server', () => {
         { atMs: 110, do: 'hold', from: 'c1', to: 'n2', forMs: 500 },
         { atMs: 400, do: 'crash', node: 'c2' },
       ],
-      workload: [editOp(100, 1, 'a'), editOp(200, 2, 'b'), editOp(300, 3, 'c')],
+      workload: [fileEditOp(100, 1, 'a'), fileEditOp(200, 2, 'b'), fileEditOp(300, 3, 'c')],
     })
     expect(run.notes('missedTurn').length).toBe(1)
-    expect(formatFiles(run)).toBe('a·1 c·2')
+    expect(formatFilesWithTokens(run)).toBe('a·1 c·2')
   })
 
   test("wakes one waiter per release with 'next', and every waiter with 'all'", () => {
     const wakeUps = (wake: string) =>
-      runToEnd(
-        lockScenario({
+      runScenarioHeadless(
+        lockServiceTestScenario({
           clients: 6,
           knobs: { wake, workMs: 300, askAgainMs: 5000, leaseMs: 5000 },
-          workload: [1, 2, 3, 4, 5, 6].map((client) => editOp(100 + client, client, `v${client}`)),
+          workload: [1, 2, 3, 4, 5, 6].map((client) => fileEditOp(100 + client, client, `v${client}`)),
         }),
         protocol,
       ).measures['wakeUps']
@@ -86,9 +86,9 @@ describe('lock server', () => {
     const run = runLockScenario({
       knobs: { workMs: 700 },
       script: crashAndRestart(150, 'n1', 250),
-      workload: [editOp(100, 1, 'a'), editOp(300, 2, 'b')],
+      workload: [fileEditOp(100, 1, 'a'), fileEditOp(300, 2, 'b')],
     })
-    expect(formatFiles(run)).toBe('a·1 b·2')
+    expect(formatFilesWithTokens(run)).toBe('a·1 b·2')
   })
 })
 
@@ -96,21 +96,21 @@ describe('lock holder', () => {
   test('reacquires the lock instead of writing if its lease has expired', () => {
     const run = runLockScenario({
       script: pauseClient(140, 2000),
-      workload: [editOp(100, 1, 'a'), editOp(500, 2, 'b')],
+      workload: [fileEditOp(100, 1, 'a'), fileEditOp(500, 2, 'b')],
     })
     expect(run.notes('lapsed')).toEqual(['lapsed c1@2000'])
-    expect(formatFiles(run)).toBe('b·2 a·3')
+    expect(formatFilesWithTokens(run)).toBe('b·2 a·3')
   })
 
   test('fails without writing if its work takes longer than the lease', () => {
-    const run = runLockScenario({ knobs: { workMs: 1500 }, workload: [editOp(100, 1, 'a')] })
-    expect([run.outcomes(), formatFiles(run)]).toEqual([['failed@3000'], ''])
+    const run = runLockScenario({ knobs: { workMs: 1500 }, workload: [fileEditOp(100, 1, 'a')] })
+    expect([run.outcomes(), formatFilesWithTokens(run)]).toEqual([['failed@3000'], ''])
   })
 
   test("counts its lease from its request, so it never outlasts the server's lease", () => {
     const run = runLockScenario({
       script: [{ atMs: 105, do: 'slowLink', from: 'n1', to: 'c1', delayMs: 950 }],
-      workload: [editOp(100, 1, 'a')],
+      workload: [fileEditOp(100, 1, 'a')],
     })
     const [lapsed] = run.notes('lapsed')
     expect([lapsed, run.notes('ranOut')[0]]).toEqual(['lapsed c1@1110', 'ranOut n1@1110'])
@@ -119,20 +119,20 @@ describe('lock holder', () => {
   test('is fenced off if it pauses between the lease check and the write', () => {
     const run = runLockScenario({
       script: pauseClient(163, 4000),
-      workload: [editOp(100, 1, 'a'), editOp(500, 2, 'b')],
+      workload: [fileEditOp(100, 1, 'a'), fileEditOp(500, 2, 'b')],
     })
     expect(run.notes('sendsLate', 'refused')).toEqual(['sendsLate c1@4000', 'refused n2@4010'])
-    expect([formatFiles(run), run.outcomes()[0]]).toEqual(['b·2', 'unknown@3900'])
+    expect([formatFilesWithTokens(run), run.outcomes()[0]]).toEqual(['b·2', 'unknown@3900'])
   })
 
   test('reports unknown if its write times out, and records a late response', () => {
     const run = runLockScenario({
       script: [{ atMs: 165, do: 'hold', from: 'n2', to: 'c1', type: 'stored', forMs: 4000 }],
-      workload: [editOp(100, 1, 'a'), editOp(500, 2, 'b')],
+      workload: [fileEditOp(100, 1, 'a'), fileEditOp(500, 2, 'b')],
     })
     expect(run.outcomes()).toEqual(['unknown@3000', 'ok@705'])
     expect(run.worldAt(8000).operations[0]).toMatchObject({ late: { outcome: 'ok' } })
-    expect(formatFiles(run)).toBe('a·1 b·2')
+    expect(formatFilesWithTokens(run)).toBe('a·1 b·2')
   })
 })
 
@@ -142,10 +142,10 @@ test('a duplicate write is applied once and succeeds even with a stale token', (
       { atMs: 150, do: 'duplicate', from: 'c1', to: 'n2', type: 'store' },
       { atMs: 166, do: 'hold', from: 'c1', to: 'n2', type: 'store', sentAtMs: 165, copy: 1, forMs: 3000 },
     ],
-    workload: [editOp(100, 1, 'a'), editOp(500, 2, 'b')],
+    workload: [fileEditOp(100, 1, 'a'), fileEditOp(500, 2, 'b')],
   })
   expect(run.statuses()).toEqual(['applied', 'applied'])
-  expect([formatFiles(run), run.notes('refused')]).toEqual(['a·1 b·2', []])
+  expect([formatFilesWithTokens(run), run.notes('refused')]).toEqual(['a·1 b·2', []])
 })
 
 test('a client ignores a read response from an earlier acquisition of the lock', () => {
@@ -155,14 +155,14 @@ test('a client ignores a read response from an earlier acquisition of the lock',
       { atMs: 131, do: 'hold', from: 'n2', to: 'c1', type: 'contents', sentAtMs: 130, copy: 1, forMs: 1390 },
       ...pauseClient(145, 1500),
     ],
-    workload: [editOp(100, 1, 'a'), editOp(500, 2, 'b')],
+    workload: [fileEditOp(100, 1, 'a'), fileEditOp(500, 2, 'b')],
   })
   expect(run.arrivals('c1').filter((arrival) => arrival.startsWith('contents'))).toEqual([
     'contents@140',
     'contents@1530',
     'contents@1540',
   ])
-  expect(formatFiles(run)).toBe('b·2 a·3')
+  expect(formatFilesWithTokens(run)).toBe('b·2 a·3')
 })
 
 test('a new operation gets a new token even if the old lock was not released', () => {
@@ -172,16 +172,16 @@ test('a new operation gets a new token even if the old lock was not released', (
       { atMs: 440, do: 'hold', from: 'c1', to: 'n2', type: 'store', forMs: 2945 },
       { atMs: 3000, do: 'drop', from: 'c1', to: 'n1', type: 'release' },
     ],
-    workload: [editOp(100, 1, 'a'), editOp(3200, 1, 'b')],
+    workload: [fileEditOp(100, 1, 'a'), fileEditOp(3200, 1, 'b')],
   })
   expect(run.notes('granted')).toEqual(['granted n1@110', 'granted n1@3210'])
   expect(run.notes('refused')).toEqual(['refused n2@3400'])
-  expect(formatFiles(run)).toBe('b·2')
+  expect(formatFilesWithTokens(run)).toBe('b·2')
 })
 
 test('a read needs no lock', () => {
   const run = runLockScenario({
-    workload: [editOp(100, 1, 'a'), { atMs: 1000, client: 'c2', op: 'read', key: 'file' }],
+    workload: [fileEditOp(100, 1, 'a'), { atMs: 1000, client: 'c2', op: 'read', key: 'file' }],
   })
   expect(run.worldAt(8000).operations.at(-1)).toMatchObject({ outcome: 'ok', value: ['a'] })
 })

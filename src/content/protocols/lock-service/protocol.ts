@@ -1,13 +1,13 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
-import { defineRole } from '../../../core/protocol-kit/role.ts'
+import { defineNodeRole } from '../../../core/protocol-kit/define-node-role.ts'
 import { invariants, metrics } from './invariants.ts'
 import * as clientRules from './rules/client.ts'
 import { isLockServer } from './rules/lock-server.ts'
 import * as lockRules from './rules/lock-server.ts'
-import * as storageRules from './rules/storage.ts'
-import { initLockServer, initLockClient, diskSchema, lockServiceSpec } from './definitions.ts'
-import type { LockServer } from './definitions.ts'
+import * as storageRules from './rules/fenced-storage.ts'
+import { initLockServiceNode, initLockClient, lockServiceDiskSchema, lockServiceSpec } from './definitions.ts'
+import type { LockServiceNodeState } from './definitions.ts'
 import { clientView, label, getHeldLockKey, visuals, replica, view } from './view.ts'
 
 /**
@@ -44,13 +44,13 @@ export const protocol = defineProtocol(
     clientView,
     label,
     replica,
-    isReplica: ({ context }: NodeState<LockServer>) => !isLockServer(context),
+    isReplica: ({ context }: NodeState<LockServiceNodeState>) => !isLockServer(context),
     acceptsWrites: getHeldLockKey,
     // Each file is stored on one server only.
     replicates: false,
 
-    start: initLockServer,
-    diskSchema,
+    start: initLockServiceNode,
+    diskSchema: lockServiceDiskSchema,
     persistent: (server, { disk }, { rules }) => (isLockServer(server) && !rules['grants-on-disk'] ? undefined : disk),
     chart: {
       initial: 'booting',
@@ -69,20 +69,20 @@ export const protocol = defineProtocol(
         },
         files: {
           on: {
-            fetch: { actions: 'readStoredFile' },
-            store: { actions: 'writeStoredFile' },
+            fetch: { actions: 'handleFileFetch' },
+            store: { actions: 'handleFencedFileWrite' },
           },
         },
       },
     },
 
-    client: defineRole(lockServiceSpec, clientRules, {
+    client: defineNodeRole(lockServiceSpec, clientRules, {
       start: initLockClient,
       chart: {
         initial: 'idle',
         on: {
-          stored: { guard: 'isLateResponse', actions: 'handleLateResponse' },
-          refused: { guard: 'isLateResponse', actions: 'handleLateResponse' },
+          stored: { guard: 'isLateWriteResponse', actions: 'reportLateWriteOutcome' },
+          refused: { guard: 'isLateWriteResponse', actions: 'reportLateWriteOutcome' },
         },
         states: {
           idle: {
@@ -90,24 +90,24 @@ export const protocol = defineProtocol(
             on: {
               op: [
                 { guard: 'isReadOp', target: 'looking', actions: 'readWithoutLock' },
-                { target: 'asking', actions: 'startEdit' },
+                { target: 'asking', actions: 'requestLockForEdit' },
               ],
             },
           },
           looking: {
             on: {
-              contents: { guard: 'isForCurrentOp', target: 'idle', actions: 'finishRead' },
+              contents: { guard: 'isReplyForCurrentOp', target: 'idle', actions: 'finishUnlockedRead' },
               requestTimeout: { target: 'idle', actions: 'failOnTimeout' },
             },
           },
           asking: {
             id: 'asking',
             on: {
-              granted: { guard: 'isForCurrentOp', target: 'holding', actions: 'handleGranted' },
-              free: { guard: 'isForCurrentOp', actions: 'retryAcquire' },
+              granted: { guard: 'isReplyForCurrentOp', target: 'holding', actions: 'handleLockGranted' },
+              free: { guard: 'isReplyForCurrentOp', actions: 'retryLockAcquire' },
               // The client is queued and keeps waiting.
               wait: {},
-              askTimeout: { actions: 'retryAcquire' },
+              askTimeout: { actions: 'retryLockAcquire' },
               requestTimeout: { target: 'idle', actions: 'failOnTimeout' },
             },
           },
@@ -117,24 +117,24 @@ export const protocol = defineProtocol(
             states: {
               reading: {
                 on: {
-                  contents: { guard: 'isCurrentRead', target: 'working', actions: 'startWork' },
-                  refused: { guard: 'isReadRejected', target: '#idle', actions: 'handleRefused' },
+                  contents: { guard: 'isReadReplyForHeldLock', target: 'working', actions: 'startWorkUnderLock' },
+                  refused: { guard: 'isReadFencedOff', target: '#idle', actions: 'handleStorageRefusal' },
                 },
               },
               working: {
                 on: {
                   workTimeout: [
                     { guard: 'isLeaseExpired', target: '#asking', actions: 'reacquireLock' },
-                    { target: 'checked', actions: 'prepareWrite' },
+                    { target: 'checked', actions: 'startPreWriteDelay' },
                   ],
                 },
               },
-              checked: { on: { prepareTimeout: { target: 'writing', actions: 'sendWrite' } } },
+              checked: { on: { prepareTimeout: { target: 'writing', actions: 'sendWriteToStorage' } } },
               writing: {
                 on: {
-                  stored: { guard: 'isWriteResponse', target: '#idle', actions: 'finishWrite' },
-                  refused: { guard: 'isWriteResponse', target: '#idle', actions: 'handleRefused' },
-                  requestTimeout: { target: '#idle', actions: 'abandonWrite' },
+                  stored: { guard: 'isWriteResponse', target: '#idle', actions: 'finishFileWrite' },
+                  refused: { guard: 'isWriteResponse', target: '#idle', actions: 'handleStorageRefusal' },
+                  requestTimeout: { target: '#idle', actions: 'abandonTimedOutWrite' },
                 },
               },
             },

@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario.ts'
-import { runToEnd } from '../../../runtime/verdicts.ts'
-import { crashAndRestart } from '../testing/interventions.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
+import { crashAndRestart } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import { editOp, lockScenario } from './testing/cluster.ts'
+import { fileEditOp, lockServiceTestScenario } from './testing/harness.ts'
 
 /** Each scenario loses no write with its safety rule on, and loses one with the rule off. */
 
 function checkRun(overrides: Partial<Scenario>, ...rulesOff: string[]) {
-  const { verdicts, measures } = runToEnd(lockScenario({ ...overrides, rulesOff }), protocol)
+  const { verdicts, measures } = runScenarioHeadless(lockServiceTestScenario({ ...overrides, rulesOff }), protocol)
   const violated = verdicts.filter(({ holds }) => holds === false).map(({ check }) => check)
   return { violated, ackedLost: measures['ackedLost'] }
 }
 
 const noViolations = { violated: [], ackedLost: 0 }
-const workload = [editOp(100, 1, 'a'), editOp(500, 2, 'b')]
+const workload = [fileEditOp(100, 1, 'a'), fileEditOp(500, 2, 'b')]
 
 test('without `fencing`, a client paused after its lease check overwrites its successor', () => {
   const overrides: Partial<Scenario> = {
@@ -57,7 +57,7 @@ test('without `grants-on-disk`, a restarted lock server issues the same token tw
   const overrides: Partial<Scenario> = {
     knobs: { workMs: 300 },
     script: crashAndRestart(200, 'n1', 250),
-    workload: [editOp(100, 1, 'a'), editOp(300, 2, 'b')],
+    workload: [fileEditOp(100, 1, 'a'), fileEditOp(300, 2, 'b')],
   }
   expect(checkRun(overrides)).toEqual(noViolations)
   expect(checkRun(overrides, 'grants-on-disk')).toEqual({

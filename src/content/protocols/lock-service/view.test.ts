@@ -1,10 +1,14 @@
 import { expect, test } from 'vitest'
-import { runToEnd } from '../../../runtime/verdicts.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { protocol } from './protocol.ts'
-import { editOp, lockScenario, runLockScenario } from './testing/cluster.ts'
+import { fileEditOp, lockServiceTestScenario, runLockScenario } from './testing/harness.ts'
 import { visuals } from './view.ts'
 
-const workload = [editOp(100, 1, 'a'), editOp(120, 2, 'b'), { atMs: 2000, client: 'c2', op: 'read', key: 'file' }]
+const workload = [
+  fileEditOp(100, 1, 'a'),
+  fileEditOp(120, 2, 'b'),
+  { atMs: 2000, client: 'c2', op: 'read', key: 'file' },
+]
 
 test('server and client labels follow the phases of an edit', () => {
   const run = runLockScenario({ knobs: { workMs: 300 }, workload })
@@ -70,6 +74,6 @@ test('labels every message type', () => {
 })
 
 test('replica convergence is not checked, because files are not replicated', () => {
-  const { verdicts } = runToEnd(lockScenario({ nodes: 3, workload }), protocol)
+  const { verdicts } = runScenarioHeadless(lockServiceTestScenario({ nodes: 3, workload }), protocol)
   expect(verdicts.map(({ check }) => check)).not.toContain('replicas-converge')
 })

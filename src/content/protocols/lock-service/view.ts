@@ -1,9 +1,16 @@
-import type { ReplicaEntry, MessageLabel, NodeState, Value, View } from '../../../core/engine/protocol.ts'
-import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
+import type { ReplicaEntry, MessageLabel, NodeState, Value, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
+import { createRowVisual, type ProtocolVisual, type CollectionItem } from '../../../core/engine/protocol-visuals.ts'
 import { getLockDeadline } from './rules/lock-server.ts'
-import type { LockClient, StoredFile, LockState, LockMessage, LocksByKey, LockServer } from './definitions.ts'
+import type {
+  LockClientState,
+  FencedFile,
+  LockState,
+  LockMessage,
+  LocksByKey,
+  LockServiceNodeState,
+} from './definitions.ts'
 
-export function view({ leaf, context }: NodeState<LockServer>): View {
+export function view({ leaf, context }: NodeState<LockServiceNodeState>): NodeRoleDisplay {
   const files = Object.values(context.disk.files)
   switch (leaf.path) {
     case 'locks':
@@ -15,20 +22,20 @@ export function view({ leaf, context }: NodeState<LockServer>): View {
   }
 }
 
-function lockLabel({ disk }: LockServer): string {
+function lockLabel({ disk }: LockServiceNodeState): string {
   const tokens = Object.values(disk.locks).flatMap(({ holder }) => holder?.token ?? [])
   return tokens.length === 0 ? 'lock is free' : `token ${tokens.join(', ')} is out`
 }
 
 /** Shows the queue of waiters, a countdown for the next lease or reservation, and the file contents. */
-export const visuals = ({ context: { disk } }: NodeState<LockServer>): readonly Visual[] => [
+export const visuals = ({ context: { disk } }: NodeState<LockServiceNodeState>): readonly ProtocolVisual[] => [
   {
     is: 'place',
     key: 'line',
     as: 'queue',
     name: 'In line',
     items: Object.entries(disk.locks).flatMap(([key, { waiters }]) =>
-      waiters.map(({ client, id }, i): Item => ({
+      waiters.map(({ client, id }, i): CollectionItem => ({
         text: client,
         description: `${client} waits for ${key}, ${i + 1} in line.`,
         op: id,
@@ -36,7 +43,7 @@ export const visuals = ({ context: { disk } }: NodeState<LockServer>): readonly 
     ),
   },
   { is: 'dial', key: 'lease', timer: 'lease', text: findNextToExpire(disk.locks)?.holder ? 'taken' : 'turn' },
-  createRow(
+  createRowVisual(
     'files',
     'In the files',
     Object.values(disk.files)
@@ -50,25 +57,25 @@ const findNextToExpire = (locks: LocksByKey): LockState | undefined =>
     .filter((lock) => getLockDeadline(lock) !== null)
     .toSorted((a, b) => (getLockDeadline(a) ?? 0) - (getLockDeadline(b) ?? 0))[0]
 
-const seenLabel = (files: readonly StoredFile[]): string =>
+const seenLabel = (files: readonly FencedFile[]): string =>
   files.length === 0 ? 'empty' : `seen ${files.map(({ maxToken }) => maxToken).join(', ')}`
 
 const formatValue = (value: Value): string => (Array.isArray(value) ? value.map(formatValue).join(',') : String(value))
 
-const toFileItem = ({ op, value, token }: StoredFile['entries'][number], i: number): Item => ({
+const toFileItem = ({ op, value, token }: FencedFile['entries'][number], i: number): CollectionItem => ({
   at: i + 1,
   text: `${formatValue(value)}, token ${token}`,
   description: `${formatValue(value)}, written with token ${token}.`,
   op,
 })
 
-export const replica = ({ context }: NodeState<LockServer>): readonly ReplicaEntry[] =>
+export const replica = ({ context }: NodeState<LockServiceNodeState>): readonly ReplicaEntry[] =>
   Object.entries(context.disk.files).flatMap(([key, { entries }]) =>
     entries.map(({ op, value }): ReplicaEntry => ({ key, value, op, state: 'committed' })),
   )
 
 /** Shows the client's phase and the token that it believes it holds. */
-export function clientView(node: NodeState<LockClient>): View {
+export function clientView(node: NodeState<LockClientState>): NodeRoleDisplay {
   const token = node.context.task?.token ?? 0
   return {
     kind: 'client',
@@ -77,7 +84,7 @@ export function clientView(node: NodeState<LockClient>): View {
   }
 }
 
-function clientLabel({ leaf, context }: NodeState<LockClient>): string {
+function clientLabel({ leaf, context }: NodeState<LockClientState>): string {
   const token = context.task?.token ?? 0
   switch (leaf.path) {
     case 'idle':
@@ -99,7 +106,7 @@ function clientLabel({ leaf, context }: NodeState<LockClient>): string {
 
 /** Returns the key of the lock that a client believes it holds, even while paused, or `false` if there is none. */
 export const getHeldLockKey = ({ leaf, context }: NodeState): string | false =>
-  leaf.path.startsWith('holding') && ((context as LockClient).task?.key ?? false)
+  leaf.path.startsWith('holding') && ((context as LockClientState).task?.key ?? false)
 
 export function label(message: LockMessage): MessageLabel {
   switch (message.type) {

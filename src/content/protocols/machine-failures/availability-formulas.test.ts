@@ -1,11 +1,11 @@
 import { describe, expect, test, vi } from 'vitest'
-import { drawExponential } from '../../../core/engine/random.ts'
-import type { Scenario } from '../../../core/engine/scenario.ts'
-import { runToEnd } from '../../../runtime/verdicts.ts'
-import { clusterScenario } from '../testing/scenario-builders.ts'
+import { sampleExponential } from '../../../core/engine/random.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
+import { clusterTestScenario } from '../testing/scenario-builders.ts'
 import { HOURS_PER_YEAR } from './time-scale.ts'
 import { protocol } from './protocol.ts'
-import { fiveRacksForOneYear, SCALED_YEAR_MS } from './testing/scenarios.ts'
+import { fiveRackYearScenario, MS_PER_MODEL_YEAR } from './testing/scenarios.ts'
 
 vi.setConfig({ testTimeout: 60_000 })
 
@@ -21,8 +21,8 @@ const unavailability = (afrPct: number, ttrHours: number): number => {
 /** Runs 100 services for `years` years with ten seeds. Returns a getter for the mean of each metric. */
 function runAndAverage(years: number, knobs: Scenario['knobs']): (id: string) => number {
   const runs = Array.from({ length: 10 }, (_, i) =>
-    runToEnd(
-      clusterScenario(protocol, fiveRacksForOneYear, { knobs, endMs: years * SCALED_YEAR_MS, seed: i + 1 }),
+    runScenarioHeadless(
+      clusterTestScenario(protocol, fiveRackYearScenario, { knobs, endMs: years * MS_PER_MODEL_YEAR, seed: i + 1 }),
       protocol,
     ),
   )
@@ -56,9 +56,10 @@ describe('without a spare, downtime is AFR × TTR', () => {
     const years = 1000
     const failureFree = Array.from({ length: years }, (_, i) => i + 1).filter(
       (seed) =>
-        runToEnd(clusterScenario(protocol, fiveRacksForOneYear, { knobs: { machines: 1 }, seed }), protocol).measures[
-          'failures'
-        ] === 0,
+        runScenarioHeadless(
+          clusterTestScenario(protocol, fiveRackYearScenario, { knobs: { machines: 1 }, seed }),
+          protocol,
+        ).measures['failures'] === 0,
     )
     const fraction = 1 - failureFree.length / years
     // A fraction e⁻⁵ of the years has no failure: 6.7 ± 7.8 out of 1,000.
@@ -93,16 +94,15 @@ describe('with a spare, downtime is failover time plus double failures', () => {
   test('each additional machine costs 8,766 server hours per year', () => {
     const hours = [1, 2, 3].map(
       (machines) =>
-        runToEnd(clusterScenario(protocol, fiveRacksForOneYear, { knobs: { machines } }), protocol).measures[
-          'serverHoursPerYear'
-        ],
+        runScenarioHeadless(clusterTestScenario(protocol, fiveRackYearScenario, { knobs: { machines } }), protocol)
+          .measures['serverHoursPerYear'],
     )
     expect(hours).toEqual([8766, 17_532, 26_298])
   })
 })
 
 test('machine lifetimes are memoryless', () => {
-  const lifetimes = Array.from({ length: 20_000 }, (_, i) => drawExponential(i / 20_000, 'life/0/0'))
+  const lifetimes = Array.from({ length: 20_000 }, (_, i) => sampleExponential(i / 20_000, 'life/0/0'))
   const beyond = (mean: number) => lifetimes.filter((lifetime) => lifetime > mean).length
   expect(beyond(1) / lifetimes.length).toBeCloseTo(1 / Math.E, 2)
   expect(beyond(2) / beyond(1)).toBeCloseTo(1 / Math.E, 1)

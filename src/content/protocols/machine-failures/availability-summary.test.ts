@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
-import { applyVariant } from '../../../core/engine/parse-scenario.ts'
-import type { Scenario } from '../../../core/engine/scenario.ts'
+import { applyScenarioVariant } from '../../../core/engine/parse-scenario.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { Run } from '../../../runtime/run.ts'
 import { scenario } from '../../scenarios/a6-availability-mttf-and-mttr.ts'
-import { createRandomScenario } from '../testing/random-faults.ts'
+import { createRandomFaultScenario } from '../testing/random-faults.ts'
 import { protocol } from './protocol.ts'
 import { downtimeMetric } from './invariants.ts'
 import { frequentFailureOverrides } from './testing/scenarios.ts'
-import { isServiceUp, getRackServices, type Rack } from './definitions.ts'
+import { isServiceUp, getRackServices, type RackState } from './definitions.ts'
 import { summarizeAvailability } from './availability-summary.ts'
 import type { AvailabilitySummary } from './availability-summary.ts'
 
@@ -47,14 +47,14 @@ describe('availability summary of 100 servers over a year', () => {
     ['fixed', [99, 99.9, 99.99]],
     ['same-rack', [99, 99.9]],
   ])('variant %s meets the availability targets %j', (variant, targets) => {
-    expect(targetsMet(summaryAt(366, variant === undefined ? scenario : applyVariant(scenario, variant)))).toEqual(
-      targets,
-    )
+    expect(
+      targetsMet(summaryAt(366, variant === undefined ? scenario : applyScenarioVariant(scenario, variant))),
+    ).toEqual(targets)
   })
 
   test('bars cover exactly the times when a rack has a service down, under random faults', () => {
     for (let seed = 0; seed < 20; seed++) {
-      const faulty = createRandomScenario(protocol, seed, frequentFailureOverrides)
+      const faulty = createRandomFaultScenario(protocol, seed, frequentFailureOverrides)
       const { timeline, plan } = Run.create(faulty, protocol)
       timeline.advanceTo(plan.endsAt)
       const { bars } = summaryAt(Infinity, faulty)
@@ -64,7 +64,7 @@ describe('availability summary of 100 servers over a year', () => {
         const at = (plan.endsAt * sample) / 50 + 0.5
         const { nodes } = timeline.worldAt(timeline.momentAt(at))
         const down = nodes.flatMap(({ state, client }) =>
-          !client && (state.up !== 'up' || !getRackServices(state.context as Rack).every(isServiceUp))
+          !client && (state.up !== 'up' || !getRackServices(state.context as RackState).every(isServiceUp))
             ? [state.id]
             : [],
         )

@@ -1,8 +1,8 @@
 import type { Metric, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import { SCALED_HOUR } from './time-scale.ts'
+import { MICROS_PER_MODEL_HOUR } from './time-scale.ts'
 import { downtimeMetric, listDowntimes } from './invariants.ts'
 import { getRackServices } from './definitions.ts'
-import type { Rack } from './definitions.ts'
+import type { RackState } from './definitions.ts'
 
 /** The data for the availability overlay, with one bar for each period in which a rack had a service down. */
 export interface AvailabilitySummary {
@@ -35,7 +35,7 @@ export interface ErrorBudget {
 
 const AVAILABILITY_TARGETS_PCT = [99, 99.9, 99.99]
 
-export interface AvailabilityInput {
+export interface AvailabilitySummaryInput {
   readonly at: Micros
   readonly endsAt: Micros
   readonly servers: readonly NodeState[]
@@ -43,8 +43,13 @@ export interface AvailabilityInput {
 }
 type MetricState<M> = M extends Metric<infer State> ? State : never
 
-export function summarizeAvailability({ at, endsAt, servers, downtimes }: AvailabilityInput): AvailabilitySummary {
-  const services = servers.reduce((sum, { context }) => sum + getRackServices(context as Rack).length, 0)
+export function summarizeAvailability({
+  at,
+  endsAt,
+  servers,
+  downtimes,
+}: AvailabilitySummaryInput): AvailabilitySummary {
+  const services = servers.reduce((sum, { context }) => sum + getRackServices(context as RackState).length, 0)
   const totalHours = downtimeMetric.value(downtimes, at) ?? 0
   const downHours = totalHours / Math.max(1, services)
   return {
@@ -60,7 +65,7 @@ export function summarizeAvailability({ at, endsAt, servers, downtimes }: Availa
     meanOutageHours: totalHours / Math.max(1, downtimes.count),
     downHours,
     budgets: AVAILABILITY_TARGETS_PCT.map((upPct) => {
-      const hours = ((100 - upPct) / 100) * (endsAt / SCALED_HOUR)
+      const hours = ((100 - upPct) / 100) * (endsAt / MICROS_PER_MODEL_HOUR)
       return { upPct, hours, used: downHours / hours }
     }),
   }

@@ -1,6 +1,6 @@
-import type { BootInfo, Micros } from '../../../core/engine/protocol.ts'
-import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
+import type { NodeBootInfo, Micros } from '../../../core/engine/protocol.ts'
+import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
+import type { Decision as DecisionOf, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 
 /** A rack runs services, each with one active machine and optional spares. All times use the rack's clock. */
 
@@ -33,29 +33,31 @@ export interface ServiceOutage {
   readonly until: Micros | null
 }
 
-export interface RackDisk {
+export interface RackDurableState {
   readonly services: readonly RackService[]
   /** The most recent outages, for display. */
   readonly outages: readonly ServiceOutage[]
 }
 
-export interface Rack {
+export interface RackState {
   /** `null` before the first start. */
-  readonly disk: RackDisk | null
+  readonly disk: RackDurableState | null
 }
 
-export const initRack = ({ disk }: BootInfo<never>): Rack => ({ disk: (disk as RackDisk | undefined) ?? null })
+export const initRackState = ({ disk }: NodeBootInfo<never>): RackState => ({
+  disk: (disk as RackDurableState | undefined) ?? null,
+})
 
-export const getRackServices = ({ disk }: Rack): readonly RackService[] => disk?.services ?? []
+export const getRackServices = ({ disk }: RackState): readonly RackService[] => disk?.services ?? []
 
 export const isServiceUp = ({ machines, runsOn }: RackService): boolean => machines[runsOn]?.works === true
 
-export const getRackOutages = ({ disk }: Rack): readonly ServiceOutage[] => disk?.outages ?? []
+export const getRackOutages = ({ disk }: RackState): readonly ServiceOutage[] => disk?.outages ?? []
 
 export const hasFailedMachine = ({ machines }: RackService): boolean => machines.some(({ works }) => !works)
 
-export const machineFailuresSpec = protocolSpec({
-  types: {} as { state: Rack; messages: never },
+export const machineFailuresSpec = defineProtocolSpec({
+  types: {} as { state: RackState; messages: never },
   timers: ['next'],
   settings: {
     services: {
@@ -133,6 +135,6 @@ export const machineFailuresSpec = protocolSpec({
   },
 })
 
-type Event = EventOf<typeof machineFailuresSpec>
+type Event = ProtocolEventOf<typeof machineFailuresSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<Rack>
+export type Decision = DecisionOf<RackState>

@@ -1,10 +1,10 @@
 import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
 import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
-import type { FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
+import type { FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 import { frequentFailureOverrides } from './testing/scenarios.ts'
 
-const options: FaultTestOptions = { protocol, overrides: frequentFailureOverrides }
+const options: FaultToleranceTestOptions = { protocol, overrides: frequentFailureOverrides }
 
 testFaultTolerance('every failed machine is repaired, and a down service uses its working spare', {
   ...options,

@@ -1,8 +1,13 @@
-import { emptyChunkedList, chunkedPush, chunkedSlice, type ChunkedList } from '../../../core/engine/chunked-list.ts'
+import {
+  emptyChunkedList,
+  chunkedListPush,
+  chunkedListSlice,
+  type ChunkedList,
+} from '../../../core/engine/chunked-list.ts'
 import type { Invariant, Metric, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import { SCALED_HOUR, HOURS_PER_YEAR, SCALED_YEAR } from './time-scale.ts'
+import { MICROS_PER_MODEL_HOUR, HOURS_PER_YEAR, MICROS_PER_MODEL_YEAR } from './time-scale.ts'
 import { isServiceUp, getRackServices } from './definitions.ts'
-import type { Rack, RackService } from './definitions.ts'
+import type { RackState, RackService } from './definitions.ts'
 
 /** Builds an invariant that must hold for every service of a rack at all times. */
 const serviceInvariant = (
@@ -10,7 +15,7 @@ const serviceInvariant = (
   title: string,
   isViolated: (service: RackService) => boolean,
   why: (rack: string, service: number) => string,
-): Invariant<null, Rack> => ({
+): Invariant<null, RackState> => ({
   id,
   title,
   start: () => null,
@@ -41,10 +46,10 @@ const noIdleSpare = serviceInvariant(
 export const invariants = [failuresAreDetected, noIdleSpare]
 
 /** Returns the indexes of the services that are down. If the rack itself is down, so are all its services. */
-const getDownIndexes = ({ up, context }: NodeState<Rack>): readonly number[] =>
+const getDownIndexes = ({ up, context }: NodeState<RackState>): readonly number[] =>
   getRackServices(context).flatMap((service, index) => (up === 'up' && isServiceUp(service) ? [] : [index]))
 
-type ServiceCounter = (rack: NodeState<Rack>) => number
+type ServiceCounter = (rack: NodeState<RackState>) => number
 
 const countAll: ServiceCounter = ({ context }) => getRackServices(context).length
 
@@ -73,8 +78,8 @@ function advanceIntegral(
   state: TimeIntegral,
   count: ServiceCounter,
   at: Micros,
-  before: NodeState<Rack>,
-  after: NodeState<Rack>,
+  before: NodeState<RackState>,
+  after: NodeState<RackState>,
 ): TimeIntegral {
   if (before.context === after.context && before.up === after.up) return state
   const current = count(after)
@@ -96,7 +101,7 @@ const fractionMetric = (
   unit: string,
   count: ServiceCounter,
   scale: number,
-): Metric<TimeFraction, Rack> => ({
+): Metric<TimeFraction, RackState> => ({
   id,
   title,
   unit,
@@ -118,7 +123,7 @@ const integralMetric = (
   unit: string,
   count: ServiceCounter,
   unitUs: Micros,
-): Metric<TimeIntegral, Rack> => ({
+): Metric<TimeIntegral, RackState> => ({
   id,
   title,
   unit,
@@ -145,7 +150,7 @@ interface Downtimes {
 }
 
 /** The total downtime of all services. Also records each period of downtime for the overlay. */
-export const downtimeMetric: Metric<Downtimes, Rack> = {
+export const downtimeMetric: Metric<Downtimes, RackState> = {
   id: 'downHours',
   title: 'Hours down, of all services',
   unit: 'h',
@@ -160,25 +165,26 @@ export const downtimeMetric: Metric<Downtimes, Rack> = {
     return {
       integral,
       count: state.count + started,
-      ended: isDown || from === undefined ? state.ended : chunkedPush(state.ended, { rack: after.id, from, until: at }),
+      ended:
+        isDown || from === undefined ? state.ended : chunkedListPush(state.ended, { rack: after.id, from, until: at }),
       since: isDown ? { ...others, [after.id]: from ?? at } : others,
     }
   },
-  value: ({ integral }, at) => integralAt(integral, at) / SCALED_HOUR,
+  value: ({ integral }, at) => integralAt(integral, at) / MICROS_PER_MODEL_HOUR,
 }
 
 /** Returns the ended and ongoing downtimes, ordered by start time. */
 export const listDowntimes = ({ ended, since }: Downtimes): readonly Downtime[] =>
   [
-    ...chunkedSlice(ended),
+    ...chunkedListSlice(ended),
     ...Object.entries(since).map(([rack, from]): Downtime => ({ rack, from, until: null })),
   ].toSorted((a, b) => a.from - b.from)
 
-const countFailedMachines = (rack: Rack): number =>
+const countFailedMachines = (rack: RackState): number =>
   getRackServices(rack).reduce((sum, { machines }) => sum + machines.filter(({ works }) => !works).length, 0)
 
 /** Counts machine failures. Each timeout changes one machine, so a repair cannot mask a failure. */
-const failures: Metric<number, Rack> = {
+const failures: Metric<number, RackState> = {
   id: 'failures',
   title: 'Machines that broke',
   unit: 'machines',
@@ -193,7 +199,7 @@ const failures: Metric<number, Rack> = {
 type RackSizes = Readonly<Record<NodeId, readonly [services: number, machines: number]>>
 
 /** The hardware cost: machine hours per service per year, including spares. */
-const serverHours: Metric<RackSizes, Rack> = {
+const serverHours: Metric<RackSizes, RackState> = {
   id: 'serverHoursPerYear',
   title: 'Server hours bought in a year',
   unit: 'h',
@@ -211,7 +217,7 @@ const serverHours: Metric<RackSizes, Rack> = {
   },
 }
 
-const servicesDown: Metric<TimeIntegral, Rack> = {
+const servicesDown: Metric<TimeIntegral, RackState> = {
   ...integralMetric('servicesDown', 'Services that are down', 'services', countDown, 1),
   value: ({ counts }) => sumCounts(counts),
 }
@@ -236,6 +242,6 @@ export const metrics = [
     HOURS_PER_YEAR,
   ),
   fractionMetric('upPct', 'Time up, %', '%', (rack) => countAll(rack) - countDown(rack), 100),
-  integralMetric('serviceYears', 'Years that services have run', 'years', countAll, SCALED_YEAR),
+  integralMetric('serviceYears', 'Years that services have run', 'years', countAll, MICROS_PER_MODEL_YEAR),
   serverHours,
 ]

@@ -1,10 +1,16 @@
-import type { Visual, Item } from '../../../core/engine/visuals.ts'
-import type { OverlayInput } from '../../../core/engine/world.ts'
+import type { ProtocolVisual, CollectionItem } from '../../../core/engine/protocol-visuals.ts'
+import type { ProtocolOverlayInput } from '../../../core/engine/world-snapshot-types.ts'
 import { downtimeMetric } from './invariants.ts'
 import { summarizeAvailability } from './availability-summary.ts'
 import type { ErrorBudget } from './availability-summary.ts'
 
-export function overlay({ at, endsAt, servers, nameOf, getReducerState }: OverlayInput): readonly Visual[] {
+export function overlay({
+  at,
+  endsAt,
+  servers,
+  nameOf,
+  getReducerState,
+}: ProtocolOverlayInput): readonly ProtocolVisual[] {
   const { racks, services, progress, bars, count, meanOutageHours, downHours, budgets } = summarizeAvailability({
     at,
     endsAt,
@@ -18,7 +24,7 @@ export function overlay({ at, endsAt, servers, nameOf, getReducerState }: Overla
       text: formatHours(downHours),
       description: `down, for each service: ${count} ${count === 1 ? 'outage' : 'outages'} of ${formatHours(meanOutageHours)}, in ${services} services`,
     },
-    ...racks.map((id): Visual => ({
+    ...racks.map((id): ProtocolVisual => ({
       is: 'place',
       key: id,
       as: 'track',
@@ -27,14 +33,14 @@ export function overlay({ at, endsAt, servers, nameOf, getReducerState }: Overla
         { text: 'up', span: [0, progress], state: 'sure' },
         ...bars
           .filter(({ rack }) => rack === id)
-          .map(({ from, to }): Item => ({ text: 'some are down', span: [from, to], state: 'out' })),
+          .map(({ from, to }): CollectionItem => ({ text: 'some are down', span: [from, to], state: 'out' })),
       ],
     })),
     ...budgets.map(budgetVisual),
   ]
 }
 
-function budgetVisual({ upPct, hours, used }: ErrorBudget): Visual {
+function budgetVisual({ upPct, hours, used }: ErrorBudget): ProtocolVisual {
   const isSpent = used > 1
   const key = `${upPct} %`
   return {

@@ -1,7 +1,7 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { invariants, metrics } from './invariants.ts'
 import * as rules from './rules.ts'
-import { initRack, machineFailuresSpec } from './definitions.ts'
+import { initRackState, machineFailuresSpec } from './definitions.ts'
 import { visuals, view } from './view.ts'
 
 /**
@@ -21,12 +21,12 @@ export const protocol = defineProtocol(machineFailuresSpec, rules, {
   label: () => undefined,
   // The services' data is not modeled, so there are no replicas.
   replicates: false,
-  start: initRack,
+  start: initRackState,
   chart: {
     initial: 'booting',
     on: {
-      nextTimeout: { target: '.changing', actions: 'applyNextRackEvent' },
-      request: { actions: 'serveIfUp' },
+      nextTimeout: { target: '.changing', actions: 'applyNextFailureOrRepair' },
+      request: { actions: 'respondIfServiceUp' },
     },
     states: {
       booting: { on: { start: { target: 'changing', actions: 'startRack' } } },

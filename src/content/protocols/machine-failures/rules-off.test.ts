@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest'
-import { runToEnd } from '../../../runtime/verdicts.ts'
-import { clusterScenario } from '../testing/scenario-builders.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
+import { clusterTestScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
-import { SCALED_YEAR_MS, fiveRacksForOneYear } from './testing/scenarios.ts'
+import { MS_PER_MODEL_YEAR, fiveRackYearScenario } from './testing/scenarios.ts'
 
 test('without `spares-are-watched`, undetected spare failures increase downtime', () => {
-  const scenario = clusterScenario(protocol, fiveRacksForOneYear, {
+  const scenario = clusterTestScenario(protocol, fiveRackYearScenario, {
     knobs: { afrPct: 20, ttrHours: 24 },
-    endMs: 5 * SCALED_YEAR_MS,
+    endMs: 5 * MS_PER_MODEL_YEAR,
   })
   const runWith = (rulesOff: readonly string[]) => {
-    const { verdicts, measures } = runToEnd({ ...scenario, rulesOff }, protocol)
+    const { verdicts, measures } = runScenarioHeadless({ ...scenario, rulesOff }, protocol)
     const why = verdicts.find(({ holds }) => holds === false)?.why
     return { why, waitingHours: Math.round(100 * (measures['waitingHoursPerYear'] ?? NaN)) / 100 }
   }

@@ -1,20 +1,20 @@
 import { describe, expect, test } from 'vitest'
 import type { EngineEffect } from '../../../core/engine/protocol.ts'
-import { SCALED_HOUR, fromScaledHours, fromScaledSeconds } from './time-scale.ts'
-import type { RackMachine, Rack, RackService } from './definitions.ts'
+import { MICROS_PER_MODEL_HOUR, modelHoursToMicros, modelSecondsToMicros } from './time-scale.ts'
+import type { RackMachine, RackState, RackService } from './definitions.ts'
 import { machineFailuresSpec, isServiceUp, getRackServices } from './definitions.ts'
-import { applyNextRackEvent } from './rules.ts'
+import { applyNextFailureOrRepair } from './rules.ts'
 
 const failsAfter = (hours: number): RackMachine => ({
   works: true,
   since: 0,
-  dueAt: fromScaledHours(hours),
+  dueAt: modelHoursToMicros(hours),
   random: 0.5,
   lives: 1,
 })
 const FOREVER = 1e9
 
-const createRack = (...machines: readonly RackMachine[]): Rack => ({
+const createRack = (...machines: readonly RackMachine[]): RackState => ({
   disk: { services: [{ machines, runsOn: 0, movedAt: null }], outages: [] },
 })
 
@@ -25,7 +25,7 @@ interface Step {
 }
 
 /** Applies each event that is due within `hours`, and returns the service's status after each. */
-function simulate(rack: Rack, hours: number, areWatched = true): readonly Step[] {
+function simulate(rack: RackState, hours: number, areWatched = true): readonly Step[] {
   const config = {
     services: 1,
     machines: 2,
@@ -39,8 +39,8 @@ function simulate(rack: Rack, hours: number, areWatched = true): readonly Step[]
   for (let state = rack; ;) {
     const [{ machines, movedAt } = fail()] = getRackServices(state)
     const mono = Math.min(...[movedAt, ...machines.map(({ dueAt }) => dueAt)].map((at) => at ?? Infinity))
-    if (mono > fromScaledHours(hours)) return steps
-    const { patch, effects = [] } = applyNextRackEvent(state, {
+    if (mono > modelHoursToMicros(hours)) return steps
+    const { patch, effects = [] } = applyNextFailureOrRepair(state, {
       type: 'nextTimeout',
       mono,
       wall: mono,
@@ -49,7 +49,11 @@ function simulate(rack: Rack, hours: number, areWatched = true): readonly Step[]
     })
     state = { ...state, ...patch }
     const [service = fail()] = getRackServices(state)
-    steps.push({ hours: Number((mono / SCALED_HOUR).toFixed(4)), up: isServiceUp(service), note: getNoteIds(effects) })
+    steps.push({
+      hours: Number((mono / MICROS_PER_MODEL_HOUR).toFixed(4)),
+      up: isServiceUp(service),
+      note: getNoteIds(effects),
+    })
   }
 }
 
@@ -69,7 +73,7 @@ describe('a service', () => {
   })
 
   test('with a spare is down for 30 s, and does not fail back', () => {
-    const failoverEnd = Number((100 + fromScaledSeconds(30) / SCALED_HOUR).toFixed(4))
+    const failoverEnd = Number((100 + modelSecondsToMicros(30) / MICROS_PER_MODEL_HOUR).toFixed(4))
     expect(failoverEnd).toBeCloseTo(100 + 30 / 3600, 3)
     expect(simulate(createRack(failsAfter(100), failsAfter(FOREVER)), 200)).toEqual([
       { hours: 100, up: false, note: 'moves' },

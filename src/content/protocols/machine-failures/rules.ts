@@ -1,8 +1,16 @@
 import type { EngineEffect, Micros } from '../../../core/engine/protocol.ts'
-import { drawExponential, pickRandom, drawUniform } from '../../../core/engine/random.ts'
-import { toScaledDays, fromScaledHours, fromScaledSeconds, SCALED_YEAR } from './time-scale.ts'
+import { sampleExponential, pickRandom, sampleUniform } from '../../../core/engine/random.ts'
+import { microsToModelDays, modelHoursToMicros, modelSecondsToMicros, MICROS_PER_MODEL_YEAR } from './time-scale.ts'
 import { machineFailuresSpec, hasFailedMachine, isServiceUp, getRackOutages, getRackServices } from './definitions.ts'
-import type { Decision, RackDisk, RackMachine, On, ServiceOutage, Rack, RackService } from './definitions.ts'
+import type {
+  Decision,
+  RackDurableState,
+  RackMachine,
+  On,
+  ServiceOutage,
+  RackState,
+  RackService,
+} from './definitions.ts'
 
 const { note, send, startTimerUntil } = machineFailuresSpec
 
@@ -14,13 +22,13 @@ const { note, send, startTimerUntil } = machineFailuresSpec
 type StartEvent = On<'start'>
 type NextEvent = On<'nextTimeout'>
 
-export function startRack(rack: Rack, event: On<'start'>): Decision {
+export function startRack(rack: RackState, event: On<'start'>): Decision {
   const { mono, config } = event
   const random = event.random()
   const createServices = (): readonly RackService[] =>
     Array.from({ length: config.services }, (_, serviceIndex) => ({
       machines: Array.from({ length: config.machines }, (_slot, machineIndex) =>
-        startMachine({ random: drawUniform(random, `${serviceIndex}/${machineIndex}`), lives: 0 }, event),
+        startMachine({ random: sampleUniform(random, `${serviceIndex}/${machineIndex}`), lives: 0 }, event),
       ),
       runsOn: 0,
       movedAt: null,
@@ -33,12 +41,12 @@ function startMachine(
   { random, lives }: Pick<RackMachine, 'random' | 'lives'>,
   { mono, config }: StartEvent | NextEvent,
 ): RackMachine {
-  const lifetime = (drawExponential(random, `life/${lives}`) * SCALED_YEAR * 100) / config.afrPct
+  const lifetime = (sampleExponential(random, `life/${lives}`) * MICROS_PER_MODEL_YEAR * 100) / config.afrPct
   return { works: true, since: mono, dueAt: mono + Math.round(lifetime), random, lives: lives + 1 }
 }
 
 /** Applies the earliest failure, repair or failover, even if the user fired the timer early. */
-export function applyNextRackEvent(rack: Rack, event: NextEvent): Decision {
+export function applyNextFailureOrRepair(rack: RackState, event: NextEvent): Decision {
   const services = getRackServices(rack)
   const earliest = findNextEvent(services)
   if (!earliest) return {}
@@ -47,7 +55,7 @@ export function applyNextRackEvent(rack: Rack, event: NextEvent): Decision {
     machineIndex === null
       ? completeFailover(service, serviceIndex)
       : advanceMachine(service, serviceIndex, machineIndex, event)
-  const disk: RackDisk = {
+  const disk: RackDurableState = {
     services: services.with(serviceIndex, changed),
     outages: updateOutages(getRackOutages(rack), serviceIndex, isServiceUp(service), isServiceUp(changed), event.mono),
   }
@@ -76,7 +84,7 @@ function findNextEvent(services: readonly RackService[]): DueEvent | undefined {
   return earliest
 }
 
-const saveAndSchedule = (disk: RackDisk, now: Micros, notes: readonly EngineEffect[]): Decision => ({
+const saveAndSchedule = (disk: RackDurableState, now: Micros, notes: readonly EngineEffect[]): Decision => ({
   patch: { disk },
   effects: [startTimerUntil('next', findNextEvent(disk.services)?.at ?? now, now), ...notes],
 })
@@ -111,7 +119,7 @@ function failMachine(
 ): ServiceUpdate {
   const isActive = machineIndex === service.runsOn
   const hours = config.ttrHours * (config.repairs === 'even' ? 1 : drawRepairFactor(machine))
-  const repairedAt = mono + fromScaledHours(hours)
+  const repairedAt = mono + modelHoursToMicros(hours)
   const isDetected = isActive || config.rules['spares-are-watched']
   const machines = service.machines.with(machineIndex, {
     ...machine,
@@ -121,7 +129,7 @@ function failMachine(
   })
   const params = {
     service: serviceIndex + 1,
-    days: toScaledDays(mono - machine.since),
+    days: microsToModelDays(mono - machine.since),
     hours: Math.round(10 * hours) / 10,
   }
   if (!isActive && !machines.some(({ works }) => works)) {
@@ -137,7 +145,7 @@ function failMachine(
     return { service: { ...service, machines }, narration: note('goesDown', params, 'surprising') }
   }
   if (machines.some(({ works }) => works)) {
-    const movedAt = mono + fromScaledSeconds(config.failoverSeconds)
+    const movedAt = mono + modelSecondsToMicros(config.failoverSeconds)
     const narration = note('moves', { ...params, seconds: config.failoverSeconds })
     return { service: { ...service, machines, movedAt }, narration }
   }
@@ -165,7 +173,7 @@ const meanMinutes = segments.reduce((sum, { from, to }) => sum + ((from[1] + to[
 
 /** Draws a repair time from `REPAIR_QUANTILES`, as a multiple of the mean. */
 function drawRepairFactor({ random, lives }: RackMachine): number {
-  const quantile = drawUniform(random, `repair/${lives}`)
+  const quantile = sampleUniform(random, `repair/${lives}`)
   const { from, to } = segments.find((segment) => quantile <= segment.to[0]) ?? {
     from: REPAIR_QUANTILES[0],
     to: REPAIR_QUANTILES[0],
@@ -176,7 +184,7 @@ function drawRepairFactor({ random, lives }: RackMachine): number {
 
 function repairMachine({ service, serviceIndex, machine, machineIndex }: MachineRef, event: NextEvent): ServiceUpdate {
   const machines = service.machines.with(machineIndex, startMachine(machine, event))
-  const days = toScaledDays(event.mono - machine.since)
+  const days = microsToModelDays(event.mono - machine.since)
   if (isServiceUp(service)) {
     return {
       service: { ...service, machines },
@@ -217,12 +225,12 @@ function updateOutages(
   )
 }
 
-export const hasServiceDown = (rack: Rack): boolean => !getRackServices(rack).every(isServiceUp)
+export const hasServiceDown = (rack: RackState): boolean => !getRackServices(rack).every(isServiceUp)
 
-export const hasMachineDown = (rack: Rack): boolean => getRackServices(rack).some(hasFailedMachine)
+export const hasMachineDown = (rack: RackState): boolean => getRackServices(rack).some(hasFailedMachine)
 
 /** Routes the request to a random service. A service that is down sends no response. */
-export function serveIfUp(rack: Rack, { from, random, message: { id } }: On<'request'>): Decision {
+export function respondIfServiceUp(rack: RackState, { from, random, message: { id } }: On<'request'>): Decision {
   const services = getRackServices(rack)
   if (services.length === 0 || !isServiceUp(pickRandom(random(), 'service', services))) return {}
   return { effects: [send(from, { type: 'response', id, outcome: 'ok' })] }

@@ -1,22 +1,25 @@
 import { expect, test } from 'vitest'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
-import { clusterScenario } from '../testing/scenario-builders.ts'
-import { formatScaledDuration, fromScaledHours, fromScaledSeconds } from './time-scale.ts'
+import { clusterTestScenario } from '../testing/scenario-builders.ts'
+import { formatModelDuration, modelHoursToMicros, modelSecondsToMicros } from './time-scale.ts'
 import { protocol } from './protocol.ts'
-import { fiveRacksForOneYear } from './testing/scenarios.ts'
+import { fiveRackYearScenario } from './testing/scenarios.ts'
 
 test.each([
-  [fromScaledHours(336), '14d'],
-  [fromScaledHours(24), '24h'],
-  [fromScaledHours(0.5), '30m'],
-  [fromScaledSeconds(30), '30s'],
+  [modelHoursToMicros(336), '14d'],
+  [modelHoursToMicros(24), '24h'],
+  [modelHoursToMicros(0.5), '30m'],
+  [modelSecondsToMicros(30), '30s'],
 ])('formats %d µs as %s', (time, text) => {
-  expect(formatScaledDuration(time)).toBe(text)
+  expect(formatModelDuration(time)).toBe(text)
 })
 
 test('a rack shows how many services are up and how long each outage lasted', () => {
   const run = runTestScenario(
-    clusterScenario(protocol, fiveRacksForOneYear, { nodes: 1, knobs: { machines: 1, ttrHours: 336, services: 100 } }),
+    clusterTestScenario(protocol, fiveRackYearScenario, {
+      nodes: 1,
+      knobs: { machines: 1, ttrHours: 336, services: 100 },
+    }),
     protocol,
   )
   const [failedMs, repairedMs] = run.events('note').map(({ at }) => at / 1000)

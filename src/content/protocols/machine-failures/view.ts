@@ -1,10 +1,10 @@
-import type { NodeState, View } from '../../../core/engine/protocol.ts'
-import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
-import { toScaledDays, formatScaledDuration } from './time-scale.ts'
+import type { NodeState, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
+import { createRowVisual, type ProtocolVisual, type CollectionItem } from '../../../core/engine/protocol-visuals.ts'
+import { microsToModelDays, formatModelDuration } from './time-scale.ts'
 import { hasFailedMachine, isServiceUp, getRackOutages, getRackServices } from './definitions.ts'
-import type { ServiceOutage, Rack } from './definitions.ts'
+import type { ServiceOutage, RackState } from './definitions.ts'
 
-export function view({ context }: NodeState<Rack>): View {
+export function view({ context }: NodeState<RackState>): NodeRoleDisplay {
   const services = getRackServices(context)
   const up = services.filter(isServiceUp).length
   const broken = services.filter(hasFailedMachine).length
@@ -15,12 +15,12 @@ export function view({ context }: NodeState<Rack>): View {
   }
 }
 
-export const visuals = ({ context }: NodeState<Rack>): readonly Visual[] => [
-  createRow('outages', 'Latest outages', getRackOutages(context).map(outageItem)),
+export const visuals = ({ context }: NodeState<RackState>): readonly ProtocolVisual[] => [
+  createRowVisual('outages', 'Latest outages', getRackOutages(context).map(outageItem)),
 ]
 
-function outageItem({ nth, service, from, until }: ServiceOutage): Item {
-  const day = `day ${toScaledDays(from)}`
+function outageItem({ nth, service, from, until }: ServiceOutage): CollectionItem {
+  const day = `day ${microsToModelDays(from)}`
   if (until === null)
     return {
       at: nth,
@@ -28,6 +28,6 @@ function outageItem({ nth, service, from, until }: ServiceOutage): Item {
       state: 'open',
       description: `Service ${service + 1} has been down since ${day}.`,
     }
-  const text = formatScaledDuration(until - from)
+  const text = formatModelDuration(until - from)
   return { at: nth, text, description: `Service ${service + 1} went down on ${day}, for ${text}.` }
 }

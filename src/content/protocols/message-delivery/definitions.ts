@@ -1,13 +1,17 @@
 import { emptyChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { ChunkedList } from '../../../core/engine/chunked-list.ts'
-import type { BootInfo, Micros, NodeId, Value } from '../../../core/engine/protocol.ts'
+import type { NodeBootInfo, Micros, NodeId, Value } from '../../../core/engine/protocol.ts'
 import { hashId } from '../../../core/engine/random.ts'
-import type { ResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
+import type { ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
+import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
+import type {
+  ProtocolConfigOf,
+  Decision as DecisionOf,
+  ProtocolEventOf,
+} from '../../../core/protocol-kit/protocol-spec.ts'
 
 /** A one-way message in a stream. The sender does not wait for a response. */
-export interface DataMessage {
+export interface StreamDataMessage {
   readonly type: 'data'
   /** The id that the acknowledgement refers to. */
   readonly id: string
@@ -34,10 +38,10 @@ export interface ChargeRequest {
   readonly seal?: number
 }
 
-export type ChannelMessage = DataMessage | Ack | ChargeRequest | ResponseMessage
+export type DeliveryProtocolMessage = StreamDataMessage | Ack | ChargeRequest | ClientResponseMessage
 
 /** A delivered message or an applied charge. An operation that takes effect twice has two entries. */
-export interface AppliedEffect {
+export interface AppliedMessageOrCharge {
   /** The operation's id. */
   readonly id: string
   readonly from: NodeId
@@ -50,12 +54,12 @@ export interface AppliedEffect {
 }
 
 /** A receiver's state for the numbered messages from one sender. */
-export interface ReceiveStream {
+export interface ReceiverStreamState {
   readonly highest: number
   /** The sequence numbers below `highest` that have not arrived. They may be lost or only late. */
   readonly missing: readonly number[]
   /** The out-of-order messages that wait for a missing one, sorted by sequence number. */
-  readonly buffered: readonly AppliedEffect[]
+  readonly buffered: readonly AppliedMessageOrCharge[]
 }
 
 /** The stored response for an idempotency key. */
@@ -66,52 +70,52 @@ export interface IdempotencyRecord {
 }
 
 /** A request whose idempotency key is stored but whose charge has not been applied yet. */
-export interface PendingCharge {
+export interface UnappliedCharge {
   readonly from: NodeId
   readonly message: ChargeRequest
   readonly startedAt: Micros
 }
 
-export interface ChannelServerDisk {
-  readonly effects: ChunkedList<AppliedEffect>
-  readonly streams: Readonly<Record<NodeId, ReceiveStream>>
+export interface DeliveryServerDisk {
+  readonly effects: ChunkedList<AppliedMessageOrCharge>
+  readonly streams: Readonly<Record<NodeId, ReceiverStreamState>>
   /** The total amount charged to each account. */
   readonly charged: Readonly<Record<string, number>>
   readonly keys: readonly IdempotencyRecord[]
 }
 
-export interface ChannelServer {
+export interface DeliveryServerState {
   readonly self: NodeId
-  readonly disk: ChannelServerDisk
+  readonly disk: DeliveryServerDisk
   /** The known idempotency keys. They are also on disk, unless they are recorded after the charge. */
   readonly keys: readonly IdempotencyRecord[]
   /** The unapplied charges, in order of arrival. */
-  readonly pendingCharges: readonly PendingCharge[]
+  readonly pendingCharges: readonly UnappliedCharge[]
   /** The in-memory count of charges, or `null` before counting starts. */
   readonly liveCount: number | null
   /** The number of acknowledgements sent. */
   readonly transmissions: number
 }
 
-const EMPTY_SERVER_DISK: ChannelServerDisk = { effects: emptyChunkedList(), streams: {}, charged: {}, keys: [] }
+const EMPTY_SERVER_DISK: DeliveryServerDisk = { effects: emptyChunkedList(), streams: {}, charged: {}, keys: [] }
 
-export function initChannelServer({ self, disk: stored }: BootInfo<never>): ChannelServer {
-  const disk = (stored as ChannelServerDisk | undefined) ?? EMPTY_SERVER_DISK
+export function initDeliveryServer({ self, disk: stored }: NodeBootInfo<never>): DeliveryServerState {
+  const disk = (stored as DeliveryServerDisk | undefined) ?? EMPTY_SERVER_DISK
   return { self, disk, keys: disk.keys, pendingCharges: [], liveCount: null, transmissions: 0 }
 }
 
-export interface OutgoingMessage {
+export interface OutgoingStreamMessage {
   readonly id: string
   readonly to: NodeId
   readonly n: number
   readonly value: Value
 }
 
-export interface UnackedMessage extends OutgoingMessage {
+export interface UnackedMessage extends OutgoingStreamMessage {
   readonly sentAt: Micros
 }
 
-export interface OutstandingCharge {
+export interface UnansweredChargeRequest {
   readonly id: string
   readonly to: NodeId
   readonly account: string
@@ -122,15 +126,15 @@ export interface OutstandingCharge {
 
 /** A client's durable state. Without it, a restarted client would retry under a different idempotency key. */
 interface ClientDisk {
-  readonly sent: ChunkedList<OutgoingMessage>
+  readonly sent: ChunkedList<OutgoingStreamMessage>
   /** The last sequence number sent to each receiver. */
   readonly lastSeq: Readonly<Record<NodeId, number>>
   /** The unacknowledged messages, earliest retransmission first. Empty if acknowledgements are off. */
   readonly unacked: readonly UnackedMessage[]
-  readonly pending: OutstandingCharge | null
+  readonly pending: UnansweredChargeRequest | null
 }
 
-export interface ChannelClient {
+export interface DeliveryClientState {
   readonly self: NodeId
   readonly servers: readonly NodeId[]
   readonly disk: ClientDisk
@@ -140,7 +144,7 @@ export interface ChannelClient {
 
 const EMPTY_CLIENT_DISK: ClientDisk = { sent: emptyChunkedList(), lastSeq: {}, unacked: [], pending: null }
 
-export const initChannelClient = ({ self, members, disk }: BootInfo<never>): ChannelClient => ({
+export const initDeliveryClient = ({ self, members, disk }: NodeBootInfo<never>): DeliveryClientState => ({
   self,
   servers: members,
   disk: (disk as ClientDisk | undefined) ?? EMPTY_CLIENT_DISK,
@@ -150,8 +154,8 @@ export const initChannelClient = ({ self, members, disk }: BootInfo<never>): Cha
 const duration = { kind: 'number', min: 1, max: 60_000, unit: 'ms' } as const
 const DAY_MS = 86_400_000
 
-export const channelSpec = protocolSpec({
-  types: {} as { state: ChannelServer; messages: ChannelMessage },
+export const messageDeliverySpec = defineProtocolSpec({
+  types: {} as { state: DeliveryServerState; messages: DeliveryProtocolMessage },
   timers: ['resend', 'answer', 'charge', 'recount'],
   settings: {
     acks: {
@@ -272,11 +276,11 @@ export const channelSpec = protocolSpec({
   },
 })
 
-export type Config = ConfigOf<typeof channelSpec>
-export type Event = EventOf<typeof channelSpec>
+export type Config = ProtocolConfigOf<typeof messageDeliverySpec>
+export type Event = ProtocolEventOf<typeof messageDeliverySpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<ChannelServer>
-export type ClientDecision = DecisionOf<ChannelClient>
+export type Decision = DecisionOf<DeliveryServerState>
+export type DeliveryClientDecision = DecisionOf<DeliveryClientState>
 
 /** Returns a hash of the request's fields, which stands in for a signature. */
 export const signCharge = ({ id, account, amount, key = '' }: Omit<ChargeRequest, 'type' | 'seal'>): number =>

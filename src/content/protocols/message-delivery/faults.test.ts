@@ -1,13 +1,13 @@
 import { expect } from 'vitest'
-import { chunkedSlice } from '../../../core/engine/chunked-list.ts'
+import { chunkedListSlice } from '../../../core/engine/chunked-list.ts'
 import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
 import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
-import type { FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
+import type { FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
-import type { ChannelClient, ChannelServer } from './definitions.ts'
+import type { DeliveryClientState, DeliveryServerState } from './definitions.ts'
 
 /** Two clients send messages and charge requests over a lossy network. */
-const options: FaultTestOptions = {
+const options: FaultToleranceTestOptions = {
   protocol,
   checks: 'all',
   overrides: ({ pick }) => ({
@@ -37,13 +37,13 @@ testFaultTolerance('with acknowledgements, all messages are delivered in send or
   assertRun({ world }) {
     const nodes = world.nodes.map(({ state }) => state)
     for (const { id, context } of nodes.filter(({ role }) => role === 'client')) {
-      const { sent } = (context as ChannelClient).disk
+      const { sent } = (context as DeliveryClientState).disk
       for (const server of nodes.filter(({ role }) => role === 'server')) {
-        const delivered = chunkedSlice((server.context as ChannelServer).disk.effects)
+        const delivered = chunkedListSlice((server.context as DeliveryServerState).disk.effects)
         expect(
           delivered.filter(({ from, kind }) => from === id && kind === 'message').map((effect) => effect.id),
           `${id} to ${server.id}`,
-        ).toEqual(chunkedSlice(sent).flatMap((message) => (message.to === server.id ? [message.id] : [])))
+        ).toEqual(chunkedListSlice(sent).flatMap((message) => (message.to === server.id ? [message.id] : [])))
       }
     }
   },

@@ -1,29 +1,29 @@
 import {
-  chunkedSlice,
-  chunkedAt,
+  chunkedListSlice,
+  chunkedListAt,
   emptyChunkedList,
-  chunkedPush,
-  chunkedLast,
+  chunkedListPush,
+  chunkedListLast,
 } from '../../../core/engine/chunked-list.ts'
 import type { ChunkedList } from '../../../core/engine/chunked-list.ts'
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type {
   Config,
-  StepInfo,
+  HandledStepInfo,
   Invariant,
   Metric,
   Micros,
   NodeId,
   NodeState,
-  Violation,
+  InvariantViolation,
 } from '../../../core/engine/protocol.ts'
 import { serverOnlyMetric } from '../../../core/protocol-kit/define-protocol.ts'
 import { conditionalInvariant } from '../../../core/protocol-kit/conditional-invariant.ts'
 import { formatSeqNumbers, formatPayload } from './definitions.ts'
-import type { ChannelClient, AppliedEffect, ChannelServer } from './definitions.ts'
+import type { DeliveryClientState, AppliedMessageOrCharge, DeliveryServerState } from './definitions.ts'
 
-const isServer = (node: NodeState): node is NodeState<ChannelServer> => node.role !== 'client'
-const isClient = (node: NodeState): node is NodeState<ChannelClient> => node.role === 'client'
+const isServer = (node: NodeState): node is NodeState<DeliveryServerState> => node.role !== 'client'
+const isClient = (node: NodeState): node is NodeState<DeliveryClientState> => node.role === 'client'
 
 /** The observer's record of each message's position in its stream, and of which positions were delivered. */
 interface StreamHistory {
@@ -44,8 +44,8 @@ interface DeliveryState {
 const NOTHING_DELIVERED: DeliveryState = { highest: 0, holes: [] }
 
 type DeliveryCheck = (
-  server: NodeState<ChannelServer>,
-  effect: AppliedEffect,
+  server: NodeState<DeliveryServerState>,
+  effect: AppliedMessageOrCharge,
   before: DeliveryState,
   after: DeliveryState,
   config: Config,
@@ -66,7 +66,7 @@ const createStreamInvariant = (id: string, title: string, check: DeliveryCheck):
     // All messages delivered in one step come from the same sender.
     const stream = `${first.from}>${after.id}`
     let current = state.delivered[stream] ?? NOTHING_DELIVERED
-    let violation: Violation | undefined
+    let violation: InvariantViolation | undefined
     for (const effect of deliveries) {
       const next = recordDelivery(current, state.positions[effect.id] ?? 0)
       const why = check(after, effect, current, next, config, state.numbers[stream] ?? emptyChunkedList())
@@ -80,16 +80,16 @@ const createStreamInvariant = (id: string, title: string, check: DeliveryCheck):
 
 function recordSend(
   history: StreamHistory,
-  event: StepInfo,
+  event: HandledStepInfo,
   before: NodeState,
-  after: NodeState<ChannelClient>,
+  after: NodeState<DeliveryClientState>,
 ): StreamHistory {
   if (event.type !== 'op' || !isClient(before)) return history
   const { sent } = after.context.disk
-  const message = chunkedLast(sent)
+  const message = chunkedListLast(sent)
   if (!message || sent.length === before.context.disk.sent.length) return history
   const stream = `${after.id}>${message.to}`
-  const numbers = chunkedPush(history.numbers[stream] ?? emptyChunkedList<number>(), message.n)
+  const numbers = chunkedListPush(history.numbers[stream] ?? emptyChunkedList<number>(), message.n)
   return {
     ...history,
     positions: { ...history.positions, [message.id]: numbers.length },
@@ -97,10 +97,16 @@ function recordSend(
   }
 }
 
-const effectsSince = (effects: ChunkedList<AppliedEffect>, from: number, kind: AppliedEffect['kind']) =>
-  chunkedSlice(effects, from).filter((effect) => effect.kind === kind)
+const effectsSince = (
+  effects: ChunkedList<AppliedMessageOrCharge>,
+  from: number,
+  kind: AppliedMessageOrCharge['kind'],
+) => chunkedListSlice(effects, from).filter((effect) => effect.kind === kind)
 
-const getDeliveries = (before: NodeState<ChannelServer>, after: NodeState<ChannelServer>): readonly AppliedEffect[] =>
+const getDeliveries = (
+  before: NodeState<DeliveryServerState>,
+  after: NodeState<DeliveryServerState>,
+): readonly AppliedMessageOrCharge[] =>
   effectsSince(after.context.disk.effects, before.context.disk.effects.length, 'message')
 
 function recordDelivery({ highest, holes }: DeliveryState, position: number): DeliveryState {
@@ -109,7 +115,7 @@ function recordDelivery({ highest, holes }: DeliveryState, position: number): De
   return { highest: position, holes: [...holes, ...skipped] }
 }
 
-const getKnownGaps = (server: NodeState<ChannelServer>, from: NodeId): readonly number[] =>
+const getKnownGaps = (server: NodeState<DeliveryServerState>, from: NodeId): readonly number[] =>
   server.context.disk.streams[from]?.missing ?? []
 
 /** Does not cover the last message of a stream, because no later message can reveal its loss. */
@@ -118,7 +124,7 @@ const noSilentGaps = createStreamInvariant(
   'What is missing between two messages is noticed',
   (server, { from, value }, _before, { holes }, _config, numbers) => {
     const unnoticed = holes.filter(
-      (position) => !getKnownGaps(server, from).includes(chunkedAt(numbers, position - 1) ?? 0),
+      (position) => !getKnownGaps(server, from).includes(chunkedListAt(numbers, position - 1) ?? 0),
     )
     if (unnoticed.length === 0) return undefined
     return `${server.id} showed ${formatPayload(value)} of ${from} and did not know that it lacked ${formatSeqNumbers(unnoticed)}.`
@@ -160,21 +166,25 @@ const createCounter = <State>(
 })
 
 /** Returns the number of effects of this kind added in a step. Negative if a crash rolled back unsynced effects. */
-function countNewEffects(kind: AppliedEffect['kind'], before: ChannelServer, after: ChannelServer): number {
+function countNewEffects(
+  kind: AppliedMessageOrCharge['kind'],
+  before: DeliveryServerState,
+  after: DeliveryServerState,
+): number {
   const [old, current] = [before.disk.effects, after.disk.effects]
   return effectsSince(current, old.length, kind).length - effectsSince(old, current.length, kind).length
 }
 
-const delivered = createCounter<ChannelServer>('delivered', 'Messages delivered', 'messages', (before, after) =>
+const delivered = createCounter<DeliveryServerState>('delivered', 'Messages delivered', 'messages', (before, after) =>
   countNewEffects('message', before, after),
 )
 
-const charges = createCounter<ChannelServer>('charges', 'Charges', 'charges', (before, after) =>
+const charges = createCounter<DeliveryServerState>('charges', 'Charges', 'charges', (before, after) =>
   countNewEffects('charge', before, after),
 )
 
 /** Counts per operation, so that two deliberate payments are not mistaken for a duplicate. */
-const chargesOfOne: Metric<Readonly<Record<string, number>>, ChannelServer> = {
+const chargesOfOne: Metric<Readonly<Record<string, number>>, DeliveryServerState> = {
   id: 'chargesOfOne',
   title: 'Charges for one payment, at most',
   unit: 'charges',
@@ -198,7 +208,7 @@ interface Payments {
 }
 
 /** The amount charged in excess of the requests, through duplicates or tampering. */
-const overpaid: Metric<Payments, ChannelServer | ChannelClient> = {
+const overpaid: Metric<Payments, DeliveryServerState | DeliveryClientState> = {
   id: 'overpaid',
   title: 'Charged beyond what was asked',
   unit: 'money',
@@ -214,7 +224,7 @@ const overpaid: Metric<Payments, ChannelServer | ChannelClient> = {
     const [old, current] = [before.context.disk.effects, after.context.disk.effects]
     if (old === current) return payments
     const charged = { ...payments.charged }
-    const add = (effects: ChunkedList<AppliedEffect>, from: number, sign: number) => {
+    const add = (effects: ChunkedList<AppliedMessageOrCharge>, from: number, sign: number) => {
       for (const effect of effectsSince(effects, from, 'charge')) {
         charged[effect.id] = (charged[effect.id] ?? 0) + sign * Number(effect.value)
       }
@@ -228,25 +238,33 @@ const overpaid: Metric<Payments, ChannelServer | ChannelClient> = {
     Object.entries(charged).reduce((sum, [id, amount]) => sum + Math.max(0, amount - (requested[id] ?? amount)), 0),
 }
 
-const getChargeIds = (effects: ChunkedList<AppliedEffect>, from: number): readonly string[] =>
+const getChargeIds = (effects: ChunkedList<AppliedMessageOrCharge>, from: number): readonly string[] =>
   effectsSince(effects, from, 'charge').map(({ id }) => id)
 
 /** Counts stream messages, retransmissions and acknowledgements. Ignores the counter reset caused by a crash. */
-const messages = createCounter<ChannelServer | ChannelClient>('messages', 'Messages', 'messages', (before, after) =>
-  Math.max(0, after.transmissions - before.transmissions),
+const messages = createCounter<DeliveryServerState | DeliveryClientState>(
+  'messages',
+  'Messages',
+  'messages',
+  (before, after) => Math.max(0, after.transmissions - before.transmissions),
 )
 
 /** The number of missing messages that a receiver detected when a later one arrived. */
-const gapsSeen = createCounter<ChannelServer>('gapsSeen', 'Missing messages noticed', 'messages', (before, after) => {
-  const [old, current] = [before.disk.streams, after.disk.streams]
-  if (old === current) return 0
-  return Object.entries(current).reduce((sum, [from, { missing }]) => {
-    const known = old[from]?.missing ?? []
-    return sum + missing.filter((n) => !known.includes(n)).length
-  }, 0)
-})
+const gapsSeen = createCounter<DeliveryServerState>(
+  'gapsSeen',
+  'Missing messages noticed',
+  'messages',
+  (before, after) => {
+    const [old, current] = [before.disk.streams, after.disk.streams]
+    if (old === current) return 0
+    return Object.entries(current).reduce((sum, [from, { missing }]) => {
+      const known = old[from]?.missing ?? []
+      return sum + missing.filter((n) => !known.includes(n)).length
+    }, 0)
+  },
+)
 
-const lastDeliveredAtMs: Metric<Micros | null, ChannelServer> = {
+const lastDeliveredAtMs: Metric<Micros | null, DeliveryServerState> = {
   id: 'lastDeliveredAtMs',
   title: 'Last delivery',
   unit: 'ms',
@@ -256,7 +274,7 @@ const lastDeliveredAtMs: Metric<Micros | null, ChannelServer> = {
   value: (lastAt) => (lastAt === null ? null : microsToMs(lastAt)),
 }
 
-const keysKept: Metric<number, ChannelServer> = {
+const keysKept: Metric<number, DeliveryServerState> = {
   id: 'keysKept',
   title: 'Keys kept on one server, at most',
   unit: 'rows',
@@ -266,7 +284,7 @@ const keysKept: Metric<number, ChannelServer> = {
 }
 
 /** The largest error of the in-memory charge count, or `null` if counting is off. */
-const miscounted: Metric<number | null, ChannelServer> = {
+const miscounted: Metric<number | null, DeliveryServerState> = {
   id: 'miscounted',
   title: 'Charges that the quick count was wrong by',
   unit: 'charges',

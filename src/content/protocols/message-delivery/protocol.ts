@@ -1,10 +1,10 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
-import { defineRole } from '../../../core/protocol-kit/role.ts'
+import { defineNodeRole } from '../../../core/protocol-kit/define-node-role.ts'
 import { invariants, metrics } from './invariants.ts'
 import * as clientRules from './rules/charge-client.ts'
 import * as serverRules from './rules/charge-server.ts'
-import * as streamRules from './rules/streams.ts'
-import { initChannelServer, initChannelClient, channelSpec } from './definitions.ts'
+import * as streamRules from './rules/sequenced-streams.ts'
+import { initDeliveryServer, initDeliveryClient, messageDeliverySpec } from './definitions.ts'
 import { clientView, label, visuals, replica, view } from './view.ts'
 
 const rules = { ...streamRules, ...clientRules, ...serverRules }
@@ -13,7 +13,7 @@ const rules = { ...streamRules, ...clientRules, ...serverRules }
  * Message delivery over a lossy network: streams with optional sequence numbers and acknowledgements, and retried
  * requests with or without idempotency keys.
  */
-export const protocol = defineProtocol(channelSpec, rules, {
+export const protocol = defineProtocol(messageDeliverySpec, rules, {
   id: 'channel',
   version: 2,
   title: 'Messages and requests',
@@ -44,7 +44,7 @@ export const protocol = defineProtocol(channelSpec, rules, {
   replica,
   replicates: false,
 
-  start: initChannelServer,
+  start: initDeliveryServer,
   whenDiskIsFull: 'refuse',
   chart: {
     initial: 'serving',
@@ -52,38 +52,38 @@ export const protocol = defineProtocol(channelSpec, rules, {
       serving: {
         on: {
           data: [
-            { guard: 'isUnnumbered', actions: 'deliverUnnumbered' },
+            { guard: 'lacksSequenceNumber', actions: 'deliverUnsequencedMessage' },
             { guard: 'isDuplicateMessage', actions: 'discardDuplicate' },
-            { actions: 'deliverNumbered' },
+            { actions: 'deliverSequencedMessage' },
           ],
           charge: [
-            { guard: 'hasInvalidSignature', actions: 'ignoreForged' },
-            { guard: 'isChargeInProgress', actions: 'ignoreRetry' },
-            { guard: 'hasKnownKey', actions: 'replayResponse' },
+            { guard: 'hasInvalidSignature', actions: 'ignoreForgedCharge' },
+            { guard: 'isChargeInProgress', actions: 'ignoreInProgressRetry' },
+            { guard: 'hasKnownIdempotencyKey', actions: 'replayStoredResponse' },
             { guard: 'mustStoreKeyFirst', actions: 'storeIdempotencyKey' },
             { actions: 'handleCharge' },
           ],
           chargeTimeout: { actions: 'applyPendingCharge' },
-          start: { guard: 'isRecountEnabled', actions: 'scheduleRecount' },
+          start: { guard: 'isChargeRecountEnabled', actions: 'scheduleChargeRecount' },
           recountTimeout: { actions: 'recountCharges' },
         },
       },
     },
   },
 
-  client: defineRole(channelSpec, rules, {
-    start: initChannelClient,
+  client: defineNodeRole(messageDeliverySpec, rules, {
+    start: initDeliveryClient,
     chart: {
       initial: 'booting',
       on: {
         ack: { actions: 'handleStreamAck' },
-        resendTimeout: { actions: 'retransmit' },
+        resendTimeout: { actions: 'retransmitOldestUnacked' },
       },
       states: {
         booting: {
           on: {
             start: [
-              { guard: 'hasPendingRequest', target: 'waiting', actions: 'resumeRequest' },
+              { guard: 'hasPendingRequest', target: 'waiting', actions: 'resendChargeAfterCrash' },
               { target: 'idle', actions: 'resumeResendTimer' },
             ],
           },
@@ -92,19 +92,19 @@ export const protocol = defineProtocol(channelSpec, rules, {
           on: {
             op: [
               { guard: 'isSendOp', actions: 'sendStreamMessage' },
-              { target: 'waiting', actions: 'startCharge' },
+              { target: 'waiting', actions: 'sendChargeRequest' },
             ],
-            response: { actions: 'handleLateResponse' },
+            response: { actions: 'reportLateChargeOutcome' },
           },
         },
         waiting: {
           on: {
             response: [
-              { guard: 'isPendingResponse', target: 'idle', actions: 'handleChargeResponse' },
-              { actions: 'handleLateResponse' },
+              { guard: 'answersPendingCharge', target: 'idle', actions: 'handleChargeResponse' },
+              { actions: 'reportLateChargeOutcome' },
             ],
             answerTimeout: [
-              { guard: 'hasRetries', actions: 'retryRequest' },
+              { guard: 'hasRetriesLeft', actions: 'retryChargeRequest' },
               { target: 'idle', actions: 'abandonCharge' },
             ],
           },

@@ -1,29 +1,32 @@
 import { expect, test } from 'vitest'
 import { protocol } from './protocol.ts'
-import { chargeOp, dropNth, runChannelScenario, sendOp } from './testing/client-server.ts'
-import type { ChannelRun } from './testing/client-server.ts'
+import { chargeAccountOp, dropNthMessage, runDeliveryScenario, streamSendOp } from './testing/harness.ts'
+import type { DeliveryTestRun } from './testing/harness.ts'
 
-const threeSends = [sendOp(0, 'm1'), sendOp(20, 'm2'), sendOp(40, 'm3')]
+const threeSends = [streamSendOp(0, 'm1'), streamSendOp(20, 'm2'), streamSendOp(40, 'm3')]
 
-const effectsOf = (run: ChannelRun): readonly string[] => run.items('n1', 'effects')
+const effectsOf = (run: DeliveryTestRun): readonly string[] => run.items('n1', 'effects')
 
 test('a lost message is drawn as a gap only with sequence numbers', () => {
-  expect(effectsOf(runChannelScenario({ rulesOff: ['numbers'], workload: threeSends, script: [dropNth(2)] }))).toEqual([
-    'm1',
-    'm3',
-  ])
-  const numbered = runChannelScenario({ workload: threeSends, script: [dropNth(2)] })
+  expect(
+    effectsOf(runDeliveryScenario({ rulesOff: ['numbers'], workload: threeSends, script: [dropNthMessage(2)] })),
+  ).toEqual(['m1', 'm3'])
+  const numbered = runDeliveryScenario({ workload: threeSends, script: [dropNthMessage(2)] })
   expect(effectsOf(numbered)).toEqual(['m1', '2, empty', 'm3'])
   expect(numbered.view('n1')).toEqual({ kind: 'other', label: '2 shown' })
 })
 
 test('a server has a neutral label until its first charge', () => {
-  const run = runChannelScenario({ workload: [chargeOp(100)] })
+  const run = runDeliveryScenario({ workload: [chargeAccountOp(100)] })
   expect([run.view('n1', 99).label, run.view('n1').label]).toEqual(['nothing yet', '1 charge'])
 })
 
 test('a buffered message is shown as waiting until the gap is filled', () => {
-  const run = runChannelScenario({ knobs: { acks: true, early: 'wait' }, workload: threeSends, script: [dropNth(2)] })
+  const run = runDeliveryScenario({
+    knobs: { acks: true, early: 'wait' },
+    workload: threeSends,
+    script: [dropNthMessage(2)],
+  })
   expect([60, 130].map((ms) => run.items('n1', 'waiting', ms))).toEqual([['m3, open'], []])
   expect(run.view('c1', 60)).toMatchObject({ label: 'sent 3', badge: '1 unacknowledged' })
   expect(run.view('c1')).toEqual({ kind: 'client', label: 'sent 3' })
@@ -31,17 +34,17 @@ test('a buffered message is shown as waiting until the gap is filled', () => {
 
 test('a key that is only in memory is drawn as not durable', () => {
   const keysOf = (...rulesOff: string[]) =>
-    runChannelScenario({ rulesOff, workload: [chargeOp(100)] })
+    runDeliveryScenario({ rulesOff, workload: [chargeAccountOp(100)] })
       .items('n1', 'keys')
       .map((key) => key.replace(/^.*: /, ''))
   expect([keysOf(), keysOf('key-with-charge'), keysOf('keys')]).toEqual([['900'], ['900, open'], []])
 })
 
 test('a key stored first is shown while its charge is still waiting', () => {
-  const run = runChannelScenario({
+  const run = runDeliveryScenario({
     rulesOff: ['key-with-charge'],
     knobs: { keyComes: 'before' },
-    workload: [chargeOp(100)],
+    workload: [chargeAccountOp(100)],
   })
   const itemsAt = (ms: number) =>
     ['keys', 'waiting', 'effects'].map((collection) =>
@@ -54,11 +57,11 @@ test('a key stored first is shown while its charge is still waiting', () => {
 })
 
 test('a duplicate charge is shown twice', () => {
-  const run = runChannelScenario({
+  const run = runDeliveryScenario({
     knobs: { clientRetries: 1 },
     rulesOff: ['keys'],
-    workload: [chargeOp(100)],
-    script: [dropNth(1, true)],
+    workload: [chargeAccountOp(100)],
+    script: [dropNthMessage(1, true)],
   })
   expect(effectsOf(run)).toEqual(['−100', '−100'])
   expect(run.items('n1', 'charged')).toEqual(['ana: −200'])
@@ -66,9 +69,12 @@ test('a duplicate charge is shown twice', () => {
 })
 
 test('labels every message type', () => {
-  const run = runChannelScenario({ knobs: { acks: true }, workload: [...threeSends, chargeOp(100)] })
+  const run = runDeliveryScenario({ knobs: { acks: true }, workload: [...threeSends, chargeAccountOp(100)] })
   const packetLabels = new Set(run.events('send').map(({ message }) => protocol.label(message).text))
   expect([...packetLabels].toSorted()).toEqual(['1 · m1', '2 · m2', '3 · m3', 'ack', 'ana − 100 · key', 'ok 900'])
-  const plain = runChannelScenario({ rulesOff: ['numbers', 'keys'], workload: [sendOp(0, 'm1'), chargeOp(100)] })
+  const plain = runDeliveryScenario({
+    rulesOff: ['numbers', 'keys'],
+    workload: [streamSendOp(0, 'm1'), chargeAccountOp(100)],
+  })
   expect(plain.events('send').map(({ message }) => protocol.label(message).text)).toEqual(['m1', 'ana − 100', 'ok 900'])
 })

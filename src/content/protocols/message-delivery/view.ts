@@ -1,18 +1,18 @@
-import { chunkedSlice } from '../../../core/engine/chunked-list.ts'
-import type { ReplicaEntry, MessageLabel, NodeState, View } from '../../../core/engine/protocol.ts'
-import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
+import { chunkedListSlice } from '../../../core/engine/chunked-list.ts'
+import type { ReplicaEntry, MessageLabel, NodeState, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
+import { createRowVisual, type ProtocolVisual, type CollectionItem } from '../../../core/engine/protocol-visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { formatPayload } from './definitions.ts'
 import type {
-  ChannelMessage,
+  DeliveryProtocolMessage,
   ChargeRequest,
-  ChannelClient,
-  DataMessage,
-  AppliedEffect,
-  ChannelServer,
+  DeliveryClientState,
+  StreamDataMessage,
+  AppliedMessageOrCharge,
+  DeliveryServerState,
 } from './definitions.ts'
 
-export function view({ context: { disk } }: NodeState<ChannelServer>): View {
+export function view({ context: { disk } }: NodeState<DeliveryServerState>): NodeRoleDisplay {
   const missing = isSingleNumberedStream(disk) ? [] : Object.values(disk.streams).flatMap((stream) => stream.missing)
   return {
     kind: 'other',
@@ -22,12 +22,12 @@ export function view({ context: { disk } }: NodeState<ChannelServer>): View {
 }
 
 /** With exactly one numbered stream, missing messages can be drawn as gaps in the row. */
-const isSingleNumberedStream = ({ streams, effects }: ChannelServer['disk']): boolean =>
-  Object.keys(streams).length === 1 && chunkedSlice(effects).every(({ n }) => n !== undefined)
+const isSingleNumberedStream = ({ streams, effects }: DeliveryServerState['disk']): boolean =>
+  Object.keys(streams).length === 1 && chunkedListSlice(effects).every(({ n }) => n !== undefined)
 
-function getServerLabel({ effects, charged }: ChannelServer['disk']): string {
+function getServerLabel({ effects, charged }: DeliveryServerState['disk']): string {
   const accounts = Object.keys(charged)
-  const charges = chunkedSlice(effects).filter(({ kind }) => kind === 'charge').length
+  const charges = chunkedListSlice(effects).filter(({ kind }) => kind === 'charge').length
   // A server cannot be identified as a bank until it has applied a charge.
   if (effects.length === 0) return 'nothing yet'
   if (accounts.length === 0) return `${effects.length} shown`
@@ -37,10 +37,10 @@ function getServerLabel({ effects, charged }: ChannelServer['disk']): string {
 /** Shows the applied and waiting effects, the charged accounts, the live count and the idempotency keys. */
 export function visuals({
   context: { disk, keys, pendingCharges, liveCount },
-}: NodeState<ChannelServer>): readonly Visual[] {
+}: NodeState<DeliveryServerState>): readonly ProtocolVisual[] {
   const streams = Object.values(disk.streams)
   return [
-    createRow('effects', 'What took effect', getEffectItems(disk)),
+    createRowVisual('effects', 'What took effect', getEffectItems(disk)),
     {
       is: 'place',
       key: 'waiting',
@@ -49,13 +49,13 @@ export function visuals({
       items: [
         ...streams
           .flatMap((stream) => stream.buffered)
-          .map((effect): Item => ({
+          .map((effect): CollectionItem => ({
             text: formatPayload(effect.value),
             state: 'open',
             description: `${formatPayload(effect.value)} from ${effect.from} waits for what was sent before it.`,
             op: effect.id,
           })),
-        ...pendingCharges.map(({ message: { id, account, amount } }): Item => ({
+        ...pendingCharges.map(({ message: { id, account, amount } }): CollectionItem => ({
           text: `−${amount}`,
           state: 'open',
           description: `${amount} is still to be taken from ${account}: the key is stored, the charge is not.`,
@@ -63,26 +63,26 @@ export function visuals({
         })),
       ],
     },
-    createRow(
+    createRowVisual(
       'charged',
       'Taken from accounts',
-      Object.entries(disk.charged).map(([account, taken]): Item => ({
+      Object.entries(disk.charged).map(([account, taken]): CollectionItem => ({
         at: account,
         text: `−${taken}`,
         description: `${taken} has been taken from ${account}.`,
       })),
     ),
-    createRow(
+    createRowVisual(
       'live',
       'Counted as they came',
       liveCount === null
         ? []
         : [{ at: 'charges', text: String(liveCount), description: `Charges counted in memory: ${liveCount}.` }],
     ),
-    createRow(
+    createRowVisual(
       'keys',
       'Keys',
-      keys.map(({ key, balance }): Item => ({
+      keys.map(({ key, balance }): CollectionItem => ({
         at: key,
         text: String(balance),
         state: disk.keys.some((record) => record.key === key) ? 'plain' : 'open',
@@ -94,13 +94,13 @@ export function visuals({
 }
 
 /** Lists the effects in arrival order or, for a single numbered stream, by number with gaps for missing ones. */
-function getEffectItems(disk: ChannelServer['disk']): readonly Item[] {
-  const effects = chunkedSlice(disk.effects)
+function getEffectItems(disk: DeliveryServerState['disk']): readonly CollectionItem[] {
+  const effects = chunkedListSlice(disk.effects)
   if (!isSingleNumberedStream(disk)) return effects.map((effect, i) => toEffectItem(effect, i + 1))
   const missing = Object.values(disk.streams).flatMap((stream) => stream.missing)
   return [
     ...effects.map((effect) => toEffectItem(effect, effect.n ?? 0)),
-    ...missing.map((n): Item => ({
+    ...missing.map((n): CollectionItem => ({
       at: n,
       text: String(n),
       state: 'empty',
@@ -109,31 +109,31 @@ function getEffectItems(disk: ChannelServer['disk']): readonly Item[] {
   ].toSorted((a, b) => Number(a.at) - Number(b.at))
 }
 
-const toEffectItem = (effect: AppliedEffect, at: number): Item => ({
+const toEffectItem = (effect: AppliedMessageOrCharge, at: number): CollectionItem => ({
   at,
   text: effectText(effect),
   description: describeEffect(effect),
   op: effect.id,
 })
 
-const effectText = ({ kind, value }: AppliedEffect): string =>
+const effectText = ({ kind, value }: AppliedMessageOrCharge): string =>
   kind === 'charge' ? `−${formatPayload(value)}` : formatPayload(value)
 
-function describeEffect({ kind, from, key, value, n }: AppliedEffect): string {
+function describeEffect({ kind, from, key, value, n }: AppliedMessageOrCharge): string {
   if (kind === 'charge') return `${formatPayload(value)} taken from ${key}, as ${from} asked.`
   return `${formatPayload(value)}, from ${from}${n === undefined ? '' : `, number ${n}`}.`
 }
 
 /** Lists every applied effect as a separate entry, so that checkers can detect an operation that was applied twice. */
-export const replica = ({ context }: NodeState<ChannelServer>): readonly ReplicaEntry[] =>
-  chunkedSlice(context.disk.effects).map(({ id, key, value }, i) => ({
+export const replica = ({ context }: NodeState<DeliveryServerState>): readonly ReplicaEntry[] =>
+  chunkedListSlice(context.disk.effects).map(({ id, key, value }, i) => ({
     key: `${key}[${i + 1}]`,
     value,
     op: id,
     state: 'committed',
   }))
 
-export function clientView({ context }: NodeState<ChannelClient>): View {
+export function clientView({ context }: NodeState<DeliveryClientState>): NodeRoleDisplay {
   const { sent, unacked, pending } = context.disk
   const requestLabel = pending === null ? 'idle' : `asks: ${pending.account} − ${pending.amount}`
   return {
@@ -143,7 +143,7 @@ export function clientView({ context }: NodeState<ChannelClient>): View {
   }
 }
 
-export function label(message: ChannelMessage | ClientMessage): MessageLabel | undefined {
+export function label(message: DeliveryProtocolMessage | ClientMessage): MessageLabel | undefined {
   switch (message.type) {
     case 'data':
       return { text: dataText(message), routine: false, carries: [message.id] }
@@ -156,7 +156,7 @@ export function label(message: ChannelMessage | ClientMessage): MessageLabel | u
   }
 }
 
-const dataText = ({ n, value }: DataMessage): string =>
+const dataText = ({ n, value }: StreamDataMessage): string =>
   n === undefined ? formatPayload(value) : `${n} · ${formatPayload(value)}`
 
 const chargeText = ({ account, amount, key }: ChargeRequest): string =>

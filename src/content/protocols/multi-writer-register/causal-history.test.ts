@@ -2,23 +2,26 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   formatCausalHistory,
-  containsDot,
-  isDominatedBy,
+  historyContainsDot,
+  isVersionVectorDominated,
   emptyCausalHistory,
   mergeCausalHistories,
   toVersionVector,
-  withDot,
+  addDotToHistory,
 } from './causal-history.ts'
-import type { Dot, CausalHistory } from './causal-history.ts'
+import type { CausalDot, CausalHistory } from './causal-history.ts'
 
 const dot = fc.record({ by: fc.constantFrom('A', 'B'), n: fc.integer({ min: 1, max: 6 }) })
 const dots = fc.array(dot, { maxLength: 10 })
-const historyOf = (items: readonly Dot[]): CausalHistory => items.reduce<CausalHistory>(withDot, emptyCausalHistory)
+const historyOf = (items: readonly CausalDot[]): CausalHistory =>
+  items.reduce<CausalHistory>(addDotToHistory, emptyCausalHistory)
 
 /** Expands a history into the plain set of writes that it represents. */
 const listDots = (history: CausalHistory): readonly string[] =>
-  ['A', 'B'].flatMap((by) => [1, 2, 3, 4, 5, 6].filter((n) => containsDot(history, { by, n })).map((n) => `${by}${n}`))
-const setOf = (items: readonly Dot[]): readonly string[] =>
+  ['A', 'B'].flatMap((by) =>
+    [1, 2, 3, 4, 5, 6].filter((n) => historyContainsDot(history, { by, n })).map((n) => `${by}${n}`),
+  )
+const setOf = (items: readonly CausalDot[]): readonly string[] =>
   [...new Set(items.map(({ by, n }) => `${by}${n}`))].toSorted()
 
 describe('causal history', () => {
@@ -55,7 +58,7 @@ describe('causal history', () => {
 
 test('converting to a plain version vector includes writes that were never seen', () => {
   const second = historyOf([{ by: 'A', n: 2 }])
-  expect(containsDot(second, { by: 'A', n: 1 })).toBe(false)
+  expect(historyContainsDot(second, { by: 'A', n: 1 })).toBe(false)
   expect(toVersionVector(second)).toEqual({ A: 2 })
   expect(formatCausalHistory(second)).toBe('{} + A:2')
   expect(
@@ -69,6 +72,12 @@ test('converting to a plain version vector includes writes that were never seen'
 })
 
 test('{A:1} and {B:1} are concurrent, and {A:2, B:1} dominates both', () => {
-  expect([isDominatedBy({ A: 1 }, { B: 1 }), isDominatedBy({ B: 1 }, { A: 1 })]).toEqual([false, false])
-  expect([isDominatedBy({ A: 1 }, { A: 2, B: 1 }), isDominatedBy({ B: 1 }, { A: 2, B: 1 })]).toEqual([true, true])
+  expect([isVersionVectorDominated({ A: 1 }, { B: 1 }), isVersionVectorDominated({ B: 1 }, { A: 1 })]).toEqual([
+    false,
+    false,
+  ])
+  expect([
+    isVersionVectorDominated({ A: 1 }, { A: 2, B: 1 }),
+    isVersionVectorDominated({ B: 1 }, { A: 2, B: 1 }),
+  ]).toEqual([true, true])
 })

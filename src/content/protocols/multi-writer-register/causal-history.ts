@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 
 /** The id of a write: the `n`th write to its key that was coordinated by server `by`. */
-export interface Dot {
+export interface CausalDot {
   readonly by: NodeId
   readonly n: number
 }
@@ -15,29 +15,29 @@ export type VersionVector = Readonly<Record<NodeId, number>>
  */
 export interface CausalHistory {
   readonly vector: VersionVector
-  readonly dots: readonly Dot[]
+  readonly dots: readonly CausalDot[]
 }
 
 export const emptyCausalHistory: CausalHistory = { vector: {}, dots: [] }
 
-const isSameDot = (a: Dot, b: Dot): boolean => a.by === b.by && a.n === b.n
+const isSameDot = (a: CausalDot, b: CausalDot): boolean => a.by === b.by && a.n === b.n
 
-export const containsDot = ({ vector, dots }: CausalHistory, dot: Dot): boolean =>
+export const historyContainsDot = ({ vector, dots }: CausalHistory, dot: CausalDot): boolean =>
   dot.n <= (vector[dot.by] ?? 0) || dots.some((other) => isSameDot(other, dot))
 
-export function withDot(history: CausalHistory, dot: Dot): CausalHistory {
-  if (containsDot(history, dot)) return history
+export function addDotToHistory(history: CausalHistory, dot: CausalDot): CausalHistory {
+  if (historyContainsDot(history, dot)) return history
   if (dot.n !== (history.vector[dot.by] ?? 0) + 1) return { ...history, dots: [...history.dots, dot] }
   const grown = { ...history, vector: { ...history.vector, [dot.by]: dot.n } }
   const next = history.dots.find((other) => other.by === dot.by && other.n === dot.n + 1)
   const dots = history.dots.filter((other) => other !== next)
-  return next === undefined ? grown : withDot({ ...grown, dots }, next)
+  return next === undefined ? grown : addDotToHistory({ ...grown, dots }, next)
 }
 
 export function mergeCausalHistories(a: CausalHistory, b: CausalHistory): CausalHistory {
   const vector: Record<NodeId, number> = { ...a.vector }
   for (const [by, n] of Object.entries(b.vector)) vector[by] = Math.max(n, vector[by] ?? 0)
-  return [...a.dots, ...b.dots].reduce<CausalHistory>(withDot, { vector, dots: [] })
+  return [...a.dots, ...b.dots].reduce<CausalHistory>(addDotToHistory, { vector, dots: [] })
 }
 
 /** Returns the smallest version vector that covers a history. Gaps are lost: write 2 implies write 1. */
@@ -48,7 +48,7 @@ export function toVersionVector({ vector, dots }: CausalHistory): VersionVector 
 }
 
 /** Returns true if `a` ≤ `b` in every entry: `a` happened before `b` or equals it (Fidge 1988, Mattern 1989). */
-export const isDominatedBy = (a: VersionVector, b: VersionVector): boolean =>
+export const isVersionVectorDominated = (a: VersionVector, b: VersionVector): boolean =>
   Object.entries(a).every(([by, n]) => n <= (b[by] ?? 0))
 
 /** Formats a history, sorted by server: `{S1:2, S2:1}`, or `{S1:2} + S2:3` with a non-contiguous dot. */

@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { runToEnd } from '../../../runtime/verdicts.ts'
-import { crashAndRestart } from '../testing/interventions.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
+import { crashAndRestart } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import { registerScenario, runRegister, registerWrite } from './testing/scenarios.ts'
+import { multiWriterTestScenario, runMultiWriterScenario, multiWriterWriteOp } from './testing/scenarios.ts'
 
 /** Tests of commit wait (Corbett et al. 2012, Spanner, §4.1.2). */
 
@@ -13,18 +13,20 @@ const skews = (...offsets: readonly number[]) =>
 
 describe('commit wait', () => {
   test('stores a write immediately and acknowledges it after the wait', () => {
-    const overrides = { knobs: { waitOutMs: 300 }, workload: [registerWrite(1000, 'n1', 'red')] }
-    expect(runRegister(overrides).versions('n1', 1050)).toHaveLength(1)
-    expect(runToEnd(registerScenario(overrides), protocol).measures['ackLatencyMs']).toBeGreaterThanOrEqual(300)
+    const overrides = { knobs: { waitOutMs: 300 }, workload: [multiWriterWriteOp(1000, 'n1', 'red')] }
+    expect(runMultiWriterScenario(overrides).versions('n1', 1050)).toHaveLength(1)
+    expect(
+      runScenarioHeadless(multiWriterTestScenario(overrides), protocol).measures['ackLatencyMs'],
+    ).toBeGreaterThanOrEqual(300)
   })
 
   test('does not acknowledge a retry early, and restarts the wait after a crash', () => {
     const ackLatencyMs = (script: readonly Intervention[]) =>
-      runToEnd(
-        registerScenario({
+      runScenarioHeadless(
+        multiWriterTestScenario({
           nodes: 1,
           knobs: { waitOutMs: 900, clientTimeoutMs: 400, clientRetries: 5 },
-          workload: [registerWrite(1000, 'n1', 'red')],
+          workload: [multiWriterWriteOp(1000, 'n1', 'red')],
           script,
         }),
         protocol,
@@ -35,9 +37,14 @@ describe('commit wait', () => {
   })
 
   const countLost = (waitOutMs: number, offset1: number, offset2: number) => {
-    const workload = [registerWrite(1000, 'n1', 'first'), registerWrite(1000, 'n2', 'second', { client: 'c1' })]
+    const workload = [
+      multiWriterWriteOp(1000, 'n1', 'first'),
+      multiWriterWriteOp(1000, 'n2', 'second', { client: 'c1' }),
+    ]
     const script = skews(offset1, offset2)
-    return runToEnd(registerScenario({ knobs: { waitOutMs }, workload, script }), protocol).measures['ackedLost']
+    return runScenarioHeadless(multiWriterTestScenario({ knobs: { waitOutMs }, workload, script }), protocol).measures[
+      'ackedLost'
+    ]
   }
 
   test('loses no later write if the wait is twice the clock error', () => {

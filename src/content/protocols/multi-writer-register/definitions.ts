@@ -1,27 +1,31 @@
-import type { BootInfo, Micros, NodeId } from '../../../core/engine/protocol.ts'
-import type { RequestMessage, ResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
+import type { NodeBootInfo, Micros, NodeId } from '../../../core/engine/protocol.ts'
+import type { ClientRequestMessage, ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
+import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
+import type {
+  ProtocolConfigOf,
+  Decision as DecisionOf,
+  ProtocolEventOf,
+} from '../../../core/protocol-kit/protocol-spec.ts'
 import type { CausalHistory } from './causal-history.ts'
-import type { Timestamp } from './timestamps.ts'
+import type { WriteTimestamp } from './timestamps.ts'
 import type { RegisterVersion } from './versions.ts'
 
 export interface RegisterDisk {
   /** The versions of each key: one, or with version vectors all concurrent siblings. */
   readonly store: Readonly<Record<string, readonly RegisterVersion[]>>
   /** The highest timestamp that this server has assigned or, with logical clocks, received. */
-  readonly lastTimestamp: Timestamp | null
+  readonly lastTimestamp: WriteTimestamp | null
   /** Sequencer only: the last sequence number issued. */
   readonly sequence: number
 }
 
-export interface RegisterServer {
+export interface RegisterServerState {
   readonly self: NodeId
   /** All servers, including this one. The first is the sequencer, if one is used. */
   readonly members: readonly NodeId[]
   readonly disk: RegisterDisk
   /** Writes that await timestamp responses from other servers. At most one per client. */
-  readonly pendingWrites: readonly PendingWrite[]
+  readonly pendingWrites: readonly WriteAwaitingTimestamps[]
   /** Applied writes whose response is delayed by commit wait, earliest deadline first. */
   readonly commitWaits: readonly CommitWait[]
 }
@@ -33,37 +37,37 @@ export interface CommitWait {
   readonly until: Micros
 }
 
-export interface PendingWrite {
+export interface WriteAwaitingTimestamps {
   readonly client: NodeId
-  readonly request: RegisterRequest
+  readonly request: RegisterOpRequest
   /** The servers that have not responded yet. */
   readonly awaiting: readonly NodeId[]
   /** The highest timestamp in the responses so far, or the sequencer's number. */
-  readonly maxTimestamp: Timestamp | null
+  readonly maxTimestamp: WriteTimestamp | null
 }
 
 const NEW_DISK: RegisterDisk = { store: {}, lastTimestamp: null, sequence: 0 }
 
-export function initRegisterServer({ self, members, disk: saved }: BootInfo<never>): RegisterServer {
+export function initRegisterServer({ self, members, disk: saved }: NodeBootInfo<never>): RegisterServerState {
   const disk = (saved as RegisterDisk | undefined) ?? NEW_DISK
   return { self, members, disk, pendingWrites: [], commitWaits: [] }
 }
 
-export const DEFAULT_KEY = 'x'
+export const DEFAULT_REGISTER_KEY = 'x'
 
 /** A client request with a random tie-breaker (`lot`), a client timestamp or a causal context (`seen`). */
-export interface RegisterRequest extends RequestMessage {
+export interface RegisterOpRequest extends ClientRequestMessage {
   readonly lot?: number
-  readonly stamp?: Timestamp
+  readonly stamp?: WriteTimestamp
   readonly seen?: CausalContext
 }
 /** A client's knowledge of a key: the highest timestamp and the set of writes that it has seen. */
 export interface CausalContext {
-  readonly stamp: Timestamp | null
+  readonly stamp: WriteTimestamp | null
   readonly history: CausalHistory
 }
 /** A response with the causal context of the versions that were read or written. */
-export interface RegisterResponse extends ResponseMessage {
+export interface RegisterOpResponse extends ClientResponseMessage {
   readonly seen?: CausalContext
 }
 
@@ -87,25 +91,25 @@ interface TimestampRequest {
   readonly id: string
   readonly key: string
   /** The proposed timestamp, or `null` if clock skew is not checked. */
-  readonly stamp: Timestamp | null
+  readonly stamp: WriteTimestamp | null
 }
 interface TimestampResponse {
   readonly type: 'tell'
   readonly id: string
   readonly answer: 'fine' | 'tooFarAhead'
-  readonly stamp: Timestamp | null
+  readonly stamp: WriteTimestamp | null
 }
 
-export type RegisterMessage =
-  | RegisterRequest
-  | RegisterResponse
+export type MultiWriterMessage =
+  | RegisterOpRequest
+  | RegisterOpResponse
   | Replicate
   | Sync
   | TimestampRequest
   | TimestampResponse
 
-export const registerSpec = protocolSpec({
-  types: {} as { state: RegisterServer; messages: RegisterMessage },
+export const multiWriterRegisterSpec = defineProtocolSpec({
+  types: {} as { state: RegisterServerState; messages: MultiWriterMessage },
   timers: ['sync', 'stamp'],
   settings: {
     order: {
@@ -221,13 +225,13 @@ export const registerSpec = protocolSpec({
   },
 })
 
-export type Config = ConfigOf<typeof registerSpec>
-type Event = EventOf<typeof registerSpec>
+export type Config = ProtocolConfigOf<typeof multiWriterRegisterSpec>
+type Event = ProtocolEventOf<typeof multiWriterRegisterSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<RegisterServer>
+export type Decision = DecisionOf<RegisterServerState>
 
 /** Returns true if peers must check a write's timestamp against their own clocks before it is accepted. */
-export const checksClockSkew = ({ order, maxAheadMs }: Config): boolean =>
+export const isClockSkewCheckEnabled = ({ order, maxAheadMs }: Config): boolean =>
   maxAheadMs > 0 && (order === 'server clock' || order === 'client clock' || order === 'hybrid')
 
 /** Returns true if servers assign timestamps from their own clock or counter. */

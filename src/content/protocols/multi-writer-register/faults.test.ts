@@ -1,13 +1,13 @@
 import { expect } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
-import { crashAndRestart } from '../testing/interventions.ts'
+import { crashAndRestart } from '../testing/intervention-builders.ts'
 import type { RandomScenarioOverrides } from '../testing/random-faults.ts'
 import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
 import type { FaultTestRun } from '../testing/fault-tolerance-suite.ts'
 import { emptyCausalHistory, mergeCausalHistories } from './causal-history.ts'
 import { protocol } from './protocol.ts'
-import type { RegisterServer } from './definitions.ts'
+import type { RegisterServerState } from './definitions.ts'
 import { getCausalHistory } from './versions.ts'
 
 const FAULTS_UNTIL_MS = 3000
@@ -55,7 +55,7 @@ const withQuietEnd = (knobs: Readonly<Record<string, unknown>>) => (rng: KeyedRn
 const storesOf = ({ world }: FaultTestRun) =>
   world.nodes
     .filter(({ client }) => !client)
-    .map(({ state }) => (state.context as RegisterServer).disk.store['x'] ?? [])
+    .map(({ state }) => (state.context as RegisterServerState).disk.store['x'] ?? [])
 
 testFaultTolerance('the invariants hold under all tolerated faults', { protocol, overrides })
 

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
-import type { StepInfo, Invariant, NodeState } from '../../../core/engine/protocol.ts'
+import type { HandledStepInfo, Invariant, NodeState } from '../../../core/engine/protocol.ts'
 import { emptyCausalHistory } from './causal-history.ts'
 import { invariants } from './invariants.ts'
-import type { RegisterServer } from './definitions.ts'
-import { clockTimestamp } from './timestamps.ts'
+import type { RegisterServerState } from './definitions.ts'
+import { wallClockTimestamp } from './timestamps.ts'
 import type { RegisterVersion } from './versions.ts'
 
 /** These tests build invalid states by hand, because a correct merge never produces them. */
 
-const server = (...x: readonly RegisterVersion[]): NodeState<RegisterServer> => {
+const server = (...x: readonly RegisterVersion[]): NodeState<RegisterServerState> => {
   const disk = { store: { x }, lastTimestamp: null, sequence: 0 }
   return {
     id: 'n1',
@@ -20,7 +20,7 @@ const server = (...x: readonly RegisterVersion[]): NodeState<RegisterServer> => 
 }
 
 function violationOf(id: string, order: string, before: NodeState, after: NodeState): string | undefined {
-  const event: StepInfo = { at: 0, mono: 0, wall: 0, step: 1, node: 'n1', type: 'replicate', traceId: 1 }
+  const event: HandledStepInfo = { at: 0, mono: 0, wall: 0, step: 1, node: 'n1', type: 'replicate', traceId: 1 }
   const invariant = invariants.find((candidate) => candidate.id === id) as Invariant<null> | undefined
   return invariant?.step(null, event, before, after, { order, rules: {} }).violation?.why
 }
@@ -28,12 +28,12 @@ function violationOf(id: string, order: string, before: NodeState, after: NodeSt
 const old: RegisterVersion = {
   op: 'a',
   value: 'old',
-  stamp: clockTimestamp(1000),
+  stamp: wallClockTimestamp(1000),
   by: 'n1',
   lot: 0,
   seen: emptyCausalHistory,
 }
-const newer: RegisterVersion = { ...old, op: 'b', value: 'new', stamp: clockTimestamp(2000) }
+const newer: RegisterVersion = { ...old, op: 'b', value: 'new', stamp: wallClockTimestamp(2000) }
 const descendant: RegisterVersion = { ...newer, value: 'both', seen: { vector: { n1: 1 }, dots: [] } }
 
 test('reports siblings when versions are ordered by timestamp', () => {

@@ -1,25 +1,44 @@
-import type { StepInfo, Invariant, Metric, NodeId, NodeState, Violation } from '../../../core/engine/protocol.ts'
-import type { ClientContext } from '../../../core/protocol-kit/client.ts'
+import type {
+  HandledStepInfo,
+  Invariant,
+  Metric,
+  NodeId,
+  NodeState,
+  InvariantViolation,
+} from '../../../core/engine/protocol.ts'
+import type { DefaultClientState } from '../../../core/protocol-kit/default-client.ts'
 import { conditionalInvariant } from '../../../core/protocol-kit/conditional-invariant.ts'
 import { toVersionVector } from './causal-history.ts'
-import type { RegisterClientState } from './client.ts'
-import { compareTimestamps, maxTimestamp, formatTimestamp } from './timestamps.ts'
-import type { Timestamp } from './timestamps.ts'
-import { DEFAULT_KEY, usesLogicalClock } from './definitions.ts'
-import type { Config, RegisterDisk, RegisterMessage, RegisterResponse, RegisterServer } from './definitions.ts'
-import { descendsFrom, isSameVersion, formatVersionClock, getCausalHistory, formatRegisterValue } from './versions.ts'
+import type { RegisterClientState } from './causal-context-client.ts'
+import { compareTimestamps, maxTimestamp, formatWriteTimestamp } from './timestamps.ts'
+import type { WriteTimestamp } from './timestamps.ts'
+import { DEFAULT_REGISTER_KEY, usesLogicalClock } from './definitions.ts'
+import type {
+  Config,
+  RegisterDisk,
+  MultiWriterMessage,
+  RegisterOpResponse,
+  RegisterServerState,
+} from './definitions.ts'
+import {
+  versionDescendsFrom,
+  isSameVersion,
+  formatVersionClock,
+  getCausalHistory,
+  formatRegisterValue,
+} from './versions.ts'
 import type { RegisterVersion } from './versions.ts'
 
-const isServer = (node: NodeState): node is NodeState<RegisterServer> => node.role === 'server'
+const isServer = (node: NodeState): node is NodeState<RegisterServerState> => node.role === 'server'
 
 /** Creates a stateless invariant that runs `check` on each server step. `check` returns the violation message. */
 function serverInvariant(
   id: string,
   title: string,
   check: (
-    event: StepInfo,
-    before: NodeState<RegisterServer>,
-    after: NodeState<RegisterServer>,
+    event: HandledStepInfo,
+    before: NodeState<RegisterServerState>,
+    after: NodeState<RegisterServerState>,
     config: Config,
   ) => string | undefined,
 ): Invariant<null> {
@@ -34,7 +53,7 @@ function serverInvariant(
   }
 }
 
-const toStepResult = (why: string | undefined, { id }: NodeState): { state: null; violation?: Violation } =>
+const toStepResult = (why: string | undefined, { id }: NodeState): { state: null; violation?: InvariantViolation } =>
   why === undefined ? { state: null } : { state: null, violation: { why, nodes: [id] } }
 
 interface KeyChange {
@@ -43,7 +62,10 @@ interface KeyChange {
   readonly newVersions: readonly RegisterVersion[]
 }
 
-function changedKeys(before: NodeState<RegisterServer>, after: NodeState<RegisterServer>): readonly KeyChange[] {
+function changedKeys(
+  before: NodeState<RegisterServerState>,
+  after: NodeState<RegisterServerState>,
+): readonly KeyChange[] {
   const [old, current] = [before.context.disk.store, after.context.disk.store]
   if (old === current) return []
   return Object.keys({ ...old, ...current })
@@ -60,7 +82,7 @@ const onlyNewerReplaces = serverInvariant(
   ({ type }, before, after, config) => {
     const isCovered = (old: RegisterVersion, by: RegisterVersion): boolean =>
       isSameVersion(old, by) ||
-      (config.order === 'version vector' ? descendsFrom(by, old) : compareTimestamps(by.stamp, old.stamp) >= 0)
+      (config.order === 'version vector' ? versionDescendsFrom(by, old) : compareTimestamps(by.stamp, old.stamp) >= 0)
     for (const { key, oldVersions, newVersions } of changedKeys(before, after)) {
       const dropped = oldVersions.find((old) => !newVersions.some((version) => isCovered(old, version)))
       if (!dropped) continue
@@ -83,7 +105,7 @@ const siblingsAreConcurrent = serverInvariant(
         return `${after.id} held both ${formatVersion(key, first)} and ${formatVersion(key, second)}, though stamps put them in order.`
       }
       for (const version of newVersions) {
-        const ancestor = newVersions.find((other) => other !== version && descendsFrom(version, other))
+        const ancestor = newVersions.find((other) => other !== version && versionDescendsFrom(version, other))
         if (ancestor)
           return `${after.id} still held ${formatVersion(key, ancestor)} beside ${formatVersion(key, version)}.`
       }
@@ -94,20 +116,20 @@ const siblingsAreConcurrent = serverInvariant(
 
 /** Returns the timestamp that a server assigned to a write in this step, if any. */
 const getAssignedTimestamp = (
-  { type }: StepInfo,
-  before: NodeState<RegisterServer>,
-  after: NodeState<RegisterServer>,
-): Timestamp | undefined =>
+  { type }: HandledStepInfo,
+  before: NodeState<RegisterServerState>,
+  after: NodeState<RegisterServerState>,
+): WriteTimestamp | undefined =>
   (type === 'request' || type === 'tell') && after.context.disk.lastTimestamp !== before.context.disk.lastTimestamp
     ? (after.context.disk.lastTimestamp ?? undefined)
     : undefined
 
 /** Returns the key of the write that this step handles. */
-function keyOf({ message }: StepInfo, { context }: NodeState<RegisterServer>): string {
-  const received = message as RegisterMessage | undefined
-  if (received?.type === 'request') return received.key ?? DEFAULT_KEY
+function keyOf({ message }: HandledStepInfo, { context }: NodeState<RegisterServerState>): string {
+  const received = message as MultiWriterMessage | undefined
+  if (received?.type === 'request') return received.key ?? DEFAULT_REGISTER_KEY
   const pending = context.pendingWrites.find(({ request }) => received?.type === 'tell' && request.id === received.id)
-  return pending?.request.key ?? DEFAULT_KEY
+  return pending?.request.key ?? DEFAULT_REGISTER_KEY
 }
 
 /** The Clock Condition (Lamport 1978): if a happened before b, then C(a) < C(b). */
@@ -120,15 +142,15 @@ const clockCondition = serverInvariant(
     const key = keyOf(event, before)
     const notEarlier = (before.context.disk.store[key] ?? []).find((held) => compareTimestamps(held.stamp, stamp) >= 0)
     if (!notEarlier) return undefined
-    return `${after.id} held ${formatVersion(key, notEarlier)}, and yet stamped a write that comes after it ${formatTimestamp(stamp)}.`
+    return `${after.id} held ${formatVersion(key, notEarlier)}, and yet stamped a write that comes after it ${formatWriteTimestamp(stamp)}.`
   },
 )
 
-const lastClientTimestamp = ({ context }: NodeState): Timestamp | null =>
-  (context as ClientContext & { readonly memory: RegisterClientState }).memory.lastTimestamp
+const lastClientTimestamp = ({ context }: NodeState): WriteTimestamp | null =>
+  (context as DefaultClientState & { readonly memory: RegisterClientState }).memory.lastTimestamp
 
 /** Each node's timestamps increase. Tracked here because `disk.lastTimestamp` includes peers' and can be lost. */
-const timestampsIncrease: Invariant<Readonly<Record<NodeId, Timestamp>>> = {
+const timestampsIncrease: Invariant<Readonly<Record<NodeId, WriteTimestamp>>> = {
   id: 'stamps-rise',
   title: 'Stamps from one source never go back',
   start: () => ({}),
@@ -142,7 +164,7 @@ const timestampsIncrease: Invariant<Readonly<Record<NodeId, Timestamp>>> = {
       : [lastByNode[after.id], assigned]
     if (!previous || !current || previous.kind !== current.kind || compareTimestamps(current, previous) > 0)
       return { state }
-    const why = `${after.id} stamped a write ${formatTimestamp(current)}, having stamped an earlier one ${formatTimestamp(previous)}.`
+    const why = `${after.id} stamped a write ${formatWriteTimestamp(current)}, having stamped an earlier one ${formatWriteTimestamp(previous)}.`
     return { state, violation: { why, nodes: [after.id] } }
   },
 }
@@ -161,7 +183,7 @@ export const invariants = [onlyNewerReplaces, siblingsAreConcurrent, logicalCloc
 
 interface AckedWrite {
   readonly op: string
-  readonly stamp: Timestamp
+  readonly stamp: WriteTimestamp
 }
 
 /** The last two acknowledged writes of each key, and the store of each server. */
@@ -176,16 +198,16 @@ function recordStep(
   log: WriteLog,
   before: NodeState,
   after: NodeState,
-  response: RegisterResponse | undefined,
+  response: RegisterOpResponse | undefined,
 ): WriteLog {
   if (isServer(after)) {
     const { store } = after.context.disk
     return log.stores[after.id] === store ? log : { ...log, stores: { ...log.stores, [after.id]: store } }
   }
-  const op = (before.context as ClientContext).pending?.op
+  const op = (before.context as DefaultClientState).pending?.op
   const stamp = response?.seen?.stamp
   if (op?.op !== 'write' || op.id !== response?.id || !stamp) return log
-  const { key = DEFAULT_KEY } = op
+  const { key = DEFAULT_REGISTER_KEY } = op
   const acked = [...(log.acked[key] ?? []), { op: op.id, stamp }].slice(-2)
   return { ...log, acked: { ...log.acked, [key]: acked } }
 }
@@ -220,12 +242,13 @@ function pairMetric(
     title,
     unit,
     start: emptyWriteLog,
-    step: (log, event, before, after) => recordStep(log, before, after, asResponse(event.message as RegisterMessage)),
+    step: (log, event, before, after) =>
+      recordStep(log, before, after, asResponse(event.message as MultiWriterMessage)),
     value: (log) => value(getWritePairs(log)),
   }
 }
 
-const asResponse = (message: RegisterMessage | undefined): RegisterResponse | undefined =>
+const asResponse = (message: MultiWriterMessage | undefined): RegisterOpResponse | undefined =>
   message?.type === 'response' ? message : undefined
 
 /** Among keys written at least twice, the fraction whose last write is on no server. */
@@ -252,7 +275,9 @@ const tiesWonByLater = pairMetric(
 /** The largest amount by which the timestamp of a lost last write was below that of the winning write. */
 const lostByMs = pairMetric('lostByMs', 'A lost last write was stamped too low by', 'ms', (pairs) => {
   const gaps = pairs.filter(isLost).flatMap(({ last, versionsByServer }) => {
-    const winner = versionsByServer.flat().reduce<Timestamp | null>((top, { stamp }) => maxTimestamp(top, stamp), null)
+    const winner = versionsByServer
+      .flat()
+      .reduce<WriteTimestamp | null>((top, { stamp }) => maxTimestamp(top, stamp), null)
     return winner?.kind === 'clock' && last.stamp.kind === 'clock' ? [winner.time - last.stamp.time] : []
   })
   return gaps.length === 0 ? null : Math.max(...gaps)
@@ -299,9 +324,9 @@ const siblingsPerRead: Metric<number | null> = {
   unit: 'versions',
   start: () => null,
   step(max, { message }, before) {
-    const received = message as RegisterMessage | undefined
+    const received = message as MultiWriterMessage | undefined
     if (!isServer(before) || received?.type !== 'request' || received.op !== 'read') return max
-    const count = before.context.disk.store[received.key ?? DEFAULT_KEY]?.length ?? 0
+    const count = before.context.disk.store[received.key ?? DEFAULT_REGISTER_KEY]?.length ?? 0
     return count === 0 ? max : Math.max(max ?? 0, count)
   },
   value: (max) => max,
@@ -315,7 +340,7 @@ const clientMetadataSize: Metric<Readonly<Record<NodeId, number>>> = {
   start: () => ({}),
   step(counts, _event, _before, after) {
     if (isServer(after)) return counts
-    const count = countNumbers((after.context as ClientContext & { readonly memory: RegisterClientState }).memory)
+    const count = countNumbers((after.context as DefaultClientState & { readonly memory: RegisterClientState }).memory)
     return (counts[after.id] ?? 0) === count ? counts : { ...counts, [after.id]: count }
   },
   value: (counts) => Object.values(counts).reduce((sum, count) => sum + count, 0),

@@ -2,10 +2,10 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { emptyCausalHistory, mergeCausalHistories } from './causal-history.ts'
 import type { CausalHistory } from './causal-history.ts'
-import { mergeVersion } from './rules/merge-versions.ts'
-import { clockTimestamp } from './timestamps.ts'
+import { mergeRegisterVersion } from './rules/merge-versions.ts'
+import { wallClockTimestamp } from './timestamps.ts'
 import type { Config } from './definitions.ts'
-import { getVersionDot, descendsFrom, formatVersionClock, getCausalHistory } from './versions.ts'
+import { getVersionDot, versionDescendsFrom, formatVersionClock, getCausalHistory } from './versions.ts'
 import type { RegisterVersion } from './versions.ts'
 
 const config = (knobs: Partial<Config>, off?: keyof Config['rules']): Config => ({
@@ -25,14 +25,17 @@ const config = (knobs: Partial<Config>, off?: keyof Config['rules']): Config => 
 })
 
 const mergeAll = (versions: readonly RegisterVersion[], settings: Config): readonly RegisterVersion[] =>
-  versions.reduce<readonly RegisterVersion[]>((stored, version) => mergeVersion(stored, version, settings).versions, [])
+  versions.reduce<readonly RegisterVersion[]>(
+    (stored, version) => mergeRegisterVersion(stored, version, settings).versions,
+    [],
+  )
 
 const values = (stored: readonly RegisterVersion[]) => stored.map(({ value }) => value)
 
 const createVersion = (value: string, ms: number, overrides: Partial<RegisterVersion> = {}): RegisterVersion => ({
   op: value,
   value,
-  stamp: clockTimestamp(ms * 1000),
+  stamp: wallClockTimestamp(ms * 1000),
   by: 'A',
   lot: 0,
   seen: emptyCausalHistory,
@@ -131,7 +134,7 @@ describe('version vectors', () => {
   test('keeps exactly the causally maximal writes, in any arrival order', () => {
     fc.assert(
       fc.property(historyArb, fc.infiniteStream(fc.nat()), (all, random) => {
-        const maximal = all.filter((version) => !all.some((other) => descendsFrom(other, version)))
+        const maximal = all.filter((version) => !all.some((other) => versionDescendsFrom(other, version)))
         const mixed = [...all, ...all].toSorted(() => ((random.next().value ?? 0) % 3) - 1)
         const names = (stored: readonly RegisterVersion[]) =>
           stored.map((version) => JSON.stringify(getVersionDot(version))).toSorted()

@@ -1,11 +1,11 @@
-import { defaultClientView } from '../../../core/protocol-kit/client.ts'
+import { defaultClientView } from '../../../core/protocol-kit/default-client.ts'
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
-import { registerClient } from './client.ts'
+import { causalContextClient } from './causal-context-client.ts'
 import { invariants, metrics } from './invariants.ts'
 import * as merging from './rules/merge-versions.ts'
 import * as commitWait from './rules/commit-wait.ts'
 import * as requests from './rules/requests.ts'
-import { initRegisterServer, registerSpec } from './definitions.ts'
+import { initRegisterServer, multiWriterRegisterSpec } from './definitions.ts'
 import { label, visuals, replica, view } from './view.ts'
 
 const rules = { ...requests, ...commitWait, ...merging }
@@ -14,13 +14,13 @@ const rules = { ...requests, ...commitWait, ...merging }
  * Multi-writer registers: every server accepts writes and replicates them asynchronously. Conflicts are resolved by
  * timestamps (Cassandra, DFS Replication), or kept as siblings using version vectors (Dynamo, Riak).
  */
-export const protocol = defineProtocol(registerSpec, rules, {
+export const protocol = defineProtocol(multiWriterRegisterSpec, rules, {
   id: 'register',
   version: 2,
   title: 'Registers with many writers',
   wallClockOps: ['write'],
   clientClockFaults: ({ order }) => (order === 'client clock' ? ['skew', 'drift'] : []),
-  client: registerClient,
+  client: causalContextClient,
   clientView: defaultClientView,
   operations: [
     { op: 'write', label: 'Write', by: 'client', takes: ['key', 'value'], semantics: 'write' },
@@ -37,20 +37,20 @@ export const protocol = defineProtocol(registerSpec, rules, {
   chart: {
     initial: 'booting',
     states: {
-      booting: { on: { start: { target: 'serving', actions: 'startSyncTimer' } } },
+      booting: { on: { start: { target: 'serving', actions: 'startAntiEntropyTimer' } } },
       serving: {
         on: {
           request: [
-            { guard: 'isRead', actions: 'handleRead' },
-            { guard: 'isDuplicate', actions: 'handleDuplicate' },
-            { guard: 'isWrite', actions: 'handleWrite' },
+            { guard: 'isReadRequest', actions: 'handleRegisterRead' },
+            { guard: 'isRetryOfStoredWrite', actions: 'ackRetriedWrite' },
+            { guard: 'isWriteRequest', actions: 'handleRegisterWrite' },
             { actions: 'rejectUnknownOp' },
           ],
           ask: { actions: 'handleTimestampRequest' },
           tell: { actions: 'handleTimestampResponse' },
           replicate: { actions: 'handleRemoteVersions' },
           sync: { actions: 'handleRemoteVersions' },
-          syncTimeout: { actions: 'sendSync' },
+          syncTimeout: { actions: 'sendAntiEntropySync' },
           stampTimeout: { actions: 'finishCommitWaits' },
         },
       },

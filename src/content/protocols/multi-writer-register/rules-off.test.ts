@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario.ts'
-import { runToEnd } from '../../../runtime/verdicts.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { expectViolationWithoutRule } from '../testing/safety-rule-suite.ts'
 import { protocol } from './protocol.ts'
-import { registerScenario, registerWrite } from './testing/scenarios.ts'
+import { multiWriterTestScenario, multiWriterWriteOp } from './testing/scenarios.ts'
 
 function runWithout(scenario: Scenario, ...rulesOff: string[]) {
-  const { verdicts, measures } = runToEnd({ ...scenario, rulesOff }, protocol)
+  const { verdicts, measures } = runScenarioHeadless({ ...scenario, rulesOff }, protocol)
   const violated = verdicts.filter(({ holds }) => holds === false).map(({ check }) => check)
   return { violated, ackedLost: measures['ackedLost'] }
 }
@@ -14,9 +14,9 @@ function runWithout(scenario: Scenario, ...rulesOff: string[]) {
 const clean = { violated: [], ackedLost: 0 }
 
 test('`newest-wins`: a delayed old write overwrites a newer one', () => {
-  const scenario = registerScenario({
+  const scenario = multiWriterTestScenario({
     knobs: { syncEveryMs: 10_000 },
-    workload: [registerWrite(100, 'n1', 'old'), registerWrite(500, 'n1', 'new')],
+    workload: [multiWriterWriteOp(100, 'n1', 'old'), multiWriterWriteOp(500, 'n1', 'new')],
     script: [{ atMs: 50, do: 'hold', from: 'n1', to: 'n2', type: 'replicate', forMs: 1000 }],
   })
   expect(runWithout(scenario)).toEqual(clean)
@@ -26,8 +26,8 @@ test('`newest-wins`: a delayed old write overwrites a newer one', () => {
 })
 
 test('`stamps-rise`: a server drops the next write after its clock is set back', () => {
-  const scenario = registerScenario({
-    workload: [registerWrite(1000, 'n1', 'old'), registerWrite(2000, 'n1', 'new')],
+  const scenario = multiWriterTestScenario({
+    workload: [multiWriterWriteOp(1000, 'n1', 'old'), multiWriterWriteOp(2000, 'n1', 'new')],
     script: [{ atMs: 1500, do: 'skew', node: 'n1', offsetMs: -1500 }],
   })
   expect(runWithout(scenario)).toEqual(clean)
@@ -39,9 +39,9 @@ test('`stamps-rise`: a server drops the next write after its clock is set back',
 })
 
 test('`stamps-rise`: a client that reuses counter value 1 loses its second write', () => {
-  const scenario = registerScenario({
+  const scenario = multiWriterTestScenario({
     knobs: { order: 'client counter', ties: 'keep' },
-    workload: [registerWrite(1000, 'n1', 'old'), registerWrite(2000, 'n1', 'new')],
+    workload: [multiWriterWriteOp(1000, 'n1', 'old'), multiWriterWriteOp(2000, 'n1', 'new')],
   })
   expect(runWithout(scenario)).toEqual(clean)
   expect(runWithout(scenario, 'stamps-rise')).toEqual({
@@ -51,9 +51,9 @@ test('`stamps-rise`: a client that reuses counter value 1 loses its second write
 })
 
 test('`learn-from-messages`: a Lamport clock that ignores messages loses a later write', () => {
-  const scenario = registerScenario({
+  const scenario = multiWriterTestScenario({
     knobs: { order: 'lamport', ties: 'keep' },
-    workload: [registerWrite(1000, 'n1', 'old'), registerWrite(2000, 'n2', 'new')],
+    workload: [multiWriterWriteOp(1000, 'n1', 'old'), multiWriterWriteOp(2000, 'n2', 'new')],
   })
   expect(runWithout(scenario)).toEqual(clean)
   expect(runWithout(scenario, 'learn-from-messages')).toEqual({
@@ -64,9 +64,9 @@ test('`learn-from-messages`: a Lamport clock that ignores messages loses a later
 })
 
 test('`dots`: one of two concurrent writes through the same server is dropped', () => {
-  const scenario = registerScenario({
+  const scenario = multiWriterTestScenario({
     knobs: { order: 'version vector', after: 'client' },
-    workload: [registerWrite(1000, 'n1', 'Ana’s'), registerWrite(2000, 'n1', 'Ben’s', { client: 'c2' })],
+    workload: [multiWriterWriteOp(1000, 'n1', 'Ana’s'), multiWriterWriteOp(2000, 'n1', 'Ben’s', { client: 'c2' })],
   })
   expect(runWithout(scenario)).toEqual(clean)
   // Not counted as lost: the client history cannot show that the overwrite was unintended.

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
-import { runRegister, registerWrite } from './testing/scenarios.ts'
-import { crashAndRestart } from '../testing/interventions.ts'
+import { runMultiWriterScenario, multiWriterWriteOp } from './testing/scenarios.ts'
+import { crashAndRestart } from '../testing/intervention-builders.ts'
 
 const skewedNodes = [{ id: 'n1', clock: { offsetMs: 5000 } }, { id: 'n2' }]
-const twoWrites = [registerWrite(100, 'n1', 'first'), registerWrite(2100, 'n2', 'second')]
+const twoWrites = [multiWriterWriteOp(100, 'n1', 'first'), multiWriterWriteOp(2100, 'n2', 'second')]
 
 describe('`after: servers`', () => {
   test('orders a write after an unreplicated one, at the cost of a round trip', () => {
-    const run = runRegister({
+    const run = runMultiWriterScenario({
       knobs: { order: 'lamport', after: 'servers', syncEveryMs: 10_000 },
       workload: twoWrites,
       script: [{ atMs: 100, do: 'hold', from: 'n1', to: 'n2', type: 'replicate', forMs: 2500 }],
@@ -18,16 +18,16 @@ describe('`after: servers`', () => {
   })
 
   test('handles concurrent writes from two clients separately', () => {
-    const run = runRegister({
+    const run = runMultiWriterScenario({
       knobs: { order: 'lamport', after: 'servers' },
-      workload: [registerWrite(100, 'n1', 'first'), registerWrite(105, 'n1', 'second', { client: 'c2' })],
+      workload: [multiWriterWriteOp(100, 'n1', 'first'), multiWriterWriteOp(105, 'n1', 'second', { client: 'c2' })],
     })
     expect(run.outcomes()).toEqual(['ok@24', 'ok@24'])
     expect(run.versions('n2')).toEqual(['second #2'])
   })
 
   test('accepts no writes while the link between the servers is cut', () => {
-    const run = runRegister({
+    const run = runMultiWriterScenario({
       knobs: { order: 'lamport', after: 'servers' },
       workload: twoWrites,
       script: [{ atMs: 50, do: 'cut', from: 'n1', to: 'n2' }],
@@ -37,10 +37,10 @@ describe('`after: servers`', () => {
   })
 
   test('counts a duplicated response once', () => {
-    const run = runRegister({
+    const run = runMultiWriterScenario({
       nodes: 3,
       knobs: { order: 'lamport', after: 'servers' },
-      workload: [registerWrite(100, 'n1', 'first')],
+      workload: [multiWriterWriteOp(100, 'n1', 'first')],
       script: [
         { atMs: 50, do: 'cut', from: 'n1', to: 'n3' },
         { atMs: 50, do: 'duplicate', from: 'n2', to: 'n1', type: 'tell' },
@@ -52,14 +52,14 @@ describe('`after: servers`', () => {
 
 describe('`maxAheadMs`', () => {
   test('rejects writes only on the server whose clock is too far ahead', () => {
-    const run = runRegister({ nodes: skewedNodes, knobs: { maxAheadMs: 1000 }, workload: twoWrites })
+    const run = runMultiWriterScenario({ nodes: skewedNodes, knobs: { maxAheadMs: 1000 }, workload: twoWrites })
     expect(run.outcomes()).toEqual(['failed@24', 'ok@24'])
     expect(run.notes('objects', 'refuses')).toEqual(['objects n2@112', 'refuses n1@122'])
     expect(run.versions('n1')).toEqual(['second 2.122 s'])
   })
 
   test('still loses the later write if the skew is within the bound', () => {
-    const run = runRegister({ nodes: skewedNodes, knobs: { maxAheadMs: 6000 }, workload: twoWrites })
+    const run = runMultiWriterScenario({ nodes: skewedNodes, knobs: { maxAheadMs: 6000 }, workload: twoWrites })
     expect(run.outcomes()).toEqual(['ok@24', 'ok@24'])
     expect(run.versions('n2')).toEqual(['first 5.122 s'])
   })
@@ -67,15 +67,15 @@ describe('`maxAheadMs`', () => {
 
 describe('sequencer', () => {
   test("numbers its own writes immediately and other servers' writes after a round trip", () => {
-    const run = runRegister({ nodes: skewedNodes, knobs: { order: 'sequencer' }, workload: twoWrites })
+    const run = runMultiWriterScenario({ nodes: skewedNodes, knobs: { order: 'sequencer' }, workload: twoWrites })
     expect(run.versions('n1')).toEqual(['second #2'])
     expect(run.outcomes()).toEqual(['ok@4', 'ok@24'])
   })
 
   test('blocks writes while it is down, and resumes its sequence after a restart', () => {
-    const run = runRegister({
+    const run = runMultiWriterScenario({
       knobs: { order: 'sequencer' },
-      workload: [...twoWrites, registerWrite(3500, 'n2', 'third')],
+      workload: [...twoWrites, multiWriterWriteOp(3500, 'n2', 'third')],
       script: crashAndRestart(1000, 'n1', 3300),
     })
     expect(run.outcomes()).toEqual(['ok@4', 'unknown@1000', 'ok@24'])

@@ -1,26 +1,28 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
-  clockTimestamp,
+  wallClockTimestamp,
   compareTimestamps,
-  counterTimestamp,
-  monotonicTimestamp,
-  formatTimestamp,
+  logicalCounterTimestamp,
+  nextMonotonicTimestamp,
+  formatWriteTimestamp,
 } from './timestamps.ts'
-import type { Timestamp } from './timestamps.ts'
+import type { WriteTimestamp } from './timestamps.ts'
 
 test('rounds a clock timestamp down to whole milliseconds', () => {
-  expect([5_001_999, 5_002_000, 5_002_999, -1].map((wall) => clockTimestamp(wall).time)).toEqual([5001, 5002, 5002, -1])
+  expect([5_001_999, 5_002_000, 5_002_999, -1].map((wall) => wallClockTimestamp(wall).time)).toEqual([
+    5001, 5002, 5002, -1,
+  ])
 })
 
 test('monotonic timestamps strictly increase and never fall behind the clock', () => {
   fc.assert(
     fc.property(fc.array(fc.integer({ min: -9_000_000, max: 9_000_000 })), (walls) => {
-      let last: Timestamp | null = null
+      let last: WriteTimestamp | null = null
       for (const wall of walls) {
-        const stamp: Timestamp = monotonicTimestamp(wall, last)
+        const stamp: WriteTimestamp = nextMonotonicTimestamp(wall, last)
         expect(last === null || compareTimestamps(stamp, last) > 0).toBe(true)
-        expect(compareTimestamps(stamp, clockTimestamp(wall))).toBeGreaterThanOrEqual(0)
+        expect(compareTimestamps(stamp, wallClockTimestamp(wall))).toBeGreaterThanOrEqual(0)
         last = stamp
       }
     }),
@@ -28,8 +30,10 @@ test('monotonic timestamps strictly increase and never fall behind the clock', (
 })
 
 test('formats clock and counter timestamps', () => {
-  const second = monotonicTimestamp(5_002_000, clockTimestamp(5_002_000))
-  expect([clockTimestamp(12_345), clockTimestamp(5_002_000), second, counterTimestamp(3)].map(formatTimestamp)).toEqual(
-    ['12 ms', '5.002 s', '5.002 s +1', '#3'],
-  )
+  const second = nextMonotonicTimestamp(5_002_000, wallClockTimestamp(5_002_000))
+  expect(
+    [wallClockTimestamp(12_345), wallClockTimestamp(5_002_000), second, logicalCounterTimestamp(3)].map(
+      formatWriteTimestamp,
+    ),
+  ).toEqual(['12 ms', '5.002 s', '5.002 s +1', '#3'])
 })

@@ -5,35 +5,35 @@ import type { Micros } from '../../../core/engine/protocol.ts'
  * The timestamp that orders a write. For `clock`, `time` is in milliseconds and `count` orders writes within one
  * millisecond. For `counter`, `time` is the counter. For `vector`, `time` numbers the writes of one server.
  */
-export interface Timestamp {
+export interface WriteTimestamp {
   readonly kind: 'clock' | 'counter' | 'vector'
   readonly time: number
   readonly count: number
 }
 
 /** Returns a negative number if `a` is earlier than `b`. Ignores `kind` and compares only the numbers. */
-export const compareTimestamps = (a: Timestamp, b: Timestamp): number => a.time - b.time || a.count - b.count
+export const compareTimestamps = (a: WriteTimestamp, b: WriteTimestamp): number => a.time - b.time || a.count - b.count
 
-export const maxTimestamp = (a: Timestamp | null, b: Timestamp | null): Timestamp | null =>
+export const maxTimestamp = (a: WriteTimestamp | null, b: WriteTimestamp | null): WriteTimestamp | null =>
   a === null || (b !== null && compareTimestamps(b, a) > 0) ? b : a
 
-export const clockTimestamp = (wall: Micros): Timestamp => ({
+export const wallClockTimestamp = (wall: Micros): WriteTimestamp => ({
   kind: 'clock',
   time: Math.floor(microsToMs(wall)),
   count: 0,
 })
 
 /** Returns the clock's timestamp or, if that is not after `last`, the next one (Kulkarni et al. 2014, §3.2). */
-export function monotonicTimestamp(wall: Micros, last: Timestamp | null): Timestamp {
-  const stamp = clockTimestamp(wall)
+export function nextMonotonicTimestamp(wall: Micros, last: WriteTimestamp | null): WriteTimestamp {
+  const stamp = wallClockTimestamp(wall)
   if (last === null || compareTimestamps(stamp, last) > 0) return stamp
   return { ...stamp, time: last.time, count: last.count + 1 }
 }
 
-export const counterTimestamp = (time: number): Timestamp => ({ kind: 'counter', time, count: 0 })
+export const logicalCounterTimestamp = (time: number): WriteTimestamp => ({ kind: 'counter', time, count: 0 })
 
 /** Formats a timestamp: `12 ms`, `5.002 s`, `5.002 s +1` (second write in that millisecond) or `#3` (counter). */
-export function formatTimestamp({ kind, time, count }: Timestamp): string {
+export function formatWriteTimestamp({ kind, time, count }: WriteTimestamp): string {
   if (kind !== 'clock') return `#${time}`
   const clock = Math.abs(time) < 1000 ? `${time} ms` : `${(time / 1000).toFixed(3)} s`
   return count === 0 ? clock : `${clock} +${count}`

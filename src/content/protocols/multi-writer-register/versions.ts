@@ -1,15 +1,15 @@
 import type { NodeId, Value } from '../../../core/engine/protocol.ts'
-import { formatCausalHistory, containsDot, withDot } from './causal-history.ts'
-import type { Dot, CausalHistory } from './causal-history.ts'
-import { compareTimestamps, formatTimestamp } from './timestamps.ts'
-import type { Timestamp } from './timestamps.ts'
+import { formatCausalHistory, historyContainsDot, addDotToHistory } from './causal-history.ts'
+import type { CausalDot, CausalHistory } from './causal-history.ts'
+import { compareTimestamps, formatWriteTimestamp } from './timestamps.ts'
+import type { WriteTimestamp } from './timestamps.ts'
 
 /** One write to a key, as stored on the servers. */
 export interface RegisterVersion {
   /** The id of the write operation. */
   readonly op: string
   readonly value: Value
-  readonly stamp: Timestamp
+  readonly stamp: WriteTimestamp
   /** The server or client that assigned the timestamp. */
   readonly by: NodeId
   /** A random number from 0 to 1, drawn by the client, that breaks timestamp ties. */
@@ -18,21 +18,22 @@ export interface RegisterVersion {
   readonly seen: CausalHistory
 }
 
-export const getVersionDot = ({ by, stamp }: RegisterVersion): Dot => ({ by, n: stamp.time })
+export const getVersionDot = ({ by, stamp }: RegisterVersion): CausalDot => ({ by, n: stamp.time })
 
 /** Returns the causal history of a version: its context plus its own dot. */
 export const getCausalHistory = (version: RegisterVersion): CausalHistory =>
-  withDot(version.seen, getVersionDot(version))
+  addDotToHistory(version.seen, getVersionDot(version))
 
 export const isSameVersion = (a: RegisterVersion, b: RegisterVersion): boolean =>
   a.op === b.op && a.by === b.by && compareTimestamps(a.stamp, b.stamp) === 0
 
 /** Returns true if the writer of `a` had seen `b`. */
-export const descendsFrom = (a: RegisterVersion, b: RegisterVersion): boolean => containsDot(a.seen, getVersionDot(b))
+export const versionDescendsFrom = (a: RegisterVersion, b: RegisterVersion): boolean =>
+  historyContainsDot(a.seen, getVersionDot(b))
 
 export const formatRegisterValue = (value: Value): string =>
   Array.isArray(value) ? value.map(formatRegisterValue).join(', ') : value === null ? 'nothing' : String(value)
 
 /** Formats the timestamp or version vector of a version: `5.002 s`, `#3`, `{S1:2, S2:1}`. */
 export const formatVersionClock = (version: RegisterVersion): string =>
-  version.stamp.kind === 'vector' ? formatCausalHistory(getCausalHistory(version)) : formatTimestamp(version.stamp)
+  version.stamp.kind === 'vector' ? formatCausalHistory(getCausalHistory(version)) : formatWriteTimestamp(version.stamp)

@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest'
 import { getNodeCollections } from '../../../core/engine/testing/collection-items.ts'
 import { protocol } from './protocol.ts'
-import { runRegister, registerWrite } from './testing/scenarios.ts'
+import { runMultiWriterScenario, multiWriterWriteOp } from './testing/scenarios.ts'
 
 const skewedNodes = [{ id: 'n1', clock: { offsetMs: 5000 } }, { id: 'n2' }]
-const clocks = runRegister({
+const clocks = runMultiWriterScenario({
   nodes: skewedNodes,
-  workload: [registerWrite(100, 'n1', 'red'), registerWrite(100, 'n2', 'green', { key: 'y' })],
+  workload: [multiWriterWriteOp(100, 'n1', 'red'), multiWriterWriteOp(100, 'n2', 'green', { key: 'y' })],
 })
-const vectors = runRegister({
+const vectors = runMultiWriterScenario({
   knobs: { order: 'version vector', after: 'client' },
   script: [{ atMs: 0, do: 'cut', from: 'n1', to: 'n2' }],
   endMs: 1000,
-  workload: [registerWrite(100, 'n1', 'tea'), registerWrite(150, 'n2', 'milk')],
+  workload: [multiWriterWriteOp(100, 'n1', 'tea'), multiWriterWriteOp(150, 'n2', 'milk')],
 })
-const healed = runRegister({
+const healed = runMultiWriterScenario({
   ...vectors.timeline.plan.scenario,
   knobs: { order: 'version vector', after: 'client' },
   script: [],

@@ -1,30 +1,30 @@
-import type { ReplicaEntry, MessageLabel, NodeState, View } from '../../../core/engine/protocol.ts'
-import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
+import type { ReplicaEntry, MessageLabel, NodeState, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
+import { createRowVisual, type ProtocolVisual, type CollectionItem } from '../../../core/engine/protocol-visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { formatTimestamp } from './timestamps.ts'
-import type { Timestamp } from './timestamps.ts'
-import type { RegisterMessage, RegisterServer } from './definitions.ts'
+import { formatWriteTimestamp } from './timestamps.ts'
+import type { WriteTimestamp } from './timestamps.ts'
+import type { MultiWriterMessage, RegisterServerState } from './definitions.ts'
 import { formatVersionClock, formatRegisterValue } from './versions.ts'
 import type { RegisterVersion } from './versions.ts'
 
-export const view = (): View => ({ kind: 'other', label: 'replica' })
+export const view = (): NodeRoleDisplay => ({ kind: 'other', label: 'replica' })
 
 /** Returns a row for the store, plus a row of version vectors for each key that has siblings. */
-export function visuals(server: NodeState<RegisterServer>): readonly Visual[] {
+export function visuals(server: NodeState<RegisterServerState>): readonly ProtocolVisual[] {
   const keys = sortedEntries(server)
   return [
-    createRow('store', 'Store', keys.map(keyItem)),
+    createRowVisual('store', 'Store', keys.map(keyItem)),
     ...keys.filter(([, versions]) => versions.length > 1).map(siblingsRow),
   ]
 }
 
 const sortedEntries = ({
   context,
-}: NodeState<RegisterServer>): readonly (readonly [string, readonly RegisterVersion[]])[] =>
+}: NodeState<RegisterServerState>): readonly (readonly [string, readonly RegisterVersion[]])[] =>
   Object.entries(context.disk.store).toSorted(([a], [b]) => (a < b ? -1 : 1))
 
 /** Returns the item for a key. Siblings are shown without their clocks: `tea | milk`. */
-function keyItem([key, versions]: readonly [string, readonly RegisterVersion[]]): Item {
+function keyItem([key, versions]: readonly [string, readonly RegisterVersion[]]): CollectionItem {
   const [only, second] = versions
   return {
     at: key,
@@ -43,10 +43,10 @@ const describeVersion = (key: string, version: RegisterVersion): string =>
     : `${key} = ${formatRegisterValue(version.value)}, stamped ${formatVersionClock(version)} by ${version.by}.`
 
 /** Returns a row with one column per sibling, named by its value, plus its dot if the values are ambiguous. */
-function siblingsRow([key, versions]: readonly [string, readonly RegisterVersion[]]): Visual {
+function siblingsRow([key, versions]: readonly [string, readonly RegisterVersion[]]): ProtocolVisual {
   const names = versions.map(({ value }) => formatRegisterValue(value))
   const areNamesUnique = new Set(names).size === names.length && !names.includes('')
-  return createRow(
+  return createRowVisual(
     `versions of ${key}`,
     `Versions of ${key}`,
     versions.map((version, i) => ({
@@ -59,12 +59,12 @@ function siblingsRow([key, versions]: readonly [string, readonly RegisterVersion
 }
 
 /** Returns one replica entry for each stored version, including each sibling. */
-export const replica = (server: NodeState<RegisterServer>): readonly ReplicaEntry[] =>
+export const replica = (server: NodeState<RegisterServerState>): readonly ReplicaEntry[] =>
   sortedEntries(server).flatMap(([key, versions]) =>
     versions.map(({ op, value }): ReplicaEntry => ({ key, value, op, state: 'stored' })),
   )
 
-export function label(message: RegisterMessage | ClientMessage): MessageLabel | undefined {
+export function label(message: MultiWriterMessage | ClientMessage): MessageLabel | undefined {
   switch (message.type) {
     case 'replicate':
       return { text: `${message.key} = ${formatShort(message.version)}`, routine: false, carries: [message.version.op] }
@@ -76,7 +76,7 @@ export function label(message: RegisterMessage | ClientMessage): MessageLabel | 
       }
     case 'ask':
       return {
-        text: message.stamp ? `may I stamp ${formatTimestamp(message.stamp)}?` : `stamp of ${message.key}?`,
+        text: message.stamp ? `may I stamp ${formatWriteTimestamp(message.stamp)}?` : `stamp of ${message.key}?`,
         routine: false,
       }
     case 'tell':
@@ -88,5 +88,5 @@ export function label(message: RegisterMessage | ClientMessage): MessageLabel | 
   }
 }
 
-const formatResponse = (answer: 'fine' | 'tooFarAhead', stamp: Timestamp | null): string =>
-  answer === 'tooFarAhead' ? 'that is in my future' : stamp ? formatTimestamp(stamp) : 'fine'
+const formatResponse = (answer: 'fine' | 'tooFarAhead', stamp: WriteTimestamp | null): string =>
+  answer === 'tooFarAhead' ? 'that is in my future' : stamp ? formatWriteTimestamp(stamp) : 'fine'

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import type { OpSpec } from '../../../core/engine/scenario.ts'
-import { runStoreScenario } from './testing/harness.ts'
+import type { WorkloadOpSpec } from '../../../core/engine/scenario-schema.ts'
+import { runPartitionedStoreScenario } from './testing/harness.ts'
 
-const orders = (...keys: readonly string[]): readonly OpSpec[] =>
+const orders = (...keys: readonly string[]): readonly WorkloadOpSpec[] =>
   keys.map((key, i) => ({
     atMs: 100,
     client: `c${i + 1}`,
@@ -16,7 +16,7 @@ const singleHost = { nodes: 1, clients: 3, knobs: { callMs: 100, kSafety: 0 } }
 
 describe('when calls take time', () => {
   test('a partition runs calls serially', () => {
-    const run = runStoreScenario({ ...singleHost, workload: orders('seat', 'seat', 'seat') })
+    const run = runPartitionedStoreScenario({ ...singleHost, workload: orders('seat', 'seat', 'seat') })
     expect(run.outcomes()).toEqual(['ok@104', 'ok@204', 'ok@304'])
     expect(run.notes('waits', 'runs')).toEqual([
       'waits n1@102',
@@ -30,26 +30,26 @@ describe('when calls take time', () => {
 
   test('each partition has its own queue', () => {
     const knobs = { ...singleHost.knobs, partitions: 2 }
-    const run = runStoreScenario({ ...singleHost, knobs, workload: orders('seat', 'room', 'seat') })
+    const run = runPartitionedStoreScenario({ ...singleHost, knobs, workload: orders('seat', 'room', 'seat') })
     expect(run.outcomes()).toEqual(['ok@104', 'ok@104', 'ok@204'])
   })
 
   test('the other replicas run the calls in the same order', () => {
-    const run = runStoreScenario({ clients: 3, knobs: { callMs: 100 }, workload: orders('seat', 'seat') })
+    const run = runPartitionedStoreScenario({ clients: 3, knobs: { callMs: 100 }, workload: orders('seat', 'seat') })
     expect(run.outcomes()).toEqual(['ok@124', 'ok@224'])
     expect(run.rows('n2', 'seat')).toBe('1·Ana 2·Ben')
   })
 
   test('a fast read bypasses the queue', () => {
-    const read: OpSpec = { atMs: 110, client: 'c2', op: 'read', key: 'seat', to: 'n1' }
-    expect(runStoreScenario({ ...singleHost, workload: [...orders('seat'), read] }).outcomes()).toEqual([
+    const read: WorkloadOpSpec = { atMs: 110, client: 'c2', op: 'read', key: 'seat', to: 'n1' }
+    expect(runPartitionedStoreScenario({ ...singleHost, workload: [...orders('seat'), read] }).outcomes()).toEqual([
       'ok@104',
       'ok@4',
     ])
   })
 
   test('a report takes as long as 20 calls and blocks later calls', () => {
-    const run = runStoreScenario({
+    const run = runPartitionedStoreScenario({
       ...singleHost,
       knobs: { ...singleHost.knobs, clientTimeoutMs: 5000 },
       workload: orders('seat'),
@@ -59,7 +59,7 @@ describe('when calls take time', () => {
   })
 
   test('a report in pieces lets other calls run in between', () => {
-    const run = runStoreScenario({
+    const run = runPartitionedStoreScenario({
       ...singleHost,
       knobs: { ...singleHost.knobs, reports: 'pieces' },
       workload: orders('seat', 'seat'),
@@ -70,7 +70,7 @@ describe('when calls take time', () => {
   })
 
   test('a crash loses the queued calls', () => {
-    const run = runStoreScenario({
+    const run = runPartitionedStoreScenario({
       ...singleHost,
       workload: orders('seat', 'seat'),
       script: [{ atMs: 150, do: 'crash', node: 'n1' }],
@@ -80,7 +80,7 @@ describe('when calls take time', () => {
 })
 
 test('overlapping calls take the same free row on every replica', () => {
-  const run = runStoreScenario({
+  const run = runPartitionedStoreScenario({
     clients: 3,
     knobs: { callMs: 100 },
     rulesOff: ['one-at-a-time'],

@@ -1,17 +1,21 @@
-import type { BootInfo, EngineEffect, Micros, NodeId } from '../../../core/engine/protocol.ts'
-import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
-import { getPartitionHosts, NO_CLUSTER, getHostNode } from './cluster.ts'
-import type { ClusterMembership, HostId } from './cluster.ts'
-import { replayCommandLog } from './disk.ts'
-import type { ReplicasByPartition, HostDisk, UnloggedCalls } from './disk.ts'
-import type { MultiPartitionRequest, HostMessage, JoinRequest, ReplicaProgress } from './messages.ts'
-import type { ProcedureCall } from './table.ts'
+import type { NodeBootInfo, EngineEffect, Micros, NodeId } from '../../../core/engine/protocol.ts'
+import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
+import type {
+  ProtocolConfigOf,
+  Decision as DecisionOf,
+  ProtocolEventOf,
+} from '../../../core/protocol-kit/protocol-spec.ts'
+import { getPartitionHosts, EMPTY_CLUSTER_MEMBERSHIP, hostIdToNodeId } from './membership-and-placement.ts'
+import type { ClusterMembership, HostIncarnationId } from './membership-and-placement.ts'
+import { replayCommandLog } from './snapshots-and-command-log.ts'
+import type { ReplicasByPartition, PartitionHostDisk, UnloggedCalls } from './snapshots-and-command-log.ts'
+import type { MultiPartitionRequest, PartitionedStoreMessage, ClusterJoinRequest, ReplicaProgress } from './messages.ts'
+import type { StoredProcedureCall } from './stored-procedures.ts'
 
 /** A call that the partition leader has executed, but that some replica has not acknowledged. */
-export interface PendingCall {
+export interface UnackedProcedureCall {
   readonly number: number
-  readonly call: ProcedureCall
+  readonly call: StoredProcedureCall
   readonly client: NodeId
   /** The hash of the leader's replica after this call. */
   readonly hash: number
@@ -19,9 +23,9 @@ export interface PendingCall {
 }
 
 /** A call that is waiting or running at its partition's leader. */
-export interface QueuedCall {
+export interface QueuedProcedureCall {
   readonly partition: number
-  readonly call: ProcedureCall
+  readonly call: StoredProcedureCall
   /** `null` for a report or a fragment of a multi-partition call, which get no response of their own. */
   readonly client: NodeId | null
   /** The time at which the call finishes, on this host's clock. `null` if it is not running. */
@@ -40,33 +44,33 @@ interface MultiPartitionCall extends MultiPartitionRequest {
 export interface PartitionLeaderState {
   /** The progress that each other replica has reported in the current epoch. */
   readonly progress: Readonly<Record<NodeId, ReplicaProgress>>
-  readonly pending: readonly PendingCall[]
+  readonly pending: readonly UnackedProcedureCall[]
   /** The number of calls that every replica has acknowledged. */
   readonly committed: number
 }
 
 /** The state of one host. Only `disk` survives a crash. */
-export interface StoreHost {
+export interface PartitionHostState {
   readonly self: NodeId
   readonly members: readonly NodeId[]
-  readonly id: HostId
+  readonly id: HostIncarnationId
   readonly cluster: ClusterMembership
   /** The proposed members of the next epoch, or `null` if no change is under way. A proposal can only shrink. */
-  readonly proposal: readonly HostId[] | null
+  readonly proposal: readonly HostIncarnationId[] | null
   /** This host's first, and therefore largest, proposal for the next epoch. */
-  readonly firstProposal: readonly HostId[]
-  readonly peerProposals: Readonly<Record<NodeId, readonly HostId[]>>
+  readonly firstProposal: readonly HostIncarnationId[]
+  readonly peerProposals: Readonly<Record<NodeId, readonly HostIncarnationId[]>>
   /** The time of the last heartbeat from each peer, on this host's clock. */
   readonly lastContactAt: Readonly<Record<NodeId, Micros>>
   readonly replicas: ReplicasByPartition
   /** `null` if nothing has been saved. */
-  readonly disk: HostDisk | null
+  readonly disk: PartitionHostDisk | null
   /** The calls executed since the command log was last flushed. */
   readonly unlogged: UnloggedCalls
-  readonly joinRequests: Readonly<Record<NodeId, JoinRequest>>
+  readonly joinRequests: Readonly<Record<NodeId, ClusterJoinRequest>>
   readonly leaderState: Readonly<Record<number, PartitionLeaderState>>
   /** The waiting and running calls, in arrival order. Stays empty for ordinary calls if `callMs` is 0. */
-  readonly queue: readonly QueuedCall[]
+  readonly queue: readonly QueuedProcedureCall[]
   /** The queued multi-partition calls. Only the leader of partition 0 has any, and it coordinates one at a time. */
   readonly multiPartitionCalls: readonly MultiPartitionCall[]
   readonly isStopped: boolean
@@ -74,7 +78,7 @@ export interface StoreHost {
 
 const INITIAL_FIELDS = {
   id: '',
-  cluster: NO_CLUSTER,
+  cluster: EMPTY_CLUSTER_MEMBERSHIP,
   proposal: null,
   firstProposal: [],
   peerProposals: {},
@@ -89,43 +93,50 @@ const INITIAL_FIELDS = {
   isStopped: false,
 }
 
-export const createEmptyHost = ({ self, members }: Pick<StoreHost, 'self' | 'members'>): StoreHost => ({
+export const createEmptyHostState = ({
+  self,
+  members,
+}: Pick<PartitionHostState, 'self' | 'members'>): PartitionHostState => ({
   ...INITIAL_FIELDS,
   self,
   members,
 })
 
-export function initStoreHost({
+export function initPartitionHost({
   self,
   members,
   disk: stored,
   config,
-}: Omit<BootInfo<Config>, 'clients' | 'run'>): StoreHost {
-  const disk = (stored as HostDisk | null | undefined) ?? null
-  return { ...createEmptyHost({ self, members }), disk, replicas: disk ? replayCommandLog(disk, self, config) : {} }
+}: Omit<NodeBootInfo<Config>, 'clients' | 'run'>): PartitionHostState {
+  const disk = (stored as PartitionHostDisk | null | undefined) ?? null
+  return {
+    ...createEmptyHostState({ self, members }),
+    disk,
+    replicas: disk ? replayCommandLog(disk, self, config) : {},
+  }
 }
 
 /** Returns the other nodes in the proposed membership, or in the current one if there is no proposal. */
-export const getHostPeers = ({ self, proposal, cluster }: StoreHost): readonly NodeId[] =>
-  (proposal ?? cluster.hosts).map(getHostNode).filter((node) => node !== self)
+export const getHostPeers = ({ self, proposal, cluster }: PartitionHostState): readonly NodeId[] =>
+  (proposal ?? cluster.hosts).map(hostIdToNodeId).filter((node) => node !== self)
 
-export const getOtherReplicas = ({ self, cluster }: StoreHost, partition: number): readonly NodeId[] =>
+export const getOtherReplicas = ({ self, cluster }: PartitionHostState, partition: number): readonly NodeId[] =>
   getPartitionHosts(cluster, partition).filter((node) => node !== self)
 
-export const isPartitionLeader = ({ self, cluster }: StoreHost, partition: number): boolean =>
+export const isPartitionLeader = ({ self, cluster }: PartitionHostState, partition: number): boolean =>
   getPartitionHosts(cluster, partition)[0] === self
 
-export const getHostedPartitions = ({ self, cluster: { catalog } }: StoreHost): readonly number[] =>
+export const getHostedPartitions = ({ self, cluster: { catalog } }: PartitionHostState): readonly number[] =>
   catalog.homes.flatMap((home, partition) => (home.includes(self) ? [partition] : []))
 
 const INITIAL_LEADER_STATE: PartitionLeaderState = { progress: {}, pending: [], committed: 0 }
 
-export const getLeaderState = ({ leaderState }: StoreHost, partition: number): PartitionLeaderState =>
+export const getPartitionLeaderState = ({ leaderState }: PartitionHostState, partition: number): PartitionLeaderState =>
   leaderState[partition] ?? INITIAL_LEADER_STATE
 
 const NO_REPLICA: ReplicaProgress = { calls: -1, hash: 0 }
 
-export const getReplicaProgress = ({ replicas, unlogged }: StoreHost, partition: number): ReplicaProgress => {
+export const getReplicaProgress = ({ replicas, unlogged }: PartitionHostState, partition: number): ReplicaProgress => {
   const { calls, hash } = replicas[partition] ?? NO_REPLICA
   const unflushed = unlogged[partition]?.length ?? 0
   return { calls, hash, ...(unflushed > 0 && { logged: calls - unflushed }) }
@@ -136,8 +147,8 @@ const partitionGuide = 'VoltDB, Using VoltDB, “Avoiding Network Partitions”'
 const paper = 'Stonebraker & Weisberg 2013, The VoltDB Main Memory DBMS'
 const determinismGuide = 'VoltDB, Using VoltDB, “Stored Procedures and Determinism”'
 
-export const partitionedStoreSpec = protocolSpec({
-  types: {} as { state: StoreHost; messages: HostMessage },
+export const partitionedStoreSpec = defineProtocolSpec({
+  types: {} as { state: PartitionHostState; messages: PartitionedStoreMessage },
   timers: ['heartbeat', 'call', 'flush'],
   settings: {
     partitions: {
@@ -314,19 +325,22 @@ export const partitionedStoreSpec = protocolSpec({
   },
 })
 
-export type Config = ConfigOf<typeof partitionedStoreSpec>
-export type Event = EventOf<typeof partitionedStoreSpec>
+export type Config = ProtocolConfigOf<typeof partitionedStoreSpec>
+export type Event = ProtocolEventOf<typeof partitionedStoreSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<StoreHost>
+export type Decision = DecisionOf<PartitionHostState>
 
-export interface HostUpdate {
-  readonly state: StoreHost
+export interface HostStateWithEffects {
+  readonly state: PartitionHostState
   readonly effects: readonly EngineEffect[]
 }
 
-export const chainHostUpdate = ({ state, effects }: HostUpdate, next: (state: StoreHost) => HostUpdate): HostUpdate => {
+export const pipeHostStateUpdate = (
+  { state, effects }: HostStateWithEffects,
+  next: (state: PartitionHostState) => HostStateWithEffects,
+): HostStateWithEffects => {
   const update = next(state)
   return { state: update.state, effects: [...effects, ...update.effects] }
 }
 
-export const toHostDecision = ({ state, effects }: HostUpdate): Decision => ({ patch: state, effects })
+export const hostUpdateToDecision = ({ state, effects }: HostStateWithEffects): Decision => ({ patch: state, effects })

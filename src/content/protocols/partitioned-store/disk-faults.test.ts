@@ -1,13 +1,13 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { createRandomScript } from '../../../core/engine/testing/random-script.ts'
+import { createRandomFaultScript } from '../../../core/engine/testing/random-fault-script.ts'
 import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
 import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
-import type { FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
+import type { FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 import { isHostServing } from './view.ts'
-import type { StoreHost } from './definitions.ts'
+import type { PartitionHostState } from './definitions.ts'
 
 const FAULTS_UNTIL_MS = 3000
 
@@ -18,7 +18,7 @@ const powerOutage = (atMs: number, servers: readonly string[]): readonly Interve
 ]
 
 /** Random faults with two power outages: one during the faults and one after they have healed. */
-const options: FaultTestOptions = {
+const options: FaultToleranceTestOptions = {
   protocol,
   checks: ['acked-writes-survive'],
   overrides({ seed }) {
@@ -49,7 +49,7 @@ const options: FaultTestOptions = {
       })),
       faults: 0,
       script: [
-        ...createRandomScript({
+        ...createRandomFaultScript({
           seed,
           kinds: DEFAULT_TOLERATED_FAULTS,
           servers,
@@ -69,7 +69,7 @@ const options: FaultTestOptions = {
 testFaultTolerance('acknowledged writes survive a power outage', {
   ...options,
   assertRun({ world }) {
-    const hosts = world.nodes.filter(({ client }) => !client).map(({ state }) => state as NodeState<StoreHost>)
+    const hosts = world.nodes.filter(({ client }) => !client).map(({ state }) => state as NodeState<PartitionHostState>)
     const states = hosts.map((host) => host.leaf.path)
     if (!hosts.every(isHostServing)) throw new Error(`not all hosts are serving: ${states.join()}`)
   },

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import type { OpSpec, Scenario } from '../../../core/engine/scenario.ts'
-import { crashAndRestart, partitionAt } from '../testing/interventions.ts'
-import { runStoreScenario } from './testing/harness.ts'
+import type { WorkloadOpSpec, Scenario } from '../../../core/engine/scenario-schema.ts'
+import { crashAndRestart, partitionNetworkAt } from '../testing/intervention-builders.ts'
+import { runPartitionedStoreScenario } from './testing/harness.ts'
 
-const orderOp = (atMs: number, value: string, to = 'n1'): OpSpec => ({
+const orderOp = (atMs: number, value: string, to = 'n1'): WorkloadOpSpec => ({
   atMs,
   client: 'c1',
   op: 'order',
@@ -16,7 +16,7 @@ const outage: readonly Intervention[] = ['n1', 'n2'].flatMap((node) => crashAndR
 const threeSales = [orderOp(100, 'Ana'), orderOp(700, 'Ben'), orderOp(1400, 'Chi')]
 
 const afterOutage = (knobs: Scenario['knobs'], overrides: Partial<Scenario> = {}) =>
-  runStoreScenario({ knobs: knobs ?? {}, workload: threeSales, script: [...outage], ...overrides })
+  runPartitionedStoreScenario({ knobs: knobs ?? {}, workload: threeSales, script: [...outage], ...overrides })
 
 describe('after all hosts crash', () => {
   test('no host serves if nothing was saved to disk', () => {
@@ -50,17 +50,17 @@ describe('after all hosts crash', () => {
 })
 
 test('a synchronous command log delays the response until all replicas have flushed', () => {
-  const run = runStoreScenario({ knobs: { commandLog: 'sync', flushEveryMs: 40 }, workload: threeSales })
+  const run = runPartitionedStoreScenario({ knobs: { commandLog: 'sync', flushEveryMs: 40 }, workload: threeSales })
   expect(run.outcomes()).toEqual(['ok@64', 'ok@64', 'ok@64'])
 })
 
 test('a restart does not restore a call that only a removed host executed', () => {
-  const run = runStoreScenario({
+  const run = runPartitionedStoreScenario({
     nodes: 3,
     knobs: { kSafety: 2, commandLog: 'sync' },
     workload: [orderOp(100, 'Ana'), orderOp(400, 'Ghost'), orderOp(2500, 'Ben', 'n2')],
     script: [
-      partitionAt(305, 'n1 c1', 'n2 n3'),
+      partitionNetworkAt(305, 'n1 c1', 'n2 n3'),
       { atMs: 2000, do: 'heal' },
       ...['n1', 'n2', 'n3'].flatMap((node): readonly Intervention[] => crashAndRestart(3000, node, 3500)),
     ],
@@ -70,7 +70,7 @@ test('a restart does not restore a call that only a removed host executed', () =
 })
 
 test('a host that rejoins a running cluster replaces its disk data with the cluster’s', () => {
-  const run = runStoreScenario({
+  const run = runPartitionedStoreScenario({
     knobs: { commandLog: 'sync' },
     workload: [orderOp(100, 'Ana'), orderOp(2500, 'Ben')],
     script: crashAndRestart(305, 'n2', 3005),

@@ -1,24 +1,24 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { createRandomScript } from '../../../core/engine/testing/random-script.ts'
+import { createRandomFaultScript } from '../../../core/engine/testing/random-fault-script.ts'
 import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
 import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
-import type { FaultTestOptions, FaultTestRun } from '../testing/fault-tolerance-suite.ts'
+import type { FaultToleranceTestOptions, FaultTestRun } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
-import type { StoreHost } from './definitions.ts'
+import type { PartitionHostState } from './definitions.ts'
 import { getWaivedChecks } from './testing/waived-checks.ts'
 import { isHostServing } from './view.ts'
 
 const FAULTS_UNTIL_MS = 3000
 
 /** Three clients call procedures on two to five hosts. A paused host may have been removed, so it is told to rejoin. */
-const options: FaultTestOptions = {
+const options: FaultToleranceTestOptions = {
   protocol,
   getWaivedChecks,
   overrides({ seed }) {
     const nodes = 2 + (seed % 4)
     const every = { every: 200, untilMs: FAULTS_UNTIL_MS }
-    const faults = createRandomScript({
+    const faults = createRandomFaultScript({
       seed,
       kinds: protocol.tolerates,
       servers: ['n1', 'n2', 'n3', 'n4', 'n5'].slice(0, nodes),
@@ -60,7 +60,7 @@ const options: FaultTestOptions = {
 }
 
 const getHosts = ({ world }: FaultTestRun) =>
-  world.nodes.filter(({ client }) => !client).map(({ state }) => state as NodeState<StoreHost>)
+  world.nodes.filter(({ client }) => !client).map(({ state }) => state as NodeState<PartitionHostState>)
 
 testFaultTolerance('there is no split brain and no replica divergence under random faults', {
   ...options,

@@ -1,9 +1,9 @@
-import type { Invariant, Metric, NodeId, NodeState, Violation } from '../../../core/engine/protocol.ts'
-import { dirtyReadsMetric, noDirtyReadsInvariant, readWaitMetric } from './dirty-reads.ts'
-import { getWrittenRows, countRowsScanned, getReplicaTable } from './table.ts'
-import type { PartitionReplica, TableRow } from './table.ts'
-import { getLeaderState } from './definitions.ts'
-import type { StoreHost } from './definitions.ts'
+import type { Invariant, Metric, NodeId, NodeState, InvariantViolation } from '../../../core/engine/protocol.ts'
+import { dirtyReadsMetric, noDirtyReadsInvariant, meanReadWaitMetric } from './dirty-read-checks.ts'
+import { getWrittenRows, countRowsScanned, getReplicaTable } from './stored-procedures.ts'
+import type { PartitionReplica, PartitionTableRow } from './stored-procedures.ts'
+import { getPartitionLeaderState } from './definitions.ts'
+import type { PartitionHostState } from './definitions.ts'
 import { clusterOf, isHostServing } from './view.ts'
 
 /** A replica's content after some call, as seen by an observer of all hosts. */
@@ -35,8 +35,8 @@ const MAX_SAMPLES = 64
 
 function trackDivergence(
   state: DivergenceState,
-  before: NodeState<StoreHost>,
-  after: NodeState<StoreHost>,
+  before: NodeState<PartitionHostState>,
+  after: NodeState<PartitionHostState>,
 ): DivergenceState {
   if (!isHostServing(after) || before.context === after.context) return state
   const { cluster, replicas, leaderState } = after.context
@@ -45,9 +45,9 @@ function trackDivergence(
     const groupKey = `${cluster.hosts.join()} ${partition}`
     if (replica !== before.context.replicas[Number(partition)]) next = recordSample(next, groupKey, after.id, replica)
     if (leaderState === before.context.leaderState) continue
-    const committed = getLeaderState(after.context, Number(partition)).committed
+    const committed = getPartitionLeaderState(after.context, Number(partition)).committed
     const since = Math.max(
-      getLeaderState(before.context, Number(partition)).committed,
+      getPartitionLeaderState(before.context, Number(partition)).committed,
       (next.diverged[groupKey]?.calls ?? Infinity) - 1,
     )
     if (committed > since) next = { ...next, servedAfterDivergence: next.servedAfterDivergence + committed - since }
@@ -95,26 +95,37 @@ const listRowsOnlyIn = ({ node, replica }: ReplicaSample, other: PartitionReplic
   )
 
 /** Stopping resolves a violation, because the host copies its rows from other hosts before it serves again. */
-const hasStopped = (_violation: Violation, before: NodeState<StoreHost>, after: NodeState<StoreHost>): boolean =>
-  isHostServing(before) && !isHostServing(after)
+const hasStopped = (
+  _violation: InvariantViolation,
+  before: NodeState<PartitionHostState>,
+  after: NodeState<PartitionHostState>,
+): boolean => isHostServing(before) && !isHostServing(after)
 
 interface Sale {
   readonly key: string
-  readonly row: TableRow
+  readonly row: PartitionTableRow
 }
 
 /** Returns the rows whose calls this leader committed in this step. */
-function getCommittedSales(before: NodeState<StoreHost>, after: NodeState<StoreHost>): readonly Sale[] {
+function getCommittedSales(
+  before: NodeState<PartitionHostState>,
+  after: NodeState<PartitionHostState>,
+): readonly Sale[] {
   if (!isHostServing(after) || before.context.leaderState === after.context.leaderState) return []
   return Object.keys(after.context.leaderState).flatMap((name) => {
     const partition = Number(name)
-    const from = getLeaderState(before.context, partition).committed
-    const to = getLeaderState(after.context, partition).committed
+    const from = getPartitionLeaderState(before.context, partition).committed
+    const to = getPartitionLeaderState(after.context, partition).committed
     return to > from ? getSalesBetween(after.context, partition, from, to) : []
   })
 }
 
-const getSalesBetween = ({ replicas }: StoreHost, partition: number, from: number, to: number): readonly Sale[] =>
+const getSalesBetween = (
+  { replicas }: PartitionHostState,
+  partition: number,
+  from: number,
+  to: number,
+): readonly Sale[] =>
   Object.entries(replicas[partition]?.tables ?? {}).flatMap(([key, { taken }]) =>
     taken.filter(({ call }) => call > from && call <= to).map((row) => ({ key, row })),
   )
@@ -132,7 +143,7 @@ interface Sales {
 }
 
 /** Detects a row assigned to two clients: by a split brain, or by one database that lost the first sale. */
-const noRowAssignedTwice: Invariant<Sales, StoreHost> = {
+const noRowAssignedTwice: Invariant<Sales, PartitionHostState> = {
   id: 'one-database',
   title: 'No row is given twice',
   start: () => ({ assigned: {}, clusters: {} }),
@@ -143,7 +154,7 @@ const noRowAssignedTwice: Invariant<Sales, StoreHost> = {
     const sales = getCommittedSales(before, after)
     if (sales.length === 0) return { state }
     const next = { ...state.assigned }
-    let violation: Violation | undefined
+    let violation: InvariantViolation | undefined
     for (const { key, row } of sales) {
       const name = `${key} ${row.number}`
       const earlier = next[name]
@@ -166,8 +177,8 @@ const noRowAssignedTwice: Invariant<Sales, StoreHost> = {
 const divergenceInvariant = (
   id: string,
   title: string,
-  findViolation: (next: DivergenceState, previous: DivergenceState) => Violation | undefined,
-): Invariant<DivergenceState, StoreHost> => ({
+  findViolation: (next: DivergenceState, previous: DivergenceState) => InvariantViolation | undefined,
+): Invariant<DivergenceState, PartitionHostState> => ({
   id,
   title,
   start: () => NO_DIVERGENCE,
@@ -179,7 +190,7 @@ const divergenceInvariant = (
   isResolved: hasStopped,
 })
 
-const toViolation = ({ nodes, calls, rows }: ReplicaDivergence, suffix = ''): Violation => ({
+const toViolation = ({ nodes, calls, rows }: ReplicaDivergence, suffix = ''): InvariantViolation => ({
   why: `After the same ${calls === 1 ? 'call' : `${calls} calls`} ${formatRows(rows)}${suffix}.`,
   nodes,
   entries: rows,
@@ -213,7 +224,7 @@ export const invariants = [noRowAssignedTwice, sameCallsSameRows, noResponseAfte
 /** For each row, the ids of the committed orders that received it, on any side of a network partition. */
 type OrdersByRow = Readonly<Record<string, readonly string[]>>
 
-const oversold: Metric<OrdersByRow, StoreHost> = {
+const oversold: Metric<OrdersByRow, PartitionHostState> = {
   id: 'oversold',
   title: 'Sold more than once',
   unit: 'rows',
@@ -231,7 +242,7 @@ const oversold: Metric<OrdersByRow, StoreHost> = {
   value: (state) => Object.values(state).filter(({ length }) => length > 1).length,
 }
 
-const ordersRefused: Metric<readonly string[], StoreHost> = {
+const ordersRefused: Metric<readonly string[], PartitionHostState> = {
   id: 'ordersRefused',
   unit: 'orders',
   start: () => [],
@@ -248,7 +259,7 @@ interface ScanTotals {
   readonly rows: number
 }
 
-const rowsReadPerCall: Metric<ScanTotals, StoreHost> = {
+const rowsReadPerCall: Metric<ScanTotals, PartitionHostState> = {
   id: 'rowsReadPerCall',
   unit: 'rows',
   start: () => ({ calls: 0, rows: 0 }),
@@ -268,7 +279,7 @@ const divergenceMetric = (
   id: string,
   title: string,
   value: (state: DivergenceState) => number | null,
-): Metric<DivergenceState, StoreHost> => ({
+): Metric<DivergenceState, PartitionHostState> => ({
   id,
   title,
   unit: 'calls',
@@ -296,5 +307,5 @@ export const metrics = [
   callsBeforeDivergence,
   callsServedAfterMismatch,
   dirtyReadsMetric,
-  readWaitMetric,
+  meanReadWaitMetric,
 ]

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { crashAndRestart, cutLinkAt, partitionAt } from '../testing/interventions.ts'
-import { runStoreScenario } from './testing/harness.ts'
+import { crashAndRestart, cutLinkAt, partitionNetworkAt } from '../testing/intervention-builders.ts'
+import { runPartitionedStoreScenario } from './testing/harness.ts'
 
 /** Every host has all partitions, so only partition detection decides which hosts continue. */
 
@@ -12,7 +12,7 @@ const runWith = (
   script: readonly Intervention[],
   { rulesOff = [], endMs = 1500 }: { readonly rulesOff?: readonly string[]; readonly endMs?: number } = {},
 ) =>
-  runStoreScenario({
+  runPartitionedStoreScenario({
     nodes: count,
     knobs: { kSafety: count - 1, heartbeatMs: 100, timeoutMs: 250 },
     script: [...script],
@@ -82,7 +82,7 @@ describe('a crash is handled like a network partition', () => {
 })
 
 test('a partition shorter than the failure timeout has no effect', () => {
-  const run = runWith(2, [partitionAt(305, 'n1', 'n2'), { atMs: 355, do: 'heal' }])
+  const run = runWith(2, [partitionNetworkAt(305, 'n1', 'n2'), { atMs: 355, do: 'heal' }])
   expect([run.states(), run.notes()]).toEqual([['serving 2', 'serving 2'], []])
 })
 
@@ -108,7 +108,7 @@ describe('a restarted host', () => {
   })
 
   test('rejoins even if the invitation takes longer than a heartbeat interval', () => {
-    const run = runStoreScenario({
+    const run = runPartitionedStoreScenario({
       knobs: { heartbeatMs: 50, timeoutMs: 400 },
       network: { delayMs: [80, 80] },
       script: crashAndRestart(305, 'n2', 1505),

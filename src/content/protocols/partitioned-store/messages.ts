@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { ClusterMembership, HostId } from './cluster.ts'
-import type { ProcedureCall, PartitionReplica } from './table.ts'
+import type { ClusterMembership, HostIncarnationId } from './membership-and-placement.ts'
+import type { StoredProcedureCall, PartitionReplica } from './stored-procedures.ts'
 
 export interface ReplicaProgress {
   /** The number of calls executed, or -1 if the host has no replica yet. */
@@ -14,7 +14,7 @@ export interface ReplicaProgress {
 interface Heartbeat {
   readonly type: 'heartbeat'
   readonly cluster: ClusterMembership
-  readonly next: readonly HostId[] | null
+  readonly next: readonly HostIncarnationId[] | null
   readonly standings: Readonly<Record<number, ReplicaProgress>>
 }
 
@@ -27,7 +27,7 @@ interface PartitionMessage {
 interface RunCall extends PartitionMessage {
   readonly type: 'run'
   readonly number: number
-  readonly call: ProcedureCall
+  readonly call: StoredProcedureCall
 }
 
 interface RunCallAck extends PartitionMessage, ReplicaProgress {
@@ -40,9 +40,9 @@ interface StateTransfer extends PartitionMessage {
   readonly copy: PartitionReplica
 }
 
-export interface JoinRequest {
+export interface ClusterJoinRequest {
   readonly type: 'join'
-  readonly host: HostId
+  readonly host: HostIncarnationId
   /** A summary of the host's disk. Omitted if the disk is empty. */
   readonly saved?: { readonly epoch: number; readonly partitions: readonly number[] }
 }
@@ -56,7 +56,7 @@ interface Halt {
 /** An instruction to execute one fragment of a multi-partition call, then block until `goOn` arrives. */
 interface RunFragment extends PartitionMessage {
   readonly type: 'stand'
-  readonly call: ProcedureCall
+  readonly call: StoredProcedureCall
 }
 
 interface FragmentDone extends PartitionMessage {
@@ -74,7 +74,7 @@ interface ReleasePartitions {
 
 /** A call that needs all partitions. `askedOf` is the host that received it and will respond to the client. */
 export interface MultiPartitionRequest {
-  readonly call: ProcedureCall
+  readonly call: StoredProcedureCall
   readonly client: NodeId
   readonly askedOf: NodeId
 }
@@ -85,12 +85,12 @@ interface ForwardToCoordinator extends MultiPartitionRequest {
   readonly epoch: number
 }
 
-export type HostMessage =
+export type PartitionedStoreMessage =
   | Heartbeat
   | RunCall
   | RunCallAck
   | StateTransfer
-  | JoinRequest
+  | ClusterJoinRequest
   | Halt
   | ForwardToCoordinator
   | RunFragment

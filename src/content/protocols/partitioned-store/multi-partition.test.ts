@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario.ts'
-import { runStoreScenario } from './testing/harness.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import { runPartitionedStoreScenario } from './testing/harness.ts'
 
 /** Three partitions, one on each host. n3 leads the partition of `seat`, and n2 that of `row`. */
 const threePartitions: Partial<Scenario> = {
@@ -13,7 +13,7 @@ const orderOp = { atMs: 115, client: 'c2', op: 'order', key: 'seat', value: 'Ben
 
 describe('a multi-partition call', () => {
   test('blocks each partition until all have run their fragment', () => {
-    const run = runStoreScenario({ ...threePartitions, workload: [pricesOp, orderOp] })
+    const run = runPartitionedStoreScenario({ ...threePartitions, workload: [pricesOp, orderOp] })
     // The latency is a round trip to n3 plus 20 ms of work.
     expect(run.outcomes()).toEqual(['ok@44', 'ok@59'])
     expect(run.host('n3', 140).queue.map(({ isBlocked }) => isBlocked)).toEqual([true, undefined])
@@ -21,7 +21,10 @@ describe('a multi-partition call', () => {
   })
 
   test('is coordinated by the leader of partition 0, one call at a time', () => {
-    const run = runStoreScenario({ ...threePartitions, workload: [pricesOp, { ...pricesOp, client: 'c2', to: 'n2' }] })
+    const run = runPartitionedStoreScenario({
+      ...threePartitions,
+      workload: [pricesOp, { ...pricesOp, client: 'c2', to: 'n2' }],
+    })
     expect(run.notes('stopsAll')).toEqual(['stopsAll n1@102', 'stopsAll n1@142'])
     expect(run.outcomes()).toEqual(['ok@44', 'ok@94'])
   })
@@ -33,14 +36,18 @@ describe('a multi-partition call', () => {
       ['n1', 'n3', 'goOn'],
     ] as const) {
       const script = [{ atMs: 50, do: 'drop', from, to, type }] as const
-      const run = runStoreScenario({ ...threePartitions, script, workload: [pricesOp, { ...orderOp, atMs: 1000 }] })
+      const run = runPartitionedStoreScenario({
+        ...threePartitions,
+        script,
+        workload: [pricesOp, { ...orderOp, atMs: 1000 }],
+      })
       expect(run.outcomes().map((outcome) => outcome.split('@')[0])).toEqual(['ok', 'ok'])
       expect(['n1', 'n2', 'n3'].flatMap((id) => run.host(id).queue)).toEqual([])
     }
   })
 
   test('is aborted if its coordinator crashes', () => {
-    const run = runStoreScenario({
+    const run = runPartitionedStoreScenario({
       ...threePartitions,
       knobs: { ...threePartitions.knobs, kSafety: 1 },
       workload: [pricesOp, { ...orderOp, atMs: 2500, key: 'row', to: 'n2' }],
@@ -51,7 +58,7 @@ describe('a multi-partition call', () => {
 
   test('needs only one partition if the price list is replicated', () => {
     const knobs = { ...threePartitions.knobs, priceList: 'copied' }
-    const run = runStoreScenario({ ...threePartitions, knobs, workload: [pricesOp, orderOp] })
+    const run = runPartitionedStoreScenario({ ...threePartitions, knobs, workload: [pricesOp, orderOp] })
     expect(run.outcomes()).toEqual(['ok@24', 'ok@24'])
   })
 })

@@ -6,7 +6,7 @@ import * as multiPartition from './rules/multi-partition.ts'
 import * as membership from './rules/membership.ts'
 import * as clusterRestart from './rules/cluster-restart.ts'
 import * as callQueue from './rules/call-queue.ts'
-import { initStoreHost, partitionedStoreSpec } from './definitions.ts'
+import { initPartitionHost, partitionedStoreSpec } from './definitions.ts'
 import { clusterOf, replicationFactor, isReplica, label, visuals, replica, acceptsWrites, view } from './view.ts'
 
 const rules = { ...membership, ...clusterRestart, ...replication, ...callQueue, ...multiPartition }
@@ -49,17 +49,17 @@ export const protocol = defineProtocol(partitionedStoreSpec, rules, {
   replicationFactor,
   acceptsWrites,
   clusterOf,
-  start: initStoreHost,
+  start: initPartitionHost,
   chart: {
     initial: 'booting',
     on: {
-      op: [{ guard: 'isReportCommand' }, { target: '.joining', actions: 'wipeAndRejoin' }],
+      op: [{ guard: 'isReportQueryOp' }, { target: '.joining', actions: 'wipeAndRejoin' }],
     },
     states: {
       booting: {
         on: {
           start: [
-            { guard: 'isInitialStart', target: 'serving', actions: 'createDatabase' },
+            { guard: 'isInitialStart', target: 'serving', actions: 'formInitialCluster' },
             { target: 'joining', actions: 'recoverHost' },
           ],
         },
@@ -71,20 +71,20 @@ export const protocol = defineProtocol(partitionedStoreSpec, rules, {
           join: { guard: 'canAdmitHost', actions: 'admitHost' },
           request: [
             { guard: 'isMultiPartitionCall', actions: 'forwardToCoordinator' },
-            { guard: 'mustQueueCall', actions: 'enqueueCall' },
-            { actions: 'handleCallRequest' },
+            { guard: 'mustQueueCall', actions: 'enqueueProcedureCall' },
+            { actions: 'handleProcedureCall' },
           ],
-          flushTimeout: { actions: 'handleFlushTimeout' },
-          callTimeout: { actions: ['handleCallTimeout', 'releaseIfAllBlocked'] },
+          flushTimeout: { actions: 'flushCommandLogOnTimer' },
+          callTimeout: { actions: ['finishRunningCall', 'finishIfAllFragmentsRan'] },
           gather: { guard: 'isCurrentEpoch', actions: 'handleForwardedCall' },
           stand: { actions: 'handleRunFragment' },
-          stands: { actions: ['handleFragmentDone', 'releaseIfAllBlocked'] },
+          stands: { actions: ['handleFragmentDone', 'finishIfAllFragmentsRan'] },
           goOn: { guard: 'isCurrentEpoch', actions: 'handleRelease' },
-          op: { guard: 'isReportCommand', actions: 'enqueueReport' },
+          op: { guard: 'isReportQueryOp', actions: 'enqueueReportQuery' },
           run: { actions: 'executeReplicatedCall' },
-          ran: { actions: 'handleCallAck' },
+          ran: { actions: 'handleReplicaCallAck' },
           copy: { actions: 'handleStateTransfer' },
-          halt: { guard: 'isCurrentEpoch', target: 'stopped', actions: 'handleHalt' },
+          halt: { guard: 'isCurrentEpoch', target: 'stopped', actions: 'noteHaltOrder' },
         },
         always: [
           { guard: 'isHostStopped', target: 'stopped' },
@@ -104,16 +104,16 @@ export const protocol = defineProtocol(partitionedStoreSpec, rules, {
           alone: { always: { guard: 'hasOtherHosts', target: 'counting' } },
         },
       },
-      stopped: { entry: 'stopHeartbeats', on: { request: { actions: 'rejectCall' } } },
+      stopped: { entry: 'stopHeartbeats', on: { request: { actions: 'rejectProcedureCall' } } },
       joining: {
         on: {
-          heartbeatTimeout: { actions: 'retryJoin' },
+          heartbeatTimeout: { actions: 'retryClusterJoin' },
           join: { actions: 'recordJoinRequest' },
           heartbeat: [
-            { guard: 'isClusterInvitation', actions: 'acceptInvitation' },
+            { guard: 'isClusterInvitation', actions: 'acceptClusterInvitation' },
             { guard: 'isFromPeerHost', actions: 'handleHostHeartbeat' },
           ],
-          request: { actions: 'rejectCall' },
+          request: { actions: 'rejectProcedureCall' },
         },
         always: [
           { guard: 'isClusterMember', target: 'serving' },

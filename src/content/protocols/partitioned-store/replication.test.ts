@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import type { OpSpec } from '../../../core/engine/scenario.ts'
-import { crashAndRestart, cutLinkAt, partitionAt } from '../testing/interventions.ts'
-import { runToEnd } from '../../../runtime/verdicts.ts'
+import type { WorkloadOpSpec } from '../../../core/engine/scenario-schema.ts'
+import { crashAndRestart, cutLinkAt, partitionNetworkAt } from '../testing/intervention-builders.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { protocol } from './protocol.ts'
-import { runStoreScenario, storeScenario } from './testing/harness.ts'
+import { runPartitionedStoreScenario, partitionedStoreScenario } from './testing/harness.ts'
 
-const request = (atMs: number, op: string, to = 'n1', value?: string): OpSpec => ({
+const request = (atMs: number, op: string, to = 'n1', value?: string): WorkloadOpSpec => ({
   atMs,
   client: 'c1',
   op,
@@ -13,38 +13,45 @@ const request = (atMs: number, op: string, to = 'n1', value?: string): OpSpec =>
   to,
   ...(value !== undefined && { value }),
 })
-const orderOp = (atMs: number, value = 'Ana', to = 'n1'): OpSpec => request(atMs, 'order', to, value)
-const isolateN2 = partitionAt(305, 'n1 c1', 'n2')
+const orderOp = (atMs: number, value = 'Ana', to = 'n1'): WorkloadOpSpec => request(atMs, 'order', to, value)
+const isolateN2 = partitionNetworkAt(305, 'n1 c1', 'n2')
 
 describe('a call', () => {
   test('is executed by every replica before it is answered', () => {
-    const run = runStoreScenario({ workload: [orderOp(100), orderOp(200, 'Ben')] })
+    const run = runPartitionedStoreScenario({ workload: [orderOp(100), orderOp(200, 'Ben')] })
     expect(run.outcomes()).toEqual(['ok@24', 'ok@24'])
     expect(run.responses()).toEqual([1, 2])
     expect(['n1', 'n2'].map((id) => run.rows(id, 'seat'))).toEqual(['1·Ana 2·Ben', '1·Ana 2·Ben'])
   })
 
   test('is redirected to the partition leader', () => {
-    const run = runStoreScenario({ workload: [orderOp(100, 'Ana', 'n2')] })
+    const run = runPartitionedStoreScenario({ workload: [orderOp(100, 'Ana', 'n2')] })
     expect(run.notes('clientFollows', 'runs')).toEqual(['clientFollows c1@104', 'runs n1@106'])
     expect(run.outcomes()).toEqual(['ok@28'])
   })
 
   test('blocks on an unreachable replica until that host is declared failed', () => {
-    const run = runStoreScenario({ workload: [orderOp(400)], script: [isolateN2] })
+    const run = runPartitionedStoreScenario({ workload: [orderOp(400)], script: [isolateN2] })
     expect(run.notes('misses')).toContain('misses n1@1000')
     expect(run.outcomes()).toEqual(['ok@602'])
   })
 
   test('has an unknown outcome if the client times out first', () => {
-    const run = runStoreScenario({ knobs: { clientTimeoutMs: 300 }, workload: [orderOp(400)], script: [isolateN2] })
+    const run = runPartitionedStoreScenario({
+      knobs: { clientTimeoutMs: 300 },
+      workload: [orderOp(400)],
+      script: [isolateN2],
+    })
     expect(run.outcomes()).toEqual(['unknown@300'])
     expect(run.rows('n1', 'seat')).toBe('1·Ana')
   })
 
   test('completes even if the call or its acknowledgement is lost', () => {
     const runDropping = (from: string, to: string, type: string) => {
-      const run = runStoreScenario({ workload: [orderOp(100)], script: [{ atMs: 50, do: 'drop', from, to, type }] })
+      const run = runPartitionedStoreScenario({
+        workload: [orderOp(100)],
+        script: [{ atMs: 50, do: 'drop', from, to, type }],
+      })
       return [...run.outcomes(), run.rows('n2', 'seat')]
     }
     expect(runDropping('n1', 'n2', 'run')).toEqual(['ok@322', '1·Ana'])
@@ -53,7 +60,7 @@ describe('a call', () => {
   })
 
   test('takes effect once if the request is duplicated', () => {
-    const run = runStoreScenario({
+    const run = runPartitionedStoreScenario({
       workload: [orderOp(100)],
       script: [{ atMs: 50, do: 'duplicate', from: 'c1', to: 'n1', type: 'request' }],
     })
@@ -62,13 +69,13 @@ describe('a call', () => {
   })
 
   test('fails if no free row is left', () => {
-    const run = runStoreScenario({ knobs: { stock: 1 }, workload: [orderOp(100), orderOp(200)] })
+    const run = runPartitionedStoreScenario({ knobs: { stock: 1 }, workload: [orderOp(100), orderOp(200)] })
     expect(run.outcomes()).toEqual(['ok@24', 'failed@24'])
   })
 })
 
 test('a fast read is served by the contacted replica and may be stale', () => {
-  const run = runStoreScenario({
+  const run = runPartitionedStoreScenario({
     clients: 2,
     workload: [
       orderOp(100),
@@ -80,7 +87,7 @@ test('a fast read is served by the contacted replica and may be stale', () => {
 })
 
 test('a safe read waits for all replicas and returns exactly the earlier writes', () => {
-  const run = runStoreScenario({
+  const run = runPartitionedStoreScenario({
     clients: 3,
     knobs: { reads: 'safe' },
     workload: [
@@ -96,7 +103,7 @@ test('a safe read waits for all replicas and returns exactly the earlier writes'
 
 describe('when the leader crashes', () => {
   test('the new leader first catches up on a call that only another replica received', () => {
-    const run = runStoreScenario({
+    const run = runPartitionedStoreScenario({
       nodes: 3,
       knobs: { kSafety: 2 },
       workload: [orderOp(100), orderOp(2500, 'Ben', 'n2')],
@@ -113,7 +120,7 @@ describe('when the leader crashes', () => {
 
 describe('K-safety', () => {
   const statesAfterCrashes = (kSafety: number, ...nodes: readonly string[]) =>
-    runStoreScenario({
+    runPartitionedStoreScenario({
       nodes: 5,
       knobs: { kSafety, partitions: 5 },
       script: nodes.map((node, i) => ({ atMs: 305 + 1000 * i, do: 'crash', node })),
@@ -131,7 +138,7 @@ describe('K-safety', () => {
   })
 
   test('a host that has rejoined but has no data yet does not count as a replica', () => {
-    const run = runStoreScenario({
+    const run = runPartitionedStoreScenario({
       nodes: 3,
       workload: [orderOp(100)],
       script: [
@@ -148,7 +155,7 @@ describe('K-safety', () => {
 })
 
 test('a restarted host starts empty and receives the whole partition', () => {
-  const run = runStoreScenario({
+  const run = runPartitionedStoreScenario({
     workload: [orderOp(100), orderOp(1500, 'Ben')],
     script: crashAndRestart(305, 'n2', 2005),
   })
@@ -160,7 +167,7 @@ test('an order does not count as lost on hosts that do not store its partition',
   const keys = ['a', 'b', 'c', 'd', 'e', 'f']
   const workload = keys.map((key, i) => ({ atMs: 100 * (i + 1), op: 'order', key }))
   const runOrders = (kSafety: number) =>
-    runToEnd(storeScenario({ nodes: 3, knobs: { partitions: 3, kSafety }, workload }), protocol)
+    runScenarioHeadless(partitionedStoreScenario({ nodes: 3, knobs: { partitions: 3, kSafety }, workload }), protocol)
   for (const kSafety of [0, 1, 2]) {
     const { measures, verdicts } = runOrders(kSafety)
     expect(measures).toMatchObject({ ok: keys.length, ackedLost: 0 })

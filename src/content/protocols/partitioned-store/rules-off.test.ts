@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import type { OpSpec, Scenario } from '../../../core/engine/scenario.ts'
-import { runToEnd } from '../../../runtime/verdicts.ts'
-import { partitionAt } from '../testing/interventions.ts'
+import type { WorkloadOpSpec, Scenario } from '../../../core/engine/scenario-schema.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
+import { partitionNetworkAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import { storeScenario } from './testing/harness.ts'
+import { partitionedStoreScenario } from './testing/harness.ts'
 
 /** Each run passes with the safety rule on and violates an invariant with the rule off. */
 
-const request = (atMs: number, op: string, client: string, to: string, value?: string): OpSpec => ({
+const request = (atMs: number, op: string, client: string, to: string, value?: string): WorkloadOpSpec => ({
   atMs,
   client,
   op,
@@ -18,9 +18,10 @@ const request = (atMs: number, op: string, client: string, to: string, value?: s
 const invariantIds = protocol.invariants.map(({ id }) => id)
 
 const getViolations = (overrides: Partial<Scenario>, rulesOff: readonly string[]) =>
-  runToEnd({ ...storeScenario({ clients: 2 }), ...overrides, rulesOff: [...rulesOff] }, protocol).verdicts.flatMap(
-    ({ check, holds, why }) => (invariantIds.includes(check) && holds === false ? [why] : []),
-  )
+  runScenarioHeadless(
+    { ...partitionedStoreScenario({ clients: 2 }), ...overrides, rulesOff: [...rulesOff] },
+    protocol,
+  ).verdicts.flatMap(({ check, holds, why }) => (invariantIds.includes(check) && holds === false ? [why] : []))
 
 const twice = (op: string): Partial<Scenario> => ({
   workload: [request(100, op, 'c1', 'n1'), request(2500, op, 'c1', 'n1')],
@@ -30,7 +31,7 @@ test.each<[string, Partial<Scenario>, string, string[]]>([
   [
     'partition-detection',
     {
-      script: [partitionAt(305, 'n1 c1', 'n2 c2')],
+      script: [partitionNetworkAt(305, 'n1 c1', 'n2 c2')],
       workload: [request(2000, 'order', 'c1', 'n1', 'Ana'), request(2000, 'order', 'c2', 'n2', 'Ben')],
     },
     'n1 gave seat 1 to Ana, and n2 gave it to Ben: there are two databases.',
@@ -71,7 +72,10 @@ test.each<[string, Partial<Scenario>, string, string[]]>([
 })
 
 test('`compare-writes` halts the database at the first divergence, without responding', () => {
-  const { world, measures } = runToEnd({ ...storeScenario(), ...twice('roll'), rulesOff: ['seeded-random'] }, protocol)
+  const { world, measures } = runScenarioHeadless(
+    { ...partitionedStoreScenario(), ...twice('roll'), rulesOff: ['seeded-random'] },
+    protocol,
+  )
   expect(world.nodes.map(({ state }) => state.leaf.path)).toEqual(['stopped', 'stopped', 'idle'])
   expect(measures).toMatchObject({ ok: 1, callsAlike: 1, callsServedAfterMismatch: 0 })
 })

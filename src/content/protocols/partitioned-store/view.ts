@@ -1,17 +1,17 @@
-import type { ReplicaEntry, MessageLabel, NodeState, View } from '../../../core/engine/protocol.ts'
-import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
+import type { ReplicaEntry, MessageLabel, NodeState, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
+import { createRowVisual, type ProtocolVisual, type CollectionItem } from '../../../core/engine/protocol-visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { getPartitionForKey, type DatabaseCatalog } from './cluster.ts'
+import { getPartitionForKey, type PartitionCatalog } from './membership-and-placement.ts'
 import { isOnlyHost } from './rules/membership.ts'
-import { getWrittenRows } from './table.ts'
-import type { TableRow } from './table.ts'
-import type { HostMessage } from './messages.ts'
-import { getLeaderState, isPartitionLeader } from './definitions.ts'
-import type { StoreHost, QueuedCall } from './definitions.ts'
+import { getWrittenRows } from './stored-procedures.ts'
+import type { PartitionTableRow } from './stored-procedures.ts'
+import type { PartitionedStoreMessage } from './messages.ts'
+import { getPartitionLeaderState, isPartitionLeader } from './definitions.ts'
+import type { PartitionHostState, QueuedProcedureCall } from './definitions.ts'
 
-export const isHostServing = ({ leaf }: NodeState<StoreHost>): boolean => leaf.path.startsWith('serving')
+export const isHostServing = ({ leaf }: NodeState<PartitionHostState>): boolean => leaf.path.startsWith('serving')
 
-export function view(node: NodeState<StoreHost>): View {
+export function view(node: NodeState<PartitionHostState>): NodeRoleDisplay {
   const { cluster, queue } = node.context
   // Before the cluster is created, any host may become a leader.
   if (node.leaf.path === 'booting') return { kind: 'follower', label: 'starting' }
@@ -27,8 +27,8 @@ export function view(node: NodeState<StoreHost>): View {
   return { kind: 'leader', epoch, label: `${isBlocked ? 'STANDS' : status} E${epoch}` }
 }
 
-export const visuals = (node: NodeState<StoreHost>): readonly Visual[] => [
-  createRow(
+export const visuals = (node: NodeState<PartitionHostState>): readonly ProtocolVisual[] => [
+  createRowVisual(
     'log',
     'Rows',
     getStoredRows(node).map(({ row: { number, value, op }, isCommitted }) => ({
@@ -52,12 +52,12 @@ export const visuals = (node: NodeState<StoreHost>): readonly Visual[] => [
 ]
 
 /** Returns the multi-partition calls that have not started. The first call's fragments are already in the queue. */
-const getWaitingMultiPartitionCalls = ({ multiPartitionCalls }: StoreHost): readonly QueueEntry[] =>
+const getWaitingMultiPartitionCalls = ({ multiPartitionCalls }: PartitionHostState): readonly QueueEntry[] =>
   multiPartitionCalls.slice(1).map(({ call }) => ({ call, endsAt: null }))
 
-type QueueEntry = Pick<QueuedCall, 'call' | 'endsAt' | 'isBlocked'>
+type QueueEntry = Pick<QueuedProcedureCall, 'call' | 'endsAt' | 'isBlocked'>
 
-const queueItem = ({ call: { id, procedure, key, value }, endsAt, isBlocked }: QueueEntry): Item => ({
+const queueItem = ({ call: { id, procedure, key, value }, endsAt, isBlocked }: QueueEntry): CollectionItem => ({
   text: value === null ? procedure : String(value),
   state: endsAt === null && !isBlocked ? 'plain' : 'open',
   description: `${isBlocked ? 'Stands still for' : endsAt === null ? 'Waits' : 'Runs'}: ${procedure} ${key}`.trimEnd(),
@@ -65,7 +65,7 @@ const queueItem = ({ call: { id, procedure, key, value }, endsAt, isBlocked }: Q
 })
 
 /** Returns a node group for each partition, or none if there is only one partition. */
-const partitionVisuals = ({ homes }: DatabaseCatalog): readonly Visual[] =>
+const partitionVisuals = ({ homes }: PartitionCatalog): readonly ProtocolVisual[] =>
   homes.length < 2
     ? []
     : homes.map((nodeIds, partition) => ({
@@ -76,21 +76,23 @@ const partitionVisuals = ({ homes }: DatabaseCatalog): readonly Visual[] =>
         description: `Part ${partition + 1} of the data, on ${nodeIds.length} ${nodeIds.length === 1 ? 'host' : 'hosts'}`,
       }))
 
-const formatRow = ({ number, value }: TableRow): string => `${number}·${String(value)}`
+const formatRow = ({ number, value }: PartitionTableRow): string => `${number}·${String(value)}`
 
 interface StoredRow {
   readonly key: string
-  readonly row: TableRow
+  readonly row: PartitionTableRow
   /** True if every replica has the row, as far as this host knows. */
   readonly isCommitted: boolean
 }
 
 /** Lists a host's rows. Only a leader knows which are uncommitted; a host that is not serving has none committed. */
-function getStoredRows(node: NodeState<StoreHost>): readonly StoredRow[] {
+function getStoredRows(node: NodeState<PartitionHostState>): readonly StoredRow[] {
   const { context } = node
   return Object.entries(context.replicas).flatMap(([name, { tables }]) => {
     const partition = Number(name)
-    const committed = isPartitionLeader(context, partition) ? getLeaderState(context, partition).committed : Infinity
+    const committed = isPartitionLeader(context, partition)
+      ? getPartitionLeaderState(context, partition).committed
+      : Infinity
     return Object.entries(tables).flatMap(([key, table]) =>
       getWrittenRows(table).map((row): StoredRow => ({
         key,
@@ -101,7 +103,7 @@ function getStoredRows(node: NodeState<StoreHost>): readonly StoredRow[] {
   })
 }
 
-export const replica = (node: NodeState<StoreHost>): readonly ReplicaEntry[] =>
+export const replica = (node: NodeState<PartitionHostState>): readonly ReplicaEntry[] =>
   getStoredRows(node).map(({ key, row, isCommitted }) => ({
     key,
     value: formatRow(row),
@@ -110,22 +112,23 @@ export const replica = (node: NodeState<StoreHost>): readonly ReplicaEntry[] =>
   }))
 
 /** Returns whether the host has a replica of the partition of `key`, or of any partition if `key` is omitted. */
-export const isReplica = ({ context: { cluster, replicas } }: NodeState<StoreHost>, key?: string): boolean =>
+export const isReplica = ({ context: { cluster, replicas } }: NodeState<PartitionHostState>, key?: string): boolean =>
   key === undefined
     ? Object.keys(replicas).length > 0
     : replicas[getPartitionForKey(cluster.catalog, key)] !== undefined
 
 /** Returns the number of replicas of the key's partition. 0 on a crashed host, which has lost the catalog. */
-export const replicationFactor = ({ context: { cluster } }: NodeState<StoreHost>, key: string): number =>
+export const replicationFactor = ({ context: { cluster } }: NodeState<PartitionHostState>, key: string): number =>
   cluster.catalog.homes[getPartitionForKey(cluster.catalog, key)]?.length ?? 0
 
 /** Returns whether the host can commit writes on its own, which it can only as the sole host. */
-export const acceptsWrites = (node: NodeState<StoreHost>): boolean => isHostServing(node) && isOnlyHost(node.context)
+export const acceptsWrites = (node: NodeState<PartitionHostState>): boolean =>
+  isHostServing(node) && isOnlyHost(node.context)
 
-export const clusterOf = (node: NodeState<StoreHost>): string | undefined =>
+export const clusterOf = (node: NodeState<PartitionHostState>): string | undefined =>
   isHostServing(node) ? node.context.cluster.hosts.join() : undefined
 
-export function label(message: HostMessage | ClientMessage): MessageLabel | undefined {
+export function label(message: PartitionedStoreMessage | ClientMessage): MessageLabel | undefined {
   switch (message.type) {
     case 'heartbeat':
       if (message.next === null) return { text: '♥', routine: true }

@@ -1,9 +1,13 @@
-import type { BootInfo, NodeId, Value } from '../../../core/engine/protocol.ts'
-import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
+import type { NodeBootInfo, NodeId, Value } from '../../../core/engine/protocol.ts'
+import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
+import type {
+  ProtocolConfigOf,
+  Decision as DecisionOf,
+  ProtocolEventOf,
+} from '../../../core/protocol-kit/protocol-spec.ts'
 
 /** A proposal number and its value. Proposers draw from disjoint sets of numbers. */
-export interface Proposal {
+export interface PaxosProposal {
   readonly n: number
   readonly value: Value
 }
@@ -18,13 +22,13 @@ interface Prepare {
 interface PromiseMessage {
   readonly type: 'promise'
   readonly n: number
-  readonly accepted: Proposal | null
+  readonly accepted: PaxosProposal | null
 }
 
 /** Phase 2a: asks an acceptor to accept a proposal. */
 interface Accept {
   readonly type: 'accept'
-  readonly proposal: Proposal
+  readonly proposal: PaxosProposal
 }
 
 interface Accepted {
@@ -51,11 +55,11 @@ export type PaxosMessage = Prepare | PromiseMessage | Accept | Accepted | Nack |
 interface AcceptorDisk {
   /** The highest proposal number promised, or 0 if there is none. */
   readonly promised: number
-  readonly accepted: Proposal | null
+  readonly accepted: PaxosProposal | null
 }
 
 /** A client that requested a value and is waiting for one to be chosen. */
-export interface WaitingClient {
+export interface ClientAwaitingConsensus {
   readonly client: NodeId
   readonly id: string
 }
@@ -67,21 +71,21 @@ export interface PaxosServer {
   readonly disk: AcceptorDisk
 
   // Proposer state
-  readonly waitingClients: readonly WaitingClient[]
+  readonly waitingClients: readonly ClientAwaitingConsensus[]
   /** The value to propose if no acceptor reports an accepted proposal. */
   readonly preferredValue: Value
   /** The highest proposal number seen in any message. */
   readonly highestSeen: number
   /** The current proposal. Its value is final only in phase 2. */
-  readonly proposal: Proposal | null
-  readonly promises: readonly { readonly from: NodeId; readonly accepted: Proposal | null }[]
+  readonly proposal: PaxosProposal | null
+  readonly promises: readonly { readonly from: NodeId; readonly accepted: PaxosProposal | null }[]
   readonly acceptedBy: readonly NodeId[]
 
   // Learner state
   readonly chosen: { readonly value: Value } | null
 }
 
-export function initPaxosServer({ self, members, disk }: Pick<BootInfo, 'self' | 'members' | 'disk'>): PaxosServer {
+export function initPaxosServer({ self, members, disk }: Pick<NodeBootInfo, 'self' | 'members' | 'disk'>): PaxosServer {
   const stored = (disk as AcceptorDisk | undefined) ?? { promised: 0, accepted: null }
   return {
     self,
@@ -99,7 +103,7 @@ export function initPaxosServer({ self, members, disk }: Pick<BootInfo, 'self' |
 
 const paper = (section: string) => `Lamport 2001, Paxos Made Simple, ${section}`
 
-export const paxosSpec = protocolSpec({
+export const paxosSpec = defineProtocolSpec({
   types: {} as { state: PaxosServer; messages: PaxosMessage },
   timers: ['retry'],
   settings: {
@@ -154,7 +158,7 @@ export const paxosSpec = protocolSpec({
   },
 })
 
-export type Config = ConfigOf<typeof paxosSpec>
-export type Event = EventOf<typeof paxosSpec>
+export type Config = ProtocolConfigOf<typeof paxosSpec>
+export type Event = ProtocolEventOf<typeof paxosSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
 export type Decision = DecisionOf<PaxosServer>

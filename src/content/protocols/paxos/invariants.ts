@@ -1,10 +1,10 @@
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { Invariant, Metric, Micros, NodeId, NodeState, Value } from '../../../core/engine/protocol.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import type { Proposal, PaxosServer } from './definitions.ts'
+import type { PaxosProposal, PaxosServer } from './definitions.ts'
 
 /** Returns the proposal that an acceptor accepted in this step, or `null`. */
-function getNewlyAccepted(before: NodeState<PaxosServer>, after: NodeState<PaxosServer>): Proposal | null {
+function getNewlyAccepted(before: NodeState<PaxosServer>, after: NodeState<PaxosServer>): PaxosProposal | null {
   const { accepted } = after.context.disk
   return accepted === before.context.disk.accepted ? null : accepted
 }

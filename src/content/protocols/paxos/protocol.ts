@@ -27,13 +27,13 @@ export const protocol = defineProtocol(paxosSpec, rules, {
     initial: 'idle',
     on: {
       prepare: { actions: 'handlePrepare' },
-      accept: { actions: 'handleAccept' },
+      accept: { actions: 'handleAcceptRequest' },
     },
     states: {
       idle: {
         on: {
           request: { target: 'preparing', actions: 'handleProposeRequest' },
-          chosen: { target: 'learned', actions: 'handleChosen' },
+          chosen: { target: 'learned', actions: 'learnChosenValue' },
         },
       },
       preparing: {
@@ -41,25 +41,25 @@ export const protocol = defineProtocol(paxosSpec, rules, {
         always: { guard: 'hasPromiseQuorum', target: 'proposing' },
         on: {
           promise: { actions: 'handlePromise' },
-          refuse: { actions: 'handleNack' },
+          refuse: { actions: 'handleProposalNack' },
           retryTimeout: { target: 'preparing', reenter: true },
           request: { actions: 'addWaitingClient' },
-          chosen: { target: 'learned', actions: 'handleChosen' },
+          chosen: { target: 'learned', actions: 'learnChosenValue' },
         },
       },
       proposing: {
         entry: 'sendAccept',
-        always: { guard: 'hasAcceptQuorum', target: 'learned', actions: 'announceChosen' },
+        always: { guard: 'hasAcceptQuorum', target: 'learned', actions: 'announceChosenValue' },
         on: {
-          accepted: { actions: 'handleAccepted' },
-          refuse: { actions: 'handleNack' },
+          accepted: { actions: 'recordAcceptedReply' },
+          refuse: { actions: 'handleProposalNack' },
           retryTimeout: { target: 'preparing' },
           request: { actions: 'addWaitingClient' },
-          chosen: { target: 'learned', actions: 'handleChosen' },
+          chosen: { target: 'learned', actions: 'learnChosenValue' },
         },
       },
       learned: {
-        on: { request: { actions: 'respondWithChosen' } },
+        on: { request: { actions: 'respondWithChosenValue' } },
       },
     },
   },

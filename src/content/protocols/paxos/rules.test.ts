@@ -1,20 +1,20 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import type { OpSpec, Scenario } from '../../../core/engine/scenario.ts'
+import type { WorkloadOpSpec, Scenario } from '../../../core/engine/scenario-schema.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
-import { findViolatedChecks, clusterScenario } from '../testing/scenario-builders.ts'
-import { crashAndRestart, cutLinkAt } from '../testing/interventions.ts'
+import { findViolatedChecks, clusterTestScenario } from '../testing/scenario-builders.ts'
+import { crashAndRestart, cutLinkAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
 
 /** Client c1 sends to n1, and c2 to n3. Latency is 10 ms between servers and 2 ms to clients. */
-const propose = (atMs: number, client: string, value: string): OpSpec => ({
+const propose = (atMs: number, client: string, value: string): WorkloadOpSpec => ({
   atMs,
   client,
   op: 'propose',
   value,
   to: client === 'c1' ? 'n1' : 'n3',
 })
-const scenario = (overrides: Partial<Scenario>) => clusterScenario(protocol, { clients: 2 }, overrides)
+const scenario = (overrides: Partial<Scenario>) => clusterTestScenario(protocol, { clients: 2 }, overrides)
 const runScenario = (overrides: Partial<Scenario>) => runTestScenario(scenario(overrides), protocol)
 
 /** After this cut, only n2 can reach both proposers. */

@@ -1,7 +1,16 @@
 import type { EngineEffect, NodeId, Value } from '../../../core/engine/protocol.ts'
 import { getOtherMembers, majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import { paxosSpec } from './definitions.ts'
-import type { WaitingClient, Config, Decision, Event, On, PaxosMessage, Proposal, PaxosServer } from './definitions.ts'
+import type {
+  ClientAwaitingConsensus,
+  Config,
+  Decision,
+  Event,
+  On,
+  PaxosMessage,
+  PaxosProposal,
+  PaxosServer,
+} from './definitions.ts'
 
 const { note, send, startTimer, stopTimer } = paxosSpec
 
@@ -10,7 +19,7 @@ const broadcast = (server: PaxosServer, message: PaxosMessage): readonly EngineE
 
 // Client requests
 
-const toWaitingClient = ({ from: client, message: { id } }: On<'request'>): WaitingClient => ({ client, id })
+const toWaitingClient = ({ from: client, message: { id } }: On<'request'>): ClientAwaitingConsensus => ({ client, id })
 
 export const handleProposeRequest = (_server: PaxosServer, event: On<'request'>): Decision => ({
   patch: { waitingClients: [toWaitingClient(event)], preferredValue: event.message.value ?? event.message.key ?? null },
@@ -21,10 +30,10 @@ export const addWaitingClient = ({ waitingClients }: PaxosServer, event: On<'req
   patch: { waitingClients: [...waitingClients.filter(({ id }) => id !== event.message.id), toWaitingClient(event)] },
 })
 
-const respond = ({ client, id }: WaitingClient, value: Value): EngineEffect =>
+const respond = ({ client, id }: ClientAwaitingConsensus, value: Value): EngineEffect =>
   send(client, { type: 'response', id, outcome: 'ok', value })
 
-export const respondWithChosen = ({ chosen }: PaxosServer, event: On<'request'>): Decision =>
+export const respondWithChosenValue = ({ chosen }: PaxosServer, event: On<'request'>): Decision =>
   chosen ? { effects: [respond(toWaitingClient(event), chosen.value)] } : {}
 
 // Phase 1 (§2.2)
@@ -114,7 +123,7 @@ export function sendAccept(server: PaxosServer, { config }: Event): Decision {
   const { n } = proposal
   const accepted = highestProposal(promises.flatMap((response) => response.accepted ?? []))
   const usesOwnValue = accepted === undefined || !config.rules['adopt-accepted']
-  const own: Proposal = { n, value: usesOwnValue ? preferredValue : accepted.value }
+  const own: PaxosProposal = { n, value: usesOwnValue ? preferredValue : accepted.value }
   // This server's own acceptor may have promised a higher number to another proposer in the meantime.
   const acceptsLocally = disk.promised <= n || !config.rules['keep-promises']
   return {
@@ -130,12 +139,12 @@ export function sendAccept(server: PaxosServer, { config }: Event): Decision {
   }
 }
 
-const highestProposal = (proposals: readonly Proposal[]): Proposal | undefined =>
+const highestProposal = (proposals: readonly PaxosProposal[]): PaxosProposal | undefined =>
   proposals.toSorted((a, b) => b.n - a.n)[0]
 
 function noteProposedValue(
-  own: Proposal,
-  accepted: Proposal | undefined,
+  own: PaxosProposal,
+  accepted: PaxosProposal | undefined,
   preferredValue: Value,
   usesOwnValue: boolean,
 ): EngineEffect {
@@ -149,7 +158,10 @@ function noteProposedValue(
  * Phase 2b: "If an acceptor receives an accept request for a proposal numbered n, it accepts the proposal unless it has
  * already responded to a prepare request having a number greater than n."
  */
-export function handleAccept(server: PaxosServer, { from, message: { proposal }, config }: On<'accept'>): Decision {
+export function handleAcceptRequest(
+  server: PaxosServer,
+  { from, message: { proposal }, config }: On<'accept'>,
+): Decision {
   const { disk, highestSeen } = server
   const { n, value } = proposal
   const { promised } = disk
@@ -169,7 +181,7 @@ export function handleAccept(server: PaxosServer, { from, message: { proposal },
   }
 }
 
-export function handleAccepted(server: PaxosServer, event: On<'accepted'>): Decision {
+export function recordAcceptedReply(server: PaxosServer, event: On<'accepted'>): Decision {
   const { from } = event
   if (!isForCurrentProposal(server, event) || server.acceptedBy.includes(from)) return {}
   return { patch: { acceptedBy: [...server.acceptedBy, from] } }
@@ -179,13 +191,13 @@ export const hasAcceptQuorum = (server: PaxosServer, { config }: Event): boolean
   server.acceptedBy.length >= quorumSize(server, config)
 
 /** Records the acceptor's promised number, so that the next proposal exceeds it. */
-export const handleNack = ({ highestSeen }: PaxosServer, { message }: On<'refuse'>): Decision => ({
+export const handleProposalNack = ({ highestSeen }: PaxosServer, { message }: On<'refuse'>): Decision => ({
   patch: { highestSeen: Math.max(highestSeen, message.promised) },
 })
 
 // Learning a chosen value (§2.3)
 
-export function announceChosen(server: PaxosServer): Decision {
+export function announceChosenValue(server: PaxosServer): Decision {
   const { proposal, acceptedBy, members } = server
   if (!proposal) return {}
   const { n, value } = proposal
@@ -197,7 +209,7 @@ export function announceChosen(server: PaxosServer): Decision {
   }
 }
 
-export function handleChosen(server: PaxosServer, { from, message: { value } }: On<'chosen'>): Decision {
+export function learnChosenValue(server: PaxosServer, { from, message: { value } }: On<'chosen'>): Decision {
   if (server.chosen) return {}
   const { patch, effects } = learnValue(server, value)
   return { patch, effects: [...effects, note('learns', { from, value: String(value) }, 'routine')] }

@@ -1,11 +1,11 @@
-import type { MessageLabel, NodeState, Value, View } from '../../../core/engine/protocol.ts'
-import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
+import type { MessageLabel, NodeState, Value, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
+import { createRowVisual, type ProtocolVisual, type CollectionItem } from '../../../core/engine/protocol-visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
-import type { PaxosMessage, Proposal, PaxosServer } from './definitions.ts'
+import type { PaxosMessage, PaxosProposal, PaxosServer } from './definitions.ts'
 
-const formatProposal = ({ n, value }: Proposal): string => `${String(value)} · #${n}`
+const formatProposal = ({ n, value }: PaxosProposal): string => `${String(value)} · #${n}`
 
-export function view({ leaf, context: { proposal, chosen } }: NodeState<PaxosServer>): View {
+export function view({ leaf, context: { proposal, chosen } }: NodeState<PaxosServer>): NodeRoleDisplay {
   switch (leaf.path) {
     case 'preparing':
       return { kind: 'candidate', label: `asks, #${proposal?.n ?? 0}` }
@@ -19,9 +19,9 @@ export function view({ leaf, context: { proposal, chosen } }: NodeState<PaxosSer
 }
 
 /** Returns the visuals of an acceptor's persistent state: its accepted proposal and its promised number. */
-export const visuals = ({ context: { self, disk, chosen } }: NodeState<PaxosServer>): readonly Visual[] => [
-  createRow('accepted', 'Accepted', disk.accepted ? [toAcceptedItem(disk.accepted, chosen)] : []),
-  createRow(
+export const visuals = ({ context: { self, disk, chosen } }: NodeState<PaxosServer>): readonly ProtocolVisual[] => [
+  createRowVisual('accepted', 'Accepted', disk.accepted ? [toAcceptedItem(disk.accepted, chosen)] : []),
+  createRowVisual(
     'promised',
     'Heeds nothing below',
     disk.promised > 0
@@ -30,7 +30,7 @@ export const visuals = ({ context: { self, disk, chosen } }: NodeState<PaxosServ
   ),
 ]
 
-const toAcceptedItem = (accepted: Proposal, chosen: { readonly value: Value } | null): Item => ({
+const toAcceptedItem = (accepted: PaxosProposal, chosen: { readonly value: Value } | null): CollectionItem => ({
   text: formatProposal(accepted),
   state: chosen?.value === accepted.value ? 'sure' : 'open',
   description: `Accepted: ${String(accepted.value)}, with number ${accepted.n}.`,

@@ -1,20 +1,20 @@
 import { describe, expect, test } from 'vitest'
-import { chunkedSlice } from '../../../core/engine/chunked-list.ts'
+import { chunkedListSlice } from '../../../core/engine/chunked-list.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import type { OpSpec } from '../../../core/engine/scenario.ts'
+import type { WorkloadOpSpec } from '../../../core/engine/scenario-schema.ts'
 import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
 import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
-import type { FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
-import { writeOp } from '../testing/scenario-builders.ts'
-import { crashAndRestart, partitionAt } from '../testing/interventions.ts'
+import type { FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
+import { workloadWriteOp } from '../testing/scenario-builders.ts'
+import { crashAndRestart, partitionNetworkAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import { runPrimaryBackup, promoteAt } from './testing/test-run.ts'
-import type { PrimaryBackupRun } from './testing/test-run.ts'
-import { automaticFailovers } from './testing/fault-overrides.ts'
+import { runPrimaryBackupScenario, promoteToPrimaryAt } from './testing/harness.ts'
+import type { PrimaryBackupTestRun } from './testing/harness.ts'
+import { autoFailoverOverrides } from './testing/random-failovers.ts'
 
 /** Tests of row ids. As with MySQL's AUTO_INCREMENT, a primary continues from its highest local id. */
 
-const insert = (atMs: number, value: string, overrides: Partial<OpSpec> = {}): OpSpec => ({
+const insert = (atMs: number, value: string, overrides: Partial<WorkloadOpSpec> = {}): WorkloadOpSpec => ({
   atMs,
   client: 'c1',
   op: 'insert',
@@ -23,38 +23,43 @@ const insert = (atMs: number, value: string, overrides: Partial<OpSpec> = {}): O
 })
 
 /** Returns the rows in a server's log, formatted like `101 Ana`. */
-const rowsOf = (run: PrimaryBackupRun, id: string): readonly string[] =>
-  chunkedSlice(run.server(id).disk.log).flatMap(({ write: row }) => (row ? [`${row.key} ${String(row.value)}`] : []))
+const rowsOf = (run: PrimaryBackupTestRun, id: string): readonly string[] =>
+  chunkedListSlice(run.server(id).disk.log).flatMap(({ write: row }) =>
+    row ? [`${row.key} ${String(row.value)}`] : [],
+  )
 
-const returnedIds = (run: PrimaryBackupRun): readonly (string | undefined)[] => run.operations().map(({ op }) => op.key)
+const returnedIds = (run: PrimaryBackupTestRun): readonly (string | undefined)[] =>
+  run.operations().map(({ op }) => op.key)
 
 describe('row ids', () => {
   test('assigns consecutive ids from `firstId` and returns them to the client', () => {
     const workload = [insert(100, 'Ana'), insert(200, 'Ben')]
-    const run = runPrimaryBackup({ knobs: { firstId: 101 }, workload })
+    const run = runPrimaryBackupScenario({ knobs: { firstId: 101 }, workload })
     expect(returnedIds(run)).toEqual(['101', '102'])
     for (const id of ['n1', 'n2', 'n3']) expect(rowsOf(run, id)).toEqual(['101 Ana', '102 Ben'])
-    expect(returnedIds(runPrimaryBackup({ workload }))).toEqual(['1', '2'])
+    expect(returnedIds(runPrimaryBackupScenario({ workload }))).toEqual(['1', '2'])
   })
 
   test('a row can be read and overwritten by its id', () => {
-    const read = (atMs: number): OpSpec => ({ atMs, client: 'c1', op: 'read', key: '1' })
-    const run = runPrimaryBackup({
-      workload: [insert(100, 'Ana'), read(200), writeOp(300, 7, { key: '1' }), read(400)],
+    const read = (atMs: number): WorkloadOpSpec => ({ atMs, client: 'c1', op: 'read', key: '1' })
+    const run = runPrimaryBackupScenario({
+      workload: [insert(100, 'Ana'), read(200), workloadWriteOp(300, 7, { key: '1' }), read(400)],
     })
     expect(run.responses()).toEqual([undefined, 'Ana', undefined, 7])
   })
 
   test('continues after a numeric key chosen by a client, and ignores other keys', () => {
-    const run = runPrimaryBackup({ workload: [writeOp(50, 1), writeOp(100, 1, { key: '41' }), insert(200, 'Ana')] })
+    const run = runPrimaryBackupScenario({
+      workload: [workloadWriteOp(50, 1), workloadWriteOp(100, 1, { key: '41' }), insert(200, 'Ana')],
+    })
     expect(returnedIds(run)).toEqual(['x', '41', '42'])
   })
 
   test('a new primary reuses the ids of rows that it never received', () => {
     const lagging = { knobs: { shipEveryMs: 1000 }, clients: 2 }
-    const script = [{ atMs: 1500, do: 'crash', node: 'n1' } as const, promoteAt(1600, 'n2')]
+    const script = [{ atMs: 1500, do: 'crash', node: 'n1' } as const, promoteToPrimaryAt(1600, 'n2')]
     const workload = [insert(100, 'Ana'), insert(1100, 'Ana'), insert(1700, 'Ben', { client: 'c2', to: 'n2' })]
-    const run = runPrimaryBackup({ ...lagging, script, workload })
+    const run = runPrimaryBackupScenario({ ...lagging, script, workload })
     expect(rowsOf(run, 'n1')).toEqual(['1 Ana', '2 Ana'])
     expect(rowsOf(run, 'n2')).toEqual(['1 Ana', '2 Ben'])
     expect(run.notes('firstRow', 'nextRow')).toEqual(['firstRow n1@102', 'nextRow n1@1102', 'nextRow n2@1702'])
@@ -66,7 +71,7 @@ describe('a retried insert', () => {
 
   test('returns the original id and creates no second row', () => {
     const script = [{ atMs: 0, do: 'drop', from: 'n1', to: 'c1', type: 'response' } as const]
-    const run = runPrimaryBackup({ knobs, script, workload: [insert(100, 'Ana'), insert(900, 'Ana')] })
+    const run = runPrimaryBackupScenario({ knobs, script, workload: [insert(100, 'Ana'), insert(900, 'Ana')] })
     expect(run.notes('recognised')).toHaveLength(1)
     expect(rowsOf(run, 'n1')).toEqual(['1 Ana', '2 Ana'])
     expect(returnedIds(run)).toEqual(['1', '2'])
@@ -74,21 +79,21 @@ describe('a retried insert', () => {
 
   test('creates no second row while the first is still waiting to commit', () => {
     const script: Intervention[] = [
-      partitionAt(50, 'n1 c1', 'n2 n3'),
+      partitionNetworkAt(50, 'n1 c1', 'n2 n3'),
       ...crashAndRestart(120, 'n1', 130),
       { atMs: 1010, do: 'heal' },
     ]
     const retrying = { ack: 'majority', clientTimeoutMs: 300, clientRetries: 5 } as const
-    const run = runPrimaryBackup({ knobs: retrying, script, workload: [insert(100, 'Ana')] })
+    const run = runPrimaryBackupScenario({ knobs: retrying, script, workload: [insert(100, 'Ana')] })
     expect(rowsOf(run, 'n1')).toEqual(['1 Ana'])
     expect([run.operations()[0]?.outcome, ...returnedIds(run)]).toEqual(['ok', '1'])
   })
 })
 
 test('shows rows by id in the log, and flags a client whose row has changed', () => {
-  const read = (atMs: number): OpSpec => ({ atMs, client: 'c1', op: 'read', key: '1' })
-  const run = runPrimaryBackup({
-    workload: [writeOp(50, 1), insert(100, 'Ana'), read(200), writeOp(300, 7, { key: '1' }), read(400)],
+  const read = (atMs: number): WorkloadOpSpec => ({ atMs, client: 'c1', op: 'read', key: '1' })
+  const run = runPrimaryBackupScenario({
+    workload: [workloadWriteOp(50, 1), insert(100, 'Ana'), read(200), workloadWriteOp(300, 7, { key: '1' }), read(400)],
   })
   expect(run.items('n1', 'log')).toEqual(['x = 1 · epoch 1, sure', '1 Ana · epoch 1, sure', '1 7 · epoch 1, sure'])
   expect(run.view('c1', 99)).not.toHaveProperty('badge')
@@ -100,11 +105,11 @@ test('shows rows by id in the log, and flags a client whose row has changed', ()
 })
 
 /** Fault test options in which both clients insert rows continuously. */
-const inserts: FaultTestOptions = {
+const inserts: FaultToleranceTestOptions = {
   protocol,
   checks: ['ids-name-one-row'],
   overrides: (rng) => ({
-    ...automaticFailovers(rng),
+    ...autoFailoverOverrides(rng),
     workload: ['c1', 'c2'].map((client) => ({
       every: 60,
       untilMs: 3500,

@@ -1,14 +1,18 @@
 import { emptyChunkedList } from '../../../core/engine/chunked-list.ts'
-import type { BootInfo, Micros, NodeId } from '../../../core/engine/protocol.ts'
-import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { DatabaseState, PrimaryLogEntry, PrimaryLog, LogEnd } from './log.ts'
+import type { NodeBootInfo, Micros, NodeId } from '../../../core/engine/protocol.ts'
+import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
+import type {
+  ProtocolConfigOf,
+  Decision as DecisionOf,
+  ProtocolEventOf,
+} from '../../../core/protocol-kit/protocol-spec.ts'
+import type { AppliedLogState, PrimaryLogEntry, PrimaryLog, LogEndPosition } from './replicated-log.ts'
 
 /**
  * The fields of every message from the primary. `length` and `lastEpoch` identify the entry before the shipped ones
  * (Raft's `prevLogIndex` and `prevLogTerm`); `safe` is the primary's commit index.
  */
-interface PrimaryHeader extends LogEnd {
+interface PrimaryHeader extends LogEndPosition {
   readonly epoch: number
   readonly safe: number
 }
@@ -27,14 +31,14 @@ interface Heartbeat extends PrimaryHeader {
  * A backup's response. `has`: it has the primary's first `length` entries. `differs`: the logs match at most up to
  * `length`, where the backup's entry has `lastEpoch`. `refused`: the primary's epoch is stale.
  */
-export interface ShipAck extends LogEnd {
+export interface LogShippingAck extends LogEndPosition {
   readonly type: 'shipAck'
   readonly epoch: number
   readonly answer: 'has' | 'differs' | 'refused'
 }
 
 /** A vote request. With `dryRun` it is a pre-vote, which only asks whether an election would succeed. */
-interface RequestVote extends LogEnd {
+interface RequestVote extends LogEndPosition {
   readonly type: 'requestVote'
   readonly epoch: number
   readonly dryRun: boolean
@@ -50,7 +54,7 @@ interface Vote {
   readonly dryRun: boolean
 }
 
-export type PrimaryBackupMessage = ShipEntries | Heartbeat | ShipAck | RequestVote | Vote
+export type PrimaryBackupMessage = ShipEntries | Heartbeat | LogShippingAck | RequestVote | Vote
 
 export interface PrimaryBackupDisk {
   /** The highest epoch that this server has seen. `votedFor` is its vote in that epoch. */
@@ -69,10 +73,10 @@ export interface PrimaryBackupDisk {
 /** A copy of all values at `takenAt`, on the server's own clock. */
 interface Snapshot {
   readonly takenAt: Micros
-  readonly values: DatabaseState['values']
+  readonly values: AppliedLogState['values']
 }
 
-export interface DatabaseServer {
+export interface PrimaryBackupServer {
   readonly self: NodeId
   /** All servers, including this one. */
   readonly members: readonly NodeId[]
@@ -84,13 +88,13 @@ export interface DatabaseServer {
   readonly commitIndex: number
   /** Candidate only: the servers that granted their vote. */
   readonly votes: readonly NodeId[]
-  readonly primaryState: PrimaryState | null
+  readonly primaryState: PrimaryVolatileState | null
 }
 
 /** A primary's volatile state, discarded when it steps down or crashes. */
-export interface PrimaryState {
-  readonly database: DatabaseState
-  readonly backups: Readonly<Record<NodeId, BackupProgress>>
+export interface PrimaryVolatileState {
+  readonly database: AppliedLogState
+  readonly backups: Readonly<Record<NodeId, BackupReplicationProgress>>
   /** Writes that have not been acknowledged to their clients, in log order. */
   readonly unacked: readonly UnackedWrite[]
   /** Whether the `ship` timer is running, so that new entries wait for the next batch. */
@@ -101,7 +105,7 @@ export interface PrimaryState {
   readonly pendingRestore: { readonly id: string; readonly client: NodeId; readonly key: string } | null
 }
 
-export interface BackupProgress {
+export interface BackupReplicationProgress {
   /** The number of entries shipped to this backup. The rest of the log is its send queue. */
   readonly sentLength: number
   /** The number of entries that this backup has acknowledged. */
@@ -129,15 +133,15 @@ const NEW_DISK: PrimaryBackupDisk = {
   snapshot: null,
 }
 
-export function initDatabaseServer({ self, members, disk: saved }: BootInfo<never>): DatabaseServer {
+export function initPrimaryBackupServer({ self, members, disk: saved }: NodeBootInfo<never>): PrimaryBackupServer {
   const disk = (saved as PrimaryBackupDisk | undefined) ?? NEW_DISK
   return { self, members, disk, knownPrimary: null, lastHeardAt: 0, commitIndex: 0, votes: [], primaryState: null }
 }
 
 const duration = { kind: 'number', min: 1, max: 60_000, unit: 'ms' } as const
 
-export const primaryBackupSpec = protocolSpec({
-  types: {} as { state: DatabaseServer; messages: PrimaryBackupMessage },
+export const primaryBackupSpec = defineProtocolSpec({
+  types: {} as { state: PrimaryBackupServer; messages: PrimaryBackupMessage },
   timers: ['detect', 'heartbeat', 'ship', 'stepDown', 'semiSync', 'snapshot', 'unpack'],
   settings: {
     ack: {
@@ -276,7 +280,7 @@ export const primaryBackupSpec = protocolSpec({
   },
 })
 
-export type Config = ConfigOf<typeof primaryBackupSpec>
-export type Event = EventOf<typeof primaryBackupSpec>
+export type Config = ProtocolConfigOf<typeof primaryBackupSpec>
+export type Event = ProtocolEventOf<typeof primaryBackupSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<DatabaseServer>
+export type Decision = DecisionOf<PrimaryBackupServer>

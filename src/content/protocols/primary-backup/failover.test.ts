@@ -1,43 +1,43 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { writeOp } from '../testing/scenario-builders.ts'
-import { isolateAt, restartAt, crashAt, cutLinkAt, fireTimerAt } from '../testing/interventions.ts'
-import { runPrimaryBackup, promoteAt } from './testing/test-run.ts'
+import { workloadWriteOp } from '../testing/scenario-builders.ts'
+import { isolateAt, restartAt, crashAt, cutLinkAt, fireTimerAt } from '../testing/intervention-builders.ts'
+import { runPrimaryBackupScenario, promoteToPrimaryAt } from './testing/harness.ts'
 
 const heal = (atMs: number): Intervention => ({ atMs, do: 'heal' })
 /** Fires a node's failure detector, so that a test can choose which node times out first. */
 const detect = (atMs: number, node: string) => fireTimerAt(atMs, node, 'detect')
 
 test('the first server starts as the primary of epoch 1', () => {
-  const run = runPrimaryBackup({ endMs: 100 })
+  const run = runPrimaryBackupScenario({ endMs: 100 })
   expect(['n1', 'n2', 'n3'].map((id) => run.role(id))).toEqual(['primary E1', 'backup E1', 'backup E1'])
   expect(run.server('n3').knownPrimary).toBe('n1')
 })
 
 describe('manual failover', () => {
   test('a backup reports a failed primary once and waits for an operator', () => {
-    const run = runPrimaryBackup({ script: [crashAt(1000, 'n1')] })
+    const run = runPrimaryBackupScenario({ script: [crashAt(1000, 'n1')] })
     expect(run.notes()).toEqual(['waitsForOperator n2@1510', 'waitsForOperator n3@1510'])
     expect(run.role('n2')).toBe('backup E1')
   })
 
   test('a promoted standby applies its log before serving reads', () => {
     const workload = [
-      writeOp(100, 1),
-      writeOp(200, 2, { key: 'y' }),
+      workloadWriteOp(100, 1),
+      workloadWriteOp(200, 2, { key: 'y' }),
       { atMs: 1100, client: 'c1', op: 'read', key: 'x', to: 'n2' },
       { atMs: 1200, client: 'c1', op: 'read', key: 'y', to: 'n2' },
     ]
-    const run = runPrimaryBackup({ script: [crashAt(1000, 'n1'), promoteAt(1050, 'n2')], workload })
+    const run = runPrimaryBackupScenario({ script: [crashAt(1000, 'n1'), promoteToPrimaryAt(1050, 'n2')], workload })
     expect(run.responses()).toEqual([undefined, undefined, 1, 2])
     expect(run.log('n2')).toEqual(['1·1', '2·1', '–·2'])
     expect([run.role('n2'), run.role('n3'), run.server('n3').knownPrimary]).toEqual(['primary E2', 'backup E2', 'n2'])
   })
 
   test('a restarted primary resumes its role', () => {
-    const run = runPrimaryBackup({
+    const run = runPrimaryBackupScenario({
       script: [crashAt(1000, 'n1'), restartAt(1300, 'n1')],
-      workload: [writeOp(100, 1), writeOp(1400, 2)],
+      workload: [workloadWriteOp(100, 1), workloadWriteOp(1400, 2)],
     })
     expect(run.role('n1')).toBe('primary E1')
     expect(run.notes()).toEqual(['resumed n1@1300'])
@@ -48,13 +48,13 @@ describe('manual failover', () => {
   })
 
   test('a primary restarts as a backup after a disk wipe', () => {
-    const run = runPrimaryBackup({ script: [{ atMs: 1000, do: 'wipe', node: 'n1' }] })
+    const run = runPrimaryBackupScenario({ script: [{ atMs: 1000, do: 'wipe', node: 'n1' }] })
     expect(run.role('n1')).toBe('backup E0')
   })
 
   test('a restarted primary steps down when it learns that it was replaced', () => {
-    const script = [crashAt(1000, 'n1'), promoteAt(1100, 'n2'), restartAt(1300, 'n1')]
-    const run = runPrimaryBackup({ script })
+    const script = [crashAt(1000, 'n1'), promoteToPrimaryAt(1100, 'n2'), restartAt(1300, 'n1')]
+    const run = runPrimaryBackupScenario({ script })
     expect(run.role('n1')).toBe('backup E2')
     expect(run.notes('gaveWay')).toEqual(['gaveWay n1@1310'])
   })
@@ -63,18 +63,23 @@ describe('manual failover', () => {
     const script = [
       isolateAt(1000, 'n3'),
       crashAt(1000, 'n1'),
-      promoteAt(1100, 'n2'),
-      promoteAt(1100, 'n3'),
+      promoteToPrimaryAt(1100, 'n2'),
+      promoteToPrimaryAt(1100, 'n3'),
       heal(2000),
     ]
-    const run = runPrimaryBackup({ script })
+    const run = runPrimaryBackupScenario({ script })
     expect([run.role('n2', 1500), run.role('n3', 1500)]).toEqual(['primary E2', 'primary E3'])
     expect([run.role('n2'), run.role('n3')]).toEqual(['backup E3', 'primary E3'])
   })
 
   test('each server draws from its own sequence of epochs', () => {
-    const script = [promoteAt(1000, 'n2'), promoteAt(1100, 'n1'), promoteAt(1200, 'n3'), promoteAt(1300, 'n2')]
-    const run = runPrimaryBackup({ script })
+    const script = [
+      promoteToPrimaryAt(1000, 'n2'),
+      promoteToPrimaryAt(1100, 'n1'),
+      promoteToPrimaryAt(1200, 'n3'),
+      promoteToPrimaryAt(1300, 'n2'),
+    ]
+    const run = runPrimaryBackupScenario({ script })
     const epochs = script.map(({ atMs }, i) => run.role(['n2', 'n1', 'n3', 'n2'][i] as string, atMs))
     expect(epochs).toEqual(['primary E2', 'primary E4', 'primary E6', 'primary E8'])
   })
@@ -84,10 +89,10 @@ describe('automatic failover', () => {
   const knobs = { failover: 'automatic' } as const
 
   test('runs a pre-vote and an election, then appends a no-op entry', () => {
-    const run = runPrimaryBackup({
+    const run = runPrimaryBackupScenario({
       knobs,
       script: [crashAt(1000, 'n1'), detect(1425, 'n2')],
-      workload: [writeOp(100, 1)],
+      workload: [workloadWriteOp(100, 1)],
     })
     expect(run.notes()).toEqual([
       'soundsOut n2@1425',
@@ -108,20 +113,20 @@ describe('automatic failover', () => {
       ['n3', 'n4', 'n5'],
     ]
     const script: Intervention[] = [{ atMs: 1000, do: 'partition', sides }, crashAt(1001, 'n1')]
-    const run = runPrimaryBackup({ nodes: 5, knobs, script })
+    const run = runPrimaryBackupScenario({ nodes: 5, knobs, script })
     expect(run.role('n2')).toBe('candidate.dryRun E1')
     expect(run.notes('elected')).toHaveLength(1)
     expect(run.role('n3')).toMatch(/E2$/)
   })
 
   test('a server that returns from a partition does not depose the primary', () => {
-    const run = runPrimaryBackup({ knobs, script: [isolateAt(1000, 'n3'), heal(4000)] })
+    const run = runPrimaryBackupScenario({ knobs, script: [isolateAt(1000, 'n3'), heal(4000)] })
     expect(run.role('n3', 3999)).toBe('candidate.dryRun E1')
     expect(['n1', 'n2', 'n3'].map((id) => run.role(id))).toEqual(['primary E1', 'backup E1', 'backup E1'])
   })
 
   test('servers deny a pre-vote while the primary is alive', () => {
-    const run = runPrimaryBackup({ knobs, script: [detect(1050, 'n2')] })
+    const run = runPrimaryBackupScenario({ knobs, script: [detect(1050, 'n2')] })
     expect(run.notes()).toEqual([
       'soundsOut n2@1050',
       'refusesAsPrimary n1@1060',
@@ -133,7 +138,11 @@ describe('automatic failover', () => {
 
   test('§5.4.1 denies a vote to a candidate that is missing entries', () => {
     const script = [isolateAt(1000, 'n3'), crashAt(1500, 'n1'), heal(1510), detect(1905, 'n3')]
-    const run = runPrimaryBackup({ knobs: { ...knobs, ack: 'majority' }, script, workload: [writeOp(1100, 1)] })
+    const run = runPrimaryBackupScenario({
+      knobs: { ...knobs, ack: 'majority' },
+      script,
+      workload: [workloadWriteOp(1100, 1)],
+    })
     expect(run.notes('refusesBehind')).toEqual(['refusesBehind n2@1915'])
     expect(run.notes('elected')).toEqual([expect.stringContaining('elected n2')])
     expect(run.log('n3')).toEqual(['1·1', '–·2'])
@@ -144,12 +153,12 @@ describe('automatic failover', () => {
       crashAt(100, 'n1'),
       restartAt(110, 'n1'),
       cutLinkAt(150, 'n1', 'n2'),
-      promoteAt(200, 'n2'),
-      promoteAt(205, 'n1'),
+      promoteToPrimaryAt(200, 'n2'),
+      promoteToPrimaryAt(205, 'n1'),
       crashAt(211, 'n3'),
       restartAt(212, 'n3'),
     ]
-    const run = runPrimaryBackup({ knobs, script, endMs: 400 })
+    const run = runPrimaryBackupScenario({ knobs, script, endMs: 400 })
     expect(run.notes('votes', 'refusesTaken', 'elected')).toEqual([
       'votes n3@210',
       'refusesTaken n3@215',
@@ -165,15 +174,19 @@ describe('automatic failover', () => {
       { atMs: 1420, do: 'duplicate', from: 'n3', to: 'n2', type: 'vote' },
       detect(1420, 'n2'),
     ]
-    const run = runPrimaryBackup({ nodes: 5, knobs, script, endMs: 1450 })
+    const run = runPrimaryBackupScenario({ nodes: 5, knobs, script, endMs: 1450 })
     expect(run.events('deliver').filter(({ birth, node }) => birth.type === 'vote' && node === 'n2')).toHaveLength(2)
     expect(run.notes('stands', 'elected')).toEqual([])
   })
 
   test('a primary that loses contact with a majority steps down and stops serving', () => {
     const script = [isolateAt(1000, 'n1'), heal(4000)]
-    const workload = [writeOp(1500, 1, { to: 'n1' }), writeOp(2500, 2, { to: 'n1' }), writeOp(4500, 3, { to: 'n1' })]
-    const run = runPrimaryBackup({ knobs, script, workload })
+    const workload = [
+      workloadWriteOp(1500, 1, { to: 'n1' }),
+      workloadWriteOp(2500, 2, { to: 'n1' }),
+      workloadWriteOp(4500, 3, { to: 'n1' }),
+    ]
+    const run = runPrimaryBackupScenario({ knobs, script, workload })
     expect(run.notes('steppedDown')).toEqual(['steppedDown n1@1920'])
     expect(run.server('n1', 1920).primaryState).toBeNull()
     expect(run.outcomes()).toEqual(['ok@4', 'failed@4', 'ok@8'])
@@ -182,7 +195,7 @@ describe('automatic failover', () => {
 
   test('the earlier member wins concurrent pre-votes, which avoids a split vote', () => {
     const script = [crashAt(1000, 'n1'), detect(1420, 'n3'), detect(1425, 'n2')]
-    const run = runPrimaryBackup({ knobs, script })
+    const run = runPrimaryBackupScenario({ knobs, script })
     expect(run.notes('refusesRival', 'standsBack', 'elected')).toEqual([
       'refusesRival n2@1430',
       'standsBack n3@1435',
@@ -191,12 +204,12 @@ describe('automatic failover', () => {
   })
 
   test('a primary of three servers stays primary while one backup responds', () => {
-    const run = runPrimaryBackup({ knobs, script: [isolateAt(1000, 'n3'), crashAt(1100, 'n3')] })
+    const run = runPrimaryBackupScenario({ knobs, script: [isolateAt(1000, 'n3'), crashAt(1100, 'n3')] })
     expect(run.role('n1')).toBe('primary E1')
   })
 
   test('a `promote` command starts an election without a pre-vote', () => {
-    const run = runPrimaryBackup({ knobs, script: [promoteAt(1000, 'n3')] })
+    const run = runPrimaryBackupScenario({ knobs, script: [promoteToPrimaryAt(1000, 'n3')] })
     expect(run.notes('standsAsTold', 'elected', 'gaveWay')).toEqual([
       'standsAsTold n3@1000',
       'gaveWay n1@1010',
@@ -206,7 +219,7 @@ describe('automatic failover', () => {
 
   test('every server restarts as a backup', () => {
     const script = ['n1', 'n2', 'n3'].flatMap((id) => [crashAt(1000, id), restartAt(1100, id)])
-    const run = runPrimaryBackup({ knobs, script })
+    const run = runPrimaryBackupScenario({ knobs, script })
     expect(run.role('n1', 1200)).toBe('backup E1')
     expect(run.notes('elected')).toHaveLength(1)
   })
@@ -216,7 +229,7 @@ describe('a full disk', () => {
   const full = (atMs: number, node: string, on: boolean): Intervention => ({ atMs, do: 'diskFull', node, on })
 
   test('crashes the primary before it acknowledges the write', () => {
-    const run = runPrimaryBackup({ script: [full(50, 'n1', true)], workload: [writeOp(100, 1)] })
+    const run = runPrimaryBackupScenario({ script: [full(50, 'n1', true)], workload: [workloadWriteOp(100, 1)] })
     expect(run.node('n1').state.up).toBe('down')
     expect(run.outcomes()).toEqual(['unknown@1000'])
     expect([run.log('n1'), run.log('n2')]).toEqual([[], []])
@@ -224,9 +237,9 @@ describe('a full disk', () => {
 
   test('prevents a vote that cannot be persisted', () => {
     const knobs = { failover: 'automatic' } as const
-    const run = runPrimaryBackup({
+    const run = runPrimaryBackupScenario({
       knobs,
-      script: [crashAt(100, 'n1'), full(110, 'n3', true), promoteAt(200, 'n2')],
+      script: [crashAt(100, 'n1'), full(110, 'n3', true), promoteToPrimaryAt(200, 'n2')],
       endMs: 500,
     })
     expect([run.role('n2'), run.node('n3').state.up]).toEqual(['candidate.election E2', 'down'])
@@ -235,17 +248,17 @@ describe('a full disk', () => {
 
   test('the server resumes after space is freed and it is restarted', () => {
     const script = [full(50, 'n1', true), full(500, 'n1', false), restartAt(700, 'n1')]
-    const run = runPrimaryBackup({ script, workload: [writeOp(100, 1), writeOp(1500, 2)] })
+    const run = runPrimaryBackupScenario({ script, workload: [workloadWriteOp(100, 1), workloadWriteOp(1500, 2)] })
     expect(run.outcomes()).toEqual(['unknown@1000', 'ok@8'])
     expect(run.log('n2')).toEqual(['2·1'])
   })
 })
 
 test('a primary that steps down for a candidate with a shorter log is re-elected', () => {
-  const run = runPrimaryBackup({
+  const run = runPrimaryBackupScenario({
     knobs: { failover: 'automatic' },
-    workload: [writeOp(200, 1)],
-    script: [crashAt(100, 'n3'), promoteAt(200, 'n2')],
+    workload: [workloadWriteOp(200, 1)],
+    script: [crashAt(100, 'n3'), promoteToPrimaryAt(200, 'n2')],
   })
   expect(run.role('n1', 300)).toBe('backup E2')
   expect(['n1', 'n2'].map((id) => run.role(id))).toEqual(['primary E3', 'backup E3'])

@@ -1,12 +1,12 @@
 import { expect } from 'vitest'
-import { chunkedSlice } from '../../../core/engine/chunked-list.ts'
+import { chunkedListSlice } from '../../../core/engine/chunked-list.ts'
 import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
 import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
-import type { FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
+import type { FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
-import type { PrimaryLogEntry } from './log.ts'
-import type { DatabaseServer } from './definitions.ts'
-import { automaticFailovers, randomFailovers } from './testing/fault-overrides.ts'
+import type { PrimaryLogEntry } from './replicated-log.ts'
+import type { PrimaryBackupServer } from './definitions.ts'
+import { autoFailoverOverrides, randomFailoverOverrides } from './testing/random-failovers.ts'
 
 /** Returns the positions at which logs have different entries of the same epoch, which implies two primaries. */
 function findConflicts(logs: readonly (readonly PrimaryLogEntry[])[]): string[] {
@@ -22,10 +22,10 @@ function findConflicts(logs: readonly (readonly PrimaryLogEntry[])[]): string[] 
 
 testFaultTolerance('keeps one primary per epoch and matching logs without duplicate writes', {
   protocol,
-  overrides: randomFailovers,
+  overrides: randomFailoverOverrides,
   assertRun({ world }) {
     const servers = world.nodes.filter(({ client }) => !client)
-    const logs = servers.map(({ state }) => chunkedSlice((state.context as DatabaseServer).disk.log))
+    const logs = servers.map(({ state }) => chunkedListSlice((state.context as PrimaryBackupServer).disk.log))
     expect(findConflicts(logs)).toEqual([])
     for (const log of logs) {
       const ids = log.flatMap(({ write }) => (write ? [write.id] : []))
@@ -34,7 +34,11 @@ testFaultTolerance('keeps one primary per epoch and matching logs without duplic
   },
 })
 
-const options: FaultTestOptions = { protocol, overrides: automaticFailovers, checks: ['acked-writes-survive'] }
+const options: FaultToleranceTestOptions = {
+  protocol,
+  overrides: autoFailoverOverrides,
+  checks: ['acked-writes-survive'],
+}
 
 testFaultTolerance('writes acknowledged by a majority survive automatic failover', options)
 

@@ -1,11 +1,11 @@
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { Metric, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import { electionSafetyInvariant } from '../../../core/protocol-kit/election-safety.ts'
-import type { DatabaseServer } from './definitions.ts'
+import type { PrimaryBackupServer } from './definitions.ts'
 
 export const isPrimary = ({ leaf }: NodeState): boolean => leaf.path === 'primary'
 
-const onePrimaryPerEpoch = electionSafetyInvariant<DatabaseServer>({
+const onePrimaryPerEpoch = electionSafetyInvariant<PrimaryBackupServer>({
   id: 'one-primary-per-epoch',
   title: 'Each term has at most one primary',
   getClaimedTerm: (before, after) =>
@@ -24,7 +24,7 @@ export const invariants = [onePrimaryPerEpoch]
 type Rollbacks = Readonly<Record<NodeId, number>>
 
 const countRollback = ({ context }: NodeState): number =>
-  (context as Partial<DatabaseServer>).disk?.rollback?.length ?? 0
+  (context as Partial<PrimaryBackupServer>).disk?.rollback?.length ?? 0
 
 const rolledBack: Metric<Rollbacks> = {
   id: 'rolledBack',
@@ -45,7 +45,7 @@ const snapshotRestores: Metric<number> = {
   unit: 'times',
   start: () => 0,
   step(count, { type }, before) {
-    const { primaryState, disk } = before.context as Partial<DatabaseServer>
+    const { primaryState, disk } = before.context as Partial<PrimaryBackupServer>
     if (type !== 'unpackTimeout' || !primaryState?.pendingRestore) return count
     const { key } = primaryState.pendingRestore
     return disk?.snapshot?.values[key] === primaryState.database.values[key] ? count : count + 1
@@ -88,7 +88,7 @@ function updateLongest(state: OverlapState): OverlapState {
   return { ...state, longest: Math.max(state.longest, ...overlaps) }
 }
 
-const failovers: Metric<number, DatabaseServer> = {
+const failovers: Metric<number, PrimaryBackupServer> = {
   id: 'takeovers',
   title: 'Times that the primary was replaced',
   unit: 'times',

@@ -1,19 +1,19 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
-import { rowTrackingClient, rowClientView } from './client.ts'
+import { rowTrackingClient, rowTrackingClientView } from './row-tracking-client.ts'
 import { invariants, isPrimary, metrics } from './invariants.ts'
 import * as elections from './rules/elections.ts'
 import * as backup from './rules/backup.ts'
 import * as primary from './rules/primary.ts'
 import * as requests from './rules/requests.ts'
 import * as snapshots from './rules/snapshots.ts'
-import { initDatabaseServer, primaryBackupSpec } from './definitions.ts'
-import type { DatabaseServer } from './definitions.ts'
+import { initPrimaryBackupServer, primaryBackupSpec } from './definitions.ts'
+import type { PrimaryBackupServer } from './definitions.ts'
 import { label, visuals, replica, view } from './view.ts'
 
 /** The transitions of a backup or candidate whose failure detector times out. */
 const onDetectTimeout = [
-  { guard: 'canSelfPromote', target: '#primary', actions: 'selfPromote' },
+  { guard: 'canSelfPromote', target: '#primary', actions: 'selfPromoteToPrimary' },
   { guard: 'isAutomaticFailover', target: '#dryRun', actions: 'startPreVote' },
   { target: '#backup', actions: 'suspectPrimary' },
 ] as const
@@ -36,7 +36,7 @@ export const protocol = defineProtocol(primaryBackupSpec, rules, {
   title: 'Primary-backup replication',
   leaderTitle: 'primary',
   client: rowTrackingClient,
-  clientView: rowClientView,
+  clientView: rowTrackingClientView,
   operations: [
     { op: 'write', label: 'Write', by: 'client', takes: ['key', 'value'], semantics: 'write' },
     { op: 'read', label: 'Read', by: 'client', takes: ['key'], semantics: 'read' },
@@ -60,7 +60,7 @@ export const protocol = defineProtocol(primaryBackupSpec, rules, {
         in: 'value',
         label: 'Sync waits for',
         except: 'asked',
-        candidates: ({ context }: NodeState<DatabaseServer>) => context.disk.syncStandbys ?? context.members,
+        candidates: ({ context }: NodeState<PrimaryBackupServer>) => context.disk.syncStandbys ?? context.members,
       },
     },
   ],
@@ -78,7 +78,7 @@ export const protocol = defineProtocol(primaryBackupSpec, rules, {
   replica,
   acceptsWrites: (node) => node.up === 'up' && isPrimary(node),
   clusterOf: (node) => (isPrimary(node) ? node.id : undefined),
-  start: initDatabaseServer,
+  start: initPrimaryBackupServer,
   chart: {
     initial: 'booting',
     on: { snapshotTimeout: { actions: 'takeSnapshot' } },
@@ -130,20 +130,20 @@ export const protocol = defineProtocol(primaryBackupSpec, rules, {
             id: 'dryRun',
             on: {
               vote: { guard: 'isPreVoteGranted', actions: 'recordVote' },
-              requestVote: { guard: 'shouldWithdraw', target: '#backup', actions: 'withdrawCandidacy' },
+              requestVote: { guard: 'shouldWithdrawCandidacy', target: '#backup', actions: 'withdrawCandidacy' },
             },
-            always: { guard: 'hasMajority', target: 'election', actions: 'startElection' },
+            always: { guard: 'hasVoteMajority', target: 'election', actions: 'startElection' },
           },
           election: {
             id: 'election',
             on: { vote: { guard: 'isVoteGranted', actions: 'recordVote' } },
-            always: { guard: 'hasMajority', target: '#primary', actions: 'winElection' },
+            always: { guard: 'hasVoteMajority', target: '#primary', actions: 'winElection' },
           },
         },
       },
       primary: {
         id: 'primary',
-        exit: 'exitPrimary',
+        exit: 'stopPrimaryTimers',
         on: {
           ship: [
             { guard: 'hasHigherEpoch', target: 'backup', actions: ['yieldToHigherEpoch', 'handleAppendEntries'] },
@@ -155,21 +155,21 @@ export const protocol = defineProtocol(primaryBackupSpec, rules, {
           ],
           shipAck: [
             { guard: 'hasHigherEpoch', target: 'backup', actions: ['yieldToHigherEpoch', 'adoptEpoch'] },
-            { actions: 'handleShipAck' },
+            { actions: 'handleLogShippingAck' },
           ],
           requestVote: [
             { guard: 'hasHigherEpoch', target: 'backup', actions: ['yieldToHigherEpoch', 'handleRequestVote'] },
             { actions: 'handleRequestVote' },
           ],
           heartbeatTimeout: { actions: 'sendHeartbeats' },
-          shipTimeout: { actions: 'shipBatch' },
-          stepDownTimeout: { guard: 'isAutomaticFailover', target: 'backup', actions: 'stepDown' },
+          shipTimeout: { actions: 'shipLogBatch' },
+          stepDownTimeout: { guard: 'isAutomaticFailover', target: 'backup', actions: 'stepDownAsPrimary' },
           semiSyncTimeout: { actions: 'fallBackToAsync' },
-          unpackTimeout: { actions: 'finishRestore' },
+          unpackTimeout: { actions: 'finishSnapshotRestore' },
           request: [
-            { guard: 'isRestoring', actions: 'rejectWhileRestoring' },
-            { guard: 'isRestoreRequest', actions: 'startRestore' },
-            { actions: 'handleRequest' },
+            { guard: 'isRestoringSnapshot', actions: 'rejectWhileRestoring' },
+            { guard: 'isRestoreRequest', actions: 'startSnapshotRestore' },
+            { actions: 'serveRequestAsPrimary' },
           ],
           op: { guard: 'isReconfiguration', actions: 'setSyncStandbys' },
         },

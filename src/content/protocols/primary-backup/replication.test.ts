@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import { toChunkedList } from '../../../core/engine/chunked-list.ts'
-import { writeOp } from '../testing/scenario-builders.ts'
-import { crashAndRestart, partitionAt } from '../testing/interventions.ts'
-import { replayLog } from './log.ts'
-import { getReplicatedLength } from './rules/primary.ts'
-import { initDatabaseServer } from './definitions.ts'
+import { workloadWriteOp } from '../testing/scenario-builders.ts'
+import { crashAndRestart, partitionNetworkAt } from '../testing/intervention-builders.ts'
+import { replayLogIntoDatabase } from './replicated-log.ts'
+import { getReplicatedLogLength } from './rules/primary.ts'
+import { initPrimaryBackupServer } from './definitions.ts'
 import type { Config } from './definitions.ts'
-import { runPrimaryBackup, promoteAt } from './testing/test-run.ts'
+import { runPrimaryBackupScenario, promoteToPrimaryAt } from './testing/harness.ts'
 
 describe('acknowledgement modes', () => {
   test.each<[Config['ack'], string, string]>([
@@ -22,29 +22,29 @@ describe('acknowledgement modes', () => {
       clientDelayMs: [2, 2] as [number, number],
       links: [far],
     }
-    const run = runPrimaryBackup({ knobs: { ack }, network, workload: [writeOp(100, 1)] })
+    const run = runPrimaryBackupScenario({ knobs: { ack }, network, workload: [workloadWriteOp(100, 1)] })
     expect(run.outcomes()).toEqual([outcome])
   })
 
   test('`majority` counts crashed members in the cluster size', () => {
     const script: Intervention[] = [{ atMs: 50, do: 'crash', node: 'n3' }]
-    const run = runPrimaryBackup({ knobs: { ack: 'majority' }, script, workload: [writeOp(100, 1)] })
+    const run = runPrimaryBackupScenario({ knobs: { ack: 'majority' }, script, workload: [workloadWriteOp(100, 1)] })
     expect(run.outcomes()).toEqual(['ok@24'])
     script.push({ atMs: 50, do: 'crash', node: 'n2' })
-    expect(runPrimaryBackup({ knobs: { ack: 'majority' }, script, workload: [writeOp(100, 1)] }).outcomes()).toEqual([
-      'unknown@1000',
-    ])
+    expect(
+      runPrimaryBackupScenario({ knobs: { ack: 'majority' }, script, workload: [workloadWriteOp(100, 1)] }).outcomes(),
+    ).toEqual(['unknown@1000'])
   })
 
   test('a single server is its own majority', () => {
     const knobs = { ack: 'majority', failover: 'automatic' } as const
-    const run = runPrimaryBackup({ nodes: 1, knobs, workload: [writeOp(4000, 1)] })
+    const run = runPrimaryBackupScenario({ nodes: 1, knobs, workload: [workloadWriteOp(4000, 1)] })
     expect(run.outcomes()).toEqual(['ok@4'])
     expect(run.role('n1')).toBe('primary E1')
   })
 
   test('`async` commits an entry once a majority stores it', () => {
-    const run = runPrimaryBackup({ workload: [writeOp(100, 1)] })
+    const run = runPrimaryBackupScenario({ workload: [workloadWriteOp(100, 1)] })
     expect(run.server('n1', 110).commitIndex).toBe(0)
     expect(run.server('n1', 122).commitIndex).toBe(1)
     expect(run.server('n2', 122).commitIndex).toBe(0)
@@ -54,7 +54,7 @@ describe('acknowledgement modes', () => {
 
 test('§5.4.2 commits entries of older epochs only through an entry of the current epoch', () => {
   const entry = (epoch: number) => ({ epoch, write: null })
-  const server = initDatabaseServer({
+  const server = initPrimaryBackupServer({
     self: 'n1',
     members: [],
     clients: [],
@@ -64,12 +64,12 @@ test('§5.4.2 commits entries of older epochs only through an entry of the curre
   })
   const log = toChunkedList([entry(1), entry(1), entry(2)])
   const reached = (ackedLength: number) =>
-    getReplicatedLength(
+    getReplicatedLogLength(
       {
         ...server,
         disk: { ...server.disk, epoch: 2, log },
         primaryState: {
-          database: replayLog(log),
+          database: replayLogIntoDatabase(log),
           backups: {
             n2: { sentLength: 3, ackedLength, lastAckAt: 0 },
             n3: { sentLength: 3, ackedLength: 0, lastAckAt: 0 },
@@ -87,9 +87,9 @@ test('§5.4.2 commits entries of older epochs only through an entry of the curre
 
 describe('log shipping', () => {
   test('ships all new entries in one batch every `shipEveryMs`', () => {
-    const run = runPrimaryBackup({
+    const run = runPrimaryBackupScenario({
       knobs: { shipEveryMs: 100 },
-      workload: [writeOp(50, 1), writeOp(60, 2), writeOp(110, 3)],
+      workload: [workloadWriteOp(50, 1), workloadWriteOp(60, 2), workloadWriteOp(110, 3)],
     })
     const ships = run.events('send').filter(({ birth }) => birth.type === 'ship' && birth.to === 'n2')
     expect(ships.map(({ at, message }) => [at / 1000, 'entries' in message && message.entries])).toMatchObject([
@@ -100,20 +100,23 @@ describe('log shipping', () => {
 
   test('a primary crash loses unshipped entries but not shipped ones', () => {
     const script: Intervention[] = [{ atMs: 101, do: 'crash', node: 'n1' }]
-    const workload = [writeOp(50, 1), writeOp(98.5, 2)]
-    const run = runPrimaryBackup({ knobs: { shipEveryMs: 100 }, script, workload })
+    const workload = [workloadWriteOp(50, 1), workloadWriteOp(98.5, 2)]
+    const run = runPrimaryBackupScenario({ knobs: { shipEveryMs: 100 }, script, workload })
     expect(run.outcomes()).toEqual(['ok@4', 'ok@4'])
     expect(run.log('n2')).toEqual(['1·1'])
   })
 
   test('does not batch if acknowledgements wait for backups', () => {
-    const run = runPrimaryBackup({ knobs: { ack: 'sync', shipEveryMs: 1000 }, workload: [writeOp(50, 1)] })
+    const run = runPrimaryBackupScenario({
+      knobs: { ack: 'sync', shipEveryMs: 1000 },
+      workload: [workloadWriteOp(50, 1)],
+    })
     expect(run.outcomes()).toEqual(['ok@24'])
   })
 
   test('resends lost entries after the next heartbeat', () => {
     const script: Intervention[] = [{ atMs: 100, do: 'drop', from: 'n1', to: 'n2', type: 'ship' }]
-    const run = runPrimaryBackup({ script, workload: [writeOp(100, 1)] })
+    const run = runPrimaryBackupScenario({ script, workload: [workloadWriteOp(100, 1)] })
     expect(run.log('n2', 150)).toEqual([])
     expect(run.notes('goesBack')).toEqual(['goesBack n1@222'])
     expect(run.log('n2', 232)).toEqual(['1·1'])
@@ -122,11 +125,11 @@ describe('log shipping', () => {
   test('ignores a delayed ack from an earlier epoch', () => {
     const script: Intervention[] = [
       { atMs: 111, do: 'hold', from: 'n2', to: 'n1', type: 'shipAck', forMs: 1000 },
-      promoteAt(300, 'n2'),
+      promoteToPrimaryAt(300, 'n2'),
       { atMs: 350, do: 'pause', node: 'n2' },
-      promoteAt(400, 'n1'),
+      promoteToPrimaryAt(400, 'n1'),
     ]
-    const run = runPrimaryBackup({ script, workload: [writeOp(100, 1)], endMs: 2000 })
+    const run = runPrimaryBackupScenario({ script, workload: [workloadWriteOp(100, 1)], endMs: 2000 })
     expect(
       run.events('deliver').filter(({ birth, at }) => birth.type === 'shipAck' && birth.from === 'n2' && at > 1e6),
     ).toHaveLength(1)
@@ -135,8 +138,8 @@ describe('log shipping', () => {
 
   test('a restarted backup catches up', () => {
     const script = crashAndRestart(50, 'n2', 2050)
-    const workload = [{ ...writeOp(0, 1), every: 10, untilMs: 2000 }]
-    const run = runPrimaryBackup({ script, workload })
+    const workload = [{ ...workloadWriteOp(0, 1), every: 10, untilMs: 2000 }]
+    const run = runPrimaryBackupScenario({ script, workload })
     expect(run.log('n2', 2050)).toHaveLength(4)
     expect(run.log('n2')).toEqual(run.log('n1'))
     expect(run.log('n2')).toHaveLength(200)
@@ -144,8 +147,8 @@ describe('log shipping', () => {
 
   test('a wiped backup receives the whole log again', () => {
     const script: Intervention[] = [{ atMs: 2050, do: 'wipe', node: 'n2' }]
-    const workload = [{ ...writeOp(0, 1), every: 30, untilMs: 1800 }, writeOp(4000, 2)]
-    const run = runPrimaryBackup({ knobs: { ack: 'sync' }, script, workload })
+    const workload = [{ ...workloadWriteOp(0, 1), every: 30, untilMs: 1800 }, workloadWriteOp(4000, 2)]
+    const run = runPrimaryBackupScenario({ knobs: { ack: 'sync' }, script, workload })
     expect(run.log('n2')).toEqual(run.log('n1'))
     const ackedAt = (ms: number) => run.server('n1', ms).primaryState?.backups['n2']?.ackedLength
     expect([ackedAt(2050), ackedAt(2100), ackedAt(5000)]).toEqual([60, 0, 61])
@@ -157,8 +160,8 @@ describe('log shipping', () => {
       clientDelayMs: [2, 2] as [number, number],
       duplicatePct: 30,
     }
-    const workload = [{ ...writeOp(0, 1), every: 7, untilMs: 2000 }]
-    const run = runPrimaryBackup({ network, workload })
+    const workload = [{ ...workloadWriteOp(0, 1), every: 7, untilMs: 2000 }]
+    const run = runPrimaryBackupScenario({ network, workload })
     expect(run.log('n1')).toHaveLength(286)
     expect([run.log('n2'), run.log('n3')]).toEqual([run.log('n1'), run.log('n1')])
   })
@@ -166,11 +169,11 @@ describe('log shipping', () => {
 
 describe('semi-sync', () => {
   const knobs = { ack: 'semi-sync', semiSyncTimeoutMs: 300 } as const
-  const cut: Intervention[] = [partitionAt(50, 'n1', 'n2 n3'), { atMs: 1000, do: 'heal' }]
+  const cut: Intervention[] = [partitionNetworkAt(50, 'n1', 'n2 n3'), { atMs: 1000, do: 'heal' }]
 
   test('falls back to async on a timeout and resumes once a backup catches up', () => {
-    const workload = [writeOp(100, 1), writeOp(600, 2), writeOp(2000, 3)]
-    const run = runPrimaryBackup({ knobs, script: cut, workload })
+    const workload = [workloadWriteOp(100, 1), workloadWriteOp(600, 2), workloadWriteOp(2000, 3)]
+    const run = runPrimaryBackupScenario({ knobs, script: cut, workload })
     expect(run.outcomes()).toEqual(['ok@304', 'ok@4', 'ok@24'])
     expect(run.notes('fellBack', 'waitsAgain')).toEqual(['fellBack n1@402', expect.stringContaining('waitsAgain n1@1')])
   })
@@ -181,7 +184,11 @@ describe('sync', () => {
 
   test('blocks on a crashed standby until an operator reconfigures the standbys', () => {
     const script: Intervention[] = [crashN3, { atMs: 500, do: 'op', op: 'reconfigure', node: 'n1', value: 'n2' }]
-    const run = runPrimaryBackup({ knobs: { ack: 'sync' }, script, workload: [writeOp(100, 1), writeOp(600, 2)] })
+    const run = runPrimaryBackupScenario({
+      knobs: { ack: 'sync' },
+      script,
+      workload: [workloadWriteOp(100, 1), workloadWriteOp(600, 2)],
+    })
     expect(run.outcomes()).toEqual(['ok@402', 'ok@24'])
   })
 
@@ -191,7 +198,7 @@ describe('sync', () => {
       crashN3,
       ...crashAndRestart(60, 'n1', 70),
     ]
-    const run = runPrimaryBackup({ knobs: { ack: 'sync' }, script, workload: [writeOp(100, 1)] })
+    const run = runPrimaryBackupScenario({ knobs: { ack: 'sync' }, script, workload: [workloadWriteOp(100, 1)] })
     expect(run.server('n1').disk.syncStandbys).toEqual(['n2'])
     expect(run.outcomes()).toEqual(['ok@24'])
   })
@@ -202,7 +209,7 @@ describe('a retried request', () => {
 
   test('is acknowledged without being appended again', () => {
     const script: Intervention[] = [{ atMs: 100, do: 'drop', from: 'n1', to: 'c1' }]
-    const run = runPrimaryBackup({ knobs, script, workload: [writeOp(100, 1)] })
+    const run = runPrimaryBackupScenario({ knobs, script, workload: [workloadWriteOp(100, 1)] })
     expect(run.notes('recognised')).toEqual(['recognised n1@206'])
     expect(run.log('n1')).toEqual(['1·1'])
     expect(run.outcomes()).toEqual(['ok@108'])
@@ -212,21 +219,21 @@ describe('a retried request', () => {
     const script: Intervention[] = [
       { atMs: 100, do: 'drop', from: 'n1', to: 'c1' },
       { atMs: 130, do: 'crash', node: 'n1' },
-      promoteAt(150, 'n2'),
+      promoteToPrimaryAt(150, 'n2'),
     ]
-    const run = runPrimaryBackup({ knobs, script, workload: [writeOp(100, 1)] })
+    const run = runPrimaryBackupScenario({ knobs, script, workload: [workloadWriteOp(100, 1)] })
     expect(run.log('n2')).toEqual(['1·1', '–·2'])
     expect(run.outcomes()).toEqual(['ok@104'])
   })
 
   test('is not acknowledged before the original write is replicated', () => {
-    const script: Intervention[] = [partitionAt(50, 'n1', 'n2 n3'), { atMs: 350, do: 'heal' }]
+    const script: Intervention[] = [partitionNetworkAt(50, 'n1', 'n2 n3'), { atMs: 350, do: 'heal' }]
     const toPrimary = { to: 'n1' } as const
-    const run = runPrimaryBackup({
+    const run = runPrimaryBackupScenario({
       nodes: 3,
       knobs: { ...knobs, clientRetries: 3 },
       script,
-      workload: [writeOp(100, 1, toPrimary)],
+      workload: [workloadWriteOp(100, 1, toPrimary)],
     })
     expect(run.log('n1')).toEqual(['1·1'])
     expect(run.outcomes()).toEqual([expect.stringContaining('ok@')])

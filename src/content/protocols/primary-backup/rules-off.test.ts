@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario.ts'
-import { runToEnd } from '../../../runtime/verdicts.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { expectViolationWithoutRule } from '../testing/safety-rule-suite.ts'
-import { clusterScenario, writeOp } from '../testing/scenario-builders.ts'
-import { isolateAt, cutLinkAt, fireTimerAt, partitionAt } from '../testing/interventions.ts'
+import { clusterTestScenario, workloadWriteOp } from '../testing/scenario-builders.ts'
+import { isolateAt, cutLinkAt, fireTimerAt, partitionNetworkAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import { promoteAt } from './testing/test-run.ts'
+import { promoteToPrimaryAt } from './testing/harness.ts'
 
 function runWithout(scenario: Scenario, ...rulesOff: string[]) {
-  const { verdicts, measures } = runToEnd({ ...scenario, rulesOff }, protocol)
+  const { verdicts, measures } = runScenarioHeadless({ ...scenario, rulesOff }, protocol)
   const violated = verdicts.filter(({ holds }) => holds === false).map(({ check }) => check)
   return { violated, ackedLost: measures['ackedLost'] }
 }
@@ -16,11 +16,11 @@ function runWithout(scenario: Scenario, ...rulesOff: string[]) {
 const nothingLost = { violated: [], ackedLost: 0 }
 
 test("`fencing`: two primaries overwrite each other's entries on a shared backup", () => {
-  const scenario = clusterScenario(protocol, {
+  const scenario = clusterTestScenario(protocol, {
     knobs: { ack: 'semi-sync' },
     clients: 2,
-    script: [cutLinkAt(500, 'n1', 'n2'), promoteAt(700, 'n2'), { atMs: 2000, do: 'heal' }],
-    workload: [writeOp(800, 1, { to: 'n1' }), writeOp(850, 2, { client: 'c2', to: 'n2' })],
+    script: [cutLinkAt(500, 'n1', 'n2'), promoteToPrimaryAt(700, 'n2'), { atMs: 2000, do: 'heal' }],
+    workload: [workloadWriteOp(800, 1, { to: 'n1' }), workloadWriteOp(850, 2, { client: 'c2', to: 'n2' })],
   })
   // The old primary steps down only when a backup rejects it, so there are two primaries for 10 ms.
   expect(runWithout(scenario)).toEqual({ violated: ['one-writer-at-once'], ackedLost: 0 })
@@ -33,10 +33,10 @@ test("`fencing`: two primaries overwrite each other's entries on a shared backup
 
 describe('`majority-to-promote`', () => {
   test('a partitioned backup promotes itself and rolls back an acknowledged write', () => {
-    const scenario = clusterScenario(protocol, {
+    const scenario = clusterTestScenario(protocol, {
       knobs: { ack: 'majority', failover: 'automatic' },
       script: [isolateAt(500, 'n3'), { atMs: 2500, do: 'heal' }],
-      workload: [writeOp(1500, 1)],
+      workload: [workloadWriteOp(1500, 1)],
     })
     expect(runWithout(scenario)).toEqual(nothingLost)
     expect(runWithout(scenario, 'majority-to-promote')).toEqual({
@@ -46,7 +46,7 @@ describe('`majority-to-promote`', () => {
   })
 
   test('two backups that time out both become primary of the same epoch', () => {
-    const scenario = clusterScenario(protocol, {
+    const scenario = clusterTestScenario(protocol, {
       knobs: { failover: 'automatic' },
       script: [{ atMs: 500, do: 'crash', node: 'n1' }, cutLinkAt(500, 'n2', 'n3')],
     })
@@ -59,16 +59,16 @@ describe('`majority-to-promote`', () => {
 })
 
 test('`up-to-date-log-wins`: electing a stale server loses an acknowledged write', () => {
-  const scenario = clusterScenario(protocol, {
+  const scenario = clusterTestScenario(protocol, {
     knobs: { ack: 'majority', failover: 'automatic' },
     script: [
-      partitionAt(1000, 'n3', 'n1 n2'),
+      partitionNetworkAt(1000, 'n3', 'n1 n2'),
       { atMs: 1500, do: 'crash', node: 'n1' },
       { atMs: 1510, do: 'heal' },
       fireTimerAt(1905, 'n3', 'detect'),
       { atMs: 3000, do: 'restart', node: 'n1' },
     ],
-    workload: [writeOp(1100, 1)],
+    workload: [workloadWriteOp(1100, 1)],
   })
   expect(runWithout(scenario)).toEqual(nothingLost)
   expect(runWithout(scenario, 'up-to-date-log-wins')).toEqual({ violated: ['acked-writes-survive'], ackedLost: 1 })

@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import { getNodeCollections } from '../../../core/engine/testing/collection-items.ts'
-import { writeOp } from '../testing/scenario-builders.ts'
-import { partitionAt } from '../testing/interventions.ts'
+import { workloadWriteOp } from '../testing/scenario-builders.ts'
+import { partitionNetworkAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import { runPrimaryBackup, promoteAt } from './testing/test-run.ts'
+import { runPrimaryBackupScenario, promoteToPrimaryAt } from './testing/harness.ts'
 
 const automatic = { failover: 'automatic' } as const
-const isolateN2: Intervention = partitionAt(500, 'n2', 'n1 n3')
+const isolateN2: Intervention = partitionNetworkAt(500, 'n2', 'n1 n3')
 
 test("shows each node's role and epoch", () => {
-  const run = runPrimaryBackup({
+  const run = runPrimaryBackupScenario({
     knobs: automatic,
-    script: [isolateN2, promoteAt(4000, 'n2')],
-    workload: [writeOp(100, 1)],
+    script: [isolateN2, promoteToPrimaryAt(4000, 'n2')],
+    workload: [workloadWriteOp(100, 1)],
   })
   expect(run.view('n1')).toMatchObject({ kind: 'leader', epoch: 1, label: 'PRIMARY E1' })
   expect(run.view('n3')).toMatchObject({ kind: 'follower', epoch: 1, label: 'replica E1' })
@@ -31,7 +31,7 @@ test("shows each node's role and epoch", () => {
 })
 
 test('shows each log entry with its epoch and commit status', () => {
-  const run = runPrimaryBackup({ script: [promoteAt(500, 'n2')], workload: [writeOp(100, 1)] })
+  const run = runPrimaryBackupScenario({ script: [promoteToPrimaryAt(500, 'n2')], workload: [workloadWriteOp(100, 1)] })
   const logOf = (id: string, ms?: number) => getNodeCollections(protocol, run.node(id, ms).state)[0]?.items
   expect(logOf('n2')).toEqual([
     {
@@ -48,7 +48,9 @@ test('shows each log entry with its epoch and commit status', () => {
 })
 
 test('shows the latest value of each key and the write that set it', () => {
-  const run = runPrimaryBackup({ workload: [writeOp(100, 1), writeOp(300, 2), writeOp(500, 7, { key: 'y' })] })
+  const run = runPrimaryBackupScenario({
+    workload: [workloadWriteOp(100, 1), workloadWriteOp(300, 2), workloadWriteOp(500, 7, { key: 'y' })],
+  })
   expect(getNodeCollections(protocol, run.node('n1', 503).state).at(-1)).toMatchObject({
     name: 'Store',
     items: [
@@ -72,11 +74,11 @@ test('shows the latest value of each key and the write that set it', () => {
 })
 
 test('after a rollback, shows the new value in the store and the old in the rollback file', () => {
-  const run = runPrimaryBackup({
+  const run = runPrimaryBackupScenario({
     knobs: automatic,
-    script: [partitionAt(500, 'n1 c1', 'n2 n3'), promoteAt(2000, 'n2'), { atMs: 3000, do: 'heal' }],
+    script: [partitionNetworkAt(500, 'n1 c1', 'n2 n3'), promoteToPrimaryAt(2000, 'n2'), { atMs: 3000, do: 'heal' }],
     clients: 2,
-    workload: [writeOp(600, 2), writeOp(2500, 7, { client: 'c2', to: 'n2' })],
+    workload: [workloadWriteOp(600, 2), workloadWriteOp(2500, 7, { client: 'c2', to: 'n2' })],
   })
   expect(['n1', 'n2'].map((id) => run.items(id, 'store', 2900))).toEqual([['x: 2, open'], ['x: 7, sure']])
   expect(run.items('n1', 'store', 4900)).toEqual(['x: 7, sure'])
@@ -84,10 +86,14 @@ test('after a rollback, shows the new value in the store and the old in the roll
 })
 
 test('labels each message type', () => {
-  const run = runPrimaryBackup({
+  const run = runPrimaryBackupScenario({
     knobs: automatic,
-    script: [isolateN2, { atMs: 3000, do: 'heal' }, promoteAt(4000, 'n2')],
-    workload: [writeOp(100, 1), writeOp(600, 2), { atMs: 200, client: 'c1', op: 'read', key: 'x', to: 'n3' }],
+    script: [isolateN2, { atMs: 3000, do: 'heal' }, promoteToPrimaryAt(4000, 'n2')],
+    workload: [
+      workloadWriteOp(100, 1),
+      workloadWriteOp(600, 2),
+      { atMs: 200, client: 'c1', op: 'read', key: 'x', to: 'n3' },
+    ],
   })
   const labels = new Set(run.events('send').map(({ message }) => protocol.label(message).text))
   expect([...labels].toSorted()).toEqual([

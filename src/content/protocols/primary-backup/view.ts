@@ -1,14 +1,26 @@
-import { chunkedSlice } from '../../../core/engine/chunked-list.ts'
+import { chunkedListSlice } from '../../../core/engine/chunked-list.ts'
 import { microsToMs } from '../../../core/engine/protocol.ts'
-import type { ReplicaEntry, CopyState, MessageLabel, NodeState, Value, View } from '../../../core/engine/protocol.ts'
-import { createRow, type Visual, type ItemState, type Item } from '../../../core/engine/visuals.ts'
+import type {
+  ReplicaEntry,
+  ReplicaEntryStatus,
+  MessageLabel,
+  NodeState,
+  Value,
+  NodeRoleDisplay,
+} from '../../../core/engine/protocol.ts'
+import {
+  createRowVisual,
+  type ProtocolVisual,
+  type CollectionItemStatus,
+  type CollectionItem,
+} from '../../../core/engine/protocol-visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { isRowId } from './log.ts'
-import type { PrimaryLogEntry, LoggedWrite } from './log.ts'
-import type { PrimaryBackupDisk, DatabaseServer, PrimaryBackupMessage, ShipAck } from './definitions.ts'
+import { isRowId } from './replicated-log.ts'
+import type { PrimaryLogEntry, LoggedWrite } from './replicated-log.ts'
+import type { PrimaryBackupDisk, PrimaryBackupServer, PrimaryBackupMessage, LogShippingAck } from './definitions.ts'
 
-export function view(node: NodeState<DatabaseServer>): View {
+export function view(node: NodeState<PrimaryBackupServer>): NodeRoleDisplay {
   const { epoch } = node.context.disk
   switch (node.leaf.path) {
     case 'primary':
@@ -28,18 +40,18 @@ export function view(node: NodeState<DatabaseServer>): View {
 }
 
 /** Formats the votes received and the votes needed, such as `1/2`. */
-const formatVotes = ({ votes, members }: DatabaseServer): string => `${votes.length}/${majorityOf(members.length)}`
+const formatVotes = ({ votes, members }: PrimaryBackupServer): string => `${votes.length}/${majorityOf(members.length)}`
 
 /** Returns the visuals of a server: its log, rollback file, key-value store and snapshot. */
-export function visuals({ context: { disk, commitIndex } }: NodeState<DatabaseServer>): readonly Visual[] {
-  const log = chunkedSlice(disk.log)
-  const stateOf = (i: number): ItemState => (i < commitIndex ? 'sure' : 'open')
-  const latest = new Map<string, Item>()
+export function visuals({ context: { disk, commitIndex } }: NodeState<PrimaryBackupServer>): readonly ProtocolVisual[] {
+  const log = chunkedListSlice(disk.log)
+  const stateOf = (i: number): CollectionItemStatus => (i < commitIndex ? 'sure' : 'open')
+  const latest = new Map<string, CollectionItem>()
   log.forEach(({ epoch, write }, i) => {
     if (write) latest.set(write.key, storeItem(write, epoch, i + 1, stateOf(i)))
   })
   return [
-    createRow(
+    createRowVisual(
       'log',
       'Log',
       log.map((entry, i) => logItem(entry, i + 1, stateOf(i))),
@@ -51,12 +63,12 @@ export function visuals({ context: { disk, commitIndex } }: NodeState<DatabaseSe
       name: 'Rollback file, read by nobody',
       items: disk.rollback.map((entry, i) => logItem(entry, i + 1, 'out')),
     },
-    createRow('store', 'Store', [...latest.values()]),
+    createRowVisual('store', 'Store', [...latest.values()]),
     ...(disk.snapshot ? [snapshotBox(disk.snapshot)] : []),
   ]
 }
 
-const snapshotBox = ({ takenAt, values }: NonNullable<PrimaryBackupDisk['snapshot']>): Visual => ({
+const snapshotBox = ({ takenAt, values }: NonNullable<PrimaryBackupDisk['snapshot']>): ProtocolVisual => ({
   is: 'place',
   key: 'snapshot',
   as: 'box',
@@ -64,12 +76,12 @@ const snapshotBox = ({ takenAt, values }: NonNullable<PrimaryBackupDisk['snapsho
   items: Object.entries(values).map(([key, value]) => ({ text: `${key} = ${formatCell(value)}` })),
 })
 
-const describeState = (state: ItemState): string => {
+const describeState = (state: CollectionItemStatus): string => {
   if (state === 'out') return 'rolled back, no longer served'
   return state === 'sure' ? 'committed' : 'stored, not known to be committed'
 }
 
-function logItem({ epoch, write }: PrimaryLogEntry, at: number, state: ItemState): Item {
+function logItem({ epoch, write }: PrimaryLogEntry, at: number, state: CollectionItemStatus): CollectionItem {
   const summary = write ? `${write.key} = ${formatCell(write.value)}, of epoch ${epoch}` : `epoch ${epoch} begins`
   return {
     at,
@@ -84,7 +96,12 @@ function logItem({ epoch, write }: PrimaryLogEntry, at: number, state: ItemState
 const formatCell = (value: Value): string => (Array.isArray(value) ? value.map(formatCell).join(',') : String(value))
 
 /** Returns the store item for the last write to a key in the log. */
-const storeItem = ({ key, value, id }: LoggedWrite, epoch: number, index: number, state: ItemState): Item => ({
+const storeItem = (
+  { key, value, id }: LoggedWrite,
+  epoch: number,
+  index: number,
+  state: CollectionItemStatus,
+): CollectionItem => ({
   at: key,
   text: formatCell(value),
   state,
@@ -96,17 +113,17 @@ const storeItem = ({ key, value, id }: LoggedWrite, epoch: number, index: number
  * Returns every write in the log or the rollback file. Log entries are keyed by position (`x[3]` is the third entry, a
  * write to x), so that a write that is in no log counts as lost rather than overwritten.
  */
-export function replica(node: NodeState<DatabaseServer>): readonly ReplicaEntry[] {
+export function replica(node: NodeState<PrimaryBackupServer>): readonly ReplicaEntry[] {
   const { disk, commitIndex } = node.context
   const copies: ReplicaEntry[] = []
-  chunkedSlice(disk.log).forEach(({ write }, i) => {
+  chunkedListSlice(disk.log).forEach(({ write }, i) => {
     if (write) copies.push(toReplicaEntry(write, `${write.key}[${i + 1}]`, i < commitIndex ? 'committed' : 'stored'))
   })
   for (const { write } of disk.rollback) if (write) copies.push(toReplicaEntry(write, write.key, 'undone'))
   return copies
 }
 
-const toReplicaEntry = ({ value, id: op }: LoggedWrite, key: string, state: CopyState): ReplicaEntry => ({
+const toReplicaEntry = ({ value, id: op }: LoggedWrite, key: string, state: ReplicaEntryStatus): ReplicaEntry => ({
   key,
   value,
   op,
@@ -148,7 +165,7 @@ function describeEntries(entries: readonly PrimaryLogEntry[]): string {
   return first.write ? `${first.write.key} = ${formatCell(first.write.value)}` : 'new term'
 }
 
-function ackLabel({ answer, length, epoch }: ShipAck): MessageLabel {
+function ackLabel({ answer, length, epoch }: LogShippingAck): MessageLabel {
   switch (answer) {
     case 'has':
       return { text: `has ${length}`, routine: true }

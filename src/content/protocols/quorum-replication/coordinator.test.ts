@@ -1,14 +1,18 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import type { OpSpec } from '../../../core/engine/scenario.ts'
-import { runToEnd } from '../../../runtime/verdicts.ts'
-import { crashAndRestart } from '../testing/interventions.ts'
-import { clusterScenario, readOp, writeOp } from '../testing/scenario-builders.ts'
-import type { QuorumNode } from './definitions.ts'
+import type { WorkloadOpSpec } from '../../../core/engine/scenario-schema.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
+import { crashAndRestart } from '../testing/intervention-builders.ts'
+import { clusterTestScenario, workloadReadOp, workloadWriteOp } from '../testing/scenario-builders.ts'
+import type { QuorumNodeState } from './definitions.ts'
 import { protocol } from './protocol.ts'
-import { runQuorum } from './testing/test-run.ts'
+import { runQuorumScenario } from './testing/harness.ts'
 
-const cas = (atMs: number, value: readonly [number, number], overrides: Partial<OpSpec> = {}): OpSpec => ({
+const cas = (
+  atMs: number,
+  value: readonly [number, number],
+  overrides: Partial<WorkloadOpSpec> = {},
+): WorkloadOpSpec => ({
   atMs,
   op: 'cas',
   key: 'x',
@@ -27,22 +31,22 @@ const holdPut = (from: string, to: string, forMs = 1000): Intervention => ({
 })
 
 describe('client and server coordination (DeCandia et al. 2007, §6.4)', () => {
-  const workload = [writeOp(100, 1), readOp(200)]
+  const workload = [workloadWriteOp(100, 1), workloadReadOp(200)]
 
   test('a coordinating client needs only one round trip to the replicas', () => {
-    const run = runQuorum({ knobs: { ...knobs, versionsFrom: 'own-count' }, workload })
+    const run = runQuorumScenario({ knobs: { ...knobs, versionsFrom: 'own-count' }, workload })
     expect(run.outcomes()).toEqual(['ok@4', 'ok 1@4'])
   })
 
   test('a coordinating server counts its own copy and contacts the other replicas', () => {
-    const run = runQuorum({ knobs: { versionsFrom: 'own-count' }, workload })
+    const run = runQuorumScenario({ knobs: { versionsFrom: 'own-count' }, workload })
     expect(run.outcomes()).toEqual(['ok@24', 'ok 1@24'])
     expect(run.arrivals('n1').filter((arrival) => arrival.startsWith('got'))).toHaveLength(2)
   })
 
   test('any server can coordinate', () => {
     const outcomesVia = (to: string) =>
-      runQuorum({ workload: [writeOp(100, 1, { to }), readOp(200, { to })] }).outcomes()
+      runQuorumScenario({ workload: [workloadWriteOp(100, 1, { to }), workloadReadOp(200, { to })] }).outcomes()
     expect([outcomesVia('n1'), outcomesVia('n2'), outcomesVia('n3')]).toEqual([
       ['ok@44', 'ok 1@24'],
       ['ok@44', 'ok 1@24'],
@@ -51,32 +55,41 @@ describe('client and server coordination (DeCandia et al. 2007, §6.4)', () => {
   })
 
   test('reads null if nothing has been written', () => {
-    expect(runQuorum({ workload: [readOp(100)] }).outcomes()).toEqual(['ok null@24'])
+    expect(runQuorumScenario({ workload: [workloadReadOp(100)] }).outcomes()).toEqual(['ok null@24'])
   })
 })
 
 describe('versions (Lynch & Shvartsman 1997)', () => {
-  const workload = [writeOp(100, 1), writeOp(200, 2), writeOp(300, 3, { client: 'c2' }), readOp(400)]
+  const workload = [
+    workloadWriteOp(100, 1),
+    workloadWriteOp(200, 2),
+    workloadWriteOp(300, 3, { client: 'c2' }),
+    workloadReadOp(400),
+  ]
 
   test('a writer that queries a quorum picks a higher version, with an extra round trip', () => {
-    const run = runQuorum({ clients: 2, knobs, workload })
+    const run = runQuorumScenario({ clients: 2, knobs, workload })
     expect(run.outcomes()).toEqual(['ok@8', 'ok@8', 'ok@8', 'ok 3@4'])
     expect(run.copies()).toEqual(['3 · v3', '3 · v3', '3 · v3'])
   })
 
   test("with `own-count`, a second writer's acknowledged write is lost", () => {
-    const run = runQuorum({ clients: 2, knobs: { ...knobs, versionsFrom: 'own-count' }, workload })
+    const run = runQuorumScenario({ clients: 2, knobs: { ...knobs, versionsFrom: 'own-count' }, workload })
     expect(run.outcomes()).toEqual(['ok@4', 'ok@4', 'ok@4', 'ok 2@4'])
   })
 
   test('all replicas pick the same winner of two concurrent writes', () => {
-    const concurrent = { clients: 2, knobs, workload: [writeOp(100, 1), writeOp(100, 2, { client: 'c2' })] }
-    expect(runQuorum(concurrent).copies()).toEqual(['2 · v1', '2 · v1', '2 · v1'])
+    const concurrent = {
+      clients: 2,
+      knobs,
+      workload: [workloadWriteOp(100, 1), workloadWriteOp(100, 2, { client: 'c2' })],
+    }
+    expect(runQuorumScenario(concurrent).copies()).toEqual(['2 · v1', '2 · v1', '2 · v1'])
   })
 
   test('a restarted coordinator never reuses a version tag', () => {
-    const run = runQuorum({
-      workload: [writeOp(100, 1), writeOp(200, 2), writeOp(400, 3), readOp(500)],
+    const run = runQuorumScenario({
+      workload: [workloadWriteOp(100, 1), workloadWriteOp(200, 2), workloadWriteOp(400, 3), workloadReadOp(500)],
       script: [
         { atMs: 150, do: 'hold', from: 'n1', to: 'n2', type: 'put', forMs: 1000 },
         { atMs: 150, do: 'hold', from: 'n1', to: 'n3', type: 'put', forMs: 1000 },
@@ -85,7 +98,7 @@ describe('versions (Lynch & Shvartsman 1997)', () => {
       knobs: { clientTimeoutMs: 100 },
     })
     expect(run.outcomes()).toEqual(['ok@44', 'unknown@100', 'ok@44', 'ok 3@24'])
-    const by = ['n1', 'n2'].map((id) => (run.node(id).state.context as QuorumNode).disk?.copies['x']?.version.by)
+    const by = ['n1', 'n2'].map((id) => (run.node(id).state.context as QuorumNodeState).disk?.copies['x']?.version.by)
     expect(by).toEqual(['n1#260000', 'n1#260000'])
   })
 })
@@ -98,17 +111,17 @@ describe('reading a write that is on only one of three replicas', () => {
       clientDelayMs: [2, 2] as [number, number],
       links: [{ from: 'c2', to: 'n3', both: true, delayMs: [20, 20] as [number, number] }],
     },
-    workload: [writeOp(100, 1), writeOp(200, 2), readOp(300, { client: 'c2' })],
+    workload: [workloadWriteOp(100, 1), workloadWriteOp(200, 2), workloadReadOp(300, { client: 'c2' })],
     script: [holdPut('c1', 'n2'), holdPut('c1', 'n3')],
   })
 
   test('without repair, returns the new value and leaves the other replicas stale', () => {
-    const run = runQuorum(scenario('none'))
+    const run = runQuorumScenario(scenario('none'))
     expect([run.outcomes()[2], run.copies(600)]).toEqual(['ok 2@4', ['2 · v2', '1 · v1', '1 · v1']])
   })
 
   test('read repair (DeCandia et al. 2007, §5) responds first, then updates stale replicas', () => {
-    const run = runQuorum(scenario('after-answer'))
+    const run = runQuorumScenario(scenario('after-answer'))
     expect([run.outcomes()[2], run.copies(303), run.copies(600)]).toEqual([
       'ok 2@4',
       ['2 · v2', '1 · v1', '1 · v1'],
@@ -117,38 +130,38 @@ describe('reading a write that is on only one of three replicas', () => {
   })
 
   test('write-back (Attiya, Bar-Noy & Dolev 1995) updates a majority before responding', () => {
-    const run = runQuorum(scenario('before-answer'))
+    const run = runQuorumScenario(scenario('before-answer'))
     expect([run.outcomes()[2], run.copies(306)]).toEqual(['ok 2@8', ['2 · v2', '2 · v2', '1 · v1']])
   })
 
   test('skips the write-back if W replicas returned the value', () => {
-    const run = runQuorum({ ...scenario('before-answer'), script: [] })
+    const run = runQuorumScenario({ ...scenario('before-answer'), script: [] })
     expect([run.outcomes()[2], run.notes('writesBack')]).toEqual(['ok 2@4', []])
   })
 
   test('writes back with R = 1, because one reply does not prove a write quorum', () => {
     const { knobs: base, ...rest } = scenario('before-answer')
-    const run = runQuorum({ ...rest, knobs: { ...base, readQuorum: 1, writeQuorum: 3 } })
+    const run = runQuorumScenario({ ...rest, knobs: { ...base, readQuorum: 1, writeQuorum: 3 } })
     expect(run.notes('writesBack')).toHaveLength(1)
   })
 })
 
 describe('compare-and-set over quorums', () => {
   test('succeeds only for the expected value if there is no concurrency', () => {
-    const run = runQuorum({
+    const run = runQuorumScenario({
       knobs,
-      workload: [writeOp(100, 1), cas(200, [1, 2]), cas(300, [1, 3]), readOp(400)],
+      workload: [workloadWriteOp(100, 1), cas(200, [1, 2]), cas(300, [1, 3]), workloadReadOp(400)],
     })
     expect(run.outcomes()).toEqual(['ok@8', 'ok true@8', 'ok false@4', 'ok 2@4'])
   })
 
   test('two concurrent calls both succeed, even on an atomic register (Herlihy 1991)', () => {
-    const scenario = clusterScenario(protocol, {
+    const scenario = clusterTestScenario(protocol, {
       clients: 2,
       knobs: { ...knobs, repair: 'before-answer' },
-      workload: [writeOp(100, 1), cas(200, [1, 2]), cas(201, [1, 3], { client: 'c2' })],
+      workload: [workloadWriteOp(100, 1), cas(200, [1, 2]), cas(201, [1, 3], { client: 'c2' })],
     })
-    const { measures, verdicts } = runToEnd(scenario, protocol)
+    const { measures, verdicts } = runScenarioHeadless(scenario, protocol)
     expect(measures['casWinners']).toBe(2)
     expect(verdicts.find(({ check }) => check === 'linearizable')?.holds).toBe(false)
   })

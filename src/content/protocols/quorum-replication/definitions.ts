@@ -1,9 +1,13 @@
-import type { BootInfo, Micros, NodeId, Outcome, Value } from '../../../core/engine/protocol.ts'
-import type { RequestMessage, ResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { clientSpec } from '../../../core/protocol-kit/client.ts'
-import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { VersionedValue, VersionTag } from './versions.ts'
+import type { NodeBootInfo, Micros, NodeId, OpOutcome, Value } from '../../../core/engine/protocol.ts'
+import type { ClientRequestMessage, ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
+import { defaultClientSpec } from '../../../core/protocol-kit/default-client.ts'
+import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
+import type {
+  ProtocolConfigOf,
+  Decision as DecisionOf,
+  ProtocolEventOf,
+} from '../../../core/protocol-kit/protocol-spec.ts'
+import type { VersionedValue, VersionTag } from './versioned-values.ts'
 
 export interface QuorumDisk {
   readonly copies: Readonly<Record<string, VersionedValue>>
@@ -13,7 +17,7 @@ export interface QuorumDisk {
   readonly lastSerials: Readonly<Record<string, number>>
 }
 
-export interface QuorumNode {
+export interface QuorumNodeState {
   readonly self: NodeId
   /** The ids of all replicas. */
   readonly members: readonly NodeId[]
@@ -22,9 +26,9 @@ export interface QuorumNode {
   /** The highest version number or, on a client, request serial number that this node has issued. */
   readonly counter: number
   /** The operations in progress, by id. */
-  readonly tasks: Readonly<Record<string, QuorumTask>>
+  readonly tasks: Readonly<Record<string, InFlightQuorumOp>>
   /** The operations that the last step completed. Read by invariants and metrics. */
-  readonly completed: readonly CompletedOp[]
+  readonly completed: readonly CompletedQuorumOp[]
   /** `null` on a client, which is not a replica. */
   readonly disk: QuorumDisk | null
   /** The server that a client contacts unless the operation names one. */
@@ -34,7 +38,7 @@ export interface QuorumNode {
 export type QuorumOpName = 'read' | 'write' | 'cas' | 'add'
 
 /** An operation requested by a client. */
-export interface QuorumOp {
+export interface QuorumClientRequest {
   readonly id: string
   readonly op: QuorumOpName
   readonly key: string
@@ -44,7 +48,7 @@ export interface QuorumOp {
   readonly client: NodeId | null
 }
 
-export interface QuorumTask extends QuorumOp {
+export interface InFlightQuorumOp extends QuorumClientRequest {
   /**
    * The progress of the operation:
    * - `delegated`: the client waits for a server that coordinates the operation.
@@ -69,8 +73,8 @@ interface GetReply {
 }
 
 /** The result of an operation, with the replicas that it was read from and that acknowledged it. */
-export interface CompletedOp extends Pick<QuorumOp, 'id' | 'op' | 'key'> {
-  readonly outcome: Outcome
+export interface CompletedQuorumOp extends Pick<QuorumClientRequest, 'id' | 'op' | 'key'> {
+  readonly outcome: OpOutcome
   readonly value: Value
   /** The version that was read or written, or `null` if the key is empty or the version is unknown. */
   readonly version: VersionTag | null
@@ -83,18 +87,18 @@ export interface CompletedOp extends Pick<QuorumOp, 'id' | 'op' | 'key'> {
 const NEW_DISK: QuorumDisk = { copies: {}, hints: {}, lastSerials: {} }
 
 /** Returns the initial state of a server, which is both a replica and a coordinator. */
-export const initQuorumServer = ({ self, members, disk }: BootInfo<never>): QuorumNode => ({
+export const initQuorumServer = ({ self, members, disk }: NodeBootInfo<never>): QuorumNodeState => ({
   ...newNode(self, members),
   disk: (disk as QuorumDisk | undefined) ?? NEW_DISK,
 })
 
 /** Returns the initial state of a client, which stores no data but can coordinate its own operations. */
-export const initQuorumClient = ({ self, members, clients }: BootInfo<never>): QuorumNode => ({
+export const initQuorumClient = ({ self, members, clients }: NodeBootInfo<never>): QuorumNodeState => ({
   ...newNode(self, members),
   defaultServer: members[clients.indexOf(self) % members.length] ?? members[0] ?? self,
 })
 
-const newNode = (self: NodeId, members: readonly NodeId[]): QuorumNode => ({
+const newNode = (self: NodeId, members: readonly NodeId[]): QuorumNodeState => ({
   self,
   members,
   defaultServer: self,
@@ -105,7 +109,7 @@ const newNode = (self: NodeId, members: readonly NodeId[]): QuorumNode => ({
   disk: null,
 })
 
-export const DEFAULT_KEY = 'x'
+export const DEFAULT_QUORUM_KEY = 'x'
 
 /** A coordinator's request for a replica's copy, for operation `task`. A write uses it to learn the version. */
 interface GetRequest {
@@ -115,7 +119,7 @@ interface GetRequest {
   readonly key: string
 }
 
-export interface GetResponse {
+export interface ReplicaGetResponse {
   readonly type: 'got'
   readonly task: string
   readonly op: QuorumOpName
@@ -124,7 +128,7 @@ export interface GetResponse {
 }
 
 /** A request to store a copy: for a write, a read repair, or (`handoff`) a hinted handoff or anti-entropy. */
-export interface PutRequest {
+export interface ReplicaPutRequest {
   readonly type: 'put'
   readonly task: string
   readonly key: string
@@ -138,24 +142,24 @@ interface PutAck {
   readonly task: string
   readonly key: string
   readonly version: VersionTag
-  readonly why: PutRequest['why']
+  readonly why: ReplicaPutRequest['why']
 }
 
 /** A response to a client, with the version that was read or written. */
-interface VersionedResponse extends ResponseMessage {
+interface VersionedResponse extends ClientResponseMessage {
   readonly version?: VersionTag
 }
 
-type ReplicaMessage = GetRequest | GetResponse | PutRequest | PutAck
-export type QuorumMessage = ReplicaMessage | RequestMessage | VersionedResponse
+type ReplicaMessage = GetRequest | ReplicaGetResponse | ReplicaPutRequest | PutAck
+export type QuorumMessage = ReplicaMessage | ClientRequestMessage | VersionedResponse
 
 const quorumSize = { kind: 'number', default: 2, min: 1, max: 7, step: 1 } as const
 const duration = { kind: 'number', max: 60_000, unit: 'ms' } as const
 
 const abd = 'Attiya, Bar-Noy & Dolev 1995, Sharing Memory Robustly in Message-Passing Systems'
 
-export const quorumSpec = protocolSpec({
-  types: {} as { state: QuorumNode; messages: QuorumMessage },
+export const quorumSpec = defineProtocolSpec({
+  types: {} as { state: QuorumNodeState; messages: QuorumMessage },
   timers: ['deadline', 'again', 'handoff', 'scrub'],
   settings: {
     readQuorum: {
@@ -231,7 +235,7 @@ export const quorumSpec = protocolSpec({
       label: 'Anti-entropy: a server sends the others all that it holds every (0: never)',
       costs: 'Shorter: more messages, even while nothing changes.',
     },
-    clientTimeoutMs: clientSpec.definitions.settings.clientTimeoutMs,
+    clientTimeoutMs: defaultClientSpec.definitions.settings.clientTimeoutMs,
   },
   safety: {
     'newest-stays': {
@@ -291,7 +295,7 @@ export const quorumSpec = protocolSpec({
   },
 })
 
-export type Config = ConfigOf<typeof quorumSpec>
-export type Event = EventOf<typeof quorumSpec>
+export type Config = ProtocolConfigOf<typeof quorumSpec>
+export type Event = ProtocolEventOf<typeof quorumSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<QuorumNode>
+export type Decision = DecisionOf<QuorumNodeState>

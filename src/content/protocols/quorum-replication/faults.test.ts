@@ -1,10 +1,10 @@
 import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
 import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
-import type { FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
+import type { FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 
 /** Returns fault test options with random R and W such that R + W > N. */
-const createOptions = (knobs: Readonly<Record<string, unknown>> = {}): FaultTestOptions => ({
+const createOptions = (knobs: Readonly<Record<string, unknown>> = {}): FaultToleranceTestOptions => ({
   protocol,
   overrides({ pick, integer }) {
     const nodes = pick('nodes', [2, 3, 3, 4, 5])
@@ -39,7 +39,7 @@ const createOptions = (knobs: Readonly<Record<string, unknown>> = {}): FaultTest
 testFaultTolerance('the invariants hold under all tolerated faults for any overlapping R and W', createOptions())
 
 /** Settings for an atomic register: versions from a quorum, and write-back (Attiya, Bar-Noy & Dolev 1995). */
-const atomic: FaultTestOptions = {
+const atomic: FaultToleranceTestOptions = {
   ...createOptions({ repair: 'before-answer', versionsFrom: 'quorum' }),
   checks: 'all',
 }

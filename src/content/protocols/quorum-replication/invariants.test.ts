@@ -1,24 +1,24 @@
 import { expect, test } from 'vitest'
-import type { StepInfo, NodeState } from '../../../core/engine/protocol.ts'
+import type { HandledStepInfo, NodeState } from '../../../core/engine/protocol.ts'
 import { invariants } from './invariants.ts'
 import { initQuorumServer } from './definitions.ts'
-import type { QuorumNode } from './definitions.ts'
+import type { QuorumNodeState } from './definitions.ts'
 
 /** No safety rule can be disabled to violate `one-write-per-version`, so these tests build the states by hand. */
 
-function server(id: string, op?: string, number = 1): NodeState<QuorumNode> {
+function server(id: string, op?: string, number = 1): NodeState<QuorumNodeState> {
   const boot = { self: id, members: ['n1', 'n2'], clients: [], config: undefined as never }
   const copies = op === undefined ? {} : { x: { version: { number, by: 'n1#0' }, value: 1, op } }
   const context = initQuorumServer({ ...boot, run: { seed: 1 }, disk: { copies, hints: {}, lastSerials: {} } })
   return { id, role: 'server', up: 'up', leaf: { path: 'serving.replica' } as NodeState['leaf'], context }
 }
 
-function violationOf(...servers: readonly NodeState<QuorumNode>[]) {
+function violationOf(...servers: readonly NodeState<QuorumNodeState>[]) {
   const invariant = invariants.find(({ id }) => id === 'one-write-per-version')
   if (!invariant) throw new RangeError('no such invariant')
   let state = invariant.start([], undefined as never) as never
   for (const after of servers) {
-    const event: StepInfo = { at: 0, mono: 0, wall: 0, step: 0, node: after.id, type: 'put', traceId: 0 }
+    const event: HandledStepInfo = { at: 0, mono: 0, wall: 0, step: 0, node: after.id, type: 'put', traceId: 0 }
     const step = invariant.step(state, event, server(after.id), after, undefined as never)
     if (step.violation) return step.violation
     state = step.state as never

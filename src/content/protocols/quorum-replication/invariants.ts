@@ -1,27 +1,33 @@
-import { emptyChunkedList, chunkedPush, chunkedSlice } from '../../../core/engine/chunked-list.ts'
-import type { ChunkedList } from '../../../core/engine/chunked-list.ts'
+import {
+  emptyChunkedList,
+  chunkedListPush,
+  chunkedListSlice,
+  type ChunkedList,
+} from '../../../core/engine/chunked-list.ts'
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type {
-  StepInfo,
+  HandledStepInfo,
   Invariant,
   Metric,
   Micros,
   NodeId,
   NodeState,
-  Violation,
+  InvariantViolation,
 } from '../../../core/engine/protocol.ts'
 import { hashId } from '../../../core/engine/random.ts'
-import { pausedTimeMetric } from '../../../core/protocol-kit/metrics.ts'
-import type { CompletedOp, QuorumNode, QuorumMessage, QuorumTask } from './definitions.ts'
-import { isNewerTag } from './versions.ts'
-import type { VersionedValue, VersionTag } from './versions.ts'
+import { pausedTimeMetric } from '../../../core/protocol-kit/failure-detection-metrics.ts'
+import type { CompletedQuorumOp, QuorumNodeState, QuorumMessage, InFlightQuorumOp } from './definitions.ts'
+import { isNewerVersionTag, type VersionedValue, type VersionTag } from './versioned-values.ts'
 
-function getCompletedOps(before: NodeState<QuorumNode>, after: NodeState<QuorumNode>): readonly CompletedOp[] {
+function getCompletedOps(
+  before: NodeState<QuorumNodeState>,
+  after: NodeState<QuorumNodeState>,
+): readonly CompletedQuorumOp[] {
   const { completed } = after.context
   return completed === before.context.completed ? [] : completed
 }
 
-const monotonicVersions: Invariant<null, QuorumNode> = {
+const monotonicVersions: Invariant<null, QuorumNodeState> = {
   id: 'versions-never-go-back',
   title: 'A replica never gives up a version for an older one',
   start: () => null,
@@ -31,7 +37,7 @@ const monotonicVersions: Invariant<null, QuorumNode> = {
     if (!old || old === current || type === 'wipe') return { state }
     for (const [key, { version, value }] of Object.entries(old)) {
       const copy = current?.[key]
-      if (copy && !isNewerTag(version, copy.version)) continue
+      if (copy && !isNewerVersionTag(version, copy.version)) continue
       const entry = `${key} = ${String(value)}`
       const why =
         type === 'crash'
@@ -57,13 +63,13 @@ const BUCKETS = 64
 
 const getVersionKey = ({ key, stored: { version } }: KeyedCopy): string => `${key} ${version.number} ${version.by}`
 
-const oneWritePerVersion: Invariant<WriteIndex, QuorumNode> = {
+const oneWritePerVersion: Invariant<WriteIndex, QuorumNodeState> = {
   id: 'one-write-per-version',
   title: 'No two writes have the same version',
   start: () => Array.from({ length: BUCKETS }, () => []),
   step(index, _event, before, after) {
     let next = index
-    let violation: Violation | undefined
+    let violation: InvariantViolation | undefined
     for (const copy of getNewCopies(before, after)) {
       const { op, version } = copy.stored
       const name = getVersionKey(copy)
@@ -88,7 +94,7 @@ interface KeyedCopy {
   readonly stored: VersionedValue
 }
 
-function getNewCopies(before: NodeState<QuorumNode>, after: NodeState<QuorumNode>): readonly KeyedCopy[] {
+function getNewCopies(before: NodeState<QuorumNodeState>, after: NodeState<QuorumNodeState>): readonly KeyedCopy[] {
   const [old, current = {}] = [before.context.disk?.copies, after.context.disk?.copies]
   if (old === current) return []
   return Object.entries(current).flatMap(([key, stored]) => (old?.[key] === stored ? [] : [{ key, stored }]))
@@ -110,7 +116,7 @@ interface OverlapState {
  * Quorum intersection (Gifford 1979): a write to `w` replicas and a later read of `r` overlap if r + w > N. Uses the
  * replicas that actually replied, not the configured R and W.
  */
-const quorumsOverlap: Invariant<OverlapState, QuorumNode> = {
+const quorumsOverlap: Invariant<OverlapState, QuorumNodeState> = {
   id: 'quorums-meet',
   title: 'Reads meet every acknowledged write, if R + W > N',
   start: (nodes) => ({
@@ -126,7 +132,7 @@ const quorumsOverlap: Invariant<OverlapState, QuorumNode> = {
     if (completed.length === 0) return { state: tracked }
     const missed = completed.find((completedOp) =>
       getRequiredVersions(state, completedOp).some((required) =>
-        isNewerTag(required, completedOp.version ?? undefined),
+        isNewerVersionTag(required, completedOp.version ?? undefined),
       ),
     )
     const isTested =
@@ -137,7 +143,11 @@ const quorumsOverlap: Invariant<OverlapState, QuorumNode> = {
   whyVacuous: ({ isTested }) => (isTested ? undefined : 'No read had to meet an acknowledged write.'),
 }
 
-function trackNewReads(state: OverlapState, before: NodeState<QuorumNode>, after: NodeState<QuorumNode>): OverlapState {
+function trackNewReads(
+  state: OverlapState,
+  before: NodeState<QuorumNodeState>,
+  after: NodeState<QuorumNodeState>,
+): OverlapState {
   const [old, current] = [before.context.tasks, after.context.tasks]
   if (old === current) return state
   const fresh = Object.values(current).filter(
@@ -148,7 +158,7 @@ function trackNewReads(state: OverlapState, before: NodeState<QuorumNode>, after
   return { ...state, ackedAtStart: { ...state.ackedAtStart, ...ackedAtStart } }
 }
 
-function untrackReads(state: OverlapState, completed: readonly CompletedOp[]): OverlapState {
+function untrackReads(state: OverlapState, completed: readonly CompletedQuorumOp[]): OverlapState {
   const ackedAtStart = { ...state.ackedAtStart }
   for (const { id } of completed) delete ackedAtStart[id]
   return { ...state, ackedAtStart }
@@ -157,7 +167,7 @@ function untrackReads(state: OverlapState, completed: readonly CompletedOp[]): O
 /** Returns the versions that a read must see, because its replicas must overlap those that acknowledged them. */
 function getRequiredVersions(
   { replicas, acknowledged, ackedAtStart }: OverlapState,
-  completedOp: CompletedOp,
+  completedOp: CompletedQuorumOp,
 ): readonly VersionTag[] {
   const { id, op, key, outcome, readFrom } = completedOp
   if (op !== 'read' || outcome !== 'ok') return []
@@ -167,17 +177,17 @@ function getRequiredVersions(
   )
 }
 
-function recordAck(state: OverlapState, { key, outcome, version, acks }: CompletedOp): OverlapState {
+function recordAck(state: OverlapState, { key, outcome, version, acks }: CompletedQuorumOp): OverlapState {
   if (outcome !== 'ok' || version === null || acks.length === 0) return state
   const known = state.acknowledged[key] ?? []
   const minVersions = Array.from({ length: Math.max(known.length, acks.length + 1) }, (_, copies) => {
     const floor = known[copies]
-    return copies === acks.length && isNewerTag(version, floor) ? version : floor
+    return copies === acks.length && isNewerVersionTag(version, floor) ? version : floor
   })
   return { ...state, acknowledged: { ...state.acknowledged, [key]: minVersions } }
 }
 
-const toViolation = ({ key, readFrom }: CompletedOp, { node }: StepInfo) => ({
+const toViolation = ({ key, readFrom }: CompletedQuorumOp, { node }: HandledStepInfo) => ({
   why: `${node} read ${key} from ${[...new Set(readFrom)].join(', ')} and missed an acknowledged write, although more replies were counted for the read and the write together than there are replicas.`,
   nodes: [...new Set([node, ...readFrom])],
   entries: [key],
@@ -186,10 +196,10 @@ const toViolation = ({ key, readFrom }: CompletedOp, { node }: StepInfo) => ({
 export const invariants = [monotonicVersions, oneWritePerVersion, quorumsOverlap]
 
 interface ClientStep {
-  readonly event: StepInfo
+  readonly event: HandledStepInfo
   readonly client: NodeId
-  readonly started: readonly QuorumTask[]
-  readonly completed: readonly CompletedOp[]
+  readonly started: readonly InFlightQuorumOp[]
+  readonly completed: readonly CompletedQuorumOp[]
 }
 
 /** Creates a metric over the operations that start and complete at clients, regardless of the coordinator. */
@@ -200,7 +210,7 @@ const clientMetric = <S>(
   start: S,
   step: (state: S, step: ClientStep) => S,
   value: (state: S) => number | null,
-): Metric<S, QuorumNode> => ({
+): Metric<S, QuorumNodeState> => ({
   id,
   title,
   unit,
@@ -216,10 +226,12 @@ const clientMetric = <S>(
   value,
 })
 
-const getStartedTasks = (before: NodeState<QuorumNode>, after: NodeState<QuorumNode>): readonly QuorumTask[] =>
-  Object.values(after.context.tasks).filter(({ id }) => !(id in before.context.tasks))
+const getStartedTasks = (
+  before: NodeState<QuorumNodeState>,
+  after: NodeState<QuorumNodeState>,
+): readonly InFlightQuorumOp[] => Object.values(after.context.tasks).filter(({ id }) => !(id in before.context.tasks))
 
-const isSuccessfulRead = ({ op, outcome }: CompletedOp): boolean => op === 'read' && outcome === 'ok'
+const isSuccessfulRead = ({ op, outcome }: CompletedQuorumOp): boolean => op === 'read' && outcome === 'ok'
 
 interface Latencies {
   readonly startedAt: Readonly<Record<NodeId, Micros>>
@@ -234,9 +246,11 @@ const readLatencyMs = clientMetric<Latencies>(
   { startedAt: {}, latencies: emptyChunkedList() },
   ({ startedAt, latencies }, { event: { at }, client, started, completed }) => ({
     startedAt: started.length > 0 ? { ...startedAt, [client]: at } : startedAt,
-    latencies: completed.some(isSuccessfulRead) ? chunkedPush(latencies, at - (startedAt[client] ?? at)) : latencies,
+    latencies: completed.some(isSuccessfulRead)
+      ? chunkedListPush(latencies, at - (startedAt[client] ?? at))
+      : latencies,
   }),
-  ({ latencies }) => medianMs(chunkedSlice(latencies)),
+  ({ latencies }) => medianMs(chunkedListSlice(latencies)),
 )
 
 function medianMs(latencies: readonly Micros[]): number | null {
@@ -272,7 +286,7 @@ export const staleReads = clientMetric<Freshness>(
   (state, { client, started, completed }) => {
     const ackedAtCall = started.length > 0 ? { ...state.ackedAtCall, [client]: toAckedState(state) } : state.ackedAtCall
     const before = ackedAtCall[client] ?? NONE_ACKED
-    const isStale = (completedOp: CompletedOp): boolean =>
+    const isStale = (completedOp: CompletedQuorumOp): boolean =>
       isSuccessfulRead(completedOp) && isStaleRead(completedOp, before)
     return {
       ...completed.reduce((known, completedOp) => recordWrite(known, completedOp, before), toAckedState(state)),
@@ -283,19 +297,23 @@ export const staleReads = clientMetric<Freshness>(
   ({ stale }) => stale,
 )
 
-function isStaleRead({ key, version }: CompletedOp, { acknowledged, replaced }: AckedState): boolean {
+function isStaleRead({ key, version }: CompletedQuorumOp, { acknowledged, replaced }: AckedState): boolean {
   const [floor, superseded] = [acknowledged[key], replaced[key]]
-  if (floor !== undefined && isNewerTag(floor, version ?? undefined)) return true
-  return superseded !== undefined && version !== null && !isNewerTag(version, superseded)
+  if (floor !== undefined && isNewerVersionTag(floor, version ?? undefined)) return true
+  return superseded !== undefined && version !== null && !isNewerVersionTag(version, superseded)
 }
 
-function recordWrite(known: AckedState, { op, key, outcome, version }: CompletedOp, before: AckedState): AckedState {
+function recordWrite(
+  known: AckedState,
+  { op, key, outcome, version }: CompletedQuorumOp,
+  before: AckedState,
+): AckedState {
   if (op === 'read' || outcome !== 'ok' || version === null) return known
   const { acknowledged, replaced } = known
   const floor = before.acknowledged[key]
   return {
-    acknowledged: isNewerTag(version, acknowledged[key]) ? { ...acknowledged, [key]: version } : acknowledged,
-    replaced: floor !== undefined && isNewerTag(floor, version) ? { ...replaced, [key]: floor } : replaced,
+    acknowledged: isNewerVersionTag(version, acknowledged[key]) ? { ...acknowledged, [key]: version } : acknowledged,
+    replaced: floor !== undefined && isNewerVersionTag(floor, version) ? { ...replaced, [key]: floor } : replaced,
   }
 }
 
@@ -305,7 +323,7 @@ interface Traffic {
 }
 
 /** The mean number of messages between coordinators and replicas per read, including read repair. */
-const messagesPerRead: Metric<Traffic, QuorumNode> = {
+const messagesPerRead: Metric<Traffic, QuorumNodeState> = {
   id: 'messagesPerRead',
   unit: 'messages',
   start: () => ({ reads: 0, messages: 0 }),
@@ -356,7 +374,7 @@ const minSuccessRate = clientMetric<RequestCounts>(
 type Winners = Readonly<Record<string, number>>
 
 /** The most compare-and-sets that replaced the same version. More than one violates atomicity. */
-const casWinners: Metric<Winners, QuorumNode> = {
+const casWinners: Metric<Winners, QuorumNodeState> = {
   id: 'casWinners',
   title: 'Compare-and-sets that replaced the same version',
   unit: 'operations',
@@ -369,10 +387,10 @@ const casWinners: Metric<Winners, QuorumNode> = {
 }
 
 /** Returns true for a successful `cas` at its coordinator. The record of a delegating client has no acks. */
-const isSuccessfulCas = ({ op, outcome, value, acks }: CompletedOp): boolean =>
+const isSuccessfulCas = ({ op, outcome, value, acks }: CompletedQuorumOp): boolean =>
   op === 'cas' && outcome === 'ok' && value === true && acks.length > 0
 
-const getReplacedKey = ({ key, replaced }: CompletedOp): string =>
+const getReplacedKey = ({ key, replaced }: CompletedQuorumOp): string =>
   `${key} ${replaced?.number ?? 0} ${replaced?.by ?? ''}`
 
 const increment = (winners: Winners, name: string): Winners => ({ ...winners, [name]: (winners[name] ?? 0) + 1 })

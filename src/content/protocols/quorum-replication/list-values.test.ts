@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import type { QuorumNode } from './definitions.ts'
-import { runQuorum } from './testing/test-run.ts'
+import type { QuorumNodeState } from './definitions.ts'
+import { runQuorumScenario } from './testing/harness.ts'
 
 describe('list values', () => {
   const adds = ['c1', 'c2'].flatMap((client, i) =>
@@ -13,7 +13,7 @@ describe('list values', () => {
     })),
   )
   const guests = (lists: string, workload = adds) =>
-    runQuorum({ clients: 2, knobs: { coordination: 'client', lists }, workload }).items('n1', 'store')
+    runQuorumScenario({ clients: 2, knobs: { coordination: 'client', lists }, workload }).items('n1', 'store')
 
   test('concurrent adds overwrite each other unless lists are joined', () => {
     expect(guests('replace')).toEqual([expect.stringContaining('3 entries')])
@@ -29,7 +29,7 @@ describe('list values', () => {
       value,
       to: 'n1',
     })
-    const run = runQuorum({
+    const run = runQuorumScenario({
       clients: 2,
       knobs: { lists: 'join' },
       workload: [add(100, 'c2', 1), add(500, 'c1', 2)],
@@ -39,7 +39,7 @@ describe('list values', () => {
       ],
     })
     const listsAt = (ms: number) =>
-      ['n1', 'n2', 'n3'].map((id) => (run.node(id, ms).state.context as QuorumNode).disk?.copies['guests']?.value)
+      ['n1', 'n2', 'n3'].map((id) => (run.node(id, ms).state.context as QuorumNodeState).disk?.copies['guests']?.value)
     expect(listsAt(400)).toEqual([[1], [1], undefined])
     expect(listsAt(1000)).toEqual([
       [2, 1],

@@ -1,36 +1,36 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
-import { defineRole } from '../../../core/protocol-kit/role.ts'
+import { defineNodeRole } from '../../../core/protocol-kit/define-node-role.ts'
 import { invariants, metrics } from './invariants.ts'
 import * as coordinator from './rules/coordinator.ts'
-import * as guards from './rules/guards.ts'
-import * as replicaRules from './rules/replica.ts'
+import * as guards from './rules/phase-guards.ts'
+import * as replicaRules from './rules/replica-and-repair.ts'
 import { initQuorumClient, initQuorumServer, quorumSpec } from './definitions.ts'
 import { label, visuals, repairOverwrites, replica, view } from './view.ts'
 
 const rules = { ...coordinator, ...replicaRules, ...guards }
 
 /** The client role, whose states follow the phases of its current operation. */
-const client = defineRole(quorumSpec, rules, {
+const client = defineNodeRole(quorumSpec, rules, {
   start: initQuorumClient,
   chart: {
     initial: 'idle',
     on: {
-      got: { actions: 'handleGetResponse' },
-      kept: { actions: 'handlePutAck' },
-      deadlineTimeout: { actions: 'expireTasks' },
-      againTimeout: { actions: 'retryRequests' },
+      got: { actions: 'handleReplicaGetResponse' },
+      kept: { actions: 'handleReplicaPutAck' },
+      deadlineTimeout: { actions: 'expireOverdueQuorumOps' },
+      againTimeout: { actions: 'retryReplicaRequests' },
     },
     states: {
-      idle: { on: { start: { actions: 'startQuorumNode' }, op: { target: 'asked', actions: 'startOperation' } } },
+      idle: { on: { start: { actions: 'startQuorumNode' }, op: { target: 'asked', actions: 'startQuorumOperation' } } },
       asked: {
         always: [
-          { guard: 'isDelegated', target: 'waiting' },
+          { guard: 'hasDelegatedOp', target: 'waiting' },
           { guard: 'isInReadPhase', target: 'gathering' },
           { guard: 'isInWritePhase', target: 'storing' },
         ],
       },
       waiting: {
-        on: { response: { actions: 'handleResponse' } },
+        on: { response: { actions: 'finishDelegatedOp' } },
         always: { guard: 'isComplete', target: 'idle' },
       },
       gathering: {
@@ -85,19 +85,19 @@ export const protocol = defineProtocol(quorumSpec, rules, {
       serving: {
         initial: 'replica',
         on: {
-          request: { actions: 'handleRequest' },
-          get: { actions: 'handleGet' },
-          put: { actions: 'handlePut' },
-          got: { actions: 'handleGetResponse' },
-          kept: { actions: 'handlePutAck' },
-          deadlineTimeout: { actions: 'expireTasks' },
-          againTimeout: { actions: 'retryRequests' },
-          handoffTimeout: { actions: 'sendHints' },
+          request: { actions: 'coordinateClientRequest' },
+          get: { actions: 'handleReplicaGet' },
+          put: { actions: 'handleReplicaPut' },
+          got: { actions: 'handleReplicaGetResponse' },
+          kept: { actions: 'handleReplicaPutAck' },
+          deadlineTimeout: { actions: 'expireOverdueQuorumOps' },
+          againTimeout: { actions: 'retryReplicaRequests' },
+          handoffTimeout: { actions: 'sendHintedHandoffs' },
           scrubTimeout: { actions: 'runAntiEntropy' },
         },
         states: {
-          replica: { always: { guard: 'isBusy', target: 'coordinator' } },
-          coordinator: { always: { guard: 'isIdle', target: 'replica' } },
+          replica: { always: { guard: 'hasOpenQuorumOps', target: 'coordinator' } },
+          coordinator: { always: { guard: 'hasNoQuorumOps', target: 'replica' } },
         },
       },
     },

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { createPlan } from '../../../core/engine/plan.ts'
+import { createRunPlan } from '../../../core/engine/run-plan.ts'
 import { Simulation } from '../../../core/engine/simulation.ts'
-import { runToEnd } from '../../../runtime/verdicts.ts'
-import { clusterScenario, readOp, writeOp } from '../testing/scenario-builders.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
+import { clusterTestScenario, workloadReadOp, workloadWriteOp } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 import { staleReads } from './invariants.ts'
-import { runQuorum } from './testing/test-run.ts'
+import { runQuorumScenario } from './testing/harness.ts'
 
 /** Compares the simulation with quorum theory and with published results. */
 
@@ -22,7 +22,7 @@ describe('quorum overlap (Gifford 1979): the worst case for every R, W and N up 
   /** Delays the write to the last N − W replicas, and makes those replicas reply to the reader first. */
   function countStaleReads(n: number, r: number, w: number): number | null | undefined {
     const late = upTo(n).slice(w).map(server)
-    const scenario = clusterScenario(protocol, {
+    const scenario = clusterTestScenario(protocol, {
       nodes: n,
       clients: 2,
       knobs: { ...singleWriter, readQuorum: r, writeQuorum: w },
@@ -30,15 +30,18 @@ describe('quorum overlap (Gifford 1979): the worst case for every R, W and N up 
         clientDelayMs: [10, 10],
         links: late.map((to) => ({ from: 'c2', to, both: true, delayMs: [1, 1] })),
       },
-      workload: [writeOp(100, 0), writeOp(600, 1), readOp(700, { client: 'c2' })],
+      workload: [workloadWriteOp(100, 0), workloadWriteOp(600, 1), workloadReadOp(700, { client: 'c2' })],
       script: late.map((to) => ({ atMs: 500, do: 'slowLink', from: 'c1', to, delayMs: 150 })),
     })
-    return runToEnd(scenario, protocol).measures['staleReads']
+    return runScenarioHeadless(scenario, protocol).measures['staleReads']
   }
 
   test.each(cases)('N = %i, R = %i, W = %i: a stale read and a warning occur exactly if R + W ≤ N', (n, r, w) => {
     expect(countStaleReads(n, r, w)).toBe(r + w <= n ? 1 : 0)
-    const { config } = createPlan(clusterScenario(protocol, { knobs: { readQuorum: r, writeQuorum: w } }), protocol)
+    const { config } = createRunPlan(
+      clusterTestScenario(protocol, { knobs: { readQuorum: r, writeQuorum: w } }),
+      protocol,
+    )
     expect(protocol.configWarnings?.(config, n)).toHaveLength(r + w <= n ? 1 : 0)
   })
 })
@@ -47,11 +50,11 @@ describe('availability', () => {
   const crash = (node: string): Intervention => ({ atMs: 50, do: 'crash', node })
 
   const succeeds = (n: number, quorum: number, dead: readonly string[]): readonly boolean[] =>
-    runToEnd(
-      clusterScenario(protocol, {
+    runScenarioHeadless(
+      clusterTestScenario(protocol, {
         nodes: n,
         knobs: { ...singleWriter, readQuorum: quorum, writeQuorum: quorum },
-        workload: [writeOp(100, 1), readOp(1000)],
+        workload: [workloadWriteOp(100, 1), workloadReadOp(1000)],
         script: dead.map(crash),
       }),
       protocol,
@@ -80,7 +83,7 @@ describe('probabilistically bounded staleness (Bailis et al. 2012), R = W = 1, N
   const PAIRS = 100
   const runPairs = (seed: number, delayMs: readonly [number, number], writeQuorum: number): Simulation => {
     const base = { every: 500, client: 'c1', key: 'x' }
-    const scenario = clusterScenario(protocol, {
+    const scenario = clusterTestScenario(protocol, {
       seed,
       knobs: { ...singleWriter, readQuorum: 1, writeQuorum },
       network: { clientDelayMs: [...delayMs] },
@@ -90,7 +93,7 @@ describe('probabilistically bounded staleness (Bailis et al. 2012), R = W = 1, N
         { ...base, atMs: 1, op: 'read' },
       ],
     })
-    const simulation = new Simulation(createPlan(scenario, protocol), { reducers: [staleReads] })
+    const simulation = new Simulation(createRunPlan(scenario, protocol), { reducers: [staleReads] })
     simulation.runTo(simulation.plan.endsAt)
     return simulation
   }
@@ -132,6 +135,6 @@ describe('probabilistically bounded staleness (Bailis et al. 2012), R = W = 1, N
 })
 
 test('limits a quorum size to the number of replicas', () => {
-  const run = runQuorum({ knobs: { ...singleWriter, writeQuorum: 7 }, workload: [writeOp(100, 1)] })
+  const run = runQuorumScenario({ knobs: { ...singleWriter, writeQuorum: 7 }, workload: [workloadWriteOp(100, 1)] })
   expect([run.outcomes(), run.copies(102)]).toEqual([['ok@4'], ['1 · v1', '1 · v1', '1 · v1']])
 })

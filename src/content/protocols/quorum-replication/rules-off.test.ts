@@ -1,7 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario.ts'
-import { crashAndRestart } from '../testing/interventions.ts'
-import { findViolatedChecks, clusterScenario, readOp, writeOp } from '../testing/scenario-builders.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import { crashAndRestart } from '../testing/intervention-builders.ts'
+import {
+  findViolatedChecks,
+  clusterTestScenario,
+  workloadReadOp,
+  workloadWriteOp,
+} from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 
 const violationsWithout = (scenario: Scenario, ...rulesOff: string[]) =>
@@ -15,11 +20,11 @@ const readerLinks = [
   { from: 'c2', to: 'n3', both: true, delayMs: [1, 1] as [number, number] },
 ]
 const createScenario = (overrides: Partial<Scenario>): Scenario =>
-  clusterScenario(protocol, { knobs, clients: 2 }, overrides)
+  clusterTestScenario(protocol, { knobs, clients: 2 }, overrides)
 
 test('`newest-stays`: a delayed write overwrites a newer one', () => {
   const scenario = createScenario({
-    workload: [writeOp(100, 1), writeOp(200, 2)],
+    workload: [workloadWriteOp(100, 1), workloadWriteOp(200, 2)],
     script: [{ atMs: 50, do: 'hold', from: 'c1', to: 'n3', type: 'put', forMs: 300 }],
   })
   expect(violationsWithout(scenario)).toEqual([])
@@ -29,7 +34,7 @@ test('`newest-stays`: a delayed write overwrites a newer one', () => {
 test('`newest-answers`: a read returns the first reply even though it is stale', () => {
   const scenario = createScenario({
     network: { clientDelayMs: [2, 2], links: readerLinks },
-    workload: [writeOp(100, 1), writeOp(200, 2), readOp(300, { client: 'c2' })],
+    workload: [workloadWriteOp(100, 1), workloadWriteOp(200, 2), workloadReadOp(300, { client: 'c2' })],
     script: [{ atMs: 150, do: 'hold', from: 'c1', to: 'n3', type: 'put', forMs: 500 }],
   })
   expect(violationsWithout(scenario)).toEqual([])
@@ -39,7 +44,7 @@ test('`newest-answers`: a read returns the first reply even though it is stale',
 test('`count-replicas-once`: a duplicated ack counts as two replicas', () => {
   const scenario = createScenario({
     network: { clientDelayMs: [2, 2], links: readerLinks },
-    workload: [writeOp(100, 1), writeOp(200, 2), readOp(300, { client: 'c2' })],
+    workload: [workloadWriteOp(100, 1), workloadWriteOp(200, 2), workloadReadOp(300, { client: 'c2' })],
     script: [
       { atMs: 150, do: 'hold', from: 'c1', to: 'n2', type: 'put', forMs: 500 },
       { atMs: 150, do: 'hold', from: 'c1', to: 'n3', type: 'put', forMs: 500 },
@@ -53,7 +58,7 @@ test('`count-replicas-once`: a duplicated ack counts as two replicas', () => {
 test('`stored-before-ack`: a replica loses an acknowledged write in a crash', () => {
   const scenario = createScenario({
     network: { clientDelayMs: [2, 2], links: readerLinks },
-    workload: [writeOp(100, 1), writeOp(200, 2), readOp(300, { client: 'c2' })],
+    workload: [workloadWriteOp(100, 1), workloadWriteOp(200, 2), workloadReadOp(300, { client: 'c2' })],
     script: [
       { atMs: 150, do: 'hold', from: 'c1', to: 'n3', type: 'put', forMs: 500 },
       ...crashAndRestart(250, 'n2', 260),
@@ -64,8 +69,8 @@ test('`stored-before-ack`: a replica loses an acknowledged write in a crash', ()
 })
 
 describe('`serve-once`: a duplicated request', () => {
-  const scenario = clusterScenario(protocol, {
-    workload: [writeOp(100, 1), writeOp(200, 2), readOp(500)],
+  const scenario = clusterTestScenario(protocol, {
+    workload: [workloadWriteOp(100, 1), workloadWriteOp(200, 2), workloadReadOp(500)],
     script: [
       { atMs: 100, do: 'duplicate', from: 'c1', to: 'n1', type: 'request' },
       { atMs: 100, do: 'hold', from: 'c1', to: 'n1', sentAtMs: 100, type: 'request', copy: 1, forMs: 200 },

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import type { NodeView } from '../../../core/engine/world.ts'
-import { runToEnd } from '../../../runtime/verdicts.ts'
-import { crashAndRestart } from '../testing/interventions.ts'
-import { clusterScenario, readOp, writeOp } from '../testing/scenario-builders.ts'
-import type { QuorumNode } from './definitions.ts'
+import type { NodeSnapshot } from '../../../core/engine/world-snapshot-types.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
+import { crashAndRestart } from '../testing/intervention-builders.ts'
+import { clusterTestScenario, workloadReadOp, workloadWriteOp } from '../testing/scenario-builders.ts'
+import type { QuorumNodeState } from './definitions.ts'
 import { protocol } from './protocol.ts'
-import { runQuorum } from './testing/test-run.ts'
+import { runQuorumScenario } from './testing/harness.ts'
 
 /** A partition that separates n3 and its client c3 from the rest. */
 const partition: Intervention = {
@@ -21,15 +21,15 @@ const heal: Intervention = { atMs: 1500, do: 'heal' }
 
 describe('a partition that heals while the coordinator waits', () => {
   const longTimeouts = { quorumTimeoutMs: 3000, clientTimeoutMs: 4000 }
-  const base = { clients: 3, endMs: 5000, workload: [writeOp(100, 1), readOp(600, { client: 'c3' })] }
+  const base = { clients: 3, endMs: 5000, workload: [workloadWriteOp(100, 1), workloadReadOp(600, { client: 'c3' })] }
   const script = [partition, { ...heal, atMs: 700 }]
 
   test('fails the read if requests are not retried', () => {
-    expect(runQuorum({ ...base, script, knobs: longTimeouts }).outcomes()).toEqual(['ok@44', 'failed@3004'])
+    expect(runQuorumScenario({ ...base, script, knobs: longTimeouts }).outcomes()).toEqual(['ok@44', 'failed@3004'])
   })
 
   test('only delays the read if requests are retried', () => {
-    const run = runQuorum({ ...base, script, knobs: { ...longTimeouts, askAgainMs: 60 } })
+    const run = runQuorumScenario({ ...base, script, knobs: { ...longTimeouts, askAgainMs: 60 } })
     expect(run.outcomes()).toEqual(['ok@44', 'ok 1@144'])
     expect(run.notes('asksAgain')).toEqual(['asksAgain n3@662', 'asksAgain n3@722'])
   })
@@ -37,7 +37,7 @@ describe('a partition that heals while the coordinator waits', () => {
   test('resends a write only to replicas that have not acknowledged it', () => {
     const lost: Intervention = { atMs: 0, do: 'drop', from: 'n1', to: 'n3', type: 'put', nth: 1 }
     const knobs = { ...longTimeouts, writeQuorum: 3, askAgainMs: 60 }
-    const run = runQuorum({ workload: [writeOp(100, 1)], script: [lost], knobs })
+    const run = runQuorumScenario({ workload: [workloadWriteOp(100, 1)], script: [lost], knobs })
     expect([run.outcomes(), run.copies()]).toEqual([['ok@104'], ['1 · v1', '1 · v1', '1 · v1']])
     const puts = run.timeline.trace.filter((event) => event.kind === 'send' && event.message.type === 'put')
     expect(puts).toHaveLength(3)
@@ -45,18 +45,22 @@ describe('a partition that heals while the coordinator waits', () => {
 })
 
 describe('quorum timeout', () => {
-  const workload = [writeOp(100, 1), readOp(600, { client: 'c3' }), writeOp(900, 2, { client: 'c3' })]
+  const workload = [
+    workloadWriteOp(100, 1),
+    workloadReadOp(600, { client: 'c3' }),
+    workloadWriteOp(900, 2, { client: 'c3' }),
+  ]
   const base = { clients: 3, workload, script: [partition] }
 
   test('refuse: fails reads, and writes that no replica has stored', () => {
-    const run = runQuorum({ ...base, knobs: { withoutQuorum: 'refuse' } })
+    const run = runQuorumScenario({ ...base, knobs: { withoutQuorum: 'refuse' } })
     expect(run.outcomes()).toEqual(['ok@44', 'failed@204', 'failed@204'])
     expect(run.notes('refuses')).toEqual(['refuses n3@802', 'refuses n3@1102'])
     expect(run.copies()).toEqual(['1 · v1', '1 · v1', '1 · v1'])
   })
 
   test('answer: completes reads and writes with the local copy', () => {
-    const run = runQuorum({ ...base, knobs: { withoutQuorum: 'answer' } })
+    const run = runQuorumScenario({ ...base, knobs: { withoutQuorum: 'answer' } })
     expect(run.outcomes()).toEqual(['ok@44', 'ok 1@204', 'ok@404'])
     expect(run.notes('goesOnAlone', 'acknowledgesAlone')).toEqual([
       'goesOnAlone n3@802',
@@ -68,7 +72,7 @@ describe('quorum timeout', () => {
 
   test('a write that one replica has already stored has an unknown outcome', () => {
     const knobs = { withoutQuorum: 'refuse', versionsFrom: 'own-count', clientTimeoutMs: 400 } as const
-    const run = runQuorum({ ...base, knobs })
+    const run = runQuorumScenario({ ...base, knobs })
     expect([run.outcomes()[2], run.notes('leavesOpen'), run.copies()]).toEqual([
       'unknown@400',
       ['leavesOpen n3@1102'],
@@ -78,36 +82,36 @@ describe('quorum timeout', () => {
 
   test('a coordinating client fails its own operations', () => {
     const knobs = { coordination: 'client', withoutQuorum: 'refuse' } as const
-    const run = runQuorum({ ...base, knobs })
+    const run = runQuorumScenario({ ...base, knobs })
     expect(run.outcomes()).toEqual(['ok@8', 'failed@200', 'failed@200'])
   })
 
   test('fails even in `answer` mode if no replica replies', () => {
     const knobs = { coordination: 'client', withoutQuorum: 'answer' } as const
     const script = ['n1', 'n2', 'n3'].map((node): Intervention => ({ atMs: 500, do: 'crash', node }))
-    expect(runQuorum({ knobs, workload: [readOp(600)], script }).outcomes()).toEqual(['failed@200'])
+    expect(runQuorumScenario({ knobs, workload: [workloadReadOp(600)], script }).outcomes()).toEqual(['failed@200'])
   })
 
   test('firing the deadline timer early expires only the current operation', () => {
     const script: Intervention[] = [partition, { atMs: 650, do: 'timeout', node: 'n3', timer: 'deadline' }]
-    const run = runQuorum({ ...base, script })
+    const run = runQuorumScenario({ ...base, script })
     expect(run.outcomes()).toEqual(['ok@44', 'failed@52', 'failed@204'])
   })
 
   test('applies a change of `withoutQuorum` to an operation in progress', () => {
     const script: Intervention[] = [partition, { atMs: 650, do: 'set', knob: 'withoutQuorum', value: 'answer' }]
-    expect(runQuorum({ ...base, script }).outcomes()[1]).toBe('ok 1@204')
+    expect(runQuorumScenario({ ...base, script }).outcomes()[1]).toBe('ok 1@204')
   })
 })
 
 describe('hinted handoff (DeCandia et al. 2007, §4.6)', () => {
-  const hintsOf = ({ state }: NodeView) => (state.context as QuorumNode).disk?.hints
+  const hintsOf = ({ state }: NodeSnapshot) => (state.context as QuorumNodeState).disk?.hints
   const knobs = { handoffEveryMs: 100, withoutQuorum: 'answer' } as const
 
   test('resends a missed write until the replica acknowledges it', () => {
-    const run = runQuorum({
+    const run = runQuorumScenario({
       knobs,
-      workload: [writeOp(100, 1), writeOp(600, 2)],
+      workload: [workloadWriteOp(100, 1), workloadWriteOp(600, 2)],
       clients: 3,
       script: [partition, heal],
     })
@@ -120,7 +124,12 @@ describe('hinted handoff (DeCandia et al. 2007, §4.6)', () => {
 
   test('hints survive a coordinator crash', () => {
     const script: Intervention[] = [partition, ...crashAndRestart(1000, 'n1', 1100), heal]
-    const run = runQuorum({ knobs, workload: [writeOp(100, 1), writeOp(600, 2)], clients: 3, script })
+    const run = runQuorumScenario({
+      knobs,
+      workload: [workloadWriteOp(100, 1), workloadWriteOp(600, 2)],
+      clients: 3,
+      script,
+    })
     expect(run.copies()).toEqual(['2 · v2', '2 · v2', '2 · v2'])
   })
 
@@ -128,20 +137,20 @@ describe('hinted handoff (DeCandia et al. 2007, §4.6)', () => {
     const conflicting = {
       knobs,
       clients: 3,
-      workload: [writeOp(100, 1), writeOp(600, 2), writeOp(650, 3, { client: 'c3' })],
+      workload: [workloadWriteOp(100, 1), workloadWriteOp(600, 2), workloadWriteOp(650, 3, { client: 'c3' })],
       script: [partition, heal],
     }
-    const { measures, verdicts } = runToEnd(clusterScenario(protocol, conflicting), protocol)
+    const { measures, verdicts } = runScenarioHeadless(clusterTestScenario(protocol, conflicting), protocol)
     expect(measures['ok']).toBe(3)
     expect(verdicts.find(({ check }) => check === 'replicas-converge')?.holds).toBe(true)
-    expect(runQuorum(conflicting).copies()).toEqual(['3 · v2', '3 · v2', '3 · v2'])
+    expect(runQuorumScenario(conflicting).copies()).toEqual(['3 · v2', '3 · v2', '3 · v2'])
   })
 
   test('replicas stay divergent if handoff is off', () => {
     const noHandoff = { ...knobs, handoffEveryMs: 0 }
-    const run = runQuorum({
+    const run = runQuorumScenario({
       knobs: noHandoff,
-      workload: [writeOp(100, 1), writeOp(600, 2)],
+      workload: [workloadWriteOp(100, 1), workloadWriteOp(600, 2)],
       clients: 3,
       script: [partition, heal],
     })
@@ -153,7 +162,7 @@ describe('a full disk', () => {
   const full: Intervention = { atMs: 50, do: 'diskFull', node: 'n3', on: true }
 
   test('crashes the replica, and the write completes on the other two', () => {
-    const run = runQuorum({ workload: [writeOp(100, 1)], script: [full] })
+    const run = runQuorumScenario({ workload: [workloadWriteOp(100, 1)], script: [full] })
     expect([run.outcomes(), run.copies()]).toEqual([['ok@44'], ['1 · v1', '1 · v1', undefined]])
     expect(run.node('n3').state.up).toBe('down')
   })

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { readOp, writeOp } from '../testing/scenario-builders.ts'
+import { workloadReadOp, workloadWriteOp } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
-import { runQuorum } from './testing/test-run.ts'
+import { runQuorumScenario } from './testing/harness.ts'
 
-const workload = [writeOp(100, 1), readOp(200)]
+const workload = [workloadWriteOp(100, 1), workloadReadOp(200)]
 
 test("a client's badge counts the replies and acks received", () => {
-  const run = runQuorum({
+  const run = runQuorumScenario({
     knobs: { coordination: 'client' },
     network: { clientDelayMs: [2, 2], links: [{ from: 'c1', to: 'n1', both: true, delayMs: [1, 1] }] },
     workload,
@@ -25,13 +25,13 @@ test("a client's badge counts the replies and acks received", () => {
 })
 
 test('a server shows its copies with their versions', () => {
-  const run = runQuorum({ workload })
+  const run = runQuorumScenario({ workload })
   expect(run.items('n2', 'store')).toEqual(['x: 1 · v1'])
   expect(protocol.replica(run.node('n2').state)).toEqual([{ key: 'x', value: 1, op: 'c1@100', state: 'stored' }])
 })
 
 test('labels messages, with a version query as the first round of a write', () => {
-  const run = runQuorum({ workload })
+  const run = runQuorumScenario({ workload })
   const labels = run.events('deliver').map(({ message }) => protocol.label(message).text)
   expect([...new Set(labels)]).toEqual([
     'write x = 1',

@@ -1,11 +1,18 @@
-import type { Config, ReplicaEntry, MessageLabel, NodeState, Value, View } from '../../../core/engine/protocol.ts'
-import { createRow, type Visual } from '../../../core/engine/visuals.ts'
+import type {
+  Config,
+  ReplicaEntry,
+  MessageLabel,
+  NodeState,
+  Value,
+  NodeRoleDisplay,
+} from '../../../core/engine/protocol.ts'
+import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
-import type { GetResponse, QuorumNode, QuorumMessage, QuorumTask } from './definitions.ts'
-import { isNewerTag, formatQuorumValue } from './versions.ts'
-import type { VersionedValue } from './versions.ts'
+import type { ReplicaGetResponse, QuorumNodeState, QuorumMessage, InFlightQuorumOp } from './definitions.ts'
+import { isNewerVersionTag, formatQuorumValue } from './versioned-values.ts'
+import type { VersionedValue } from './versioned-values.ts'
 
-export function view({ role, leaf, context: { tasks } }: NodeState<QuorumNode>): View {
+export function view({ role, leaf, context: { tasks } }: NodeState<QuorumNodeState>): NodeRoleDisplay {
   const active = Object.values(tasks).find(({ phase }) => phase !== 'linger')
   const badge = active && progressBadge(active)
   return {
@@ -16,7 +23,7 @@ export function view({ role, leaf, context: { tasks } }: NodeState<QuorumNode>):
 }
 
 /** Returns the number of replies (first phase) or acks (second phase) received so far. */
-function progressBadge({ phase, replies, acks }: QuorumTask): string | undefined {
+function progressBadge({ phase, replies, acks }: InFlightQuorumOp): string | undefined {
   if (phase === 'gather') return `${replies.length} heard`
   return phase === 'store' ? `${acks.length} stored` : undefined
 }
@@ -25,8 +32,8 @@ const sortedEntries = (
   copies: Readonly<Record<string, VersionedValue>>,
 ): readonly (readonly [string, VersionedValue])[] => Object.entries(copies).toSorted(([a], [b]) => (a < b ? -1 : 1))
 
-export const visuals = ({ context: { disk } }: NodeState<QuorumNode>): readonly Visual[] => [
-  createRow(
+export const visuals = ({ context: { disk } }: NodeState<QuorumNodeState>): readonly ProtocolVisual[] => [
+  createRowVisual(
     'store',
     'Store',
     sortedEntries(disk?.copies ?? {}).map(([key, { value, version, op }]) => ({
@@ -39,7 +46,7 @@ export const visuals = ({ context: { disk } }: NodeState<QuorumNode>): readonly 
   ),
 ]
 
-export const replica = ({ context: { disk } }: NodeState<QuorumNode>): readonly ReplicaEntry[] =>
+export const replica = ({ context: { disk } }: NodeState<QuorumNodeState>): readonly ReplicaEntry[] =>
   sortedEntries(disk?.copies ?? {}).flatMap(([key, { value, op, addedBy }]) =>
     addedBy
       ? addedBy.map((by, i) => ({
@@ -51,11 +58,11 @@ export const replica = ({ context: { disk } }: NodeState<QuorumNode>): readonly 
       : [{ key, value, op, state: 'stored' }],
   )
 
-export function repairOverwrites(servers: readonly NodeState<QuorumNode>[], config: Config): readonly string[] {
+export function repairOverwrites(servers: readonly NodeState<QuorumNodeState>[], config: Config): readonly string[] {
   if (config['repair'] === 'none') return []
   const stores = servers.map(({ context }) => context.disk?.copies ?? {})
   const isOutdated = ([key, { version, addedBy }]: readonly [string, VersionedValue]): boolean =>
-    !addedBy && stores.some((store) => store[key] && isNewerTag(store[key].version, version))
+    !addedBy && stores.some((store) => store[key] && isNewerVersionTag(store[key].version, version))
   return stores.flatMap((store) => Object.entries(store).filter(isOutdated)).map(([, { op }]) => op)
 }
 
@@ -78,7 +85,7 @@ export function label(message: QuorumMessage | ClientMessage): MessageLabel | un
   }
 }
 
-const formatGetResponse = ({ op, key, stored }: GetResponse): string =>
+const formatGetResponse = ({ op, key, stored }: ReplicaGetResponse): string =>
   op === 'write' ? `version ${stored?.version.number ?? 0}` : `${key} = ${formatQuorumValue(stored?.value)}`
 
 const PUT_LABELS = { write: 'keep', repair: 'repair', handoff: 'hand over' } as const

@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest'
-import { raftTable, testCases } from '../../../testing/test-cases.ts'
-import { readKey } from './state-machine.ts'
-import { ackAll, createLeader, RaftHarness, createRaftConfig } from './testing/harness.ts'
+import { readEtcdRaftTestTable, testOwnAndThirdPartyCases } from '../../../testing/third-party-cases.ts'
+import { readStateMachineKey } from './key-value-state-machine.ts'
+import { ackAll, createLeader, SingleRaftServerHarness, createRaftConfig } from './testing/single-server-harness.ts'
 
 describe('§8 clients', () => {
   test('responds to a request only once its entry is committed', () => {
     const server = createLeader().request('c1', 'a', 'write', 'x', 1, 1)
     expect([server.sent('response'), server.sent('appendEntries').length]).toEqual([[], 2])
     expect(ackAll(server).sent('response')).toEqual([{ type: 'response', id: 'a', outcome: 'ok' }])
-    expect(readKey(server.context.stateMachine, 'x')).toBe(1)
+    expect(readStateMachineKey(server.context.stateMachine, 'x')).toBe(1)
   })
 
   test('a follower redirects to the leader, if it knows one', () => {
-    const server = new RaftHarness({ term: 1 }).request('c1', 'a', 'write', 'x', 1, 1)
+    const server = new SingleRaftServerHarness({ term: 1 }).request('c1', 'a', 'write', 'x', 1, 1)
     expect(server.sent('redirect')).toEqual([{ type: 'redirect', id: 'a' }])
     server.receive('n2', server.appendEntries(0, 0, [])).request('c1', 'a', 'write', 'x', 1, 1)
     expect(server.sent('redirect')).toEqual([{ type: 'redirect', id: 'a', leader: 'n2' }])
@@ -32,7 +32,7 @@ describe('§8 clients', () => {
   })
 
   test("a new leader responds only to a client's latest inherited command", () => {
-    const server = new RaftHarness({ term: 1, terms: [1] })
+    const server = new SingleRaftServerHarness({ term: 1, terms: [1] })
     const command = (id: string, serial: number) => ({
       id,
       client: 'c1',
@@ -59,7 +59,7 @@ describe('thesis §6.3 sessions', () => {
   test('applies a command once even if a retry appends it twice', () => {
     const server = createLeader().request('c1', 'a', 'append', 'l', 1, 1).request('c1', 'a', 'append', 'l', 1, 1)
     expect(ackAll(server).sent('response')).toHaveLength(1)
-    expect([server.context.log.length, readKey(server.context.stateMachine, 'l')]).toEqual([3, [1]])
+    expect([server.context.log.length, readStateMachineKey(server.context.stateMachine, 'l')]).toEqual([3, [1]])
     expect(server.notes()).toContain('appliedOnce')
   })
 
@@ -71,19 +71,19 @@ describe('thesis §6.3 sessions', () => {
   test("skips a command that reaches the log after the session's next command", () => {
     const server = createLeader().request('c1', 'b', 'append', 'l', 2, 2).request('c1', 'a', 'append', 'l', 1, 1)
     expect(ackAll(server).sent('response')).toEqual([{ type: 'response', id: 'b', outcome: 'ok' }])
-    expect(readKey(server.context.stateMachine, 'l')).toEqual([2])
+    expect(readStateMachineKey(server.context.stateMachine, 'l')).toEqual([2])
   })
 
   test('applies a retried command twice with apply-once off', () => {
     const server = createLeader('log', ['apply-once'])
     ackAll(ackAll(server.request('c1', 'a', 'append', 'l', 1, 1)).request('c1', 'a', 'append', 'l', 1, 1))
-    expect(readKey(server.context.stateMachine, 'l')).toEqual([1, 1])
+    expect(readStateMachineKey(server.context.stateMachine, 'l')).toEqual([1, 1])
     expect(server.notes()).toContain('appliedAgain')
   })
 })
 
 describe('thesis §6.4 reads', () => {
-  const read = (server: RaftHarness) => server.request('c1', 'r', 'read', 'x', null, 1)
+  const read = (server: SingleRaftServerHarness) => server.request('c1', 'r', 'read', 'x', null, 1)
 
   test('log: appends a read as a log entry', () => {
     expect(read(createLeader('log')).context.log.length).toBe(2)
@@ -98,7 +98,7 @@ describe('thesis §6.4 reads', () => {
   })
 
   test('readIndex: waits until an entry of the current term is committed', () => {
-    const server = new RaftHarness({
+    const server = new SingleRaftServerHarness({
       term: 1,
       terms: [1],
       config: createRaftConfig({ readMode: 'readIndex' }),
@@ -132,11 +132,11 @@ describe('thesis §6.4 reads', () => {
   })
 
   // Thesis §6.4: the read index is the commit index. The no-op and each write add one to it; a read adds nothing.
-  testCases(
+  testOwnAndThirdPartyCases(
     'the read index covers the no-op and all committed writes',
     [{ writes: [0, 3, 0, 2], indexes: [1, 4, 4, 6] }],
     () => {
-      const rows: { proposals_before: number; readIndex: number }[] = raftTable('read_index').rows
+      const rows: { proposals_before: number; readIndex: number }[] = readEtcdRaftTestTable('read_index').rows
       return [{ writes: rows.map((row) => row.proposals_before), indexes: rows.map((row) => row.readIndex) }]
     },
     ({ writes, indexes }) => {

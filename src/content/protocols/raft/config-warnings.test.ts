@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { createPlan } from '../../../core/engine/plan.ts'
-import { runToEnd } from '../../../runtime/verdicts.ts'
-import { clusterScenario } from '../testing/scenario-builders.ts'
+import { createRunPlan } from '../../../core/engine/run-plan.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
+import { clusterTestScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 
 const getWarnings = (servers: number, knobs = {}) =>
-  protocol.configWarnings?.(createPlan(clusterScenario(protocol, { knobs }), protocol).config, servers)
+  protocol.configWarnings?.(createRunPlan(clusterTestScenario(protocol, { knobs }), protocol).config, servers)
 
 test('warns about an even number of servers only', () => {
   expect([1, 2, 3, 4, 5].filter((servers) => getWarnings(servers)?.length === 0)).toEqual([1, 3, 5])
@@ -14,7 +14,7 @@ test('warns about an even number of servers only', () => {
 
 test('warns about a heartbeat interval above the election timeout, which deposes leaders', () => {
   const countTerms = (heartbeatMs: number) =>
-    runToEnd(clusterScenario(protocol, { knobs: { heartbeatMs } }), protocol).measures['termsSeen']
+    runScenarioHeadless(clusterTestScenario(protocol, { knobs: { heartbeatMs } }), protocol).measures['termsSeen']
   expect(getWarnings(3, { heartbeatMs: 149 })).toEqual([])
   expect(countTerms(100)).toBe(1)
   expect(getWarnings(3, { heartbeatMs: 400 })).toHaveLength(1)
@@ -35,7 +35,7 @@ test.each([
   ['a majority of the members is behind', 1, [disk(5, fullConfig, { term: 5 }), disk(1), disk(1)]],
 ])('initial disks where %s get %i warnings', (_name, count, initialDisks) => {
   const nodes = initialDisks.map((initial, i) => ({ id: `n${i + 1}`, ...(initial && { disk: initial }) }))
-  const plan = createPlan(clusterScenario(protocol, { nodes, clients: 0 }), protocol)
+  const plan = createRunPlan(clusterTestScenario(protocol, { nodes, clients: 0 }), protocol)
   const disks = new Map(plan.nodes.map((node) => [node.id, node.disk]))
   expect(protocol.configWarnings?.(plan.config, 3, disks)).toHaveLength(count)
 })

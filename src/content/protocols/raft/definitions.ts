@@ -1,13 +1,17 @@
 import { emptyChunkedList, toChunkedList } from '../../../core/engine/chunked-list.ts'
-import type { BootInfo, Micros, NodeId } from '../../../core/engine/protocol.ts'
+import type { NodeBootInfo, Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { Vote } from '../../../core/protocol-kit/quorum.ts'
-import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
-import { toLogEntry, type InitialRaftDisk } from './initial-disk.ts'
-import { findLatestConfiguration } from './log.ts'
+import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
+import type {
+  ProtocolConfigOf,
+  Decision as DecisionOf,
+  ProtocolEventOf,
+} from '../../../core/protocol-kit/protocol-spec.ts'
+import { initialDiskEntryToRaftEntry, type InitialRaftDisk } from './initial-disk-schema.ts'
+import { findLatestClusterConfig } from './log.ts'
 import type { RaftEntry, RaftLog } from './log.ts'
-import { EMPTY_STORE } from './state-machine.ts'
-import type { KeyValueStore } from './state-machine.ts'
+import { EMPTY_KEY_VALUE_STORE } from './key-value-state-machine.ts'
+import type { RaftKeyValueStore } from './key-value-state-machine.ts'
 
 /** Raft's state and RPCs, named as in Figure 2 of the paper, with the extensions from Ongaro's thesis. */
 
@@ -19,7 +23,7 @@ interface PersistentState {
 }
 
 /** The state of a Raft server. Per-member arrays are parallel to `members`, and empty in roles that do not use them. */
-export interface RaftServer extends PersistentState {
+export interface RaftServerState extends PersistentState {
   readonly self: NodeId
   /** The latest configuration in the log (thesis §4.1), or `initialMembers` if the log has none. */
   readonly members: readonly NodeId[]
@@ -33,7 +37,7 @@ export interface RaftServer extends PersistentState {
   // Volatile state on all servers
   /** Also serves as `lastApplied`, because entries are applied as soon as they are committed. */
   readonly commitIndex: number
-  readonly stateMachine: KeyValueStore
+  readonly stateMachine: RaftKeyValueStore
   /** The leader of `currentTerm`, if known. */
   readonly leader: NodeId | null
   /** The local time of the last message from a leader. A restart conservatively counts as such a message. */
@@ -52,13 +56,13 @@ export interface RaftServer extends PersistentState {
   readonly matchIndex: readonly number[]
   /** For each server, the send time (on the leader's clock) of the latest AppendEntries that it responded to. */
   readonly ackedSendTimes: readonly Micros[]
-  readonly pendingReads: readonly PendingRead[]
+  readonly pendingReads: readonly PendingLeaderRead[]
   /** The configuration that an operator requested. Empty unless a membership change is in progress. */
   readonly targetMembers: readonly NodeId[]
 }
 
 /** A read that waits until the leader has confirmed its leadership. */
-export interface PendingRead {
+export interface PendingLeaderRead {
   readonly client: NodeId
   readonly id: string
   readonly key: string
@@ -110,8 +114,8 @@ export type RaftRpc = RequestVote | RequestVoteReply | AppendEntries | AppendEnt
 
 const paper = (section: string) => `Ongaro & Ousterhout 2014, ${section}`
 
-export const raftSpec = protocolSpec({
-  types: {} as { state: RaftServer; messages: RaftRpc },
+export const raftSpec = defineProtocolSpec({
+  types: {} as { state: RaftServerState; messages: RaftRpc },
   timers: ['election', 'heartbeat'],
   settings: {
     electionTimeoutMs: {
@@ -289,25 +293,29 @@ export const raftSpec = protocolSpec({
   },
 })
 
-export type Config = ConfigOf<typeof raftSpec>
-export type Event = EventOf<typeof raftSpec>
+export type Config = ProtocolConfigOf<typeof raftSpec>
+export type Event = ProtocolEventOf<typeof raftSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<RaftServer>
+export type Decision = DecisionOf<RaftServerState>
 
 const EMPTY_DISK: PersistentState = { currentTerm: 0, votedFor: null, log: emptyChunkedList() }
 
 function toPersistentState(disk: PersistentState | InitialRaftDisk): PersistentState {
   if (!('term' in disk)) return disk
-  return { currentTerm: disk.term, votedFor: disk.vote ?? null, log: toChunkedList(disk.log.map(toLogEntry)) }
+  return {
+    currentTerm: disk.term,
+    votedFor: disk.vote ?? null,
+    log: toChunkedList(disk.log.map(initialDiskEntryToRaftEntry)),
+  }
 }
 
 export function initRaftServer({
   self,
   members: initialMembers,
   disk: stored,
-}: Pick<BootInfo, 'self' | 'members' | 'disk'>): RaftServer {
+}: Pick<NodeBootInfo, 'self' | 'members' | 'disk'>): RaftServerState {
   const disk = stored === undefined ? EMPTY_DISK : toPersistentState(stored as PersistentState | InitialRaftDisk)
-  const members = findLatestConfiguration(disk.log, 1) ?? initialMembers
+  const members = findLatestClusterConfig(disk.log, 1) ?? initialMembers
   return {
     self,
     members,
@@ -322,7 +330,7 @@ export function initRaftServer({
     startedAt: 0,
     steppedDownAt: 0,
     commitIndex: 0,
-    stateMachine: EMPTY_STORE,
+    stateMachine: EMPTY_KEY_VALUE_STORE,
     votes: [],
     nextIndex: [],
     matchIndex: [],
@@ -334,8 +342,8 @@ export function initRaftServer({
 
 /** Returns the state to persist after `patch` under the enabled durability rules, or `undefined` if unchanged. */
 export function getRaftPersistentState(
-  server: RaftServer,
-  patch: Partial<RaftServer>,
+  server: RaftServerState,
+  patch: Partial<RaftServerState>,
   { rules }: Config,
 ): PersistentState | undefined {
   const { disk } = server

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { runToEnd } from '../../../runtime/verdicts.ts'
-import { crashAndRestart } from '../testing/interventions.ts'
-import { readOp, writeOp } from '../testing/scenario-builders.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
+import { crashAndRestart } from '../testing/intervention-builders.ts'
+import { workloadReadOp, workloadWriteOp } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
-import { campaignAt, raftScenario } from './testing/scenarios.ts'
-import { RaftHarness } from './testing/harness.ts'
+import { startElectionAt, raftTestScenario } from './testing/scenarios.ts'
+import { SingleRaftServerHarness } from './testing/single-server-harness.ts'
 
 /** Tests for client requests that the network duplicates. */
 
@@ -29,37 +29,37 @@ test.each([
   ['arrives after the server restarted', restart],
 ])('a rejected request has no effect when its duplicate %s', (_, faults) => {
   const sent = { from: 'c1', to: 'n1', type: 'request', sentAtMs: 100 } as const
-  const scenario = raftScenario({
-    workload: [writeOp(100, 1), readOp(2000, { to: 'n1' })],
+  const scenario = raftTestScenario({
+    workload: [workloadWriteOp(100, 1), workloadReadOp(2000, { to: 'n1' })],
     script: [
       { atMs: 101, do: 'duplicate', ...sent },
       { atMs: 101, do: 'hold', ...sent, copy: 1 },
       ...faults,
-      campaignAt(500, 'n1'),
+      startElectionAt(500, 'n1'),
       { atMs: 1000, do: 'release', ...sent, copy: 1 },
     ],
   })
-  const { world, verdicts } = runToEnd(scenario, protocol)
+  const { world, verdicts } = runScenarioHeadless(scenario, protocol)
   expect(world.operations).toMatchObject([{ outcome: 'failed' }, { outcome: 'ok', value: null }])
   expect(verdicts.find(({ check }) => check === 'no-ghosts')).toMatchObject({ holds: true })
 })
 
 test('ignores a duplicate of a rejected attempt but accepts a new attempt', () => {
-  const server = new RaftHarness().dispatch(request(1))
+  const server = new SingleRaftServerHarness().dispatch(request(1))
   expect(server.sent('redirect')).toEqual([{ type: 'redirect', id: 'a', attempt: 1 }])
   expect(server.winElection().dispatch(request(1)).terms).toEqual([1])
   expect(server.dispatch(request(2)).terms).toEqual([1, 1])
 })
 
 test('a former leader does not reject a duplicate of a request that may still commit', () => {
-  const server = new RaftHarness().winElection().dispatch(request(1))
+  const server = new SingleRaftServerHarness().winElection().dispatch(request(1))
   server.receive('n2', { ...server.voteReply(false), term: 2 })
   expect([server.role, server.dispatch(request(1)).effects]).toEqual(['follower', []])
   expect(server.dispatch(request(2)).sent('redirect')).toHaveLength(1)
 })
 
 test('remembers recent attempts and evicts the oldest ones', () => {
-  const server = new RaftHarness()
+  const server = new SingleRaftServerHarness()
   for (let attempt = 1; attempt <= 101; attempt++) server.dispatch(request(attempt))
   server.winElection()
   expect(server.dispatch(request(52)).terms).toEqual([1])

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { raftTable, testCases } from '../../../testing/test-cases.ts'
-import { RaftHarness, createRaftConfig } from './testing/harness.ts'
+import { readEtcdRaftTestTable, testOwnAndThirdPartyCases } from '../../../testing/third-party-cases.ts'
+import { SingleRaftServerHarness, createRaftConfig } from './testing/single-server-harness.ts'
 
 const requestVote = (from: string, term: number, lastLogTerm = 0, lastLogIndex = 0, preVote = false) =>
   [from, { type: 'requestVote', term, lastLogIndex, lastLogTerm, preVote }] as const
 
 // `yes` and `no` count the other servers. A candidate also votes for itself, and gives up once it cannot get a majority.
-testCases(
+testOwnAndThirdPartyCases(
   '§5.2 an election of one round ends as leader, follower or candidate',
   [
     { size: 1, yes: 0, no: 0, state: 'leader' },
@@ -19,9 +19,9 @@ testCases(
     { size: 7, yes: 3, no: 3, state: 'leader' },
     { size: 7, yes: 2, no: 4, state: 'follower' },
   ],
-  () => raftTable('election_one_round').rows,
+  () => readEtcdRaftTestTable('election_one_round').rows,
   ({ size, yes, no, state }) => {
-    const server = new RaftHarness({ size }).campaign()
+    const server = new SingleRaftServerHarness({ size }).campaign()
     for (let i = 0; i < yes; i++) server.receive(`n${i + 2}`, server.voteReply(true, 1))
     for (let i = 0; i < no; i++) server.receive(`n${size - i}`, server.voteReply(false, 1))
     expect([server.role, server.context.currentTerm]).toEqual([state, 1])
@@ -29,7 +29,7 @@ testCases(
 )
 
 // Figure 2: the vote is granted if votedFor is null or is this candidate.
-testCases(
+testOwnAndThirdPartyCases(
   '§5.2 a follower votes for at most one candidate per term',
   [
     { votedFor: null, candidate: 4, reject: false },
@@ -37,16 +37,16 @@ testCases(
     { votedFor: 5, candidate: 4, reject: true },
     { votedFor: 1, candidate: 4, reject: true },
   ],
-  () => raftTable('follower_vote_once').rows,
+  () => readEtcdRaftTestTable('follower_vote_once').rows,
   ({ votedFor, candidate, reject }) => {
-    const server = new RaftHarness({ size: 5, term: 1, vote: votedFor === null ? null : `n${votedFor}` })
+    const server = new SingleRaftServerHarness({ size: 5, term: 1, vote: votedFor === null ? null : `n${votedFor}` })
     server.receive(...requestVote(`n${candidate}`, 1))
     expect(server.sent('requestVoteReply')).toMatchObject([{ granted: !reject, term: 1 }])
   },
 )
 
 // The later last term wins. If the last terms are equal, the longer log wins.
-testCases(
+testOwnAndThirdPartyCases(
   '§5.4.1 a voter rejects a candidate whose log is less up-to-date than its own',
   [
     { voterTerms: [], candLastTerm: 0, candLastIndex: 0, reject: false },
@@ -57,16 +57,18 @@ testCases(
     { voterTerms: [1, 2, 2], candLastTerm: 2, candLastIndex: 4, reject: false },
     { voterTerms: [1, 1, 1, 1], candLastTerm: 2, candLastIndex: 2, reject: false },
   ],
-  () => raftTable('voter_up_to_date').rows,
+  () => readEtcdRaftTestTable('voter_up_to_date').rows,
   ({ voterTerms, candLastTerm, candLastIndex, reject }) => {
-    const server = new RaftHarness({ terms: voterTerms }).receive(...requestVote('n2', 3, candLastTerm, candLastIndex))
+    const server = new SingleRaftServerHarness({ terms: voterTerms }).receive(
+      ...requestVote('n2', 3, candLastTerm, candLastIndex),
+    )
     expect(server.sent('requestVoteReply')).toMatchObject([{ granted: !reject, term: 3 }])
   },
 )
 
 describe('§5.1 terms', () => {
   test.each(['follower', 'candidate', 'leader'] as const)('a %s that sees a higher term becomes a follower', (role) => {
-    const server = new RaftHarness({ term: 1, terms: [1] })
+    const server = new SingleRaftServerHarness({ term: 1, terms: [1] })
     if (role === 'candidate') server.campaign()
     if (role === 'leader') server.winElection()
     expect(server.role).toBe(role)
@@ -75,33 +77,33 @@ describe('§5.1 terms', () => {
   })
 
   test('rejects a vote request from a stale term and returns the current term', () => {
-    const server = new RaftHarness({ term: 4 }).receive(...requestVote('n2', 3))
+    const server = new SingleRaftServerHarness({ term: 4 }).receive(...requestVote('n2', 3))
     expect(server.sent('requestVoteReply')).toMatchObject([{ granted: false, term: 4 }])
     expect(server.notes()).toContain('oldTermRefused')
   })
 
   test('ignores a vote from an earlier term', () => {
-    const server = new RaftHarness({ term: 1 }).campaign()
+    const server = new SingleRaftServerHarness({ term: 1 }).campaign()
     expect(server.receive('n2', server.voteReply(true, 1)).role).toBe('candidate')
   })
 })
 
 describe('§5.2 elections', () => {
   test('a candidate increments its term, votes for itself and sends RequestVote to all', () => {
-    const server = new RaftHarness({ size: 5, term: 2, terms: [1, 2] }).campaign()
+    const server = new SingleRaftServerHarness({ size: 5, term: 2, terms: [1, 2] }).campaign()
     expect(server.context).toMatchObject({ currentTerm: 3, votedFor: 'n1' })
     expect(server.sent('requestVote')).toHaveLength(4)
     expect(server.sent('requestVote')[0]).toMatchObject({ term: 3, lastLogIndex: 2, lastLogTerm: 2 })
   })
 
   test('counts a duplicated vote once', () => {
-    const server = new RaftHarness({ size: 5 }).campaign()
+    const server = new SingleRaftServerHarness({ size: 5 }).campaign()
     server.receive('n2', server.voteReply(true)).receive('n2', server.voteReply(true))
     expect(server.role).toBe('candidate')
   })
 
   test('a candidate follows a leader of its own term but not of an earlier term', () => {
-    const server = new RaftHarness({ term: 1 }).campaign()
+    const server = new SingleRaftServerHarness({ term: 1 }).campaign()
     server.receive('n2', { ...server.appendEntries(0, 0, []), term: 1 })
     expect(server.role).toBe('candidate')
     server.receive('n2', server.appendEntries(0, 0, []))
@@ -109,23 +111,23 @@ describe('§5.2 elections', () => {
   })
 
   test('a split vote leads to a new election in the next term', () => {
-    const server = new RaftHarness().campaign().campaign()
+    const server = new SingleRaftServerHarness().campaign().campaign()
     expect([server.role, server.context.currentTerm]).toEqual(['candidate', 2])
     expect(server.notes()).toContain('noMajority')
   })
 
   test('a single server becomes leader immediately', () => {
-    expect(new RaftHarness({ size: 1 }).campaign().role).toBe('leader')
+    expect(new SingleRaftServerHarness({ size: 1 }).campaign().role).toBe('leader')
   })
 
   test('persists currentTerm and votedFor before replying', () => {
-    const server = new RaftHarness().receive(...requestVote('n2', 1))
+    const server = new SingleRaftServerHarness().receive(...requestVote('n2', 1))
     expect(server.effects.map(({ type }) => type)).toEqual(['persist', 'startTimer', 'send', 'note'])
     expect(server.effects[0]).toMatchObject({ params: { disk: { currentTerm: 1, votedFor: 'n2' } } })
   })
 
   test('does not write to disk if no persistent state changed', () => {
-    const server = new RaftHarness({ term: 1, vote: 'n2' }).receive(...requestVote('n2', 1))
+    const server = new SingleRaftServerHarness({ term: 1, vote: 'n2' }).receive(...requestVote('n2', 1))
     expect(server.effects.some(({ type }) => type === 'persist')).toBe(false)
   })
 })
@@ -134,7 +136,7 @@ describe('thesis §9.6 pre-vote', () => {
   const config = createRaftConfig({ preVote: true })
 
   test('increments the term only after a majority grants the pre-vote', () => {
-    const server = new RaftHarness({ config, size: 3 }).campaign()
+    const server = new SingleRaftServerHarness({ config, size: 3 }).campaign()
     expect([server.role, server.context.currentTerm]).toEqual(['preCandidate', 0])
     expect(server.sent('requestVote')[0]).toMatchObject({ term: 1, preVote: true })
     server.receive('n2', { type: 'requestVoteReply', term: 1, granted: true, preVote: true })
@@ -142,21 +144,21 @@ describe('thesis §9.6 pre-vote', () => {
   })
 
   test('returns to follower if a majority rejects the pre-vote', () => {
-    const server = new RaftHarness({ config }).campaign()
+    const server = new SingleRaftServerHarness({ config }).campaign()
     const no = { type: 'requestVoteReply', term: 0, granted: false, preVote: true } as const
     expect(server.receive('n2', no).receive('n3', no).role).toBe('follower')
   })
 
   test('granting a pre-vote changes neither currentTerm nor votedFor', () => {
-    const server = new RaftHarness({ config }).receive(...requestVote('n2', 1, 0, 0, true))
+    const server = new SingleRaftServerHarness({ config }).receive(...requestVote('n2', 1, 0, 0, true))
     expect(server.sent('requestVoteReply')).toMatchObject([{ granted: true, preVote: true }])
     expect(server.context).toMatchObject({ currentTerm: 0, votedFor: null })
   })
 
   test('a follower in contact with the leader rejects a pre-vote', () => {
-    const server = new RaftHarness({ config, term: 1 }).receive(
+    const server = new SingleRaftServerHarness({ config, term: 1 }).receive(
       'n3',
-      new RaftHarness({ term: 1 }).appendEntries(0, 0, []),
+      new SingleRaftServerHarness({ term: 1 }).appendEntries(0, 0, []),
     )
     server.mono = 100_000
     expect(server.receive(...requestVote('n2', 2, 0, 0, true)).sent('requestVoteReply')).toMatchObject([
@@ -169,7 +171,7 @@ describe('thesis §9.6 pre-vote', () => {
   })
 
   test('a leader rejects a pre-vote', () => {
-    const server = new RaftHarness({ config: createRaftConfig() }).winElection()
+    const server = new SingleRaftServerHarness({ config: createRaftConfig() }).winElection()
     expect(server.receive(...requestVote('n2', 2, 9, 9, true)).sent('requestVoteReply')).toMatchObject([
       { granted: false },
     ])
@@ -180,9 +182,9 @@ describe('§6 leader stickiness, thesis §6.2', () => {
   const config = createRaftConfig({ checkQuorum: true })
 
   test('ignores RequestVote within the minimum election timeout of hearing from a leader', () => {
-    const server = new RaftHarness({ config, term: 1 }).receive(
+    const server = new SingleRaftServerHarness({ config, term: 1 }).receive(
       'n3',
-      new RaftHarness({ term: 1 }).appendEntries(0, 0, []),
+      new SingleRaftServerHarness({ term: 1 }).appendEntries(0, 0, []),
     )
     server.mono = 149_000
     server.receive(...requestVote('n2', 2))
@@ -192,13 +194,13 @@ describe('§6 leader stickiness, thesis §6.2', () => {
   })
 
   test('ignores RequestVote just after a restart', () => {
-    const server = new RaftHarness({ config, term: 1 })
+    const server = new SingleRaftServerHarness({ config, term: 1 })
     server.mono = 100_000
     expect(server.receive(...requestVote('n2', 2)).sent('requestVoteReply')).toEqual([])
   })
 
   test('a leader steps down after the maximum election timeout without a majority', () => {
-    const server = new RaftHarness({ config }).winElection()
+    const server = new SingleRaftServerHarness({ config }).winElection()
     server.mono = 290_000
     server.receive('n2', { ...server.successReply(1), sentAt: 100_000 } as never)
     server.mono = 400_000
@@ -209,7 +211,7 @@ describe('§6 leader stickiness, thesis §6.2', () => {
   })
 
   test('without CheckQuorum an isolated leader never steps down', () => {
-    const server = new RaftHarness().winElection()
+    const server = new SingleRaftServerHarness().winElection()
     server.mono = 1_000_000_000
     expect(server.dispatch({ type: 'heartbeatTimeout' }).role).toBe('leader')
   })

@@ -1,9 +1,9 @@
 import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
 import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
-import type { FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
+import type { FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 
-const options: FaultTestOptions = {
+const options: FaultToleranceTestOptions = {
   protocol,
   checks: 'all',
   overrides: ({ pick }) => ({

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { toChunkedList } from '../../../core/engine/chunked-list.ts'
-import type { StepInfo, NodeState } from '../../../core/engine/protocol.ts'
+import type { HandledStepInfo, NodeState } from '../../../core/engine/protocol.ts'
 import { invariants } from './invariants.ts'
 import { initRaftServer } from './definitions.ts'
-import type { RaftServer } from './definitions.ts'
-import { createRaftConfig, raftMemberIds, raftStepper } from './testing/harness.ts'
+import type { RaftServerState } from './definitions.ts'
+import { createRaftConfig, raftMemberIds, compiledRaftStatechart } from './testing/single-server-harness.ts'
 
 /** Runs each invariant on hand-written sequences of node states. */
 
@@ -33,7 +33,7 @@ const parseEntry = (text: string, index: number) => {
 function createNode(
   id: string,
   { leaf = 'follower', term = 1, log = '', commitIndex = 0 }: NodeSketch = {},
-): NodeState<RaftServer> {
+): NodeState<RaftServerState> {
   const entries = toChunkedList(log === '' ? [] : log.split(' ').map(parseEntry))
   const context = {
     ...initRaftServer({ self: id, members: raftMemberIds(3), disk: undefined }),
@@ -41,7 +41,7 @@ function createNode(
     log: entries,
     commitIndex,
   }
-  return { id, role: 'server', up: 'up', leaf: raftStepper.getLeaf(leaf), context }
+  return { id, role: 'server', up: 'up', leaf: compiledRaftStatechart.getLeaf(leaf), context }
 }
 
 /** Returns the first violation of invariant `id` in a sequence of `[node, before, after]` steps. */
@@ -54,7 +54,7 @@ function findViolation(id: string, steps: readonly (readonly [node: string, befo
     config,
   ) as never
   for (const [nodeId, before, after] of steps) {
-    const event: StepInfo = { at: 0, mono: 0, wall: 0, step: 0, node: nodeId, type: 'test', traceId: 0 }
+    const event: HandledStepInfo = { at: 0, mono: 0, wall: 0, step: 0, node: nodeId, type: 'test', traceId: 0 }
     const step = invariant.step(state, event, createNode(nodeId, before), createNode(nodeId, after), config)
     if (step.violation) return step.violation
     state = step.state as never

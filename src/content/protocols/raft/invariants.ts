@@ -1,24 +1,29 @@
-import { chunkedAt, emptyChunkedList, chunkedPush, chunkedReplace } from '../../../core/engine/chunked-list.ts'
+import {
+  chunkedListAt,
+  emptyChunkedList,
+  chunkedListPush,
+  chunkedListReplace,
+} from '../../../core/engine/chunked-list.ts'
 import type { ChunkedList } from '../../../core/engine/chunked-list.ts'
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type {
-  StepInfo,
+  HandledStepInfo,
   Invariant,
   Metric,
   Micros,
   NodeId,
   NodeState,
-  Violation,
+  InvariantViolation,
 } from '../../../core/engine/protocol.ts'
 import { electionSafetyInvariant } from '../../../core/protocol-kit/election-safety.ts'
-import { entryAt, findFirstDifference, isSameEntry, formatCommand, termAt } from './log.ts'
+import { raftEntryAt, findFirstLogDifference, isSameRaftEntry, formatRaftCommand, logTermAt } from './log.ts'
 import type { RaftEntry } from './log.ts'
-import type { RaftServer } from './definitions.ts'
+import type { RaftServerState } from './definitions.ts'
 
 /** The five safety properties of Figure 3 in the Raft paper. Each step checks only what one server changed. */
 
-type RaftNode = NodeState<RaftServer>
-type StepResult<H> = { readonly state: H; readonly violation?: Violation }
+type RaftNode = NodeState<RaftServerState>
+type StepResult<H> = { readonly state: H; readonly violation?: InvariantViolation }
 
 const isLeader = ({ leaf }: RaftNode): boolean => leaf.path === 'leader'
 
@@ -30,11 +35,11 @@ const describeEntry = ({ term, command, members }: RaftEntry): string =>
     ? `the members ${members.join(', ')} of term ${term}`
     : command === null
       ? `the no-op of term ${term}`
-      : `"${formatCommand(command)}" of term ${term}`
+      : `"${formatRaftCommand(command)}" of term ${term}`
 
 const describeEntryOrNone = (entry: RaftEntry | undefined): string => (entry ? describeEntry(entry) : 'nothing')
 
-const oneLeaderPerTerm = electionSafetyInvariant<RaftServer>({
+const oneLeaderPerTerm = electionSafetyInvariant<RaftServerState>({
   id: 'one-leader-per-term',
   title: 'Election safety: at most one leader in a term',
   getClaimedTerm: (before, after) => (becameLeader(before, after) ? after.context.currentTerm : undefined),
@@ -45,16 +50,16 @@ const oneLeaderPerTerm = electionSafetyInvariant<RaftServer>({
     (!isLeader(after) || becameLeader(before, after)),
 })
 
-const leaderAppendOnly: Invariant<null, RaftServer> = {
+const leaderAppendOnly: Invariant<null, RaftServerState> = {
   id: 'leader-append-only',
   title: 'A leader never overwrites or deletes entries of its log',
   start: () => null,
   step(state, _event, before, after) {
     const { log } = before.context
     if (log === after.context.log || !isLeader(before) || !isLeader(after)) return { state }
-    const index = findFirstDifference(log, after.context.log)
+    const index = findFirstLogDifference(log, after.context.log)
     if (index > log.length) return { state }
-    const [oldEntry, newEntry] = [entryAt(log, index), entryAt(after.context.log, index)]
+    const [oldEntry, newEntry] = [raftEntryAt(log, index), raftEntryAt(after.context.log, index)]
     const why = `${after.id} led and yet changed its own entry ${index} from ${describeEntryOrNone(oldEntry)} to ${describeEntryOrNone(newEntry)}.`
     return { state, violation: { why, nodes: [after.id], entries: [`entry ${index}`] } }
   },
@@ -63,10 +68,10 @@ const leaderAppendOnly: Invariant<null, RaftServer> = {
 // Log Matching
 
 /** Returns true if this step removed or replaced the entry that the violation refers to. */
-function isEntryTruncated({ entries }: Violation, before: RaftNode, after: RaftNode): boolean {
+function isEntryTruncated({ entries }: InvariantViolation, before: RaftNode, after: RaftNode): boolean {
   const [old, log] = [before.context.log, after.context.log]
   if (old === log) return false
-  for (let index = findFirstDifference(old, log); index <= old.length; index++)
+  for (let index = findFirstLogDifference(old, log); index <= old.length; index++)
     if (entries?.[0] === `entry ${index}`) return true
   return false
 }
@@ -90,26 +95,28 @@ function checkLogMatching(
   from: number,
 ): StepResult<SeenEntries> {
   let seenEntries = state
-  let violation: Violation | undefined
+  let violation: InvariantViolation | undefined
   for (let index = from; index <= log.length; index++) {
-    const entry = entryAt(log, index)
+    const entry = raftEntryAt(log, index)
     if (!entry) break
-    const prevTerm = termAt(log, index - 1)
-    const atIndex = chunkedAt(seenEntries, index - 1) ?? []
+    const prevTerm = logTermAt(log, index - 1)
+    const atIndex = chunkedListAt(seenEntries, index - 1) ?? []
     const known = atIndex.find((other) => other.entry.term === entry.term)
     if (!known) {
       const seen = [...atIndex, { node: id, entry, prevTerm }]
       seenEntries =
-        index > seenEntries.length ? chunkedPush(seenEntries, seen) : chunkedReplace(seenEntries, index - 1, seen)
-    } else if (known.prevTerm !== prevTerm || !isSameEntry(known.entry, entry)) {
+        index > seenEntries.length
+          ? chunkedListPush(seenEntries, seen)
+          : chunkedListReplace(seenEntries, index - 1, seen)
+    } else if (known.prevTerm !== prevTerm || !isSameRaftEntry(known.entry, entry)) {
       violation ??= describeMismatch(known, { node: id, entry, prevTerm }, index)
     }
   }
   return violation ? { state: seenEntries, violation } : { state: seenEntries }
 }
 
-function describeMismatch(first: SeenEntry, second: SeenEntry, index: number): Violation {
-  const difference = isSameEntry(first.entry, second.entry)
+function describeMismatch(first: SeenEntry, second: SeenEntry, index: number): InvariantViolation {
+  const difference = isSameRaftEntry(first.entry, second.entry)
     ? `but the entries before it were of terms ${first.prevTerm} and ${second.prevTerm}`
     : `but one was ${describeEntry(first.entry)} and the other ${describeEntry(second.entry)}`
   const subject = first.node === second.node ? `${first.node} twice` : `${first.node} and ${second.node} both`
@@ -120,7 +127,7 @@ function describeMismatch(first: SeenEntry, second: SeenEntry, index: number): V
   }
 }
 
-const logMatching: Invariant<SeenEntries, RaftServer> = {
+const logMatching: Invariant<SeenEntries, RaftServerState> = {
   id: 'log-matching',
   title: 'Logs with an equal entry are equal up to it',
   start: () => emptyChunkedList(),
@@ -128,7 +135,7 @@ const logMatching: Invariant<SeenEntries, RaftServer> = {
     // Check the whole log at startup, because the scenario may have provided it.
     if (type === 'start') return checkLogMatching(state, after, 1)
     const [old, log] = [before.context.log, after.context.log]
-    return old === log ? { state } : checkLogMatching(state, after, findFirstDifference(old, log))
+    return old === log ? { state } : checkLogMatching(state, after, findFirstLogDifference(old, log))
   },
   isResolved: isEntryTruncated,
 }
@@ -142,7 +149,7 @@ interface CommitHistory {
   readonly latestLeader: RaftNode | null
 }
 
-const leaderCompleteness: Invariant<CommitHistory, RaftServer> = {
+const leaderCompleteness: Invariant<CommitHistory, RaftServerState> = {
   id: 'leader-completeness',
   title: 'What is committed is in the log of every later leader',
   start: () => ({ entries: emptyChunkedList(), latestLeader: null }),
@@ -168,8 +175,8 @@ function recordCommits(
 ): StepResult<CommitHistory> {
   let { entries } = state
   for (let index = entries.length + 1; index <= commitIndex; index++) {
-    const entry = entryAt(log, index)
-    if (entry) entries = chunkedPush(entries, { entry, term })
+    const entry = raftEntryAt(log, index)
+    if (entry) entries = chunkedListPush(entries, { entry, term })
   }
   if (entries === state.entries) return { state }
   const next = { ...state, entries }
@@ -185,10 +192,10 @@ function findMissingEntry(
   entries: CommitHistory['entries'],
   from: number,
   { id, context: { log, currentTerm: term } }: RaftNode,
-): Violation | undefined {
+): InvariantViolation | undefined {
   for (let index = from; index <= entries.length; index++) {
-    const [committed, actual] = [chunkedAt(entries, index - 1), entryAt(log, index)]
-    if (!committed || committed.term >= term || isSameEntry(committed.entry, actual)) continue
+    const [committed, actual] = [chunkedListAt(entries, index - 1), raftEntryAt(log, index)]
+    if (!committed || committed.term >= term || isSameRaftEntry(committed.entry, actual)) continue
     return {
       why: `Entry ${index} was committed as ${describeEntry(committed.entry)}, but ${id} led the later term ${term} with ${describeEntryOrNone(actual)} there.`,
       nodes: [id],
@@ -201,20 +208,20 @@ function findMissingEntry(
 /** The first entry applied at each index, and the server that applied it. */
 type FirstApplied = ChunkedList<{ readonly node: NodeId; readonly entry: RaftEntry }>
 
-const stateMachineSafety: Invariant<FirstApplied, RaftServer> = {
+const stateMachineSafety: Invariant<FirstApplied, RaftServerState> = {
   id: 'state-machine-safety',
   title: 'No two servers apply different entries at the same index',
   start: () => emptyChunkedList(),
   step(state, _event, before, { id, context: { log, commitIndex } }) {
     let applied = state
     // A server whose applied entries are overwritten applies the new ones in the same step.
-    const changed = before.context.log === log ? Infinity : findFirstDifference(before.context.log, log)
+    const changed = before.context.log === log ? Infinity : findFirstLogDifference(before.context.log, log)
     for (let index = Math.min(before.context.commitIndex + 1, changed); index <= commitIndex; index++) {
-      const entry = entryAt(log, index)
+      const entry = raftEntryAt(log, index)
       if (!entry) break
-      const first = chunkedAt(applied, index - 1)
-      if (!first) applied = chunkedPush(applied, { node: id, entry })
-      else if (!isSameEntry(first.entry, entry)) {
+      const first = chunkedListAt(applied, index - 1)
+      if (!first) applied = chunkedListPush(applied, { node: id, entry })
+      else if (!isSameRaftEntry(first.entry, entry)) {
         const why = `At index ${index}, ${first.node} applied ${describeEntry(first.entry)}, but ${id === first.node ? 'later it' : id} applied ${describeEntry(entry)}.`
         return { state: applied, violation: { why, nodes: [first.node, id], entries: [`entry ${index}`] } }
       }
@@ -228,7 +235,7 @@ export const invariants = [oneLeaderPerTerm, leaderAppendOnly, logMatching, lead
 
 // Metrics
 
-const termsSeen: Metric<number, RaftServer> = {
+const termsSeen: Metric<number, RaftServerState> = {
   id: 'termsSeen',
   title: 'Terms',
   unit: 'terms',
@@ -247,7 +254,12 @@ interface ElectionStats {
   readonly lastElectionRounds: number
 }
 
-function trackElections(state: ElectionStats, _event: StepInfo, before: RaftNode, after: RaftNode): ElectionStats {
+function trackElections(
+  state: ElectionStats,
+  _event: HandledStepInfo,
+  before: RaftNode,
+  after: RaftNode,
+): ElectionStats {
   const wins = isLeader(after) && !isLeader(before)
   if (!wins && after.leaf.path !== 'candidate') return state
   const { currentTerm: term } = after.context
@@ -265,7 +277,7 @@ const nextTerm = (state: ElectionStats, term: number): ElectionStats => ({
 
 const NO_ELECTIONS: ElectionStats = { term: 0, won: false, splits: 0, rounds: 0, lastElectionRounds: 0 }
 
-const splitVotes: Metric<ElectionStats, RaftServer> = {
+const splitVotes: Metric<ElectionStats, RaftServerState> = {
   id: 'splitVotes',
   unit: 'terms',
   start: () => NO_ELECTIONS,
@@ -274,7 +286,7 @@ const splitVotes: Metric<ElectionStats, RaftServer> = {
 }
 
 /** The number of terms taken by the election in progress, or otherwise by the previous one. */
-const electionRounds: Metric<ElectionStats, RaftServer> = {
+const electionRounds: Metric<ElectionStats, RaftServerState> = {
   id: 'electionRounds',
   title: 'Terms that an election took',
   unit: 'terms',
@@ -285,7 +297,7 @@ const electionRounds: Metric<ElectionStats, RaftServer> = {
 }
 
 /** The number of AppendEntries rejections that made a leader decrement `nextIndex` (§5.3). */
-const rejections: Metric<number, RaftServer> = {
+const rejections: Metric<number, RaftServerState> = {
   id: 'rejections',
   title: 'Refusals that sent the leader back an entry',
   unit: 'answers',
@@ -300,11 +312,11 @@ const rejections: Metric<number, RaftServer> = {
   value: (count) => count,
 }
 
-const decrementedNextIndex = (before: RaftServer, after: RaftServer): boolean =>
+const decrementedNextIndex = (before: RaftServerState, after: RaftServerState): boolean =>
   before.nextIndex !== after.nextIndex && after.nextIndex.some((next, member) => next < (before.nextIndex[member] ?? 0))
 
 /** The number of no-op and configuration entries that leaders appended. */
-const entriesWithoutClient: Metric<number, RaftServer> = {
+const entriesWithoutClient: Metric<number, RaftServerState> = {
   id: 'entriesWithoutClient',
   title: 'Entries that no client asked for',
   unit: 'entries',
@@ -312,7 +324,7 @@ const entriesWithoutClient: Metric<number, RaftServer> = {
   step(count, _event, before, after) {
     const { log } = after.context
     if (log === before.context.log || !isLeader(after)) return count
-    return entryAt(log, log.length)?.command === null ? count + 1 : count
+    return raftEntryAt(log, log.length)?.command === null ? count + 1 : count
   },
   value: (count) => count,
 }
@@ -323,7 +335,12 @@ interface OldEntryTiming {
   readonly duration: Micros | null
 }
 
-function trackOldEntries(state: OldEntryTiming, { at }: StepInfo, before: RaftNode, after: RaftNode): OldEntryTiming {
+function trackOldEntries(
+  state: OldEntryTiming,
+  { at }: HandledStepInfo,
+  before: RaftNode,
+  after: RaftNode,
+): OldEntryTiming {
   const { log, commitIndex } = before.context
   if (isLeader(after) && !isLeader(before) && commitIndex < log.length) {
     return finishIfCommitted({ ...state, waiting: { node: after.id, index: log.length, since: at } }, after, at)
@@ -337,7 +354,7 @@ function finishIfCommitted(state: OldEntryTiming, { context }: RaftNode, at: Mic
   return { waiting: null, duration: at - state.waiting.since }
 }
 
-const oldEntryCommitMs: Metric<OldEntryTiming, RaftServer> = {
+const oldEntryCommitMs: Metric<OldEntryTiming, RaftServerState> = {
   id: 'oldEntryCommitMs',
   title: 'Time until an old entry was committed',
   unit: 'ms',

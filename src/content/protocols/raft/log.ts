@@ -1,4 +1,4 @@
-import { chunkedAt, chunkedTruncate } from '../../../core/engine/chunked-list.ts'
+import { chunkedListAt, chunkedListTruncate } from '../../../core/engine/chunked-list.ts'
 import type { ChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { NodeId, Value } from '../../../core/engine/protocol.ts'
 
@@ -16,23 +16,23 @@ export interface RaftCommand {
 }
 
 /** Formats a command for display, such as `append x to list`, `write x = 7` or `read x`. */
-export function formatCommand({ op, key, value }: Pick<RaftCommand, 'op' | 'key' | 'value'>): string {
+export function formatRaftCommand({ op, key, value }: Pick<RaftCommand, 'op' | 'key' | 'value'>): string {
   switch (op) {
     case 'read':
       return `read ${key}`
     case 'append':
-      return `append ${formatCommandValue(value)} to ${key}`
+      return `append ${formatRaftCommandValue(value)} to ${key}`
     case 'cas': {
       const [expected, next] = parseCasArgs(value)
-      return `set ${key} from ${formatCommandValue(expected)} to ${formatCommandValue(next)}`
+      return `set ${key} from ${formatRaftCommandValue(expected)} to ${formatRaftCommandValue(next)}`
     }
     default:
-      return `${op} ${key} = ${formatCommandValue(value)}`
+      return `${op} ${key} = ${formatRaftCommandValue(value)}`
   }
 }
 
-export const formatCommandValue = (value: Value): string =>
-  Array.isArray(value) ? value.map(formatCommandValue).join(',') : String(value)
+export const formatRaftCommandValue = (value: Value): string =>
+  Array.isArray(value) ? value.map(formatRaftCommandValue).join(',') : String(value)
 
 /** Returns the expected value and the new value of a compare-and-set command. */
 export function parseCasArgs(value: Value): readonly [expected: Value, next: Value] {
@@ -51,14 +51,14 @@ export interface RaftEntry {
 /** A Raft log. Indexes start at 1, as in the paper; index 0 means "before the first entry". */
 export type RaftLog = ChunkedList<RaftEntry>
 
-export const entryAt = (log: RaftLog, index: number): RaftEntry | undefined => chunkedAt(log, index - 1)
+export const raftEntryAt = (log: RaftLog, index: number): RaftEntry | undefined => chunkedListAt(log, index - 1)
 
-export const termAt = (log: RaftLog, index: number): number => entryAt(log, index)?.term ?? 0
+export const logTermAt = (log: RaftLog, index: number): number => raftEntryAt(log, index)?.term ?? 0
 
 /** Serializes an entry's command. The id is not enough: tampering or an initial disk can change the content. */
 const contentOf = ({ command }: RaftEntry): string => JSON.stringify([command?.op, command?.key, command?.value])
 
-export const isSameEntry = (a: RaftEntry | undefined, b: RaftEntry | undefined): boolean =>
+export const isSameRaftEntry = (a: RaftEntry | undefined, b: RaftEntry | undefined): boolean =>
   a === b ||
   (a !== undefined &&
     b !== undefined &&
@@ -68,48 +68,48 @@ export const isSameEntry = (a: RaftEntry | undefined, b: RaftEntry | undefined):
     String(a.members?.toSorted()) === String(b.members?.toSorted()))
 
 /** Returns the members of the latest configuration entry at or after index `from`, if any. */
-export function findLatestConfiguration(log: RaftLog, from: number): readonly NodeId[] | undefined {
+export function findLatestClusterConfig(log: RaftLog, from: number): readonly NodeId[] | undefined {
   for (let index = log.length; index >= from; index--) {
-    const members = entryAt(log, index)?.members
+    const members = raftEntryAt(log, index)?.members
     if (members) return members
   }
   return undefined
 }
 
-export function isInAnyConfiguration(log: RaftLog, id: NodeId): boolean {
+export function wasEverClusterMember(log: RaftLog, id: NodeId): boolean {
   for (let index = log.length; index > 0; index--) {
-    if (entryAt(log, index)?.members?.includes(id)) return true
+    if (raftEntryAt(log, index)?.members?.includes(id)) return true
   }
   return false
 }
 
 /** Returns true if a candidate's log is at least as up-to-date as `log`: by last term, then by length (§5.4.1). */
-export function isUpToDate(log: RaftLog, lastLogTerm: number, lastLogIndex: number): boolean {
-  const ownTerm = termAt(log, log.length)
+export function isCandidateLogUpToDate(log: RaftLog, lastLogTerm: number, lastLogIndex: number): boolean {
+  const ownTerm = logTermAt(log, log.length)
   return lastLogTerm > ownTerm || (lastLogTerm === ownTerm && lastLogIndex >= log.length)
 }
 
 /** Returns the index of the first of `entries` (which follow `prevIndex`) whose term differs in `log`, or 0. */
-export function findConflict(log: RaftLog, prevIndex: number, entries: readonly RaftEntry[]): number {
+export function findLogConflictIndex(log: RaftLog, prevIndex: number, entries: readonly RaftEntry[]): number {
   let index = prevIndex
   for (const entry of entries) {
     index++
     if (index > log.length) return 0
-    if (termAt(log, index) !== entry.term) return index
+    if (logTermAt(log, index) !== entry.term) return index
   }
   return 0
 }
 
-export const truncateLog = (log: RaftLog, index: number): RaftLog => chunkedTruncate(log, index)
+export const truncateLog = (log: RaftLog, index: number): RaftLog => chunkedListTruncate(log, index)
 
 /**
  * Returns the first index at which two versions of one server's log differ, or one past the shorter log. Searches
  * backwards and stops at the first entry object that both share.
  */
-export function findFirstDifference(before: RaftLog, after: RaftLog): number {
+export function findFirstLogDifference(before: RaftLog, after: RaftLog): number {
   let first = Math.min(before.length, after.length) + 1
-  for (let index = first - 1; index > 0 && entryAt(before, index) !== entryAt(after, index); index--) {
-    if (!isSameEntry(entryAt(before, index), entryAt(after, index))) first = index
+  for (let index = first - 1; index > 0 && raftEntryAt(before, index) !== raftEntryAt(after, index); index--) {
+    if (!isSameRaftEntry(raftEntryAt(before, index), raftEntryAt(after, index))) first = index
   }
   return first
 }

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { runToEnd } from '../../../runtime/verdicts.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { protocol } from './protocol.ts'
-import { appendOp, campaignAt, raftScenario } from './testing/scenarios.ts'
-import { createLeader, RaftHarness, createRaftConfig } from './testing/harness.ts'
+import { listAppendOp, startElectionAt, raftTestScenario } from './testing/scenarios.ts'
+import { createLeader, SingleRaftServerHarness, createRaftConfig } from './testing/single-server-harness.ts'
 import type { RaftRpc } from './definitions.ts'
 
 /** Cluster membership changes (Ongaro's thesis, chapter 4). */
@@ -22,21 +22,29 @@ const appendConfiguration = (ids: string, prevLogIndex: number, term: number): R
 
 describe('§4.1 a server uses the latest configuration in its log', () => {
   test('adopts a configuration as soon as it is stored, before it is committed', () => {
-    const server = new RaftHarness({ term: 1, terms: [1] }).receive('n2', appendConfiguration('n1 n2 n3 n4', 1, 1))
+    const server = new SingleRaftServerHarness({ term: 1, terms: [1] }).receive(
+      'n2',
+      appendConfiguration('n1 n2 n3 n4', 1, 1),
+    )
     expect(server.context.members).toEqual(parseIds('n1 n2 n3 n4'))
     expect(server.context.commitIndex).toBe(0)
     expect(server.campaign().sent('requestVote')).toHaveLength(3)
   })
 
   test('reverts to the previous configuration if the entry is overwritten', () => {
-    const server = new RaftHarness({ term: 1, terms: [1] }).receive('n2', appendConfiguration('n1 n2 n3 n4', 1, 1))
+    const server = new SingleRaftServerHarness({ term: 1, terms: [1] }).receive(
+      'n2',
+      appendConfiguration('n1 n2 n3 n4', 1, 1),
+    )
     server.receive('n3', { ...server.appendEntries(1, 1, [2]), term: 2 })
     expect(server.terms).toEqual([1, 2])
     expect(server.context.members).toEqual(parseIds('n1 n2 n3'))
   })
 
   test('does not start an election if it is not in the configuration', () => {
-    const server = new RaftHarness({ term: 1, terms: [1] }).receive('n2', appendConfiguration('n2 n3', 1, 1)).campaign()
+    const server = new SingleRaftServerHarness({ term: 1, terms: [1] })
+      .receive('n2', appendConfiguration('n2 n3', 1, 1))
+      .campaign()
     expect([server.role, server.context.currentTerm]).toEqual(['follower', 1])
   })
 })
@@ -52,7 +60,7 @@ describe('§4.1 a leader changes one server at a time', () => {
   })
 
   test('waits until an entry of its own term is committed', () => {
-    const server = new RaftHarness().winElection().reconfigure('n1 n2 n3 n4')
+    const server = new SingleRaftServerHarness().winElection().reconfigure('n1 n2 n3 n4')
     expect(server.context.members).toEqual(parseIds('n1 n2 n3'))
     expect(server.receive('n2', server.successReply(1)).context.members).toEqual(parseIds('n1 n2 n3 n4'))
   })
@@ -70,53 +78,53 @@ describe('§4.1 a leader changes one server at a time', () => {
   })
 
   test('changes all servers at once with `one-at-a-time` off', () => {
-    const server = new RaftHarness({ config: createRaftConfig({ off: ['one-at-a-time'] }) }).winElection()
+    const server = new SingleRaftServerHarness({ config: createRaftConfig({ off: ['one-at-a-time'] }) }).winElection()
     expect(server.reconfigure('n1 n2 n3 n4 n5').context.members).toEqual(parseIds('n1 n2 n3 n4 n5'))
   })
 })
 
 test('§4.2.2 a leader does not remove itself', () => {
-  const server = new RaftHarness().winElection().reconfigure('n2 n3')
+  const server = new SingleRaftServerHarness().winElection().reconfigure('n2 n3')
   expect(server.context.members).toEqual(parseIds('n1 n2 n3'))
   expect(server.notes()).toEqual(['leaderMustStay'])
 })
 
 test('a follower rejects a membership change', () => {
-  const server = new RaftHarness().reconfigure('n1 n2 n3 n4')
+  const server = new SingleRaftServerHarness().reconfigure('n1 n2 n3 n4')
   expect(server.context.members).toEqual(parseIds('n1 n2 n3'))
   expect(server.notes()).toEqual(['reconfigureRefused'])
 })
 
 test('grows from three to five servers and shrinks to one while a client writes', () => {
   const disk = { term: 1, log: [{ term: 1, members: parseIds('n1 n2 n3') }] }
-  const scenario = raftScenario({
+  const scenario = raftTestScenario({
     nodes: parseIds('n1 n2 n3 n4 n5').map((id) => ({ id, disk })),
     script: [
-      campaignAt(10, 'n1'),
+      startElectionAt(10, 'n1'),
       { atMs: 300, do: 'op', node: 'n1', op: 'reconfigure', value: 'n1 n2 n3 n4 n5' },
       { atMs: 900, do: 'op', node: 'n1', op: 'reconfigure', value: 'n1' },
     ],
-    workload: [appendOp(0, 'x', { atMs: 100, every: 100, untilMs: 2000 })],
+    workload: [listAppendOp(0, 'x', { atMs: 100, every: 100, untilMs: 2000 })],
     endMs: 4000,
   })
-  const { verdicts, measures } = runToEnd(scenario, protocol)
+  const { verdicts, measures } = runScenarioHeadless(scenario, protocol)
   expect(verdicts.filter(({ holds }) => holds === false)).toEqual([])
   expect(measures).toMatchObject({ ok: 19, failed: 0, unknown: 0, entriesWithoutClient: 7, termsSeen: 2 })
 })
 
 test('replaces a server with a newly added one, and the replicas converge', () => {
-  const scenario = raftScenario({
+  const scenario = raftTestScenario({
     nodes: 3,
     knobs: { preVote: true },
     script: [
-      campaignAt(10, 'n1'),
+      startElectionAt(10, 'n1'),
       { atMs: 300, do: 'add', node: 'n4' },
       { atMs: 900, do: 'op', node: 'n1', op: 'reconfigure', value: 'n1 n2 n4' },
     ],
-    workload: [appendOp(0, 'x', { atMs: 100, every: 100, untilMs: 2000 })],
+    workload: [listAppendOp(0, 'x', { atMs: 100, every: 100, untilMs: 2000 })],
     endMs: 4000,
   })
-  const { verdicts, measures, world } = runToEnd(scenario, protocol)
+  const { verdicts, measures, world } = runScenarioHeadless(scenario, protocol)
   expect(verdicts.filter(({ holds }) => holds === false)).toEqual([])
   expect(verdicts.find(({ check }) => check === 'replicas-converge')?.holds).toBe(true)
   expect(measures).toMatchObject({ ok: 19, failed: 0, unknown: 0, termsSeen: 1 })

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario.ts'
-import { narrateEvent } from '../../../view-model/scene/narrate.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import { narrateEvent } from '../../../view-model/scene/narrate-events.ts'
 import { Run } from '../../../runtime/run.ts'
 import { protocol } from './protocol.ts'
-import { campaignAt, raftScenario } from './testing/scenarios.ts'
+import { startElectionAt, raftTestScenario } from './testing/scenarios.ts'
 
 /** Tests that notes give the true cause of an event, including for added, removed and restarted servers. */
 
 const electionTimeoutMs = [150, 300] as const
 
 function narrateNotes(scenario: Partial<Scenario>, ...notes: readonly string[]): readonly string[] {
-  const { timeline, plan } = Run.create(raftScenario(scenario), protocol)
+  const { timeline, plan } = Run.create(raftTestScenario(scenario), protocol)
   timeline.advanceTo(plan.endsAt)
   const { trace } = timeline
   return trace
@@ -19,7 +19,7 @@ function narrateNotes(scenario: Partial<Scenario>, ...notes: readonly string[]):
 }
 
 test('an added server waits to join and does not start an election', () => {
-  const script = [campaignAt(5, 'n1'), { atMs: 1500, do: 'add', node: 'n4' } as const]
+  const script = [startElectionAt(5, 'n1'), { atMs: 1500, do: 'add', node: 'n4' } as const]
   const scenario = { nodes: 3, clients: 0, knobs: { electionTimeoutMs }, script }
   expect(narrateNotes(scenario, 'waitsToJoin', 'electionStarted')).toEqual([
     'N4 is a new machine and belongs to no cluster yet: it waits until a leader names it in the list of members.',
@@ -27,7 +27,10 @@ test('an added server waits to join and does not start an election', () => {
 })
 
 test('thesis §4.2.3: a removed server deposes the leader unless pre-vote is on', () => {
-  const script = [campaignAt(5, 'n1'), { atMs: 500, do: 'op', node: 'n1', op: 'reconfigure', value: 'n1 n2' } as const]
+  const script = [
+    startElectionAt(5, 'n1'),
+    { atMs: 500, do: 'op', node: 'n1', op: 'reconfigure', value: 'n1 n2' } as const,
+  ]
   const getDisruptions = (preVote: boolean) =>
     narrateNotes({ nodes: 3, clients: 0, knobs: { electionTimeoutMs, preVote }, script }, 'unseatedFromOutside')
   expect(getDisruptions(false)[0]).toBe(
@@ -38,7 +41,7 @@ test('thesis §4.2.3: a removed server deposes the leader unless pre-vote is on'
 
 test('a restarted server cites its short uptime, not a leader, when denying a pre-vote', () => {
   const script = [
-    campaignAt(5, 'n1'),
+    startElectionAt(5, 'n1'),
     { atMs: 600, do: 'crash', node: 'n2' },
     { atMs: 700, do: 'crash', node: 'n1' },
     { atMs: 3000, do: 'restart', node: 'n2' },

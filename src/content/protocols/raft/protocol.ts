@@ -8,8 +8,8 @@ import * as members from './rules/membership.ts'
 import * as replication from './rules/replication.ts'
 import * as servers from './rules/all-servers.ts'
 import { initRaftServer, getRaftPersistentState, raftSpec } from './definitions.ts'
-import { raftDiskSchema, getUnelectedLeaderWarnings, type InitialRaftDisk } from './initial-disk.ts'
-import type { RaftServer } from './definitions.ts'
+import { raftDiskSchema, getUnelectedLeaderWarnings, type InitialRaftDisk } from './initial-disk-schema.ts'
+import type { RaftServerState } from './definitions.ts'
 import { isReplica, label, visuals, replica, replicaChunks, view } from './view.ts'
 
 /** Transitions to follower on any RPC with a higher term (§5.1; "discovers server with higher term" in Figure 4). */
@@ -27,8 +27,8 @@ const whileCampaigning = {
     { actions: 'rejectAppendEntries' },
   ],
   appendEntriesReply: discoversHigherTerm.appendEntriesReply,
-  request: { actions: 'redirectClient' },
-  op: { actions: 'rejectReconfigure' },
+  request: { actions: 'redirectToLeader' },
+  op: { actions: 'rejectMembershipChange' },
 } as const
 
 /** Raft (Ongaro & Ousterhout, "In Search of an Understandable Consensus Algorithm", 2014, and Ongaro's 2014 thesis). */
@@ -61,7 +61,7 @@ export const protocol = defineProtocol(
         serverArgument: {
           in: 'value',
           label: 'Members',
-          candidates: ({ context }: NodeState<RaftServer>) => context.members,
+          candidates: ({ context }: NodeState<RaftServerState>) => context.members,
         },
       },
     ],
@@ -101,9 +101,9 @@ export const protocol = defineProtocol(
       states: {
         follower: {
           on: {
-            start: { actions: 'startServer' },
+            start: { actions: 'startRaftServer' },
             electionTimeout: [
-              { guard: 'isNonMember', actions: 'waitToJoin' },
+              { guard: 'isOutsideClusterConfig', actions: 'waitToJoinCluster' },
               { guard: 'isPreVoteEnabled', target: 'preCandidate' },
               { target: 'candidate' },
             ],
@@ -111,8 +111,8 @@ export const protocol = defineProtocol(
             requestVoteReply: { actions: 'adoptTerm' },
             appendEntries: { actions: 'handleAppendEntries' },
             appendEntriesReply: { actions: 'adoptTerm' },
-            request: { actions: 'redirectClient' },
-            op: { actions: 'rejectReconfigure' },
+            request: { actions: 'redirectToLeader' },
+            op: { actions: 'rejectMembershipChange' },
           },
         },
         preCandidate: {
@@ -152,7 +152,7 @@ export const protocol = defineProtocol(
         },
         leader: {
           entry: 'becomeLeader',
-          exit: 'stepDown',
+          exit: 'stepDownAsLeader',
           on: {
             heartbeatTimeout: [{ guard: 'hasLostQuorum', target: 'follower' }, { actions: 'sendHeartbeats' }],
             requestVote: [discoversHigherTerm.requestVote, { actions: 'handleRequestVote' }],
@@ -165,7 +165,7 @@ export const protocol = defineProtocol(
               { actions: 'handleAppendEntriesReply' },
             ],
             request: { actions: 'handleClientRequest' },
-            op: { actions: 'handleReconfigure' },
+            op: { actions: 'startMembershipChange' },
           },
         },
       },

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { raftTable, testCases } from '../../../testing/test-cases.ts'
-import { readKey } from './state-machine.ts'
-import { RaftHarness, createRaftConfig, createNoOpLog } from './testing/harness.ts'
+import { readEtcdRaftTestTable, testOwnAndThirdPartyCases } from '../../../testing/third-party-cases.ts'
+import { readStateMachineKey } from './key-value-state-machine.ts'
+import { SingleRaftServerHarness, createRaftConfig, createNoOpLog } from './testing/single-server-harness.ts'
 
 /** Creates a leader of `term` with the given log terms and `matchIndex`. */
 function leaderWith(
@@ -9,8 +9,8 @@ function leaderWith(
   term: number,
   matchIndex: readonly number[],
   off: string[] = [],
-): RaftHarness {
-  const server = new RaftHarness({
+): SingleRaftServerHarness {
+  const server = new SingleRaftServerHarness({
     size: matchIndex.length,
     term: term - 1,
     config: createRaftConfig({ off }),
@@ -25,10 +25,11 @@ function leaderWith(
 
 /** The initial term and log of a server. Three of etcd's tables assume a log with the terms 1 and 2. */
 const start = { term: 5, terms: [1, 3, 3] }
-const etcdRows = (table: string) => raftTable(table).rows.map((row: object) => ({ term: 2, terms: [1, 2], ...row }))
+const etcdRows = (table: string) =>
+  readEtcdRaftTestTable(table).rows.map((row: object) => ({ term: 2, terms: [1, 2], ...row }))
 
 // Figure 2, AppendEntries rule 2: the log must have an entry at prevIndex whose term is prevTerm.
-testCases(
+testOwnAndThirdPartyCases(
   '§5.3 a follower rejects AppendEntries if the previous entry does not match',
   [
     { ...start, prevIndex: 0, prevTerm: 0, reject: false },
@@ -40,14 +41,14 @@ testCases(
   ],
   () => etcdRows('append_check'),
   ({ term, terms, prevTerm, prevIndex, reject }) => {
-    const server = new RaftHarness({ term, terms })
+    const server = new SingleRaftServerHarness({ term, terms })
     server.receive('n2', server.appendEntries(prevIndex, prevTerm, []))
     expect(server.sent('appendEntriesReply')).toMatchObject([{ success: !reject, index: prevIndex }])
   },
 )
 
 // Figure 2, AppendEntries rules 3 and 4. `entries` are terms.
-testCases(
+testOwnAndThirdPartyCases(
   '§5.3 a follower truncates its log at a conflicting entry, and only there',
   [
     { ...start, prevIndex: 3, prevTerm: 3, entries: [5, 5], result: [1, 3, 3, 5, 5] },
@@ -63,13 +64,13 @@ testCases(
       entries: row.entries.map(([, term]) => term),
     })),
   ({ term, terms, prevIndex, prevTerm, entries, result }) => {
-    const server = new RaftHarness({ term, terms })
+    const server = new SingleRaftServerHarness({ term, terms })
     expect(server.receive('n2', server.appendEntries(prevIndex, prevTerm, entries)).terms).toEqual(result)
   },
 )
 
 // The leader's own copy counts toward the majority.
-testCases(
+testOwnAndThirdPartyCases(
   '§5.3 an entry is committed once a majority stores it',
   [
     { size: 1, peerAcks: 0, committed: true },
@@ -80,16 +81,16 @@ testCases(
     { size: 7, peerAcks: 2, committed: false },
     { size: 7, peerAcks: 3, committed: true },
   ],
-  () => raftTable('ack_commit').rows,
+  () => readEtcdRaftTestTable('ack_commit').rows,
   ({ size, peerAcks, committed }) => {
-    const server = new RaftHarness({ size }).winElection().dispatch({ type: 'heartbeatTimeout' })
+    const server = new SingleRaftServerHarness({ size }).winElection().dispatch({ type: 'heartbeatTimeout' })
     for (let peer = 0; peer < peerAcks; peer++) server.receive(`n${peer + 2}`, server.successReply(1))
     expect(server.context.commitIndex).toBe(committed ? 1 : 0)
   },
 )
 
 // The new leader's no-op at index 4 is its first entry of the current term.
-testCases(
+testOwnAndThirdPartyCases(
   '§5.4.2 entries of older terms are committed only with an entry of the current term',
   [
     { ...start, ack: 3, commit: 0 },
@@ -97,14 +98,14 @@ testCases(
   ],
   () => etcdRows('commit_current_term_only'),
   ({ term, terms, ack, commit }) => {
-    const server = new RaftHarness({ size: 2, term, terms }).winElection()
+    const server = new SingleRaftServerHarness({ size: 2, term, terms }).winElection()
     expect(server.terms).toEqual([...terms, term + 1])
     expect(server.receive('n2', server.successReply(ack)).context.commitIndex).toBe(commit)
   },
 )
 
 // Figure 2, last rule for leaders: the highest N with matchIndex ≥ N on a majority and log[N].term = currentTerm.
-testCases(
+testOwnAndThirdPartyCases(
   '§5.3, §5.4.2 the commit index follows from the match indexes',
   [
     { matchIndex: [4, 1, 3], logTerms: [2, 4, 4, 4], currentTerm: 4, commit: 3 },
@@ -115,7 +116,7 @@ testCases(
     { matchIndex: [4, 4, 0, 0, 4], logTerms: [2, 2, 3, 4], currentTerm: 4, commit: 4 },
   ],
   // A single server gets no acknowledgements, so this test cannot run those rows.
-  () => raftTable('commit_index').rows.filter((row: { matchIndex: number[] }) => row.matchIndex.length > 1),
+  () => readEtcdRaftTestTable('commit_index').rows.filter((row: { matchIndex: number[] }) => row.matchIndex.length > 1),
   ({ matchIndex, logTerms, currentTerm, commit }) => {
     const server = leaderWith(logTerms, currentTerm, matchIndex)
     // The last follower's acknowledgement makes the leader recompute its commit index.
@@ -128,7 +129,7 @@ testCases(
 
 describe('§5.3 a leader', () => {
   test('decrements nextIndex once per rejection and ignores a duplicated rejection', () => {
-    const server = new RaftHarness({ term: 3, terms: [1, 1, 2, 3] }).winElection()
+    const server = new SingleRaftServerHarness({ term: 3, terms: [1, 1, 2, 3] }).winElection()
     const rejection = (index: number) => ({ ...server.successReply(index), success: false }) as never
     expect(server.receive('n2', rejection(4)).sent('appendEntries')).toMatchObject([
       { prevLogIndex: 3, prevLogTerm: 2 },
@@ -140,19 +141,19 @@ describe('§5.3 a leader', () => {
   })
 
   test('ignores a rejection from an earlier term', () => {
-    const server = new RaftHarness({ term: 3, terms: [1, 1, 2, 3] }).winElection()
+    const server = new SingleRaftServerHarness({ term: 3, terms: [1, 1, 2, 3] }).winElection()
     server.receive('n2', { ...server.successReply(4, 3), success: false } as never)
     expect(server.context.nextIndex).toEqual([5, 5, 5])
   })
 
   test('ignores an acknowledgement from an earlier term', () => {
-    const server = new RaftHarness({ term: 1, terms: [1] }).winElection()
+    const server = new SingleRaftServerHarness({ term: 1, terms: [1] }).winElection()
     expect(server.receive('n2', server.successReply(2, 1)).context.commitIndex).toBe(0)
     expect(server.receive('n2', server.successReply(2)).context.commitIndex).toBe(2)
   })
 
   test('sends at most 64 entries per message, and the next batch after the reply', () => {
-    const server = new RaftHarness({ term: 1, terms: Array(150).fill(1) }).winElection()
+    const server = new SingleRaftServerHarness({ term: 1, terms: Array(150).fill(1) }).winElection()
     server.state = { ...server.state, context: { ...server.context, nextIndex: [152, 1, 151] } }
     server.dispatch({ type: 'heartbeatTimeout' })
     expect(server.sent('appendEntries').map(({ entries }) => entries.length)).toEqual([64, 1])
@@ -162,7 +163,7 @@ describe('§5.3 a leader', () => {
   })
 
   test('shares one message among followers with the same nextIndex', () => {
-    const server = new RaftHarness({ size: 5 }).winElection()
+    const server = new SingleRaftServerHarness({ size: 5 }).winElection()
     const [first, ...others] = server.dispatch({ type: 'heartbeatTimeout' }).sent('appendEntries')
     expect(others.every((message) => message === first)).toBe(true)
   })
@@ -170,26 +171,32 @@ describe('§5.3 a leader', () => {
 
 describe('§5.3 a follower', () => {
   test('limits commitIndex to the index of the last new entry', () => {
-    const server = new RaftHarness({ term: 2, terms: [1, 1, 1] })
+    const server = new SingleRaftServerHarness({ term: 2, terms: [1, 1, 1] })
     server.receive('n2', server.appendEntries(1, 1, [1], 9))
     expect(server.context.commitIndex).toBe(2)
   })
 
   test('does not truncate its log on a reordered, older AppendEntries', () => {
-    const server = new RaftHarness({ term: 2, terms: [1] })
+    const server = new SingleRaftServerHarness({ term: 2, terms: [1] })
     server.receive('n2', server.appendEntries(1, 1, [2, 2, 2])).receive('n2', server.appendEntries(1, 1, [2]))
     expect(server.terms).toEqual([1, 2, 2, 2])
     expect(server.sent('appendEntriesReply')).toMatchObject([{ success: true, index: 2 }])
   })
 
   test('persists entries before it acknowledges them', () => {
-    const server = new RaftHarness({ term: 1 }).receive('n2', new RaftHarness({ term: 1 }).appendEntries(0, 0, [1]))
+    const server = new SingleRaftServerHarness({ term: 1 }).receive(
+      'n2',
+      new SingleRaftServerHarness({ term: 1 }).appendEntries(0, 0, [1]),
+    )
     expect(server.effects.map(({ type }) => type)).toEqual(['persist', 'startTimer', 'send', 'note'])
     expect(server.context.disk.log).toBe(server.context.log)
   })
 
   test('replies to an empty heartbeat without a disk write or a note', () => {
-    const server = new RaftHarness({ term: 1 }).receive('n2', new RaftHarness({ term: 1 }).appendEntries(0, 0, []))
+    const server = new SingleRaftServerHarness({ term: 1 }).receive(
+      'n2',
+      new SingleRaftServerHarness({ term: 1 }).appendEntries(0, 0, []),
+    )
     const { context } = server
     server.receive('n2', server.appendEntries(0, 0, []))
     expect(server.effects.map(({ type }) => type)).toEqual(['startTimer', 'send'])
@@ -201,42 +208,42 @@ describe('with a safety rule off', () => {
   const withRuleOff = (rule: string, options = {}) => ({ config: createRaftConfig({ off: [rule] }), ...options })
 
   test('vote-is-durable, log-is-durable: the vote and the log are not persisted', () => {
-    const voter = new RaftHarness(withRuleOff('vote-is-durable'))
+    const voter = new SingleRaftServerHarness(withRuleOff('vote-is-durable'))
     voter.receive('n2', { type: 'requestVote', term: 1, lastLogIndex: 0, lastLogTerm: 0, preVote: false })
     expect([voter.context.votedFor, voter.context.disk]).toMatchObject(['n2', { currentTerm: 0, votedFor: null }])
-    const follower = new RaftHarness(withRuleOff('log-is-durable', { term: 1 }))
+    const follower = new SingleRaftServerHarness(withRuleOff('log-is-durable', { term: 1 }))
     follower.receive('n2', follower.appendEntries(0, 0, [1]))
     expect([follower.context.log.length, follower.context.disk.log.length]).toEqual([1, 0])
   })
 
   test('step-down-on-higher-term: a leader adopts the higher term and stays leader', () => {
-    const server = new RaftHarness(withRuleOff('step-down-on-higher-term')).winElection()
+    const server = new SingleRaftServerHarness(withRuleOff('step-down-on-higher-term')).winElection()
     server.receive('n3', { ...server.appendEntries(0, 0, []), term: 5 })
     expect([server.role, server.context.currentTerm]).toEqual(['leader', 5])
   })
 
   test('majority-to-commit: a leader commits without acknowledgements', () => {
-    expect(new RaftHarness(withRuleOff('majority-to-commit')).winElection().context.commitIndex).toBe(1)
+    expect(new SingleRaftServerHarness(withRuleOff('majority-to-commit')).winElection().context.commitIndex).toBe(1)
   })
 
   test('majority-to-commit: truncating applied entries rolls back the state machine', () => {
-    const server = new RaftHarness(withRuleOff('majority-to-commit')).winElection()
+    const server = new SingleRaftServerHarness(withRuleOff('majority-to-commit')).winElection()
     server.request('c1', 'a', 'write', 'x', 1, 1).request('c1', 'b', 'write', 'x', 2, 2)
-    expect(readKey(server.context.stateMachine, 'x')).toBe(2)
+    expect(readStateMachineKey(server.context.stateMachine, 'x')).toBe(2)
     server.receive('n2', { ...server.appendEntries(2, 1, [2]), term: 2 })
     expect([server.terms, server.context.commitIndex]).toEqual([[1, 1, 2], 2])
-    expect(readKey(server.context.stateMachine, 'x')).toBe(1)
+    expect(readStateMachineKey(server.context.stateMachine, 'x')).toBe(1)
   })
 
   test('noop-on-election, count-only-current-term: commits an old entry by counting replicas', () => {
     const config = createRaftConfig({ off: ['noop-on-election', 'count-only-current-term'] })
-    const server = new RaftHarness({ config, term: 1, terms: [1] }).winElection()
+    const server = new SingleRaftServerHarness({ config, term: 1, terms: [1] }).winElection()
     expect(server.terms).toEqual([1])
     expect(server.receive('n2', server.successReply(1)).context.commitIndex).toBe(1)
   })
 
   test('consistency-check: a follower appends entries despite a gap', () => {
-    const server = new RaftHarness(withRuleOff('consistency-check', { term: 2, terms: [1] }))
+    const server = new SingleRaftServerHarness(withRuleOff('consistency-check', { term: 2, terms: [1] }))
     expect(server.receive('n2', server.appendEntries(4, 1, [2])).terms).toEqual([1, 2])
     expect(server.sent('appendEntriesReply')).toMatchObject([{ success: true, index: 5 }])
   })

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { expectViolationWithoutRule } from '../testing/safety-rule-suite.ts'
 import { findViolatedChecks } from '../testing/scenario-builders.ts'
-import { crashAndRestart, partitionAt } from '../testing/interventions.ts'
+import { crashAndRestart, partitionNetworkAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import { appendOp, campaignAt, raftScenario } from './testing/scenarios.ts'
+import { listAppendOp, startElectionAt, raftTestScenario } from './testing/scenarios.ts'
 
 /** Each test runs one scenario twice: it passes all checks with a safety rule on, and fails some with the rule off. */
 
@@ -12,31 +12,31 @@ const violationsWithout = (scenario: Scenario, ...rulesOff: string[]) =>
   findViolatedChecks(scenario, protocol, ...rulesOff)
 
 test('`vote-once-per-term`: two candidates of one term both win', () => {
-  const scenario = raftScenario({ script: [campaignAt(10, 'n1'), campaignAt(11, 'n2')] })
+  const scenario = raftTestScenario({ script: [startElectionAt(10, 'n1'), startElectionAt(11, 'n2')] })
   expect(violationsWithout(scenario)).toEqual([])
   expect(violationsWithout(scenario, 'vote-once-per-term')).toContain('one-leader-per-term')
 })
 
 test('`vote-is-durable`: a voter that restarts votes again in the same term', () => {
-  const scenario = raftScenario({
-    script: [campaignAt(10, 'n1'), campaignAt(15, 'n2'), ...crashAndRestart(21, 'n3', 22)],
+  const scenario = raftTestScenario({
+    script: [startElectionAt(10, 'n1'), startElectionAt(15, 'n2'), ...crashAndRestart(21, 'n3', 22)],
   })
   expect(violationsWithout(scenario)).toEqual([])
   expect(violationsWithout(scenario, 'vote-is-durable')).toContain('one-leader-per-term')
 })
 
 test('`log-is-durable`: a majority loses an acknowledged entry in a crash', () => {
-  const scenario = raftScenario({
+  const scenario = raftTestScenario({
     script: [
-      campaignAt(10, 'n1'),
+      startElectionAt(10, 'n1'),
       { atMs: 100, do: 'cut', from: 'n1', to: 'n3' },
       { atMs: 200, do: 'crash', node: 'n1' },
       { atMs: 200, do: 'crash', node: 'n2' },
       { atMs: 210, do: 'heal', all: true },
-      campaignAt(300, 'n3'),
-      campaignAt(400, 'n2'),
+      startElectionAt(300, 'n3'),
+      startElectionAt(400, 'n2'),
     ],
-    workload: [appendOp(110, 'x')],
+    workload: [listAppendOp(110, 'x')],
   })
   expect(violationsWithout(scenario)).toEqual([])
   expect(violationsWithout(scenario, 'log-is-durable')).toEqual([
@@ -47,16 +47,16 @@ test('`log-is-durable`: a majority loses an acknowledged entry in a crash', () =
 })
 
 test('`up-to-date-log-wins`: a server that lacks a committed entry is elected', () => {
-  const scenario = raftScenario({
+  const scenario = raftTestScenario({
     script: [
-      campaignAt(10, 'n1'),
-      partitionAt(100, 'n1 n2 c1', 'n3'),
-      partitionAt(200, 'n1', 'n2 n3 c1'),
-      campaignAt(210, 'n3'),
-      campaignAt(400, 'n2'),
+      startElectionAt(10, 'n1'),
+      partitionNetworkAt(100, 'n1 n2 c1', 'n3'),
+      partitionNetworkAt(200, 'n1', 'n2 n3 c1'),
+      startElectionAt(210, 'n3'),
+      startElectionAt(400, 'n2'),
       { atMs: 600, do: 'heal' },
     ],
-    workload: [appendOp(110, 'x')],
+    workload: [listAppendOp(110, 'x')],
   })
   expect(violationsWithout(scenario)).toEqual([])
   expect(violationsWithout(scenario, 'up-to-date-log-wins')).toEqual([
@@ -67,14 +67,14 @@ test('`up-to-date-log-wins`: a server that lacks a committed entry is elected', 
 })
 
 test('`majority-to-commit`: a write acknowledged by an isolated leader is lost', () => {
-  const scenario = raftScenario({
+  const scenario = raftTestScenario({
     script: [
-      campaignAt(10, 'n1'),
-      partitionAt(100, 'n1 c1', 'n2 n3'),
-      campaignAt(200, 'n2'),
+      startElectionAt(10, 'n1'),
+      partitionNetworkAt(100, 'n1 c1', 'n2 n3'),
+      startElectionAt(200, 'n2'),
       { atMs: 400, do: 'heal' },
     ],
-    workload: [appendOp(110, 'x')],
+    workload: [listAppendOp(110, 'x')],
   })
   expect(violationsWithout(scenario)).toEqual([])
   expect(violationsWithout(scenario, 'majority-to-commit')).toEqual([
@@ -91,18 +91,18 @@ test('`majority-to-commit`: a write acknowledged by an isolated leader is lost',
 test('`count-only-current-term`: entries of an older term are applied, then overwritten', () => {
   const oldEntries = Array.from({ length: 70 }, (_, i) => ({ term: 2, key: `k${i}`, value: i }))
   const first = { term: 1, key: 'w', value: 0 }
-  const scenario = raftScenario({
+  const scenario = raftTestScenario({
     nodes: [
       { id: 'n1', disk: { term: 3, log: [first, ...oldEntries] } },
       { id: 'n2', disk: { term: 3, log: [first] } },
       { id: 'n3', disk: { term: 3, log: [first, { term: 3, key: 'y', value: 1 }] } },
     ],
     script: [
-      partitionAt(5, 'n3', 'n1 n2 c1'),
-      campaignAt(10, 'n1'),
-      partitionAt(1455, 'n1', 'n2 n3 c1'),
-      campaignAt(1500, 'n3'),
-      campaignAt(1600, 'n3'),
+      partitionNetworkAt(5, 'n3', 'n1 n2 c1'),
+      startElectionAt(10, 'n1'),
+      partitionNetworkAt(1455, 'n1', 'n2 n3 c1'),
+      startElectionAt(1500, 'n3'),
+      startElectionAt(1600, 'n3'),
     ],
   })
   expect(violationsWithout(scenario)).toEqual([])
@@ -114,9 +114,9 @@ test('`count-only-current-term`: entries of an older term are applied, then over
 })
 
 test('`noop-on-election`: a new leader has a stale commit index and serves a stale read', () => {
-  const scenario = raftScenario({
+  const scenario = raftTestScenario({
     knobs: { readMode: 'local' },
-    script: [campaignAt(10, 'n1'), { atMs: 126, do: 'crash', node: 'n1' }, campaignAt(200, 'n2')],
+    script: [startElectionAt(10, 'n1'), { atMs: 126, do: 'crash', node: 'n1' }, startElectionAt(200, 'n2')],
     workload: [
       { atMs: 101, op: 'write', key: 'x', value: 1 },
       { atMs: 500, op: 'read', key: 'x', to: 'n2' },
@@ -128,22 +128,27 @@ test('`noop-on-election`: a new leader has a stale commit index and serves a sta
 })
 
 test('`step-down-on-higher-term`: an old leader stays leader in the new term', () => {
-  const scenario = raftScenario({
-    script: [campaignAt(10, 'n1'), partitionAt(100, 'n1', 'n2 n3'), campaignAt(200, 'n2'), { atMs: 400, do: 'heal' }],
+  const scenario = raftTestScenario({
+    script: [
+      startElectionAt(10, 'n1'),
+      partitionNetworkAt(100, 'n1', 'n2 n3'),
+      startElectionAt(200, 'n2'),
+      { atMs: 400, do: 'heal' },
+    ],
   })
   expect(violationsWithout(scenario)).toEqual([])
   expect(violationsWithout(scenario, 'step-down-on-higher-term')).toContain('one-leader-per-term')
 })
 
 test('`consistency-check`: a follower stores later entries in place of a missed one', () => {
-  const scenario = raftScenario({
+  const scenario = raftTestScenario({
     script: [
-      campaignAt(10, 'n1'),
-      partitionAt(100, 'n1 n2 c1', 'n3'),
+      startElectionAt(10, 'n1'),
+      partitionNetworkAt(100, 'n1 n2 c1', 'n3'),
       { atMs: 200, do: 'heal' },
-      campaignAt(200, 'n2'),
+      startElectionAt(200, 'n2'),
     ],
-    workload: [appendOp(101, 'x'), appendOp(300, 'y', { to: 'n2' })],
+    workload: [listAppendOp(101, 'x'), listAppendOp(300, 'y', { to: 'n2' })],
   })
   expect(violationsWithout(scenario)).toEqual([])
   expect(violationsWithout(scenario, 'consistency-check')).toEqual([
@@ -154,10 +159,10 @@ test('`consistency-check`: a follower stores later entries in place of a missed 
 })
 
 test('`apply-once`: a request retried after a lost response is applied twice', () => {
-  const scenario = raftScenario({
+  const scenario = raftTestScenario({
     knobs: { clientTimeoutMs: 100, clientRetries: 3 },
-    script: [campaignAt(10, 'n1'), { atMs: 100, do: 'drop', from: 'n1', to: 'c1', type: 'response' }],
-    workload: [appendOp(101, 'x'), { atMs: 1000, op: 'read', key: 'list' }],
+    script: [startElectionAt(10, 'n1'), { atMs: 100, do: 'drop', from: 'n1', to: 'c1', type: 'response' }],
+    workload: [listAppendOp(101, 'x'), { atMs: 1000, op: 'read', key: 'list' }],
   })
   expect(violationsWithout(scenario)).toEqual([])
   expect(violationsWithout(scenario, 'apply-once')).toEqual(['no-duplicate-effects', 'linearizable', 'sequential'])
@@ -166,14 +171,14 @@ test('`apply-once`: a request retried after a lost response is applied twice', (
 /** n1 and n2 miss the new configuration and form an old majority (2 of 3); n3 to n5 form a new one (3 of 5). */
 test('`one-at-a-time`: disjoint old and new majorities each elect a leader', () => {
   const disk = { term: 1, log: [{ term: 1, members: ['n1', 'n2', 'n3'] }] }
-  const scenario = raftScenario({
+  const scenario = raftTestScenario({
     nodes: ['n1', 'n2', 'n3', 'n4', 'n5'].map((id) => ({ id, disk })),
     script: [
-      campaignAt(10, 'n3'),
-      partitionAt(100, 'n1 n2', 'n3 n4 n5'),
+      startElectionAt(10, 'n3'),
+      partitionNetworkAt(100, 'n1 n2', 'n3 n4 n5'),
       { atMs: 110, do: 'op', node: 'n3', op: 'reconfigure', value: 'n1 n2 n3 n4 n5' },
-      campaignAt(200, 'n2'),
-      campaignAt(200, 'n4'),
+      startElectionAt(200, 'n2'),
+      startElectionAt(200, 'n4'),
     ],
   })
   expect(violationsWithout(scenario)).toEqual([])

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { ackAll, createLeader, RaftHarness } from './testing/harness.ts'
+import { ackAll, createLeader, SingleRaftServerHarness } from './testing/single-server-harness.ts'
 import { visuals } from './view.ts'
 
-const getItems = ({ state }: RaftHarness, key: 'log' | 'store') =>
+const getItems = ({ state }: SingleRaftServerHarness, key: 'log' | 'store') =>
   visuals({ id: 'n1', role: 'server', up: 'up', ...state }).flatMap((visual) =>
     visual.is === 'place' && visual.key === key ? visual.items : [],
   )
-const describeStore = (server: RaftHarness) =>
+const describeStore = (server: SingleRaftServerHarness) =>
   getItems(server, 'store').map(({ at, text, op }) => `${at} = ${text} by ${op}`)
 
 describe('the state machine visual', () => {
@@ -35,7 +35,7 @@ describe('the state machine visual', () => {
   })
 
   test('is empty after a restart until the server learns the commit index', () => {
-    expect(describeStore(new RaftHarness({ term: 1, terms: [1, 1] }))).toEqual([])
+    expect(describeStore(new SingleRaftServerHarness({ term: 1, terms: [1, 1] }))).toEqual([])
   })
 })
 

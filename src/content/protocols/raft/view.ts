@@ -1,23 +1,23 @@
-import type { ReplicaEntry, MessageLabel, NodeState, Value, View } from '../../../core/engine/protocol.ts'
-import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
+import type { ReplicaEntry, MessageLabel, NodeState, Value, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
+import { createRowVisual, type ProtocolVisual, type CollectionItem } from '../../../core/engine/protocol-visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { unjoinedNodeView } from '../../../core/protocol-kit/unjoined-node.ts'
 import { countVotes, majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import {
-  entryAt,
+  raftEntryAt,
   parseCasArgs,
-  isUpToDate,
-  formatCommand,
-  formatCommandValue,
-  termAt,
+  isCandidateLogUpToDate,
+  formatRaftCommand,
+  formatRaftCommandValue,
+  logTermAt,
   type RaftCommand,
   type RaftEntry,
 } from './log.ts'
-import { isNonMember } from './rules/all-servers.ts'
-import { readKey } from './state-machine.ts'
-import type { RaftRpc, RaftServer } from './definitions.ts'
+import { isOutsideClusterConfig } from './rules/all-servers.ts'
+import { readStateMachineKey } from './key-value-state-machine.ts'
+import type { RaftRpc, RaftServerState } from './definitions.ts'
 
-export function view({ leaf, context }: NodeState<RaftServer>): View {
+export function view({ leaf, context }: NodeState<RaftServerState>): NodeRoleDisplay {
   const { currentTerm: term } = context
   switch (leaf.path) {
     case 'leader':
@@ -27,27 +27,29 @@ export function view({ leaf, context }: NodeState<RaftServer>): View {
     case 'preCandidate':
       return { kind: 'candidate', epoch: term, label: `pre-candidate T${term}`, badge: formatVoteCount(context) }
     default:
-      return isNonMember(context) ? unjoinedNodeView : { kind: 'follower', epoch: term, label: `follower T${term}` }
+      return isOutsideClusterConfig(context)
+        ? unjoinedNodeView
+        : { kind: 'follower', epoch: term, label: `follower T${term}` }
   }
 }
 
 /** Formats the votes received over the votes needed, such as `2/3`. */
-const formatVoteCount = ({ votes, members }: RaftServer): string =>
+const formatVoteCount = ({ votes, members }: RaftServerState): string =>
   `${countVotes(votes, true)}/${majorityOf(members.length)}`
 
 /** Returns the visuals of a server's log and of its state machine. */
-export const visuals = ({ context }: NodeState<RaftServer>): readonly Visual[] => [
-  createRow('log', 'Log', mapEntries(context, itemCache, toLogItem).flat()),
-  createRow('store', 'Store', getStoreItems(context)),
+export const visuals = ({ context }: NodeState<RaftServerState>): readonly ProtocolVisual[] => [
+  createRowVisual('log', 'Log', mapEntries(context, itemCache, toLogItem).flat()),
+  createRowVisual('store', 'Store', getStoreItems(context)),
 ]
 
-const itemCache: ChunkCache<Item> = new WeakMap()
+const itemCache: ChunkCache<CollectionItem> = new WeakMap()
 
-function toLogItem({ term, command, members }: RaftEntry, index: number, isCommitted: boolean): Item {
+function toLogItem({ term, command, members }: RaftEntry, index: number, isCommitted: boolean): CollectionItem {
   const summary = members
     ? `the members are ${members.join(', ')}, of term ${term}`
     : command
-      ? `${formatCommand(command)}, of term ${term}`
+      ? `${formatRaftCommand(command)}, of term ${term}`
       : `the no-op of the leader of term ${term}`
   return {
     at: index,
@@ -62,7 +64,7 @@ function toLogItem({ term, command, members }: RaftEntry, index: number, isCommi
 
 /** Formats the value that a command writes, or the key that it reads. */
 const formatArgument = ({ op, key, value }: RaftCommand): string =>
-  op === 'read' ? key : formatCommandValue(getWrittenValue({ op, value }))
+  op === 'read' ? key : formatRaftCommandValue(getWrittenValue({ op, value }))
 
 const getWrittenValue = ({ op, value }: Pick<RaftCommand, 'op' | 'value'>): Value =>
   op === 'cas' ? parseCasArgs(value)[1] : value
@@ -72,9 +74,9 @@ const formatWrite = (command: RaftCommand): string =>
   command.op === 'append' ? `append ${formatArgument(command)}` : `${command.key} = ${formatArgument(command)}`
 
 /** Returns the log entries that change data. Omits reads, no-ops and entries known to have had no effect. */
-export const replica = (node: NodeState<RaftServer>): readonly ReplicaEntry[] => replicaChunks(node).flat()
+export const replica = (node: NodeState<RaftServerState>): readonly ReplicaEntry[] => replicaChunks(node).flat()
 
-export function replicaChunks({ context }: NodeState<RaftServer>): readonly (readonly ReplicaEntry[])[] {
+export function replicaChunks({ context }: NodeState<RaftServerState>): readonly (readonly ReplicaEntry[])[] {
   const noEffect = new Set(context.stateMachine.noEffectIndexes)
   return mapEntries(context, replicaCache, (entry, index, isCommitted) =>
     noEffect.has(index) ? null : toReplicaEntry(entry, isCommitted),
@@ -90,18 +92,18 @@ function toReplicaEntry({ command }: RaftEntry, isCommitted: boolean): ReplicaEn
 }
 
 /** Returns one item per key. Scans the applied entries backwards, and stops once each key's last write is found. */
-function getStoreItems({ log, commitIndex, stateMachine }: RaftServer): readonly Item[] {
+function getStoreItems({ log, commitIndex, stateMachine }: RaftServerState): readonly CollectionItem[] {
   const remainingKeys = new Set([...Object.keys(stateMachine.registers), ...Object.keys(stateMachine.lists)])
   const noEffect = new Set(stateMachine.noEffectIndexes)
-  const items: Item[] = []
+  const items: CollectionItem[] = []
   for (let index = commitIndex; index > 0 && remainingKeys.size > 0; index--) {
-    const entry = entryAt(log, index)
+    const entry = raftEntryAt(log, index)
     if (!entry?.command || noEffect.has(index)) continue
     const { id, key, op } = entry.command
     const isList = stateMachine.lists[key] !== undefined
     if (!setsValue(op, isList) || !remainingKeys.delete(key)) continue
-    const text = formatCommandValue(readKey(stateMachine, key))
-    const summary = isList ? `${key} ends with ${formatCommandValue(entry.command.value)}` : `${key} = ${text}`
+    const text = formatRaftCommandValue(readStateMachineKey(stateMachine, key))
+    const summary = isList ? `${key} ends with ${formatRaftCommandValue(entry.command.value)}` : `${key} = ${text}`
     const description = `${summary}, by entry ${index}, of term ${entry.term}; committed.`
     items.push({ at: key, text, state: 'sure', description, op: id })
   }
@@ -113,15 +115,15 @@ const setsValue = (op: RaftCommand['op'], isList: boolean): boolean =>
   isList ? op === 'append' : op === 'write' || op === 'cas'
 
 /** Returns true if the server is a member according to the most up-to-date log. Its own log may lack its removal. */
-export function isReplica({ id, context }: NodeState<RaftServer>, _key?: string, servers: Servers = []): boolean {
+export function isReplica({ id, context }: NodeState<RaftServerState>, _key?: string, servers: Servers = []): boolean {
   const newest = servers.reduce(
     (best, { context: other }) =>
-      isUpToDate(best.log, termAt(other.log, other.log.length), other.log.length) ? other : best,
+      isCandidateLogUpToDate(best.log, logTermAt(other.log, other.log.length), other.log.length) ? other : best,
     context,
   )
   return newest.members.includes(id)
 }
-type Servers = readonly NodeState<RaftServer>[]
+type Servers = readonly NodeState<RaftServerState>[]
 
 export function label(message: RaftRpc | ClientMessage): MessageLabel | undefined {
   switch (message.type) {
@@ -166,7 +168,7 @@ type ChunkCache<T> = WeakMap<readonly RaftEntry[], readonly T[]>
  * ineffective entries, because they never change and this runs on long logs after every event.
  */
 function mapEntries<T>(
-  { log, commitIndex, stateMachine }: RaftServer,
+  { log, commitIndex, stateMachine }: RaftServerState,
   cache: ChunkCache<T>,
   mapEntry: (entry: RaftEntry, index: number, isCommitted: boolean) => T | null,
 ): readonly (readonly T[])[] {

@@ -1,7 +1,11 @@
-import type { BootInfo, NodeId, Value } from '../../../core/engine/protocol.ts'
-import type { ResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
+import type { NodeBootInfo, NodeId, Value } from '../../../core/engine/protocol.ts'
+import type { ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
+import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
+import type {
+  ProtocolConfigOf,
+  Decision as DecisionOf,
+  ProtocolEventOf,
+} from '../../../core/protocol-kit/protocol-spec.ts'
 
 /** A record in the file. `id` is chosen by the client and stays the same across retries. */
 export interface GfsRecord {
@@ -10,10 +14,10 @@ export interface GfsRecord {
 }
 
 /** One replica of the file, by offset. `null` is a gap where no record has arrived. */
-export type FileReplica = readonly (GfsRecord | null)[]
+export type GfsFileReplica = readonly (GfsRecord | null)[]
 
 /** The primary's request to write a record at the 1-based offset `place`, which is the same on all replicas. */
-export interface PutRecord {
+export interface PutRecordMessage {
   readonly type: 'put'
   readonly place: number
   readonly entry: GfsRecord
@@ -25,11 +29,11 @@ interface StoredAck {
 }
 
 /** The response to a read, with the contents of one replica. */
-export interface ReadFileResponse extends ResponseMessage {
-  readonly file: FileReplica
+export interface GfsReadResponse extends ClientResponseMessage {
+  readonly file: GfsFileReplica
 }
 
-export type RecordAppendMessage = PutRecord | StoredAck | ReadFileResponse
+export type RecordAppendMessage = PutRecordMessage | StoredAck | GfsReadResponse
 
 /** An append that the primary has forwarded to the secondaries. */
 interface PendingAppend {
@@ -44,13 +48,13 @@ interface PendingAppend {
 export interface Chunkserver {
   readonly self: NodeId
   readonly members: readonly NodeId[]
-  readonly disk: { readonly file: FileReplica }
+  readonly disk: { readonly file: GfsFileReplica }
   readonly pending: readonly PendingAppend[]
   /** The last append that the primary acknowledged to a client. */
   readonly lastAcked: PendingAppend | null
 }
 
-export const initChunkserver = ({ self, members, disk }: BootInfo<never>): Chunkserver => ({
+export const initChunkserver = ({ self, members, disk }: NodeBootInfo<never>): Chunkserver => ({
   self,
   members,
   disk: (disk as Chunkserver['disk'] | undefined) ?? { file: [] },
@@ -60,7 +64,7 @@ export const initChunkserver = ({ self, members, disk }: BootInfo<never>): Chunk
 
 const paper = 'Ghemawat, Gobioff & Leung 2003, The Google File System'
 
-export const recordAppendSpec = protocolSpec({
+export const recordAppendSpec = defineProtocolSpec({
   types: {} as { state: Chunkserver; messages: RecordAppendMessage },
   timers: [],
   settings: {},
@@ -84,7 +88,7 @@ export const recordAppendSpec = protocolSpec({
   },
 })
 
-type Event = EventOf<typeof recordAppendSpec>
-export type Config = ConfigOf<typeof recordAppendSpec>
+type Event = ProtocolEventOf<typeof recordAppendSpec>
+export type Config = ProtocolConfigOf<typeof recordAppendSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
 export type Decision = DecisionOf<Chunkserver>

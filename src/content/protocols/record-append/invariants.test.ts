@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import type { Scenario } from '../../../core/engine/scenario.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { scenario as gfsScenario } from '../../scenarios/k8-gfs-record-append.ts'
-import { runToEnd } from '../../../runtime/verdicts.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { protocol } from './protocol.ts'
 
 /**
@@ -11,7 +11,7 @@ import { protocol } from './protocol.ts'
  */
 function runCheck(check: string, interventions: readonly Intervention[], rulesOff: Scenario['rulesOff'] = []) {
   const script = [...interventions, ...gfsScenario.script].toSorted((a, b) => a.atMs - b.atMs)
-  const { verdicts, measures } = runToEnd({ ...gfsScenario, script, rulesOff }, protocol)
+  const { verdicts, measures } = runScenarioHeadless({ ...gfsScenario, script, rulesOff }, protocol)
   const { holds, at, why } = verdicts.find((verdict) => verdict.check === check) ?? {}
   return { holds, at, why, mistakes: measures['countedWrong'] }
 }

@@ -1,9 +1,17 @@
-import type { Invariant, Metric, NodeId, NodeState, Violation, StepInfo, Value } from '../../../core/engine/protocol.ts'
-import type { ResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
-import type { ClientContext } from '../../../core/protocol-kit/client.ts'
+import type {
+  Invariant,
+  Metric,
+  NodeId,
+  NodeState,
+  InvariantViolation,
+  HandledStepInfo,
+  Value,
+} from '../../../core/engine/protocol.ts'
+import type { ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
+import type { DefaultClientState } from '../../../core/protocol-kit/default-client.ts'
 import { serverOnlyMetric } from '../../../core/protocol-kit/define-protocol.ts'
-import type { ReadSummary } from './reader-client.ts'
-import type { FileReplica, PutRecord, Chunkserver, ReadFileResponse } from './definitions.ts'
+import type { GfsReadSummary } from './reader-client.ts'
+import type { GfsFileReplica, PutRecordMessage, Chunkserver, GfsReadResponse } from './definitions.ts'
 
 /** A record whose append was acknowledged to its client. */
 interface AckedRecord {
@@ -13,7 +21,7 @@ interface AckedRecord {
 }
 
 /** The summary of a read, plus the previously acknowledged records that it missed. */
-interface ReadCheck extends ReadSummary {
+interface ReadCheck extends GfsReadSummary {
   readonly missed: readonly AckedRecord[]
 }
 
@@ -27,41 +35,41 @@ interface ClientHistory {
 
 const emptyHistory: ClientHistory = { acked: [], ackedAtCall: {}, lastRead: null }
 
-const isClient = (node: NodeState): node is NodeState<ClientContext> => node.role === 'client'
+const isClient = (node: NodeState): node is NodeState<DefaultClientState> => node.role === 'client'
 
 function updateHistory(
   history: ClientHistory,
-  { type, message }: StepInfo,
+  { type, message }: HandledStepInfo,
   before: NodeState,
   after: NodeState,
 ): ClientHistory {
   if (!isClient(before) || !isClient(after)) return history
   if (type === 'op') return { ...history, ackedAtCall: { ...history.ackedAtCall, [after.id]: history.acked } }
   const op = before.context.pending?.op
-  if (type !== 'response' || (message as ResponseMessage).id !== op?.id) return history
+  if (type !== 'response' || (message as ClientResponseMessage).id !== op?.id) return history
   if (op.op === 'read')
-    return { ...history, lastRead: checkRead(after, message as ReadFileResponse, history.ackedAtCall[after.id] ?? []) }
-  if ((message as ResponseMessage).outcome !== 'ok') return history
+    return { ...history, lastRead: checkRead(after, message as GfsReadResponse, history.ackedAtCall[after.id] ?? []) }
+  if ((message as ClientResponseMessage).outcome !== 'ok') return history
   return { ...history, acked: [...history.acked, { id: op.id, value: op.value ?? null, writer: after.id }] }
 }
 
 function checkRead(
-  { context }: NodeState<ClientContext>,
-  { file }: ReadFileResponse,
+  { context }: NodeState<DefaultClientState>,
+  { file }: GfsReadResponse,
   expected: readonly AckedRecord[],
 ): ReadCheck {
   const ids = new Set(file.map((entry) => entry?.id))
-  return { ...(context.memory as ReadSummary), missed: expected.filter(({ id }) => !ids.has(id)) }
+  return { ...(context.memory as GfsReadSummary), missed: expected.filter(({ id }) => !ids.has(id)) }
 }
 
 const isServer = (node: NodeState): node is NodeState<Chunkserver> => node.role !== 'client'
 
 interface ReplicaState {
-  readonly files: Readonly<Record<NodeId, FileReplica>>
+  readonly files: Readonly<Record<NodeId, GfsFileReplica>>
   readonly history: ClientHistory
 }
 
-const hasRecord = (file: FileReplica | undefined, id: string): boolean =>
+const hasRecord = (file: GfsFileReplica | undefined, id: string): boolean =>
   file?.some((entry) => entry?.id === id) ?? false
 
 /** GFS §2.7.1: a successfully appended record is defined, and present on every replica. */
@@ -82,7 +90,7 @@ const acknowledgedEverywhere: Invariant<ReplicaState> = {
     if (state.files === previous.files) return { state }
     // A message only adds to a replica, but other replicas may still lack the record that it carries.
     const { message } = event
-    const received = (message as Partial<PutRecord> | undefined)?.entry
+    const received = (message as Partial<PutRecordMessage> | undefined)?.entry
     const record = acked.find(({ id }) => id === received?.id)
     if (message !== undefined) return { state, ...checkReplicas(state, record) }
     const lost = acked.find(
@@ -100,7 +108,7 @@ const withHistory = (state: ReplicaState, history: ClientHistory): ReplicaState 
 const withFile = (state: ReplicaState, { id, context: { disk } }: NodeState<Chunkserver>): ReplicaState =>
   disk.file === state.files[id] ? state : { ...state, files: { ...state.files, [id]: disk.file } }
 
-type CheckOutcome = { readonly violation?: Violation }
+type CheckOutcome = { readonly violation?: InvariantViolation }
 
 function checkReplicas({ files }: ReplicaState, record: AckedRecord | undefined): CheckOutcome {
   if (record === undefined) return {}

@@ -1,9 +1,9 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { invariants, metrics } from './invariants.ts'
-import { recordReader } from './reader-client.ts'
+import { gfsReaderClient } from './reader-client.ts'
 import * as rules from './rules.ts'
 import { initChunkserver, recordAppendSpec } from './definitions.ts'
-import { label, visuals, view, readerView } from './view.ts'
+import { label, visuals, view, gfsReaderClientView } from './view.ts'
 
 /**
  * At-least-once record append (Ghemawat, Gobioff & Leung 2003, "The Google File System"). In GFS the primary reports
@@ -19,8 +19,8 @@ export const protocol = defineProtocol(recordAppendSpec, rules, {
     { op: 'append', label: 'Append a record', by: 'client', takes: ['value'], template: 'append {value}' },
     { op: 'read', label: 'Read the file', by: 'client', takes: [], changes: false, template: 'read the file' },
   ],
-  client: recordReader,
-  clientView: readerView,
+  client: gfsReaderClient,
+  clientView: gfsReaderClientView,
   invariants,
   metrics,
   view,
@@ -32,11 +32,11 @@ export const protocol = defineProtocol(recordAppendSpec, rules, {
   chart: {
     initial: 'serving',
     on: {
-      put: { actions: 'handlePut' },
-      stored: { actions: 'handleStoredAck' },
+      put: { actions: 'writeRecordAtOffset' },
+      stored: { actions: 'handleSecondaryAck' },
       request: [
-        { guard: 'isRead', actions: 'handleRead' },
-        { guard: 'isPrimary', actions: 'handleAppend' },
+        { guard: 'isReadRequest', actions: 'serveFileRead' },
+        { guard: 'isPrimaryChunkserver', actions: 'handleRecordAppend' },
         { actions: 'redirectToPrimary' },
       ],
     },

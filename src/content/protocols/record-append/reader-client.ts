@@ -1,8 +1,8 @@
-import type { ClientExtension } from '../../../core/protocol-kit/client.ts'
-import type { Config, ReadFileResponse } from './definitions.ts'
+import type { DefaultClientHooks } from '../../../core/protocol-kit/default-client.ts'
+import type { Config, GfsReadResponse } from './definitions.ts'
 
 /** A client's summary of the replica that it last read. */
-export interface ReadSummary {
+export interface GfsReadSummary {
   readonly recordCount: number
   /** The number of gaps and duplicates included in `recordCount`. */
   readonly invalidCount: number
@@ -11,7 +11,7 @@ export interface ReadSummary {
 }
 
 /** The client's read logic (GFS §2.7.2): skips gaps, which checksums reveal, and duplicates, by record id. */
-export const recordReader: ClientExtension<ReadSummary | null, ReadFileResponse, Config> = {
+export const gfsReaderClient: DefaultClientHooks<GfsReadSummary | null, GfsReadResponse, Config> = {
   memory: null,
   onResponse(memory, { op }, { file }, { config }) {
     if (op !== 'read') return memory

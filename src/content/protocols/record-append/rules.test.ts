@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
-import { clusterScenario } from '../testing/scenario-builders.ts'
+import { clusterTestScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 
 /** Runs three appends and three reads. Delays are 10 ms between servers and 2 ms to clients; retries take 100 ms. */
@@ -12,7 +12,7 @@ const runAppends = (script: Scenario['script']) => {
   ]
   const clients = [{ id: 'c1', disk: ['n1'] }]
   const knobs = { clientTimeoutMs: 100, clientRetries: 3 }
-  return runTestScenario(clusterScenario(protocol, { clients, knobs, workload, script }), protocol)
+  return runTestScenario(clusterTestScenario(protocol, { clients, knobs, workload, script }), protocol)
 }
 
 test('§3.3 the primary picks the offset and acknowledges once all replicas have the record', () => {

@@ -1,16 +1,16 @@
 import { recordAppendSpec } from './definitions.ts'
-import type { Decision, GfsRecord, FileReplica, On, Chunkserver } from './definitions.ts'
+import type { Decision, GfsRecord, GfsFileReplica, On, Chunkserver } from './definitions.ts'
 
 const { note, send } = recordAppendSpec
 
-export const isPrimary = ({ self, members }: Chunkserver): boolean => members[0] === self
-export const isRead = (_server: Chunkserver, { message }: On<'request'>): boolean => message.op === 'read'
+export const isPrimaryChunkserver = ({ self, members }: Chunkserver): boolean => members[0] === self
+export const isReadRequest = (_server: Chunkserver, { message }: On<'request'>): boolean => message.op === 'read'
 
 /**
  * Appends a record at the next offset and forwards it to the secondaries (§3.3). The primary does not deduplicate:
  * every retry gets a new offset, and earlier attempts stay in the replicas that they reached.
  */
-export function handleAppend(server: Chunkserver, { from, message, config }: On<'request'>): Decision {
+export function handleRecordAppend(server: Chunkserver, { from, message, config }: On<'request'>): Decision {
   const { self, members, disk } = server
   const { id, value = null } = message
   const entry: GfsRecord = { id, value }
@@ -31,7 +31,7 @@ export function handleAppend(server: Chunkserver, { from, message, config }: On<
   }
 }
 
-export function handleStoredAck(server: Chunkserver, { from, message: { place } }: On<'stored'>): Decision {
+export function handleSecondaryAck(server: Chunkserver, { from, message: { place } }: On<'stored'>): Decision {
   const record = server.pending.find((pending) => pending.offset === place)
   if (record === undefined) return {}
   return finishOrWait(server, { ...record, awaiting: record.awaiting.filter((other) => other !== from) })
@@ -73,19 +73,19 @@ export const redirectToPrimary = (
 })
 
 /** Writes a record at the offset chosen by the primary, leaving gaps for earlier records that have not arrived. */
-export function handlePut({ disk }: Chunkserver, { from, message: { place, entry } }: On<'put'>): Decision {
+export function writeRecordAtOffset({ disk }: Chunkserver, { from, message: { place, entry } }: On<'put'>): Decision {
   const { file } = disk
   const ack = send(from, { type: 'stored', place })
   if (file[place - 1]) return { effects: [ack] }
   const gaps = Array.from({ length: place - 1 - file.length }, (_, i) => file.length + i + 1)
-  const padded: FileReplica = [...file, ...gaps.map(() => null)]
+  const padded: GfsFileReplica = [...file, ...gaps.map(() => null)]
   return {
     patch: { disk: { file: [...padded.slice(0, place - 1), entry, ...padded.slice(place)] } },
     effects: [...gaps.map((gap) => note('leavesGap', { place: gap })), ack],
   }
 }
 
-export function handleRead({ disk: { file } }: Chunkserver, { from, message: { id } }: On<'request'>): Decision {
+export function serveFileRead({ disk: { file } }: Chunkserver, { from, message: { id } }: On<'request'>): Decision {
   const value = file.map((entry) => (entry === null ? '–' : String(entry.value))).join(' ')
   return { effects: [send(from, { type: 'response', id, outcome: 'ok', value, file })] }
 }

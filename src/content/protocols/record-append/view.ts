@@ -1,20 +1,20 @@
-import type { MessageLabel, NodeState, View } from '../../../core/engine/protocol.ts'
-import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
-import { defaultClientView } from '../../../core/protocol-kit/client.ts'
-import type { ClientContext } from '../../../core/protocol-kit/client.ts'
+import type { MessageLabel, NodeState, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
+import { createRowVisual, type ProtocolVisual, type CollectionItem } from '../../../core/engine/protocol-visuals.ts'
+import { defaultClientView } from '../../../core/protocol-kit/default-client.ts'
+import type { DefaultClientState } from '../../../core/protocol-kit/default-client.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
-import type { ReadSummary } from './reader-client.ts'
-import { isPrimary } from './rules.ts'
+import type { GfsReadSummary } from './reader-client.ts'
+import { isPrimaryChunkserver } from './rules.ts'
 import type { RecordAppendMessage, Chunkserver } from './definitions.ts'
 
-export const view = ({ context }: NodeState<Chunkserver>): View =>
-  isPrimary(context) ? { kind: 'leader', label: 'PRIMARY' } : { kind: 'follower', label: 'copy' }
+export const view = ({ context }: NodeState<Chunkserver>): NodeRoleDisplay =>
+  isPrimaryChunkserver(context) ? { kind: 'leader', label: 'PRIMARY' } : { kind: 'follower', label: 'copy' }
 
-export const visuals = ({ context: { disk } }: NodeState<Chunkserver>): readonly Visual[] => [
-  createRow(
+export const visuals = ({ context: { disk } }: NodeState<Chunkserver>): readonly ProtocolVisual[] => [
+  createRowVisual(
     'log',
     'File',
-    disk.file.map((entry, i): Item => {
+    disk.file.map((entry, i): CollectionItem => {
       const at = i + 1
       if (entry === null) return { at, text: '–', state: 'empty', description: `Nothing has come for place ${at}.` }
       const text = String(entry.value)
@@ -23,8 +23,8 @@ export const visuals = ({ context: { disk } }: NodeState<Chunkserver>): readonly
   ),
 ]
 
-export function readerView(node: NodeState): View {
-  const summary = (node.context as ClientContext).memory as ReadSummary | null
+export function gfsReaderClientView(node: NodeState): NodeRoleDisplay {
+  const summary = (node.context as DefaultClientState).memory as GfsReadSummary | null
   if (summary === null) return defaultClientView(node)
   return { ...defaultClientView(node), badge: `counts ${summary.recordCount}`, isBadgeError: summary.invalidCount > 0 }
 }

@@ -2,10 +2,14 @@ import * as v from 'valibot'
 import { inputLimits } from '../../../core/engine/input-limits.ts'
 import { emptyChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { ChunkedList } from '../../../core/engine/chunked-list.ts'
-import type { BootInfo, Micros, NodeId, Value } from '../../../core/engine/protocol.ts'
-import { shortListSchema, listSchema } from '../../../core/engine/schema.ts'
-import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
+import type { NodeBootInfo, Micros, NodeId, Value } from '../../../core/engine/protocol.ts'
+import { shortListSchema, listSchema } from '../../../core/engine/schema-primitives.ts'
+import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
+import type {
+  ProtocolConfigOf,
+  Decision as DecisionOf,
+  ProtocolEventOf,
+} from '../../../core/protocol-kit/protocol-spec.ts'
 
 /** A call from one service to another. A retry keeps the same `id`, even if it goes to another server. */
 interface Call {
@@ -41,10 +45,10 @@ interface MovedIn {
   readonly customer: string
 }
 
-export type ServiceMessage = Call | Answer | Refuse | Move | MovedIn
+export type ServiceCallMessage = Call | Answer | Refuse | Move | MovedIn
 
 /** A service's configuration, which a scenario gives as the node's `disk`. */
-export interface ServiceSpec {
+export interface ServiceNodeConfig {
   /** The dependencies to call for each request. Each is a list of equivalent servers, of which one is called. */
   readonly asks: readonly (readonly NodeId[])[]
   /** The local processing time per request, spent before calling the dependencies. */
@@ -68,7 +72,7 @@ const asksSchema = (nodeId: v.GenericSchema<string>) =>
     v.check((asks) => asks.flat().length <= inputLimits.listItems, `at most ${inputLimits.listItems} names in all`),
   )
 
-export function diskSchema(serverId: v.GenericSchema<string>, { self }: Pick<BootInfo, 'self'>) {
+export function serviceDiskSchema(serverId: v.GenericSchema<string>, { self }: Pick<NodeBootInfo, 'self'>) {
   const otherId = v.pipe(serverId, v.notValue(self, 'another server: a service cannot call itself'))
   return v.pipe(
     v.strictObject({
@@ -87,9 +91,17 @@ export function diskSchema(serverId: v.GenericSchema<string>, { self }: Pick<Boo
     ),
   )
 }
-type InitialDisk = v.InferOutput<ReturnType<typeof diskSchema>>
+type InitialDisk = v.InferOutput<ReturnType<typeof serviceDiskSchema>>
 
-const toServiceSpec = ({ asks, workMs, varies, rounds, ledger, splitsTo, directory }: InitialDisk): ServiceSpec => ({
+const toServiceSpec = ({
+  asks,
+  workMs,
+  varies,
+  rounds,
+  ledger,
+  splitsTo,
+  directory,
+}: InitialDisk): ServiceNodeConfig => ({
   asks: directory === undefined ? (asks ?? []) : [[directory]],
   workMs: workMs ?? 1,
   varies: varies ?? false,
@@ -100,7 +112,7 @@ const toServiceSpec = ({ asks, workMs, varies, rounds, ledger, splitsTo, directo
 })
 
 /** Returns the default topology: the first server is a shop, the last a ledger, and the rest take payments. */
-function getDefaultSpec(self: NodeId, members: readonly NodeId[]): ServiceSpec {
+function getDefaultSpec(self: NodeId, members: readonly NodeId[]): ServiceNodeConfig {
   const others = members.slice(1)
   const ledger = others.length > 1 ? others.at(-1) : undefined
   const paymentServers = others.filter((id) => id !== ledger)
@@ -109,7 +121,7 @@ function getDefaultSpec(self: NodeId, members: readonly NodeId[]): ServiceSpec {
 }
 
 /** An incoming request from a client, another service, or the load generated at this node (`crowd`). */
-export interface ServiceRequest {
+export interface IncomingServiceRequest {
   readonly id: string
   readonly from: NodeId
   readonly origin: 'client' | 'service' | 'crowd'
@@ -135,8 +147,8 @@ export interface DownstreamCall {
 }
 
 /** A request whose local work is done and that waits for its downstream calls. */
-export interface OpenServiceRequest {
-  readonly request: ServiceRequest
+export interface RequestAwaitingDownstream {
+  readonly request: IncomingServiceRequest
   readonly round: number
   readonly calls: readonly DownstreamCall[]
 }
@@ -148,7 +160,7 @@ export interface LedgerPayment {
 }
 
 interface Disk {
-  readonly spec: ServiceSpec
+  readonly spec: ServiceNodeConfig
   readonly payments: ChunkedList<LedgerPayment>
   /** The customers whose requests are forwarded to `splitsTo`. */
   readonly moved: readonly string[]
@@ -173,18 +185,18 @@ interface CachedResponse {
 }
 
 /** A cached directory lookup: the server to call for a key, until its TTL ends. */
-export interface CachedAddress {
+export interface CachedServerAddress {
   readonly key: string
   readonly node: NodeId
   readonly expiresAt: Micros
 }
 
-export interface ServiceState {
+export interface ServiceNodeState {
   readonly self: NodeId
   readonly disk: Disk
-  readonly current: ServiceRequest | null
-  readonly queue: readonly ServiceRequest[]
-  readonly open: readonly OpenServiceRequest[]
+  readonly current: IncomingServiceRequest | null
+  readonly queue: readonly IncomingServiceRequest[]
+  readonly open: readonly RequestAwaitingDownstream[]
   /**
    * The known customers, in order of arrival. The index selects the server for sticky balancing, and the count triggers
    * a split.
@@ -198,16 +210,16 @@ export interface ServiceState {
   readonly suspected: readonly NodeId[]
   /** The last response of each dependency, by its servers and the request's key. */
   readonly responseCache: Readonly<Record<string, CachedResponse>>
-  readonly addresses: readonly CachedAddress[]
+  readonly addresses: readonly CachedServerAddress[]
   /** The results of the external requests that finished most recently, all in the same step. */
   readonly results: readonly ServiceRequestResult[]
 }
 
-export function initServiceState({
+export function initServiceNode({
   self,
   members,
   disk: stored,
-}: Pick<BootInfo, 'self' | 'members' | 'disk'>): ServiceState {
+}: Pick<NodeBootInfo, 'self' | 'members' | 'disk'>): ServiceNodeState {
   const initial = stored as Disk | InitialDisk | undefined
   const disk: Disk =
     initial && 'spec' in initial
@@ -235,22 +247,22 @@ export function initServiceState({
 }
 
 /** Returns the customers that have not been migrated. */
-export const getOwnCustomers = ({ customers, disk }: ServiceState): readonly string[] =>
+export const getUnmigratedCustomers = ({ customers, disk }: ServiceNodeState): readonly string[] =>
   customers.filter((customer) => !disk.moved.includes(customer))
 
 /** Returns true if a call has not been sent yet, for example because all its candidates are busy. */
 export const isUnsentCall = ({ callee, response }: DownstreamCall): boolean => callee === null && response === undefined
 
 /** Returns the requests that wait for a free downstream server, then those that wait for this one. */
-export const getQueuedRequests = ({ queue, open }: ServiceState): readonly ServiceRequest[] => [
+export const getQueuedRequests = ({ queue, open }: ServiceNodeState): readonly IncomingServiceRequest[] => [
   ...open.filter(({ calls }) => calls.some(isUnsentCall)).map(({ request }) => request),
   ...queue,
 ]
 
 const duration = { kind: 'number', min: 1, max: 600_000, unit: 'ms' } as const
 
-export const servicesSpec = protocolSpec({
-  types: {} as { state: ServiceState; messages: ServiceMessage },
+export const serviceCallsSpec = defineProtocolSpec({
+  types: {} as { state: ServiceNodeState; messages: ServiceCallMessage },
   timers: ['work', 'answer', 'move', 'forget'],
   settings: {
     balance: {
@@ -359,7 +371,7 @@ export const servicesSpec = protocolSpec({
   },
 })
 
-export type Config = ConfigOf<typeof servicesSpec>
-export type Event = EventOf<typeof servicesSpec>
+export type Config = ProtocolConfigOf<typeof serviceCallsSpec>
+export type Event = ProtocolEventOf<typeof serviceCallsSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<ServiceState>
+export type Decision = DecisionOf<ServiceNodeState>

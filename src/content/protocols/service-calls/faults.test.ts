@@ -1,10 +1,10 @@
 import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
 import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
-import type { FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
+import type { FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 
 /** A shop, payment servers and a ledger. Services time out and retry long before clients do. */
-const options: FaultTestOptions = {
+const options: FaultToleranceTestOptions = {
   protocol,
   overrides: ({ pick }) => ({
     nodes: pick('nodes', [3, 4, 5]),

@@ -1,18 +1,23 @@
-import { chunkedAt } from '../../../core/engine/chunked-list.ts'
+import { chunkedListAt } from '../../../core/engine/chunked-list.ts'
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { Invariant, Metric, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import { getQueuedRequests } from './definitions.ts'
-import type { ServiceRequestResult, LedgerPayment, ServiceState } from './definitions.ts'
+import type { ServiceRequestResult, LedgerPayment, ServiceNodeState } from './definitions.ts'
 
-function getNewPayment(before: NodeState<ServiceState>, after: NodeState<ServiceState>): LedgerPayment | undefined {
+function getNewPayment(
+  before: NodeState<ServiceNodeState>,
+  after: NodeState<ServiceNodeState>,
+): LedgerPayment | undefined {
   const { payments } = after.context.disk
-  return payments.length > before.context.disk.payments.length ? chunkedAt(payments, payments.length - 1) : undefined
+  return payments.length > before.context.disk.payments.length
+    ? chunkedListAt(payments, payments.length - 1)
+    : undefined
 }
 
 /** The server that first recorded each payment, by payment id. */
 type PaymentServers = Readonly<Record<string, NodeId>>
 
-const paidOnce: Invariant<PaymentServers, ServiceState> = {
+const paidOnce: Invariant<PaymentServers, ServiceNodeState> = {
   id: 'paid-once',
   title: 'A payment is made once',
   of: 'pay',
@@ -36,7 +41,7 @@ const paidOnce: Invariant<PaymentServers, ServiceState> = {
 
 export const invariants = [paidOnce]
 
-const paidTwice: Metric<{ readonly servers: PaymentServers; readonly duplicates: number }, ServiceState> = {
+const paidTwice: Metric<{ readonly servers: PaymentServers; readonly duplicates: number }, ServiceNodeState> = {
   id: 'paidTwice',
   title: 'Payments made twice',
   unit: 'payments',
@@ -60,8 +65,8 @@ interface RequestTotals {
 }
 
 const getNewResults = (
-  before: NodeState<ServiceState>,
-  after: NodeState<ServiceState>,
+  before: NodeState<ServiceNodeState>,
+  after: NodeState<ServiceNodeState>,
 ): readonly ServiceRequestResult[] => (after.context.results === before.context.results ? [] : after.context.results)
 
 const createRequestMetric = (
@@ -69,7 +74,7 @@ const createRequestMetric = (
   title: string,
   unit: string,
   value: (totals: RequestTotals) => number | null,
-): Metric<RequestTotals, ServiceState> => ({
+): Metric<RequestTotals, ServiceNodeState> => ({
   id,
   title,
   unit,
@@ -95,15 +100,15 @@ interface QueueStats {
   readonly besideIdle: number
 }
 
-const isIdle = ({ up, context }: NodeState<ServiceState>): boolean =>
+const isIdle = ({ up, context }: NodeState<ServiceNodeState>): boolean =>
   up === 'up' && context.disk.spec.asks.length === 0 && context.current === null
 
-const getQueueLength = ({ context }: NodeState<ServiceState>): number => getQueuedRequests(context).length
+const getQueueLength = ({ context }: NodeState<ServiceNodeState>): number => getQueuedRequests(context).length
 
 const REQUEST_EVENTS = ['request', 'call', 'op']
 
 /** The percentage of requests that had to queue while another server was idle. */
-const besideIdlePct: Metric<QueueStats, ServiceState> = {
+const besideIdlePct: Metric<QueueStats, ServiceNodeState> = {
   id: 'besideIdlePct',
   title: 'Requests that waited beside an idle server, %',
   unit: '%',

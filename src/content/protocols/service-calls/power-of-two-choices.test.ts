@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { runToEnd } from '../../../runtime/verdicts.ts'
-import { clusterScenario } from '../testing/scenario-builders.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
+import { clusterTestScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 
 const workers = Array.from({ length: 256 }, (_, i) => `w${i}`)
 
 /** Returns the percentage that queue when n requests reach n servers before any request finishes. */
 function waitedPct(choices: number): number {
-  const scenario = clusterScenario(protocol, {
+  const scenario = clusterTestScenario(protocol, {
     nodes: [
       { id: 'shop', disk: { asks: [workers], workMs: 0 } },
       ...workers.map((id) => ({ id, disk: { workMs: 1000 } })),
@@ -17,7 +17,7 @@ function waitedPct(choices: number): number {
     workload: [{ every: 1, untilMs: workers.length, node: 'shop', op: 'job', key: 'job' }],
     endMs: 500,
   })
-  return runToEnd(scenario, protocol).measures['besideIdlePct'] ?? NaN
+  return runScenarioHeadless(scenario, protocol).measures['besideIdlePct'] ?? NaN
 }
 
 test('Mitzenmacher: 1/e of requests queue with one choice, 1 − tanh 1 with two', () => {

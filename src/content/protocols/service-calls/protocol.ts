@@ -1,23 +1,23 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { invariants, metrics } from './invariants.ts'
-import * as calls from './rules/calls.ts'
+import * as calls from './rules/downstream-calls.ts'
 import * as addressCache from './rules/address-cache.ts'
-import * as migration from './rules/migration.ts'
-import * as processing from './rules/processing.ts'
-import { initServiceState, diskSchema, servicesSpec } from './definitions.ts'
+import * as migration from './rules/customer-migration.ts'
+import * as processing from './rules/request-queue.ts'
+import { initServiceNode, serviceDiskSchema, serviceCallsSpec } from './definitions.ts'
 import { label, visuals, replica, view } from './view.ts'
 
 const admission = [
   // Ignore the retry: the response to the original request answers it.
-  { guard: 'isAlreadyInProgress' },
-  { guard: 'isCustomerMigrated', actions: 'forwardMigrated' },
+  { guard: 'isRequestInProgress' },
+  { guard: 'isCustomerMigrated', actions: 'forwardMigratedRequest' },
   { guard: 'isQueueFull', actions: 'rejectQueueFull' },
 ] as const
 
 const rules = { ...processing, ...calls, ...migration, evictExpiredAddresses: addressCache.evictExpiredAddresses }
 
 /** Services that call each other. Each processes one request at a time and responds once its dependencies have. */
-export const protocol = defineProtocol(servicesSpec, rules, {
+export const protocol = defineProtocol(serviceCallsSpec, rules, {
   id: 'services',
   version: 1,
   title: 'Services that call each other',
@@ -71,26 +71,26 @@ export const protocol = defineProtocol(servicesSpec, rules, {
   visuals,
   replica,
   replicates: false,
-  start: initServiceState,
-  diskSchema,
+  start: initServiceNode,
+  diskSchema: serviceDiskSchema,
   whenDiskIsFull: 'refuse',
   chart: {
     initial: 'free',
     on: {
-      answer: { actions: 'handleCallResponse' },
-      refuse: { actions: 'handleCallRejection' },
-      answerTimeout: { actions: 'handleCallTimeout' },
-      move: { actions: 'receiveCustomerData' },
-      movedIn: { actions: 'finishMigration' },
-      moveTimeout: { actions: 'sendCustomerData' },
+      answer: { actions: 'handleDownstreamResponse' },
+      refuse: { actions: 'handleDownstreamRejection' },
+      answerTimeout: { actions: 'handleDownstreamTimeout' },
+      move: { actions: 'receiveMigratingCustomer' },
+      movedIn: { actions: 'finishCustomerMigration' },
+      moveTimeout: { actions: 'sendMigratingCustomer' },
       forgetTimeout: { actions: 'evictExpiredAddresses' },
     },
     states: {
       free: {
         on: {
-          request: [...admission, { target: 'busy', actions: 'acceptRequest' }],
-          call: [...admission, { target: 'busy', actions: 'acceptRequest' }],
-          op: [...admission, { target: 'busy', actions: 'acceptRequest' }],
+          request: [...admission, { target: 'busy', actions: 'acceptServiceRequest' }],
+          call: [...admission, { target: 'busy', actions: 'acceptServiceRequest' }],
+          op: [...admission, { target: 'busy', actions: 'acceptServiceRequest' }],
         },
       },
       busy: {
@@ -99,8 +99,8 @@ export const protocol = defineProtocol(servicesSpec, rules, {
           call: [...admission, { actions: 'enqueueRequest' }],
           op: [...admission, { actions: 'enqueueRequest' }],
           workTimeout: [
-            { guard: 'hasQueuedRequests', actions: ['finishWork', 'startNextRequest'] },
-            { target: 'free', actions: 'finishWork' },
+            { guard: 'hasQueuedRequests', actions: ['finishLocalWork', 'startNextRequest'] },
+            { target: 'free', actions: 'finishLocalWork' },
           ],
         },
       },

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
-import type { NodeSpec, OpSpec, Scenario } from '../../../core/engine/scenario.ts'
+import type { ScenarioNodeSpec, WorkloadOpSpec, Scenario } from '../../../core/engine/scenario-schema.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
-import { crashAndRestart } from '../testing/interventions.ts'
-import { clusterScenario } from '../testing/scenario-builders.ts'
+import { crashAndRestart } from '../testing/intervention-builders.ts'
+import { clusterTestScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 
 /** Runs a scenario in which Ana calls a shop. Links take 10 ms between services and 2 ms to Ana. */
-const runShop = (nodes: Readonly<Record<string, NodeSpec['disk']>>, overrides: Partial<Scenario>) =>
+const runShop = (nodes: Readonly<Record<string, ScenarioNodeSpec['disk']>>, overrides: Partial<Scenario>) =>
   runTestScenario(
-    clusterScenario(
+    clusterTestScenario(
       protocol,
       {
         nodes: Object.entries(nodes).map(([id, disk]) => ({ id, disk })),
@@ -19,11 +19,16 @@ const runShop = (nodes: Readonly<Record<string, NodeSpec['disk']>>, overrides: P
     protocol,
   )
 
-const ask = (atMs: number, overrides: Partial<OpSpec> = {}): OpSpec => ({ atMs, op: 'ask', key: 'page', ...overrides })
-const pay = (atMs: number): OpSpec => ({ atMs, op: 'pay', key: 'ana', value: 5 })
-const jobs = (atMs: number, count: number): readonly OpSpec[] =>
+const ask = (atMs: number, overrides: Partial<WorkloadOpSpec> = {}): WorkloadOpSpec => ({
+  atMs,
+  op: 'ask',
+  key: 'page',
+  ...overrides,
+})
+const pay = (atMs: number): WorkloadOpSpec => ({ atMs, op: 'pay', key: 'ana', value: 5 })
+const jobs = (atMs: number, count: number): readonly WorkloadOpSpec[] =>
   Array.from({ length: count }, () => ({ atMs, node: 'shop', op: 'job', key: 'job' }))
-const worker: NodeSpec['disk'] = { workMs: 100 }
+const worker: ScenarioNodeSpec['disk'] = { workMs: 100 }
 
 describe('a service', () => {
   test('works locally, calls its dependencies in parallel, and responds after the last', () => {
@@ -205,7 +210,7 @@ describe('a directory address', () => {
 })
 
 test('a stored value is visible only on the server that stores it', () => {
-  const lookResults = (disk: NodeSpec['disk']) => {
+  const lookResults = (disk: ScenarioNodeSpec['disk']) => {
     const run = runShop(
       { shop: { asks: [['a', 'b']] }, a: disk, b: disk, store: {} },
       {
@@ -226,7 +231,7 @@ test('a stored value is visible only on the server that stores it', () => {
 
 describe('a server that splits', () => {
   /** Four customers that each send one request per second. */
-  const customers = (untilMs: number, at = 0): readonly OpSpec[] =>
+  const customers = (untilMs: number, at = 0): readonly WorkloadOpSpec[] =>
     ['a', 'b', 'c', 'd'].map((key, i) => ({
       atMs: at + 10 * i,
       every: 1000,

@@ -1,20 +1,20 @@
-import { chunkedSlice } from '../../../core/engine/chunked-list.ts'
-import type { ReplicaEntry, MessageLabel, NodeState, Value, View } from '../../../core/engine/protocol.ts'
-import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
-import type { ClientMessage, RequestMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { getQueuedRequests, getOwnCustomers } from './definitions.ts'
-import type { ServiceRequest, ServiceState, ServiceMessage } from './definitions.ts'
+import { chunkedListSlice } from '../../../core/engine/chunked-list.ts'
+import type { ReplicaEntry, MessageLabel, NodeState, Value, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
+import { createRowVisual, type ProtocolVisual, type CollectionItem } from '../../../core/engine/protocol-visuals.ts'
+import type { ClientMessage, ClientRequestMessage } from '../../../core/protocol-kit/client-messages.ts'
+import { getQueuedRequests, getUnmigratedCustomers } from './definitions.ts'
+import type { IncomingServiceRequest, ServiceNodeState, ServiceCallMessage } from './definitions.ts'
 
-export function view({ context: { current, queue, open } }: NodeState<ServiceState>): View {
+export function view({ context: { current, queue, open } }: NodeState<ServiceNodeState>): NodeRoleDisplay {
   const status = current ? 'at work' : open.length > 0 ? 'waits' : 'idle'
   const waiting = queue.length + open.length
   return { kind: 'other', label: status, ...(waiting > 1 && { badge: `${waiting} wait` }) }
 }
 
 /** Shows the queue (current request first), customers, stored values, payments and timer countdowns. */
-export function visuals({ context }: NodeState<ServiceState>): readonly Visual[] {
+export function visuals({ context }: NodeState<ServiceNodeState>): readonly ProtocolVisual[] {
   const { addresses, current, disk, open } = context
-  const customers = getOwnCustomers(context)
+  const customers = getUnmigratedCustomers(context)
   const hasCustomers = disk.spec.splitsTo !== null || (disk.spec.asks.length === 0 && customers.length > 0)
   const entries = [...Object.entries(disk.store), ...addresses.map(({ key, node }): [string, Value] => [key, node])]
   const inFlight = open.flatMap(({ calls }) => calls.filter((call) => call.callee !== null))
@@ -36,7 +36,7 @@ export function visuals({ context }: NodeState<ServiceState>): readonly Visual[]
             key: 'customers',
             as: 'box',
             name: 'Customers',
-            items: customers.map((text): Item => ({ text })),
+            items: customers.map((text): CollectionItem => ({ text })),
           } as const,
         ]
       : []),
@@ -47,14 +47,14 @@ export function visuals({ context }: NodeState<ServiceState>): readonly Visual[]
             key: 'kept',
             as: 'box',
             name: 'Kept',
-            items: entries.map(([key, value]): Item => ({ text: `${key}: ${String(value)}` })),
+            items: entries.map(([key, value]): CollectionItem => ({ text: `${key}: ${String(value)}` })),
           } as const,
         ]
       : []),
-    createRow(
+    createRowVisual(
       'payments',
       'Payments',
-      chunkedSlice(disk.payments).map(({ id, account, amount }, i): Item => ({
+      chunkedListSlice(disk.payments).map(({ id, account, amount }, i): CollectionItem => ({
         at: i + 1,
         text: `−${amount}`,
         description: `${amount} taken from ${account}.`,
@@ -69,24 +69,24 @@ export function visuals({ context }: NodeState<ServiceState>): readonly Visual[]
   ]
 }
 
-const toRequestItem = ({ id, op, key, from }: ServiceRequest): Item => ({
+const toRequestItem = ({ id, op, key, from }: IncomingServiceRequest): CollectionItem => ({
   text: key,
   description: `${from} asks: ${op} ${key}`.trimEnd(),
   op: id,
 })
 
-const formatRequest = ({ op, key = '', value }: Pick<RequestMessage, 'op' | 'key' | 'value'>): string =>
+const formatRequest = ({ op, key = '', value }: Pick<ClientRequestMessage, 'op' | 'key' | 'value'>): string =>
   op === 'pay' && typeof value === 'number' ? `pay ${value}` : key || op
 
-export const replica = ({ context }: NodeState<ServiceState>): readonly ReplicaEntry[] =>
-  chunkedSlice(context.disk.payments).map(({ id, account, amount }, i) => ({
+export const replica = ({ context }: NodeState<ServiceNodeState>): readonly ReplicaEntry[] =>
+  chunkedListSlice(context.disk.payments).map(({ id, account, amount }, i) => ({
     key: `${account}[${i + 1}]`,
     value: amount,
     op: id,
     state: 'committed',
   }))
 
-export function label(message: ServiceMessage | ClientMessage): MessageLabel | undefined {
+export function label(message: ServiceCallMessage | ClientMessage): MessageLabel | undefined {
   switch (message.type) {
     case 'request':
     case 'call':

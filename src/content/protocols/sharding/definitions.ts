@@ -1,13 +1,17 @@
 import { inputLimits } from '../../../core/engine/input-limits.ts'
-import type { BootInfo, NodeId } from '../../../core/engine/protocol.ts'
+import type { NodeBootInfo, NodeId } from '../../../core/engine/protocol.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
-import type { RequestMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
+import type { ClientRequestMessage } from '../../../core/protocol-kit/client-messages.ts'
+import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
+import type {
+  ProtocolConfigOf,
+  Decision as DecisionOf,
+  ProtocolEventOf,
+} from '../../../core/protocol-kit/protocol-spec.ts'
 import { createShardMap, getShardForKey } from './placement/shard-map.ts'
 import type { ShardMap } from './placement/shard-map.ts'
-import { shardPlacements } from './placement/scheme.ts'
-import { groupRowsByOwner, createInitialRows } from './rows.ts'
+import { shardingSchemeIds } from './placement/scheme-types.ts'
+import { groupRowsByShard, createInitialShardRows } from './rows.ts'
 import type { ShardRows } from './rows.ts'
 
 /** The controller's announcement of a new map. Includes the previous map, which a joining shard has never seen. */
@@ -54,45 +58,45 @@ export interface ShardDisk {
 }
 
 /** A request for a key that has not migrated here yet. */
-export interface BlockedRequest {
+export interface RequestAwaitingMigration {
   readonly from: NodeId
-  readonly message: RequestMessage
+  readonly message: ClientRequestMessage
 }
 
-export interface ShardServer {
+export interface ShardServerState {
   readonly self: NodeId
   readonly members: readonly NodeId[]
   readonly disk: ShardDisk
-  readonly blockedRequests: readonly BlockedRequest[]
+  readonly blockedRequests: readonly RequestAwaitingMigration[]
 }
 
-export function initShardServer({ self, members, disk: stored, run, config }: BootInfo<Config>): ShardServer {
+export function initShardServer({ self, members, disk: stored, run, config }: NodeBootInfo<Config>): ShardServerState {
   const disk = (stored as ShardDisk | undefined) ?? createInitialDisk(self, getInitialMap(run, members)(config), config)
   return { self, members, disk, blockedRequests: [] }
 }
 
 /** Memoized, so that the initial map is built once for all servers. */
-const getInitialMap = memoizeWeak(({ seed }: BootInfo['run'], members: readonly NodeId[]) =>
+const getInitialMap = memoizeWeak(({ seed }: NodeBootInfo['run'], members: readonly NodeId[]) =>
   memoizeWeak((config: Config) =>
     createShardMap(members.slice(1, 1 + config.shards), { ...config, ...(config.drawsTokens && { seed }) }),
   ),
 )
 
 function createInitialDisk(self: NodeId, map: ShardMap, config: Config): ShardDisk {
-  const rows = groupRowsByOwner(createInitialRows(config.keys), (key) => getShardForKey(map, key))[self] ?? {}
+  const rows = groupRowsByShard(createInitialShardRows(config.keys), (key) => getShardForKey(map, key))[self] ?? {}
   return { map, previous: null, rows, outgoing: {}, awaited: [], unsettled: [] }
 }
 
 const lab = 'Morris, Kaashoek & Zeldovich, MIT 6.5840, Lab 5: Sharded Key/Value Service'
 
-export const shardingSpec = protocolSpec({
-  types: {} as { state: ShardServer; messages: ShardingMessage },
+export const shardingSpec = defineProtocolSpec({
+  types: {} as { state: ShardServerState; messages: ShardingMessage },
   timers: ['resend'],
   settings: {
     placement: {
       kind: 'choice',
       default: 'ring',
-      choices: shardPlacements,
+      choices: shardingSchemeIds,
       label: 'Keys are placed by',
       costs: 'Modulo needs no map and moves most keys when the number of shards changes; the others need a map.',
     },
@@ -176,7 +180,7 @@ export const shardingSpec = protocolSpec({
   },
 })
 
-export type Config = ConfigOf<typeof shardingSpec>
-type Event = EventOf<typeof shardingSpec>
+export type Config = ProtocolConfigOf<typeof shardingSpec>
+type Event = ProtocolEventOf<typeof shardingSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<ShardServer>
+export type Decision = DecisionOf<ShardServerState>

@@ -1,15 +1,15 @@
 import { expect } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
-import { crashAndRestart } from '../testing/interventions.ts'
+import { crashAndRestart } from '../testing/intervention-builders.ts'
 import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
 import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
-import type { FaultTestOptions, FaultTestRun } from '../testing/fault-tolerance-suite.ts'
+import type { FaultToleranceTestOptions, FaultTestRun } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
-import { shardPlacements } from './placement/scheme.ts'
+import { shardingSchemeIds } from './placement/scheme-types.ts'
 import { countShardRows } from './rows.ts'
-import type { ShardServer } from './definitions.ts'
-import { mapChangeAt } from './testing/harness.ts'
+import type { ShardServerState } from './definitions.ts'
+import { shardMapChangeAt } from './testing/harness.ts'
 
 const FAULTS_UNTIL_MS = 4000
 /**
@@ -24,15 +24,15 @@ const randomMapChanges = ({ pick }: KeyedRng) =>
   Array.from({ length: FAULTS_UNTIL_MS / 100 - 1 }, (_, i): readonly Intervention[] => {
     const atMs = 100 * (i + 1) + 1
     const op = pick(`op ${i}`, ['join', 'leave', 'join', 'leave', 'remap'] as const)
-    if (op !== 'remap') return [mapChangeAt(atMs, op, pick(`shard ${i}`, SERVERS.slice(1)))]
+    if (op !== 'remap') return [shardMapChangeAt(atMs, op, pick(`shard ${i}`, SERVERS.slice(1)))]
     return [
-      { atMs, do: 'set', knob: 'placement', value: pick(`placement ${i}`, shardPlacements) },
-      mapChangeAt(atMs, op),
+      { atMs, do: 'set', knob: 'placement', value: pick(`placement ${i}`, shardingSchemeIds) },
+      shardMapChangeAt(atMs, op),
     ]
   }).flat()
 
 /** Three clients read and write while shards join and leave. */
-const options: FaultTestOptions = {
+const options: FaultToleranceTestOptions = {
   protocol,
   checks: ['linearizable', 'acked-writes-survive'],
   overrides: (rng) => ({
@@ -55,7 +55,7 @@ const options: FaultTestOptions = {
 }
 
 const getDisks = ({ world }: FaultTestRun) =>
-  world.nodes.flatMap(({ state, client }) => (client ? [] : [(state.context as ShardServer).disk]))
+  world.nodes.flatMap(({ state, client }) => (client ? [] : [(state.context as ShardServerState).disk]))
 
 testFaultTolerance('keys have one owner, operations are linearizable, and every migration finishes', {
   ...options,

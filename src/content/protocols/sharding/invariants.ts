@@ -1,9 +1,9 @@
-import type { Invariant, Metric, NodeId, Violation } from '../../../core/engine/protocol.ts'
-import type { RequestMessage } from '../../../core/protocol-kit/client-messages.ts'
+import type { Invariant, Metric, NodeId, InvariantViolation } from '../../../core/engine/protocol.ts'
+import type { ClientRequestMessage } from '../../../core/protocol-kit/client-messages.ts'
 import type { ShardMap } from './placement/shard-map.ts'
-import { getRingFractions } from './placement/consistent-hashing.ts'
+import { getShardRingFractions } from './placement/consistent-hashing.ts'
 import { countShardRows, type ShardRow } from './rows.ts'
-import type { ShardDisk, ShardServer } from './definitions.ts'
+import type { ShardDisk, ShardServerState } from './definitions.ts'
 
 type KeyLocations = Readonly<Record<string, readonly NodeId[]>>
 type KeySelector = (disk: ShardDisk) => readonly string[]
@@ -20,8 +20,8 @@ const keyLocationInvariant = (
   id: string,
   title: string,
   getKeys: KeySelector,
-  findViolation: (key: string, holders: readonly NodeId[]) => Violation | undefined,
-): Invariant<KeyLocations, ShardServer> => ({
+  findViolation: (key: string, holders: readonly NodeId[]) => InvariantViolation | undefined,
+): Invariant<KeyLocations, ShardServerState> => ({
   id,
   title,
   start(nodes) {
@@ -77,7 +77,7 @@ const noKeyLost = keyLocationInvariant(
  * Records the step at which a shard accepted each write. The row on the new shard is not always the newer one: the
  * shard may have accepted it without owning the key, or restored it after losing its disk.
  */
-const noStaleOverwrite: Invariant<Readonly<Record<string, number>>, ShardServer> = {
+const noStaleOverwrite: Invariant<Readonly<Record<string, number>>, ShardServerState> = {
   id: 'newest-stays',
   title: 'What arrives replaces nothing newer',
   start: () => ({}),
@@ -86,7 +86,7 @@ const noStaleOverwrite: Invariant<Readonly<Record<string, number>>, ShardServer>
     if (type === 'request') {
       const isAccepted =
         rows !== before.context.disk.rows || after.context.blockedRequests !== before.context.blockedRequests
-      return { state: isAccepted ? { ...state, [(message as RequestMessage).id]: step } : state }
+      return { state: isAccepted ? { ...state, [(message as ClientRequestMessage).id]: step } : state }
     }
     if (type !== 'move') return { state }
     const stepOf = (row: ShardRow | undefined): number => state[row?.op ?? ''] ?? -1
@@ -128,7 +128,7 @@ const migrationMetric = (
   title: string,
   unit: string,
   value: (state: MigrationStats) => number | null,
-): Metric<MigrationStats, ShardServer> => ({
+): Metric<MigrationStats, ShardServerState> => ({
   id,
   title,
   unit,
@@ -175,7 +175,7 @@ interface Reachability {
 }
 
 /** Counts the keys that no running shard serves. */
-const unavailableKeys: Metric<Reachability, ShardServer> = {
+const unavailableKeys: Metric<Reachability, ShardServerState> = {
   id: 'keysOutOfReach',
   unit: 'keys',
   start: (nodes) => ({
@@ -198,14 +198,14 @@ const unavailableKeys: Metric<Reachability, ShardServer> = {
 }
 
 /** Builds a metric: a percentile of the shards' ring fractions, relative to the mean (Chord 2001, §6.2). */
-const ringLoadMetric = (id: string, title: string, percentile: number): Metric<ShardMap | null, ShardServer> => ({
+const ringLoadMetric = (id: string, title: string, percentile: number): Metric<ShardMap | null, ShardServerState> => ({
   id,
   title,
   unit: '×',
   start: ([first]) => first?.context.disk.map ?? null,
   step: (state, _event, _before, { context: { disk } }) => (disk.map.epoch > (state?.epoch ?? 0) ? disk.map : state),
   value(map) {
-    const fractions = map?.placement === 'ring' ? getRingFractions(map.entries) : []
+    const fractions = map?.placement === 'ring' ? getShardRingFractions(map.entries) : []
     const fraction = fractions[Math.ceil((percentile * fractions.length) / 100) - 1]
     return fraction === undefined ? null : Math.round(1000 * fraction * fractions.length) / 1000
   },

@@ -1,15 +1,20 @@
-import type { Visual, ItemState } from '../../../core/engine/visuals.ts'
-import type { OverlayInput } from '../../../core/engine/world.ts'
-import { buildRingDiagram } from './ring-diagram.ts'
-import type { RingArc, KeyMovement } from './ring-diagram.ts'
+import type { ProtocolVisual, CollectionItemStatus } from '../../../core/engine/protocol-visuals.ts'
+import type { ProtocolOverlayInput } from '../../../core/engine/world-snapshot-types.ts'
+import { buildShardRingDiagram } from './ring-diagram.ts'
+import type { ShardRingArc, KeyMoveReason } from './ring-diagram.ts'
 import type { ShardMap } from './placement/shard-map.ts'
 
 /** Shows the shard map as a ring, before and after the last change, and counts the keys that move. */
-export function overlay({ servers, nameOf }: OverlayInput): readonly Visual[] {
-  const diagram = buildRingDiagram(servers)
+export function overlay({ servers, nameOf }: ProtocolOverlayInput): readonly ProtocolVisual[] {
+  const diagram = buildShardRingDiagram(servers)
   if (!diagram) return []
   const { map, previous, before, after, keys } = diagram
-  const ringVisual = (key: string, name: string, arcs: readonly RingArc[], isCompared: boolean): Visual => ({
+  const ringVisual = (
+    key: string,
+    name: string,
+    arcs: readonly ShardRingArc[],
+    isCompared: boolean,
+  ): ProtocolVisual => ({
     is: 'place',
     key,
     as: 'ring',
@@ -30,9 +35,9 @@ export function overlay({ servers, nameOf }: OverlayInput): readonly Visual[] {
     const description = `keys on ${map.shards.length} shards`
     return [{ is: 'figure', key: 'keys', text: formatCount(keys.length), description }, ...rings]
   }
-  const countKeys = (move: KeyMovement) => keys.filter((key) => key.move === move).length
+  const countKeys = (move: KeyMoveReason) => keys.filter((key) => key.move === move).length
   const inFlight = keys.filter(({ isInFlight }) => isInFlight).length
-  const categories: readonly (readonly [number, string, ItemState])[] = [
+  const categories: readonly (readonly [number, string, CollectionItemStatus])[] = [
     [countKeys('stays'), 'stay', itemStates.stays],
     [countKeys('needed'), describeNeededMoves(map, previous, nameOf), itemStates.needed],
     [countKeys('needless'), 'hop between old shards', itemStates.needless],
@@ -58,11 +63,15 @@ export function overlay({ servers, nameOf }: OverlayInput): readonly Visual[] {
   ]
 }
 
-const itemStates: Readonly<Record<KeyMovement, ItemState>> = { stays: 'sure', needed: 'open', needless: 'plain' }
+const itemStates: Readonly<Record<KeyMoveReason, CollectionItemStatus>> = {
+  stays: 'sure',
+  needed: 'open',
+  needless: 'plain',
+}
 
 const formatCount = (count: number): string => String(count).replaceAll(/\B(?=(\d{3})+$)/g, ',')
 
-function describeNeededMoves(map: ShardMap, previous: ShardMap, nameOf: OverlayInput['nameOf']): string {
+function describeNeededMoves(map: ShardMap, previous: ShardMap, nameOf: ProtocolOverlayInput['nameOf']): string {
   const formatNames = (ids: readonly string[]) => ids.map(nameOf).join(', ')
   const joined = map.shards.filter((shard) => !previous.shards.includes(shard))
   const left = previous.shards.filter((shard) => !map.shards.includes(shard))

@@ -3,11 +3,11 @@ import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { invariants, metrics } from './invariants.ts'
 import * as rules from './rules.ts'
 import { initShardServer, shardingSpec } from './definitions.ts'
-import type { ShardServer } from './definitions.ts'
+import type { ShardServerState } from './definitions.ts'
 import { label, visuals, replica, view } from './view.ts'
 
-const getCurrentShards = ({ context }: NodeState<ShardServer>): readonly NodeId[] => context.disk.map.shards
-const getNonShardServers = (controller: NodeState<ShardServer>): readonly NodeId[] =>
+const getCurrentShards = ({ context }: NodeState<ShardServerState>): readonly NodeId[] => context.disk.map.shards
+const getNonShardServers = (controller: NodeState<ShardServerState>): readonly NodeId[] =>
   controller.context.members.filter((id) => !getCurrentShards(controller).includes(id))
 
 /**
@@ -64,30 +64,30 @@ export const protocol = defineProtocol(shardingSpec, rules, {
       booting: {
         on: {
           start: [
-            { guard: 'isMapChangePending', target: 'keeper.changing', actions: 'resendShardMap' },
+            { guard: 'isShardMapChangePending', target: 'keeper.changing', actions: 'resendShardMap' },
             { guard: 'isShardController', target: 'keeper', actions: 'persistInitialDisk' },
-            { guard: 'isMigrating', target: 'shard.moving', actions: 'resendRows' },
+            { guard: 'isShardMigrating', target: 'shard.moving', actions: 'resendMigratingRows' },
             { target: 'shard', actions: 'persistInitialDisk' },
           ],
         },
       },
       keeper: {
         initial: 'idle',
-        on: { request: { actions: 'redirectToOwner' } },
+        on: { request: { actions: 'redirectToOwningShard' } },
         states: {
           idle: {
             on: {
               op: [
                 { guard: 'canChangeShardMap', target: 'changing', actions: 'changeShardMap' },
-                { actions: 'rejectMapChange' },
+                { actions: 'rejectShardMapChange' },
               ],
             },
           },
           changing: {
             on: {
-              op: { actions: 'rejectMapChange' },
+              op: { actions: 'rejectShardMapChange' },
               settled: [
-                { guard: 'isLastMigrationDone', target: 'idle', actions: 'finishMapChange' },
+                { guard: 'isLastMigrationDone', target: 'idle', actions: 'finishShardMapChange' },
                 { guard: 'isExpectedMigrationDone', actions: 'recordMigrationDone' },
               ],
               resendTimeout: { actions: 'resendShardMap' },
@@ -105,19 +105,19 @@ export const protocol = defineProtocol(shardingSpec, rules, {
                 { guard: 'isNewerShardMap', target: 'moving', actions: 'adoptShardMap' },
                 { guard: 'isCurrentShardMap', actions: 'resendMigrationDone' },
               ],
-              move: { guard: 'isDuplicateMove', actions: 'resendMoveAck' },
+              move: { guard: 'isDuplicateRowTransfer', actions: 'resendRowTransferAck' },
             },
           },
           moving: {
             on: {
               move: [
-                { guard: 'isAwaitedMove', actions: 'installRows' },
-                { guard: 'isDuplicateMove', actions: 'resendMoveAck' },
+                { guard: 'isAwaitedRowTransfer', actions: 'installMigratedRows' },
+                { guard: 'isDuplicateRowTransfer', actions: 'resendRowTransferAck' },
               ],
-              moved: { guard: 'isExpectedMoveAck', actions: 'deleteMovedRows' },
-              resendTimeout: { actions: 'resendRows' },
+              moved: { guard: 'isExpectedRowTransferAck', actions: 'deleteMovedRows' },
+              resendTimeout: { actions: 'resendMigratingRows' },
             },
-            always: { guard: 'isMigrationDone', target: 'settled', actions: 'finishMigration' },
+            always: { guard: 'isMigrationDone', target: 'settled', actions: 'finishShardMigration' },
           },
         },
       },

@@ -1,23 +1,23 @@
 import { describe, expect, test } from 'vitest'
-import { applyVariant } from '../../../core/engine/parse-scenario.ts'
+import { applyScenarioVariant } from '../../../core/engine/parse-scenario.ts'
 import { Run } from '../../../runtime/run.ts'
 import { scenario } from '../../scenarios/k3-consistent-hashing.ts'
-import { buildRingDiagram } from './ring-diagram.ts'
-import type { RingArc, RingDiagram, KeyMovement } from './ring-diagram.ts'
+import { buildShardRingDiagram } from './ring-diagram.ts'
+import type { ShardRingArc, ShardRingDiagram, KeyMoveReason } from './ring-diagram.ts'
 import { protocol } from './protocol.ts'
 
-function diagramAt(ms: number, variant?: string): RingDiagram {
-  const { timeline } = Run.create(variant === undefined ? scenario : applyVariant(scenario, variant), protocol)
+function diagramAt(ms: number, variant?: string): ShardRingDiagram {
+  const { timeline } = Run.create(variant === undefined ? scenario : applyScenarioVariant(scenario, variant), protocol)
   timeline.advanceTo(ms * 1000)
   const { nodes } = timeline.worldAt(timeline.frontier)
-  const diagram = buildRingDiagram(nodes.flatMap(({ state, client }) => (client ? [] : [state])))
+  const diagram = buildShardRingDiagram(nodes.flatMap(({ state, client }) => (client ? [] : [state])))
   if (!diagram) throw new Error('no server has a shard map')
   return diagram
 }
 
-const countKeys = ({ keys }: Pick<RingDiagram, 'keys'>, move: KeyMovement) =>
+const countKeys = ({ keys }: Pick<ShardRingDiagram, 'keys'>, move: KeyMoveReason) =>
   keys.filter((key) => key.move === move).length
-const sumArcs = (arcs: readonly RingArc[], move: KeyMovement) =>
+const sumArcs = (arcs: readonly ShardRingArc[], move: KeyMoveReason) =>
   arcs.filter((arc) => arc.move === move).reduce((sum, { from, to }) => sum + to - from, 0)
 
 describe('ring diagram when three shards become four', () => {

@@ -1,39 +1,39 @@
 import type { NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import { getShardForKey, getShardMapPoint, getOwnershipRanges } from './placement/shard-map.ts'
+import { getShardForKey, getKeyPointInShardMap, getRangeOwnerChanges } from './placement/shard-map.ts'
 import type { ShardMap } from './placement/shard-map.ts'
 import { HASH_RING_SIZE } from './placement/consistent-hashing.ts'
-import type { ShardDisk, ShardServer } from './definitions.ts'
+import type { ShardDisk, ShardServerState } from './definitions.ts'
 
 /**
  * The current and previous shard maps as two rings. Keys move where the rings have different shards. Positions are
  * fractions of a full turn from the top, from 0 to 1.
  */
-export interface RingDiagram {
+export interface ShardRingDiagram {
   readonly map: ShardMap
   /** `null` if there is no previous map or it used another placement. */
   readonly previous: ShardMap | null
-  readonly before: readonly RingArc[]
-  readonly after: readonly RingArc[]
+  readonly before: readonly ShardRingArc[]
+  readonly after: readonly ShardRingArc[]
   readonly keys: readonly KeyStatus[]
 }
 
 /** Why a key moves. `needed`: to a joining shard or from a leaving one. `needless`: between two shards that both remain. */
-export type KeyMovement = 'stays' | 'needed' | 'needless'
+export type KeyMoveReason = 'stays' | 'needed' | 'needless'
 
-export interface RingArc {
+export interface ShardRingArc {
   readonly from: number
   readonly to: number
   readonly shard: NodeId
-  readonly move: KeyMovement
+  readonly move: KeyMoveReason
 }
 
 interface KeyStatus {
-  readonly move: KeyMovement
+  readonly move: KeyMoveReason
   readonly isInFlight: boolean
 }
 
-export function buildRingDiagram(servers: readonly NodeState[]): RingDiagram | undefined {
-  const shards = servers.map(({ id, context }) => ({ id, disk: (context as ShardServer).disk }))
+export function buildShardRingDiagram(servers: readonly NodeState[]): ShardRingDiagram | undefined {
+  const shards = servers.map(({ id, context }) => ({ id, disk: (context as ShardServerState).disk }))
   const [newest] = shards.map(({ disk }) => disk).toSorted((a, b) => b.map.epoch - a.map.epoch)
   if (!newest) return undefined
   const { map } = newest
@@ -69,7 +69,7 @@ function locateKeys(
   return locations
 }
 
-const classifyMovement = (before: ShardMap, map: ShardMap, from: NodeId, to: NodeId): KeyMovement => {
+const classifyMovement = (before: ShardMap, map: ShardMap, from: NodeId, to: NodeId): KeyMoveReason => {
   if (from === to) return 'stays'
   return before.shards.includes(to) && map.shards.includes(from) ? 'needless' : 'needed'
 }
@@ -81,17 +81,17 @@ function getRingSize(map: ShardMap, previous: ShardMap | null, keys: Iterable<st
   const { placement, shards, entries } = map
   if (placement === 'ring') return HASH_RING_SIZE
   if (placement === 'directory') return entries.length
-  if (placement === 'ranges') return 1 + Math.max(0, ...[...keys].map((key) => getShardMapPoint(map, key)))
+  if (placement === 'ranges') return 1 + Math.max(0, ...[...keys].map((key) => getKeyPointInShardMap(map, key)))
   if (previous) return previous.shards.length * shards.length
   return MODULO_POINTS % shards.length === 0 ? MODULO_POINTS : shards.length
 }
 
-interface OwnedArc extends RingArc {
+interface OwnedArc extends ShardRingArc {
   readonly previousShard: NodeId
 }
 
 function buildArcs(before: ShardMap, map: ShardMap, ringSize: number): readonly OwnedArc[] {
-  const ranges = getOwnershipRanges(before, map, ringSize).toSorted((a, b) => a.until - b.until)
+  const ranges = getRangeOwnerChanges(before, map, ringSize).toSorted((a, b) => a.until - b.until)
   const arcs: OwnedArc[] = []
   // The points after the last entry wrap around to the first.
   for (const { until, from: previousShard = '', to: shard = '' } of [...ranges, ...ranges.slice(0, 1)]) {
@@ -102,8 +102,8 @@ function buildArcs(before: ShardMap, map: ShardMap, ringSize: number): readonly 
   return arcs.filter(({ from, to }) => from < to)
 }
 
-function mergeArcs(arcs: readonly RingArc[]): readonly RingArc[] {
-  const merged: RingArc[] = []
+function mergeArcs(arcs: readonly ShardRingArc[]): readonly ShardRingArc[] {
+  const merged: ShardRingArc[] = []
   for (const { from, to, shard, move } of arcs) {
     const last = merged.at(-1)
     if (last?.shard === shard && last.move === move) merged[merged.length - 1] = { ...last, to }

@@ -1,5 +1,5 @@
 import type { NodeId, Value } from '../../../core/engine/protocol.ts'
-import type { RequestMessage } from '../../../core/protocol-kit/client-messages.ts'
+import type { ClientRequestMessage } from '../../../core/protocol-kit/client-messages.ts'
 
 /** A shard's record for one key. It migrates as a unit. */
 export interface ShardRow {
@@ -15,12 +15,12 @@ export type ShardRows = Readonly<Record<string, ShardRow>>
 const NEVER_WRITTEN: ShardRow = { value: null, seen: {} }
 
 /** Returns the rows `k1`, `k2`, …, all with the value `null`. */
-export const createInitialRows = (count: number): ShardRows =>
+export const createInitialShardRows = (count: number): ShardRows =>
   Object.fromEntries(Array.from({ length: count }, (_, i) => [`k${i + 1}`, NEVER_WRITTEN]))
 
 export const countShardRows = (rows: ShardRows): number => Object.keys(rows).length
 
-export function groupRowsByOwner(
+export function groupRowsByShard(
   rows: ShardRows,
   getOwner: (key: string) => NodeId | undefined,
 ): Readonly<Record<NodeId, ShardRows>> {
@@ -35,7 +35,7 @@ export function groupRowsByOwner(
 /** Applies a write request. Returns `rows` unchanged if the request is a duplicate. */
 export function applyRowWrite(
   rows: ShardRows,
-  { id, session, serial, key = '', value = null }: RequestMessage,
+  { id, session, serial, key = '', value = null }: ClientRequestMessage,
 ): ShardRows {
   const { seen } = rows[key] ?? NEVER_WRITTEN
   if (serial <= (seen[session] ?? -1)) return rows

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { runToEnd } from '../../../runtime/verdicts.ts'
-import { crashAndRestart } from '../testing/interventions.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
+import { crashAndRestart } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import { mapChangeAt, runShardingScenario, shardingScenario } from './testing/harness.ts'
+import { shardMapChangeAt, runShardingScenario, shardingScenario } from './testing/harness.ts'
 import { visuals } from './view.ts'
 
 const ranges = { placement: 'ranges', keys: 12 } as const
@@ -18,7 +18,7 @@ const request = (atMs: number, op: 'read' | 'write', key: string, to: string, va
 
 describe('when a shard joins', () => {
   test('old owners hand over its keys and delete them after the acknowledgement', () => {
-    const run = runShardingScenario({ knobs: ranges, script: [mapChangeAt(101, 'join', 'n5')] })
+    const run = runShardingScenario({ knobs: ranges, script: [shardMapChangeAt(101, 'join', 'n5')] })
     expect(run.keyCounts(100)).toEqual([4, 4, 4, 0])
     expect(run.notes('joins', 'adopts', 'awaitsPart', 'takes', 'settled')).toEqual([
       'joins n1@101',
@@ -66,7 +66,7 @@ describe('when a shard joins', () => {
         request(300, 'read', 'k1', 'n2'),
         request(400, 'read', 'k1', 'n1'),
       ],
-      script: [mapChangeAt(101, 'join', 'n5')],
+      script: [shardMapChangeAt(101, 'join', 'n5')],
     })
     expect(run.responses()).toEqual(['ok', 7, 7])
     expect(run.notes('clientFollows')).toEqual(['clientFollows c1@304', 'clientFollows c1@404'])
@@ -76,7 +76,10 @@ describe('when a shard joins', () => {
     const run = runShardingScenario({
       knobs: { ...ranges, resendMs: 500 },
       workload: [request(1, 'write', 'k1', 'n2', 7), request(130, 'read', 'k1', 'n5')],
-      script: [mapChangeAt(101, 'join', 'n5'), { atMs: 105, do: 'drop', from: 'n2', to: 'n5', type: 'move', nth: 1 }],
+      script: [
+        shardMapChangeAt(101, 'join', 'n5'),
+        { atMs: 105, do: 'drop', from: 'n2', to: 'n5', type: 'move', nth: 1 },
+      ],
     })
     expect(run.notes('waitsForKey', 'takes')).toEqual(['waitsForKey n5@132', 'takes n5@621'])
     expect(run.responses()).toEqual(['ok', 7])
@@ -87,7 +90,7 @@ describe('when a shard joins', () => {
       for (const atMs of [105, 115, 125, 135]) {
         const run = runShardingScenario({
           knobs: ranges,
-          script: [mapChangeAt(101, 'join', 'n5'), ...crashAndRestart(atMs, node, 1000)],
+          script: [shardMapChangeAt(101, 'join', 'n5'), ...crashAndRestart(atMs, node, 1000)],
         })
         expect([node, atMs, run.keyCounts(), run.server('n1').disk.unsettled]).toEqual([node, atMs, [2, 4, 4, 2], []])
       }
@@ -98,7 +101,7 @@ describe('when a shard joins', () => {
 test('moves between old shards are narrated separately', () => {
   const run = runShardingScenario({
     knobs: { placement: 'modulo', keys: 100 },
-    script: [mapChangeAt(101, 'join', 'n5')],
+    script: [shardMapChangeAt(101, 'join', 'n5')],
   })
   expect([run.notes('trades').length, run.notes('takes').length]).toEqual([6, 3])
 })
@@ -106,7 +109,7 @@ test('moves between old shards are narrated separately', () => {
 test('a leaving shard hands all its keys to the remaining shards', () => {
   const run = runShardingScenario({
     knobs: { placement: 'directory', keys: 200 },
-    script: [mapChangeAt(101, 'leave', 'n3')],
+    script: [shardMapChangeAt(101, 'leave', 'n3')],
   })
   const [n2 = 0, n3, n4 = 0] = run.keyCounts()
   expect([n3, n2 + n4]).toEqual([0, 200])
@@ -116,14 +119,14 @@ test('rejects concurrent changes, invalid changes and removal of the last shard'
   const run = runShardingScenario({
     knobs: { ...ranges, shards: 2 },
     script: [
-      mapChangeAt(101, 'join', 'n4'),
-      mapChangeAt(111, 'join', 'n5'),
-      mapChangeAt(501, 'join', 'n4'),
-      mapChangeAt(503, 'join', 'n1'),
-      mapChangeAt(505, 'leave', 'n5'),
-      mapChangeAt(601, 'leave', 'n4'),
-      mapChangeAt(701, 'leave', 'n3'),
-      mapChangeAt(801, 'leave', 'n2'),
+      shardMapChangeAt(101, 'join', 'n4'),
+      shardMapChangeAt(111, 'join', 'n5'),
+      shardMapChangeAt(501, 'join', 'n4'),
+      shardMapChangeAt(503, 'join', 'n1'),
+      shardMapChangeAt(505, 'leave', 'n5'),
+      shardMapChangeAt(601, 'leave', 'n4'),
+      shardMapChangeAt(701, 'leave', 'n3'),
+      shardMapChangeAt(801, 'leave', 'n2'),
     ],
   })
   expect(run.notes('refuses')).toEqual([111, 501, 503, 505, 801].map((atMs) => `refuses n1@${atMs}`))
@@ -133,7 +136,7 @@ test('rejects concurrent changes, invalid changes and removal of the last shard'
 test('a new placement takes effect only on `remap`', () => {
   const run = runShardingScenario({
     knobs: { placement: 'modulo', keys: 100 },
-    script: [{ atMs: 51, do: 'set', knob: 'placement', value: 'ring' }, mapChangeAt(101, 'remap')],
+    script: [{ atMs: 51, do: 'set', knob: 'placement', value: 'ring' }, shardMapChangeAt(101, 'remap')],
   })
   expect(['n2', 'n5'].map((id) => run.server(id, 100).disk.map.placement)).toEqual(['modulo', 'modulo'])
   const [firstEntry] = run.server('n2').disk.map.entries
@@ -144,7 +147,7 @@ test('a shard that crashes on a full disk finishes the migration after a restart
   const run = runShardingScenario({
     knobs: ranges,
     script: [
-      mapChangeAt(101, 'join', 'n5'),
+      shardMapChangeAt(101, 'join', 'n5'),
       { atMs: 103, do: 'diskFull', node: 'n5', on: true },
       { atMs: 501, do: 'diskFull', node: 'n5', on: false },
       { atMs: 505, do: 'restart', node: 'n5' },
@@ -156,21 +159,24 @@ test('a shard that crashes on a full disk finishes the migration after a restart
 
 describe('metrics', () => {
   const getMetrics = (script: readonly Intervention[], knobs = {}) =>
-    runToEnd(shardingScenario({ knobs: { ...ranges, ...knobs }, script: [...script] }), protocol).measures
+    runScenarioHeadless(shardingScenario({ knobs: { ...ranges, ...knobs }, script: [...script] }), protocol).measures
 
   test('report the percentage of keys moved in the last change, and between old shards', () => {
     expect(getMetrics([])).toMatchObject({ movedShare: null, mapEntries: 3, maxOverMean: 1 })
-    expect(getMetrics([mapChangeAt(101, 'join', 'n5')])).toMatchObject({
+    expect(getMetrics([shardMapChangeAt(101, 'join', 'n5')])).toMatchObject({
       movedShare: 16.7,
       betweenOldShare: 0,
       mapEntries: 4,
       maxOverMean: 1.33,
     })
-    expect(getMetrics([mapChangeAt(101, 'leave', 'n3')])).toMatchObject({ movedShare: 33.3, betweenOldShare: 33.3 })
+    expect(getMetrics([shardMapChangeAt(101, 'leave', 'n3')])).toMatchObject({
+      movedShare: 33.3,
+      betweenOldShare: 33.3,
+    })
   })
 
   test('count resent rows once', () => {
-    const join = mapChangeAt(101, 'join', 'n5')
+    const join = shardMapChangeAt(101, 'join', 'n5')
     const lost: Intervention = { atMs: 113, do: 'drop', from: 'n5', to: 'n2', type: 'moved', nth: 1 }
     expect(getMetrics([join, lost])).toMatchObject({ movedShare: 16.7 })
   })
@@ -178,10 +184,10 @@ describe('metrics', () => {
 
 describe('safety rules', () => {
   const getViolations = (rulesOff: string[], overrides: Parameters<typeof shardingScenario>[0]) =>
-    runToEnd(shardingScenario({ knobs: ranges, ...overrides, rulesOff }), protocol).verdicts.flatMap(({ holds, why }) =>
-      holds === false ? [why] : [],
+    runScenarioHeadless(shardingScenario({ knobs: ranges, ...overrides, rulesOff }), protocol).verdicts.flatMap(
+      ({ holds, why }) => (holds === false ? [why] : []),
     )
-  const join = mapChangeAt(101, 'join', 'n5')
+  const join = shardMapChangeAt(101, 'join', 'n5')
   const lostMove: Intervention = { atMs: 105, do: 'drop', from: 'n2', to: 'n5', type: 'move', nth: 1 }
 
   test.each([
@@ -210,7 +216,7 @@ describe('safety rules', () => {
 
 describe('random tokens', () => {
   const largest = (seed: number, drawsTokens: boolean) =>
-    runToEnd(shardingScenario({ seed, knobs: { tokens: 1, drawsTokens } }), protocol).measures['ringPartP99']
+    runScenarioHeadless(shardingScenario({ seed, knobs: { tokens: 1, drawsTokens } }), protocol).measures['ringPartP99']
 
   test('give each seed its own ring, with a maximum load of 1 to 3 times the mean', () => {
     const [fixed = [], drawn = []] = [false, true].map((draws) => [1, 2, 3].map((seed) => largest(seed, draws) ?? 0))
@@ -221,9 +227,9 @@ describe('random tokens', () => {
   test('stay in place when a shard joins', () => {
     const joined = shardingScenario({
       knobs: { drawsTokens: true, keys: 200 },
-      script: [mapChangeAt(101, 'join', 'n5')],
+      script: [shardMapChangeAt(101, 'join', 'n5')],
     })
-    const { movedShare, betweenOldShare } = runToEnd(joined, protocol).measures
+    const { movedShare, betweenOldShare } = runScenarioHeadless(joined, protocol).measures
     expect(movedShare).toBeGreaterThan(0)
     expect(betweenOldShare).toBe(0)
   })

@@ -1,23 +1,23 @@
 import type { EngineEffect, NodeId } from '../../../core/engine/protocol.ts'
 import { getMigrationRoutes, nextShardMap, getShardForKey } from './placement/shard-map.ts'
-import { groupRowsByOwner, countShardRows, applyRowWrite } from './rows.ts'
+import { groupRowsByShard, countShardRows, applyRowWrite } from './rows.ts'
 import type { ShardRows } from './rows.ts'
 import { shardingSpec } from './definitions.ts'
-import type { Decision, ShardDisk, On, ShardServer, BlockedRequest } from './definitions.ts'
+import type { Decision, ShardDisk, On, ShardServerState, RequestAwaitingMigration } from './definitions.ts'
 
 const { note, send, startTimer, stopTimer } = shardingSpec
 
 /** Writes the initial state to disk, so that a restart does not rebuild it from settings that changed since. */
-export const persistInitialDisk = ({ disk }: ShardServer): Decision => ({ patch: { disk: { ...disk } } })
+export const persistInitialDisk = ({ disk }: ShardServerState): Decision => ({ patch: { disk: { ...disk } } })
 
 /** The controller makes one map change at a time, and resends it until all affected shards have finished. */
 
-export const isShardController = ({ self, members }: ShardServer): boolean => members[0] === self
+export const isShardController = ({ self, members }: ShardServerState): boolean => members[0] === self
 
 const getTargetShard = ({ op }: On<'op'>): NodeId => op.key ?? ''
 
 /** Returns whether the command is valid: only a spare server can join, and the last shard cannot leave. */
-export function canChangeShardMap({ members, disk: { map } }: ShardServer, event: On<'op'>): boolean {
+export function canChangeShardMap({ members, disk: { map } }: ShardServerState, event: On<'op'>): boolean {
   const shard = getTargetShard(event)
   switch (event.op.op) {
     case 'join':
@@ -29,7 +29,7 @@ export function canChangeShardMap({ members, disk: { map } }: ShardServer, event
   }
 }
 
-export function changeShardMap({ disk }: ShardServer, event: On<'op'>): Decision {
+export function changeShardMap({ disk }: ShardServerState, event: On<'op'>): Decision {
   const { map } = disk
   const shard = getTargetShard(event)
   const { shards, name } = applyChange(event.op.op, map.shards, shard)
@@ -55,21 +55,21 @@ function applyChange(op: string, shards: readonly NodeId[], shard: NodeId) {
 const announceMap = ({ map, previous, unsettled }: ShardDisk): readonly EngineEffect[] =>
   previous ? unsettled.map((shard) => send(shard, { type: 'map', map, previous })) : []
 
-export const rejectMapChange = (_server: ShardServer, event: On<'op'>): Decision => ({
+export const rejectShardMapChange = (_server: ShardServerState, event: On<'op'>): Decision => ({
   effects: [note('refuses', { op: event.op.op, shard: getTargetShard(event) || 'nobody' })],
 })
 
-export const isExpectedMigrationDone = ({ disk }: ShardServer, { from, message }: On<'settled'>): boolean =>
+export const isExpectedMigrationDone = ({ disk }: ShardServerState, { from, message }: On<'settled'>): boolean =>
   message.epoch === disk.map.epoch && disk.unsettled.includes(from)
 
-export const isLastMigrationDone = (server: ShardServer, event: On<'settled'>): boolean =>
+export const isLastMigrationDone = (server: ShardServerState, event: On<'settled'>): boolean =>
   isExpectedMigrationDone(server, event) && server.disk.unsettled.length === 1
 
-export const recordMigrationDone = ({ disk }: ShardServer, { from }: On<'settled'>): Decision => ({
+export const recordMigrationDone = ({ disk }: ShardServerState, { from }: On<'settled'>): Decision => ({
   patch: { disk: { ...disk, unsettled: disk.unsettled.filter((shard) => shard !== from) } },
 })
 
-export function finishMapChange({ disk }: ShardServer): Decision {
+export function finishShardMapChange({ disk }: ShardServerState): Decision {
   const { epoch, shards } = disk.map
   return {
     patch: { disk: { ...disk, unsettled: [] } },
@@ -77,14 +77,14 @@ export function finishMapChange({ disk }: ShardServer): Decision {
   }
 }
 
-export const isMapChangePending = (server: ShardServer): boolean =>
+export const isShardMapChangePending = (server: ShardServerState): boolean =>
   isShardController(server) && server.disk.unsettled.length > 0
 
-export const resendShardMap = ({ disk }: ShardServer, { config }: On<'resendTimeout' | 'start'>): Decision => ({
+export const resendShardMap = ({ disk }: ShardServerState, { config }: On<'resendTimeout' | 'start'>): Decision => ({
   effects: [...announceMap(disk), startTimer('resend', config.resendMs)],
 })
 
-export function redirectToOwner({ disk }: ShardServer, { from, message }: On<'request'>): Decision {
+export function redirectToOwningShard({ disk }: ShardServerState, { from, message }: On<'request'>): Decision {
   const owner = getShardForKey(disk.map, message.key ?? '')
   return {
     effects: [send(from, { type: 'redirect', id: message.id, ...(owner !== undefined && { leader: owner }) })],
@@ -93,13 +93,13 @@ export function redirectToOwner({ disk }: ShardServer, { from, message }: On<'re
 
 /** On a map change, a shard sends away the rows that it no longer owns and waits for those that it now owns. */
 
-export const isNewerShardMap = ({ disk }: ShardServer, { message }: On<'map'>): boolean =>
+export const isNewerShardMap = ({ disk }: ShardServerState, { message }: On<'map'>): boolean =>
   message.map.epoch > disk.map.epoch
 
-export function adoptShardMap({ self, disk }: ShardServer, { message, config }: On<'map'>): Decision {
+export function adoptShardMap({ self, disk }: ShardServerState, { message, config }: On<'map'>): Decision {
   const { map, previous } = message
   const routes = getMigrationRoutes(previous, map)
-  const { [self]: rows = {}, ...others } = groupRowsByOwner(disk.rows, (key) => getShardForKey(map, key))
+  const { [self]: rows = {}, ...others } = groupRowsByShard(disk.rows, (key) => getShardForKey(map, key))
   const receivers = routes.filter(({ from }) => from === self).map(({ to }) => to)
   const outgoing = { ...Object.fromEntries(receivers.map((to): [NodeId, ShardRows] => [to, {}])), ...others }
   const retained = config.rules['keep-until-moved'] ? outgoing : {}
@@ -125,15 +125,18 @@ const sendRows = ({ map, outgoing }: Pick<ShardDisk, 'map' | 'outgoing'>): reado
     send(to, { type: 'move', epoch: map.epoch, rows }, MOVE_BYTES + ROW_BYTES * countShardRows(rows)),
   )
 
-export const resendRows = ({ disk }: ShardServer, { config }: On<'resendTimeout' | 'start'>): Decision => ({
+export const resendMigratingRows = (
+  { disk }: ShardServerState,
+  { config }: On<'resendTimeout' | 'start'>,
+): Decision => ({
   effects: [...sendRows(disk), startTimer('resend', config.resendMs)],
 })
 
-export const isAwaitedMove = ({ disk }: ShardServer, { from, message }: On<'move'>): boolean =>
+export const isAwaitedRowTransfer = ({ disk }: ShardServerState, { from, message }: On<'move'>): boolean =>
   message.epoch === disk.map.epoch && disk.awaited.includes(from)
 
 /** Stores the received rows, acknowledges them and serves the requests that waited for them. */
-export function installRows(server: ShardServer, { from, message }: On<'move'>): Decision {
+export function installMigratedRows(server: ShardServerState, { from, message }: On<'move'>): Decision {
   const { self, disk } = server
   const awaited = disk.awaited.filter((shard) => shard !== from)
   const arrived = { ...disk, awaited, rows: { ...disk.rows, ...message.rows } }
@@ -157,37 +160,37 @@ const isBetweenExistingShards = ({ map, previous }: ShardDisk, from: NodeId, to:
   map.shards.includes(from) && previous !== null && previous.shards.includes(to)
 
 /** Returns whether a `move` is from this epoch. If it is no longer awaited, its acknowledgement was lost. */
-export const isDuplicateMove = ({ disk }: ShardServer, { message }: On<'move'>): boolean =>
+export const isDuplicateRowTransfer = ({ disk }: ShardServerState, { message }: On<'move'>): boolean =>
   message.epoch === disk.map.epoch
 
-export const resendMoveAck = (_server: ShardServer, { from, message }: On<'move'>): Decision => ({
+export const resendRowTransferAck = (_server: ShardServerState, { from, message }: On<'move'>): Decision => ({
   effects: [send(from, { type: 'moved', epoch: message.epoch })],
 })
 
-export const isExpectedMoveAck = ({ disk }: ShardServer, { from, message }: On<'moved'>): boolean =>
+export const isExpectedRowTransferAck = ({ disk }: ShardServerState, { from, message }: On<'moved'>): boolean =>
   message.epoch === disk.map.epoch && disk.outgoing[from] !== undefined
 
-export function deleteMovedRows({ disk }: ShardServer, { from }: On<'moved'>): Decision {
+export function deleteMovedRows({ disk }: ShardServerState, { from }: On<'moved'>): Decision {
   const { [from]: _, ...outgoing } = disk.outgoing
   return { patch: { disk: { ...disk, outgoing } } }
 }
 
-export const isMigrationDone = ({ disk: { outgoing, awaited } }: ShardServer): boolean =>
+export const isMigrationDone = ({ disk: { outgoing, awaited } }: ShardServerState): boolean =>
   awaited.length === 0 && Object.keys(outgoing).length === 0
 
-export const isMigrating = (server: ShardServer): boolean => !isMigrationDone(server)
+export const isShardMigrating = (server: ShardServerState): boolean => !isMigrationDone(server)
 
-const sendMigrationDone = ({ members, disk }: ShardServer): readonly EngineEffect[] =>
+const sendMigrationDone = ({ members, disk }: ShardServerState): readonly EngineEffect[] =>
   members.slice(0, 1).map((controller) => send(controller, { type: 'settled', epoch: disk.map.epoch }))
 
-export const finishMigration = (server: ShardServer): Decision => ({
+export const finishShardMigration = (server: ShardServerState): Decision => ({
   effects: [stopTimer('resend'), ...sendMigrationDone(server)],
 })
 
-export const isCurrentShardMap = ({ disk }: ShardServer, { message }: On<'map'>): boolean =>
+export const isCurrentShardMap = ({ disk }: ShardServerState, { message }: On<'map'>): boolean =>
   message.map.epoch === disk.map.epoch
 
-export const resendMigrationDone = (server: ShardServer): Decision => ({ effects: sendMigrationDone(server) })
+export const resendMigrationDone = (server: ShardServerState): Decision => ({ effects: sendMigrationDone(server) })
 
 const MAX_BLOCKED_REQUESTS = 64
 
@@ -197,18 +200,19 @@ function hasArrived(self: NodeId, { previous, awaited }: ShardDisk, key: string)
   return before === self || !awaited.includes(before ?? '')
 }
 
-export function serveShardRequest(server: ShardServer, event: On<'request'>): Decision {
+export function serveShardRequest(server: ShardServerState, event: On<'request'>): Decision {
   const { self, disk } = server
   const { from, message, config } = event
   const { key = '' } = message
-  if (getShardForKey(disk.map, key) !== self && config.rules['owner-answers']) return redirectToOwner(server, event)
+  if (getShardForKey(disk.map, key) !== self && config.rules['owner-answers'])
+    return redirectToOwningShard(server, event)
   if (!hasArrived(self, disk, key) && config.rules['data-first']) return blockRequest(server, event)
   const { rows, effect } = executeRequest(disk.rows, { from, message })
   return { ...(rows !== disk.rows && { patch: { disk: { ...disk, rows } } }), effects: [effect] }
 }
 
 /** Queues a request until its key arrives. Drops it if it is a duplicate or the queue is full. */
-function blockRequest({ blockedRequests, disk }: ShardServer, { from, message }: On<'request'>): Decision {
+function blockRequest({ blockedRequests, disk }: ShardServerState, { from, message }: On<'request'>): Decision {
   const isDuplicate = blockedRequests.some((request) => request.message.id === message.id)
   if (isDuplicate || blockedRequests.length >= MAX_BLOCKED_REQUESTS) return {}
   const { key = '' } = message
@@ -224,7 +228,7 @@ interface RequestResult {
   readonly effect: EngineEffect
 }
 
-function executeRequest(rows: ShardRows, { from, message }: BlockedRequest): RequestResult {
+function executeRequest(rows: ShardRows, { from, message }: RequestAwaitingMigration): RequestResult {
   const { id, op, key = '' } = message
   if (op === 'write') {
     return { rows: applyRowWrite(rows, message), effect: send(from, { type: 'response', id, outcome: 'ok' }) }
@@ -233,15 +237,15 @@ function executeRequest(rows: ShardRows, { from, message }: BlockedRequest): Req
   return { rows, effect: send(from, { type: 'response', id, outcome: 'ok', value }) }
 }
 
-interface UnblockResult extends Pick<ShardServer, 'blockedRequests'> {
+interface UnblockResult extends Pick<ShardServerState, 'blockedRequests'> {
   readonly rows: ShardRows
   readonly effects: readonly EngineEffect[]
 }
 
-function serveBlockedRequests({ self, blockedRequests }: ShardServer, disk: ShardDisk): UnblockResult {
+function serveBlockedRequests({ self, blockedRequests }: ShardServerState, disk: ShardDisk): UnblockResult {
   let { rows } = disk
   const effects: EngineEffect[] = []
-  const isReady = ({ message }: BlockedRequest) => hasArrived(self, disk, message.key ?? '')
+  const isReady = ({ message }: RequestAwaitingMigration) => hasArrived(self, disk, message.key ?? '')
   for (const request of blockedRequests.filter(isReady)) {
     const result = executeRequest(rows, request)
     rows = result.rows

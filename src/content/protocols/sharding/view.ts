@@ -1,14 +1,20 @@
-import type { ReplicaEntry, CopyState, MessageLabel, NodeState, View } from '../../../core/engine/protocol.ts'
-import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
+import type {
+  ReplicaEntry,
+  ReplicaEntryStatus,
+  MessageLabel,
+  NodeState,
+  NodeRoleDisplay,
+} from '../../../core/engine/protocol.ts'
+import { createRowVisual, type ProtocolVisual, type CollectionItem } from '../../../core/engine/protocol-visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { getShardForKey } from './placement/shard-map.ts'
 import type { ShardMap } from './placement/shard-map.ts'
 import { countShardRows } from './rows.ts'
 import type { ShardRow } from './rows.ts'
 import { isShardController } from './rules.ts'
-import type { ShardDisk, ShardServer, ShardingMessage } from './definitions.ts'
+import type { ShardDisk, ShardServerState, ShardingMessage } from './definitions.ts'
 
-export function view({ leaf, context: server }: NodeState<ShardServer>): View {
+export function view({ leaf, context: server }: NodeState<ShardServerState>): NodeRoleDisplay {
   const { map, rows, unsettled } = server.disk
   const controller = { kind: 'leader', epoch: map.epoch, label: `MAP ${map.epoch}: ${formatShardCount(map)}` } as const
   switch (leaf.path) {
@@ -34,25 +40,25 @@ const MAX_SHOWN_KEYS = 12
 const INITIAL_KEY_PATTERN = /^k\d+$/
 
 /** Shows a sample of the server's keys, and how many of its keys came from each shard in the last change. */
-export const visuals = ({ context: server }: NodeState<ShardServer>): readonly Visual[] => [
-  createRow('keys', 'Keys', keyItems(server.disk)),
-  createRow('origins', 'Keys, by where they were', isShardController(server) ? [] : originItems(server)),
+export const visuals = ({ context: server }: NodeState<ShardServerState>): readonly ProtocolVisual[] => [
+  createRowVisual('keys', 'Keys', keyItems(server.disk)),
+  createRowVisual('origins', 'Keys, by where they were', isShardController(server) ? [] : originItems(server)),
 ]
 
-function keyItems({ rows, outgoing }: ShardDisk): readonly Item[] {
+function keyItems({ rows, outgoing }: ShardDisk): readonly CollectionItem[] {
   const groups = [rows, ...Object.values(outgoing)]
   const numbered = Array.from({ length: MAX_SHOWN_KEYS }, (_, i) => [i + 1, `k${i + 1}`] as const)
   const custom = [
     ...new Set(groups.flatMap((group) => Object.keys(group).filter((key) => !INITIAL_KEY_PATTERN.test(key)))),
   ]
   const all = [...numbered, ...custom.slice(0, MAX_SHOWN_KEYS).map((key) => [key, key] as const)]
-  return all.flatMap(([at, key]): readonly Item[] => {
+  return all.flatMap(([at, key]): readonly CollectionItem[] => {
     const row = groups.find((group) => group[key])?.[key]
     return row ? [keyItem(at, key, row, rows[key] !== undefined)] : []
   })
 }
 
-const keyItem = (at: number | string, key: string, { value, op }: ShardRow, isServed: boolean): Item => ({
+const keyItem = (at: number | string, key: string, { value, op }: ShardRow, isServed: boolean): CollectionItem => ({
   at,
   text: key,
   state: isServed ? 'plain' : 'open',
@@ -62,7 +68,7 @@ const keyItem = (at: number | string, key: string, { value, op }: ShardRow, isSe
   ...(op !== undefined && { op }),
 })
 
-function originItems({ self, disk: { previous, rows } }: ShardServer): readonly Item[] {
+function originItems({ self, disk: { previous, rows } }: ShardServerState): readonly CollectionItem[] {
   const counts: Record<string, number> = {}
   for (const key of Object.keys(rows)) {
     const from = (previous && getShardForKey(previous, key)) ?? self
@@ -79,7 +85,7 @@ function originItems({ self, disk: { previous, rows } }: ShardServer): readonly 
 }
 
 /** Lists the written rows: `committed` if served here, `stored` if only kept for their new owner. */
-export const replica = ({ context }: NodeState<ShardServer>): readonly ReplicaEntry[] => {
+export const replica = ({ context }: NodeState<ShardServerState>): readonly ReplicaEntry[] => {
   const { rows, outgoing } = context.disk
   const leaving = Object.values(outgoing).flatMap((group) => Object.entries(group))
   return [
@@ -88,8 +94,10 @@ export const replica = ({ context }: NodeState<ShardServer>): readonly ReplicaEn
   ]
 }
 
-const toReplicaEntry = ([key, { value, op }]: readonly [string, ShardRow], state: CopyState): readonly ReplicaEntry[] =>
-  op === undefined ? [] : [{ key, value, op, state }]
+const toReplicaEntry = (
+  [key, { value, op }]: readonly [string, ShardRow],
+  state: ReplicaEntryStatus,
+): readonly ReplicaEntry[] => (op === undefined ? [] : [{ key, value, op, state }])
 
 export function label(message: ShardingMessage | ClientMessage): MessageLabel | undefined {
   switch (message.type) {

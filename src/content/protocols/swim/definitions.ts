@@ -1,14 +1,14 @@
-import type { BootInfo, Micros, NodeId } from '../../../core/engine/protocol.ts'
-import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
+import type { NodeBootInfo, Micros, NodeId } from '../../../core/engine/protocol.ts'
+import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
+import type { Decision as DecisionOf, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 
 /** A member's status (`is`) and incarnation number (`life`). A member increments the latter to refute a suspicion. */
-export interface MemberStatus {
+export interface SwimMemberStatus {
   readonly is: 'alive' | 'suspect' | 'dead'
   readonly life: number
 }
 
-export interface MembershipUpdate extends MemberStatus {
+export interface MembershipUpdate extends SwimMemberStatus {
   readonly about: NodeId
 }
 
@@ -43,30 +43,30 @@ interface Ack extends Piggyback {
 
 export type SwimMessage = Ping | PingReq | Ack
 
-export interface MemberEntry extends MemberStatus {
+export interface SwimMembershipEntry extends SwimMemberStatus {
   /** The time of the last status change, on the local clock. */
   readonly since: Micros
 }
 
 /** A buffered membership update, with the number of times that it has been piggybacked. */
-export interface GossipEntry extends MembershipUpdate {
+export interface PiggybackedUpdate extends MembershipUpdate {
   readonly sendCount: number
 }
 
-export interface SwimMember {
+export interface SwimNodeState {
   readonly self: NodeId
   readonly members: readonly NodeId[]
   readonly incarnation: number
-  readonly membership: Readonly<Record<NodeId, MemberEntry>>
+  readonly membership: Readonly<Record<NodeId, SwimMembershipEntry>>
   /** The members still to be probed in this round-robin pass, in order (§4.3). */
   readonly probeOrder: readonly NodeId[]
   readonly target: NodeId | null
-  readonly gossip: readonly GossipEntry[]
+  readonly gossip: readonly PiggybackedUpdate[]
   /** Set once a joining member has received the membership list. */
   readonly hasList?: true
 }
 
-export const initSwimMember = ({ self, members }: BootInfo<never>): SwimMember => ({
+export const initSwimNode = ({ self, members }: NodeBootInfo<never>): SwimNodeState => ({
   self,
   members,
   incarnation: 0,
@@ -79,14 +79,14 @@ export const initSwimMember = ({ self, members }: BootInfo<never>): SwimMember =
 })
 
 /** Returns the other members that are alive or only suspected. */
-export const getLivePeers = ({ membership }: SwimMember): readonly NodeId[] =>
+export const getLivePeers = ({ membership }: SwimNodeState): readonly NodeId[] =>
   Object.entries(membership).flatMap(([id, { is }]) => (is === 'dead' ? [] : [id]))
 
 const duration = { kind: 'number', min: 1, max: 60_000, unit: 'ms' } as const
 const citeSwim = (section: string) => `Das, Gupta & Motivala 2002, SWIM, ${section}`
 
-export const swimSpec = protocolSpec({
-  types: {} as { state: SwimMember; messages: SwimMessage },
+export const swimSpec = defineProtocolSpec({
+  types: {} as { state: SwimNodeState; messages: SwimMessage },
   timers: ['period', 'ack', 'suspicion'],
   settings: {
     periodMs: {
@@ -158,6 +158,6 @@ export const swimSpec = protocolSpec({
   },
 })
 
-export type Event = EventOf<typeof swimSpec>
+export type Event = ProtocolEventOf<typeof swimSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<SwimMember>
+export type Decision = DecisionOf<SwimNodeState>

@@ -1,12 +1,12 @@
 import { expect } from 'vitest'
 import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
 import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
-import type { FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
+import type { FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 import { getLivePeers } from './definitions.ts'
-import type { SwimMember } from './definitions.ts'
+import type { SwimNodeState } from './definitions.ts'
 
-const options: FaultTestOptions = {
+const options: FaultToleranceTestOptions = {
   protocol,
   overrides: ({ pick }) => ({
     nodes: pick('nodes', [3, 5, 7]),
@@ -19,7 +19,7 @@ const options: FaultTestOptions = {
 testFaultTolerance('every membership list is complete again after the faults end', {
   ...options,
   assertRun({ world }) {
-    const members = world.nodes.filter(({ client }) => !client).map(({ state }) => state.context as SwimMember)
+    const members = world.nodes.filter(({ client }) => !client).map(({ state }) => state.context as SwimNodeState)
     expect(members.map((member) => [member.self, getLivePeers(member).length + 1])).toEqual(
       members.map(({ self }) => [self, members.length]),
     )

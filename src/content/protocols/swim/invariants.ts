@@ -1,10 +1,10 @@
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { Invariant, Metric, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import { crashDetectionTimeMetric, falseSuspicionMetric } from '../../../core/protocol-kit/metrics.ts'
+import { crashDetectionTimeMetric, falseSuspicionMetric } from '../../../core/protocol-kit/failure-detection-metrics.ts'
 import { getLivePeers } from './definitions.ts'
-import type { SwimMember } from './definitions.ts'
+import type { SwimNodeState } from './definitions.ts'
 
-function getNewlyDead(before: NodeState<SwimMember>, after: NodeState<SwimMember>): readonly NodeId[] {
+function getNewlyDead(before: NodeState<SwimNodeState>, after: NodeState<SwimNodeState>): readonly NodeId[] {
   if (before.context.membership === after.context.membership) return []
   const { membership } = before.context
   return Object.entries(after.context.membership).flatMap(([id, { is }]) =>
@@ -13,7 +13,7 @@ function getNewlyDead(before: NodeState<SwimMember>, after: NodeState<SwimMember
 }
 
 /** Tracks the crashed nodes, so that a violation does not highlight a member that really is dead. */
-const suspectedBeforeDead: Invariant<readonly NodeId[], SwimMember> = {
+const suspectedBeforeDead: Invariant<readonly NodeId[], SwimNodeState> = {
   id: 'heard-before-buried',
   title: 'Nobody is declared dead without time to object',
   start: () => [],
@@ -36,7 +36,7 @@ export const invariants = [suspectedBeforeDead]
 // The metrics of the paper's evaluation (§5)
 
 /** The message load (§5.1). Divides by the periods that members ran, so crashed or unjoined members do not count. */
-const load: Metric<{ readonly messages: number; readonly periods: number }, SwimMember> = {
+const load: Metric<{ readonly messages: number; readonly periods: number }, SwimNodeState> = {
   id: 'messagesPerPeriod',
   title: 'Messages that a member gets in a period',
   unit: 'messages',
@@ -55,11 +55,11 @@ interface Crash {
 }
 
 /** Returns the probe target if this step ends a protocol period without an ack from it. */
-const getUnackedTarget = (type: string, { context }: NodeState<SwimMember>): NodeId | null =>
+const getUnackedTarget = (type: string, { context }: NodeState<SwimNodeState>): NodeId | null =>
   type === 'periodTimeout' ? context.target : null
 
 /** The time from the latest crash until some member's probe of the crashed node fails (§5.2). */
-const firstDetection: Metric<Crash | null, SwimMember> = {
+const firstDetection: Metric<Crash | null, SwimNodeState> = {
   id: 'crashDetectedMs',
   title: 'Time until the first member noticed the crash',
   unit: 'ms',
@@ -82,7 +82,7 @@ interface Probes {
 }
 
 /** The false positive rate of the failure detector, before the suspicion mechanism applies (§3.1). */
-const falsePositives: Metric<Probes, SwimMember> = {
+const falsePositives: Metric<Probes, SwimNodeState> = {
   id: 'probesMissedPct',
   title: 'Probes of living members that got no answer, %',
   unit: '%',
@@ -101,7 +101,7 @@ const falsePositives: Metric<Probes, SwimMember> = {
 }
 
 /** The mean group size as seen by the running members (§5.3). */
-const groupSize: Metric<Readonly<Record<NodeId, number>>, SwimMember> = {
+const groupSize: Metric<Readonly<Record<NodeId, number>>, SwimNodeState> = {
   id: 'groupSize',
   title: 'Members that a member counts, on average',
   unit: 'members',

@@ -1,11 +1,14 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { invariants, metrics } from './invariants.ts'
 import * as rules from './rules.ts'
-import { initSwimMember, swimSpec } from './definitions.ts'
+import { initSwimNode, swimSpec } from './definitions.ts'
 import { label, visuals, view } from './view.ts'
 
-const onUnackedPeriod = { actions: ['suspectTarget', 'probeNextMember'], target: 'pinging' } as const
-const onAck = [{ guard: 'isAckForTarget', target: 'idle', actions: 'handleAck' }, { actions: 'handleAck' }] as const
+const onUnackedPeriod = { actions: ['suspectProbeTarget', 'probeNextMember'], target: 'pinging' } as const
+const onAck = [
+  { guard: 'isAckForProbeTarget', target: 'idle', actions: 'handlePingAck' },
+  { actions: 'handlePingAck' },
+] as const
 
 /** Das, Gupta & Motivala, "SWIM: Scalable Weakly-consistent Infection-style Process Group Membership Protocol", 2002. */
 export const protocol = defineProtocol(swimSpec, rules, {
@@ -29,15 +32,15 @@ export const protocol = defineProtocol(swimSpec, rules, {
   label,
   visuals,
   replicates: false,
-  start: initSwimMember,
+  start: initSwimNode,
   chart: {
     initial: 'booting',
     on: {
       ping: { actions: 'handlePing' },
       pingReq: { actions: 'handlePingReq' },
-      ack: { actions: 'handleAck' },
+      ack: { actions: 'handlePingAck' },
       suspicionTimeout: { actions: 'confirmDead' },
-      request: { actions: 'reportGroupSize' },
+      request: { actions: 'replyWithLiveMemberCount' },
     },
     states: {
       booting: { on: { start: { target: 'idle', actions: 'startProbing' } } },

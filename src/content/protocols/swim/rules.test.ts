@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
-import { runToEnd } from '../../../runtime/verdicts.ts'
-import { clusterScenario } from '../testing/scenario-builders.ts'
-import { crashAndRestart, cutLinkAt } from '../testing/interventions.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
+import { clusterTestScenario } from '../testing/scenario-builders.ts'
+import { crashAndRestart, cutLinkAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
 
 /** Builds a scenario with seven members, 10 ms links and no random loss. */
 const swimScenario = (overrides: Partial<Scenario> = {}): Scenario =>
-  clusterScenario(protocol, { nodes: 7, clients: 0, endMs: 12_000, ...overrides })
-const measure = (overrides: Partial<Scenario>) => runToEnd(swimScenario(overrides), protocol).measures
+  clusterTestScenario(protocol, { nodes: 7, clients: 0, endMs: 12_000, ...overrides })
+const measure = (overrides: Partial<Scenario>) => runScenarioHeadless(swimScenario(overrides), protocol).measures
 const ids = Array.from({ length: 7 }, (_, i) => `n${i + 1}`)
 
 describe('§3.1 failure detector', () => {

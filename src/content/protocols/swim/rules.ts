@@ -1,16 +1,16 @@
 import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { EngineEffect, NodeId } from '../../../core/engine/protocol.ts'
-import { drawUniform } from '../../../core/engine/random.ts'
+import { sampleUniform } from '../../../core/engine/random.ts'
 import { getLivePeers, swimSpec } from './definitions.ts'
 import type {
   Decision,
   Event,
-  MemberEntry,
-  SwimMember,
+  SwimMembershipEntry,
+  SwimNodeState,
   MembershipUpdate,
   On,
-  GossipEntry,
-  MemberStatus,
+  PiggybackedUpdate,
+  SwimMemberStatus,
   SwimMessage,
 } from './definitions.ts'
 
@@ -18,7 +18,7 @@ const { note, send, startTimer, startTimerUntil, stopTimer } = swimSpec
 
 /** The member's state and the effects accumulated while one event is handled. */
 interface Step {
-  readonly member: SwimMember
+  readonly member: SwimNodeState
   readonly effects: readonly EngineEffect[]
 }
 
@@ -27,13 +27,13 @@ const addEffects = ({ member, effects }: Step, ...added: readonly EngineEffect[]
   member,
   effects: [...effects, ...added],
 })
-const startStep = (member: SwimMember): Step => ({ member, effects: [] })
+const startStep = (member: SwimNodeState): Step => ({ member, effects: [] })
 
 // §3.1 Failure detector
 
 /** Starts at a random phase, so that members do not all probe at once, unless `inStep` is set. */
-export const startProbing = (_member: SwimMember, { config, random }: On<'start'>): Decision => ({
-  effects: [startTimer('period', config.periodMs * (config.inStep ? 1 : drawUniform(random(), 'phase')))],
+export const startProbing = (_member: SwimNodeState, { config, random }: On<'start'>): Decision => ({
+  effects: [startTimer('period', config.periodMs * (config.inStep ? 1 : sampleUniform(random(), 'phase')))],
 })
 
 /**
@@ -41,7 +41,7 @@ export const startProbing = (_member: SwimMember, { config, random }: On<'start'
  * deaths are final, each round also includes one dead member. Otherwise two members that declared each other dead would
  * never communicate again.
  */
-export function probeNextMember(member: SwimMember, event: On<'periodTimeout'>): Decision {
+export function probeNextMember(member: SwimNodeState, event: On<'periodTimeout'>): Decision {
   const { config, random } = event
   const dead = config.deathIsFinal ? [] : Object.keys(member.membership).filter((id) => isDead(member, id))
   const candidates = [...getLivePeers(member), ...shuffle(dead, random()).slice(0, 1)]
@@ -57,12 +57,12 @@ export function probeNextMember(member: SwimMember, event: On<'periodTimeout'>):
 }
 
 const shuffle = (ids: readonly NodeId[], random: number): readonly NodeId[] =>
-  ids.toSorted((a, b) => drawUniform(random, a) - drawUniform(random, b))
+  ids.toSorted((a, b) => sampleUniform(random, a) - sampleUniform(random, b))
 
-const isDead = ({ membership }: SwimMember, id: NodeId): boolean => membership[id]?.is === 'dead'
+const isDead = ({ membership }: SwimNodeState, id: NodeId): boolean => membership[id]?.is === 'dead'
 
 /** Asks random members to probe the target, in case only the direct path is faulty. */
-export function sendPingReqs(member: SwimMember, { config, random }: On<'ackTimeout'>): Decision {
+export function sendPingReqs(member: SwimNodeState, { config, random }: On<'ackTimeout'>): Decision {
   const { target } = member
   const helpers = shuffle(getLivePeers(member), random())
     .filter((id) => id !== target)
@@ -75,13 +75,13 @@ export function sendPingReqs(member: SwimMember, { config, random }: On<'ackTime
   return toDecision(addEffects(requested, note('asksOthers', { peer: target, helpers: helpers.join(' and ') })))
 }
 
-export function handlePingReq(member: SwimMember, event: On<'pingReq'>): Decision {
+export function handlePingReq(member: SwimNodeState, event: On<'pingReq'>): Decision {
   const { from, message } = event
   const step = mergePiggyback(member, event)
   return toDecision(sendWithGossip(step, message.target, (news) => ({ type: 'ping', asker: from, news })))
 }
 
-export function handlePing(member: SwimMember, event: On<'ping'>): Decision {
+export function handlePing(member: SwimNodeState, event: On<'ping'>): Decision {
   const { from, message } = event
   const step = mergePiggyback(member, event)
   const { asker } = message
@@ -89,13 +89,13 @@ export function handlePing(member: SwimMember, event: On<'ping'>): Decision {
   return toDecision(sendWithGossip(step, from, (news) => ({ type: 'ack', of: member.self, asker, news, ...list })))
 }
 
-export const isAckForTarget = ({ self, target }: SwimMember, { message }: On<'ack'>): boolean =>
+export const isAckForProbeTarget = ({ self, target }: SwimNodeState, { message }: On<'ack'>): boolean =>
   message.of === target && (message.asker === null || message.asker === self)
 
 /** Handles an ack, and relays it if it answers another member's `pingReq`. */
-export function handleAck(member: SwimMember, event: On<'ack'>): Decision {
+export function handlePingAck(member: SwimNodeState, event: On<'ack'>): Decision {
   const { of, asker } = event.message
-  const isTargetAck = isAckForTarget(member, event)
+  const isTargetAck = isAckForProbeTarget(member, event)
   const merged = mergeList(mergePiggyback(member, event), event)
   const step = isTargetAck
     ? addEffects({ ...merged, member: { ...merged.member, target: null } }, stopTimer('ack'))
@@ -106,17 +106,17 @@ export function handleAck(member: SwimMember, event: On<'ack'>): Decision {
 
 // §3.2 Joining
 
-const hasJoined = ({ self, members }: SwimMember): boolean => !members.includes(self)
+const hasJoined = ({ self, members }: SwimNodeState): boolean => !members.includes(self)
 
 /** Adds a joining member on first contact and gossips the join. */
-function admitSender(member: SwimMember, { from, message, mono }: On<'ping' | 'pingReq' | 'ack'>): Step {
+function admitSender(member: SwimNodeState, { from, message, mono }: On<'ping' | 'pingReq' | 'ack'>): Step {
   if (!message.joined || member.membership[from]) return startStep(member)
   const admitted = applyUpdate(member, { about: from, is: 'alive', life: 0 }, mono)
   return addEffects(startStep(admitted), note('joins', { peer: from }))
 }
 
 /** Returns the non-dead members, all marked alive. The joining member forms its own suspicions. */
-const getMembershipList = ({ membership }: SwimMember): readonly MembershipUpdate[] =>
+const getMembershipList = ({ membership }: SwimNodeState): readonly MembershipUpdate[] =>
   Object.entries(membership).flatMap(([about, { is, life }]) => (is === 'dead' ? [] : [{ about, is: 'alive', life }]))
 
 /** Adds the unknown members from a received list, without gossiping them: the rest of the group knows them. */
@@ -125,7 +125,7 @@ function mergeList(step: Step, { from, message: { list }, mono }: On<'ack'>): St
   const { self, membership } = step.member
   const unknown = list.filter(({ about }) => about !== self && !membership[about])
   const entries = unknown.map(({ about, is, life }) => [about, { is, life, since: mono }] as const)
-  const member: SwimMember = {
+  const member: SwimNodeState = {
     ...step.member,
     membership: { ...membership, ...Object.fromEntries(entries) },
     hasList: true,
@@ -139,7 +139,7 @@ function mergeList(step: Step, { from, message: { list }, mono }: On<'ack'>): St
 // §4.2 Suspicion
 
 /** Suspects the target if the period ended without an ack, or declares it dead if `suspect-first` is off. */
-export function suspectTarget(member: SwimMember, event: On<'periodTimeout'>): Decision {
+export function suspectProbeTarget(member: SwimNodeState, event: On<'periodTimeout'>): Decision {
   const { target, membership } = member
   const { mono, config } = event
   const entry = target === null ? undefined : membership[target]
@@ -152,7 +152,7 @@ export function suspectTarget(member: SwimMember, event: On<'periodTimeout'>): D
   }
 }
 
-export function confirmDead(member: SwimMember, event: On<'suspicionTimeout'>): Decision {
+export function confirmDead(member: SwimNodeState, event: On<'suspicionTimeout'>): Decision {
   const { mono, config } = event
   const suspects = getSuspects(member)
   const overdue = suspects.filter(([, { since }]) => since + msToMicros(config.suspicionMs) <= mono)
@@ -168,12 +168,12 @@ export function confirmDead(member: SwimMember, event: On<'suspicionTimeout'>): 
   }
 }
 
-const getSuspects = ({ membership }: SwimMember): readonly (readonly [NodeId, MemberEntry])[] =>
+const getSuspects = ({ membership }: SwimNodeState): readonly (readonly [NodeId, SwimMembershipEntry])[] =>
   Object.entries(membership)
     .filter(([, { is }]) => is === 'suspect')
     .toSorted(([, a], [, b]) => a.since - b.since)
 
-function resetSuspicionTimer(member: SwimMember, { mono, config }: Event): readonly EngineEffect[] {
+function resetSuspicionTimer(member: SwimNodeState, { mono, config }: Event): readonly EngineEffect[] {
   const [first] = getSuspects(member)
   if (!first) return [stopTimer('suspicion')]
   return [startTimerUntil('suspicion', first[1].since + msToMicros(config.suspicionMs), mono)]
@@ -184,20 +184,20 @@ function resetSuspicionTimer(member: SwimMember, { mono, config }: Event): reado
 const PRECEDENCE = { alive: 0, suspect: 1, dead: 2 } as const
 
 /** Applies §4.2: the higher incarnation wins, then dead over suspect over alive. A final death always wins. */
-function overrides(update: MemberStatus, current: MemberStatus, deathIsFinal: boolean): boolean {
+function overrides(update: SwimMemberStatus, current: SwimMemberStatus, deathIsFinal: boolean): boolean {
   if (deathIsFinal && (update.is === 'dead' || current.is === 'dead')) return current.is !== 'dead'
   return update.life > current.life || (update.life === current.life && PRECEDENCE[update.is] > PRECEDENCE[current.is])
 }
 
 /** Records an update and queues it for gossip. */
-function applyUpdate(member: SwimMember, { about, is, life }: MembershipUpdate, since: number): SwimMember {
+function applyUpdate(member: SwimNodeState, { about, is, life }: MembershipUpdate, since: number): SwimNodeState {
   const others = member.gossip.filter((entry) => entry.about !== about)
   const membership = about === member.self ? member.membership : { ...member.membership, [about]: { is, life, since } }
   return { ...member, membership, gossip: [{ about, is, life, sendCount: 0 }, ...others] }
 }
 
 /** Applies a message's piggybacked updates, unless the sender is dead and deaths are final. */
-function mergePiggyback(member: SwimMember, event: On<'ping' | 'pingReq' | 'ack'>): Step {
+function mergePiggyback(member: SwimNodeState, event: On<'ping' | 'pingReq' | 'ack'>): Step {
   if (event.config.deathIsFinal && isDead(member, event.from)) return startStep(member)
   const step = event.message.news.reduce((next, news) => receiveUpdate(next, news, event), admitSender(member, event))
   return step.member === member ? step : addEffects(step, ...resetSuspicionTimer(step.member, event))
@@ -241,7 +241,7 @@ function receiveUpdate(
 const MAX_PIGGYBACK = 5
 
 /** Returns how many times an update is piggybacked: λ log n, with λ = 3 (§4.1). */
-const getMaxSendCount = ({ members }: SwimMember): number => 3 * (32 - Math.clz32(members.length))
+const getMaxSendCount = ({ members }: SwimNodeState): number => 3 * (32 - Math.clz32(members.length))
 
 /** Sends a message with the least-sent updates. A suspected or dead recipient also gets its own status to refute. */
 function sendWithGossip(
@@ -256,7 +256,7 @@ function sendWithGossip(
       ? [{ about: to, is: known.is, life: known.life }]
       : []
   const news = [...chosen.map(({ about, is, life }): MembershipUpdate => ({ about, is, life })), ...accusation]
-  const gossip = member.gossip.flatMap((entry): readonly GossipEntry[] => {
+  const gossip = member.gossip.flatMap((entry): readonly PiggybackedUpdate[] => {
     if (!chosen.includes(entry)) return [entry]
     const sendCount = entry.sendCount + 1
     return sendCount < getMaxSendCount(member) ? [{ ...entry, sendCount }] : []
@@ -269,6 +269,9 @@ function sendWithGossip(
 }
 
 /** Responds with the number of live members, including this one. */
-export const reportGroupSize = (member: SwimMember, { from, message: { id } }: On<'request'>): Decision => ({
+export const replyWithLiveMemberCount = (
+  member: SwimNodeState,
+  { from, message: { id } }: On<'request'>,
+): Decision => ({
   effects: [send(from, { type: 'response', id, outcome: 'ok', value: getLivePeers(member).length + 1 })],
 })

@@ -1,17 +1,17 @@
-import type { MessageLabel, NodeState, View } from '../../../core/engine/protocol.ts'
-import { createRow, type Visual } from '../../../core/engine/visuals.ts'
+import type { MessageLabel, NodeState, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
+import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { getLivePeers } from './definitions.ts'
-import type { SwimMember, MembershipUpdate, SwimMessage } from './definitions.ts'
+import type { SwimNodeState, MembershipUpdate, SwimMessage } from './definitions.ts'
 
-export const view = ({ context }: NodeState<SwimMember>): View => ({
+export const view = ({ context }: NodeState<SwimNodeState>): NodeRoleDisplay => ({
   kind: 'other',
   label: `counts ${getLivePeers(context).length + 1}`,
 })
 
 /** Shows the members that a node suspects or has declared dead. */
-export const visuals = ({ context: { membership } }: NodeState<SwimMember>): readonly Visual[] => [
-  createRow(
+export const visuals = ({ context: { membership } }: NodeState<SwimNodeState>): readonly ProtocolVisual[] => [
+  createRowVisual(
     'dead',
     'Takes for dead',
     Object.entries(membership).flatMap(([id, { is }]) => {

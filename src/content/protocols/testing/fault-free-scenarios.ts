@@ -1,7 +1,7 @@
-import type { Knob, OperationSpec, Protocol, Value } from '../../../core/engine/protocol.ts'
+import type { ProtocolKnob, ProtocolOperationSpec, Protocol, Value } from '../../../core/engine/protocol.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import { pickRandom } from '../../../core/engine/random.ts'
-import type { OpSpec } from '../../../core/engine/scenario.ts'
+import type { WorkloadOpSpec } from '../../../core/engine/scenario-schema.ts'
 import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
 import type { RandomScenarioOverrides } from './random-faults.ts'
 
@@ -40,7 +40,7 @@ export function createFaultFreeOverrides(protocol: Protocol, { seed, integer }: 
     workload: Array.from({ length: REQUEST_COUNT }, (_, i) => ({
       atMs: integer(`at ${i}`, 0, UNTIL_MS - 1),
       client: `c${integer(`client ${i}`, 1, clients)}`,
-      ...buildRequest(operations[integer(`op ${i}`, 0, operations.length - 1)] as OperationSpec, {
+      ...buildRequest(operations[integer(`op ${i}`, 0, operations.length - 1)] as ProtocolOperationSpec, {
         key: KEYS[integer(`key ${i}`, 0, KEYS.length - 1)] as string,
         value: i + 1,
         earlierValue: integer(`earlier ${i}`, 1, REQUEST_COUNT),
@@ -62,9 +62,9 @@ interface RequestArgs {
 
 /** Builds one request. Written values are unique, so that checkers can match each read to its write. */
 function buildRequest(
-  { op, semantics, takes, removes }: OperationSpec,
+  { op, semantics, takes, removes }: ProtocolOperationSpec,
   { key: drawn, value, earlierValue, hasListKey }: RequestArgs,
-): Pick<OpSpec, 'op' | 'key' | 'value' | 'txn'> {
+): Pick<WorkloadOpSpec, 'op' | 'key' | 'value' | 'txn'> {
   const [first = '', list = ''] = [KEYS[0], KEYS.at(-1)]
   const isListKey = drawn === list
   const key =
@@ -101,7 +101,7 @@ const buildOperatorCommands = (
  * Returns the values to test for a knob: every choice, or the default, the minimum and a larger number. Durations with
  * a positive minimum are never shortened, because a timeout below the round trip makes all peers look dead.
  */
-function getKnobTestValues(knob: Knob): readonly unknown[] {
+function getKnobTestValues(knob: ProtocolKnob): readonly unknown[] {
   switch (knob.kind) {
     case 'choice':
       return knob.choices

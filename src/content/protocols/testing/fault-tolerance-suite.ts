@@ -1,26 +1,26 @@
 import { describe, expect, test } from 'vitest'
 import type { Protocol } from '../../../core/engine/protocol.ts'
-import type { Scenario } from '../../../core/engine/scenario.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 import type { TestRun } from '../../../core/engine/testing/test-run.ts'
-import type { World } from '../../../core/engine/world.ts'
+import type { World } from '../../../core/engine/world-snapshot-types.ts'
 import { encodeLinkFormatA } from '../../../runtime/share-link/run-link.ts'
-import { TrialRunner, STEPS_PER_SECOND } from '../../../runtime/fault-search/trial-runner.ts'
-import { violatesCheck } from '../../../runtime/fault-search/attribution.ts'
+import { FaultSearchTrialRunner, SIM_STEPS_PER_CPU_SECOND } from '../../../runtime/fault-search/trial-runner.ts'
+import { violatesCheck } from '../../../runtime/fault-search/violation-attribution.ts'
 import { shrinkScenario } from '../../../runtime/fault-search/shrink.ts'
-import { runToEnd } from '../../../runtime/verdicts.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import type { GetWaivedChecks } from './waived-checks.ts'
-import { runWithChecks } from './run-checks.ts'
-import { createRandomScenario } from './random-faults.ts'
+import { runScenarioWithChecks } from './run-scenario-with-checks.ts'
+import { createRandomFaultScenario } from './random-faults.ts'
 import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
 import type { RandomScenarioOverrides } from './random-faults.ts'
-import { unlimitedBudget } from '../../../core/engine/budget.ts'
+import { unlimitedRunBudget } from '../../../core/engine/run-budget.ts'
 
 /** Set `SEEDS` and `FIRST_SEED` in the environment to run more or different seeds. */
 const SEEDS = Number(process.env['SEEDS'] ?? 30)
 const FIRST_SEED = Number(process.env['FIRST_SEED'] ?? 1)
 
-export interface FaultTestOptions {
+export interface FaultToleranceTestOptions {
   readonly protocol: Protocol
   /** Returns overrides for the default random scenario (see `random-faults.ts`). */
   readonly overrides?: (rng: KeyedRng) => RandomScenarioOverrides
@@ -40,7 +40,7 @@ export interface FaultTestRun {
   readonly replay: () => TestRun
 }
 
-interface FaultToleranceOptions extends FaultTestOptions {
+interface FaultToleranceOptions extends FaultToleranceTestOptions {
   /** The fraction of the default number of seeds to run. Defaults to 1. */
   readonly seedFraction?: number
   /** Seeds that once exposed a bug, each with a description. These always run. */
@@ -93,11 +93,11 @@ export function testFaultTolerance(
 
 const MAX_FAILURES = 3
 function runSeed(
-  { protocol, overrides, checks = [], allowUndecided, getWaivedChecks }: FaultTestOptions,
+  { protocol, overrides, checks = [], allowUndecided, getWaivedChecks }: FaultToleranceTestOptions,
   seed: number,
 ) {
-  const scenario = createRandomScenario(protocol, seed, overrides)
-  const { plan, simulation, world, input, checkers, verdicts } = runWithChecks(scenario, protocol, checks)
+  const scenario = createRandomFaultScenario(protocol, seed, overrides)
+  const { plan, simulation, world, input, checkers, verdicts } = runScenarioWithChecks(scenario, protocol, checks)
   const replay = () => runTestScenario(plan.scenario, protocol)
   const failed = verdicts.filter(({ holds }) => holds === false)
   const waived = failed.length > 0 && getWaivedChecks ? getWaivedChecks(plan.scenario, replay) : []
@@ -134,9 +134,9 @@ export function shrinkFaultScenario(
   check: string,
   getWaivedChecks?: GetWaivedChecks,
 ): Scenario {
-  const runner = new TrialRunner(protocol)
+  const runner = new FaultSearchTrialRunner(protocol)
   const reproduces = (candidate: Scenario) =>
-    runner.stepsUsed < 10 * STEPS_PER_SECOND &&
+    runner.stepsUsed < 10 * SIM_STEPS_PER_CPU_SECOND &&
     violatesCheck(runner, candidate, check) === true &&
     !getWaivedChecks?.(candidate, () => runTestScenario(candidate, protocol)).includes(check)
   return shrinkScenario(failed, { protocol, original: { ...failed, network: {} }, reproduces })
@@ -144,7 +144,7 @@ export function shrinkFaultScenario(
 
 /** Returns a link that opens the scenario at the moment of the violation. */
 function buildFailureLink(scenario: Scenario, protocol: Protocol, check: string | undefined): string {
-  const { verdicts, checksum } = runToEnd(scenario, protocol, scenario.seed, unlimitedBudget)
+  const { verdicts, checksum } = runScenarioHeadless(scenario, protocol, scenario.seed, unlimitedRunBudget)
   const at = verdicts.find((verdict) => verdict.check === check)?.at
   return encodeLinkFormatA({
     base: { scenario },

@@ -1,8 +1,8 @@
 import type { Protocol } from '../../../core/engine/protocol.ts'
 import { createKeyedRng, type KeyedRng } from '../../../core/engine/keyed-rng.ts'
-import type { OpSpec, Scenario } from '../../../core/engine/scenario.ts'
-import { createRandomScript } from '../../../core/engine/testing/random-script.ts'
-import { clusterScenario } from './scenario-builders.ts'
+import type { WorkloadOpSpec, Scenario } from '../../../core/engine/scenario-schema.ts'
+import { createRandomFaultScript } from '../../../core/engine/testing/random-fault-script.ts'
+import { clusterTestScenario } from './scenario-builders.ts'
 
 /** Overrides for a random fault scenario. `script` is added to the generated faults. */
 export interface RandomScenarioOverrides extends Partial<Scenario> {
@@ -18,7 +18,7 @@ const CLIENTS = 2
 const REQUESTS_PER_SECOND = 60
 
 /** Creates a scenario with seeded random settings, faults and client requests, followed by 2 s for recovery. */
-export function createRandomScenario(
+export function createRandomFaultScenario(
   protocol: Protocol,
   seed: number,
   getOverrides: (rng: KeyedRng) => RandomScenarioOverrides = () => ({}),
@@ -31,7 +31,7 @@ export function createRandomScenario(
     script = [],
     ...overrides
   } = getOverrides(rng)
-  const scenario = clusterScenario(
+  const scenario = clusterTestScenario(
     protocol,
     {
       nodes: rng.pick('nodes', [1, 2, 3, 3, 5]),
@@ -54,7 +54,7 @@ export function createRandomScenario(
     ...scenario,
     workload: overrides.workload ?? randomWorkload(protocol, clients, untilMs),
     script: [
-      ...createRandomScript({ seed, kinds, servers, clients, timers: protocol.timers, untilMs, faultCount }),
+      ...createRandomFaultScript({ seed, kinds, servers, clients, timers: protocol.timers, untilMs, faultCount }),
       ...script,
     ].toSorted((a, b) => a.atMs - b.atMs),
   }
@@ -76,11 +76,11 @@ function randomKnobs({ knobs }: Protocol, rng: KeyedRng): Record<string, unknown
 }
 
 /** Builds a Poisson workload of all client operations on two keys: a register and a list. */
-function randomWorkload(protocol: Protocol, clients: readonly string[], untilMs: number): readonly OpSpec[] {
+function randomWorkload(protocol: Protocol, clients: readonly string[], untilMs: number): readonly WorkloadOpSpec[] {
   const specs = clients.flatMap((client) =>
     protocol.operations
       .filter(({ by }) => by === 'client')
-      .flatMap(({ op, semantics, takes }): OpSpec[] => {
+      .flatMap(({ op, semantics, takes }): WorkloadOpSpec[] => {
         if (semantics === 'read') return ['register', 'list'].map((key) => ({ op, key }))
         if (semantics === 'txn')
           return [{ op, key: 'register', ...(takes.length === 0 && { txn: transactionSteps(client) }) }]
@@ -93,7 +93,7 @@ function randomWorkload(protocol: Protocol, clients: readonly string[], untilMs:
 }
 
 /** Builds a transaction that reads both rows and writes the client's own row, which can cause write skew. */
-const transactionSteps = (client: string): OpSpec['txn'] => [
+const transactionSteps = (client: string): WorkloadOpSpec['txn'] => [
   { do: 'begin' },
   { do: 'select', value: true },
   { do: 'write', key: client === 'c1' ? 'register' : 'list', value: 1 },

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import type { Protocol } from '../../../core/engine/protocol.ts'
-import type { Scenario } from '../../../core/engine/scenario.ts'
-import { clusterScenario } from './scenario-builders.ts'
-import { runWithChecks } from './run-checks.ts'
-import { createRandomScenario } from './random-faults.ts'
-import type { FaultTestOptions } from './fault-tolerance-suite.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import { clusterTestScenario } from './scenario-builders.ts'
+import { runScenarioWithChecks } from './run-scenario-with-checks.ts'
+import { createRandomFaultScenario } from './random-faults.ts'
+import type { FaultToleranceTestOptions } from './fault-tolerance-suite.ts'
 
 /** A seed that causes a violation, the check that must detect it, and any scenario overrides. */
 interface ViolationCase extends Partial<Scenario> {
@@ -19,15 +19,15 @@ const MAX_SEEDS_SEARCHED = 500
  * otherwise. This shows that `testFaultTolerance` can detect bugs. A failure suggests another seed.
  */
 export function testRulesAreNecessary(
-  { protocol, overrides }: FaultTestOptions,
+  { protocol, overrides }: FaultToleranceTestOptions,
   cases: Readonly<Record<string, ViolationCase>>,
 ): void {
   describe('random faults cause a violation without', () => {
     test.each(Object.entries(cases))('%s', (name, { seed: first, checkId, ...patch }) => {
       const isRule = protocol.rules.some(({ id }) => id === name)
       const findProblemForSeed = (seed: number) => {
-        const faults = createRandomScenario(protocol, seed, overrides)
-        const changed = clusterScenario(protocol, faults, patch)
+        const faults = createRandomFaultScenario(protocol, seed, overrides)
+        const changed = clusterTestScenario(protocol, faults, patch)
         return isRule
           ? findProblem(protocol, changed, withRuleOff(changed, name), checkId)
           : findProblem(protocol, faults, changed, checkId)
@@ -63,7 +63,7 @@ const withRuleOff = (scenario: Scenario, rule: string): Scenario => ({
 function findProblem(protocol: Protocol, baseline: Scenario, weakened: Scenario, checkId: string): string | undefined {
   const isInvariant = protocol.invariants.some(({ id }) => id === checkId)
   const getVerdict = (scenario: Scenario) => {
-    const { verdicts, world } = runWithChecks(scenario, protocol, isInvariant ? [] : [checkId])
+    const { verdicts, world } = runScenarioWithChecks(scenario, protocol, isInvariant ? [] : [checkId])
     return { verdict: verdicts.find(({ check }) => check === checkId), world }
   }
   const { verdict, world } = getVerdict(weakened)

@@ -1,12 +1,12 @@
 import type { Protocol } from '../../../core/engine/protocol.ts'
-import type { OpSpec, Scenario } from '../../../core/engine/scenario.ts'
-import { runToEnd } from '../../../runtime/verdicts.ts'
+import type { WorkloadOpSpec, Scenario } from '../../../core/engine/scenario-schema.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 
 /**
  * Builds a fault-free 5 s scenario with three servers 10 ms apart and a client 2 ms from each. Applies `overrides` in
  * order: knobs are merged, and all other fields are replaced.
  */
-export function clusterScenario(protocol: Protocol, ...overrides: readonly Partial<Scenario>[]): Scenario {
+export function clusterTestScenario(protocol: Protocol, ...overrides: readonly Partial<Scenario>[]): Scenario {
   const base: Scenario = {
     v: 1,
     id: 'test',
@@ -25,7 +25,11 @@ export function clusterScenario(protocol: Protocol, ...overrides: readonly Parti
   return Object.assign(base, ...overrides, { knobs }) as Scenario
 }
 
-export const writeOp = (atMs: number, value: OpSpec['value'], fields: Partial<OpSpec> = {}): OpSpec => ({
+export const workloadWriteOp = (
+  atMs: number,
+  value: WorkloadOpSpec['value'],
+  fields: Partial<WorkloadOpSpec> = {},
+): WorkloadOpSpec => ({
   atMs,
   op: 'write',
   key: 'x',
@@ -33,7 +37,7 @@ export const writeOp = (atMs: number, value: OpSpec['value'], fields: Partial<Op
   ...fields,
 })
 
-export const readOp = (atMs: number, fields: Partial<OpSpec> = {}): OpSpec => ({
+export const workloadReadOp = (atMs: number, fields: Partial<WorkloadOpSpec> = {}): WorkloadOpSpec => ({
   atMs,
   op: 'read',
   key: 'x',
@@ -42,6 +46,6 @@ export const readOp = (atMs: number, fields: Partial<OpSpec> = {}): OpSpec => ({
 
 /** Runs a scenario with the given safety rules off and returns the ids of the violated checks. */
 export function findViolatedChecks(scenario: Scenario, protocol: Protocol, ...rulesOff: readonly string[]): string[] {
-  const { verdicts } = runToEnd({ ...scenario, rulesOff: [...rulesOff] }, protocol)
+  const { verdicts } = runScenarioHeadless({ ...scenario, rulesOff: [...rulesOff] }, protocol)
   return verdicts.flatMap(({ check, holds }) => (holds === false ? [check] : []))
 }

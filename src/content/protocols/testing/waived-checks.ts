@@ -1,4 +1,4 @@
-import type { Scenario } from '../../../core/engine/scenario.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import type { TestRun } from '../../../core/engine/testing/test-run.ts'
 
 /**
@@ -18,5 +18,5 @@ export const CONSISTENCY_CHECK_IDS = [
   'writes-follow-reads',
 ]
 
-export const usesOperation = ({ script, workload = [] }: Scenario, op: string): boolean =>
+export const scenarioUsesOperation = ({ script, workload = [] }: Scenario, op: string): boolean =>
   script.some((entry) => entry.do === 'op' && entry.op === op) || workload.some((entry) => entry.op === op)

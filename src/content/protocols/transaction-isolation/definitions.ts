@@ -1,8 +1,12 @@
 import * as v from 'valibot'
-import type { BootInfo, Micros, NodeId, Op, Value } from '../../../core/engine/protocol.ts'
+import type { NodeBootInfo, Micros, NodeId, Op, Value } from '../../../core/engine/protocol.ts'
 import type { RowPredicate } from '../../../core/engine/row-predicate.ts'
-import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
+import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
+import type {
+  ProtocolConfigOf,
+  Decision as DecisionOf,
+  ProtocolEventOf,
+} from '../../../core/protocol-kit/protocol-spec.ts'
 
 /**
  * One statement of a transaction.
@@ -25,7 +29,7 @@ export interface TxnStatement {
   readonly value?: Value
 }
 
-export interface StatementMessage extends TxnStatement {
+export interface TxnStatementMessage extends TxnStatement {
   readonly type: 'statement'
   /** The session's attempt counter, used to detect a duplicated `begin`. */
   readonly serial: number
@@ -36,7 +40,7 @@ export interface StatementMessage extends TxnStatement {
 /** One read, write or select of a transaction: [read | write, key, value] or [select, predicate, [[key, value], …]]. */
 export type TxnMicroOp = readonly Value[]
 
-export interface ResultMessage {
+export interface StatementResultMessage {
   readonly type: 'result'
   readonly run: string
   readonly txn: number
@@ -64,8 +68,8 @@ interface UnknownMessage {
   readonly n: number
 }
 
-type ReplyMessage = ResultMessage | AbortedMessage | UnknownMessage
-export type TransactionMessage = StatementMessage | ReplyMessage
+type ReplyMessage = StatementResultMessage | AbortedMessage | UnknownMessage
+export type TransactionMessage = TxnStatementMessage | ReplyMessage
 
 export const formatRowValue = (value: Value): string =>
   value === null ? 'none' : Array.isArray(value) ? value.map(formatRowValue).join(' ') : String(value)
@@ -117,7 +121,7 @@ export interface TxnProgress {
   readonly counts: Readonly<Record<number, number>>
 }
 
-export interface DatabaseTxn {
+export interface ServerSideTxn {
   readonly number: number
   readonly op: string
   readonly attemptId: string
@@ -158,7 +162,7 @@ export interface DatabaseDisk {
   readonly by: Readonly<Record<string, string>>
 }
 
-export const diskSchema = () =>
+export const databaseDiskSchema = () =>
   v.strictObject({ rows: v.record(v.string(), v.union([v.string(), v.number(), v.boolean()])) })
 
 export interface FinishedTxn {
@@ -167,14 +171,14 @@ export interface FinishedTxn {
   readonly committed: boolean
 }
 
-export interface DatabaseServer {
+export interface MvccDatabaseState {
   readonly self: NodeId
   readonly disk: DatabaseDisk
   readonly commits: number
   /** All versions of each row, including uncommitted ones. A crash leaves only the committed values in `disk.rows`. */
   readonly versions: VersionsByKey
   /** The active transactions and the committed ones that they may still conflict with, ordered by number. */
-  readonly txns: readonly DatabaseTxn[]
+  readonly txns: readonly ServerSideTxn[]
   readonly finished: readonly FinishedTxn[]
   /** The serial of the last attempt that each session began here. */
   readonly serials: Readonly<Record<NodeId, number>>
@@ -186,7 +190,7 @@ const EMPTY_DISK: DatabaseDisk = { begun: 0, commits: 0, rows: {}, by: {} }
  * Restores the committed rows from disk; transactions that were active are lost. `serials` survives, to model that a
  * crash closes the connections: a duplicate of an old `begin` must not start a transaction.
  */
-export function initDatabaseServer({ self, disk: stored, previousContext }: BootInfo<never>): DatabaseServer {
+export function initMvccDatabase({ self, disk: stored, previousContext }: NodeBootInfo<never>): MvccDatabaseState {
   const disk: DatabaseDisk = { ...EMPTY_DISK, ...(stored as Partial<DatabaseDisk> | undefined) }
   return {
     self,
@@ -200,24 +204,24 @@ export function initDatabaseServer({ self, disk: stored, previousContext }: Boot
     ),
     txns: [],
     finished: [],
-    serials: (previousContext as DatabaseServer | undefined)?.serials ?? {},
+    serials: (previousContext as MvccDatabaseState | undefined)?.serials ?? {},
   }
 }
 
-export const isTxnActive = ({ committedAt }: DatabaseTxn): boolean => committedAt === null
+export const isTxnActive = ({ committedAt }: ServerSideTxn): boolean => committedAt === null
 
 export const getLatestCommittedVersion = (row: readonly RowVersion[]): RowVersion | undefined =>
   row.findLast(({ committedAt }) => committedAt !== null)
 
 /** A client's session, which runs one transaction and one statement at a time. */
-export interface DatabaseSession {
+export interface DatabaseClientSession {
   readonly self: NodeId
   readonly servers: readonly NodeId[]
-  readonly current: SessionTxn | null
+  readonly current: ClientSideTxn | null
   readonly serial: number
 }
 
-export interface SessionTxn extends TxnProgress {
+export interface ClientSideTxn extends TxnProgress {
   readonly database: NodeId
   /** The id of this attempt. `serial` is its sequence number in the session. */
   readonly attemptId: string
@@ -230,15 +234,19 @@ export interface SessionTxn extends TxnProgress {
 }
 
 /** Creates a session. `serial` survives a restart, because the databases remember the last one. */
-export const initDatabaseSession = ({ self, members, previousContext }: BootInfo<never>): DatabaseSession => ({
+export const initDatabaseSession = ({
+  self,
+  members,
+  previousContext,
+}: NodeBootInfo<never>): DatabaseClientSession => ({
   self,
   servers: members,
   current: null,
-  serial: (previousContext as DatabaseSession | undefined)?.serial ?? 0,
+  serial: (previousContext as DatabaseClientSession | undefined)?.serial ?? 0,
 })
 
-export const transactionsSpec = protocolSpec({
-  types: {} as { state: DatabaseServer; messages: TransactionMessage },
+export const transactionIsolationSpec = defineProtocolSpec({
+  types: {} as { state: MvccDatabaseState; messages: TransactionMessage },
   timers: ['idle', 'request', 'step'],
   settings: {
     level: {
@@ -337,8 +345,8 @@ export const transactionsSpec = protocolSpec({
   },
 })
 
-export type Config = ConfigOf<typeof transactionsSpec>
-export type Event = EventOf<typeof transactionsSpec>
+export type Config = ProtocolConfigOf<typeof transactionIsolationSpec>
+export type Event = ProtocolEventOf<typeof transactionIsolationSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<DatabaseServer>
-export type SessionDecision = DecisionOf<DatabaseSession>
+export type Decision = DecisionOf<MvccDatabaseState>
+export type DatabaseSessionDecision = DecisionOf<DatabaseClientSession>

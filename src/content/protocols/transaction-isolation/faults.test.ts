@@ -1,6 +1,6 @@
 import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
 import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
-import type { FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
+import type { FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 import { databaseIsolationLevels } from './definitions.ts'
 import type { DatabaseIsolationLevel } from './definitions.ts'
@@ -15,7 +15,7 @@ const checkIds: Readonly<Record<DatabaseIsolationLevel, string>> = {
   serializable: 'serializable',
 }
 
-const optionsFor = (level: DatabaseIsolationLevel): FaultTestOptions => ({
+const optionsFor = (level: DatabaseIsolationLevel): FaultToleranceTestOptions => ({
   protocol,
   checks: [checkIds[level]],
   overrides: (rng) => randomTxnOverrides(rng, level),

@@ -1,16 +1,16 @@
 import { expect } from 'vitest'
-import { testCases } from '../../../testing/test-cases.ts'
+import { testOwnAndThirdPartyCases } from '../../../testing/third-party-cases.ts'
 import { readTestData } from '../../../testing/test-data.ts'
 import type { DatabaseIsolationLevel, TxnMicroOp } from './definitions.ts'
-import { runDatabaseScenario } from './testing/harness.ts'
-import type { DatabaseTestRun } from './testing/harness.ts'
+import { runIsolationScenario } from './testing/harness.ts'
+import type { IsolationTestRun } from './testing/harness.ts'
 import {
-  getMentionedRowFilter,
+  getHermitageRowFilter,
   buildHermitageSchedule,
-  parseExpectedRows,
+  parseHermitageExpectedRows,
   HERMITAGE_STEP_MS,
-} from './testing/hermitage.ts'
-import type { HermitageCase, ScheduledSqlStatement } from './testing/hermitage.ts'
+} from './testing/hermitage-schedules.ts'
+import type { HermitageCase, ScheduledSqlStatement } from './testing/hermitage-schedules.ts'
 import { getAnomalySchedules } from './testing/anomaly-schedules.ts'
 
 /** Each level must allow the same anomalies, and block and abort at the same statements, as the database it models. */
@@ -33,37 +33,42 @@ for (const [level, db, dbLevel, count] of levelMappings) {
     return cases.map((testCase) => ({ ...testCase, id: testCase.sentence }))
   }
 
-  testCases(`${level} behaves like ${db} ${dbLevel}`, getAnomalySchedules(level), loadHermitage, (testCase) => {
-    const { workload, sent } = buildHermitageSchedule(testCase)
-    const run = runDatabaseScenario({ knobs: { level }, workload })
-    const stepIndexAt = (ms: number) => Math.floor(ms / HERMITAGE_STEP_MS) - 1
-    const stepsWith = (pattern: RegExp) => sent.flatMap(({ note }, index) => (pattern.test(note) ? [index] : []))
-    const stepsWithNote = (...notes: readonly string[]) =>
-      run.events('note').flatMap(({ note, at }) => (notes.includes(note) ? [stepIndexAt(at / 1000)] : []))
+  testOwnAndThirdPartyCases(
+    `${level} behaves like ${db} ${dbLevel}`,
+    getAnomalySchedules(level),
+    loadHermitage,
+    (testCase) => {
+      const { workload, sent } = buildHermitageSchedule(testCase)
+      const run = runIsolationScenario({ knobs: { level }, workload })
+      const stepIndexAt = (ms: number) => Math.floor(ms / HERMITAGE_STEP_MS) - 1
+      const stepsWith = (pattern: RegExp) => sent.flatMap(({ note }, index) => (pattern.test(note) ? [index] : []))
+      const stepsWithNote = (...notes: readonly string[]) =>
+        run.events('note').flatMap(({ note, at }) => (notes.includes(note) ? [stepIndexAt(at / 1000)] : []))
 
-    expect(stepsWithNote('waits')).toEqual(stepsWith(/BLOCKS/))
-    expect(stepsWithNote('waits').length > 0).toBe(testCase.blocks)
-    expect(stepsWithNote('abortsChanged', 'abortsPivot', 'abortsDeadlock')).toEqual(stepsWith(/ERROR/))
-    expect(stepsWith(/ERROR/).length > 0).toBe(testCase.aborts)
-    const reads = sent.flatMap((statement) => {
-      const expected = parseExpectedRows(statement.note)
-      return expected
-        ? [
-            {
-              statement,
-              expected,
-              actual: getReadRows(run, statement).filter(([key]) => getMentionedRowFilter(testCase)(key)),
-            },
-          ]
-        : []
-    })
-    expect(reads.map(({ statement, actual }) => [statement, actual])).toEqual(
-      reads.map(({ statement, expected }) => [statement, expected]),
-    )
-  })
+      expect(stepsWithNote('waits')).toEqual(stepsWith(/BLOCKS/))
+      expect(stepsWithNote('waits').length > 0).toBe(testCase.blocks)
+      expect(stepsWithNote('abortsChanged', 'abortsPivot', 'abortsDeadlock')).toEqual(stepsWith(/ERROR/))
+      expect(stepsWith(/ERROR/).length > 0).toBe(testCase.aborts)
+      const reads = sent.flatMap((statement) => {
+        const expected = parseHermitageExpectedRows(statement.note)
+        return expected
+          ? [
+              {
+                statement,
+                expected,
+                actual: getReadRows(run, statement).filter(([key]) => getHermitageRowFilter(testCase)(key)),
+              },
+            ]
+          : []
+      })
+      expect(reads.map(({ statement, actual }) => [statement, actual])).toEqual(
+        reads.map(({ statement, expected }) => [statement, expected]),
+      )
+    },
+  )
 }
 
-const getReadRows = (run: DatabaseTestRun, { run: runId, n }: ScheduledSqlStatement) =>
+const getReadRows = (run: IsolationTestRun, { run: runId, n }: ScheduledSqlStatement) =>
   n.flatMap((seq) => run.resultOf(runId, seq) ?? []).flatMap(toRows)
 
 const toRows = ([kind, key, value]: TxnMicroOp) =>

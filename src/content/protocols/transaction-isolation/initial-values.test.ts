@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest'
-import { runToEnd } from '../../../runtime/verdicts.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { protocol } from './protocol.ts'
-import { databaseScenario, type TxnSteps } from './testing/harness.ts'
+import { isolationTestScenario, type TxnSteps } from './testing/harness.ts'
 
 /** Runs the transactions at read committed. A last transaction then sets row 1 back to its initial value. */
 function holdsAfterReset(check: string, ...txns: readonly TxnSteps[]) {
-  const scenario = databaseScenario({
+  const scenario = isolationTestScenario({
     knobs: { level: 'read committed' },
     workload: [
       ...txns.map((txn, i) => ({ atMs: 100, client: `c${i + 1}`, op: 'txn', txn })),
       { atMs: 2000, client: 'c1', op: 'txn', txn: [{ do: 'write', key: '1', value: 10 }] },
     ],
   })
-  return runToEnd(scenario, protocol).verdicts.find((verdict) => verdict.check === check)?.holds
+  return runScenarioHeadless(scenario, protocol).verdicts.find((verdict) => verdict.check === check)?.holds
 }
 
 const readThenWrite = (read: string, written: string, value: number, atMs = 300): TxnSteps => [
@@ -40,7 +40,7 @@ test('a serial run holds if a row gets its initial value again', () => {
 
 test('a lost update leaves the weaker levels undecided if the repeated value is read', () => {
   const increment = readThenWrite('2', '2', 21)
-  const scenario = databaseScenario({
+  const scenario = isolationTestScenario({
     knobs: { level: 'read committed' },
     workload: [
       { atMs: 100, client: 'c1', op: 'txn', txn: increment },
@@ -49,6 +49,6 @@ test('a lost update leaves the weaker levels undecided if the repeated value is 
     ],
   })
   const holds = (check: string) =>
-    runToEnd(scenario, protocol).verdicts.find((verdict) => verdict.check === check)?.holds
+    runScenarioHeadless(scenario, protocol).verdicts.find((verdict) => verdict.check === check)?.holds
   expect([holds('serializable'), holds('read-committed')]).toEqual([false, null])
 })

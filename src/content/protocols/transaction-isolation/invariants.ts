@@ -2,10 +2,10 @@ import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { Invariant, Metric, Micros, NodeId } from '../../../core/engine/protocol.ts'
 import { serverOnlyInvariant, serverOnlyMetric } from '../../../core/protocol-kit/define-protocol.ts'
 import { getCurrentTxnStep } from './rules/txn-steps.ts'
-import type { ResultMessage, DatabaseServer, DatabaseSession, TxnMicroOp } from './definitions.ts'
+import type { StatementResultMessage, MvccDatabaseState, DatabaseClientSession, TxnMicroOp } from './definitions.ts'
 
 /** Berenson et al. 1995, P0 (dirty write): overwriting an uncommitted write makes a correct rollback impossible. */
-const noDirtyWrites: Invariant<null, DatabaseServer> = {
+const noDirtyWrites: Invariant<null, MvccDatabaseState> = {
   id: 'no-dirty-writes',
   title: 'Nobody overwrites what is not committed',
   start: () => null,
@@ -23,7 +23,7 @@ const noDirtyWrites: Invariant<null, DatabaseServer> = {
 
 type CommitCounts = Readonly<Record<NodeId, number>>
 
-const commitsAreDurable: Invariant<CommitCounts, DatabaseServer> = {
+const commitsAreDurable: Invariant<CommitCounts, MvccDatabaseState> = {
   id: 'commits-stay',
   title: 'What is committed stays committed',
   start: () => ({}),
@@ -41,7 +41,7 @@ const commitsAreDurable: Invariant<CommitCounts, DatabaseServer> = {
 export const invariants = [serverOnlyInvariant(noDirtyWrites), serverOnlyInvariant(commitsAreDurable)]
 
 /** The sum of all committed numeric rows, such as account balances or doctors on call. */
-const rowTotal: Metric<Readonly<Record<NodeId, number>>, DatabaseServer> = {
+const rowTotal: Metric<Readonly<Record<NodeId, number>>, MvccDatabaseState> = {
   id: 'total',
   title: 'Sum of all rows',
   unit: '',
@@ -61,7 +61,7 @@ interface OutcomeCounts {
   readonly aborts: number
 }
 
-const outcomeMetric = (id: 'commits' | 'aborts'): Metric<OutcomeCounts, DatabaseServer> => ({
+const outcomeMetric = (id: 'commits' | 'aborts'): Metric<OutcomeCounts, MvccDatabaseState> => ({
   id,
   unit: 'transactions',
   start: () => ({ commits: 0, aborts: 0 }),
@@ -82,7 +82,7 @@ interface LockWaits {
   readonly total: Micros
 }
 
-const lockWaitMs: Metric<LockWaits, DatabaseServer> = {
+const lockWaitMs: Metric<LockWaits, MvccDatabaseState> = {
   id: 'waitMs',
   title: 'Time that transactions waited for locks',
   unit: 'ms',
@@ -104,7 +104,7 @@ const lockWaitMs: Metric<LockWaits, DatabaseServer> = {
 }
 
 /** The sum of the rows that the last read-only transaction saw. A row read twice counts with its first value. */
-const seenTotal: Metric<number | null, DatabaseSession> = {
+const seenTotal: Metric<number | null, DatabaseClientSession> = {
   id: 'seenTotal',
   title: 'Total that the last reader saw',
   unit: '',
@@ -113,7 +113,7 @@ const seenTotal: Metric<number | null, DatabaseSession> = {
     const { current } = before.context
     const isFinished = after.role === 'client' && current && !after.context.current && type === 'result'
     if (!isFinished || !current.op.txn || getCurrentTxnStep(current).do !== 'commit') return state
-    const results = [...current.results, ...(message as ResultMessage).told]
+    const results = [...current.results, ...(message as StatementResultMessage).told]
     if (results.some(([kind]) => kind === 'write')) return state
     return sumNumbers(Object.fromEntries(results.flatMap(getReadRows).toReversed()))
   },

@@ -7,24 +7,24 @@ import type {
   FinishedTxn,
   Event,
   DatabaseIsolationLevel,
-  DatabaseServer,
-  DatabaseTxn,
+  MvccDatabaseState,
+  ServerSideTxn,
   RowVersion,
 } from './definitions.ts'
 
-/** A mutable working copy of the database for one step. `closeMvccStore` turns it into the server's new state. */
-export interface MvccStore {
+/** A mutable working copy of the database for one step. `mvccWorkingCopyToDecision` turns it into the server's new state. */
+export interface MvccWorkingCopy {
   readonly config: Config
   readonly mono: Micros
   readonly rows: Map<string, readonly RowVersion[]>
-  readonly txns: Map<number, DatabaseTxn>
+  readonly txns: Map<number, ServerSideTxn>
   readonly effects: EngineEffect[]
   disk: DatabaseDisk
   commits: number
   finished: readonly FinishedTxn[]
 }
 
-export function openMvccStore(server: DatabaseServer, { config, mono }: Event): MvccStore {
+export function createMvccWorkingCopy(server: MvccDatabaseState, { config, mono }: Event): MvccWorkingCopy {
   return {
     config,
     mono,
@@ -37,7 +37,7 @@ export function openMvccStore(server: DatabaseServer, { config, mono }: Event): 
   }
 }
 
-export const closeMvccStore = (store: MvccStore): Required<Decision> => ({
+export const mvccWorkingCopyToDecision = (store: MvccWorkingCopy): Required<Decision> => ({
   patch: {
     disk: store.disk,
     commits: store.commits,
@@ -48,16 +48,21 @@ export const closeMvccStore = (store: MvccStore): Required<Decision> => ({
   effects: store.effects,
 })
 
-export function updateTxn(store: MvccStore, { number }: DatabaseTxn, patch: Partial<DatabaseTxn>): DatabaseTxn {
-  const txn = { ...(store.txns.get(number) as DatabaseTxn), ...patch }
+export function updateTxn(
+  store: MvccWorkingCopy,
+  { number }: ServerSideTxn,
+  patch: Partial<ServerSideTxn>,
+): ServerSideTxn {
+  const txn = { ...(store.txns.get(number) as ServerSideTxn), ...patch }
   store.txns.set(number, txn)
   return txn
 }
 
-export const getOtherTxns = (store: MvccStore, { number }: DatabaseTxn): readonly DatabaseTxn[] =>
+export const getOtherTxns = (store: MvccWorkingCopy, { number }: ServerSideTxn): readonly ServerSideTxn[] =>
   [...store.txns.values()].filter((txn) => txn.number !== number)
 
-export const getActiveTxns = (store: MvccStore): readonly DatabaseTxn[] => [...store.txns.values()].filter(isTxnActive)
+export const getActiveTxns = (store: MvccWorkingCopy): readonly ServerSideTxn[] =>
+  [...store.txns.values()].filter(isTxnActive)
 
 /** Returns whether a level reads a snapshot and never overwrites newer versions (Berenson et al. 1995, §4.2). */
 export const usesSnapshotIsolation = (level: DatabaseIsolationLevel): boolean =>
@@ -67,9 +72,9 @@ export const usesSnapshotIsolation = (level: DatabaseIsolationLevel): boolean =>
 const readsSnapshot = (level: DatabaseIsolationLevel): boolean =>
   level === 'repeatable read' || usesSnapshotIsolation(level)
 
-export const getRowVersions = (store: MvccStore, key: string): readonly RowVersion[] => store.rows.get(key) ?? []
+export const getRowVersions = (store: MvccWorkingCopy, key: string): readonly RowVersion[] => store.rows.get(key) ?? []
 
-export function readVisibleValue(store: MvccStore, txn: DatabaseTxn, key: string): Value {
+export function readRowVisibleToTxn(store: MvccWorkingCopy, txn: ServerSideTxn, key: string): Value {
   const row = getRowVersions(store, key)
   const own = row.findLast((version) => version.txn === txn.number)
   if (own) return own.value
@@ -78,30 +83,34 @@ export function readVisibleValue(store: MvccStore, txn: DatabaseTxn, key: string
   return row.findLast((version) => isVersionInSnapshot(version, txn))?.value ?? null
 }
 
-export const isVersionInSnapshot = ({ committedAt }: RowVersion, { snapshot }: DatabaseTxn): boolean =>
+export const isVersionInSnapshot = ({ committedAt }: RowVersion, { snapshot }: ServerSideTxn): boolean =>
   committedAt !== null && snapshot !== null && committedAt <= snapshot
 
 /** Returns the transaction's own write to the row, or else the latest committed value. */
-export const readLatestValue = (store: MvccStore, txn: DatabaseTxn, key: string): Value => {
+export const readOwnOrLatestCommitted = (store: MvccWorkingCopy, txn: ServerSideTxn, key: string): Value => {
   const row = getRowVersions(store, key)
   return (row.findLast((version) => version.txn === txn.number) ?? getLatestCommittedVersion(row))?.value ?? null
 }
 
-export const isChangedSinceSnapshot = (store: MvccStore, txn: DatabaseTxn, key: string): boolean => {
+export const isChangedSinceSnapshot = (store: MvccWorkingCopy, txn: ServerSideTxn, key: string): boolean => {
   const newest = getLatestCommittedVersion(getRowVersions(store, key))
   return newest !== undefined && !isVersionInSnapshot(newest, txn)
 }
 
 /** Returns the row keys in scan order. */
-export const getSortedRowKeys = (store: MvccStore): readonly string[] => [...store.rows.keys()].sort()
+export const getSortedRowKeys = (store: MvccWorkingCopy): readonly string[] => [...store.rows.keys()].sort()
 
-export function writeRowVersion(store: MvccStore, txn: DatabaseTxn, key: string, value: Value): void {
+export function writeRowVersion(store: MvccWorkingCopy, txn: ServerSideTxn, key: string, value: Value): void {
   const version: RowVersion = { value, txn: txn.number, op: txn.op, committedAt: null }
   store.rows.set(key, [...getRowVersions(store, key).filter((other) => other.txn !== txn.number), version])
   if (!txn.writeSet.includes(key)) updateTxn(store, txn, { writeSet: [...txn.writeSet, key] })
 }
 
-export function commitRowVersions(store: MvccStore, { number, writeSet }: DatabaseTxn, committedAt: number): void {
+export function commitRowVersions(
+  store: MvccWorkingCopy,
+  { number, writeSet }: ServerSideTxn,
+  committedAt: number,
+): void {
   for (const key of writeSet) {
     const row = getRowVersions(store, key).map((version) =>
       version.txn === number ? { ...version, committedAt } : version,
@@ -110,7 +119,7 @@ export function commitRowVersions(store: MvccStore, { number, writeSet }: Databa
   }
 }
 
-export function discardRowVersions(store: MvccStore, { number, writeSet }: DatabaseTxn): void {
+export function discardRowVersions(store: MvccWorkingCopy, { number, writeSet }: ServerSideTxn): void {
   for (const key of writeSet) {
     store.rows.set(
       key,
@@ -120,7 +129,7 @@ export function discardRowVersions(store: MvccStore, { number, writeSet }: Datab
 }
 
 /** Removes the versions that no transaction can see any more, and deleted rows. */
-export function vacuumRowVersions(store: MvccStore): void {
+export function vacuumRowVersions(store: MvccWorkingCopy): void {
   const oldest = getActiveTxns(store)
     .filter(({ level }) => readsSnapshot(level))
     .reduce((min, { snapshot }) => Math.min(min, snapshot ?? min), store.commits)
@@ -132,7 +141,11 @@ export function vacuumRowVersions(store: MvccStore): void {
   }
 }
 
-export function getLockHolders(store: MvccStore, { number }: DatabaseTxn, key: string): readonly DatabaseTxn[] {
+export function getRowLockHolders(
+  store: MvccWorkingCopy,
+  { number }: ServerSideTxn,
+  key: string,
+): readonly ServerSideTxn[] {
   return [...store.txns.values()].filter(
     (other) => other.number !== number && isTxnActive(other) && other.locks.includes(key),
   )

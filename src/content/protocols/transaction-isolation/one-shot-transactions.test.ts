@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario.ts'
-import { crashAndRestart } from '../testing/interventions.ts'
-import { runDatabaseScenario } from './testing/harness.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import { crashAndRestart } from '../testing/intervention-builders.ts'
+import { runIsolationScenario } from './testing/harness.ts'
 import type { TxnSteps } from './testing/harness.ts'
 
 /** Runs each transaction in its own session, sent as one message. */
 const runOneShot = (knobs: object, ...txns: readonly TxnSteps[]) =>
-  runDatabaseScenario({
+  runIsolationScenario({
     knobs: { sentAs: 'whole', ...knobs },
     workload: txns.map((txn, i) => ({ atMs: 100, client: `c${i + 1}`, op: 'txn', txn })),
   })
@@ -41,7 +41,7 @@ describe('a transaction sent as one message', () => {
 
   test('waits for a lock held by an interactive transaction', () => {
     const setting = { atMs: 150, do: 'set', knob: 'sentAs', value: 'whole' } as const
-    const run = runDatabaseScenario({
+    const run = runIsolationScenario({
       script: [setting],
       workload: [
         {
@@ -67,7 +67,7 @@ describe('a transaction sent as one message', () => {
 
   test('is lost in a crash without `commit-is-durable`', () => {
     const rowsAfterCrash = (rulesOff: readonly string[]) =>
-      runDatabaseScenario({
+      runIsolationScenario({
         rulesOff,
         knobs: { sentAs: 'whole' },
         workload: [{ atMs: 100, client: 'c1', op: 'write', key: '1', value: 11 }],
@@ -83,7 +83,7 @@ describe('a transaction sent as one message', () => {
     const write = (atMs: number, value: number) => ({ atMs, client: 'c1', op: 'write', key: '1', value }) as const
     const later = Array.from({ length: 20 }, (_, i) => write(200 + 10 * i, 12 + i))
     const runWithLateDuplicate = (overrides: Partial<Scenario>) =>
-      runDatabaseScenario({
+      runIsolationScenario({
         knobs: { sentAs: 'whole' },
         ...overrides,
         script: [

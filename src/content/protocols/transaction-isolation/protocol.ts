@@ -1,9 +1,9 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
-import { defineRole } from '../../../core/protocol-kit/role.ts'
+import { defineNodeRole } from '../../../core/protocol-kit/define-node-role.ts'
 import { invariants, metrics } from './invariants.ts'
-import * as rules from './rules/database.ts'
-import * as sessions from './rules/session.ts'
-import { initDatabaseServer, initDatabaseSession, diskSchema, transactionsSpec } from './definitions.ts'
+import * as rules from './rules/database-server.ts'
+import * as sessions from './rules/client-session.ts'
+import { initMvccDatabase, initDatabaseSession, databaseDiskSchema, transactionIsolationSpec } from './definitions.ts'
 import { label, visuals, replica, databaseSessionView, view } from './view.ts'
 
 /**
@@ -11,7 +11,7 @@ import { label, visuals, replica, databaseSessionView, view } from './view.ts'
  * serializable follow PostgreSQL (Ports & Grittner, VLDB 2012; Cahill, Röhm & Fekete 2008). Read uncommitted and
  * repeatable read follow MySQL, as documented by Hermitage (Kleppmann 2014). There are no gap locks.
  */
-export const protocol = defineProtocol(transactionsSpec, rules, {
+export const protocol = defineProtocol(transactionIsolationSpec, rules, {
   id: 'transactions',
   version: 3,
   title: 'Transactions and isolation',
@@ -44,8 +44,8 @@ export const protocol = defineProtocol(transactionsSpec, rules, {
   replica,
   replicates: false,
 
-  start: initDatabaseServer,
-  diskSchema,
+  start: initMvccDatabase,
+  diskSchema: databaseDiskSchema,
   // Without durable commits, only `begin` writes to disk, and that write also saves all earlier commits.
   persistent(server, { disk = server.disk }, { rules: safety }) {
     if (safety['commit-is-durable']) return disk
@@ -61,7 +61,7 @@ export const protocol = defineProtocol(transactionsSpec, rules, {
           statement: [
             { guard: 'isBeginStatement', actions: 'beginTxn' },
             { guard: 'isUnknownTxn', actions: 'replyUnknownTxn' },
-            { guard: 'isNextStatement', actions: 'handleStatement' },
+            { guard: 'isNextTxnStatement', actions: 'handleTxnStatement' },
           ],
           idleTimeout: { actions: 'abortIdleTxns' },
         },
@@ -69,7 +69,7 @@ export const protocol = defineProtocol(transactionsSpec, rules, {
           quiet: {
             always: [
               { guard: 'hasBlockedTxn', target: 'contended' },
-              { guard: 'isBusyUncontended', target: 'busy' },
+              { guard: 'hasOnlyUnblockedTxns', target: 'busy' },
             ],
           },
           busy: {
@@ -80,7 +80,7 @@ export const protocol = defineProtocol(transactionsSpec, rules, {
           },
           contended: {
             always: [
-              { guard: 'isBusyUncontended', target: 'busy' },
+              { guard: 'hasOnlyUnblockedTxns', target: 'busy' },
               { guard: 'hasNoActiveTxns', target: 'quiet' },
             ],
           },
@@ -89,14 +89,14 @@ export const protocol = defineProtocol(transactionsSpec, rules, {
     },
   },
 
-  client: defineRole(transactionsSpec, sessions, {
+  client: defineNodeRole(transactionIsolationSpec, sessions, {
     start: initDatabaseSession,
     chart: {
       initial: 'idle',
       on: {
         aborted: [
           { guard: 'canRetryTxn', target: '.asking', actions: 'retryTxn' },
-          { guard: 'isAwaitedReply', target: '.idle', actions: 'handleTxnAborted' },
+          { guard: 'isAwaitedStatementReply', target: '.idle', actions: 'handleTxnAborted' },
         ],
       },
       states: {
@@ -104,15 +104,15 @@ export const protocol = defineProtocol(transactionsSpec, rules, {
         asking: {
           on: {
             result: [
-              { guard: 'isFinalResult', target: 'idle', actions: 'finishSessionTxn' },
-              { guard: 'mustDelayNextStep', target: 'thinking', actions: 'delayNextStep' },
-              { guard: 'isAwaitedReply', actions: 'sendNextStatement' },
+              { guard: 'isCommitOrAbortResult', target: 'idle', actions: 'finishSessionTxn' },
+              { guard: 'mustDelayNextTxnStep', target: 'thinking', actions: 'delayNextTxnStep' },
+              { guard: 'isAwaitedStatementReply', actions: 'sendNextStatement' },
             ],
-            unknown: { guard: 'isAwaitedReply', target: 'idle', actions: 'handleUnknownTxn' },
+            unknown: { guard: 'isAwaitedStatementReply', target: 'idle', actions: 'handleUnknownTxn' },
             requestTimeout: { target: 'idle', actions: 'handleStatementTimeout' },
           },
         },
-        thinking: { on: { stepTimeout: { target: 'asking', actions: 'handleStepTimeout' } } },
+        thinking: { on: { stepTimeout: { target: 'asking', actions: 'sendDelayedStatement' } } },
       },
     },
   }),

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { runToEnd } from '../../../runtime/verdicts.ts'
-import { crashAndRestart } from '../testing/interventions.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
+import { crashAndRestart } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
 import type { DatabaseIsolationLevel } from './definitions.ts'
-import { databaseScenario } from './testing/harness.ts'
+import { isolationTestScenario } from './testing/harness.ts'
 import type { TxnSteps } from './testing/harness.ts'
 
 /** Each run passes with the safety rule on and fails a check with the rule off. */
@@ -16,13 +16,13 @@ function checkOnAndOff(
   second: TxnSteps,
   crashes = false,
 ) {
-  const scenario = databaseScenario({
+  const scenario = isolationTestScenario({
     knobs: { level },
     workload: [first, second].map((txn, i) => ({ atMs: 100, client: `c${i + 1}`, op: 'txn', txn })),
     script: crashes ? crashAndRestart(1000, 'n1', 2000) : [],
   })
   return [[], [rule]].map((rulesOff) => {
-    const { verdicts } = runToEnd({ ...scenario, rulesOff }, protocol)
+    const { verdicts } = runScenarioHeadless({ ...scenario, rulesOff }, protocol)
     const verdict = verdicts.find((candidate) => candidate.check === check)
     return verdict?.holds === false ? verdict.why : verdict?.holds
   })

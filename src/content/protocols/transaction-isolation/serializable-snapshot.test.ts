@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { runDatabaseScenario } from './testing/harness.ts'
+import { runIsolationScenario } from './testing/harness.ts'
 import type { TxnSteps } from './testing/harness.ts'
 
 type TimedSteps = readonly (readonly [atMs: number, step: TxnSteps[number]])[]
 
 function outcomes(rows: Record<string, number>, ...txns: readonly TimedSteps[]) {
-  const run = runDatabaseScenario({
+  const run = runIsolationScenario({
     nodes: [{ id: 'n1', disk: { rows } }],
     knobs: { level: 'serializable' },
     workload: txns.map((steps, i) => ({

@@ -1,22 +1,22 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario.ts'
-import { runToEnd } from '../../../runtime/verdicts.ts'
-import { crashAndRestart } from '../testing/interventions.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
+import { crashAndRestart } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import { databaseScenario, runDatabaseScenario } from './testing/harness.ts'
+import { isolationTestScenario, runIsolationScenario } from './testing/harness.ts'
 import type { TxnSteps } from './testing/harness.ts'
 
 const runTxns = (overrides: Partial<Scenario>, ...txns: readonly TxnSteps[]) =>
-  runDatabaseScenario({
+  runIsolationScenario({
     workload: txns.map((txn, i) => ({ atMs: 100 + i, client: `c${i + 1}`, op: 'txn', txn })),
     ...overrides,
   })
-const values = (run: ReturnType<typeof runDatabaseScenario>) =>
+const values = (run: ReturnType<typeof runIsolationScenario>) =>
   run.worldAt(run.timeline.plan.endsAt / 1000).operations.map(({ value }) => value)
 
 describe('a transaction', () => {
   test('has an implicit begin and commit, and may be a single read or write', () => {
-    const run = runDatabaseScenario({
+    const run = runIsolationScenario({
       workload: [
         { atMs: 100, client: 'c1', op: 'write', key: '1', value: 11 },
         { atMs: 200, client: 'c1', op: 'read', key: '1' },
@@ -163,8 +163,8 @@ describe('lost messages and crashes', () => {
   })
 
   test('reading the write of an unacknowledged commit is not a violation', () => {
-    const { verdicts } = runToEnd(
-      databaseScenario({
+    const { verdicts } = runScenarioHeadless(
+      isolationTestScenario({
         knobs: { clientTimeoutMs: 60_000 },
         workload: [
           { atMs: 100, client: 'c1', op: 'txn', txn: [{ do: 'write', key: '1', value: ['+', 1] }] },
@@ -205,7 +205,7 @@ describe('lost messages and crashes', () => {
   })
 
   test('a restarted client can begin new transactions', () => {
-    const run = runDatabaseScenario({
+    const run = runIsolationScenario({
       workload: [100, 300].map((atMs) => ({ atMs, client: 'c1', op: 'write', key: '1', value: atMs })),
       script: crashAndRestart(200, 'c1', 210),
     })

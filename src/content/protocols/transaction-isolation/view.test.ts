@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import type { Message } from '../../../core/engine/protocol.ts'
 import { protocol } from './protocol.ts'
-import { runDatabaseScenario } from './testing/harness.ts'
+import { runIsolationScenario } from './testing/harness.ts'
 
-const run = runDatabaseScenario({
+const run = runIsolationScenario({
   knobs: { level: 'read committed' },
   workload: [
     {

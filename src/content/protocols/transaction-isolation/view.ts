@@ -1,17 +1,24 @@
-import type { ReplicaEntry, MessageLabel, NodeState, Op, Value, View } from '../../../core/engine/protocol.ts'
-import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
+import type {
+  ReplicaEntry,
+  MessageLabel,
+  NodeState,
+  Op,
+  Value,
+  NodeRoleDisplay,
+} from '../../../core/engine/protocol.ts'
+import { createRowVisual, type ProtocolVisual, type CollectionItem } from '../../../core/engine/protocol-visuals.ts'
 import { getTxnSteps } from './rules/txn-steps.ts'
 import { getLatestCommittedVersion, isTxnActive, formatRowValue } from './definitions.ts'
 import type {
   FinishedTxn,
-  DatabaseServer,
-  DatabaseSession,
+  MvccDatabaseState,
+  DatabaseClientSession,
   TxnStatement,
   TransactionMessage,
-  DatabaseTxn,
+  ServerSideTxn,
 } from './definitions.ts'
 
-export function view({ context }: NodeState<DatabaseServer>): View {
+export function view({ context }: NodeState<MvccDatabaseState>): NodeRoleDisplay {
   const open = context.txns.filter(isTxnActive)
   const waiting = open.filter((txn) => txn.waiting).length
   return {
@@ -21,21 +28,23 @@ export function view({ context }: NodeState<DatabaseServer>): View {
   }
 }
 
-export const visuals = ({ context: { versions, txns, finished } }: NodeState<DatabaseServer>): readonly Visual[] => [
-  createRow(
+export const visuals = ({
+  context: { versions, txns, finished },
+}: NodeState<MvccDatabaseState>): readonly ProtocolVisual[] => [
+  createRowVisual(
     'rows',
     'Rows',
     Object.entries(versions)
       .toSorted(([a], [b]) => (a < b ? -1 : 1))
       .map(rowItem),
   ),
-  createRow('transactions', 'Transactions', [
+  createRowVisual('transactions', 'Transactions', [
     ...finished.map(finishedTxnItem),
     ...txns.filter(isTxnActive).map(activeTxnItem),
   ]),
 ]
 
-function rowItem([key, row]: readonly [string, DatabaseServer['versions'][string]]): Item {
+function rowItem([key, row]: readonly [string, MvccDatabaseState['versions'][string]]): CollectionItem {
   const text = formatRowValue(getLatestCommittedVersion(row)?.value ?? null)
   const open = row.findLast((version) => version.committedAt === null)
   if (!open) return { at: key, text, state: 'sure', description: `${key} is ${text}.` }
@@ -49,19 +58,19 @@ function rowItem([key, row]: readonly [string, DatabaseServer['versions'][string
   }
 }
 
-function finishedTxnItem({ number, op, committed }: FinishedTxn): Item {
+function finishedTxnItem({ number, op, committed }: FinishedTxn): CollectionItem {
   const text = committed ? 'committed' : 'rolled back'
   return { at: `T${number}`, text, state: committed ? 'sure' : 'out', description: `T${number}: ${text}.`, op }
 }
 
-function activeTxnItem({ number, op, client, waiting, locks, doomed }: DatabaseTxn): Item {
+function activeTxnItem({ number, op, client, waiting, locks, doomed }: ServerSideTxn): CollectionItem {
   const key = waiting?.remainingKeys[0]
   const text = key !== undefined ? `waits for ${key}` : doomed ? 'must not commit' : 'open'
   const lockText = locks.length === 0 ? '' : ` It has locked ${locks.join(', ')}.`
   return { at: `T${number}`, text, state: 'open', description: `T${number} of ${client}: ${text}.${lockText}`, op }
 }
 
-export function replica({ context }: NodeState<DatabaseServer>): readonly ReplicaEntry[] {
+export function replica({ context }: NodeState<MvccDatabaseState>): readonly ReplicaEntry[] {
   const { rows, by } = context.disk
   return Object.entries(rows).map(([key, value]) => ({
     key,
@@ -71,7 +80,7 @@ export function replica({ context }: NodeState<DatabaseServer>): readonly Replic
   }))
 }
 
-export function databaseSessionView({ leaf, context: { current } }: NodeState<DatabaseSession>): View {
+export function databaseSessionView({ leaf, context: { current } }: NodeState<DatabaseClientSession>): NodeRoleDisplay {
   const last = current?.results.at(-1)
   return {
     kind: 'client',

@@ -1,6 +1,10 @@
-import type { BootInfo, Micros, NodeId } from '../../../core/engine/protocol.ts'
-import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
+import type { NodeBootInfo, Micros, NodeId } from '../../../core/engine/protocol.ts'
+import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
+import type {
+  ProtocolConfigOf,
+  Decision as DecisionOf,
+  ProtocolEventOf,
+} from '../../../core/protocol-kit/protocol-spec.ts'
 
 /** Phase 1: the coordinator asks a participant to vote on its part of a transaction. */
 interface Prepare {
@@ -84,7 +88,7 @@ interface PreparedRecord {
   readonly others: readonly NodeId[]
 }
 
-export interface VotingRound extends Transfer {
+export interface CommitVotingRound extends Transfer {
   readonly txn: number
   readonly yesVoters: readonly NodeId[]
 }
@@ -94,13 +98,13 @@ export interface TwoPhaseCommitServer {
   readonly members: readonly NodeId[]
   readonly disk: TwoPhaseCommitDisk
   /** Coordinator state: the transaction in phase 1. Further transfers wait in `queue`. */
-  readonly voting: VotingRound | null
+  readonly voting: CommitVotingRound | null
   readonly queue: readonly Transfer[]
   /** Participant state: the reads that are waiting for the account's lock. */
-  readonly blockedReaders: readonly BlockedReader[]
+  readonly blockedReaders: readonly ReadAwaitingTxnDecision[]
 }
 
-export interface BlockedReader {
+export interface ReadAwaitingTxnDecision {
   readonly id: string
   readonly client: NodeId
 }
@@ -111,17 +115,18 @@ export interface BlockedReader {
  */
 const TXN_BLOCK_SIZE = 100
 
-export const nextTxnBlock = (lastTxn: number): number => (Math.floor(lastTxn / TXN_BLOCK_SIZE) + 1) * TXN_BLOCK_SIZE
+export const nextTxnNumberBlockStart = (lastTxn: number): number =>
+  (Math.floor(lastTxn / TXN_BLOCK_SIZE) + 1) * TXN_BLOCK_SIZE
 
 /** Returns the transaction numbers from the start of the current block up to `lastTxn`. */
-export function getTxnsInBlock(lastTxn: number): readonly number[] {
-  const first = nextTxnBlock(lastTxn) - TXN_BLOCK_SIZE + 1
+export function getTxnNumbersInBlock(lastTxn: number): readonly number[] {
+  const first = nextTxnNumberBlockStart(lastTxn) - TXN_BLOCK_SIZE + 1
   return Array.from({ length: Math.max(0, lastTxn - first + 1) }, (_, i) => first + i)
 }
 
 const OPENING_BALANCE = 1000
 
-export function initTwoPhaseCommitServer({ self, members, disk: stored }: BootInfo<never>): TwoPhaseCommitServer {
+export function initTwoPhaseCommitServer({ self, members, disk: stored }: NodeBootInfo<never>): TwoPhaseCommitServer {
   const isBank = members[0] !== self
   const disk = (stored as TwoPhaseCommitDisk | undefined) ?? {
     lastTxn: 0,
@@ -133,14 +138,14 @@ export function initTwoPhaseCommitServer({ self, members, disk: stored }: BootIn
   return { self, members, disk, voting: null, queue: [], blockedReaders: [] }
 }
 
-export const getCoordinator = ({ members, self }: TwoPhaseCommitServer): NodeId => members[0] ?? self
+export const getTxnCoordinator = ({ members, self }: TwoPhaseCommitServer): NodeId => members[0] ?? self
 
-export const getParticipants = ({ members }: TwoPhaseCommitServer): readonly NodeId[] => members.slice(1)
+export const getTxnParticipants = ({ members }: TwoPhaseCommitServer): readonly NodeId[] => members.slice(1)
 
 const duration = { kind: 'number', min: 1, max: 60_000, unit: 'ms' } as const
 const bernstein = 'Bernstein, Hadzilacos & Goodman 1987, Concurrency Control and Recovery in Database Systems, §7.4'
 
-export const twoPhaseCommitSpec = protocolSpec({
+export const twoPhaseCommitSpec = defineProtocolSpec({
   types: {} as { state: TwoPhaseCommitServer; messages: TwoPhaseCommitMessage },
   timers: ['votes', 'resend', 'doubt'],
   settings: {
@@ -215,13 +220,13 @@ export const twoPhaseCommitSpec = protocolSpec({
   },
 })
 
-export type Config = ConfigOf<typeof twoPhaseCommitSpec>
-export type Event = EventOf<typeof twoPhaseCommitSpec>
+export type Config = ProtocolConfigOf<typeof twoPhaseCommitSpec>
+export type Event = ProtocolEventOf<typeof twoPhaseCommitSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
 export type Decision = DecisionOf<TwoPhaseCommitServer>
 
 /** Returns the state to force to disk, if any. Acks and most transaction numbers wait for the next commit record. */
-export function getTwoPhaseCommitDisk(
+export function getTwoPhaseStateToPersist(
   { disk: old }: TwoPhaseCommitServer,
   { disk }: Partial<TwoPhaseCommitServer>,
   { rules }: Config,

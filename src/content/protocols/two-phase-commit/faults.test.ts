@@ -1,9 +1,9 @@
 import { expect } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { crashAndRestart } from '../testing/interventions.ts'
+import { crashAndRestart } from '../testing/intervention-builders.ts'
 import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
 import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
-import type { FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
+import type { FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 import type { TwoPhaseCommitServer } from './definitions.ts'
 
@@ -11,7 +11,7 @@ const FAULTS_UNTIL_MS = 4000
 const BANKS = ['n2', 'n3', 'n4', 'n5']
 
 /** Three clients transfer money between four banks. */
-const options: FaultTestOptions = {
+const options: FaultToleranceTestOptions = {
   protocol,
   overrides: () => ({
     nodes: 1 + BANKS.length,

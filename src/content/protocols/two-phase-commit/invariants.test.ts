@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { runToEnd } from '../../../runtime/verdicts.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { protocol } from './protocol.ts'
-import { transferScenario } from './testing/transfer-scenario.ts'
+import { bankTransferScenario } from './testing/transfer-scenario.ts'
 
 /** Timeline: both banks vote yes at 112 ms, the coordinator commits at 122 ms, and the banks learn of it at 132 ms. */
 const checkInvariants = (script: readonly Intervention[], rulesOff: readonly string[] = []) => {
-  const { verdicts } = runToEnd(transferScenario({ script, rulesOff: [...rulesOff] }), protocol)
+  const { verdicts } = runScenarioHeadless(bankTransferScenario({ script, rulesOff: [...rulesOff] }), protocol)
   return ['all-or-nothing', 'acked-transfers-survive'].map((id) => verdicts.find(({ check }) => check === id)?.holds)
 }
 const dropDecision = (to: string): Intervention => ({

@@ -1,7 +1,7 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { invariants, metrics } from './invariants.ts'
 import * as rules from './rules.ts'
-import { initTwoPhaseCommitServer, getTwoPhaseCommitDisk, twoPhaseCommitSpec } from './definitions.ts'
+import { initTwoPhaseCommitServer, getTwoPhaseStateToPersist, twoPhaseCommitSpec } from './definitions.ts'
 import { label, visuals, view } from './view.ts'
 
 /**
@@ -42,7 +42,7 @@ export const protocol = defineProtocol(twoPhaseCommitSpec, rules, {
   // Each account exists at exactly one bank.
   replicates: false,
   start: initTwoPhaseCommitServer,
-  persistent: getTwoPhaseCommitDisk,
+  persistent: getTwoPhaseStateToPersist,
   chart: {
     initial: 'booting',
     states: {
@@ -59,18 +59,18 @@ export const protocol = defineProtocol(twoPhaseCommitSpec, rules, {
         initial: 'idle',
         on: {
           request: { actions: 'enqueueTransfer' },
-          done: { actions: 'handleAck' },
-          inquiry: { actions: 'handleInquiry' },
-          resendTimeout: { actions: 'handleResendTimeout' },
+          done: { actions: 'recordCommitAck' },
+          inquiry: { actions: 'answerOutcomeInquiry' },
+          resendTimeout: { actions: 'resendUnackedCommits' },
         },
         states: {
-          idle: { always: { guard: 'hasQueuedTransfer', target: 'voting', actions: 'startVoting' } },
+          idle: { always: { guard: 'hasQueuedTransfer', target: 'voting', actions: 'startPreparePhase' } },
           voting: {
             on: {
               vote: [
                 { guard: 'isNoVote', target: 'idle', actions: 'abortOnNoVote' },
                 { guard: 'isLastYesVote', target: 'idle', actions: 'decideCommit' },
-                { guard: 'isCurrentVote', actions: 'recordYesVote' },
+                { guard: 'isVoteForCurrentTxn', actions: 'recordYesVote' },
               ],
               votesTimeout: { target: 'idle', actions: 'abortOnTimeout' },
             },
@@ -79,27 +79,27 @@ export const protocol = defineProtocol(twoPhaseCommitSpec, rules, {
       },
       bank: {
         initial: 'free',
-        on: { inquiry: { actions: 'handlePeerInquiry' } },
+        on: { inquiry: { actions: 'answerPeerOutcomeInquiry' } },
         states: {
           free: {
             on: {
               prepare: [{ guard: 'canVoteYes', target: 'inDoubt', actions: 'voteYes' }, { actions: 'voteNo' }],
-              verdict: { actions: 'handleLateDecision' },
-              request: { actions: 'serveRead' },
+              verdict: { actions: 'handleLateTxnDecision' },
+              request: { actions: 'serveBalanceRead' },
             },
           },
           inDoubt: {
             on: {
               prepare: { actions: 'voteNo' },
               verdict: [
-                { guard: 'isForPreparedTxn', target: 'free', actions: 'handleDecision' },
-                { actions: 'handleLateDecision' },
+                { guard: 'isForPreparedTxn', target: 'free', actions: 'applyGlobalDecision' },
+                { actions: 'handleLateTxnDecision' },
               ],
               doubtTimeout: [
                 { guard: 'canAbortUnilaterally', target: 'free', actions: 'abortUnilaterally' },
                 { actions: 'handleInDoubtTimeout' },
               ],
-              request: { actions: 'blockRead' },
+              request: { actions: 'blockReadUntilDecision' },
             },
           },
         },

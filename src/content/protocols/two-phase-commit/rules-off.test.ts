@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { runToEnd } from '../../../runtime/verdicts.ts'
-import { crashAndRestart } from '../testing/interventions.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
+import { crashAndRestart } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import { transferScenario } from './testing/transfer-scenario.ts'
+import { bankTransferScenario } from './testing/transfer-scenario.ts'
 
 /** Each test runs one scenario twice: atomicity holds with a safety rule on, and is violated with the rule off. */
 
@@ -24,17 +24,17 @@ test.each([
     1900,
   ],
 ] as const)('violates atomicity only with `%s` off', (rule, script, why, total) => {
-  const scenario = transferScenario({ script })
-  const on = runToEnd(scenario, protocol)
+  const scenario = bankTransferScenario({ script })
+  const on = runScenarioHeadless(scenario, protocol)
   expect([on.verdicts[0]?.holds, on.measures['total']]).toEqual([true, 2000])
-  const off = runToEnd({ ...scenario, rulesOff: [rule] }, protocol)
+  const off = runScenarioHeadless({ ...scenario, rulesOff: [rule] }, protocol)
   expect([off.verdicts[0]?.holds, off.verdicts[0]?.why, off.measures['total']]).toEqual([false, why, total])
 })
 
 test('`vote-is-durable`: a bank that forgets its yes vote skips a committed transfer', () => {
-  const scenario = transferScenario({ script: crashAndRestart(115, 'n3', 125) })
-  expect(runToEnd(scenario, protocol).measures['total']).toBe(2000)
-  const off = runToEnd({ ...scenario, rulesOff: ['vote-is-durable'] }, protocol)
+  const scenario = bankTransferScenario({ script: crashAndRestart(115, 'n3', 125) })
+  expect(runScenarioHeadless(scenario, protocol).measures['total']).toBe(2000)
+  const off = runScenarioHeadless({ ...scenario, rulesOff: ['vote-is-durable'] }, protocol)
   expect(off.measures['total']).toBe(1900)
   expect(off.verdicts[0]).toMatchObject({ holds: false, why: 'n2 has committed T1, and n3 has aborted it.' })
 })

@@ -1,7 +1,7 @@
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { EngineEffect, Micros, NodeId, Value } from '../../../core/engine/protocol.ts'
-import type { RequestMessage, ResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { getParticipants, getCoordinator, nextTxnBlock, twoPhaseCommitSpec } from './definitions.ts'
+import type { ClientRequestMessage, ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
+import { getTxnParticipants, getTxnCoordinator, nextTxnNumberBlockStart, twoPhaseCommitSpec } from './definitions.ts'
 import type {
   CommitRecord,
   Config,
@@ -10,17 +10,20 @@ import type {
   Event,
   On,
   TransferLeg,
-  BlockedReader,
+  ReadAwaitingTxnDecision,
   TwoPhaseCommitServer,
-  VotingRound,
+  CommitVotingRound,
 } from './definitions.ts'
 
 const { note, send, startTimer, stopTimer } = twoPhaseCommitSpec
 
-const respond = ({ client, id }: BlockedReader, outcome: ResponseMessage['outcome'], value?: Value): EngineEffect =>
-  send(client, { type: 'response', id, outcome, ...(value !== undefined && { value }) })
+const respond = (
+  { client, id }: ReadAwaitingTxnDecision,
+  outcome: ClientResponseMessage['outcome'],
+  value?: Value,
+): EngineEffect => send(client, { type: 'response', id, outcome, ...(value !== undefined && { value }) })
 
-export const isCoordinator = (server: TwoPhaseCommitServer): boolean => getCoordinator(server) === server.self
+export const isCoordinator = (server: TwoPhaseCommitServer): boolean => getTxnCoordinator(server) === server.self
 
 // Client requests
 
@@ -36,20 +39,23 @@ export function enqueueTransfer(server: TwoPhaseCommitServer, { from, message }:
   if (message.op === 'read') return { effects: [redirectRead(server, message, from)] }
   if (Object.values(disk.commits).some((record) => record.id === id)) return { effects: [respond(requester, 'ok')] }
   if (voting?.id === id || queue.some((transfer) => transfer.id === id)) return {}
-  const legs = parseTransfer(message, getParticipants(server))
+  const legs = parseTransfer(message, getTxnParticipants(server))
   if (legs.length === 0 || queue.length >= MAX_QUEUE_LENGTH) return { effects: [respond(requester, 'failed')] }
   return { patch: { queue: [...queue, { ...requester, legs }] } }
 }
 
 /** Redirects a read to the bank that holds the account, by default the first bank. */
-function redirectRead(server: TwoPhaseCommitServer, { id, key }: RequestMessage, client: NodeId): EngineEffect {
-  const banks = getParticipants(server)
+function redirectRead(server: TwoPhaseCommitServer, { id, key }: ClientRequestMessage, client: NodeId): EngineEffect {
+  const banks = getTxnParticipants(server)
   const leader = banks.find((bank) => bank === key) ?? banks[0]
   return leader === undefined ? respond({ id, client }, 'failed') : send(client, { type: 'redirect', id, leader })
 }
 
 /** Parses a key such as `n2>n3` (default: the first two banks) and an amount (default: 1). Returns `[]` if invalid. */
-function parseTransfer({ op, key = '', value = 1 }: RequestMessage, banks: readonly NodeId[]): readonly TransferLeg[] {
+function parseTransfer(
+  { op, key = '', value = 1 }: ClientRequestMessage,
+  banks: readonly NodeId[],
+): readonly TransferLeg[] {
   if (op !== 'transfer' || typeof value !== 'number' || value <= 0) return []
   const named = key.split('>').filter((bank) => banks.includes(bank))
   const [payer, payee] = named.length === 2 ? named : banks
@@ -64,7 +70,10 @@ export const hasQueuedTransfer = ({ queue }: TwoPhaseCommitServer): boolean => q
 
 // Phase 1: voting
 
-export function startVoting({ disk, queue: [next, ...queue] }: TwoPhaseCommitServer, { config }: Event): Decision {
+export function startPreparePhase(
+  { disk, queue: [next, ...queue] }: TwoPhaseCommitServer,
+  { config }: Event,
+): Decision {
   if (!next) return {}
   const txn = disk.lastTxn + 1
   const [payer, payee] = next.legs
@@ -126,19 +135,19 @@ const withOutcome = (
 
 // Phase 2: decision
 
-export const isCurrentVote = ({ voting }: TwoPhaseCommitServer, { message }: On<'vote'>): boolean =>
+export const isVoteForCurrentTxn = ({ voting }: TwoPhaseCommitServer, { message }: On<'vote'>): boolean =>
   voting?.txn === message.txn
 
 export const isNoVote = (server: TwoPhaseCommitServer, event: On<'vote'>): boolean =>
-  isCurrentVote(server, event) && !event.message.yes
+  isVoteForCurrentTxn(server, event) && !event.message.yes
 
 export const isLastYesVote = (server: TwoPhaseCommitServer, event: On<'vote'>): boolean =>
   server.voting !== null &&
-  isCurrentVote(server, event) &&
+  isVoteForCurrentTxn(server, event) &&
   event.message.yes &&
   addYesVote(server.voting, event.from).length === server.voting.legs.length
 
-const addYesVote = ({ yesVoters }: VotingRound, bank: NodeId): readonly NodeId[] =>
+const addYesVote = ({ yesVoters }: CommitVotingRound, bank: NodeId): readonly NodeId[] =>
   yesVoters.includes(bank) ? yesVoters : [...yesVoters, bank]
 
 export function recordYesVote({ voting }: TwoPhaseCommitServer, { from }: On<'vote'>): Decision {
@@ -192,14 +201,14 @@ export function abortOnTimeout(server: TwoPhaseCommitServer): Decision {
 export const isForPreparedTxn = ({ disk }: TwoPhaseCommitServer, { message }: On<'verdict'>): boolean =>
   disk.prepared?.txn === message.txn
 
-export function handleDecision(server: TwoPhaseCommitServer, { from, message, mono }: On<'verdict'>): Decision {
+export function applyGlobalDecision(server: TwoPhaseCommitServer, { from, message, mono }: On<'verdict'>): Decision {
   const { txn, commit: isCommit } = message
   const { patch, effects } = finishTransaction(server, isCommit)
   return {
     patch,
     effects: [
       ...effects,
-      ...(isCommit ? [send(getCoordinator(server), { type: 'done', txn })] : []),
+      ...(isCommit ? [send(getTxnCoordinator(server), { type: 'done', txn })] : []),
       note(isCommit ? 'obeysCommit' : 'obeysAbort', { txn, from, waitedMs: waitedMs(server, mono) }),
     ],
   }
@@ -217,12 +226,12 @@ function finishTransaction({ disk, blockedReaders }: TwoPhaseCommitServer, isCom
 }
 
 /** Handles a decision for a transaction that is not, or is no longer, prepared here. */
-export function handleLateDecision(server: TwoPhaseCommitServer, { from, message }: On<'verdict'>): Decision {
+export function handleLateTxnDecision(server: TwoPhaseCommitServer, { from, message }: On<'verdict'>): Decision {
   const { txn, commit: isCommit } = message
   if (!isCommit) return {}
   const { disk } = server
   const outcome = disk.outcomes[txn]
-  const done = send(getCoordinator(server), { type: 'done', txn })
+  const done = send(getTxnCoordinator(server), { type: 'done', txn })
   if (outcome?.committed) return { effects: [done] }
   if (outcome) return { effects: [done, note('tooLate', { txn, from }, 'surprising')] }
   return {
@@ -232,14 +241,14 @@ export function handleLateDecision(server: TwoPhaseCommitServer, { from, message
 }
 
 /** Records an ack. It is persisted lazily, because losing it causes only a redundant commit message. */
-export function handleAck({ disk }: TwoPhaseCommitServer, { from, message }: On<'done'>): Decision {
+export function recordCommitAck({ disk }: TwoPhaseCommitServer, { from, message }: On<'done'>): Decision {
   const existing = disk.commits[message.txn]
   if (!existing?.unackedBanks.includes(from)) return {}
   const record = { ...existing, unackedBanks: existing.unackedBanks.filter((bank) => bank !== from) }
   return { patch: { disk: { ...disk, commits: { ...disk.commits, [message.txn]: record } } } }
 }
 
-export const handleResendTimeout = ({ disk }: TwoPhaseCommitServer, { config }: On<'resendTimeout'>): Decision => ({
+export const resendUnackedCommits = ({ disk }: TwoPhaseCommitServer, { config }: On<'resendTimeout'>): Decision => ({
   effects: resendCommits(disk, config),
 })
 
@@ -255,7 +264,7 @@ const waitedMs = ({ disk }: TwoPhaseCommitServer, mono: Micros): number =>
 
 export function handleInDoubtTimeout(server: TwoPhaseCommitServer, { mono, config }: On<'doubtTimeout'>): Decision {
   const txn = server.disk.prepared?.txn ?? 0
-  const coordinator = getCoordinator(server)
+  const coordinator = getTxnCoordinator(server)
   return {
     effects: [
       ...sendInquiries(server, config),
@@ -268,7 +277,7 @@ function sendInquiries(server: TwoPhaseCommitServer, config: Config): readonly E
   const { prepared } = server.disk
   if (!prepared) return []
   const { txn, others } = prepared
-  const recipients = [getCoordinator(server), ...(config.askOthers ? others : [])]
+  const recipients = [getTxnCoordinator(server), ...(config.askOthers ? others : [])]
   return [...recipients.map((to) => send(to, { type: 'inquiry', txn })), startTimer('doubt', config.inDoubtMs)]
 }
 
@@ -279,7 +288,7 @@ export const canAbortUnilaterally = (_server: TwoPhaseCommitServer, { config }: 
 export function abortUnilaterally(server: TwoPhaseCommitServer, { mono }: On<'doubtTimeout'>): Decision {
   const { patch, effects } = finishTransaction(server, false)
   const txn = server.disk.prepared?.txn ?? 0
-  const coordinator = getCoordinator(server)
+  const coordinator = getTxnCoordinator(server)
   return {
     patch,
     effects: [...effects, note('givesUp', { txn, waitedMs: waitedMs(server, mono), coordinator }, 'surprising')],
@@ -287,7 +296,10 @@ export function abortUnilaterally(server: TwoPhaseCommitServer, { mono }: On<'do
 }
 
 /** Responds with commit if there is a commit record, else abort (presumed abort). Does not respond during the vote. */
-export function handleInquiry({ voting, disk }: TwoPhaseCommitServer, { from, message }: On<'inquiry'>): Decision {
+export function answerOutcomeInquiry(
+  { voting, disk }: TwoPhaseCommitServer,
+  { from, message }: On<'inquiry'>,
+): Decision {
   const { txn } = message
   if (voting?.txn === txn) return {}
   const isCommitted = disk.commits[txn] !== undefined
@@ -303,7 +315,7 @@ export function handleInquiry({ voting, disk }: TwoPhaseCommitServer, { from, me
  * Responds to another participant's inquiry. If this one has not voted yet, it aborts (cooperative termination,
  * Bernstein et al. 1987, §7.4).
  */
-export function handlePeerInquiry({ disk }: TwoPhaseCommitServer, { from, message }: On<'inquiry'>): Decision {
+export function answerPeerOutcomeInquiry({ disk }: TwoPhaseCommitServer, { from, message }: On<'inquiry'>): Decision {
   const { txn } = message
   if (disk.prepared?.txn === txn) return {}
   const outcome = disk.outcomes[txn]
@@ -318,7 +330,7 @@ export function recoverCoordinator({ disk }: TwoPhaseCommitServer, { mono, confi
   if (mono === 0) return {}
   const commits = Object.keys(disk.commits).length
   return {
-    patch: { disk: { ...disk, lastTxn: nextTxnBlock(disk.lastTxn) } },
+    patch: { disk: { ...disk, lastTxn: nextTxnNumberBlockStart(disk.lastTxn) } },
     effects: [note('comesBack', { commits }), ...resendCommits(disk, config)],
   }
 }
@@ -335,7 +347,10 @@ export function recoverInDoubt(server: TwoPhaseCommitServer, { config }: On<'sta
 
 const MAX_BLOCKED_READERS = 64
 
-export function serveRead({ self, disk, members }: TwoPhaseCommitServer, { from, message }: On<'request'>): Decision {
+export function serveBalanceRead(
+  { self, disk, members }: TwoPhaseCommitServer,
+  { from, message }: On<'request'>,
+): Decision {
   const { id, op, key } = message
   const target = getRedirectTarget(op, key, self, members)
   if (target !== undefined) return { effects: [send(from, { type: 'redirect', id, leader: target })] }
@@ -343,11 +358,11 @@ export function serveRead({ self, disk, members }: TwoPhaseCommitServer, { from,
 }
 
 /** Blocks a read until the account is unlocked, because the balance depends on the pending decision. */
-export function blockRead(server: TwoPhaseCommitServer, event: On<'request'>): Decision {
+export function blockReadUntilDecision(server: TwoPhaseCommitServer, event: On<'request'>): Decision {
   const { from: client, message } = event
   const { id, op, key } = message
   const { blockedReaders, self, members } = server
-  if (getRedirectTarget(op, key, self, members) !== undefined) return serveRead(server, event)
+  if (getRedirectTarget(op, key, self, members) !== undefined) return serveBalanceRead(server, event)
   if (blockedReaders.some((reader) => reader.id === id)) return {}
   if (blockedReaders.length >= MAX_BLOCKED_READERS) return { effects: [respond({ id, client }, 'failed')] }
   return { patch: { blockedReaders: [...blockedReaders, { id, client }] } }

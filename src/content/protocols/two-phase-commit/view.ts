@@ -1,11 +1,16 @@
-import type { MessageLabel, NodeState, View } from '../../../core/engine/protocol.ts'
-import { createRow, type Visual, type ItemState, type Item } from '../../../core/engine/visuals.ts'
+import type { MessageLabel, NodeState, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
+import {
+  createRowVisual,
+  type ProtocolVisual,
+  type CollectionItemStatus,
+  type CollectionItem,
+} from '../../../core/engine/protocol-visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { isCoordinator } from './rules.ts'
-import { getTxnsInBlock } from './definitions.ts'
+import { getTxnNumbersInBlock } from './definitions.ts'
 import type { TwoPhaseCommitMessage, TwoPhaseCommitServer } from './definitions.ts'
 
-export function view({ leaf, context: { voting, disk } }: NodeState<TwoPhaseCommitServer>): View {
+export function view({ leaf, context: { voting, disk } }: NodeState<TwoPhaseCommitServer>): NodeRoleDisplay {
   switch (leaf.path) {
     case 'coordinator.idle':
       return { kind: 'leader', label: 'COORDINATOR' }
@@ -25,8 +30,8 @@ export function view({ leaf, context: { voting, disk } }: NodeState<TwoPhaseComm
 }
 
 /** Returns the visuals of a server's transactions and, for a bank, its balance and its in-doubt countdown. */
-export const visuals = ({ context: server }: NodeState<TwoPhaseCommitServer>): readonly Visual[] => [
-  createRow(
+export const visuals = ({ context: server }: NodeState<TwoPhaseCommitServer>): readonly ProtocolVisual[] => [
+  createRowVisual(
     'transactions',
     'Transactions',
     server.disk.lastTxn > 0 || isCoordinator(server) ? getCoordinatorItems(server) : getParticipantItems(server),
@@ -35,10 +40,10 @@ export const visuals = ({ context: server }: NodeState<TwoPhaseCommitServer>): r
 ]
 
 /** Returns one item per transaction known to the coordinator. Only commits are known from before a crash. */
-function getCoordinatorItems({ disk, voting }: TwoPhaseCommitServer): readonly Item[] {
+function getCoordinatorItems({ disk, voting }: TwoPhaseCommitServer): readonly CollectionItem[] {
   const known = [
     ...Object.keys(disk.commits).map(Number),
-    ...getTxnsInBlock(disk.lastTxn),
+    ...getTxnNumbersInBlock(disk.lastTxn),
     ...(voting ? [voting.txn] : []),
   ]
   return [...new Set(known)]
@@ -50,7 +55,7 @@ function getCoordinatorItems({ disk, voting }: TwoPhaseCommitServer): readonly I
 }
 
 /** Returns one item per transaction at this bank: finished, or prepared and in doubt. */
-function getParticipantItems({ disk: { outcomes, prepared } }: TwoPhaseCommitServer): readonly Item[] {
+function getParticipantItems({ disk: { outcomes, prepared } }: TwoPhaseCommitServer): readonly CollectionItem[] {
   const ended = Object.entries(outcomes).map(([txn, { change, committed }]) =>
     toLegItem(Number(txn), change, committed ? 'sure' : 'out'),
   )
@@ -58,10 +63,10 @@ function getParticipantItems({ disk: { outcomes, prepared } }: TwoPhaseCommitSer
   return [...ended, ...open].toSorted((a, b) => Number(a.at) - Number(b.at))
 }
 
-const toLegItem = (txn: number, change: number, state: ItemState): Item =>
+const toLegItem = (txn: number, change: number, state: CollectionItemStatus): CollectionItem =>
   toTxnItem(txn, formatSigned(change), state, `Transaction ${txn}, ${formatSigned(change)}`)
 
-function toTxnItem(at: number, text: string, state: ItemState, subject: string): Item {
+function toTxnItem(at: number, text: string, state: CollectionItemStatus, subject: string): CollectionItem {
   const outcome = state === 'sure' ? 'committed' : state === 'out' ? 'aborted' : 'not decided'
   return { at, text, state, description: `${subject}: ${outcome}.` }
 }
@@ -69,17 +74,17 @@ function toTxnItem(at: number, text: string, state: ItemState, subject: string):
 /** Formats an amount with a plus sign or a typographic minus sign. */
 const formatSigned = (change: number): string => (change < 0 ? `−${-change}` : `+${change}`)
 
-function getAccountVisuals({ disk: { balance, prepared } }: TwoPhaseCommitServer): readonly Visual[] {
+function getAccountVisuals({ disk: { balance, prepared } }: TwoPhaseCommitServer): readonly ProtocolVisual[] {
   const text = String(balance)
   const lockStatus = prepared ? `locked by transaction ${prepared.txn}` : 'free to be used'
-  const account: Item = {
+  const account: CollectionItem = {
     at: 'balance',
     text,
     state: prepared ? 'doubt' : 'plain',
     description: `${text}, ${lockStatus}.`,
   }
   return [
-    createRow('account', 'Accounts', [account]),
+    createRowVisual('account', 'Accounts', [account]),
     ...(prepared ? [{ is: 'dial', key: 'doubt', timer: 'doubt', text: 'waits' } as const] : []),
   ]
 }

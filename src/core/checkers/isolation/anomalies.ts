@@ -7,19 +7,19 @@ import type { IsolationLevel } from './levels.ts'
  * Types of dependency cycle, grouped in families, most severe first. Each type implies the later ones in its family.
  * `G-single`, `G-nonadjacent` and `G2` involve a predicate read that missed a write.
  */
-export const cycleFamilies = [
+export const cycleAnomalyFamilies = [
   ['G0', 'G1c'],
   ['G-single-item', 'G-nonadjacent-item', 'G2-item'],
   ['G-single', 'G-nonadjacent', 'G2'],
 ] as const
-export type CycleName = (typeof cycleFamilies)[number][number]
+export type BaseCycleAnomalyType = (typeof cycleAnomalyFamilies)[number][number]
 
 /** The extra edges that a cycle needs besides data dependencies: none, session order or real-time order. */
-export type CycleSuffix = '' | '-process' | '-realtime'
-export type CycleType = `${CycleName}${CycleSuffix}`
+export type CycleAnomalySuffix = '' | '-process' | '-realtime'
+export type CycleAnomalyType = `${BaseCycleAnomalyType}${CycleAnomalySuffix}`
 
 export type AnomalyType =
-  | CycleType
+  | CycleAnomalyType
   | 'G1a'
   | 'G1b'
   | 'internal'
@@ -31,7 +31,7 @@ export type AnomalyType =
   | 'dirty-update'
   | 'lost-update'
 
-export interface Anomaly {
+export interface IsolationAnomaly {
   readonly type: AnomalyType
   /** The anomaly's textbook name, such as "write skew", if it has one. */
   readonly called?: string
@@ -41,7 +41,7 @@ export interface Anomaly {
   /** The shortest dependency cycle: each transaction must precede the next, and the last the first. */
   readonly cycle?: readonly TxnDependency[]
   /** The type of `cycle`, if the cycle is reported as part of another anomaly. */
-  readonly cycleType?: CycleType
+  readonly cycleType?: CycleAnomalyType
   /** The weakest isolation levels that this anomaly rules out, if they differ from the default for its type. */
   readonly levels?: readonly IsolationLevel[]
   /** A one-sentence explanation for the user. */
@@ -68,7 +68,7 @@ export interface TxnDependency {
  * 2006) for strong sessions. As in Elle, an anomaly that Adya's model cannot express rules out even the weakest level.
  * A garbage read counts as a read of uncommitted data.
  */
-export const levelsForbidding: Readonly<Record<AnomalyType, readonly IsolationLevel[]>> = {
+export const levelsForbiddingAnomaly: Readonly<Record<AnomalyType, readonly IsolationLevel[]>> = {
   'duplicate-elements': ['read-uncommitted'],
   'cyclic-versions': ['read-uncommitted'],
   G0: ['read-uncommitted'],
@@ -105,25 +105,27 @@ export const levelsForbidding: Readonly<Record<AnomalyType, readonly IsolationLe
   'G2-realtime': ['strict-serializable'],
 }
 
-/** Returns `{ at }` to spread into an `Anomaly`, or `{}` if `at` is infinite. */
-export const detectedAt = (at: number): { readonly at?: number } => (at < Infinity ? { at } : {})
+/** Returns `{ at }` to spread into an `IsolationAnomaly`, or `{}` if `at` is infinite. */
+export const anomalyTimeField = (at: number): { readonly at?: number } => (at < Infinity ? { at } : {})
 
-export function sortBySeverity(anomalies: readonly Anomaly[]): readonly Anomaly[] {
-  const ranks = new Map(Object.keys(levelsForbidding).map((type, rank) => [type, rank]))
-  const rank = ({ type }: Anomaly): number => ranks.get(type) ?? 0
-  const at = (anomaly: Anomaly): number => anomaly.at ?? Number.MAX_VALUE
+export function sortAnomaliesBySeverity(anomalies: readonly IsolationAnomaly[]): readonly IsolationAnomaly[] {
+  const ranks = new Map(Object.keys(levelsForbiddingAnomaly).map((type, rank) => [type, rank]))
+  const rank = ({ type }: IsolationAnomaly): number => ranks.get(type) ?? 0
+  const at = (anomaly: IsolationAnomaly): number => anomaly.at ?? Number.MAX_VALUE
   return anomalies.toSorted((a, b) => rank(a) - rank(b) || at(a) - at(b))
 }
 
 /** Groups anomalies by type and textbook name, preserving their order. */
-export const groupAnomaliesByType = (anomalies: readonly Anomaly[]): readonly (readonly Anomaly[])[] => [
+export const groupAnomaliesByType = (
+  anomalies: readonly IsolationAnomaly[],
+): readonly (readonly IsolationAnomaly[])[] => [
   ...groupBy(anomalies, ({ type, called = '' }) => `${type} ${called}`).values(),
 ]
 
 /** Returns the isolation levels that the anomalies violate directly, without the stronger ones. */
-export function getViolatedLevels(anomalies: readonly Anomaly[]): readonly IsolationLevel[] {
-  return anomalies.flatMap(({ type, cycleType, levels = levelsForbidding[type] }) => [
+export function getViolatedIsolationLevels(anomalies: readonly IsolationAnomaly[]): readonly IsolationLevel[] {
+  return anomalies.flatMap(({ type, cycleType, levels = levelsForbiddingAnomaly[type] }) => [
     ...levels,
-    ...(cycleType === undefined ? [] : levelsForbidding[cycleType]),
+    ...(cycleType === undefined ? [] : levelsForbiddingAnomaly[cycleType]),
   ])
 }

@@ -1,32 +1,35 @@
 import fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
 import type { Value } from '../../engine/protocol.ts'
-import type { Call, History } from '../history.ts'
-import { allowsIsolationLevel, checkIsolation } from './check.ts'
+import type { HistoryCall, OperationHistory } from '../history.ts'
+import { allowsIsolationLevel, checkIsolation } from './check-isolation.ts'
 import { hasSerialOrder } from './testing/brute-force.ts'
 import { generateTxnHistory } from './testing/random-histories.ts'
-import type { TxnPlan, ReadMutation } from './testing/random-histories.ts'
+import type { RandomTxnPlan, ReadResultCorruption } from './testing/random-histories.ts'
 
 /** Tests Adya 1999, theorem 1 (serializable if and only if acyclic) against a search of all serial orders. */
 
-const plan: fc.Arbitrary<TxnPlan> = fc.record({
+const plan: fc.Arbitrary<RandomTxnPlan> = fc.record({
   steps: fc.array(fc.record({ isRead: fc.boolean(), key: fc.constantFrom('x', 'y') }), {
     minLength: 1,
     maxLength: 4,
   }),
-  outcome: fc.constantFrom<Call['outcome'][]>('ok', 'ok', 'ok', 'ok', 'unknown', 'failed'),
+  outcome: fc.constantFrom<HistoryCall['outcome'][]>('ok', 'ok', 'ok', 'ok', 'unknown', 'failed'),
   process: fc.nat(2),
   start: fc.nat(20),
   length: fc.integer({ min: 1, max: 12 }),
 })
-const mutation: fc.Arbitrary<ReadMutation> = fc.record({ read: fc.nat(), offset: fc.integer({ min: -2, max: 2 }) })
+const mutation: fc.Arbitrary<ReadResultCorruption> = fc.record({
+  read: fc.nat(),
+  offset: fc.integer({ min: -2, max: 2 }),
+})
 const histories = (model: 'list-append' | 'rw-register', txnPlan = plan) =>
   fc
     .tuple(fc.array(txnPlan, { minLength: 2, maxLength: 5 }), fc.array(mutation, { maxLength: 2 }))
     .map(([plans, mutations]) => generateTxnHistory(model, plans, mutations))
 
-const respectsRealTime = (first: Call, second: Call): boolean => second.end > first.start
-const respectsSession = (first: Call, second: Call): boolean =>
+const respectsRealTime = (first: HistoryCall, second: HistoryCall): boolean => second.end > first.start
+const respectsSession = (first: HistoryCall, second: HistoryCall): boolean =>
   second.process !== first.process || respectsRealTime(first, second)
 const runs = { numRuns: 500 }
 vi.setConfig({ testTimeout: 60_000 })
@@ -77,7 +80,7 @@ describe('checkIsolation against brute force', () => {
   it.each(['list-append', 'rw-register'] as const)(
     '%s: rules out a level exactly if every version order rules it out',
     (model) => {
-      const committed = plan.map((txn): TxnPlan => ({ ...txn, outcome: 'ok' }))
+      const committed = plan.map((txn): RandomTxnPlan => ({ ...txn, outcome: 'ok' }))
       fc.assert(
         fc.property(histories(model, committed), ({ history, versions }) => {
           fc.pre([...versions.values()].every(({ length }) => length < 5))
@@ -111,7 +114,7 @@ const permutations = (values: readonly Value[]): readonly (readonly Value[])[] =
     : values.flatMap((value, i) => permutations(values.toSpliced(i, 1)).map((rest) => [value, ...rest]))
 
 /** Returns true if every list that was read is a prefix of its key's version order. */
-const matchesReads = ({ calls }: History, versions: Versions): boolean =>
+const matchesReads = ({ calls }: OperationHistory, versions: Versions): boolean =>
   calls.every(({ output }) =>
     (output as readonly (readonly [string, string, Value])[]).every(
       ([does, key, value]) =>

@@ -1,6 +1,6 @@
-import type { HubTarget } from './graph.ts'
+import type { FanOutTarget } from './dependency-graph.ts'
 import type { Txn } from './transactions.ts'
-import type { HistoryAnalysis } from './history-analysis.ts'
+import type { TxnHistoryIndex } from './txn-history-index.ts'
 import type { TxnWrite } from './write-index.ts'
 
 /**
@@ -10,12 +10,12 @@ import type { TxnWrite } from './write-index.ts'
 export const mayHaveCommitted = ({ outcome }: Txn): boolean => outcome !== 'failed'
 
 /** Returns the writes to `key` that may have committed and have a unique value. */
-export const getTraceableWrites = (key: string, { writes }: HistoryAnalysis): readonly TxnWrite[] =>
+export const getTraceableWrites = (key: string, { writes }: TxnHistoryIndex): readonly TxnWrite[] =>
   (writes.byKey.get(key) ?? []).filter(
     (write) => mayHaveCommitted(write.txn) && writes.findUnique(key, write.value) === write,
   )
 
-export const toHubTargets = (writes: readonly TxnWrite[]): readonly HubTarget[] =>
+export const writesToFanOutTargets = (writes: readonly TxnWrite[]): readonly FanOutTarget[] =>
   writes.map(({ txn, value }) => ({ to: txn.index, evidence: { written: value, at: txnEndOrZero(txn) } }))
 
 /** Returns the transaction's end position, or 0 if it is unknown, so that `Math.max` ignores it. */

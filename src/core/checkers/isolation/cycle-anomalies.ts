@@ -1,18 +1,18 @@
-import type { Anomaly, CycleName, CycleType, CycleSuffix } from './anomalies.ts'
-import { cycleFamilies, getViolatedLevels, levelsForbidding } from './anomalies.ts'
+import type { IsolationAnomaly, BaseCycleAnomalyType, CycleAnomalyType, CycleAnomalySuffix } from './anomalies.ts'
+import { cycleAnomalyFamilies, getViolatedIsolationLevels, levelsForbiddingAnomaly } from './anomalies.ts'
 import { createCycleAnomaly } from './describe-cycle.ts'
 import type { CycleEdge } from './shortest-cycle.ts'
 import { findCycleAtLeastAsSevere, findUnavoidableCycle } from './unavoidable-cycles.ts'
-import { SubgraphExtractor, edgeKinds } from './graph.ts'
-import type { DependencyGraph } from './graph.ts'
-import { isLevelRuledOut } from './levels.ts'
-import { edgeKindsBySuffix, findFirstCycle } from './cycle-patterns.ts'
+import { SubgraphExtractor, dependencyEdgeKinds } from './dependency-graph.ts'
+import type { TxnDependencyGraph } from './dependency-graph.ts'
+import { isIsolationLevelRuledOut } from './levels.ts'
+import { edgeMasksByCycleSuffix, findCycleOfFirstType } from './cycle-patterns.ts'
 import type { Txn } from './transactions.ts'
-import type { HistoryAnalysis } from './history-analysis.ts'
+import type { TxnHistoryIndex } from './txn-history-index.ts'
 import type { UnorderedVersion } from './unordered-versions.ts'
-import { stronglyConnectedComponents } from './traversal.ts'
+import { stronglyConnectedComponents } from './graph-traversal.ts'
 
-const suffixes: readonly CycleSuffix[] = ['', '-process', '-realtime']
+const suffixes: readonly CycleAnomalySuffix[] = ['', '-process', '-realtime']
 
 /**
  * Returns `others` plus, for each strongly connected component and cycle family, the shortest cycle of the most severe
@@ -20,17 +20,17 @@ const suffixes: readonly CycleSuffix[] = ['', '-process', '-realtime']
  * session or real-time edges.
  */
 export function findCycleAnomalies(
-  graph: DependencyGraph,
-  analysis: HistoryAnalysis,
+  graph: TxnDependencyGraph,
+  analysis: TxnHistoryIndex,
   unordered: readonly (readonly UnorderedVersion[])[],
-  others: readonly Anomaly[],
+  others: readonly IsolationAnomaly[],
   onProgress: (fraction: number) => void,
-): readonly Anomaly[] {
+): readonly IsolationAnomaly[] {
   const extractor = new SubgraphExtractor(graph)
   const found = [...others]
-  const cache = new Map<CycleName, boolean>()
+  const cache = new Map<BaseCycleAnomalyType, boolean>()
   /** A version order that is valid with real-time edges is also valid without them. */
-  const hasRealtimeOrder = (name: CycleName): boolean => {
+  const hasRealtimeOrder = (name: BaseCycleAnomalyType): boolean => {
     const spec = { name, suffix: '-realtime' } as const
     const result =
       cache.get(name) ??
@@ -39,26 +39,26 @@ export function findCycleAnomalies(
     return result
   }
   for (const [stage, suffix] of suffixes.entries()) {
-    const isNew = (name: CycleName): boolean => {
-      const ruledOut = getViolatedLevels(found)
-      return !levelsForbidding[`${name}${suffix}`].every((level) => isLevelRuledOut(level, ruledOut))
+    const isNew = (name: BaseCycleAnomalyType): boolean => {
+      const ruledOut = getViolatedIsolationLevels(found)
+      return !levelsForbiddingAnomaly[`${name}${suffix}`].every((level) => isIsolationLevelRuledOut(level, ruledOut))
     }
-    const wanted = cycleFamilies.map((family) => family.filter((name) => suffix === '' || isNew(name)))
+    const wanted = cycleAnomalyFamilies.map((family) => family.filter((name) => suffix === '' || isNew(name)))
     if (wanted.flat().length === 0) continue
-    const { order, rw } = edgeKindsBySuffix[suffix]
+    const { order, rw } = edgeMasksByCycleSuffix[suffix]
     const components = stronglyConnectedComponents(
       graph,
-      edgeKinds.ww | edgeKinds.wr | rw | edgeKinds.rwPredicate | order,
+      dependencyEdgeKinds.ww | dependencyEdgeKinds.wr | rw | dependencyEdgeKinds.rwPredicate | order,
     )
     for (const [i, nodes] of components.entries()) {
       const subgraph = extractor.extract(nodes)
       for (const family of wanted) {
-        const cycle = findFirstCycle(subgraph, family, suffix)
+        const cycle = findCycleOfFirstType(subgraph, family, suffix)
         if (cycle) reportCycle(cycle.type, cycle.edges, analysis, found)
       }
       onProgress((stage + (i + 1) / components.length) / suffixes.length)
     }
-    for (const name of cycleFamilies[1]) {
+    for (const name of cycleAnomalyFamilies[1]) {
       if (!isNew(name) || hasRealtimeOrder(name)) continue
       const unavoidable = findUnavoidableCycle(graph, analysis, unordered, { name, suffix })
       if (unavoidable) found.push(unavoidable)
@@ -68,7 +68,12 @@ export function findCycleAnomalies(
 }
 
 /** Adds a cycle to `found`. A cycle that rests only on an inconsistent read is merged into that read's anomaly. */
-function reportCycle(type: CycleType, edges: readonly CycleEdge[], analysis: HistoryAnalysis, found: Anomaly[]): void {
+function reportCycle(
+  type: CycleAnomalyType,
+  edges: readonly CycleEdge[],
+  analysis: TxnHistoryIndex,
+  found: IsolationAnomaly[],
+): void {
   const anomaly = createCycleAnomaly(type, edges, analysis)
   const [first, ...more] = new Set(edges.map(({ evidence }) => evidence.inconsistentReader))
   const reader = first === undefined || more.length > 0 ? undefined : analysis.txns[first]
@@ -84,5 +89,5 @@ function reportCycle(type: CycleType, edges: readonly CycleEdge[], analysis: His
     }
 }
 
-const isInconsistentReadBy = (reader: Txn, { type, transactions, cycle }: Anomaly): boolean =>
+const isInconsistentReadBy = (reader: Txn, { type, transactions, cycle }: IsolationAnomaly): boolean =>
   (type === 'internal' || type === 'future-read') && transactions[0] === reader.id && cycle === undefined

@@ -1,16 +1,18 @@
-import type { CycleName, CycleType, CycleSuffix } from './anomalies.ts'
+import type { BaseCycleAnomalyType, CycleAnomalyType, CycleAnomalySuffix } from './anomalies.ts'
 import { findShortestCycle } from './shortest-cycle.ts'
-import type { CycleEdge, CyclePattern } from './shortest-cycle.ts'
-import { edgeKinds } from './graph.ts'
-import type { DependencyGraph } from './graph.ts'
+import type { CycleEdge, DependencyCyclePattern } from './shortest-cycle.ts'
+import { dependencyEdgeKinds } from './dependency-graph.ts'
+import type { TxnDependencyGraph } from './dependency-graph.ts'
 
 /** Bit masks of the time-order edges and anti-dependencies in plain, `-process` and `-realtime` cycles. */
-export const edgeKindsBySuffix: Readonly<Record<CycleSuffix, { readonly order: number; readonly rw: number }>> = {
-  '': { order: 0, rw: edgeKinds.rw },
-  '-process': { order: edgeKinds.process, rw: edgeKinds.rw | edgeKinds.rwProcess },
+export const edgeMasksByCycleSuffix: Readonly<
+  Record<CycleAnomalySuffix, { readonly order: number; readonly rw: number }>
+> = {
+  '': { order: 0, rw: dependencyEdgeKinds.rw },
+  '-process': { order: dependencyEdgeKinds.process, rw: dependencyEdgeKinds.rw | dependencyEdgeKinds.rwProcess },
   '-realtime': {
-    order: edgeKinds.process | edgeKinds.realtime,
-    rw: edgeKinds.rw | edgeKinds.rwProcess | edgeKinds.rwRealtime,
+    order: dependencyEdgeKinds.process | dependencyEdgeKinds.realtime,
+    rw: dependencyEdgeKinds.rw | dependencyEdgeKinds.rwProcess | dependencyEdgeKinds.rwRealtime,
   },
 }
 
@@ -18,10 +20,10 @@ export const edgeKindsBySuffix: Readonly<Record<CycleSuffix, { readonly order: n
  * Returns the pattern of a cycle type (Adya; Cerone & Gotsman, PODC 2016, for G-nonadjacent). Each pattern assumes that
  * the earlier types in its family are absent.
  */
-function getPattern(name: CycleName, suffix: CycleSuffix): CyclePattern {
-  const { order, rw } = edgeKindsBySuffix[suffix]
-  const { ww, wr, rwPredicate } = edgeKinds
-  const follow = (mask: number, nonadjacentRw = false): CyclePattern['rules'] => ({
+function getPattern(name: BaseCycleAnomalyType, suffix: CycleAnomalySuffix): DependencyCyclePattern {
+  const { order, rw } = edgeMasksByCycleSuffix[suffix]
+  const { ww, wr, rwPredicate } = dependencyEdgeKinds
+  const follow = (mask: number, nonadjacentRw = false): DependencyCyclePattern['rules'] => ({
     kinds: mask | order,
     nonadjacentRw,
   })
@@ -34,11 +36,11 @@ function getPattern(name: CycleName, suffix: CycleSuffix): CyclePattern {
 }
 
 /** Returns the shortest cycle of the first type in `names` that occurs, with the parent graph's node ids. */
-export function findFirstCycle(
-  subgraph: DependencyGraph,
-  names: readonly CycleName[],
-  suffix: CycleSuffix,
-): { readonly type: CycleType; readonly edges: readonly CycleEdge[] } | undefined {
+export function findCycleOfFirstType(
+  subgraph: TxnDependencyGraph,
+  names: readonly BaseCycleAnomalyType[],
+  suffix: CycleAnomalySuffix,
+): { readonly type: CycleAnomalyType; readonly edges: readonly CycleEdge[] } | undefined {
   for (const name of names) {
     const edges = findShortestCycle(subgraph, getPattern(name, suffix))
     if (edges === undefined || !isSimple(edges)) continue

@@ -1,21 +1,21 @@
-import { detectedAt } from './anomalies.ts'
-import type { Anomaly, CycleType, TxnDependency } from './anomalies.ts'
+import { anomalyTimeField } from './anomalies.ts'
+import type { IsolationAnomaly, CycleAnomalyType, TxnDependency } from './anomalies.ts'
 import type { CycleEdge } from './shortest-cycle.ts'
-import { edgeKinds, ANTI_DEPENDENCY_MASK } from './graph.ts'
+import { dependencyEdgeKinds, ANTI_DEPENDENCY_MASK } from './dependency-graph.ts'
 import type { Txn } from './transactions.ts'
-import type { HistoryAnalysis } from './history-analysis.ts'
-import { describeDependency } from './strings.ts'
+import type { TxnHistoryIndex } from './txn-history-index.ts'
+import { describeTxnDependency } from './strings.ts'
 
-interface CycleAnomaly extends Anomaly {
-  readonly type: CycleType
+interface CycleAnomaly extends IsolationAnomaly {
+  readonly type: CycleAnomalyType
   readonly cycle: readonly TxnDependency[]
 }
 
 /** Turns a dependency cycle into an explained anomaly. `describeProof` justifies edges that no read reveals. */
 export function createCycleAnomaly(
-  type: CycleType,
+  type: CycleAnomalyType,
   edges: readonly CycleEdge[],
-  { txns, isListAppend }: HistoryAnalysis,
+  { txns, isListAppend }: TxnHistoryIndex,
   describeProof: (edge: CycleEdge) => string = () => '',
 ): CycleAnomaly {
   const cycle = edges.map((edge): TxnDependency => {
@@ -26,7 +26,7 @@ export function createCycleAnomaly(
       to: to.id,
       kind: getDependencyKind(edge),
       ...(key !== undefined && { key }),
-      why: `${describeDependency(from, to, edge, isListAppend)}${describeProof(edge)}`,
+      why: `${describeTxnDependency(from, to, edge, isListAppend)}${describeProof(edge)}`,
     }
   })
   const reasons = cycle.map(({ why }) => why)
@@ -37,7 +37,7 @@ export function createCycleAnomaly(
     transactions: cycle.map(({ from }) => from),
     cycle,
     why: `${abbreviate(reasons.slice(0, -1))}; yet ${reasons.at(-1)}: no order explains ${reasons.length === 2 ? 'both' : 'all of it'}.`,
-    ...detectedAt(Math.max(...edges.map(({ evidence }) => evidence.at))),
+    ...anomalyTimeField(Math.max(...edges.map(({ evidence }) => evidence.at))),
   }
 }
 
@@ -48,12 +48,12 @@ const abbreviate = (reasons: readonly string[]): string =>
 
 function getDependencyKind({ kind }: CycleEdge): TxnDependency['kind'] {
   if ((kind & ANTI_DEPENDENCY_MASK) !== 0) return 'rw'
-  if (kind === edgeKinds.ww) return 'ww'
-  if (kind === edgeKinds.wr) return 'wr'
-  return kind === edgeKinds.process ? 'process' : 'realtime'
+  if (kind === dependencyEdgeKinds.ww) return 'ww'
+  if (kind === dependencyEdgeKinds.wr) return 'wr'
+  return kind === dependencyEdgeKinds.process ? 'process' : 'realtime'
 }
 
-function getCommonName(type: CycleType, cycle: readonly TxnDependency[]): string | undefined {
+function getCommonName(type: CycleAnomalyType, cycle: readonly TxnDependency[]): string | undefined {
   const keys = new Set(cycle.map(({ key }) => key))
   if (type === 'G0') return 'dirty write'
   if (type === 'G1c') return 'circular information flow'

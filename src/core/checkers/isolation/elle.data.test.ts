@@ -1,12 +1,12 @@
 import { expect } from 'vitest'
-import { testCases } from '../../../testing/test-cases.ts'
+import { testOwnAndThirdPartyCases } from '../../../testing/third-party-cases.ts'
 import { readTestData } from '../../../testing/test-data.ts'
-import type { History } from '../history.ts'
-import { allowsIsolationLevel, checkIsolation } from './check.ts'
+import type { OperationHistory } from '../history.ts'
+import { allowsIsolationLevel, checkIsolation } from './check-isolation.ts'
 import { isolationLevels } from './levels.ts'
 import type { IsolationLevel } from './levels.ts'
-import { parseTxnHistory, inOneSession } from './testing/elle-notation.ts'
-import type { TxnSpec } from './testing/elle-notation.ts'
+import { parseElleNotation, txnsInOneSession } from './testing/elle-notation.ts'
+import type { TestTxnSpec } from './testing/elle-notation.ts'
 
 /**
  * Runs Elle's test histories. `seq` and `paired` cases have no times, so their transactions count as concurrent and in
@@ -33,13 +33,13 @@ interface Case {
 
 const outcomes = { ok: 'ok', fail: 'failed', info: 'unknown' } as const
 
-function toHistory({ datatype, txns }: Case): History {
+function toHistory({ datatype, txns }: Case): OperationHistory {
   const specs = txns.map(({ ops, process, status, invoke, complete }) => ({
     ops,
     outcome: outcomes[status],
     ...(invoke !== null && complete !== null && { process: `p${process}`, start: invoke, end: complete }),
   }))
-  return parseTxnHistory(datatype, specs)
+  return parseElleNotation(datatype, specs)
 }
 
 /** Anomalies that Elle should detect but does not, according to its own test. */
@@ -58,7 +58,7 @@ const isLevel = (name: string): name is IsolationLevel => isolationLevels.some((
 
 interface Expectation {
   readonly id: string
-  readonly history: History
+  readonly history: OperationHistory
   readonly anomalies: readonly string[]
   /** The weakest levels that are ruled out, if the case lists them. */
   readonly rulesOut?: readonly string[] | undefined
@@ -83,15 +83,16 @@ function loadElle(): readonly Expectation[] {
   })
 }
 
-const lists = (...txns: readonly (string | TxnSpec)[]) => parseTxnHistory('list-append', txns, { value: [] })
-const registers = (...txns: readonly (string | TxnSpec)[]) => parseTxnHistory('rw-register', txns, { value: null })
-const aborted = (ops: string): TxnSpec => ({ ops, outcome: 'failed' })
+const lists = (...txns: readonly (string | TestTxnSpec)[]) => parseElleNotation('list-append', txns, { value: [] })
+const registers = (...txns: readonly (string | TestTxnSpec)[]) =>
+  parseElleNotation('rw-register', txns, { value: null })
+const aborted = (ops: string): TestTxnSpec => ({ ops, outcome: 'failed' })
 
 /** Name, history, anomalies, a level that allows it, one that forbids it (Adya 1999; Kingsbury & Alvaro 2020). */
 // oxfmt-ignore
-const localCases: readonly (readonly [string, History, readonly string[], IsolationLevel | null, IsolationLevel | null])[] = [
-  ['serial appends', lists(...inOneSession('ay3rz', 'ry3ay4az5ry34', 'rz5ry34')), [], 'strict-serializable', null],
-  ['serial writes', registers(...inOneSession('wy3', 'ry3wy4ry4', 'ry4')), [], 'strict-serializable', null],
+const localCases: readonly (readonly [string, OperationHistory, readonly string[], IsolationLevel | null, IsolationLevel | null])[] = [
+  ['serial appends', lists(...txnsInOneSession('ay3rz', 'ry3ay4az5ry34', 'rz5ry34')), [], 'strict-serializable', null],
+  ['serial writes', registers(...txnsInOneSession('wy3', 'ry3wy4ry4', 'ry4')), [], 'strict-serializable', null],
   // T1 -ww-> T2 -ww-> T3 -ww-> T1
   ['write cycle', lists('ax1az2', 'ax2ay1', 'ay2az1', 'rx12ry12rz12'), ['G0'], null, 'read-uncommitted'],
   ['aborted read', registers(aborted('wy5'), 'ry5'), ['G1a'], 'read-uncommitted', 'read-committed'],
@@ -115,11 +116,11 @@ const localCases: readonly (readonly [string, History, readonly string[], Isolat
   ['a read misses its own write', registers('wy3', 'wy4ry3'), ['internal'], null, 'read-atomic'],
   ['a read returns its own later append', lists('ry7ay7'), ['future-read'], null, 'read-committed'],
   ['a read returns a value that was never written', registers('wy3', 'ry9'), ['unwritten-read'], null, 'read-committed'],
-  ['a session misses its own append', lists(...inOneSession('ay3', 'ry')), ['G-single-item-process'], 'serializable', 'strong-session-snapshot-isolation'],
-  ['a session reads its next append', lists(...inOneSession('ry3', 'ay3')), ['G1c-process'], 'serializable', 'strong-session-read-committed'],
+  ['a session misses its own append', lists(...txnsInOneSession('ay3', 'ry')), ['G-single-item-process'], 'serializable', 'strong-session-snapshot-isolation'],
+  ['a session reads its next append', lists(...txnsInOneSession('ry3', 'ay3')), ['G1c-process'], 'serializable', 'strong-session-read-committed'],
 ]
 
-testCases<Expectation>(
+testOwnAndThirdPartyCases<Expectation>(
   'anomalies and isolation levels',
   localCases.map(([id, history, anomalies, allows, forbids]) => ({
     id,

@@ -1,29 +1,31 @@
 import type { Value } from '../../engine/protocol.ts'
-import type { History } from '../history.ts'
-import { checkObjectLinearizability } from '../linearizability/check.ts'
-import { asList } from '../linearizability/problem.ts'
+import type { OperationHistory } from '../history.ts'
+import { checkObjectLinearizability } from '../linearizability/check-linearizability.ts'
+import { valueAsList } from '../linearizability/problem.ts'
 import { ednLiteral } from '../edn-literals.ts'
-import { detectedAt, type Anomaly } from './anomalies.ts'
-import { getReadList } from './list-order.ts'
-import type { VersionOrders } from './build-graph.ts'
+import { anomalyTimeField, type IsolationAnomaly } from './anomalies.ts'
+import { getListReadOutput } from './list-version-order.ts'
+import type { VersionOrders } from './build-dependency-graph.ts'
 import { mayHaveCommitted } from './committed-writes.ts'
-import { toValueToken } from './transactions.ts'
+import { toComparableValueKey } from './transactions.ts'
 import { formatTxnValue } from './strings.ts'
-import type { HistoryAnalysis } from './history-analysis.ts'
+import type { TxnHistoryIndex } from './txn-history-index.ts'
 
 /**
  * Explains why the check is incomplete if a key's initial value is also written, or returns undefined. A read of that
  * value has an ambiguous version, and the graph omits such a register write even if it is never read. Keys with known
  * `versions` are not affected.
  */
-export function describeRewrittenInitial(
-  { isListAppend, observed, writes, initial }: HistoryAnalysis,
+export function describeAmbiguousInitialValue(
+  { isListAppend, observed, writes, initial }: TxnHistoryIndex,
   versions?: VersionOrders,
 ): string | undefined {
   // With known version orders only the writes matter, because a failed write is known not to create a version.
   for (const { key, value, read } of versions ? [] : observed) {
     const isInitial = isListAppend
-      ? asList(initial(key) ?? null).some((element) => toValueToken(element) === toValueToken(value))
+      ? valueAsList(initial(key) ?? null).some(
+          (element) => toComparableValueKey(element) === toComparableValueKey(value),
+        )
       : writes.mayBeInitial(key, value)
     const [write] = isInitial ? writes.findAll(key, value) : []
     if (write)
@@ -46,7 +48,10 @@ const LIMIT = 20_000
  * Returns true if a bounded search finds a strictly serializable order of an rw-register history. Unlike the dependency
  * graph, the search does not need unique values.
  */
-export function isStrictlySerializable({ calls }: History, { txns, keys, initial, selects }: HistoryAnalysis): boolean {
+export function isStrictlySerializable(
+  { calls }: OperationHistory,
+  { txns, keys, initial, selects }: TxnHistoryIndex,
+): boolean {
   if (selects.length > 0) return false
   // Replace null with a placeholder, because the multi-register model lets a read of null match any value.
   const explicit = (value: Value | undefined): Value => value ?? ednLiteral('nothing')
@@ -60,15 +65,19 @@ export function isStrictlySerializable({ calls }: History, { txns, keys, initial
   return checkObjectLinearizability('multi-register', { value }, explicitCalls, { limit: LIMIT }).holds === true
 }
 
-export function findMissingInitialElements({ isListAppend, reads, initial }: HistoryAnalysis): readonly Anomaly[] {
+export function findMissingInitialElements({
+  isListAppend,
+  reads,
+  initial,
+}: TxnHistoryIndex): readonly IsolationAnomaly[] {
   if (!isListAppend) return []
   return [...reads].flatMap(([key, keyReads]) => {
-    const initialList = asList(initial(key) ?? null)
+    const initialList = valueAsList(initial(key) ?? null)
     const read = keyReads.find((candidate) =>
       initialList.some(
         (element, i) =>
-          i >= getReadList(candidate).length ||
-          toValueToken(element) !== toValueToken(getReadList(candidate)[i] ?? null),
+          i >= getListReadOutput(candidate).length ||
+          toComparableValueKey(element) !== toComparableValueKey(getListReadOutput(candidate)[i] ?? null),
       ),
     )
     if (!read) return []
@@ -77,7 +86,7 @@ export function findMissingInitialElements({ isListAppend, reads, initial }: His
       transactions: [read.txn.id],
       key,
       why: `${read.txn.id} read ${key} as ${formatTxnValue(read.output)}, which does not begin with its initial value ${formatTxnValue(initialList)}.`,
-      ...detectedAt(read.txn.end),
+      ...anomalyTimeField(read.txn.end),
     }
   })
 }

@@ -34,22 +34,22 @@ export type IsolationLevel = keyof typeof weakerLevels
 export const isolationLevels = Object.keys(weakerLevels) as readonly IsolationLevel[]
 
 /** Returns true if the isolation level `level` is at least as strong as `other`. */
-export const impliesLevel = (level: IsolationLevel, other: IsolationLevel): boolean =>
-  level === other || weakerLevels[level].some((lower) => impliesLevel(lower, other))
+export const impliesIsolationLevel = (level: IsolationLevel, other: IsolationLevel): boolean =>
+  level === other || weakerLevels[level].some((lower) => impliesIsolationLevel(lower, other))
 
-export const isLevelRuledOut = (level: IsolationLevel, ruledOut: readonly IsolationLevel[]): boolean =>
-  ruledOut.some((weaker) => impliesLevel(level, weaker))
+export const isIsolationLevelRuledOut = (level: IsolationLevel, ruledOut: readonly IsolationLevel[]): boolean =>
+  ruledOut.some((weaker) => impliesIsolationLevel(level, weaker))
 
-export const getWeakestLevels = (ruledOut: readonly IsolationLevel[]): readonly IsolationLevel[] =>
+export const getWeakestRuledOutLevels = (ruledOut: readonly IsolationLevel[]): readonly IsolationLevel[] =>
   isolationLevels.filter(
     (level) =>
       ruledOut.includes(level) &&
-      !isLevelRuledOut(
+      !isIsolationLevelRuledOut(
         level,
         ruledOut.filter((other) => other !== level),
       ),
   )
 
 /** Returns the isolation levels that are not in `ruledOut` but are stronger than a level in it. */
-export const getStrongerLevels = (ruledOut: readonly IsolationLevel[]): readonly IsolationLevel[] =>
-  isolationLevels.filter((level) => !ruledOut.includes(level) && isLevelRuledOut(level, ruledOut))
+export const getStrongerIsolationLevels = (ruledOut: readonly IsolationLevel[]): readonly IsolationLevel[] =>
+  isolationLevels.filter((level) => !ruledOut.includes(level) && isIsolationLevelRuledOut(level, ruledOut))

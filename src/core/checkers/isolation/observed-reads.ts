@@ -1,6 +1,6 @@
 import type { Value } from '../../engine/protocol.ts'
 import { matchesRowPredicate } from '../../engine/row-predicate.ts'
-import { toValueToken } from './transactions.ts'
+import { toComparableValueKey } from './transactions.ts'
 import type { PredicateRead, Txn } from './transactions.ts'
 
 export interface ObservedRead {
@@ -12,7 +12,7 @@ export interface ObservedRead {
 }
 
 /** A read that contradicts an earlier or later operation of its own transaction. */
-export interface InconsistentRead {
+export interface InternallyInconsistentRead {
   readonly type: 'internal' | 'future-read'
   readonly txn: Txn
   readonly key: string
@@ -24,7 +24,7 @@ export interface InconsistentRead {
   readonly followsOwnWrite: boolean
 }
 
-export interface ObservedSelect extends PredicateRead {
+export interface ObservedPredicateRead extends PredicateRead {
   readonly txn: Txn
   /** The keys that the select returned, or that its transaction already knew do not match the predicate. */
   readonly knownKeys: ReadonlySet<string>
@@ -32,8 +32,8 @@ export interface ObservedSelect extends PredicateRead {
 
 interface TxnReads {
   readonly reads: readonly ObservedRead[]
-  readonly selects: readonly ObservedSelect[]
-  readonly inconsistentReads: readonly InconsistentRead[]
+  readonly selects: readonly ObservedPredicateRead[]
+  readonly inconsistentReads: readonly InternallyInconsistentRead[]
 }
 
 /**
@@ -42,16 +42,16 @@ interface TxnReads {
  */
 export function getRegisterReads(txn: Txn, isSoleWriter: (key: string, value: Value) => boolean): TxnReads {
   const reads: ObservedRead[] = []
-  const selects: ObservedSelect[] = []
-  const inconsistentReads: InconsistentRead[] = []
+  const selects: ObservedPredicateRead[] = []
+  const inconsistentReads: InternallyInconsistentRead[] = []
   const known = new Map<string, { readonly value: Value; readonly followsOwnWrite: boolean }>()
 
   const addRead = (index: number, key: string, value: Value): void => {
     const before = known.get(key)
-    if (before !== undefined && toValueToken(before.value) === toValueToken(value)) return
+    if (before !== undefined && toComparableValueKey(before.value) === toComparableValueKey(value)) return
     const followsOwnWrite = before?.followsOwnWrite ?? false
     known.set(key, { value, followsOwnWrite })
-    const isFuture = getLaterWrites(txn, index, key).includes(toValueToken(value)) && isSoleWriter(key, value)
+    const isFuture = getLaterWrites(txn, index, key).includes(toComparableValueKey(value)) && isSoleWriter(key, value)
     const base = { txn, key, output: value, followsOwnWrite }
     if (before !== undefined) inconsistentReads.push({ ...base, type: 'internal', expected: before.value })
     else if (isFuture) inconsistentReads.push({ ...base, type: 'future-read', expected: value })
@@ -87,7 +87,7 @@ export function getRegisterReads(txn: Txn, isSoleWriter: (key: string, value: Va
 
 export function getListReads(txn: Txn): TxnReads {
   const reads: ObservedRead[] = []
-  const inconsistentReads: InconsistentRead[] = []
+  const inconsistentReads: InternallyInconsistentRead[] = []
   const known = new Map<string, KnownList>()
   for (const [index, op] of txn.ops.entries()) {
     if (op.does === 'select') continue
@@ -100,7 +100,7 @@ export function getListReads(txn: Txn): TxnReads {
     const list = value as readonly Value[]
     const isExpected = endsWith(list, before)
     const future = getLaterWrites(txn, index, key).find((later) =>
-      list.some((element) => toValueToken(element) === later),
+      list.some((element) => toComparableValueKey(element) === later),
     )
     known.set(key, { suffix: list, isComplete: true, followsOwnWrite: before.followsOwnWrite })
     const base = { txn, key, output: list, followsOwnWrite: before.followsOwnWrite }
@@ -128,7 +128,9 @@ interface KnownList {
 function endsWith(list: readonly Value[], { suffix, isComplete }: KnownList): boolean {
   const offset = list.length - suffix.length
   if (offset < 0 || (isComplete && offset > 0)) return false
-  return suffix.every((value, index) => toValueToken(value) === toValueToken(list[offset + index] ?? null))
+  return suffix.every(
+    (value, index) => toComparableValueKey(value) === toComparableValueKey(list[offset + index] ?? null),
+  )
 }
 
 const getLaterWrites = (txn: Txn, index: number, key: string) =>
@@ -136,4 +138,4 @@ const getLaterWrites = (txn: Txn, index: number, key: string) =>
     .slice(index)
     .filter((op) => op.does === 'write')
     .filter((op) => op.key === key)
-    .map((op) => toValueToken(op.value))
+    .map((op) => toComparableValueKey(op.value))

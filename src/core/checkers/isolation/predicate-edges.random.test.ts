@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
-import type { Outcome, Value } from '../../engine/protocol.ts'
-import { allowsIsolationLevel, checkIsolation } from './check.ts'
+import type { OpOutcome, Value } from '../../engine/protocol.ts'
+import { allowsIsolationLevel, checkIsolation } from './check-isolation.ts'
 import type { RowPredicate } from '../../engine/row-predicate.ts'
 import { hasSerialOrder } from './testing/brute-force.ts'
 import { generatePredicateHistory } from './testing/predicate-histories.ts'
@@ -15,7 +15,7 @@ type StepKind = PredicateTxnPlan['steps'][number]['does']
 const plans = (does: readonly StepKind[]): fc.Arbitrary<readonly PredicateTxnPlan[]> =>
   fc.array(
     fc.record({
-      outcome: fc.constantFrom<Outcome[]>('ok', 'ok', 'ok', 'ok', 'unknown', 'failed'),
+      outcome: fc.constantFrom<OpOutcome[]>('ok', 'ok', 'ok', 'ok', 'unknown', 'failed'),
       steps: fc.array(
         fc.record({ does: fc.constantFrom(...does), key: fc.constantFrom('x', 'y', 'z'), lag: fc.nat(3) }),
         { minLength: 1, maxLength: 4 },

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import type { Value } from '../../engine/protocol.ts'
-import type { History } from '../history.ts'
-import { allowsIsolationLevel, checkIsolation } from './check.ts'
+import type { OperationHistory } from '../history.ts'
+import { allowsIsolationLevel, checkIsolation } from './check-isolation.ts'
 import type { RowPredicate } from '../../engine/row-predicate.ts'
-import { parseTxnHistory, typesOf, withVersions } from './testing/elle-notation.ts'
-import type { TxnSpec } from './testing/elle-notation.ts'
+import { parseElleNotation, typesOf, withVersions } from './testing/elle-notation.ts'
+import type { TestTxnSpec } from './testing/elle-notation.ts'
 
 type Step = readonly Value[]
 const select = (predicate: RowPredicate, ...rows: readonly (readonly [string, Value])[]): Step => [
@@ -18,14 +18,14 @@ const equals30 = ['=', 30] as const
 const multipleOf3 = ['mod', 3, 0] as const
 
 /** A history of concurrent transactions in separate sessions, on an empty table. */
-const table = (...txns: readonly (readonly Step[] | TxnSpec)[]): History =>
-  parseTxnHistory(
+const table = (...txns: readonly (readonly Step[] | TestTxnSpec)[]): OperationHistory =>
+  parseElleNotation(
     'rw-register',
     txns.map((txn) => ('ops' in txn ? txn : { ops: txn })),
     { value: null },
   )
 /** Hermitage: `create table test (id int primary key, value int); insert into test values (1, 10), (2, 20)`. */
-const hermitage = (...txns: readonly (readonly Step[] | TxnSpec)[]): History =>
+const hermitage = (...txns: readonly (readonly Step[] | TestTxnSpec)[]): OperationHistory =>
   table([write('1', 10), write('2', 20)], ...txns)
 
 describe('I3: phantoms', () => {
@@ -76,7 +76,7 @@ describe('I3: phantoms', () => {
   })
 
   it('accepts the G2 history if one insert aborts', () => {
-    const second: TxnSpec = { ops: [select(multipleOf3), write('4', 42)], outcome: 'failed' }
+    const second: TestTxnSpec = { ops: [select(multipleOf3), write('4', 42)], outcome: 'failed' }
     expect(checkIsolation(hermitage([select(multipleOf3), write('3', 30)], second)).holds).toBe(true)
   })
 })
@@ -216,7 +216,7 @@ describe('a row missing from a predicate read', () => {
 
   it('reveals a phantom despite aborted or intermediate non-matching versions', () => {
     const reader = [select(equals30), select(multipleOf3, ['3', 30])]
-    const failed: TxnSpec = { ops: [write('3', 5)], outcome: 'failed' }
+    const failed: TestTxnSpec = { ops: [write('3', 5)], outcome: 'failed' }
     expect(typesOf(table(reader, [write('3', 30)], failed))).toEqual(['G-single'])
     expect(typesOf(table(reader, [write('3', 5), write('3', 30)]))).toEqual(['G-single'])
     expect(typesOf(table(reader, [write('3', 30)], [write('3', 5)]))).toEqual([])
@@ -247,12 +247,12 @@ describe('a row missing from a predicate read', () => {
     })
     expect(checkIsolation(table([select(equals30, ['x', 30])]), { initialValues }).holds).toBe(true)
     // The initial value is inferred from a read.
-    const inferred = parseTxnHistory('rw-register', [{ ops: [read('x', 30)] }, { ops: [select(equals30)] }])
+    const inferred = parseElleNotation('rw-register', [{ ops: [read('x', 30)] }, { ops: [select(equals30)] }])
     expect(typesOf(inferred)).toEqual(['unwritten-read'])
     // A select cannot see its own later write, but may see another transaction's indeterminate write.
     expect(typesOf(table([select(equals30), write('x', 1)]))).toEqual([])
     expect(checkIsolation(table([select(equals30), write('x', 1)]), { initialValues }).holds).toBe(false)
-    const unknown: TxnSpec = { ops: [write('x', 1)], outcome: 'unknown' }
+    const unknown: TestTxnSpec = { ops: [write('x', 1)], outcome: 'unknown' }
     expect(checkIsolation(table([select(equals30)], unknown), { initialValues }).holds).toBe(true)
   })
 
@@ -345,6 +345,6 @@ describe('parsing of predicate reads', () => {
   })
 
   it('rejects a select in a list-append history', () => {
-    expect(() => checkIsolation(parseTxnHistory('list-append', [{ ops: [select(true)] }]))).toThrow(/Step 1 of T1/)
+    expect(() => checkIsolation(parseElleNotation('list-append', [{ ops: [select(true)] }]))).toThrow(/Step 1 of T1/)
   })
 })

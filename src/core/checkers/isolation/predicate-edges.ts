@@ -1,15 +1,15 @@
 import { groupBy } from '../../../lib/lists.ts'
-import { detectedAt } from './anomalies.ts'
-import type { Anomaly } from './anomalies.ts'
-import { toHubTargets } from './committed-writes.ts'
-import { edgeKinds } from './graph.ts'
-import type { DependencyGraphBuilder, EdgeEvidence } from './graph.ts'
-import type { VersionLineage, VersionNode } from './version-lineage.ts'
-import type { ObservedSelect } from './observed-reads.ts'
+import { anomalyTimeField } from './anomalies.ts'
+import type { IsolationAnomaly } from './anomalies.ts'
+import { writesToFanOutTargets } from './committed-writes.ts'
+import { dependencyEdgeKinds } from './dependency-graph.ts'
+import type { DependencyGraphBuilder, DependencyEvidence } from './dependency-graph.ts'
+import type { VersionLineage, VersionLineageNode } from './version-lineage.ts'
+import type { ObservedPredicateRead } from './observed-reads.ts'
 import { matchesRowPredicate } from '../../engine/row-predicate.ts'
 import type { RowPredicate } from '../../engine/row-predicate.ts'
 import type { Txn } from './transactions.ts'
-import type { HistoryAnalysis } from './history-analysis.ts'
+import type { TxnHistoryIndex } from './txn-history-index.ts'
 import { describePredicateRead, formatTxnValue } from './strings.ts'
 import type { TxnWrite } from './write-index.ts'
 
@@ -22,26 +22,30 @@ import type { TxnWrite } from './write-index.ts'
  */
 export function addPredicateEdges(
   lineages: readonly VersionLineage[],
-  { selects, writes }: HistoryAnalysis,
+  { selects, writes }: TxnHistoryIndex,
   builder: DependencyGraphBuilder,
-): readonly Anomaly[] {
-  const missingRows: Anomaly[] = []
+): readonly IsolationAnomaly[] {
+  const missingRows: IsolationAnomaly[] = []
   const groups = [...groupBy(selects, ({ predicate }) => JSON.stringify(predicate)).values()]
   for (const lineage of lineages) {
     const { key } = lineage
     const writerTxns = new Set((writes.byKey.get(key) ?? []).map(({ txn }) => txn))
     for (const group of groups) {
-      const { predicate } = group[0] as ObservedSelect
+      const { predicate } = group[0] as ObservedPredicateRead
       const analyzeFor = (reader?: Txn): Absence & { readonly hub: number } => {
         const absence = analyzeAbsence(lineage, predicate, reader)
-        return { ...absence, hub: builder.addHub(edgeKinds.rwPredicate, toHubTargets(absence.missed)) }
+        return {
+          ...absence,
+          hub: builder.addHub(dependencyEdgeKinds.rwPredicate, writesToFanOutTargets(absence.missed)),
+        }
       }
       const shared = analyzeFor()
       for (const { txn, rows } of group.filter(({ knownKeys }) => !knownKeys.has(key))) {
         const { hub, missed, source, isImpossible } = writerTxns.has(txn) ? analyzeFor(txn) : shared
-        const evidence: EdgeEvidence = { key, predicate, seen: rows, at: txn.end }
+        const evidence: DependencyEvidence = { key, predicate, seen: rows, at: txn.end }
         if (missed.length > 0) builder.addHubEdge(txn.index, hub, 0, evidence)
-        if (source) builder.addEdge(source.txn.index, txn.index, edgeKinds.wr, { ...evidence, written: source.value })
+        if (source)
+          builder.addEdge(source.txn.index, txn.index, dependencyEdgeKinds.wr, { ...evidence, written: source.value })
         if (isImpossible) missingRows.push(createMissingRow(lineage, txn, evidence))
       }
     }
@@ -65,14 +69,14 @@ function analyzeAbsence(
   predicate: RowPredicate,
   reader: Txn | undefined,
 ): Absence {
-  const canBeSeen = ({ value, write }: Pick<VersionNode, 'value' | 'write'>): boolean =>
+  const canBeSeen = ({ value, write }: Pick<VersionLineageNode, 'value' | 'write'>): boolean =>
     !matchesRowPredicate(predicate, value) && (reader === undefined || write?.txn !== reader)
   const total = all.filter(canBeSeen).length
   const initialMatches = initial !== undefined && matchesRowPredicate(predicate, initial)
   if (total === 0 && initialMatches) return { missed: [], source: undefined, isImpossible: true }
 
   const missed: TxnWrite[] = []
-  const earliest: VersionNode[] = []
+  const earliest: VersionLineageNode[] = []
   let reached = 0
   const queue = roots.map((version) => ({ version, passed: 0 }))
   for (const { version, passed } of queue) {
@@ -90,12 +94,12 @@ function analyzeAbsence(
 const createMissingRow = (
   { initial }: VersionLineage,
   { id, end }: Txn,
-  { key = '', predicate = true, seen }: EdgeEvidence,
-): Anomaly => ({
+  { key = '', predicate = true, seen }: DependencyEvidence,
+): IsolationAnomaly => ({
   type: 'unwritten-read',
   called: 'missing row',
   transactions: [id],
   key,
-  why: `${id} ${describePredicateRead(predicate, seen as ObservedSelect['rows'])} although ${key} was ${formatTxnValue(initial)} at first and nobody made it otherwise.`,
-  ...detectedAt(end),
+  why: `${id} ${describePredicateRead(predicate, seen as ObservedPredicateRead['rows'])} although ${key} was ${formatTxnValue(initial)} at first and nobody made it otherwise.`,
+  ...anomalyTimeField(end),
 })

@@ -1,20 +1,20 @@
-import type { DependencyGraph } from './graph.ts'
-import { getComponentIds, buildTraversalGraph } from './traversal.ts'
-import type { PathRules } from './traversal.ts'
+import type { TxnDependencyGraph } from './dependency-graph.ts'
+import { getStrongComponentIds, buildLayeredDependencyGraph } from './graph-traversal.ts'
+import type { DependencyPathRules } from './graph-traversal.ts'
 
 /** The maximum size of the reachability matrix, in bits (128 MiB). */
 const MAX_MATRIX_BITS = 1_073_741_824
 
 /** Returns a reachability test between states (`2 * node + layer`), or undefined if the graph is too large. */
-export function computeReachability(
-  graph: DependencyGraph,
-  rules: PathRules,
+export function computeGraphReachability(
+  graph: TxnDependencyGraph,
+  rules: DependencyPathRules,
 ): ((from: number, to: number) => boolean) | undefined {
-  const { count, successor } = buildTraversalGraph(graph, rules)
+  const { count, successor } = buildLayeredDependencyGraph(graph, rules)
   const nodeStates = graph.nodes.length * 2
   const words = Math.ceil(nodeStates / 32)
   if (count * words * 32 > MAX_MATRIX_BITS) return undefined
-  const component = getComponentIds(graph, rules)
+  const component = getStrongComponentIds(graph, rules)
   // A component reaches only lower ids, so ascending order completes its successors first.
   const sorted = Array.from({ length: count }, (_, state) => state).sort(
     (a, b) => (component[a] as number) - (component[b] as number),

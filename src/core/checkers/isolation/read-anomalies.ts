@@ -1,16 +1,16 @@
 import type { Value } from '../../engine/protocol.ts'
-import { detectedAt } from './anomalies.ts'
-import type { Anomaly } from './anomalies.ts'
-import { getReadList } from './list-order.ts'
-import type { ObservedValue } from './list-order.ts'
+import { anomalyTimeField } from './anomalies.ts'
+import type { IsolationAnomaly } from './anomalies.ts'
+import { getListReadOutput } from './list-version-order.ts'
+import type { ObservedValue } from './list-version-order.ts'
 import { txnEndOrZero } from './committed-writes.ts'
-import type { InconsistentRead } from './observed-reads.ts'
-import { toValueToken } from './transactions.ts'
-import type { HistoryAnalysis } from './history-analysis.ts'
+import type { InternallyInconsistentRead } from './observed-reads.ts'
+import { toComparableValueKey } from './transactions.ts'
+import type { TxnHistoryIndex } from './txn-history-index.ts'
 import { describePredicateRead, formatTxnValue } from './strings.ts'
 
 /** Finds the anomalies that a single read shows. Each value is reported once, with its earliest read. */
-export function findReadAnomalies(analysis: HistoryAnalysis): readonly Anomaly[] {
+export function findReadAnomalies(analysis: TxnHistoryIndex): readonly IsolationAnomaly[] {
   return [
     ...analysis.inconsistentReads.map(toAnomaly),
     ...findAbortedReads(analysis),
@@ -20,7 +20,15 @@ export function findReadAnomalies(analysis: HistoryAnalysis): readonly Anomaly[]
   ]
 }
 
-function toAnomaly({ type, txn, key, output, select, expected, followsOwnWrite }: InconsistentRead): Anomaly {
+function toAnomaly({
+  type,
+  txn,
+  key,
+  output,
+  select,
+  expected,
+  followsOwnWrite,
+}: InternallyInconsistentRead): IsolationAnomaly {
   const read = select
     ? `${txn.id} ${describePredicateRead(select.predicate, select.rows)}`
     : `${txn.id} read ${key} as ${formatTxnValue(output)}`
@@ -33,12 +41,12 @@ function toAnomaly({ type, txn, key, output, select, expected, followsOwnWrite }
       type === 'internal'
         ? `${read} although by its own earlier steps ${select ? key : 'it'} was ${formatTxnValue(expected)}.`
         : `${read} although it was to write ${formatTxnValue(expected)} there itself only later.`,
-    ...detectedAt(txn.end),
+    ...anomalyTimeField(txn.end),
   }
 }
 
 /** Finds G1a: a read of a value that only aborted transactions wrote. */
-function findAbortedReads({ observed, writes }: HistoryAnalysis): readonly Anomaly[] {
+function findAbortedReads({ observed, writes }: TxnHistoryIndex): readonly IsolationAnomaly[] {
   return earliestPerValue(observed).flatMap(({ key, value, read }) => {
     const sources = writes.findAll(key, value)
     const writer = sources[0]?.txn
@@ -50,15 +58,15 @@ function findAbortedReads({ observed, writes }: HistoryAnalysis): readonly Anoma
       transactions: [writer.id, read.txn.id],
       key,
       why: `${read.txn.id} read ${formatTxnValue(value)} in ${key} although ${writer.id}, which wrote it, was rolled back.`,
-      ...detectedAt(Math.max(read.txn.end, writer.end)),
+      ...anomalyTimeField(Math.max(read.txn.end, writer.end)),
     }
   })
 }
 
 /** Finds G1b: a read of a version that its writer later overwrote or extended in the same transaction. */
-function findIntermediateReads({ isListAppend, reads, writes }: HistoryAnalysis): readonly Anomaly[] {
+function findIntermediateReads({ isListAppend, reads, writes }: TxnHistoryIndex): readonly IsolationAnomaly[] {
   const latest = [...reads.values()].flat().flatMap((read) => {
-    const value = isListAppend ? getReadList(read).at(-1) : read.output
+    const value = isListAppend ? getListReadOutput(read).at(-1) : read.output
     return value === undefined ? [] : [{ key: read.key, value, read }]
   })
   return earliestPerValue(latest).flatMap(({ key, value, read }) => {
@@ -71,18 +79,18 @@ function findIntermediateReads({ isListAppend, reads, writes }: HistoryAnalysis)
       transactions: [write.txn.id, read.txn.id],
       key,
       why: `${read.txn.id} read ${key} as ${formatTxnValue(read.output)} although ${write.txn.id}, which wrote ${formatTxnValue(value)}, went on to write ${formatTxnValue(last?.value)}.`,
-      ...detectedAt(Math.max(read.txn.end, txnEndOrZero(write.txn))),
+      ...anomalyTimeField(Math.max(read.txn.end, txnEndOrZero(write.txn))),
     }
   })
 }
 
 /** Finds reads of unwritten values, which Elle does not check. Skips reads already reported as inconsistent. */
-function findGarbageReads({ isListAppend, observed, writes, initial }: HistoryAnalysis): readonly Anomaly[] {
+function findGarbageReads({ isListAppend, observed, writes, initial }: TxnHistoryIndex): readonly IsolationAnomaly[] {
   const isInitial = (key: string, value: Value): boolean => {
     const initialValue = initial(key)
     if (initialValue === undefined) return false
     const initialValues = isListAppend ? (initialValue as readonly Value[]) : [initialValue]
-    return initialValues.some((element) => toValueToken(element) === toValueToken(value))
+    return initialValues.some((element) => toComparableValueKey(element) === toComparableValueKey(value))
   }
   return earliestPerValue(observed.filter(({ read }) => read.isConsistent)).flatMap(({ key, value, read }) => {
     if (writes.mayHaveWritten(key, value) || isInitial(key, value)) return []
@@ -92,13 +100,13 @@ function findGarbageReads({ isListAppend, observed, writes, initial }: HistoryAn
       transactions: [read.txn.id],
       key,
       why: `${read.txn.id} read ${formatTxnValue(value)} in ${key} although nobody wrote it.`,
-      ...detectedAt(read.txn.end),
+      ...anomalyTimeField(read.txn.end),
     }
   })
 }
 
 /** Finds reads of a list that contain an element twice. Reports at most one per list. */
-function findDuplicateElements({ listOrders, writes }: HistoryAnalysis): readonly Anomaly[] {
+function findDuplicateElements({ listOrders, writes }: TxnHistoryIndex): readonly IsolationAnomaly[] {
   return [...listOrders.values()].flatMap(({ key, duplicate }) => {
     if (duplicate === undefined || writes.findAll(key, duplicate.value).length > 1) return []
     const { value, read } = duplicate
@@ -109,7 +117,7 @@ function findDuplicateElements({ listOrders, writes }: HistoryAnalysis): readonl
       transactions: [read.txn.id],
       key,
       why: `${read.txn.id} read ${key} as ${formatTxnValue(read.output)} although ${formatTxnValue(value)} was ${appended}.`,
-      ...detectedAt(read.txn.end),
+      ...anomalyTimeField(read.txn.end),
     }
   })
 }

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
-import { allowsIsolationLevel, checkIsolation } from './check.ts'
+import { allowsIsolationLevel, checkIsolation } from './check-isolation.ts'
 import type { RowPredicate } from '../../engine/row-predicate.ts'
 import { runTxnWorkload, storeIsolationLevels } from './testing/reference-stores.ts'
 import type { StoreIsolationLevel, TxnWorkload } from './testing/reference-stores.ts'

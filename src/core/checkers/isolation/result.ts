@@ -1,4 +1,4 @@
-import type { Anomaly } from './anomalies.ts'
+import type { IsolationAnomaly } from './anomalies.ts'
 import type { IsolationLevel } from './levels.ts'
 
 /** The result of an isolation check, as plain data. */
@@ -7,7 +7,7 @@ export interface IsolationResult {
   readonly holds: boolean | null
   readonly why: string
   /** The anomalies, most severe first. */
-  readonly anomalies: readonly Anomaly[]
+  readonly anomalies: readonly IsolationAnomaly[]
   /** The weakest isolation levels that the history violates. All stronger levels are violated too. */
   readonly rulesOut: readonly IsolationLevel[]
   /** For a simulated run with anomalies: the reason why other anomalies may have been missed. */

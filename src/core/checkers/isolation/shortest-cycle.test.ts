@@ -1,16 +1,25 @@
 import fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
 import { findShortestCycle } from './shortest-cycle.ts'
-import { SubgraphExtractor, DependencyGraphBuilder, edgeKinds, ANTI_DEPENDENCY_MASK } from './graph.ts'
-import type { DependencyGraph, EdgeKind } from './graph.ts'
-import { getComponentIds, stronglyConnectedComponents } from './traversal.ts'
+import {
+  SubgraphExtractor,
+  DependencyGraphBuilder,
+  dependencyEdgeKinds,
+  ANTI_DEPENDENCY_MASK,
+} from './dependency-graph.ts'
+import type { TxnDependencyGraph, DependencyEdgeKind } from './dependency-graph.ts'
+import { getStrongComponentIds, stronglyConnectedComponents } from './graph-traversal.ts'
 
 /** Tests the cycle search against brute force on small random graphs, with and without hubs. */
 
 vi.setConfig({ testTimeout: 60_000 })
 
 const size = 6
-const kind = fc.constantFrom<EdgeKind[]>(edgeKinds.ww, edgeKinds.wr, edgeKinds.rw)
+const kind = fc.constantFrom<DependencyEdgeKind[]>(
+  dependencyEdgeKinds.ww,
+  dependencyEdgeKinds.wr,
+  dependencyEdgeKinds.rw,
+)
 const node = fc.nat(size - 1)
 const graphSpec = fc.record({
   plainEdges: fc.array(fc.record({ from: node, to: node, kind }), { maxLength: 9 }),
@@ -25,7 +34,7 @@ const graphSpec = fc.record({
 })
 type GraphSpec = typeof graphSpec extends fc.Arbitrary<infer D> ? D : never
 
-function buildGraph({ plainEdges, hubs }: GraphSpec): DependencyGraph {
+function buildGraph({ plainEdges, hubs }: GraphSpec): TxnDependencyGraph {
   const builder = new DependencyGraphBuilder(size)
   for (const edge of plainEdges) builder.addEdge(edge.from, edge.to, edge.kind, { at: 0 })
   for (const hub of hubs) {
@@ -39,7 +48,7 @@ function buildGraph({ plainEdges, hubs }: GraphSpec): DependencyGraph {
 interface Edge {
   readonly from: number
   readonly to: number
-  readonly kind: EdgeKind
+  readonly kind: DependencyEdgeKind
 }
 
 const expandEdges = ({ plainEdges, hubs }: GraphSpec): readonly Edge[] =>
@@ -71,7 +80,7 @@ function bruteForceShortest(edges: readonly Edge[], first: number, rest: number,
   return best
 }
 
-const { ww, wr, rw } = edgeKinds
+const { ww, wr, rw } = dependencyEdgeKinds
 const patterns = [
   ['G0', ww, ww],
   ['G1c', wr, ww | wr],
@@ -148,7 +157,7 @@ describe('strongly connected components', () => {
   it('component ids are in reverse topological order', () => {
     fc.assert(
       fc.property(graphSpec, (spec) => {
-        const component = getComponentIds(buildGraph(spec), { kinds: ww | wr | rw, nonadjacentRw: false })
+        const component = getStrongComponentIds(buildGraph(spec), { kinds: ww | wr | rw, nonadjacentRw: false })
         for (const { from, to } of expandEdges(spec)) {
           expect(component[from * 2]).toBeGreaterThanOrEqual(component[to * 2] as number)
         }

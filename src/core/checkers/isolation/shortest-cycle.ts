@@ -1,18 +1,26 @@
-import type { HubEdge, EdgeEvidence, EdgeHub, DependencyGraph, EdgeKind, DependencyEdge, HubTarget } from './graph.ts'
-import { getComponentIds, getNextPathLayer, canFollowEdge } from './traversal.ts'
-import type { PathRules } from './traversal.ts'
+import type {
+  EdgeToFanOut,
+  DependencyEvidence,
+  DependencyFanOut,
+  TxnDependencyGraph,
+  DependencyEdgeKind,
+  DependencyEdge,
+  FanOutTarget,
+} from './dependency-graph.ts'
+import { getStrongComponentIds, getRwLayerAfterEdge, canFollowDependencyEdge } from './graph-traversal.ts'
+import type { DependencyPathRules } from './graph-traversal.ts'
 
 /** The shape of a dependency cycle: a mask for the kind of its first edge, and rules for the other edges. */
-export interface CyclePattern {
+export interface DependencyCyclePattern {
   readonly firstKinds: number
-  readonly rules: PathRules
+  readonly rules: DependencyPathRules
 }
 
 export interface CycleEdge {
   readonly from: number
   readonly to: number
-  readonly kind: EdgeKind
-  readonly evidence: EdgeEvidence
+  readonly kind: DependencyEdgeKind
+  readonly evidence: DependencyEvidence
 }
 
 /** The limit per cycle pattern. Once it is exceeded, the shortest cycle found so far is returned. */
@@ -22,18 +30,21 @@ const MAX_EDGE_VISITS = 3_000_000
  * Returns the shortest cycle that matches `pattern`, or undefined if none is found within the limit. Runs a
  * breadth-first search from each node in order, never deeper than the best cycle so far.
  */
-export function findShortestCycle(graph: DependencyGraph, pattern: CyclePattern): readonly CycleEdge[] | undefined {
+export function findShortestCycle(
+  graph: TxnDependencyGraph,
+  pattern: DependencyCyclePattern,
+): readonly CycleEdge[] | undefined {
   const { rules } = pattern
   const states = graph.nodes.length * 2
-  const component = getComponentIds(graph, rules)
+  const component = getStrongComponentIds(graph, rules)
   const hubOffsets = graph.hubs.map(({ targets }) => new Map(targets.map(({ to }, offset) => [to, offset])))
   // Storing the source per state avoids clearing the array between searches.
   const visitedBy = new Int32Array(states).fill(-1)
   const depth = new Int32Array(states)
   const parents = {
     previous: new Int32Array(states),
-    edge: Array.from<DependencyEdge | HubTarget>({ length: states }),
-    hubEdge: Array.from<HubEdge | undefined>({ length: states }),
+    edge: Array.from<DependencyEdge | FanOutTarget>({ length: states }),
+    hubEdge: Array.from<EdgeToFanOut | undefined>({ length: states }),
   }
   const hubVisitedBy = new Int32Array(graph.hubs.length).fill(-1)
   const hubVisitedFrom = new Int32Array(graph.hubs.length)
@@ -49,11 +60,11 @@ export function findShortestCycle(graph: DependencyGraph, pattern: CyclePattern)
     const visit = (
       state: number,
       kind: number,
-      edge: DependencyEdge | HubTarget,
-      hubEdge: HubEdge | undefined,
+      edge: DependencyEdge | FanOutTarget,
+      hubEdge: EdgeToFanOut | undefined,
     ): boolean => {
       tried++
-      const layer = getNextPathLayer(kind, rules)
+      const layer = getRwLayerAfterEdge(kind, rules)
       const next = edge.to * 2 + layer
       const closesCycle = next === start
       const isRevisit = edge.to === source || edge.to === state >> 1
@@ -69,15 +80,15 @@ export function findShortestCycle(graph: DependencyGraph, pattern: CyclePattern)
       queue.push(next)
       return false
     }
-    const visitHub = (state: number, hubEdge: HubEdge): boolean => {
+    const visitHub = (state: number, hubEdge: EdgeToFanOut): boolean => {
       const { hub, offset } = hubEdge
-      const { kind, targets } = graph.hubs[hub] as EdgeHub
+      const { kind, targets } = graph.hubs[hub] as DependencyFanOut
       const sourceTarget = targets[hubOffsets[hub]?.get(source) ?? -1]
       const canClose = sourceTarget !== undefined && (hubOffsets[hub]?.get(source) ?? -1) >= offset && state !== start
       if (canClose && visit(state, kind, sourceTarget, hubEdge)) return true
       const end = hubVisitedBy[hub] === source ? (hubVisitedFrom[hub] as number) : targets.length
       for (let i = offset; i < end; i++) {
-        const target = targets[i] as HubTarget
+        const target = targets[i] as FanOutTarget
         if (target.to !== source) visit(state, kind, target, hubEdge)
       }
       hubVisitedBy[hub] = source
@@ -86,12 +97,14 @@ export function findShortestCycle(graph: DependencyGraph, pattern: CyclePattern)
     }
     const expand = (state: number): boolean => {
       const allowed = state === start ? { ...rules, kinds: pattern.firstKinds } : rules
-      const isAllowed = (kind: number): boolean => canFollowEdge(kind, state & 1, allowed)
+      const isAllowed = (kind: number): boolean => canFollowDependencyEdge(kind, state & 1, allowed)
       const edges = graph.edges[state >> 1] ?? []
       const hubEdges = graph.hubEdges[state >> 1] ?? []
       return (
         edges.some((edge) => isAllowed(edge.kind) && visit(state, edge.kind, edge, undefined)) ||
-        hubEdges.some((hubEdge) => isAllowed((graph.hubs[hubEdge.hub] as EdgeHub).kind) && visitHub(state, hubEdge))
+        hubEdges.some(
+          (hubEdge) => isAllowed((graph.hubs[hubEdge.hub] as DependencyFanOut).kind) && visitHub(state, hubEdge),
+        )
       )
     }
 
@@ -112,15 +125,19 @@ export function findShortestCycle(graph: DependencyGraph, pattern: CyclePattern)
 
 interface Parents {
   readonly previous: Int32Array
-  readonly edge: readonly (DependencyEdge | HubTarget)[]
-  readonly hubEdge: readonly (HubEdge | undefined)[]
+  readonly edge: readonly (DependencyEdge | FanOutTarget)[]
+  readonly hubEdge: readonly (EdgeToFanOut | undefined)[]
 }
 
-function tracePath(start: number, { previous, edge, hubEdge }: Parents, graph: DependencyGraph): readonly CycleEdge[] {
+function tracePath(
+  start: number,
+  { previous, edge, hubEdge }: Parents,
+  graph: TxnDependencyGraph,
+): readonly CycleEdge[] {
   const path: CycleEdge[] = []
   let state = start
   do {
-    const step = edge[state] as DependencyEdge | HubTarget
+    const step = edge[state] as DependencyEdge | FanOutTarget
     const viaHub = hubEdge[state]
     state = previous[state] as number
     path.push({ from: state >> 1, to: step.to, ...toEdgeDetails(step, viaHub, graph) })
@@ -129,11 +146,14 @@ function tracePath(start: number, { previous, edge, hubEdge }: Parents, graph: D
 }
 
 function toEdgeDetails(
-  step: DependencyEdge | HubTarget,
-  viaHub: HubEdge | undefined,
-  graph: DependencyGraph,
+  step: DependencyEdge | FanOutTarget,
+  viaHub: EdgeToFanOut | undefined,
+  graph: TxnDependencyGraph,
 ): Pick<CycleEdge, 'kind' | 'evidence'> {
   if (viaHub === undefined) return { kind: (step as DependencyEdge).kind, evidence: step.evidence }
   const at = Math.max(viaHub.evidence.at, step.evidence.at)
-  return { kind: (graph.hubs[viaHub.hub] as EdgeHub).kind, evidence: { ...viaHub.evidence, ...step.evidence, at } }
+  return {
+    kind: (graph.hubs[viaHub.hub] as DependencyFanOut).kind,
+    evidence: { ...viaHub.evidence, ...step.evidence, at },
+  }
 }

@@ -2,8 +2,8 @@ import type { Value } from '../../engine/protocol.ts'
 import { toJsonWithEdn } from '../edn-literals.ts'
 import { describeClient } from '../operation-strings.ts'
 import { joinWithAnd } from '../strings.ts'
-import { edgeKinds } from './graph.ts'
-import type { DependencyEdge } from './graph.ts'
+import { dependencyEdgeKinds } from './dependency-graph.ts'
+import type { DependencyEdge } from './dependency-graph.ts'
 import { describeRowPredicate } from '../../engine/row-predicate.ts'
 import type { RowPredicate } from '../../engine/row-predicate.ts'
 import type { SelectedRow, Txn } from './transactions.ts'
@@ -17,12 +17,12 @@ export function formatTxnValue(value: Value | undefined): string {
 }
 
 /** Joins names and abbreviates a long list: `T1 and T2`, `T1, T2, T3 and 5 more`. */
-export function formatShortList(names: readonly string[], max = 4): string {
+export function joinNamesAbbreviated(names: readonly string[], max = 4): string {
   const more = names.length - max + 1
   return joinWithAnd(more > 1 ? [...names.slice(0, max - 1), `${more} more`] : names)
 }
 
-export function describeDependency(
+export function describeTxnDependency(
   from: Txn,
   to: Txn,
   { kind, evidence }: Pick<DependencyEdge, 'kind' | 'evidence'>,
@@ -36,13 +36,13 @@ export function describeDependency(
       : `${txn.id} ${describePredicateRead(predicate, seen as readonly SelectedRow[])}`
   const writeText = `${write} of ${formatTxnValue(written)}${predicate === undefined ? '' : ` to ${key}`}`
   switch (kind) {
-    case edgeKinds.process:
+    case dependencyEdgeKinds.process:
       return `${describeClient(from)} ran ${from.id} before ${to.id}`
-    case edgeKinds.realtime:
+    case dependencyEdgeKinds.realtime:
       return `${from.id} was over before ${to.id} began`
-    case edgeKinds.wr:
+    case dependencyEdgeKinds.wr:
       return `${describeRead(to)}, with ${from.id}'s ${isListAppend || predicate !== undefined ? writeText : write}`
-    case edgeKinds.ww:
+    case dependencyEdgeKinds.ww:
       return `${to.id}'s ${write} of ${formatTxnValue(written)} to ${key} came after ${from.id}'s of ${formatTxnValue(overwritten)}`
     default:
       return `${describeRead(from)}, without ${to.id}'s ${writeText}`
@@ -52,5 +52,5 @@ export function describeDependency(
 /** Describes a predicate read, such as `selected rows with value 30 and found x = 30 and y = 30`. */
 export function describePredicateRead(predicate: RowPredicate, rows: readonly SelectedRow[]): string {
   const items = rows.map(([key, value]) => `${key} = ${formatTxnValue(value)}`)
-  return `selected ${describeRowPredicate(predicate)} and found ${items.length === 0 ? 'none' : formatShortList(items)}`
+  return `selected ${describeRowPredicate(predicate)} and found ${items.length === 0 ? 'none' : joinNamesAbbreviated(items)}`
 }

@@ -1,5 +1,5 @@
-import type { Outcome, Value } from '../../engine/protocol.ts'
-import type { Call, History } from '../history.ts'
+import type { OpOutcome, Value } from '../../engine/protocol.ts'
+import type { HistoryCall, OperationHistory } from '../history.ts'
 import { matchesRowPredicate, parseRowPredicate } from '../../engine/row-predicate.ts'
 import type { RowPredicate } from '../../engine/row-predicate.ts'
 
@@ -7,7 +7,7 @@ export interface Txn {
   readonly index: number
   readonly id: string
   readonly process: string
-  readonly outcome: Outcome
+  readonly outcome: OpOutcome
   readonly start: number
   readonly end: number
   readonly ops: readonly MicroOp[]
@@ -45,7 +45,7 @@ const opKinds: Readonly<Record<TxnModel, Readonly<Record<string, MicroOp['does']
 }
 
 /** Parses the calls of a list-append or rw-register history. Throws a user-facing error on other input. */
-export function parseTransactions({ model, calls }: History): readonly Txn[] {
+export function parseTransactions({ model, calls }: OperationHistory): readonly Txn[] {
   if (model !== 'list-append' && model !== 'rw-register') {
     throw new Error(`Isolation is judged of list-append and rw-register histories; this is one of a ${model}.`)
   }
@@ -66,7 +66,7 @@ export function parseTransactions({ model, calls }: History): readonly Txn[] {
   })
 }
 
-function parseOps({ id, does, input, output, outcome }: Call, model: TxnModel): readonly MicroOp[] {
+function parseOps({ id, does, input, output, outcome }: HistoryCall, model: TxnModel): readonly MicroOp[] {
   const hasOutput = outcome === 'ok' && output !== null
   const rawOps = hasOutput ? output : input
   if (does !== 'txn' || !Array.isArray(rawOps)) {
@@ -116,7 +116,7 @@ function malformedOpError(id: string, index: number, rawOp: Value, model: TxnMod
 }
 
 /** A value encoded as a primitive, so that it can be compared with `===` and used as a `Map` key. */
-export type ValueToken = string | number | boolean | null
+export type ComparableValueKey = string | number | boolean | null
 
-export const toValueToken = (value: Value): ValueToken =>
+export const toComparableValueKey = (value: Value): ComparableValueKey =>
   value !== null && typeof value === 'object' ? `list ${JSON.stringify(value)}` : value

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
-import type { History } from '../history.ts'
-import { checkIsolation } from './check.ts'
+import type { OperationHistory } from '../history.ts'
+import { checkIsolation } from './check-isolation.ts'
 import { typesOf, lists, registers } from './testing/elle-notation.ts'
 
 it('detects a cycle that exists under either order of two writes', () => {
-  const ruledOut = (history: History) => checkIsolation(history).rulesOut
+  const ruledOut = (history: OperationHistory) => checkIsolation(history).rulesOut
   // T3 read x from T1 and y from T2, although both wrote both keys.
   expect(typesOf(registers('wx1wy1', 'wx2wy2', 'rx1ry2'))).toEqual(['G-single-item'])
   expect(typesOf(registers('wx1', 'wx2', 'rx1rx2'))).toEqual(['internal', 'G-single-item'])

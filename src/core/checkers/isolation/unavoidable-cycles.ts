@@ -1,16 +1,16 @@
 import { groupBy } from '../../../lib/lists.ts'
-import type { Anomaly, CycleName, CycleSuffix } from './anomalies.ts'
-import { cycleFamilies } from './anomalies.ts'
+import type { IsolationAnomaly, BaseCycleAnomalyType, CycleAnomalySuffix } from './anomalies.ts'
+import { cycleAnomalyFamilies } from './anomalies.ts'
 import { createCycleAnomaly } from './describe-cycle.ts'
 import type { CycleEdge } from './shortest-cycle.ts'
-import { SubgraphExtractor, edgeKinds } from './graph.ts'
-import type { DependencyGraph, EdgeKind } from './graph.ts'
-import { edgeKindsBySuffix, findFirstCycle } from './cycle-patterns.ts'
-import { computeReachability } from './reachability.ts'
-import type { HistoryAnalysis } from './history-analysis.ts'
+import { SubgraphExtractor, dependencyEdgeKinds } from './dependency-graph.ts'
+import type { TxnDependencyGraph, DependencyEdgeKind } from './dependency-graph.ts'
+import { edgeMasksByCycleSuffix, findCycleOfFirstType } from './cycle-patterns.ts'
+import { computeGraphReachability } from './reachability.ts'
+import type { TxnHistoryIndex } from './txn-history-index.ts'
 import type { UnorderedVersion } from './unordered-versions.ts'
-import { stronglyConnectedComponents, getNextPathLayer } from './traversal.ts'
-import type { PathRules } from './traversal.ts'
+import { stronglyConnectedComponents, getRwLayerAfterEdge } from './graph-traversal.ts'
+import type { DependencyPathRules } from './graph-traversal.ts'
 
 /** The maximum number of version pairs to examine. With more pairs, this check is skipped. */
 const MAX_PAIRS = 1_000_000
@@ -26,8 +26,8 @@ interface ForcedPair extends OrderedPair {
 }
 
 interface CycleSpec {
-  readonly name: CycleName
-  readonly suffix: CycleSuffix
+  readonly name: BaseCycleAnomalyType
+  readonly suffix: CycleAnomalySuffix
 }
 
 /**
@@ -36,11 +36,11 @@ interface CycleSpec {
  * unavoidable. `graph` must have no cycle of this type or a more severe one.
  */
 export function findUnavoidableCycle(
-  graph: DependencyGraph,
-  analysis: HistoryAnalysis,
+  graph: TxnDependencyGraph,
+  analysis: TxnHistoryIndex,
   unordered: readonly (readonly UnorderedVersion[])[],
   spec: CycleSpec,
-): Anomaly | undefined {
+): IsolationAnomaly | undefined {
   const groups = unordered.flatMap((versions) => (spec.suffix === '-realtime' ? groupConcurrent(versions) : [versions]))
   if (groups.length === 0) return undefined
   const extractor = new SubgraphExtractor(graph)
@@ -58,7 +58,10 @@ export function findUnavoidableCycle(
 }
 
 const getEdgeMask = ({ suffix }: CycleSpec): number =>
-  edgeKinds.ww | edgeKinds.wr | edgeKindsBySuffix[suffix].rw | edgeKindsBySuffix[suffix].order
+  dependencyEdgeKinds.ww |
+  dependencyEdgeKinds.wr |
+  edgeMasksByCycleSuffix[suffix].rw |
+  edgeMasksByCycleSuffix[suffix].order
 
 /** Groups versions whose transactions overlap in time. Under real-time order, only those are unordered. */
 function groupConcurrent(versions: readonly UnorderedVersion[]): readonly (readonly UnorderedVersion[])[] {
@@ -74,21 +77,24 @@ function groupConcurrent(versions: readonly UnorderedVersion[]): readonly (reado
 }
 
 /** Links each group's versions in a ring. A node on no cycle of the result is on none under any version order. */
-function withGroupRings(graph: DependencyGraph, groups: readonly (readonly UnorderedVersion[])[]): DependencyGraph {
+function withGroupRings(
+  graph: TxnDependencyGraph,
+  groups: readonly (readonly UnorderedVersion[])[],
+): TxnDependencyGraph {
   const edges = graph.edges.map((outgoing) => [...outgoing])
   const evidence = { at: 0 }
   for (const versions of groups) {
     for (const [i, { node, readers }] of versions.entries()) {
       const to = versions[(i + 1) % versions.length]?.node ?? node
-      edges[node]?.push({ to, kind: edgeKinds.ww, evidence })
-      for (const reader of readers) edges[reader]?.push({ to, kind: edgeKinds.rw, evidence })
+      edges[node]?.push({ to, kind: dependencyEdgeKinds.ww, evidence })
+      for (const reader of readers) edges[reader]?.push({ to, kind: dependencyEdgeKinds.rw, evidence })
     }
   }
   return { ...graph, edges }
 }
 
 /** Renumbers versions to the node ids of a subgraph. Drops readers outside it, which are on no cycle. */
-function renumber({ nodes }: DependencyGraph, groups: readonly (readonly UnorderedVersion[])[]): typeof groups {
+function renumber({ nodes }: TxnDependencyGraph, groups: readonly (readonly UnorderedVersion[])[]): typeof groups {
   const ids = new Map(nodes.map((node, i) => [node, i]))
   return groups.map((versions) =>
     versions.map((version) => ({
@@ -101,11 +107,11 @@ function renumber({ nodes }: DependencyGraph, groups: readonly (readonly Unorder
 
 /** Derives forced version orders. Returns them if they form a cycle, otherwise undefined. */
 function forceOrders(
-  graph: DependencyGraph,
+  graph: TxnDependencyGraph,
   groups: readonly (readonly UnorderedVersion[])[],
   spec: CycleSpec,
 ): readonly ForcedPair[] | undefined {
-  const rules: PathRules = {
+  const rules: DependencyPathRules = {
     kinds: getEdgeMask(spec),
     nonadjacentRw: spec.name === 'G-nonadjacent-item',
     singleRw: spec.name === 'G-single-item',
@@ -114,7 +120,7 @@ function forceOrders(
   let open = getOpenPairs(groups, spec)
   while (open.length + forced.length > 0) {
     const priorCount = forced.length
-    const reaches = computeReachability(withOrders(graph, forced), rules)
+    const reaches = computeGraphReachability(withOrders(graph, forced), rules)
     if (!reaches) return undefined
     const closes = (first: UnorderedVersion, second: UnorderedVersion): boolean =>
       closesCycle(reaches, rules, first, second)
@@ -133,13 +139,13 @@ function forceOrders(
 /** Returns true if putting `first` before `second` closes a cycle through the writer or a reader of `first`. */
 function closesCycle(
   reaches: (from: number, to: number) => boolean,
-  rules: PathRules,
+  rules: DependencyPathRules,
   first: UnorderedVersion,
   second: UnorderedVersion,
 ): boolean {
   const from = second.node * 2
   const writer = first.node * 2
-  const afterRw = from + getNextPathLayer(edgeKinds.rw, rules)
+  const afterRw = from + getRwLayerAfterEdge(dependencyEdgeKinds.rw, rules)
   const layer = rules.singleRw === true ? 1 : 0
   return (
     reaches(from, writer) ||
@@ -163,35 +169,35 @@ function getOpenPairs(
 }
 
 /** Returns true if neither a read nor the session or real-time order of `suffix` orders the two versions. */
-function isUnordered(version: UnorderedVersion, other: UnorderedVersion, suffix: CycleSuffix): boolean {
+function isUnordered(version: UnorderedVersion, other: UnorderedVersion, suffix: CycleAnomalySuffix): boolean {
   const [a, b] = [version.write.txn, other.write.txn]
   if (version.earlier.has(other.write) || other.earlier.has(version.write)) return false
   const isSequential = a.end < b.start || b.end < a.start
   return !isSequential || suffix === '' || (suffix === '-process' && a.process !== b.process)
 }
 
-function withOrders(graph: DependencyGraph, orders: readonly OrderedPair[]): DependencyGraph {
+function withOrders(graph: TxnDependencyGraph, orders: readonly OrderedPair[]): TxnDependencyGraph {
   const edges = graph.edges.map((outgoing) => [...outgoing])
   for (const [forcedOrder, { first, second }] of orders.entries()) {
     const { key, value } = first.write
     const { value: written } = second.write
-    const addEdge = (from: number, kind: EdgeKind, evidence: object) => {
+    const addEdge = (from: number, kind: DependencyEdgeKind, evidence: object) => {
       if (from === second.node) return
       edges[from]?.push({ to: second.node, kind, evidence: { key, written, at: Infinity, forcedOrder, ...evidence } })
     }
-    addEdge(first.node, edgeKinds.ww, { overwritten: value })
-    for (const reader of first.readers) addEdge(reader, edgeKinds.rw, { seen: value })
+    addEdge(first.node, dependencyEdgeKinds.ww, { overwritten: value })
+    for (const reader of first.readers) addEdge(reader, dependencyEdgeKinds.rw, { seen: value })
   }
   return { ...graph, edges }
 }
 
 /** Builds the anomaly. Each forced edge is justified by the cycle that the reverse order would create. */
 function describeCycle(
-  graph: DependencyGraph,
+  graph: TxnDependencyGraph,
   forced: readonly ForcedPair[],
-  analysis: HistoryAnalysis,
+  analysis: TxnHistoryIndex,
   spec: CycleSpec,
-): Anomaly | undefined {
+): IsolationAnomaly | undefined {
   const { name, suffix } = spec
   const buildAnomaly = (orders: readonly OrderedPair[], describeProof?: (edge: CycleEdge) => string) => {
     const edges = findCycleAtLeastAsSevere(withOrders(graph, orders), spec)
@@ -206,11 +212,11 @@ function describeCycle(
   })
 }
 
-export function findCycleAtLeastAsSevere(graph: DependencyGraph, spec: CycleSpec): readonly CycleEdge[] | undefined {
-  const names = cycleFamilies[1].slice(0, cycleFamilies[1].indexOf(spec.name as 'G2-item') + 1)
+export function findCycleAtLeastAsSevere(graph: TxnDependencyGraph, spec: CycleSpec): readonly CycleEdge[] | undefined {
+  const names = cycleAnomalyFamilies[1].slice(0, cycleAnomalyFamilies[1].indexOf(spec.name as 'G2-item') + 1)
   const extractor = new SubgraphExtractor(graph)
   for (const nodes of stronglyConnectedComponents(graph, getEdgeMask(spec))) {
-    const cycle = findFirstCycle(extractor.extract(nodes), [...cycleFamilies[0], ...names], spec.suffix)
+    const cycle = findCycleOfFirstType(extractor.extract(nodes), [...cycleAnomalyFamilies[0], ...names], spec.suffix)
     if (cycle)
       return cycle.edges.map((edge) => ({
         ...edge,

@@ -1,9 +1,9 @@
 import { getUnobservedAppends } from './version-order-edges.ts'
-import { inferListOrder } from './list-order.ts'
+import { inferListVersionOrder } from './list-version-order.ts'
 import { inferRegisterVersions } from './register-edges.ts'
-import { toValueToken } from './transactions.ts'
-import type { ValueToken } from './transactions.ts'
-import type { HistoryAnalysis } from './history-analysis.ts'
+import { toComparableValueKey } from './transactions.ts'
+import type { ComparableValueKey } from './transactions.ts'
+import type { TxnHistoryIndex } from './txn-history-index.ts'
 import type { TxnWrite } from './write-index.ts'
 
 /** A version of a key whose order relative to some other versions is unknown. */
@@ -17,7 +17,7 @@ export interface UnorderedVersion {
 
 /** Returns each key's versions that the reads may not order fully. Skips the keys in `knownOrders`. */
 export function findUnorderedVersions(
-  analysis: HistoryAnalysis,
+  analysis: TxnHistoryIndex,
   knownOrders: { has(key: string): boolean } = new Set(),
 ): readonly (readonly UnorderedVersion[])[] {
   // An indeterminate transaction may have aborted, unless one of its writes was read.
@@ -31,8 +31,8 @@ export function findUnorderedVersions(
     .filter(({ length }) => length > 1)
 }
 
-function getListVersions(key: string, analysis: HistoryAnalysis): readonly UnorderedVersion[] {
-  const unobserved = getUnobservedAppends(analysis.listOrders.get(key) ?? inferListOrder(key, []), analysis)
+function getListVersions(key: string, analysis: TxnHistoryIndex): readonly UnorderedVersion[] {
+  const unobserved = getUnobservedAppends(analysis.listOrders.get(key) ?? inferListVersionOrder(key, []), analysis)
   return [...new Map(unobserved.map((write) => [write.txn, write])).values()].map((write) => ({
     write,
     node: write.txn.index,
@@ -41,10 +41,10 @@ function getListVersions(key: string, analysis: HistoryAnalysis): readonly Unord
   }))
 }
 
-function getRegisterVersions(key: string, analysis: HistoryAnalysis): readonly UnorderedVersion[] {
+function getRegisterVersions(key: string, analysis: TxnHistoryIndex): readonly UnorderedVersion[] {
   const { writes, predecessors, reads } = inferRegisterVersions(key, analysis)
-  const readers = new Map<ValueToken, number[]>([...writes.keys()].map((token) => [token, []]))
-  for (const { txn, output } of reads) readers.get(toValueToken(output))?.push(txn.index)
+  const readers = new Map<ComparableValueKey, number[]>([...writes.keys()].map((token) => [token, []]))
+  for (const { txn, output } of reads) readers.get(toComparableValueKey(output))?.push(txn.index)
   return [...writes].map(([token, write]) => {
     const earlier = new Set<TxnWrite>()
     for (

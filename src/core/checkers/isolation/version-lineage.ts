@@ -2,8 +2,8 @@ import type { Value } from '../../engine/protocol.ts'
 import { findVersionWrites } from './version-order-edges.ts'
 import { mayHaveCommitted } from './committed-writes.ts'
 import { inferRegisterVersions } from './register-edges.ts'
-import { toValueToken } from './transactions.ts'
-import type { HistoryAnalysis } from './history-analysis.ts'
+import { toComparableValueKey } from './transactions.ts'
+import type { TxnHistoryIndex } from './txn-history-index.ts'
 import type { TxnWrite } from './write-index.ts'
 
 /** The possible versions of one register, as a forest ordered by which version replaced which. */
@@ -11,21 +11,25 @@ export interface VersionLineage {
   readonly key: string
   readonly initial: Value | undefined
   /** The versions with no known predecessor other than the initial version. */
-  readonly roots: readonly VersionNode[]
+  readonly roots: readonly VersionLineageNode[]
   /** Every version that may have existed, including those whose position is unknown. */
-  readonly all: readonly Pick<VersionNode, 'value' | 'write'>[]
+  readonly all: readonly Pick<VersionLineageNode, 'value' | 'write'>[]
 }
 
-export interface VersionNode {
+export interface VersionLineageNode {
   readonly value: Value
   /** The write that created this version. Undefined if it is unknown or aborted. */
   readonly write: TxnWrite | undefined
-  readonly next: readonly VersionNode[]
+  readonly next: readonly VersionLineageNode[]
 }
 
-export function buildKnownLineage(key: string, values: readonly Value[], analysis: HistoryAnalysis): VersionLineage {
+export function buildKnownVersionLineage(
+  key: string,
+  values: readonly Value[],
+  analysis: TxnHistoryIndex,
+): VersionLineage {
   const writes = findVersionWrites(key, values, analysis)
-  const all: VersionNode[] = []
+  const all: VersionLineageNode[] = []
   for (let i = values.length - 1; i >= 0; i--) {
     all.push({ value: values[i] ?? null, write: writes[i], next: all.slice(-1) })
   }
@@ -33,15 +37,15 @@ export function buildKnownLineage(key: string, values: readonly Value[], analysi
 }
 
 /** Infers a key's lineage from reads: a transaction that reads a version and then writes replaces that version. */
-export function inferVersionLineage(key: string, analysis: HistoryAnalysis): VersionLineage {
+export function inferVersionLineage(key: string, analysis: TxnHistoryIndex): VersionLineage {
   const { writes, predecessors, initial } = inferRegisterVersions(key, analysis)
   const versions = new Map(
     [...writes].map(([token, txnWrite]) => [
       token,
-      { value: txnWrite.value, write: txnWrite, next: [] as VersionNode[] },
+      { value: txnWrite.value, write: txnWrite, next: [] as VersionLineageNode[] },
     ]),
   )
-  const roots: VersionNode[] = []
+  const roots: VersionLineageNode[] = []
   for (const [token, version] of versions) {
     const replaced = predecessors.get(token)
     const siblings = replaced === undefined ? roots : (versions.get(replaced)?.next ?? roots)
@@ -51,7 +55,7 @@ export function inferVersionLineage(key: string, analysis: HistoryAnalysis): Ver
     .filter(({ txn, isFinal }) => isFinal && mayHaveCommitted(txn))
     .map((txnWrite) => ({
       value: txnWrite.value,
-      write: versions.get(toValueToken(txnWrite.value))?.write ?? txnWrite,
+      write: versions.get(toComparableValueKey(txnWrite.value))?.write ?? txnWrite,
     }))
   return { key, initial, roots, all }
 }

@@ -1,13 +1,13 @@
 import { groupBy } from '../../../lib/lists.ts'
 import type { Value } from '../../engine/protocol.ts'
-import { getReadList } from './list-order.ts'
-import type { ListOrder } from './list-order.ts'
-import { getTraceableWrites, txnEndOrZero, mayHaveCommitted, toHubTargets } from './committed-writes.ts'
-import { edgeKinds } from './graph.ts'
-import type { DependencyGraphBuilder } from './graph.ts'
+import { getListReadOutput } from './list-version-order.ts'
+import type { ListVersionOrder } from './list-version-order.ts'
+import { getTraceableWrites, txnEndOrZero, mayHaveCommitted, writesToFanOutTargets } from './committed-writes.ts'
+import { dependencyEdgeKinds } from './dependency-graph.ts'
+import type { DependencyGraphBuilder } from './dependency-graph.ts'
 import type { ObservedRead } from './observed-reads.ts'
-import { toValueToken } from './transactions.ts'
-import type { HistoryAnalysis } from './history-analysis.ts'
+import { toComparableValueKey } from './transactions.ts'
+import type { TxnHistoryIndex } from './txn-history-index.ts'
 import type { TxnWrite } from './write-index.ts'
 
 interface VersionOrder {
@@ -24,7 +24,11 @@ interface VersionOrder {
 }
 
 /** Adds the dependency edges of a list. Appends that no read observed are ordered after the longest read. */
-export function addListEdges(order: ListOrder, analysis: HistoryAnalysis, builder: DependencyGraphBuilder): void {
+export function addListAppendDependencies(
+  order: ListVersionOrder,
+  analysis: TxnHistoryIndex,
+  builder: DependencyGraphBuilder,
+): void {
   const { key, elements, compatible, firstReads, trustedLength } = order
   const unobserved = getUnobservedAppends(order, analysis)
   const writes = findVersionWrites(key, elements, analysis)
@@ -32,26 +36,26 @@ export function addListEdges(order: ListOrder, analysis: HistoryAnalysis, builde
 }
 
 export const getUnobservedAppends = (
-  { key, indexByToken, extraValues }: ListOrder,
-  analysis: HistoryAnalysis,
+  { key, indexByToken, extraValues }: ListVersionOrder,
+  analysis: TxnHistoryIndex,
 ): readonly TxnWrite[] =>
   getTraceableWrites(key, analysis).filter(
-    ({ value }) => !indexByToken.has(toValueToken(value)) && !extraValues.has(toValueToken(value)),
+    ({ value }) => !indexByToken.has(toComparableValueKey(value)) && !extraValues.has(toComparableValueKey(value)),
   )
 
-export function addKnownOrderEdges(
+export function addKnownVersionOrderEdges(
   key: string,
   values: readonly Value[],
-  analysis: HistoryAnalysis,
+  analysis: TxnHistoryIndex,
   builder: DependencyGraphBuilder,
 ): void {
   const initial = analysis.isListAppend ? undefined : analysis.initial(key)
   const indexesByToken = groupBy([...(initial === undefined ? [] : [-1]), ...values.keys()], (index) =>
-    toValueToken(index < 0 ? (initial ?? null) : (values[index] ?? null)),
+    toComparableValueKey(index < 0 ? (initial ?? null) : (values[index] ?? null)),
   )
   const reads = (analysis.reads.get(key) ?? []).flatMap((read) => {
-    const latest = analysis.isListAppend ? getReadList(read).at(-1) : read.output
-    const [index, ...others] = latest === undefined ? [-1] : (indexesByToken.get(toValueToken(latest)) ?? [])
+    const latest = analysis.isListAppend ? getListReadOutput(read).at(-1) : read.output
+    const [index, ...others] = latest === undefined ? [-1] : (indexesByToken.get(toComparableValueKey(latest)) ?? [])
     return index === undefined || others.length > 0 ? [] : [{ read, index }]
   })
   const writes = findVersionWrites(key, values, analysis)
@@ -59,7 +63,7 @@ export function addKnownOrderEdges(
 }
 
 /** Returns the write of each value, or undefined if the write is unknown, ambiguous or aborted. */
-export const findVersionWrites = (key: string, values: readonly Value[], { writes }: HistoryAnalysis) =>
+export const findVersionWrites = (key: string, values: readonly Value[], { writes }: TxnHistoryIndex) =>
   values.map((value) => {
     const write = writes.findUnique(key, value)
     return write && mayHaveCommitted(write.txn) ? write : undefined
@@ -68,8 +72,8 @@ export const findVersionWrites = (key: string, values: readonly Value[], { write
 function addOrderEdges(order: VersionOrder, builder: DependencyGraphBuilder): void {
   const last = addWriteEdges(order, builder)
   const { key, unobserved } = order
-  for (const { to, evidence } of last ? toHubTargets(unobserved) : []) {
-    builder.addEdge((last as TxnWrite).txn.index, to, edgeKinds.ww, {
+  for (const { to, evidence } of last ? writesToFanOutTargets(unobserved) : []) {
+    builder.addEdge((last as TxnWrite).txn.index, to, dependencyEdgeKinds.ww, {
       key,
       overwritten: (last as TxnWrite).value,
       ...evidence,
@@ -87,7 +91,7 @@ function addWriteEdges(
   for (const [index, write] of writes.entries()) {
     if (write === undefined) continue
     if (last) {
-      builder.addEdge(last.txn.index, write.txn.index, edgeKinds.ww, {
+      builder.addEdge(last.txn.index, write.txn.index, dependencyEdgeKinds.ww, {
         key,
         overwritten: last.value,
         written: write.value,
@@ -108,18 +112,23 @@ function addReadEdges(
 ): void {
   const previousIndexes = previousDefinedIndexes(writes)
   const nextIndexes = nextDefinedIndexes(writes)
-  const hub = builder.addHub(edgeKinds.rw, toHubTargets(unobserved))
+  const hub = builder.addHub(dependencyEdgeKinds.rw, writesToFanOutTargets(unobserved))
   for (const { read, index } of reads) {
     const { index: reader, end } = read.txn
     const evidence = { key, seen: read.output, at: end, ...(index >= trustedLength && markIfInconsistent(read)) }
     const source = writes[previousIndexes[index] ?? -1]
-    if (source) builder.addEdge(source.txn.index, reader, edgeKinds.wr, { ...evidence, written: source.value })
+    if (source)
+      builder.addEdge(source.txn.index, reader, dependencyEdgeKinds.wr, { ...evidence, written: source.value })
     const next = nextIndexes[index + 1] ?? -1
     const nextWrite = writes[next]
     if (nextWrite === undefined) builder.addHubEdge(reader, hub, 0, evidence)
     else {
       const at = Math.max(end, observedAt(firstReads[next], nextWrite))
-      builder.addEdge(reader, nextWrite.txn.index, edgeKinds.rw, { ...evidence, written: nextWrite.value, at })
+      builder.addEdge(reader, nextWrite.txn.index, dependencyEdgeKinds.rw, {
+        ...evidence,
+        written: nextWrite.value,
+        at,
+      })
     }
   }
 }

@@ -1,7 +1,7 @@
 import { groupBy } from '../../../lib/lists.ts'
 import type { Value } from '../../engine/protocol.ts'
-import { toValueToken } from './transactions.ts'
-import type { ValueToken, Txn } from './transactions.ts'
+import { toComparableValueKey } from './transactions.ts'
+import type { ComparableValueKey, Txn } from './transactions.ts'
 
 export interface TxnWrite {
   readonly txn: Txn
@@ -12,10 +12,10 @@ export interface TxnWrite {
 }
 
 /** An index of writes by key and value. A read can be traced to a write only if the value is unique. */
-export class WriteIndex {
+export class TxnWritesByKeyAndValue {
   readonly byKey: ReadonlyMap<string, readonly TxnWrite[]>
-  readonly #byValue: ReadonlyMap<string, ReadonlyMap<ValueToken, readonly TxnWrite[]>>
-  readonly #unkeyed: ReadonlySet<ValueToken>
+  readonly #byValue: ReadonlyMap<string, ReadonlyMap<ComparableValueKey, readonly TxnWrite[]>>
+  readonly #unkeyed: ReadonlySet<ComparableValueKey>
   /** For each key, an increment with an unknown result. Committed writes always record a literal value. */
   readonly increments: ReadonlyMap<string, TxnWrite>
 
@@ -23,12 +23,12 @@ export class WriteIndex {
 
   /** `getInitial` returns undefined for an unknown initial value. The key may then start as null (absent). */
   constructor(txns: readonly Txn[], getInitial: (key: string) => Value | undefined) {
-    this.mayBeInitial = (key, value) => toValueToken(getInitial(key) ?? null) === toValueToken(value)
+    this.mayBeInitial = (key, value) => toComparableValueKey(getInitial(key) ?? null) === toComparableValueKey(value)
     this.byKey = groupBy(txns.flatMap(getWrites), ({ key }) => key)
     this.#byValue = new Map(
-      [...this.byKey].map(([key, writes]) => [key, groupBy(writes, ({ value }) => toValueToken(value))]),
+      [...this.byKey].map(([key, writes]) => [key, groupBy(writes, ({ value }) => toComparableValueKey(value))]),
     )
-    this.#unkeyed = new Set(txns.flatMap(({ unkeyedWrites }) => unkeyedWrites.map(toValueToken)))
+    this.#unkeyed = new Set(txns.flatMap(({ unkeyedWrites }) => unkeyedWrites.map(toComparableValueKey)))
     const increments = [...this.byKey.values()]
       .flat()
       .filter(({ txn, value }) => txn.outcome !== 'ok' && isIncrement(value))
@@ -38,12 +38,12 @@ export class WriteIndex {
   /** Returns true if any write may have produced `value`, including writes with an unknown key or result. */
   mayHaveWritten(key: string, value: Value): boolean {
     if (typeof value === 'number' && this.increments.has(key)) return true
-    return this.findAll(key, value).length > 0 || this.#unkeyed.has(toValueToken(value))
+    return this.findAll(key, value).length > 0 || this.#unkeyed.has(toComparableValueKey(value))
   }
 
   /** Returns all writes of `value` to `key`, including those of aborted transactions. */
   findAll(key: string, value: Value): readonly TxnWrite[] {
-    return this.#byValue.get(key)?.get(toValueToken(value)) ?? []
+    return this.#byValue.get(key)?.get(toComparableValueKey(value)) ?? []
   }
 
   /** Returns the only write of `value` to `key`. Undefined if not unique, or if `value` may be initial. */
@@ -62,7 +62,7 @@ export class WriteIndex {
   }
 
   ambiguousKeys(): readonly string[] {
-    const isAmbiguous = (values: ReadonlyMap<ValueToken, readonly TxnWrite[]>): boolean =>
+    const isAmbiguous = (values: ReadonlyMap<ComparableValueKey, readonly TxnWrite[]>): boolean =>
       [...values.values()].some((writes) => writes.length > 1)
     return [...this.#byValue].filter(([, values]) => isAmbiguous(values)).map(([key]) => key)
   }

@@ -1,25 +1,25 @@
 import { partitionPoint } from '../../../lib/lists.ts'
-import { decodeReads } from './zones/decode-reads.ts'
-import { buildSetLayout } from './zones/set-layout.ts'
-import { buildVersionLayout } from './zones/version-layout.ts'
-import type { CallConflict, ClusterLayout } from './zones/cluster-layout.ts'
-import { runZoneTest } from './zones/zones.ts'
+import { mapReadsToVersions } from './zones/map-reads-to-versions.ts'
+import { buildSetWriteClusters } from './zones/set-write-clusters.ts'
+import { buildVersionWriteClusters } from './zones/version-write-clusters.ts'
+import type { NonLinearizableCalls, WriteClusterLayout } from './zones/write-cluster-layout.ts'
+import { checkLinearizableByZones } from './zones/gibbons-korach-zone-test.ts'
 import { createSequentialModel } from './models/create-model.ts'
 import { isQueueModel } from './problem.ts'
-import type { PrefixResult, PrefixChecker, LinearizabilityProblem } from './problem.ts'
+import type { HistoryPrefixResult, HistoryPrefixChecker, LinearizabilityProblem } from './problem.ts'
 import { createQueueChecker } from './queue-checker.ts'
-import { findLinearization } from './search/search.ts'
-import type { LinearizationBounds } from './search/search.ts'
-import { buildSearchInput } from './search/search-input.ts'
+import { findLinearization } from './search/find-linearization.ts'
+import type { LinearizationSearchLimits } from './search/find-linearization.ts'
+import { buildLinearizationInput } from './search/search-input.ts'
 
 /** Returns an O(n log n) linearizability checker, or null if some read cannot be traced to its writer. */
-export function createZoneChecker(problem: LinearizabilityProblem): PrefixChecker | null {
+export function createZoneTestChecker(problem: LinearizabilityProblem): HistoryPrefixChecker | null {
   if (isQueueModel(problem.model)) return createQueueChecker(problem)
   const layoutAt = createLayoutBuilder(problem)
   if (layoutAt === null) return null
   return (until) => {
     const layout = layoutAt(until)
-    const result = 'knownAt' in layout ? { conflict: layout } : runZoneTest(layout)
+    const result = 'knownAt' in layout ? { conflict: layout } : checkLinearizableByZones(layout)
     if ('order' in result) return { holds: true, order: result.order }
     // An unknown initial value is inferred from other responses, so the conflict's position is unreliable.
     const isInitialKnown = problem.initial !== 'any'
@@ -35,17 +35,20 @@ export function createZoneChecker(problem: LinearizabilityProblem): PrefixChecke
 
 function createLayoutBuilder(
   problem: LinearizabilityProblem,
-): ((until: number) => ClusterLayout | CallConflict) | null {
+): ((until: number) => WriteClusterLayout | NonLinearizableCalls) | null {
   const { model, initial, calls } = problem
-  if (model === 'set') return (until) => buildSetLayout(calls, initial, until)
-  const decoded = decodeReads(problem)
-  return decoded && ((until) => buildVersionLayout(calls, decoded, until))
+  if (model === 'set') return (until) => buildSetWriteClusters(calls, initial, until)
+  const decoded = mapReadsToVersions(problem)
+  return decoded && ((until) => buildVersionWriteClusters(calls, decoded, until))
 }
 
-export function createSearchChecker(problem: LinearizabilityProblem, bounds: LinearizationBounds): PrefixChecker {
+export function createWingGongChecker(
+  problem: LinearizabilityProblem,
+  bounds: LinearizationSearchLimits,
+): HistoryPrefixChecker {
   const model = createSequentialModel(problem)
   return (until) => {
-    const result = findLinearization(buildSearchInput(problem.calls, model, until), bounds)
+    const result = findLinearization(buildLinearizationInput(problem.calls, model, until), bounds)
     if (result.holds !== false) return result
     return {
       holds: false,
@@ -61,10 +64,10 @@ export function createSearchChecker(problem: LinearizabilityProblem, bounds: Lin
  * prefix-closed. `ends` are the sorted response positions. Returns null if a check is inconclusive.
  */
 export function findFirstViolatingResponse(
-  check: PrefixChecker,
-  violation: PrefixResult & { holds: false },
+  check: HistoryPrefixChecker,
+  violation: HistoryPrefixResult & { holds: false },
   ends: readonly number[],
-): (PrefixResult & { holds: false; at: number }) | null {
+): (HistoryPrefixResult & { holds: false; at: number }) | null {
   let result = violation
   let low = Math.max(0, countUpTo(ends, violation.from) - 1)
   let high = Math.min(ends.length, countUpTo(ends, violation.to)) - 1

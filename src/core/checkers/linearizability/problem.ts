@@ -1,18 +1,24 @@
 import type { Value } from '../../engine/protocol.ts'
-import { isLinearizabilityModel, modelSupports, type Call, type InitialValue, type ModelName } from '../history.ts'
+import {
+  isLinearizabilityModel,
+  modelSupportsOpKind,
+  type HistoryCall,
+  type HistoryInitialValue,
+  type HistoryModelName,
+} from '../history.ts'
 
 /** The input of one linearizability check: the calls on one key, or on all keys of a multi-register. */
 export interface LinearizabilityProblem {
-  readonly model: ModelName
-  readonly initial: InitialValue
+  readonly model: HistoryModelName
+  readonly initial: HistoryInitialValue
   /** The calls in invocation order, without failed calls and incomplete reads, which have no effect. */
-  readonly calls: readonly Call[]
+  readonly calls: readonly HistoryCall[]
   /** The keys to which some call writes null. The key is `''` for every model except the multi-register. */
   readonly keysWithNullWrites: ReadonlySet<string>
 }
 
 /** The result of checking a prefix of the history. Calls are identified by their index in the problem. */
-export type PrefixResult =
+export type HistoryPrefixResult =
   | { readonly holds: true; readonly order: readonly number[] }
   | {
       readonly holds: false
@@ -27,53 +33,54 @@ export type PrefixResult =
   | { readonly holds: null; readonly order?: readonly number[] }
 
 /** Checks the history up to and including position `until`. Calls that complete later count as pending. */
-export type PrefixChecker = (until: number) => PrefixResult
+export type HistoryPrefixChecker = (until: number) => HistoryPrefixResult
 
 export function createLinearizabilityProblem(
-  model: ModelName,
-  initial: InitialValue,
-  history: readonly Call[],
+  model: HistoryModelName,
+  initial: HistoryInitialValue,
+  history: readonly HistoryCall[],
 ): LinearizabilityProblem {
   const calls = history.filter(isRelevant).sort((a, b) => a.start - b.start)
   return { model, initial, calls, keysWithNullWrites: new Set(calls.flatMap(getNullWriteKeys)) }
 }
 
-function getNullWriteKeys(call: Call): readonly string[] {
+function getNullWriteKeys(call: HistoryCall): readonly string[] {
   if (call.does === 'write') return call.input === null ? [''] : []
   if (call.does === 'cas') return getCasArgs(call)[1] === null ? [''] : []
   if (call.does !== 'txn') return []
-  return getTxnOps({ ...call, outcome: 'unknown' })
+  return getMultiRegisterOps({ ...call, outcome: 'unknown' })
     .filter(({ value }) => value === null)
     .map(({ key }) => key)
 }
 
-const isRelevant = ({ outcome, does }: Call): boolean => outcome !== 'failed' && (outcome === 'ok' || does !== 'read')
+const isRelevant = ({ outcome, does }: HistoryCall): boolean =>
+  outcome !== 'failed' && (outcome === 'ok' || does !== 'read')
 
-export function whyNotCheckable({ model, initial, calls }: LinearizabilityProblem): string | null {
+export function whyHistoryNotCheckable({ model, initial, calls }: LinearizabilityProblem): string | null {
   if (model === 'list-append' || model === 'rw-register')
     return `A history of ${model} is judged for isolation, not for linearizability.`
   if (!isLinearizabilityModel(model))
     return `The ${model} workload is checked by Maelstrom's rule, not for linearizability.`
-  const unsupported = calls.find(({ does }) => !modelSupports(model, does))
+  const unsupported = calls.find(({ does }) => !modelSupportsOpKind(model, does))
   if (unsupported !== undefined) return `A ${model} has no operation ${unsupported.does}.`
   return isQueueModel(model) && initial === 'any'
     ? 'What comes out of a queue tells nothing unless it is known what was in it at first.'
     : null
 }
 
-export const isQueueModel = (model: ModelName): boolean => model === 'fifo-queue' || model === 'unordered-queue'
+export const isQueueModel = (model: HistoryModelName): boolean => model === 'fifo-queue' || model === 'unordered-queue'
 
-export function getCasArgs({ input }: Call): readonly [expected: Value, next: Value] {
+export function getCasArgs({ input }: HistoryCall): readonly [expected: Value, next: Value] {
   const [expected = null, next = null] = Array.isArray(input) ? (input as readonly Value[]) : [input]
   return [expected, next]
 }
 
 /** Returns true if a compare-and-set, acquire or release call completed but was rejected. */
-export const callReturnedFalse = ({ outcome, output }: Call): boolean => outcome === 'ok' && output === false
+export const callReturnedFalse = ({ outcome, output }: HistoryCall): boolean => outcome === 'ok' && output === false
 
-export const isRead = ({ does }: Call): boolean => does === 'read'
+export const isReadCall = ({ does }: HistoryCall): boolean => does === 'read'
 
-/** Returns false for a read of null that matches any state (see `canNullMatchAny`), and true for any other read. */
+/** Returns false for a read of null that matches any state (see `canNullReadMatchAny`), and true for any other read. */
 export function isInformativeRead(
   { model, initial, keysWithNullWrites }: LinearizabilityProblem,
   value: Value,
@@ -83,27 +90,27 @@ export function isInformativeRead(
   if (initial === 'any') return false
   if (model === 'list' || model === 'set') return true
   const initialValue = model === 'multi-register' ? (pairsToMap(initial.value).get(key) ?? null) : initial.value
-  return !canNullMatchAny({ value: initialValue }, keysWithNullWrites.has(key))
+  return !canNullReadMatchAny({ value: initialValue }, keysWithNullWrites.has(key))
 }
 
 /**
  * Returns true if a read of null matches any value: the initial value is unknown, or the object never holds null.
  * Knossos histories use null in this way for a read with an unknown result.
  */
-export const canNullMatchAny = (initial: InitialValue, writesNull: boolean): boolean =>
+export const canNullReadMatchAny = (initial: HistoryInitialValue, writesNull: boolean): boolean =>
   initial === 'any' || (initial.value !== null && !writesNull)
 
 export const pairsToMap = (pairs: Value): ReadonlyMap<string, Value> =>
   new Map((Array.isArray(pairs) ? pairs : []) as readonly (readonly [string, Value])[])
 
-export interface TxnOp {
+export interface MultiRegisterOp {
   readonly isRead: boolean
   readonly key: string
   readonly value: Value
 }
 
 /** Returns the operations of a multi-register transaction. Omits the reads if there is no response. */
-export function getTxnOps({ outcome, input, output }: Call): readonly TxnOp[] {
+export function getMultiRegisterOps({ outcome, input, output }: HistoryCall): readonly MultiRegisterOp[] {
   const hasOutput = outcome === 'ok' && Array.isArray(output)
   const ops = ((hasOutput ? output : input) ?? []) as readonly (readonly [string, string, Value?])[]
   return ops
@@ -115,12 +122,12 @@ export function getTxnOps({ outcome, input, output }: Call): readonly TxnOp[] {
     .filter((op) => hasOutput || !op.isRead)
 }
 
-export const asText = (value: Value): string =>
+export const valueAsText = (value: Value): string =>
   value === null ? '' : typeof value === 'string' ? value : JSON.stringify(value)
 
-export const asNumber = (value: Value): number => (typeof value === 'number' ? value : 0)
+export const valueAsNumber = (value: Value): number => (typeof value === 'number' ? value : 0)
 
-export const asList = (value: Value): readonly Value[] =>
+export const valueAsList = (value: Value): readonly Value[] =>
   value === null ? [] : Array.isArray(value) ? (value as readonly Value[]) : [value]
 
 export const isSameJson = (a: Value, b: Value): boolean => a === b || JSON.stringify(a) === JSON.stringify(b)
@@ -130,4 +137,9 @@ export const isSameValue = (a: Value | undefined, b: Value): boolean =>
   a === b || (Array.isArray(a) && Array.isArray(b) && isSameJson(a, b))
 
 /** Returns the call as if it had no response. */
-export const asPending = (call: Call): Call => ({ ...call, outcome: 'unknown', output: null, end: Infinity })
+export const asPending = (call: HistoryCall): HistoryCall => ({
+  ...call,
+  outcome: 'unknown',
+  output: null,
+  end: Infinity,
+})

@@ -1,7 +1,7 @@
 import { partitionPoint, groupBy } from '../../../lib/lists.ts'
-import type { Call } from '../history.ts'
-import { asList } from './problem.ts'
-import type { PrefixResult, PrefixChecker, LinearizabilityProblem } from './problem.ts'
+import type { HistoryCall } from '../history.ts'
+import { valueAsList } from './problem.ts'
+import type { HistoryPrefixResult, HistoryPrefixChecker, LinearizabilityProblem } from './problem.ts'
 
 type Interval = readonly [from: number, to: number]
 
@@ -27,16 +27,16 @@ const NEVER: Interval = [Infinity, Infinity]
  * Returns a search-free checker for a queue of unique values, or null if a value is enqueued twice. Every violation
  * involves one element, two elements or an empty dequeue (Henzinger, Sezgin & Vafeiadis, CONCUR 2013).
  */
-export function createQueueChecker(problem: LinearizabilityProblem): PrefixChecker | null {
+export function createQueueChecker(problem: LinearizabilityProblem): HistoryPrefixChecker | null {
   const { model, initial, calls } = problem
-  const initialItems = initial === 'any' ? [] : asList(initial.value)
+  const initialItems = initial === 'any' ? [] : valueAsList(initial.value)
   const enqueued = calls.flatMap(({ does, input }) => (does === 'enqueue' ? [input] : []))
   if (
     new Set([...initialItems, ...enqueued].map((value) => JSON.stringify(value))).size <
     initialItems.length + enqueued.length
   )
     return null
-  return (until): PrefixResult => {
+  return (until): HistoryPrefixResult => {
     const started = calls.filter(({ start }) => start <= until)
     const spans = getSpans(started, until)
     const elements = matchElements(
@@ -58,14 +58,14 @@ export function createQueueChecker(problem: LinearizabilityProblem): PrefixCheck
 }
 
 /** Returns each call's interval, renumbered to even positions so that there is a gap between any two events. */
-function getSpans(calls: readonly Call[], until: number): readonly Interval[] {
+function getSpans(calls: readonly HistoryCall[], until: number): readonly Interval[] {
   const positions = calls.flatMap(({ start, end }) => (end <= until && end !== Infinity ? [start, end] : [start]))
   const ranks = new Map(positions.toSorted((a, b) => a - b).map((moment, rank) => [moment, 2 * rank]))
   return calls.map(({ start, end }) => [ranks.get(start) ?? 0, (end <= until ? ranks.get(end) : undefined) ?? Infinity])
 }
 
 const findEmptyDequeues = (
-  calls: readonly Call[],
+  calls: readonly HistoryCall[],
   spans: readonly Interval[],
 ): readonly (readonly [number, Interval])[] =>
   calls.flatMap(({ does, output }, index) => {
@@ -75,7 +75,7 @@ const findEmptyDequeues = (
 
 /** Pairs each enqueue with its dequeue. Pending dequeues are assigned to the oldest remaining elements. */
 function matchElements(
-  calls: readonly Call[],
+  calls: readonly HistoryCall[],
   spans: readonly Interval[],
   initialItems: readonly string[],
 ): readonly Element[] | Violation {

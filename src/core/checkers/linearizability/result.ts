@@ -1,4 +1,4 @@
-import type { InitialValue, ModelName, Call } from '../history.ts'
+import type { HistoryInitialValue, HistoryModelName, HistoryCall } from '../history.ts'
 import type { LinearizabilityProblem } from './problem.ts'
 
 /** The result of a linearizability check, as plain data. `why` is a one-sentence explanation for the user. */
@@ -25,12 +25,12 @@ export interface LinearizabilityViolation {
   /** The longest linearization of the key's calls up to the culprit's response, without the culprit. */
   readonly order: readonly string[]
   /** The positions in `order` at which the culprit was tried, each with the reason why it is illegal there. */
-  readonly places: readonly RejectedPosition[]
+  readonly places: readonly RejectedLinearizationPoint[]
   /** Another model under which the history is valid, if the model was guessed. */
-  readonly holdsAs?: ModelName
+  readonly holdsAs?: HistoryModelName
 }
 
-export interface RejectedPosition {
+export interface RejectedLinearizationPoint {
   /** The id of the call that the culprit would follow, or null for the first position. */
   readonly after: string | null
   readonly why: string
@@ -40,9 +40,9 @@ interface Inconclusive {
   readonly holds: null
   readonly why: string
   /** An initial value that makes the history linearizable, if the history states none. */
-  readonly holdsIf?: InitialValue
+  readonly holdsIf?: HistoryInitialValue
   /** A model under which the history is valid, if the history states none. */
-  readonly holdsAs?: ModelName
+  readonly holdsAs?: HistoryModelName
 }
 
 /** The input for explaining a violation. */
@@ -50,7 +50,7 @@ export interface ViolationContext {
   readonly full: LinearizabilityProblem
   /** The history truncated at the culprit's response. */
   readonly prefix: LinearizabilityProblem
-  readonly culprit: Call
-  readonly counterexample: readonly Call[]
-  readonly positions: readonly RejectedPosition[]
+  readonly culprit: HistoryCall
+  readonly counterexample: readonly HistoryCall[]
+  readonly positions: readonly RejectedLinearizationPoint[]
 }

@@ -1,22 +1,22 @@
 import { groupBy } from '../../../lib/lists.ts'
-import { groupCallsByKey, type Call, type History, type ModelName } from '../history.ts'
-import { asNumber } from '../linearizability/problem.ts'
+import { groupCallsByKey, type HistoryCall, type OperationHistory, type HistoryModelName } from '../history.ts'
+import { valueAsNumber } from '../linearizability/problem.ts'
 import { toJsonWithEdn } from '../edn-literals.ts'
 import {
   describeCall,
-  contrastValues,
+  formatDifferingValues,
   abbreviateValue,
   describeCompletionTime,
   describeInvocationTime,
 } from '../operation-strings.ts'
 import { countWithNoun } from '../strings.ts'
 import { checkEventualCounter } from './counter.ts'
-import type { WorkloadFinding, WorkloadResult } from './result.ts'
+import type { MaelstromKeyResult, MaelstromCheckResult } from './result.ts'
 import { checkEventualSet } from './set.ts'
 
 interface Workload {
   readonly rule: string
-  readonly check: (calls: readonly Call[], initial: number) => WorkloadFinding
+  readonly check: (calls: readonly HistoryCall[], initial: number) => MaelstromKeyResult
 }
 
 const eventualSet: Workload = {
@@ -30,7 +30,7 @@ const eventualCounter: Workload = {
 }
 
 /** The Maelstrom workloads (github.com/jepsen-io/maelstrom) that need neither linearizability nor isolation. */
-const workloads: Partial<Record<ModelName, Workload>> = {
+const workloads: Partial<Record<HistoryModelName, Workload>> = {
   echo: { rule: 'Every echo request must get a response with the same payload.', check: checkEcho },
   'unique-ids': { rule: 'No two successful requests may return the same ID.', check: checkUniqueIds },
   broadcast: eventualSet,
@@ -40,12 +40,12 @@ const workloads: Partial<Record<ModelName, Workload>> = {
 }
 
 /** Checks each key by Maelstrom's rule for the history's model. Returns undefined for other models. */
-export function checkMaelstromWorkload({ model, initial, calls }: History): WorkloadResult | undefined {
+export function checkMaelstromWorkload({ model, initial, calls }: OperationHistory): MaelstromCheckResult | undefined {
   const workload = workloads[model]
   if (!workload) return undefined
   const findings = [...groupCallsByKey(calls)].map(([key, keyCalls]) => ({
     key,
-    ...workload.check(keyCalls, initial === 'any' ? 0 : asNumber(initial.value)),
+    ...workload.check(keyCalls, initial === 'any' ? 0 : valueAsNumber(initial.value)),
   }))
   const worst = findings.find(({ holds }) => holds === false) ?? findings.find(({ holds }) => holds === null)
   const { key, holds, why, operations } = worst ??
@@ -55,7 +55,7 @@ export function checkMaelstromWorkload({ model, initial, calls }: History): Work
 }
 
 /** Maelstrom also counts a request that failed or timed out as an error. */
-function checkEcho(calls: readonly Call[]): WorkloadFinding {
+function checkEcho(calls: readonly HistoryCall[]): MaelstromKeyResult {
   const wrong = calls.filter(
     ({ outcome, input, output }) => outcome !== 'ok' || toJsonWithEdn(input) !== toJsonWithEdn(output),
   )
@@ -66,7 +66,7 @@ function checkEcho(calls: readonly Call[]): WorkloadFinding {
       why: `Every response has the payload of its request (${calls.length} checked).`,
       operations: [],
     }
-  const [sent, received] = contrastValues(first.input, first.output)
+  const [sent, received] = formatDifferingValues(first.input, first.output)
   const result =
     first.outcome === 'ok' ? `returned ${received} ${describeCompletionTime(first)}` : 'got no successful response'
   return {
@@ -76,7 +76,7 @@ function checkEcho(calls: readonly Call[]): WorkloadFinding {
   }
 }
 
-function checkUniqueIds(calls: readonly Call[]): WorkloadFinding {
+function checkUniqueIds(calls: readonly HistoryCall[]): MaelstromKeyResult {
   const generated = calls.filter(({ outcome }) => outcome === 'ok')
   if (generated.length === 0) return { holds: null, why: 'No request returned an ID.', operations: [] }
   const duplicates = [...groupBy(generated, ({ output }) => toJsonWithEdn(output)).values()].filter(

@@ -1,8 +1,8 @@
-import type { Call } from '../history.ts'
-import { isRead, asNumber } from '../linearizability/problem.ts'
-import { describeCompletion } from '../operation-strings.ts'
+import type { HistoryCall } from '../history.ts'
+import { isReadCall, valueAsNumber } from '../linearizability/problem.ts'
+import { describeCallResponse } from '../operation-strings.ts'
 import { countWithNoun } from '../strings.ts'
-import type { WorkloadFinding } from './result.ts'
+import type { MaelstromKeyResult } from './result.ts'
 
 /** A range of integers with inclusive bounds. */
 type Range = readonly [from: number, to: number]
@@ -11,19 +11,19 @@ type Range = readonly [from: number, to: number]
 const MAX_RANGES = 20_000
 
 /** Checks Maelstrom's `g-counter` and `pn-counter` workloads: every final read must be a possible sum of the adds. */
-export function checkEventualCounter(calls: readonly Call[], initial: number): WorkloadFinding {
-  const adds = calls.filter((call) => !isRead(call))
+export function checkEventualCounter(calls: readonly HistoryCall[], initial: number): MaelstromKeyResult {
+  const adds = calls.filter((call) => !isReadCall(call))
   const isMarked = calls.some(({ isFinal }) => isFinal)
   const reads = (isMarked ? calls.filter(({ isFinal }) => isFinal) : inferFinalReads(calls)).filter(
-    (call) => isRead(call) && call.outcome === 'ok',
+    (call) => isReadCall(call) && call.outcome === 'ok',
   )
-  const undecided = (why: string): WorkloadFinding => ({ holds: null, why, operations: [] })
+  const undecided = (why: string): MaelstromKeyResult => ({ holds: null, why, operations: [] })
   if (reads.length === 0)
     return undecided(
       'No final read succeeded. The rule needs a read that is marked :final? or starts after the last add.',
     )
-  const sum = adds.reduce((total, add) => total + (add.outcome === 'ok' ? asNumber(add.input) : 0), initial)
-  const unknown = adds.filter(({ outcome }) => outcome === 'unknown').map(({ input }) => asNumber(input))
+  const sum = adds.reduce((total, add) => total + (add.outcome === 'ok' ? valueAsNumber(add.input) : 0), initial)
+  const unknown = adds.filter(({ outcome }) => outcome === 'unknown').map(({ input }) => valueAsNumber(input))
   const ranges = possibleSums(sum, unknown)
   if (!ranges) return undecided(`The ${unknown.length} adds with an unknown outcome have too many possible sums.`)
   const allowed =
@@ -43,13 +43,13 @@ export function checkEventualCounter(calls: readonly Call[], initial: number): W
   }
   return {
     holds: false,
-    why: `A final read is wrong (${wrong.length} of ${reads.length}): ${describeCompletion(first)}, but ${allowed}.${inferred}`,
+    why: `A final read is wrong (${wrong.length} of ${reads.length}): ${describeCallResponse(first)}, but ${allowed}.${inferred}`,
     operations: wrong.map(({ id }) => id),
   }
 }
 
 /** Returns each process's last read, if it starts after every add has completed (or started, if indeterminate). */
-export function inferFinalReads<T extends Pick<Call, 'does' | 'process' | 'start' | 'end'>>(
+export function inferFinalReads<T extends Pick<HistoryCall, 'does' | 'process' | 'start' | 'end'>>(
   calls: readonly T[],
 ): readonly T[] {
   const quietFrom = calls.reduce(

@@ -1,5 +1,5 @@
 /** The result of one of Maelstrom's workload checks. Plain data. */
-export interface WorkloadResult {
+export interface MaelstromCheckResult {
   /** `null` if the history has too little data for the rule. */
   readonly holds: boolean | null
   readonly why: string
@@ -10,4 +10,4 @@ export interface WorkloadResult {
 }
 
 /** The result for the calls on one key. */
-export type WorkloadFinding = Omit<WorkloadResult, 'rule'>
+export type MaelstromKeyResult = Omit<MaelstromCheckResult, 'rule'>

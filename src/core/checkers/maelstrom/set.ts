@@ -1,34 +1,34 @@
 import type { Value } from '../../engine/protocol.ts'
-import type { Call } from '../history.ts'
-import { asList, isRead } from '../linearizability/problem.ts'
+import type { HistoryCall } from '../history.ts'
+import { valueAsList, isReadCall } from '../linearizability/problem.ts'
 import { toJsonWithEdn } from '../edn-literals.ts'
 import { describeCall, abbreviateValue, describeCompletionTime, describeInvocationTime } from '../operation-strings.ts'
 import { countWithNoun } from '../strings.ts'
-import type { WorkloadFinding } from './result.ts'
+import type { MaelstromKeyResult } from './result.ts'
 
 interface Element {
-  readonly add: Call
+  readonly add: HistoryCall
   /** The first call whose completion proved that the element exists: its add, or a read. */
-  known?: Call
+  known?: HistoryCall
   /** The last-invoked read that contained the element (`present`), and the last that did not (`absent`). */
-  present?: Call
-  absent?: Call
+  present?: HistoryCall
+  absent?: HistoryCall
 }
 
 /**
  * Jepsen's `set-full` check, which Maelstrom uses for broadcast and g-set. An element is stable if the last read to start contains it.
  * It is lost if that read lacks it and started after the element was known to exist.
  */
-export function checkEventualSet(calls: readonly Call[]): WorkloadFinding {
+export function checkEventualSet(calls: readonly HistoryCall[]): MaelstromKeyResult {
   const { elements, unexpected } = trackElements(calls)
-  const startOf = (call: Call | undefined): number => call?.start ?? -Infinity
+  const startOf = (call: HistoryCall | undefined): number => call?.start ?? -Infinity
   const missed = elements.filter(({ known, absent }) => known && known.end < startOf(absent))
   const lost = missed.filter(({ present, absent }) => startOf(present) < startOf(absent))
   const stable = elements.filter(({ present, absent }) => startOf(absent) < startOf(present))
   const [first] = lost
   if (first?.known && first.absent) {
     const { add, known, absent } = first
-    const evidence = isRead(known) ? 'returned it' : 'was acknowledged'
+    const evidence = isReadCall(known) ? 'returned it' : 'was acknowledged'
     const more = lost.length > 1 ? ` ${lost.length} of ${elements.length} elements are lost.` : ''
     return {
       holds: false,
@@ -54,15 +54,15 @@ export function checkEventualSet(calls: readonly Call[]): WorkloadFinding {
   return { holds: true, why: sentences.filter(Boolean).join(' '), operations: [] }
 }
 
-function trackElements(calls: readonly Call[]) {
+function trackElements(calls: readonly HistoryCall[]) {
   const elements = new Map<string, Element>()
-  let unexpected: { readonly read: Call; readonly value: Value } | undefined
+  let unexpected: { readonly read: HistoryCall; readonly value: Value } | undefined
   const events = calls.flatMap((call) => [
-    ...(isRead(call) ? [] : [{ call, at: call.start }]),
+    ...(isReadCall(call) ? [] : [{ call, at: call.start }]),
     ...(call.outcome === 'ok' ? [{ call, at: call.end }] : []),
   ])
   for (const { call, at } of events.sort((a, b) => a.at - b.at)) {
-    if (!isRead(call)) {
+    if (!isReadCall(call)) {
       const name = toJsonWithEdn(call.input)
       const element = elements.get(name)
       if (element && at === call.end) element.known ??= call
@@ -70,7 +70,7 @@ function trackElements(calls: readonly Call[]) {
       else if (!element || element.add.outcome === 'failed') elements.set(name, { ...element, add: call })
       continue
     }
-    const seen = new Map(asList(call.output).map((value) => [toJsonWithEdn(value), value]))
+    const seen = new Map(valueAsList(call.output).map((value) => [toJsonWithEdn(value), value]))
     for (const [name, value] of seen) {
       if ((elements.get(name)?.add.outcome ?? 'failed') === 'failed') unexpected ??= { read: call, value }
     }

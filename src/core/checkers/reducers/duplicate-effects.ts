@@ -1,5 +1,5 @@
-import type { ReplicaEntry, Reducer, Micros, NodeId } from '../../engine/protocol.ts'
-import type { CopyChunks, ReplicaDiff, ReplicaDiffer } from './replica-diff.ts'
+import type { ReplicaEntry, RunStepReducer, Micros, NodeId } from '../../engine/protocol.ts'
+import type { ReplicaEntryChunks, ReplicaDiff, ReplicaDiffer } from './replica-diff.ts'
 
 export interface DuplicateEffects {
   readonly found?: { readonly node: NodeId; readonly op: string; readonly at: Micros; readonly trace: number }
@@ -11,10 +11,10 @@ export interface DuplicateEffects {
  * A deduplicated retry does not count, because its log entry carries no operation id. A transaction has one effect per
  * key that it writes.
  */
-export function createDuplicatesReducer(
+export function createDuplicateEffectsReducer(
   diffReplica: ReplicaDiffer,
   hasTransactions: boolean,
-): Reducer<DuplicateEffects> {
+): RunStepReducer<DuplicateEffects> {
   const findDuplicate = createDuplicateFinder(({ op, key }) =>
     hasTransactions && op !== undefined ? `${op} ${key}` : op,
   )
@@ -41,7 +41,7 @@ function createDuplicateFinder(
         .map(effectOf)
         .filter((effect) => effect !== undefined),
     )
-  const cache = new Map<NodeId, { readonly copies: CopyChunks; readonly effects: Set<string> }>()
+  const cache = new Map<NodeId, { readonly copies: ReplicaEntryChunks; readonly effects: Set<string> }>()
   return (node, { before, after, removed, added }) => {
     const cached = cache.get(node)
     const effects = cached?.copies === before ? cached.effects : committedIn(before.flat())

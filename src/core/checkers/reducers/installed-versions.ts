@@ -1,4 +1,4 @@
-import type { ReplicaEntry, Reducer, Protocol } from '../../engine/protocol.ts'
+import type { ReplicaEntry, RunStepReducer, Protocol } from '../../engine/protocol.ts'
 import type { ReplicaDiffer } from './replica-diff.ts'
 
 export interface InstalledVersions {
@@ -9,7 +9,10 @@ export interface InstalledVersions {
 }
 
 /** Creates a reducer that records Adya's version order, which a client history only implies. */
-export function createVersionOrderReducer(protocol: Protocol, diffReplica: ReplicaDiffer): Reducer<InstalledVersions> {
+export function createVersionOrderReducer(
+  protocol: Protocol,
+  diffReplica: ReplicaDiffer,
+): RunStepReducer<InstalledVersions> {
   return {
     id: 'checks/installed',
     start: (nodes) => ({

@@ -1,6 +1,6 @@
-import type { Violation, Reducer, Invariant, Micros } from '../../engine/protocol.ts'
+import type { InvariantViolation, RunStepReducer, Invariant, Micros } from '../../engine/protocol.ts'
 
-interface DetectedViolation extends Violation {
+interface DetectedViolation extends InvariantViolation {
   readonly at: Micros
   readonly trace: number
   /** True if a message triggered the violation. `trace` is then the delivery of that message. */
@@ -18,7 +18,7 @@ export interface InvariantMonitorState {
 
 /** Wraps an invariant in a reducer that records its first violation and tracks the unresolved ones. */
 // oxlint-disable-next-line no-explicit-any -- each invariant has its own state type
-export function monitorInvariant(invariant: Invariant<any>): Reducer<InvariantMonitorState> {
+export function monitorInvariant(invariant: Invariant<any>): RunStepReducer<InvariantMonitorState> {
   return {
     id: `invariant/${invariant.id}`,
     start: (nodes, config) => ({ state: invariant.start(nodes, config), unresolved: [] }),
@@ -44,6 +44,6 @@ export function monitorInvariant(invariant: Invariant<any>): Reducer<InvariantMo
 
 /** Matches a repeat of a violation. An invariant may report the same violation on every step. */
 const isSameViolation =
-  ({ nodes, entries }: Violation) =>
-  (other: Violation): boolean =>
+  ({ nodes, entries }: InvariantViolation) =>
+  (other: InvariantViolation): boolean =>
     other.nodes.join() === nodes.join() && other.entries?.join() === entries?.join()

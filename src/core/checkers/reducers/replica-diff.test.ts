@@ -1,8 +1,8 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { ReplicaEntry, CopyState, NodeState, Protocol } from '../../engine/protocol.ts'
-import { liveOpsOnlyIn, createReplicaDiffer } from './replica-diff.ts'
-import { fakeCopy, followerState, leaderState, fakeProtocol } from '../testing/fake-run.ts'
+import type { ReplicaEntry, ReplicaEntryStatus, NodeState, Protocol } from '../../engine/protocol.ts'
+import { subtractServedOpIds, createReplicaDiffer } from './replica-diff.ts'
+import { fakeReplicaEntry, fakeFollowerState, fakeLeaderState, fakeProtocol } from '../testing/fake-run.ts'
 
 interface Context {
   readonly servesLog: boolean
@@ -17,9 +17,12 @@ const protocol: Protocol = {
   ...fakeProtocol,
   replica: ({ context, leaf }) => {
     const { servesLog, log, rolledBack, ...rest } = context as Context
-    if (!servesLog) return leaf === leaderState ? [fakeCopy('as leader')] : []
-    const stateAt = (i: number): CopyState => (i < rest.commit ? 'committed' : 'stored')
-    return [...log.map((op, i) => fakeCopy(op, stateAt(i))), ...rolledBack.map((op) => fakeCopy(op, 'undone'))]
+    if (!servesLog) return leaf === fakeLeaderState ? [fakeReplicaEntry('as leader')] : []
+    const stateAt = (i: number): ReplicaEntryStatus => (i < rest.commit ? 'committed' : 'stored')
+    return [
+      ...log.map((op, i) => fakeReplicaEntry(op, stateAt(i))),
+      ...rolledBack.map((op) => fakeReplicaEntry(op, 'undone')),
+    ]
   },
 }
 
@@ -59,7 +62,7 @@ const context = fc.record({
 const change = fc.record(
   {
     up: fc.constantFrom<NodeState['up']>('up', 'down', 'paused'),
-    leaf: fc.constantFrom(followerState, leaderState),
+    leaf: fc.constantFrom(fakeFollowerState, fakeLeaderState),
     context: fc.oneof(context, fc.record({ receivedAt: fc.nat() }), fc.record({ commit: fc.nat(4) })),
   },
   { requiredKeys: [] },
@@ -73,12 +76,12 @@ describe('createReplicaDiffer', () => {
     fc.assert(
       fc.property(context, fc.array(change, { maxLength: 20 }), (first, changes) => {
         const diffReplica = createReplicaDiffer(createProtocol())
-        let node: NodeState = { id: 'n1', role: 'server', up: 'up', leaf: followerState, context: first }
+        let node: NodeState = { id: 'n1', role: 'server', up: 'up', leaf: fakeFollowerState, context: first }
         for (const patch of changes) {
           const after = { ...node, ...patch, context: { ...(node.context as Context), ...patch.context } }
           const { removed, added } = diffReplica(node, after) ?? { removed: [], added: [] }
-          expect(liveOpsOnlyIn(added, removed).toSorted()).toEqual(difference(live(after), live(node)))
-          expect(liveOpsOnlyIn(removed, added).toSorted()).toEqual(difference(live(node), live(after)))
+          expect(subtractServedOpIds(added, removed).toSorted()).toEqual(difference(live(after), live(node)))
+          expect(subtractServedOpIds(removed, added).toSorted()).toEqual(difference(live(node), live(after)))
           node = after
         }
       }),
@@ -92,12 +95,12 @@ describe('createReplicaDiffer', () => {
       ...fakeProtocol,
       replica: (node) => (replicaCalls++, fakeProtocol.replica(node)),
     })
-    const disk = [fakeCopy('w1')]
+    const disk = [fakeReplicaEntry('w1')]
     const node = (receivedAt: number): NodeState => ({
       id: 'n1',
       role: 'server',
       up: 'up',
-      leaf: followerState,
+      leaf: fakeFollowerState,
       context: { disk, receivedAt },
     })
     let before = node(0)

@@ -1,12 +1,12 @@
 import type { ReplicaEntry, NodeId, NodeState, Protocol } from '../../engine/protocol.ts'
 
 /** The copies of writes that a node serves, in the chunks in which its protocol stores them. */
-export type CopyChunks = readonly (readonly ReplicaEntry[])[]
+export type ReplicaEntryChunks = readonly (readonly ReplicaEntry[])[]
 
 /** The effect of one step on a node's copies. A node that is down serves no copies. */
 export interface ReplicaDiff {
-  readonly before: CopyChunks
-  readonly after: CopyChunks
+  readonly before: ReplicaEntryChunks
+  readonly after: ReplicaEntryChunks
   /** `removed` and `added` are the ranges in which `before` and `after` differ. */
   readonly removed: readonly ReplicaEntry[]
   readonly added: readonly ReplicaEntry[]
@@ -14,7 +14,7 @@ export interface ReplicaDiff {
 
 export type ReplicaDiffer = (before: NodeState, after: NodeState) => ReplicaDiff | undefined
 
-export const isLiveCopy = (node: NodeState, copy: ReplicaEntry): boolean =>
+export const isServedReplicaEntry = (node: NodeState, copy: ReplicaEntry): boolean =>
   node.up !== 'down' && copy.state !== 'undone'
 
 /**
@@ -25,8 +25,8 @@ export const isLiveCopy = (node: NodeState, copy: ReplicaEntry): boolean =>
  */
 export function createReplicaDiffer(protocol: Protocol): ReplicaDiffer {
   const fields = new Set<PropertyKey>()
-  const cache = new Map<NodeId, { readonly node: NodeState; readonly copies: CopyChunks }>()
-  const chunksOf = (node: NodeState): CopyChunks => protocol.replicaChunks?.(node) ?? [protocol.replica(node)]
+  const cache = new Map<NodeId, { readonly node: NodeState; readonly copies: ReplicaEntryChunks }>()
+  const chunksOf = (node: NodeState): ReplicaEntryChunks => protocol.replicaChunks?.(node) ?? [protocol.replica(node)]
   let last: { readonly from: NodeState; readonly to: NodeState; readonly diff: ReplicaDiff } | undefined
 
   function isUntouched(from: NodeState, to: NodeState): boolean {
@@ -35,7 +35,7 @@ export function createReplicaDiffer(protocol: Protocol): ReplicaDiffer {
     return fields.size > 0
   }
 
-  function servedCopies(node: NodeState): CopyChunks {
+  function servedCopies(node: NodeState): ReplicaEntryChunks {
     const cached = cache.get(node.id)
     if (cached && (cached.node === node || isUntouched(cached.node, node))) return cached.copies
     const copies = node.up === 'down' ? NONE : chunksOf(trackFieldReads(node, fields))
@@ -54,7 +54,7 @@ export function createReplicaDiffer(protocol: Protocol): ReplicaDiffer {
   }
 }
 
-const NONE: CopyChunks = []
+const NONE: ReplicaEntryChunks = []
 
 const fieldOf = (context: unknown, field: PropertyKey): unknown =>
   typeof context === 'object' && context !== null ? Reflect.get(context, field) : undefined
@@ -71,14 +71,14 @@ function trackFieldReads(node: NodeState, fields: Set<PropertyKey>): NodeState {
 }
 
 /** Skips the identical leading chunks before diffing, because logs change at their end. */
-function diffChunks(before: CopyChunks, after: CopyChunks): Pick<ReplicaDiff, 'removed' | 'added'> {
+function diffChunks(before: ReplicaEntryChunks, after: ReplicaEntryChunks): Pick<ReplicaDiff, 'removed' | 'added'> {
   let same = 0
   while (same < before.length && before[same] === after[same]) same++
   return diffCopies(flatten(before.slice(same)), flatten(after.slice(same)))
 }
 
 /** Equivalent to `chunks.flat()`, but several times faster. */
-const flatten = (chunks: CopyChunks): readonly ReplicaEntry[] =>
+const flatten = (chunks: ReplicaEntryChunks): readonly ReplicaEntry[] =>
   chunks.length === 1 ? (chunks[0] ?? []) : ([] as readonly ReplicaEntry[]).concat(...chunks)
 
 /** Returns the ranges left after trimming the common prefix and suffix. A register write changes one position. */
@@ -98,12 +98,16 @@ const isSame = (a: ReplicaEntry | undefined, b: ReplicaEntry | undefined): boole
   a === b || (a?.op === b?.op && a?.key === b?.key && a?.state === b?.state)
 
 /** Returns the ids of the operations that have a live copy in `copies` but none in `others`. */
-export function liveOpsOnlyIn(copies: readonly ReplicaEntry[], others: readonly ReplicaEntry[]): readonly string[] {
-  const known = new Set(others.map(liveOpId))
+export function subtractServedOpIds(
+  copies: readonly ReplicaEntry[],
+  others: readonly ReplicaEntry[],
+): readonly string[] {
+  const known = new Set(others.map(getOpIdUnlessRolledBack))
   return copies.flatMap((copy) => {
-    const op = liveOpId(copy)
+    const op = getOpIdUnlessRolledBack(copy)
     return op === undefined || known.has(op) ? [] : [op]
   })
 }
 
-export const liveOpId = ({ op, state }: ReplicaEntry): string | undefined => (state === 'undone' ? undefined : op)
+export const getOpIdUnlessRolledBack = ({ op, state }: ReplicaEntry): string | undefined =>
+  state === 'undone' ? undefined : op

@@ -1,26 +1,26 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Value } from '../../engine/protocol.ts'
-import { sessionOf } from '../operation-strings.ts'
-import type { Call, History } from '../history.ts'
-import { checkLinearizability } from '../linearizability/check.ts'
-import { withLinearizableOutputs, callTemplates, buildRandomHistory } from '../testing/random-history.ts'
+import { getCallSession } from '../operation-strings.ts'
+import type { HistoryCall, OperationHistory } from '../history.ts'
+import { checkLinearizability } from '../linearizability/check-linearizability.ts'
+import { withLinearizableOutputs, enumerateCallTemplates, buildRandomHistory } from '../testing/random-history.ts'
 import { checkSequentialConsistency } from './check.ts'
 
 /** Checks sequential consistency without the shortcut for linearizable histories. */
-const check = (history: History) => checkSequentialConsistency(history, 100_000, { holds: null })
+const check = (history: OperationHistory) => checkSequentialConsistency(history, 100_000, { holds: null })
 
 /** Tries every interleaving that respects each client's order, with every subset of the indeterminate calls. */
-function bruteForce(history: History): boolean {
-  const processes = new Map<string, Call[]>()
+function bruteForce(history: OperationHistory): boolean {
+  const processes = new Map<string, HistoryCall[]>()
   for (const call of history.calls) {
     const isRelevant = call.outcome === 'ok' || (call.outcome === 'unknown' && call.does !== 'read')
     if (isRelevant) processes.set(call.process, [...(processes.get(call.process) ?? []), call])
   }
   const initialValue = history.initial === 'any' ? null : history.initial.value
-  const isNext = (call: Call, remaining: readonly (readonly Call[])[]): boolean =>
-    remaining.flat().every((other) => sessionOf(other) !== sessionOf(call) || other.end > call.start)
-  const tryAll = (remaining: readonly (readonly Call[])[], state: ReadonlyMap<string, Value>): boolean =>
+  const isNext = (call: HistoryCall, remaining: readonly (readonly HistoryCall[])[]): boolean =>
+    remaining.flat().every((other) => getCallSession(other) !== getCallSession(call) || other.end > call.start)
+  const tryAll = (remaining: readonly (readonly HistoryCall[])[], state: ReadonlyMap<string, Value>): boolean =>
     remaining.every(([next]) => next === undefined || next.outcome !== 'ok') ||
     remaining.some(([next, ...rest], i) => {
       if (next === undefined || !isNext(next, remaining)) return false
@@ -30,7 +30,7 @@ function bruteForce(history: History): boolean {
   return tryAll([...processes.values()], new Map())
 }
 
-function apply(state: Value, { does, input, output, outcome }: Call): Value | undefined {
+function apply(state: Value, { does, input, output, outcome }: HistoryCall): Value | undefined {
   const same = (a: Value, b: Value): boolean => JSON.stringify(a) === JSON.stringify(b)
   const list = Array.isArray(state) ? (state as readonly Value[]) : []
   switch (does) {
@@ -55,7 +55,7 @@ function apply(state: Value, { does, input, output, outcome }: Call): Value | un
 }
 
 const keys = ['x', 'y']
-const reads = (outputs: readonly Value[]) => callTemplates('read', [null], outputs, keys)
+const reads = (outputs: readonly Value[]) => enumerateCallTemplates('read', [null], outputs, keys)
 const lists: readonly Value[] = [[], [1], [2], [1, 2], [2, 1], [3, 1], [1, 3], [1, 2, 3], 1, 2, 3]
 const sets: readonly Value[] = [[], [1], [2], [1, 2], [1, 3], [1, 2, 3]]
 
@@ -63,20 +63,20 @@ const kinds = {
   'registers, some values written once': [
     'register',
     null,
-    [reads([null, 1, 2, 3, 4, 5]), callTemplates('write', [1, 2, 3, 4, 5], [null], keys)],
+    [reads([null, 1, 2, 3, 4, 5]), enumerateCallTemplates('write', [1, 2, 3, 4, 5], [null], keys)],
   ],
   'registers, values written again': [
     'register',
     1,
-    [reads([1, 2, 3]), callTemplates('write', [1, 2, 3], [null], keys)],
+    [reads([1, 2, 3]), enumerateCallTemplates('write', [1, 2, 3], [null], keys)],
   ],
   'compare and set': [
     'cas-register',
     null,
     [
       reads([null, 1, 2]),
-      callTemplates('write', [1, 2], [null], keys),
-      callTemplates(
+      enumerateCallTemplates('write', [1, 2], [null], keys),
+      enumerateCallTemplates(
         'cas',
         [
           [1, 2],
@@ -88,8 +88,8 @@ const kinds = {
       ),
     ],
   ],
-  lists: ['list', [], [reads(lists), callTemplates('append', [1, 2, 3], [null], keys)]],
-  sets: ['set', [], [reads(sets), callTemplates('add', [1, 2, 3], [null], keys)]],
+  lists: ['list', [], [reads(lists), enumerateCallTemplates('append', [1, 2, 3], [null], keys)]],
+  sets: ['set', [], [reads(sets), enumerateCallTemplates('add', [1, 2, 3], [null], keys)]],
 } as const
 
 describe.each(Object.entries(kinds))('%s', (_, [model, initial, templates]) => {
@@ -117,7 +117,7 @@ describe.each(Object.entries(kinds))('%s', (_, [model, initial, templates]) => {
         const result = check(history)
         fc.pre(result.holds === false)
         const { culprit, operations } = result
-        const onlyKnown = (isKnown: (call: Call) => boolean): History => ({
+        const onlyKnown = (isKnown: (call: HistoryCall) => boolean): OperationHistory => ({
           ...history,
           calls: history.calls.flatMap((call) => {
             if (isKnown(call) || call.outcome !== 'ok') return [call]

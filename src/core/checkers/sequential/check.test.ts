@@ -1,11 +1,15 @@
 import { describe, expect, it } from 'vitest'
-import { checkLinearizability } from '../linearizability/check.ts'
-import { clientCalls, buildTestHistory, asIndeterminate } from '../testing/history-builder.ts'
+import { checkLinearizability } from '../linearizability/check-linearizability.ts'
+import { createClientCallBuilders, buildTestHistory, asIndeterminateCall } from '../testing/history-builder.ts'
 import { checkSequentialConsistency } from './check.ts'
 
 // Lamport: How to Make a Multiprocessor Computer That Correctly Executes Multiprocess Programs, IEEE Trans. Computers 1979.
 
-const [ana, ben, chi] = [clientCalls('ana'), clientCalls('ben'), clientCalls('chi')]
+const [ana, ben, chi] = [
+  createClientCallBuilders('ana'),
+  createClientCallBuilders('ben'),
+  createClientCallBuilders('chi'),
+]
 
 describe('checkSequentialConsistency', () => {
   it('accepts a stale read that is not linearizable', () => {
@@ -69,9 +73,9 @@ describe('checkSequentialConsistency', () => {
     const history = buildTestHistory([
       [ana.writes('x', 1), ben.writes('x', 2)],
       chi.reads('x', 1),
-      clientCalls('dee').reads('x', 2),
+      createClientCallBuilders('dee').reads('x', 2),
       chi.reads('x', 2),
-      clientCalls('dee').reads('x', 1),
+      createClientCallBuilders('dee').reads('x', 1),
     ])
     expect(checkSequentialConsistency(history)).toMatchObject({ holds: false, culprit: { id: '6' } })
   })
@@ -89,14 +93,15 @@ describe('checkSequentialConsistency', () => {
 
   it('lets an indeterminate write take effect, but only in program order', () => {
     expect(
-      checkSequentialConsistency(buildTestHistory([asIndeterminate(ana.writes('x', 1)), ben.reads('x', 1)])).holds,
+      checkSequentialConsistency(buildTestHistory([asIndeterminateCall(ana.writes('x', 1)), ben.reads('x', 1)])).holds,
     ).toBe(true)
     expect(
-      checkSequentialConsistency(buildTestHistory([asIndeterminate(ana.writes('x', 1)), ben.reads('x', null)])).holds,
+      checkSequentialConsistency(buildTestHistory([asIndeterminateCall(ana.writes('x', 1)), ben.reads('x', null)]))
+        .holds,
     ).toBe(true)
     const history = buildTestHistory([
       ana.writes('y', 1),
-      asIndeterminate(ana.writes('x', 1)),
+      asIndeterminateCall(ana.writes('x', 1)),
       ben.reads('x', 1),
       ben.reads('y', null),
     ])
@@ -172,7 +177,7 @@ describe('checkSequentialConsistency', () => {
     const mixed = buildTestHistory([ana.writes('x', 1), ben.appends('x', 2)], { model: 'list' })
     expect(checkSequentialConsistency(mixed)).toMatchObject({ holds: null, why: 'A list has no operation write.' })
     const many = buildTestHistory(
-      Array.from({ length: 8 }, (_, i) => clientCalls(`p${i}`).cas('x', [(7 * i) % 8, (7 * i + 1) % 8])),
+      Array.from({ length: 8 }, (_, i) => createClientCallBuilders(`p${i}`).cas('x', [(7 * i) % 8, (7 * i + 1) % 8])),
       { model: 'cas-register', initial: { value: 0 } },
     )
     expect(checkSequentialConsistency(many, 5)).toMatchObject({

@@ -1,14 +1,14 @@
-import { describeRead, describeCall, describeClient, abbreviateValue } from '../operation-strings.ts'
-import type { Call, History } from '../history.ts'
-import type { ConsistencyViolation, ConsistencyResult } from '../history-result.ts'
-import { checkLinearizability } from '../linearizability/check.ts'
+import { describeReadCall, describeCall, describeClient, abbreviateValue } from '../operation-strings.ts'
+import type { HistoryCall, OperationHistory } from '../history.ts'
+import type { ConsistencyViolation, ConsistencyResult } from '../consistency-result.ts'
+import { checkLinearizability } from '../linearizability/check-linearizability.ts'
 import type { LinearizabilityResult } from '../linearizability/result.ts'
 import { joinWithAnd } from '../strings.ts'
-import { inferPrecedence } from './infer-precedence.ts'
-import type { PrecedenceEdge } from './precedence.ts'
-import { hasSequentialOrder } from './search.ts'
-import { buildSequentialProblem, buildSequentialObjects } from './problem.ts'
-import type { SequentialStep, SequentialObject } from './problem.ts'
+import { inferPrecedenceFromReads } from './infer-precedence.ts'
+import type { PrecedenceEdge } from './precedence-graph.ts'
+import { hasSequentialOrder } from './sequential-order-search.ts'
+import { buildSeqConsistencyProblem, splitHistoryIntoObjects } from './problem.ts'
+import type { SeqConsistencyCall, SeqConsistencyObject } from './problem.ts'
 
 const LIMIT = 200_000
 
@@ -23,12 +23,12 @@ const CONSISTENT: ConsistencyResult = {
  * the search budget in configurations.
  */
 export function checkSequentialConsistency(
-  history: History,
+  history: OperationHistory,
   limit = LIMIT,
   linearizable: Pick<LinearizabilityResult, 'holds'> = checkLinearizability(history, { limit }),
 ): ConsistencyResult {
   if (linearizable.holds) return CONSISTENT
-  const objects = buildSequentialObjects(history)
+  const objects = splitHistoryIntoObjects(history)
   if (typeof objects === 'string') return { holds: null, why: objects }
   const result = checkResponses(objects, () => true, limit)
   if (result === 'order') return CONSISTENT
@@ -39,18 +39,18 @@ export function checkSequentialConsistency(
 
 /** The proof of a violation: a garbage read, a cycle of constraints, or an exhausted search. */
 type Evidence =
-  | { readonly garbageRead: SequentialStep }
+  | { readonly garbageRead: SeqConsistencyCall }
   | { readonly cycle: readonly PrecedenceEdge[]; readonly premises: readonly PrecedenceEdge[] }
   | 'no order'
 
 /** Checks only the responses of the calls that match `isChecked`. The other calls count as pending. */
 function checkResponses(
-  objects: readonly SequentialObject[],
-  isChecked: (call: Call) => boolean,
+  objects: readonly SeqConsistencyObject[],
+  isChecked: (call: HistoryCall) => boolean,
   limit: number,
 ): 'order' | 'unknown' | Evidence {
-  const problem = buildSequentialProblem(objects, isChecked)
-  const { precedence, garbageRead } = inferPrecedence(problem)
+  const problem = buildSeqConsistencyProblem(objects, isChecked)
+  const { precedence, garbageRead } = inferPrecedenceFromReads(problem)
   if (garbageRead) return { garbageRead }
   if (precedence.hasCycle) {
     const cycle = precedence.getCycle()
@@ -67,7 +67,11 @@ const isViolation = (result: ReturnType<typeof checkResponses>): result is Evide
  * Finds by bisection the first response that breaks sequential consistency. Later calls stay in as pending, because
  * without real-time order a read may observe a write that was invoked after it.
  */
-function findFirstViolation(objects: readonly SequentialObject[], last: Evidence, limit: number): ConsistencyViolation {
+function findFirstViolation(
+  objects: readonly SeqConsistencyObject[],
+  last: Evidence,
+  limit: number,
+): ConsistencyViolation {
   const completed = objects
     .flatMap(({ calls }) => calls.filter(({ outcome }) => outcome === 'ok'))
     .sort((a, b) => a.end - b.end)
@@ -78,12 +82,12 @@ function findFirstViolation(objects: readonly SequentialObject[], last: Evidence
   const guesses = [() => lastIndexIn(evidence, completed), () => high - 1, () => (low + high) >>> 1]
   for (let round = 0; low < high; round++) {
     const guess = Math.min(Math.max(low, (guesses[round % 3] as () => number)()), high - 1)
-    const { end } = completed[guess] as Call
+    const { end } = completed[guess] as HistoryCall
     const result = checkResponses(objects, (call) => call.end <= end, limit)
     if (isViolation(result)) [high, evidence] = [guess, result]
     else low = guess + 1
   }
-  const culprit = completed[high] as Call
+  const culprit = completed[high] as HistoryCall
   if (evidence !== 'no order') return { holds: false, culprit, ...describeEvidence(evidence, culprit) }
   const subset = shrinkCalls(objects, completed.slice(0, high + 1), limit)
   const named = subset.length > MAX_NAMED_CALLS ? [culprit] : subset
@@ -93,11 +97,11 @@ function findFirstViolation(objects: readonly SequentialObject[], last: Evidence
 
 function describeEvidence(
   evidence: Exclude<Evidence, string>,
-  culprit: Call,
+  culprit: HistoryCall,
 ): Pick<ConsistencyViolation, 'why' | 'operations'> {
   if ('garbageRead' in evidence) {
     const { call } = evidence.garbageRead
-    return { why: `${describeRead(call)}, which nobody wrote.`, operations: [call.id] }
+    return { why: `${describeReadCall(call)}, which nobody wrote.`, operations: [call.id] }
   }
   return {
     why: `No order of all calls keeps each client’s own: ${describeCycle(evidence.cycle)}.`,
@@ -105,16 +109,16 @@ function describeEvidence(
   }
 }
 
-const byStart = (a: Call, b: Call): number => a.start - b.start
+const byStart = (a: HistoryCall, b: HistoryCall): number => a.start - b.start
 
-function callsOf(evidence: Evidence): readonly Call[] {
+function callsOf(evidence: Evidence): readonly HistoryCall[] {
   if (evidence === 'no order') return []
   if ('garbageRead' in evidence) return [evidence.garbageRead.call]
   return evidence.premises.flatMap(({ from, to, witness = to }) => [from.call, to.call, witness.call])
 }
 
 /** Returns the index of the last completed call in the evidence, or `completed.length` if there is none. */
-function lastIndexIn(evidence: Evidence, completed: readonly Call[]): number {
+function lastIndexIn(evidence: Evidence, completed: readonly HistoryCall[]): number {
   const calls = new Set(callsOf(evidence))
   const last = completed.findLastIndex((call) => calls.has(call))
   return last < 0 ? completed.length : last
@@ -124,15 +128,19 @@ const MAX_SHRINK_CALLS = 40
 const MAX_NAMED_CALLS = 4
 
 /** Removes every call whose response the violation does not need. The last of `calls` is the culprit. */
-function shrinkCalls(objects: readonly SequentialObject[], calls: readonly Call[], limit: number): readonly Call[] {
+function shrinkCalls(
+  objects: readonly SeqConsistencyObject[],
+  calls: readonly HistoryCall[],
+  limit: number,
+): readonly HistoryCall[] {
   if (calls.length > MAX_SHRINK_CALLS) return calls.slice(-1)
-  return calls.reduce<readonly Call[]>((subset, call) => {
+  return calls.reduce<readonly HistoryCall[]>((subset, call) => {
     const rest = subset.filter((other) => other !== call)
     return isViolation(checkResponses(objects, (other) => rest.includes(other), limit)) ? rest : subset
   }, calls)
 }
 
-function formatCall(call: Call): string {
+function formatCall(call: HistoryCall): string {
   // This wording is fixed by a golden file.
   if (call.does === 'cas')
     return `${describeClient(call)}'s cas of ${abbreviateValue(call.input)}${call.key === '' ? '' : ` to ${call.key}`}`

@@ -1,21 +1,21 @@
 import { partitionPoint } from '../../../lib/lists.ts'
-import { sessionOf } from '../operation-strings.ts'
-import { addReadsFromEdges, excludeInterveningWrites } from './latest-write.ts'
-import { PrecedenceGraph } from './precedence.ts'
+import { getCallSession } from '../operation-strings.ts'
+import { addReadsFromEdges, excludeInterveningWrites } from './reads-from-edges.ts'
+import { PrecedenceGraph } from './precedence-graph.ts'
 import { buildReadsFrom } from './reads-from.ts'
-import type { ReadsFrom } from './reads-from.ts'
-import type { SequentialStep, SequentialProblem, SequentialObject } from './problem.ts'
+import type { ReadsFromRelation } from './reads-from.ts'
+import type { SeqConsistencyCall, SeqConsistencyProblem, SeqConsistencyObject } from './problem.ts'
 import type { Value } from '../../engine/protocol.ts'
-import { getWrittenValue } from '../session-guarantees/object-history.ts'
+import { getWrittenValue } from '../session-guarantees/per-key-history.ts'
 import { getReadElements, isCollectionRead } from '../session-guarantees/collection-reads.ts'
 
 /**
  * Infers ordering constraints from the reads. For whole-list and set reads, an acyclic result proves sequential
  * consistency. Registers still need a search, because the problem is NP-complete (Gibbons & Korach 1997).
  */
-export function inferPrecedence(problem: SequentialProblem): {
+export function inferPrecedenceFromReads(problem: SeqConsistencyProblem): {
   readonly precedence: PrecedenceGraph
-  readonly garbageRead?: SequentialStep
+  readonly garbageRead?: SeqConsistencyCall
 } {
   const precedence = new PrecedenceGraph(problem)
   addSessionEdges(problem, precedence)
@@ -32,10 +32,10 @@ export function inferPrecedence(problem: SequentialProblem): {
 }
 
 /** Orders a client's calls across processes: after an indeterminate call, it continues as a new process. */
-function addSessionEdges({ steps }: SequentialProblem, precedence: PrecedenceGraph): void {
-  const last = new Map<string, SequentialStep>()
+function addSessionEdges({ steps }: SeqConsistencyProblem, precedence: PrecedenceGraph): void {
+  const last = new Map<string, SeqConsistencyCall>()
   for (const to of steps) {
-    const session = sessionOf(to.call)
+    const session = getCallSession(to.call)
     const from = last.get(session)
     if (from && from.process !== to.process) precedence.add({ from, to })
     if (to.isCompleted) last.set(session, to)
@@ -43,7 +43,7 @@ function addSessionEdges({ steps }: SequentialProblem, precedence: PrecedenceGra
 }
 
 /** Orders a collection read after the writes that it contains (in list order) and before those that it lacks. */
-function addCollectionEdges({ object, reads, writes, writerOf }: ReadsFrom, precedence: PrecedenceGraph): void {
+function addCollectionEdges({ object, reads, writes, writerOf }: ReadsFromRelation, precedence: PrecedenceGraph): void {
   const { collectionReads, kind } = object
   const isList = kind === 'list'
   const firstMissing = writes.map((processWrites) => createMissingFinder(processWrites, object))
@@ -52,7 +52,7 @@ function addCollectionEdges({ object, reads, writes, writerOf }: ReadsFrom, prec
   for (const read of reads.filter(({ call }) => isCollectionRead(call))) {
     const elements = getReadElements(read.call)
     const prefixLength = collectionReads.prefixLength(read.call)
-    let last: SequentialStep | undefined
+    let last: SeqConsistencyCall | undefined
     for (let i = isList ? Math.max(Math.min(known, prefixLength) - 1, 0) : 0; i < elements.length; i++) {
       const write = writerOf(elements[i] as Value)
       if (write === undefined) continue
@@ -70,9 +70,9 @@ function addCollectionEdges({ object, reads, writes, writerOf }: ReadsFrom, prec
 
 /** Returns a function that finds the first of one process's writes that a read lacks. */
 function createMissingFinder(
-  writes: readonly SequentialStep[],
-  { collectionReads }: SequentialObject,
-): (read: SequentialStep) => SequentialStep | undefined {
+  writes: readonly SeqConsistencyCall[],
+  { collectionReads }: SeqConsistencyObject,
+): (read: SeqConsistencyCall) => SeqConsistencyCall | undefined {
   /** For each write, the highest index that it or any earlier write has in the longest read. */
   const maxIndexes: number[] = []
   for (const { call } of writes)

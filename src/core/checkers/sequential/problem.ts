@@ -1,87 +1,92 @@
 import type { Value } from '../../engine/protocol.ts'
 import { groupCallsByKey } from '../history.ts'
-import type { Call, History, ModelName } from '../history.ts'
+import type { HistoryCall, OperationHistory, HistoryModelName } from '../history.ts'
 import { createSequentialModel } from '../linearizability/models/create-model.ts'
-import { NO_OP } from '../linearizability/models/model.ts'
-import type { SequentialModel } from '../linearizability/models/model.ts'
-import { isRead, whyNotCheckable, createLinearizabilityProblem, asPending } from '../linearizability/problem.ts'
+import { NO_MODEL_OP_ID } from '../linearizability/models/sequential-model.ts'
+import type { SequentialModel } from '../linearizability/models/sequential-model.ts'
+import {
+  isReadCall,
+  whyHistoryNotCheckable,
+  createLinearizabilityProblem,
+  asPending,
+} from '../linearizability/problem.ts'
 import type { LinearizabilityProblem } from '../linearizability/problem.ts'
-import { getUniqueWriters } from '../session-guarantees/write-order.ts'
-import { buildObjectHistory, getWrittenValue } from '../session-guarantees/object-history.ts'
-import type { ObjectHistory } from '../session-guarantees/object-history.ts'
+import { mapValuesToUniqueWriter } from '../session-guarantees/write-order.ts'
+import { buildPerKeyHistory, getWrittenValue } from '../session-guarantees/per-key-history.ts'
+import type { PerKeyHistory } from '../session-guarantees/per-key-history.ts'
 import {
   getReadElements,
   isCollectionRead,
-  toComparable,
-  getCollectionReads,
+  toComparablePrimitive,
+  getListOrSetReadIndex,
 } from '../session-guarantees/collection-reads.ts'
-import type { CollectionReads } from '../session-guarantees/collection-reads.ts'
+import type { ListOrSetReadIndex } from '../session-guarantees/collection-reads.ts'
 
 /** One object in a history, with its sequential specification. */
-export interface SequentialObject extends ObjectHistory {
+export interface SeqConsistencyObject extends PerKeyHistory {
   /** The calls, without failed calls and incomplete reads. */
-  readonly calls: readonly Call[]
+  readonly calls: readonly HistoryCall[]
   readonly spec: SequentialModel
   /** All values that were read, so unread writes can be ignored. Null if other calls also observe the state. */
   readonly valuesRead: ReadonlySet<Value> | null
   /** The write of each value, or null if the value was written more than once. */
-  readonly writers: ReadonlyMap<Value, Call | null>
-  readonly collectionReads: CollectionReads
+  readonly writers: ReadonlyMap<Value, HistoryCall | null>
+  readonly collectionReads: ListOrSetReadIndex
   /** The model operation of each completed call, and of each pending write if `valuesRead` is set. */
-  readonly ops: ReadonlyMap<Call, number>
+  readonly ops: ReadonlyMap<HistoryCall, number>
 }
 
 /** Splits a history into its objects, or returns the reason why it cannot be checked. */
-export function buildSequentialObjects(history: History): readonly SequentialObject[] | string {
+export function splitHistoryIntoObjects(history: OperationHistory): readonly SeqConsistencyObject[] | string {
   const { model, calls } = history
   if (model !== 'multi-register' && calls.some(({ does }) => does === 'txn'))
     return 'What transactions see is judged with their isolation.'
   const entries = model === 'multi-register' ? [['', calls] as const] : [...groupCallsByKey(calls)]
-  const objects: SequentialObject[] = []
+  const objects: SeqConsistencyObject[] = []
   for (const [key, keyCalls] of entries) {
-    const object = buildObjectHistory(key, keyCalls, history)
+    const object = buildPerKeyHistory(key, keyCalls, history)
     const problem = createLinearizabilityProblem(getModelName(object, model), object.initial, keyCalls)
-    const reason = whyNotCheckable(problem)
+    const reason = whyHistoryNotCheckable(problem)
     if (reason !== null) return reason
     objects.push(createObject(object, problem))
   }
   return objects
 }
 
-function createObject(object: ObjectHistory, problem: LinearizabilityProblem): SequentialObject {
+function createObject(object: PerKeyHistory, problem: LinearizabilityProblem): SeqConsistencyObject {
   const { calls } = problem
   const spec = createSequentialModel(problem)
   const valuesRead = calls.some(({ does }) => does === 'cas') ? null : collectValuesRead(object)
-  const certain = calls.filter((call) => call.outcome === 'ok' || (valuesRead && !isRead(call)))
+  const certain = calls.filter((call) => call.outcome === 'ok' || (valuesRead && !isReadCall(call)))
   return {
     ...object,
     calls,
     spec,
     valuesRead,
-    writers: getUniqueWriters(object),
-    collectionReads: getCollectionReads(object),
+    writers: mapValuesToUniqueWriter(object),
+    collectionReads: getListOrSetReadIndex(object),
     ops: new Map(certain.map((call) => [call, spec.completedOp(call)])),
   }
 }
 
-function collectValuesRead({ kind, reads }: ObjectHistory): ReadonlySet<Value> | null {
+function collectValuesRead({ kind, reads }: PerKeyHistory): ReadonlySet<Value> | null {
   if (kind === null || kind === 'text') return null
-  return new Set(reads.flatMap((read) => getValuesReturned(kind, read)).map(toComparable))
+  return new Set(reads.flatMap((read) => getValuesReturnedByRead(kind, read)).map(toComparablePrimitive))
 }
 
 /** Returns the elements of a collection read, or the single value of any other read. */
-export const getValuesReturned = (kind: ObjectHistory['kind'], read: Call): readonly Value[] =>
+export const getValuesReturnedByRead = (kind: PerKeyHistory['kind'], read: HistoryCall): readonly Value[] =>
   kind !== 'register' && isCollectionRead(read) ? getReadElements(read) : [read.output]
 
-function getModelName({ kind, updates }: ObjectHistory, model: ModelName): ModelName {
+function getModelName({ kind, updates }: PerKeyHistory, model: HistoryModelName): HistoryModelName {
   if (kind === 'register') return updates.length === 0 && model === 'register' ? model : 'cas-register'
   return kind === 'text' ? 'kv' : (kind ?? model)
 }
 
 /** A call that the sequential consistency checker must order. */
-export interface SequentialStep {
+export interface SeqConsistencyCall {
   readonly id: number
-  readonly call: Call
+  readonly call: HistoryCall
   /** The index of the call's process. `index` is the call's position in that process's program order. */
   readonly process: number
   readonly index: number
@@ -92,28 +97,28 @@ export interface SequentialStep {
 }
 
 /** The input of the sequential consistency check: the calls of each process, in program order. */
-export interface SequentialProblem {
-  readonly processes: readonly (readonly SequentialStep[])[]
+export interface SeqConsistencyProblem {
+  readonly processes: readonly (readonly SeqConsistencyCall[])[]
   /** All calls, in invocation order. */
-  readonly steps: readonly SequentialStep[]
-  readonly objects: readonly SequentialObject[]
+  readonly steps: readonly SeqConsistencyCall[]
+  readonly objects: readonly SeqConsistencyObject[]
 }
 
 /** Builds the problem. Calls for which `isChecked` is false count as pending, so their responses are ignored. */
-export function buildSequentialProblem(
-  objects: readonly SequentialObject[],
-  isChecked: (call: Call) => boolean,
-): SequentialProblem {
-  const processes: SequentialStep[][] = []
+export function buildSeqConsistencyProblem(
+  objects: readonly SeqConsistencyObject[],
+  isChecked: (call: HistoryCall) => boolean,
+): SeqConsistencyProblem {
+  const processes: SeqConsistencyCall[][] = []
   const processIds = new Map<string, number>()
-  const steps: SequentialStep[] = []
+  const steps: SeqConsistencyCall[] = []
   const sorted = objects
     .flatMap(({ calls }, object) => calls.map((call) => ({ call, object })))
     .sort((a, b) => a.call.start - b.call.start)
   for (const { call, object } of sorted) {
     const isCompleted = call.outcome === 'ok' && isChecked(call)
-    const op = getModelOp(call, isCompleted, objects[object] as SequentialObject)
-    if (op === NO_OP) continue
+    const op = getModelOp(call, isCompleted, objects[object] as SeqConsistencyObject)
+    if (op === NO_MODEL_OP_ID) continue
     const process = processIds.get(call.process) ?? processIds.size
     processIds.set(call.process, process)
     const processSteps = (processes[process] ??= [])
@@ -124,9 +129,9 @@ export function buildSequentialProblem(
   return { processes, steps, objects }
 }
 
-function getModelOp(call: Call, isCompleted: boolean, { spec, valuesRead, ops }: SequentialObject): number {
-  if (!isCompleted && isRead(call)) return NO_OP
+function getModelOp(call: HistoryCall, isCompleted: boolean, { spec, valuesRead, ops }: SeqConsistencyObject): number {
+  if (!isCompleted && isReadCall(call)) return NO_MODEL_OP_ID
   if (!isCompleted && valuesRead === null) return spec.pendingOp(asPending(call))
-  const matters = isCompleted || valuesRead?.has(toComparable(getWrittenValue(call)))
-  return matters ? (ops.get(call) ?? NO_OP) : NO_OP
+  const matters = isCompleted || valuesRead?.has(toComparablePrimitive(getWrittenValue(call)))
+  return matters ? (ops.get(call) ?? NO_MODEL_OP_ID) : NO_MODEL_OP_ID
 }

@@ -1,67 +1,68 @@
 import type { Value } from '../../engine/protocol.ts'
-import type { Call } from '../history.ts'
-import { isRead } from '../linearizability/problem.ts'
-import { getWrittenValue } from '../session-guarantees/object-history.ts'
-import { toComparable } from '../session-guarantees/collection-reads.ts'
-import { getValuesReturned } from './problem.ts'
-import type { SequentialStep, SequentialObject, SequentialProblem } from './problem.ts'
+import type { HistoryCall } from '../history.ts'
+import { isReadCall } from '../linearizability/problem.ts'
+import { getWrittenValue } from '../session-guarantees/per-key-history.ts'
+import { toComparablePrimitive } from '../session-guarantees/collection-reads.ts'
+import { getValuesReturnedByRead } from './problem.ts'
+import type { SeqConsistencyCall, SeqConsistencyObject, SeqConsistencyProblem } from './problem.ts'
 
 /** The reads-from relation of one object, as far as unique values reveal it. */
-export interface ReadsFrom {
-  readonly object: SequentialObject
-  readonly reads: readonly SequentialStep[]
+export interface ReadsFromRelation {
+  readonly object: SeqConsistencyObject
+  readonly reads: readonly SeqConsistencyCall[]
   /** The writes that certainly took effect, by process and in program order. */
-  readonly writes: readonly (readonly SequentialStep[])[]
+  readonly writes: readonly (readonly SeqConsistencyCall[])[]
   /** Returns the write of a value, if the value was written exactly once and is not the initial value. */
-  readonly writerOf: (value: Value) => SequentialStep | undefined
+  readonly writerOf: (value: Value) => SeqConsistencyCall | undefined
   readonly isInitialOnly: (value: Value) => boolean
-  readonly garbageRead: SequentialStep | undefined
+  readonly garbageRead: SeqConsistencyCall | undefined
 }
 
 /** Returns null if reads cannot be traced to writes (compare-and-set, strings, locks, unknown initial value). */
 export function buildReadsFrom(
-  object: SequentialObject,
+  object: SeqConsistencyObject,
   objectId: number,
-  { processes, steps }: SequentialProblem,
-): ReadsFrom | null {
+  { processes, steps }: SeqConsistencyProblem,
+): ReadsFromRelation | null {
   const { kind, initial, valuesRead, writers } = object
   if (valuesRead === null || initial === 'any') return null
   const isRegister = kind === 'register'
-  const startsEmpty = initial.value === null || toComparable(initial.value) === '[]'
+  const startsEmpty = initial.value === null || toComparablePrimitive(initial.value) === '[]'
   if (!isRegister && !startsEmpty) return null
 
-  const isInitial = (value: Value): boolean => isRegister && toComparable(value) === toComparable(initial.value)
+  const isInitial = (value: Value): boolean =>
+    isRegister && toComparablePrimitive(value) === toComparablePrimitive(initial.value)
   const objectSteps = steps.filter((step) => step.object === objectId)
   const stepOf = new Map(objectSteps.map((step) => [step.call, step]))
   const informative = new Set(object.reads)
   const reads = objectSteps.filter(({ call }) => informative.has(call))
   const seen = new Set<Value>()
-  let garbageRead: SequentialStep | undefined
+  let garbageRead: SeqConsistencyCall | undefined
   for (const { read, value } of newlyReadValues(object, reads)) {
-    seen.add(toComparable(value))
-    if (!writers.has(toComparable(value)) && !isInitial(value)) garbageRead ??= read
+    seen.add(toComparablePrimitive(value))
+    if (!writers.has(toComparablePrimitive(value)) && !isInitial(value)) garbageRead ??= read
   }
-  const writerOf = (value: Value): Call | undefined =>
-    isInitial(value) ? undefined : (writers.get(toComparable(value)) ?? undefined)
-  const tookEffect = ({ call, isCompleted }: SequentialStep): boolean =>
-    isCompleted || (seen.has(toComparable(getWrittenValue(call))) && writerOf(getWrittenValue(call)) === call)
+  const writerOf = (value: Value): HistoryCall | undefined =>
+    isInitial(value) ? undefined : (writers.get(toComparablePrimitive(value)) ?? undefined)
+  const tookEffect = ({ call, isCompleted }: SeqConsistencyCall): boolean =>
+    isCompleted || (seen.has(toComparablePrimitive(getWrittenValue(call))) && writerOf(getWrittenValue(call)) === call)
   return {
     object,
     reads,
     writes: processes.map((sequence) =>
-      sequence.filter((step) => step.object === objectId && !isRead(step.call) && tookEffect(step)),
+      sequence.filter((step) => step.object === objectId && !isReadCall(step.call) && tookEffect(step)),
     ),
-    writerOf: (value) => stepOf.get(writerOf(value) as Call),
-    isInitialOnly: (value) => isInitial(value) && !writers.has(toComparable(value)),
+    writerOf: (value) => stepOf.get(writerOf(value) as HistoryCall),
+    isInitialOnly: (value) => isInitial(value) && !writers.has(toComparablePrimitive(value)),
     garbageRead,
   }
 }
 
 /** Yields the values of each read, skipping the prefix that earlier reads already returned. */
-function* newlyReadValues({ kind, collectionReads }: SequentialObject, reads: readonly SequentialStep[]) {
+function* newlyReadValues({ kind, collectionReads }: SeqConsistencyObject, reads: readonly SeqConsistencyCall[]) {
   let known = 0
   for (const read of reads) {
-    const values = getValuesReturned(kind, read.call)
+    const values = getValuesReturnedByRead(kind, read.call)
     const prefixLength = collectionReads.prefixLength(read.call)
     for (const value of values.slice(Math.min(known, prefixLength))) yield { read, value }
     known = Math.max(known, prefixLength)

@@ -1,20 +1,20 @@
 import { groupBy } from '../../../lib/lists.ts'
-import type { Call, History } from '../history.ts'
-import { sessionOf } from '../operation-strings.ts'
-import { findEarliestViolation } from '../history-result.ts'
-import type { ConsistencyViolation, ConsistencyResult } from '../history-result.ts'
-import { getObservedObjects } from './object-history.ts'
-import type { ObjectHistory } from './object-history.ts'
+import type { HistoryCall, OperationHistory } from '../history.ts'
+import { getCallSession } from '../operation-strings.ts'
+import { findEarliestViolation } from '../consistency-result.ts'
+import type { ConsistencyViolation, ConsistencyResult } from '../consistency-result.ts'
+import { getHistoriesOfReadKeys } from './per-key-history.ts'
+import type { PerKeyHistory } from './per-key-history.ts'
 
 /** Checks each key separately and returns the earliest violation, or `okMessage` if there is none. */
-export function checkPerKey(
-  history: History,
+export function checkHistoryPerKey(
+  history: OperationHistory,
   okMessage: string,
-  checkKey: (object: ObjectHistory) => ConsistencyViolation | undefined,
+  checkKey: (object: PerKeyHistory) => ConsistencyViolation | undefined,
 ): ConsistencyResult {
   if (history.calls.some(({ does }) => does === 'txn'))
     return { holds: null, why: 'What transactions see is judged with their isolation.' }
-  const objects = getObservedObjects(history)
+  const objects = getHistoriesOfReadKeys(history)
   const violation = findEarliestViolation(
     objects.flatMap((object) => (object.kind === null ? [] : (checkKey(object) ?? []))),
   )
@@ -24,13 +24,13 @@ export function checkPerKey(
   return { holds: null, why: describeMixedTypes(mixed) }
 }
 
-function describeMixedTypes({ key, updates }: ObjectHistory): string {
+function describeMixedTypes({ key, updates }: PerKeyHistory): string {
   const kinds = [...new Set(updates.map(({ does }) => does))].join(' and ')
   return `${key === '' ? 'It' : key} is used by ${kinds} at once: which version a read shows cannot be told.`
 }
 
-export function groupCallsBySession({ updates, reads }: ObjectHistory): readonly (readonly Call[])[] {
+export function groupCallsBySession({ updates, reads }: PerKeyHistory): readonly (readonly HistoryCall[])[] {
   const answered = [...updates.filter(({ outcome }) => outcome === 'ok'), ...reads]
   const inOrder = answered.sort((a, b) => a.start - b.start)
-  return [...groupBy(inOrder, sessionOf).values()]
+  return [...groupBy(inOrder, getCallSession).values()]
 }

@@ -1,16 +1,16 @@
 import {
   describeClient,
   describeOpKind,
-  describeRead,
+  describeReadCall,
   abbreviateValue,
   describeCompletionTime,
 } from '../operation-strings.ts'
-import type { Call, History } from '../history.ts'
-import { findEarliestViolation } from '../history-result.ts'
-import type { ConsistencyViolation, ConsistencyResult } from '../history-result.ts'
-import { isRead } from '../linearizability/problem.ts'
-import { checkPerKey, groupCallsBySession } from './check-per-key.ts'
-import { createSessionTrackers, type SessionTrackers } from './session-trackers.ts'
+import type { HistoryCall, OperationHistory } from '../history.ts'
+import { findEarliestViolation } from '../consistency-result.ts'
+import type { ConsistencyViolation, ConsistencyResult } from '../consistency-result.ts'
+import { isReadCall } from '../linearizability/problem.ts'
+import { checkHistoryPerKey, groupCallsBySession } from './check-per-key.ts'
+import { createSessionGuaranteeTrackers, type SessionGuaranteeTrackers } from './session-trackers.ts'
 
 /** Checks that a read reflects its session's earlier writes (Terry et al., PDIS 1994, §3.1). */
 export const checkReadYourWrites = createReadCheck(
@@ -29,22 +29,26 @@ export const checkMonotonicReads = createReadCheck(
 )
 
 /** Creates a check that reads reflect their session's earlier calls. `describeMissed` ends the violation message. */
-function createReadCheck(tracked: keyof SessionTrackers, okMessage: string, describeMissed: (missed: Call) => string) {
-  const toViolation = (read: Call, missed: Call): ConsistencyViolation => ({
+function createReadCheck(
+  tracked: keyof SessionGuaranteeTrackers,
+  okMessage: string,
+  describeMissed: (missed: HistoryCall) => string,
+) {
+  const toViolation = (read: HistoryCall, missed: HistoryCall): ConsistencyViolation => ({
     holds: false,
-    why: describeRead(read) + describeMissed(missed),
+    why: describeReadCall(read) + describeMissed(missed),
     culprit: read,
     operations: [missed.id, read.id],
   })
-  return (history: History): ConsistencyResult =>
-    checkPerKey(history, okMessage, (object) => {
-      const trackers = createSessionTrackers(object)
+  return (history: OperationHistory): ConsistencyResult =>
+    checkHistoryPerKey(history, okMessage, (object) => {
+      const trackers = createSessionGuaranteeTrackers(object)
       const violations = groupCallsBySession(object).flatMap((session) => {
         const tracker = trackers[tracked]()
         for (const call of session) {
-          const missed = isRead(call) ? tracker.findMissed(call) : undefined
+          const missed = isReadCall(call) ? tracker.findMissed(call) : undefined
           if (missed) return [toViolation(call, missed)]
-          if (isRead(call) === (tracked === 'ownReads')) tracker.add(call)
+          if (isReadCall(call) === (tracked === 'ownReads')) tracker.add(call)
         }
         return []
       })

@@ -1,32 +1,32 @@
-import type { Call } from '../history.ts'
-import { asText } from '../linearizability/problem.ts'
-import { getWrittenValue } from './object-history.ts'
-import type { ObjectHistory } from './object-history.ts'
+import type { HistoryCall } from '../history.ts'
+import { valueAsText } from '../linearizability/problem.ts'
+import { getWrittenValue } from './per-key-history.ts'
+import type { PerKeyHistory } from './per-key-history.ts'
 import { findStaleReads } from './stale-reads.ts'
-import type { MissedCalls } from './stale-reads.ts'
-import { isCollectionRead, getCollectionReads } from './collection-reads.ts'
+import type { CallsMissedByStaleRead } from './stale-reads.ts'
+import { isCollectionRead, getListOrSetReadIndex } from './collection-reads.ts'
 
 /** A record of one session's calls on one key. */
 interface SessionTracker {
-  add(call: Call): void
+  add(call: HistoryCall): void
   /** Returns a recorded call that `read` provably does not reflect, or undefined if there is none. */
-  findMissed(read: Call): Call | undefined
+  findMissed(read: HistoryCall): HistoryCall | undefined
 }
 
-export interface SessionTrackers {
+export interface SessionGuaranteeTrackers {
   ownWrites(): SessionTracker
   ownReads(): SessionTracker
 }
 
-export function createSessionTrackers(object: ObjectHistory): SessionTrackers {
+export function createSessionGuaranteeTrackers(object: PerKeyHistory): SessionGuaranteeTrackers {
   if (object.kind === 'text') return textTrackers
   const singleValue = createRegisterTrackers(object)
   return object.kind === 'register' ? singleValue : createCollectionTrackers(object, singleValue)
 }
 
-function createRegisterTrackers(object: ObjectHistory): SessionTrackers {
+function createRegisterTrackers(object: PerKeyHistory): SessionGuaranteeTrackers {
   const missed = findStaleReads(object)
-  const createTracker = (field: keyof MissedCalls): SessionTracker => ({
+  const createTracker = (field: keyof CallsMissedByStaleRead): SessionTracker => ({
     add() {},
     findMissed: (read) => missed.get(read)?.[field],
   })
@@ -34,11 +34,14 @@ function createRegisterTrackers(object: ObjectHistory): SessionTrackers {
 }
 
 /** Compares reads of a grow-only list or set by content. Reads of only the last element use `singleValue`. */
-function createCollectionTrackers(object: ObjectHistory, singleValue: SessionTrackers): SessionTrackers {
-  const reads = getCollectionReads(object)
+function createCollectionTrackers(
+  object: PerKeyHistory,
+  singleValue: SessionGuaranteeTrackers,
+): SessionGuaranteeTrackers {
+  const reads = getListOrSetReadIndex(object)
   return {
     ownWrites() {
-      const writes: Call[] = []
+      const writes: HistoryCall[] = []
       const last = singleValue.ownWrites()
       /** A read whose common prefix with the longest read extends past this index contains all of `writes`. */
       let maxIndex = -1
@@ -66,21 +69,22 @@ function createCollectionTrackers(object: ObjectHistory, singleValue: SessionTra
 }
 
 /** Tracks only the last read, which is enough if every read contains the previous ones. */
-function trackLastRead(isContainedIn: (earlier: Call, read: Call) => boolean): SessionTracker {
-  let last: Call | undefined
+function trackLastRead(isContainedIn: (earlier: HistoryCall, read: HistoryCall) => boolean): SessionTracker {
+  let last: HistoryCall | undefined
   return {
     add: (read) => (last = read),
     findMissed: (read) => (last && !isContainedIn(last, read) ? last : undefined),
   }
 }
 
-const textTrackers: SessionTrackers = {
+const textTrackers: SessionGuaranteeTrackers = {
   ownWrites() {
-    const writes: Call[] = []
+    const writes: HistoryCall[] = []
     return {
       add: (write) => writes.push(write),
-      findMissed: ({ output }) => writes.find((write) => !asText(output).includes(asText(getWrittenValue(write)))),
+      findMissed: ({ output }) =>
+        writes.find((write) => !valueAsText(output).includes(valueAsText(getWrittenValue(write)))),
     }
   },
-  ownReads: () => trackLastRead((earlier, read) => asText(read.output).startsWith(asText(earlier.output))),
+  ownReads: () => trackLastRead((earlier, read) => valueAsText(read.output).startsWith(valueAsText(earlier.output))),
 }

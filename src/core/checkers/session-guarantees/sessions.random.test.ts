@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Value } from '../../engine/protocol.ts'
-import { sessionOf } from '../operation-strings.ts'
-import type { Call, History } from '../history.ts'
+import { getCallSession } from '../operation-strings.ts'
+import type { HistoryCall, OperationHistory } from '../history.ts'
 import { checkSequentialConsistency } from '../sequential/check.ts'
-import { withLinearizableOutputs, callTemplates, buildRandomHistory } from '../testing/random-history.ts'
+import { withLinearizableOutputs, enumerateCallTemplates, buildRandomHistory } from '../testing/random-history.ts'
 import { checkMonotonicReads, checkReadYourWrites } from './read-guarantees.ts'
 import { checkMonotonicWrites } from './monotonic-writes.ts'
 import { checkWritesFollowReads } from './writes-follow-reads.ts'
@@ -19,21 +19,21 @@ const draws = (maxCalls: number) => fc.array(fc.noBias(fc.nat()), { maxLength: 2
 describe('a linearizable history satisfies all four session guarantees', () => {
   const fractions = fc.array(fc.double({ min: 0.1, max: 0.9, noNaN: true }), { minLength: 1, maxLength: 12 })
   it.each([
-    ['registers', 'register', [callTemplates('read', [null]), callTemplates('write', values)]],
+    ['registers', 'register', [enumerateCallTemplates('read', [null]), enumerateCallTemplates('write', values)]],
     [
       'compare and set',
       'cas-register',
       [
-        callTemplates('read', [null]),
-        callTemplates('write', values),
-        callTemplates('cas', [
+        enumerateCallTemplates('read', [null]),
+        enumerateCallTemplates('write', values),
+        enumerateCallTemplates('cas', [
           [1, 2],
           [null, 1],
         ]),
       ],
     ],
-    ['lists', 'list', [callTemplates('read', [null]), callTemplates('append', values)]],
-    ['sets', 'set', [callTemplates('read', [null]), callTemplates('add', values)]],
+    ['lists', 'list', [enumerateCallTemplates('read', [null]), enumerateCallTemplates('append', values)]],
+    ['sets', 'set', [enumerateCallTemplates('read', [null]), enumerateCallTemplates('add', values)]],
   ] as const)('%s', (_, model, kinds) => {
     fc.assert(
       fc.property(draws(12), fractions, (drawn, points) => {
@@ -46,23 +46,23 @@ describe('a linearizable history satisfies all four session guarantees', () => {
 })
 
 /** Evaluates the four session guarantees directly from their definitions, for one list or set. */
-function checkByDefinition(history: History, isList: boolean): readonly boolean[] {
+function checkByDefinition(history: OperationHistory, isList: boolean): readonly boolean[] {
   const { calls } = history
-  const elements = ({ output }: Call): readonly Value[] => (output ?? []) as readonly Value[]
+  const elements = ({ output }: HistoryCall): readonly Value[] => (output ?? []) as readonly Value[]
   const reads = calls.filter(({ does, outcome }) => does === 'read' && outcome === 'ok')
   const writes = calls.filter(({ does, outcome }) => does !== 'read' && outcome !== 'failed')
   const acked = writes.filter(({ outcome }) => outcome === 'ok')
-  const before = (a: Call, b: Call): boolean => sessionOf(a) === sessionOf(b) && a.end < b.start
+  const before = (a: HistoryCall, b: HistoryCall): boolean => getCallSession(a) === getCallSession(b) && a.end < b.start
   const uniqueWrites = writes.filter(({ input }) => writes.filter((other) => other.input === input).length === 1)
-  const indexIn = (read: Call, value: Value): number => elements(read).indexOf(value)
-  const isIn = (read: Call, value: Value, limit: number): boolean =>
+  const indexIn = (read: HistoryCall, value: Value): number => elements(read).indexOf(value)
+  const isIn = (read: HistoryCall, value: Value, limit: number): boolean =>
     indexIn(read, value) >= 0 && (!isList || indexIn(read, value) <= limit)
-  const isContainedIn = (earlier: Call, later: Call): boolean =>
+  const isContainedIn = (earlier: HistoryCall, later: HistoryCall): boolean =>
     elements(earlier).every((value, i) => (isList ? elements(later)[i] === value : elements(later).includes(value)))
   const none = (violations: readonly boolean[]): boolean => !violations.includes(true)
   const pairs = <A, B>(as: readonly A[], bs: readonly B[], violates: (a: A, b: B) => boolean): boolean =>
     none(as.flatMap((a) => bs.map((b) => violates(a, b))))
-  const shown = (read: Call) => uniqueWrites.filter(({ input }) => elements(read).includes(input))
+  const shown = (read: HistoryCall) => uniqueWrites.filter(({ input }) => elements(read).includes(input))
   return [
     pairs(reads, acked, (read, write) => before(write, read) && !elements(read).includes(write.input)),
     pairs(reads, reads, (read, earlier) => before(earlier, read) && !isContainedIn(earlier, read)),
@@ -83,7 +83,7 @@ describe.each([
   ['sets', 'set', 'add', false],
 ] as const)('random responses: %s', (_, model, does, isList) => {
   it('all four checks agree with their definitions, on valid and invalid histories', () => {
-    const kinds = [callTemplates('read', [null], lists), callTemplates(does, values)]
+    const kinds = [enumerateCallTemplates('read', [null], lists), enumerateCallTemplates(does, values)]
     const seen = new Set<string>()
     fc.assert(
       fc.property(draws(6), (drawn) => {
@@ -99,12 +99,12 @@ describe.each([
 })
 
 /** Returns true if some version order agrees with every session's writes and reads. Assumes unique values. */
-function hasVersionOrder({ calls }: History): boolean {
+function hasVersionOrder({ calls }: OperationHistory): boolean {
   const writes = calls.filter(({ does, outcome }) => does === 'write' && outcome !== 'failed')
   const reads = calls.filter(({ does, outcome }) => does === 'read' && outcome === 'ok')
-  const before = (a: Call, b: Call): boolean => sessionOf(a) === sessionOf(b) && a.end < b.start
+  const before = (a: HistoryCall, b: HistoryCall): boolean => getCallSession(a) === getCallSession(b) && a.end < b.start
   return permutations(writes).some((order) => {
-    const rank = ({ does, input, output }: Call): number =>
+    const rank = ({ does, input, output }: HistoryCall): number =>
       order.findIndex((write) => write.input === (does === 'read' ? output : input))
     return [...writes, ...reads].every((a) =>
       [...writes, ...reads].every(
@@ -120,9 +120,9 @@ const permutations = <T>(items: readonly T[]): readonly (readonly T[])[] =>
     : items.flatMap((item, i) => permutations(items.toSpliced(i, 1)).map((rest) => [item, ...rest]))
 
 /** Returns true if no value was written twice or read before its write was invoked. */
-function hasUniqueValidValues({ calls }: History): boolean {
+function hasUniqueValidValues({ calls }: OperationHistory): boolean {
   const writes = calls.filter(({ does, outcome }) => does === 'write' && outcome !== 'failed')
-  const isWritten = ({ output, end }: Call): boolean =>
+  const isWritten = ({ output, end }: HistoryCall): boolean =>
     output === null || writes.some(({ input, start }) => input === output && start < end)
   return (
     new Set(writes.map(({ input }) => input)).size === writes.length &&
@@ -131,8 +131,8 @@ function hasUniqueValidValues({ calls }: History): boolean {
 }
 
 describe('random responses: registers', () => {
-  const read = callTemplates('read', [null], [null, 1, 2, 3])
-  const kinds = [read, read, callTemplates('write', [1, 2, 3])]
+  const read = enumerateCallTemplates('read', [null], [null, 1, 2, 3])
+  const kinds = [read, read, enumerateCallTemplates('write', [1, 2, 3])]
   it('all four guarantees hold exactly if some version order fits every session', () => {
     const seen = { true: 0, false: 0 }
     fc.assert(
@@ -151,24 +151,38 @@ describe('random responses: registers', () => {
 
 describe('a sequentially consistent history violates no session guarantee', () => {
   const keys = ['x', 'y']
-  const cas = callTemplates('cas', [[1, 2], [null, 1]], [null, false], keys) // prettier-ignore
+  const cas = enumerateCallTemplates('cas', [[1, 2], [null, 1]], [null, false], keys) // prettier-ignore
   it.each([
     [
       'registers',
       'register',
-      [callTemplates('read', [null], [null, 1, 2, 3], keys), callTemplates('write', [1, 2, 3], [null], keys)],
+      [
+        enumerateCallTemplates('read', [null], [null, 1, 2, 3], keys),
+        enumerateCallTemplates('write', [1, 2, 3], [null], keys),
+      ],
     ],
     [
       'compare and set',
       'cas-register',
-      [callTemplates('read', [null], [null, 1, 2], keys), callTemplates('write', [1, 2], [null], keys), cas],
+      [
+        enumerateCallTemplates('read', [null], [null, 1, 2], keys),
+        enumerateCallTemplates('write', [1, 2], [null], keys),
+        cas,
+      ],
     ],
     [
       'lists',
       'list',
-      [callTemplates('read', [null], [...lists, 1, 2, 3], keys), callTemplates('append', values, [null], keys)],
+      [
+        enumerateCallTemplates('read', [null], [...lists, 1, 2, 3], keys),
+        enumerateCallTemplates('append', values, [null], keys),
+      ],
     ],
-    ['sets', 'set', [callTemplates('read', [null], lists, keys), callTemplates('add', values, [null], keys)]],
+    [
+      'sets',
+      'set',
+      [enumerateCallTemplates('read', [null], lists, keys), enumerateCallTemplates('add', values, [null], keys)],
+    ],
   ] as const)('%s', (_, model, kinds) => {
     const seen = { true: 0, false: 0 }
     fc.assert(

@@ -1,13 +1,22 @@
 import { describe, expect, it } from 'vitest'
 import { checkSequentialConsistency } from '../sequential/check.ts'
-import { clientCalls, asFailed, buildTestHistory, asIndeterminate } from '../testing/history-builder.ts'
+import {
+  createClientCallBuilders,
+  asFailedCall,
+  buildTestHistory,
+  asIndeterminateCall,
+} from '../testing/history-builder.ts'
 import { checkMonotonicReads, checkReadYourWrites } from './read-guarantees.ts'
 import { checkMonotonicWrites } from './monotonic-writes.ts'
 import { checkWritesFollowReads } from './writes-follow-reads.ts'
 
 // Section numbers refer to Terry et al., Session Guarantees for Weakly Consistent Replicated Data (1994).
 
-const [ana, ben, chi] = [clientCalls('ana'), clientCalls('ben'), clientCalls('chi')]
+const [ana, ben, chi] = [
+  createClientCallBuilders('ana'),
+  createClientCallBuilders('ben'),
+  createClientCallBuilders('chi'),
+]
 
 describe('a post followed by reads from lagging followers', () => {
   const rotating = buildTestHistory([
@@ -80,9 +89,11 @@ describe('§3.1 Read Your Writes', () => {
 
   it('ignores writes that are unacknowledged, without effect, or by another client', () => {
     expect(
-      checkReadYourWrites(buildTestHistory([asIndeterminate(ana.writes('x', 2)), ana.reads('x', null)])).holds,
+      checkReadYourWrites(buildTestHistory([asIndeterminateCall(ana.writes('x', 2)), ana.reads('x', null)])).holds,
     ).toBe(true)
-    expect(checkReadYourWrites(buildTestHistory([asFailed(ana.writes('x', 2)), ana.reads('x', null)])).holds).toBe(true)
+    expect(checkReadYourWrites(buildTestHistory([asFailedCall(ana.writes('x', 2)), ana.reads('x', null)])).holds).toBe(
+      true,
+    )
     expect(checkReadYourWrites(buildTestHistory([ben.writes('x', 2), ana.reads('x', null)])).holds).toBe(true)
     expect(checkReadYourWrites(buildTestHistory([ana.cas('x', [1, 2], false), ana.reads('x', null)])).holds).toBe(true)
   })
@@ -90,8 +101,8 @@ describe('§3.1 Read Your Writes', () => {
   it('keeps the session when a client continues as a new process', () => {
     const history = buildTestHistory([
       ana.writes('x', 1),
-      asIndeterminate(ana.writes('y', 1)),
-      clientCalls('ana (2)').reads('x', null),
+      asIndeterminateCall(ana.writes('y', 1)),
+      createClientCallBuilders('ana (2)').reads('x', null),
     ])
     expect(checkReadYourWrites(history)).toMatchObject({ holds: false, operations: ['1', '3'] })
   })
@@ -107,10 +118,10 @@ describe('§3.1 Read Your Writes', () => {
   })
 
   it('allows a value with two writers if either write may be newer', () => {
-    const dee = clientCalls('dee')
-    for (const other of [dee.writes('x', 1), asIndeterminate(dee.writes('x', 1))]) {
+    const dee = createClientCallBuilders('dee')
+    for (const other of [dee.writes('x', 1), asIndeterminateCall(dee.writes('x', 1))]) {
       const history = buildTestHistory([
-        [asIndeterminate(ben.writes('x', 1)), other],
+        [asIndeterminateCall(ben.writes('x', 1)), other],
         chi.reads('x', 1),
         ana.writes('x', 2),
         ana.reads('x', 1),
@@ -163,7 +174,7 @@ describe('§3.2 Monotonic Reads', () => {
 
   it('orders an observed indeterminate write before the observer’s next write', () => {
     const history = buildTestHistory([
-      asIndeterminate(ben.writes('x', 1)),
+      asIndeterminateCall(ben.writes('x', 1)),
       chi.reads('x', 1),
       chi.writes('x', 2),
       ana.reads('x', 2),
@@ -174,7 +185,7 @@ describe('§3.2 Monotonic Reads', () => {
 
   it('compares with the newest version read, not the last', () => {
     const history = buildTestHistory([
-      [ben.writes('x', 1), asIndeterminate(chi.writes('x', 2))],
+      [ben.writes('x', 1), asIndeterminateCall(chi.writes('x', 2))],
       ben.writes('x', 3),
       ana.reads('x', 3),
       ana.reads('x', 2),
@@ -274,7 +285,7 @@ describe('§3.4 Monotonic Writes', () => {
   it('does not require an unacknowledged write or another client’s write', () => {
     const holdsAfter = (first: Parameters<typeof buildTestHistory>[0][number]) =>
       checkMonotonicWrites(buildTestHistory([first, ana.appends('l', 2), ben.reads('l', [2])])).holds
-    expect(holdsAfter(asIndeterminate(ana.appends('l', 1)))).toBe(true)
+    expect(holdsAfter(asIndeterminateCall(ana.appends('l', 1)))).toBe(true)
     expect(holdsAfter(ben.appends('l', 1))).toBe(true)
   })
 

@@ -1,14 +1,14 @@
 import { groupBy } from '../../../lib/lists.ts'
-import { sessionOf } from '../operation-strings.ts'
-import type { Call } from '../history.ts'
-import { getWrittenValue } from './object-history.ts'
-import type { ObjectHistory } from './object-history.ts'
-import { isCollectionRead, toComparable } from './collection-reads.ts'
+import { getCallSession } from '../operation-strings.ts'
+import type { HistoryCall } from '../history.ts'
+import { getWrittenValue } from './per-key-history.ts'
+import type { PerKeyHistory } from './per-key-history.ts'
+import { isCollectionRead, toComparablePrimitive } from './collection-reads.ts'
 
 /** The session's earlier write or read whose version is provably newer than the one that a read returned. */
-export interface MissedCalls {
-  readonly write?: Call | undefined
-  readonly read?: Call | undefined
+export interface CallsMissedByStaleRead {
+  readonly write?: HistoryCall | undefined
+  readonly read?: HistoryCall | undefined
 }
 
 interface Version {
@@ -19,7 +19,7 @@ interface Version {
 }
 
 interface KnownVersion {
-  readonly call: Call
+  readonly call: HistoryCall
   readonly version: Version
 }
 
@@ -37,34 +37,35 @@ interface Session {
  * to be newer than all versions it knows, unless that is a contradiction. A sequentially consistent history therefore
  * has no such reads.
  */
-export function findStaleReads(object: ObjectHistory): ReadonlyMap<Call, MissedCalls> {
+export function findStaleReads(object: PerKeyHistory): ReadonlyMap<HistoryCall, CallsMissedByStaleRead> {
   const { kind, initial, updates } = object
   const reads = object.reads.filter((read) => kind === 'register' || !isCollectionRead(read))
-  const missed = new Map<Call, MissedCalls>()
+  const missed = new Map<HistoryCall, CallsMissedByStaleRead>()
   if (reads.length === 0) return missed
 
-  const writers = groupBy(updates, (write) => toComparable(getWrittenValue(write)))
+  const writers = groupBy(updates, (write) => toComparablePrimitive(getWrittenValue(write)))
   const processIndexes = new Map<string, number>()
   for (const { process } of updates) if (!processIndexes.has(process)) processIndexes.set(process, processIndexes.size)
   const counts = new Int32Array(processIndexes.size)
-  const versions = new Map<Call, Version>()
+  const versions = new Map<HistoryCall, Version>()
   const sessions = new Map<string, Session>()
 
-  const write = (call: Call, { newest }: Session): void => {
+  const write = (call: HistoryCall, { newest }: Session): void => {
     const processIndex = processIndexes.get(call.process) ?? 0
     const seq = counts[processIndex] ?? 0
     const clock = newest ? newest.clock.slice() : new Int32Array(processIndexes.size)
     clock[processIndex] = counts[processIndex] = seq + 1
     versions.set(call, { processIndex, seq, clock })
   }
-  const acknowledge = (call: Call, session: Session): void => {
+  const acknowledge = (call: HistoryCall, session: Session): void => {
     const version = versions.get(call) as Version
     session.newest = version
     session.lastWrite = { call, version }
   }
-  const read = (call: Call, session: Session): void => {
-    const candidates = (writers.get(toComparable(call.output)) ?? []).map((writer) => versions.get(writer))
-    const mayBeInitial = initial === 'any' || toComparable(initial.value) === toComparable(call.output)
+  const read = (call: HistoryCall, session: Session): void => {
+    const candidates = (writers.get(toComparablePrimitive(call.output)) ?? []).map((writer) => versions.get(writer))
+    const mayBeInitial =
+      initial === 'any' || toComparablePrimitive(initial.value) === toComparablePrimitive(call.output)
     if (candidates.length === 0 && !mayBeInitial) return
     const isBehind = (known?: KnownVersion): boolean =>
       known !== undefined && candidates.every((version) => version && isOlder(version, known.version))
@@ -89,8 +90,8 @@ export function findStaleReads(object: ObjectHistory): ReadonlyMap<Call, MissedC
     ...reads.map((call) => ({ at: call.end, call, apply: read })),
   ]
   for (const { call, apply } of steps.sort((a, b) => a.at - b.at)) {
-    const session = sessions.get(sessionOf(call)) ?? { seen: [] }
-    sessions.set(sessionOf(call), session)
+    const session = sessions.get(getCallSession(call)) ?? { seen: [] }
+    sessions.set(getCallSession(call), session)
     apply(call, session)
   }
   return missed

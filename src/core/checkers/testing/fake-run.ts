@@ -1,22 +1,22 @@
 import type {
   ReplicaEntry,
   OpSemantics,
-  CopyState,
-  Reducer,
-  StepInfo,
+  ReplicaEntryStatus,
+  RunStepReducer,
+  HandledStepInfo,
   Micros,
   NodeState,
-  OperationSpec,
-  Outcome,
+  ProtocolOperationSpec,
+  OpOutcome,
   Protocol,
   Value,
 } from '../../engine/protocol.ts'
 import { msToMicros } from '../../engine/protocol.ts'
-import type { LeafState } from '../../engine/statechart.ts'
-import type { OperationRecord } from '../../engine/world.ts'
-import { toVerdict, type CheckInput } from '../checker.ts'
-import { createCheckerSet } from '../checker-set.ts'
-import type { CheckerSet } from '../checker-set.ts'
+import type { StatechartLeaf } from '../../engine/compile-statechart.ts'
+import type { OperationRecord } from '../../engine/world-snapshot-types.ts'
+import { findingToVerdict, type CheckerInput } from '../checker.ts'
+import { createCheckersAndMetrics } from '../checkers-and-metrics.ts'
+import type { CheckersAndMetrics } from '../checkers-and-metrics.ts'
 import { createCheckerSuite } from '../checker-suite.ts'
 import type { CheckerSuite } from '../checker-suite.ts'
 import type { Verdict } from '../verdict.ts'
@@ -27,16 +27,16 @@ interface Context {
   readonly disk: readonly ReplicaEntry[]
 }
 
-const leafOf = (path: string): LeafState => ({
+const leafOf = (path: string): StatechartLeaf => ({
   index: ['follower', 'leader'].indexOf(path),
   id: path,
   value: path,
   path,
 })
-export const followerState = leafOf('follower')
-export const leaderState = leafOf('leader')
+export const fakeFollowerState = leafOf('follower')
+export const fakeLeaderState = leafOf('leader')
 
-const operation = (op: string, semantics: OpSemantics): OperationSpec => ({
+const operation = (op: string, semantics: OpSemantics): ProtocolOperationSpec => ({
   op,
   label: op,
   by: 'client',
@@ -65,7 +65,7 @@ export const fakeProtocol: Protocol = {
   noteTemplates: {},
   view: ({ leaf }) => ({ kind: leaf.path === 'leader' ? 'leader' : 'follower', label: leaf.path }),
   replica: ({ context }) => (context as Context).disk,
-  acceptsWrites: ({ leaf }) => leaf === leaderState,
+  acceptsWrites: ({ leaf }) => leaf === fakeLeaderState,
   label: () => ({ text: '', routine: true }),
 }
 
@@ -78,7 +78,7 @@ interface FakeOperation {
   readonly value?: Value
   readonly from: number
   readonly to?: number
-  readonly outcome?: Outcome
+  readonly outcome?: OpOutcome
   readonly response?: Value
   /** The time of an OK response that arrived after the client timed out. */
   readonly late?: number
@@ -86,21 +86,21 @@ interface FakeOperation {
 
 export class FakeRun {
   readonly suite: CheckerSuite
-  readonly #checkerSet: CheckerSet
+  readonly #checkerSet: CheckersAndMetrics
   readonly #states = new Map<string, unknown>()
   readonly #nodes = new Map<string, NodeState>()
   readonly #operations: OperationRecord[] = []
   readonly protocol: Protocol
   #trace = 0
   partitionedAt: Micros | undefined
-  timers: CheckInput['timers'] = []
+  timers: CheckerInput['timers'] = []
 
   constructor(nodes: readonly string[], protocol: Protocol = fakeProtocol) {
     this.protocol = protocol
     this.suite = createCheckerSuite(protocol)
-    this.#checkerSet = createCheckerSet(this.suite)
+    this.#checkerSet = createCheckersAndMetrics(this.suite)
     for (const id of nodes) {
-      this.#nodes.set(id, { id, role: 'server', up: 'up', leaf: followerState, context: { disk: [] } })
+      this.#nodes.set(id, { id, role: 'server', up: 'up', leaf: fakeFollowerState, context: { disk: [] } })
     }
     for (const reducer of this.suite.reducers) {
       this.#states.set(reducer.id, reducer.start([...this.#nodes.values()], { rules: {} }))
@@ -113,7 +113,7 @@ export class FakeRun {
     const before = this.#nodes.get(node) as NodeState
     const after = { ...before, ...change }
     this.#nodes.set(node, after)
-    const event: StepInfo = {
+    const event: HandledStepInfo = {
       at: msToMicros(atMs),
       mono: msToMicros(atMs),
       wall: msToMicros(atMs),
@@ -150,11 +150,11 @@ export class FakeRun {
   }
 
   /** Returns the input at the end of the run. In its simulated recovery, `node` restarts with `copies`. */
-  inputWithRecovery(endMs: number, node: string, copies: readonly ReplicaEntry[]): CheckInput {
+  inputWithRecovery(endMs: number, node: string, copies: readonly ReplicaEntry[]): CheckerInput {
     const states = new Map(this.#states)
     return {
       ...this.inputAt(endMs),
-      stateOf: <State>(reducer: Reducer<State>) => states.get(reducer.id) as State,
+      stateOf: <State>(reducer: RunStepReducer<State>) => states.get(reducer.id) as State,
       afterRecovery: () => {
         this.applyEvent(endMs + 1, node, 'restart', { up: 'up' })
         this.setCopies(endMs + 2, node, copies)
@@ -163,7 +163,7 @@ export class FakeRun {
     }
   }
 
-  inputAt(atMs: number, endMs = atMs, quietMs = 1000): CheckInput {
+  inputAt(atMs: number, endMs = atMs, quietMs = 1000): CheckerInput {
     const at: Micros = msToMicros(atMs)
     return {
       protocol: this.protocol,
@@ -178,22 +178,22 @@ export class FakeRun {
       operations: this.#operations,
       messagesSent: 0,
       bytesSent: 0,
-      stateOf: <State>(reducer: Reducer<State>) => this.#states.get(reducer.id) as State,
+      stateOf: <State>(reducer: RunStepReducer<State>) => this.#states.get(reducer.id) as State,
     }
   }
 
-  verdict(check: string, input: CheckInput): Verdict {
+  verdict(check: string, input: CheckerInput): Verdict {
     const checker = this.#checkerSet.checkers.find(({ id }) => id === check)
     if (checker === undefined) throw new Error(`no check ${check}`)
-    return toVerdict(checker, checker.check(input))
+    return findingToVerdict(checker, checker.check(input))
   }
 
-  metric(id: string, input: CheckInput): number | null | undefined {
+  metric(id: string, input: CheckerInput): number | null | undefined {
     return this.#checkerSet.metrics.find((metric) => metric.id === id)?.read(input)
   }
 }
 
-export const fakeCopy = (op: string, state: CopyState = 'committed', key = 'k'): ReplicaEntry => ({
+export const fakeReplicaEntry = (op: string, state: ReplicaEntryStatus = 'committed', key = 'k'): ReplicaEntry => ({
   key,
   value: op,
   op,

@@ -1,12 +1,12 @@
 import type { Value } from '../../engine/protocol.ts'
 import { msToMicros } from '../../engine/protocol.ts'
-import type { Call, History, InitialValue, ModelName } from '../history.ts'
+import type { HistoryCall, OperationHistory, HistoryInitialValue, HistoryModelName } from '../history.ts'
 
-export type CallSpec = Pick<Call, 'process' | 'does' | 'key' | 'input' | 'output' | 'outcome'>
+export type TestCallSpec = Pick<HistoryCall, 'process' | 'does' | 'key' | 'input' | 'output' | 'outcome'>
 
-/** Returns builders for one client's calls: `clientCalls('ana').writes('x', 1)`. */
-export function clientCalls(process: string) {
-  const createSpec = (does: Call['does'], key: string, input: Value, output: Value = null): CallSpec => ({
+/** Returns builders for one client's calls: `createClientCallBuilders('ana').writes('x', 1)`. */
+export function createClientCallBuilders(process: string) {
+  const createSpec = (does: HistoryCall['does'], key: string, input: Value, output: Value = null): TestCallSpec => ({
     process,
     does,
     key,
@@ -23,17 +23,17 @@ export function clientCalls(process: string) {
   }
 }
 
-export const asIndeterminate = (spec: CallSpec): CallSpec => ({ ...spec, outcome: 'unknown' })
-export const asFailed = (spec: CallSpec): CallSpec => ({ ...spec, outcome: 'failed' })
+export const asIndeterminateCall = (spec: TestCallSpec): TestCallSpec => ({ ...spec, outcome: 'unknown' })
+export const asFailedCall = (spec: TestCallSpec): TestCallSpec => ({ ...spec, outcome: 'failed' })
 
 /** Builds a history in which step n lasts from 100n to 100n + 50 ms. Calls in an array overlap. */
 export function buildTestHistory(
-  steps: readonly (CallSpec | readonly CallSpec[])[],
-  { model = 'register', initial = { value: null } }: { model?: ModelName; initial?: InitialValue } = {},
-): History {
+  steps: readonly (TestCallSpec | readonly TestCallSpec[])[],
+  { model = 'register', initial = { value: null } }: { model?: HistoryModelName; initial?: HistoryInitialValue } = {},
+): OperationHistory {
   let id = 1
   const calls = steps.flatMap((step, i) =>
-    (Array.isArray(step) ? (step as readonly CallSpec[]) : [step as CallSpec]).map((spec, j) =>
+    (Array.isArray(step) ? (step as readonly TestCallSpec[]) : [step as TestCallSpec]).map((spec, j) =>
       toCall(`${id++}`, spec, 100 * (i + 1) + j, 100 * (i + 1) + 50 + j),
     ),
   )
@@ -41,7 +41,7 @@ export function buildTestHistory(
 }
 
 /** Builds a call whose logical positions equal its times in ms. */
-export function toCall(id: string, spec: CallSpec, startMs: number, endMs: number): Call {
+export function toCall(id: string, spec: TestCallSpec, startMs: number, endMs: number): HistoryCall {
   const isKnown = spec.outcome !== 'unknown'
   return {
     ...spec,

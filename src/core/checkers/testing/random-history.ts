@@ -1,25 +1,25 @@
 import type { Value } from '../../engine/protocol.ts'
-import type { Call, History, InitialValue, ModelName } from '../history.ts'
+import type { HistoryCall, OperationHistory, HistoryInitialValue, HistoryModelName } from '../history.ts'
 import { toCall } from './history-builder.ts'
 
-export type CallTemplate = Pick<Call, 'does' | 'key' | 'input' | 'output'>
+export type RandomCallTemplate = Pick<HistoryCall, 'does' | 'key' | 'input' | 'output'>
 
 interface HistoryOptions {
-  readonly model: ModelName
-  readonly initial?: InitialValue
+  readonly model: HistoryModelName
+  readonly initial?: HistoryInitialValue
   readonly clients?: readonly string[]
 }
 
 /** Returns every combination of key, input and output for one kind of operation. */
-export const callTemplates = (
-  does: Call['does'],
+export const enumerateCallTemplates = (
+  does: HistoryCall['does'],
   inputs: readonly Value[],
   outputs: readonly Value[] = [null],
   keys: readonly string[] = ['x'],
-): readonly CallTemplate[] =>
+): readonly RandomCallTemplate[] =>
   keys.flatMap((key) => inputs.flatMap((input) => outputs.map((output) => ({ does, key, input, output }))))
 
-const outcomes: readonly Call['outcome'][] = ['ok', 'ok', 'ok', 'ok', 'ok', 'unknown', 'failed']
+const outcomes: readonly HistoryCall['outcome'][] = ['ok', 'ok', 'ok', 'ok', 'ok', 'unknown', 'failed']
 
 /**
  * Builds a history from random numbers. Each draw, a large natural number, picks a client that then invokes a call or
@@ -28,14 +28,14 @@ const outcomes: readonly Call['outcome'][] = ['ok', 'ok', 'ok', 'ok', 'ok', 'unk
  */
 export function buildRandomHistory(
   draws: readonly number[],
-  kinds: readonly (readonly CallTemplate[])[],
+  kinds: readonly (readonly RandomCallTemplate[])[],
   { model, initial = { value: null }, clients = ['a', 'b', 'c'] }: HistoryOptions,
-): History {
-  const pending = new Map<string, { readonly template: CallTemplate; readonly start: number }>()
+): OperationHistory {
+  const pending = new Map<string, { readonly template: RandomCallTemplate; readonly start: number }>()
   const processes = new Map<string, number>()
-  const calls: Call[] = []
-  const complete = (client: string, outcome: Call['outcome'], at: number): void => {
-    const { template, start } = pending.get(client) as { template: CallTemplate; start: number }
+  const calls: HistoryCall[] = []
+  const complete = (client: string, outcome: HistoryCall['outcome'], at: number): void => {
+    const { template, start } = pending.get(client) as { template: RandomCallTemplate; start: number }
     const process = processes.get(client) ?? 1
     const output = outcome === 'ok' ? template.output : null
     const spec = { ...template, process: process === 1 ? client : `${client} (${process})`, outcome, output }
@@ -67,7 +67,7 @@ function createPicker(draw: number): <T>(choices: readonly T[]) => T {
  * Replaces the outputs with those of a single copy that applies each call atomically. `fractions` place the
  * linearization points between invocation and completion. Failed calls are not applied; indeterminate ones may be.
  */
-export function withLinearizableOutputs(history: History, fractions: readonly number[]): History {
+export function withLinearizableOutputs(history: OperationHistory, fractions: readonly number[]): OperationHistory {
   const points = history.calls
     .map((call, index) => {
       const fraction = fractions[index % fractions.length] ?? 0.5
@@ -81,7 +81,7 @@ export function withLinearizableOutputs(history: History, fractions: readonly nu
     .filter(({ call, isApplied }) => isApplied && call.outcome !== 'failed')
     .sort((a, b) => a.at - b.at)
   const state = new Map<string, Value>()
-  const outputs = new Map<Call, Value>()
+  const outputs = new Map<HistoryCall, Value>()
   for (const { call } of points) {
     const [after, output] = applyCall(call, state.get(call.key) ?? null)
     state.set(call.key, after)
@@ -93,7 +93,7 @@ export function withLinearizableOutputs(history: History, fractions: readonly nu
   }
 }
 
-function applyCall({ does, input }: Call, state: Value): readonly [after: Value, output: Value] {
+function applyCall({ does, input }: HistoryCall, state: Value): readonly [after: Value, output: Value] {
   const list = Array.isArray(state) ? (state as readonly Value[]) : []
   switch (does) {
     case 'read':

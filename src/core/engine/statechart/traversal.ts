@@ -2,52 +2,52 @@ import type { AnyStateNode, AnyTransitionDefinition } from 'xstate'
 
 // Helpers that traverse an XState machine definition, starting from `machine.root`.
 
-export type StateNodeDef = AnyStateNode
-export type TransitionDef = AnyTransitionDefinition
+export type XStateNodeDef = AnyStateNode
+export type XStateTransitionDef = AnyTransitionDefinition
 
 /** Returns the state followed by its ancestors, ending with the root. */
-function getAncestors(state: StateNodeDef): StateNodeDef[] {
-  const chain: StateNodeDef[] = []
-  for (let node: StateNodeDef | undefined = state; node; node = node.parent) chain.push(node)
+function getAncestors(state: XStateNodeDef): XStateNodeDef[] {
+  const chain: XStateNodeDef[] = []
+  for (let node: XStateNodeDef | undefined = state; node; node = node.parent) chain.push(node)
   return chain
 }
 
-export const getDescendantStates = (state: StateNodeDef): StateNodeDef[] =>
+export const getDescendantStates = (state: XStateNodeDef): XStateNodeDef[] =>
   Object.values(state.states).flatMap((child) => [child, ...getDescendantStates(child)])
 
 /** Returns the descendants that are entered by default when `state` is entered, outermost first. */
-export function getInitialStates(state: StateNodeDef): StateNodeDef[] {
+export function getInitialDescendantStates(state: XStateNodeDef): XStateNodeDef[] {
   if (state.type !== 'compound') return []
   const child = state.initial.target[0]
-  return child ? [child, ...getInitialStates(child)] : []
+  return child ? [child, ...getInitialDescendantStates(child)] : []
 }
 
 /** Returns a leaf state's transitions for an event type, in priority order. Without `type`, the eventless ones. */
-export const getCandidateTransitions = (leaf: StateNodeDef, type?: string): TransitionDef[] =>
+export const getCandidateTransitions = (leaf: XStateNodeDef, type?: string): XStateTransitionDef[] =>
   getAncestors(leaf).flatMap(({ always = [], transitions }) =>
     type === undefined ? always : [...(transitions.get(type) ?? []), ...(transitions.get('*') ?? [])],
   )
 
 /** The states that a transition exits and enters, in order, and the resulting leaf state. */
-export interface TransitionPath {
-  readonly exited: readonly StateNodeDef[]
-  readonly entered: readonly StateNodeDef[]
-  readonly to: StateNodeDef
+export interface TransitionExitsAndEntries {
+  readonly exited: readonly XStateNodeDef[]
+  readonly entered: readonly XStateNodeDef[]
+  readonly to: XStateNodeDef
 }
 
 /**
  * Computes SCXML's exit and entry sets (https://www.w3.org/TR/scxml/#AlgorithmforSCXMLInterpretation) as XState does,
  * for machines without parallel states.
  */
-export function getTransitionPath(
-  leaf: StateNodeDef,
-  { source, target: targets, reenter }: TransitionDef,
-): TransitionPath {
+export function getTransitionExitsAndEntries(
+  leaf: XStateNodeDef,
+  { source, target: targets, reenter }: XStateTransitionDef,
+): TransitionExitsAndEntries {
   const target = targets?.[0]
   if (!target) return { exited: [], entered: [], to: leaf }
   const domain = getTransitionDomain(source, target, reenter)
-  const isInside = (node: StateNodeDef) => node !== domain && (!domain || getAncestors(node).includes(domain))
-  const initialStates = getInitialStates(target)
+  const isInside = (node: XStateNodeDef) => node !== domain && (!domain || getAncestors(node).includes(domain))
+  const initialStates = getInitialDescendantStates(target)
   return {
     exited: getAncestors(leaf).filter(isInside),
     entered: [...getAncestors(target).filter(isInside).toReversed(), ...initialStates],
@@ -56,7 +56,11 @@ export function getTransitionPath(
 }
 
 /** Returns the innermost state that a transition neither exits nor enters, or undefined if it exits the root. */
-function getTransitionDomain(source: StateNodeDef, target: StateNodeDef, reenter: boolean): StateNodeDef | undefined {
+function getTransitionDomain(
+  source: XStateNodeDef,
+  target: XStateNodeDef,
+  reenter: boolean,
+): XStateNodeDef | undefined {
   if (!reenter && getAncestors(target).includes(source)) return source
   const enclosing = new Set(getAncestors(source).slice(1))
   const common = getAncestors(target)

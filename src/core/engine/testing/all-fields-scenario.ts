@@ -1,9 +1,9 @@
-import type { Scenario } from '../scenario.ts'
-import { counterScenario } from './counter-protocol.ts'
+import type { Scenario } from '../scenario-schema.ts'
+import { counterTestScenario } from './counter-protocol.ts'
 
 /** Returns a scenario that exercises the fields of the format and every kind of intervention. */
 export const allFieldsScenario = (overrides: Partial<Scenario> = {}): Scenario => ({
-  ...counterScenario(),
+  ...counterTestScenario(),
   id: 'full',
   sources: [{ title: 'A paper', author: 'Somebody', year: 1978, url: 'https://example.org/paper' }],
   card: { minutes: 5, needs: ['E1'], terms: ['quorum'], topics: ['raft'] },

@@ -1,10 +1,10 @@
-import { interventionKinds, isToggleFaultKind, type Intervention, type InterventionKind } from '../interventions.ts'
+import { interventionKinds, isOnOffNodeFaultKind, type Intervention, type InterventionKind } from '../interventions.ts'
 
 /**
  * Builds an intervention for `busyCounterScenario` from a list of numbers, which fast-check can generate and shrink.
  * The result may refer to n4, so the script must add that node.
  */
-export function decodeIntervention(
+export function interventionFromNumbers(
   numbers: readonly number[],
   kinds: readonly InterventionKind[] = interventionKinds,
 ): Intervention {
@@ -24,7 +24,7 @@ export function decodeIntervention(
   const message = (): object => ({ ...link(), ...maybe('type', type()), ...maybe('nth', 1 + nextInt(4)) })
 
   const fields = (): object => {
-    if (isToggleFaultKind(kind)) return { node: anyNode(), on: nextInt(2) === 1 }
+    if (isOnOffNodeFaultKind(kind)) return { node: anyNode(), on: nextInt(2) === 1 }
     switch (kind) {
       case 'crash':
       case 'restart':

@@ -1,9 +1,9 @@
-import { buildMachine } from '../statechart/machine.ts'
-import type { ActionHandler } from '../statechart/machine.ts'
+import { buildXStateMachine } from '../statechart/build-xstate-machine.ts'
+import type { StatechartAction } from '../statechart/build-xstate-machine.ts'
 
 // A Raft-like statechart with no-op actions, for measuring the overhead of stepping alone.
 
-export interface BenchmarkContext {
+export interface BenchmarkMachineContext {
   readonly term: number
   readonly votedFor: string | null
   readonly votes: number
@@ -36,34 +36,34 @@ interface Send {
 }
 
 interface Decision {
-  readonly patch?: Partial<BenchmarkContext>
+  readonly patch?: Partial<BenchmarkMachineContext>
   readonly effects?: readonly Send[]
 }
 
 const NO_CHANGE: Decision = {}
-const onStart = (_context: BenchmarkContext, _event: BenchmarkEvent) => NO_CHANGE
-const onElectionTimeout = (_context: BenchmarkContext, _event: BenchmarkEvent) => NO_CHANGE
-const onHeartbeatTimeout = (_context: BenchmarkContext, _event: BenchmarkEvent) => NO_CHANGE
-const onPreVote = (_context: BenchmarkContext, _event: BenchmarkEvent) => NO_CHANGE
-const onRequestVote = (_context: BenchmarkContext, _event: BenchmarkEvent) => NO_CHANGE
-const onVote = (_context: BenchmarkContext, _event: BenchmarkEvent) => NO_CHANGE
-const onAppendEntries = (_context: BenchmarkContext, _event: BenchmarkEvent) => NO_CHANGE
-const onAppendReply = (_context: BenchmarkContext, _event: BenchmarkEvent) => NO_CHANGE
-const onOp = (_context: BenchmarkContext, _event: BenchmarkEvent) => NO_CHANGE
+const onStart = (_context: BenchmarkMachineContext, _event: BenchmarkEvent) => NO_CHANGE
+const onElectionTimeout = (_context: BenchmarkMachineContext, _event: BenchmarkEvent) => NO_CHANGE
+const onHeartbeatTimeout = (_context: BenchmarkMachineContext, _event: BenchmarkEvent) => NO_CHANGE
+const onPreVote = (_context: BenchmarkMachineContext, _event: BenchmarkEvent) => NO_CHANGE
+const onRequestVote = (_context: BenchmarkMachineContext, _event: BenchmarkEvent) => NO_CHANGE
+const onVote = (_context: BenchmarkMachineContext, _event: BenchmarkEvent) => NO_CHANGE
+const onAppendEntries = (_context: BenchmarkMachineContext, _event: BenchmarkEvent) => NO_CHANGE
+const onAppendReply = (_context: BenchmarkMachineContext, _event: BenchmarkEvent) => NO_CHANGE
+const onOp = (_context: BenchmarkMachineContext, _event: BenchmarkEvent) => NO_CHANGE
 
-const hasQuorum = (context: BenchmarkContext, event: BenchmarkEvent) => event.votes > context.votes
-const isNewer = (context: BenchmarkContext, event: BenchmarkEvent) => event.term > context.term
-const isStale = (context: BenchmarkContext, event: BenchmarkEvent) => event.term < context.term
+const hasQuorum = (context: BenchmarkMachineContext, event: BenchmarkEvent) => event.votes > context.votes
+const isNewer = (context: BenchmarkMachineContext, event: BenchmarkEvent) => event.term > context.term
+const isStale = (context: BenchmarkMachineContext, event: BenchmarkEvent) => event.term < context.term
 
 const toAction =
-  (rule: (context: BenchmarkContext, event: BenchmarkEvent) => Decision): ActionHandler =>
+  (rule: (context: BenchmarkMachineContext, event: BenchmarkEvent) => Decision): StatechartAction =>
   (context, event, api) => {
-    const { patch, effects } = rule(context as BenchmarkContext, event as BenchmarkEvent)
+    const { patch, effects } = rule(context as BenchmarkMachineContext, event as BenchmarkEvent)
     if (effects) api.emit(effects)
     return patch ? api.patchContext(context, patch) : context
   }
 
-export const benchmarkContext: BenchmarkContext = {
+export const initialBenchmarkContext: BenchmarkMachineContext = {
   term: 0,
   votedFor: null,
   votes: 0,
@@ -72,7 +72,7 @@ export const benchmarkContext: BenchmarkContext = {
   leader: null,
 }
 
-export const benchmarkMachine = buildMachine(
+export const benchmarkMachine = buildXStateMachine(
   {
     id: 'toggle',
     initial: 'booting',
@@ -131,16 +131,16 @@ export const benchmarkMachine = buildMachine(
   { hasQuorum, isNewer, isStale } as never,
 )
 
-export interface BenchmarkState {
+export interface BenchmarkMachineState {
   readonly value: 'booting' | 'follower' | 'preCandidate' | 'candidate' | 'leader'
-  readonly context: BenchmarkContext
+  readonly context: BenchmarkMachineContext
 }
 
 /** The next state and the effects, like the result of XState's `transition()`. */
-type StepResult = readonly [BenchmarkState, readonly Send[]]
+type StepResult = readonly [BenchmarkMachineState, readonly Send[]]
 
 /** Steps a hand-written equivalent of `benchmarkMachine`, as a baseline. */
-export function stepBenchmarkByHand(state: BenchmarkState, event: BenchmarkEvent): StepResult {
+export function stepHandWrittenBaseline(state: BenchmarkMachineState, event: BenchmarkEvent): StepResult {
   const { value, context } = state
   switch (value) {
     case 'booting':
@@ -197,7 +197,11 @@ export function stepBenchmarkByHand(state: BenchmarkState, event: BenchmarkEvent
   return [state, []]
 }
 
-function transitionTo(value: BenchmarkState['value'], context: BenchmarkContext, decision: Decision): StepResult {
+function transitionTo(
+  value: BenchmarkMachineState['value'],
+  context: BenchmarkMachineContext,
+  decision: Decision,
+): StepResult {
   const { patch, effects = [] } = decision
   return [{ value, context: patch ? { ...context, ...patch } : context }, effects]
 }

@@ -1,7 +1,7 @@
 import type { NodeState, Protocol } from '../protocol.ts'
-import { getItemContent, type Collection } from '../visuals.ts'
+import { getItemTextWithVersion, type CollectionVisual } from '../protocol-visuals.ts'
 
-export const getNodeCollections = (protocol: Protocol, node: NodeState): readonly Collection[] =>
+export const getNodeCollections = (protocol: Protocol, node: NodeState): readonly CollectionVisual[] =>
   (protocol.visuals?.(node) ?? []).filter((visual) => visual.is === 'place')
 
 /** Formats the items of a node's collection as strings such as `x: 1 · v1, sure`. */
@@ -9,5 +9,5 @@ export const formatCollectionItems = (protocol: Protocol, node: NodeState, key: 
   (getNodeCollections(protocol, node).find((collection) => collection.key === key)?.items ?? []).map((item) => {
     const { at, text, state = 'plain' } = item
     const column = typeof at === 'string' && at !== text ? `${at}: ` : ''
-    return `${column}${getItemContent(item)}${state === 'plain' ? '' : `, ${state}`}`
+    return `${column}${getItemTextWithVersion(item)}${state === 'plain' ? '' : `, ${state}`}`
   })

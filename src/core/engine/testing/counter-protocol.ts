@@ -1,19 +1,19 @@
 import * as v from 'valibot'
 import type {
-  BootInfo,
+  NodeBootInfo,
   Config,
   EngineEffect,
   Message,
   MessageEventOf,
   NodeState,
-  OpEvent,
+  OpRequestEvent,
   Protocol,
-  StartEvent,
+  NodeStartEvent,
   TimerEvent,
 } from '../protocol.ts'
-import type { Scenario } from '../scenario.ts'
-import { buildMachine } from '../statechart/machine.ts'
-import type { ActionHandler } from '../statechart/machine.ts'
+import type { Scenario } from '../scenario-schema.ts'
+import { buildXStateMachine } from '../statechart/build-xstate-machine.ts'
+import type { StatechartAction } from '../statechart/build-xstate-machine.ts'
 
 /**
  * A minimal protocol for engine tests that uses every engine effect. The first server persists a counter, increments it
@@ -37,13 +37,13 @@ interface Count extends Message {
 type Knobs = { readonly beatMs: readonly [number, number]; readonly loud: boolean }
 type CounterConfig = Config<Knobs>
 type ServerEvent =
-  | StartEvent<CounterConfig>
+  | NodeStartEvent<CounterConfig>
   | TimerEvent<'beat', CounterConfig>
   | MessageEventOf<Add | Count, CounterConfig>
-  | OpEvent<CounterConfig>
+  | OpRequestEvent<CounterConfig>
 type ClientEvent =
-  | StartEvent<CounterConfig>
-  | OpEvent<CounterConfig>
+  | NodeStartEvent<CounterConfig>
+  | OpRequestEvent<CounterConfig>
   | TimerEvent<'patience', CounterConfig>
   | MessageEventOf<Added, CounterConfig>
 
@@ -136,19 +136,19 @@ const clientRules = (context: ClientContext, event: ClientEvent): Decision => {
 type Rules = (context: never, event: never) => Decision
 
 const toAction =
-  (rules: Rules): ActionHandler =>
+  (rules: Rules): StatechartAction =>
   (context, event, api) => {
     const { patch, effects = [] } = rules(context as never, event as never)
     api.emit(effects)
     return patch ? api.patchContext(context, patch) : context
   }
 
-const server = buildMachine(
+const server = buildXStateMachine(
   { id: 'server', initial: 'counting', on: { '*': { actions: 'act' } }, states: { counting: {} } },
   { act: toAction(serverRules) },
 )
 
-const client = buildMachine(
+const client = buildXStateMachine(
   {
     id: 'client',
     initial: 'idle',
@@ -168,14 +168,14 @@ const client = buildMachine(
 
 const getCount = (node: NodeState): number => (node.context as Partial<ServerContext>).disk?.count ?? 0
 
-export const counterProtocol: Protocol = {
+export const counterTestProtocol: Protocol = {
   id: 'counter',
   version: 2,
   title: 'A counter with copies',
   roles: {
     server: {
       machine: server,
-      start: ({ self, members, disk }: BootInfo<CounterConfig>): ServerContext => ({
+      start: ({ self, members, disk }: NodeBootInfo<CounterConfig>): ServerContext => ({
         self,
         others: members[0] === self ? members.slice(1) : [],
         disk: (disk as ServerContext['disk'] | undefined) ?? { count: 0 },
@@ -184,7 +184,7 @@ export const counterProtocol: Protocol = {
     },
     client: {
       machine: client,
-      start: ({ self, members }: BootInfo<CounterConfig>): ClientContext => ({
+      start: ({ self, members }: NodeBootInfo<CounterConfig>): ClientContext => ({
         self,
         server: members[0] ?? '',
         openOpId: '',
@@ -230,7 +230,7 @@ export const counterProtocol: Protocol = {
 }
 
 /** Returns a scenario with three servers and one client that increments the counter every 100 ms. */
-export const counterScenario = (overrides: Partial<Scenario> = {}): Scenario => ({
+export const counterTestScenario = (overrides: Partial<Scenario> = {}): Scenario => ({
   v: 1,
   id: 'T1',
   title: 'Counting',

@@ -1,4 +1,4 @@
-import { ScenarioError } from '../errors.ts'
+import { ScenarioError } from '../scenario-errors.ts'
 
 /** Returns the message of the `ScenarioError` that `parse` throws, or `accepted`. */
 export function errorMessage(parse: () => unknown): string {

@@ -1,11 +1,11 @@
-import { buildMachine } from '../statechart/machine.ts'
+import { buildXStateMachine } from '../statechart/build-xstate-machine.ts'
 
 /** Adds named entry and exit actions to a state. */
 const withEntryExit = (name: string, state: object) => ({ entry: `enter ${name}`, exit: `leave ${name}`, ...state })
 const stateNames = ['deep', 'idle', 'busy', 'low', 'high', 'calm', 'tight', 'done']
 
 /** A test statechart with three levels and cross-level, ancestor, self and targetless transitions. */
-export const nestedMachine = buildMachine(
+export const nestedTestStatechart = buildXStateMachine(
   withEntryExit('deep', {
     id: 'deep',
     initial: 'idle',

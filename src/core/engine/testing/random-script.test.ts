@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import { interventionKinds } from '../interventions.ts'
 import type { Protocol } from '../protocol.ts'
-import { createPlan } from '../plan.ts'
+import { createRunPlan } from '../run-plan.ts'
 import { Simulation } from '../simulation.ts'
-import { counterProtocol, counterScenario } from './counter-protocol.ts'
-import { createRandomScript } from './random-script.ts'
+import { counterTestProtocol, counterTestScenario } from './counter-protocol.ts'
+import { createRandomFaultScript } from './random-fault-script.ts'
 
 const kinds: Protocol['tolerates'] = [
-  ...counterProtocol.tolerates,
+  ...counterTestProtocol.tolerates,
   ...(['wipe', 'slow', 'skew', 'drift', 'partition', 'cut', 'slowLink', 'lossy', 'bandwidth'] as const),
   ...(['duplicate', 'hold', 'timeout', 'diskFull', 'noFsync'] as const),
 ]
@@ -19,11 +19,11 @@ const options = {
   untilMs: 3000,
   faultCount: 60,
 }
-const scripts = Array.from({ length: 20 }, (_, seed) => createRandomScript({ ...options, seed }))
+const scripts = Array.from({ length: 20 }, (_, seed) => createRandomFaultScript({ ...options, seed }))
 
-describe('createRandomScript', () => {
+describe('createRandomFaultScript', () => {
   it('is deterministic for a seed and differs between seeds', () => {
-    expect(createRandomScript({ ...options, seed: 3 })).toEqual(scripts[3])
+    expect(createRandomFaultScript({ ...options, seed: 3 })).toEqual(scripts[3])
     expect(new Set(scripts.map((script) => JSON.stringify(script))).size).toBe(scripts.length)
   })
 
@@ -35,13 +35,15 @@ describe('createRandomScript', () => {
       interventionKinds.filter((kind) => used.has(kind) && ![...kinds, ...repairs].some((allowed) => allowed === kind)),
     ).toEqual([])
     expect(
-      new Set(createRandomScript({ ...options, seed: 1, kinds: ['drop'] }).map((intervention) => intervention.do)),
+      new Set(createRandomFaultScript({ ...options, seed: 1, kinds: ['drop'] }).map((intervention) => intervention.do)),
     ).toEqual(new Set(['drop']))
   })
 
   it('repairs all node, disk and link faults by `untilMs`', () => {
     for (const script of scripts) {
-      const simulation = new Simulation(createPlan(counterScenario({ script, endMs: 3000 }), counterProtocol))
+      const simulation = new Simulation(
+        createRunPlan(counterTestScenario({ script, endMs: 3000 }), counterTestProtocol),
+      )
       simulation.runTo(3_000_000)
       const { nodes, links, sides } = simulation.world()
       expect(nodes.map(({ state, diskFull, noFsync, slowUs }) => [state.up, diskFull, noFsync, slowUs])).toEqual(

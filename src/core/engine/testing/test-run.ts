@@ -1,14 +1,19 @@
-import type { View, Reducer, Protocol } from '../protocol.ts'
+import type { NodeRoleDisplay, RunStepReducer, Protocol } from '../protocol.ts'
 import type { Intervention } from '../interventions.ts'
-import { createPlan } from '../plan.ts'
-import type { Scenario } from '../scenario.ts'
+import { createRunPlan } from '../run-plan.ts'
+import type { Scenario } from '../scenario-schema.ts'
 import { Simulation } from '../simulation.ts'
 import { Timeline } from '../timeline.ts'
-import type { TraceEvent, TraceKind, TraceEventOf } from '../trace.ts'
-import type { NodeView, World } from '../world.ts'
+import type { TraceEvent, TraceEventKind, TraceEventOf } from '../trace.ts'
+import type { NodeSnapshot, World } from '../world-snapshot-types.ts'
 import { formatCollectionItems } from './collection-items.ts'
-import { getPuppetContext, puppetProtocol, puppetScenario, type HandledEvent } from './puppet-protocol.ts'
-import { unlimitedBudget } from '../budget.ts'
+import {
+  getScriptedNodeContext,
+  scriptedTestProtocol,
+  scriptedTestScenario,
+  type ScriptedNodeEvent,
+} from './scripted-test-protocol.ts'
+import { unlimitedRunBudget } from '../run-budget.ts'
 
 /** A run simulated to its end, with helpers for assertions. */
 export class TestRun {
@@ -23,7 +28,7 @@ export class TestRun {
     return this.timeline.trace
   }
 
-  events<K extends TraceKind>(kind: K): readonly TraceEventOf<K>[] {
+  events<K extends TraceEventKind>(kind: K): readonly TraceEventOf<K>[] {
     return this.trace.filter((event): event is TraceEventOf<K> => event.kind === kind)
   }
 
@@ -32,13 +37,13 @@ export class TestRun {
     return this.timeline.worldAt(this.timeline.momentAt(Math.round(ms * 1000)))
   }
 
-  node(id: string, ms = this.timeline.plan.endsAt / 1000): NodeView {
+  node(id: string, ms = this.timeline.plan.endsAt / 1000): NodeSnapshot {
     const view = this.worldAt(ms).nodes.find((candidate) => candidate.state.id === id)
     if (!view) throw new RangeError(`no ${id} at ${ms} ms`)
     return view
   }
 
-  view(id: string, ms?: number): View {
+  view(id: string, ms?: number): NodeRoleDisplay {
     return this.timeline.plan.protocol.view(this.node(id, ms).state)
   }
 
@@ -48,8 +53,8 @@ export class TestRun {
   }
 
   /** Returns the events that a puppet node has handled since its last boot. */
-  seen(id: string, ms?: number): readonly HandledEvent[] {
-    return getPuppetContext(this.node(id, ms).state).seen
+  seen(id: string, ms?: number): readonly ScriptedNodeEvent[] {
+    return getScriptedNodeContext(this.node(id, ms).state).seen
   }
 
   seenTypes(id: string): readonly string[] {
@@ -69,7 +74,7 @@ export class TestRun {
   }
 
   /** Replays the run with a reducer and returns its final state. */
-  replayWith<State>(reducer: Reducer<State>): State {
+  replayWith<State>(reducer: RunStepReducer<State>): State {
     const { plan } = this.timeline
     const simulation = new Simulation(plan, { reducers: [reducer] })
     simulation.runTo(plan.endsAt)
@@ -118,8 +123,11 @@ export function findFirstDifference(a: readonly unknown[], b: readonly unknown[]
 }
 
 export const runTestScenario = (scenario: Scenario, protocol: Protocol): TestRun =>
-  new TestRun(new Timeline(createPlan(scenario, protocol, undefined, unlimitedBudget), []))
+  new TestRun(new Timeline(createRunPlan(scenario, protocol, undefined, unlimitedRunBudget), []))
 
 /** Runs the puppet protocol with a script, which need not be sorted by time. */
-export const runPuppets = (script: readonly Intervention[], overrides: Partial<Scenario> = {}): TestRun =>
-  runTestScenario(puppetScenario({ script: script.toSorted((a, b) => a.atMs - b.atMs), ...overrides }), puppetProtocol)
+export const runScriptedTestProtocol = (script: readonly Intervention[], overrides: Partial<Scenario> = {}): TestRun =>
+  runTestScenario(
+    scriptedTestScenario({ script: script.toSorted((a, b) => a.atMs - b.atMs), ...overrides }),
+    scriptedTestProtocol,
+  )

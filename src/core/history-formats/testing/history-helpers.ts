@@ -1,32 +1,32 @@
 import { checkHistory } from '../../checkers/check-history.ts'
-import type { Call, History } from '../../checkers/history.ts'
-import type { HistoryOptions } from '../build-history.ts'
-import { HistoryError } from '../error.ts'
+import type { HistoryCall, OperationHistory } from '../../checkers/history.ts'
+import type { HistoryImportOptions } from '../build-history.ts'
+import { HistoryParseError } from '../history-parse-error.ts'
 import { readHistories } from '../read-history.ts'
 
 /** Reads a file that must contain exactly one history. */
-export function importSingleHistory(text: string, fileName: string, options: HistoryOptions = {}) {
+export function importSingleHistory(text: string, fileName: string, options: HistoryImportOptions = {}) {
   const [first, ...rest] = readHistories(text, fileName, options)
   if (!first || rest.length > 0) throw new Error(`expected one history in ${fileName}, found ${rest.length + 1}`)
   return first
 }
 
-export const readSingleHistory = (text: string, options: HistoryOptions = {}): History =>
+export const readSingleHistory = (text: string, options: HistoryImportOptions = {}): OperationHistory =>
   importSingleHistory(text, 'mine', options).history
 
-/** Returns the message of the `HistoryError` that `parse` throws, or describes what happened instead. */
+/** Returns the message of the `HistoryParseError` that `parse` throws, or describes what happened instead. */
 export function catchHistoryError(parse: () => unknown): string {
   try {
     return `none: ${JSON.stringify(parse())}`
   } catch (error) {
-    return error instanceof HistoryError ? error.message : `no HistoryError: ${String(error)}`
+    return error instanceof HistoryParseError ? error.message : `no HistoryError: ${String(error)}`
   }
 }
 
-export const getParseError = (text: string, options: HistoryOptions = {}): string =>
+export const getHistoryParseError = (text: string, options: HistoryImportOptions = {}): string =>
   catchHistoryError(() => readSingleHistory(text, options))
 
-export const summarizeCall = ({ process, does, key, input, output, outcome }: Call) => [
+export const callToTuple = ({ process, does, key, input, output, outcome }: HistoryCall) => [
   process,
   does,
   key,
@@ -36,7 +36,7 @@ export const summarizeCall = ({ process, does, key, input, output, outcome }: Ca
 ]
 
 /** Builds a sequential EDN history from strings such as `write 1`, `read nil -> 1` or `1 write 2 -> :fail`. */
-export function sequentialEdn(...operations: readonly string[]): string {
+export function buildSequentialEdnHistory(...operations: readonly string[]): string {
   return operations
     .map((operation) => {
       const [, process = '0', f, input, output = input] = /^(?:(\d+) )?(\S+) (.*?)(?: -> (.*))?$/.exec(operation) ?? []
@@ -48,7 +48,7 @@ export function sequentialEdn(...operations: readonly string[]): string {
 }
 
 /** Parses and checks a text that contains one history, as the CLI and the UI do. */
-export function checkHistoryText(text: string, options: HistoryOptions = {}) {
+export function checkHistoryText(text: string, options: HistoryImportOptions = {}) {
   const { history, assumed, notes = [] } = importSingleHistory(text, 'mine', options)
   const checkOptions = { isInitialAssumed: assumed.initial === true, isModelAssumed: assumed.model !== undefined }
   return { ...checkHistory(history, checkOptions), model: history.model, notes }

@@ -1,5 +1,5 @@
-import { toProgramFields } from '../../engine/user-program.ts'
-import type { Scenario } from '../../engine/scenario.ts'
+import { toScenarioProgramFields } from '../../engine/user-program.ts'
+import type { Scenario } from '../../engine/scenario-schema.ts'
 
 /** Creates a scenario that runs the program on one server for one second, unless overridden. */
 export const createProgramScenario = (text: string, overrides: Partial<Scenario> = {}): Scenario => ({
@@ -15,5 +15,5 @@ export const createProgramScenario = (text: string, overrides: Partial<Scenario>
   script: [],
   expect: [],
   ...overrides,
-  ...toProgramFields(text),
+  ...toScenarioProgramFields(text),
 })

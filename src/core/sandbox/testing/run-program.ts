@@ -1,18 +1,18 @@
 import type { Protocol } from '../../engine/protocol.ts'
-import { createPlan } from '../../engine/plan.ts'
+import { createRunPlan } from '../../engine/run-plan.ts'
 import { getProgramCrashes } from '../../engine/user-program.ts'
-import type { Scenario } from '../../engine/scenario.ts'
+import type { Scenario } from '../../engine/scenario-schema.ts'
 import { Simulation } from '../../engine/simulation.ts'
 import type { TraceEvent } from '../../engine/trace.ts'
 import { loadProgram } from '../load-program.ts'
 import { createProgramScenario } from './program-scenario.ts'
-import { unlimitedBudget } from '../../engine/budget.ts'
+import { unlimitedRunBudget } from '../../engine/run-budget.ts'
 
 export { createProgramScenario }
 
 export async function runProgram(text: string, overrides: Partial<Scenario> = {}) {
   const protocol: Protocol = await loadProgram(text)
-  const plan = createPlan(createProgramScenario(text, overrides), protocol, undefined, unlimitedBudget)
+  const plan = createRunPlan(createProgramScenario(text, overrides), protocol, undefined, unlimitedRunBudget)
   const trace: TraceEvent[] = []
   const simulation = new Simulation(plan, { trace })
   simulation.runTo(plan.endsAt)

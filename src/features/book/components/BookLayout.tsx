@@ -68,7 +68,7 @@ export function ChapterNav({ current }: { current: number | undefined }) {
   )
 }
 
-/** File picker for opening a custom chapter without drag and drop. `acceptChapterFiles` handles its changes. */
+/** File picker for opening a custom chapter without drag and drop. `listenForChapterFileDrops` handles its changes. */
 export const ChapterFileInput = () => (
   <p>
     <label>

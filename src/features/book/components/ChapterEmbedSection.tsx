@@ -1,11 +1,11 @@
-import type { ParsedChapter } from '../chapter.ts'
+import type { ParsedChapter } from '../chapter-data.ts'
 import { strings } from '../strings.ts'
 import { ChapterFileInput } from './BookLayout.tsx'
-import { splitIntoSegments } from './segments.ts'
+import { splitEssayIntoSegments } from './essay-segments.ts'
 
 /** Collapsible section with a chapter's source and its embed code, which `initEmbedCode` fills in. */
 export function ChapterEmbedSection({ chapter: { name, essay } }: { chapter: ParsedChapter }) {
-  const figures = splitIntoSegments(essay).segments.filter(({ figure }) => figure !== undefined)
+  const figures = splitEssayIntoSegments(essay).segments.filter(({ figure }) => figure !== undefined)
   return (
     <details className="book-teachers">
       <summary>{strings.forTeachers()}</summary>

@@ -1,11 +1,11 @@
 import { use } from 'react'
-import type { Essay, LinkNode } from '../../../view-model/essay/essay.ts'
+import type { Essay, EssayLinkNode } from '../../../view-model/essay/essay-ast.ts'
 import { strings } from '../strings.ts'
 import { BookContext } from './book-context.ts'
-import { FigureBox, type KeyMoment } from './FigureBox.tsx'
-import { getLinkUrl, Prose, InlineText } from './Prose.tsx'
-import { splitIntoSegments } from './segments.ts'
-import { LinkHost } from '../../../ui/components/LinkHost.tsx'
+import { FigureBox, type FigureKeyMomentStills } from './FigureBox.tsx'
+import { getEssayLinkUrl, EssayProse, EssayRichText } from './EssayProse.tsx'
+import { splitEssayIntoSegments } from './essay-segments.ts'
+import { LinkHostname } from '../../../ui/components/LinkHostname.tsx'
 
 /* oxlint-disable react/no-array-index-key -- an essay is rendered once and never reordered */
 
@@ -13,13 +13,13 @@ interface ArticleProps {
   readonly essay: Essay
   /** Chapter number, or `undefined` for a custom essay. */
   readonly number: number | undefined
-  readonly keyMoments?: Readonly<Record<string, KeyMoment>> | undefined
+  readonly keyMoments?: Readonly<Record<string, FigureKeyMomentStills>> | undefined
 }
 
 /** Renders an essay as static markup, once. `hydrateFigures` then makes it interactive. */
 export function EssayArticle({ essay, number, keyMoments }: ArticleProps) {
   const { title, question, footerLinks, figures } = essay
-  const { segments, takeaway } = splitIntoSegments(essay)
+  const { segments, takeaway } = splitEssayIntoSegments(essay)
   const minutes = strings.minutes({ count: essay.minutes })
   return (
     <article data-chapter={number}>
@@ -33,21 +33,21 @@ export function EssayArticle({ essay, number, keyMoments }: ArticleProps) {
         const figure = figures.find((candidate) => candidate.name === name)
         return (
           <section key={i} className="essay-scene">
-            <Prose heading={heading} blocks={before} />
+            <EssayProse heading={heading} blocks={before} />
             {figure && (
               <div className="essay-held">
                 <FigureBox figure={figure} keyMoment={keyMoments?.[figure.name]} />
-                <Prose blocks={pinned} />
+                <EssayProse blocks={pinned} />
               </div>
             )}
-            <Prose blocks={after} />
+            <EssayProse blocks={after} />
           </section>
         )
       })}
       <div className="essay-end">
         {takeaway && (
           <p className="essay-rule">
-            <InlineText words={takeaway} />
+            <EssayRichText words={takeaway} />
           </p>
         )}
         {footerLinks.length > 0 && (
@@ -70,16 +70,16 @@ export const EssayHeader = ({ kicker, title, question }: Readonly<Record<'kicker
   </div>
 )
 
-function FooterLink({ link }: { link: LinkNode }) {
+function FooterLink({ link }: { link: EssayLinkNode }) {
   const context = use(BookContext)
   return (
-    <a href={getLinkUrl(link, context)} data-next={link.is === 'essay' || undefined}>
+    <a href={getEssayLinkUrl(link, context)} data-next={link.is === 'essay' || undefined}>
       <small>
         {link.is === 'essay' && strings.chapter({ number: link.chapter })}
         {link.is === 'scenario' && strings.inTheLab()}
-        {link.is === 'web' && <LinkHost url={link.url} />}
+        {link.is === 'web' && <LinkHostname url={link.url} />}
       </small>{' '}
-      <InlineText words={link.words} />
+      <EssayRichText words={link.words} />
     </a>
   )
 }

@@ -1,24 +1,30 @@
 import { use, type CSSProperties } from 'react'
-import type { StaticStage } from '../../../ui/stage/render-static.ts'
-import type { Figure, FigureCaption } from '../../../view-model/essay/figure.ts'
+import type { StaticStageMarkup } from '../../../ui/stage/render-static-markup.ts'
+import type { EssayFigure, FigureCaption } from '../../../view-model/essay/figure-types.ts'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { strings } from '../strings.ts'
 import { BookContext } from './book-context.ts'
-import { getLinkUrl, longestString } from './Prose.tsx'
+import { getEssayLinkUrl, longestString } from './EssayProse.tsx'
 
 /** Sizes at which a figure's still images are rendered, in px. The images scale with the page. */
-export const stillImageSizes = {
+export const figureStillSizes = {
   narrow: { width: 390, height: 330 },
   wide: { width: 720, height: 490 },
 } as const
 
 /** Still images and caption of a figure at its key moment, the time in the run that it is meant to show. */
-export interface KeyMoment extends Readonly<Record<keyof typeof stillImageSizes, StaticStage>> {
+export interface FigureKeyMomentStills extends Readonly<Record<keyof typeof figureStillSizes, StaticStageMarkup>> {
   readonly caption: FigureCaption
 }
 
 /** Renders a figure's static markup. `keyMoment` is shown before hydration, without JavaScript and in print. */
-export function FigureBox({ figure, keyMoment }: { figure: Figure; keyMoment: KeyMoment | undefined }) {
+export function FigureBox({
+  figure,
+  keyMoment,
+}: {
+  figure: EssayFigure
+  keyMoment: FigureKeyMomentStills | undefined
+}) {
   const context = use(BookContext)
   const { name, scenario } = figure
   return (
@@ -54,7 +60,7 @@ export function FigureBox({ figure, keyMoment }: { figure: Figure; keyMoment: Ke
             <Icon name="undo" size={16} />
             <span>{strings.undo()}</span>
           </button>
-          <a data-tool="lab" href={getLinkUrl({ is: 'scenario', scenario, words: [] }, context)}>
+          <a data-tool="lab" href={getEssayLinkUrl({ is: 'scenario', scenario, words: [] }, context)}>
             <span>{strings.openInLab()}</span>
             <Icon name="outside" size={16} />
           </a>
@@ -71,11 +77,11 @@ function StillImage({
   keyMoment,
 }: {
   name: string
-  size: keyof typeof stillImageSizes
-  keyMoment: KeyMoment
+  size: keyof typeof figureStillSizes
+  keyMoment: FigureKeyMomentStills
 }) {
   const { markup, unit, small } = keyMoment[size]
-  const { width, height } = stillImageSizes[size]
+  const { width, height } = figureStillSizes[size]
   // Prefix the SVG pattern ids, which must be unique in the page.
   const scopedMarkup = markup.replaceAll(/ id="|url\(#/g, `$&${name}-${size}-`)
   return (
@@ -93,7 +99,7 @@ function StillImage({
 }
 
 /** Returns the figure's longest caption, assuming three digits for each number. */
-const longestCaption = ({ says: captions }: Figure): string =>
+const longestCaption = ({ says: captions }: EssayFigure): string =>
   longestString(
     captions.map(({ say }) =>
       say

@@ -1,13 +1,13 @@
 import { createContext } from 'react'
 import type { EssayCover } from '../../../view-model/essay/cover.ts'
-import type { Figure } from '../../../view-model/essay/figure.ts'
-import type { ChapterId } from '../../../view-model/essay/chapter-order.ts'
-import { urlsFromBook, type BookUrls } from '../urls.ts'
+import type { EssayFigure } from '../../../view-model/essay/figure-types.ts'
+import type { ChapterNumberAndName } from '../../../view-model/essay/chapter-order.ts'
+import { urlsRelativeToBookPage, type BookUrls } from '../urls.ts'
 
 export interface BookContextValue {
   readonly urls: BookUrls
-  readonly covers: readonly (ChapterId & EssayCover)[]
-  readonly figures: readonly Figure[]
+  readonly covers: readonly (ChapterNumberAndName & EssayCover)[]
+  readonly figures: readonly EssayFigure[]
 }
 
-export const BookContext = createContext<BookContextValue>({ urls: urlsFromBook, covers: [], figures: [] })
+export const BookContext = createContext<BookContextValue>({ urls: urlsRelativeToBookPage, covers: [], figures: [] })

@@ -2,8 +2,8 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { loadScenario } from '../../../content/scenario-registry.ts'
 import { parseEssay } from '../../../view-model/essay/parser/parse-essay.ts'
 import { loadProtocolFor } from '../../../content/protocol-registry.ts'
-import { IDLE_RESET_MS, RESTART_DELAY_MS, FigureController } from './FigureController.ts'
-import { AUTOPLAY_PAUSE_MS, AUTOPLAY_COUNT } from './autoplay.ts'
+import { FIGURE_IDLE_RESET_MS, FIGURE_RESTART_DELAY_MS, FigureController } from './FigureController.ts'
+import { FIGURE_AUTOPLAY_PAUSE_MS, MAX_FIGURE_AUTOPLAYS } from './autoplay.ts'
 
 const chapter = (runs: string) => `# Three
 
@@ -72,7 +72,7 @@ test('a live figure plays only while visible and not paused', async () => {
 test('an untouched live figure restarts after a delay', async () => {
   const { player, status } = await createVisibleFigure('live')
   player().seekToEnd()
-  vi.advanceTimersByTime(RESTART_DELAY_MS)
+  vi.advanceTimersByTime(FIGURE_RESTART_DELAY_MS)
   expect([status(), player().getState().at]).toEqual(['playing', 0])
 })
 
@@ -80,9 +80,9 @@ test("keeps the reader's interventions until a minute after the last scroll", as
   const { controller, player, actions } = await createVisibleFigure('live')
   await controller.runAction('kill')
   player().seekToEnd()
-  vi.advanceTimersByTime(IDLE_RESET_MS - 1)
+  vi.advanceTimersByTime(FIGURE_IDLE_RESET_MS - 1)
   controller.postponeReset()
-  vi.advanceTimersByTime(IDLE_RESET_MS - 1)
+  vi.advanceTimersByTime(FIGURE_IDLE_RESET_MS - 1)
   expect(actions()).toEqual(['crash'])
   vi.advanceTimersByTime(1)
   expect(actions()).toEqual([])
@@ -92,10 +92,10 @@ test('keeps a setting while visible and resets it a minute after leaving the vie
   const { controller, waitMs } = await createVisibleFigure('whole')
   controller.set('wait', 500)
   await controller.ensureLoaded()
-  vi.advanceTimersByTime(2 * IDLE_RESET_MS)
+  vi.advanceTimersByTime(2 * FIGURE_IDLE_RESET_MS)
   expect(controller.setting['wait']).toBe(500)
   controller.setVisible(false)
-  vi.advanceTimersByTime(IDLE_RESET_MS)
+  vi.advanceTimersByTime(FIGURE_IDLE_RESET_MS)
   await controller.ensureLoaded()
   expect([waitMs(), controller.canUndo]).toEqual([300, false])
 })
@@ -135,11 +135,11 @@ test('with reduced motion, an action jumps to its result instead of playing', as
 
 test('a whole-run figure autoplays twice, then waits for Play', async () => {
   const { controller, player, status } = await createVisibleFigure('whole')
-  for (let i = 0; i < AUTOPLAY_COUNT; i++) {
+  for (let i = 0; i < MAX_FIGURE_AUTOPLAYS; i++) {
     expect([status(), controller.progress]).toEqual(['playing', 0])
     player().tick(10_000)
     expect([status(), controller.progress]).toEqual(['ended', undefined])
-    vi.advanceTimersByTime(AUTOPLAY_PAUSE_MS)
+    vi.advanceTimersByTime(FIGURE_AUTOPLAY_PAUSE_MS)
   }
   expect(status()).toBe('ended')
   await controller.toggle()

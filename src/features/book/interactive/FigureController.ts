@@ -1,23 +1,23 @@
 import type { Micros, Protocol } from '../../../core/engine/protocol.ts'
-import type { Scenario } from '../../../core/engine/scenario.ts'
-import type { Figure, FigureSetting } from '../../../view-model/essay/figure.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import type { EssayFigure, FigureControlValues } from '../../../view-model/essay/figure-types.ts'
 import { getFigureStartTime, buildFigureScenario } from '../../../view-model/essay/figure-scenario.ts'
-import { getSettingKey, getDefaultSetting } from '../../../view-model/essay/figure-settings.ts'
-import { seekToKeyMoment, skipWarmUp } from '../../../view-model/essay/key-moment.ts'
+import { getFigureSettingKey, getDefaultFigureSetting } from '../../../view-model/essay/figure-settings.ts'
+import { seekToFigureOutcome, skipWarmUp } from '../../../view-model/essay/seek-to-outcome.ts'
 import { createPlayer, type UntimedIntervention, type Player } from '../../../runtime/player/player.ts'
 import { Run } from '../../../runtime/run.ts'
 import { runTimeSliced } from '../../../ui/state/time-slicing.ts'
 import { replayUserActions } from './replay-actions.ts'
-import { AUTOPLAY_PAUSE_MS, shouldAutoplay, AUTOPLAY_COUNT, getAutoplaySpeed } from './autoplay.ts'
+import { FIGURE_AUTOPLAY_PAUSE_MS, shouldAutoplayFigure, MAX_FIGURE_AUTOPLAYS, getAutoplaySpeed } from './autoplay.ts'
 
 /** Delay before an untouched live figure restarts after its run ends. */
-export const RESTART_DELAY_MS = 5000
-export const IDLE_RESET_MS = 60_000
+export const FIGURE_RESTART_DELAY_MS = 5000
+export const FIGURE_IDLE_RESET_MS = 60_000
 /** Expensive runs are recomputed only after a drag has paused for this long. */
 const DRAG_DEBOUNCE_MS = 180
 
 export interface FigureRun {
-  readonly setting: FigureSetting
+  readonly setting: FigureControlValues
   readonly player: Player
   /** Start time of a live figure, or the time at which a figure with `runs: whole` stops. */
   readonly at: Micros
@@ -36,9 +36,9 @@ export interface FigureControllerOptions {
 /** Controls an essay figure's setting, run, playback and resets. `FigureView` does the rendering. */
 export class FigureController {
   /** The setting shown in the prose. The run may lag behind it briefly. */
-  setting: FigureSetting
+  setting: FigureControlValues
   current: FigureRun | undefined
-  readonly figure: Figure
+  readonly figure: EssayFigure
   private readonly options: FigureControllerOptions
   /** The run before each change of the setting. */
   private undoStack: FigureRun[] = []
@@ -47,13 +47,13 @@ export class FigureController {
   /** Whether to play while visible. If `undefined`, a live figure plays unless reduced motion is preferred. */
   private intent: 'play' | 'pause' | undefined
   /** Remaining autoplays of a figure with `runs: whole`. Set to 0 when the reader interacts. */
-  private autoplaysLeft = AUTOPLAY_COUNT
+  private autoplaysLeft = MAX_FIGURE_AUTOPLAYS
   private readonly timers: Partial<Record<'replay' | 'idle' | 'drag', ReturnType<typeof setTimeout>>> = {}
 
-  constructor(figure: Figure, options: FigureControllerOptions) {
+  constructor(figure: EssayFigure, options: FigureControllerOptions) {
     this.figure = figure
     this.options = options
-    this.setting = getDefaultSetting(figure)
+    this.setting = getDefaultFigureSetting(figure)
   }
 
   get canUndo(): boolean {
@@ -124,7 +124,7 @@ export class FigureController {
     if (!this.isLive && player.getState().status === 'ended') player.seekToStart()
     player.intervene(...interventions)
     if (this.options.prefersReducedMotion() && this.intent !== 'play')
-      return this.isLive ? seekToKeyMoment(this.figure, setting, player) : player.seekToEnd()
+      return this.isLive ? seekToFigureOutcome(this.figure, setting, player) : player.seekToEnd()
     this.intent = 'play'
     // If the run has ended, this extends it.
     player.play()
@@ -174,7 +174,10 @@ export class FigureController {
   /** Simulates until the run matches the setting. Shows intermediate runs too, so the stage updates during a drag. */
   private async loadLatest(): Promise<void> {
     const { figure } = this
-    while (!this.current || getSettingKey(figure, this.current.setting) !== getSettingKey(figure, this.setting)) {
+    while (
+      !this.current ||
+      getFigureSettingKey(figure, this.current.setting) !== getFigureSettingKey(figure, this.setting)
+    ) {
       const { setting } = this
       const scenario = buildFigureScenario(figure, this.options.origin, setting)
       const run = Run.create(scenario, await this.options.loadProtocol(scenario))
@@ -188,12 +191,12 @@ export class FigureController {
     }
   }
 
-  private createFigurePlayer(run: Run, setting: FigureSetting, at: Micros): Player {
+  private createFigurePlayer(run: Run, setting: FigureControlValues, at: Micros): Player {
     const player = createPlayer({ run, at })
     if (!this.isLive) player.setSpeed(getAutoplaySpeed(run.plan, at))
     else if (this.options.prefersReducedMotion() && this.intent !== 'play') {
       if (Object.keys(this.figure.acts).length > 0) skipWarmUp(player)
-      else seekToKeyMoment(this.figure, setting, player)
+      else seekToFigureOutcome(this.figure, setting, player)
     }
     const ifCurrent = (listener: () => void) => () => (player === this.current?.player ? listener() : undefined)
     player.subscribe(ifCurrent(() => this.handlePlayerChange()))
@@ -215,7 +218,7 @@ export class FigureController {
       clearTimeout(this.timers.replay)
       const isOver = this.current?.player.getState().status === 'ended'
       if (isOver && !this.hasUserActions && this.shouldPlay())
-        this.setTimer('replay', RESTART_DELAY_MS, () => this.restart())
+        this.setTimer('replay', FIGURE_RESTART_DELAY_MS, () => this.restart())
     }
     this.options.onChange()
   }
@@ -223,7 +226,7 @@ export class FigureController {
   private autoplay(): void {
     const { current, figure } = this
     if (!current || this.autoplaysLeft === 0 || this.options.prefersReducedMotion()) return
-    if (!shouldAutoplay(figure, current.player.run().plan, current.at)) return
+    if (!shouldAutoplayFigure(figure, current.player.run().plan, current.at)) return
     this.autoplaysLeft -= 1
     current.player.seekToStart()
     this.intent = 'play'
@@ -233,7 +236,7 @@ export class FigureController {
   private stopAtResult(): void {
     if (this.isLive || this.intent !== 'play' || this.hasUserActions || this.progress !== undefined) return
     this.seekToResult()
-    this.setTimer('replay', AUTOPLAY_PAUSE_MS, () => (this.isVisible ? this.autoplay() : undefined))
+    this.setTimer('replay', FIGURE_AUTOPLAY_PAUSE_MS, () => (this.isVisible ? this.autoplay() : undefined))
   }
 
   private shouldPlay(): boolean {
@@ -263,11 +266,11 @@ export class FigureController {
 
   /** Schedules a reset for when the reader is idle. A visible figure keeps its setting. */
   private scheduleReset(): void {
-    this.setTimer('idle', IDLE_RESET_MS, () => {
+    this.setTimer('idle', FIGURE_IDLE_RESET_MS, () => {
       if (this.hasUserActions && (!this.isVisible || (this.isLive && this.shouldPlay()))) this.restart()
       if (this.isVisible || this.undoStack.length === 0) return
       this.undoStack = []
-      this.setting = getDefaultSetting(this.figure)
+      this.setting = getDefaultFigureSetting(this.figure)
       this.options.onChange()
       void this.ensureLoaded()
     })

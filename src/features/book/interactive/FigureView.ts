@@ -1,16 +1,16 @@
 import { mountFigure, type MountedFigure } from '../../../ui/stage/figure/mount-figure.ts'
-import { ScenarioError } from '../../../core/engine/errors.ts'
-import type { Figure, FigureCaption } from '../../../view-model/essay/figure.ts'
+import { ScenarioError } from '../../../core/engine/scenario-errors.ts'
+import type { EssayFigure, FigureCaption } from '../../../view-model/essay/figure-types.ts'
 import { getAuthoredCaption, getPrecomputedCaption } from '../../../view-model/essay/authored-caption.ts'
 import type { UntimedIntervention, Player } from '../../../runtime/player/player.ts'
-import { mountStrip } from '../../../ui/timeline/strip/mount-strip.ts'
-import { subscribeThrottled } from '../../../ui/state/throttled-subscribe.ts'
+import { mountStripChart } from '../../../ui/timeline/strip/mount-strip-chart.ts'
+import { subscribeToPlayerThrottled } from '../../../ui/state/throttled-subscribe.ts'
 import { startAnimationLoop } from '../../../ui/state/animation-loop.ts'
 import { strings } from '../strings.ts'
 import { FigureController, type FigureControllerOptions } from './FigureController.ts'
-import { LinkError } from '../../../runtime/share-link/error.ts'
-import { createUncheckedLink } from '../../share/workspace-link.ts'
-import type { Scenario } from '../../../core/engine/scenario.ts'
+import { ShareLinkError } from '../../../runtime/share-link/error.ts'
+import { createLinkWithoutChecksum } from '../../share/workspace-link.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 
 export interface FigureViewOptions extends Pick<
   FigureControllerOptions,
@@ -25,7 +25,7 @@ export interface FigureViewOptions extends Pick<
 }
 
 /** An element in the prose that controls a figure. */
-export interface ProseControl {
+export interface InlineFigureControl {
   readonly element: HTMLElement
   readonly view: FigureView
   /** Must be called after the reader uses the control. */
@@ -50,7 +50,7 @@ export class FigureView {
   private player: Player | undefined
   private cleanups: (() => void)[] = []
 
-  constructor(element: HTMLElement, figure: Figure, options: FigureViewOptions) {
+  constructor(element: HTMLElement, figure: EssayFigure, options: FigureViewOptions) {
     this.element = element
     this.options = options
     const controller = new FigureController(figure, {
@@ -124,9 +124,10 @@ export class FigureView {
     const { strip, table } = controller.figure
     // A table summarizes many runs, so an intervention in one run would make the caption wrong.
     const mountOptions = { onIntervene: table ? undefined : onIntervene, onError }
-    this.stage = strip ? mountStrip(svg, player.run(), strip) : mountFigure(svg, player, mountOptions)
+    this.stage = strip ? mountStripChart(svg, player.run(), strip) : mountFigure(svg, player, mountOptions)
     this.cleanups = [this.stage.unmount, startAnimationLoop(player, onError)]
-    if (controller.figure.runs === 'live') this.cleanups.push(subscribeThrottled(player, () => this.updateCaption()))
+    if (controller.figure.runs === 'live')
+      this.cleanups.push(subscribeToPlayerThrottled(player, () => this.updateCaption()))
     else this.cleanups.push(player.onFrame(() => this.updateProgress()))
     this.element.toggleAttribute('data-awake', true)
   }
@@ -176,9 +177,10 @@ function attachLabLink(
     if (!player) return
     try {
       link.href =
-        labUrl + (await createUncheckedLink({ origin, isPreset: true, protocol: player.run().plan.protocol, player }))
+        labUrl +
+        (await createLinkWithoutChecksum({ origin, isPreset: true, protocol: player.run().plan.protocol, player }))
     } catch (error) {
-      if (!(error instanceof LinkError)) throw error
+      if (!(error instanceof ShareLinkError)) throw error
     }
   }
   // Update early, in case the link is copied or opened in a new tab.

@@ -1,6 +1,6 @@
 import type { Micros } from '../../../core/engine/protocol.ts'
-import type { Plan } from '../../../core/engine/plan.ts'
-import type { Figure } from '../../../view-model/essay/figure.ts'
+import type { Plan } from '../../../core/engine/run-plan.ts'
+import type { EssayFigure } from '../../../view-model/essay/figure-types.ts'
 
 /** Autoplay runs a figure from the start to its key moment, so that the reader sees how the outcome came about. */
 
@@ -8,11 +8,11 @@ const AUTOPLAY_MS = 9000
 /** Runs that would need a higher autoplay speed flicker, so they play only on request. */
 const MAX_AUTOPLAY_SPEED = 8
 
-export const AUTOPLAY_COUNT = 2
-export const AUTOPLAY_PAUSE_MS = 10_000
+export const MAX_FIGURE_AUTOPLAYS = 2
+export const FIGURE_AUTOPLAY_PAUSE_MS = 10_000
 
 /** Returns the speed that reaches `at` within `AUTOPLAY_MS`, about the time it takes to read a paragraph. */
 export const getAutoplaySpeed = ({ pace }: Plan, at: Micros): number => Math.max(1, at / pace / AUTOPLAY_MS)
 
-export const shouldAutoplay = ({ runs, strip, table }: Figure, plan: Plan, at: Micros): boolean =>
+export const shouldAutoplayFigure = ({ runs, strip, table }: EssayFigure, plan: Plan, at: Micros): boolean =>
   runs === 'whole' && !strip && !table && at > 0 && getAutoplaySpeed(plan, at) <= MAX_AUTOPLAY_SPEED

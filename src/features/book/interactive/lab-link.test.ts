@@ -1,14 +1,18 @@
 import { expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
-import { isSameRun } from '../../../core/engine/user-edits.ts'
+import { isSameRun } from '../../../core/engine/user-script-edits.ts'
 import { chapters } from '../../../view-model/essay/chapters.ts'
 import { parseEssay } from '../../../view-model/essay/parser/parse-essay.ts'
 import { buildFigureScenario } from '../../../view-model/essay/figure-scenario.ts'
 import { loadProtocolFor } from '../../../content/protocol-registry.ts'
-import { hasCustomText, openShareLink, hasOnlyKnownText } from '../../../runtime/share-link/share-run.ts'
+import {
+  hasCustomText,
+  openShareLink,
+  hasOnlyKnownScenarioText,
+} from '../../../runtime/share-link/create-and-open-link.ts'
 import { createPlayer } from '../../../runtime/player/player.ts'
 import { Run } from '../../../runtime/run.ts'
-import { createUncheckedLink } from '../../share/workspace-link.ts'
+import { createLinkWithoutChecksum } from '../../share/workspace-link.ts'
 
 const AT_US = 1000
 
@@ -22,7 +26,7 @@ test.each(chapters)(
       const protocol = await loadProtocolFor(scenario)
       const player = createPlayer({ run: Run.create(scenario, protocol), at: AT_US })
       player.intervene(...(Object.values(figure.acts)[0] ?? []))
-      const link = await createUncheckedLink({ origin, isPreset: true, protocol, player })
+      const link = await createLinkWithoutChecksum({ origin, isPreset: true, protocol, player })
       const opened = await openShareLink(link, { ids: scenarioIds, loadScenario, loadProtocolFor })
       expect({
         name: figure.name,
@@ -30,7 +34,7 @@ test.each(chapters)(
         isSame: isSameRun(opened.scenario, player.run().plan.scenario),
         isTrusted:
           !hasCustomText(opened) ||
-          [opened.origin, opened.scenario].every((linked) => hasOnlyKnownText(linked, [origin, figures])),
+          [opened.origin, opened.scenario].every((linked) => hasOnlyKnownScenarioText(linked, [origin, figures])),
       }).toEqual({ name: figure.name, at: AT_US, isSame: true, isTrusted: true })
     }
   },

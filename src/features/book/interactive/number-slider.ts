@@ -1,7 +1,7 @@
-import type { NumberControl } from '../../../view-model/essay/figure.ts'
-import { formatControlValue, getControlValues } from '../../../view-model/essay/figure-settings.ts'
+import type { FigureNumberControl } from '../../../view-model/essay/figure-types.ts'
+import { formatFigureControlValue, getNumberControlSteps } from '../../../view-model/essay/figure-settings.ts'
 import { strings } from '../strings.ts'
-import type { ProseControl } from './FigureView.ts'
+import type { InlineFigureControl } from './FigureView.ts'
 
 /** Drag distance for the full range: about one thumb swipe. `STEP_PX` keeps each step large enough to hit. */
 const RANGE_PX = 200
@@ -24,10 +24,14 @@ const keySteps: Readonly<Record<string, number>> = {
 }
 
 /** Turns a number in the prose into a slider for drags, taps and keys. Returns a function that refreshes it. */
-export function attachNumberSlider(proseControl: ProseControl, name: string, control: NumberControl): () => void {
+export function attachNumberSlider(
+  proseControl: InlineFigureControl,
+  name: string,
+  control: FigureNumberControl,
+): () => void {
   const { element, view, onInteract, signal } = proseControl
   const { controller } = view
-  const values = getControlValues(control)
+  const values = getNumberControlSteps(control)
   const last = values.length - 1
   const getIndex = () =>
     Math.max(
@@ -87,7 +91,7 @@ export function attachNumberSlider(proseControl: ProseControl, name: string, con
     const value = Number(controller.setting[name])
     if (element.ariaValueNow === String(value)) return
     element.ariaValueNow = String(value)
-    element.ariaValueText = formatControlValue(controller.figure, name, value)
+    element.ariaValueText = formatFigureControlValue(controller.figure, name, value)
     element.firstElementChild?.replaceChildren(element.ariaValueText)
     element.style.setProperty('--share', String(getIndex() / last))
   }

@@ -1,11 +1,11 @@
-import type { ProseControl } from './FigureView.ts'
+import type { InlineFigureControl } from './FigureView.ts'
 import { attachNumberSlider } from './number-slider.ts'
 
 /** How long a node stays highlighted after its name is tapped. */
 const TAP_HIGHLIGHT_MS = 1800
 
 /** Makes a span of prose a button, slider or node highlighter. Returns a refresh function if it shows a setting. */
-export function attachProseControl(control: ProseControl): (() => void) | undefined {
+export function attachInlineFigureControl(control: InlineFigureControl): (() => void) | undefined {
   const { element, view } = control
   const { controller } = view
   const { act, choice, option = '', number = '', node } = element.dataset
@@ -21,7 +21,7 @@ export function attachProseControl(control: ProseControl): (() => void) | undefi
 }
 
 /** Gives a span the button role. A real `<button>` would not wrap across lines. */
-function makeButton({ element, onInteract, signal }: ProseControl, onPress: () => void): void {
+function makeButton({ element, onInteract, signal }: InlineFigureControl, onPress: () => void): void {
   element.role = 'button'
   element.tabIndex = 0
   const press = (event: Event) => {
@@ -34,7 +34,7 @@ function makeButton({ element, onInteract, signal }: ProseControl, onPress: () =
   element.addEventListener('keydown', press, { signal })
 }
 
-function attachNodeHighlight({ element, view, signal }: ProseControl, node: string): void {
+function attachNodeHighlight({ element, view, signal }: InlineFigureControl, node: string): void {
   let timer: ReturnType<typeof setTimeout> | undefined
   const enter = () => {
     clearTimeout(timer)

@@ -1,13 +1,13 @@
 import '@fontsource-variable/atkinson-hyperlegible-next'
 import '@fontsource-variable/atkinson-hyperlegible-mono'
 import '../../../ui/theme.css'
-import { loadProtocol } from '../../../content/protocol-registry.ts'
-import { urlsFromBook, getFigureLabUrl } from '../urls.ts'
-import { hydrateFigures } from '../interactive/hydrate.ts'
-import type { FigureData } from '../chapter.ts'
-import { acceptChapterFiles } from '../custom/file-drop.ts'
+import { loadProtocolById } from '../../../content/protocol-registry.ts'
+import { urlsRelativeToBookPage, getFigureLabUrl } from '../urls.ts'
+import { hydrateFigures } from '../interactive/hydrate-figures.ts'
+import type { FigureHydrationData } from '../chapter-data.ts'
+import { listenForChapterFileDrops } from '../custom/chapter-file-drop.ts'
 import { buildEmbedSnippet } from '../../share/embed/snippet.ts'
-import { getShareSite } from '../../share/share-url.ts'
+import { getShareLinkDeployment } from '../../share/share-url.ts'
 
 /** Entry point of the book's static pages. Loads neither React nor the main app. */
 
@@ -18,20 +18,24 @@ const article = document.querySelector('article')
 const figureJson = document.getElementById('cast')?.textContent
 if (article && figureJson) {
   if ('embed' in document.documentElement.dataset) applyEmbedMode(article)
-  hydrateFigures(article, JSON.parse(figureJson) as FigureData, {
-    labUrl: getFigureLabUrl(urlsFromBook, Number(article.dataset['chapter'])),
-    loadProtocol: ({ protocol }) => loadProtocol(protocol),
+  hydrateFigures(article, JSON.parse(figureJson) as FigureHydrationData, {
+    labUrl: getFigureLabUrl(urlsRelativeToBookPage, Number(article.dataset['chapter'])),
+    loadProtocol: ({ protocol }) => loadProtocolById(protocol),
   })
   initEmbedCode()
 }
-acceptChapterFiles(urlsFromBook.lab)
+listenForChapterFileDrops(urlsRelativeToBookPage.lab)
 
 /** Keeps the embed code below the chapter in sync with the selected figure. */
 function initEmbedCode(): void {
   const select = document.querySelector<HTMLSelectElement>('.book-teachers select')
   const code = document.querySelector<HTMLTextAreaElement>('.book-teachers textarea')
   if (!select || !code) return
-  const site = getShareSite(new URL(urlsFromBook.lab, location.href).href, false, import.meta.env.FAULTLINE_URL)
+  const site = getShareLinkDeployment(
+    new URL(urlsRelativeToBookPage.lab, location.href).href,
+    false,
+    import.meta.env.FAULTLINE_URL,
+  )
   if (site.reach === 'nowhere') return
   document.querySelector('[data-reach]')?.toggleAttribute('hidden', site.reach === 'everyone')
   const update = () => {

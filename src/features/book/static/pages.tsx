@@ -2,38 +2,38 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { chapters, type Chapter } from '../../../view-model/essay/chapters.ts'
 import { extractCover } from '../../../view-model/essay/cover.ts'
 import { EssayError } from '../../../view-model/essay/essay-error.ts'
-import { openEssay } from '../../../view-model/essay/open-essay.ts'
-import { urlsFromBook } from '../urls.ts'
-import { loadFigureData } from '../figure-data.ts'
-import { getFigureScenario, type FigureData, type ParsedChapter } from '../chapter.ts'
+import { compileEssay } from '../../../view-model/essay/compile-essay.ts'
+import { urlsRelativeToBookPage } from '../urls.ts'
+import { loadFigureHydrationData } from '../load-figure-data.ts'
+import { getFigureScenario, type FigureHydrationData, type ParsedChapter } from '../chapter-data.ts'
 import type { BookContextValue } from '../components/book-context.ts'
 import { EssayArticle } from '../components/EssayArticle.tsx'
 import { BookLayout, TableOfContents, ChapterNav } from '../components/BookLayout.tsx'
-import type { KeyMoment } from '../components/FigureBox.tsx'
+import type { FigureKeyMomentStills } from '../components/FigureBox.tsx'
 import { ChapterEmbedSection } from '../components/ChapterEmbedSection.tsx'
 import { strings } from '../strings.ts'
-import { renderKeyMoment } from './render-key-moment.ts'
+import { renderFigureStills } from './render-key-moment.ts'
 
 /** Renders the book's static pages, for the build and for `npm run dev`. */
 
 /** A rendered page, which `scripts/config/book.js` wraps in an HTML document. */
-export interface BookPage {
+export interface RenderedBookPage {
   readonly title: string
   readonly description: string
   /** HTML. */
   readonly body: string
-  readonly figureData?: FigureData
+  readonly figureData?: FigureHydrationData
   readonly chapter?: ParsedChapter
 }
 
 export const bookPageNames: readonly string[] = ['index', ...chapters.map(({ name }) => name)]
 
 /** Renders a page of the book, or returns `undefined` for an unknown name. `withStills` requires a DOM. */
-export async function renderBookPage(name: string, withStills: boolean): Promise<BookPage | undefined> {
+export async function renderBookPage(name: string, withStills: boolean): Promise<RenderedBookPage | undefined> {
   const covers = await Promise.all(
     chapters.map(async ({ markdown, ...id }) => Object.assign(id, extractCover(await markdown()))),
   )
-  const context: BookContextValue = { urls: urlsFromBook, covers, figures: [] }
+  const context: BookContextValue = { urls: urlsRelativeToBookPage, covers, figures: [] }
   const chapter = chapters.find((candidate) => candidate.name === name)
   if (chapter) return renderChapterPage(await parseChapter(chapter), context, withStills)
   if (name !== 'index') return undefined
@@ -47,7 +47,7 @@ export async function renderBookPage(name: string, withStills: boolean): Promise
 
 async function parseChapter({ markdown, name, number }: Chapter): Promise<ParsedChapter> {
   try {
-    return { name, number, essay: await openEssay(await markdown()) }
+    return { name, number, essay: await compileEssay(await markdown()) }
   } catch (error) {
     throw error instanceof EssayError ? new Error(`src/content/essays/${name}.md: ${error.message}`) : error
   }
@@ -57,13 +57,13 @@ async function renderChapterPage(
   chapter: ParsedChapter,
   context: BookContextValue,
   withStills: boolean,
-): Promise<BookPage> {
+): Promise<RenderedBookPage> {
   const { essay, number } = chapter
   const { figures, title, question } = essay
-  const data = await loadFigureData(essay)
-  const keyMoments: Record<string, KeyMoment> = {}
+  const data = await loadFigureHydrationData(essay)
+  const keyMoments: Record<string, FigureKeyMomentStills> = {}
   for (const figure of withStills ? figures : [])
-    keyMoments[figure.name] = await renderKeyMoment(figure, getFigureScenario(data, figure), essay)
+    keyMoments[figure.name] = await renderFigureStills(figure, getFigureScenario(data, figure), essay)
   const footer = (
     <>
       <ChapterNav current={number} />

@@ -1,19 +1,23 @@
-import { renderStaticStage } from '../../../ui/stage/render-static.ts'
-import type { Scenario } from '../../../core/engine/scenario.ts'
-import { getInlineElements, getSectionTexts, type Essay } from '../../../view-model/essay/essay.ts'
-import type { Figure } from '../../../view-model/essay/figure.ts'
+import { renderStaticStage } from '../../../ui/stage/render-static-markup.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import { getInlineElements, getSectionTexts, type Essay } from '../../../view-model/essay/essay-ast.ts'
+import type { EssayFigure } from '../../../view-model/essay/figure-types.ts'
 import { getFigureStartTime, buildFigureScenario } from '../../../view-model/essay/figure-scenario.ts'
 import { getFigureCaption } from '../../../view-model/essay/figure-caption.ts'
-import { seekToKeyMoment, skipWarmUp } from '../../../view-model/essay/key-moment.ts'
+import { seekToFigureOutcome, skipWarmUp } from '../../../view-model/essay/seek-to-outcome.ts'
 import { loadProtocolFor } from '../../../content/protocol-registry.ts'
-import type { StageBox } from '../../../view-model/scene/layout/stage-sizes.ts'
+import type { StageViewport } from '../../../view-model/scene/layout/stage-sizes.ts'
 import { createPlayer } from '../../../runtime/player/player.ts'
 import { Run } from '../../../runtime/run.ts'
-import { renderStaticStrip } from '../../../ui/timeline/strip/render-static.ts'
-import { stillImageSizes, type KeyMoment } from '../components/FigureBox.tsx'
+import { renderStaticStripChart } from '../../../ui/timeline/strip/render-static-markup.ts'
+import { figureStillSizes, type FigureKeyMomentStills } from '../components/FigureBox.tsx'
 
 /** Renders a figure's still images and caption. A live figure shows the result of its first action. Needs a DOM. */
-export async function renderKeyMoment(figure: Figure, origin: Scenario, { sections }: Essay): Promise<KeyMoment> {
+export async function renderFigureStills(
+  figure: EssayFigure,
+  origin: Scenario,
+  { sections }: Essay,
+): Promise<FigureKeyMomentStills> {
   const scenario = buildFigureScenario(figure, origin)
   const player = createPlayer({
     run: Run.create(scenario, await loadProtocolFor(scenario)),
@@ -26,16 +30,18 @@ export async function renderKeyMoment(figure: Figure, origin: Scenario, { sectio
     )
     skipWarmUp(player)
     if (first !== undefined) player.intervene(...(figure.acts[first] ?? []))
-    seekToKeyMoment(figure, {}, player)
+    seekToFigureOutcome(figure, {}, player)
   }
   const run = player.run()
   const { at, moment } = player.getState()
   const { strip } = figure
-  const still = async (size: Pick<StageBox, 'width' | 'height'>) =>
-    strip ? renderStaticStrip(run, strip, { ...size, scale: 1 }) : renderStaticStage(run, at, { ...size, scale: 1 })
+  const still = async (size: Pick<StageViewport, 'width' | 'height'>) =>
+    strip
+      ? renderStaticStripChart(run, strip, { ...size, scale: 1 })
+      : renderStaticStage(run, at, { ...size, scale: 1 })
   return {
     caption: getFigureCaption(figure, {}, run, moment),
-    narrow: await still(stillImageSizes.narrow),
-    wide: await still(stillImageSizes.wide),
+    narrow: await still(figureStillSizes.narrow),
+    wide: await still(figureStillSizes.wide),
   }
 }

@@ -1,21 +1,25 @@
 import { useEffect, useState } from 'react'
-import type { LecturePart } from '../../../runtime/lecture/lecture.ts'
+import type { LecturePart } from '../../../runtime/lecture/lecture-schema.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { FullPageDialog } from '../../../ui/components/FullPageDialog.tsx'
-import { useUi } from '../../../ui/state/ui-store.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { ToastBar } from '../../../ui/notifications/ToastBar.tsx'
 import { SubmissionTable } from '../../lecture/exercise/SubmissionTable.tsx'
-import { openSubmissions, replaceSubmissions, useSubmissions } from '../../lecture/exercise/submissions-store.ts'
-import { showOpenError } from '../../share/open-link.ts'
-import { recountResponses, useRoom } from './room-store.ts'
+import {
+  openSubmissionsPanel,
+  replaceSubmissions,
+  useExerciseSubmissions,
+} from '../../lecture/exercise/submissions-store.ts'
+import { showFileOrLinkError } from '../../share/open-link.ts'
+import { resetStudentResponses, useLecturerRoomStore } from './room-store.ts'
 import { strings } from './strings.ts'
 
-const close = () => useUi.getState().openDrawer(null)
+const close = () => useUiStore.getState().openDrawer(null)
 
 export function GradesDialog() {
-  const exercises = useRoom((room) => room.exercises)
+  const exercises = useLecturerRoomStore((room) => room.exercises)
   return (
     <FullPageDialog
       label={strings.grades()}
@@ -37,10 +41,10 @@ export function GradesDialog() {
 
 function ExerciseGrades({ id, part }: { id: number; part: LecturePart }) {
   const key = `room ${id}`
-  const links = useRoom(({ inbox }) => inbox.submissions.get(id))
-  const { rows = [], basePlan } = useSubmissions(({ byPart }) => byPart[key]) ?? {}
+  const links = useLecturerRoomStore(({ inbox }) => inbox.submissions.get(id))
+  const { rows = [], basePlan } = useExerciseSubmissions(({ byPart }) => byPart[key]) ?? {}
   useEffect(() => {
-    openSubmissions({ key, part }).catch(showOpenError)
+    openSubmissionsPanel({ key, part }).catch(showFileOrLinkError)
   }, [key, part])
   useEffect(() => {
     if (basePlan)
@@ -51,7 +55,7 @@ function ExerciseGrades({ id, part }: { id: number; part: LecturePart }) {
   }, [key, basePlan, links])
   const [isConfirming, setConfirming] = useState(false)
   const clear = () => {
-    recountResponses(id)
+    resetStudentResponses(id)
     setConfirming(false)
   }
   const goal = translate(part.goal?.say ?? '')

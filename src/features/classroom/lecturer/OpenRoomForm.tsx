@@ -4,20 +4,20 @@ import { textFieldClass } from '../../../ui/components/TextArea.tsx'
 import { loadMqtt } from '../broker-connection.ts'
 import { brokerConfig } from '../room-config.ts'
 import { saveBrokerLogin, loadBrokerLogin } from './room-storage.ts'
-import { closeRoom, openRoom, useRoom } from './room-store.ts'
+import { closeVotingRoom, openVotingRoom, useLecturerRoomStore } from './room-store.ts'
 import { strings } from './strings.ts'
 
 /** The form for opening a room, with a login for external brokers. Calls `onOpen` once the room is open. */
 export function OpenRoomForm({ onOpen }: { onOpen: () => void }) {
-  const isOpening = useRoom(({ lecturer }) => lecturer !== null)
-  const hasVotes = useRoom(({ inbox: { votes } }) => votes.size > 0)
+  const isOpening = useLecturerRoomStore(({ lecturer }) => lecturer !== null)
+  const hasVotes = useLecturerRoomStore(({ inbox: { votes } }) => votes.size > 0)
   const [login, setLogin] = useState(
     (brokerConfig && loadBrokerLogin(brokerConfig.url)) ?? { username: '', password: '' },
   )
   const [isRemembered, setRemembered] = useState(true)
   useEffect(() => {
     if (brokerConfig) loadMqtt().catch(() => undefined)
-    return useRoom.subscribe(({ lecturer }) => lecturer?.isOwn && onOpen())
+    return useLecturerRoomStore.subscribe(({ lecturer }) => lecturer?.isOwn && onOpen())
   }, [onOpen])
   if (!brokerConfig) return <p>{strings.noBroker()}</p>
   const { url, isEmbedded } = brokerConfig
@@ -25,8 +25,8 @@ export function OpenRoomForm({ onOpen }: { onOpen: () => void }) {
     event.preventDefault()
     const credentials = login.username.trim() === '' ? undefined : { ...login, username: login.username.trim() }
     if (!isEmbedded) saveBrokerLogin(url, credentials, isRemembered)
-    closeRoom()
-    openRoom(credentials)
+    closeVotingRoom()
+    openVotingRoom(credentials)
   }
   return (
     <form className="flex flex-col gap-3" onSubmit={open}>
@@ -65,7 +65,7 @@ export function OpenRoomForm({ onOpen }: { onOpen: () => void }) {
         <Button type="submit" variant="filled">
           {strings.open()}
         </Button>
-        {isOpening && <Button onClick={closeRoom}>{strings.cancel()}</Button>}
+        {isOpening && <Button onClick={closeVotingRoom}>{strings.cancel()}</Button>}
       </div>
     </form>
   )

@@ -1,30 +1,30 @@
 import { useMemo } from 'react'
-import { isResponseLimitReached, countParticipants } from '../../../runtime/classroom/inbox.ts'
+import { isResponseLimitReached, countParticipants } from '../../../runtime/classroom/lecturer-inbox.ts'
 import { shortRoomCode } from '../../../runtime/classroom/room-code.ts'
-import type { LecturerState } from '../../../runtime/classroom/lecturer.ts'
-import { useUi } from '../../../ui/state/ui-store.ts'
+import type { LecturerSessionState } from '../../../runtime/classroom/lecturer-state-machine.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { encodeQrCode, isReachableFromPhones } from '../../qr-code/encode.ts'
 import { QrCode } from '../../qr-code/QrCode.tsx'
-import { classroomUrl, shareSite } from '../../share/share-url.ts'
-import { recountResponses, useRoom } from './room-store.ts'
+import { classroomUrl, shareLinkDeployment } from '../../share/share-url.ts'
+import { resetStudentResponses, useLecturerRoomStore } from './room-store.ts'
 import { describeRoomProblem } from './room-errors.ts'
 import { strings } from './strings.ts'
 
 interface RoomInvitationProps {
-  readonly lecturer: LecturerState
+  readonly lecturer: LecturerSessionState
   readonly questionId: number | undefined
   readonly hasNobodyJoined: boolean
 }
 
 /** The page that phones open. Prefers `classroomUrl`, because a hosted copy does not use the local broker. */
-const pageUrl = classroomUrl || shareSite.url
+const pageUrl = classroomUrl || shareLinkDeployment.url
 const joinUrl = classroomUrl ? `${classroomUrl}room` : `${pageUrl}?room`
 
 /** Shows the room's QR code and turnout. Hides the vote distribution, so that it cannot sway students. */
 export function RoomInvitation({ lecturer, questionId, hasNobodyJoined }: RoomInvitationProps) {
   const { code, isOwn, content } = lecturer
-  const problem = useRoom(describeRoomProblem)
+  const problem = useLecturerRoomStore(describeRoomProblem)
   const modules = useMemo(() => encodeQrCode(`${pageUrl}?room=${code}`), [code])
   const shortCode = shortRoomCode(code)
   const floodedId = [questionId, content.exercise?.id].find(
@@ -57,12 +57,12 @@ export function RoomInvitation({ lecturer, questionId, hasNobodyJoined }: RoomIn
               : hasNobodyJoined && strings.nobodyJoined())}
       </output>
       {floodedId !== undefined && (
-        <Button variant="link" className="text-14" onClick={() => recountResponses(floodedId)}>
+        <Button variant="link" className="text-14" onClick={() => resetStudentResponses(floodedId)}>
           {strings.recount()}
         </Button>
       )}
       {problem === undefined && hasNobodyJoined && (
-        <Button variant="link" className="text-14" onClick={() => useUi.getState().openDrawer('room')}>
+        <Button variant="link" className="text-14" onClick={() => useUiStore.getState().openDrawer('room')}>
           {strings.troubleshoot()}
         </Button>
       )}
@@ -70,7 +70,7 @@ export function RoomInvitation({ lecturer, questionId, hasNobodyJoined }: RoomIn
   )
 }
 
-function formatParticipation({ inbox, content }: LecturerState, questionId: number | undefined): string {
+function formatParticipation({ inbox, content }: LecturerSessionState, questionId: number | undefined): string {
   if (questionId !== undefined) {
     return strings.voted({ votes: inbox.votes.get(questionId)?.size ?? 0, count: countParticipants(inbox, questionId) })
   }

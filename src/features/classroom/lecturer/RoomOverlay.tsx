@@ -1,21 +1,21 @@
 import { useEffect } from 'react'
 import { listenForShortcuts } from '../../../ui/browser/keyboard-shortcuts.ts'
 import { useStableCallback } from '../../../ui/hooks/useStableCallback.ts'
-import { useOpener, usePlayerState, useWorkspace } from '../../../ui/state/usePlayer.ts'
+import { useWorkspaceOpener, usePlayerState, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { translate } from '../../../lib/i18n.ts'
-import { useUi } from '../../../ui/state/ui-store.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { BigPlayButton } from '../../../ui/timeline/transport/BigPlayButton.tsx'
 import { CaptionBox } from '../../lesson/caption/CaptionBox.tsx'
 import { createWorkspaceSwitcher, stepLecture } from '../../lecture/playback/navigate.ts'
 import { useLecturePosition } from '../../../ui/state/lecture-position.ts'
-import { VoteChart, formatVoteScore, sumVotes } from '../VoteChart.tsx'
+import { VoteChart, formatCorrectVoteCount, sumVotes } from '../VoteChart.tsx'
 import { formatEpochDay } from '../../../ui/locale/calendar-day.ts'
 import { strings as roomStrings } from '../strings.ts'
-import { HandCountInputs } from './HandCountInputs.tsx'
-import { getPreviousVotes } from './recorded-votes.ts'
-import { getCurrentPart, getCurrentQuestion, broadcastWorkspace } from './broadcast-workspace.ts'
-import { updateAskedQuestion, getVoteCounts, useRoom } from './room-store.ts'
-import { useHasNobodyJoined } from './room-errors.ts'
+import { RaisedHandInputs } from './RaisedHandInputs.tsx'
+import { getPreviousClassVotes } from './recorded-votes.ts'
+import { getCurrentLecturePart, getCurrentPollQuestion, broadcastWorkspace } from './broadcast-workspace.ts'
+import { updateAskedQuestion, getVoteCounts, useLecturerRoomStore } from './room-store.ts'
+import { useHasRoomStayedEmpty } from './room-errors.ts'
 import { RoomInvitation } from './RoomInvitation.tsx'
 import { Button } from '../../../ui/components/Button.tsx'
 import { strings } from './strings.ts'
@@ -23,17 +23,17 @@ import { strings } from './strings.ts'
 /** Shows the room code and turnout next to the stage, and the vote chart once voting has closed. */
 export function RoomOverlay() {
   const workspace = useWorkspace()
-  const opener = useOpener()
+  const opener = useWorkspaceOpener()
   const { stop, at, status, beside } = usePlayerState()
-  const { lecturer, inbox, isCountingHands, isCodeVisible } = useRoom()
-  const isPresenting = useUi(({ theme, tool }) => theme === 'projector' && tool === null)
-  const hasNobodyJoined = useHasNobodyJoined()
+  const { lecturer, inbox, isCountingHands, isCodeVisible } = useLecturerRoomStore()
+  const isPresenting = useUiStore(({ theme, tool }) => theme === 'projector' && tool === null)
+  const hasNobodyJoined = useHasRoomStayedEmpty()
   useLecturePosition()
   useEffect(() => broadcastWorkspace(workspace), [workspace])
 
   const isVotingEnabled = lecturer !== null || isCountingHands
   const { asked, isOpen = false } =
-    (isVotingEnabled && status !== 'playing' && stop?.at === at && getCurrentQuestion(workspace)) || {}
+    (isVotingEnabled && status !== 'playing' && stop?.at === at && getCurrentPollQuestion(workspace)) || {}
   const advance = () =>
     status === 'asking'
       ? void stepLecture(workspace, createWorkspaceSwitcher(workspace, opener), 1)
@@ -41,7 +41,7 @@ export function RoomOverlay() {
   useEnterKey(asked && advance)
   // Hide the room code on playback, to give the stage the full width.
   useEffect(() => {
-    if (status === 'playing') useRoom.setState({ isCodeVisible: false })
+    if (status === 'playing') useLecturerRoomStore.setState({ isCodeVisible: false })
   }, [status])
 
   if (asked?.isClosed && status === 'asking') {
@@ -61,16 +61,16 @@ export function RoomOverlay() {
   const counts = asked ? getVoteCounts(asked, inbox) : []
   if (asked && !isOpen && sumVotes(counts) > 0) {
     const { options = [] } = asked.stop
-    const previous = getPreviousVotes(asked)
+    const previous = getPreviousClassVotes(asked)
     return (
       <>
         <aside aria-label={strings.overlay()} className="wall">
-          <output className="wall-score">{formatVoteScore(options, counts)}</output>
+          <output className="wall-score">{formatCorrectVoteCount(options, counts)}</output>
           {previous && (
             <p className="text-20 text-muted">
               {strings.previousResult({
                 day: formatEpochDay(previous.day),
-                score: formatVoteScore(options, previous.counts),
+                score: formatCorrectVoteCount(options, previous.counts),
               })}
             </p>
           )}
@@ -82,7 +82,7 @@ export function RoomOverlay() {
     )
   }
   const openQuestion = isOpen ? asked : undefined
-  const goal = lecturer && !openQuestion ? getCurrentPart(workspace)?.goal : undefined
+  const goal = lecturer && !openQuestion ? getCurrentLecturePart(workspace)?.goal : undefined
   if (!openQuestion && !goal && !(lecturer && isCodeVisible)) return null
   // Show the exercise's goal as the caption until playback starts.
   const isGoalCaptioned = isPresenting && at === 0 && !stop && !beside
@@ -101,7 +101,7 @@ export function RoomOverlay() {
           <RoomInvitation lecturer={lecturer} questionId={openQuestion?.id} hasNobodyJoined={hasNobodyJoined} />
         )}
         {openQuestion && isCountingHands && (
-          <HandCountInputs key={openQuestion.id} asked={openQuestion} onDone={advance} />
+          <RaisedHandInputs key={openQuestion.id} asked={openQuestion} onDone={advance} />
         )}
         {openQuestion && (
           <Button variant="outline" className="text-14" aria-keyshortcuts="Enter PageDown" onClick={advance}>

@@ -1,26 +1,26 @@
 import { shortRoomCode } from '../../../runtime/classroom/room-code.ts'
-import type { LecturerState } from '../../../runtime/classroom/lecturer.ts'
+import type { LecturerSessionState } from '../../../runtime/classroom/lecturer-state-machine.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { DrawerPanel } from '../../../ui/components/DrawerPanel.tsx'
-import { Section } from '../../../ui/components/Section.tsx'
-import { useUi } from '../../../ui/state/ui-store.ts'
+import { TitledSection } from '../../../ui/components/TitledSection.tsx'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { usePlayerState, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { useLecturePosition } from '../../../ui/state/lecture-position.ts'
 import { VoteChart, sumVotes } from '../VoteChart.tsx'
 import { strings as roomStrings } from '../strings.ts'
 import { OpenRoomForm } from './OpenRoomForm.tsx'
-import { isAskedInLecture, saveVotes, getPreviousVotes } from './recorded-votes.ts'
-import { getCurrentQuestion } from './broadcast-workspace.ts'
-import { closeRoom, getVoteCounts, clearRoomResults, useRoom } from './room-store.ts'
+import { isQuestionFromLecture, saveVotesToLecture, getPreviousClassVotes } from './recorded-votes.ts'
+import { getCurrentPollQuestion } from './broadcast-workspace.ts'
+import { closeVotingRoom, getVoteCounts, clearRoomResults, useLecturerRoomStore } from './room-store.ts'
 import { describeRoomProblem } from './room-errors.ts'
 import { strings } from './strings.ts'
 
-const closePanel = () => useUi.getState().openDrawer(null)
+const closePanel = () => useUiStore.getState().openDrawer(null)
 
 export function RoomPanel() {
-  const { lecturer, isCountingHands, asked, exercises } = useRoom()
-  const problem = useRoom(describeRoomProblem)
+  const { lecturer, isCountingHands, asked, exercises } = useLecturerRoomStore()
+  const problem = useLecturerRoomStore(describeRoomProblem)
   const hasResults = asked.length + exercises.length > 0
   return (
     <DrawerPanel title={strings.title()} onClose={closePanel}>
@@ -33,18 +33,18 @@ export function RoomPanel() {
           type="checkbox"
           className="size-5"
           checked={isCountingHands}
-          onChange={({ target }) => useRoom.setState({ isCountingHands: target.checked })}
+          onChange={({ target }) => useLecturerRoomStore.setState({ isCountingHands: target.checked })}
         />
         {strings.hands()}
       </label>
       <p className="mb-8 text-14 text-muted">{strings.aboutHands()}</p>
       {exercises.length > 0 && (
-        <Section title={strings.exercises()}>
-          <Button variant="outline" onClick={() => useUi.getState().openDrawer('marks')}>
+        <TitledSection title={strings.exercises()}>
+          <Button variant="outline" onClick={() => useUiStore.getState().openDrawer('marks')}>
             {strings.showGrades()}
           </Button>
           <p className="mt-2 text-14 text-muted">{strings.aboutGrades()}</p>
-        </Section>
+        </TitledSection>
       )}
       <VoteResults />
       {hasResults && !lecturer && (
@@ -56,10 +56,10 @@ export function RoomPanel() {
   )
 }
 
-function OpenRoomStatus({ lecturer: { code, inbox, dropped } }: { lecturer: LecturerState }) {
-  const isCodeVisible = useRoom((state) => state.isCodeVisible)
+function OpenRoomStatus({ lecturer: { code, inbox, dropped } }: { lecturer: LecturerSessionState }) {
+  const isCodeVisible = useLecturerRoomStore((state) => state.isCodeVisible)
   const toggleCode = () => {
-    useRoom.setState({ isCodeVisible: !isCodeVisible })
+    useLecturerRoomStore.setState({ isCodeVisible: !isCodeVisible })
     closePanel()
   }
   return (
@@ -74,7 +74,7 @@ function OpenRoomStatus({ lecturer: { code, inbox, dropped } }: { lecturer: Lect
         <Button variant="outline" onClick={toggleCode}>
           {isCodeVisible ? strings.hideCode() : strings.showCode()}
         </Button>
-        <Button variant="outline" onClick={closeRoom}>
+        <Button variant="outline" onClick={closeVotingRoom}>
           {strings.close()}
         </Button>
       </div>
@@ -84,14 +84,14 @@ function OpenRoomStatus({ lecturer: { code, inbox, dropped } }: { lecturer: Lect
 
 /** Lists the results of past votes. An open vote is hidden, because the audience can see this panel. */
 function VoteResults() {
-  const { asked, inbox } = useRoom()
+  const { asked, inbox } = useLecturerRoomStore()
   const lecture = useLecturePosition((position) => position.lecture)
   usePlayerState()
-  const current = getCurrentQuestion(useWorkspace())
+  const current = getCurrentPollQuestion(useWorkspace())
   const answered = asked.filter((question) => sumVotes(getVoteCounts(question, inbox)) > 0)
   if (answered.length === 0) return null
   return (
-    <Section title={strings.questions()}>
+    <TitledSection title={strings.questions()}>
       {answered.map((question) => (
         <div key={question.id} className="mb-4 text-14">
           <p className="mb-1 font-bold">{translate(question.stop.ask ?? '')}</p>
@@ -101,14 +101,14 @@ function VoteResults() {
             <VoteChart
               options={question.stop.options ?? []}
               counts={getVoteCounts(question, inbox)}
-              previous={getPreviousVotes(question)}
+              previous={getPreviousClassVotes(question)}
             />
           )}
         </div>
       ))}
-      {lecture && answered.some((question) => isAskedInLecture(lecture, question)) ? (
+      {lecture && answered.some((question) => isQuestionFromLecture(lecture, question)) ? (
         <>
-          <Button variant="outline" onClick={() => void saveVotes(lecture)}>
+          <Button variant="outline" onClick={() => void saveVotesToLecture(lecture)}>
             {strings.save()}
           </Button>
           <p className="mt-2 text-14 text-muted">{strings.aboutSaving()}</p>
@@ -116,6 +116,6 @@ function VoteResults() {
       ) : (
         <p className="text-14 text-muted">{strings.onlyInLecture()}</p>
       )}
-    </Section>
+    </TitledSection>
   )
 }

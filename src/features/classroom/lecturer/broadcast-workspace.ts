@@ -1,20 +1,20 @@
-import type { Inbox } from '../../../runtime/classroom/inbox.ts'
+import type { LecturerInbox } from '../../../runtime/classroom/lecturer-inbox.ts'
 import { hashToUint32 } from '../../../runtime/classroom/room-code.ts'
-import { classroomLimits, type BroadcastContent } from '../../../runtime/classroom/messages.ts'
-import { hashQuestion, createAudienceLink, createQuestionLink } from '../../../runtime/classroom/question.ts'
-import type { Lecture, LecturePart } from '../../../runtime/lecture/lecture.ts'
-import { withoutRecordedVotes } from '../../../runtime/lecture/votes.ts'
-import { LinkError } from '../../../runtime/share-link/error.ts'
-import { encodeLecture, toAudienceLecture } from '../../../runtime/share-link/lecture-link.ts'
+import { classroomLimits, type LecturerBroadcastContent } from '../../../runtime/classroom/messages.ts'
+import { hashQuestion, createAudienceLink, createQuestionLink } from '../../../runtime/classroom/question-links.ts'
+import type { Lecture, LecturePart } from '../../../runtime/lecture/lecture-schema.ts'
+import { withoutRecordedVotes } from '../../../runtime/lecture/recorded-votes.ts'
+import { ShareLinkError } from '../../../runtime/share-link/error.ts'
+import { encodeLectureLink, toAudienceLecture } from '../../../runtime/share-link/lecture-link.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
 import { getLecturePosition, useLecturePosition } from '../../../ui/state/lecture-position.ts'
-import { createUncheckedLink } from '../../share/workspace-link.ts'
-import { toLinkMoment } from '../../../ui/state/link-moment.ts'
+import { createLinkWithoutChecksum } from '../../share/workspace-link.ts'
+import { toShareLinkMoment } from '../../../ui/state/share-link-moment.ts'
 import { sumVotes } from '../VoteChart.tsx'
-import type { AskedQuestion } from './room-storage.ts'
-import { updateAskedQuestion, getVoteCounts, useRoom } from './room-store.ts'
+import type { AskedPollQuestion } from './room-storage.ts'
+import { updateAskedQuestion, getVoteCounts, useLecturerRoomStore } from './room-store.ts'
 
 /** Broadcasts the lecturer's view to the room. Playback is controlled as usual, never by the room. */
 
@@ -23,19 +23,20 @@ export const hashLecture = memoizeWeak((lecture: Lecture) =>
 )
 
 /** Returns the multiple-choice question at the current or most recent stop, if any. */
-export function getCurrentQuestion(
+export function getCurrentPollQuestion(
   workspace: Workspace,
-): { readonly asked: AskedQuestion; readonly isOpen: boolean } | undefined {
+): { readonly asked: AskedPollQuestion; readonly isOpen: boolean } | undefined {
   const { stop, answer } = workspace.player.getState().stop ?? {}
   if (stop?.ask === undefined || !stop.options?.length) return undefined
   const { lecture: current, part = 0 } = getLecturePosition(workspace) ?? {}
   const lecture = current ? hashLecture(current) : undefined
   const id = hashToUint32(`${lecture} ${part} ${hashQuestion(stop)}`)
-  const { hands = [], isClosed = false } = useRoom.getState().asked.find((question) => question.id === id) ?? {}
+  const { hands = [], isClosed = false } =
+    useLecturerRoomStore.getState().asked.find((question) => question.id === id) ?? {}
   return { asked: { id, lecture, part, stop, hands, isClosed }, isOpen: answer === undefined && !isClosed }
 }
 
-export function getCurrentPart(workspace: Workspace): LecturePart | undefined {
+export function getCurrentLecturePart(workspace: Workspace): LecturePart | undefined {
   const { lecture, part = 0 } = getLecturePosition(workspace) ?? {}
   return lecture?.parts[part]
 }
@@ -46,14 +47,14 @@ function tryCreateLink(createLink: () => string): string | undefined {
     const link = createLink()
     return link.length <= classroomLimits.link ? link : undefined
   } catch (error) {
-    if (error instanceof LinkError) return undefined
+    if (error instanceof ShareLinkError) return undefined
     throw error
   }
 }
 
-const toBroadcastExercise = memoizeWeak((part: LecturePart): BroadcastContent['exercise'] => {
+const toBroadcastExercise = memoizeWeak((part: LecturePart): LecturerBroadcastContent['exercise'] => {
   const link =
-    part.goal && tryCreateLink(() => encodeLecture(toAudienceLecture({ lecture: 1, title: '', parts: [part] })))
+    part.goal && tryCreateLink(() => encodeLectureLink(toAudienceLecture({ lecture: 1, title: '', parts: [part] })))
   return link === undefined ? undefined : { id: hashToUint32(link), link }
 })
 
@@ -61,8 +62,8 @@ const partLinks = new WeakMap<Run, string | undefined>()
 
 async function cacheRunLink(workspace: Workspace): Promise<void> {
   const run = workspace.player.run()
-  const link = await createUncheckedLink(workspace).catch((error: unknown) => {
-    if (error instanceof LinkError) return ''
+  const link = await createLinkWithoutChecksum(workspace).catch((error: unknown) => {
+    if (error instanceof ShareLinkError) return ''
     throw error
   })
   // Discard the link if the displayed run changed while it was being created.
@@ -73,20 +74,20 @@ async function cacheRunLink(workspace: Workspace): Promise<void> {
     )
 }
 
-function buildBroadcast(workspace: Workspace, inbox: Inbox): BroadcastContent {
+function buildBroadcast(workspace: Workspace, inbox: LecturerInbox): LecturerBroadcastContent {
   const run = workspace.player.run()
   const { moment, stop, status, speed } = workspace.player.getState()
   const part = partLinks.get(run)
-  const currentPart = getCurrentPart(workspace)
+  const currentPart = getCurrentLecturePart(workspace)
   const exercise = currentPart && toBroadcastExercise(currentPart)
   if (part === undefined) return { exercise }
-  const { asked, isOpen = false } = getCurrentQuestion(workspace) ?? {}
+  const { asked, isOpen = false } = getCurrentPollQuestion(workspace) ?? {}
   const link = asked && tryCreateLink(() => createQuestionLink(part, asked.stop, !isOpen))
   const counts = asked ? getVoteCounts(asked, inbox) : []
   return {
     part,
     moment: {
-      ...toLinkMoment(run.timeline, moment),
+      ...toShareLinkMoment(run.timeline, moment),
       stop: stop?.index,
       isPlaying: status === 'playing',
       speed,
@@ -101,17 +102,17 @@ function buildBroadcast(workspace: Workspace, inbox: Inbox): BroadcastContent {
 
 /** Adds newly shown questions and exercises to the room's lists, and marks answered votes as closed. */
 function recordAsked(workspace: Workspace): void {
-  const { asked, exercises, lecturer, isCountingHands } = useRoom.getState()
-  const question = getCurrentQuestion(workspace)
+  const { asked, exercises, lecturer, isCountingHands } = useLecturerRoomStore.getState()
+  const question = getCurrentPollQuestion(workspace)
   const isNew = question?.isOpen && !asked.some(({ id }) => id === question.asked.id)
-  if (isNew && (lecturer || isCountingHands)) useRoom.setState({ asked: [...asked, question.asked] })
+  if (isNew && (lecturer || isCountingHands)) useLecturerRoomStore.setState({ asked: [...asked, question.asked] })
   const isJustClosed = question && !question.isOpen && !question.asked.isClosed
-  if (isJustClosed && sumVotes(getVoteCounts(question.asked, useRoom.getState().inbox)) > 0)
+  if (isJustClosed && sumVotes(getVoteCounts(question.asked, useLecturerRoomStore.getState().inbox)) > 0)
     updateAskedQuestion(question.asked.id, { isClosed: true })
-  const part = getCurrentPart(workspace)
+  const part = getCurrentLecturePart(workspace)
   const exercise = part && lecturer && toBroadcastExercise(part)
   if (exercise && !exercises.some(({ id }) => id === exercise.id)) {
-    useRoom.setState({ exercises: [...exercises, { id: exercise.id, part }] })
+    useLecturerRoomStore.setState({ exercises: [...exercises, { id: exercise.id, part }] })
   }
 }
 
@@ -125,7 +126,7 @@ export function broadcastWorkspace(workspace: Workspace): () => void {
   const broadcast = () => {
     if (isStopped) return
     recordAsked(workspace)
-    const { host } = useRoom.getState()
+    const { host } = useLecturerRoomStore.getState()
     if (!host) return
     if (partLinks.has(player.run())) host.show((inbox) => buildBroadcast(workspace, inbox))
     else void cacheRunLink(workspace).then(broadcast)
@@ -135,7 +136,7 @@ export function broadcastWorkspace(workspace: Workspace): () => void {
   const unsubscribers = [
     player.subscribe(broadcast),
     useLecturePosition.subscribe(broadcast),
-    useRoom.subscribe((now, before) => {
+    useLecturerRoomStore.subscribe((now, before) => {
       if (now.host !== before.host || now.asked !== before.asked || now.isCountingHands !== before.isCountingHands)
         broadcast()
     }),

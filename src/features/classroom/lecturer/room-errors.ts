@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'react'
 import { isReachableFromPhones } from '../../qr-code/encode.ts'
 import { brokerConfig } from '../room-config.ts'
-import { useRoom, type RoomState } from './room-store.ts'
+import { useLecturerRoomStore, type LecturerRoomState } from './room-store.ts'
 import { strings } from './strings.ts'
 
 /** Returns why the room is not open or not usable. `undefined` if it works or there is no room. */
-export function describeRoomProblem({ lecturer, error }: RoomState): string | undefined {
+export function describeRoomProblem({ lecturer, error }: LecturerRoomState): string | undefined {
   if (error === 'moved') return strings.moved()
   if (!lecturer) return undefined
   if (error === 'refused') return brokerConfig?.isEmbedded ? strings.notThisMachine() : strings.loginRejected()
@@ -19,8 +19,8 @@ export function describeRoomProblem({ lecturer, error }: RoomState): string | un
 const JOIN_WAIT_MS = 45_000
 
 /** Returns true if the room has stayed empty, which is the only sign of a network that blocks the phones. */
-export function useHasNobodyJoined(): boolean {
-  const isEmpty = useRoom(
+export function useHasRoomStayedEmpty(): boolean {
+  const isEmpty = useLecturerRoomStore(
     ({ lecturer, inbox }) => lecturer?.status === 'open' && inbox.connected.size + inbox.votes.size === 0,
   )
   const [hasTimedOut, setTimedOut] = useState(false)

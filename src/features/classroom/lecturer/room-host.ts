@@ -1,29 +1,29 @@
-import type { Inbox } from '../../../runtime/classroom/inbox.ts'
-import { deriveMqttClientId, broadcastTopic, voteTopic } from '../../../runtime/classroom/room-code.ts'
+import type { LecturerInbox } from '../../../runtime/classroom/lecturer-inbox.ts'
+import { deriveMqttClientId, getLecturerMqttTopic, getVoteMqttTopic } from '../../../runtime/classroom/room-code.ts'
 import {
-  hasSessionEnded,
-  reduceLecturer,
-  type LecturerState,
-  type LecturerEffect,
-  type LecturerEvent,
+  hasLecturerSessionEnded,
+  reduceLecturerSession,
+  type LecturerSessionState,
+  type LecturerMqttEffect,
+  type LecturerSessionEvent,
   type MqttMessage,
-} from '../../../runtime/classroom/lecturer.ts'
-import type { BroadcastContent } from '../../../runtime/classroom/messages.ts'
-import { createConnectionProof } from '../../../runtime/classroom/signatures.ts'
-import { connectToBroker, generateSecret, type BrokerLogin } from '../broker-connection.ts'
+} from '../../../runtime/classroom/lecturer-state-machine.ts'
+import type { LecturerBroadcastContent } from '../../../runtime/classroom/messages.ts'
+import { createLecturerBrokerPassword } from '../../../runtime/classroom/signatures.ts'
+import { connectToBroker, generateBase64urlSecret, type BrokerLogin } from '../broker-connection.ts'
 
 /** Why a room is not open: no connection, login rejected, or the broker drops our broadcasts (`mute`). */
 export type RoomHostError = 'unreachable' | 'refused' | 'broadcastsDropped'
 
 export interface RoomHost {
   /** Broadcasts content that may depend on the votes. Pending messages are processed first. */
-  show(getContent: (inbox: Inbox) => BroadcastContent): void
+  show(getContent: (inbox: LecturerInbox) => LecturerBroadcastContent): void
   /** Discards the responses to question or exercise `id`. Connected phones then resend theirs. */
   recount(id: number): void
   close(): void
 }
 
-export interface BrokerOptions {
+export interface MqttBrokerOptions {
   readonly url: string
   /** `'key'` authenticates to the embedded broker with the room's key. Omit for an open broker. */
   readonly login?: BrokerLogin | 'key' | undefined
@@ -40,23 +40,23 @@ const AUTH_FAILURES = [4, 5]
 
 /** Runs the lecturer's state machine over MQTT until the room is closed, taken or moved to another tab. */
 export function hostRoom(
-  initialState: LecturerState,
-  broker: BrokerOptions,
-  onChange: (state: LecturerState, error?: RoomHostError) => void,
+  initialState: LecturerSessionState,
+  broker: MqttBrokerOptions,
+  onChange: (state: LecturerSessionState, error?: RoomHostError) => void,
 ): RoomHost {
   const { code, secret } = initialState
   let state = initialState
   let error: RoomHostError | undefined
   let pending: MqttMessage[] = []
-  const id = deriveMqttClientId(code, generateSecret())
+  const id = deriveMqttClientId(code, generateBase64urlSecret())
   const login =
-    broker.login === 'key' ? { username: 'lecturer', password: createConnectionProof(secret, id) } : broker.login
+    broker.login === 'key' ? { username: 'lecturer', password: createLecturerBrokerPassword(secret, id) } : broker.login
   const getTopics = (phones: readonly string[] | 'all') => [
-    broadcastTopic(code),
-    ...(phones === 'all' ? [voteTopic(code)] : phones.map((phone) => voteTopic(code, phone))),
+    getLecturerMqttTopic(code),
+    ...(phones === 'all' ? [getVoteMqttTopic(code)] : phones.map((phone) => getVoteMqttTopic(code, phone))),
   ]
 
-  function runEffect(effect: LecturerEffect): void {
+  function runEffect(effect: LecturerMqttEffect): void {
     if (effect.do === 'publish') connection.send(effect.text)
     else if (effect.do === 'subscribe') connection.setSubscriptions(getTopics(effect.phones))
     else {
@@ -64,18 +64,18 @@ export function hostRoom(
       connection.reconnect()
     }
   }
-  function commit(next: LecturerState): void {
+  function commit(next: LecturerSessionState): void {
     state = next
     if (state.status === 'open') error = undefined
-    if (hasSessionEnded(state)) {
+    if (hasLecturerSessionEnded(state)) {
       clearInterval(tickTimer)
       connection.end()
     }
     onChange(state, error)
   }
-  function step(event: LecturerEvent): void {
+  function step(event: LecturerSessionEvent): void {
     const before = state
-    const [next, effects] = reduceLecturer(state, event, Date.now())
+    const [next, effects] = reduceLecturerSession(state, event, Date.now())
     state = next
     effects.forEach(runEffect)
     if (state !== before) commit(state)
@@ -85,7 +85,7 @@ export function hostRoom(
     pending = []
     if (messages.length > 0) step({ type: 'received', messages })
   }
-  function send(event: LecturerEvent): void {
+  function send(event: LecturerSessionEvent): void {
     flush()
     step(event)
   }
@@ -95,7 +95,7 @@ export function hostRoom(
       url: broker.url,
       id,
       login,
-      topic: broadcastTopic(code),
+      topic: getLecturerMqttTopic(code),
       isRetained: true,
       topics: getTopics('all'),
       keepaliveSeconds: KEEPALIVE_SECONDS,

@@ -1,9 +1,14 @@
 import * as v from 'valibot'
-import { stopSchema } from '../../../core/engine/scenario.ts'
-import { countSchema, shortListSchema, numberSchema, type DeepReadonly } from '../../../core/engine/schema.ts'
-import type { LecturerState } from '../../../runtime/classroom/lecturer.ts'
+import { lessonStopSchema } from '../../../core/engine/scenario-schema.ts'
+import {
+  countSchema,
+  shortListSchema,
+  numberSchema,
+  type DeepReadonly,
+} from '../../../core/engine/schema-primitives.ts'
+import type { LecturerSessionState } from '../../../runtime/classroom/lecturer-state-machine.ts'
 import { parseJsonMessage } from '../../../runtime/classroom/messages.ts'
-import { lecturePartSchema } from '../../../runtime/lecture/lecture.ts'
+import { lecturePartSchema } from '../../../runtime/lecture/lecture-schema.ts'
 import { inputLimits } from '../../../core/engine/input-limits.ts'
 import { webStorageItem } from '../../../ui/browser/web-storage.ts'
 import type { BrokerLogin } from '../broker-connection.ts'
@@ -21,7 +26,7 @@ const storedSchema = v.strictObject({
       /** The fingerprint of the lecture in which the question was asked. `part` is an index into that lecture. */
       lecture: v.optional(numberSchema),
       part: countSchema,
-      stop: stopSchema,
+      stop: lessonStopSchema,
       hands: shortListSchema(countSchema),
       /** True once the answer has been revealed. Returning to the question does not reopen the vote. */
       isClosed: v.boolean(),
@@ -37,15 +42,18 @@ const storedSchema = v.strictObject({
 })
 
 export type StoredRoom = DeepReadonly<v.InferOutput<typeof storedSchema>>
-export type AskedQuestion = StoredRoom['asked'][number]
+export type AskedPollQuestion = StoredRoom['asked'][number]
 
 export const parseStoredRoom = (text: string | null): StoredRoom | undefined =>
   parseJsonMessage(storedSchema, text ?? '', inputLimits.workFileBytes)
 
-export const toNestedEntries = <Value>(byId: ReadonlyMap<number, ReadonlyMap<string, Value>>) =>
+export const nestedMapsToEntries = <Value>(byId: ReadonlyMap<number, ReadonlyMap<string, Value>>) =>
   [...byId].map(([id, phones]): [number, [string, Value][]] => [id, [...phones]])
 
-export const restoreInbox = ({ votes = [], handIns = [] }: Partial<StoredRoom>): LecturerState['inbox'] => ({
+export const restoreLecturerInbox = ({
+  votes = [],
+  handIns = [],
+}: Partial<StoredRoom>): LecturerSessionState['inbox'] => ({
   connected: new Set(),
   votes: toNestedMaps(votes),
   submissions: toNestedMaps(handIns),

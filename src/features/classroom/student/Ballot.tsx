@@ -1,11 +1,11 @@
-import type { Stop } from '../../../core/engine/scenario.ts'
+import type { LessonStop } from '../../../core/engine/scenario-schema.ts'
 import { translate } from '../../../lib/i18n.ts'
-import { VoteChart, formatVoteScore, sumVotes } from '../VoteChart.tsx'
-import { usePhone } from './phone-store.ts'
+import { VoteChart, formatCorrectVoteCount, sumVotes } from '../VoteChart.tsx'
+import { useStudentPhoneStore } from './phone-store.ts'
 import { strings } from './strings.ts'
 
 interface BallotProps {
-  readonly stop: Stop
+  readonly stop: LessonStop
   readonly choice: number | undefined
 }
 
@@ -17,7 +17,7 @@ export const Ballot = ({ stop: { options }, choice }: BallotProps) => (
         <button
           type="button"
           aria-pressed={index === choice}
-          onClick={() => usePhone.getState().client?.send({ type: 'choose', choice: index })}
+          onClick={() => useStudentPhoneStore.getState().client?.send({ type: 'choose', choice: index })}
         >
           <span aria-hidden="true" className="ballot-key">
             {index + 1}
@@ -39,7 +39,7 @@ export function VoteOutcome({ stop, votes, choice }: BallotProps & { readonly vo
       <p role="alert" className="text-20 font-bold">
         {verdict}{' '}
         {sumVotes(votes) > 0 && (
-          <span className="inline-block font-normal text-muted">{formatVoteScore(options, votes)}</span>
+          <span className="inline-block font-normal text-muted">{formatCorrectVoteCount(options, votes)}</span>
         )}
       </p>
       <VoteChart options={options} counts={votes} ownAnswer={choice} />

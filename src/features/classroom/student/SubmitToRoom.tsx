@@ -1,16 +1,16 @@
 import { classroomLimits } from '../../../runtime/classroom/messages.ts'
-import { isSubmissionReceived } from '../../../runtime/classroom/student.ts'
+import { isSubmissionReceived } from '../../../runtime/classroom/student-state-machine.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { isExerciseWorkspace } from './follow-lecturer.ts'
-import { usePhone, useStudentView } from './phone-store.ts'
+import { useStudentPhoneStore, useStudentViewStore } from './phone-store.ts'
 import { strings } from './strings.ts'
 
 /** Submits the room's exercise and shows its delivery status. `link` includes the name and explanation. */
 export function SubmitToRoom({ link }: { link: string }) {
   const workspace = useWorkspace()
-  const { phone, client } = usePhone()
-  const exercise = useStudentView((view) => view.exercise)
+  const { phone, client } = useStudentPhoneStore()
+  const exercise = useStudentViewStore((view) => view.exercise)
   if (!phone || !client || !exercise || !isExerciseWorkspace(workspace, exercise.link)) return null
   if (link.length > classroomLimits.link) return <p className="mb-5 text-14">{strings.tooLong()}</p>
   const last = phone.session.handIns.find((submission) => submission.exercise === exercise.id)

@@ -1,19 +1,19 @@
 import { useEffect, useRef } from 'react'
-import type { Broadcast } from '../../../runtime/classroom/messages.ts'
-import { getCurrentChoice } from '../../../runtime/classroom/student.ts'
-import { encodeLecture } from '../../../runtime/share-link/lecture-link.ts'
-import { locateAllStops } from '../../../runtime/player/sync.ts'
+import type { LecturerBroadcast } from '../../../runtime/classroom/messages.ts'
+import { getCurrentVoteChoice } from '../../../runtime/classroom/student-state-machine.ts'
+import { encodeLectureLink } from '../../../runtime/share-link/lecture-link.ts'
+import { simulateAndLocateStops } from '../../../runtime/player/position-sync.ts'
 import { isMomentAfter } from '../../../runtime/player/stepping.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import { setPlayhead, showStop, simulateToStep, type StopAnswer } from '../../../runtime/player/session.ts'
-import { getStopKey } from '../../../runtime/player/stops.ts'
-import { useOpener, useWorkspace } from '../../../ui/state/usePlayer.ts'
+import { setPlayhead, showLessonStop, simulateToStep, type LessonStopAnswer } from '../../../runtime/player/session.ts'
+import { getStopAnswerKey } from '../../../runtime/player/lesson-stops.ts'
+import { useWorkspaceOpener, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { openSharedLink, type WorkspaceOpener, type Workspace } from '../../../ui/state/workspace.ts'
 import { leaveLecture, getLecturePosition } from '../../../ui/state/lecture-position.ts'
-import { markSaved } from '../../saved-work/unsaved-changes.ts'
-import { showOpenError } from '../../share/open-link.ts'
-import { openRunOrLectureLink } from '../../lecture/open-any-link.ts'
-import { usePhone, useStudentView } from './phone-store.ts'
+import { markWorkspaceSaved } from '../../saved-work/unsaved-changes.ts'
+import { showFileOrLinkError } from '../../share/open-link.ts'
+import { openRunOrLectureLink } from '../../lecture/open-run-or-lecture-link.ts'
+import { useStudentPhoneStore, useStudentViewStore } from './phone-store.ts'
 
 /** Controls the student's simulator, which replays the lecturer's run locally or shows the student's own. */
 
@@ -23,7 +23,7 @@ const followedLinks = new WeakMap<Player, string>()
 /** Seeks to the lecturer's moment. `choice` is the student's answer. `isTakingOver` pauses and hides the stop. */
 function seekToLecturer(
   { player }: Workspace,
-  { moment, question }: Broadcast,
+  { moment, question }: LecturerBroadcast,
   choice: number | undefined,
   isTakingOver: boolean,
 ): void {
@@ -34,26 +34,26 @@ function seekToLecturer(
   const state = player.getState()
   // Do not seek backwards during playback just because the message was delayed.
   if (isPlaying && state.status === 'playing' && state.speed === moment.speed && state.at >= target.at) return
-  const stops = locateAllStops(run)
+  const stops = simulateAndLocateStops(run)
   const shown = isTakingOver ? undefined : stops.find(({ index }) => index === moment.stop)
   const isAsking = question !== undefined && !question.votes
   // Mark stops as passed, so that playback pauses only at the next question.
   const passed = stops.filter((located) =>
     located === shown ? !isAsking : located.stop.ask === undefined || !isMomentAfter(located.moment, target),
   )
-  const answers = new Map<string, StopAnswer>(
-    passed.map((located) => [getStopKey(located.stop), (located === shown ? choice : undefined) ?? 'skip']),
+  const answers = new Map<string, LessonStopAnswer>(
+    passed.map((located) => [getStopAnswerKey(located.stop), (located === shown ? choice : undefined) ?? 'skip']),
   )
   const session = { ...player.session(), stop: null, loop: null, answers, speed: moment.speed }
-  player.setSession(setPlayhead(shown ? showStop(session, shown) : session, target), isPlaying)
+  player.setSession(setPlayhead(shown ? showLessonStop(session, shown) : session, target), isPlaying)
 }
 
 export function useFollowLecturer(): void {
   const workspace = useWorkspace()
-  const opener = useOpener()
-  const { lab, isGivingWay } = useStudentView()
-  const part = usePhone(({ phone }) => phone?.broadcast?.part)
-  const positionKey = usePhone(({ phone }) =>
+  const opener = useWorkspaceOpener()
+  const { lab, isGivingWay } = useStudentViewStore()
+  const part = useStudentPhoneStore(({ phone }) => phone?.broadcast?.part)
+  const positionKey = useStudentPhoneStore(({ phone }) =>
     JSON.stringify([phone?.broadcast?.moment, phone?.broadcast?.question?.link]),
   )
   const isSyncing = lab === 'following' || lab === 'taking'
@@ -69,18 +69,18 @@ export function useFollowLecturer(): void {
       leaveLecture(next)
       await opener.workspace(() => Promise.resolve(next))
     }
-    open().catch(showOpenError)
+    open().catch(showFileOrLinkError)
     return () => {
       isCancelled = true
     }
   }, [isSyncing, part, workspace, opener])
 
   useEffect(() => {
-    const { phone } = usePhone.getState()
+    const { phone } = useStudentPhoneStore.getState()
     if (!isSyncing || !phone?.broadcast || part === undefined || followedLinks.get(workspace.player) !== part) return
-    seekToLecturer(workspace, phone.broadcast, getCurrentChoice(phone), lab === 'taking')
-    if (lab === 'taking') useStudentView.setState({ lab: 'own' })
-    if (isGivingWay) useStudentView.setState({ isInFront: false, isGivingWay: false })
+    seekToLecturer(workspace, phone.broadcast, getCurrentVoteChoice(phone), lab === 'taking')
+    if (lab === 'taking') useStudentViewStore.setState({ lab: 'own' })
+    if (isGivingWay) useStudentViewStore.setState({ isInFront: false, isGivingWay: false })
     // oxlint-disable-next-line react/exhaustive-effect-dependencies -- broadcasts that only change receipts must not seek
   }, [isSyncing, isGivingWay, lab, part, positionKey, workspace])
 
@@ -88,7 +88,7 @@ export function useFollowLecturer(): void {
 }
 
 function stopFollowing(): void {
-  if (useStudentView.getState().lab === 'following') useStudentView.setState({ lab: 'own' })
+  if (useStudentViewStore.getState().lab === 'following') useStudentViewStore.setState({ lab: 'own' })
 }
 
 /** Stops following when the student edits the run or opens another one. */
@@ -109,18 +109,18 @@ let activeExercise: { readonly id: number; readonly workspace: Workspace } | und
 
 /** Retains an exercise in memory and marks it as saved, because an autosave would reopen it without its goal. */
 function stashExercise(workspace: Workspace): void {
-  const { exercise } = useStudentView.getState()
+  const { exercise } = useStudentViewStore.getState()
   if (!exercise || !isExerciseWorkspace(workspace, exercise.link)) return
   activeExercise = { id: exercise.id, workspace }
-  markSaved(workspace)
+  markWorkspaceSaved(workspace)
 }
 
 export async function openRoomExercise(
-  exercise: NonNullable<Broadcast['exercise']>,
+  exercise: NonNullable<LecturerBroadcast['exercise']>,
   current: Workspace,
   opener: WorkspaceOpener,
 ) {
-  useStudentView.setState({ lab: 'own', exercise })
+  useStudentViewStore.setState({ lab: 'own', exercise })
   const open = async () => {
     if (activeExercise?.id !== exercise.id)
       activeExercise = { id: exercise.id, workspace: await openRunOrLectureLink(exercise.link) }
@@ -129,12 +129,12 @@ export async function openRoomExercise(
   const questionId = getQuestionId()
   if (!isExerciseWorkspace(current, exercise.link)) await opener.workspace(open)
   // Keep the room page open if a new question arrived while the exercise was loading.
-  if (getQuestionId() === questionId) useStudentView.setState({ isInFront: false })
+  if (getQuestionId() === questionId) useStudentViewStore.setState({ isInFront: false })
 }
 
-const getQuestionId = () => usePhone.getState().phone?.broadcast?.question?.id
+const getQuestionId = () => useStudentPhoneStore.getState().phone?.broadcast?.question?.id
 
 export function isExerciseWorkspace(workspace: Workspace, link: string): boolean {
   const lecture = getLecturePosition(workspace)?.lecture
-  return lecture ? encodeLecture(lecture) === link : false
+  return lecture ? encodeLectureLink(lecture) === link : false
 }

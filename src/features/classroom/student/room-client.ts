@@ -1,9 +1,13 @@
-import { broadcastTopic, voteTopic } from '../../../runtime/classroom/room-code.ts'
-import { reducePhone, type PhoneState, type PhoneEvent } from '../../../runtime/classroom/student.ts'
+import { getLecturerMqttTopic, getVoteMqttTopic } from '../../../runtime/classroom/room-code.ts'
+import {
+  reduceStudentPhone,
+  type StudentPhoneState,
+  type StudentPhoneEvent,
+} from '../../../runtime/classroom/student-state-machine.ts'
 import { connectToBroker } from '../broker-connection.ts'
 
-export interface RoomClient {
-  send(event: Extract<PhoneEvent, { type: 'choose' | 'submit' }>): void
+export interface StudentRoomClient {
+  send(event: Extract<StudentPhoneEvent, { type: 'choose' | 'submit' }>): void
   /** Forces a new connection. After the phone sleeps, the old one may look alive but be dead. */
   reconnect(): void
   leave(): void
@@ -14,17 +18,17 @@ const RETAINED_WAIT_MS = 700
 const KEEPALIVE_SECONDS = 30
 
 /** Runs the phone's state machine over MQTT until the student leaves or the room closes. */
-export function createRoomClient(
-  initialState: PhoneState,
+export function createStudentRoomClient(
+  initialState: StudentPhoneState,
   url: string,
-  onChange: (phone: PhoneState) => void,
-): RoomClient {
+  onChange: (phone: StudentPhoneState) => void,
+): StudentRoomClient {
   const { id, session } = initialState
   let phone = initialState
   let waitTimer: ReturnType<typeof setTimeout> | undefined
 
-  function send(event: PhoneEvent): void {
-    const [next, messages] = reducePhone(phone, event)
+  function send(event: StudentPhoneEvent): void {
+    const [next, messages] = reduceStudentPhone(phone, event)
     for (const message of messages) connection.send(JSON.stringify(message))
     if (next === phone) return
     phone = next
@@ -41,9 +45,9 @@ export function createRoomClient(
     {
       url,
       id,
-      topic: voteTopic(session.code, id),
+      topic: getVoteMqttTopic(session.code, id),
       isRetained: false,
-      topics: [broadcastTopic(session.code)],
+      topics: [getLecturerMqttTopic(session.code)],
       keepaliveSeconds: KEEPALIVE_SECONDS,
     },
     {

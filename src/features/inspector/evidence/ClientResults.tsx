@@ -1,12 +1,12 @@
 import { useState } from 'react'
-import { formatTime } from '../../../view-model/scene/display-names.ts'
+import { formatTime } from '../../../view-model/scene/format-names-and-times.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { Button } from '../../../ui/components/Button.tsx'
-import { Section } from '../../../ui/components/Section.tsx'
-import { useUi } from '../../../ui/state/ui-store.ts'
+import { TitledSection } from '../../../ui/components/TitledSection.tsx'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
-import { groupRequests, type RequestGroup } from './request-groups.ts'
-import { getVisibleOperationRows } from './visible-rows.ts'
+import { groupRequestsByOutcome, type SameOutcomeRequestGroup } from './request-groups.ts'
+import { getVisibleOperationRows } from './visible-request-rows.ts'
 import { strings } from './strings.ts'
 
 const MAX_GROUPS = 6
@@ -21,7 +21,7 @@ export function ClientResults() {
   if (firstClient === undefined) return null
   const title = others.length === 0 ? strings.responsesOfClient({ client: firstClient }) : strings.clientResponses()
   return (
-    <Section title={title}>
+    <TitledSection title={title}>
       <ul aria-label={title}>
         {groups.map((group) => (
           <Row key={group.id} group={group} showsClient={others.length > 0} />
@@ -32,13 +32,13 @@ export function ClientResults() {
           {isExpanded ? strings.showFewer() : strings.showAll({ count: total })}
         </Button>
       )}
-    </Section>
+    </TitledSection>
   )
 }
 
 /** Returns up to `max` of the latest groups, giving priority to those with at-risk or lost writes. */
 function getVisibleGroups(player: Player, max: number) {
-  const all = groupRequests(getVisibleOperationRows(player))
+  const all = groupRequestsByOutcome(getVisibleOperationRows(player))
   const clients = [...new Set(all.map(({ clientName }) => clientName))]
   const flagged = all.filter(({ risk }) => risk !== undefined).slice(-max)
   const rest = max - flagged.length
@@ -55,7 +55,7 @@ const countLabels = {
   request: strings.requests,
   transaction: strings.transactions,
 } as const
-const outcomeSymbols: Readonly<Record<RequestGroup['outcome'], string>> = {
+const outcomeSymbols: Readonly<Record<SameOutcomeRequestGroup['outcome'], string>> = {
   waiting: '… ',
   acknowledged: '✓ ',
   answered: '→ ',
@@ -63,10 +63,10 @@ const outcomeSymbols: Readonly<Record<RequestGroup['outcome'], string>> = {
   unknown: '? ',
 }
 
-function Row({ group, showsClient }: { group: RequestGroup; showsClient: boolean }) {
+function Row({ group, showsClient }: { group: SameOutcomeRequestGroup; showsClient: boolean }) {
   const { clientName, summary, kind, outcome, risk, outcomeText, detail, rows } = group
-  const select = useUi((ui) => ui.select)
-  const selectedId = useUi(({ selection }) => (selection?.kind === 'op' ? selection.id : undefined))
+  const select = useUiStore((ui) => ui.select)
+  const selectedId = useUiStore(({ selection }) => (selection?.kind === 'op' ? selection.id : undefined))
   const isSelected = rows.some(({ op }) => op === selectedId)
   const count = countLabels[kind]({ count: rows.length })
   const tone = risk ? 'text-lost' : outcome === 'acknowledged' ? 'text-committed' : 'text-ink'
@@ -100,9 +100,9 @@ function Row({ group, showsClient }: { group: RequestGroup; showsClient: boolean
 }
 
 /** Lists the requests of the selected group, with a link to the time at which the selected write was lost. */
-function GroupDetails({ rows, selectedId }: { rows: RequestGroup['rows']; selectedId: string | undefined }) {
+function GroupDetails({ rows, selectedId }: { rows: SameOutcomeRequestGroup['rows']; selectedId: string | undefined }) {
   const player = usePlayer()
-  const select = useUi((ui) => ui.select)
+  const select = useUiStore((ui) => ui.select)
   const selected = rows.find(({ op }) => op === selectedId)
   const time = selected?.lostAt === undefined ? undefined : formatTime(selected.lostAt, player.run().plan)
   return (

@@ -1,9 +1,9 @@
-import { getUnansweredQuestions } from '../../../runtime/player/stops.ts'
-import { getUserEditsUpTo } from '../../../core/engine/user-edits.ts'
-import { Section } from '../../../ui/components/Section.tsx'
+import { getUnansweredQuestions } from '../../../runtime/player/lesson-stops.ts'
+import { getUserEditsUpTo } from '../../../core/engine/user-script-edits.ts'
+import { TitledSection } from '../../../ui/components/TitledSection.tsx'
 import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
-import { useLastEditEffect } from '../../../ui/timeline/counterfactual/useCounterfactual.ts'
-import { getCounterfactualRows } from './diff-rows.ts'
+import { useLastEditCounterfactual } from '../../../ui/timeline/counterfactual/useCounterfactual.ts'
+import { getCounterfactualRows } from './counterfactual-rows.ts'
 import { strings } from './strings.ts'
 
 /** Compares the current run with the run without the user's edit, at the same time. Lists only the differences. */
@@ -15,7 +15,7 @@ export function CounterfactualTable() {
 function DiffTable() {
   const player = usePlayer()
   const { plan } = player.run()
-  const lastEdit = useLastEditEffect()
+  const lastEdit = useLastEditCounterfactual()
   const isOver = usePlayerSelector((current) => current.getState().at >= plan.endsAt)
   // The counterfactual column would reveal the answer to a pending question.
   if (!lastEdit || getUnansweredQuestions(plan, player.session()).length > 0) return null
@@ -23,7 +23,7 @@ function DiffTable() {
   const isAgainstAuthored = lastEdit.finding.was !== undefined
   if (rows.length === 0) return null
   return (
-    <Section title={strings.differences()}>
+    <TitledSection title={strings.differences()}>
       <table className="w-full">
         <thead>
           <tr className="text-14">
@@ -50,6 +50,6 @@ function DiffTable() {
           ))}
         </tbody>
       </table>
-    </Section>
+    </TitledSection>
   )
 }

@@ -1,11 +1,11 @@
 import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
 import { GoalSection } from '../../lesson/GoalStatus.tsx'
 import { Collapsible } from '../../../ui/components/Collapsible.tsx'
-import { FailureCombinations } from './FailureCombinations.tsx'
+import { ServerFailureCombinations } from './ServerFailureCombinations.tsx'
 import { CounterfactualTable } from './CounterfactualTable.tsx'
 import { PerEditEffects } from './PerEditEffects.tsx'
-import { RecentEvents } from './MomentList.tsx'
-import { Guarantees } from './Guarantees.tsx'
+import { RecentEvents } from './SeekableEventList.tsx'
+import { GuaranteeStatusList } from './GuaranteeStatusList.tsx'
 import { ClientResults } from './ClientResults.tsx'
 import { RunRecap } from './RunRecap.tsx'
 import { ReplicaContents } from './ReplicaContents.tsx'
@@ -19,13 +19,13 @@ export function EvidenceTab() {
   return (
     <>
       <GoalSection />
-      <FailureCombinations />
+      <ServerFailureCombinations />
       <CounterfactualTable />
       <PerEditEffects />
       <RunRecap />
       <ClientResults />
       <ReplicaContents />
-      <Guarantees />
+      <GuaranteeStatusList />
       <Collapsible id="flights" title={strings.inFlight()}>
         <InFlightMessages />
       </Collapsible>

@@ -1,13 +1,13 @@
 import { microsToMs } from '../../../core/engine/protocol.ts'
-import type { InFlightMessage } from '../../../core/engine/world.ts'
+import type { InFlightMessage } from '../../../core/engine/world-snapshot-types.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { buildMessageDrop } from '../../../ui/stage/input/intervention-builders.ts'
-import { getNodeName } from '../../../view-model/scene/display-names.ts'
+import { getNodeName } from '../../../view-model/scene/format-names-and-times.ts'
 import { formatMessageLabel } from '../../../view-model/scene/protocol-view-cache.ts'
-import { intervene } from '../../../ui/state/intervene.ts'
+import { applyUserInterventions } from '../../../ui/state/intervene.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
-import { useUi } from '../../../ui/state/ui-store.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { strings } from './strings.ts'
 
@@ -43,7 +43,7 @@ type MessageModel = ReturnType<typeof toMessageModel>
 
 function MessageRow({ messageId, status, label }: MessageModel) {
   const player = usePlayer()
-  const openMenu = useUi((ui) => ui.openMenu)
+  const openMenu = useUiStore((ui) => ui.openMenu)
   const { plan } = player.run()
   const route = `${getNodeName(plan, messageId.from)} → ${getNodeName(plan, messageId.to)}`
   const message = `${label}, ${route}`
@@ -54,7 +54,7 @@ function MessageRow({ messageId, status, label }: MessageModel) {
       </span>
       <Button
         aria-label={strings.dropMessage({ message })}
-        onClick={() => intervene(player, buildMessageDrop(messageId))}
+        onClick={() => applyUserInterventions(player, buildMessageDrop(messageId))}
       >
         {strings.drop()}
       </Button>

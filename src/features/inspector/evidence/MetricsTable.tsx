@@ -1,16 +1,16 @@
 import { metricsAt } from '../../../runtime/verdicts.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { Button } from '../../../ui/components/Button.tsx'
-import { useUi } from '../../../ui/state/ui-store.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { usePlayerState, usePlayerSelector, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { useFixCost } from '../../runs/compare/fix-cost.ts'
-import { getFixedRun, findFixPair } from '../../../ui/state/variant-runs.ts'
+import { getRunWithFixApplied, findBrokenAndFixedRuns } from '../../../ui/state/fix-variant-runs.ts'
 import { getMetricLabel, formatNumber } from '../../../view-model/narration/format-metrics.ts'
 import { strings } from './strings.ts'
 
 /** Shows the run's metrics at the playhead, the cost of the fix, and a button that opens batch runs. */
 export function MetricsTable() {
-  const openDrawer = useUi((ui) => ui.openDrawer)
+  const openDrawer = useUiStore((ui) => ui.openDrawer)
   const { protocol } = useWorkspace()
   const metrics = usePlayerSelector((player) => Object.entries(metricsAt(player.run(), player.getState().moment)))
   return (
@@ -40,9 +40,9 @@ function FixCostLine() {
   const workspace = useWorkspace()
   const { runs, shown } = usePlayerState()
   const fix = workspace.origin.variants?.find(({ id }) => id === 'fixed')
-  const pair = fix?.price && findFixPair(runs, shown, workspace)
+  const pair = fix?.price && findBrokenAndFixedRuns(runs, shown, workspace)
   const cost = useFixCost(pair)
-  const isUntried = fix?.price && !pair && getFixedRun(workspace.player.run(), workspace) !== undefined
+  const isUntried = fix?.price && !pair && getRunWithFixApplied(workspace.player.run(), workspace) !== undefined
   if (!fix?.price || !(cost || isUntried)) return null
   const text = cost?.text ?? ('words' in fix.price ? translate(fix.price.words) : strings.fixNotTried())
   return (

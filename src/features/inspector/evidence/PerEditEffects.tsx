@@ -1,12 +1,12 @@
-import { getUserEditsUpTo } from '../../../core/engine/user-edits.ts'
+import { getUserEditsUpTo } from '../../../core/engine/user-script-edits.ts'
 import { msToMicros } from '../../../core/engine/protocol.ts'
-import { describeFinding } from '../../../view-model/narration/counterfactual/describe-finding.ts'
-import { getUnansweredQuestions } from '../../../runtime/player/stops.ts'
-import { useEditEffects } from '../../../ui/timeline/counterfactual/useCounterfactual.ts'
-import { Section } from '../../../ui/components/Section.tsx'
+import { describeCounterfactualFinding } from '../../../view-model/narration/counterfactual/describe-finding.ts'
+import { getUnansweredQuestions } from '../../../runtime/player/lesson-stops.ts'
+import { usePerEditCounterfactuals } from '../../../ui/timeline/counterfactual/useCounterfactual.ts'
+import { TitledSection } from '../../../ui/components/TitledSection.tsx'
 import { usePlayerState, usePlayerSelector, useWorkspace } from '../../../ui/state/usePlayer.ts'
-import { describeEditWithDuration } from '../../../view-model/narration/counterfactual/describe-action.ts'
-import { MomentList } from './MomentList.tsx'
+import { describeEditWithDuration } from '../../../view-model/narration/counterfactual/describe-user-edit.ts'
+import { SeekableEventList } from './SeekableEventList.tsx'
 import { strings } from './strings.ts'
 
 /** With several user edits, shows the effect of each one by comparing with the same run without that edit. */
@@ -20,7 +20,7 @@ export function PerEditEffects() {
 function EffectList() {
   const { player, sharedScript } = useWorkspace()
   const { moment } = usePlayerState()
-  const findings = useEditEffects()
+  const findings = usePerEditCounterfactuals()
   const run = player.run()
   const { plan } = run
   // A counterfactual could reveal the answer to a pending question.
@@ -30,7 +30,7 @@ function EffectList() {
     const edit = edits[index]
     if (!edit) return []
     const at = msToMicros(edit.intervention.atMs)
-    const { now, without } = describeFinding(finding, plan, moment.at >= plan.endsAt)
+    const { now, without } = describeCounterfactualFinding(finding, plan, moment.at >= plan.endsAt)
     const description = describeEditWithDuration(edit, run, moment, sharedScript?.includes(edit.intervention) === true)
     return [
       {
@@ -41,8 +41,8 @@ function EffectList() {
     ]
   })
   return (
-    <Section title={strings.perEditEffects()}>
-      <MomentList moments={moments} />
-    </Section>
+    <TitledSection title={strings.perEditEffects()}>
+      <SeekableEventList moments={moments} />
+    </TitledSection>
   )
 }

@@ -1,28 +1,33 @@
-import { useUi } from '../../../ui/state/ui-store.ts'
-import { Section } from '../../../ui/components/Section.tsx'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { TitledSection } from '../../../ui/components/TitledSection.tsx'
 import { inspectNode } from '../../../ui/state/inspector-actions.ts'
 import { usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { Collapsible } from '../../../ui/components/Collapsible.tsx'
-import { getReplicaWrites, type ReplicaRow, type ReplicaWrites, type WriteSpan } from './replica-writes.ts'
+import {
+  getWritesByReplica,
+  type ReplicaWriteStatesRow,
+  type WritesByReplicaTable,
+  type ColocatedWriteRange,
+} from './replica-writes.ts'
 import { ReplicaGrids } from '../replicated/ReplicaGrids.tsx'
 import { strings } from './strings.ts'
 
 /** Shows which server stores which writes. Writes that are on the same servers share a column. */
 export function ReplicaContents() {
-  const writes = usePlayerSelector(getReplicaWrites)
+  const writes = usePlayerSelector(getWritesByReplica)
   if (!writes) return <ReplicaGrids />
   if (writes.spans.length === 0) return null
   return (
-    <Section title={strings.replicaContents()}>
+    <TitledSection title={strings.replicaContents()}>
       <SpanTable {...writes} />
       <Collapsible id="entries" title={strings.entries()}>
         <ReplicaGrids />
       </Collapsible>
-    </Section>
+    </TitledSection>
   )
 }
 
-function SpanTable({ spans, replicas }: ReplicaWrites) {
+function SpanTable({ spans, replicas }: WritesByReplicaTable) {
   const total = spans.reduce((sum, { ops }) => sum + ops.length, 0)
   return (
     <div dir="ltr" className="relative -mx-1 overflow-x-auto">
@@ -65,13 +70,13 @@ function SpanCell({
   replica,
   state,
 }: {
-  span: WriteSpan
-  replica: ReplicaRow
-  state: ReplicaRow['states'][number]
+  span: ColocatedWriteRange
+  replica: ReplicaWriteStatesRow
+  state: ReplicaWriteStatesRow['states'][number]
 }) {
   const { op, ops, text, fate } = span
-  const isSelected = useUi(({ selection }) => selection?.kind === 'op' && ops.includes(selection.id))
-  const select = useUi((ui) => ui.select)
+  const isSelected = useUiStore(({ selection }) => selection?.kind === 'op' && ops.includes(selection.id))
+  const select = useUiStore((ui) => ui.select)
   const values = { node: replica.name, what: text }
   if (state === undefined) {
     return (

@@ -1,23 +1,23 @@
 import type { Player } from '../../../runtime/player/player.ts'
-import { getStopKey, getActiveStops } from '../../../runtime/player/stops.ts'
+import { getStopAnswerKey, getActiveStops } from '../../../runtime/player/lesson-stops.ts'
 import { translate } from '../../../lib/i18n.ts'
-import { Section } from '../../../ui/components/Section.tsx'
-import { withNonBreakingOperators } from '../../../ui/browser/non-breaking-spaces.ts'
+import { TitledSection } from '../../../ui/components/TitledSection.tsx'
+import { withNbspAroundOperators } from '../../../ui/browser/non-breaking-spaces.ts'
 import { usePlayerSelector } from '../../../ui/state/usePlayer.ts'
-import { getQuestionOutcome, toAnswerParam } from '../../lesson/question-outcome.ts'
-import { MomentList } from './MomentList.tsx'
+import { getChosenAndCorrectOptions, toAnswerTemplateParam } from '../../lesson/question-outcome.ts'
+import { SeekableEventList } from './SeekableEventList.tsx'
 import { strings } from './strings.ts'
 import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
-import type { Plan } from '../../../core/engine/plan.ts'
-import { getCues } from '../../../runtime/player/pace.ts'
+import type { Plan } from '../../../core/engine/run-plan.ts'
+import { getCaptionCues } from '../../../runtime/player/caption-cue-pacing.ts'
 
 /** Summarizes an authored run once it has ended, and shows whether the learner's prediction was right. */
 export function RunRecap() {
   const { moments, guess } = usePlayerSelector(getRecap)
   if (moments.length === 0) return null
   return (
-    <Section title={strings.whatHappened()}>
-      <MomentList moments={moments} />
+    <TitledSection title={strings.whatHappened()}>
+      <SeekableEventList moments={moments} />
       {guess && (
         <p
           className={`mt-3 rounded-card px-4 py-3 font-semibold ${guess.isRight ? 'bg-committed-soft' : 'border border-border'}`}
@@ -30,7 +30,7 @@ export function RunRecap() {
           {guess.text}
         </p>
       )}
-    </Section>
+    </TitledSection>
   )
 }
 
@@ -41,7 +41,7 @@ function getRecap(player: Player) {
     moments: selectKeyCues(plan).map(({ at, text, isBroken: isViolation }) => ({
       key: String(at),
       at,
-      text: withNonBreakingOperators(translate(text)),
+      text: withNbspAroundOperators(translate(text)),
       isViolation,
     })),
     guess: getGuess(player),
@@ -51,18 +51,21 @@ function getRecap(player: Player) {
 function getGuess(player: Player) {
   const { answers } = player.session()
   const stop = getActiveStops(player.run().plan).find(
-    (candidate) => candidate.options && typeof answers.get(getStopKey(candidate)) === 'number',
+    (candidate) => candidate.options && typeof answers.get(getStopAnswerKey(candidate)) === 'number',
   )
-  const answer = stop && answers.get(getStopKey(stop))
+  const answer = stop && answers.get(getStopAnswerKey(stop))
   if (!stop || answer === undefined) return undefined
-  const { chosen, correct } = getQuestionOutcome({ stop, answer })
+  const { chosen, correct } = getChosenAndCorrectOptions({ stop, answer })
   if (!chosen || !correct) return undefined
   const isRight = chosen.right === true
   return {
     isRight,
     text: isRight
       ? strings.guessRight()
-      : strings.guessWrong({ said: toAnswerParam(chosen).answer, right: toAnswerParam(correct).answer }),
+      : strings.guessWrong({
+          said: toAnswerTemplateParam(chosen).answer,
+          right: toAnswerTemplateParam(correct).answer,
+        }),
   }
 }
 
@@ -73,7 +76,7 @@ const MAX_CUES = 7
  * cue shown at the question, then the rest.
  */
 function selectKeyCues(plan: Plan) {
-  const cues = getCues(plan)
+  const cues = getCaptionCues(plan)
   const scriptTimes = new Set<Micros>(plan.script.map(({ atMs }) => msToMicros(atMs)))
   const askedAt = (plan.scenario.stops ?? []).find(({ ask }) => ask !== undefined)?.when
   const questionCue = typeof askedAt === 'number' ? cues.findLast(({ at }) => at <= msToMicros(askedAt)) : undefined

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
 import { createPlayer } from '../../../runtime/player/player.ts'
 import { runLibraryScenario } from '../../../view-model/narration/testing/sample-runs.ts'
-import { getReplicaWrites } from './replica-writes.ts'
-import { getOperationRows } from '../../../view-model/narration/operation-rows.ts'
+import { getWritesByReplica } from './replica-writes.ts'
+import { getOperationTableRows } from '../../../view-model/narration/operation-table-rows.ts'
 
 test("E4: marks uncommitted writes, and counts a crashed node's copy separately", async () => {
   const run = await runLibraryScenario('E4')
   const crashed = run.intervene(run.timeline.momentAt(5_660_000), { atMs: 0, do: 'crash', node: 'n2' })
   const summarize = (shown: typeof run) => {
-    const writes = getReplicaWrites(createPlayer({ run: shown, at: 5_660_000 }))
+    const writes = getWritesByReplica(createPlayer({ run: shown, at: 5_660_000 }))
     return [writes?.spans.map(({ text }) => text), ...(writes?.replicas ?? []).map(({ states }) => states)]
   }
   expect(summarize(run)).toEqual([
@@ -23,6 +23,6 @@ test("E4: marks uncommitted writes, and counts a crashed node's copy separately"
     ['open', 'open'],
     ['sure', 'open'],
   ])
-  const [first] = getOperationRows(crashed, crashed.timeline.momentAt(5_660_000))
+  const [first] = getOperationTableRows(crashed, crashed.timeline.momentAt(5_660_000))
   expect(first).toMatchObject({ outcomeText: 'OK', detail: 'on 2 of 3, and on the disk of S2' })
 })

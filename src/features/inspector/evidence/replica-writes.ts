@@ -1,17 +1,17 @@
-import type { WriteDurability } from '../../../core/checkers/write-status.ts'
+import type { WriteDurability } from '../../../core/checkers/write-durability.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import { getHiddenNodes } from '../../../runtime/player/spoilers.ts'
-import type { Collection, ItemState } from '../../../core/engine/visuals.ts'
-import { getNodeName } from '../../../view-model/scene/display-names.ts'
-import { getVisuals, getCollections } from '../../../view-model/scene/protocol-view-cache.ts'
+import { getSpoilerHiddenNodes } from '../../../runtime/player/spoilers.ts'
+import type { CollectionVisual, CollectionItemStatus } from '../../../core/engine/protocol-visuals.ts'
+import { getNodeName } from '../../../view-model/scene/format-names-and-times.ts'
+import { getCachedNodeVisuals, getCachedNodeCollections } from '../../../view-model/scene/protocol-view-cache.ts'
 import { formatRequest } from '../../../view-model/scene/format-requests.ts'
 import { formatRequestRange } from './request-groups.ts'
-import { isRecentRequest } from './visible-rows.ts'
+import { isRecentRequest } from './visible-request-rows.ts'
 import { isAskingQuestion } from '../../../ui/state/is-asking-question.ts'
 import { strings } from './strings.ts'
 
 /** Consecutive writes that are stored on the same servers, in the same state on each. */
-export interface WriteSpan {
+export interface ColocatedWriteRange {
   /** The id of the last write. */
   readonly op: string
   readonly ops: readonly string[]
@@ -19,41 +19,41 @@ export interface WriteSpan {
   readonly fate: WriteDurability['fate']
 }
 
-export interface ReplicaRow {
+export interface ReplicaWriteStatesRow {
   readonly id: string
   readonly name: string
   readonly isDown: boolean
   /** The state of each span on this replica; `undefined` if the replica does not have the span. */
-  readonly states: readonly (ItemState | undefined)[]
+  readonly states: readonly (CollectionItemStatus | undefined)[]
 }
 
-export interface ReplicaWrites {
-  readonly spans: readonly WriteSpan[]
-  readonly replicas: readonly ReplicaRow[]
+export interface WritesByReplicaTable {
+  readonly spans: readonly ColocatedWriteRange[]
+  readonly replicas: readonly ReplicaWriteStatesRow[]
 }
 
-interface MutableSpan extends WriteSpan {
+interface MutableSpan extends ColocatedWriteRange {
   readonly texts: string[]
   readonly ops: string[]
-  readonly states: ReplicaRow['states']
+  readonly states: ReplicaWriteStatesRow['states']
 }
 
 /** Returns which server stores which client writes, or `undefined` if the servers have no log. */
-export function getReplicaWrites(player: Player): ReplicaWrites | undefined {
+export function getWritesByReplica(player: Player): WritesByReplicaTable | undefined {
   const run = player.run()
   const { plan } = run
   const servers = player.world().nodes.flatMap(({ state, client }) => (client ? [] : [state]))
-  const hidden = getHiddenNodes(player)
+  const hidden = getSpoilerHiddenNodes(player)
   const visible = servers.filter(({ id }) => !hidden.nodes.has(id))
   const hasLog = servers.some((node) =>
-    getCollections(plan.protocol, node).some(({ key, items }) => key === 'log' && items.length > 0),
+    getCachedNodeCollections(plan.protocol, node).some(({ key, items }) => key === 'log' && items.length > 0),
   )
   if (!hasLog) return undefined
   const statuses = run.writeStatusesAt(player.getState().moment)
-  const logs = visible.map((node) => ({ node, byOp: getItemStates(getCollections(plan.protocol, node)) }))
+  const logs = visible.map((node) => ({ node, byOp: getItemStates(getCachedNodeCollections(plan.protocol, node)) }))
   // Writes to different shards have no common order, so a span need not be consecutive.
   const isSharded = servers.some((node) =>
-    getVisuals(plan.protocol, node).some((visual) => visual.is === 'tie' && visual.as === 'part'),
+    getCachedNodeVisuals(plan.protocol, node).some((visual) => visual.is === 'tie' && visual.as === 'part'),
   )
   const spans: MutableSpan[] = []
   for (const { op, calledAt } of player.world().operations) {
@@ -61,7 +61,7 @@ export function getReplicaWrites(player: Player): ReplicaWrites | undefined {
     if (!durability || durability.liveOn.length + durability.inactiveOn.length === 0) continue
     // Hide the at-risk status while a question is pending, because it could reveal the answer.
     const fate = durability.fate === 'atRisk' && isAskingQuestion(player) ? 'kept' : durability.fate
-    const states = logs.map(({ node, byOp }): ItemState | undefined => {
+    const states = logs.map(({ node, byOp }): CollectionItemStatus | undefined => {
       if (!durability.liveOn.includes(node.id) && !durability.inactiveOn.includes(node.id)) return undefined
       return byOp.get(op.id) ?? (durability.liveOn.includes(node.id) || node.up === 'down' ? 'plain' : 'out')
     })
@@ -87,7 +87,7 @@ export function getReplicaWrites(player: Player): ReplicaWrites | undefined {
 }
 
 /** Maps operation ids to item states. As on the stage, the first collection that contains an operation wins. */
-const getItemStates = (collections: readonly Collection[]): ReadonlyMap<string, ItemState> =>
+const getItemStates = (collections: readonly CollectionVisual[]): ReadonlyMap<string, CollectionItemStatus> =>
   new Map(
     collections
       .toReversed()

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest'
 import { loadScenario } from '../../../content/scenario-registry.ts'
-import { loadProtocol } from '../../../content/protocol-registry.ts'
+import { loadProtocolById } from '../../../content/protocol-registry.ts'
 import { msToMicros } from '../../../core/engine/protocol.ts'
 import { Run } from '../../../runtime/run.ts'
-import { groupRequests, formatRequestRange } from './request-groups.ts'
-import { getOperationRows } from '../../../view-model/narration/operation-rows.ts'
+import { groupRequestsByOutcome, formatRequestRange } from './request-groups.ts'
+import { getOperationTableRows } from '../../../view-model/narration/operation-table-rows.ts'
 
 async function groupsAt(id: string, ms: number): Promise<readonly string[]> {
   const scenario = await loadScenario(id)
-  const run = Run.create(scenario, await loadProtocol(scenario.protocol))
+  const run = Run.create(scenario, await loadProtocolById(scenario.protocol))
   run.timeline.advanceTo(msToMicros(ms))
-  return groupRequests(getOperationRows(run, run.timeline.momentAt(msToMicros(ms)))).map(
+  return groupRequestsByOutcome(getOperationTableRows(run, run.timeline.momentAt(msToMicros(ms)))).map(
     ({ clientName, summary, rows, outcomeText, detail }) =>
       `${clientName} ${summary} (${rows.length}): ${outcomeText}, ${detail}`,
   )

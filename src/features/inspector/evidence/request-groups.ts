@@ -1,18 +1,18 @@
-import type { OperationRow } from '../../../view-model/narration/operation-rows.ts'
+import type { OperationTableRow } from '../../../view-model/narration/operation-table-rows.ts'
 import { strings } from './strings.ts'
 
 /** Consecutive requests of one client with the same kind and outcome, shown as one row. */
-export interface RequestGroup {
+export interface SameOutcomeRequestGroup {
   /** The operation id of the first request. */
   readonly id: string
   readonly clientName: string
   readonly summary: string
-  readonly kind: OperationRow['kind']
-  readonly outcome: OperationRow['outcome']
-  readonly risk?: OperationRow['risk']
+  readonly kind: OperationTableRow['kind']
+  readonly outcome: OperationTableRow['outcome']
+  readonly risk?: OperationTableRow['risk']
   readonly outcomeText: string
   readonly detail: string
-  readonly rows: readonly OperationRow[]
+  readonly rows: readonly OperationTableRow[]
 }
 
 /** Splits `x = 51` into `x = ` and 51. */
@@ -24,13 +24,13 @@ const splitTrailingNumber = (text: string): readonly [stem: string, number: numb
 const getPrefix = (text: string): string => splitTrailingNumber(text)?.[0] ?? text
 
 /** Groups each client's consecutive requests by outcome. Interleaved kinds (reads, writes) are grouped separately. */
-export function groupRequests(rows: readonly OperationRow[]): readonly RequestGroup[] {
-  const groups: OperationRow[][] = []
-  const latest = new Map<string, OperationRow[]>()
+export function groupRequestsByOutcome(rows: readonly OperationTableRow[]): readonly SameOutcomeRequestGroup[] {
+  const groups: OperationTableRow[][] = []
+  const latest = new Map<string, OperationTableRow[]>()
   for (const row of rows) {
     const key = `${row.clientName}\n${row.kind}\n${getPrefix(row.request)}`
     const last = latest.get(key)
-    if (last?.[0] && getRowOutcomeKey(last[0]) === getRowOutcomeKey(row)) last.push(row)
+    if (last?.[0] && getRequestOutcomeKey(last[0]) === getRequestOutcomeKey(row)) last.push(row)
     else {
       const next = [row]
       groups.push(next)
@@ -46,7 +46,7 @@ export function groupRequests(rows: readonly OperationRow[]): readonly RequestGr
   })
 }
 
-export const getRowOutcomeKey = ({ outcome, risk, outcomeText, detail }: OperationRow): string =>
+export const getRequestOutcomeKey = ({ outcome, risk, outcomeText, detail }: OperationTableRow): string =>
   [outcome, risk, outcomeText, detail].join('\n')
 
 const MAX_LISTED = 3

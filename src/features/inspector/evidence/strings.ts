@@ -1,4 +1,4 @@
-import { writeStatusLabels } from '../../../lib/write-status.ts'
+import { writeDurabilityLabels } from '../../../lib/write-status.ts'
 import { defineStrings } from '../../../lib/i18n.ts'
 
 export const strings = defineStrings('evidence', {
@@ -14,15 +14,15 @@ export const strings = defineStrings('evidence', {
   abbreviatedRange: '{count} of {first} … {last}',
   showFewer: 'Show fewer',
   showAll: 'Show all {count}',
-  showLoss: `Show how {write} was ${writeStatusLabels.lost} at {time}`,
-  lostAt: `${writeStatusLabels.lost} at {time}`,
+  showLoss: `Show how {write} was ${writeDurabilityLabels.lost} at {time}`,
+  lostAt: `${writeDurabilityLabels.lost} at {time}`,
   groupRequests: 'Each of them',
 
   // Replica contents.
   replicaContents: 'Who has what',
   lacksWrite: '{node} has nothing of {what}',
   hasWrite: '{node} has {what}',
-  hasAtRiskWrite: `{node} has {what}, which was answered OK and is ${writeStatusLabels.atRisk}`,
+  hasAtRiskWrite: `{node} has {what}, which was answered OK and is ${writeDurabilityLabels.atRisk}`,
   hasWriteOnDisk: '{node} has {what} on its disk',
   setAside: '{node} has set {what} aside',
   down: 'down',

@@ -1,14 +1,19 @@
-import { getNodeName } from '../../../view-model/scene/display-names.ts'
+import { getNodeName } from '../../../view-model/scene/format-names-and-times.ts'
 import { getMenuActions } from '../../../ui/stage/input/get-menu-actions.ts'
-import { intervene } from '../../../ui/state/intervene.ts'
+import { applyUserInterventions } from '../../../ui/state/intervene.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
-import { Section } from '../../../ui/components/Section.tsx'
-import { useUi } from '../../../ui/state/ui-store.ts'
+import { TitledSection } from '../../../ui/components/TitledSection.tsx'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { Collapsible } from '../../../ui/components/Collapsible.tsx'
 import { getNodeBeliefs } from './beliefs.ts'
-import { getNodeSummary, type NodeSummary, describeNodeContents, type StateRow } from './node-summary.ts'
+import {
+  getNodeSummary,
+  type InspectorNodeSummary,
+  describeNodeCollections,
+  type NodeStateFieldRow,
+} from './node-summary.ts'
 import { NodeStatechart, NodeTimers } from '../../statechart/NodeStatechart.tsx'
 import { strings } from './strings.ts'
 import { buildNodeModels } from '../../../view-model/scene/node-model.ts'
@@ -16,8 +21,8 @@ import { buildNodeModels } from '../../../view-model/scene/node-model.ts'
 /** The inspector tab for the selected node: its state, its statechart and buttons that inject faults. */
 export function NodeDetails() {
   const player = usePlayer()
-  const select = useUi((ui) => ui.select)
-  const selected = useUi(({ selection }) => (selection?.kind === 'node' ? selection.id : undefined))
+  const select = useUiStore((ui) => ui.select)
+  const selected = useUiStore(({ selection }) => (selection?.kind === 'node' ? selection.id : undefined))
   const { nodes, summary } = usePlayerSelector(() => ({
     nodes: player.world().nodes.map(({ state }) => ({ id: state.id, name: getNodeName(player.run().plan, state.id) })),
     summary: selected === undefined ? undefined : getNodeSummary(player, selected),
@@ -45,7 +50,7 @@ export function NodeDetails() {
   )
 }
 
-function SelectedNode({ summary }: { summary: NodeSummary }) {
+function SelectedNode({ summary }: { summary: InspectorNodeSummary }) {
   const { id, name, label, up, clock, faults, rows, isProgram } = summary
   const beliefs = usePlayerSelector((player) => getNodeBeliefs(player, id))
   const state = up === 'down' ? strings.down() : up === 'paused' ? strings.paused({ state: label }) : label
@@ -58,7 +63,7 @@ function SelectedNode({ summary }: { summary: NodeSummary }) {
         <p className="text-14 text-muted">{[strings.clock({ clock }), ...faults].join(' · ')}</p>
       </div>
       {beliefs.length > 0 && (
-        <Section title={strings.beliefs()}>
+        <TitledSection title={strings.beliefs()}>
           <ul>
             {beliefs.map(({ belief, truth, isWrong }) => (
               <li
@@ -70,21 +75,21 @@ function SelectedNode({ summary }: { summary: NodeSummary }) {
               </li>
             ))}
           </ul>
-        </Section>
+        </TitledSection>
       )}
       {isProgram ? (
-        <Section title={strings.state()}>
+        <TitledSection title={strings.state()}>
           {rows.length > 0 ? (
             <StateTable rows={rows} valueHeading={strings.value()} />
           ) : (
             <p className="text-muted">{strings.noState()}</p>
           )}
           <NodeTimers node={id} />
-        </Section>
+        </TitledSection>
       ) : (
-        <Section title={strings.statechart()}>
+        <TitledSection title={strings.statechart()}>
           <NodeStatechart node={id} />
-        </Section>
+        </TitledSection>
       )}
       <FaultButtons node={id} name={name} />
       {rows.length > 0 && !isProgram && (
@@ -101,13 +106,13 @@ const COMMON_ACTIONS = new Set(['crash', 'restart', 'pause', 'resume', 'cutOff',
 
 function FaultButtons({ node, name }: { node: string; name: string }) {
   const player = usePlayer()
-  const openMenu = useUi((ui) => ui.openMenu)
+  const openMenu = useUiStore((ui) => ui.openMenu)
   const target = { kind: 'node', id: node } as const
   const actions = usePlayerSelector(() =>
     getMenuActions(target, player.world(), player.run().plan).filter(({ id }) => COMMON_ACTIONS.has(id)),
   )
   return (
-    <Section title={strings.injectFault()}>
+    <TitledSection title={strings.injectFault()}>
       <div className="grid grid-cols-2 gap-2">
         {actions.map(({ id, label, intervention, form }) => (
           <Button
@@ -117,7 +122,7 @@ function FaultButtons({ node, name }: { node: string; name: string }) {
             onClick={({ currentTarget }) => {
               const { left, bottom } = currentTarget.getBoundingClientRect()
               if (form) openMenu(target, { x: left, y: bottom }, id)
-              else intervene(player, intervention)
+              else applyUserInterventions(player, intervention)
             }}
           >
             {label}
@@ -136,7 +141,7 @@ function FaultButtons({ node, name }: { node: string; name: string }) {
           <Icon name="more" />
         </Button>
       </div>
-    </Section>
+    </TitledSection>
   )
 }
 
@@ -149,7 +154,7 @@ function NodeList() {
     const models = buildNodeModels(player.world(), plan.protocol, (id) => getNodeName(plan, id), emptyMap)
     return models.map(({ id, title }) => {
       const { clock = '', timers = [] } = getNodeSummary(player, id) ?? {}
-      return { id, title, timers, details: [strings.clock({ clock }), ...describeNodeContents(player, id)] }
+      return { id, title, timers, details: [strings.clock({ clock }), ...describeNodeCollections(player, id)] }
     })
   })
   return (
@@ -165,7 +170,7 @@ function NodeList() {
   )
 }
 
-function StateTable({ rows, valueHeading }: { rows: readonly StateRow[]; valueHeading: string }) {
+function StateTable({ rows, valueHeading }: { rows: readonly NodeStateFieldRow[]; valueHeading: string }) {
   const hasDisk = rows.some(({ disk }) => disk !== undefined)
   return (
     <table className="w-full text-14">

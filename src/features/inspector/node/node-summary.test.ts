@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { loadProtocol, protocolIds } from '../../../content/protocol-registry.ts'
-import { clusterScenario } from '../../../content/protocols/testing/scenario-builders.ts'
-import type { Scenario } from '../../../core/engine/scenario.ts'
+import { loadProtocolById, protocolIds } from '../../../content/protocol-registry.ts'
+import { clusterTestScenario } from '../../../content/protocols/testing/scenario-builders.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { Run } from '../../../runtime/run.ts'
 import { createPlayer } from '../../../runtime/player/player.ts'
 import { runDefaultScenario } from '../../../view-model/narration/testing/sample-runs.ts'
@@ -19,8 +19,8 @@ test('lists the slow fault only while the server is running', () => {
 })
 
 async function createClusterPlayer(id: string, overrides: Partial<Scenario> = {}) {
-  const protocol = await loadProtocol(id)
-  return createPlayer({ run: Run.create(clusterScenario(protocol, overrides), protocol), at: 1_000_000 })
+  const protocol = await loadProtocolById(id)
+  return createPlayer({ run: Run.create(clusterTestScenario(protocol, overrides), protocol), at: 1_000_000 })
 }
 
 test.each(protocolIds)('%s: each field is listed once, and a healthy node has nothing unsaved', async (id) => {

@@ -1,10 +1,10 @@
-import type { Plan } from '../../../core/engine/plan.ts'
+import type { Plan } from '../../../core/engine/run-plan.ts'
 import type { NodeState } from '../../../core/engine/protocol.ts'
-import type { World } from '../../../core/engine/world.ts'
+import type { World } from '../../../core/engine/world-snapshot-types.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import { getNodeName, formatTime } from '../../../view-model/scene/display-names.ts'
-import { getNodeView, getCollections } from '../../../view-model/scene/protocol-view-cache.ts'
-import { withNodeNames } from '../../../view-model/scene/narrate.ts'
+import { getNodeName, formatTime } from '../../../view-model/scene/format-names-and-times.ts'
+import { getCachedProtocolView, getCachedNodeCollections } from '../../../view-model/scene/protocol-view-cache.ts'
+import { withNodeIdsAsNames } from '../../../view-model/scene/narrate-events.ts'
 import { formatRole, describeNodeFaults } from '../../../view-model/scene/node-model.ts'
 import { itemStateStrings } from '../../../view-model/scene/strings.ts'
 import { buildCollectionModels } from '../../../view-model/scene/node-storage.ts'
@@ -14,14 +14,14 @@ import { translate } from '../../../lib/i18n.ts'
 import { strings } from './strings.ts'
 
 /** One field of a node's state, with its value in memory and, if it is persistent, on disk. */
-export interface StateRow {
+export interface NodeStateFieldRow {
   readonly name: string
   readonly memory: string
   readonly disk?: string
   readonly differs: boolean
 }
 
-export interface NodeSummary {
+export interface InspectorNodeSummary {
   readonly id: string
   readonly name: string
   readonly label: string
@@ -30,12 +30,12 @@ export interface NodeSummary {
   readonly timers: readonly string[]
   /** Labels of the node's active faults, e.g. slow or disk full. */
   readonly faults: readonly string[]
-  readonly rows: readonly StateRow[]
+  readonly rows: readonly NodeStateFieldRow[]
   /** Whether the node runs a student's program. Its statechart then only forwards events and is not shown. */
   readonly isProgram: boolean
 }
 
-export function getNodeSummary(player: Player, id: string): NodeSummary | undefined {
+export function getNodeSummary(player: Player, id: string): InspectorNodeSummary | undefined {
   const { plan } = player.run()
   const { at } = player.getState()
   const world = player.world()
@@ -43,7 +43,7 @@ export function getNodeSummary(player: Player, id: string): NodeSummary | undefi
   if (!view) return undefined
   const isProgram = plan.protocol.source !== undefined && !view.client
   const { state, clock, timers } = view
-  const display = getNodeView(plan.protocol, state)
+  const display = getCachedProtocolView(plan.protocol, state)
   const { epoch } = display
   const clockParts = [
     formatTime(clock.wall + (at - world.at), plan),
@@ -67,19 +67,19 @@ export function getNodeSummary(player: Player, id: string): NodeSummary | undefi
     rows: (isProgram ? getProgramRows : getStateRows)(state.context, view.disk ?? initialDisk(state, plan, world)).map(
       ({ memory, disk, ...row }) => ({
         ...row,
-        memory: withNodeNames(memory, plan),
-        ...(disk !== undefined && { disk: withNodeNames(disk, plan) }),
+        memory: withNodeIdsAsNames(memory, plan),
+        ...(disk !== undefined && { disk: withNodeIdsAsNames(disk, plan) }),
       }),
     ),
   }
 }
 
 /** Describes each of a node's collections in one line, e.g. `Log: 1–51, confirmed`. */
-export function describeNodeContents(player: Player, id: string): readonly string[] {
+export function describeNodeCollections(player: Player, id: string): readonly string[] {
   const { plan } = player.run()
   const nodeState = player.world().nodes.find((node) => node.state.id === id)?.state
   if (!nodeState) return []
-  return getCollections(plan.protocol, nodeState).flatMap((collection) =>
+  return getCachedNodeCollections(plan.protocol, nodeState).flatMap((collection) =>
     buildCollectionModels([collection], new Map(), (nodeId) => getNodeName(plan, nodeId)).map(({ name, groups }) =>
       strings.collectionContents({
         place: name,
@@ -102,7 +102,7 @@ function initialDisk({ id, role }: NodeState, plan: Plan, { config }: World): un
 }
 
 /** Returns the persistent fields (memory and disk values) first, then the volatile fields. */
-function getStateRows(context: unknown, disk: unknown): readonly StateRow[] {
+function getStateRows(context: unknown, disk: unknown): readonly NodeStateFieldRow[] {
   if (!isRecord(context)) return []
   const { disk: inMemory, ...volatile } = context
   const stored = isRecord(disk) ? disk : {}
@@ -128,7 +128,7 @@ function getStateRows(context: unknown, disk: unknown): readonly StateRow[] {
 }
 
 /** Returns the fields of a student program's `disk` and `state` objects. */
-function getProgramRows(context: unknown): readonly StateRow[] {
+function getProgramRows(context: unknown): readonly NodeStateFieldRow[] {
   const { disk, state } = isRecord(context) ? context : {}
   const rows = (prefix: string, fields: unknown) =>
     Object.entries(isRecord(fields) ? fields : {}).map(([name, value]) => ({

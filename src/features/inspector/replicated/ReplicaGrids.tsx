@@ -1,31 +1,31 @@
-import { Section } from '../../../ui/components/Section.tsx'
+import { TitledSection } from '../../../ui/components/TitledSection.tsx'
 import { usePlayerSelector, usePlayer } from '../../../ui/state/usePlayer.ts'
-import { getReplicaMatrices, type WriteRisk, type MatrixNode } from './replica-matrices.ts'
+import { getReplicaGridsData, type AckedWriteRisk, type ReplicaGridRowHeader } from './replica-grid-data.ts'
 import { useRef, useEffect, type RefObject, useState } from 'react'
-import { getNodeName } from '../../../view-model/scene/display-names.ts'
-import { useUi, type Selection } from '../../../ui/state/ui-store.ts'
-import type { MatrixColumn, ReplicaMatrix } from './build-matrix.ts'
+import { getNodeName } from '../../../view-model/scene/format-names-and-times.ts'
+import { useUiStore, type SelectedTargetOrOp } from '../../../ui/state/ui-store.ts'
+import type { ReplicaGridColumn, ReplicaComparisonGrid } from './align-replica-items.ts'
 import { useGridNavigation } from './useGridNavigation.ts'
 import { strings } from './strings.ts'
-import { type Item, getItemContent } from '../../../core/engine/visuals.ts'
+import { type CollectionItem, getItemTextWithVersion } from '../../../core/engine/protocol-visuals.ts'
 import { replaceIdsWithNames } from '../../../view-model/scene/protocol-view-cache.ts'
 import { translate } from '../../../lib/i18n.ts'
 
 /** Shows one grid per collection, comparing its contents across nodes. Empty collections are omitted. */
 export function ReplicaGrids() {
-  const { matrices, ...common } = usePlayerSelector(getReplicaMatrices)
+  const { matrices, ...common } = usePlayerSelector(getReplicaGridsData)
   return matrices.map(({ title, ...matrix }) => (
-    <Section key={title} title={title}>
+    <TitledSection key={title} title={title}>
       <Grid label={title} matrix={matrix} {...common} />
-    </Section>
+    </TitledSection>
   ))
 }
 
 interface GridProps {
   readonly label: string
-  readonly matrix: ReplicaMatrix
-  readonly nodes: readonly MatrixNode[]
-  readonly atRiskWrites: Readonly<Record<string, WriteRisk>>
+  readonly matrix: ReplicaComparisonGrid
+  readonly nodes: readonly ReplicaGridRowHeader[]
+  readonly atRiskWrites: Readonly<Record<string, AckedWriteRisk>>
 }
 
 /**
@@ -36,8 +36,8 @@ function Grid({ label, matrix, nodes, atRiskWrites }: GridProps) {
   const { columns, rows, hiddenCount, isLog } = matrix
   const { plan } = usePlayer().run()
   const getName = (id: string) => getNodeName(plan, id)
-  const selection = useUi((ui) => ui.selection)
-  const select = useUi((ui) => ui.select)
+  const selection = useUiStore((ui) => ui.selection)
+  const select = useUiStore((ui) => ui.select)
   const pane = useRef<HTMLDivElement>(null)
   const toggle = (kind: 'node' | 'op', id: string | undefined) => {
     if (id === undefined) return
@@ -111,7 +111,7 @@ function Grid({ label, matrix, nodes, atRiskWrites }: GridProps) {
   )
 }
 
-function ColumnHeader({ name, differs }: MatrixColumn) {
+function ColumnHeader({ name, differs }: ReplicaGridColumn) {
   return (
     <th
       scope="col"
@@ -176,14 +176,14 @@ function useRowWindow(pane: RefObject<HTMLElement | null>, rowCount: number) {
 interface GridRowProps {
   /** The index among all data rows, including those that are not rendered. */
   readonly index: number
-  readonly node: MatrixNode | undefined
-  readonly cells: readonly (Item | null)[]
+  readonly node: ReplicaGridRowHeader | undefined
+  readonly cells: readonly (CollectionItem | null)[]
   /** Whether the items are node-local, so that empty cells are not shown as gaps. */
   readonly isLocal: boolean
-  readonly columns: readonly MatrixColumn[]
-  readonly atRiskWrites: Readonly<Record<string, WriteRisk>>
+  readonly columns: readonly ReplicaGridColumn[]
+  readonly atRiskWrites: Readonly<Record<string, AckedWriteRisk>>
   readonly getName: (id: string) => string
-  readonly selection: Selection | null
+  readonly selection: SelectedTargetOrOp | null
   /** The column that is the tab stop: -1 for the row header, `undefined` if the tab stop is in another row. */
   readonly active: number | undefined
 }
@@ -239,7 +239,7 @@ function GridRow(props: GridRowProps) {
 }
 
 function getCellClass(
-  { state = 'plain', op }: Item,
+  { state = 'plain', op }: CollectionItem,
   atRiskWrites: GridRowProps['atRiskWrites'],
   isOpSelected: boolean,
 ): string {
@@ -250,8 +250,8 @@ function getCellClass(
 
 /** Describes a cell's item, adding a warning if it is an acknowledged write that is at risk or lost. */
 export function describeReplicaCell(
-  { description, text, op }: Item,
-  atRiskWrites: Readonly<Record<string, WriteRisk>>,
+  { description, text, op }: CollectionItem,
+  atRiskWrites: Readonly<Record<string, AckedWriteRisk>>,
   getName: (id: string) => string,
 ): string {
   const risk = op === undefined ? undefined : atRiskWrites[op]
@@ -266,8 +266,8 @@ const truncateStart = (text: string): string =>
   text.length > MAX_CELL_LENGTH ? `…${text.slice(1 - MAX_CELL_LENGTH)}` : text
 
 /** Returns the short text of a cell. Includes the version unless the column is a log index. */
-export function formatReplicaCell({ version, ...cell }: Item, getName: (id: string) => string): string {
+export function formatReplicaCell({ version, ...cell }: CollectionItem, getName: (id: string) => string): string {
   const text = truncateStart(replaceIdsWithNames(cell.text, getName))
   if (typeof cell.at === 'number' || version === undefined) return text
-  return getItemContent({ ...cell, text, version: replaceIdsWithNames(version, getName) })
+  return getItemTextWithVersion({ ...cell, text, version: replaceIdsWithNames(version, getName) })
 }

@@ -1,4 +1,4 @@
-import { writeStatusLabels } from '../../../lib/write-status.ts'
+import { writeDurabilityLabels } from '../../../lib/write-status.ts'
 import { defineStrings } from '../../../lib/i18n.ts'
 
 export const strings = defineStrings('replicated', {
@@ -10,7 +10,7 @@ export const strings = defineStrings('replicated', {
   differs: 'differs',
   emptyCell: 'Nothing here',
   missingCell: 'Nothing here; others have something',
-  atRisk: `{title} It was acknowledged, and is ${writeStatusLabels.atRisk}.`,
-  lost: `{title} It was acknowledged, and is ${writeStatusLabels.lost}.`,
+  atRisk: `{title} It was acknowledged, and is ${writeDurabilityLabels.atRisk}.`,
+  lost: `{title} It was acknowledged, and is ${writeDurabilityLabels.lost}.`,
   onNode: '{node}: {title}',
 })

@@ -1,19 +1,19 @@
 import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
 import { Button } from '../../../ui/components/Button.tsx'
-import { useUi } from '../../../ui/state/ui-store.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { useWorkspace, usePlayer, usePlayerState, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
 import { LessonInfo } from '../../lesson/LessonInfo.tsx'
 import { Collapsible } from '../../../ui/components/Collapsible.tsx'
 import { strings } from './strings.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import type { InterventionStatus } from '../../../core/engine/world.ts'
+import type { InterventionStatus } from '../../../core/engine/world-snapshot-types.ts'
 import { describeIntervention } from '../../../view-model/scene/intervention-labels.ts'
-import { humanizeText } from '../../../view-model/scene/narrate.ts'
+import { humanizeIdsAndTimes } from '../../../view-model/scene/narrate-events.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { toUniqueKeys } from '../../../ui/components/react-keys.ts'
-import { Section } from '../../../ui/components/Section.tsx'
+import { TitledSection } from '../../../ui/components/TitledSection.tsx'
 import { tryScenarioEdit, warnOfOutdatedStops } from '../../../ui/state/intervene.ts'
 import { NumberInput } from '../../../ui/components/knobs/ProtocolKnobs.tsx'
 import { KnobsPanel } from '../settings/KnobsPanel.tsx'
@@ -48,7 +48,7 @@ async function openScenarioEditor({ player, isPreset }: Workspace): Promise<void
   const { runs, shown } = player.getState()
   const { openDraftFromRun } = await import('../../scenario-editor/open-draft.ts')
   await openDraftFromRun(player.run(), runs[shown]?.source?.isPreset ?? isPreset)
-  useUi.getState().openDrawer('build')
+  useUiStore.getState().openDrawer('build')
 }
 
 /** Lists the script's interventions, with controls to retime, delete and undo. */
@@ -62,7 +62,7 @@ function ScriptPanel() {
   const edit = (script: readonly Intervention[]) =>
     tryScenarioEdit(() => player.editScript(script)) && warnOfOutdatedStops(player, run)
   return (
-    <Section title={strings.script()}>
+    <TitledSection title={strings.script()}>
       <div className="mb-2">
         <UndoRedo />
       </div>
@@ -79,7 +79,7 @@ function ScriptPanel() {
           />
         ))}
       </ol>
-    </Section>
+    </TitledSection>
   )
 }
 
@@ -108,7 +108,7 @@ function InterventionRow({ intervention, description, status, onMove, onDelete }
       <div className="min-w-0 py-1">
         <p className="text-14">{description}</p>
         <p className={`text-13 ${status?.state === 'unfit' ? 'font-semibold text-lost' : 'text-muted'}`}>
-          {describeStatus(status, (text) => translate(humanizeText(text, player.run().plan)))}
+          {describeStatus(status, (text) => translate(humanizeIdsAndTimes(text, player.run().plan)))}
         </p>
       </div>
       <Button aria-label={strings.delete({ act: description })} className="text-muted" onClick={onDelete}>

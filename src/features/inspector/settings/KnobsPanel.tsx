@@ -2,8 +2,8 @@ import type { Config } from '../../../core/engine/protocol.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { strings } from './strings.ts'
 import { usePlayer, usePlayerState, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
-import { isJsonEqual } from '../../../core/engine/user-edits.ts'
-import type { Plan } from '../../../core/engine/plan.ts'
+import { isJsonEqual } from '../../../core/engine/user-script-edits.ts'
+import type { Plan } from '../../../core/engine/run-plan.ts'
 import { getKnobName } from '../../../view-model/scene/intervention-labels.ts'
 import {
   withFixedConfig,
@@ -13,9 +13,9 @@ import {
 } from '../../../runtime/fault-search/setting-under-test.ts'
 import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
 import { ConfigWarnings, ProtocolKnobs } from '../../../ui/components/knobs/ProtocolKnobs.tsx'
-import { withSetting, type Setting } from '../../../core/engine/setting.ts'
+import { scenarioWithSetting, type KnobOrRuleSetting } from '../../../core/engine/knob-or-rule-setting.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import { intervene, tryScenarioEdit, warnOfOutdatedStops } from '../../../ui/state/intervene.ts'
+import { applyUserInterventions, tryScenarioEdit, warnOfOutdatedStops } from '../../../ui/state/intervene.ts'
 
 const FindViolation = lazyComponent(() => import('../../fault-search/FindViolation.tsx'), 'FindViolation')
 
@@ -68,10 +68,10 @@ function getChangedSetting(
 }
 
 /** Changes a setting. At time 0 this edits the scenario and starts a new run; later it adds an intervention. */
-export function changeSetting(player: Player, setting: Setting): void {
+export function changeSetting(player: Player, setting: KnobOrRuleSetting): void {
   const before = player.run()
   const { scenario, authored } = before.plan
-  if (player.getState().at > 0) return intervene(player, setting)
-  const addRun = () => player.addRun(before.derive(withSetting(scenario, setting), authored))
+  if (player.getState().at > 0) return applyUserInterventions(player, setting)
+  const addRun = () => player.addRun(before.derive(scenarioWithSetting(scenario, setting), authored))
   if (tryScenarioEdit(addRun)) warnOfOutdatedStops(player, before)
 }

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
-import { formatViolationTime } from '../../../view-model/scene/display-names.ts'
+import { formatViolationTime } from '../../../view-model/scene/format-names-and-times.ts'
 import { Icon, ViolationIcon } from '../../../ui/components/Icon.tsx'
 import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
-import { showEvidence } from '../../../ui/state/inspector-actions.ts'
-import { getRunStatus } from '../../../view-model/narration/run-status.ts'
+import { seekToViolationEvidence } from '../../../ui/state/inspector-actions.ts'
+import { getRunVerdictSummary } from '../../../view-model/narration/verdict-summary.ts'
 import './verdicts.css'
 import { strings } from './strings.ts'
 
@@ -14,13 +14,15 @@ const MAX_NAMED = 2
 export function VerdictBar({ children }: { children: ReactNode }) {
   const player = usePlayer()
   const { plan } = player.run()
-  const { violated, undecided, holding } = usePlayerSelector(() => getRunStatus(player.run(), player.getState().moment))
+  const { violated, undecided, holding } = usePlayerSelector(() =>
+    getRunVerdictSummary(player.run(), player.getState().moment),
+  )
   const [worst, ...others] = violated
   const unnamed = others.length - MAX_NAMED
   return (
     <section aria-label={strings.verdicts()} className={`verdict-bar ${worst ? 'verdict-bar-broken' : ''}`}>
       {worst && (
-        <button type="button" className="verdict-worst" onClick={() => showEvidence(player, worst)}>
+        <button type="button" className="verdict-worst" onClick={() => seekToViolationEvidence(player, worst)}>
           <ViolationIcon size={26} />
           <span className="min-w-0">
             <span className="verdict-title">
@@ -43,7 +45,7 @@ export function VerdictBar({ children }: { children: ReactNode }) {
           className="verdict-other"
           title={verdict.title}
           aria-label={`${verdict.title}: ${strings.violatedAt({ time: formatViolationTime(verdict, plan) })}`}
-          onClick={() => showEvidence(player, verdict)}
+          onClick={() => seekToViolationEvidence(player, verdict)}
         >
           <Icon name="octagon" size={14} />
           <span className="truncate">{verdict.title}</span>

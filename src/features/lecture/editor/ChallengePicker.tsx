@@ -1,14 +1,14 @@
-import { challenges } from '../../../content/challenges/registry.ts'
-import type { Challenge } from '../../../content/challenges/challenge.ts'
+import { codingChallenges } from '../../../content/challenges/registry.ts'
+import type { CodingChallenge } from '../../../content/challenges/challenge.ts'
 import { buildChallengeScenario } from '../../../runtime/challenge-grading/base-scenario.ts'
 import { loadProtocolFor } from '../../../content/protocol-registry.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { translate } from '../../../lib/i18n.ts'
 import { createCustomWorkspace } from '../../../ui/state/custom-workspace.ts'
 import { createWorkspaceLink } from '../../share/workspace-link.ts'
-import { showOpenError } from '../../share/open-link.ts'
-import { preloadPartInfo } from '../part-info.ts'
-import { addPart } from './editor-store.ts'
+import { showFileOrLinkError } from '../../share/open-link.ts'
+import { preloadLecturePartInfo } from '../part-info.ts'
+import { addLecturePart } from './editor-store.ts'
 import { strings } from './strings.ts'
 
 export const ChallengePicker = () => (
@@ -16,12 +16,12 @@ export const ChallengePicker = () => (
     <h3 className="text-18 font-bold">{strings.challenges()}</h3>
     <p className="max-w-prose text-14 text-muted">{strings.challengesHint()}</p>
     <ul className="flex flex-wrap gap-2 py-3 text-14">
-      {challenges.map((challenge) => (
+      {codingChallenges.map((challenge) => (
         <li key={challenge.id}>
           <Button
             variant="outline"
             aria-label={strings.add({ title: translate(challenge.title) })}
-            onClick={() => void addChallenge(challenge).catch(showOpenError)}
+            onClick={() => void addChallenge(challenge).catch(showFileOrLinkError)}
           >
             {challenge.number}. {translate(challenge.title)}
           </Button>
@@ -31,8 +31,8 @@ export const ChallengePicker = () => (
   </section>
 )
 
-async function addChallenge(challenge: Challenge): Promise<void> {
+async function addChallenge(challenge: CodingChallenge): Promise<void> {
   const scenario = buildChallengeScenario(challenge, challenge.starter)
   const run = await createWorkspaceLink(await createCustomWorkspace(scenario, await loadProtocolFor(scenario)))
-  addPart(await preloadPartInfo({ run, minutes: challenge.minutes }), translate(challenge.title))
+  addLecturePart(await preloadLecturePartInfo({ run, minutes: challenge.minutes }), translate(challenge.title))
 }

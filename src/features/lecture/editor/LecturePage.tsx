@@ -4,12 +4,12 @@ import { ToastBar } from '../../../ui/notifications/ToastBar.tsx'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { FullPageDialog } from '../../../ui/components/FullPageDialog.tsx'
-import { useUi } from '../../../ui/state/ui-store.ts'
-import { useOpener, useWorkspace, WorkspaceContext } from '../../../ui/state/usePlayer.ts'
-import { useSubmissions } from '../exercise/submissions-store.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { useWorkspaceOpener, useWorkspace, WorkspaceContext } from '../../../ui/state/usePlayer.ts'
+import { useExerciseSubmissions } from '../exercise/submissions-store.ts'
 import { SubmissionsPanel } from '../exercise/SubmissionsPanel.tsx'
-import { PartPicker } from './PartPicker.tsx'
-import { PartList } from './PartList.tsx'
+import { LecturePartPicker } from './LecturePartPicker.tsx'
+import { LecturePartList } from './LecturePartList.tsx'
 import {
   getEditedLecture,
   useLectureEditor,
@@ -17,24 +17,24 @@ import {
   renameLecture,
   useIsLectureSaved,
 } from './editor-store.ts'
-import { commitStopEdits, useExpandedPart } from './expand-part.ts'
+import { commitStopEdits, useExpandedLecturePart } from './expand-part.ts'
 import { strings } from './strings.ts'
 import { strings as libraryStrings } from '../../library/strings.ts'
 import { strings as shareStrings } from '../../share/strings.ts'
-import { getPartMinutes } from '../part-info.ts'
+import { getLecturePartMinutes } from '../part-info.ts'
 import { useLectureStore } from '../lecture-store.ts'
 import { isExternalLecture } from '../external-lecture.ts'
-import { LinkError } from '../../../runtime/share-link/error.ts'
-import { toAudienceLecture, encodeLecture } from '../../../runtime/share-link/lecture-link.ts'
+import { ShareLinkError } from '../../../runtime/share-link/error.ts'
+import { toAudienceLecture, encodeLectureLink } from '../../../runtime/share-link/lecture-link.ts'
 import { translate } from '../../../lib/i18n.ts'
-import { openQrDialog } from '../../share/qr-state.ts'
-import { LinkReachability } from '../../share/LinkReachability.tsx'
+import { openQrDialog } from '../../share/qr-dialog-store.ts'
+import { NonPublicLinkWarning } from '../../share/NonPublicLinkWarning.tsx'
 import { toShareUrl } from '../../share/share-url.ts'
 import { downloadText, toSafeFileName } from '../../../ui/browser/download.ts'
 import { copyToClipboard } from '../../../ui/browser/clipboard.ts'
-import { formatLectureHash } from '../lecture-url.ts'
-import { getAudienceLinkResult } from '../../share/useLink.ts'
-import type { Lecture } from '../../../runtime/lecture/lecture.ts'
+import { addPartNumberToLectureUrl } from '../lecture-url.ts'
+import { getAudienceLinkResult } from '../../share/useShareLink.ts'
+import type { Lecture } from '../../../runtime/lecture/lecture-schema.ts'
 import type { WorkspaceOpener } from '../../../ui/state/workspace.ts'
 import { openLectureAt } from '../open-part.ts'
 
@@ -45,11 +45,11 @@ interface LecturePageProps {
 /** The lecture editor page: the list of parts next to a picker for adding more. */
 export function LecturePage({ onStart }: LecturePageProps) {
   const workspace = useWorkspace()
-  const opener = useOpener()
-  const expanded = useExpandedPart((state) => state.workspace)
+  const opener = useWorkspaceOpener()
+  const expanded = useExpandedLecturePart((state) => state.workspace)
   const items = useLectureEditor((state) => state.items)
   const isEmpty = items.length === 0
-  const gradingKey = useSubmissions(({ key }) =>
+  const gradingKey = useExerciseSubmissions(({ key }) =>
     items.some((item) => item.key === key && item.part.goal) ? key : null,
   )
   const [isSharing, setSharing] = useState(false)
@@ -58,7 +58,7 @@ export function LecturePage({ onStart }: LecturePageProps) {
 
   const close = async () => {
     await commitStopEdits()
-    useUi.getState().openDrawer(null)
+    useUiStore.getState().openDrawer(null)
   }
   const start = async () => {
     if (await commitStopEdits()) await startLecture(getEditedLecture(), 0, opener, onStart)
@@ -68,7 +68,7 @@ export function LecturePage({ onStart }: LecturePageProps) {
   }
   const onKeyDown = (event: KeyboardEvent<HTMLDialogElement>) => {
     const isInField = event.target instanceof Element && event.target.matches('input, textarea, select')
-    if (event.key !== '/' || isInField || !useUi.getState().letterKeys) return
+    if (event.key !== '/' || isInField || !useUiStore.getState().letterKeys) return
     event.preventDefault()
     field.current?.focus()
   }
@@ -102,10 +102,10 @@ export function LecturePage({ onStart }: LecturePageProps) {
         <div className="shrink-0 border-line bg-panel px-4 py-4 laptop:sticky laptop:top-14 laptop:h-[calc(100dvh-3.5rem)] laptop:w-[min(34rem,44vw)] laptop:overflow-y-auto laptop:border-e laptop:px-6">
           <LectureHeader />
           {isSharing && !isEmpty && <ShareOptions />}
-          <PartList />
+          <LecturePartList />
         </div>
         {gradingKey === null ? (
-          <PartPicker field={field} />
+          <LecturePartPicker field={field} />
         ) : (
           <SubmissionsPanel key={gradingKey} partKey={gradingKey} />
         )}
@@ -126,7 +126,7 @@ function LectureHeader() {
   const isSaved = useIsLectureSaved()
   const storageError = useLectureStore((state) => state.storageError)
   const isFlushed = useLectureStore(({ pendingWrites }) => pendingWrites === 0)
-  const minutes = items.reduce((sum, { part }) => sum + getPartMinutes(part), 0)
+  const minutes = items.reduce((sum, { part }) => sum + getLecturePartMinutes(part), 0)
   return (
     <div className="mb-4">
       <input
@@ -171,7 +171,7 @@ function ShareOptions() {
       title: strings.forAudience(),
       hint: strings.forAudienceHint(),
       label: strings.copyAudience(),
-      onClick: () => copyLink(() => encodeLecture(toAudienceLecture(getEditedLecture()))),
+      onClick: () => copyLink(() => encodeLectureLink(toAudienceLecture(getEditedLecture()))),
     },
     {
       title: strings.asQrCode(),
@@ -183,7 +183,7 @@ function ShareOptions() {
       title: strings.forColleague(),
       hint: strings.forColleagueHint(),
       label: strings.copyColleague(),
-      onClick: () => copyLink(() => formatLectureHash(encodeLecture(getEditedLecture()), -1)),
+      onClick: () => copyLink(() => addPartNumberToLectureUrl(encodeLectureLink(getEditedLecture()), -1)),
     },
     { title: strings.asFile(), hint: strings.asFileHint(), label: strings.saveFile(), onClick: downloadLecture },
   ]
@@ -193,7 +193,7 @@ function ShareOptions() {
       aria-label={strings.share()}
       className="mb-4 rounded-card border-[1.5px] border-ink bg-bg px-4"
     >
-      <LinkReachability
+      <NonPublicLinkWarning
         title={translate(getEditedLecture().title) || strings.page()}
         getLink={() => getAudienceLinkResult(getEditedLecture())}
       />
@@ -213,12 +213,12 @@ function ShareOptions() {
 }
 
 async function copyLink(getLink: () => string): Promise<void> {
-  const { showToast } = useUi.getState()
+  const { showToast } = useUiStore.getState()
   try {
     const isCopied = await copyToClipboard(toShareUrl(getLink()))
     showToast({ text: isCopied ? strings.copied() : strings.notCopied() })
   } catch (error) {
-    if (!(error instanceof LinkError)) throw error
+    if (!(error instanceof ShareLinkError)) throw error
     showToast({ text: translate(error.message) })
   }
 }
@@ -238,6 +238,6 @@ const startLecture = (
   opener.workspace(async () => {
     const workspace = await openLectureAt(lecture, partIndex)
     onStart()
-    useUi.setState({ drawer: null, theme: 'projector', isInspectorOpen: false, toast: null })
+    useUiStore.setState({ drawer: null, theme: 'projector', isInspectorOpen: false, toast: null })
     return workspace
   })

@@ -1,7 +1,12 @@
 import { create } from 'zustand'
-import { isSameLecture, MAX_LECTURE_PARTS, type Lecture, type LecturePart } from '../../../runtime/lecture/lecture.ts'
-import { generateRecordId } from '../../saved-work/records.ts'
-import { useUi } from '../../../ui/state/ui-store.ts'
+import {
+  isSameLecture,
+  MAX_LECTURE_PARTS,
+  type Lecture,
+  type LecturePart,
+} from '../../../runtime/lecture/lecture-schema.ts'
+import { generateRecordId } from '../../saved-work/record-schemas.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { deleteLecture, saveLecture, refreshLectures, useLectureStore } from '../lecture-store.ts'
 import { strings } from './strings.ts'
 
@@ -9,7 +14,7 @@ interface EditorState {
   /** The lecture's key in IndexedDB. Nothing is stored until the first change. */
   readonly id: string
   readonly title: string
-  readonly items: readonly PartItem[]
+  readonly items: readonly LecturePartItem[]
 }
 
 export const useLectureEditor = create<EditorState>()(() => ({ id: generateRecordId(), title: '', items: [] }))
@@ -28,23 +33,23 @@ export function useIsLectureSaved(): boolean {
 
 export const getEditedLecture = (): Lecture => toLecture(useLectureEditor.getState())
 
-const createItem = (part: LecturePart): PartItem => ({ key: generateRecordId(), part })
+const createItem = (part: LecturePart): LecturePartItem => ({ key: generateRecordId(), part })
 
 /** Opens a lecture in the editor. Without `id`, the first change saves it as a new lecture. */
-export function editLecture({ title, parts }: Lecture, id = generateRecordId()): void {
+export function openLectureInEditor({ title, parts }: Lecture, id = generateRecordId()): void {
   const current = useLectureEditor.getState()
   // Keep the existing items if nothing changed, so that unfinished stop edits survive.
   const isUnchanged =
     current.id === id && JSON.stringify(toLecture(current)) === JSON.stringify({ lecture: 1, title, parts })
   if (!isUnchanged) useLectureEditor.setState({ id, title, items: parts.map(createItem) })
-  useUi.getState().openDrawer('lecture')
+  useUiStore.getState().openDrawer('lecture')
 }
 
 /** Opens a lecture from a link without saving it. Reuses the id of an identical saved lecture. */
 export async function editSharedLecture(lecture: Lecture): Promise<void> {
   await refreshLectures()
   const existing = useLectureStore.getState().lectures.find((saved) => isSameLecture(saved.lecture, lecture))
-  editLecture(lecture, existing?.id)
+  openLectureInEditor(lecture, existing?.id)
 }
 
 /** Opens a lecture in the editor and saves it, unless an identical one is already saved. */
@@ -63,22 +68,22 @@ function updateEditor(patch: Partial<EditorState>): void {
   void saveLecture(state.id, toLecture(state))
 }
 
-const updateItems = (updater: (items: readonly PartItem[]) => readonly PartItem[]): void => {
+const updateItems = (updater: (items: readonly LecturePartItem[]) => readonly LecturePartItem[]): void => {
   const { items } = useLectureEditor.getState()
   const next = updater(items)
   if (next === items) return
   // The toast may mention a position that is now out of date.
-  useUi.getState().dismissToast()
+  useUiStore.getState().dismissToast()
   updateEditor({ items: next })
 }
 
 export const renameLecture = (title: string): void => updateEditor({ title })
 
-export const moveParts = (keys: ReadonlySet<unknown>, position: DropPosition): void =>
-  updateItems((items) => movePartItems(items, keys, position))
+export const moveEditedLectureParts = (keys: ReadonlySet<unknown>, position: ListDropPosition): void =>
+  updateItems((items) => moveLecturePartItems(items, keys, position))
 
-export const shiftPart = (key: string, offset: 1 | -1): void =>
-  updateItems((items) => shiftPartItem(items, key, offset))
+export const moveLecturePartByOne = (key: string, offset: 1 | -1): void =>
+  updateItems((items) => shiftLecturePartItem(items, key, offset))
 
 const removeItem = (removedKey: string) =>
   updateItems((items) => {
@@ -86,73 +91,73 @@ const removeItem = (removedKey: string) =>
     return remaining.length < items.length ? remaining : items
   })
 
-export function addPart(part: LecturePart, title: string, position?: DropPosition): void {
+export function addLecturePart(part: LecturePart, title: string, position?: ListDropPosition): void {
   if (useLectureEditor.getState().items.length >= MAX_LECTURE_PARTS) {
-    return useUi.getState().showToast({ text: strings.full({ most: MAX_LECTURE_PARTS }) })
+    return useUiStore.getState().showToast({ text: strings.full({ most: MAX_LECTURE_PARTS }) })
   }
   const item = createItem(part)
-  updateItems((items) => insertPartItems(items, [item], position))
+  updateItems((items) => insertLecturePartItems(items, [item], position))
   const number = useLectureEditor.getState().items.findIndex(({ key }) => key === item.key) + 1
-  useUi.getState().showToast({ text: strings.added({ title, number }), undo: () => removeItem(item.key) })
+  useUiStore.getState().showToast({ text: strings.added({ title, number }), undo: () => removeItem(item.key) })
 }
 
-export function removePart(item: PartItem, title: string): void {
+export function removeLecturePart(item: LecturePartItem, title: string): void {
   const { items } = useLectureEditor.getState()
   const next = items[items.indexOf(item) + 1]
   removeItem(item.key)
   const undo = () =>
-    updateItems((current) => insertPartItems(current, [item], next && { key: next.key, side: 'before' }))
-  useUi.getState().showToast({ text: strings.removed({ title }), undo })
+    updateItems((current) => insertLecturePartItems(current, [item], next && { key: next.key, side: 'before' }))
+  useUiStore.getState().showToast({ text: strings.removed({ title }), undo })
 }
 
-export const updatePart = (key: string, updater: (part: LecturePart) => LecturePart): void =>
+export const updateLecturePart = (key: string, updater: (part: LecturePart) => LecturePart): void =>
   updateItems((items) => items.map((item) => (item.key === key ? { key, part: updater(item.part) } : item)))
 
 export function deleteEditedLecture(): void {
   const before = useLectureEditor.getState()
   useLectureEditor.setState({ id: generateRecordId(), title: '', items: [] })
   void deleteLecture(before.id)
-  useUi.getState().openDrawer(null)
-  useUi.getState().showToast({
+  useUiStore.getState().openDrawer(null)
+  useUiStore.getState().showToast({
     text: strings.lectureRemoved(),
     undo: () => {
       updateEditor(before)
-      useUi.getState().openDrawer('lecture')
+      useUiStore.getState().openDrawer('lecture')
     },
   })
 }
 
 /** A part in the editor's list, with a key that is stable across edits and moves. */
-export interface PartItem {
+export interface LecturePartItem {
   readonly key: string
   readonly part: LecturePart
 }
 
-export interface DropPosition {
+export interface ListDropPosition {
   readonly key: string
   readonly side: 'before' | 'after'
 }
 
 /** Inserts `added` at `position`, or at the end if `position` is omitted or its item no longer exists. */
-export function insertPartItems(
-  items: readonly PartItem[],
-  added: readonly PartItem[],
-  position?: DropPosition,
-): readonly PartItem[] {
+export function insertLecturePartItems(
+  items: readonly LecturePartItem[],
+  added: readonly LecturePartItem[],
+  position?: ListDropPosition,
+): readonly LecturePartItem[] {
   const index = position ? items.findIndex(({ key }) => key === position.key) : -1
   if (!position || index < 0) return [...items, ...added]
   return items.toSpliced(position.side === 'before' ? index : index + 1, 0, ...added)
 }
 
 /** Moves the items in `keys` to `position`. Does nothing if `position` refers to one of them. */
-export function movePartItems(
-  items: readonly PartItem[],
+export function moveLecturePartItems(
+  items: readonly LecturePartItem[],
   keys: ReadonlySet<unknown>,
-  position: DropPosition,
-): readonly PartItem[] {
+  position: ListDropPosition,
+): readonly LecturePartItem[] {
   if (keys.has(position.key)) return items
   const moved = items.filter(({ key }) => keys.has(key))
-  return insertPartItems(
+  return insertLecturePartItems(
     items.filter(({ key }) => !keys.has(key)),
     moved,
     position,
@@ -160,9 +165,13 @@ export function movePartItems(
 }
 
 /** Moves an item up or down by one. Does nothing at the ends of the list. */
-export function shiftPartItem(items: readonly PartItem[], key: string, offset: 1 | -1): readonly PartItem[] {
+export function shiftLecturePartItem(
+  items: readonly LecturePartItem[],
+  key: string,
+  offset: 1 | -1,
+): readonly LecturePartItem[] {
   const neighbor = items[items.findIndex((item) => item.key === key) + offset]
   return neighbor
-    ? movePartItems(items, new Set([key]), { key: neighbor.key, side: offset < 0 ? 'before' : 'after' })
+    ? moveLecturePartItems(items, new Set([key]), { key: neighbor.key, side: offset < 0 ? 'before' : 'after' })
     : items
 }

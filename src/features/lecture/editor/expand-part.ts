@@ -1,16 +1,16 @@
 import { create } from 'zustand'
-import type { LecturePart } from '../../../runtime/lecture/lecture.ts'
-import { editStop, hasStopDrafts } from '../../stop-editor/store.ts'
-import { listStops } from '../../stop-editor/stops.ts'
+import type { LecturePart } from '../../../runtime/lecture/lecture-schema.ts'
+import { openStopEditForm, hasStopDrafts } from '../../stop-editor/store.ts'
+import { listStopsInPlaybackOrder } from '../../stop-editor/stop-order-and-anchors.ts'
 import { createWorkspaceLink } from '../../share/workspace-link.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
-import { preloadPartInfo, getPartMinutes } from '../part-info.ts'
+import { preloadLecturePartInfo, getLecturePartMinutes } from '../part-info.ts'
 import { openLecturePart } from '../open-part.ts'
-import { type PartItem, updatePart, useLectureEditor } from './editor-store.ts'
-import { showOpenError } from '../../share/open-link.ts'
+import { type LecturePartItem, updateLecturePart, useLectureEditor } from './editor-store.ts'
+import { showFileOrLinkError } from '../../share/open-link.ts'
 
 interface ExpandedPart {
-  /** The key of the part's `PartItem`. */
+  /** The key of the part's `LecturePartItem`. */
   readonly key: string | null
   /** `null` while the part's run is loading. */
   readonly workspace: Workspace | null
@@ -18,44 +18,44 @@ interface ExpandedPart {
 
 const collapsed: ExpandedPart = { key: null, workspace: null }
 
-export const useExpandedPart = create<ExpandedPart>()(() => collapsed)
+export const useExpandedLecturePart = create<ExpandedPart>()(() => collapsed)
 
 /** Resolves once all stop edits have been written to the lecture. */
 let pendingSync = Promise.resolve()
 
 /** Expands a part in the editor, after saving pending edits to the previously expanded one. */
-export async function expandPart({ key, part }: PartItem, shouldEditQuestion: boolean): Promise<void> {
-  const current = useExpandedPart.getState()
+export async function expandLecturePart({ key, part }: LecturePartItem, shouldEditQuestion: boolean): Promise<void> {
+  const current = useExpandedLecturePart.getState()
   if (current.key !== key) {
     if (!(await commitStopEdits())) return
-    useExpandedPart.setState({ key, workspace: null })
+    useExpandedLecturePart.setState({ key, workspace: null })
     try {
       const workspace = await openLecturePart({ ...part, from: 1 })
-      if (useExpandedPart.getState().key !== key) return
+      if (useExpandedLecturePart.getState().key !== key) return
       syncPart(key, part, workspace)
-      useExpandedPart.setState({ workspace })
+      useExpandedLecturePart.setState({ workspace })
     } catch (error) {
-      useExpandedPart.setState(collapsed)
-      void showOpenError(error)
+      useExpandedLecturePart.setState(collapsed)
+      void showFileOrLinkError(error)
       return
     }
   }
-  const { workspace } = useExpandedPart.getState()
+  const { workspace } = useExpandedLecturePart.getState()
   if (!shouldEditQuestion || !workspace) return
   const { player } = workspace
-  const question = listStops(player.run()).find(({ stop }) => stop.ask !== undefined)
-  if (question) editStop(player, question, 'ask')
+  const question = listStopsInPlaybackOrder(player.run()).find(({ stop }) => stop.ask !== undefined)
+  if (question) openStopEditForm(player, question, 'ask')
 }
 
-export async function collapsePart(): Promise<void> {
-  if (await commitStopEdits()) useExpandedPart.setState(collapsed)
+export async function collapseLecturePart(): Promise<void> {
+  if (await commitStopEdits()) useExpandedLecturePart.setState(collapsed)
 }
 
 /** Submits open stop forms and waits until the lecture is updated. Returns false if a form is invalid. */
 export async function commitStopEdits(): Promise<boolean> {
-  const { key, workspace } = useExpandedPart.getState()
+  const { key, workspace } = useExpandedLecturePart.getState()
   if (useLectureEditor.getState().items.every((item) => item.key !== key)) {
-    useExpandedPart.setState(collapsed)
+    useExpandedLecturePart.setState(collapsed)
     return true
   }
   for (const form of document.querySelectorAll<HTMLFormElement>('[data-unfolded] form')) form.requestSubmit()
@@ -76,8 +76,8 @@ function syncPart(key: string, { scenario, variant, run: link }: LecturePart, wo
   const sync = async (previous: Promise<void>) => {
     await previous
     const isUnchanged = player.run() === first
-    const source = isUnchanged ? original : await preloadPartInfo({ run: await createWorkspaceLink(workspace) })
-    updatePart(key, (part) => withPartSource(part, source))
+    const source = isUnchanged ? original : await preloadLecturePartInfo({ run: await createWorkspaceLink(workspace) })
+    updateLecturePart(key, (part) => withLecturePartSource(part, source))
   }
   player.subscribe(() => {
     if (player.run() === last) return
@@ -89,7 +89,7 @@ function syncPart(key: string, { scenario, variant, run: link }: LecturePart, wo
 type PartSource = Pick<LecturePart, 'scenario' | 'variant' | 'run'>
 
 /** Replaces the scenario or run that a part plays, keeping its duration and other settings. */
-export function withPartSource(part: LecturePart, source: PartSource): LecturePart {
+export function withLecturePartSource(part: LecturePart, source: PartSource): LecturePart {
   const { scenario: _, variant: __, run: ___, ...rest } = part
-  return { minutes: getPartMinutes(part), ...rest, ...source }
+  return { minutes: getLecturePartMinutes(part), ...rest, ...source }
 }

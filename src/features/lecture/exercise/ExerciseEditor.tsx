@@ -1,29 +1,29 @@
 import { useId } from 'react'
-import type { GoalSpec } from '../../../core/engine/scenario.ts'
+import type { LearnerGoalSpec } from '../../../core/engine/scenario-schema.ts'
 import { isGoalAlreadyReached, findChangedLockedFields } from '../../../runtime/exercise-grading/attempt.ts'
-import type { ExerciseGoal } from '../../../runtime/lecture/lecture.ts'
-import { isSameJsonValue } from '../../../runtime/share-link/edits.ts'
+import type { ExerciseGoal } from '../../../runtime/lecture/lecture-schema.ts'
+import { isSameJsonValue } from '../../../runtime/share-link/scenario-diff.ts'
 import { simulateToTime } from '../../../runtime/player/session.ts'
 import { metricsAt, verdictsAt } from '../../../runtime/verdicts.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { usePlayerState, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
-import type { Plan } from '../../../core/engine/plan.ts'
+import type { Plan } from '../../../core/engine/run-plan.ts'
 import type { GoalSolution } from '../../../runtime/fault-search/goal-solver.ts'
 import { formatNumber } from '../../../view-model/narration/format-metrics.ts'
-import { type PartItem, updatePart } from '../editor/editor-store.ts'
-import { GoalForm } from './GoalForm.tsx'
-import { openSubmissions } from './submissions-store.ts'
+import { type LecturePartItem, updateLecturePart } from '../editor/editor-store.ts'
+import { ExerciseGoalForm } from './ExerciseGoalForm.tsx'
+import { openSubmissionsPanel } from './submissions-store.ts'
 import { strings } from './strings.ts'
-import { showOpenError } from '../../share/open-link.ts'
-import { SearchButton } from '../../fault-search/SearchButton.tsx'
+import { showFileOrLinkError } from '../../share/open-link.ts'
+import { FaultSearchButton } from '../../fault-search/FaultSearchButton.tsx'
 import { useFaultSearch } from '../../fault-search/useFaultSearch.ts'
 import { strings as searchStrings } from '../../fault-search/strings.ts'
-import { describeSimpleGoal, type GoalContext } from './goal-options.ts'
-import { describeSolution } from './grade-table.ts'
+import { describeSingleConditionGoal, type GoalFormRunResults } from './single-condition-goal.ts'
+import { describeExerciseSolution } from './grade-table.ts'
 
-export function ExerciseEditor({ item }: { item: PartItem }) {
+export function ExerciseEditor({ item }: { item: LecturePartItem }) {
   const { key, part } = item
   const workspace = useWorkspace()
   usePlayerState()
@@ -31,14 +31,14 @@ export function ExerciseEditor({ item }: { item: PartItem }) {
   const run = workspace.player.run()
   const end = simulateToTime(run.timeline, run.plan.endsAt)
   const { protocol } = workspace
-  const context: GoalContext = { verdicts: verdictsAt(run, end), measures: metricsAt(run, end), protocol }
+  const context: GoalFormRunResults = { verdicts: verdictsAt(run, end), measures: metricsAt(run, end), protocol }
   const setGoal = (goal?: ExerciseGoal) =>
-    updatePart(key, ({ goal: _goal, ...rest }) => ({ ...rest, ...(goal && { goal }) }))
+    updateLecturePart(key, ({ goal: _goal, ...rest }) => ({ ...rest, ...(goal && { goal }) }))
   const { goal } = part
   const scenarioGoal = getScenarioGoal(workspace)
   const addCustomGoal = () => {
     const reached = createDefaultGoal(context)
-    setGoal({ say: describeSimpleGoal(reached, context), reached })
+    setGoal({ say: describeSingleConditionGoal(reached, context), reached })
   }
   return (
     <section aria-labelledby={id} className="my-4 border-y border-line py-3">
@@ -47,7 +47,7 @@ export function ExerciseEditor({ item }: { item: PartItem }) {
       </p>
       {goal ? (
         <>
-          <GoalForm goal={goal} context={context} onChange={setGoal} />
+          <ExerciseGoalForm goal={goal} context={context} onChange={setGoal} />
           {isGoalAlreadyReached(run, goal.reached) ? (
             <p role="alert" className="mt-2 text-14 font-semibold text-lost">
               {strings.alreadyReached()}
@@ -66,7 +66,7 @@ export function ExerciseEditor({ item }: { item: PartItem }) {
             <Button
               variant="outline"
               className="text-14"
-              onClick={() => void openSubmissions(item).catch(showOpenError)}
+              onClick={() => void openSubmissionsPanel(item).catch(showFileOrLinkError)}
             >
               {strings.submissions()}
             </Button>
@@ -104,14 +104,14 @@ function getScenarioGoal({ origin, player }: Workspace): ExerciseGoal | undefine
 }
 
 /** Returns a goal that the run does not already reach. */
-function createDefaultGoal({ verdicts }: GoalContext): GoalSpec {
+function createDefaultGoal({ verdicts }: GoalFormRunResults): LearnerGoalSpec {
   const holding = verdicts.find(({ holds }) => holds === true)
   const { check = '' } = holding ?? verdicts[0] ?? {}
   return { expect: [{ check, holds: holding === undefined }], faultsMax: 1 }
 }
 
 /** Searches for a goal's simplest solution, so that the lecturer can spot unintended shortcuts. */
-function SimplestSolution({ goal, basePlan }: { goal: GoalSpec; basePlan: Plan }) {
+function SimplestSolution({ goal, basePlan }: { goal: LearnerGoalSpec; basePlan: Plan }) {
   const search = useFaultSearch<GoalSolution>((searcher, seed, onProgress) =>
     searcher.findSolution({ goal, authored: basePlan.scenario }, seed, onProgress),
   )
@@ -120,14 +120,14 @@ function SimplestSolution({ goal, basePlan }: { goal: GoalSpec; basePlan: Plan }
   const count = solution?.changeCount.faults ?? 0
   return (
     <div className="mt-3">
-      <SearchButton search={search} label={searchStrings.findSolution()}>
+      <FaultSearchButton search={search} label={searchStrings.findSolution()}>
         {state && searchStrings.solutionProgress({ count: state.runs, number: formatNumber(state.runs) })}
-      </SearchButton>
+      </FaultSearchButton>
       <output className="mt-2 block text-14 empty:hidden">
         {solution && (
           <>
             {count > 0 ? searchStrings.solution({ count }) : searchStrings.solutionWithoutFault()}
-            <strong className="block">{describeSolution({ script: solution.script }, basePlan)}</strong>
+            <strong className="block">{describeExerciseSolution({ script: solution.script }, basePlan)}</strong>
             <span className="text-muted">{searchStrings.tightenGoalHint()}</span>
           </>
         )}

@@ -1,5 +1,5 @@
 import { useMemo, useState, memo } from 'react'
-import type { Plan } from '../../../core/engine/plan.ts'
+import type { Plan } from '../../../core/engine/run-plan.ts'
 import {
   findDuplicateSubmissions,
   type SubmissionRow,
@@ -10,13 +10,13 @@ import { Select } from '../../../ui/components/Select.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { downloadText, toSafeFileName } from '../../../ui/browser/download.ts'
 import { copyToClipboard } from '../../../ui/browser/clipboard.ts'
-import { useUi, type DrawerId } from '../../../ui/state/ui-store.ts'
+import { useUiStore, type DrawerId } from '../../../ui/state/ui-store.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { buildGradeTable, sortByStudentName, summarizeSubmission } from './grade-table.ts'
 import { tableToCsv, tableToHtml, tableToTsv } from '../../../ui/browser/table-export.ts'
 import { strings } from './strings.ts'
 import { openSharedLink } from '../../../ui/state/workspace.ts'
-import { useOpener } from '../../../ui/state/usePlayer.ts'
+import { useWorkspaceOpener } from '../../../ui/state/usePlayer.ts'
 import { isPassingGrade } from './grade-submission.ts'
 
 interface SubmissionTableProps {
@@ -43,7 +43,7 @@ export function SubmissionTable({ rows, basePlan, drawer, onClear }: SubmissionT
   const copy = async () => {
     const table = buildGradeTable(entries, basePlan)
     const isCopied = await copyToClipboard(tableToTsv(table), tableToHtml(table))
-    useUi.getState().showToast({ text: isCopied ? strings.tableCopied() : strings.tableNotCopied() })
+    useUiStore.getState().showToast({ text: isCopied ? strings.tableCopied() : strings.tableNotCopied() })
   }
   const save = () => {
     const name = toSafeFileName(strings.tableName({ title: translate(basePlan.scenario.title) }), 'csv')
@@ -120,7 +120,7 @@ const LINK_PREFIX_CHARS = 12
 const SubmissionItem = memo(function SubmissionItem(props: SubmissionItemProps) {
   const { row, number, sameSolution, sameName, basePlan, drawer } = props
   const { link, grade } = row
-  const opener = useOpener()
+  const opener = useWorkspaceOpener()
   const summary = summarizeSubmission(row, { sameSolution, sameName }, basePlan)
   const { isPassed, result, changes, why, remarks } = summary
   // Show the start of a broken link, so that the lecturer can find it in the pasted text.
@@ -128,10 +128,10 @@ const SubmissionItem = memo(function SubmissionItem(props: SubmissionItemProps) 
   const play = () =>
     opener.workspace(async () => {
       const workspace = await openSharedLink(link)
-      const toList = () => useUi.getState().openDrawer(drawer)
+      const toList = () => useUiStore.getState().openDrawer(drawer)
       workspace.player.seekToStart()
       workspace.player.play()
-      useUi.getState().openDrawer(null)
+      useUiStore.getState().openDrawer(null)
       const text = why === '' ? name : strings.quote({ name, why })
       return { ...workspace, notice: { text, actions: [{ label: strings.backToSubmissions(), onClick: toList }] } }
     })

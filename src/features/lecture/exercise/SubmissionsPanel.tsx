@@ -3,22 +3,22 @@ import { translate } from '../../../lib/i18n.ts'
 import { TextArea } from '../../../ui/components/TextArea.tsx'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
-import { showOpenError } from '../../share/open-link.ts'
+import { showFileOrLinkError } from '../../share/open-link.ts'
 import { useLectureEditor } from '../editor/editor-store.ts'
 import {
   clearSubmissions,
-  closeSubmissions,
+  closeSubmissionsPanel,
   isSameExercise,
-  openSubmissions,
+  openSubmissionsPanel,
   importSubmissions,
-  useSubmissions,
+  useExerciseSubmissions,
 } from './submissions-store.ts'
 import { SubmissionTable } from './SubmissionTable.tsx'
 import { strings } from './strings.ts'
 
 /** Collects the submitted links for a lecture exercise and shows which of them reach the goal. */
 export function SubmissionsPanel({ partKey: key }: { partKey: string }) {
-  const submissions = useSubmissions(({ byPart }) => byPart[key])
+  const submissions = useExerciseSubmissions(({ byPart }) => byPart[key])
   const item = useLectureEditor(({ items }) => items.find((entry) => entry.key === key))
   const section = useRef<HTMLElement>(null)
   useEffect(() => {
@@ -26,7 +26,7 @@ export function SubmissionsPanel({ partKey: key }: { partKey: string }) {
   }, [])
   // Regrade if the goal is edited while this panel is open.
   useEffect(() => {
-    if (item) openSubmissions(item).catch(showOpenError)
+    if (item) openSubmissionsPanel(item).catch(showFileOrLinkError)
   }, [item])
   const goal = item?.part.goal
   if (!submissions || !goal || !isSameExercise(submissions.part, item.part)) return null
@@ -35,7 +35,7 @@ export function SubmissionsPanel({ partKey: key }: { partKey: string }) {
     <section ref={section} aria-label={strings.submissions()} className="min-w-0 flex-1 px-4 pt-4 pb-6 laptop:px-6">
       <div className="flex flex-wrap items-center justify-between gap-x-4">
         <h2 className="text-20 font-bold">{strings.submissions()}</h2>
-        <Button variant="link" className="text-14" onClick={closeSubmissions}>
+        <Button variant="link" className="text-14" onClick={closeSubmissionsPanel}>
           {strings.back()}
         </Button>
       </div>

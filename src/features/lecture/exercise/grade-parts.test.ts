@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
-import { loadProtocol, loadProtocolFor } from '../../../content/protocol-registry.ts'
-import { gradeLink, replaySolution } from '../../../runtime/exercise-grading/grade.ts'
-import type { LecturePart } from '../../../runtime/lecture/lecture.ts'
-import { toAudienceLecture, decodeLecture, encodeLecture } from '../../../runtime/share-link/lecture-link.ts'
+import { loadProtocolById, loadProtocolFor } from '../../../content/protocol-registry.ts'
+import { gradeSubmittedLink, simulateAndGradeSolution } from '../../../runtime/exercise-grading/grade.ts'
+import type { LecturePart } from '../../../runtime/lecture/lecture-schema.ts'
+import { toAudienceLecture, decodeLectureLink, encodeLectureLink } from '../../../runtime/share-link/lecture-link.ts'
 import { createSubmissionLink } from '../../../runtime/share-link/run-link.ts'
-import { createShareLink } from '../../../runtime/share-link/share-run.ts'
+import { createShareLink } from '../../../runtime/share-link/create-and-open-link.ts'
 import { createWorkspaceLink } from '../../share/workspace-link.ts'
-import { getAttemptStatus, startAttempt } from '../../lesson/goal-attempt.ts'
-import { openLecturePart, openPartRun } from '../open-part.ts'
+import { getGoalAttemptStatus, startGoalAttempt } from '../../lesson/goal-attempt.ts'
+import { openLecturePart, openLecturePartRun } from '../open-part.ts'
 
 const origin = await loadScenario('E3')
-const protocol = await loadProtocol(origin.protocol)
+const protocol = await loadProtocolById(origin.protocol)
 const registry = { ids: scenarioIds, loadScenario, loadProtocolFor }
 const shared = { protocolVersion: protocol.version, checksum: 'AAAA' }
 const createLink = (changes: object, isPreset = true) =>
@@ -29,19 +29,21 @@ test.each<[string, LecturePart]>([
   ['a custom scenario', { run: createLink({ title: 'Mine' }, false) }],
 ])('grades an attempt at %s as the student saw it', async (_, source) => {
   const lecture = { lecture: 1, title: '', parts: [{ ...source, goal }] } as const
-  const [part = {}] = decodeLecture(encodeLecture(toAudienceLecture(lecture))).parts
+  const [part = {}] = decodeLectureLink(encodeLectureLink(toAudienceLecture(lecture))).parts
   const workspace = await openLecturePart(part)
-  startAttempt(workspace)
-  expect(getAttemptStatus(workspace)).toMatchObject({ kind: 'attempt', isUntouched: true })
+  startGoalAttempt(workspace)
+  expect(getGoalAttemptStatus(workspace)).toMatchObject({ kind: 'attempt', isUntouched: true })
   workspace.player.intervene({ do: 'crash', node: 'n3' })
-  expect(getAttemptStatus(workspace)).toMatchObject({ kind: 'attempt', changeCount: { faults: 1, settings: 0 } })
+  expect(getGoalAttemptStatus(workspace)).toMatchObject({ kind: 'attempt', changeCount: { faults: 1, settings: 0 } })
   workspace.player.seekToEnd()
-  const status = getAttemptStatus(workspace)
+  const status = getGoalAttemptStatus(workspace)
   const link = createSubmissionLink(await createWorkspaceLink(workspace), { name: 'Ana', why: 'So.' })
 
-  const authored = (await openPartRun({ ...source })).player.run().plan.scenario
+  const authored = (await openLecturePartRun({ ...source })).player.run().plan.scenario
   const exercise = { goal: goal.reached, authored }
-  const grade = await gradeLink(link, exercise, registry, async (...run) => replaySolution(...run, protocol))
+  const grade = await gradeSubmittedLink(link, exercise, registry, async (...run) =>
+    simulateAndGradeSolution(...run, protocol),
+  )
   expect(grade).toMatchObject({ kind: 'graded', name: 'Ana', changeCount: { faults: 1 }, hasChecksumMismatch: false })
   expect(grade).toMatchObject({ state: status.kind === 'attempt' ? status.state : 'none' })
 })

@@ -1,9 +1,9 @@
 import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
 import { loadProtocolFor } from '../../../content/protocol-registry.ts'
-import { gradeLink, type ExerciseSpec, type SubmissionGrade } from '../../../runtime/exercise-grading/grade.ts'
+import { gradeSubmittedLink, type ExerciseSpec, type SubmissionGrade } from '../../../runtime/exercise-grading/grade.ts'
 import { createBatchWorker } from '../../batch/worker-pool.ts'
 import { strings } from './strings.ts'
-import { formatList } from '../../../view-model/scene/display-names.ts'
+import { formatList } from '../../../view-model/scene/format-names-and-times.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { explainMissedGoal } from '../../lesson/goal-attempt.ts'
 
@@ -23,7 +23,7 @@ export async function gradeSubmission(link: string, exercise: ExerciseSpec): Pro
     timer = setTimeout(() => reject(new Error('too long')), GRADING_TIMEOUT_MS)
   })
   try {
-    const grading = gradeLink(link, exercise, registry, (...run) => guard(api.replay(...run)))
+    const grading = gradeSubmittedLink(link, exercise, registry, (...run) => guard(api.replay(...run)))
     return await Promise.race([grading, timeout])
   } catch {
     terminate()

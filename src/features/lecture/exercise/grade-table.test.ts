@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest'
 import { loadScenario } from '../../../content/scenario-registry.ts'
-import { createPlan } from '../../../core/engine/plan.ts'
-import type { Scenario } from '../../../core/engine/scenario.ts'
-import { loadProtocol } from '../../../content/protocol-registry.ts'
-import { replaySolution } from '../../../runtime/exercise-grading/grade.ts'
+import { createRunPlan } from '../../../core/engine/run-plan.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import { loadProtocolById } from '../../../content/protocol-registry.ts'
+import { simulateAndGradeSolution } from '../../../runtime/exercise-grading/grade.ts'
 import { findDuplicateSubmissions, type SubmissionRow } from '../../../runtime/exercise-grading/submissions.ts'
 import { buildGradeTable, sortByStudentName } from './grade-table.ts'
 
 const scenario = await loadScenario('E3')
-const protocol = await loadProtocol(scenario.protocol)
-const basePlan = createPlan(scenario, protocol)
+const protocol = await loadProtocolById(scenario.protocol)
+const basePlan = createRunPlan(scenario, protocol)
 const { reached: goal = { expect: [] }, solution = [] } = scenario.lesson ?? {}
 
 function createSubmission(name: string, changes: Partial<Scenario>): SubmissionRow {
   const attempt = { script: scenario.script, knobs: scenario.knobs ?? {}, rulesOff: [], ...changes }
-  const { checksum: _, ...outcome } = replaySolution(attempt, { goal, authored: basePlan.scenario }, protocol)
+  const { checksum: _, ...outcome } = simulateAndGradeSolution(attempt, { goal, authored: basePlan.scenario }, protocol)
   return {
     link: `#${name}`,
     count: 1,

@@ -1,22 +1,22 @@
-import { type Plan, createPlan } from '../../../core/engine/plan.ts'
+import { type Plan, createRunPlan } from '../../../core/engine/run-plan.ts'
 import type { SubmissionDuplicates, SubmissionRow } from '../../../runtime/exercise-grading/submissions.ts'
 import { compareNatural } from '../../../ui/browser/natural-sort.ts'
 import { toShareUrl } from '../../share/share-url.ts'
-import type { Table } from '../../../ui/browser/table-export.ts'
+import type { SpreadsheetRows } from '../../../ui/browser/table-export.ts'
 import { strings } from './strings.ts'
 import { isPassingGrade, describeGrade } from './grade-submission.ts'
 import { diffRunSetups } from '../../../view-model/narration/compare/setup-differences.ts'
 import { strings as compareStrings } from '../../../view-model/narration/compare/strings.ts'
 import type { ExerciseSolution } from '../../../runtime/exercise-grading/grade.ts'
 
-export interface GradeEntry {
+export interface GradeTableEntry {
   readonly row: SubmissionRow
   /** The 1-based position in order of submission. */
   readonly number: number
   readonly duplicates: SubmissionDuplicates
 }
 
-export function sortByStudentName(entries: readonly GradeEntry[]): readonly GradeEntry[] {
+export function sortByStudentName(entries: readonly GradeTableEntry[]): readonly GradeTableEntry[] {
   const named = entries.map((entry) => ({ entry, name: getStudentName(entry.row) }))
   return named
     .toSorted((a, b) => Number(a.name === '') - Number(b.name === '') || compareNatural(a.name, b.name))
@@ -24,7 +24,7 @@ export function sortByStudentName(entries: readonly GradeEntry[]): readonly Grad
 }
 
 /** Returns a header row and one row per submission, including unreadable ones. */
-export function buildGradeTable(entries: readonly GradeEntry[], basePlan: Plan): Table {
+export function buildGradeTable(entries: readonly GradeTableEntry[], basePlan: Plan): SpreadsheetRows {
   const columns = [
     strings.number(),
     strings.nameColumn(),
@@ -35,7 +35,7 @@ export function buildGradeTable(entries: readonly GradeEntry[], basePlan: Plan):
     strings.remarksColumn(),
     strings.linkColumn(),
   ]
-  const cells = ({ row, number, duplicates }: GradeEntry) => {
+  const cells = ({ row, number, duplicates }: GradeTableEntry) => {
     const { name, result, changes, why, remarks } = summarizeSubmission(row, duplicates, basePlan)
     const resultCell = row.grade ? result : ''
     return [String(number), name, formatPassed(row), resultCell, changes, why, remarks.join(' '), toShareUrl(row.link)]
@@ -84,14 +84,14 @@ export function summarizeSubmission(
     name: getStudentName({ grade, labels }),
     isPassed: isPassingGrade(grade),
     result: grade ? describeGrade(grade) : strings.playing(),
-    changes: grade?.kind === 'graded' ? describeSolution(grade.solution, basePlan) : '',
+    changes: grade?.kind === 'graded' ? describeExerciseSolution(grade.solution, basePlan) : '',
     why: grade?.why ?? '',
     remarks: remarks.filter((remark) => remark !== false),
   }
 }
 
-export function describeSolution(solution: Partial<ExerciseSolution>, basePlan: Plan): string {
-  const plan = createPlan({ ...basePlan.scenario, ...solution }, basePlan.protocol)
+export function describeExerciseSolution(solution: Partial<ExerciseSolution>, basePlan: Plan): string {
+  const plan = createRunPlan({ ...basePlan.scenario, ...solution }, basePlan.protocol)
   const differences = diffRunSetups(basePlan, plan).map(({ label, a, b }) =>
     b === compareStrings.absent() ? strings.removed({ what: label, act: a }) : strings.changed({ what: label, act: b }),
   )

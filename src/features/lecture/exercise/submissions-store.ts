@@ -1,6 +1,6 @@
 import { create } from 'zustand'
-import type { LecturePart } from '../../../runtime/lecture/lecture.ts'
-import type { Plan } from '../../../core/engine/plan.ts'
+import type { LecturePart } from '../../../runtime/lecture/lecture-schema.ts'
+import type { Plan } from '../../../core/engine/run-plan.ts'
 import { isGoalAlreadyReached } from '../../../runtime/exercise-grading/attempt.ts'
 import type { ExerciseSpec } from '../../../runtime/exercise-grading/grade.ts'
 import {
@@ -8,10 +8,10 @@ import {
   addSubmissions,
   type SubmissionRow,
 } from '../../../runtime/exercise-grading/submissions.ts'
-import { isSameJsonValue } from '../../../runtime/share-link/edits.ts'
+import { isSameJsonValue } from '../../../runtime/share-link/scenario-diff.ts'
 import { findShareLinks } from '../../../runtime/share-link/find-links.ts'
-import type { PartItem } from '../editor/editor-store.ts'
-import { openPartRun } from '../open-part.ts'
+import type { LecturePartItem } from '../editor/editor-store.ts'
+import { openLecturePartRun } from '../open-part.ts'
 import { gradeSubmission } from './grade-submission.ts'
 import { yieldToBrowser } from '../../../ui/state/time-slicing.ts'
 
@@ -30,20 +30,20 @@ interface SubmissionsStore {
   readonly byPart: Readonly<Record<string, PartSubmissions>>
 }
 
-export const useSubmissions = create<SubmissionsStore>()(() => ({ key: null, byPart: {} }))
+export const useExerciseSubmissions = create<SubmissionsStore>()(() => ({ key: null, byPart: {} }))
 
-export const closeSubmissions = (): void => useSubmissions.setState({ key: null })
+export const closeSubmissionsPanel = (): void => useExerciseSubmissions.setState({ key: null })
 
-/** Shows a part's submissions, regrading them if its goal or run changed. Throws `LinkError`. */
-export async function openSubmissions({ key, part }: PartItem): Promise<void> {
+/** Shows a part's submissions, regrading them if its goal or run changed. Throws `ShareLinkError`. */
+export async function openSubmissionsPanel({ key, part }: LecturePartItem): Promise<void> {
   if (!part.goal) return
-  const current = useSubmissions.getState().byPart[key]
-  if (current && isSameExercise(current.part, part)) return useSubmissions.setState({ key })
-  const run = (await openPartRun(part)).player.run()
+  const current = useExerciseSubmissions.getState().byPart[key]
+  if (current && isSameExercise(current.part, part)) return useExerciseSubmissions.setState({ key })
+  const run = (await openLecturePartRun(part)).player.run()
   const basePlan = run.plan
   const exercise = { goal: part.goal.reached, authored: basePlan.scenario }
   const setup = { part, exercise, basePlan, isAlreadySolved: isGoalAlreadyReached(run, exercise.goal) }
-  useSubmissions.setState(({ byPart }) => {
+  useExerciseSubmissions.setState(({ byPart }) => {
     const rows = (byPart[key]?.rows ?? []).map(({ link, count, labels }) => ({ link, count, labels }))
     return { key, byPart: { ...byPart, [key]: { ...setup, rows } } }
   })
@@ -79,9 +79,10 @@ export function replaceSubmissions(key: string, links: readonly string[]): void 
 export const clearSubmissions = (key: string): void => updateRows(key, () => [])
 
 function updateRows(key: string, updater: (rows: readonly SubmissionRow[]) => readonly SubmissionRow[]): void {
-  const { byPart } = useSubmissions.getState()
+  const { byPart } = useExerciseSubmissions.getState()
   const current = byPart[key]
-  if (current) useSubmissions.setState({ byPart: { ...byPart, [key]: { ...current, rows: updater(current.rows) } } })
+  if (current)
+    useExerciseSubmissions.setState({ byPart: { ...byPart, [key]: { ...current, rows: updater(current.rows) } } })
 }
 
 const activeKeys = new Set<string>()
@@ -90,14 +91,14 @@ async function gradePending(key: string): Promise<void> {
   if (activeKeys.has(key)) return
   activeKeys.add(key)
   for (;;) {
-    const { exercise, rows = [] } = useSubmissions.getState().byPart[key] ?? {}
+    const { exercise, rows = [] } = useExerciseSubmissions.getState().byPart[key] ?? {}
     const next = rows.find(({ grade }) => !grade)
     if (!exercise || !next) break
     // Yield explicitly: a link that is rejected without a worker call would never unblock the page.
     await yieldToBrowser()
     const result = await gradeSubmission(next.link, exercise)
     // The exercise may have changed during grading.
-    if (useSubmissions.getState().byPart[key]?.exercise === exercise)
+    if (useExerciseSubmissions.getState().byPart[key]?.exercise === exercise)
       updateRows(key, (latest) => withSubmissionGrade(latest, next.link, result))
   }
   activeKeys.delete(key)

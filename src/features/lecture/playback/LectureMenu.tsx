@@ -1,21 +1,21 @@
 import { Button as MenuButton, Menu, MenuItem, MenuTrigger, Popover, Separator } from 'react-aria-components'
-import type { Lecture, LecturePart } from '../../../runtime/lecture/lecture.ts'
+import type { Lecture, LecturePart } from '../../../runtime/lecture/lecture-schema.ts'
 import { Button } from '../../../ui/components/Button.tsx'
-import { useUi } from '../../../ui/state/ui-store.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
-import { useStageMenu } from '../../../ui/hooks/useStageMenu.ts'
-import { useOpener, useWorkspace } from '../../../ui/state/usePlayer.ts'
+import { useStageDropdownState } from '../../../ui/hooks/useStageDropdownState.ts'
+import { useWorkspaceOpener, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { ExternalContentLabel } from '../ExternalContentLabel.tsx'
-import { getPartMinutes, usePartTitle } from '../part-info.ts'
-import { isLecturePart, leaveLecture, useLecturePosition } from '../../../ui/state/lecture-position.ts'
-import { returnToLecture, goToLecturePart, createWorkspaceSwitcher, type ShowWorkspace } from './navigate.ts'
+import { getLecturePartMinutes, useLecturePartTitle } from '../part-info.ts'
+import { isLectureWorkspace, leaveLecture, useLecturePosition } from '../../../ui/state/lecture-position.ts'
+import { returnToLecture, goToLecturePart, createWorkspaceSwitcher, type ShowWorkspaceCallback } from './navigate.ts'
 import { strings } from './strings.ts'
 import '../../../ui/components/stage-menu.css'
 
 interface LectureMenuProps {
   readonly workspace: Workspace
-  readonly showWorkspace: ShowWorkspace
+  readonly showWorkspace: ShowWorkspaceCallback
   /** Whether to show each part's planned duration, which is meant only for the lecturer. */
   readonly showsMinutes?: boolean
 }
@@ -23,7 +23,10 @@ interface LectureMenuProps {
 /** The lecture menu for the main window, as opposed to the speaker window. */
 export const MainLectureMenu = ({ className = '' }: { className?: string }) => (
   <div className={`flex min-w-0 items-center gap-2 ${className}`}>
-    <LectureMenu workspace={useWorkspace()} showWorkspace={createWorkspaceSwitcher(useWorkspace(), useOpener())} />
+    <LectureMenu
+      workspace={useWorkspace()}
+      showWorkspace={createWorkspaceSwitcher(useWorkspace(), useWorkspaceOpener())}
+    />
     <span className="lecture-title max-laptop:hidden">
       <ExternalContentLabel only="lecture" />
     </span>
@@ -33,13 +36,13 @@ export const MainLectureMenu = ({ className = '' }: { className?: string }) => (
 /** Shows the current position in a lecture, with a menu for jumping to any part. */
 export function LectureMenu({ workspace, showWorkspace, showsMinutes = false }: LectureMenuProps) {
   const { lecture, part: partIndex } = useLecturePosition()
-  const isPresenting = useUi(({ theme }) => theme === 'projector')
-  const { isOpen, setOpen, wrapperRef, choose } = useStageMenu()
+  const isPresenting = useUiStore(({ theme }) => theme === 'projector')
+  const { isOpen, setOpen, wrapperRef, choose } = useStageDropdownState()
   if (!lecture) return null
   const { parts, title } = lecture
   const exercise = parts.findIndex(({ goal }) => goal) + 1
   const values = { number: partIndex + 1, count: parts.length }
-  const isAside = !isLecturePart(workspace)
+  const isAside = !isLectureWorkspace(workspace)
   const label =
     exercise > 0 && parts.length > 1 && !isPresenting
       ? strings.positionAndExercise({ ...values, exercise })
@@ -100,7 +103,7 @@ interface PartMenuItemProps {
 }
 
 function PartMenuItem({ part, isCurrent, showsMinutes, onAction }: PartMenuItemProps) {
-  const title = usePartTitle(part)
+  const title = useLecturePartTitle(part)
   return (
     <MenuItem textValue={title} onAction={onAction} className={`hall-item ${isCurrent ? 'font-bold' : ''}`}>
       <span>
@@ -112,7 +115,9 @@ function PartMenuItem({ part, isCurrent, showsMinutes, onAction }: PartMenuItemP
         )}
       </span>
       {showsMinutes && (
-        <span className="ms-auto text-muted tabular-nums">{strings.minutes({ count: getPartMinutes(part) })}</span>
+        <span className="ms-auto text-muted tabular-nums">
+          {strings.minutes({ count: getLecturePartMinutes(part) })}
+        </span>
       )}
     </MenuItem>
   )

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
-import { isAuthoredRun } from '../../../core/engine/user-edits.ts'
-import type { Lecture } from '../../../runtime/lecture/lecture.ts'
+import { isUneditedRun } from '../../../core/engine/user-script-edits.ts'
+import type { Lecture } from '../../../runtime/lecture/lecture-schema.ts'
 import { createPlayer } from '../../../runtime/player/player.ts'
-import { useUi } from '../../../ui/state/ui-store.ts'
-import { openPreset, type Workspace } from '../../../ui/state/workspace.ts'
-import { createRewoundWorkspace } from '../../../ui/state/workspace-helpers.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { openPresetScenario, type Workspace } from '../../../ui/state/workspace.ts'
+import { createRewoundWorkspace } from '../../../ui/state/workspace-title-and-rewind.ts'
 import { createWorkspaceLink } from '../../share/workspace-link.ts'
-import { toggleCompare } from '../../runs/compare/compared-runs.ts'
+import { toggleRunComparison } from '../../runs/compare/compared-runs.ts'
 import { addFixRun } from '../../lesson/compare-fix.tsx'
 import { openLectureAt } from '../open-part.ts'
 import { useLecturePosition } from '../../../ui/state/lecture-position.ts'
-import { restoreLecturePosition, lecturePositionSync } from './sync.ts'
-import { trackSlide } from './track-slide.ts'
+import { restoreLecturePosition, lecturePositionSync } from './position-sync.ts'
+import { trackCurrentSlide } from './track-slide.ts'
 import { goToLecturePart, stepLecture } from './navigate.ts'
 
 const lecture: Lecture = {
@@ -24,7 +24,7 @@ const lecture: Lecture = {
 function describeView({ origin, player }: Workspace): string {
   const { at, stop, beside, status } = player.getState()
   const text = stop?.at === at ? (stop.stop.ask ?? stop.stop.say) : status
-  const run = isAuthoredRun(player.run().plan) ? 'as told' : 'changed'
+  const run = isUneditedRun(player.run().plan) ? 'as told' : 'changed'
   return [origin.id, at, text, stop?.answer ?? 'open', run, beside ? 'with the fix' : 'alone'].join(' · ')
 }
 
@@ -34,7 +34,7 @@ class FakeWindow {
   readonly show = (workspace: Workspace): void => {
     this.stopTracking()
     this.workspace = workspace
-    this.stopTracking = trackSlide(workspace)
+    this.stopTracking = trackCurrentSlide(workspace)
   }
 
   get player() {
@@ -53,7 +53,7 @@ class FakeWindow {
 
 async function startLecture(): Promise<FakeWindow> {
   const page = new FakeWindow()
-  useUi.setState({ toast: null })
+  useUiStore.setState({ toast: null })
   await goToLecturePart(lecture, 0, page.show)
   return page
 }
@@ -62,8 +62,8 @@ test('steps through the whole lecture and back, reporting both ends', async () =
   const page = await startLecture()
   const pressUntilToast = async (direction: 1 | -1) => {
     const views: string[] = []
-    useUi.setState({ toast: null })
-    while (!useUi.getState().toast && views.length < 50) {
+    useUiStore.setState({ toast: null })
+    while (!useUiStore.getState().toast && views.length < 50) {
       // A second press skips the playback.
       if (page.player.getState().status !== 'playing') views.push(page.view)
       await page.press(direction)
@@ -71,11 +71,11 @@ test('steps through the whole lecture and back, reporting both ends', async () =
     return views
   }
   const forward = await pressUntilToast(1)
-  expect(useUi.getState().toast?.text).toBe('This is the end of the lecture.')
+  expect(useUiStore.getState().toast?.text).toBe('This is the end of the lecture.')
   expect(forward.filter((view) => view.includes('with the fix'))).not.toEqual([])
   expect(forward.at(-1)).toMatch(/^C1 .* skip/)
   expect(await pressUntilToast(-1)).toEqual(forward.toReversed())
-  expect(useUi.getState().toast?.text).toBe('This is the beginning of the lecture.')
+  expect(useUiStore.getState().toast?.text).toBe('This is the beginning of the lecture.')
 })
 
 /** Plays the displayed run to its end, skipping all questions. */
@@ -98,11 +98,11 @@ const detours: Readonly<Record<string, (page: FakeWindow) => unknown>> = {
   'two runs side by side': (page) => {
     page.player.seekToStart()
     page.player.intervene({ do: 'crash', node: 'd2' })
-    toggleCompare(page.player)
+    toggleRunComparison(page.player)
     page.player.seekToEnd()
   },
   'another scenario': async (page) => {
-    page.show(await openPreset('E3'))
+    page.show(await openPresetScenario('E3'))
     playToEnd(page)
   },
 }
@@ -125,7 +125,7 @@ test('moves to the next part after the fix has been watched and closed', async (
   for (let presses = 0; presses < 50 && !page.player.getState().beside; presses++) await page.press()
   expect(page.view).toMatch(/^A1 .* with the fix$/)
   playToEnd(page)
-  toggleCompare(page.player)
+  toggleRunComparison(page.player)
   expect(page.view).toMatch(/^A1 .* alone$/)
   await page.press()
   expect(page.view).toMatch(/^C1 · /)
@@ -157,7 +157,7 @@ test.each(['unedited', 'with a user edit'])('restores the slide after a reload (
 })
 
 test('presents a custom run edited after its annotations, and resumes after a detour', async () => {
-  const workspace = await openPreset('E3')
+  const workspace = await openPresetScenario('E3')
   const { player } = workspace
   player.seek(3_000_000)
   player.intervene({ do: 'crash', node: 'n2' })

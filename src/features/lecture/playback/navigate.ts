@@ -1,21 +1,21 @@
-import type { Lecture } from '../../../runtime/lecture/lecture.ts'
+import type { Lecture } from '../../../runtime/lecture/lecture-schema.ts'
 import { getSlideAction, type Slide } from '../../../runtime/lecture/slides.ts'
-import { useUi } from '../../../ui/state/ui-store.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
 import type { WorkspaceOpener, Workspace } from '../../../ui/state/workspace.ts'
-import { markSaved } from '../../saved-work/unsaved-changes.ts'
+import { markWorkspaceSaved } from '../../saved-work/unsaved-changes.ts'
 import { updateLessonState } from '../../lesson/store.ts'
-import { openLectureAt, getPartSlides, showSlide } from '../open-part.ts'
-import { isLecturePart, useLecturePosition, type LecturePosition } from '../../../ui/state/lecture-position.ts'
+import { openLectureAt, getLecturePartSlides, showSlide } from '../open-part.ts'
+import { isLectureWorkspace, useLecturePosition, type LecturePosition } from '../../../ui/state/lecture-position.ts'
 import { getShownSlidePosition } from './track-slide.ts'
 import { strings } from './strings.ts'
 
-export type ShowWorkspace = (workspace: Workspace) => unknown
+export type ShowWorkspaceCallback = (workspace: Workspace) => unknown
 
 /** Switches workspaces in the audience's window, skipping the unsaved-changes prompt during a lecture. */
 export const createWorkspaceSwitcher =
-  (current: Workspace, opener: WorkspaceOpener): ShowWorkspace =>
+  (current: Workspace, opener: WorkspaceOpener): ShowWorkspaceCallback =>
   (next) => {
-    if (isLecturePart(current) && useUi.getState().theme === 'projector') markSaved(current)
+    if (isLectureWorkspace(current) && useUiStore.getState().theme === 'projector') markWorkspaceSaved(current)
     return opener.workspace(() => Promise.resolve(next))
   }
 
@@ -26,10 +26,10 @@ let isOpening = false
  * Handles the clicker's next (1) and previous (-1) buttons in either window. Steps through the lecture's slides, or
  * through stops if there is no lecture. After a detour, the first press returns to the current slide.
  */
-export async function stepLecture(workspace: Workspace, show: ShowWorkspace, direction: 1 | -1): Promise<void> {
+export async function stepLecture(workspace: Workspace, show: ShowWorkspaceCallback, direction: 1 | -1): Promise<void> {
   const { lecture, part: partIndex, slide } = useLecturePosition.getState()
   const { player } = workspace
-  if (lecture && !isLecturePart(workspace)) {
+  if (lecture && !isLectureWorkspace(workspace)) {
     // Step through this other scenario's own stops first, then return to the lecture.
     const { status, at } = player.getState()
     const isAtBoundary = direction === 1 ? status === 'ended' : at === 0
@@ -38,7 +38,7 @@ export async function stepLecture(workspace: Workspace, show: ShowWorkspace, dir
   if (slide === null) return player.stepStop(direction)
   const position = getShownSlidePosition(workspace)
   const part = lecture?.parts[partIndex]
-  const slides = part ? getPartSlides(workspace, part) : []
+  const slides = part ? getLecturePartSlides(workspace, part) : []
   // The part is finished once the fix has been played to its end and closed.
   const isFixDismissed =
     slides[slide]?.isFixed === true && slide === slides.length - 1 && slides[position ?? -1]?.kind === 'end'
@@ -55,7 +55,7 @@ export async function stepLecture(workspace: Workspace, show: ShowWorkspace, dir
     direction,
   )
   if (action.to === 'nowhere')
-    useUi.getState().showToast({ text: direction === 1 ? strings.atEnd() : strings.atStart() })
+    useUiStore.getState().showToast({ text: direction === 1 ? strings.atEnd() : strings.atStart() })
   else if (action.to === 'play') player.continueFromStop()
   else if (action.to === 'scene') {
     showSlide(workspace, slides[action.slide])
@@ -69,11 +69,11 @@ export function returnToSlide(workspace: Workspace): void {
   const { lecture, part, slide, answers } = useLecturePosition.getState()
   // Returning to the slide also closes the goal that the user was attempting.
   updateLessonState(workspace, { isGoalOpen: false })
-  showSlide(workspace, getPartSlides(workspace, lecture?.parts[part] ?? {})[slide ?? 0], answers)
+  showSlide(workspace, getLecturePartSlides(workspace, lecture?.parts[part] ?? {})[slide ?? 0], answers)
 }
 
 /** Reopens the lecture's current part and slide from another workspace. */
-export async function returnToLecture(show: ShowWorkspace): Promise<void> {
+export async function returnToLecture(show: ShowWorkspaceCallback): Promise<void> {
   const { lecture, part, slide, answers } = useLecturePosition.getState()
   if (lecture) await goToLecturePart(lecture, part, show, () => slide ?? 0, answers)
 }
@@ -81,7 +81,7 @@ export async function returnToLecture(show: ShowWorkspace): Promise<void> {
 export async function goToLecturePart(
   lecture: Lecture,
   partIndex: number,
-  show: ShowWorkspace,
+  show: ShowWorkspaceCallback,
   pickSlide?: (slides: readonly Slide[]) => number,
   answers?: LecturePosition['answers'],
 ): Promise<void> {

@@ -1,25 +1,25 @@
-import { getSlidePosition, getSlides, getSlideProgress, type Slide } from '../../../runtime/lecture/slides.ts'
-import { getLocatedStops } from '../../../runtime/player/stops.ts'
-import { useUi } from '../../../ui/state/ui-store.ts'
+import { getSlidePosition, getSlides, getSlideToResumeAt, type Slide } from '../../../runtime/lecture/slides.ts'
+import { getReachedStops } from '../../../runtime/player/lesson-stops.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
-import { isFixedVersion } from '../../../ui/state/variant-runs.ts'
-import { getPartSlides } from '../open-part.ts'
+import { isSameRunWithFix } from '../../../ui/state/fix-variant-runs.ts'
+import { getLecturePartSlides } from '../open-part.ts'
 import {
-  enterLecturePosition,
-  isLecturePart,
+  activateLecturePosition,
+  isLectureWorkspace,
   leaveLecture,
   useLecturePosition,
 } from '../../../ui/state/lecture-position.ts'
 import { indexOfAuthoredRun } from '../authored-run.ts'
 
 /** Keeps the lecture position in sync with the workspace's player. Returns a function that stops tracking. */
-export function trackSlide(workspace: Workspace): () => void {
-  enterLecturePosition(workspace)
+export function trackCurrentSlide(workspace: Workspace): () => void {
+  activateLecturePosition(workspace)
   const update = () => updateCurrentSlide(workspace)
   update()
   const unsubscribers = [
     workspace.player.subscribe(update),
-    useUi.subscribe(({ theme }, before) => {
+    useUiStore.subscribe(({ theme }, before) => {
       if (theme === before.theme) return
       // Without a lecture, slides are tracked only while projector mode is on.
       if (before.theme === 'projector' && !useLecturePosition.getState().lecture) leaveLecture(workspace)
@@ -33,11 +33,11 @@ export function trackSlide(workspace: Workspace): () => void {
 export function updateCurrentSlide(workspace: Workspace): void {
   const { lecture, slide: storedSlide, answers } = useLecturePosition.getState()
   const isPresenting = lecture
-    ? isLecturePart(workspace)
-    : storedSlide !== null || useUi.getState().theme === 'projector'
+    ? isLectureWorkspace(workspace)
+    : storedSlide !== null || useUiStore.getState().theme === 'projector'
   if (!isPresenting) return
   const position = getShownSlidePosition(workspace)
-  const slide = position === undefined ? null : getSlideProgress(getCurrentSlides(workspace), storedSlide, position)
+  const slide = position === undefined ? null : getSlideToResumeAt(getCurrentSlides(workspace), storedSlide, position)
   if (slide === null) return
   const newAnswers = [...workspace.player.session().answers]
   if (slide === storedSlide && JSON.stringify(newAnswers) === JSON.stringify(answers)) return
@@ -48,8 +48,8 @@ export function updateCurrentSlide(workspace: Workspace): void {
 function getCurrentSlides(workspace: Workspace): readonly Slide[] {
   const { lecture, part } = useLecturePosition.getState()
   return lecture
-    ? getPartSlides(workspace, lecture.parts[part] ?? {})
-    : getSlides(getLocatedStops(workspace.player.run().timeline), undefined, {})
+    ? getLecturePartSlides(workspace, lecture.parts[part] ?? {})
+    : getSlides(getReachedStops(workspace.player.run().timeline), undefined, {})
 }
 
 /** Returns the displayed position in the slides. `undefined` for an unrelated run, or a fix shown too early. */
@@ -60,7 +60,7 @@ export function getShownSlidePosition(workspace: Workspace): number | undefined 
   const slides = getCurrentSlides(workspace)
   const current = slides[useLecturePosition.getState().slide ?? -1]
   if (beside && current?.kind !== 'end' && !current?.isFixed) return undefined
-  const located = getLocatedStops(workspace.player.run().timeline)
+  const located = getReachedStops(workspace.player.run().timeline)
   const stopIndex = located.findIndex(({ index }) => index === stop?.index)
   return getSlidePosition(slides, located, {
     moment,
@@ -76,5 +76,5 @@ function isComparingWithFix(workspace: Workspace, authoredIndex: number): boolea
   const { runs, shown, beside } = workspace.player.getState()
   const otherIndex = shown === authoredIndex ? beside?.index : beside?.index === authoredIndex ? shown : undefined
   const [authored, fixed] = [runs[authoredIndex]?.run, runs[otherIndex ?? -1]?.run]
-  return authored !== undefined && fixed !== undefined && isFixedVersion(authored, fixed, workspace)
+  return authored !== undefined && fixed !== undefined && isSameRunWithFix(authored, fixed, workspace)
 }

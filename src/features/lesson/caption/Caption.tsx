@@ -1,14 +1,14 @@
-import { getUserEditsUpTo } from '../../../core/engine/user-edits.ts'
-import { EditCaption } from '../counterfactual/EditCaption.tsx'
+import { getUserEditsUpTo } from '../../../core/engine/user-script-edits.ts'
+import { EditEffectCaption } from '../counterfactual/EditEffectCaption.tsx'
 import { BigPlayButton } from '../../../ui/timeline/transport/BigPlayButton.tsx'
 import { GoalStatus, useGoalText, GoalHint } from '../GoalStatus.tsx'
 import { useIsHintOpen } from '../store.ts'
 import { strings } from '../strings.ts'
-import { useUi } from '../../../ui/state/ui-store.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { usePlayerState, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
-import { getCaption } from '../../../view-model/narration/caption.ts'
+import { getStageCaption } from '../../../view-model/narration/caption.ts'
 import { CaptionBox, useScrollToCaption } from './CaptionBox.tsx'
-import { useHeldCaption } from './useHeldCaption.ts'
+import { useMinDurationCaption } from './useMinDurationCaption.ts'
 import { ShowFixButton } from '../compare-fix.tsx'
 
 /** The caption at the playhead: the narration or, after a user edit, the effect of that edit. */
@@ -21,17 +21,17 @@ export function Caption() {
   const isHintOpen = useIsHintOpen()
   if (isHintOpen) return <GoalHint />
   // The key remounts on each edit, so that the previous edit's caption is replaced immediately.
-  return editKey === undefined ? <NarrationCaption /> : <EditCaption key={editKey} />
+  return editKey === undefined ? <NarrationCaption /> : <EditEffectCaption key={editKey} />
 }
 
 function NarrationCaption() {
-  const caption = usePlayerSelector((player) => getCaption(player.run(), player.getState().moment))
-  const { tone, heading, text, detail, isNew } = useHeldCaption(caption)
+  const caption = usePlayerSelector((player) => getStageCaption(player.run(), player.getState().moment))
+  const { tone, heading, text, detail, isNew } = useMinDurationCaption(caption)
   useScrollToCaption(undefined)
   const goal = useGoalText()
   const hasStarted = usePlayerState().at > 0
   // In a presentation, the button must match what the next clicker press does.
-  const isPresenting = useUi((ui) => ui.theme === 'projector')
+  const isPresenting = useUiStore((ui) => ui.theme === 'projector')
   if (goal && !hasStarted) {
     return (
       <CaptionBox tone="plain" heading={strings.yourTurn()} text={goal} action={<BigPlayButton />}>

@@ -2,9 +2,9 @@ import { useEffect } from 'react'
 import { translate } from '../../../lib/i18n.ts'
 import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
 import { BigPlayButton } from '../../../ui/timeline/transport/BigPlayButton.tsx'
-import { useUi } from '../../../ui/state/ui-store.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { usePlayerState, useWorkspace } from '../../../ui/state/usePlayer.ts'
-import { useSideQuestion } from '../side-question.ts'
+import { useAdHocQuestion } from '../ad-hoc-question.ts'
 import { CaptionBox } from './CaptionBox.tsx'
 
 const Caption = lazyComponent(() => import('./Caption.tsx'), 'Caption')
@@ -15,8 +15,8 @@ const ToolPrompt = lazyComponent(() => import('./ToolPrompt.tsx'), 'ToolPrompt')
 export function CaptionBand() {
   const { question } = useWorkspace().origin
   const { stop, status } = usePlayerState()
-  const tool = useUi((ui) => ui.tool)
-  const sideQuestion = useSideQuestion()
+  const tool = useUiStore((ui) => ui.tool)
+  const sideQuestion = useAdHocQuestion()
   // Preload both, so that the first question and the first tool prompt appear without delay.
   useEffect(() => {
     LessonCaption.load()

@@ -1,8 +1,8 @@
 import { useRef, type ReactNode, useLayoutEffect, type RefObject, useEffect } from 'react'
 import { Icon, ViolationIcon, type IconName } from '../../../ui/components/Icon.tsx'
 import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
-import { withNonBreakingOperators } from '../../../ui/browser/non-breaking-spaces.ts'
-import type { Caption } from '../../../view-model/narration/caption.ts'
+import { withNbspAroundOperators } from '../../../ui/browser/non-breaking-spaces.ts'
+import type { StageCaption } from '../../../view-model/narration/caption.ts'
 import { strings } from '../../../ui/strings.ts'
 import './caption.css'
 
@@ -10,7 +10,7 @@ const GlossaryText = lazyComponent(() => import('../glossary/GlossaryText.tsx'),
 
 interface CaptionBoxProps {
   readonly label?: string
-  readonly tone: Caption['tone']
+  readonly tone: StageCaption['tone']
   /** Whether the caption just appeared. It then animates in after a delay, so that the stage effect comes first. */
   readonly isNew?: boolean
   /** The icon of the user edit that the caption describes. */
@@ -56,7 +56,7 @@ export function CaptionBox({
       <div className="said">
         {heading && <p className="said-over">{heading}</p>}
         <p className="said-text">
-          <GlossaryText text={text} fallback={withNonBreakingOperators(text)} />
+          <GlossaryText text={text} fallback={withNbspAroundOperators(text)} />
         </p>
         {children}
       </div>

@@ -2,17 +2,17 @@ import { useEffect } from 'react'
 import { CaptionBox } from './CaptionBox.tsx'
 import { Button } from '../../../ui/components/Button.tsx'
 import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
-import { useUi } from '../../../ui/state/ui-store.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { usePlayer } from '../../../ui/state/usePlayer.ts'
-import { deactivateTool } from '../../../ui/stage/tools/active-tool.ts'
+import { deactivateFaultTool } from '../../../ui/stage/tools/active-tool.ts'
 import type { FaultTool } from '../../../ui/state/stage-target.ts'
-import { hasLinks } from '../../../view-model/scene/link-model.ts'
+import { topologyHasLinks } from '../../../view-model/scene/link-model.ts'
 import { strings } from '../../../ui/stage/tools/strings.ts'
 
 /** Replaces the caption with instructions while a fault tool is active. */
 export function ToolPrompt({ tool }: { tool: FaultTool }) {
   const player = usePlayer()
-  const hasNoTargets = useUi(({ toolTargets }) => toolTargets.length === 0)
+  const hasNoTargets = useUiStore(({ toolTargets }) => toolTargets.length === 0)
   // Touch devices get instructions without keys and clicks.
   const isTouch = useMediaQuery('(pointer: coarse)')
   // If the whole page scrolls, bring the stage and its targets into view.
@@ -24,7 +24,7 @@ export function ToolPrompt({ tool }: { tool: FaultTool }) {
       tone="plain"
       text={strings[`${tool}What`]()}
       action={
-        <Button variant="outline" onClick={() => deactivateTool(player)}>
+        <Button variant="outline" onClick={() => deactivateFaultTool(player)}>
           {strings.cancelTool()} {!isTouch && <span className="text-13 text-muted">{strings.escape()}</span>}
         </Button>
       }
@@ -33,7 +33,7 @@ export function ToolPrompt({ tool }: { tool: FaultTool }) {
         {hasNoTargets && tool === 'drop'
           ? strings.noMessagesInFlight()
           : hasNoTargets && tool === 'cut'
-            ? strings[hasLinks(player.run().plan) ? 'cutHiddenLinks' : 'noLinks']()
+            ? strings[topologyHasLinks(player.run().plan) ? 'cutHiddenLinks' : 'noLinks']()
             : strings[`${tool}${isTouch ? 'ByTouch' : 'How'}`]()}
       </p>
     </CaptionBox>

@@ -1,41 +1,41 @@
 import { expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
 import type { Micros } from '../../../core/engine/protocol.ts'
-import { loadProtocol } from '../../../content/protocol-registry.ts'
-import { getCues, getPlaybackAdvance } from '../../../runtime/player/pace.ts'
+import { loadProtocolById } from '../../../content/protocol-registry.ts'
+import { getCaptionCues, getPlaybackAdvance } from '../../../runtime/player/caption-cue-pacing.ts'
 import { createPlayer } from '../../../runtime/player/player.ts'
 import { Run } from '../../../runtime/run.ts'
-import { stepSignificant } from '../../../ui/timeline/stepping/next-violation.ts'
-import { getRunStatus } from '../../../view-model/narration/run-status.ts'
-import { getCaption } from '../../../view-model/narration/caption.ts'
+import { stepToSignificantEvent } from '../../../ui/timeline/stepping/next-violation.ts'
+import { getRunVerdictSummary } from '../../../view-model/narration/verdict-summary.ts'
+import { getStageCaption } from '../../../view-model/narration/caption.ts'
 
 const runs = await Promise.all(
   scenarioIds.map(async (id) => {
     const scenario = await loadScenario(id)
-    return [id, Run.create(scenario, await loadProtocol(scenario.protocol))] as const
+    return [id, Run.create(scenario, await loadProtocolById(scenario.protocol))] as const
   }),
 )
 
 test.each(runs)('%s: captions are red exactly at the cues that report a violation', (_, run) => {
   const { plan, timeline } = run
   timeline.advanceTo(plan.endsAt)
-  const actual = getCues(plan).map(({ at, text }) => ({
+  const actual = getCaptionCues(plan).map(({ at, text }) => ({
     text,
-    isRed: getCaption(run, timeline.momentAt(at)).tone === 'broken',
+    isRed: getStageCaption(run, timeline.momentAt(at)).tone === 'broken',
   }))
-  expect(actual).toEqual(getCues(plan).map(({ text, isBroken }) => ({ text, isRed: isBroken })))
+  expect(actual).toEqual(getCaptionCues(plan).map(({ text, isBroken }) => ({ text, isRed: isBroken })))
 })
 
 test.each(runs)('%s: stepping by significant events never skips a violation', (_, run) => {
   const { plan, timeline } = run
   timeline.advanceTo(plan.endsAt)
-  const { violated } = getRunStatus(run, timeline.momentAt(plan.endsAt))
+  const { violated } = getRunVerdictSummary(run, timeline.momentAt(plan.endsAt))
   const times = violated.flatMap(({ since = plan.endsAt }) => (since < plan.endsAt ? since : []))
   const player = createPlayer({ run, at: 0 })
   player.setNarration('none')
   const stepFrom = (from: Micros, direction: 1 | -1) => {
     player.seekToMoment(timeline.momentAt(from))
-    stepSignificant(player, direction)
+    stepToSignificantEvent(player, direction)
     return player.getState().at
   }
   const skipped = [...new Set(times)].filter((at) => stepFrom(at - 1, 1) > at || stepFrom(at + 1, -1) < at)

@@ -1,24 +1,24 @@
-import { getUserEdits } from '../../../core/engine/user-edits.ts'
+import { getUserScriptEdits } from '../../../core/engine/user-script-edits.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
-import { useUi } from '../../../ui/state/ui-store.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { usePlayerState, useWorkspace } from '../../../ui/state/usePlayer.ts'
-import { hasFixApplied } from '../../../ui/state/variant-runs.ts'
-import { findAuthoredAndEdited, switchToRun, showAuthoredRun } from './authored-run.ts'
+import { hasFixApplied } from '../../../ui/state/fix-variant-runs.ts'
+import { findAuthoredAndEditedRuns, switchToRun, showAuthoredRun } from './authored-run.ts'
 import { strings } from './strings.ts'
 
-const openRuns = () => useUi.getState().openDrawer('runs')
+const openRuns = () => useUiStore.getState().openDrawer('runs')
 
 /** Toggles between the authored and the edited run at the same time. Clicking the active one lists all runs. */
 export function RunSwitcher() {
   const workspace = useWorkspace()
   const { player } = workspace
   const { runs, shown, beside } = usePlayerState()
-  const { authored, edited } = findAuthoredAndEdited(workspace)
+  const { authored, edited } = findAuthoredAndEditedRuns(workspace)
   const isAuthored = authored === shown
   const run = runs[edited ?? -1]?.run
   if (edited === undefined || !run || beside) return null
-  const edits = getUserEdits(run.plan)
+  const edits = getUserScriptEdits(run.plan)
   const editedLabel =
     edits.length === 0 && hasFixApplied(run, workspace)
       ? strings.fix

@@ -1,18 +1,18 @@
-import { getUserEdits, isAuthoredRun } from '../../../core/engine/user-edits.ts'
+import { getUserScriptEdits, isUneditedRun } from '../../../core/engine/user-script-edits.ts'
 import { msToMicros } from '../../../core/engine/protocol.ts'
-import type { RunEntry } from '../../../runtime/player/run-list.ts'
+import type { RunListEntry } from '../../../runtime/player/run-list.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import type { Run } from '../../../runtime/run.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
-import { hasFixApplied } from '../../../ui/state/variant-runs.ts'
+import { hasFixApplied } from '../../../ui/state/fix-variant-runs.ts'
 import { strings } from './strings.ts'
 
 /** Returns true for a run with no user edits and no fix applied. */
-const isAuthoredEntry = ({ run }: RunEntry, workspace: Workspace): boolean =>
-  isAuthoredRun(run.plan) && !hasFixApplied(run, workspace)
+const isAuthoredEntry = ({ run }: RunListEntry, workspace: Workspace): boolean =>
+  isUneditedRun(run.plan) && !hasFixApplied(run, workspace)
 
 /** Returns a key for the authored scenario that a run derives from. A fix uses the key of its parent run. */
-function getAuthoredKey(entry: RunEntry, workspace: Workspace): string {
+function getAuthoredKey(entry: RunListEntry, workspace: Workspace): string {
   const { runs } = workspace.player.getState()
   const parent = hasFixApplied(entry.run, workspace) ? runs.find(({ id }) => id === entry.parent) : undefined
   return parent ? getAuthoredKey(parent, workspace) : JSON.stringify(entry.run.plan.authored)
@@ -25,11 +25,11 @@ interface RunIndexes {
 }
 
 /** Finds the authored and the edited run of the displayed scenario. Prefers the displayed run, then the latest. */
-export function findAuthoredAndEdited(workspace: Workspace): RunIndexes {
+export function findAuthoredAndEditedRuns(workspace: Workspace): RunIndexes {
   const { runs, shown } = workspace.player.getState()
   const current = runs[shown]
   if (!current) return { authored: undefined, edited: undefined }
-  const findIndex = (matches: (entry: RunEntry) => boolean): number | undefined => {
+  const findIndex = (matches: (entry: RunListEntry) => boolean): number | undefined => {
     if (matches(current)) return shown
     const key = getAuthoredKey(current, workspace)
     const index = runs.findLastIndex(
@@ -46,7 +46,7 @@ export function findAuthoredAndEdited(workspace: Workspace): RunIndexes {
 /** Switches to the authored run at the current time, creating that run if needed. */
 export function showAuthoredRun(workspace: Workspace): void {
   const { player } = workspace
-  const { authored } = findAuthoredAndEdited(workspace)
+  const { authored } = findAuthoredAndEditedRuns(workspace)
   if (authored !== undefined) switchToRun(player, authored)
   else
     addAuthoredRun(
@@ -64,7 +64,7 @@ export const addAuthoredRun = (player: Player, run: Run): void => player.addRun(
 /** Switches to the authored run and resumes playback at the time of the first user edit. */
 export function resumeAuthoredRun(workspace: Workspace): void {
   const { player } = workspace
-  const [first] = getUserEdits(player.run().plan)
+  const [first] = getUserScriptEdits(player.run().plan)
   showAuthoredRun(workspace)
   if (!first) return
   player.seek(msToMicros(first.intervention.atMs))

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { loadScenario } from '../../../content/scenario-registry.ts'
-import { loadProtocol } from '../../../content/protocol-registry.ts'
+import { loadProtocolById } from '../../../content/protocol-registry.ts'
 import { createPlayer } from '../../../runtime/player/player.ts'
 import { Run } from '../../../runtime/run.ts'
-import { describePrediction, describeStopAnswer } from './prediction.ts'
+import { describePredictionOutcome, describeAnswerCorrectness } from './prediction.ts'
 
 const answer = 'my guess'
 const [right, wrong] = [`You said “${answer}”, and you were right.`, `You said “${answer}”. It turned out otherwise.`]
@@ -12,14 +12,14 @@ const undecided = `You said “${answer}”. That was still undecided when the r
 /** Crashes `node` at `atMs`, predicts a violation of `check`, and returns the feedback at each of `timesMs`. */
 async function feedbackAt(id: string, atMs: number, node: string, check: string | null, timesMs: readonly number[]) {
   const scenario = await loadScenario(id)
-  const player = createPlayer({ run: Run.create(scenario, await loadProtocol(scenario.protocol)), at: 0 })
+  const player = createPlayer({ run: Run.create(scenario, await loadProtocolById(scenario.protocol)), at: 0 })
   player.setNarration('none')
   player.seek(atMs * 1000)
   player.intervene({ do: 'crash', node })
   const prediction = { run: player.run(), check, answer }
   return timesMs.map((ms) => {
     player.seek(ms * 1000)
-    return describePrediction(prediction, player)
+    return describePredictionOutcome(prediction, player)
   })
 }
 
@@ -42,7 +42,7 @@ test('feedback on an authored question quotes the question', async () => {
   if (!stop) throw new Error('expected B2 to have a question')
   const asked = 'The story asked “What does the app know of the payment?”'
   const correct = '“Nothing: it may have failed or succeeded”.'
-  expect(describeStopAnswer(stop, 1)).toBe(`${asked} You were wrong. The right answer is ${correct}`)
-  expect(describeStopAnswer(stop, 2)).toBe(`${asked} You were right: ${correct}`)
-  expect(describeStopAnswer(stop, 'skip')).toBe('')
+  expect(describeAnswerCorrectness(stop, 1)).toBe(`${asked} You were wrong. The right answer is ${correct}`)
+  expect(describeAnswerCorrectness(stop, 2)).toBe(`${asked} You were right: ${correct}`)
+  expect(describeAnswerCorrectness(stop, 'skip')).toBe('')
 })

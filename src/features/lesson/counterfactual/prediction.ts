@@ -1,13 +1,13 @@
 import { create } from 'zustand'
-import { getRunStatus } from '../../../view-model/narration/run-status.ts'
+import { getRunVerdictSummary } from '../../../view-model/narration/verdict-summary.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import type { Run } from '../../../runtime/run.ts'
-import type { StopAnswer } from '../../../runtime/player/session.ts'
-import type { Stop } from '../../../core/engine/scenario.ts'
+import type { LessonStopAnswer } from '../../../runtime/player/session.ts'
+import type { LessonStop } from '../../../core/engine/scenario-schema.ts'
 import { translate } from '../../../lib/i18n.ts'
-import { getQuestionOutcome, toAnswerParam } from '../question-outcome.ts'
+import { getChosenAndCorrectOptions, toAnswerTemplateParam } from '../question-outcome.ts'
 import { getGuaranteeList } from '../../../ui/state/guarantee-status.ts'
-import { askSideQuestion } from '../side-question.ts'
+import { askAdHocQuestion } from '../ad-hoc-question.ts'
 import { strings } from './strings.ts'
 
 /** The learner's prediction of the effect of their own edit. */
@@ -22,7 +22,7 @@ interface Prediction {
 export const usePredictionStore = create<{ readonly prediction: Prediction | null }>()(() => ({ prediction: null }))
 
 /** Returns true while the run has not ended and none of its primary guarantees is violated. */
-export function canPredict(player: Player): boolean {
+export function canAskForPrediction(player: Player): boolean {
   const { primary, hasEnded } = getGuaranteeList(player)
   return !hasEnded && primary.length > 0 && primary.every(({ status }) => status !== 'violated')
 }
@@ -33,7 +33,7 @@ export function askForPrediction(player: Player): void {
   const guarantees = getGuaranteeList(player).primary
   const options = [strings.allHold(), ...guarantees.map(({ title }) => strings.violates({ promise: title }))]
   player.pause()
-  askSideQuestion(player, {
+  askAdHocQuestion(player, {
     question: strings.whatWillHappen(),
     subtitle: strings.yourRun(),
     options,
@@ -49,10 +49,10 @@ export function askForPrediction(player: Player): void {
 }
 
 /** Describes whether the prediction was right. Returns `''` until a violation or the end of the run decides it. */
-export function describePrediction({ run, check, answer }: Prediction, player: Player): string {
+export function describePredictionOutcome({ run, check, answer }: Prediction, player: Player): string {
   if (run !== player.run()) return ''
   const { at, moment } = player.getState()
-  const { violated, undecided } = getRunStatus(run, moment)
+  const { violated, undecided } = getRunVerdictSummary(run, moment)
   const isPredicted = (verdict: { readonly check: string }) => check === null || verdict.check === check
   if (violated.some(isPredicted)) return strings[check === null ? 'predictionWrong' : 'predictionCorrect']({ answer })
   if (at < run.plan.endsAt) return ''
@@ -61,11 +61,11 @@ export function describePrediction({ run, check, answer }: Prediction, player: P
 }
 
 /** Describes whether an answer to an authored question was right. Quotes the question, which is no longer shown. */
-export function describeStopAnswer(stop: Stop, answer: StopAnswer): string {
-  const { chosen, correct } = getQuestionOutcome({ stop, answer })
+export function describeAnswerCorrectness(stop: LessonStop, answer: LessonStopAnswer): string {
+  const { chosen, correct } = getChosenAndCorrectOptions({ stop, answer })
   if (!chosen || !correct) return ''
   return strings[chosen.right ? 'guessedRight' : 'guessedWrong']({
     ask: translate(stop.ask ?? ''),
-    ...toAnswerParam(correct),
+    ...toAnswerTemplateParam(correct),
   })
 }

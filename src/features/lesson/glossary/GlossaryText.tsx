@@ -1,4 +1,4 @@
-import { withNonBreakingOperators } from '../../../ui/browser/non-breaking-spaces.ts'
+import { withNbspAroundOperators } from '../../../ui/browser/non-breaking-spaces.ts'
 import { usePlayerState } from '../../../ui/state/usePlayer.ts'
 import { splitAtGlossaryTerms } from './find-terms.ts'
 import { strings } from './glossary.ts'
@@ -7,7 +7,7 @@ import './terms.css'
 /** Text whose glossary terms show a definition on hover, tap or focus. Renders plain text during playback. */
 export function GlossaryText({ text }: { text: string }) {
   const { status } = usePlayerState()
-  const formatted = withNonBreakingOperators(text)
+  const formatted = withNbspAroundOperators(text)
   if (status === 'playing') return formatted
   return splitAtGlossaryTerms(formatted).map(({ text: part, term }, index) =>
     term ? (

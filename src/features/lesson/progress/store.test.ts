@@ -18,29 +18,29 @@ let loadCount = 0
 const loadStore = (): Promise<typeof Store> => import(`${import.meta.dirname}/store.ts?page=${++loadCount}`)
 
 test('merges recorded progress and restores it after a reload', async () => {
-  const { recordProgress, setNarrationPreference } = await loadStore()
-  recordProgress('E1', { answers: { ':0': 1 } })
-  recordProgress('E1', { answers: { ':1': 0 } })
-  recordProgress('E1', { seen: true })
+  const { recordScenarioProgress, setNarrationPreference } = await loadStore()
+  recordScenarioProgress('E1', { answers: { ':0': 1 } })
+  recordScenarioProgress('E1', { answers: { ':1': 0 } })
+  recordScenarioProgress('E1', { seen: true })
   setNarrationPreference('full')
-  expect((await loadStore()).useProgress.getState()).toEqual({
+  expect((await loadStore()).useLearnerProgress.getState()).toEqual({
     scenarios: { E1: { seen: true, answers: { ':0': 1, ':1': 0 } } },
     telling: 'full',
   })
 })
 
-test('resetProgress clears all scenarios', async () => {
-  const { recordProgress, resetProgress, useProgress } = await loadStore()
-  recordProgress('E1', { reached: true })
-  resetProgress()
-  expect(useProgress.getState().scenarios).toEqual({})
+test('resetLearnerProgress clears all scenarios', async () => {
+  const { recordScenarioProgress, resetLearnerProgress, useLearnerProgress } = await loadStore()
+  recordScenarioProgress('E1', { reached: true })
+  resetLearnerProgress()
+  expect(useLearnerProgress.getState().scenarios).toEqual({})
 })
 
 test.each(['', '{', '7', 'null', '[]', '{"scenarios":7,"telling":[]}', '{"scenarios":{"E1":"x"}}'])(
   'ignores corrupt stored data: %s',
   async (text) => {
     items.set('faultline.progress', text)
-    expect((await loadStore()).useProgress.getState()).toEqual({ scenarios: {}, telling: 'fading' })
+    expect((await loadStore()).useLearnerProgress.getState()).toEqual({ scenarios: {}, telling: 'fading' })
   },
 )
 
@@ -49,7 +49,7 @@ test('keeps progress in memory if storage is blocked', async () => {
     throw new DOMException('denied', 'SecurityError')
   }
   vi.stubGlobal('localStorage', { getItem: deny, setItem: deny })
-  const { recordProgress, useProgress } = await loadStore()
-  recordProgress('E1', { seen: true })
-  expect(useProgress.getState().scenarios).toEqual({ E1: { seen: true } })
+  const { recordScenarioProgress, useLearnerProgress } = await loadStore()
+  recordScenarioProgress('E1', { seen: true })
+  expect(useLearnerProgress.getState().scenarios).toEqual({ E1: { seen: true } })
 })

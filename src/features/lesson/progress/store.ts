@@ -1,9 +1,9 @@
 import { create } from 'zustand'
-import { isRecord } from '../../../core/engine/errors.ts'
-import { type NarrationMode, getActiveStops } from '../../../runtime/player/stops.ts'
-import { isAuthoredRun } from '../../../core/engine/user-edits.ts'
+import { isRecord } from '../../../core/engine/scenario-errors.ts'
+import { type StopPausingMode, getActiveStops } from '../../../runtime/player/lesson-stops.ts'
+import { isUneditedRun } from '../../../core/engine/user-script-edits.ts'
 import { tryParseJson, webStorageItem } from '../../../ui/browser/web-storage.ts'
-import { useUi } from '../../../ui/state/ui-store.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { hasEditedStops } from '../edited-stops.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
 
@@ -19,7 +19,7 @@ export interface ScenarioProgress {
 interface LearnerProgress {
   readonly scenarios: Readonly<Record<string, ScenarioProgress>>
   /** The preferred narration mode. `fading` narrates less after the first scenario of a chapter. */
-  readonly telling: Exclude<NarrationMode, 'each'> | 'fading'
+  readonly telling: Exclude<StopPausingMode, 'each'> | 'fading'
 }
 
 const KEY = 'faultline.progress'
@@ -28,14 +28,14 @@ const storage = webStorageItem('localStorage', KEY)
 /** Reloads the progress whenever another tab saves it. Returns an unsubscribe function. */
 export function syncProgressAcrossTabs(): () => void {
   const onStorage = ({ key }: StorageEvent) => {
-    if (key === KEY) useProgress.setState(read())
+    if (key === KEY) useLearnerProgress.setState(read())
   }
   addEventListener('storage', onStorage)
   return () => removeEventListener('storage', onStorage)
 }
 
 /** The learner's progress, saved only in `localStorage`. */
-export const useProgress = create<LearnerProgress>()(read)
+export const useLearnerProgress = create<LearnerProgress>()(read)
 
 function read(): LearnerProgress {
   const json = tryParseJson(storage.read())
@@ -51,12 +51,12 @@ function read(): LearnerProgress {
 }
 
 function write(progress: LearnerProgress): void {
-  useProgress.setState(progress)
+  useLearnerProgress.setState(progress)
   storage.write(JSON.stringify(progress))
 }
 
-export function recordProgress(id: string, update: ScenarioProgress): void {
-  const { scenarios, telling } = useProgress.getState()
+export function recordScenarioProgress(id: string, update: ScenarioProgress): void {
+  const { scenarios, telling } = useLearnerProgress.getState()
   const before = scenarios[id] ?? {}
   const merged = {
     ...before,
@@ -68,14 +68,14 @@ export function recordProgress(id: string, update: ScenarioProgress): void {
 }
 
 export const setNarrationPreference = (telling: LearnerProgress['telling']): void =>
-  write({ ...useProgress.getState(), telling })
+  write({ ...useLearnerProgress.getState(), telling })
 
-export const resetProgress = (): void => write({ ...useProgress.getState(), scenarios: {} })
+export const resetLearnerProgress = (): void => write({ ...useLearnerProgress.getState(), scenarios: {} })
 
 /** Records which built-in scenarios the learner finishes and the answers given. Returns an unsubscribe function. */
-export function trackProgress({ player, origin, isPreset }: Workspace): () => void {
+export function trackLearnerProgress({ player, origin, isPreset }: Workspace): () => void {
   const onChange = () => {
-    const { theme, onboardingStep } = useUi.getState()
+    const { theme, onboardingStep } = useUiStore.getState()
     // Presenting, rehearsing and onboarding do not count as progress.
     if (theme === 'projector' || onboardingStep !== null) return
     const { runs, shown, stop, status } = player.getState()
@@ -83,14 +83,14 @@ export function trackProgress({ player, origin, isPreset }: Workspace): () => vo
     if (!entry || !(entry.source?.isPreset ?? isPreset)) return
     const { id } = entry.source?.origin ?? origin
     // A run with user edits does not count either.
-    if (!isAuthoredRun(entry.run.plan)) return
-    if (status === 'ended') recordProgress(id, { seen: true })
+    if (!isUneditedRun(entry.run.plan)) return
+    if (status === 'ended') recordScenarioProgress(id, { seen: true })
     // Questions in edited stops belong to the lecturer, not to the scenario.
     if (hasEditedStops(entry, origin)) return
     const last = getActiveStops(entry.run.plan).length - 1
-    if (stop?.index === last) recordProgress(id, { seen: true })
+    if (stop?.index === last) recordScenarioProgress(id, { seen: true })
     if (typeof stop?.answer === 'number') {
-      recordProgress(id, { answers: { [`${entry.variant ?? ''}:${stop.index}`]: stop.answer } })
+      recordScenarioProgress(id, { answers: { [`${entry.variant ?? ''}:${stop.index}`]: stop.answer } })
     }
   }
   return player.subscribe(onChange)

@@ -1,8 +1,8 @@
 import { Suspense, useEffect, useRef, use } from 'react'
 import { Collapsible } from '../../../ui/components/Collapsible.tsx'
 import { strings } from './strings.ts'
-import { useOpener } from '../../../ui/state/usePlayer.ts'
-import { useUi } from '../../../ui/state/ui-store.ts'
+import { useWorkspaceOpener } from '../../../ui/state/usePlayer.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
 import {
   anomalyScenarios,
   isolationLevelColumns,
@@ -91,8 +91,8 @@ interface ResultButtonProps {
 }
 
 function ResultButton({ anomaly, level, occurs }: ResultButtonProps) {
-  const opener = useOpener()
-  const openDrawer = useUi((ui) => ui.openDrawer)
+  const opener = useWorkspaceOpener()
+  const openDrawer = useUiStore((ui) => ui.openDrawer)
   const answer = occurs ? strings.yes() : strings.no()
   const label = strings.answer({ answer, anomaly: anomaly.name(), level: formatIsolationLevel(level) })
   return (

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { loadProtocol } from '../../../content/protocol-registry.ts'
-import { getUserEdits, isAuthoredRun } from '../../../core/engine/user-edits.ts'
-import { applyVariant } from '../../../core/engine/parse-scenario.ts'
-import { getImpactAt } from '../../../view-model/narration/counterfactual/observable-state.ts'
-import { getHarm } from '../../../view-model/narration/counterfactual/observable-state.ts'
-import { runToEnd, metricAt } from '../../../runtime/verdicts.ts'
-import { hasTestData, readTestData, testDataTitle } from '../../../testing/test-data.ts'
+import { loadProtocolById } from '../../../content/protocol-registry.ts'
+import { getUserScriptEdits, isUneditedRun } from '../../../core/engine/user-script-edits.ts'
+import { applyScenarioVariant } from '../../../core/engine/parse-scenario.ts'
+import { getImpactMetricAt } from '../../../view-model/narration/counterfactual/observable-state.ts'
+import { getImpactBeyondLimit } from '../../../view-model/narration/counterfactual/observable-state.ts'
+import { runScenarioHeadless, metricAt } from '../../../runtime/verdicts.ts'
+import { hasThirdPartyTestData, readTestData, titleWithSkipReason } from '../../../testing/test-data.ts'
 import {
   anomalyScenarios,
   isolationLevelColumns,
@@ -15,7 +15,7 @@ import {
 } from './anomaly-matrix.ts'
 
 const matrix = await getAnomalyMatrix()
-const protocol = await loadProtocol('transactions')
+const protocol = await loadProtocolById('transactions')
 
 const cells = anomalyScenarios.flatMap((anomaly, row) =>
   isolationLevelColumns.map((level, column) => ({ anomaly, level, occurs: matrix[row]?.[column] })),
@@ -49,7 +49,7 @@ interface HermitageResult {
   readonly sentence: string
 }
 
-const hermitageResults: readonly HermitageResult[] = hasTestData()
+const hermitageResults: readonly HermitageResult[] = hasThirdPartyTestData()
   ? JSON.parse(readTestData('isolation/hermitage.json'))
   : []
 
@@ -91,26 +91,30 @@ const databases: Readonly<Record<string, readonly (readonly [db: string, level: 
   serializable: [['postgres', 'serializable']],
 }
 
-describe.skipIf(!hasTestData())(testDataTitle('matches the Hermitage results for real databases'), () => {
-  test.each(cases)('%s', (_name, { anomaly, level, occurs }) => {
-    const matches = hermitageMatchers[anomaly.id] ?? (() => false)
-    const prevented = databases[level.level]?.map(([db, name]) => prevents(db, name, matches))
-    expect(prevented).toEqual(prevented?.map(() => !occurs))
-    expect(prevented).not.toEqual([])
-  })
-})
+describe.skipIf(!hasThirdPartyTestData())(
+  titleWithSkipReason('matches the Hermitage results for real databases'),
+  () => {
+    test.each(cases)('%s', (_name, { anomaly, level, occurs }) => {
+      const matches = hermitageMatchers[anomaly.id] ?? (() => false)
+      const prevented = databases[level.level]?.map(([db, name]) => prevents(db, name, matches))
+      expect(prevented).toEqual(prevented?.map(() => !occurs))
+      expect(prevented).not.toEqual([])
+    })
+  },
+)
 
 describe.each(cases)('openAnomalyRun: %s', (_name, { anomaly, level, occurs }) => {
   test('opens the run at that level, without stops written for another level', async () => {
     const { origin, player } = await openAnomalyRun(anomaly, level)
     const run = player.run()
     const { plan, timeline } = run
-    expect(timeline.checksum()).toBe(runToEnd(withIsolationLevel(origin, level.level), protocol).checksum)
-    expect(getUserEdits(plan)).toEqual([])
-    const hasAuthoredStops = [origin, ...(origin.variants ?? []).map(({ id }) => applyVariant(origin, id))].some(
-      ({ stops }) => JSON.stringify(stops) === JSON.stringify(plan.scenario.stops),
-    )
-    expect(isAuthoredRun(plan)).toBe(hasAuthoredStops)
+    expect(timeline.checksum()).toBe(runScenarioHeadless(withIsolationLevel(origin, level.level), protocol).checksum)
+    expect(getUserScriptEdits(plan)).toEqual([])
+    const hasAuthoredStops = [
+      origin,
+      ...(origin.variants ?? []).map(({ id }) => applyScenarioVariant(origin, id)),
+    ].some(({ stops }) => JSON.stringify(stops) === JSON.stringify(plan.scenario.stops))
+    expect(isUneditedRun(plan)).toBe(hasAuthoredStops)
   })
 
   test('ends with a nonzero impact if and only if the anomaly occurs', async () => {
@@ -120,7 +124,7 @@ describe.each(cases)('openAnomalyRun: %s', (_name, { anomaly, level, occurs }) =
     const end = run.timeline.momentAt(run.plan.endsAt)
     // The scenario without an impact metric uses its `total` metric instead.
     const { stakes } = origin
-    const harm = stakes ? getHarm(getImpactAt(run, end) ?? 0, stakes) : metricAt(run, end, 'total')
+    const harm = stakes ? getImpactBeyondLimit(getImpactMetricAt(run, end) ?? 0, stakes) : metricAt(run, end, 'total')
     expect(harm !== 0).toBe(occurs)
   })
 })

@@ -1,16 +1,16 @@
 import { strings } from './strings.ts'
 import { loadScenario } from '../../../content/scenario-registry.ts'
-import { loadProtocol } from '../../../content/protocol-registry.ts'
+import { loadProtocolById } from '../../../content/protocol-registry.ts'
 import type { Protocol } from '../../../core/engine/protocol.ts'
-import type { Scenario } from '../../../core/engine/scenario.ts'
-import { runToEnd } from '../../../runtime/verdicts.ts'
-import { createRun, runTimeSliced } from '../../../ui/state/time-slicing.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
+import { createTimeSlicedRun, runTimeSliced } from '../../../ui/state/time-slicing.ts'
 import { createPlayer } from '../../../runtime/player/player.ts'
-import { openPreset, type Workspace } from '../../../ui/state/workspace.ts'
+import { openPresetScenario, type Workspace } from '../../../ui/state/workspace.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { updateLessonState } from '../../lesson/store.ts'
 import { setCollapsibleOpen } from '../../../ui/components/Collapsible.tsx'
-import { useUi } from '../../../ui/state/ui-store.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
 
 /** The isolation anomalies, each with the id of the scenario that demonstrates it. */
 export const anomalyScenarios = [
@@ -44,7 +44,7 @@ export const withIsolationLevel = (scenario: Scenario, level: string): Scenario 
 
 /** Returns true if the run is not serializable. Each scenario has only one possible anomaly, so this implies it. */
 function hasAnomaly(scenario: Scenario, protocol: Protocol): boolean {
-  const verdict = runToEnd(scenario, protocol).verdicts.find(({ check }) => check === 'serializable')
+  const verdict = runScenarioHeadless(scenario, protocol).verdicts.find(({ check }) => check === 'serializable')
   return verdict?.holds === false
 }
 
@@ -57,7 +57,7 @@ export const getAnomalyMatrix = (): Promise<AnomalyMatrix> => (cached ??= comput
 
 async function computeMatrix(): Promise<AnomalyMatrix> {
   const scenarios = await Promise.all(anomalyScenarios.map(({ id }) => loadScenario(id)))
-  const protocol = await loadProtocol('transactions')
+  const protocol = await loadProtocolById('transactions')
   const runs = scenarios.flatMap((scenario) =>
     isolationLevelColumns.map(({ level }) => withIsolationLevel(scenario, level)),
   )
@@ -80,16 +80,16 @@ async function computeMatrix(): Promise<AnomalyMatrix> {
 export async function openAnomalyRun({ id }: AnomalyScenario, level: IsolationLevelColumn): Promise<Workspace> {
   const origin = await loadScenario(id)
   if (origin.knobs?.['level'] === level.level) {
-    const workspace = await openPreset(id)
+    const workspace = await openPresetScenario(id)
     // A user who comes from the table wants to watch the run, not attempt the goal.
     updateLessonState(workspace, { wantsNarration: true })
     return workspace
   }
   const variant = findLevelVariant(origin, level.level)
-  if (variant) return openPreset(id, variant.id)
-  const protocol = await loadProtocol(origin.protocol)
+  if (variant) return openPresetScenario(id, variant.id)
+  const protocol = await loadProtocolById(origin.protocol)
   const title = strings.scenarioAt({ scenario: translate(origin.title), level: formatIsolationLevel(level) })
-  const run = createRun({ ...withIsolationLevel(origin, level.level), title, stops: [] }, protocol, origin)
+  const run = createTimeSlicedRun({ ...withIsolationLevel(origin, level.level), title, stops: [] }, protocol, origin)
   return { origin, isPreset: true, protocol, player: createPlayer({ run, at: 0 }) }
 }
 
@@ -101,5 +101,5 @@ function findLevelVariant({ variants = [] }: Scenario, level: string) {
 
 export function showAnomalyTable(): void {
   setCollapsibleOpen('anomalies', true)
-  useUi.getState().openDrawer('library')
+  useUiStore.getState().openDrawer('library')
 }

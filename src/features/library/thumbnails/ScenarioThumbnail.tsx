@@ -1,15 +1,15 @@
 import { Suspense, memo, use, type CSSProperties } from 'react'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { readInlinedAsset } from '../../../ui/browser/inlined-asset.ts'
-import { useProgress } from '../../lesson/progress/store.ts'
-import { isScenarioDone } from '../completion.ts'
+import { useLearnerProgress } from '../../lesson/progress/store.ts'
+import { isScenarioDone } from '../scenario-completion.ts'
 import { strings } from '../strings.ts'
-import { thumbnailSize, type Thumbnail } from './thumbnail.ts'
+import { thumbnailSize, type Thumbnail } from './thumbnail-size.ts'
 import './thumbnails.css'
 
 /** A scenario's framed thumbnail, with a check mark once the scenario is done. */
 export function ScenarioThumbnail({ id, className = '' }: { id: string; className?: string }) {
-  const done = useProgress(({ scenarios }) => isScenarioDone(id, scenarios[id]))
+  const done = useLearnerProgress(({ scenarios }) => isScenarioDone(id, scenarios[id]))
   return (
     <span className={`relative block aspect-[20/11] overflow-hidden rounded-card border border-line ${className}`}>
       <Suspense>

@@ -1,7 +1,7 @@
-import { renderStaticStage } from '../../../ui/stage/render-static.ts'
+import { renderStaticStage } from '../../../ui/stage/render-static-markup.ts'
 import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
 import { Run } from '../../../runtime/run.ts'
-import { thumbnailSize, type Thumbnail } from './thumbnail.ts'
+import { thumbnailSize, type Thumbnail } from './thumbnail-size.ts'
 import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
 import { loadProtocolFor } from '../../../content/protocol-registry.ts'
 

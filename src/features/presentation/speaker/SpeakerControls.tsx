@@ -1,13 +1,13 @@
-import { formatTime } from '../../../view-model/scene/display-names.ts'
+import { formatTime } from '../../../view-model/scene/format-names-and-times.ts'
 import { CompareButton } from '../../runs/compare/CompareButton.tsx'
-import { StopButtons } from '../StopsDrawer.tsx'
+import { JumpToStopButtons } from '../StopsDrawer.tsx'
 import { toggleBlackout } from '../shortcuts.ts'
 import { usePresentation } from '../presentation-store.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Checkbox } from '../../../ui/components/Select.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
-import { useUi } from '../../../ui/state/ui-store.ts'
-import { formatLoop } from '../../../ui/timeline/stepping/playback-loop.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { formatPlaybackLoop } from '../../../ui/timeline/stepping/playback-loop.ts'
 import { usePlayer, usePlayerState, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { togglePlayback } from './speaker-shortcuts.ts'
 import { strings } from './strings.ts'
@@ -40,7 +40,7 @@ export function SpeakerControls({ onStep }: { onStep: (direction: 1 | -1) => voi
         </Button>
       </div>
       <PlayheadTime />
-      <StopButtons />
+      <JumpToStopButtons />
       <CompareButton />
       <LoopButton />
       <Button
@@ -69,7 +69,7 @@ function LoopButton() {
   return (
     <Button variant="outline" className="text-14" onClick={() => player.loop(null)}>
       <Icon name="loop" />
-      {strings.looping({ stretch: formatLoop(player) })}
+      {strings.looping({ stretch: formatPlaybackLoop(player) })}
       <span className="sr-only">{strings.endLoop()}</span>
       <Icon name="close" size={16} />
     </Button>
@@ -78,8 +78,8 @@ function LoopButton() {
 
 /** Lists the keyboard shortcuts, with a checkbox to disable single-letter ones (WCAG 2.1.4). */
 export function SpeakerKeyHelp() {
-  const isOn = useUi((ui) => ui.letterKeys)
-  const setLetterKeys = useUi((ui) => ui.setLetterKeys)
+  const isOn = useUiStore((ui) => ui.letterKeys)
+  const setLetterKeys = useUiStore((ui) => ui.setLetterKeys)
   return (
     <div className="mt-4 border-t border-line pt-3 text-14 text-muted">
       <p>{strings.keys()}</p>

@@ -1,20 +1,20 @@
 import { useMemo } from 'react'
-import { isAuthoredRun } from '../../../core/engine/user-edits.ts'
-import { locateAllStops, jumpToStop } from '../../../runtime/player/sync.ts'
+import { isUneditedRun } from '../../../core/engine/user-script-edits.ts'
+import { simulateAndLocateStops, jumpToStop } from '../../../runtime/player/position-sync.ts'
 import { createPlayer } from '../../../runtime/player/player.ts'
-import { findAdjacentStop, type LocatedStop } from '../../../runtime/player/stops.ts'
+import { findAdjacentStop, type StopWithMoment } from '../../../runtime/player/lesson-stops.ts'
 import type { Run } from '../../../runtime/run.ts'
-import { formatTime } from '../../../view-model/scene/display-names.ts'
+import { formatTime } from '../../../view-model/scene/format-names-and-times.ts'
 import { translate } from '../../../lib/i18n.ts'
-import { getCaption } from '../../../view-model/narration/caption.ts'
+import { getStageCaption } from '../../../view-model/narration/caption.ts'
 import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
 import { Stage } from '../../../ui/stage/Stage.tsx'
 import { usePlayer, usePlayerState, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { useLecturePosition } from '../../../ui/state/lecture-position.ts'
 import { SpeakerKeyHelp } from './SpeakerControls.tsx'
 import { strings } from './strings.ts'
-import type { Stop } from '../../../core/engine/scenario.ts'
-import type { StopAnswer } from '../../../runtime/player/session.ts'
+import type { LessonStop } from '../../../core/engine/scenario-schema.ts'
+import type { LessonStopAnswer } from '../../../runtime/player/session.ts'
 import { Icon } from '../../../ui/components/Icon.tsx'
 
 const CompareSides = lazyComponent(() => import('../../runs/compare/CompareSides.tsx'), 'CompareSides')
@@ -24,7 +24,7 @@ export function SpeakerView() {
   const player = usePlayer()
   const { stop, beside } = usePlayerState()
   const run = player.run()
-  const stops = useMemo(() => locateAllStops(run), [run])
+  const stops = useMemo(() => simulateAndLocateStops(run), [run])
   const next = usePlayerSelector(() => {
     const { moment } = player.getState()
     return stops.findIndex((candidate) => candidate === findAdjacentStop(stops, 1, moment, stop?.index))
@@ -58,7 +58,7 @@ export function SpeakerView() {
 
 function Caption() {
   const player = usePlayer()
-  const { text, detail } = usePlayerSelector(() => getCaption(player.run(), player.getState().moment))
+  const { text, detail } = usePlayerSelector(() => getStageCaption(player.run(), player.getState().moment))
   return (
     <>
       <p className="text-18 font-semibold">{text}</p>
@@ -69,7 +69,7 @@ function Caption() {
 
 interface NextStopProps {
   readonly run: Run
-  readonly located: LocatedStop | undefined
+  readonly located: StopWithMoment | undefined
   readonly number: number
   readonly count: number
 }
@@ -91,7 +91,7 @@ function NextStop({ run, located, number, count }: NextStopProps) {
           <StopCard stop={located.stop} />
         </>
       ) : (
-        <p>{isAuthoredRun(run.plan) || count > 0 ? strings.noMoreStops() : strings.runWasEdited()}</p>
+        <p>{isUneditedRun(run.plan) || count > 0 ? strings.noMoreStops() : strings.runWasEdited()}</p>
       )}
     </>
   )
@@ -110,7 +110,7 @@ function StopPreview({ run, number }: { run: Run; number: number }) {
 
 function Notes({ run }: { run: Run }) {
   const { lesson } = run.plan.scenario
-  const notes = isAuthoredRun(run.plan) ? lesson?.notes : undefined
+  const notes = isUneditedRun(run.plan) ? lesson?.notes : undefined
   const partNote = useLecturePosition(({ lecture, part }) => lecture?.parts[part]?.note)
   return (
     <div className="flex flex-col gap-3">
@@ -126,7 +126,7 @@ function Notes({ run }: { run: Run }) {
 }
 
 /** Shows a stop to the lecturer, including the correct answer, its explanation and the private note. */
-function StopCard({ stop, answer }: { stop: Stop; answer?: StopAnswer | undefined }) {
+function StopCard({ stop, answer }: { stop: LessonStop; answer?: LessonStopAnswer | undefined }) {
   const { say, ask, options = [], because, note } = stop
   return (
     <div className="stop-card">

@@ -1,16 +1,16 @@
 import { useEffect, useState, useSyncExternalStore } from 'react'
 import { translate } from '../../../lib/i18n.ts'
 import { LectureMenu } from '../../lecture/playback/LectureMenu.tsx'
-import { trackSlide } from '../../lecture/playback/track-slide.ts'
+import { trackCurrentSlide } from '../../lecture/playback/track-slide.ts'
 import { stepLecture } from '../../lecture/playback/navigate.ts'
 import { useStableCallback } from '../../../ui/hooks/useStableCallback.ts'
-import { getWorkspaceTitle } from '../../../ui/state/workspace-helpers.ts'
-import { joinLecture, usePresentation } from '../presentation-store.ts'
-import { StopNumber } from '../StopNumber.tsx'
+import { getWorkspaceTitle } from '../../../ui/state/workspace-title-and-rewind.ts'
+import { joinWindowToLecture, usePresentation } from '../presentation-store.ts'
+import { TypedStopNumber } from '../TypedStopNumber.tsx'
 import { Logo } from '../../../ui/components/Icon.tsx'
 import { ToastBar } from '../../../ui/notifications/ToastBar.tsx'
-import { useTheme } from '../../../ui/state/theme.ts'
-import { tickWhilePlaying } from '../../../ui/state/playback-clock.ts'
+import { useApplyTheme } from '../../../ui/state/theme.ts'
+import { tickWhilePlaying } from '../../../ui/state/tick-while-playing.ts'
 import { WorkspaceContext } from '../../../ui/state/usePlayer.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
 import { TalkTimer } from './TalkTimer.tsx'
@@ -25,10 +25,10 @@ import { Button } from '../../../ui/components/Button.tsx'
 /** The lecturer's private window, with notes and answers. Controls the audience window. */
 export function SpeakerWindow({ lectureId }: { lectureId: string }) {
   const [workspace, setWorkspace] = useState<Workspace>()
-  useTheme()
-  useEffect(() => void joinLecture(lectureId), [lectureId])
+  useApplyTheme()
+  useEffect(() => void joinWindowToLecture(lectureId), [lectureId])
   const sync = useWindowSync(lectureId, 'speaker', workspace, setWorkspace)
-  useEffect(() => workspace && trackSlide(workspace), [workspace])
+  useEffect(() => workspace && trackCurrentSlide(workspace), [workspace])
   useEffect(() => workspace && tickWhilePlaying(workspace.player), [workspace])
   const step = useStableCallback(
     (direction: 1 | -1) => void (workspace && stepLecture(workspace, setWorkspace, direction)),
@@ -53,7 +53,7 @@ export function SpeakerWindow({ lectureId }: { lectureId: string }) {
             <SpeakerView />
           </main>
           <SpeakerControls onStep={step} />
-          <StopNumber />
+          <TypedStopNumber />
           <ToastBar />
         </WorkspaceContext>
       ) : (

@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'react'
 import { Button } from '../../../ui/components/Button.tsx'
-import { getPartMinutes } from '../../lecture/part-info.ts'
+import { getLecturePartMinutes } from '../../lecture/part-info.ts'
 import { useLecturePosition } from '../../../ui/state/lecture-position.ts'
 import {
-  saveTalk,
-  loadTalk,
-  getScheduleDelayMs,
+  saveTalkTimer,
+  loadTalkTimer,
+  getMsBehindTalkSchedule,
   formatTalkTime,
   getTalkElapsedMs,
   getTalkRemainingMs,
@@ -15,15 +15,15 @@ import { strings } from './strings.ts'
 
 /** Shows the elapsed and remaining time of the talk. The timer is stored, so it survives closing the window. */
 export function TalkTimer({ lectureId }: { lectureId: string }) {
-  const [talk, setTalk] = useState(() => loadTalk(lectureId))
+  const [talk, setTalk] = useState(() => loadTalkTimer(lectureId))
   const [nowMs, setNowMs] = useState(Date.now)
-  useEffect(() => saveTalk(talk), [talk])
+  useEffect(() => saveTalkTimer(talk), [talk])
   useEffect(() => {
     const timer = setInterval(() => setNowMs(Date.now()), 250)
     return () => clearInterval(timer)
   }, [])
   const { lecture: current, part } = useLecturePosition()
-  const partMinutes = current?.parts.map(getPartMinutes)
+  const partMinutes = current?.parts.map(getLecturePartMinutes)
   // A lecture's length is the sum of its parts, which overrides the timer's own target.
   const totalMinutes = partMinutes?.reduce((sum, minutes) => sum + minutes, 0) ?? talk.targetMinutes
   const remainingMs = getTalkRemainingMs({ ...talk, targetMinutes: totalMinutes }, nowMs)
@@ -43,7 +43,7 @@ export function TalkTimer({ lectureId }: { lectureId: string }) {
           : strings.left({ time: formatTalkTime(remainingMs) })}
       </p>
       {partMinutes ? (
-        <ScheduleStatus delayMs={getScheduleDelayMs(partMinutes, part, getTalkElapsedMs(talk, nowMs))} />
+        <ScheduleStatus delayMs={getMsBehindTalkSchedule(partMinutes, part, getTalkElapsedMs(talk, nowMs))} />
       ) : (
         <label className="flex items-center gap-2 text-14">
           {strings.minutes()}

@@ -1,19 +1,19 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { createPresentationStore } from '../presentation-store.ts'
 import { serializeWorkspace } from '../../saved-work/serialize.ts'
-import { restoreWorkspace } from '../../saved-work/deserialize.ts'
+import { restoreWorkspace } from '../../saved-work/restore-workspace.ts'
 import { createWorkspaceLink } from '../../share/workspace-link.ts'
-import { openDefaultWorkspace, openPreset, type Workspace } from '../../../ui/state/workspace.ts'
+import { openDefaultWorkspace, openPresetScenario, type Workspace } from '../../../ui/state/workspace.ts'
 import { WindowSync } from './WindowSync.ts'
-import type { SyncMessage, WindowRole, SyncChannel } from './sync-messages.ts'
+import type { WindowSyncMessage, PresentationWindowRole, WindowSyncChannel } from './window-sync-messages.ts'
 
 type Listener = (data: unknown) => void
 
 /** An in-memory `BroadcastChannel`: delivers each message to all other windows, asynchronously and in order. */
 class FakeBus {
   private readonly listeners = new Set<Listener>()
-  readonly sent: SyncMessage[] = []
-  readonly open = (listener: Listener): SyncChannel => {
+  readonly sent: WindowSyncMessage[] = []
+  readonly open = (listener: Listener): WindowSyncChannel => {
     this.listeners.add(listener)
     return {
       send: (message) => {
@@ -35,7 +35,7 @@ class TestWindow {
   workspace: Workspace | undefined
   private detach: () => void = () => undefined
 
-  constructor(bus: FakeBus, role: WindowRole, workspace?: Workspace) {
+  constructor(bus: FakeBus, role: PresentationWindowRole, workspace?: Workspace) {
     const positionSync = {
       read: (shown: Workspace) => {
         const part = this.parts.get(shown)
@@ -77,7 +77,7 @@ const settle = () => new Promise((resolve) => setTimeout(resolve, 30))
 
 let bus: FakeBus
 let windows: TestWindow[]
-const openWindow = (role: WindowRole, workspace?: Workspace): TestWindow => {
+const openWindow = (role: PresentationWindowRole, workspace?: Workspace): TestWindow => {
   const created = new TestWindow(bus, role, workspace)
   windows.push(created)
   return created
@@ -108,7 +108,7 @@ describe('two windows', () => {
 
   test('syncs the current lecture part', async () => {
     const { audience, speaker } = await startLecture()
-    const next = await openPreset('A1')
+    const next = await openPresetScenario('A1')
     speaker.parts.set(next, 1)
     speaker.show(next)
     await eventually(() => expect(audience.workspace?.origin.id).toBe('A1'))
@@ -265,7 +265,7 @@ describe('reconnecting windows', () => {
 
   test('changes that a window makes while joining are not broadcast', async () => {
     const { audience, speaker } = await startLecture()
-    const reopened = openWindow('audience', await openPreset('E1'))
+    const reopened = openWindow('audience', await openPresetScenario('E1'))
     reopened.player.setNarration('none')
     reopened.player.seek(500_000)
     reopened.player.seek(700_000)

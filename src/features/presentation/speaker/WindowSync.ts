@@ -1,37 +1,37 @@
 import type { StoreApi } from 'zustand'
-import type { RunEntry } from '../../../runtime/player/run-list.ts'
-import { applyPlayerPosition, getPlayerPosition } from '../../../runtime/player/sync.ts'
+import type { RunListEntry } from '../../../runtime/player/run-list.ts'
+import { applyPlayerPosition, getPlayerPosition } from '../../../runtime/player/position-sync.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { type PresentationState, presentationStore } from '../presentation-store.ts'
-import { FileError } from '../../saved-work/file-error.ts'
+import { FileOpenError } from '../../saved-work/file-error.ts'
 import { parseWorkspaceFile, type WorkspaceFile } from '../../saved-work/workspace-file.ts'
-import { areRunsEqual, markSaved } from '../../saved-work/unsaved-changes.ts'
+import { areRunsEqual, markWorkspaceSaved } from '../../saved-work/unsaved-changes.ts'
 import { isAbortError } from '../../../ui/state/long-task.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
 import {
-  parseSyncMessage,
-  type SyncMessage,
-  type WindowRole,
-  type SyncState,
-  type SyncChannel,
-  openSyncChannel,
-} from './sync-messages.ts'
-import { generateRecordId } from '../../saved-work/records.ts'
+  parseWindowSyncMessage,
+  type WindowSyncMessage,
+  type PresentationWindowRole,
+  type WindowSyncStateMessage,
+  type WindowSyncChannel,
+  openWindowSyncChannel,
+} from './window-sync-messages.ts'
+import { generateRecordId } from '../../saved-work/record-schemas.ts'
 import { useEffect, useMemo } from 'react'
-import { lecturePositionSync, type PositionSync } from '../../lecture/playback/sync.ts'
+import { lecturePositionSync, type LecturePositionSync } from '../../lecture/playback/position-sync.ts'
 import { useStableCallback } from '../../../ui/hooks/useStableCallback.ts'
 
 interface SyncOptions {
-  readonly role: WindowRole
+  readonly role: PresentationWindowRole
   readonly store: StoreApi<PresentationState>
-  readonly positionSync: PositionSync
+  readonly positionSync: LecturePositionSync
   /** Switches this window to another workspace. The caller then passes it to `attach`. */
   readonly showWorkspace: (workspace: Workspace) => void
 }
 
 interface RunsIdEntry {
   readonly runsId: string
-  readonly runs: readonly RunEntry[]
+  readonly runs: readonly RunListEntry[]
 }
 
 const BROADCAST_INTERVAL_MS = 500
@@ -46,7 +46,7 @@ const JOIN_WAIT_MS = 1000
  */
 export class WindowSync {
   private readonly id = generateRecordId()
-  private channel: SyncChannel | undefined
+  private channel: WindowSyncChannel | undefined
   private readonly options: SyncOptions
   /** The Lamport timestamp and the author of the latest change. */
   private timestamp = 0
@@ -58,9 +58,9 @@ export class WindowSync {
   /** The id of the runs that were last sent to or received from the other windows. */
   private sharedRunsId: string | undefined
   /** The newest received state whose runs have not been loaded yet. */
-  private pendingState: SyncState | undefined
+  private pendingState: WindowSyncStateMessage | undefined
   private loadingRunsId: string | undefined
-  private readonly peers = new Map<string, WindowRole>()
+  private readonly peers = new Map<string, PresentationWindowRole>()
   private readonly listeners = new Set<() => void>()
 
   constructor(options: SyncOptions) {
@@ -68,8 +68,8 @@ export class WindowSync {
   }
 
   /** Joins the lecture over the channel that `open` creates. Returns a function that disconnects. */
-  connect(open: (onMessage: (data: unknown) => void) => SyncChannel): () => void {
-    const channel = open((data) => this.receive(parseSyncMessage(data)))
+  connect(open: (onMessage: (data: unknown) => void) => WindowSyncChannel): () => void {
+    const channel = open((data) => this.receive(parseWindowSyncMessage(data)))
     this.channel = channel
     const unsubscribe = this.options.store.subscribe((state, previous) => {
       if (state.isBlackedOut !== previous.isBlackedOut) this.onLocalChange()
@@ -99,7 +99,7 @@ export class WindowSync {
     return unsubscribe
   }
 
-  countPeers(role: WindowRole): number {
+  countPeers(role: PresentationWindowRole): number {
     return [...this.peers.values()].filter((peerRole) => peerRole === role).length
   }
 
@@ -164,7 +164,7 @@ export class WindowSync {
     })
   }
 
-  private receive(message: SyncMessage | undefined): void {
+  private receive(message: WindowSyncMessage | undefined): void {
     if (!message) return
     const { from, role } = message
     const isNew = !this.peers.has(from)
@@ -181,12 +181,12 @@ export class WindowSync {
     if (message.type === 'state' && !this.isStale(message)) void this.handleState(message)
   }
 
-  private isStale({ turn: timestamp, by: author }: SyncState): boolean {
+  private isStale({ turn: timestamp, by: author }: WindowSyncStateMessage): boolean {
     const newest = this.pendingState ?? { turn: this.timestamp, by: this.author }
     return timestamp < newest.turn || (timestamp === newest.turn && author < newest.by)
   }
 
-  private async handleState(state: SyncState): Promise<void> {
+  private async handleState(state: WindowSyncStateMessage): Promise<void> {
     const { work: workspace, piece: runsId } = state
     if (this.workspace && this.getRunsId(this.workspace) === runsId) return this.applyState(state)
     this.pendingState = state
@@ -201,7 +201,7 @@ export class WindowSync {
     else this.options.showWorkspace(restored)
   }
 
-  private applyState(state: SyncState): void {
+  private applyState(state: WindowSyncStateMessage): void {
     this.isJoining = false
     this.timestamp = state.turn
     this.author = state.by
@@ -221,7 +221,7 @@ export class WindowSync {
 }
 
 /** Returns true if the player is at the given position. During playback, a small drift is tolerated. */
-function isInSync(player: Player, { standing, isPlaying }: SyncState): boolean {
+function isInSync(player: Player, { standing, isPlaying }: WindowSyncStateMessage): boolean {
   const { status, speed } = player.getState()
   if (isPlaying !== (status === 'playing')) return false
   const local = getPlayerPosition(player.session())
@@ -245,16 +245,16 @@ async function pack(workspace: Workspace): Promise<WorkspaceFile> {
 async function unpack(packed: unknown, current: Workspace | undefined): Promise<Workspace | undefined> {
   const [{ isSameWorkspaceFile }, { restoreWorkspace }] = await Promise.all([
     import('../../saved-work/serialize.ts'),
-    import('../../saved-work/deserialize.ts'),
+    import('../../saved-work/restore-workspace.ts'),
   ])
   try {
     const file = parseWorkspaceFile(packed, '')
     if (current && isSameWorkspaceFile(parseWorkspaceFile(await pack(current), ''), file)) return current
     const workspace = await restoreWorkspace(file, '')
-    markSaved(workspace)
+    markWorkspaceSaved(workspace)
     return workspace
   } catch (error) {
-    if (error instanceof FileError || isAbortError(error)) return undefined
+    if (error instanceof FileOpenError || isAbortError(error)) return undefined
     throw error
   }
 }
@@ -262,7 +262,7 @@ async function unpack(packed: unknown, current: Workspace | undefined): Promise<
 /** Keeps this window in sync with the lecture's other windows. Does nothing if `lectureId` is `null`. */
 export function useWindowSync(
   lectureId: string | null,
-  role: WindowRole,
+  role: PresentationWindowRole,
   workspace: Workspace | undefined,
   showWorkspace: (workspace: Workspace) => void,
 ): WindowSync {
@@ -274,7 +274,7 @@ export function useWindowSync(
   )
   useEffect(() => {
     if (lectureId === null) return undefined
-    const connect = () => sync.connect((onMessage) => openSyncChannel(lectureId, onMessage))
+    const connect = () => sync.connect((onMessage) => openWindowSyncChannel(lectureId, onMessage))
     let disconnect = connect()
     const controller = new AbortController()
     const { signal } = controller

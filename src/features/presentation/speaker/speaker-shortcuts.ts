@@ -1,9 +1,9 @@
 import type { Player } from '../../../runtime/player/player.ts'
-import { toggleCompare } from '../../runs/compare/compared-runs.ts'
-import { digitKeys, toggleBlackout } from '../shortcuts.ts'
-import { listenForShortcuts, controlHandlesKey } from '../../../ui/browser/keyboard-shortcuts.ts'
-import { useUi } from '../../../ui/state/ui-store.ts'
-import { setLoopEdge } from '../../../ui/timeline/stepping/playback-loop.ts'
+import { toggleRunComparison } from '../../runs/compare/compared-runs.ts'
+import { stopNumberKeyBindings, toggleBlackout } from '../shortcuts.ts'
+import { listenForShortcuts, focusedControlHandlesKey } from '../../../ui/browser/keyboard-shortcuts.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { setLoopEdgeAtPlayhead } from '../../../ui/timeline/stepping/playback-loop.ts'
 
 /** Plays or pauses, except at the end: playing then would start another run, which only the audience window does. */
 export function togglePlayback(player: Player): void {
@@ -22,18 +22,19 @@ const navigationKeys: Readonly<Record<string, (player: Player, step: (direction:
 const letterShortcuts: Readonly<Record<string, (player: Player) => void>> = {
   '.': togglePlayback,
   b: toggleBlackout,
-  x: toggleCompare,
-  '[': (player) => setLoopEdge(player, 'from'),
-  ']': (player) => setLoopEdge(player, 'to'),
+  x: toggleRunComparison,
+  '[': (player) => setLoopEdgeAtPlayhead(player, 'from'),
+  ']': (player) => setLoopEdgeAtPlayhead(player, 'to'),
   '\\': (player) => player.loop(null),
-  ...digitKeys,
+  ...stopNumberKeyBindings,
 }
 
 export const listenForSpeakerKeys = (player: Player, step: (direction: 1 | -1) => void): (() => void) =>
   listenForShortcuts(({ key, ctrlKey, metaKey }, focused) => {
     if (ctrlKey || metaKey) return undefined
-    if (focused.matches('input[type=number]') && controlHandlesKey(focused, key)) return undefined
+    if (focused.matches('input[type=number]') && focusedControlHandlesKey(focused, key)) return undefined
     if (key === ' ' && focused.matches('button, input')) return undefined
-    const action = navigationKeys[key] ?? (useUi.getState().letterKeys ? letterShortcuts[key.toLowerCase()] : undefined)
+    const action =
+      navigationKeys[key] ?? (useUiStore.getState().letterKeys ? letterShortcuts[key.toLowerCase()] : undefined)
     return action && (() => action(player, step))
   })

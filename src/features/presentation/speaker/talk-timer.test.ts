@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest'
 import {
-  getScheduleDelayMs,
+  getMsBehindTalkSchedule,
   formatTalkTime,
   getTalkElapsedMs,
   getTalkRemainingMs,
-  parseTalk,
-  type Talk,
+  parseStoredTalkTimer,
+  type TalkTimerState,
 } from './talk-timer.ts'
 
 const MINUTE_MS = 60_000
-const talk: Talk = { lecture: 'tuesday', beganAtMs: 1_000_000, targetMinutes: 45 }
+const talk: TalkTimerState = { lecture: 'tuesday', beganAtMs: 1_000_000, targetMinutes: 45 }
 
 describe('a 45-minute talk', () => {
   test('has one minute left after 44 minutes', () => {
@@ -33,7 +33,7 @@ test.each([
   ['ahead of schedule after 3 minutes', 3, -1],
   ['behind schedule after 12 minutes', 12, 2],
 ])('with parts of 4, 6 and 5 minutes, the second part is %s', (_, minutes, delayMinutes) => {
-  expect(getScheduleDelayMs([4, 6, 5], 1, minutes * MINUTE_MS)).toBe(delayMinutes * MINUTE_MS)
+  expect(getMsBehindTalkSchedule([4, 6, 5], 1, minutes * MINUTE_MS)).toBe(delayMinutes * MINUTE_MS)
 })
 
 test.each([
@@ -45,15 +45,15 @@ test.each([
   [64 * MINUTE_MS + 5000, '1:04:05'],
 ])('formats %d ms as %s', (ms, text) => expect(formatTalkTime(ms)).toBe(text))
 
-describe('parseTalk', () => {
+describe('parseStoredTalkTimer', () => {
   const stored = JSON.stringify(talk)
 
   test('restores the stored talk of the same lecture', () => {
-    expect(parseTalk('tuesday', stored, 5_000_000)).toEqual(talk)
+    expect(parseStoredTalkTimer('tuesday', stored, 5_000_000)).toEqual(talk)
   })
 
   test("keeps only the length of another lecture's talk", () => {
-    expect(parseTalk('friday', JSON.stringify({ ...talk, targetMinutes: 90 }), 7)).toEqual({
+    expect(parseStoredTalkTimer('friday', JSON.stringify({ ...talk, targetMinutes: 90 }), 7)).toEqual({
       lecture: 'friday',
       beganAtMs: 7,
       targetMinutes: 90,
@@ -62,6 +62,6 @@ describe('parseTalk', () => {
 
   test.each([null, '', '{', '{"lecture":"tuesday"}', JSON.stringify({ ...talk, targetMinutes: 1e9 })])(
     'starts a new 45-minute talk for the invalid data %j',
-    (text) => expect(parseTalk('tuesday', text, 7)).toEqual({ ...talk, beganAtMs: 7 }),
+    (text) => expect(parseStoredTalkTimer('tuesday', text, 7)).toEqual({ ...talk, beganAtMs: 7 }),
   )
 })

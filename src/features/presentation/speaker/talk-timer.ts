@@ -1,22 +1,23 @@
-import { joinLecture } from '../presentation-store.ts'
+import { joinWindowToLecture } from '../presentation-store.ts'
 import * as v from 'valibot'
-import { integerRangeSchema } from '../../../core/engine/schema.ts'
+import { integerRangeSchema } from '../../../core/engine/schema-primitives.ts'
 import { tryParseJson, webStorageItem } from '../../../ui/browser/web-storage.ts'
 
 /** The timer is in `localStorage`, so that it survives closing any window. */
 const storage = webStorageItem('localStorage', 'faultline.talk')
 
-export const loadTalk = (lecture: string): Talk => parseTalk(lecture, storage.read(), Date.now())
-export const saveTalk = (talk: Talk): void => storage.write(JSON.stringify(talk))
+export const loadTalkTimer = (lecture: string): TalkTimerState =>
+  parseStoredTalkTimer(lecture, storage.read(), Date.now())
+export const saveTalkTimer = (talk: TalkTimerState): void => storage.write(JSON.stringify(talk))
 
 /** Starts the talk timer now, even if the speaker window is not open yet. */
 export function startTalkTimer(): void {
-  const lecture = joinLecture()
-  saveTalk({ ...loadTalk(lecture), beganAtMs: Date.now() })
+  const lecture = joinWindowToLecture()
+  saveTalkTimer({ ...loadTalkTimer(lecture), beganAtMs: Date.now() })
 }
 
 /** The wall-clock timer of a talk. */
-export interface Talk {
+export interface TalkTimerState {
   readonly lecture: string
   /** The start time, as returned by `Date.now()`. */
   readonly beganAtMs: number
@@ -32,21 +33,21 @@ const talkSchema = v.strictObject({
 })
 
 /** Returns the stored talk if it belongs to `lecture`, or else a new one with the stored length (default 45 minutes). */
-export function parseTalk(lecture: string, json: string | null, nowMs: number): Talk {
+export function parseStoredTalkTimer(lecture: string, json: string | null, nowMs: number): TalkTimerState {
   const result = v.safeParse(talkSchema, tryParseJson(json))
   if (result.success && result.output.lecture === lecture) return result.output
   return { lecture, beganAtMs: nowMs, targetMinutes: result.success ? result.output.targetMinutes : 45 }
 }
 
 /** Returns the time since the talk began. Never negative, even if the system clock was set back. */
-export const getTalkElapsedMs = ({ beganAtMs }: Talk, nowMs: number): number => Math.max(0, nowMs - beganAtMs)
+export const getTalkElapsedMs = ({ beganAtMs }: TalkTimerState, nowMs: number): number => Math.max(0, nowMs - beganAtMs)
 
 /** Returns the time left in the talk, which is negative once it has overrun. */
-export const getTalkRemainingMs = (talk: Talk, nowMs: number): number =>
+export const getTalkRemainingMs = (talk: TalkTimerState, nowMs: number): number =>
   talk.targetMinutes * 60_000 - getTalkElapsedMs(talk, nowMs)
 
 /** Returns how far `part` is behind schedule (negative if ahead). `minutes` is the planned length of each part. */
-export function getScheduleDelayMs(minutes: readonly number[], part: number, elapsedMs: number): number {
+export function getMsBehindTalkSchedule(minutes: readonly number[], part: number, elapsedMs: number): number {
   const endOf = (count: number) => minutes.slice(0, count).reduce((sum, partMinutes) => sum + partMinutes, 0) * 60_000
   return Math.max(0, elapsedMs - endOf(part + 1)) + Math.min(0, elapsedMs - endOf(part))
 }

@@ -1,6 +1,6 @@
 import { Button } from '../../../ui/components/Button.tsx'
 import { usePlayer, usePlayerState } from '../../../ui/state/usePlayer.ts'
-import { toggleCompare } from './compared-runs.ts'
+import { toggleRunComparison } from './compared-runs.ts'
 import { strings } from './strings.ts'
 
 export function CompareButton() {
@@ -12,7 +12,7 @@ export function CompareButton() {
       variant="outline"
       className="text-14 aria-pressed:bg-ink aria-pressed:text-bg"
       aria-pressed={beside !== undefined}
-      onClick={() => toggleCompare(player)}
+      onClick={() => toggleRunComparison(player)}
     >
       {strings.compare()}
     </Button>

@@ -1,19 +1,19 @@
 import type { RunDifference } from '../../../view-model/narration/compare/node-differences.ts'
 import { diffRunSetups } from '../../../view-model/narration/compare/setup-differences.ts'
-import { InlineForm } from '../../../ui/components/InlineForm.tsx'
+import { SingleFieldForm } from '../../../ui/components/SingleFieldForm.tsx'
 import { DrawerPanel } from '../../../ui/components/DrawerPanel.tsx'
-import { Section } from '../../../ui/components/Section.tsx'
-import { useUi } from '../../../ui/state/ui-store.ts'
+import { TitledSection } from '../../../ui/components/TitledSection.tsx'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { usePlayer, usePlayerSelector, usePlayerState, useWorkspace } from '../../../ui/state/usePlayer.ts'
-import { diffComparedNodes } from './CompareSide.tsx'
+import { diffComparedNodes } from './ComparedRunPane.tsx'
 import { getRunLabel, useComparedRuns } from './compared-runs.ts'
 import { RunResultTables, ComparisonTable } from './RunResultTables.tsx'
 import { strings } from './strings.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { Button } from '../../../ui/components/Button.tsx'
-import { showOpenError } from '../../share/open-link.ts'
+import { showFileOrLinkError } from '../../share/open-link.ts'
 import { openSharedLink } from '../../../ui/state/workspace.ts'
-import { compareWithVariant } from '../../../ui/state/variant-runs.ts'
+import { compareWithVariant } from '../../../ui/state/fix-variant-runs.ts'
 
 const MAX_DIFFS_PER_NODE = 6
 
@@ -25,7 +25,7 @@ export function ComparePanel() {
   const player = usePlayer()
   const pair = useComparedRuns()
   const nodes = usePlayerSelector(() => diffComparedNodes(player))
-  const openDrawer = useUi((ui) => ui.openDrawer)
+  const openDrawer = useUiStore((ui) => ui.openDrawer)
   const close = () => openDrawer(null)
   if (!pair) return null
   const [a, b] = pair
@@ -34,14 +34,14 @@ export function ComparePanel() {
   return (
     <DrawerPanel title={strings.inDetail()} onClose={close}>
       <RunResultTables pair={pair} />
-      <Section title={strings.setup()}>
+      <TitledSection title={strings.setup()}>
         {setupDiffs.length === 0 ? (
           <p className="text-14 text-muted">{strings.setupSame()}</p>
         ) : (
           <ComparisonTable caption={strings.setup()} rows={toRows(setupDiffs)} headers={headers} />
         )}
-      </Section>
-      <Section title={strings.states()}>
+      </TitledSection>
+      <TitledSection title={strings.states()}>
         {nodes.length === 0 && <p className="text-14 text-muted">{strings.statesSame()}</p>}
         {nodes.map(({ node, name, differences }) => (
           <div key={node} className="mb-4">
@@ -58,7 +58,7 @@ export function ComparePanel() {
             )}
           </div>
         ))}
-      </Section>
+      </TitledSection>
       <OtherRuns />
     </DrawerPanel>
   )
@@ -66,10 +66,10 @@ export function ComparePanel() {
 
 function OtherRuns() {
   return (
-    <Section title={strings.addRun()}>
+    <TitledSection title={strings.addRun()}>
       <Variants />
       <FromLink />
-    </Section>
+    </TitledSection>
   )
 }
 
@@ -110,11 +110,11 @@ function FromLink() {
       player.addRun(other.run(), { title: strings.linkTitle(), source })
       player.compare(shown)
     } catch (error) {
-      void showOpenError(error)
+      void showFileOrLinkError(error)
     }
   }
   return (
-    <InlineForm
+    <SingleFieldForm
       label={strings.linkLabel()}
       submitLabel={strings.linkOpen()}
       urlPlaceholder={strings.linkLabel()}

@@ -2,16 +2,16 @@ import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
 import { usePlayerState, usePlayerSelector, useWorkspace, usePlayer } from '../../../ui/state/usePlayer.ts'
 import './compare.css'
 import { useComparedRuns, stopComparing, getRunLabel, getComparedSnapshots } from './compared-runs.ts'
-import { diffComparedNodes, CompareSide } from './CompareSide.tsx'
+import { diffComparedNodes, ComparedRunPane } from './ComparedRunPane.tsx'
 import { ViolationIcon, Icon } from '../../../ui/components/Icon.tsx'
-import { formatList } from '../../../view-model/scene/display-names.ts'
-import { type OutcomeSummary, summarizeOutcomes } from '../../../view-model/narration/compare/outcomes.ts'
+import { formatList } from '../../../view-model/scene/format-names-and-times.ts'
+import { type RunOutcomeSummary, summarizeComparedRuns } from '../../../view-model/narration/compare/outcomes.ts'
 import { strings } from './strings.ts'
-import { isAuthoredRun } from '../../../core/engine/user-edits.ts'
-import { isFixedVersion } from '../../../ui/state/variant-runs.ts'
+import { isUneditedRun } from '../../../core/engine/user-script-edits.ts'
+import { isSameRunWithFix } from '../../../ui/state/fix-variant-runs.ts'
 import { useEffect } from 'react'
-import { useUi } from '../../../ui/state/ui-store.ts'
-import type { RunEntry } from '../../../runtime/player/run-list.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import type { RunListEntry } from '../../../runtime/player/run-list.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 
@@ -28,16 +28,16 @@ export function CompareSides() {
       {isPhone && <SideSwitch pair={pair} />}
       <div className="compare-sides">
         {sides.map((entry, index) => (
-          <CompareSide key={entry.id} entry={entry}>
+          <ComparedRunPane key={entry.id} entry={entry}>
             <SideOutcome summary={summaries?.[pair.indexOf(entry)]} isFirst={index === 0} />
-          </CompareSide>
+          </ComparedRunPane>
         ))}
       </div>
     </>
   )
 }
 
-function SideOutcome({ summary, isFirst }: { summary: OutcomeSummary | undefined; isFirst: boolean }) {
+function SideOutcome({ summary, isFirst }: { summary: RunOutcomeSummary | undefined; isFirst: boolean }) {
   // If the outcomes are the same, say so only once.
   if (!summary) return <p className="compare-verdict text-16 text-muted">{isFirst && strings.noDifference()}</p>
   const { tone, text, cost, broken, why } = summary
@@ -76,14 +76,14 @@ const formatRemainingViolations = (violated: readonly string[], why: string | un
     : strings.remainingViolations({ promises: formatGuarantees(violated) })
 
 /** Returns both runs' outcomes up to the playhead, or `undefined` if they do not differ meaningfully. */
-function useOutcomeSummaries(): readonly [OutcomeSummary, OutcomeSummary] | undefined {
+function useOutcomeSummaries(): readonly [RunOutcomeSummary, RunOutcomeSummary] | undefined {
   const workspace = useWorkspace()
   return usePlayerSelector((player) => {
     const [a, b] = getComparedSnapshots(player)
-    const summaries = a && b && summarizeOutcomes(a, b)
+    const summaries = a && b && summarizeComparedRuns(a, b)
     if (!summaries) return undefined
     // Trust the author that the fix is an improvement, even if it removes no violation.
-    const isFix = isAuthoredRun(a.run.plan) && isFixedVersion(a.run, b.run, workspace)
+    const isFix = isUneditedRun(a.run.plan) && isSameRunWithFix(a.run, b.run, workspace)
     const isBetter = isFix && summaries[1].tone === 'plain' && !summaries[1].isNeutral
     return isBetter ? [summaries[0], { ...summaries[1], tone: 'kept' }] : summaries
   })
@@ -93,13 +93,13 @@ function HighlightDifferingNodes() {
   const ids = usePlayerSelector((player) => diffComparedNodes(player).map(({ node }) => node))
   const key = ids.join()
   useEffect(() => {
-    useUi.setState({ differingNodes: new Set(key === '' ? [] : key.split(',')) })
+    useUiStore.setState({ differingNodes: new Set(key === '' ? [] : key.split(',')) })
   }, [key])
-  useEffect(() => () => useUi.setState({ differingNodes: new Set() }), [])
+  useEffect(() => () => useUiStore.setState({ differingNodes: new Set() }), [])
   return null
 }
 
-function SideSwitch({ pair }: { pair: readonly [RunEntry, RunEntry] }) {
+function SideSwitch({ pair }: { pair: readonly [RunListEntry, RunListEntry] }) {
   const player = usePlayer()
   const { runs, shown } = usePlayerState()
   return (

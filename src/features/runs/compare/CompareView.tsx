@@ -1,16 +1,16 @@
 import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
 import { usePlayerState, usePlayer, useWorkspace, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
-import { useComparedRuns, stopComparing, getComparedRuns, getComparedIndexes, getRunLabel } from './compared-runs.ts'
+import { useComparedRuns, stopComparing, getComparedRuns, getComparedRunIndexes, getRunLabel } from './compared-runs.ts'
 import { CompareSides } from './CompareSides.tsx'
 import type { CSSProperties } from 'react'
-import type { RunEntry } from '../../../runtime/player/run-list.ts'
+import type { RunListEntry } from '../../../runtime/player/run-list.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { Button } from '../../../ui/components/Button.tsx'
-import { useUi } from '../../../ui/state/ui-store.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { type FixCost, useFixCost } from './fix-cost.ts'
-import { isFixedVersion } from '../../../ui/state/variant-runs.ts'
+import { isSameRunWithFix } from '../../../ui/state/fix-variant-runs.ts'
 import { strings } from './strings.ts'
-import { formatTime } from '../../../view-model/scene/display-names.ts'
+import { formatTime } from '../../../view-model/scene/format-names-and-times.ts'
 import {
   haveSameInitialState,
   describeDivergence,
@@ -33,10 +33,10 @@ export function CompareView() {
   )
 }
 
-function CompareFooter({ pair: [a, b] }: { pair: readonly [RunEntry, RunEntry] }) {
+function CompareFooter({ pair: [a, b] }: { pair: readonly [RunListEntry, RunListEntry] }) {
   const player = usePlayer()
-  const openDrawer = useUi((ui) => ui.openDrawer)
-  const isFix = isFixedVersion(a.run, b.run, useWorkspace())
+  const openDrawer = useUiStore((ui) => ui.openDrawer)
+  const isFix = isSameRunWithFix(a.run, b.run, useWorkspace())
   const cost = useFixCost(isFix ? [a, b] : undefined)
   return (
     <section aria-label={cost ? strings.fixCost() : strings.divergence()} className="compare-outcome">
@@ -68,7 +68,7 @@ function CompareFooter({ pair: [a, b] }: { pair: readonly [RunEntry, RunEntry] }
 }
 
 /** Leaves the comparison and rewinds the fixed run, so that the user can inject faults. */
-function tryToBreak(player: Player, entry: RunEntry): void {
+function tryToBreak(player: Player, entry: RunListEntry): void {
   const index = player.getState().runs.indexOf(entry)
   player.compare(null)
   player.show(index)
@@ -127,7 +127,7 @@ function DivergenceNote({ isDetailed }: { isDetailed: boolean }) {
 /** Seeks to the current run's first diverging event or, if it has none yet, to that of the other run. */
 function seekToDivergence(player: Player, { at, a, b }: TraceDivergence): void {
   const state = player.getState()
-  const { first } = getComparedIndexes(state)?.[0] === state.shown ? a : b
+  const { first } = getComparedRunIndexes(state)?.[0] === state.shown ? a : b
   const { timeline } = player.run()
   player.seekToMoment(first ? timeline.momentOfStep(first.step) : timeline.momentAt(at))
 }

@@ -1,6 +1,6 @@
 import { translate } from '../../../lib/i18n.ts'
 import { usePlayerState, useWorkspace } from '../../../ui/state/usePlayer.ts'
-import { hasFixApplied } from '../../../ui/state/variant-runs.ts'
+import { hasFixApplied } from '../../../ui/state/fix-variant-runs.ts'
 import { strings } from './strings.ts'
 
 /** Labels the stage when the fixed run is shown alone, since it looks the same as the original. */

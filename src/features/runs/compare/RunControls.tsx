@@ -1,13 +1,13 @@
 import { usePlayerState, usePlayer } from '../../../ui/state/usePlayer.ts'
 import { ShowFixButton } from '../../lesson/compare-fix.tsx'
 import { useId } from 'react'
-import { formatTime } from '../../../view-model/scene/display-names.ts'
+import { formatTime } from '../../../view-model/scene/format-names-and-times.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { CompareButton } from './CompareButton.tsx'
 import { getRunLabel } from './compared-runs.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
-import { useUi } from '../../../ui/state/ui-store.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { strings } from '../../../ui/timeline/transport/strings.ts'
 
 export function RunControls() {
@@ -62,8 +62,8 @@ function RunSelector() {
 }
 
 function TreeButton() {
-  const isOpen = useUi(({ drawer }) => drawer === 'runs')
-  const openDrawer = useUi((ui) => ui.openDrawer)
+  const isOpen = useUiStore(({ drawer }) => drawer === 'runs')
+  const openDrawer = useUiStore((ui) => ui.openDrawer)
   return (
     <Button
       className="px-2"

@@ -1,19 +1,19 @@
 import { useState, type ReactNode } from 'react'
 import type { Verdict } from '../../../core/checkers/verdict.ts'
-import type { Plan } from '../../../core/engine/plan.ts'
-import type { RunEntry } from '../../../runtime/player/run-list.ts'
+import type { Plan } from '../../../core/engine/run-plan.ts'
+import type { RunListEntry } from '../../../runtime/player/run-list.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import { formatTime } from '../../../view-model/scene/display-names.ts'
+import { formatTime } from '../../../view-model/scene/format-names-and-times.ts'
 import { metricsAt, verdictsAt } from '../../../runtime/verdicts.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
-import { Section } from '../../../ui/components/Section.tsx'
+import { TitledSection } from '../../../ui/components/TitledSection.tsx'
 import { usePlayer, usePlayerSelector, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { getMetricLabel, formatNumber } from '../../../view-model/narration/format-metrics.ts'
 import { getRunLabel, getComparedSnapshots } from './compared-runs.ts'
 import { useFixCost } from './fix-cost.ts'
-import { isFixedVersion } from '../../../ui/state/variant-runs.ts'
+import { isSameRunWithFix } from '../../../ui/state/fix-variant-runs.ts'
 import { strings } from './strings.ts'
 
 function getResults(player: Player) {
@@ -41,12 +41,12 @@ function getResults(player: Player) {
 }
 
 /** Tables of both runs' guarantees and metrics. By default, shows only rows that differ or are violated. */
-export function RunResultTables({ pair: [a, b] }: { pair: readonly [RunEntry, RunEntry] }) {
+export function RunResultTables({ pair: [a, b] }: { pair: readonly [RunListEntry, RunListEntry] }) {
   const player = usePlayer()
   const [showsAll, setShowsAll] = useState(false)
   const { guarantees, metrics } = usePlayerSelector(() => getResults(player))
   const notable = guarantees.filter((row) => row.a?.holds !== row.b?.holds || row.a?.holds === false)
-  const cost = useFixCost(isFixedVersion(a.run, b.run, useWorkspace()) ? [a, b] : undefined)?.metric
+  const cost = useFixCost(isSameRunWithFix(a.run, b.run, useWorkspace()) ? [a, b] : undefined)?.metric
   const differing = metrics.filter((row) => row.a !== row.b || row.name === cost?.name)
   const headers = [getRunLabel(a), getRunLabel(b)] as const
   const toMetricRow = ({ name, ...row }: (typeof metrics)[number]) => {
@@ -65,7 +65,7 @@ export function RunResultTables({ pair: [a, b] }: { pair: readonly [RunEntry, Ru
   }
   return (
     <>
-      <Section title={strings.guarantees()}>
+      <TitledSection title={strings.guarantees()}>
         <ComparisonTable
           caption={strings.guarantees()}
           headers={headers}
@@ -76,8 +76,8 @@ export function RunResultTables({ pair: [a, b] }: { pair: readonly [RunEntry, Ru
             b: <VerdictCell verdict={row.b} plan={b.run.plan} />,
           }))}
         />
-      </Section>
-      <Section title={strings.metrics()}>
+      </TitledSection>
+      <TitledSection title={strings.metrics()}>
         <ComparisonTable
           caption={strings.metrics()}
           headers={headers}
@@ -86,7 +86,7 @@ export function RunResultTables({ pair: [a, b] }: { pair: readonly [RunEntry, Ru
         <Button variant="link" className="text-14" onClick={() => setShowsAll(!showsAll)}>
           {showsAll ? strings.differingMetrics() : strings.allMetrics()}
         </Button>
-      </Section>
+      </TitledSection>
     </>
   )
 }

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { scenarioIds } from '../../../content/scenario-registry.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import { openPreset } from '../../../ui/state/workspace.ts'
+import { openPresetScenario } from '../../../ui/state/workspace.ts'
 import { hasUserChanges } from '../../saved-work/unsaved-changes.ts'
-import { findAuthoredAndEdited } from '../../lesson/counterfactual/authored-run.ts'
+import { findAuthoredAndEditedRuns } from '../../lesson/counterfactual/authored-run.ts'
 import { isAtLessonEnd } from '../../lesson/lesson-end.ts'
 import {
   haveSameInitialState,
@@ -11,8 +11,8 @@ import {
   findRunDivergence,
 } from '../../../view-model/narration/compare/trace-divergence.ts'
 import { stopComparing, getComparedRuns } from './compared-runs.ts'
-import { hasFixApplied, getFixedRun, compareWithVariant } from '../../../ui/state/variant-runs.ts'
-import { summarizeOutcomes } from '../../../view-model/narration/compare/outcomes.ts'
+import { hasFixApplied, getRunWithFixApplied, compareWithVariant } from '../../../ui/state/fix-variant-runs.ts'
+import { summarizeComparedRuns } from '../../../view-model/narration/compare/outcomes.ts'
 
 function getPair(player: Player) {
   const pair = getComparedRuns(player.getState())
@@ -21,7 +21,7 @@ function getPair(player: Player) {
 }
 
 async function openComparedWithFix(id: string, variant?: string) {
-  const workspace = await openPreset(id, variant)
+  const workspace = await openPresetScenario(id, variant)
   const { player, origin } = workspace
   while (player.getState().status !== 'ended') {
     player.seekToEnd()
@@ -45,7 +45,7 @@ test.each([
   expect(player.run()).toBe(original)
   expect(isAtLessonEnd(player.getState())).toBe(true)
   expect(hasUserChanges(workspace)).toBe(false)
-  expect(findAuthoredAndEdited(workspace)).toEqual({ authored: 0, edited: 1 })
+  expect(findAuthoredAndEditedRuns(workspace)).toEqual({ authored: 0, edited: 1 })
 })
 
 test('the fixed run is still recognized when shown alone, even after an intervention', async () => {
@@ -53,7 +53,7 @@ test('the fixed run is still recognized when shown alone, even after an interven
   const { player } = workspace
   player.compare(null)
   expect(hasFixApplied(player.run(), workspace)).toBe(true)
-  expect(findAuthoredAndEdited(workspace)).toEqual({ authored: 0, edited: 1 })
+  expect(findAuthoredAndEditedRuns(workspace)).toEqual({ authored: 0, edited: 1 })
   player.seek(1_000_000)
   player.intervene({ do: 'crash', node: 'n2' })
   expect(hasFixApplied(player.run(), workspace)).toBe(true)
@@ -61,7 +61,7 @@ test('the fixed run is still recognized when shown alone, even after an interven
 })
 
 test.each(scenarioIds)('%s: the original run is not recognized as fixed', async (id) => {
-  const workspace = await openPreset(id)
+  const workspace = await openPresetScenario(id)
   expect(hasFixApplied(workspace.player.run(), workspace)).toBe(false)
 })
 
@@ -71,7 +71,7 @@ test('reports the violations that remain after the fix, with their explanation',
     run.timeline.advanceTo(run.plan.endsAt)
     return { run, moment: run.timeline.momentAt(run.plan.endsAt) }
   })
-  const fixed = a && b && summarizeOutcomes(a, b)?.[1]
+  const fixed = a && b && summarizeComparedRuns(a, b)?.[1]
   expect(fixed).toMatchObject({
     tone: 'kept',
     broken: ['One writer at a time'],
@@ -85,7 +85,7 @@ test('K3: runs with different initial data diverge at time 0 and have a neutral 
   expect(haveSameInitialState(getPair(player))).toBe(false)
   expect(findRunDivergence(getPair(player))?.at).toBe(0)
   const [a, b] = player.getState().runs.map(({ run }) => ({ run, moment: run.timeline.momentAt(20_000) }))
-  expect(a && b && summarizeOutcomes(a, b)?.[1]).toMatchObject({ text: 'S1 has 318 keys.', isNeutral: true })
+  expect(a && b && summarizeComparedRuns(a, b)?.[1]).toMatchObject({ text: 'S1 has 318 keys.', isNeutral: true })
 })
 
 test('E3: runs with the same initial state diverge after time 0', async () => {
@@ -98,7 +98,7 @@ test.each([
   ['D10', 'good-clocks', "the same intervention sets S1's clock to a different time", 50],
   ['G8', 'fixed', 'S1 stores the same like in a different counter', 1107],
 ])('%s %s: the runs diverge when %s', async (id, variant, _label, ms) => {
-  const workspace = await openPreset(id)
+  const workspace = await openPresetScenario(id)
   const { player, origin } = workspace
   const other = origin.variants?.find((candidate) => candidate.id === variant)
   if (!other) throw new Error('unknown variant')
@@ -112,12 +112,12 @@ test.each([
 })
 
 test('D7: describes a divergence by the timestamps that differ', async () => {
-  const workspace = await openPreset('D7')
+  const workspace = await openPresetScenario('D7')
   const { player } = workspace
   player.seek(1_020_000)
   player.intervene({ do: 'crash', node: 'S1' })
   const run = player.run()
-  const fixed = getFixedRun(run, workspace)
+  const fixed = getRunWithFixApplied(run, workspace)
   if (!fixed) throw new Error('expected D7 to have a fix')
   const editedIndex = player.getState().shown
   player.addRun(fixed, { title: 'fixed' })
@@ -131,7 +131,7 @@ test('D7: describes a divergence by the timestamps that differ', async () => {
 })
 
 test('describes a divergence once if both events have the same text', async () => {
-  const { plan } = (await openPreset('D7')).player.run()
+  const { plan } = (await openPresetScenario('D7')).player.run()
   const first = { at: 840_000, step: 9, text: 'S1 sends ok to Ana.' }
   const branch = { first, notable: undefined }
   expect(describeDivergence({ at: first.at, a: branch, b: branch }, plan)).toEqual([

@@ -1,38 +1,38 @@
-import { isAuthoredRun } from '../../../core/engine/user-edits.ts'
-import type { RunEntry } from '../../../runtime/player/run-list.ts'
+import { isUneditedRun } from '../../../core/engine/user-script-edits.ts'
+import type { RunListEntry } from '../../../runtime/player/run-list.ts'
 import type { Player, PlayerState } from '../../../runtime/player/player.ts'
-import type { RunSnapshot } from '../../../view-model/narration/compare/outcomes.ts'
+import type { ComparedRunAtMoment } from '../../../view-model/narration/compare/outcomes.ts'
 import { translate } from '../../../lib/i18n.ts'
-import { useUi } from '../../../ui/state/ui-store.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { usePlayerState } from '../../../ui/state/usePlayer.ts'
 import { strings } from './strings.ts'
 
-export function getComparedIndexes({ shown, beside }: PlayerState): readonly [number, number] | undefined {
+export function getComparedRunIndexes({ shown, beside }: PlayerState): readonly [number, number] | undefined {
   if (!beside) return undefined
   return shown < beside.index ? [shown, beside.index] : [beside.index, shown]
 }
 
 /** Returns the two compared runs, oldest first, or `undefined` if no comparison is active. */
-export function getComparedRuns(state: PlayerState): readonly [RunEntry, RunEntry] | undefined {
-  const [a, b] = (getComparedIndexes(state) ?? []).map((index) => state.runs[index])
+export function getComparedRuns(state: PlayerState): readonly [RunListEntry, RunListEntry] | undefined {
+  const [a, b] = (getComparedRunIndexes(state) ?? []).map((index) => state.runs[index])
   return a && b && [a, b]
 }
 
 export const useComparedRuns = () => getComparedRuns(usePlayerState())
 
-export function getComparedSnapshots(player: Player): readonly RunSnapshot[] {
+export function getComparedSnapshots(player: Player): readonly ComparedRunAtMoment[] {
   const state = player.getState()
-  return (getComparedIndexes(state) ?? []).flatMap((index) => {
+  return (getComparedRunIndexes(state) ?? []).flatMap((index) => {
     const run = state.runs[index]?.run
     const moment = index === state.shown ? state.moment : state.beside?.moment
     return run && moment ? [{ run, moment }] : []
   })
 }
 
-export function getRunLabel({ id, name, title, run }: RunEntry): string {
+export function getRunLabel({ id, name, title, run }: RunListEntry): string {
   if (name !== '') return name
   if (title !== undefined) return capitalize(translate(title))
-  return isAuthoredRun(run.plan) ? strings.authored() : strings.run({ id })
+  return isUneditedRun(run.plan) ? strings.authored() : strings.run({ id })
 }
 
 const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
@@ -48,7 +48,7 @@ function pickRunToCompare({ runs, shown }: PlayerState): number | undefined {
   return other?.index
 }
 
-const isFix = (entry: RunEntry | undefined): boolean => entry?.kind === 'fix'
+const isFix = (entry: RunListEntry | undefined): boolean => entry?.kind === 'fix'
 
 /** Ends the comparison. After comparing with a fix, shows the unfixed run, at its end if that was reached. */
 export function stopComparing(player: Player): void {
@@ -61,10 +61,10 @@ export function stopComparing(player: Player): void {
   if (hasFix && run && frontier && frontier.at >= run.plan.endsAt) player.seekToEnd()
 }
 
-export function toggleCompare(player: Player): void {
+export function toggleRunComparison(player: Player): void {
   const state = player.getState()
   if (state.beside) return stopComparing(player)
   const other = pickRunToCompare(state)
-  if (other === undefined) return useUi.getState().showToast({ text: strings.onlyOne() })
+  if (other === undefined) return useUiStore.getState().showToast({ text: strings.onlyOne() })
   player.compare(other)
 }

@@ -1,16 +1,16 @@
-import { isAuthoredRun, isSameRun } from '../../../core/engine/user-edits.ts'
-import { createPlan } from '../../../core/engine/plan.ts'
+import { isUneditedRun, isSameRun } from '../../../core/engine/user-script-edits.ts'
+import { createRunPlan } from '../../../core/engine/run-plan.ts'
 import type { Run } from '../../../runtime/run.ts'
-import { metricsAt, getVariantCost } from '../../../runtime/verdicts.ts'
+import { metricsAt, getFixTradeOffCost } from '../../../runtime/verdicts.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { getMetricName, formatNumber } from '../../../view-model/narration/format-metrics.ts'
 import { strings } from './strings.ts'
 import { useEffect, useReducer } from 'react'
-import type { RunEntry } from '../../../runtime/player/run-list.ts'
+import type { RunListEntry } from '../../../runtime/player/run-list.ts'
 import { usePlayerState, useWorkspace } from '../../../ui/state/usePlayer.ts'
-import { recordRun } from '../../../ui/state/time-slicing.ts'
-import { LimitExceededError } from '../../../core/engine/errors.ts'
+import { simulateRunTimeSliced } from '../../../ui/state/time-slicing.ts'
+import { InputLimitExceededError } from '../../../core/engine/scenario-errors.ts'
 
 /** The cost of a scenario's fix, such as higher latency or lower availability. */
 export interface FixCost {
@@ -33,11 +33,11 @@ export function computeFixCost(broken: Run, fixed: Run, { origin }: Pick<Workspa
   const fix = origin.variants?.find(({ id }) => id === 'fixed')
   const { protocol } = broken.plan
   const [before, after] = [broken, fixed].map(getFinalMetrics)
-  const cost = fix && getVariantCost(fix, protocol, before ?? {}, after ?? {})
+  const cost = fix && getFixTradeOffCost(fix, protocol, before ?? {}, after ?? {})
   if (!fix?.price || !cost) return undefined
   // The author's text is only valid for the unedited scenario and its fix.
   const isAuthored =
-    isAuthoredRun(broken.plan) && isSameRun(broken.plan.authored, createPlan(origin, protocol).scenario)
+    isUneditedRun(broken.plan) && isSameRun(broken.plan.authored, createRunPlan(origin, protocol).scenario)
   if ('words' in cost) return isAuthored ? { text: translate(cost.words) } : undefined
   const { name, unit } = cost
   if (cost.broken === null || cost.fixed === null) return undefined
@@ -94,7 +94,7 @@ const DELAY_MS = 100
  * Returns the cost of the fix over both complete runs. `pair` is the run without and with the fix. Returns `undefined`
  * while computing, and while playback is at a stop.
  */
-export function useFixCost(pair: readonly [RunEntry, RunEntry] | undefined): FixCost | undefined {
+export function useFixCost(pair: readonly [RunListEntry, RunListEntry] | undefined): FixCost | undefined {
   const workspace = useWorkspace()
   const { stop } = usePlayerState()
   const [, rerender] = useReducer((count: number) => count + 1, 0)
@@ -103,11 +103,11 @@ export function useFixCost(pair: readonly [RunEntry, RunEntry] | undefined): Fix
     if (!broken || !fixed || cache.has(fixed)) return undefined
     const measure = async () => {
       try {
-        for (const run of [broken, fixed]) await recordRun(run)
+        for (const run of [broken, fixed]) await simulateRunTimeSliced(run)
         cache.set(fixed, computeFixCost(broken, fixed, workspace))
         rerender()
       } catch (error) {
-        if (!(error instanceof LimitExceededError)) throw error
+        if (!(error instanceof InputLimitExceededError)) throw error
       }
     }
     const timer = setTimeout(() => void measure(), DELAY_MS)

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
 import { getAtRiskWrites } from '../../../ui/state/at-risk-writes.ts'
 import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
-import { createOpKindLookup } from '../../../core/checkers/operations.ts'
+import { createOpKindLookup } from '../../../core/checkers/operation-predicates.ts'
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { Run } from '../../../runtime/run.ts'
-import { runToEnd, type FinishedRun } from '../../../runtime/verdicts.ts'
-import { openPreset } from '../../../ui/state/workspace.ts'
+import { runScenarioHeadless, type HeadlessRunResult } from '../../../runtime/verdicts.ts'
+import { openPresetScenario } from '../../../ui/state/workspace.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { computeFixCost } from './fix-cost.ts'
-import { getFixedRun } from '../../../ui/state/variant-runs.ts'
-import { summarizeOutcomes, type RunSnapshot } from '../../../view-model/narration/compare/outcomes.ts'
+import { getRunWithFixApplied } from '../../../ui/state/fix-variant-runs.ts'
+import { summarizeComparedRuns, type ComparedRunAtMoment } from '../../../view-model/narration/compare/outcomes.ts'
 
 /** Tests the outcome summaries and the fix cost shown for each scenario and its fix. */
 
@@ -18,9 +18,9 @@ const scenarios = await Promise.all(scenarioIds.map(loadScenario))
 const fixableIds = scenarios.flatMap(({ id, logs }) => (logs === undefined ? [id] : []))
 
 async function compare(id: string) {
-  const workspace = await openPreset(id)
+  const workspace = await openPresetScenario(id)
   const run = workspace.player.run()
-  const fixed = getFixedRun(run, workspace)
+  const fixed = getRunWithFixApplied(run, workspace)
   if (!fixed) throw new Error('scenario has no fix')
   const [a, b] = [run, fixed].map((side) => {
     const { timeline, plan } = side
@@ -30,11 +30,11 @@ async function compare(id: string) {
   return {
     results: { broken: runHeadless(run), fixed: runHeadless(fixed) },
     cost: computeFixCost(run, fixed, workspace),
-    verdicts: a && b && summarizeOutcomes(a, b),
+    verdicts: a && b && summarizeComparedRuns(a, b),
   }
 }
 
-const runHeadless = ({ plan }: Run) => runToEnd(plan.scenario, plan.protocol)
+const runHeadless = ({ plan }: Run) => runScenarioHeadless(plan.scenario, plan.protocol)
 
 const cache = new Map<string, ReturnType<typeof compare>>()
 
@@ -45,7 +45,7 @@ function getComparison(id: string): ReturnType<typeof compare> {
 }
 
 /** Returns the numbers that a cost text may quote: settings, metrics, request counts and latencies. */
-function getKnownNumbers({ plan, measures, world: { operations } }: FinishedRun): readonly number[] {
+function getKnownNumbers({ plan, measures, world: { operations } }: HeadlessRunResult): readonly number[] {
   const counts = new Map<string, number>()
   const count = (key: string) => counts.set(key, (counts.get(key) ?? 0) + 1)
   for (const { client, outcome } of operations) for (const key of ['all', client, outcome]) count(key)
@@ -80,7 +80,7 @@ test.each(fixableIds)('%s: the summaries and the fix cost match both runs', asyn
 })
 
 /** Returns the distinct latencies of successful reads (for `readLatencyMs`) or writes. */
-const getLatencies = ({ plan, world }: FinishedRun, metric: string): ReadonlySet<number> =>
+const getLatencies = ({ plan, world }: HeadlessRunResult, metric: string): ReadonlySet<number> =>
   new Set(
     world.operations.flatMap((record) => {
       const isRead = createOpKindLookup(plan.protocol)(record) === 'read'
@@ -109,13 +109,13 @@ test('summaries and costs match the golden file', async () => {
 })
 
 test('the summary counts as many at-risk writes as the stage marks', async () => {
-  const workspace = await openPreset('J5')
+  const workspace = await openPresetScenario('J5')
   const run = workspace.player.run()
-  const sides = [run, getFixedRun(run, workspace) ?? run].map((side) => {
+  const sides = [run, getRunWithFixApplied(run, workspace) ?? run].map((side) => {
     side.timeline.advanceTo(side.plan.endsAt)
     return { run: side, moment: side.timeline.momentAt(5_500_000) }
   })
-  const [first, second] = sides as [RunSnapshot, RunSnapshot]
+  const [first, second] = sides as [ComparedRunAtMoment, ComparedRunAtMoment]
   expect(getAtRiskWrites(second.run, second.moment).size).toBe(24)
-  expect(summarizeOutcomes(first, second)?.[1].text).toBe('24 of Ana’s writes are out of reach.')
+  expect(summarizeComparedRuns(first, second)?.[1].text).toBe('24 of Ana’s writes are out of reach.')
 })

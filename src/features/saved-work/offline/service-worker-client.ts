@@ -1,7 +1,7 @@
-import { useUi } from '../../../ui/state/ui-store.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { strings } from './strings.ts'
 import { hasStorageFailed } from '../storage-errors.ts'
-import { isAppPage } from './download-page.ts'
+import { isAppPage } from './download-standalone-page.ts'
 
 /** Lets the first lesson load before the service worker starts caching. */
 const REGISTER_DELAY_MS = 2000
@@ -30,7 +30,7 @@ async function register(signal: AbortSignal): Promise<void> {
   workers.addEventListener(
     'message',
     ({ data }) => {
-      if (data === 'newer') useUi.getState().showToast({ text: strings.newerVersion() })
+      if (data === 'newer') useUiStore.getState().showToast({ text: strings.newerVersion() })
     },
     { signal },
   )
@@ -56,7 +56,9 @@ async function warnIfIntercepted(registration: ServiceWorkerRegistration): Promi
   const isOtherPage = response?.ok && response.headers.get('content-type')?.startsWith('text/html')
   if (!isOtherPage && response?.type !== 'opaqueredirect') return
   const onClick = () => void registration.unregister().then(() => location.reload())
-  useUi.getState().setNotice({ text: strings.intercepted(), actions: [{ label: strings.showIntercepting(), onClick }] })
+  useUiStore
+    .getState()
+    .setNotice({ text: strings.intercepted(), actions: [{ label: strings.showIntercepting(), onClick }] })
 }
 
 /** Sends this page's version to a waiting service worker, which replies if newer and activates if the same. */
@@ -78,7 +80,7 @@ async function warnIfStale(): Promise<void> {
   const page = response?.ok ? await response.text() : ''
   if (name === undefined || !isAppPage(page) || page.includes(name)) return
   const reload = { label: strings.reload(), onClick: () => location.reload() }
-  useUi.getState().setNotice({
+  useUiStore.getState().setNotice({
     text: hasStorageFailed() ? strings.staleVersion() : strings.staleVersionAutosaved(),
     actions: [reload],
   })

@@ -1,7 +1,7 @@
-import type { WorkspaceDb, StoreName } from '../database.ts'
+import type { WorkspaceDb, IndexedDbStoreName } from '../database.ts'
 
 /** Creates an in-memory `WorkspaceDb`. `failWrites(name)` makes all later writes throw that `DOMException`. */
-export function createFakeDb(records: Partial<Record<StoreName, readonly object[]>> = {}) {
+export function createFakeWorkspaceDb(records: Partial<Record<IndexedDbStoreName, readonly object[]>> = {}) {
   const stores = {
     works: new Map<string, object>(),
     slots: new Map<string, object>(),

@@ -1,55 +1,60 @@
 import { msToMicros, type NodeId } from '../../../core/engine/protocol.ts'
-import type { World } from '../../../core/engine/world.ts'
+import type { World } from '../../../core/engine/world-snapshot-types.ts'
 import type { Run } from '../../../runtime/run.ts'
-import { usesRingLayout } from '../../../view-model/scene/layout/ring-threshold.ts'
+import { usesRingLayout } from '../../../view-model/scene/layout/ring-layout-threshold.ts'
 import { distance, type Point } from '../../../view-model/scene/layout/geometry.ts'
 import { layOutSmallCluster, type StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
-import { layOutLargeCluster } from '../../../view-model/scene/layout/ring-layout.ts'
-import type { LayoutNode } from '../../../view-model/scene/layout/stage-columns.ts'
-import type { StageBox } from '../../../view-model/scene/layout/stage-sizes.ts'
-import type { WriteRisks } from '../../../view-model/scene/node-storage.ts'
-import { buildScene, type Scene, type SceneNode } from '../../../view-model/scene/scene.ts'
-import { SvgNode } from '../../../ui/stage/draw/svg-node.ts'
-import { getRingMenuButtonPosition } from '../../../ui/stage/draw/ring-details.ts'
-import { MenuButton } from '../../../ui/stage/input/menu-button.ts'
+import { layOutLargeClusterOnRing } from '../../../view-model/scene/layout/ring-layout.ts'
+import type { NodeLayoutInput } from '../../../view-model/scene/layout/partition-side-columns.ts'
+import type { StageViewport } from '../../../view-model/scene/layout/stage-sizes.ts'
+import type { AckedWriteRiskByOp } from '../../../view-model/scene/node-storage.ts'
+import { buildStageScene, type StageScene, type SceneNode } from '../../../view-model/scene/build-stage-scene.ts'
+import { CachedSvgElement } from '../../../ui/stage/draw/cached-svg-element.ts'
+import { getRingMenuButtonPosition } from '../../../ui/stage/draw/ring-layout-labels.ts'
+import { StageContextMenuButton } from '../../../ui/stage/input/menu-button.ts'
 import { LinkLayer } from '../../../ui/stage/draw/link-layer.ts'
-import { Animator } from '../../../ui/stage/draw/animator.ts'
+import { SingleAnimationRunner } from '../../../ui/stage/draw/animator.ts'
 import { NodeLayer } from '../../../ui/stage/draw/node-layer.ts'
-import type { BoardPosition } from '../edits/node-list.ts'
+import type { BoardPosition } from '../edits/node-spec-queries.ts'
 import { strings } from '../strings.ts'
-import { getPlannedLink, type Plan } from '../../../core/engine/plan.ts'
-import { joinWithCommas } from '../../../view-model/scene/display-names.ts'
+import { getPlannedLinkParams, type Plan } from '../../../core/engine/run-plan.ts'
+import { joinWithCommas } from '../../../view-model/scene/format-names-and-times.ts'
 import type { LinkModel } from '../../../view-model/scene/link-model.ts'
-import { getLinkOverrides, type LinkOverrides, getDefaultLinkDelay, type DelayRangeMs } from '../edits/links.ts'
+import {
+  getLinkOverrides,
+  type LinkDelayLossOverrides,
+  getDefaultLinkDelay,
+  type DelayRangeMs,
+} from '../edits/network-links.ts'
 
 /** The simulated time that the board shows: just after all nodes have booted. */
 const PREVIEW_AT = msToMicros(1)
 /** Bounds the preview if the workload is huge. Some nodes may then not have booted yet. */
 const MAX_PREVIEW_STEPS = 1000
 
-const NO_RISKS: WriteRisks = new Map()
+const NO_RISKS: AckedWriteRiskByOp = new Map()
 
 /** Draws the editor's board with the stage's own layers, as the cluster will look at the start of its run. */
-export class BoardRenderer {
+export class EditorBoardRenderer {
   readonly nodes: NodeLayer
   readonly links: LinkLayer
-  readonly menu: MenuButton
+  readonly menu: StageContextMenuButton
   /** The handle that the user drags to another node to create a link. */
-  readonly linkHandle: MenuButton
+  readonly linkHandle: StageContextMenuButton
   private readonly svg: SVGSVGElement
-  private readonly draftLink: SvgNode<'line'>
-  private box: StageBox | undefined
+  private readonly draftLink: CachedSvgElement<'line'>
+  private box: StageViewport | undefined
   private run: Run | undefined
   private world: World | undefined
   private layout: StageLayout | undefined
-  private scene: Pick<Scene, 'nodes' | 'links'> | undefined
+  private scene: Pick<StageScene, 'nodes' | 'links'> | undefined
   private dragged: { readonly id: NodeId; readonly position: Point } | undefined
   private hovered: NodeId | undefined
 
   constructor(svg: SVGSVGElement) {
     this.svg = svg
-    const layer = (name: string): SvgNode<'g'> => {
-      const group = new SvgNode('g', name)
+    const layer = (name: string): CachedSvgElement<'g'> => {
+      const group = new CachedSvgElement('g', name)
       svg.append(group.node)
       return group
     }
@@ -57,13 +62,13 @@ export class BoardRenderer {
     this.links = new LinkLayer(wires, signs)
     this.draftLink = wires.add('line', 'new-wire').show(false)
     // The board is static, so animations are always skipped.
-    this.nodes = new NodeLayer(layer('nodes'), under, () => new Animator(() => true))
+    this.nodes = new NodeLayer(layer('nodes'), under, () => new SingleAnimationRunner(() => true))
     const overlay = layer('overlay')
-    this.menu = new MenuButton(overlay)
-    this.linkHandle = new MenuButton(overlay, LINK_ICON_PATH, (node) => strings.linkFrom({ node }))
+    this.menu = new StageContextMenuButton(overlay)
+    this.linkHandle = new StageContextMenuButton(overlay, LINK_ICON_PATH, (node) => strings.linkFrom({ node }))
   }
 
-  resize(box: StageBox): void {
+  resize(box: StageViewport): void {
     this.box = box
     this.updateLayout()
   }
@@ -135,12 +140,12 @@ export class BoardRenderer {
   private updateLayout(): void {
     const { run, box } = this
     if (!run || !box) return
-    const layoutNodes = run.plan.nodes.map(({ id, client, at }): LayoutNode => ({
+    const layoutNodes = run.plan.nodes.map(({ id, client, at }): NodeLayoutInput => ({
       id,
       client,
       ...(at && { at }),
     }))
-    const layOut = usesRingLayout(layoutNodes.length) ? layOutLargeCluster : layOutSmallCluster
+    const layOut = usesRingLayout(layoutNodes.length) ? layOutLargeClusterOnRing : layOutSmallCluster
     this.layout = layOut(layoutNodes, [], box)
     const { sizes } = this.layout
     this.svg.style.setProperty('--u', String(sizes.unit))
@@ -154,7 +159,7 @@ export class BoardRenderer {
     if (!run || !world || !layout) return
     const { plan } = run
     const positions = this.positions()
-    const scene = buildScene({
+    const scene = buildStageScene({
       world,
       at: PREVIEW_AT,
       plan,
@@ -213,13 +218,13 @@ function decorateLink(link: LinkModel, plan: Plan): LinkModel {
   const ends = nodes.filter(({ id }) => id === a || id === b)
   const delay = faultLabel || formatDelay(getDefaultLinkDelay(scenario, ...ends))
   const hasRandomDelay = ends.some((from) =>
-    ends.some((to) => from !== to && getPlannedLink(plan, from, to).extraDelays?.length),
+    ends.some((to) => from !== to && getPlannedLinkParams(plan, from, to).extraDelays?.length),
   )
   const description = hasRandomDelay ? strings.withExtraDelay({ delay }) : delay
   return { ...link, lineStyle, faultLabel, title: strings.linkTitle({ link: link.name, what: description }) }
 }
 
-const formatOverrides = ({ delayMs, lossPct }: LinkOverrides): string =>
+const formatOverrides = ({ delayMs, lossPct }: LinkDelayLossOverrides): string =>
   [
     ...(delayMs ? [formatDelay(delayMs)] : []),
     ...(lossPct === undefined ? [] : [strings.lossText({ share: lossPct })]),

@@ -1,16 +1,20 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { Plan } from '../../../core/engine/plan.ts'
-import { getNodeName } from '../../../view-model/scene/display-names.ts'
+import type { Plan } from '../../../core/engine/run-plan.ts'
+import { getNodeName } from '../../../view-model/scene/format-names-and-times.ts'
 import type { MenuEntry } from '../../../ui/stage/menu/ContextMenu.tsx'
 import type { FormFieldSpec } from '../../../ui/stage/input/actions/menu-action.ts'
-import { applyEdit } from '../draft.ts'
-import { getLinkOverrides, setLinkOverrides, getLinkableNodes, getDefaultLinkDelay } from '../edits/links.ts'
+import { applyDraftEditOrShowError } from '../draft-store.ts'
+import { getLinkOverrides, setLinkOverrides, getLinkableNodes, getDefaultLinkDelay } from '../edits/network-links.ts'
 import { canRemoveNode } from '../edits/nodes.ts'
 import { strings } from '../strings.ts'
-import type { BoardCommands } from './commands.ts'
-import { useScenarioEditor, type BoardTarget } from '../editor-store.ts'
+import type { EditorBoardCommands } from './commands.ts'
+import { useScenarioEditor, type EditorBoardPointerTarget } from '../editor-store.ts'
 
-export function getBoardMenuEntries(target: BoardTarget, plan: Plan, commands: BoardCommands): readonly MenuEntry[] {
+export function getBoardMenuEntries(
+  target: EditorBoardPointerTarget,
+  plan: Plan,
+  commands: EditorBoardCommands,
+): readonly MenuEntry[] {
   switch (target.kind) {
     case 'node':
       return nodeEntries(target.id, plan, commands)
@@ -25,15 +29,15 @@ export function getBoardMenuEntries(target: BoardTarget, plan: Plan, commands: B
 }
 
 /** Returns a "Link to" entry for each node that `id` can still be linked to. */
-export const getLinkToEntries = (id: NodeId, plan: Plan, commands: BoardCommands): readonly MenuEntry[] =>
+export const getLinkToNodeMenuEntries = (id: NodeId, plan: Plan, commands: EditorBoardCommands): readonly MenuEntry[] =>
   getLinkableNodes(plan.scenario, id).map((other) => ({
     id: `link-${other}`,
     label: strings.linkToNode({ node: getNodeName(plan, other) }),
     onSelect: () => commands.link(id, other),
   }))
 
-function nodeEntries(id: NodeId, plan: Plan, commands: BoardCommands): readonly MenuEntry[] {
-  const choices = getLinkToEntries(id, plan, commands)
+function nodeEntries(id: NodeId, plan: Plan, commands: EditorBoardCommands): readonly MenuEntry[] {
+  const choices = getLinkToNodeMenuEntries(id, plan, commands)
   return [
     ...(choices.length > 0 ? [{ id: 'link', label: strings.linkTo(), choices, onSelect: () => undefined }] : []),
     { id: 'settings', label: strings.nodeSettings(), onSelect: () => showSettings(id) },
@@ -49,7 +53,7 @@ function showSettings(selected: NodeId): void {
   requestAnimationFrame(() => document.querySelector<HTMLElement>('.builder-settings input')?.focus())
 }
 
-function linkEntries(a: NodeId, b: NodeId, plan: Plan, commands: BoardCommands): readonly MenuEntry[] {
+function linkEntries(a: NodeId, b: NodeId, plan: Plan, commands: EditorBoardCommands): readonly MenuEntry[] {
   const { scenario, nodes } = plan
   const overrides = getLinkOverrides(scenario, a, b)
   const defaultDelay = getDefaultLinkDelay(scenario, ...nodes.filter(({ id }) => id === a || id === b))
@@ -77,7 +81,7 @@ function linkEntries(a: NodeId, b: NodeId, plan: Plan, commands: BoardCommands):
       onSelect(values) {
         const [first, second, lossPct] = [Number(values['min']), Number(values['max']), Number(values['loss'])]
         const delayMs = [Math.min(first, second), Math.max(first, second)] as const
-        applyEdit((current) =>
+        applyDraftEditOrShowError((current) =>
           setLinkOverrides(current, a, b, {
             ...(delayMs.join() !== defaultDelay.join() && { delayMs }),
             ...(lossPct !== defaultLoss && { lossPct }),
@@ -90,7 +94,7 @@ function linkEntries(a: NodeId, b: NodeId, plan: Plan, commands: BoardCommands):
           {
             id: 'usual',
             label: strings.resetLink(),
-            onSelect: () => applyEdit((current) => setLinkOverrides(current, a, b, {})),
+            onSelect: () => applyDraftEditOrShowError((current) => setLinkOverrides(current, a, b, {})),
           },
         ]
       : []),

@@ -1,16 +1,16 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
 import { getElementCenter } from '../../../ui/stage/input/pointer.ts'
-import { findClosestTarget } from '../../../ui/stage/input/hit-test.ts'
-import type { BoardTarget } from '../editor-store.ts'
-import type { BoardCommands } from './commands.ts'
-import type { BoardRenderer } from './board-renderer.ts'
+import { findClosestStageTarget } from '../../../ui/stage/input/element-target-map.ts'
+import type { EditorBoardPointerTarget } from '../editor-store.ts'
+import type { EditorBoardCommands } from './commands.ts'
+import type { EditorBoardRenderer } from './board-renderer.ts'
 
 /** The handlers for mouse, touch and keyboard input on the board. */
-export interface BoardHandlers extends BoardCommands {
+export interface EditorBoardInputHandlers extends EditorBoardCommands {
   select(id: NodeId | null): void
   /** `pointer` is in viewport pixels. With `isLinking`, the menu lists the nodes to link to. */
-  openMenu(target: BoardTarget, pointer: Point, isLinking?: boolean): void
+  openMenu(target: EditorBoardPointerTarget, pointer: Point, isLinking?: boolean): void
 }
 
 const LONG_PRESS_MS = 500
@@ -19,7 +19,7 @@ const DRAG_THRESHOLD_PX = 6
 interface Press {
   readonly id: number
   readonly from: Point
-  readonly target: BoardTarget
+  readonly target: EditorBoardPointerTarget
   readonly byTouch: boolean
   /** True if the press started on the link handle. */
   readonly isLinking: boolean
@@ -27,7 +27,11 @@ interface Press {
 }
 
 /** Handles mouse, pen and touch input on the board. Returns a function that removes the listeners. */
-export function attachBoardPointer(svg: SVGSVGElement, renderer: BoardRenderer, handlers: BoardHandlers): () => void {
+export function attachBoardPointerInput(
+  svg: SVGSVGElement,
+  renderer: EditorBoardRenderer,
+  handlers: EditorBoardInputHandlers,
+): () => void {
   const controller = new AbortController()
   const on = <K extends keyof SVGElementEventMap>(type: K, listener: (event: SVGElementEventMap[K]) => void): void =>
     svg.addEventListener(type, listener, { signal: controller.signal })
@@ -38,8 +42,8 @@ export function attachBoardPointer(svg: SVGSVGElement, renderer: BoardRenderer, 
     const { left, top } = svg.getBoundingClientRect()
     return { x: clientX - left, y: clientY - top }
   }
-  const getTarget = (event: MouseEvent): BoardTarget => {
-    const target = findClosestTarget(event.target)?.target
+  const getTarget = (event: MouseEvent): EditorBoardPointerTarget => {
+    const target = findClosestStageTarget(event.target)?.target
     if (target?.kind === 'node' || target?.kind === 'link') return target
     return { kind: 'empty', at: renderer.toBoardPosition(toBoardPoint(event)) }
   }
@@ -110,7 +114,7 @@ export function attachBoardPointer(svg: SVGSVGElement, renderer: BoardRenderer, 
   svg.addEventListener('touchend', (event) => event.preventDefault(), { signal: controller.signal, passive: false })
   // A click without a pointer press comes from a screen reader or voice control.
   on('click', (event) => {
-    const { element, target } = (event.detail === 0 && findClosestTarget(event.target)) || {}
+    const { element, target } = (event.detail === 0 && findClosestStageTarget(event.target)) || {}
     if (element && (target?.kind === 'node' || target?.kind === 'link'))
       handlers.openMenu(target, getElementCenter(element), renderer.linkHandle.contains(event.target))
   })
@@ -119,7 +123,7 @@ export function attachBoardPointer(svg: SVGSVGElement, renderer: BoardRenderer, 
     event.preventDefault()
     const target = getTarget(event)
     end()
-    const hit = findClosestTarget(event.target)
+    const hit = findClosestStageTarget(event.target)
     const isKeyboard = event.clientX === 0 && event.clientY === 0
     const pointer = isKeyboard && hit ? getElementCenter(hit.element) : { x: event.clientX, y: event.clientY }
     handlers.openMenu(target, pointer)
@@ -127,7 +131,7 @@ export function attachBoardPointer(svg: SVGSVGElement, renderer: BoardRenderer, 
 
   on('pointerover', (event) => {
     if (press || event.pointerType !== 'mouse') return
-    const target = findClosestTarget(event.target)?.target
+    const target = findClosestStageTarget(event.target)?.target
     if (target?.kind === 'node') renderer.hover(target.id)
   })
 

@@ -1,51 +1,51 @@
 import * as fc from 'fast-check'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
-import { loadProtocol, protocolIds } from '../../../content/protocol-registry.ts'
+import { loadProtocolById, protocolIds } from '../../../content/protocol-registry.ts'
 import type { Protocol } from '../../../core/engine/protocol.ts'
-import { createPlan } from '../../../core/engine/plan.ts'
-import type { Scenario } from '../../../core/engine/scenario.ts'
+import { createRunPlan } from '../../../core/engine/run-plan.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { parseNodeIds } from '../../../view-model/scene/request-targets.ts'
-import { runToEnd, assertKnownCheckIds } from '../../../runtime/verdicts.ts'
+import { runScenarioHeadless, assertKnownCheckIds } from '../../../runtime/verdicts.ts'
 import { toCustomScenario, findFreePosition, createStarterScenario, withProtocol } from './new-scenario.ts'
 import {
-  addLink,
-  hasLink,
+  addNetworkLink,
+  hasNetworkLink,
   getLinkOverrides,
-  removeLink,
+  removeNetworkLink,
   setLinkOverrides,
   getLinkableNodes,
   setNetworkDefaults,
   setRegionDelay,
-} from './links.ts'
-import { getAllNodeSpecs, expandNodeCounts, getServerRoles, type BoardPosition } from './node-list.ts'
+} from './network-links.ts'
+import { getAllNodeSpecs, expandNodeCounts, getServerRoles, type BoardPosition } from './node-spec-queries.ts'
 import { omit } from '../../../lib/omit.ts'
-import { withSetting } from '../../../core/engine/setting.ts'
+import { scenarioWithSetting } from '../../../core/engine/knob-or-rule-setting.ts'
 import {
-  addClient,
-  addServer,
+  addClientToScenario,
+  addServerToScenario,
   setNodeRole,
-  moveNode,
+  setNodeBoardPosition,
   pinNodePositions,
   setNodeRegion,
-  removeNode,
+  removeNodeFromScenario,
   renameNode,
 } from './nodes.ts'
 import {
   addWorkloadOp,
   withRequestOperation,
-  withRequestTiming,
+  withRequestArrivalPattern,
   updateWorkloadOp,
-  getAvailableOperations,
+  getAddableWorkloadOps,
   removeWorkloadOp,
-  getRequestTiming,
+  getRequestArrivalPattern,
 } from './workload.ts'
 
 const titles = { title: 'Mine', chapter: 'of my own', question: 'What happens?' }
 const protocols: Protocol[] = []
 const scenarios: Scenario[] = []
 beforeAll(async () => {
-  protocols.push(...(await Promise.all(protocolIds.map(loadProtocol))))
+  protocols.push(...(await Promise.all(protocolIds.map(loadProtocolById))))
   scenarios.push(...(await Promise.all(scenarioIds.map(loadScenario))))
 })
 const starter = (protocol = protocols[0]): Scenario => {
@@ -55,10 +55,10 @@ const starter = (protocol = protocols[0]): Scenario => {
 
 describe.each(protocolIds)('a new %s scenario', (id) => {
   test('has no workload, and serves a request once one is added', async () => {
-    const protocol = await loadProtocol(id)
+    const protocol = await loadProtocolById(id)
     const idle = starter(protocol)
-    expect(runToEnd(idle, protocol).world.operations).toEqual([])
-    const { world, plan } = runToEnd(addWorkloadOp(idle, protocol), protocol)
+    expect(runScenarioHeadless(idle, protocol).world.operations).toEqual([])
+    const { world, plan } = runScenarioHeadless(addWorkloadOp(idle, protocol), protocol)
     expect(plan.nodes.map(({ name }) => name)).toEqual(['S1', 'S2', 'S3', 'Ana'])
     expect(world.operations).toHaveLength(1)
     expect(world.operations[0]).toMatchObject({ returnedAt: expect.any(Number) })
@@ -66,11 +66,11 @@ describe.each(protocolIds)('a new %s scenario', (id) => {
   })
 
   test('gives every operation the value it needs and refers only to existing servers', async () => {
-    const protocol = await loadProtocol(id)
+    const protocol = await loadProtocolById(id)
     const scenario = addWorkloadOp(starter(protocol), protocol)
     const [first] = scenario.workload ?? []
     const ids = expandNodeCounts(scenario).nodes.map((node) => node.id)
-    for (const operation of getAvailableOperations(scenario, protocol)) {
+    for (const operation of getAddableWorkloadOps(scenario, protocol)) {
       const spec = first && withRequestOperation(scenario, first, operation)
       const { serverArgument, takes } = operation
       expect(spec?.value !== undefined, operation.op).toBe(takes.includes('value'))
@@ -87,7 +87,7 @@ describe.each(protocolIds)('a new %s scenario', (id) => {
 })
 
 test('gives each added write a distinct value and a later time', async () => {
-  const raft = await loadProtocol('raft')
+  const raft = await loadProtocolById('raft')
   const { workload } = addWorkloadOp(addWorkloadOp(starter(raft), raft), raft)
   expect(workload).toMatchObject([
     { value: 1, atMs: 500 },
@@ -103,40 +103,40 @@ const ids = (scenario: Scenario) => getAllNodeSpecs(scenario).map(({ id }) => id
 const regions = ['east', 'west', '']
 
 const edits: Readonly<Record<string, Edit>> = {
-  addServer: (s) => addServer(s, findFreePosition(new Map(), s)),
-  addClient: (s) => addClient(s, [0.1, 0.9]),
-  removeNode: (s, _, pick) => removeNode(s, pick(ids(s)) ?? ''),
-  moveNode: (s, _, pick) => moveNode(s, pick(ids(s)) ?? '', [-1, 0.123456]),
+  addServer: (s) => addServerToScenario(s, findFreePosition(new Map(), s)),
+  addClient: (s) => addClientToScenario(s, [0.1, 0.9]),
+  removeNode: (s, _, pick) => removeNodeFromScenario(s, pick(ids(s)) ?? ''),
+  moveNode: (s, _, pick) => setNodeBoardPosition(s, pick(ids(s)) ?? '', [-1, 0.123456]),
   renameNode: (s, _, pick) => renameNode(s, pick(ids(s)) ?? '', pick(['Zoë', '']) ?? ''),
   setRole: (s, p, pick) => setNodeRole(s, pick(expandNodeCounts(s).nodes)?.id ?? '', pick(getServerRoles(p)) ?? ''),
   setRegion: (s, _, pick) => setNodeRegion(s, pick(ids(s)) ?? '', pick(regions) ?? ''),
   regionDelay: (s) => setRegionDelay(s, 'east', 'west', [30, 40]),
   network: (s, _, pick) => setNetworkDefaults(s, { lossPct: pick([0, 5]) ?? 0, delayMs: [1, 5] }),
-  removeLink: (s, _, pick) => removeLink(s, pick(ids(s)) ?? '', pick(ids(s)) ?? ''),
-  addLink: (s, _, pick) => addLink(s, pick(ids(s)) ?? '', pick(ids(s)) ?? ''),
+  removeLink: (s, _, pick) => removeNetworkLink(s, pick(ids(s)) ?? '', pick(ids(s)) ?? ''),
+  addLink: (s, _, pick) => addNetworkLink(s, pick(ids(s)) ?? '', pick(ids(s)) ?? ''),
   setLink: (s, _, pick) => {
     const [a, b] = [pick(ids(s)), pick(ids(s))]
-    return a !== undefined && b !== undefined && hasLink(s, a, b) ? setLinkOverrides(s, a, b, { lossPct: 9 }) : s
+    return a !== undefined && b !== undefined && hasNetworkLink(s, a, b) ? setLinkOverrides(s, a, b, { lossPct: 9 }) : s
   },
   addOp: (s, p) => addWorkloadOp(s, p),
   removeOp: (s, _, pick) => removeWorkloadOp(s, pick([0, 1, 2]) ?? 0),
   operation: (s, p, pick) =>
     updateWorkloadOp(s, pick([0, 1, 2]) ?? 0, (spec) => {
-      const operation = pick(getAvailableOperations(s, p))
+      const operation = pick(getAddableWorkloadOps(s, p))
       return operation ? withRequestOperation(s, spec, operation) : spec
     }),
   timing: (s, _, pick) =>
     updateWorkloadOp(s, pick([0, 1, 2]) ?? 0, (spec) => {
-      const next = withRequestTiming(spec, pick(['once', 'every', 'poisson']) ?? 'once')
+      const next = withRequestArrivalPattern(spec, pick(['once', 'every', 'poisson']) ?? 'once')
       return next.poissonPerSecond ? { ...next, poissonPerSecond: 3 } : next
     }),
   knob: (s, p, pick) => {
     const knob = pick(Object.entries(p.knobs))
-    return or(s, knob && withSetting(s, { do: 'set', knob: knob[0], value: knob[1].default }))
+    return or(s, knob && scenarioWithSetting(s, { do: 'set', knob: knob[0], value: knob[1].default }))
   },
   rule: (s, p, pick) => {
     const rule = pick(p.rules)
-    return or(s, rule && withSetting(s, { do: 'set', rule: rule.id, on: pick([true, false]) ?? true }))
+    return or(s, rule && scenarioWithSetting(s, { do: 'set', rule: rule.id, on: pick([true, false]) ?? true }))
   },
   script: (s) => ({ ...s, script: [] }),
   stops: (s) => omit(s, 'stops'),
@@ -155,7 +155,7 @@ test('any sequence of edits yields a valid scenario and does not mutate its inpu
     ...protocols.map((protocol) => ({ protocol, scenario: starter(protocol) })),
     ...(await Promise.all(
       scenarios.map(async (scenario) => ({
-        protocol: await loadProtocol(scenario.protocol),
+        protocol: await loadProtocolById(scenario.protocol),
         scenario: toCustomScenario(scenario, titles),
       })),
     )),
@@ -167,11 +167,11 @@ test('any sequence of edits yields a valid scenario and does not mutate its inpu
         const remaining = [...numbers]
         const pick = <T>(items: readonly T[]) => items[(remaining.shift() ?? 0) % Math.max(items.length, 1)]
         current = deepFreeze(edits[name]?.(current, protocol, pick) ?? current)
-        createPlan(current, protocol)
+        createRunPlan(current, protocol)
       }
       assertKnownCheckIds(current, protocol)
       const other = protocols.find(({ id }) => id !== protocol.id) ?? protocol
-      createPlan(withProtocol(current, other), other)
+      createRunPlan(withProtocol(current, other), other)
     }),
     { numRuns: 300 },
   )
@@ -180,19 +180,19 @@ test('any sequence of edits yields a valid scenario and does not mutate its inpu
 describe('nodes', () => {
   test('expands node counts into lists when a node is edited', () => {
     const counted: Scenario = { ...starter(), nodes: 3, clients: 2 }
-    const { nodes, clients } = moveNode(counted, 'n2', [0.5, 0.25])
+    const { nodes, clients } = setNodeBoardPosition(counted, 'n2', [0.5, 0.25])
     expect(nodes).toEqual([{ id: 'n1' }, { id: 'n2', at: [0.5, 0.25] }, { id: 'n3' }])
     expect(clients).toEqual([{ id: 'c1' }, { id: 'c2' }])
   })
 
   test('gives a new node the lowest free number', () => {
-    const scenario = addServer(removeNode(starter(), 'n2'), [0.5, 0.5])
+    const scenario = addServerToScenario(removeNodeFromScenario(starter(), 'n2'), [0.5, 0.5])
     expect(expandNodeCounts(scenario).nodes.map(({ id }) => id)).toEqual(['n1', 'n3', 'n2'])
   })
 
   test('gives a new node an id that does not clash with a display name', () => {
     const named: Scenario = { ...starter(), nodes: [{ id: 'S1' }, { id: 'left', name: 'S2' }] }
-    expect(expandNodeCounts(addServer(named, [0.5, 0.5])).nodes.at(-1)?.id).toBe('n3')
+    expect(expandNodeCounts(addServerToScenario(named, [0.5, 0.5])).nodes.at(-1)?.id).toBe('n3')
   })
 
   test('removes all references to a removed node', () => {
@@ -219,7 +219,7 @@ describe('nodes', () => {
         { atMs: 6, do: 'heal' },
       ],
     }
-    const { network, workload, script } = removeNode(scenario, 'n2')
+    const { network, workload, script } = removeNodeFromScenario(scenario, 'n2')
     expect(network).toEqual({ topology: [['n1', 'n3']] })
     expect(workload).toEqual([{ op: 'write', key: 'y' }])
     expect(script).toEqual([
@@ -235,19 +235,22 @@ describe('nodes', () => {
       { term: 1, key: 'n2', value: 'n2' },
     ]
     const nodes = [{ id: 'n1', disk: { term: 1, vote: 'n2', log } }, { id: 'n2' }]
-    const scenario = removeNode({ ...starter(), nodes, clients: [{ id: 'c1', disk: ['n2'] }] }, 'n2')
+    const scenario = removeNodeFromScenario({ ...starter(), nodes, clients: [{ id: 'c1', disk: ['n2'] }] }, 'n2')
     expect(scenario.nodes).toEqual([{ id: 'n1', disk: { term: 1, log: [{ term: 1, members: ['n1'] }, log[1]] } }])
     expect(scenario.clients).toEqual([{ id: 'c1' }])
   })
 
   test('removes requests with no explicit client when the first client is removed', () => {
-    const scenario = addClient({ ...starter(), workload: [{ op: 'write' }, { op: 'read', client: 'c2' }] }, [0, 0])
-    expect(removeNode(scenario, 'c1').workload).toEqual([{ op: 'read', client: 'c2' }])
+    const scenario = addClientToScenario(
+      { ...starter(), workload: [{ op: 'write' }, { op: 'read', client: 'c2' }] },
+      [0, 0],
+    )
+    expect(removeNodeFromScenario(scenario, 'c1').workload).toEqual([{ op: 'read', client: 'c2' }])
   })
 
   test('does not remove the last server', () => {
-    const single = removeNode(removeNode(starter(), 'n1'), 'n2')
-    expect(removeNode(single, 'n3')).toBe(single)
+    const single = removeNodeFromScenario(removeNodeFromScenario(starter(), 'n1'), 'n2')
+    expect(removeNodeFromScenario(single, 'n3')).toBe(single)
   })
 
   test('pins only the nodes that have no position', () => {
@@ -273,23 +276,23 @@ describe('nodes', () => {
 describe('links', () => {
   test('omits the topology again when a removed link is restored', () => {
     const scenario = starter()
-    const unlinked = removeLink(scenario, 'n1', 'n2')
+    const unlinked = removeNetworkLink(scenario, 'n1', 'n2')
     expect(unlinked.network?.topology).toHaveLength(5)
-    expect(hasLink(unlinked, 'n2', 'n1')).toBe(false)
+    expect(hasNetworkLink(unlinked, 'n2', 'n1')).toBe(false)
     expect(getLinkableNodes(unlinked, 'n1')).toEqual(['n2'])
-    expect(addLink(unlinked, 'n2', 'n1').network).toEqual(scenario.network)
+    expect(addNetworkLink(unlinked, 'n2', 'n1').network).toEqual(scenario.network)
   })
 
   test('does not link two clients, or a node to itself', () => {
-    const scenario = removeLink(addClient(starter(), [0, 0]), 'n1', 'n2')
-    expect(addLink(scenario, 'c1', 'c2')).toBe(scenario)
-    expect(addLink(scenario, 'n1', 'n1')).toBe(scenario)
+    const scenario = removeNetworkLink(addClientToScenario(starter(), [0, 0]), 'n1', 'n2')
+    expect(addNetworkLink(scenario, 'c1', 'c2')).toBe(scenario)
+    expect(addNetworkLink(scenario, 'n1', 'n1')).toBe(scenario)
   })
 
   test('links a new node to all others', () => {
-    const scenario = addServer(removeLink(starter(), 'n1', 'n2'), [0.5, 0.5])
+    const scenario = addServerToScenario(removeNetworkLink(starter(), 'n1', 'n2'), [0.5, 0.5])
     expect(getLinkableNodes(scenario, 'n4')).toEqual([])
-    expect(hasLink(scenario, 'n1', 'n2')).toBe(false)
+    expect(hasNetworkLink(scenario, 'n1', 'n2')).toBe(false)
   })
 
   test("replaces a link's delay and loss overrides and keeps its other settings", () => {
@@ -309,11 +312,11 @@ describe('links', () => {
 
 describe('workload', () => {
   test('keeps the request rate when switching between periodic and Poisson timing', () => {
-    const stream = withRequestTiming({ op: 'read', atMs: 100, every: 250, untilMs: 900 }, 'poisson')
+    const stream = withRequestArrivalPattern({ op: 'read', atMs: 100, every: 250, untilMs: 900 }, 'poisson')
     expect(stream).toEqual({ op: 'read', atMs: 100, poissonPerSecond: 4, untilMs: 900 })
-    expect(getRequestTiming(stream)).toBe('poisson')
-    expect(withRequestTiming(stream, 'every')).toEqual({ op: 'read', atMs: 100, every: 250, untilMs: 900 })
-    expect(withRequestTiming(stream, 'once')).toEqual({ op: 'read', atMs: 100 })
+    expect(getRequestArrivalPattern(stream)).toBe('poisson')
+    expect(withRequestArrivalPattern(stream, 'every')).toEqual({ op: 'read', atMs: 100, every: 250, untilMs: 900 })
+    expect(withRequestArrivalPattern(stream, 'once')).toEqual({ op: 'read', atMs: 100 })
   })
 })
 
@@ -322,7 +325,7 @@ test('removes the delays of a region that has no nodes', () => {
   const scenario = setRegionDelay(withRegions, 'west', 'east', [70, 90])
   expect(scenario.network?.regions).toEqual([{ a: 'west', b: 'east', delayMs: [70, 90] }])
   expect(setNodeRegion(scenario, 'n2', '').network?.regions).toBeUndefined()
-  expect(removeNode(scenario, 'n1').network?.regions).toBeUndefined()
+  expect(removeNodeFromScenario(scenario, 'n1').network?.regions).toBeUndefined()
 })
 
 test('a custom copy of a scenario keeps the title but drops the lesson, stops and cues', () => {

@@ -1,7 +1,7 @@
 import type { Protocol } from '../../../core/engine/protocol.ts'
-import { toProgramFields } from '../../../core/engine/user-program.ts'
-import type { Scenario } from '../../../core/engine/scenario.ts'
-import { getAllNodeSpecs, expandNodeCounts, getServerRoles, type BoardPosition } from './node-list.ts'
+import { toScenarioProgramFields } from '../../../core/engine/user-program.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import { getAllNodeSpecs, expandNodeCounts, getServerRoles, type BoardPosition } from './node-spec-queries.ts'
 import { omit } from '../../../lib/omit.ts'
 
 export type ScenarioTitles = Pick<Scenario, 'title' | 'chapter' | 'question'>
@@ -21,7 +21,8 @@ function getRoleField(protocol: Protocol, index: number): { readonly role?: stri
   return index === 0 || role === undefined ? {} : { role }
 }
 
-const getProtocolFields = ({ id, source }: Protocol) => (source ? toProgramFields(source.text) : { protocol: id })
+const getProtocolFields = ({ id, source }: Protocol) =>
+  source ? toScenarioProgramFields(source.text) : { protocol: id }
 
 /** Creates a scenario with three servers (in different roles, if there are several) and one idle client. */
 export function createStarterScenario(protocol: Protocol, titles: ScenarioTitles): Scenario {

@@ -1,26 +1,26 @@
-import { isRecord } from '../../../core/engine/errors.ts'
+import { isRecord } from '../../../core/engine/scenario-errors.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import type { NodeSpec, Scenario } from '../../../core/engine/scenario.ts'
-import { linkToAllNodes } from './links.ts'
+import type { ScenarioNodeSpec, Scenario } from '../../../core/engine/scenario-schema.ts'
+import { linkToAllNodes } from './network-links.ts'
 import {
   nextFreeNodeId,
   isSameNodeId,
   expandNodeCounts,
   findNodeSpec,
-  getRegions,
+  getScenarioRegions,
   type BoardPosition,
-} from './node-list.ts'
+} from './node-spec-queries.ts'
 import { omit } from '../../../lib/omit.ts'
 
 /** Node edits. Each returns a new valid scenario, or the same one if there is nothing to change. */
 
-export function addServer(scenario: Scenario, at: BoardPosition): Scenario {
+export function addServerToScenario(scenario: Scenario, at: BoardPosition): Scenario {
   const { nodes } = expandNodeCounts(scenario)
   const id = nextFreeNodeId(scenario, 'n')
   return linkToAllNodes({ ...scenario, nodes: [...nodes, { id, at }] }, id)
 }
 
-export function addClient(scenario: Scenario, at: BoardPosition): Scenario {
+export function addClientToScenario(scenario: Scenario, at: BoardPosition): Scenario {
   const { clients } = expandNodeCounts(scenario)
   const id = nextFreeNodeId(scenario, 'c')
   return linkToAllNodes({ ...scenario, clients: [...clients, { id, at }] }, id)
@@ -32,10 +32,10 @@ export const canRemoveNode = (scenario: Scenario, id: string): boolean => {
   return nodes.length > 1 ? findNodeSpec(scenario, id) !== undefined : clients.some((spec) => isSameNodeId(spec.id, id))
 }
 
-export function removeNode(scenario: Scenario, id: string): Scenario {
+export function removeNodeFromScenario(scenario: Scenario, id: string): Scenario {
   if (!canRemoveNode(scenario, id)) return scenario
   const { nodes, clients } = expandNodeCounts(scenario)
-  const others = (specs: readonly NodeSpec[]) =>
+  const others = (specs: readonly ScenarioNodeSpec[]) =>
     specs
       .filter((spec) => !isSameNodeId(spec.id, id))
       .map((spec) => {
@@ -67,9 +67,9 @@ function withoutNode(value: unknown, id: string): unknown {
   )
 }
 
-function updateNode(scenario: Scenario, id: string, update: (spec: NodeSpec) => NodeSpec): Scenario {
+function updateNode(scenario: Scenario, id: string, update: (spec: ScenarioNodeSpec) => ScenarioNodeSpec): Scenario {
   const { nodes, clients } = expandNodeCounts(scenario)
-  const updateIn = (specs: readonly NodeSpec[]) =>
+  const updateIn = (specs: readonly ScenarioNodeSpec[]) =>
     specs.map((spec) => (isSameNodeId(spec.id, id) ? update(spec) : spec))
   return { ...scenario, nodes: updateIn(nodes), clients: updateIn(clients) }
 }
@@ -79,13 +79,13 @@ const PRECISION = 1000
 const roundFraction = (fraction: number): number =>
   Math.round(Math.min(1, Math.max(0, fraction)) * PRECISION) / PRECISION
 
-export const moveNode = (scenario: Scenario, id: string, [x, y]: BoardPosition): Scenario =>
+export const setNodeBoardPosition = (scenario: Scenario, id: string, [x, y]: BoardPosition): Scenario =>
   updateNode(scenario, id, (spec) => ({ ...omit(spec, 'upright'), at: [roundFraction(x), roundFraction(y)] }))
 
 /** Gives auto-placed nodes their current positions, so that adding or removing a node does not move them. */
 export function pinNodePositions(scenario: Scenario, positions: ReadonlyMap<string, BoardPosition>): Scenario {
   return [...positions].reduce(
-    (current, [id, at]) => (findNodeSpec(current, id)?.at ? current : moveNode(current, id, at)),
+    (current, [id, at]) => (findNodeSpec(current, id)?.at ? current : setNodeBoardPosition(current, id, at)),
     scenario,
   )
 }
@@ -106,7 +106,7 @@ export const setNodeRegion = (scenario: Scenario, id: string, region: string): S
 function withoutEmptyRegions(scenario: Scenario): Scenario {
   const { network } = scenario
   if (!network?.regions) return scenario
-  const names = getRegions(scenario)
+  const names = getScenarioRegions(scenario)
   const regions = network.regions.filter(({ a, b }) => names.includes(a) && names.includes(b))
   return {
     ...scenario,

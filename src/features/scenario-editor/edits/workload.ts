@@ -1,7 +1,7 @@
-import type { OperationSpec, Protocol, NodeId } from '../../../core/engine/protocol.ts'
-import type { OpSpec, Scenario } from '../../../core/engine/scenario.ts'
-import { canSubmitFromForm, nextUnusedValue } from '../../../view-model/scene/format-requests.ts'
-import { expandNodeCounts, findNodeSpec } from './node-list.ts'
+import type { ProtocolOperationSpec, Protocol, NodeId } from '../../../core/engine/protocol.ts'
+import type { WorkloadOpSpec, Scenario } from '../../../core/engine/scenario-schema.ts'
+import { canSubmitOpFromForm, nextUniqueWriteValue } from '../../../view-model/scene/format-requests.ts'
+import { expandNodeCounts, findNodeSpec } from './node-spec-queries.ts'
 import { omit } from '../../../lib/omit.ts'
 import { parseNodeIds, getServerArgumentOptions } from '../../../view-model/scene/request-targets.ts'
 
@@ -9,54 +9,65 @@ const DEFAULT_KEY = 'x'
 /** The time by which every protocol can serve requests, for example because it has elected a leader. */
 const STARTUP_MS = 500
 
-export type RequestTiming = 'once' | 'every' | 'poisson'
+export type RequestArrivalPattern = 'once' | 'every' | 'poisson'
 
-export const getRequestTiming = ({ every, poissonPerSecond }: OpSpec): RequestTiming =>
+export const getRequestArrivalPattern = ({ every, poissonPerSecond }: WorkloadOpSpec): RequestArrivalPattern =>
   every !== undefined ? 'every' : poissonPerSecond !== undefined ? 'poisson' : 'once'
 
 /** Returns the first client, or the first server for an operator command. */
-function getDefaultSender(scenario: Scenario, { by }: OperationSpec): Pick<OpSpec, 'client' | 'node'> | undefined {
+function getDefaultSender(
+  scenario: Scenario,
+  { by }: ProtocolOperationSpec,
+): Pick<WorkloadOpSpec, 'client' | 'node'> | undefined {
   const { nodes, clients } = expandNodeCounts(scenario)
   const [node, client] = [nodes[0]?.id, clients[0]?.id]
   if (by === 'operator') return node === undefined ? undefined : { node }
   return client === undefined ? undefined : { client }
 }
 
-const createOp = (scenario: Scenario, operation: OperationSpec): OpSpec | undefined => {
+const createOp = (scenario: Scenario, operation: ProtocolOperationSpec): WorkloadOpSpec | undefined => {
   const sender = getDefaultSender(scenario, operation)
   return sender && { ...sender, op: operation.op, ...(operation.takes.includes('key') && { key: DEFAULT_KEY }) }
 }
 
 /** Returns the operations that the form can add. Client operations require at least one client. */
-export const getAvailableOperations = (scenario: Scenario, protocol: Protocol): readonly OperationSpec[] =>
+export const getAddableWorkloadOps = (scenario: Scenario, protocol: Protocol): readonly ProtocolOperationSpec[] =>
   protocol.operations.filter(
-    (operation) => canSubmitFromForm(operation) && getDefaultSender(scenario, operation) !== undefined,
+    (operation) => canSubmitOpFromForm(operation) && getDefaultSender(scenario, operation) !== undefined,
   )
 
 export function addWorkloadOp(scenario: Scenario, protocol: Protocol): Scenario {
-  const [operation] = getAvailableOperations(scenario, protocol)
+  const [operation] = getAddableWorkloadOps(scenario, protocol)
   const spec = operation && createOp(scenario, operation)
   const workload = scenario.workload ?? []
   if (!spec) return scenario
   const atMs = Math.min(STARTUP_MS * (workload.length + 1), Math.floor(scenario.endMs / 2))
-  return withWorkload(scenario, [...workload, { ...withRequiredArgs(scenario, operation, spec), atMs }])
+  return withWorkload(scenario, [...workload, { ...fillMissingRequestArgs(scenario, operation, spec), atMs }])
 }
 
 export const removeWorkloadOp = (scenario: Scenario, index: number): Scenario =>
   withWorkload(scenario, (scenario.workload ?? []).toSpliced(index, 1))
 
-export const updateWorkloadOp = (scenario: Scenario, index: number, update: (spec: OpSpec) => OpSpec): Scenario =>
+export const updateWorkloadOp = (
+  scenario: Scenario,
+  index: number,
+  update: (spec: WorkloadOpSpec) => WorkloadOpSpec,
+): Scenario =>
   withWorkload(
     scenario,
     (scenario.workload ?? []).map((spec, i) => (i === index ? update(spec) : spec)),
   )
 
 /** Changes a request's operation. Keeps its timing, its client, and its key unless that is a node id. */
-export function withRequestOperation(scenario: Scenario, spec: OpSpec, operation: OperationSpec): OpSpec {
+export function withRequestOperation(
+  scenario: Scenario,
+  spec: WorkloadOpSpec,
+  operation: ProtocolOperationSpec,
+): WorkloadOpSpec {
   const { client, key } = spec
   const times = omit(spec, 'client', 'node', 'op', 'key', 'value', 'txn', 'to')
   const next = { ...times, op: operation.op, ...createOp(scenario, operation) }
-  return withRequiredArgs(scenario, operation, {
+  return fillMissingRequestArgs(scenario, operation, {
     ...next,
     ...(next.client !== undefined && client !== undefined && { client }),
     ...(next.key !== undefined && key !== undefined && !findNodeSpec(scenario, key) && { key }),
@@ -67,10 +78,10 @@ const DEFAULT_INTERVAL_MS = 500
 const DEFAULT_RATE = 2
 
 /** Changes a request's timing, converting between interval and rate. */
-export function withRequestTiming(
-  { every, poissonPerSecond, untilMs, ...spec }: OpSpec,
-  timing: RequestTiming,
-): OpSpec {
+export function withRequestArrivalPattern(
+  { every, poissonPerSecond, untilMs, ...spec }: WorkloadOpSpec,
+  timing: RequestArrivalPattern,
+): WorkloadOpSpec {
   if (timing === 'once') return spec
   const until = untilMs !== undefined && { untilMs }
   if (timing === 'every') {
@@ -83,12 +94,12 @@ export function withRequestTiming(
   return { ...spec, poissonPerSecond: every ? 1000 / every : (poissonPerSecond ?? DEFAULT_RATE), ...until }
 }
 
-const withWorkload = (scenario: Scenario, workload: readonly OpSpec[]): Scenario => ({ ...scenario, workload })
+const withWorkload = (scenario: Scenario, workload: readonly WorkloadOpSpec[]): Scenario => ({ ...scenario, workload })
 
 /** Returns the choices for a request's server argument. The request goes to the first server by default. */
-export function getServerChoices(
-  { serverArgument }: OperationSpec,
-  spec: OpSpec,
+export function getServerArgumentChoices(
+  { serverArgument }: ProtocolOperationSpec,
+  spec: WorkloadOpSpec,
   scenario: Scenario,
 ): readonly NodeId[] {
   const servers = expandNodeCounts(scenario).nodes.map(({ id }) => id)
@@ -96,9 +107,13 @@ export function getServerChoices(
 }
 
 /** Fills in a request's missing server argument and value. Repeating requests generate their own values. */
-export function withRequiredArgs(scenario: Scenario, operation: OperationSpec, spec: OpSpec): OpSpec {
+export function fillMissingRequestArgs(
+  scenario: Scenario,
+  operation: ProtocolOperationSpec,
+  spec: WorkloadOpSpec,
+): WorkloadOpSpec {
   const { takes, serverArgument } = operation
-  const choices = getServerChoices(operation, spec, scenario)
+  const choices = getServerArgumentChoices(operation, spec, scenario)
   if (serverArgument?.in === 'value') {
     const named = parseNodeIds(spec.value).filter((id) => choices.includes(id))
     return { ...spec, value: spec.value === undefined ? choices : named }
@@ -111,6 +126,6 @@ export function withRequiredArgs(scenario: Scenario, operation: OperationSpec, s
   return {
     ...spec,
     ...(key !== undefined && { key }),
-    ...(needsValue && { value: nextUnusedValue(operation, scenario.workload ?? []) }),
+    ...(needsValue && { value: nextUniqueWriteValue(operation, scenario.workload ?? []) }),
   }
 }

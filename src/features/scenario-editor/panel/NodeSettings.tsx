@@ -1,21 +1,21 @@
-import type { Plan } from '../../../core/engine/plan.ts'
-import { getNodeName } from '../../../view-model/scene/display-names.ts'
+import type { Plan } from '../../../core/engine/run-plan.ts'
+import { getNodeName } from '../../../view-model/scene/format-names-and-times.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { Button } from '../../../ui/components/Button.tsx'
-import { Section } from '../../../ui/components/Section.tsx'
+import { TitledSection } from '../../../ui/components/TitledSection.tsx'
 import { CheckboxGroup } from '../../../ui/components/CheckboxGroup.tsx'
-import type { BoardCommands } from '../board/commands.ts'
-import { applyEdit } from '../draft.ts'
-import { hasLink } from '../edits/links.ts'
-import { hasClient, findNodeSpec, getRegions, getServerRoles } from '../edits/node-list.ts'
+import type { EditorBoardCommands } from '../board/commands.ts'
+import { applyDraftEditOrShowError } from '../draft-store.ts'
+import { hasNetworkLink } from '../edits/network-links.ts'
+import { isScenarioClient, findNodeSpec, getScenarioRegions, getServerRoles } from '../edits/node-spec-queries.ts'
 import { canRemoveNode, setNodeRole, setNodeRegion, renameNode } from '../edits/nodes.ts'
 import { strings } from '../strings.ts'
-import { SelectRow, TextField } from '../../../ui/components/form-fields.tsx'
+import { SelectFieldRow, TextField } from '../../../ui/components/form-fields.tsx'
 
 interface NodeSettingsProps {
   readonly id: string
   readonly plan: Plan
-  readonly commands: BoardCommands
+  readonly commands: EditorBoardCommands
 }
 
 /** Edits the selected node's name, role, region and links. */
@@ -25,27 +25,27 @@ export function NodeSettings({ id, plan, commands }: NodeSettingsProps) {
   if (!node) return null
   const roles = getServerRoles(protocol)
   const others = nodes.filter((other) => other.id !== id && !(other.client && node.client))
-  const linked = others.flatMap((other) => (hasLink(scenario, id, other.id) ? [other.id] : []))
+  const linked = others.flatMap((other) => (hasNetworkLink(scenario, id, other.id) ? [other.id] : []))
   return (
-    <Section title={strings.selected({ node: node.name })}>
+    <TitledSection title={strings.selected({ node: node.name })}>
       <TextField
         label={strings.name()}
         value={node.name}
-        onChange={(name) => applyEdit((current) => renameNode(current, id, name))}
+        onChange={(name) => applyDraftEditOrShowError((current) => renameNode(current, id, name))}
       />
-      {!hasClient(scenario, id) && roles.length > 1 && (
-        <SelectRow
+      {!isScenarioClient(scenario, id) && roles.length > 1 && (
+        <SelectFieldRow
           label={strings.role()}
           value={node.role}
           choices={roles.map((role) => ({ value: role, label: translate(role) }))}
-          onChange={(role) => applyEdit((current) => setNodeRole(current, id, role))}
+          onChange={(role) => applyDraftEditOrShowError((current) => setNodeRole(current, id, role))}
         />
       )}
       <TextField
         label={strings.region()}
         value={findNodeSpec(scenario, id)?.region ?? ''}
-        suggestions={getRegions(scenario)}
-        onChange={(region) => applyEdit((current) => setNodeRegion(current, id, region))}
+        suggestions={getScenarioRegions(scenario)}
+        onChange={(region) => applyDraftEditOrShowError((current) => setNodeRegion(current, id, region))}
       />
       <div className="py-2 text-14">
         <CheckboxGroup
@@ -63,6 +63,6 @@ export function NodeSettings({ id, plan, commands }: NodeSettingsProps) {
           {strings.remove({ node: getNodeName(plan, id) })}
         </Button>
       )}
-    </Section>
+    </TitledSection>
   )
 }

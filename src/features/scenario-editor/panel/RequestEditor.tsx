@@ -1,32 +1,32 @@
-import type { Plan } from '../../../core/engine/plan.ts'
-import type { OpSpec } from '../../../core/engine/scenario.ts'
-import { getNodeName } from '../../../view-model/scene/display-names.ts'
-import { canDirectClientTo, formatServerArgument, parseNodeIds } from '../../../view-model/scene/request-targets.ts'
+import type { Plan } from '../../../core/engine/run-plan.ts'
+import type { WorkloadOpSpec } from '../../../core/engine/scenario-schema.ts'
+import { getNodeName } from '../../../view-model/scene/format-names-and-times.ts'
+import { canClientTargetServer, formatServerArgument, parseNodeIds } from '../../../view-model/scene/request-targets.ts'
 import { formatRequest, parseOpValue, formatOpValue } from '../../../view-model/scene/format-requests.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
-import { applyEdit } from '../draft.ts'
+import { applyDraftEditOrShowError } from '../draft-store.ts'
 import { omit } from '../../../lib/omit.ts'
 import {
   withRequestOperation,
-  withRequestTiming,
+  withRequestArrivalPattern,
   updateWorkloadOp,
-  getAvailableOperations,
+  getAddableWorkloadOps,
   removeWorkloadOp,
-  getRequestTiming,
-  type RequestTiming,
-  withRequiredArgs,
-  getServerChoices,
+  getRequestArrivalPattern,
+  type RequestArrivalPattern,
+  fillMissingRequestArgs,
+  getServerArgumentChoices,
 } from '../edits/workload.ts'
 import { strings } from '../strings.ts'
-import { SelectRow, TextField, NumberRow } from '../../../ui/components/form-fields.tsx'
-import type { ServerArgument } from '../../../core/engine/protocol.ts'
+import { SelectFieldRow, TextField, NumberFieldRow } from '../../../ui/components/form-fields.tsx'
+import type { ServerIdArgumentSpec } from '../../../core/engine/protocol.ts'
 import { CheckboxGroup } from '../../../ui/components/CheckboxGroup.tsx'
 
 interface RequestEditorProps {
   readonly plan: Plan
-  readonly spec: OpSpec
+  readonly spec: WorkloadOpSpec
   readonly index: number
 }
 
@@ -34,16 +34,17 @@ interface RequestEditorProps {
 export function RequestEditor({ plan, spec, index }: RequestEditorProps) {
   const { scenario, protocol, nodes } = plan
   const operation = protocol.operations.find(({ op }) => op === spec.op)
-  const operations = [...new Set([...getAvailableOperations(scenario, protocol), ...(operation ? [operation] : [])])]
-  const replace = (next: OpSpec) => applyEdit((current) => updateWorkloadOp(current, index, () => next))
-  const set = (next: OpSpec) => replace(operation ? withRequiredArgs(scenario, operation, next) : next)
+  const operations = [...new Set([...getAddableWorkloadOps(scenario, protocol), ...(operation ? [operation] : [])])]
+  const replace = (next: WorkloadOpSpec) =>
+    applyDraftEditOrShowError((current) => updateWorkloadOp(current, index, () => next))
+  const set = (next: WorkloadOpSpec) => replace(operation ? fillMissingRequestArgs(scenario, operation, next) : next)
   const isClientOp = operation?.by === 'client'
   // In a protocol without failover, the first server is always the leader.
   const isFirstServerOnly = operation?.leaderOnly && protocol.leaderTitle === null
   const senders = nodes.filter(({ client }) => client === isClientOp).slice(0, isFirstServerOnly ? 1 : undefined)
   const recipients = nodes.filter(
     ({ id, client }) =>
-      !client && (id === spec.to || canDirectClientTo(spec.client ?? senders[0]?.id ?? '', id, plan, plan.config)),
+      !client && (id === spec.to || canClientTargetServer(spec.client ?? senders[0]?.id ?? '', id, plan, plan.config)),
   )
   const toChoice = ({ id, name }: (typeof nodes)[number]) => ({ value: id, label: name })
   return (
@@ -53,13 +54,13 @@ export function RequestEditor({ plan, spec, index }: RequestEditorProps) {
         {formatSummary(spec, plan)}
       </summary>
       <div className="ms-6 pb-3">
-        <SelectRow
+        <SelectFieldRow
           label={strings.sender()}
           value={(isClientOp ? spec.client : spec.node) ?? ''}
           choices={senders.map(toChoice)}
           onChange={(id) => set({ ...spec, ...(isClientOp ? { client: id } : { node: id }) })}
         />
-        <SelectRow
+        <SelectFieldRow
           label={strings.operation()}
           value={spec.op}
           choices={operations.map(({ op, label }) => ({ value: op, label: translate(label) }))}
@@ -71,7 +72,7 @@ export function RequestEditor({ plan, spec, index }: RequestEditorProps) {
         {operation?.serverArgument && (
           <ServerArgumentField
             argument={operation.serverArgument}
-            servers={getServerChoices(operation, spec, scenario)}
+            servers={getServerArgumentChoices(operation, spec, scenario)}
             {...{ plan, spec, set }}
           />
         )}
@@ -91,7 +92,7 @@ export function RequestEditor({ plan, spec, index }: RequestEditorProps) {
           />
         )}
         {isClientOp && recipients.length > 0 && (
-          <SelectRow
+          <SelectFieldRow
             label={strings.to()}
             value={spec.to ?? ''}
             choices={[{ value: '', label: strings.defaultRecipient() }, ...recipients.map(toChoice)]}
@@ -99,7 +100,10 @@ export function RequestEditor({ plan, spec, index }: RequestEditorProps) {
           />
         )}
         <TimingFields spec={spec} endMs={scenario.endMs} set={set} />
-        <Button className="-ms-3 mt-1 text-14" onClick={() => applyEdit((current) => removeWorkloadOp(current, index))}>
+        <Button
+          className="-ms-3 mt-1 text-14"
+          onClick={() => applyDraftEditOrShowError((current) => removeWorkloadOp(current, index))}
+        >
           <Icon name="trash" size={18} />
           {strings.removeRequest()}
         </Button>
@@ -109,34 +113,34 @@ export function RequestEditor({ plan, spec, index }: RequestEditorProps) {
 }
 
 interface TimingFieldsProps {
-  readonly spec: OpSpec
+  readonly spec: WorkloadOpSpec
   readonly endMs: number
-  readonly set: (spec: OpSpec) => void
+  readonly set: (spec: WorkloadOpSpec) => void
 }
 
 function TimingFields({ spec, endMs, set }: TimingFieldsProps) {
-  const timing = getRequestTiming(spec)
-  const choices: readonly { readonly value: RequestTiming; readonly label: string }[] = [
+  const timing = getRequestArrivalPattern(spec)
+  const choices: readonly { readonly value: RequestArrivalPattern; readonly label: string }[] = [
     { value: 'once', label: strings.once() },
     { value: 'every', label: strings.every() },
     { value: 'poisson', label: strings.poisson() },
   ]
   return (
     <>
-      <SelectRow
+      <SelectFieldRow
         label={strings.when()}
         value={timing}
         choices={choices}
-        onChange={(value) => set(withRequestTiming(spec, value as RequestTiming))}
+        onChange={(value) => set(withRequestArrivalPattern(spec, value as RequestArrivalPattern))}
       />
-      <NumberRow
+      <NumberFieldRow
         label={timing === 'every' ? strings.firstAt() : strings.at()}
         unit={strings.ms()}
         value={spec.atMs ?? 0}
         onChange={(atMs) => set({ ...spec, atMs })}
       />
       {timing === 'every' && (
-        <NumberRow
+        <NumberFieldRow
           label={strings.interval()}
           unit={strings.ms()}
           value={spec.every ?? 1}
@@ -145,7 +149,7 @@ function TimingFields({ spec, endMs, set }: TimingFieldsProps) {
         />
       )}
       {timing === 'poisson' && (
-        <NumberRow
+        <NumberFieldRow
           label={strings.rate()}
           unit={strings.perSecond()}
           value={spec.poissonPerSecond ?? 1}
@@ -155,7 +159,7 @@ function TimingFields({ spec, endMs, set }: TimingFieldsProps) {
         />
       )}
       {timing !== 'once' && (
-        <NumberRow
+        <NumberFieldRow
           label={strings.until()}
           unit={strings.ms()}
           value={spec.untilMs ?? endMs}
@@ -166,12 +170,12 @@ function TimingFields({ spec, endMs, set }: TimingFieldsProps) {
   )
 }
 
-function formatSummary(spec: OpSpec, plan: Plan): string {
+function formatSummary(spec: WorkloadOpSpec, plan: Plan): string {
   const text = describeRequest(spec, plan)
   return (spec.atMs ?? 0) > plan.scenario.endMs ? strings.requestAfterEnd({ line: text }) : text
 }
 
-function describeRequest(spec: OpSpec, plan: Plan): string {
+function describeRequest(spec: WorkloadOpSpec, plan: Plan): string {
   const { label = spec.op, serverArgument } = plan.protocol.operations.find(({ op }) => op === spec.op) ?? {}
   const who = getNodeName(plan, spec.client ?? spec.node ?? '')
   const what =
@@ -180,7 +184,7 @@ function describeRequest(spec: OpSpec, plan: Plan): string {
       : spec.key === undefined
         ? translate(label)
         : strings.operationOnKey({ operation: translate(label), key: formatServerArgument(spec.key, plan) })
-  switch (getRequestTiming(spec)) {
+  switch (getRequestArrivalPattern(spec)) {
     case 'once':
       return strings.requestOnce({ who, what, at: spec.atMs ?? 0 })
     case 'every':
@@ -191,11 +195,11 @@ function describeRequest(spec: OpSpec, plan: Plan): string {
 }
 
 interface ServerArgumentFieldProps {
-  readonly argument: ServerArgument
+  readonly argument: ServerIdArgumentSpec
   readonly servers: readonly string[]
   readonly plan: Plan
-  readonly spec: OpSpec
-  readonly set: (spec: OpSpec) => void
+  readonly spec: WorkloadOpSpec
+  readonly set: (spec: WorkloadOpSpec) => void
 }
 
 function ServerArgumentField({ argument, servers, plan, spec, set }: ServerArgumentFieldProps) {
@@ -216,7 +220,7 @@ function ServerArgumentField({ argument, servers, plan, spec, set }: ServerArgum
   }
   const { key = '' } = spec
   return (
-    <SelectRow
+    <SelectFieldRow
       label={label}
       value={key}
       // Keep a value that was entered in the JSON text until the user picks another.

@@ -1,40 +1,42 @@
 import { Suspense, use, useMemo } from 'react'
 import { loadProtocolTitles } from '../../../content/protocol-registry.ts'
 import type { Protocol } from '../../../core/engine/protocol.ts'
-import type { Plan } from '../../../core/engine/plan.ts'
-import type { Scenario } from '../../../core/engine/scenario.ts'
-import { hasExtraDelays } from '../../../runtime/batch/jitter.ts'
+import type { Plan } from '../../../core/engine/run-plan.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import { hasExtraDelayDistributions } from '../../../runtime/batch/jitter.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { Button } from '../../../ui/components/Button.tsx'
-import { Section } from '../../../ui/components/Section.tsx'
-import { withSetting } from '../../../core/engine/setting.ts'
+import { TitledSection } from '../../../ui/components/TitledSection.tsx'
+import { scenarioWithSetting } from '../../../core/engine/knob-or-rule-setting.ts'
 import { ConfigWarnings, ProtocolKnobs } from '../../../ui/components/knobs/ProtocolKnobs.tsx'
-import { setDraftProtocol, switchToDraft, startNewDraft } from '../open-draft.ts'
-import { createBoardCommands } from '../board/commands.ts'
-import { applyEdit, useDraft } from '../draft.ts'
+import { setDraftProtocol, switchToDraft, startNewScenarioDraft } from '../open-draft.ts'
+import { createEditorBoardCommands } from '../board/commands.ts'
+import { applyDraftEditOrShowError, useScenarioDraftStore } from '../draft-store.ts'
 import { useScenarioEditor } from '../editor-store.ts'
 import { strings } from '../strings.ts'
-import { SelectRow, TextField, NumberRow, RangeRow } from '../../../ui/components/form-fields.tsx'
+import { SelectFieldRow, TextField, NumberFieldRow, MinMaxFieldRow } from '../../../ui/components/form-fields.tsx'
 import { NodeSettings } from './NodeSettings.tsx'
-import { setNetworkDefaults, setRegionDelay, getDefaultLinkDelay } from '../edits/links.ts'
-import { getRegions } from '../edits/node-list.ts'
+import { setNetworkDefaults, setRegionDelay, getDefaultLinkDelay } from '../edits/network-links.ts'
+import { getScenarioRegions } from '../edits/node-spec-queries.ts'
 import { omit } from '../../../lib/omit.ts'
-import { addWorkloadOp, getAvailableOperations } from '../edits/workload.ts'
+import { addWorkloadOp, getAddableWorkloadOps } from '../edits/workload.ts'
 import { RequestEditor } from './RequestEditor.tsx'
 
 /** The form for the parts of a scenario that the board does not show. */
 export function ScenarioSettings({ plan }: { plan: Plan }) {
   const { scenario, protocol, config } = plan
   const selected = useScenarioEditor((state) => state.selected)
-  const commands = useMemo(() => createBoardCommands(plan, () => new Map()), [plan])
+  const commands = useMemo(() => createEditorBoardCommands(plan, () => new Map()), [plan])
   return (
     <>
       {selected !== null && <NodeSettings id={selected} plan={plan} commands={commands} />}
-      <Section title={strings.scenario()}>
+      <TitledSection title={strings.scenario()}>
         <TextField
           label={strings.title()}
           value={scenario.title}
-          onChange={(title) => applyEdit((current) => ({ ...current, title: title || strings.defaultTitle() }))}
+          onChange={(title) =>
+            applyDraftEditOrShowError((current) => ({ ...current, title: title || strings.defaultTitle() }))
+          }
         />
         {/* The fallback has the same height, so the fields below do not shift under the pointer. */}
         <Suspense fallback={<ProtocolSelect protocol={protocol} titles={new Map()} />}>
@@ -42,36 +44,36 @@ export function ScenarioSettings({ plan }: { plan: Plan }) {
         </Suspense>
         <ConfigWarnings plan={plan} config={config} servers={plan.nodes.filter(({ client }) => !client).length} />
         <DraftSwitcher current={scenario} />
-      </Section>
+      </TitledSection>
       <Workload plan={plan} />
       <ScriptSummary plan={plan} />
       <Network scenario={scenario} />
-      <Section title={strings.run()}>
-        <NumberRow
+      <TitledSection title={strings.run()}>
+        <NumberFieldRow
           label={strings.end()}
           unit={strings.ms()}
           value={scenario.endMs}
           min={1}
-          onChange={(endMs) => applyEdit((current) => ({ ...current, endMs }))}
+          onChange={(endMs) => applyDraftEditOrShowError((current) => ({ ...current, endMs }))}
         />
-        <NumberRow
+        <NumberFieldRow
           label={strings.pace()}
           unit={strings.paceUnit()}
           value={Math.round(plan.pace * 100) / 100}
           min={0.001}
-          onChange={(pace) => applyEdit((current) => ({ ...current, pace }))}
+          onChange={(pace) => applyDraftEditOrShowError((current) => ({ ...current, pace }))}
         />
-        <NumberRow
+        <NumberFieldRow
           label={strings.seed()}
           value={scenario.seed}
           max={Number.MAX_SAFE_INTEGER}
-          onChange={(seed) => applyEdit((current) => ({ ...current, seed: Math.round(seed) }))}
+          onChange={(seed) => applyDraftEditOrShowError((current) => ({ ...current, seed: Math.round(seed) }))}
         />
-      </Section>
+      </TitledSection>
       <ProtocolKnobs
         protocol={protocol}
         config={config}
-        onSet={(setting) => applyEdit((current) => withSetting(current, setting))}
+        onSet={(setting) => applyDraftEditOrShowError((current) => scenarioWithSetting(current, setting))}
       />
     </>
   )
@@ -79,10 +81,10 @@ export function ScenarioSettings({ plan }: { plan: Plan }) {
 
 /** Starts a new draft or resumes another one. The current draft is kept. */
 function DraftSwitcher({ current }: { current: Scenario }) {
-  const otherDrafts = useDraft((state) => state.otherDrafts)
+  const otherDrafts = useScenarioDraftStore((state) => state.otherDrafts)
   return (
     <div className="-ms-3 mt-1 flex flex-col items-start">
-      <Button className="text-14" onClick={startNewDraft}>
+      <Button className="text-14" onClick={startNewScenarioDraft}>
         {strings.newDraft()}
       </Button>
       {otherDrafts
@@ -105,7 +107,7 @@ function ProtocolSelect({ protocol, titles }: { protocol: Protocol; titles: Read
   const all = new Map(titles).set(protocol.id, protocol.title)
   const choices = [...all].map(([value, title]) => ({ value, label: translate(title) }))
   return (
-    <SelectRow
+    <SelectFieldRow
       label={strings.protocol()}
       value={protocol.id}
       choices={choices.toSorted((a, b) => a.label.localeCompare(b.label))}
@@ -118,23 +120,23 @@ function ProtocolSelect({ protocol, titles }: { protocol: Protocol; titles: Read
 function ScriptSummary({ plan: { scenario } }: { plan: Plan }) {
   const { script, stops = [] } = scenario
   return (
-    <Section title={strings.script()}>
+    <TitledSection title={strings.script()}>
       {script.length === 0 && stops.length === 0 && <p className="text-14 text-muted">{strings.noScript()}</p>}
       {script.length > 0 && (
         <RemovableRow
           text={strings.interventionCount({ count: script.length })}
           label={strings.removeScript()}
-          onRemove={() => applyEdit((current) => ({ ...current, script: [] }))}
+          onRemove={() => applyDraftEditOrShowError((current) => ({ ...current, script: [] }))}
         />
       )}
       {stops.length > 0 && (
         <RemovableRow
           text={strings.stops({ count: stops.length })}
           label={strings.removeStops()}
-          onRemove={() => applyEdit((current) => omit(current, 'stops'))}
+          onRemove={() => applyDraftEditOrShowError((current) => omit(current, 'stops'))}
         />
       )}
-    </Section>
+    </TitledSection>
   )
 }
 
@@ -151,44 +153,46 @@ function RemovableRow({ text, label, onRemove }: { text: string; label: string; 
 
 /** Edits the default link delays and loss, and the delays between regions. */
 function Network({ scenario }: { scenario: Scenario }) {
-  const regions = getRegions(scenario)
+  const regions = getScenarioRegions(scenario)
   const pairs = regions.flatMap((a, i) => regions.slice(i + 1).map((b) => [a, b] as const))
   return (
     <>
-      <Section title={strings.network()}>
-        <RangeRow
+      <TitledSection title={strings.network()}>
+        <MinMaxFieldRow
           label={strings.delay()}
           unit={strings.ms()}
           value={getDefaultLinkDelay(scenario)}
-          onChange={(delayMs) => applyEdit((current) => setNetworkDefaults(current, { delayMs }))}
+          onChange={(delayMs) => applyDraftEditOrShowError((current) => setNetworkDefaults(current, { delayMs }))}
         />
-        <RangeRow
+        <MinMaxFieldRow
           label={strings.clientDelay()}
           unit={strings.ms()}
           value={getDefaultLinkDelay(scenario, { client: true })}
-          onChange={(clientDelayMs) => applyEdit((current) => setNetworkDefaults(current, { clientDelayMs }))}
+          onChange={(clientDelayMs) =>
+            applyDraftEditOrShowError((current) => setNetworkDefaults(current, { clientDelayMs }))
+          }
         />
-        {hasExtraDelays(scenario.network) && <p className="text-14 text-muted">{strings.extraDelays()}</p>}
-        <NumberRow
+        {hasExtraDelayDistributions(scenario.network) && <p className="text-14 text-muted">{strings.extraDelays()}</p>}
+        <NumberFieldRow
           label={strings.loss()}
           unit={strings.percent()}
           value={scenario.network?.lossPct ?? 0}
           max={100}
-          onChange={(lossPct) => applyEdit((current) => setNetworkDefaults(current, { lossPct }))}
+          onChange={(lossPct) => applyDraftEditOrShowError((current) => setNetworkDefaults(current, { lossPct }))}
         />
-      </Section>
-      <Section title={strings.regions()}>
+      </TitledSection>
+      <TitledSection title={strings.regions()}>
         {pairs.length === 0 && <p className="text-14 text-muted">{strings.noRegions()}</p>}
         {pairs.map(([a, b]) => (
-          <RangeRow
+          <MinMaxFieldRow
             key={`${a} ${b}`}
             label={strings.between({ a, b })}
             unit={strings.ms()}
             value={getDefaultLinkDelay(scenario, { region: a }, { region: b })}
-            onChange={(delayMs) => applyEdit((current) => setRegionDelay(current, a, b, delayMs))}
+            onChange={(delayMs) => applyDraftEditOrShowError((current) => setRegionDelay(current, a, b, delayMs))}
           />
         ))}
-      </Section>
+      </TitledSection>
     </>
   )
 }
@@ -196,7 +200,7 @@ function Network({ scenario }: { scenario: Scenario }) {
 function Workload({ plan }: { plan: Plan }) {
   const { workload, scenario, protocol } = plan
   return (
-    <Section title={strings.workload()}>
+    <TitledSection title={strings.workload()}>
       {workload.length === 0 && <p className="text-14 text-muted">{strings.noRequests()}</p>}
       <ul>
         {workload.map((spec, index) => (
@@ -206,11 +210,11 @@ function Workload({ plan }: { plan: Plan }) {
           </li>
         ))}
       </ul>
-      {getAvailableOperations(scenario, protocol).length > 0 && (
-        <Button variant="outline" className="mt-3 text-14" onClick={() => applyEdit(addWorkloadOp)}>
+      {getAddableWorkloadOps(scenario, protocol).length > 0 && (
+        <Button variant="outline" className="mt-3 text-14" onClick={() => applyDraftEditOrShowError(addWorkloadOp)}>
           {strings.addRequest()}
         </Button>
       )}
-    </Section>
+    </TitledSection>
   )
 }

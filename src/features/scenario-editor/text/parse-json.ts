@@ -7,7 +7,7 @@ import { strings } from './strings.ts'
 /** Matches the size limit for links. A much longer text field takes seconds to respond to each keystroke. */
 export const MAX_SCENARIO_TEXT_LENGTH = MAX_INFLATED_PART_BYTES
 
-export interface TextSyntaxError extends TextRange {
+export interface JsonTextSyntaxError extends TextRange {
   readonly message: string
 }
 
@@ -18,7 +18,7 @@ interface ParsedJson {
 }
 
 /** Parses JSON or returns its first error. As strict as the loader for scenario files and the CLI. */
-export function parseStrictJson(text: string): ParsedJson | TextSyntaxError {
+export function parseStrictJson(text: string): ParsedJson | JsonTextSyntaxError {
   if (text.length > MAX_SCENARIO_TEXT_LENGTH) {
     return { from: 0, to: 0, message: strings.tooLong({ count: text.length, most: MAX_SCENARIO_TEXT_LENGTH }) }
   }
@@ -36,7 +36,7 @@ export function parseStrictJson(text: string): ParsedJson | TextSyntaxError {
   }
 }
 
-function explainSyntaxError(text: string): TextSyntaxError {
+function explainSyntaxError(text: string): JsonTextSyntaxError {
   const { offset: from, expected } = findJsonSyntaxError(text)
   if (from === text.length) {
     return { from, to: from, message: strings.unexpectedToken({ found: strings.endOfText(), expected }) }
@@ -56,7 +56,7 @@ function explainSyntaxError(text: string): TextSyntaxError {
 }
 
 /** Finds the first duplicate field in any object. Duplicates are errors, because their value is ambiguous. */
-function findDuplicateField(node: Node): TextSyntaxError | undefined {
+function findDuplicateField(node: Node): JsonTextSyntaxError | undefined {
   const { children = [] } = node
   const seen = new Set<string>()
   for (const child of children) {

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, test, vi } from 'vitest'
 import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
-import { isRecord } from '../../../core/engine/errors.ts'
+import { isRecord } from '../../../core/engine/scenario-errors.ts'
 import { parseScenarioText, type ScenarioTextProblem } from './parse-scenario.ts'
 import { prettyPrintJson } from './format-json.ts'
 

@@ -1,12 +1,12 @@
 import type { Node } from 'jsonc-parser'
 import { loadProtocolFor } from '../../../content/protocol-registry.ts'
 import { assertXmlSafeText } from '../../../core/engine/xml-safe-text.ts'
-import { ScenarioError } from '../../../core/engine/errors.ts'
-import { createPlan } from '../../../core/engine/plan.ts'
-import { applyVariant, parseScenario } from '../../../core/engine/parse-scenario.ts'
-import type { Scenario } from '../../../core/engine/scenario.ts'
+import { ScenarioError } from '../../../core/engine/scenario-errors.ts'
+import { createRunPlan } from '../../../core/engine/run-plan.ts'
+import { applyScenarioVariant, parseScenario } from '../../../core/engine/parse-scenario.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { assertKnownCheckIds } from '../../../runtime/verdicts.ts'
-import { locateJsonPath, parseStrictJson, type TextSyntaxError } from './parse-json.ts'
+import { locateJsonPath, parseStrictJson, type JsonTextSyntaxError } from './parse-json.ts'
 import { strings } from './strings.ts'
 
 /** An error or warning in a scenario's JSON text, with its location. */
@@ -31,14 +31,14 @@ export async function parseScenarioText(
   // Replace a byte order mark with a space, which keeps the offsets unchanged.
   const text = content.replace(/^\uFEFF/, ' ')
   const json = parseStrictJson(text)
-  if ('message' in json) return { problem: toTextProblem(text, '', json) }
+  if ('message' in json) return { problem: toScenarioTextProblem(text, '', json) }
   try {
     return { scenario: await validateScenario(json.value, json.root) }
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error
     const { path, found, expected } = error
     const message = strings.invalidValue({ place: path || strings.rootPath(), found, expected })
-    return { problem: toTextProblem(text, path, { ...locateJsonPath(json.root, path), message }) }
+    return { problem: toScenarioTextProblem(text, path, { ...locateJsonPath(json.root, path), message }) }
   }
 }
 
@@ -47,14 +47,14 @@ async function validateScenario(value: unknown, root: Node): Promise<Scenario> {
   assertXmlSafeText(value)
   const scenario = parseScenario(value)
   const protocol = await loadProtocolFor(scenario)
-  createPlan(scenario, protocol)
+  createRunPlan(scenario, protocol)
   assertKnownCheckIds(scenario, protocol)
   const { lesson, variants = [] } = scenario
   if (lesson?.solution) {
     const script = lesson.solution
     withErrorPath(
       (path) => (path.startsWith('script') ? `lesson.solution${path.slice(6)}` : 'lesson.solution'),
-      () => createPlan({ ...scenario, script }, protocol),
+      () => createRunPlan({ ...scenario, script }, protocol),
     )
   }
   for (const [i, { id }] of variants.entries()) {
@@ -62,7 +62,7 @@ async function validateScenario(value: unknown, root: Node): Promise<Scenario> {
     withErrorPath(
       // If the invalid field is not in the patch, blame the patch as a whole: it conflicts with the base.
       (path) => (locateJsonPath(root, `${patch}.${path}`).found === patch ? patch : `${patch}.${path}`),
-      () => createPlan(applyVariant(scenario, id), protocol),
+      () => createRunPlan(applyScenarioVariant(scenario, id), protocol),
     )
   }
   return scenario
@@ -79,7 +79,11 @@ function withErrorPath(mapPath: (path: string) => string, validate: () => void):
 }
 
 /** Adds line and column to an error. A multi-line range is cut to its first line. */
-export function toTextProblem(text: string, path: string, { from, to, message }: TextSyntaxError): ScenarioTextProblem {
+export function toScenarioTextProblem(
+  text: string,
+  path: string,
+  { from, to, message }: JsonTextSyntaxError,
+): ScenarioTextProblem {
   const before = text.slice(0, from)
   const lineEnd = text.indexOf('\n', from)
   return {

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
-import { loadProtocol } from '../../../content/protocol-registry.ts'
-import type { Scenario } from '../../../core/engine/scenario.ts'
-import { findScenarioWarning, getMessageTypes } from './warnings.ts'
+import { loadProtocolById } from '../../../content/protocol-registry.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import { findScenarioWarning, getHandledMessageTypes } from './warnings.ts'
 import { parseScenarioText } from './parse-scenario.ts'
 import { prettyPrintJson } from './format-json.ts'
 import { Run } from '../../../runtime/run.ts'
 
 const e3 = await loadScenario('E3')
-const protocol = await loadProtocol(e3.protocol)
+const protocol = await loadProtocolById(e3.protocol)
 
 /** Returns the marked text and the warning message for a valid scenario with `changes` applied. */
 async function getWarning(changes: Partial<Scenario>) {
@@ -86,7 +86,7 @@ test.each<[Partial<Scenario>, string, string]>([
 // A10 is excluded because its last shop is scheduled to open after the others have closed.
 test.each(scenarioIds.filter((id) => id !== 'A10'))('scenario %s has no warnings', async (id) => {
   const scenario = await loadScenario(id)
-  expect(findScenarioWarning(prettyPrintJson(scenario), scenario, await loadProtocol(scenario.protocol))).toBeNull()
+  expect(findScenarioWarning(prettyPrintJson(scenario), scenario, await loadProtocolById(scenario.protocol))).toBeNull()
 })
 
 const RUN_US = 2_000_000
@@ -95,15 +95,15 @@ const scenarios = await Promise.all(scenarioIds.map(loadScenario))
 const byProtocol = new Map(scenarios.map((scenario) => [scenario.protocol, scenario]))
 
 test.each<[string, Scenario]>([...byProtocol])('lists every message type that %s sends', async (_, scenario) => {
-  const loaded = await loadProtocol(scenario.protocol)
+  const loaded = await loadProtocolById(scenario.protocol)
   const { timeline, plan } = Run.create(scenario, loaded)
   timeline.advanceTo(Math.min(RUN_US, plan.endsAt))
   const sent = timeline.trace.flatMap((event) => (event.kind === 'send' ? event.message.type : []))
-  const types = getMessageTypes(loaded)
+  const types = getHandledMessageTypes(loaded)
   expect([...new Set(sent)].filter((type) => !types.includes(type))).toEqual([])
   expect(types.filter((type) => /^(?:start|op|.*Timeout)$/.test(type))).toEqual([])
 })
 
 test('lists a message type that gets no reply', async () => {
-  expect(getMessageTypes(await loadProtocol('lock-service'))).toContain('wait')
+  expect(getHandledMessageTypes(await loadProtocolById('lock-service'))).toContain('wait')
 })

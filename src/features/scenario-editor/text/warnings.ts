@@ -1,12 +1,12 @@
 import { parseTree } from 'jsonc-parser'
 import type { Protocol } from '../../../core/engine/protocol.ts'
-import { formatChoices } from '../../../core/engine/errors.ts'
+import { formatAllowedValues } from '../../../core/engine/scenario-errors.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import type { OpSpec, Scenario } from '../../../core/engine/scenario.ts'
-import { engineNotes } from '../../../core/engine/trace.ts'
-import { hasClient, isSameNodeId, expandNodeCounts } from '../edits/node-list.ts'
+import type { WorkloadOpSpec, Scenario } from '../../../core/engine/scenario-schema.ts'
+import { engineTraceNotes } from '../../../core/engine/trace.ts'
+import { isScenarioClient, isSameNodeId, expandNodeCounts } from '../edits/node-spec-queries.ts'
 import { locateJsonPath } from './parse-json.ts'
-import { toTextProblem, type ScenarioTextProblem } from './parse-scenario.ts'
+import { toScenarioTextProblem, type ScenarioTextProblem } from './parse-scenario.ts'
 import { strings } from './strings.ts'
 import { getDescendantStates } from '../../../core/engine/statechart/traversal.ts'
 
@@ -41,7 +41,7 @@ export function findScenarioWarning(text: string, scenario: Scenario, protocol: 
   ]
   const root = warning && parseTree(text)
   return root
-    ? toTextProblem(text, warning.path, { ...locateJsonPath(root, warning.path), message: warning.message })
+    ? toScenarioTextProblem(text, warning.path, { ...locateJsonPath(root, warning.path), message: warning.message })
     : null
 }
 
@@ -63,10 +63,10 @@ function checkIntervention(
   if (intervention.do === 'op')
     return [...checkRecipient(intervention, path, scenario), ...checkKey(intervention, path, protocol)]
   if ('type' in intervention && intervention.type !== undefined) {
-    const types = getMessageTypes(protocol)
+    const types = getHandledMessageTypes(protocol)
     const type = JSON.stringify(intervention.type)
     if (!types.includes(intervention.type))
-      return warn(`${path}.type`, strings.noSuchMessage, { type, types: formatChoices(types) })
+      return warn(`${path}.type`, strings.noSuchMessage, { type, types: formatAllowedValues(types) })
   }
   if (intervention.do === 'partition' && intervention.sides.filter(({ length }) => length > 0).length < 2)
     return warn(`${path}.sides`, strings.oneSidedPartition, {})
@@ -81,13 +81,13 @@ function checkIntervention(
 }
 
 function checkNoteId(note: string, path: string, { noteTemplates }: Protocol): readonly Warning[] {
-  const notes = [...Object.keys(noteTemplates), ...engineNotes]
+  const notes = [...Object.keys(noteTemplates), ...engineTraceNotes]
   return notes.includes(note)
     ? []
-    : warn(path, strings.noSuchNote, { note: JSON.stringify(note), notes: formatChoices(notes) })
+    : warn(path, strings.noSuchNote, { note: JSON.stringify(note), notes: formatAllowedValues(notes) })
 }
 
-function checkRequest(spec: OpSpec, path: string, scenario: Scenario, protocol: Protocol): readonly Warning[] {
+function checkRequest(spec: WorkloadOpSpec, path: string, scenario: Scenario, protocol: Protocol): readonly Warning[] {
   const { atMs = 0, untilMs = Infinity, every, poissonPerSecond } = spec
   const isEmptyRange = (every ?? poissonPerSecond) !== undefined && untilMs <= atMs
   return [
@@ -99,7 +99,11 @@ function checkRequest(spec: OpSpec, path: string, scenario: Scenario, protocol: 
 }
 
 /** Warns about a client read or write that needs a key but has none. */
-function checkKey({ op, key }: Pick<OpSpec, 'op' | 'key'>, path: string, { operations }: Protocol): readonly Warning[] {
+function checkKey(
+  { op, key }: Pick<WorkloadOpSpec, 'op' | 'key'>,
+  path: string,
+  { operations }: Protocol,
+): readonly Warning[] {
   const { semantics, takes } = operations.find((operation) => operation.op === op) ?? {}
   return key === undefined && semantics !== undefined && takes?.includes('key')
     ? warn(`${path}.key`, strings.noKey, {})
@@ -110,16 +114,16 @@ function checkTime(at: unknown, path: string, { endMs }: Scenario): readonly War
   return typeof at === 'number' && at > endMs ? warn(path, strings.afterEnd, { at, endMs }) : []
 }
 
-function checkRecipient({ to, node }: Pick<OpSpec, 'to' | 'node'>, path: string, scenario: Scenario) {
-  const servers = formatChoices(expandNodeCounts(scenario).nodes.map(({ id }) => id))
+function checkRecipient({ to, node }: Pick<WorkloadOpSpec, 'to' | 'node'>, path: string, scenario: Scenario) {
+  const servers = formatAllowedValues(expandNodeCounts(scenario).nodes.map(({ id }) => id))
   return Object.entries({ to, node }).flatMap(([field, id]): readonly Warning[] => {
-    if (id === undefined || !hasClient(scenario, id)) return []
+    if (id === undefined || !isScenarioClient(scenario, id)) return []
     return warn(`${path}.${field}`, strings.clientAsRecipient, { client: JSON.stringify(id), servers })
   })
 }
 
 /** Returns the message types that the protocol's state machines handle. */
-export function getMessageTypes({ roles, timers, source }: Protocol): readonly string[] {
+export function getHandledMessageTypes({ roles, timers, source }: Protocol): readonly string[] {
   const nonMessages = new Set(['*', 'start', 'op', ...timers.map((timer) => `${timer}Timeout`)])
   const states = Object.values(roles).flatMap(({ machine }) => [machine.root, ...getDescendantStates(machine.root)])
   const handled = new Set(states.flatMap(({ transitions }) => [...transitions.keys()]))

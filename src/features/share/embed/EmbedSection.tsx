@@ -1,11 +1,11 @@
 import { useState } from 'react'
 import { translate } from '../../../lib/i18n.ts'
 import { Select, Checkbox } from '../../../ui/components/Select.tsx'
-import { Section } from '../../../ui/components/Section.tsx'
+import { TitledSection } from '../../../ui/components/TitledSection.tsx'
 import { useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { strings as pageStrings } from '../../../ui/strings.ts'
-import { CopyBox } from '../LinkBox.tsx'
-import { shareSite } from '../share-url.ts'
+import { CopyableTextBox } from '../ShareLinkBox.tsx'
+import { shareLinkDeployment } from '../share-url.ts'
 import { strings } from './strings.ts'
 import { buildEmbedSnippet } from './snippet.ts'
 
@@ -19,15 +19,15 @@ export function EmbedSection({ link }: { link: string }) {
   const { origin } = useWorkspace()
   const [options, setOptions] = useState<EmbedOptions>({ hasControls: true, shouldAutoplay: false, theme: '' })
   // This page has no URL that another page could embed.
-  if (shareSite.reach === 'nowhere') return null
+  if (shareLinkDeployment.reach === 'nowhere') return null
 
   const change = (patch: Partial<EmbedOptions>) => setOptions({ ...options, ...patch })
-  const url = buildEmbedUrl(shareSite.url, link, options)
+  const url = buildEmbedUrl(shareLinkDeployment.url, link, options)
   const code = buildEmbedSnippet(url, pageStrings.title({ scenario: translate(origin.title) }))
   return (
-    <Section title={strings.embedThis()}>
+    <TitledSection title={strings.embedThis()}>
       <p className="text-14">
-        {strings.embedPurpose()} {shareSite.reach !== 'everyone' && strings.reachabilityNote()}
+        {strings.embedPurpose()} {shareLinkDeployment.reach !== 'everyone' && strings.reachabilityNote()}
       </p>
       <div className="flex flex-wrap items-center gap-x-5 text-14">
         <Checkbox checked={options.hasControls} onChange={(hasControls) => change({ hasControls })}>
@@ -43,17 +43,17 @@ export function EmbedSection({ link }: { link: string }) {
           onChange={(theme) => change({ theme })}
         />
       </div>
-      <CopyBox label={strings.code()} text={code} labels={strings}>
+      <CopyableTextBox label={strings.code()} text={code} labels={strings}>
         <a
-          href={new URL('embed.md', shareSite.url).href}
+          href={new URL('embed.md', shareLinkDeployment.url).href}
           target="_blank"
           rel="noopener"
           className="inline-flex min-h-11 items-center text-14 text-muted underline underline-offset-4 hover:text-ink"
         >
           {strings.howTo()}
         </a>
-      </CopyBox>
-    </Section>
+      </CopyableTextBox>
+    </TitledSection>
   )
 }
 

@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import { inputLimits, assertValueWithinLimits } from '../../../core/engine/input-limits.ts'
-import { isRecord, ScenarioError, formatValue } from '../../../core/engine/errors.ts'
+import { isRecord, ScenarioError, formatValueForError } from '../../../core/engine/scenario-errors.ts'
 import { parseWithSchema } from '../../../core/engine/parse-scenario.ts'
 import type { PlayerStatus } from '../../../runtime/player/player.ts'
 
@@ -55,7 +55,7 @@ function toJsonValue(data: unknown): unknown {
 export function parseEmbedCommand(data: unknown): EmbedCommand | undefined {
   if (!isRecord(data) || data['faultline'] === undefined) return undefined
   if (data['faultline'] !== EMBED_API_VERSION) {
-    throw new ScenarioError('faultline', formatValue(data['faultline']), `version ${EMBED_API_VERSION}`)
+    throw new ScenarioError('faultline', formatValueForError(data['faultline']), `version ${EMBED_API_VERSION}`)
   }
   return parseWithSchema(commandSchema, toJsonValue(data), '', inputLimits.linkChars)
 }

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { openPreset, type Workspace } from '../../../ui/state/workspace.ts'
+import { openPresetScenario, type Workspace } from '../../../ui/state/workspace.ts'
 import { connectEmbedHost, parseEmbedParams } from './post-message.ts'
 
 const parentWindow = { postMessage: vi.fn<(message: unknown, origin: string) => void>() }
@@ -14,7 +14,7 @@ beforeEach(async () => {
     dispatch = listener
   })
   vi.stubGlobal('removeEventListener', () => undefined)
-  workspace = await openPreset('E3')
+  workspace = await openPresetScenario('E3')
 })
 afterEach(() => {
   disconnect()

@@ -1,14 +1,14 @@
-import { ScenarioError, formatValue } from '../../../core/engine/errors.ts'
-import { LinkError } from '../../../runtime/share-link/error.ts'
+import { ScenarioError, formatValueForError } from '../../../core/engine/scenario-errors.ts'
+import { ShareLinkError } from '../../../runtime/share-link/error.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { isAbortError } from '../../../ui/state/long-task.ts'
-import { openPreset, openSharedLink, type Workspace } from '../../../ui/state/workspace.ts'
+import { openPresetScenario, openSharedLink, type Workspace } from '../../../ui/state/workspace.ts'
 import { parseEmbedCommand, EMBED_API_VERSION, type EmbedCommand, type EmbedEvent } from './api.ts'
 import { microsToMs, msToMicros } from '../../../core/engine/protocol.ts'
-import { getNodeName } from '../../../view-model/scene/display-names.ts'
-import { isCaptionWorthy, narrateEvent } from '../../../view-model/scene/narrate.ts'
+import { getNodeName } from '../../../view-model/scene/format-names-and-times.ts'
+import { isCaptionWorthy, narrateEvent } from '../../../view-model/scene/narrate-events.ts'
 import type { Player, UntimedIntervention } from '../../../runtime/player/player.ts'
-import { getRunStatus, type DisplayVerdict } from '../../../view-model/narration/run-status.ts'
+import { getRunVerdictSummary, type DisplayVerdict } from '../../../view-model/narration/verdict-summary.ts'
 
 interface EmbedHost {
   readonly window: { postMessage(message: unknown, targetOrigin: string): void }
@@ -54,13 +54,13 @@ async function handleMessage(
   } catch (error) {
     // A later `open` superseded this one.
     if (isAbortError(error)) return undefined
-    if (!(error instanceof ScenarioError) && !(error instanceof LinkError)) throw error
+    if (!(error instanceof ScenarioError) && !(error instanceof ShareLinkError)) throw error
     return { type: 'error', of: getMessageType(data), message: translate(error.message) }
   }
 }
 
 const openTarget = (command: EmbedCommand & { type: 'open' }): Promise<Workspace> =>
-  'link' in command ? openSharedLink(command.link) : openPreset(command.scenario, command.variant)
+  'link' in command ? openSharedLink(command.link) : openPresetScenario(command.scenario, command.variant)
 
 function getMessageType(data: unknown): string {
   const type = (data as { readonly type?: unknown } | null)?.type
@@ -110,7 +110,7 @@ function reportPlayback(player: Player, post: (message: EmbedEvent) => void, now
     count = timeline.traceCount(moment)
     for (const event of eventsBetween(player, before, count)) post(event)
 
-    const violated = getRunStatus(run, moment).violated
+    const violated = getRunVerdictSummary(run, moment).violated
     for (const message of diffVerdicts(reportedViolations, violated, microsToMs(at))) post(message)
     reportedViolations = violated
   }
@@ -166,7 +166,7 @@ export function runEmbedCommand(command: Exclude<EmbedCommand, { type: 'open' }>
       const { line } = command
       // Reject `atMs` instead of silently overriding it with the playhead's time.
       if ('atMs' in line)
-        throw new ScenarioError('line.atMs', formatValue(line['atMs']), 'no time: it happens at the playhead')
+        throw new ScenarioError('line.atMs', formatValueForError(line['atMs']), 'no time: it happens at the playhead')
       // The cast is safe because the player validates the intervention.
       return player.intervene(line as unknown as UntimedIntervention)
     }

@@ -2,28 +2,28 @@ import type { ImageFormat } from '../../../ui/browser/download.ts'
 import { useState } from 'react'
 import { Button } from '../../../ui/components/Button.tsx'
 import { RadioGroup } from '../../../ui/components/Select.tsx'
-import { Section } from '../../../ui/components/Section.tsx'
-import { useUi } from '../../../ui/state/ui-store.ts'
+import { TitledSection } from '../../../ui/components/TitledSection.tsx'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { usePlayer } from '../../../ui/state/usePlayer.ts'
 import { VideoExport } from './VideoExport.tsx'
 import { exportStageImage, exportDiagramImage } from './export-image.ts'
 import { strings } from './strings.ts'
-import type { MediaOptions, MediaSize, MediaTheme } from './export-settings.ts'
+import type { MediaExportOptions, MediaExportSize, MediaExportTheme } from './export-settings.ts'
 
 /** Resolves the page's theme to light or dark. Projector mode counts as light. */
-function getCurrentTheme(): MediaTheme {
-  const { theme } = useUi.getState()
+function getCurrentTheme(): MediaExportTheme {
+  const { theme } = useUiStore.getState()
   const isDark = theme === 'system' ? matchMedia('(prefers-color-scheme: dark)').matches : theme === 'dark'
   return isDark ? 'dark' : 'light'
 }
 
 export function MediaExport() {
   const player = usePlayer()
-  const [options, setOptions] = useState<MediaOptions>(() => ({ size: 'wide', theme: getCurrentTheme() }))
+  const [options, setOptions] = useState<MediaExportOptions>(() => ({ size: 'wide', theme: getCurrentTheme() }))
   return (
-    <Section title={strings.title()}>
+    <TitledSection title={strings.title()}>
       <div className="mb-2 flex flex-wrap gap-x-6">
-        <RadioGroup<MediaSize>
+        <RadioGroup<MediaExportSize>
           label={strings.size()}
           options={[
             { id: 'wide', title: strings.wide() },
@@ -32,7 +32,7 @@ export function MediaExport() {
           value={options.size}
           onChange={(size) => setOptions({ ...options, size })}
         />
-        <RadioGroup<MediaTheme>
+        <RadioGroup<MediaExportTheme>
           label={strings.colours()}
           options={[
             { id: 'light', title: strings.light() },
@@ -59,7 +59,7 @@ export function MediaExport() {
         </li>
       </ul>
       <VideoExport options={options} />
-    </Section>
+    </TitledSection>
   )
 }
 

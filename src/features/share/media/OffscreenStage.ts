@@ -1,5 +1,5 @@
 import type { Micros } from '../../../core/engine/protocol.ts'
-import type { Moment } from '../../../core/engine/timeline.ts'
+import type { RunMoment } from '../../../core/engine/timeline.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { getThemePalette, type DiagramPalette } from '../../../ui/timeline/spacetime/palette.ts'
@@ -7,24 +7,24 @@ import { escapeHtml } from '../../../ui/browser/escape-html.ts'
 import { getEmbeddedFontCss } from '../../../ui/browser/embedded-fonts.ts'
 import { getAtRiskWrites } from '../../../ui/state/at-risk-writes.ts'
 import { addResponseCards } from '../../../ui/stage/draw/response-cards.ts'
-import { FaultEffects } from '../../../ui/stage/draw/fault-effects.ts'
+import { FaultAnimations } from '../../../ui/stage/draw/fault-effects.ts'
 import { StageRenderer } from '../../../ui/stage/draw/stage-renderer.ts'
-import type { FrameClock } from '../../../ui/stage/draw/animator.ts'
+import type { AnimationFrameClock } from '../../../ui/stage/draw/animator.ts'
 import { buildStageFrame } from '../../../ui/stage/draw/frame-diff.ts'
 import { hasProtocolOverlay, loadProtocolOverlay, getOverlayVisuals } from '../../../ui/stage/overlay/registry.ts'
 import { serializeSvg } from './serialize-svg.ts'
 import './offscreen-stage.css'
-import { formatTime } from '../../../view-model/scene/display-names.ts'
-import { getCaption } from '../../../view-model/narration/caption.ts'
+import { formatTime } from '../../../view-model/scene/format-names-and-times.ts'
+import { getStageCaption } from '../../../view-model/narration/caption.ts'
 import { truncateToWidth, textWidth } from '../../../ui/stage/draw/text-measure.ts'
 import { wrapText } from '../../../ui/stage/draw/wrap-text.ts'
-import { mediaSizes, type MediaOptions } from './export-settings.ts'
+import { mediaExportSizes, type MediaExportOptions } from './export-settings.ts'
 
 /** Text is enlarged because exported images are viewed at small sizes or from a distance. */
 const FONT_SCALE = 1.1
 
 /** The run to export. `hidesOutcome` omits lost-write markers, which would give away an open question. */
-export interface ExportSubject {
+export interface RunForMediaExport {
   readonly run: Run
   readonly hidesOutcome: boolean
 }
@@ -33,7 +33,7 @@ export interface ExportSubject {
 export class OffscreenStage {
   readonly width: number
   readonly height: number
-  private readonly subject: ExportSubject
+  private readonly subject: RunForMediaExport
   private readonly container = document.createElement('div')
   private readonly svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg')
   private readonly renderer: StageRenderer
@@ -41,21 +41,25 @@ export class OffscreenStage {
   private readonly fonts: string
 
   /** Creates a hidden stage. `clock` drives the animations and defaults to the page's clock. */
-  static async open(subject: ExportSubject, options: MediaOptions, clock?: FrameClock): Promise<OffscreenStage> {
+  static async open(
+    subject: RunForMediaExport,
+    options: MediaExportOptions,
+    clock?: AnimationFrameClock,
+  ): Promise<OffscreenStage> {
     const fonts = await getEmbeddedFontCss()
     return new OffscreenStage(subject, options, fonts, clock)
   }
 
   private constructor(
-    subject: ExportSubject,
-    { size, theme }: MediaOptions,
+    subject: RunForMediaExport,
+    { size, theme }: MediaExportOptions,
     fonts: string,
-    clock: FrameClock | undefined,
+    clock: AnimationFrameClock | undefined,
   ) {
     this.subject = subject
     this.fonts = fonts
     this.palette = getThemePalette(theme)
-    const { width, height } = mediaSizes[size]
+    const { width, height } = mediaExportSizes[size]
     this.width = width
     this.height = height
     const { container, svg } = this
@@ -68,13 +72,13 @@ export class OffscreenStage {
     container.append(svg)
     document.body.append(container)
     this.renderer = new StageRenderer(svg, () => false, clock)
-    this.renderer.faultEffects = new FaultEffects(this.renderer)
+    this.renderer.faultEffects = new FaultAnimations(this.renderer)
     addResponseCards(this.renderer)
     this.renderer.resize({ width, height: height - LEGEND_PX, scale: FONT_SCALE })
   }
 
   /** Returns a complete SVG file. `isPaused` adds the labels that are shown only while playback is paused. */
-  async renderSvg(at: Micros, moment: Moment, isPaused: boolean): Promise<string> {
+  async renderSvg(at: Micros, moment: RunMoment, isPaused: boolean): Promise<string> {
     const { subject, svg, width, height, palette } = this
     const { run, hidesOutcome } = subject
     const { plan } = run
@@ -121,9 +125,9 @@ interface LegendLayout {
   readonly palette: DiagramPalette
 }
 
-function renderLegend(run: Run, moment: Moment, { width, y, palette }: LegendLayout): string {
+function renderLegend(run: Run, moment: RunMoment, { width, y, palette }: LegendLayout): string {
   const { plan } = run
-  const { tone, text } = getCaption(run, moment)
+  const { tone, text } = getStageCaption(run, moment)
   const maxWidth = width - 2 * MARGIN_PX
   const time = formatTime(moment.at, plan)
   const title = truncateToWidth(

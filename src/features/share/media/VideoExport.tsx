@@ -1,21 +1,26 @@
 import { useEffect, useState } from 'react'
-import type { LoopInterval } from '../../../runtime/player/session.ts'
+import type { PlaybackLoopInterval } from '../../../runtime/player/session.ts'
 import { isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
-import { formatTime } from '../../../view-model/scene/display-names.ts'
-import { narrateEvent } from '../../../view-model/scene/narrate.ts'
+import { formatTime } from '../../../view-model/scene/format-names-and-times.ts'
+import { narrateEvent } from '../../../view-model/scene/narrate-events.ts'
 import { getRecentNarratedEvents } from '../../../view-model/narration/caption.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Select } from '../../../ui/components/Select.tsx'
-import { formatLoop } from '../../../ui/timeline/stepping/playback-loop.ts'
+import { formatPlaybackLoop } from '../../../ui/timeline/stepping/playback-loop.ts'
 import { usePlayer, usePlayerState } from '../../../ui/state/usePlayer.ts'
 import { gifFormat, findWebmFormat, type VideoFormat } from './video-formats.ts'
-import { exceedsMaxDuration, getRecentInterval, mediaSizes, type MediaOptions } from './export-settings.ts'
+import {
+  exceedsMaxVideoDuration,
+  getRecentPlaybackInterval,
+  mediaExportSizes,
+  type MediaExportOptions,
+} from './export-settings.ts'
 import { strings } from './strings.ts'
 import { cancelVideoExport, exportVideo, useVideoExport } from './export-video.ts'
 
 const MAX_START_EVENTS = 8
 
-export function VideoExport({ options }: { options: MediaOptions }) {
+export function VideoExport({ options }: { options: MediaExportOptions }) {
   const player = usePlayer()
   const { loop, at, moment } = usePlayerState()
   const progress = useVideoExport((state) => state.progress)
@@ -25,10 +30,10 @@ export function VideoExport({ options }: { options: MediaOptions }) {
   const events = getRecentNarratedEvents(run, moment, MAX_START_EVENTS).filter((event) => event.at < at)
   const [startId, setStartId] = useState<number>()
   const startEvent = events.find(({ id }) => id === startId)
-  const interval: LoopInterval =
-    loop ?? (startEvent ? { from: startEvent.at, to: at } : getRecentInterval(at, plan.pace))
+  const interval: PlaybackLoopInterval =
+    loop ?? (startEvent ? { from: startEvent.at, to: at } : getRecentPlaybackInterval(at, plan.pace))
   const isEmpty = interval.from >= interval.to
-  const truncated = formats.find(({ maxDurationMs }) => exceedsMaxDuration(interval, plan.pace, maxDurationMs))
+  const truncated = formats.find(({ maxDurationMs }) => exceedsMaxVideoDuration(interval, plan.pace, maxDurationMs))
   return (
     <>
       <div className="flex items-center justify-between gap-3 py-1 text-14">
@@ -36,7 +41,7 @@ export function VideoExport({ options }: { options: MediaOptions }) {
           <span className="font-semibold">{strings.animation()}</span>{' '}
           <span className="text-muted">
             {loop
-              ? strings.loopInterval({ stretch: formatLoop(player) })
+              ? strings.loopInterval({ stretch: formatPlaybackLoop(player) })
               : strings.interval({
                   from: formatTime(interval.from, plan),
                   to: formatTime(interval.to, plan),
@@ -96,7 +101,7 @@ const getFormatName = ({ extension }: VideoFormat): string => (extension === 'we
 /** Returns the video formats that this browser can encode. GIF is always available. */
 function useFormats(): readonly VideoFormat[] {
   const [webm, setWebm] = useState<VideoFormat>()
-  useEffect(() => void findWebmFormat(mediaSizes.wide).then(setWebm), [])
+  useEffect(() => void findWebmFormat(mediaExportSizes.wide).then(setWebm), [])
   return webm ? [webm, gifFormat] : [gifFormat]
 }
 

@@ -2,13 +2,17 @@ import type { Player } from '../../../runtime/player/player.ts'
 import { isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
 import { downloadImage, type ImageFormat } from '../../../ui/browser/download.ts'
 import { OffscreenStage } from './OffscreenStage.ts'
-import { getMediaFileName, type MediaOptions, mediaSizes } from './export-settings.ts'
-import { getDiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
-import { getPlaybackFrontier } from '../../../ui/timeline/playback-frontier.ts'
-import { renderDiagramSvg } from '../../../ui/timeline/spacetime/export-svg.ts'
-import { getLegibleDiagramZoom, DEFAULT_DIAGRAM_SIZES } from '../../../ui/timeline/spacetime/diagram-sizes.ts'
+import { getMediaFileName, type MediaExportOptions, mediaExportSizes } from './export-settings.ts'
+import { getSpaceTimeDiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
+import { getFurthestPlayedMoment } from '../../../ui/timeline/furthest-played-moment.ts'
+import { renderSpaceTimeSvg } from '../../../ui/timeline/spacetime/export-svg.ts'
+import { getLegibleDiagramZoom, DEFAULT_SPACE_TIME_SIZES } from '../../../ui/timeline/spacetime/diagram-sizes.ts'
 
-export async function exportStageImage(player: Player, format: ImageFormat, options: MediaOptions): Promise<void> {
+export async function exportStageImage(
+  player: Player,
+  format: ImageFormat,
+  options: MediaExportOptions,
+): Promise<void> {
   const run = player.run()
   const { at, moment } = player.getState()
   const stage = await OffscreenStage.open({ run, hidesOutcome: isOutcomeHidden(player) }, options)
@@ -28,11 +32,11 @@ const MAX_WIDTH_PX = 8000
 export async function exportDiagramImage(
   player: Player,
   format: ImageFormat,
-  { size, theme }: MediaOptions,
+  { size, theme }: MediaExportOptions,
 ): Promise<void> {
   const { timeline, plan } = player.run()
-  const frontier = getPlaybackFrontier(player)
-  const model = getDiagramModel(timeline, frontier)
+  const frontier = getFurthestPlayedMoment(player)
+  const model = getSpaceTimeDiagramModel(timeline, frontier)
   // Each call processes only one frame's worth of events.
   while (!model.advance(frontier));
 
@@ -40,8 +44,8 @@ export async function exportDiagramImage(
   const {
     labelWidth,
     spacingRange: [, laneSpacing],
-  } = DEFAULT_DIAGRAM_SIZES
-  const visibleWidth = mediaSizes[size].width - labelWidth
+  } = DEFAULT_SPACE_TIME_SIZES
+  const visibleWidth = mediaExportSizes[size].width - labelWidth
   const width = Math.min(
     MAX_WIDTH_PX,
     Math.max(visibleWidth, (visibleWidth * getLegibleDiagramZoom(plan, visibleWidth) * frontier.at) / plan.endsAt),
@@ -56,6 +60,12 @@ export async function exportDiagramImage(
     laneSpacing,
     firstLaneY: Math.round(laneSpacing * 0.64),
   }
-  const svg = await renderDiagramSvg(player, { model, coords, cone: undefined, sizes: DEFAULT_DIAGRAM_SIZES, theme })
+  const svg = await renderSpaceTimeSvg(player, {
+    model,
+    coords,
+    cone: undefined,
+    sizes: DEFAULT_SPACE_TIME_SIZES,
+    theme,
+  })
   await downloadImage(getMediaFileName(`${plan.scenario.id}-space-time`, [frontier.at], plan, format), svg, format)
 }

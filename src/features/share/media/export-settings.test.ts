@@ -1,11 +1,16 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { protocol } from '../../../content/protocols/primary-backup/protocol.ts'
-import { getMediaFileName, exceedsMaxDuration, getRecentInterval, getFrameTimes } from './export-settings.ts'
+import {
+  getMediaFileName,
+  exceedsMaxVideoDuration,
+  getRecentPlaybackInterval,
+  getVideoFrameTimes,
+} from './export-settings.ts'
 
 describe('video frame times', () => {
   test('yields 26 frames at 25 fps for 500 ms of simulated time at pace 500', () => {
-    const times = getFrameTimes({ from: 2_000_000, to: 2_500_000 }, 500, 40, 60_000)
+    const times = getVideoFrameTimes({ from: 2_000_000, to: 2_500_000 }, 500, 40, 60_000)
     expect(times).toHaveLength(26)
     expect(times.slice(0, 3)).toEqual([2_000_000, 2_020_000, 2_040_000])
     expect(times.at(-1)).toBe(2_500_000)
@@ -13,8 +18,8 @@ describe('video frame times', () => {
 
   test('truncates at the maximum duration', () => {
     const interval = { from: 0, to: 90_000_000 }
-    expect(exceedsMaxDuration(interval, 1000, 60_000)).toBe(true)
-    expect(getFrameTimes(interval, 1000, 40, 60_000).at(-1)).toBe(60_000_000)
+    expect(exceedsMaxVideoDuration(interval, 1000, 60_000)).toBe(true)
+    expect(getVideoFrameTimes(interval, 1000, 40, 60_000).at(-1)).toBe(60_000_000)
   })
 
   test('stays within the interval and never goes backwards', () => {
@@ -22,7 +27,7 @@ describe('video frame times', () => {
     fc.assert(
       fc.property(time, time, fc.integer({ min: 1, max: 2000 }), (a, b, pace) => {
         const interval = { from: Math.min(a, b), to: Math.max(a, b) }
-        const times = getFrameTimes(interval, pace, 40, 60_000)
+        const times = getVideoFrameTimes(interval, pace, 40, 60_000)
         expect(times[0]).toBe(interval.from)
         expect(times.every((at, i) => at <= interval.to && at >= (times[i - 1] ?? 0))).toBe(true)
         expect(times.length).toBeLessThanOrEqual(1501)
@@ -31,8 +36,8 @@ describe('video frame times', () => {
   })
 
   test('defaults to the last six seconds of playback', () => {
-    expect(getRecentInterval(8_000_000, 500)).toEqual({ from: 5_000_000, to: 8_000_000 })
-    expect(getRecentInterval(1_000_000, 500)).toEqual({ from: 0, to: 1_000_000 })
+    expect(getRecentPlaybackInterval(8_000_000, 500)).toEqual({ from: 5_000_000, to: 8_000_000 })
+    expect(getRecentPlaybackInterval(1_000_000, 500)).toEqual({ from: 0, to: 1_000_000 })
   })
 })
 

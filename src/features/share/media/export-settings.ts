@@ -1,21 +1,21 @@
 import type { Micros } from '../../../core/engine/protocol.ts'
-import type { LoopInterval } from '../../../runtime/player/session.ts'
-import type { TimeFormatContext } from '../../../view-model/scene/display-names.ts'
+import type { PlaybackLoopInterval } from '../../../runtime/player/session.ts'
+import type { TimeFormatContext } from '../../../view-model/scene/format-names-and-times.ts'
 
 /** Returns an interval's playback time. `pace` is in simulated milliseconds per real second. */
-const getPlaybackMs = ({ from, to }: LoopInterval, pace: number): number => (to - from) / pace
+const getPlaybackMs = ({ from, to }: PlaybackLoopInterval, pace: number): number => (to - from) / pace
 
 const RECENT_MS = 6000
 
 /** Returns the last six seconds of playback before `now`. */
-export const getRecentInterval = (now: Micros, pace: number): LoopInterval => ({
+export const getRecentPlaybackInterval = (now: Micros, pace: number): PlaybackLoopInterval => ({
   from: Math.max(0, Math.round(now - RECENT_MS * pace)),
   to: now,
 })
 
 /** Returns the simulated time of each video frame. The video is truncated at `maxDurationMs`. */
-export function getFrameTimes(
-  interval: LoopInterval,
+export function getVideoFrameTimes(
+  interval: PlaybackLoopInterval,
   pace: number,
   frameMs: number,
   maxDurationMs: number,
@@ -26,7 +26,7 @@ export function getFrameTimes(
   )
 }
 
-export const exceedsMaxDuration = (interval: LoopInterval, pace: number, maxDurationMs: number): boolean =>
+export const exceedsMaxVideoDuration = (interval: PlaybackLoopInterval, pace: number, maxDurationMs: number): boolean =>
   getPlaybackMs(interval, pace) > maxDurationMs
 
 /** Returns a name such as `faultline-E3-4.30s-4.96s.webm`, with the same time precision as the UI. */
@@ -45,15 +45,15 @@ export function getMediaFileName(
 }
 
 /** The sizes of exported images and videos, in CSS pixels. */
-export const mediaSizes = {
+export const mediaExportSizes = {
   wide: { width: 1280, height: 720 },
   square: { width: 720, height: 720 },
 } as const
 
-export type MediaSize = keyof typeof mediaSizes
-export type MediaTheme = 'light' | 'dark'
+export type MediaExportSize = keyof typeof mediaExportSizes
+export type MediaExportTheme = 'light' | 'dark'
 
-export interface MediaOptions {
-  readonly size: MediaSize
-  readonly theme: MediaTheme
+export interface MediaExportOptions {
+  readonly size: MediaExportSize
+  readonly theme: MediaExportTheme
 }

@@ -1,16 +1,16 @@
-import type { LoopInterval } from '../../../runtime/player/session.ts'
-import { OffscreenStage, type ExportSubject } from './OffscreenStage.ts'
+import type { PlaybackLoopInterval } from '../../../runtime/player/session.ts'
+import { OffscreenStage, type RunForMediaExport } from './OffscreenStage.ts'
 import type { VideoFormat } from './video-formats.ts'
-import { getFrameTimes, getMediaFileName, type MediaOptions } from './export-settings.ts'
+import { getVideoFrameTimes, getMediaFileName, type MediaExportOptions } from './export-settings.ts'
 import { create } from 'zustand'
 import { loadSvgImage, downloadBlob } from '../../../ui/browser/download.ts'
-import { useUi } from '../../../ui/state/ui-store.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { strings } from './strings.ts'
-import type { FrameClock } from '../../../ui/stage/draw/animator.ts'
+import type { AnimationFrameClock } from '../../../ui/stage/draw/animator.ts'
 
-interface VideoRequest extends ExportSubject {
-  readonly interval: LoopInterval
-  readonly options: MediaOptions
+interface VideoRequest extends RunForMediaExport {
+  readonly interval: PlaybackLoopInterval
+  readonly options: MediaExportOptions
   readonly format: VideoFormat
 }
 
@@ -25,7 +25,7 @@ async function recordVideo(
   { signal, onFrame }: RecordingHooks,
 ): Promise<Blob> {
   const { timeline, plan } = run
-  const frameTimes = getFrameTimes(interval, plan.pace, format.frameMs, format.maxDurationMs)
+  const frameTimes = getVideoFrameTimes(interval, plan.pace, format.frameMs, format.maxDurationMs)
   const clock = new VideoClock()
   const stage = await OffscreenStage.open({ run, hidesOutcome }, options, clock)
   const canvas = new OffscreenCanvas(stage.width * format.scale, stage.height * format.scale)
@@ -72,7 +72,7 @@ export async function exportVideo(request: VideoRequest): Promise<void> {
   cancelVideoExport()
   const current = new AbortController()
   controller = current
-  const { showToast } = useUi.getState()
+  const { showToast } = useUiStore.getState()
   useVideoExport.setState({ progress: { done: 0, all: 1 } })
   try {
     const blob = await recordVideo(request, {
@@ -98,7 +98,7 @@ export function cancelVideoExport(): void {
 }
 
 /** An animation clock that advances one video frame at a time, however long rendering takes. */
-export class VideoClock implements FrameClock {
+export class VideoClock implements AnimationFrameClock {
   private time = 0
   private lastId = 0
   private readonly callbacks = new Map<number, (now: number) => void>()

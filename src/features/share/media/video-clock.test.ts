@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { Animator } from '../../../ui/stage/draw/animator.ts'
+import { SingleAnimationRunner } from '../../../ui/stage/draw/animator.ts'
 import { VideoClock } from './export-video.ts'
 
 test('ends a 250 ms animation exactly, after seven more 40 ms frames', () => {
   const clock = new VideoClock()
   const ages: number[] = []
-  new Animator(() => false, clock).run(250, (age) => ages.push(age))
+  new SingleAnimationRunner(() => false, clock).run(250, (age) => ages.push(age))
   for (let frame = 0; frame < 10; frame++) clock.advance(40)
   expect(ages).toHaveLength(8)
   expect(ages.every((age, i) => age > (ages[i - 1] ?? -1))).toBe(true)
@@ -15,7 +15,7 @@ test('ends a 250 ms animation exactly, after seven more 40 ms frames', () => {
 test('does not advance a stopped animation', () => {
   const clock = new VideoClock()
   const ages: number[] = []
-  const animator = new Animator(() => false, clock)
+  const animator = new SingleAnimationRunner(() => false, clock)
   animator.run(250, (age) => ages.push(age))
   clock.advance(40)
   animator.stop()

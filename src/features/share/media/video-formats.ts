@@ -1,6 +1,6 @@
 import { transfer } from 'comlink'
 import { createWorkerClient } from '../../../ui/browser/worker-client.ts'
-import { muxWebm, type WebmInfo, type EncodedFrame } from './webm.ts'
+import { muxWebm, type WebmTrackInfo, type EncodedVideoFrame } from './webm-muxer.ts'
 import type { GifWorkerApi } from './gif-worker.ts'
 
 interface Recorder {
@@ -68,7 +68,7 @@ const getEncoderConfig = ({ name }: Codec, width: number, height: number): Video
 export async function findWebmFormat({
   width,
   height,
-}: Pick<WebmInfo, 'width' | 'height'>): Promise<VideoFormat | undefined> {
+}: Pick<WebmTrackInfo, 'width' | 'height'>): Promise<VideoFormat | undefined> {
   if (!('VideoEncoder' in globalThis)) return undefined
   // Without this call, `isConfigSupported` crashes the page in WebKitGTK.
   document.createElement('video').canPlayType('video/webm; codecs="vp8"')
@@ -89,8 +89,8 @@ export async function findWebmFormat({
 class WebmRecorder implements Recorder {
   private readonly canvas: OffscreenCanvas
   private readonly encoder: VideoEncoder
-  private readonly info: Omit<WebmInfo, 'durationMs'>
-  private readonly frames: EncodedFrame[] = []
+  private readonly info: Omit<WebmTrackInfo, 'durationMs'>
+  private readonly frames: EncodedVideoFrame[] = []
   private frameCount = 0
   private failure: Error | undefined
 

@@ -10,15 +10,15 @@ export interface LineHighlights {
   readonly counts: ReadonlyMap<number, number>
 }
 
-export const NO_HIGHLIGHTS: LineHighlights = { lines: [], counts: new Map() }
+export const NO_LINE_HIGHLIGHTS: LineHighlights = { lines: [], counts: new Map() }
 
-export const setHighlights = StateEffect.define<LineHighlights>()
+export const setLineHighlightsEffect = StateEffect.define<LineHighlights>()
 
 /** Cleared on any edit, because the line numbers apply only to the text that was run. */
 const highlights = StateField.define<LineHighlights>({
-  create: () => NO_HIGHLIGHTS,
+  create: () => NO_LINE_HIGHLIGHTS,
   update: (previous, { effects, docChanged }) =>
-    effects.find((effect) => effect.is(setHighlights))?.value ?? (docChanged ? NO_HIGHLIGHTS : previous),
+    effects.find((effect) => effect.is(setLineHighlightsEffect))?.value ?? (docChanged ? NO_LINE_HIGHLIGHTS : previous),
 })
 
 const MAX_SHOWN_COUNT = 999
@@ -48,7 +48,7 @@ const getLineStart = ({ doc }: EditorState, line: number): readonly number[] =>
 const activeLine = Decoration.line({ class: 'cm-lit' })
 
 /** CodeMirror extension that highlights active lines and shows clickable execution counts in the gutter. */
-export const lineHighlighting = (onCountClick: (line: number) => void) => [
+export const lineHighlightExtension = (onCountClick: (line: number) => void) => [
   highlights,
   EditorView.decorations.compute([highlights], (state) => {
     const starts = [...new Set(state.field(highlights).lines)].flatMap((line) => getLineStart(state, line))

@@ -1,9 +1,9 @@
 import { inputLimits } from '../../../core/engine/input-limits.ts'
 import { strings } from '../strings.ts'
-import { findMissingFields, findOverwrittenTypeFields } from './lint-fields.ts'
+import { findUnsentMessageFieldReads, findOverwrittenTypeFields } from './lint-message-fields.ts'
 import {
   getCallArguments,
-  countDefinitions,
+  countVariableDefinitions,
   parseProgramSyntax,
   type LintFinding,
   type SyntaxNode,
@@ -21,7 +21,7 @@ export interface ProgramDiagnostic {
 export function lintProgram(text: string): readonly ProgramDiagnostic[] {
   if (text.length > inputLimits.programChars) return []
   const program = parseProgramSyntax(text)
-  return [findUnhandledMessages, findMutatedGlobals, findMissingFields, findOverwrittenTypeFields]
+  return [findUnhandledMessages, findMutatedGlobals, findUnsentMessageFieldReads, findOverwrittenTypeFields]
     .flatMap((find) => find(program))
     .map(({ node, text: message }) => ({ line: program.lineOf(node), text: message, severity: 'warning' }))
 }
@@ -33,7 +33,7 @@ const getArgumentsAt = (program: ParsedProgram, name: string, index: number): re
 function findUnhandledMessages(program: ParsedProgram): readonly LintFinding[] {
   const nameOf = (node: SyntaxNode) => program.textOf(node).slice(1, -1)
   const handled = getArgumentsAt(program, 'on', 0)
-  if (handled.some(({ name }) => name !== 'String') || countDefinitions(program, 'send') > 0) return []
+  if (handled.some(({ name }) => name !== 'String') || countVariableDefinitions(program, 'send') > 0) return []
   return getArgumentsAt(program, 'send', 1)
     .filter((node) => node.name === 'String' && !handled.map(nameOf).includes(nameOf(node)))
     .map((node) => ({ node, text: strings.unhandledMessage({ name: nameOf(node) }) }))
@@ -46,7 +46,9 @@ function findMutatedGlobals(program: ParsedProgram): readonly LintFinding[] {
   return nodes
     .filter(({ name, parent }) => name === 'VariableDefinition' && parent?.name === 'VariableDeclaration')
     .filter((node) => node.parent?.parent?.name === 'Script' && mutated.has(textOf(node)))
-    .filter((node) => !['state', 'disk'].includes(textOf(node)) && countDefinitions(program, textOf(node)) === 1)
+    .filter(
+      (node) => !['state', 'disk'].includes(textOf(node)) && countVariableDefinitions(program, textOf(node)) === 1,
+    )
     .map((node) => ({ node, text: strings.mutatedGlobal({ name: textOf(node) }) }))
 }
 
@@ -68,7 +70,7 @@ const isInFunction = ({ parent }: SyntaxNode): boolean =>
   parent !== null && (parent.name.includes('Function') || isInFunction(parent))
 
 /** Maps each line of a `send`, `reply` or `refuse` call to its first line. The interpreter reports a later one. */
-export function getCallStartLines(text: string): ReadonlyMap<number, number> {
+export function getSendCallStartLines(text: string): ReadonlyMap<number, number> {
   const { nodes, textOf, lineOf } = parseProgramSyntax(text)
   const starts = new Map<number, number>()
   for (const node of nodes) {

@@ -28,7 +28,7 @@ export function parseProgramSyntax(text: string): ParsedProgram {
 const punctuation = new Set(['(', ',', ')', '{', '}', 'LineComment', 'BlockComment'])
 
 /** Returns the children of a bracketed list (arguments, parameters or fields), without punctuation or comments. */
-export function getListItems(list: SyntaxNode | null | undefined): readonly SyntaxNode[] {
+export function getSyntaxListChildren(list: SyntaxNode | null | undefined): readonly SyntaxNode[] {
   const items: SyntaxNode[] = []
   for (let node = list?.firstChild; node; node = node.nextSibling) {
     if (!punctuation.has(node.name)) items.push(node)
@@ -40,7 +40,7 @@ export function getListItems(list: SyntaxNode | null | undefined): readonly Synt
 export const getCallArguments = ({ nodes, textOf }: ParsedProgram, name: string): readonly (readonly SyntaxNode[])[] =>
   nodes
     .filter((node) => node.name === 'CallExpression' && textOf(node.firstChild) === name)
-    .map((call) => getListItems(call.getChild('ArgList')))
+    .map((call) => getSyntaxListChildren(call.getChild('ArgList')))
 
-export const countDefinitions = ({ nodes, textOf }: ParsedProgram, name: string): number =>
+export const countVariableDefinitions = ({ nodes, textOf }: ParsedProgram, name: string): number =>
   nodes.filter((node) => node.name === 'VariableDefinition' && textOf(node) === name).length

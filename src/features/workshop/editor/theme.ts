@@ -41,4 +41,4 @@ const theme = EditorView.theme({
   '.cm-tooltip': { background: 'var(--bg)', border: '1px solid var(--border)', maxWidth: '28rem' },
 })
 
-export const editorTheme = [syntaxHighlighting(colours), theme]
+export const codeEditorTheme = [syntaxHighlighting(colours), theme]

@@ -1,7 +1,13 @@
 import { MIN_LEADER_TENURE } from '../../../core/checkers/leader-liveness.ts'
 import { microsToMs, type NodeId } from '../../../core/engine/protocol.ts'
-import { HEARTBEAT_WAIT_MS, ONE_WAY_MS, ROUND_TRIP_MS } from '../test-cluster.ts'
-import { getFiveServers, syncReplicas, slowLinks, type TestCase, type TestContext } from './test-case.ts'
+import { HEARTBEAT_WAIT_MS, MAX_ONE_WAY_DELAY_MS, ROUND_TRIP_MS } from '../test-cluster.ts'
+import {
+  getFiveServersLeaderFirst,
+  awaitEqualLogsAndHeartbeat,
+  addOutgoingLinkDelay,
+  type GradingTestCase,
+  type GradingTestContext,
+} from './test-case-helpers.ts'
 
 /** Leader election test cases (Raft §5.2) for 3 or 5 servers. With 5, each candidate has one more voter. */
 
@@ -9,9 +15,9 @@ import { getFiveServers, syncReplicas, slowLinks, type TestCase, type TestContex
  * Runs two candidates in the same term, one after the other. Their shared voter gets a heartbeat in between. If crashes
  * are allowed, the voter and the first candidate restart, so votes (even for oneself) must be on disk.
  */
-export const rivalCandidates: TestCase = (context) => {
+export const rivalCandidatesTestCase: GradingTestCase = (context) => {
   const { challenge, nemesis, servers } = context
-  syncReplicas(context)
+  awaitEqualLogsAndHeartbeat(context)
   const [voter, a, b, ...rest] = servers.shuffleLeaderFirst()
   servers.partition([a, voter, ...rest.slice(0, 1)])
   servers.forceTimeout(a)
@@ -24,9 +30,9 @@ export const rivalCandidates: TestCase = (context) => {
 }
 
 /** Starts two elections at once. Neither candidate may win with the other's vote or with a duplicated vote. */
-export const simultaneousCandidates: TestCase = (context) => {
+export const simultaneousCandidatesTestCase: GradingTestCase = (context) => {
   const { nemesis, servers } = context
-  syncReplicas(context)
+  awaitEqualLogsAndHeartbeat(context)
   const [leader, a, b, voterA, voterB] = servers.shuffleLeaderFirst()
   servers.partition([leader])
   if (voterA !== undefined && voterB !== undefined) {
@@ -42,11 +48,11 @@ export const simultaneousCandidates: TestCase = (context) => {
  * Delivers a losing candidate's vote request to a server that voted for the winner and has since moved to a later term
  * without voting. The server must not grant a vote for the old term. Needs 5 servers.
  */
-export const lateVoteRequest: TestCase = (context) => {
+export const lateVoteRequestTestCase: GradingTestCase = (context) => {
   const { nemesis, servers } = context
-  syncReplicas(context)
-  const [loserVoter, winner, loser, voter, next] = getFiveServers(context)
-  const heldMs = 2 * ROUND_TRIP_MS + ONE_WAY_MS
+  awaitEqualLogsAndHeartbeat(context)
+  const [loserVoter, winner, loser, voter, next] = getFiveServersLeaderFirst(context)
+  const heldMs = 2 * ROUND_TRIP_MS + MAX_ONE_WAY_DELAY_MS
   for (const to of [winner, next]) nemesis.inject({ do: 'cut', from: loser, to })
   nemesis.inject({ do: 'cut', from: winner, to: loserVoter }, { do: 'hold', from: loser, to: voter, forMs: heldMs })
   servers.forceTimeout(winner)
@@ -58,9 +64,9 @@ export const lateVoteRequest: TestCase = (context) => {
 }
 
 /** Delivers the old leader's heartbeat to a server that voted in a newer term. Its term must not go back. */
-export const staleLeaderHeartbeat: TestCase = (context) => {
+export const staleLeaderHeartbeatTestCase: GradingTestCase = (context) => {
   const { nemesis, servers } = context
-  syncReplicas(context)
+  awaitEqualLogsAndHeartbeat(context)
   const [old, next, voter] = servers.shuffleLeaderFirst()
   servers.forceElection(next, [voter])
   servers.partition([old, voter])
@@ -75,13 +81,13 @@ const VOTE_DELAY_MS = 120
  * Delivers a vote after its candidate has moved to the next term, which another server wins. Votes from the earlier
  * term must not count. With 5 servers, the candidate gets one more vote in each term.
  */
-export const lateVotes: TestCase = (context) => {
+export const lateVotesTestCase: GradingTestCase = (context) => {
   const { nemesis, servers } = context
-  syncReplicas(context)
+  awaitEqualLogsAndHeartbeat(context)
   const [leader, a, b, ...rest] = servers.shuffleLeaderFirst()
   nemesis.inject({ do: 'cut', from: a, to: b })
   for (const to of rest.slice(1)) nemesis.inject({ do: 'drop', from: a, to }, { do: 'cut', from: b, to })
-  slowLinks(context, leader, [a], VOTE_DELAY_MS)
+  addOutgoingLinkDelay(context, leader, [a], VOTE_DELAY_MS)
   servers.forceTimeout(a)
   nemesis.wait(ROUND_TRIP_MS)
   for (const to of [leader, ...rest.slice(0, 1)]) nemesis.inject({ do: 'cut', from: a, to, oneWay: true })
@@ -96,7 +102,7 @@ export const lateVotes: TestCase = (context) => {
  * Isolates a follower, then the leader, and times out all other servers at once. They must resolve the split vote
  * unaided, and the old leader must step down after the network heals.
  */
-export const failoverAfterSplitVote: TestCase = (context) => {
+export const splitVoteFailoverTestCase: GradingTestCase = (context) => {
   const { nemesis, servers } = context
   const [, follower] = servers.shuffleLeaderFirst()
   servers.partition([follower])
@@ -112,7 +118,7 @@ export const failoverAfterSplitVote: TestCase = (context) => {
 }
 
 /** Waits until `group` has had a single leader for a while, or the grace period has passed. */
-function awaitStableLeader({ nemesis, servers, challenge }: TestContext, group: readonly NodeId[]): void {
+function awaitStableLeader({ nemesis, servers, challenge }: GradingTestContext, group: readonly NodeId[]): void {
   const steadyMs = microsToMs(MIN_LEADER_TENURE) + 5
   const endMs = nemesis.nextMs + challenge.gracePeriodMs + steadyMs
   const leaders = () => servers.views(group).flatMap(({ kind, id }) => (kind === 'leader' ? [id] : []))

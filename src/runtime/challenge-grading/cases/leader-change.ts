@@ -1,32 +1,32 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { TEST_KEYS, type RequestHandle, type ClientRequest } from '../test-clients.ts'
-import { HEARTBEAT_WAIT_MS, ONE_WAY_MS, ROUND_TRIP_MS } from '../test-cluster.ts'
+import { GRADING_WORKLOAD_KEYS, type OperationRecordGetter, type GradingClientRequest } from '../test-clients.ts'
+import { HEARTBEAT_WAIT_MS, MAX_ONE_WAY_DELAY_MS, ROUND_TRIP_MS } from '../test-cluster.ts'
 import {
   awaitHeartbeat,
-  getFiveServers,
-  syncReplicas,
-  syncReplicasByWrite,
-  getLoggedWrites,
+  getFiveServersLeaderFirst,
+  awaitEqualLogsAndHeartbeat,
+  syncLogsWithCurrentTermWrite,
+  getWritesInServerLog,
   readUntilOk,
-  slowLinks,
+  addOutgoingLinkDelay,
   writeUntilOk,
-  type TestCase,
-  type TestContext,
-} from './test-case.ts'
+  type GradingTestCase,
+  type GradingTestContext,
+} from './test-case-helpers.ts'
 
 /** Test cases for 5 servers whose leader changes while their logs differ (Raft §5.4). */
 
 /** Reads from a server that missed a write of the current term (Raft §8), then makes it a candidate (§5.4.1). */
-export const laggingFollower: TestCase = (context) => {
+export const laggingFollowerTestCase: GradingTestCase = (context) => {
   const { nemesis, servers, clients } = context
   const key = clients.randomKey()
-  syncReplicasByWrite(context, key)
+  syncLogsWithCurrentTermWrite(context, key)
   // After the next heartbeat all servers have the same commit index, so it cannot reveal the lagging log.
   awaitHeartbeat(context, nemesis.nowMs)
-  const [, lagging, a, b] = getFiveServers(context)
+  const [, lagging, a, b] = getFiveServersLeaderFirst(context)
   servers.partition([lagging])
   writeUntilOk(context, key, servers.except(lagging))
-  clients.awaitOk(clients.send(lagging, clients.makeRead(key)), ONE_WAY_MS)
+  clients.awaitOk(clients.send(lagging, clients.makeRead(key)), MAX_ONE_WAY_DELAY_MS)
   if (servers.forceElection(lagging, [a, b])) readUntilOk(context, key, [lagging, a, b])
 }
 
@@ -34,12 +34,12 @@ export const laggingFollower: TestCase = (context) => {
  * Isolates the leader with one follower while the others elect a new leader. The old leader must not serve reads on its
  * own (§8), be followed (§5.1), or win an election with its longer but older log (§5.4.1).
  */
-export const deposedLeader: TestCase = (context) => {
+export const deposedLeaderTestCase: GradingTestCase = (context) => {
   const { challenge, nemesis, servers, clients } = context
   const key = clients.randomKey()
   clients.awaitAll()
-  syncReplicasByWrite(context, key)
-  const [old, follower, next, a, b] = getFiveServers(context)
+  syncLogsWithCurrentTermWrite(context, key)
+  const [old, follower, next, a, b] = getFiveServersLeaderFirst(context)
   servers.partition([old, follower])
   for (let i = 0; i < 2; i++) {
     const client = clients.pickIdleClient()
@@ -59,14 +59,14 @@ export const deposedLeader: TestCase = (context) => {
 
 /** Isolates the leader with one follower and sends it two writes. Returns the handle of the first. */
 function strandWrites(
-  { nemesis, servers, clients }: TestContext,
+  { nemesis, servers, clients }: GradingTestContext,
   group: readonly [NodeId, NodeId],
   key: string,
-): RequestHandle {
+): OperationRecordGetter {
   const [leader] = group
   servers.partition(group)
   const first = clients.send(leader, clients.makeWrite(key))
-  nemesis.wait(ONE_WAY_MS)
+  nemesis.wait(MAX_ONE_WAY_DELAY_MS)
   clients.send(leader, clients.makeWrite(key))
   return first
 }
@@ -76,14 +76,14 @@ function strandWrites(
  * too, or the follower votes for the old leader again (§5.3). If clients retry, that follower then becomes leader and
  * must not treat the truncated requests as applied (§8). The final reads detect this.
  */
-export const staleLogTail: TestCase = (context) => {
+export const staleLogTailTestCase: GradingTestCase = (context) => {
   const { challenge, nemesis, servers, clients } = context
   const key = clients.randomKey()
   clients.awaitAll()
-  syncReplicas(context)
-  const [old, follower, next, a, b] = getFiveServers(context)
+  awaitEqualLogsAndHeartbeat(context)
+  const [old, follower, next, a, b] = getFiveServersLeaderFirst(context)
   strandWrites(context, [old, follower], key)
-  nemesis.wait(ONE_WAY_MS)
+  nemesis.wait(MAX_ONE_WAY_DELAY_MS)
   servers.electLeader(next, [a, b, follower])
   nemesis.wait(ROUND_TRIP_MS)
   servers.partition([next, a, follower])
@@ -99,17 +99,17 @@ export const staleLogTail: TestCase = (context) => {
  * Truncates a leader's writes, which must then not be acknowledged. Re-elects that leader and delivers an ack from its
  * first term, which must be ignored (Figure 2: `matchIndex` is reinitialized).
  */
-export const reelectedLeader: TestCase = (context) => {
+export const reelectedLeaderTestCase: GradingTestCase = (context) => {
   const { nemesis, servers, clients } = context
-  const [key, otherKey] = TEST_KEYS
+  const [key, otherKey] = GRADING_WORKLOAD_KEYS
   clients.awaitAll()
-  syncReplicas(context)
-  const [old, follower, next, a, b] = getFiveServers(context)
+  awaitEqualLogsAndHeartbeat(context)
+  const [old, follower, next, a, b] = getFiveServersLeaderFirst(context)
   const first = strandWrites(context, [old, follower], otherKey)
   const ackLink = { from: follower, to: old }
   nemesis.wait(8)
   nemesis.inject({ do: 'duplicate', ...ackLink }, { do: 'hold', ...ackLink })
-  nemesis.wait(ONE_WAY_MS)
+  nemesis.wait(MAX_ONE_WAY_DELAY_MS)
   // A partition would drop the held ack, so keep the follower on the old leader's side and cut its other links.
   nemesis.inject({ do: 'cut', from: old, to: follower, oneWay: true })
   for (const to of [next, a, b]) nemesis.inject({ do: 'cut', from: follower, to })
@@ -133,29 +133,29 @@ const ACK_DELAY_MS = 50
  * Delivers acks for a write and a read, some duplicated, after the leader has appended a second write that reaches no
  * follower. That write must not be committed (Figure 2: `matchIndex`) or returned by the read.
  */
-export const lateAppendAck: TestCase = (context) => {
+export const lateAppendAckTestCase: GradingTestCase = (context) => {
   const { nemesis, servers, clients } = context
-  const [key, otherKey] = TEST_KEYS
+  const [key, otherKey] = GRADING_WORKLOAD_KEYS
   clients.awaitAll()
-  syncReplicas(context)
-  const [leader, a, b, c] = getFiveServers(context)
-  for (const from of servers.except(leader)) slowLinks(context, from, [leader], ACK_DELAY_MS)
+  awaitEqualLogsAndHeartbeat(context)
+  const [leader, a, b, c] = getFiveServersLeaderFirst(context)
+  for (const from of servers.except(leader)) addOutgoingLinkDelay(context, from, [leader], ACK_DELAY_MS)
   for (const from of [a, b]) nemesis.inject({ do: 'duplicate', from, to: leader })
   clients.send(leader, clients.makeWrite(otherKey))
   clients.send(leader, clients.makeRead(key))
-  nemesis.wait(ONE_WAY_MS)
+  nemesis.wait(MAX_ONE_WAY_DELAY_MS)
   for (const to of servers.except(leader)) nemesis.inject({ do: 'cut', from: leader, to, oneWay: true })
   clients.awaitOk(clients.send(leader, clients.makeWrite(key)), ACK_DELAY_MS + ROUND_TRIP_MS)
   readUntilOk(context, key, [servers.electLeader(a, [b, c])])
 }
 
 /** Reproduces Raft's Figure 8: an entry from an older term reaches a majority but is still overwritten (§5.4.2). */
-export const raftFigure8: TestCase = (context) => {
+export const raftFigure8TestCase: GradingTestCase = (context) => {
   const { nemesis, servers, clients } = context
-  const [key, otherKey] = TEST_KEYS
+  const [key, otherKey] = GRADING_WORKLOAD_KEYS
   clients.awaitAll()
-  syncReplicas(context)
-  const [s1, s2, s3, s4, s5] = getFiveServers(context)
+  awaitEqualLogsAndHeartbeat(context)
+  const [s1, s2, s3, s4, s5] = getFiveServersLeaderFirst(context)
   // (a) S1 replicates a write to S2 only.
   servers.partition([s1, s2])
   const early = clients.send(s1, clients.makeWrite(key))
@@ -178,14 +178,14 @@ export const raftFigure8: TestCase = (context) => {
 
 /** Cuts the link from the leader to each follower as soon as it stores `write`. Its ack is still delivered. */
 function replicateThenCut(
-  context: TestContext,
-  write: RequestHandle,
+  context: GradingTestContext,
+  write: OperationRecordGetter,
   leader: NodeId,
   followers: readonly NodeId[],
 ): void {
   const { nemesis } = context
-  const hasWrite = (id: NodeId) => getLoggedWrites(context, id).includes(write()?.op.id ?? '')
-  for (const from of followers) slowLinks(context, from, [leader], 10)
+  const hasWrite = (id: NodeId) => getWritesInServerLog(context, id).includes(write()?.op.id ?? '')
+  for (const from of followers) addOutgoingLinkDelay(context, from, [leader], 10)
   let lacking = followers
   while (lacking.length > 0 && nemesis.waitUntil(() => lacking.some(hasWrite), 2 * HEARTBEAT_WAIT_MS)) {
     for (const to of lacking.filter(hasWrite)) nemesis.inject({ do: 'cut', from: leader, to, oneWay: true })
@@ -194,7 +194,7 @@ function replicateThenCut(
 }
 
 /** Drops the response to a write and crashes all servers, so that the retry reaches a new leader (§8). */
-export const retryAfterFailover: TestCase = (context) => {
+export const retryAfterFailoverTestCase: GradingTestCase = (context) => {
   const { challenge, nemesis, servers, clients } = context
   const key = clients.randomKey()
   const [leader, next, ...others] = servers.shuffleLeaderFirst()
@@ -215,10 +215,10 @@ const DUPLICATE_DELAY_MS = 250
  * Delivers a duplicate request after the same client's next, identical request and after the leader has restarted and
  * been re-elected. Then drops the responses to one write and one read.
  */
-export const lateDuplicateRequest: TestCase = (context) => {
+export const lateDuplicateRequestTestCase: GradingTestCase = (context) => {
   const { nemesis, servers, clients } = context
   const key = clients.randomKey()
-  const [leader, a, b] = getFiveServers(context)
+  const [leader, a, b] = getFiveServersLeaderFirst(context)
   const [client, repeated] = [clients.pickIdleClient(), clients.makeWrite(key)]
   const link = { from: client, to: leader }
   const dueMs = nemesis.nextMs + DUPLICATE_DELAY_MS + ROUND_TRIP_MS
@@ -239,7 +239,10 @@ export const lateDuplicateRequest: TestCase = (context) => {
   clients.awaitAll()
 }
 
-function sendAndDropResponse({ nemesis, servers, clients }: TestContext, request: ClientRequest): RequestHandle {
+function sendAndDropResponse(
+  { nemesis, servers, clients }: GradingTestContext,
+  request: GradingClientRequest,
+): OperationRecordGetter {
   const [client, leader] = [clients.pickIdleClient(), servers.pickTarget()]
   nemesis.inject({ do: 'drop', from: leader, to: client })
   return clients.send(leader, request, client)

@@ -1,19 +1,19 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { TEST_KEYS } from '../test-clients.ts'
-import { HEARTBEAT_WAIT_MS, ONE_WAY_MS, ROUND_TRIP_MS } from '../test-cluster.ts'
+import { GRADING_WORKLOAD_KEYS } from '../test-clients.ts'
+import { HEARTBEAT_WAIT_MS, MAX_ONE_WAY_DELAY_MS, ROUND_TRIP_MS } from '../test-cluster.ts'
 import {
   awaitLogConvergence,
-  syncReplicas,
-  getLoggedWrites,
+  awaitEqualLogsAndHeartbeat,
+  getWritesInServerLog,
   readUntilOk,
-  slowLinks,
+  addOutgoingLinkDelay,
   writeUntilOk,
-  type TestCase,
-  type TestContext,
-} from './test-case.ts'
+  type GradingTestCase,
+  type GradingTestContext,
+} from './test-case-helpers.ts'
 
 /** Isolates, queries and crashes each follower. Writes must continue, and the follower must catch up unprompted. */
-export const followerCatchUp: TestCase = (context) => {
+export const followerCatchUpTestCase: GradingTestCase = (context) => {
   const { servers, clients } = context
   const [leader, ...followers] = servers.shuffleLeaderFirst()
   const key = clients.randomKey()
@@ -30,11 +30,11 @@ export const followerCatchUp: TestCase = (context) => {
 }
 
 /** Sends a write and a read, then cuts the leader's outgoing links while acks (some duplicated) are in flight. */
-function cutLeaderWithAcksInFlight(context: TestContext, leader: NodeId, key: string): void {
+function cutLeaderWithAcksInFlight(context: GradingTestContext, leader: NodeId, key: string): void {
   const { nemesis, servers, clients } = context
   const followers = servers.except(leader)
   for (const from of followers) {
-    slowLinks(context, from, [leader], 100)
+    addOutgoingLinkDelay(context, from, [leader], 100)
     nemesis.inject({ do: 'duplicate', from, to: leader })
   }
   clients.send(leader, clients.makeWrite(key))
@@ -44,7 +44,7 @@ function cutLeaderWithAcksInFlight(context: TestContext, leader: NodeId, key: st
 }
 
 /** Delivers the acks for a write after the leader has restarted and accepted a write that it cannot replicate. */
-export const lateAckAfterRestart: TestCase = (context) => {
+export const lateAckAfterRestartTestCase: GradingTestCase = (context) => {
   const { servers, clients } = context
   const [leader] = servers.shuffleLeaderFirst()
   const key = clients.randomKey()
@@ -59,23 +59,23 @@ export const lateAckAfterRestart: TestCase = (context) => {
 const HELD_MS = 130
 
 /** Delivers an append with a shorter log after one with a longer log, to the followers that committed it (Raft §5.3). */
-export const reorderedAppends: TestCase = (context) => {
+export const reorderedAppendsTestCase: GradingTestCase = (context) => {
   const { challenge, nemesis, servers, clients } = context
   const key = clients.randomKey()
-  syncReplicas(context)
+  awaitEqualLogsAndHeartbeat(context)
   const [leader, first, ...rest] = servers.shuffleLeaderFirst()
   const holders = [first, ...rest.slice(2)]
   servers.partition([leader, ...holders])
   // The next leader must ack first, so that it receives both writes before either is committed.
-  for (const from of rest.slice(2)) slowLinks(context, from, [leader], 15)
+  for (const from of rest.slice(2)) addOutgoingLinkDelay(context, from, [leader], 15)
   for (const to of holders) nemesis.inject({ do: 'hold', from: leader, to, forMs: HELD_MS })
   clients.send(leader, clients.makeWrite(key))
   nemesis.wait(10)
   clients.send(leader, clients.makeWrite(key))
   // Delay the leader's later messages so that they cannot repair the logs.
   nemesis.wait(HELD_MS / 2)
-  slowLinks(context, leader, holders, 200)
-  nemesis.wait(HELD_MS / 2 + ONE_WAY_MS)
+  addOutgoingLinkDelay(context, leader, holders, 200)
+  nemesis.wait(HELD_MS / 2 + MAX_ONE_WAY_DELAY_MS)
   if (!servers.hasElections) {
     servers.stabilize()
     writeUntilOk(context, key)
@@ -97,10 +97,10 @@ const HANDOVER_MS = 2000
  * Reads from a new leader. If it truncates an acknowledged write on a follower, even just to resend it, isolates it at
  * that moment and elects the follower. Entries must keep their original terms (Raft §5.4.2).
  */
-function readAfterHandover(context: TestContext, key: string, leader: NodeId): void {
+function readAfterHandover(context: GradingTestContext, key: string, leader: NodeId): void {
   const { nemesis, servers, clients } = context
   const acked = new Set(nemesis.operations.flatMap(({ op, outcome }) => (outcome === 'ok' ? op.id : [])))
-  const countAcked = (id: NodeId) => getLoggedWrites(context, id).filter((op) => acked.has(op)).length
+  const countAcked = (id: NodeId) => getWritesInServerLog(context, id).filter((op) => acked.has(op)).length
   const followers = servers.except(leader).map((id) => ({ id, before: countAcked(id) }))
   const findTruncated = () => followers.find(({ id, before }) => countAcked(id) < before)?.id
   const request = clients.send(leader, clients.makeRead(key))
@@ -118,7 +118,7 @@ function readAfterHandover(context: TestContext, key: string, leader: NodeId): v
  * Cuts the leader's outgoing links while acks are in flight, sends it a write and a read, restarts it and reads again.
  * Then restarts the followers and removes the leader permanently.
  */
-export const permanentLeaderLoss: TestCase = (context) => {
+export const permanentLeaderLossTestCase: GradingTestCase = (context) => {
   const { nemesis, servers, clients } = context
   const [leader, ...followers] = servers.shuffleLeaderFirst()
   const key = clients.randomKey()
@@ -136,7 +136,10 @@ export const permanentLeaderLoss: TestCase = (context) => {
 }
 
 /** With all faults healed, writes once, reads every key, and waits for all logs to converge. */
-export const finalLogAgreement: TestCase = (context) => {
-  if (writeUntilOk(context, context.clients.randomKey()) && TEST_KEYS.every((key) => readUntilOk(context, key)))
+export const finalLogAgreementTestCase: GradingTestCase = (context) => {
+  if (
+    writeUntilOk(context, context.clients.randomKey()) &&
+    GRADING_WORKLOAD_KEYS.every((key) => readUntilOk(context, key))
+  )
     awaitLogConvergence(context)
 }

@@ -1,12 +1,18 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { ClientRequest } from '../test-clients.ts'
-import type { TestCluster } from '../test-cluster.ts'
-import { readUntilOk, slowLinks, writeUntilOk, type TestCase, type TestContext } from './test-case.ts'
+import type { GradingClientRequest } from '../test-clients.ts'
+import type { GradingClusterDriver } from '../test-cluster.ts'
+import {
+  readUntilOk,
+  addOutgoingLinkDelay,
+  writeUntilOk,
+  type GradingTestCase,
+  type GradingTestContext,
+} from './test-case-helpers.ts'
 
 /** Test cases for a leaderless register on 3 servers (ABD: Attiya, Bar-Noy and Dolev 1995). */
 
 /** Checks that a server that missed writes relies on neither its own replica nor its own (slow) clock. */
-export const missedWrites: TestCase = (context) => {
+export const missedWritesTestCase: GradingTestCase = (context) => {
   const { nemesis, servers, clients } = context
   const [a, b, c] = servers.shuffleLeaderFirst()
   const key = clients.randomKey()
@@ -25,14 +31,18 @@ export const missedWrites: TestCase = (context) => {
 }
 
 /** Lets a write reach only one server. A read that returns it must write it back for later readers. */
-export const partialWrite: TestCase = (context) => {
+export const partialWriteTestCase: GradingTestCase = (context) => {
   readAfterPartialWrite(context, 'writer')
   context.servers.stabilize()
   readAfterPartialWrite(context, 'other')
 }
 
 /** Sends a write to a server and isolates that server as soon as the value is on its disk. */
-function writeToOneReplica({ nemesis, servers, clients }: TestContext, server: NodeId, request: ClientRequest): void {
+function writeToOneReplica(
+  { nemesis, servers, clients }: GradingTestContext,
+  server: NodeId,
+  request: GradingClientRequest,
+): void {
   const disk = () => JSON.stringify(nemesis.world.nodes.find(({ state }) => state.id === server)?.disk)
   const value = new RegExp(`\\b${String(request.value)}\\b`, 'g')
   const copies = () => disk()?.match(value)?.length ?? 0
@@ -43,7 +53,7 @@ function writeToOneReplica({ nemesis, servers, clients }: TestContext, server: N
   nemesis.wait(5)
 }
 
-function readAfterPartialWrite(context: TestContext, where: 'writer' | 'other'): void {
+function readAfterPartialWrite(context: GradingTestContext, where: 'writer' | 'other'): void {
   const { servers, clients } = context
   const [a, b, c] = servers.shuffleLeaderFirst()
   const key = clients.randomKey()
@@ -56,7 +66,7 @@ function readAfterPartialWrite(context: TestContext, where: 'writer' | 'other'):
 }
 
 /** Leaves two writes with the same version number on one server each. A reader must not treat them as equal. */
-export const conflictingPartialWrites: TestCase = (context) => {
+export const rivalPartialWritesTestCase: GradingTestCase = (context) => {
   const { nemesis, servers, clients } = context
   const [a, b, c] = servers.shuffleLeaderFirst()
   const key = clients.randomKey()
@@ -73,7 +83,7 @@ export const conflictingPartialWrites: TestCase = (context) => {
 }
 
 /** Crashes all servers after a write and isolates its coordinator. The others must have the write on disk. */
-export const replicasPersistWrite: TestCase = (context) => {
+export const replicasPersistWriteTestCase: GradingTestCase = (context) => {
   const { servers, clients } = context
   const [a, b] = servers.shuffleLeaderFirst()
   const key = clients.randomKey()
@@ -85,11 +95,11 @@ export const replicasPersistWrite: TestCase = (context) => {
 }
 
 /** Delivers an old write to a replica after a newer write. */
-export const lateReplicaWrite: TestCase = (context) => {
+export const lateReplicaWriteTestCase: GradingTestCase = (context) => {
   const { nemesis, servers, clients } = context
   const [a, b, c] = servers.shuffleLeaderFirst()
   const key = clients.randomKey()
-  slowLinks(context, a, [c], 250)
+  addOutgoingLinkDelay(context, a, [c], 250)
   writeUntilOk(context, key, [a])
   nemesis.inject({ do: 'cut', from: a, to: b })
   writeUntilOk(context, key, [b])
@@ -100,7 +110,7 @@ export const lateReplicaWrite: TestCase = (context) => {
 }
 
 /** Reads from the first server of each pair while it can reach only the second. */
-function readInPairs(context: TestContext, key: string, pairs: readonly (readonly [NodeId, NodeId])[]): void {
+function readInPairs(context: GradingTestContext, key: string, pairs: readonly (readonly [NodeId, NodeId])[]): void {
   context.servers.stabilize()
   for (const pair of pairs) {
     context.servers.partition(pair)
@@ -109,7 +119,7 @@ function readInPairs(context: TestContext, key: string, pairs: readonly (readonl
 }
 
 /** Makes two servers pick the same version number. All must break the tie alike, whatever the arrival order. */
-export const concurrentWriters: TestCase = (context) => {
+export const concurrentWritersTestCase: GradingTestCase = (context) => {
   const { nemesis, servers, clients } = context
   for (const reader of ['writer', 'witness']) {
     const [a, b, c] = servers.shuffleLeaderFirst()
@@ -118,8 +128,8 @@ export const concurrentWriters: TestCase = (context) => {
     servers.stabilize()
     // Neither writer receives the other's write; the third server receives both.
     nemesis.inject({ do: 'cut', from: a, to: b })
-    slowLinks(context, a, [c], 30)
-    slowLinks(context, b, [c], 60)
+    addOutgoingLinkDelay(context, a, [c], 30)
+    addOutgoingLinkDelay(context, b, [c], 60)
     for (const to of [a, b]) clients.send(to, clients.makeWrite(key))
     clients.awaitAll()
     readInPairs(context, key, [[b, c], reader === 'writer' ? [a, c] : [c, a]])
@@ -130,18 +140,18 @@ export const concurrentWriters: TestCase = (context) => {
 const VERY_LONG_MS = 900
 
 /** Sends one server two concurrent writes that use different quorums. They must get different versions. */
-export const concurrentWritesAtOneServer: TestCase = (context) => {
+export const twoWritesAtOneServerTestCase: GradingTestCase = (context) => {
   const { nemesis, servers, clients } = context
   const [a, b, c] = servers.shuffleLeaderFirst()
   const key = clients.randomKey()
   const reachOnly = (near: NodeId, far: NodeId) => {
-    slowLinks(context, a, [near], 0)
-    slowLinks(context, a, [far], VERY_LONG_MS)
+    addOutgoingLinkDelay(context, a, [near], 0)
+    addOutgoingLinkDelay(context, a, [far], VERY_LONG_MS)
   }
   clients.awaitAll()
   // Responses for the first write arrive after 50 to 90 ms, those for the second after 130 ms or more.
-  slowLinks(context, b, [a], 40)
-  slowLinks(context, c, [a], 110)
+  addOutgoingLinkDelay(context, b, [a], 40)
+  addOutgoingLinkDelay(context, c, [a], 110)
   for (const [near, far] of [
     [b, c],
     [c, b],
@@ -153,7 +163,7 @@ export const concurrentWritesAtOneServer: TestCase = (context) => {
   reachOnly(b, c)
   nemesis.wait(25)
   // Keep the first write open until the second has picked its version.
-  slowLinks(context, b, [a], 160)
+  addOutgoingLinkDelay(context, b, [a], 160)
   nemesis.wait(75)
   reachOnly(c, b)
   clients.awaitAll()
@@ -167,18 +177,18 @@ const RESPONSE_DELAY_MS = 300
 
 /** Reads twice from a server that misses a write in between. The first read's responses arrive during the second. */
 function readTwice(
-  context: TestContext,
+  context: GradingTestContext,
   key: string,
-  [a, b, c]: ReturnType<TestCluster['shuffleLeaderFirst']>,
+  [a, b, c]: ReturnType<GradingClusterDriver['shuffleLeaderFirst']>,
   beforeEach: () => void,
 ): void {
   const { nemesis, servers, clients } = context
   clients.awaitAll()
   beforeEach()
-  slowLinks(context, c, [a], RESPONSE_DELAY_MS)
+  addOutgoingLinkDelay(context, c, [a], RESPONSE_DELAY_MS)
   readUntilOk(context, key, [a])
   nemesis.wait(25)
-  slowLinks(context, b, [a], RESPONSE_DELAY_MS)
+  addOutgoingLinkDelay(context, b, [a], RESPONSE_DELAY_MS)
   writeUntilOk(context, key, [b])
   beforeEach()
   clients.send(a, clients.makeRead(key))
@@ -188,35 +198,35 @@ function readTwice(
 }
 
 /** Checks that request ids are not reused after a crash, since responses to old requests may still arrive. */
-export const staleResponsesAfterCrash: TestCase = (context) => {
+export const requestIdReuseTestCase: GradingTestCase = (context) => {
   const order = context.servers.shuffleLeaderFirst()
   readTwice(context, context.clients.randomKey(), order, () => context.servers.crashAndRestart([order[0]]))
 }
 
 /** Checks that a response is not counted for a later request or for the second phase of the same request. */
-export const staleResponses: TestCase = (context) => {
+export const staleResponsesTestCase: GradingTestCase = (context) => {
   const { nemesis, servers, clients } = context
   const [a, b, c] = servers.shuffleLeaderFirst()
   const key = clients.randomKey()
   readTwice(context, key, [a, b, c], () => {})
   // Both replicas answer the first phase of a write, and neither receives the second phase.
-  for (const from of [b, c]) slowLinks(context, from, [a], 40)
+  for (const from of [b, c]) addOutgoingLinkDelay(context, from, [a], 40)
   const request = clients.send(a, clients.makeWrite(key))
   nemesis.wait(35)
-  slowLinks(context, a, [b, c], RESPONSE_DELAY_MS)
+  addOutgoingLinkDelay(context, a, [b, c], RESPONSE_DELAY_MS)
   clients.awaitOk(request, 70)
   readInPairs(context, key, [[b, c]])
 }
 
 /** Overwrites a value before two reads have written it back. The write-back must keep the original version. */
-export const slowWriteBack: TestCase = (context) => {
+export const slowWriteBackTestCase: GradingTestCase = (context) => {
   const { nemesis, servers, clients } = context
   const [a, b, c] = servers.shuffleLeaderFirst()
   const key = clients.randomKey()
   clients.awaitAll()
   writeUntilOk(context, key, [b])
   nemesis.inject({ do: 'cut', from: a, to: c })
-  slowLinks(context, b, [c], 120)
+  addOutgoingLinkDelay(context, b, [c], 120)
   for (let i = 0; i < 2; i++) clients.send(c, clients.makeRead(key))
   nemesis.wait(30)
   writeUntilOk(context, key, [a])
@@ -225,19 +235,19 @@ export const slowWriteBack: TestCase = (context) => {
 }
 
 /** Starts a write that reaches no other server during a read's write-back. The read must not return that write. */
-export const writeDuringRead: TestCase = (context) => {
+export const writeDuringReadTestCase: GradingTestCase = (context) => {
   const { nemesis, servers, clients } = context
   const [a, b, c] = servers.shuffleLeaderFirst()
   const key = clients.randomKey()
   clients.awaitAll()
   servers.partition([c])
   // The read gets a response after 115–155 ms, the write after 175–215 ms. The read ends after 225 ms or more.
-  slowLinks(context, b, [a], 100)
+  addOutgoingLinkDelay(context, b, [a], 100)
   const request = clients.send(a, clients.makeRead(key))
   nemesis.wait(60)
   clients.send(a, clients.makeWrite(key))
   nemesis.wait(105)
-  slowLinks(context, a, [b], VERY_LONG_MS)
+  addOutgoingLinkDelay(context, a, [b], VERY_LONG_MS)
   clients.awaitOk(request)
   readInPairs(context, key, [[b, c]])
 }

@@ -1,5 +1,5 @@
-import type { DelayMixture } from '../../../core/engine/distribution.ts'
-import type { Study, StudyPoint } from '../study.ts'
+import type { DelayMixture } from '../../../core/engine/delay-distribution.ts'
+import type { PaperReproductionStudy, StudySweepPoint } from '../study-types.ts'
 
 const paper = {
   title: 'The φ Accrual Failure Detector',
@@ -23,14 +23,14 @@ const normal: DelayMixture = [
   { is: 'measured', quantiles: [...quantilesOnSide(-1).toReversed(), [50, MEAN_MS], ...quantilesOnSide(1)] },
 ]
 
-const point = (threshold: number, value: number, tolerance: number): StudyPoint => ({
+const point = (threshold: number, value: number, tolerance: number): StudySweepPoint => ({
   label: String(threshold),
   x: threshold,
   patch: { knobs: { phiThreshold: threshold } },
   published: { mistakes: { value, tolerance } },
 })
 
-export const study: Study = {
+export const study: PaperReproductionStudy = {
   title: 'What φ means in an accrual detector',
   claim:
     'Whoever suspects a node at φ = 1 is contradicted by a late heartbeat about 10 % of the time; at φ = 2 about 1 %, and at φ = 3 about 0.1 %.',

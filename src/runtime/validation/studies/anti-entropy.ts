@@ -2,25 +2,25 @@ import {
   createEpidemicScenario,
   synchronousCyclesAssumption,
   demersPaper,
-  demersProvenance,
-  demersSeries,
-} from './setups/demers.ts'
-import type { Study, StudyPoint } from '../study.ts'
+  demersDataSourceNote,
+  demersTableColumns,
+} from './setups/demers-epidemics.ts'
+import type { PaperReproductionStudy, StudySweepPoint } from '../study-types.ts'
 
 /** Builds a study point. `cycles` is the expected delay, log₂ n + ln n. */
-const point = (sites: number, cycles: number): StudyPoint => ({
+const point = (sites: number, cycles: number): StudySweepPoint => ({
   label: String(sites),
   x: sites,
   patch: { nodes: sites },
   published: { last: { value: cycles, tolerance: 2 } },
 })
 
-export const study: Study = {
+export const study: PaperReproductionStudy = {
   title: 'How long anti-entropy takes',
   claim:
     'If every site that has an update pushes it to another in every cycle, all n have it after log₂ n + ln n cycles, give or take a constant.',
   source: { ...demersPaper, where: '§1.3' },
-  provenance: `${demersProvenance} It has the formula from Pittel.`,
+  provenance: `${demersDataSourceNote} It has the formula from Pittel.`,
   isDerived: true,
   assumptions: [
     synchronousCyclesAssumption,
@@ -32,6 +32,6 @@ export const study: Study = {
   scenario: createEpidemicScenario('anti-entropy', 30, { losesInterest: 'never', feedback: false }),
   axis: { title: 'Sites', unit: '' },
   seeds: 20,
-  series: { last: demersSeries.last },
+  series: { last: demersTableColumns.last },
   points: [point(16, 6.77), point(64, 10.16), point(128, 11.85), point(256, 13.55), point(1000, 16.87)],
 }

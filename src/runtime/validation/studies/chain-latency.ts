@@ -1,4 +1,4 @@
-import type { Study } from '../study.ts'
+import type { PaperReproductionStudy } from '../study-types.ts'
 
 const source = {
   title: 'Chain Replication for Supporting High Throughput and Availability',
@@ -10,7 +10,7 @@ const source = {
 /** Models a server's processing time per request as a `slow` fault. */
 const processingDelay = (node: string, delayMs: number) => ({ atMs: 0, do: 'slow', node, delayMs })
 
-export const study: Study = {
+export const study: PaperReproductionStudy = {
   title: 'What a chain of three takes to answer',
   claim:
     'An update passes every server in turn, and a query asks only the tail. With 1 ms for each message, an update takes 94 ms and a query 7 ms.',

@@ -1,11 +1,11 @@
 import { chordPaper } from './setups/chord.ts'
-import type { Study, StudyPoint } from '../study.ts'
+import type { PaperReproductionStudy, StudySweepPoint } from '../study-types.ts'
 
 /** A key that hashes to position 0, which n1 owns in a ring of any size. */
 const KEY = 'k89'
 
 /** Builds a study point with one lookup from each peer except n1. */
-const point = (peers: number, value: number): StudyPoint => ({
+const point = (peers: number, value: number): StudySweepPoint => ({
   label: String(peers),
   x: peers,
   patch: {
@@ -21,7 +21,7 @@ const point = (peers: number, value: number): StudyPoint => ({
   published: { path: { value, tolerance: 0.5 } },
 })
 
-export const study: Study = {
+export const study: PaperReproductionStudy = {
   title: 'How far a search goes in Chord',
   claim:
     'Among N peers, a search passes about ½ log₂ N of them: it follows a finger for each 1 in the binary distance to its key.',

@@ -1,9 +1,14 @@
-import { copysetsAssumptions, createOutageScenario, copysetsPaper, copysetsSeries } from './setups/copysets.ts'
-import type { Study } from '../study.ts'
+import {
+  copysetsAssumptions,
+  createPowerOutageScenario,
+  copysetsPaper,
+  copysetsDataLossSeries,
+} from './setups/copysets.ts'
+import type { PaperReproductionStudy } from '../study-types.ts'
 
 const nineMachines = { machines: 9, failPct: 33.3, scatterWidth: 4 }
 
-export const study: Study = {
+export const study: PaperReproductionStudy = {
   title: 'What random replication loses',
   claim:
     'If three of nine machines die, random replication loses data in 64 % of the cases, and copysets of the same scatter width in 7 %. If 1 % of 5,000 die, random replication does so in 22.8 % with Facebook’s width of 10, and in 99.99 % if copies lie anywhere.',
@@ -11,13 +16,13 @@ export const study: Study = {
   provenance: 'The text of the paper.',
   assumptions: copysetsAssumptions,
   tolerance: 'Three standard errors of a share among 20,000 outages, and half of the last digit that is printed.',
-  scenario: createOutageScenario('copysets-random'),
+  scenario: createPowerOutageScenario('copysets-random'),
   axis: { title: 'Machines, and where copies lie' },
   seeds: 20,
   series: {
-    ...copysetsSeries,
+    ...copysetsDataLossSeries,
     exact: {
-      ...copysetsSeries.loss,
+      ...copysetsDataLossSeries.loss,
       title: 'The same outages, compared with the exact probability',
       isDerived: true,
     },

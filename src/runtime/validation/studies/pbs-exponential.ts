@@ -1,29 +1,29 @@
-import type { Study } from '../study.ts'
+import type { PaperReproductionStudy } from '../study-types.ts'
 import {
   pbsAssumptions,
   consistentReadsSeries,
   exponentialDelay,
   pbsPaper,
-  pbsProvenance,
+  pbsDataSourceNote,
   delayReadsBy,
   pbsScenario,
-  pbsTolerance,
+  pbsToleranceNote,
   warsDelayModel,
 } from './setups/bounded-staleness.ts'
 
 const networkWithWriteRate = (lambda: number) => warsDelayModel(exponentialDelay(lambda), exponentialDelay(1))
 
-export const study: Study = {
+export const study: PaperReproductionStudy = {
   title: 'Slow writes make stale reads',
   claim:
     'With three replicas and R = W = 1, a read right after a write sees it 94 times in 100 if writes travel four times as fast as other messages, and 41 times if they take ten times as long.',
   source: { ...pbsPaper, where: '§5.3' },
-  provenance: pbsProvenance,
+  provenance: pbsDataSourceNote,
   assumptions: [
     ...pbsAssumptions,
     'All delays are exponential. Those of other messages than writes have a mean of 1 ms.',
   ],
-  tolerance: pbsTolerance,
+  tolerance: pbsToleranceNote,
   scenario: pbsScenario,
   axis: { title: 'Mean delay of a write, and when the read begins' },
   seeds: 100,

@@ -1,10 +1,10 @@
-import type { Study, StudyPoint } from '../study.ts'
+import type { PaperReproductionStudy, StudySweepPoint } from '../study-types.ts'
 import {
   linkedInDiskNetwork,
   pbsPaper,
-  pbsProvenance,
+  pbsDataSourceNote,
   pbsScenario,
-  pbsWrites,
+  pbsWriteWorkload,
   yammerNetwork,
 } from './setups/bounded-staleness.ts'
 
@@ -12,19 +12,19 @@ const WRITES = 100
 /** Long enough that a write almost never queues behind the previous one. */
 const EVERY_MS = 5000
 
-const point = (x: number, network: object, writeQuorum: number, value: number, tolerance: number): StudyPoint => ({
+const point = (x: number, network: object, writeQuorum: number, value: number, tolerance: number): StudySweepPoint => ({
   label: `${network === yammerNetwork ? 'Yammer' : 'Disk'}, W = ${writeQuorum}`,
   x,
   patch: { network, knobs: { writeQuorum } },
   published: { tail: { value, tolerance } },
 })
 
-export const study: Study = {
+export const study: PaperReproductionStudy = {
   title: 'What waiting for more replicas costs the slowest writes',
   claim:
     'With Yammer’s delays, one write in a thousand takes longer than 11 ms if it waits for one replica of three, and longer than 1.9 s if it waits for all.',
   source: { ...pbsPaper, where: 'Table 4, with the delays of Table 3' },
-  provenance: pbsProvenance,
+  provenance: pbsDataSourceNote,
   assumptions: [
     'The paper draws the delays and compares them. Here the quorum protocol runs, and the client asks the replicas itself.',
     'A run has 100 writes, and tells the longest. The time that 99.9 % of writes stay within is the one that 90.48 % of runs stay within, since 0.999¹⁰⁰ = 0.9048.',
@@ -36,7 +36,7 @@ export const study: Study = {
     title: 'A hundred writes',
     question: 'How long does the slowest write take?',
     endMs: (WRITES + 1) * EVERY_MS,
-    workload: [{ ...pbsWrites, every: EVERY_MS, untilMs: WRITES * EVERY_MS }],
+    workload: [{ ...pbsWriteWorkload, every: EVERY_MS, untilMs: WRITES * EVERY_MS }],
   },
   axis: { title: 'Delays, and replicas that a write waits for' },
   seeds: 300,

@@ -1,28 +1,28 @@
-import type { Study } from '../study.ts'
+import type { PaperReproductionStudy } from '../study-types.ts'
 import {
   pbsAssumptions,
   consistentReadsSeries,
   linkedInDiskNetwork,
   linkedInSsdNetwork,
   pbsPaper,
-  pbsProvenance,
+  pbsDataSourceNote,
   delayReadsBy,
   pbsScenario,
-  pbsTolerance,
+  pbsToleranceNote,
   yammerNetwork,
 } from './setups/bounded-staleness.ts'
 
-export const study: Study = {
+export const study: PaperReproductionStudy = {
   title: 'Stale reads with the delays of LinkedIn and Yammer',
   claim:
     'With R = W = 1 and delays that were measured in production, a read right after a write sees it 97.4 times in 100 on SSDs, but only 43.9 times on spinning disks. More replicas make it worse.',
   source: { ...pbsPaper, where: '§5.6 and §5.7, with the delays of Table 3' },
-  provenance: pbsProvenance,
+  provenance: pbsDataSourceNote,
   assumptions: [
     ...pbsAssumptions,
     'The delays are the paper’s fits: a Pareto body with an exponential tail. There are three replicas unless the case says otherwise.',
   ],
-  tolerance: pbsTolerance,
+  tolerance: pbsToleranceNote,
   scenario: pbsScenario,
   axis: { title: 'Delays' },
   seeds: 100,

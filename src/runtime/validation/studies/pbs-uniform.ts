@@ -1,7 +1,7 @@
-import type { Study, StudyPoint } from '../study.ts'
+import type { PaperReproductionStudy, StudySweepPoint } from '../study-types.ts'
 import { pbsAssumptions, consistentReadsSeries, pbsPaper, pbsScenario } from './setups/bounded-staleness.ts'
 
-const point = (min: number, max: number, value: number, tolerance: number): StudyPoint => ({
+const point = (min: number, max: number, value: number, tolerance: number): StudySweepPoint => ({
   label: `${min}–${max}`,
   x: max / min,
   patch: {
@@ -12,7 +12,7 @@ const point = (min: number, max: number, value: number, tolerance: number): Stud
   published: { consistent: { value, tolerance } },
 })
 
-export const study: Study = {
+export const study: PaperReproductionStudy = {
   title: 'Stale reads need delays that differ',
   claim:
     'With three replicas and R = W = 1, a read right after a write cannot miss it while the slowest message takes less than three times as long as the fastest. The more delays differ, the more reads miss it.',

@@ -1,4 +1,4 @@
-import type { Study, StudyPoint } from '../study.ts'
+import type { PaperReproductionStudy, StudySweepPoint } from '../study-types.ts'
 
 const source = {
   title: 'Weighted Voting for Replicated Data',
@@ -9,7 +9,7 @@ const source = {
 const REPLICAS = ['n1', 'n2', 'n3']
 
 /** Builds the worst case: the write reaches the last N − W replicas late, and those answer the read first. */
-function worstCase(r: number, w: number): StudyPoint {
+function worstCase(r: number, w: number): StudySweepPoint {
   const late = REPLICAS.slice(w)
   return {
     label: `R = ${r}, W = ${w}`,
@@ -23,7 +23,7 @@ function worstCase(r: number, w: number): StudyPoint {
   }
 }
 
-export const study: Study = {
+export const study: PaperReproductionStudy = {
   title: 'Quorums meet if R + W > N',
   claim:
     'If the replicas that a read asks and those that a write reaches are more than all replicas together, one of them is in both, and the read sees the write. Otherwise it can miss it.',

@@ -1,22 +1,22 @@
-import type { Study } from '../study.ts'
+import type { PaperReproductionStudy } from '../study-types.ts'
 import {
-  lanCalibration,
+  raftLanCalibrationNote,
   leaderlessTimeSeries,
-  lanAssumptions,
+  raftLanStudyAssumptions,
   raftLanScenario,
   raftPaper,
-  leaderCrashPoint,
+  leaderCrashSweepPoint,
 } from './setups/raft.ts'
 
-export const study: Study = {
+export const study: PaperReproductionStudy = {
   title: 'A little randomness ends split votes',
   claim:
     'With identical election timeouts, five Raft servers are without a leader for more than ten seconds after a crash. With timeouts that differ by only 5 ms, the median is 287 ms.',
   source: { ...raftPaper, where: 'Figure 16, top' },
   provenance:
     'The same experiment in Ongaro’s dissertation (github.com/ongardie/dissertation): 10 s and 287 ms in leaderelection/real.tex, the other medians from the coordinates of the curves in benchmarks-randomness.svg.',
-  assumptions: lanAssumptions,
-  calibration: lanCalibration,
+  assumptions: raftLanStudyAssumptions,
+  calibration: raftLanCalibrationNote,
   tolerance:
     'A tenth of the value for sampling error, and 5 ms for the paper’s “roughly 15 ms”. For the two narrowest ranges it is a quarter, since their times scatter over many rounds.',
   scenario: raftLanScenario,
@@ -25,14 +25,14 @@ export const study: Study = {
   series: { median: { ...leaderlessTimeSeries, title: 'Median time without a leader', statistic: 'median' } },
   points: [
     {
-      ...leaderCrashPoint(150, 150, 10_200),
+      ...leaderCrashSweepPoint(150, 150, 10_200),
       x: 0,
       published: { median: { value: 10_000, tolerance: 0, bound: 'least' } },
     },
-    { ...leaderCrashPoint(150, 151, 3000), x: 1, published: { median: { value: 1198, tolerance: 300 } } },
-    { ...leaderCrashPoint(150, 155, 1000), x: 5, published: { median: { value: 287, tolerance: 72 } } },
-    { ...leaderCrashPoint(150, 175, 600), x: 25, published: { median: { value: 141, tolerance: 19 } } },
-    { ...leaderCrashPoint(150, 200, 600), x: 50, published: { median: { value: 146, tolerance: 20 } } },
-    { ...leaderCrashPoint(150, 300, 600), x: 150, published: { median: { value: 171, tolerance: 22 } } },
+    { ...leaderCrashSweepPoint(150, 151, 3000), x: 1, published: { median: { value: 1198, tolerance: 300 } } },
+    { ...leaderCrashSweepPoint(150, 155, 1000), x: 5, published: { median: { value: 287, tolerance: 72 } } },
+    { ...leaderCrashSweepPoint(150, 175, 600), x: 25, published: { median: { value: 141, tolerance: 19 } } },
+    { ...leaderCrashSweepPoint(150, 200, 600), x: 50, published: { median: { value: 146, tolerance: 20 } } },
+    { ...leaderCrashSweepPoint(150, 300, 600), x: 150, published: { median: { value: 171, tolerance: 22 } } },
   ],
 }

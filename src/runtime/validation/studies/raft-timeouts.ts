@@ -1,22 +1,22 @@
-import type { Study } from '../study.ts'
+import type { PaperReproductionStudy } from '../study-types.ts'
 import {
-  lanCalibration,
+  raftLanCalibrationNote,
   leaderlessTimeSeries,
-  lanAssumptions,
+  raftLanStudyAssumptions,
   raftLanScenario,
   raftPaper,
-  leaderCrashPoint,
+  leaderCrashSweepPoint,
 } from './setups/raft.ts'
 
-export const study: Study = {
+export const study: PaperReproductionStudy = {
   title: 'Shorter timeouts, a new leader sooner',
   claim:
     'The time without a leader shrinks with the election timeout. With timeouts of 12 to 24 ms, five Raft servers have a new leader after 35 ms on average.',
   source: { ...raftPaper, where: 'Figure 16, bottom' },
   provenance:
     'The same experiment in Ongaro’s dissertation (github.com/ongardie/dissertation): 35 ms in leaderelection/real.tex, the medians from the coordinates of the curves in benchmarks-scale.svg.',
-  assumptions: lanAssumptions,
-  calibration: lanCalibration,
+  assumptions: raftLanStudyAssumptions,
+  calibration: raftLanCalibrationNote,
   tolerance: 'A tenth of the value for sampling error, and 5 ms for the paper’s “roughly 15 ms”.',
   scenario: raftLanScenario,
   axis: { title: 'Election timeout', unit: 'ms' },
@@ -27,16 +27,16 @@ export const study: Study = {
   },
   points: [
     {
-      ...leaderCrashPoint(12, 24, 400),
+      ...leaderCrashSweepPoint(12, 24, 400),
       x: 12,
       published: {
         median: { value: 30, tolerance: 8 },
         mean: { value: 35, tolerance: 8.5 },
       },
     },
-    { ...leaderCrashPoint(25, 50, 200), x: 25, published: { median: { value: 43, tolerance: 9 } } },
-    { ...leaderCrashPoint(50, 100, 300), x: 50, published: { median: { value: 67, tolerance: 12 } } },
-    { ...leaderCrashPoint(100, 200, 500), x: 100, published: { median: { value: 120, tolerance: 17 } } },
-    { ...leaderCrashPoint(150, 300, 600), x: 150, published: { median: { value: 171, tolerance: 22 } } },
+    { ...leaderCrashSweepPoint(25, 50, 200), x: 25, published: { median: { value: 43, tolerance: 9 } } },
+    { ...leaderCrashSweepPoint(50, 100, 300), x: 50, published: { median: { value: 67, tolerance: 12 } } },
+    { ...leaderCrashSweepPoint(100, 200, 500), x: 100, published: { median: { value: 120, tolerance: 17 } } },
+    { ...leaderCrashSweepPoint(150, 300, 600), x: 150, published: { median: { value: 171, tolerance: 22 } } },
   ],
 }

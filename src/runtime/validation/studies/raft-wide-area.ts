@@ -1,12 +1,12 @@
-import type { Study } from '../study.ts'
-import { raftDissertation, fiveServerScenario, LAST_HEARTBEAT_MS, electLeaderScript } from './setups/raft.ts'
+import type { PaperReproductionStudy } from '../study-types.ts'
+import { raftDissertation, fiveServerRaftScenario, LAST_HEARTBEAT_MS, electLeaderScript } from './setups/raft.ts'
 
 const crashScript = (...nodes: readonly string[]) => [
   ...electLeaderScript(300, 600),
   ...nodes.map((node) => ({ atMs: LAST_HEARTBEAT_MS + 0.001, do: 'crash', node })),
 ]
 
-export const study: Study = {
+export const study: PaperReproductionStudy = {
   title: 'Elections across a continent',
   claim:
     'With 30 to 40 ms for a message and timeouts of 300 to 600 ms, five Raft servers elect a leader in about 475 ms on average when one has failed, and in about 650 ms when two have.',
@@ -18,7 +18,7 @@ export const study: Study = {
   ],
   tolerance:
     'Three standard errors of 500 runs, taking them to scatter by 150 ms and by 400 ms, and 15 ms for “about”.',
-  scenario: { ...fiveServerScenario, network: { delayMs: [30, 40] } },
+  scenario: { ...fiveServerRaftScenario, network: { delayMs: [30, 40] } },
   axis: { title: 'Servers that have failed' },
   seeds: 500,
   series: {

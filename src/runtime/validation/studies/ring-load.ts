@@ -1,9 +1,9 @@
 import { chordPaper } from './setups/chord.ts'
-import type { Study, StudyPoint } from '../study.ts'
+import type { PaperReproductionStudy, StudySweepPoint } from '../study-types.ts'
 
 type Cell = readonly [value: number, tolerance: number]
 
-const point = (tokens: number, p1: Cell, p99: Cell): StudyPoint => ({
+const point = (tokens: number, p1: Cell, p99: Cell): StudySweepPoint => ({
   label: String(tokens),
   x: tokens,
   patch: { knobs: { tokens } },
@@ -13,7 +13,7 @@ const point = (tokens: number, p1: Cell, p99: Cell): StudyPoint => ({
   },
 })
 
-export const study: Study = {
+export const study: PaperReproductionStudy = {
   title: 'Virtual nodes even out a ring',
   claim:
     'With one place on the ring for each node, one node in a hundred has 4.8 times the mean load or more, and one in a hundred has none. With 20 places each, these have 1.6 and 0.5 times the mean.',

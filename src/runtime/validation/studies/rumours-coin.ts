@@ -1,32 +1,32 @@
 import {
   createEpidemicScenario,
   synchronousCyclesAssumption,
-  meanDelayDiscrepancy,
+  demersMeanDelayDiscrepancy,
   demersPaper,
-  demersProvenance,
+  demersDataSourceNote,
   demersTableRow,
-  demersSeries,
-  demersTolerance,
-} from './setups/demers.ts'
-import type { Study } from '../study.ts'
+  demersTableColumns,
+  demersToleranceNote,
+} from './setups/demers-epidemics.ts'
+import type { PaperReproductionStudy } from '../study-types.ts'
 
-export const study: Study = {
+export const study: PaperReproductionStudy = {
   title: 'Blind rumours with coins',
   claim:
     'Each of 1,000 sites pushes a rumour, hears no answer, and loses interest with a chance of 1 in k after each call. With k = 1 the rumour hardly spreads, and even with k = 5 the last site hears it only after about 32 cycles.',
   source: { ...demersPaper, where: '§1.4, Table 2' },
-  provenance: demersProvenance,
+  provenance: demersDataSourceNote,
   assumptions: [synchronousCyclesAssumption, 'A site makes its first call before it tosses its coin.'],
-  tolerance: demersTolerance,
+  tolerance: demersToleranceNote,
   scenario: createEpidemicScenario('rumours-coin', 300, { losesInterest: 'coin', feedback: false }),
   axis: { title: 'Coin k', unit: '' },
   seeds: 30,
-  series: demersSeries,
+  series: demersTableColumns,
   points: [
     demersTableRow(1, [96, 2.3], [0.04, 0.023], [19, 9.3], [38, 18]),
     demersTableRow(2, [20, 2.3], [1.6, 0.11], [17, 2], [33, 4.4]),
-    demersTableRow(3, [6, 0.69], [2.8, 0.12], [15, 1.4, meanDelayDiscrepancy], [32, 2.8]),
-    demersTableRow(4, [2.1, 0.45], [3.9, 0.15], [14.1, 0.54, meanDelayDiscrepancy], [32, 4.1]),
-    demersTableRow(5, [0.8, 0.25], [4.9, 0.17], [13.8, 0.47, meanDelayDiscrepancy], [32, 4.7]),
+    demersTableRow(3, [6, 0.69], [2.8, 0.12], [15, 1.4, demersMeanDelayDiscrepancy], [32, 2.8]),
+    demersTableRow(4, [2.1, 0.45], [3.9, 0.15], [14.1, 0.54, demersMeanDelayDiscrepancy], [32, 4.1]),
+    demersTableRow(5, [0.8, 0.25], [4.9, 0.17], [13.8, 0.47, demersMeanDelayDiscrepancy], [32, 4.7]),
   ],
 }

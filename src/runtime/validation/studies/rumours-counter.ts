@@ -1,34 +1,34 @@
 import {
   createEpidemicScenario,
   synchronousCyclesAssumption,
-  meanDelayDiscrepancy,
+  demersMeanDelayDiscrepancy,
   demersPaper,
-  demersProvenance,
+  demersDataSourceNote,
   demersTableRow,
-  demersSeries,
-  demersTolerance,
-} from './setups/demers.ts'
-import type { Study } from '../study.ts'
+  demersTableColumns,
+  demersToleranceNote,
+} from './setups/demers-epidemics.ts'
+import type { PaperReproductionStudy } from '../study-types.ts'
 
-export const study: Study = {
+export const study: PaperReproductionStudy = {
   title: 'Rumours with feedback and counters',
   claim:
     'Each of 1,000 sites pushes a rumour until k calls were of no use. With k = 1, 18 % of them never hear it; with k = 5 about one in a thousand, for four times the traffic.',
   source: { ...demersPaper, where: '§1.4, Table 1' },
-  provenance: demersProvenance,
+  provenance: demersDataSourceNote,
   assumptions: [synchronousCyclesAssumption],
   calibration:
     'For push, the paper leaves two questions open: whether a useful call resets the counter, and whether two calls that bring the same news in one cycle are both useful. We tried all four combinations and kept the only one that gives the paper’s residues: yes to both. The residues are therefore not an independent check.',
-  tolerance: demersTolerance,
+  tolerance: demersToleranceNote,
   scenario: createEpidemicScenario('rumours-counter', 60, { losesInterest: 'counter', feedback: true }),
   axis: { title: 'Counter k', unit: '' },
   seeds: 20,
-  series: demersSeries,
+  series: demersTableColumns,
   points: [
-    demersTableRow(1, [18, 2.3], [1.7, 0.09], [11, 0.19, meanDelayDiscrepancy], [16.8, 1.3]),
-    demersTableRow(2, [3.7, 0.51], [3.3, 0.08], [12.1, 0.13, meanDelayDiscrepancy], [16.9, 1.3]),
-    demersTableRow(3, [1.1, 0.36], [4.5, 0.08], [12.5, 0.13, meanDelayDiscrepancy], [17.4, 0.9]),
-    demersTableRow(4, [0.36, 0.21], [5.6, 0.09], [12.7, 0.13, meanDelayDiscrepancy], [17.5, 0.9]),
-    demersTableRow(5, [0.12, 0.11], [6.7, 0.09], [12.8, 0.13, meanDelayDiscrepancy], [17.7, 1.3]),
+    demersTableRow(1, [18, 2.3], [1.7, 0.09], [11, 0.19, demersMeanDelayDiscrepancy], [16.8, 1.3]),
+    demersTableRow(2, [3.7, 0.51], [3.3, 0.08], [12.1, 0.13, demersMeanDelayDiscrepancy], [16.9, 1.3]),
+    demersTableRow(3, [1.1, 0.36], [4.5, 0.08], [12.5, 0.13, demersMeanDelayDiscrepancy], [17.4, 0.9]),
+    demersTableRow(4, [0.36, 0.21], [5.6, 0.09], [12.7, 0.13, demersMeanDelayDiscrepancy], [17.5, 0.9]),
+    demersTableRow(5, [0.12, 0.11], [6.7, 0.09], [12.8, 0.13, demersMeanDelayDiscrepancy], [17.7, 1.3]),
   ],
 }

@@ -1,14 +1,14 @@
 import { createSwimScenario, swimPaper, SWIM_PERIOD_MS } from './setups/swim.ts'
-import type { Study, StudyPoint } from '../study.ts'
+import type { PaperReproductionStudy, StudySweepPoint } from '../study-types.ts'
 
-const point = (x: number, members: number, inStep: boolean): StudyPoint => ({
+const point = (x: number, members: number, inStep: boolean): StudySweepPoint => ({
   label: `${members}, ${inStep ? 'in step' : 'apart'}`,
   x,
   patch: { nodes: members, knobs: { inStep } },
   published: { first: { value: inStep ? 1.582 : 2, tolerance: 0.25 } },
 })
 
-export const study: Study = {
+export const study: PaperReproductionStudy = {
   title: 'How soon SWIM notices a crash',
   claim:
     'Some member notices a crash after e / (e − 1) periods on average, about 1.58, however large the group. The formula assumes that all members start their periods together.',

@@ -1,11 +1,11 @@
 import { createSwimScenario, swimPaper, SWIM_PERIOD_MS } from './setups/swim.ts'
-import type { Study, StudyPoint } from '../study.ts'
+import type { PaperReproductionStudy, StudySweepPoint } from '../study-types.ts'
 
 /** The expected time to detect a crash, in periods. */
 const DETECTION_PERIODS = Math.E / (Math.E - 1)
 
 /** Builds a study point. `pct` is the paper's formula with q = 0.9; the tolerance is scaled to match and rounded down. */
-const withHelpers = (helpers: number, pct: number, tolerancePerPeriod: number): StudyPoint => ({
+const withHelpers = (helpers: number, pct: number, tolerancePerPeriod: number): StudySweepPoint => ({
   label: String(helpers),
   x: helpers,
   patch: { knobs: { helpers } },
@@ -14,7 +14,7 @@ const withHelpers = (helpers: number, pct: number, tolerancePerPeriod: number): 
   },
 })
 
-export const study: Study = {
+export const study: PaperReproductionStudy = {
   title: 'How often SWIM suspects the living',
   claim:
     'If a message arrives with a chance of q and k others are asked to help, a living member is wrongly suspected with a chance of (1 − q²)(1 − q⁴)ᵏ × e / (e − 1).',

@@ -1,7 +1,7 @@
 import { createSwimScenario, swimPaper } from './setups/swim.ts'
-import type { Study } from '../study.ts'
+import type { PaperReproductionStudy } from '../study-types.ts'
 
-export const study: Study = {
+export const study: PaperReproductionStudy = {
   title: 'Joining SWIM while messages are lost',
   claim:
     '17 members join one after the other while 10 % of all messages are lost. With suspicion the group settles at 12 members, without it at 4.',

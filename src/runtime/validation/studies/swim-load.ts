@@ -1,14 +1,14 @@
 import { createSwimScenario, swimPaper } from './setups/swim.ts'
-import type { Study, StudyPoint } from '../study.ts'
+import type { PaperReproductionStudy, StudySweepPoint } from '../study-types.ts'
 
-const point = (members: number): StudyPoint => ({
+const point = (members: number): StudySweepPoint => ({
   label: String(members),
   x: members,
   patch: { nodes: members },
   published: { load: { value: 2, tolerance: 0.15 } },
 })
 
-export const study: Study = {
+export const study: PaperReproductionStudy = {
   title: 'What SWIM costs a member',
   claim:
     'A member gets about two messages in a period, however large the group: on average one probe, and the answer to its own.',

@@ -1,4 +1,4 @@
-import type { Study, StudyPoint } from '../study.ts'
+import type { PaperReproductionStudy, StudySweepPoint } from '../study-types.ts'
 
 const paper = {
   title: 'A Refined Mean Field Approximation',
@@ -20,7 +20,7 @@ interface Case {
   readonly tolerancePct: number
 }
 
-function toPoint({ servers, load, duration, queueLength, tolerancePct }: Case, index: number): StudyPoint {
+function toPoint({ servers, load, duration, queueLength, tolerancePct }: Case, index: number): StudySweepPoint {
   const workers = Array.from({ length: servers }, (_, i) => `w${i + 1}`)
   const value = Math.round((1000 * queueLength) / load) / 1000
   return {
@@ -44,7 +44,7 @@ function toPoint({ servers, load, duration, queueLength, tolerancePct }: Case, i
   }
 }
 
-export const study: Study = {
+export const study: PaperReproductionStudy = {
   title: 'The less busy of two drawn at random',
   claim:
     'Mitzenmacher’s two choices keep lines short even near full load: where servers work 90 % of the time, a request stays for about three times its work. By chance alone it would be ten.',

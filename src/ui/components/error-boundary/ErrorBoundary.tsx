@@ -50,7 +50,7 @@ export const ErrorBoundary = ({ view, className = '', children }: ErrorBoundaryP
 )
 
 /** Provides the function that closes the enclosing drawer or dialog, for use by the error fallback. */
-export const CloseContext = createContext<(() => void) | null>(null)
+export const CloseDialogContext = createContext<(() => void) | null>(null)
 
 interface ViewErrorProps {
   readonly text: string
@@ -61,7 +61,7 @@ interface ViewErrorProps {
 /** Fallback for a failed view. Retries when the playhead or workspace changes, since the error may not recur. */
 function ViewError({ text, className, retry }: ViewErrorProps) {
   const workspace = use(WorkspaceContext)
-  const close = use(CloseContext)
+  const close = use(CloseDialogContext)
   const failedWorkspace = useRef(workspace)
   useEffect(() => {
     if (workspace !== failedWorkspace.current) retry()

@@ -1,16 +1,16 @@
 import { useId, useState, type ReactNode } from 'react'
-import type { Plan } from '../../../core/engine/plan.ts'
-import type { Knob, SafetyRule, Config, Protocol } from '../../../core/engine/protocol.ts'
+import type { Plan } from '../../../core/engine/run-plan.ts'
+import type { ProtocolKnob, SafetyRule, Config, Protocol } from '../../../core/engine/protocol.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { strings } from './strings.ts'
-import { Section } from '../Section.tsx'
-import type { Setting } from '../../../core/engine/setting.ts'
+import { TitledSection } from '../TitledSection.tsx'
+import type { KnobOrRuleSetting } from '../../../core/engine/knob-or-rule-setting.ts'
 
 const inputClass =
   'h-11 rounded-cell border-[1.5px] border-border bg-bg px-2 text-end font-mono text-14 text-ink invalid:border-lost'
 
 interface KnobRowProps {
-  readonly knob: Knob
+  readonly knob: ProtocolKnob
   readonly value: unknown
   readonly onChange: (value: unknown) => void
 }
@@ -172,7 +172,7 @@ export function ConfigWarnings({ plan: { protocol, nodes }, config, servers }: C
 interface ProtocolKnobsProps {
   readonly protocol: Protocol
   readonly config: Config
-  readonly onSet: (setting: Setting) => void
+  readonly onSet: (setting: KnobOrRuleSetting) => void
   /** Content above the knobs. */
   readonly children?: ReactNode
   readonly renderBelow?: (name: string) => ReactNode
@@ -181,7 +181,7 @@ interface ProtocolKnobsProps {
 export function ProtocolKnobs({ protocol, config, onSet, children, renderBelow }: ProtocolKnobsProps) {
   return (
     <>
-      <Section title={strings.knobs()}>
+      <TitledSection title={strings.knobs()}>
         {children}
         {Object.entries(protocol.knobs).map(([name, knob]) => (
           <KnobRow
@@ -193,8 +193,8 @@ export function ProtocolKnobs({ protocol, config, onSet, children, renderBelow }
             {renderBelow?.(name)}
           </KnobRow>
         ))}
-      </Section>
-      <Section title={strings.rules()}>
+      </TitledSection>
+      <TitledSection title={strings.rules()}>
         {protocol.rules.map((rule) => (
           <RuleRow
             key={rule.id}
@@ -205,7 +205,7 @@ export function ProtocolKnobs({ protocol, config, onSet, children, renderBelow }
             {renderBelow?.(rule.id)}
           </RuleRow>
         ))}
-      </Section>
+      </TitledSection>
     </>
   )
 }

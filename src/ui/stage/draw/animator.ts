@@ -1,13 +1,13 @@
 import { easeCubicInOut } from 'd3-ease'
 
 /** The time source for animations: the browser's frames, or the frames of an exported video. */
-export interface FrameClock {
+export interface AnimationFrameClock {
   now(): number
   request(step: (now: number) => void): number
   cancel(id: number): void
 }
 
-export const browserFrameClock: FrameClock = {
+export const browserFrameClock: AnimationFrameClock = {
   now: () => performance.now(),
   request: (step) => requestAnimationFrame(step),
   cancel: (id) => cancelAnimationFrame(id),
@@ -18,12 +18,12 @@ export const easedProgress = (elapsedMs: number, fromMs: number, toMs: number): 
   easeCubicInOut(Math.min(1, Math.max(0, (elapsedMs - fromMs) / (toMs - fromMs))))
 
 /** Runs one animation at a time. Starting another stops the current one where it is. */
-export class Animator {
+export class SingleAnimationRunner {
   private frame = 0
   private readonly isMotionReduced: () => boolean
-  private readonly clock: FrameClock
+  private readonly clock: AnimationFrameClock
 
-  constructor(isMotionReduced: () => boolean, clock: FrameClock = browserFrameClock) {
+  constructor(isMotionReduced: () => boolean, clock: AnimationFrameClock = browserFrameClock) {
     this.isMotionReduced = isMotionReduced
     this.clock = clock
   }

@@ -1,10 +1,10 @@
-import type { SvgNode } from './svg-node.ts'
+import type { CachedSvgElement } from './cached-svg-element.ts'
 import { strings } from './strings.ts'
 
 type ElementKind = 'server' | 'client' | 'link' | 'message' | 'region'
 
 /** Returns the accessible name of a stage element, including what pressing it does. Essay figures have no menus. */
-export function getAriaLabel({ node }: SvgNode, kind: ElementKind, thing: string): string {
+export function getStageElementAriaLabel({ node }: CachedSvgElement, kind: ElementKind, thing: string): string {
   const figure = node.closest('svg')?.dataset['figure']
   if (figure === undefined) {
     if (kind === 'region') return strings.region({ name: thing })

@@ -1,24 +1,24 @@
-import type { StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
-import { SvgNode, roundToTenth } from './svg-node.ts'
-import { easedProgress, type Animator } from './animator.ts'
+import type { StageElementSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
+import { CachedSvgElement, roundToTenth } from './cached-svg-element.ts'
+import { easedProgress, type SingleAnimationRunner } from './animator.ts'
 
 const PULSE_MS = 120
 /** Minimum time between two message arrivals for the second one to pulse. */
 const MIN_INTERVAL_MS = 400
 
 /** Pulses a node's rim when a message arrives, and delays the node's redraw until the pulse ends. */
-export class ArrivalPulse {
-  private readonly wave: SvgNode<'rect'>
-  private readonly animator: Animator
+export class MessageArrivalPulse {
+  private readonly wave: CachedSvgElement<'rect'>
+  private readonly animator: SingleAnimationRunner
   private lastArrivalAt = -Infinity
   private pending: (() => void) | undefined
 
-  constructor(group: SvgNode, animator: Animator) {
+  constructor(group: CachedSvgElement, animator: SingleAnimationRunner) {
     this.wave = group.addLazy('rect', 'wave')
     this.animator = animator
   }
 
-  play(radius: number, isRound: boolean, { unit }: StageSizes): void {
+  play(radius: number, isRound: boolean, { unit }: StageElementSizes): void {
     const now = this.animator.now()
     const isTooFrequent = now - this.lastArrivalAt < MIN_INTERVAL_MS
     this.lastArrivalAt = now

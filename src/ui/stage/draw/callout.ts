@@ -6,23 +6,23 @@ import {
 } from '../../../view-model/scene/layout/place-callout.ts'
 import { getStageBounds, getNodeRect } from '../../../view-model/scene/layout/node-extents.ts'
 import { lerpPoint } from '../../../view-model/scene/layout/geometry.ts'
-import type { Occupancy } from '../../../view-model/scene/layout/occupancy.ts'
+import type { OccupiedStageArea } from '../../../view-model/scene/layout/occupied-areas.ts'
 import type { StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
-import { getSlotRects } from '../../../view-model/scene/layout/node-slots.ts'
-import type { StageBox } from '../../../view-model/scene/layout/stage-sizes.ts'
-import type { SceneNode } from '../../../view-model/scene/scene.ts'
+import { getNodeSlotRects } from '../../../view-model/scene/layout/node-slots.ts'
+import type { StageViewport } from '../../../view-model/scene/layout/stage-sizes.ts'
+import type { SceneNode } from '../../../view-model/scene/build-stage-scene.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import { useUi, type Callout } from '../../state/ui-store.ts'
-import { SvgNode, roundToTenth } from './svg-node.ts'
+import { useUiStore, type PredictionCallout } from '../../state/ui-store.ts'
+import { CachedSvgElement, roundToTenth } from './cached-svg-element.ts'
 import type { StageRenderer } from './stage-renderer.ts'
 import { truncateToWidth, textWidth } from './text-measure.ts'
 import { wrapText } from './wrap-text.ts'
 
 /** Draws the UI store's callout, which compares predictions with the outcome. Returns a cleanup function. */
-export function attachCallout(renderer: StageRenderer, player: Player): () => void {
+export function attachPredictionCallout(renderer: StageRenderer, player: Player): () => void {
   const bubble = new Bubble(renderer.calloutLayer)
   const sync = (): void => {
-    const { callout } = useUi.getState()
+    const { callout } = useUiStore.getState()
     const { runs, shown } = player.getState()
     if (bubble.setCallout(callout?.run === runs[shown]?.id ? callout : null)) renderer.paint()
   }
@@ -30,7 +30,7 @@ export function attachCallout(renderer: StageRenderer, player: Player): () => vo
   sync()
   const cleanups = [
     player.subscribe(sync),
-    useUi.subscribe((ui, before) => {
+    useUiStore.subscribe((ui, before) => {
       if (ui.callout !== before.callout) sync()
     }),
   ]
@@ -59,16 +59,16 @@ interface BubbleShape extends CalloutSize {
 }
 
 class Bubble {
-  private readonly group: SvgNode<'g'>
-  private readonly connector: SvgNode<'line'>
-  private readonly end: SvgNode<'circle'>
-  private readonly box: SvgNode<'rect'>
-  private readonly rows: { readonly icon: SvgNode<'path'>; readonly text: SvgNode<'text'> }[] = []
-  private callout: Callout | null = null
-  private covered: readonly Occupancy[] = []
+  private readonly group: CachedSvgElement<'g'>
+  private readonly connector: CachedSvgElement<'line'>
+  private readonly end: CachedSvgElement<'circle'>
+  private readonly box: CachedSvgElement<'rect'>
+  private readonly rows: { readonly icon: CachedSvgElement<'path'>; readonly text: CachedSvgElement<'text'> }[] = []
+  private callout: PredictionCallout | null = null
+  private covered: readonly OccupiedStageArea[] = []
   private layout: StageLayout | undefined
 
-  constructor(layer: SvgNode) {
+  constructor(layer: CachedSvgElement) {
     // Screen readers get the same text from the caption.
     this.group = layer.add('g', 'callout').set('aria-hidden', 'true').show(false)
     this.connector = this.group.add('line', 'tie')
@@ -77,7 +77,7 @@ class Bubble {
   }
 
   /** Returns whether the callout changed. */
-  setCallout(callout: Callout | null): boolean {
+  setCallout(callout: PredictionCallout | null): boolean {
     if (callout === this.callout) return false
     this.callout = callout
     this.layout = undefined
@@ -85,7 +85,11 @@ class Bubble {
   }
 
   /** Draws the callout, moving it only when the layout changes. Returns the area that it covers. */
-  draw(nodes: readonly SceneNode[], layout: StageLayout, occupied: readonly Occupancy[]): readonly Occupancy[] {
+  draw(
+    nodes: readonly SceneNode[],
+    layout: StageLayout,
+    occupied: readonly OccupiedStageArea[],
+  ): readonly OccupiedStageArea[] {
     if (layout !== this.layout) this.covered = this.layOut(nodes, layout, occupied)
     // Do not cache the position while nodes are still moving.
     this.layout = nodes.every(({ model, y }) => layout.positions.get(model.id)?.y === y) ? layout : undefined
@@ -95,8 +99,8 @@ class Bubble {
   private layOut(
     nodes: readonly SceneNode[],
     layout: StageLayout,
-    occupied: readonly Occupancy[],
-  ): readonly Occupancy[] {
+    occupied: readonly OccupiedStageArea[],
+  ): readonly OccupiedStageArea[] {
     const { callout } = this
     const target = callout && getCalloutTarget(callout.at, nodes, layout)
     this.group.show(false)
@@ -154,7 +158,7 @@ class Bubble {
   }
 }
 
-const getFontSize = ({ width, height, scale }: StageBox): number =>
+const getFontSize = ({ width, height, scale }: StageViewport): number =>
   height < SHORT_PX * scale ? SHORT_FONT_PX : width < NARROW_PX * scale ? NARROW_FONT_PX : FONT_PX
 
 const padding = (px: number): number => px * 0.5
@@ -162,7 +166,7 @@ const inset = (px: number): number => px * 2.05
 
 /** Returns the node or link midpoint that the callout points at, or `undefined` if it is not on the stage. */
 function getCalloutTarget(
-  [a, b]: Callout['at'],
+  [a, b]: PredictionCallout['at'],
   nodes: readonly SceneNode[],
   layout: StageLayout,
 ): CalloutTarget | undefined {
@@ -175,7 +179,7 @@ function getCalloutTarget(
   return other && { ...lerpPoint(position, other, 0.5), radius: 4 * unit }
 }
 
-function getBubbleShapes({ lines }: Callout, px: number, stageWidth: number): readonly BubbleShape[] {
+function getBubbleShapes({ lines }: PredictionCallout, px: number, stageWidth: number): readonly BubbleShape[] {
   const maxWidth = stageWidth - inset(px) - 2 * px
   const widths = new Set(WIDTHS_EM.map((width) => Math.min(width * px, maxWidth)))
   return [...widths].map((width) => {
@@ -201,7 +205,7 @@ const RESERVED_WEIGHT = 4
 const getObstacles = (
   nodes: readonly SceneNode[],
   { sizes, slots }: StageLayout,
-  occupied: readonly Occupancy[],
+  occupied: readonly OccupiedStageArea[],
 ): readonly CalloutObstacle[] => [
   ...occupied.map((rect) => ({ rect, weight: OCCUPIED_WEIGHT })),
   ...nodes.flatMap(({ model, x, y }) => [
@@ -209,6 +213,6 @@ const getObstacles = (
       rect: getNodeRect({ x, y, client: model.client }, sizes),
       weight: sizes.crowded ? OCCUPIED_WEIGHT : RESERVED_WEIGHT,
     },
-    ...getSlotRects(slots.get(model.id), sizes).map((rect) => ({ rect, weight: RESERVED_WEIGHT })),
+    ...getNodeSlotRects(slots.get(model.id), sizes).map((rect) => ({ rect, weight: RESERVED_WEIGHT })),
   ]),
 ]

@@ -1,14 +1,14 @@
 import { clamp, rectAround, type Point } from '../../../view-model/scene/layout/geometry.ts'
-import type { Occupancy } from '../../../view-model/scene/layout/occupancy.ts'
-import { getCellSlotRect, type CellSlot } from '../../../view-model/scene/layout/node-slots.ts'
-import type { StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
-import type { ItemGroup, CollectionModel } from '../../../view-model/scene/node-storage.ts'
-import { SvgNode, roundToTenth } from './svg-node.ts'
+import type { OccupiedStageArea } from '../../../view-model/scene/layout/occupied-areas.ts'
+import { getCellSlotRect, type StorageCellRowSlot } from '../../../view-model/scene/layout/node-slots.ts'
+import type { StageElementSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
+import type { StoredItemGroup, NodeCollectionViewModel } from '../../../view-model/scene/node-storage.ts'
+import { CachedSvgElement, roundToTenth } from './cached-svg-element.ts'
 import { textWidth } from './text-measure.ts'
-import { ItemRenderer, getItemWidth, getItemWidthWithin } from './item-renderer.ts'
+import { CollectionItemRenderer, getCollectionItemWidth, getClampedItemWidth } from './collection-item-renderer.ts'
 
 interface SizedItem {
-  readonly group: ItemGroup
+  readonly group: StoredItemGroup
   readonly width: number
 }
 
@@ -18,7 +18,7 @@ interface TextBox extends Point {
   readonly width: number
 }
 
-export interface CollectionLayout extends Pick<CollectionModel, 'key' | 'as'> {
+export interface CollectionCellsLayout extends Pick<NodeCollectionViewModel, 'key' | 'as'> {
   readonly items: readonly (SizedItem & Point)[]
   /** The overflow marker for items that do not fit. */
   readonly more?: TextBox
@@ -27,20 +27,20 @@ export interface CollectionLayout extends Pick<CollectionModel, 'key' | 'as'> {
 }
 
 /** Positions a collection's items in `slot`, whose `y` is the centre of the first line. */
-export const layOutCollection = (
-  collection: Omit<CollectionModel, 'isTable'>,
-  slot: CellSlot,
+export const layOutCollectionCells = (
+  collection: Omit<NodeCollectionViewModel, 'isTable'>,
+  slot: StorageCellRowSlot,
   lines: number,
-  sizes: StageSizes,
-): CollectionLayout =>
+  sizes: StageElementSizes,
+): CollectionCellsLayout =>
   collection.as === 'queue' ? layOutQueue(collection, slot, lines, sizes) : layOutRow(collection, slot, sizes)
 
 /** Lays out the newest items that fit, in order. A box also gets its name beside it. */
 function layOutRow(
-  { key, as, name, groups }: Omit<CollectionModel, 'isTable'>,
-  slot: CellSlot,
-  sizes: StageSizes,
-): CollectionLayout {
+  { key, as, name, groups }: Omit<NodeCollectionViewModel, 'isTable'>,
+  slot: StorageCellRowSlot,
+  sizes: StageElementSizes,
+): CollectionCellsLayout {
   const { y, stretch } = slot
   const maxWidth = stretch ? stretch.right - stretch.left : slot.width
   const full = fitNewest(groups, maxWidth, sizes)
@@ -75,14 +75,14 @@ function layOutRow(
 
 /** Lays out a queue with its head nearest the node. Items that do not fit are shown as a count. */
 function layOutQueue(
-  { key, as, groups }: Omit<CollectionModel, 'isTable'>,
-  slot: CellSlot,
+  { key, as, groups }: Omit<NodeCollectionViewModel, 'isTable'>,
+  slot: StorageCellRowSlot,
   lines: number,
-  sizes: StageSizes,
-): CollectionLayout {
+  sizes: StageElementSizes,
+): CollectionCellsLayout {
   const isTruncated = groups.length > lines
   const shown = isTruncated ? groups.slice(0, lines - 1) : groups
-  const width = Math.min(slot.width, Math.max(...groups.map((group) => getItemWidth(group, sizes))))
+  const width = Math.min(slot.width, Math.max(...groups.map((group) => getCollectionItemWidth(group, sizes))))
   const { left: x } = getCellSlotRect({ ...slot, width }, sizes)
   const yOf = (line: number) => slot.y + line * (sizes.cellHeight + 3)
   const text = `+ ${groups.length - shown.length}`
@@ -94,14 +94,14 @@ function layOutQueue(
   }
 }
 
-export function getCollectionOccupancy(
-  { items, more, name }: CollectionLayout,
-  { cellHeight }: StageSizes,
-): readonly Occupancy[] {
+export function getCollectionOccupiedAreas(
+  { items, more, name }: CollectionCellsLayout,
+  { cellHeight }: StageElementSizes,
+): readonly OccupiedStageArea[] {
   const rectOf = ({ x, y, width }: Omit<TextBox, 'text'>) =>
     rectAround({ x: x + width / 2, y }, width / 2 + 1, cellHeight / 2 + 1)
   return [
-    ...items.map((item): Occupancy => ({
+    ...items.map((item): OccupiedStageArea => ({
       ...rectOf(item),
       ...(item.group.state === 'lost' && { kind: 'lost' }),
     })),
@@ -109,15 +109,15 @@ export function getCollectionOccupancy(
   ]
 }
 
-export class CollectionRenderer {
-  readonly boxes: ItemRenderer[] = []
+export class NodeCollectionRenderer {
+  readonly boxes: CollectionItemRenderer[] = []
   key: string | undefined
-  private readonly group: SvgNode<'g'>
-  private readonly frame: SvgNode<'rect'>
-  private readonly more: SvgNode<'text'>
-  private readonly name: SvgNode<'text'>
+  private readonly group: CachedSvgElement<'g'>
+  private readonly frame: CachedSvgElement<'rect'>
+  private readonly more: CachedSvgElement<'text'>
+  private readonly name: CachedSvgElement<'text'>
 
-  constructor(parent: SvgNode) {
+  constructor(parent: CachedSvgElement) {
     this.group = parent.add('g', 'pile')
     // Not lazy: the frame must come first in the DOM, to be below the items.
     this.frame = this.group.add('rect', 'frame')
@@ -131,7 +131,7 @@ export class CollectionRenderer {
     for (const box of this.boxes) box.hide()
   }
 
-  draw({ key, as, items, more, frame, name }: CollectionLayout, sizes: StageSizes): void {
+  draw({ key, as, items, more, frame, name }: CollectionCellsLayout, sizes: StageElementSizes): void {
     const { cellHeight, cell } = sizes
     this.key = key
     this.group.show(true).set('data-as', as)
@@ -157,7 +157,7 @@ export class CollectionRenderer {
           .setAll({ x: roundToTenth(box.x), y: roundToTenth(box.y + cell * 0.35), 'font-size': cell })
           .setText(box.text)
     }
-    while (this.boxes.length < items.length) this.boxes.push(new ItemRenderer(this.group))
+    while (this.boxes.length < items.length) this.boxes.push(new CollectionItemRenderer(this.group))
     for (const [i, box] of this.boxes.entries()) {
       const item = items[i]
       if (item) box.draw(item.group, item, item.width, sizes)
@@ -172,19 +172,19 @@ const fitName = (name: string, px: number, width: number): string =>
 
 const FRAME_PADDING = 3
 
-const ellipsisWidth = ({ cell }: StageSizes): number => cell * 1.1
+const ellipsisWidth = ({ cell }: StageElementSizes): number => cell * 1.1
 
 /** Returns the newest items that fit in `maxWidth`, and at least one. */
 function fitNewest(
-  groups: readonly ItemGroup[],
+  groups: readonly StoredItemGroup[],
   maxWidth: number,
-  sizes: StageSizes,
+  sizes: StageElementSizes,
 ): { readonly shown: readonly SizedItem[]; readonly width: number } {
   const shown: SizedItem[] = []
   let width = -sizes.gap
   for (const [i, group] of [...groups.entries()].toReversed()) {
     const dots = i > 0 ? ellipsisWidth(sizes) : 0
-    const needed = getItemWidthWithin(group, maxWidth - dots, sizes)
+    const needed = getClampedItemWidth(group, maxWidth - dots, sizes)
     if (shown.length > 0 && width + sizes.gap + needed + dots > maxWidth) break
     shown.unshift({ group, width: needed })
     width += sizes.gap + needed

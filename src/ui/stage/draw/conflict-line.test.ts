@@ -4,13 +4,13 @@ import { Run } from '../../../runtime/run.ts'
 import { scenario } from '../../../content/scenarios/e3-write-concern.ts'
 import { loadScenario } from '../../../content/scenario-registry.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { loadProtocol } from '../../../content/protocol-registry.ts'
-import { findConflictPair, getConflictFocus } from './conflict-line.ts'
+import { loadProtocolById } from '../../../content/protocol-registry.ts'
+import { findViolationNodePair, getViolationStageFocus } from './conflict-line.ts'
 
 const run = Run.create(scenario, protocol)
 const conflictAt = (source: Run, ms: number) => {
   source.timeline.advanceTo(ms * 1000)
-  return findConflictPair(source, source.timeline.momentAt(ms * 1000))
+  return findViolationNodePair(source, source.timeline.momentAt(ms * 1000))
 }
 
 test('connects the two nodes involved in the latest violation', () => {
@@ -22,8 +22,8 @@ test('connects the two nodes involved in the latest violation', () => {
 })
 
 test('keeps all stored data undimmed if a client is in the conflict', () => {
-  expect(getConflictFocus(['c1', 'n1'], run).stores).toBe(true)
-  expect(getConflictFocus(['n1', 'n2'], run).stores).toBe(false)
+  expect(getViolationStageFocus(['c1', 'n1'], run).stores).toBe(true)
+  expect(getViolationStageFocus(['n1', 'n2'], run).stores).toBe(false)
 })
 
 test('in an edited run, shows the line as long as the violation lasts', () => {
@@ -35,7 +35,10 @@ test('in an edited run, shows the line as long as the violation lasts', () => {
 
 async function createExtendedRun(id: string, ...interventions: readonly Intervention[]): Promise<Run> {
   const { beats: _, ...base } = await loadScenario(id)
-  return Run.create({ ...base, script: [...(base.script ?? []), ...interventions] }, await loadProtocol(base.protocol))
+  return Run.create(
+    { ...base, script: [...(base.script ?? []), ...interventions] },
+    await loadProtocolById(base.protocol),
+  )
 }
 
 test('removes the line when one node gives up its conflicting state', async () => {

@@ -1,21 +1,21 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { Moment } from '../../../core/engine/timeline.ts'
-import { isAuthoredRun } from '../../../core/engine/user-edits.ts'
-import type { Occupancy } from '../../../view-model/scene/layout/occupancy.ts'
+import type { RunMoment } from '../../../core/engine/timeline.ts'
+import { isUneditedRun } from '../../../core/engine/user-script-edits.ts'
+import type { OccupiedStageArea } from '../../../view-model/scene/layout/occupied-areas.ts'
 import type { StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
 import { getConflictIconRect, routeConflictLine } from '../../../view-model/scene/layout/conflict-line.ts'
-import type { StageFocus } from '../../../view-model/scene/scene.ts'
-import { showsConflictLine } from '../../../view-model/scene/visibility.ts'
-import { cueAt, getCues } from '../../../runtime/player/pace.ts'
+import type { StageSpotlight } from '../../../view-model/scene/build-stage-scene.ts'
+import { showsConflictLine } from '../../../view-model/scene/scenario-hidden-nodes.ts'
+import { captionCueAt, getCaptionCues } from '../../../runtime/player/caption-cue-pacing.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { verdictsAt } from '../../../runtime/verdicts.ts'
-import { ANIMATION_MS } from '../../../runtime/player/slow-motion.ts'
-import { subscribeThrottled } from '../../state/throttled-subscribe.ts'
-import { SvgNode, roundToTenth } from './svg-node.ts'
+import { FAULT_ANIMATION_MS } from '../../../runtime/player/slow-motion.ts'
+import { subscribeToPlayerThrottled } from '../../state/throttled-subscribe.ts'
+import { CachedSvgElement, roundToTenth } from './cached-svg-element.ts'
 import type { StageRenderer } from './stage-renderer.ts'
-import { easedProgress, type Animator } from './animator.ts'
+import { easedProgress, type SingleAnimationRunner } from './animator.ts'
 
 const OCTAGON = 'M-6,-14.5 H6 L14.5,-6 V6 L6,14.5 H-6 L-14.5,6 V-6 Z'
 
@@ -26,10 +26,11 @@ type ConflictPair = readonly [NodeId, NodeId]
  * or the nodes that a checker names. Returns `undefined` if nothing is violated, or if the current caption cue of an
  * authored run is not about a violation.
  */
-export function findConflictPair(run: Run, moment: Moment): ConflictPair | undefined {
+export function findViolationNodePair(run: Run, moment: RunMoment): ConflictPair | undefined {
   const { plan, timeline } = run
   if (!showsConflictLine(plan)) return undefined
-  if (isAuthoredRun(plan) && getCues(plan).length > 0 && !cueAt(plan, moment.at)?.isBroken) return undefined
+  if (isUneditedRun(plan) && getCaptionCues(plan).length > 0 && !captionCueAt(plan, moment.at)?.isBroken)
+    return undefined
   const { operations, nodes } = timeline.worldAt(moment)
   const clientOf = (op: string) => operations.find((record) => record.op.id === op)?.client
   const conflicts: { readonly at: number; readonly nodeIds: readonly (NodeId | undefined)[] }[] = []
@@ -50,7 +51,7 @@ export function findConflictPair(run: Run, moment: Moment): ConflictPair | undef
 }
 
 /** Returns the focus for a conflict. If it involves a client, all servers' data stays undimmed as evidence. */
-export const getConflictFocus = (ends: ConflictPair, { plan }: Run): StageFocus => ({
+export const getViolationStageFocus = (ends: ConflictPair, { plan }: Run): StageSpotlight => ({
   nodes: ends,
   stores: plan.nodes.some(({ id, client }) => client && ends.includes(id)),
 })
@@ -63,25 +64,25 @@ export const getConflictFocus = (ends: ConflictPair, { plan }: Run): StageFocus 
 export function attachConflictLine(renderer: StageRenderer, player: Player, dimOthers = true): () => void {
   const line = new ConflictLine(renderer, renderer.createAnimator())
   const seen = new Set<string>()
-  let lastCue: ReturnType<typeof cueAt>
-  const currentCue = () => cueAt(player.run().plan, player.getState().moment.at)
+  let lastCue: ReturnType<typeof captionCueAt>
+  const currentCue = () => captionCueAt(player.run().plan, player.getState().moment.at)
   const update = (): undefined => {
     const { status, moment } = player.getState()
     const isPlaying = status === 'playing'
     const run = player.run()
     const cue = currentCue()
     lastCue = cue
-    const ends = isOutcomeHidden(player) ? undefined : findConflictPair(run, moment)
+    const ends = isOutcomeHidden(player) ? undefined : findViolationNodePair(run, moment)
     const isNew = line.setEnds(ends, isPlaying)
-    if (dimOthers) renderer.setFocus(ends ? getConflictFocus(ends, run) : isPlaying ? cue?.focus : undefined)
+    if (dimOthers) renderer.setFocus(ends ? getViolationStageFocus(ends, run) : isPlaying ? cue?.focus : undefined)
     if (!isNew || seen.has(String(ends))) return
     seen.add(String(ends))
-    if (!cue) player.holdPlayback(ANIMATION_MS.conflict)
+    if (!cue) player.holdPlayback(FAULT_ANIMATION_MS.conflict)
   }
   renderer.addDrawHook((_, layout, occupied) => line.draw(layout, occupied))
   update()
   const cleanups = [
-    subscribeThrottled(player, update),
+    subscribeToPlayerThrottled(player, update),
     // Update immediately when the caption cue changes.
     player.onFrame(() => {
       if (currentCue() !== lastCue) update()
@@ -91,8 +92,8 @@ export function attachConflictLine(renderer: StageRenderer, player: Player, dimO
 }
 
 /** Draws the conflict line for one moment of a static stage, without dimming anything. */
-export function drawStaticConflictLine(renderer: StageRenderer, run: Run, moment: Moment): void {
-  const ends = findConflictPair(run, moment)
+export function drawStaticConflictLine(renderer: StageRenderer, run: Run, moment: RunMoment): void {
+  const ends = findViolationNodePair(run, moment)
   const line = new ConflictLine(renderer, renderer.createAnimator())
   line.setEnds(ends, false)
   renderer.addDrawHook((_, layout, occupied) => line.draw(layout, occupied))
@@ -103,15 +104,15 @@ const [FADED_MS, DRAWN_MS, LANDED_MS] = [200, 600, 750]
 
 class ConflictLine {
   /** The red line. It is in a low layer, so that text on its path stays readable. */
-  private readonly line: SvgNode<'path'>
-  private readonly icon: SvgNode<'g'>
-  private readonly octagon: SvgNode<'g'>
-  private readonly animator: Animator
+  private readonly line: CachedSvgElement<'path'>
+  private readonly icon: CachedSvgElement<'g'>
+  private readonly octagon: CachedSvgElement<'g'>
+  private readonly animator: SingleAnimationRunner
   private ends: ConflictPair | undefined
 
   constructor(
     { conflictLayer, calloutLayer }: Pick<StageRenderer, 'conflictLayer' | 'calloutLayer'>,
-    animator: Animator,
+    animator: SingleAnimationRunner,
   ) {
     // Screen readers get the same information from the caption.
     this.line = conflictLayer.add('path', 'thread').setAll({ pathLength: 1, 'aria-hidden': 'true' })
@@ -152,7 +153,7 @@ class ConflictLine {
     this.octagon.setAll({ opacity: roundToTenth(landed), transform: `scale(${roundToTenth(12 - 2 * landed) / 10})` })
   }
 
-  draw(layout: StageLayout, occupied: readonly Occupancy[]): readonly Occupancy[] {
+  draw(layout: StageLayout, occupied: readonly OccupiedStageArea[]): readonly OccupiedStageArea[] {
     const route = this.ends && routeConflictLine(this.ends, occupied, layout)
     this.setVisible(route !== undefined, route?.icon !== undefined)
     if (!route) return []

@@ -2,10 +2,10 @@ import { arc } from 'd3-shape'
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import { placeCountdown, type CountdownPlacement } from '../../../view-model/scene/layout/place-countdown.ts'
 import { rectAround } from '../../../view-model/scene/layout/geometry.ts'
-import { discOccupancy, type Occupancy } from '../../../view-model/scene/layout/occupancy.ts'
+import { circularOccupiedArea, type OccupiedStageArea } from '../../../view-model/scene/layout/occupied-areas.ts'
 import type { StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
 import type { CountdownModel } from '../../../view-model/scene/node-model.ts'
-import { SvgNode, roundToTenth } from './svg-node.ts'
+import { CachedSvgElement, roundToTenth } from './cached-svg-element.ts'
 import { textWidth } from './text-measure.ts'
 
 /** Number of distinct angles at which the sector is drawn. */
@@ -13,16 +13,16 @@ const STEPS = 120
 
 /** Draws a pie chart beside a node that shows the time left on a lease or timeout. */
 export class CountdownRenderer {
-  private readonly group: SvgNode<'g'>
-  private readonly rim: SvgNode<'circle'>
-  private readonly sector: SvgNode<'path'>
-  private readonly text: SvgNode<'text'>
+  private readonly group: CachedSvgElement<'g'>
+  private readonly rim: CachedSvgElement<'circle'>
+  private readonly sector: CachedSvgElement<'path'>
+  private readonly text: CachedSvgElement<'text'>
   private layout: StageLayout | undefined
   private widest = ''
   private countdownNodes: readonly NodeId[] = []
   private placement: CountdownPlacement | undefined
 
-  constructor(parent: SvgNode) {
+  constructor(parent: CachedSvgElement) {
     this.group = parent.addLazy('g', 'dial')
     this.rim = this.group.add('circle', 'rim')
     this.sector = this.group.add('path', 'part')
@@ -36,7 +36,7 @@ export class CountdownRenderer {
     rim: number,
     layout: StageLayout,
     countdownNodes: readonly NodeId[],
-  ): readonly Occupancy[] {
+  ): readonly OccupiedStageArea[] {
     const { small, crowded } = layout.sizes
     this.group.show(countdown !== undefined && !crowded)
     if (!countdown || crowded) return []
@@ -54,7 +54,7 @@ export class CountdownRenderer {
     const endAngle = (Math.round(countdown.fractionLeft * STEPS) / STEPS) * 2 * Math.PI
     this.sector.set('d', arc()({ innerRadius: 0, outerRadius: radius, startAngle: 0, endAngle }) ?? '')
     this.text.show(showsLabel)
-    const face = discOccupancy({ x, y }, radius)
+    const face = circularOccupiedArea({ x, y }, radius)
     if (!showsLabel) return [face]
     const textOffset = radius + small * 0.4
     this.text.setAll({ x: roundToTenth(towards === 'left' ? -textOffset : textOffset), y: roundToTenth(small * 0.35) })

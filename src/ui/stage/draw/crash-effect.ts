@@ -1,10 +1,10 @@
 import { easeCubicOut } from 'd3-ease'
 import { line } from 'd3-shape'
-import type { StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
-import type { NodeModel } from '../../../view-model/scene/node-model.ts'
-import { ANIMATION_MS } from '../../../runtime/player/slow-motion.ts'
-import { SvgNode, roundToTenth } from './svg-node.ts'
-import { easedProgress, type Animator } from './animator.ts'
+import type { StageElementSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
+import type { NodeViewModel } from '../../../view-model/scene/node-model.ts'
+import { FAULT_ANIMATION_MS } from '../../../runtime/player/slow-motion.ts'
+import { CachedSvgElement, roundToTenth } from './cached-svg-element.ts'
+import { easedProgress, type SingleAnimationRunner } from './animator.ts'
 
 const DURATION_MS = 900
 /** For each shard: its angle on the rim in radians, how far it flies, and its size. */
@@ -34,12 +34,12 @@ export const getDiscCrackPoints = (radius: number): string =>
 
 /** Animates a server crash: the disc cracks, drops and fades, revealing the grey disc of a crashed server. */
 export class CrashEffect {
-  private readonly group: SvgNode<'g'>
-  private readonly halves: readonly SvgNode<'path'>[]
-  private readonly shards: readonly SvgNode<'path'>[]
-  private readonly animator: Animator
+  private readonly group: CachedSvgElement<'g'>
+  private readonly halves: readonly CachedSvgElement<'path'>[]
+  private readonly shards: readonly CachedSvgElement<'path'>[]
+  private readonly animator: SingleAnimationRunner
 
-  constructor(parent: SvgNode, animator: Animator) {
+  constructor(parent: CachedSvgElement, animator: SingleAnimationRunner) {
     this.group = parent.add('g', 'blow').show(false)
     this.halves = [0, 1].map(() => this.group.add('path', 'half'))
     this.shards = SHARDS.map(([, , size]) =>
@@ -49,7 +49,7 @@ export class CrashEffect {
   }
 
   /** Starts the animation. `kind` is the server's role before the crash. */
-  play(kind: NodeModel['kind'], { radius, unit }: StageSizes): void {
+  play(kind: NodeViewModel['kind'], { radius, unit }: StageElementSizes): void {
     const edge = getDiscCrackPoints(radius)
     this.group.set('data-kind', kind)
     for (const [side, half] of this.halves.entries()) {
@@ -57,7 +57,7 @@ export class CrashEffect {
     }
     this.animator.run(DURATION_MS, (elapsedMs) => {
       const fallen = easedProgress(elapsedMs, 0, DROP_MS)
-      const faded = easedProgress(elapsedMs, DROP_MS, ANIMATION_MS.crash)
+      const faded = easedProgress(elapsedMs, DROP_MS, FAULT_ANIMATION_MS.crash)
       this.group.show(elapsedMs < DURATION_MS).moveTo(0, fallen * DROP_PX)
       for (const [side, half] of this.halves.entries()) {
         half.set('transform', `rotate(${roundToTenth((side === 0 ? -1 : 1) * fallen * 5)},0,${radius})`)

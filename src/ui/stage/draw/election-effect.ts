@@ -1,8 +1,8 @@
-import type { StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
-import type { NodeModel } from '../../../view-model/scene/node-model.ts'
-import { SvgNode, roundToTenth } from './svg-node.ts'
+import type { StageElementSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
+import type { NodeViewModel } from '../../../view-model/scene/node-model.ts'
+import { CachedSvgElement, roundToTenth } from './cached-svg-element.ts'
 import { crownGlyph } from './glyphs.ts'
-import { easedProgress, type Animator } from './animator.ts'
+import { easedProgress, type SingleAnimationRunner } from './animator.ts'
 
 const VOTE_MS = 120
 const LANDING_MS = 200
@@ -15,7 +15,7 @@ interface Votes {
 }
 
 /** Parses a candidate's badge (`2/3`: two of three needed votes). Returns `undefined` if no dots should be drawn. */
-export function getCandidateVotes({ kind, badge }: NodeModel, { crowded }: StageSizes): Votes | undefined {
+export function getCandidateVotes({ kind, badge }: NodeViewModel, { crowded }: StageElementSizes): Votes | undefined {
   const [, count, needed] = /^(\d+)\/(\d+)$/.exec(badge) ?? []
   const votes = { count: Number(count), needed: Number(needed) }
   return kind === 'candidate' && !crowded && votes.needed <= MAX_VOTE_DOTS ? votes : undefined
@@ -23,21 +23,21 @@ export function getCandidateVotes({ kind, badge }: NodeModel, { crowded }: Stage
 
 /** Animates an election above a server: one dot fills per vote, and then the crown lands. */
 export class ElectionEffect {
-  private readonly dots: readonly SvgNode<'circle'>[]
-  private readonly crown: SvgNode<'path'>
-  private readonly animator: Animator
+  private readonly dots: readonly CachedSvgElement<'circle'>[]
+  private readonly crown: CachedSvgElement<'path'>
+  private readonly animator: SingleAnimationRunner
   private isLeader = false
   private needed = 0
   private filled = 0
 
-  constructor(group: SvgNode, animator: Animator) {
+  constructor(group: CachedSvgElement, animator: SingleAnimationRunner) {
     this.dots = Array.from({ length: MAX_VOTE_DOTS }, () => group.addLazy('circle', 'vote'))
     this.crown = group.addLazy('path', 'crown').set('d', crownGlyph)
     this.animator = animator
   }
 
   /** Animates the change if `isLive`. After a seek, draws the final state immediately. */
-  draw(model: NodeModel, sizes: StageSizes, isLive: boolean): void {
+  draw(model: NodeViewModel, sizes: StageElementSizes, isLive: boolean): void {
     const isLeader = model.kind === 'leader'
     const votes = getCandidateVotes(model, sizes)
     const isElected = isLeader && !this.isLeader
@@ -60,7 +60,7 @@ export class ElectionEffect {
     paint(Infinity)
   }
 
-  private drawVotes(needed: number, filled: number, { radius, unit }: StageSizes): void {
+  private drawVotes(needed: number, filled: number, { radius, unit }: StageElementSizes): void {
     for (const [i, dot] of this.dots.entries()) {
       dot.show(i < needed)
       if (i >= needed) continue
@@ -69,7 +69,7 @@ export class ElectionEffect {
     }
   }
 
-  private drawCrown(progress: number, { radius, unit }: StageSizes): void {
+  private drawCrown(progress: number, { radius, unit }: StageElementSizes): void {
     const scale = unit * 1.1 * (1.4 - 0.4 * progress)
     const y = -radius - 5 * unit - 16 * unit * (1 - progress)
     this.crown.show(progress > 0).set('opacity', roundToTenth(progress))

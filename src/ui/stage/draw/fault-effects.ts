@@ -1,30 +1,32 @@
-import type { Scene } from '../../../view-model/scene/scene.ts'
-import type { LayoutController } from './layout-controller.ts'
-import { FallenCrown } from './fallen-crown.ts'
+import type { StageScene } from '../../../view-model/scene/build-stage-scene.ts'
+import type { NodeLayoutController } from './layout-controller.ts'
+import { LeaderCrownAnimation } from './leader-crown-animation.ts'
 import type { StageFrame } from './frame-diff.ts'
-import { LinkEffects } from './link-effects.ts'
-import type { Animator } from './animator.ts'
-import type { SvgNode } from './svg-node.ts'
-import type { Highlighter } from '../input/highlighter.ts'
+import { LinkFaultAnimations } from './link-fault-animations.ts'
+import type { SingleAnimationRunner } from './animator.ts'
+import type { CachedSvgElement } from './cached-svg-element.ts'
+import type { StageTargetHighlighter } from '../input/highlighter.ts'
 
 interface StageParts {
-  readonly linkLayer: SvgNode<'g'>
-  readonly crownLayer: SvgNode<'g'>
-  readonly createAnimator: () => Animator
-  readonly highlighter: Highlighter
+  readonly linkLayer: CachedSvgElement<'g'>
+  readonly crownLayer: CachedSvgElement<'g'>
+  readonly createAnimator: () => SingleAnimationRunner
+  readonly highlighter: StageTargetHighlighter
 }
 
 /** Animates the side effects of a fault: links swing or snap, and the leader's crown falls. */
-export class FaultEffects {
-  private readonly linkEffects: LinkEffects
-  private readonly crown: FallenCrown
+export class FaultAnimations {
+  private readonly linkEffects: LinkFaultAnimations
+  private readonly crown: LeaderCrownAnimation
 
   constructor({ linkLayer, crownLayer, createAnimator, highlighter }: StageParts) {
-    this.linkEffects = new LinkEffects(linkLayer, createAnimator())
-    this.crown = new FallenCrown(crownLayer, createAnimator(), (id) => highlighter.getElement({ kind: 'node', id }))
+    this.linkEffects = new LinkFaultAnimations(linkLayer, createAnimator())
+    this.crown = new LeaderCrownAnimation(crownLayer, createAnimator(), (id) =>
+      highlighter.getElement({ kind: 'node', id }),
+    )
   }
 
-  draw(scene: Scene, frame: StageFrame, { layout, positions }: LayoutController, isLive: boolean): void {
+  draw(scene: StageScene, frame: StageFrame, { layout, positions }: NodeLayoutController, isLive: boolean): void {
     if (!layout) return
     const { crown, at, plan, hidden } = frame
     const models = scene.nodes.map(({ model }) => model)

@@ -1,42 +1,42 @@
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
-import type { Visual } from '../../../core/engine/visuals.ts'
-import type { Plan } from '../../../core/engine/plan.ts'
+import type { ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import type { Plan } from '../../../core/engine/run-plan.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
-import type { Moment } from '../../../core/engine/timeline.ts'
+import type { RunMoment } from '../../../core/engine/timeline.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { getMessageLabel } from '../../../view-model/scene/protocol-view-cache.ts'
-import { getMedianServerDelay } from '../../../view-model/scene/median-delay.ts'
-import { getLostCrownAt, type LostCrown } from '../../../view-model/scene/crown.ts'
-import type { SceneInput } from '../../../view-model/scene/scene.ts'
-import { getVisibleWorld } from '../../../view-model/scene/visibility.ts'
+import { getMedianServerDelay } from '../../../view-model/scene/median-network-delay.ts'
+import { getLostLeaderCrownAt, type LostLeaderCrown } from '../../../view-model/scene/lost-leader-crown.ts'
+import type { StageSceneInput } from '../../../view-model/scene/build-stage-scene.ts'
+import { getWorldWithoutHiddenNodes } from '../../../view-model/scene/scenario-hidden-nodes.ts'
 
 /** The input for drawing one frame: a run's state at the playhead. */
 export interface StageFrame extends Pick<
-  SceneInput,
+  StageSceneInput,
   'world' | 'at' | 'plan' | 'trace' | 'eventCount' | 'risks' | 'hidden'
 > {
-  readonly crown?: LostCrown | undefined
-  readonly overlay?: readonly Visual[] | undefined
+  readonly crown?: LostLeaderCrown | undefined
+  readonly overlay?: readonly ProtocolVisual[] | undefined
   readonly isPlaying: boolean
 }
 
 /** Builds the parts of a frame that come from the run. `at` is the playhead, at or after `moment`. */
 export function buildStageFrame(
   { timeline, plan }: Pick<Run, 'timeline' | 'plan'>,
-  moment: Moment,
+  moment: RunMoment,
   at: Micros,
 ): Pick<StageFrame, 'world' | 'at' | 'plan' | 'trace' | 'eventCount' | 'crown'> {
   return {
-    world: getVisibleWorld(timeline.worldAt(moment), plan),
+    world: getWorldWithoutHiddenNodes(timeline.worldAt(moment), plan),
     at,
     plan,
     trace: timeline.trace,
     eventCount: timeline.traceCount(moment),
-    crown: getLostCrownAt(timeline, moment),
+    crown: getLostLeaderCrownAt(timeline, moment),
   }
 }
 
-export interface FrameDiff {
+export interface StageFrameDiff {
   /** True if the change comes from playback or a user edit, false after a seek. */
   readonly isLive: boolean
   /** The nodes that received a message, each with the ids of the operations that the messages carried. */
@@ -50,12 +50,12 @@ export interface FrameDiff {
 }
 
 /** A message must be in flight for at least this many frames to be seen moving. */
-export const MIN_VISIBLE_FRAMES = 4
+export const MIN_MESSAGE_FLIGHT_FRAMES = 4
 
-export function diffFrames(
+export function diffStageFrames(
   { at, plan, trace, eventCount, isPlaying }: StageFrame,
   before: StageFrame | undefined,
-): FrameDiff {
+): StageFrameDiff {
   const isLive = before !== undefined && (isPlaying || before.isPlaying || plan !== before.plan)
   const deliveries = new Map<NodeId, readonly string[]>()
   const callers: NodeId[] = []
@@ -67,7 +67,7 @@ export function diffFrames(
     } else if (event?.kind === 'call' && !event.operator) callers.push(event.node)
   }
   const elapsedUs = isPlaying && before?.isPlaying ? Math.max(0, at - before.at) : 0
-  return { isLive, deliveries, callers, elapsedUs, isTooFast: elapsedUs * MIN_VISIBLE_FRAMES > getHopTime(plan) }
+  return { isLive, deliveries, callers, elapsedUs, isTooFast: elapsedUs * MIN_MESSAGE_FLIGHT_FRAMES > getHopTime(plan) }
 }
 
 const getHopTime = memoizeWeak((plan: Plan): Micros => getMedianServerDelay(plan) || Infinity)

@@ -12,7 +12,7 @@ export const checkGlyph = 'M-3.6,0.2 L-1,2.8 L3.8,-2.6'
 
 export const pauseGlyph = 'M-3,-5 v10 M3,-5 v10'
 
-export const dotsGlyph = 'M-6,0 h0.01 M0,0 h0.01 M6,0 h0.01'
+export const ellipsisGlyph = 'M-6,0 h0.01 M0,0 h0.01 M6,0 h0.01'
 
 /** Glyphs for the reasons why a message was not delivered. Each has its own combination of outline and symbol. */
 export const undeliveredGlyphs = {

@@ -1,10 +1,10 @@
 import { interpolateNumber } from 'd3-interpolate'
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { Plan } from '../../../core/engine/plan.ts'
-import type { World } from '../../../core/engine/world.ts'
-import { getNodeName } from '../../../view-model/scene/display-names.ts'
+import type { Plan } from '../../../core/engine/run-plan.ts'
+import type { World } from '../../../core/engine/world-snapshot-types.ts'
+import { getNodeName } from '../../../view-model/scene/format-names-and-times.ts'
 import { getEffectivePartition } from '../../../view-model/scene/link-model.ts'
-import { usesRingLayout } from '../../../view-model/scene/layout/ring-threshold.ts'
+import { usesRingLayout } from '../../../view-model/scene/layout/ring-layout-threshold.ts'
 import { fitNodesToStage, scaleFontForNodeCount } from '../../../view-model/scene/layout/fit-to-stage.ts'
 import type { Rect } from '../../../view-model/scene/layout/geometry.ts'
 import {
@@ -12,30 +12,30 @@ import {
   applyPartitionToLayout,
   type StageLayout,
 } from '../../../view-model/scene/layout/stage-layout.ts'
-import type { LayoutNode } from '../../../view-model/scene/layout/stage-columns.ts'
-import type { StageBox } from '../../../view-model/scene/layout/stage-sizes.ts'
-import { splitStageForOverlay } from '../../../view-model/scene/overlay-layout.ts'
+import type { NodeLayoutInput } from '../../../view-model/scene/layout/partition-side-columns.ts'
+import type { StageViewport } from '../../../view-model/scene/layout/stage-sizes.ts'
+import { splitStageForOverlay } from '../../../view-model/scene/protocol-overlay-layout.ts'
 import type { NodePositions } from '../../../view-model/scene/link-geometry.ts'
-import { markPagePartLoading } from '../../browser/prerender-handoff.ts'
+import { markPagePartLoading } from '../../browser/page-ready-flag.ts'
 import { nameFitsInDisc } from './node-shapes.ts'
 import type { PartitionLayer } from './partition-layer.ts'
-import { easedProgress, type Animator } from './animator.ts'
+import { easedProgress, type SingleAnimationRunner } from './animator.ts'
 
 const MOVE_MS = 250
 
 /** Computes and animates node positions. Nodes move when one joins or leaves, but not for a partition. */
-export class LayoutController {
+export class NodeLayoutController {
   layout: StageLayout | undefined
   /** Current node positions, interpolated during an animation. */
   positions: NodePositions = new Map()
   overlayRect: Rect | undefined
   private readonly partitionLayer: PartitionLayer
   private readonly onMove: () => void
-  private readonly animator: Animator
-  private stageBox: StageBox | undefined
-  private nodeBox: StageBox | undefined
+  private readonly animator: SingleAnimationRunner
+  private stageBox: StageViewport | undefined
+  private nodeBox: StageViewport | undefined
   private baseLayout: StageLayout | undefined
-  private layoutNodes: readonly LayoutNode[] = []
+  private layoutNodes: readonly NodeLayoutInput[] = []
   private partitionKey = ''
   private nodeIdsKey = ''
   private animateNextLayout = false
@@ -44,7 +44,7 @@ export class LayoutController {
   private ringLayout: typeof layOutSmallCluster | undefined
 
   /** `onMove` is called when an animation changes `positions`, and `onLoad` when the ring layout has loaded. */
-  constructor(partitionLayer: PartitionLayer, animator: Animator, onMove: () => void, onLoad: () => void) {
+  constructor(partitionLayer: PartitionLayer, animator: SingleAnimationRunner, onMove: () => void, onLoad: () => void) {
     this.partitionLayer = partitionLayer
     this.onMove = onMove
     this.onLoad = onLoad
@@ -57,7 +57,7 @@ export class LayoutController {
   }
 
   /** Sets the stage's size. Nodes animate if only the height changed (the caption resized); otherwise they jump. */
-  resize(box: StageBox): void {
+  resize(box: StageViewport): void {
     const { stageBox } = this
     this.animateNextLayout =
       stageBox?.width === box.width && stageBox.scale === box.scale && stageBox.height !== box.height
@@ -124,8 +124,8 @@ export class LayoutController {
     if (this.ringLayout) return this.ringLayout
     const load = async () => {
       const markLoaded = markPagePartLoading()
-      const { layOutLargeCluster } = await import('../../../view-model/scene/layout/ring-layout.ts')
-      this.ringLayout = layOutLargeCluster
+      const { layOutLargeClusterOnRing } = await import('../../../view-model/scene/layout/ring-layout.ts')
+      this.ringLayout = layOutLargeClusterOnRing
       this.onLoad()
       markLoaded()
     }
@@ -161,9 +161,9 @@ const MIN_RADIUS_FRACTION = 0.5
 
 /** Returns the layout with the largest text at which every server's name fits on or beside its disc. */
 function findLegibleLayout(
-  box: StageBox,
-  layOut: (box: StageBox) => StageLayout,
-  nodes: readonly (LayoutNode & { readonly name: string })[],
+  box: StageViewport,
+  layOut: (box: StageViewport) => StageLayout,
+  nodes: readonly (NodeLayoutInput & { readonly name: string })[],
 ): StageLayout {
   const { minScale = box.scale } = box
   const layout = layOut(box)

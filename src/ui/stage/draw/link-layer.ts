@@ -1,28 +1,28 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { CueFocus } from '../../../core/engine/scenario.ts'
+import type { CaptionFocusTarget } from '../../../core/engine/scenario-schema.ts'
 import { lerpPoint, type Point } from '../../../view-model/scene/layout/geometry.ts'
-import type { Occupancy } from '../../../view-model/scene/layout/occupancy.ts'
+import type { OccupiedStageArea } from '../../../view-model/scene/layout/occupied-areas.ts'
 import { getTextSlotRect } from '../../../view-model/scene/layout/node-slots.ts'
 import type { StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
-import { findLinkLabelSlot, getLinkIconFraction } from '../../../view-model/scene/layout/link-labels.ts'
-import { pairKey, type LinkModel } from '../../../view-model/scene/link-model.ts'
-import { isOutOfFocus } from '../../../view-model/scene/scene.ts'
+import { findLinkLabelSlot, getFaultIconPositionOnLink } from '../../../view-model/scene/layout/link-labels.ts'
+import { unorderedNodePairKey, type LinkModel } from '../../../view-model/scene/link-model.ts'
+import { isOutsideSpotlight } from '../../../view-model/scene/build-stage-scene.ts'
 import type { NodePositions } from '../../../view-model/scene/link-geometry.ts'
-import { SvgNode, roundToTenth } from './svg-node.ts'
+import { CachedSvgElement, roundToTenth } from './cached-svg-element.ts'
 import { scissorsGlyph } from './glyphs.ts'
-import { setElementTarget } from '../input/hit-test.ts'
-import { getAriaLabel } from './aria-labels.ts'
+import { setElementStageTarget } from '../input/element-target-map.ts'
+import { getStageElementAriaLabel } from './aria-labels.ts'
 
 export class LinkLayer {
-  private readonly layer: SvgNode
-  private readonly iconLayer: SvgNode
+  private readonly layer: CachedSvgElement
+  private readonly iconLayer: CachedSvgElement
   private readonly renderers = new Map<string, LinkRenderer>()
   private links: readonly LinkModel[] | undefined
   private positions: NodePositions | undefined
-  private focus: CueFocus | undefined
+  private focus: CaptionFocusTarget | undefined
 
   /** `iconLayer` holds the scissors and labels, and lies above the partition cracks. */
-  constructor(layer: SvgNode, iconLayer: SvgNode) {
+  constructor(layer: CachedSvgElement, iconLayer: CachedSvgElement) {
     this.layer = layer
     this.iconLayer = iconLayer
   }
@@ -32,12 +32,12 @@ export class LinkLayer {
     links: readonly LinkModel[],
     positions: NodePositions,
     layout: StageLayout,
-    focus?: CueFocus,
-    occupied: readonly Occupancy[] = [],
-  ): readonly Occupancy[] {
+    focus?: CaptionFocusTarget,
+    occupied: readonly OccupiedStageArea[] = [],
+  ): readonly OccupiedStageArea[] {
     if (links !== this.links || positions !== this.positions || focus !== this.focus)
       this.drawLines(links, positions, layout, focus)
-    const labelRects: Occupancy[] = []
+    const labelRects: OccupiedStageArea[] = []
     for (const renderer of this.renderers.values()) {
       const rect = renderer.drawLabel(layout, renderer.model.faultLabel === '' ? [] : [...occupied, ...labelRects])
       if (rect) labelRects.push(rect)
@@ -49,7 +49,7 @@ export class LinkLayer {
     links: readonly LinkModel[],
     positions: NodePositions,
     layout: StageLayout,
-    focus?: CueFocus,
+    focus?: CaptionFocusTarget,
   ): void {
     this.focus = focus
     this.links = links
@@ -62,7 +62,7 @@ export class LinkLayer {
         renderer = new LinkRenderer(this.layer, this.iconLayer, link)
         this.renderers.set(link.key, renderer)
       }
-      renderer.draw(link, a, b, layout, isOutOfFocus(focus, link.a, link.b))
+      renderer.draw(link, a, b, layout, isOutsideSpotlight(focus, link.a, link.b))
     }
     if (links.length === this.renderers.size) return
     const present = new Set(links.map((link) => link.key))
@@ -74,7 +74,7 @@ export class LinkLayer {
   }
 
   get(from: NodeId, to: NodeId): LinkRenderer | undefined {
-    return this.renderers.get(pairKey(from, to))
+    return this.renderers.get(unorderedNodePairKey(from, to))
   }
 
   all(): readonly LinkRenderer[] {
@@ -86,13 +86,13 @@ export class LinkRenderer {
   model: LinkModel
   a: Point = { x: 0, y: 0 }
   b: Point = { x: 0, y: 0 }
-  private readonly group: SvgNode<'g'>
-  private readonly innerLine: SvgNode<'line'>
-  private readonly lines: readonly SvgNode<'line'>[]
-  private readonly icon: SvgNode<'g'>
-  private readonly label: SvgNode<'text'>
+  private readonly group: CachedSvgElement<'g'>
+  private readonly innerLine: CachedSvgElement<'line'>
+  private readonly lines: readonly CachedSvgElement<'line'>[]
+  private readonly icon: CachedSvgElement<'g'>
+  private readonly label: CachedSvgElement<'text'>
 
-  constructor(layer: SvgNode, iconLayer: SvgNode, link: LinkModel) {
+  constructor(layer: CachedSvgElement, iconLayer: CachedSvgElement, link: LinkModel) {
     this.model = link
     this.group = layer.add('g', 'thing link').setAll({ role: 'button', tabindex: -1 })
     const innerLine = this.group.addLazy('line', 'core')
@@ -102,7 +102,7 @@ export class LinkRenderer {
     this.icon.add('circle', 'gap').set('r', 12)
     this.icon.add('path', 'blades').set('d', scissorsGlyph)
     this.label = iconLayer.addLazy('text', 'words')
-    setElementTarget(this.group.node, { kind: 'link', from: link.a, to: link.b })
+    setElementStageTarget(this.group.node, { kind: 'link', from: link.a, to: link.b })
   }
 
   get element(): SVGElement {
@@ -127,7 +127,7 @@ export class LinkRenderer {
     this.a = a
     this.b = b
     this.group.setAll({
-      'aria-label': getAriaLabel(this.group, 'link', link.title),
+      'aria-label': getStageElementAriaLabel(this.group, 'link', link.title),
       'data-state': link.state,
       'data-line': link.lineStyle,
       'data-client': String(link.client),
@@ -138,7 +138,7 @@ export class LinkRenderer {
       line.setAll({ x1: roundToTenth(a.x), y1: roundToTenth(a.y), x2: roundToTenth(b.x), y2: roundToTenth(b.y) })
     }
     this.innerLine.show(link.lineStyle === 'narrow')
-    const fraction = getLinkIconFraction(link, a, b, layout)
+    const fraction = getFaultIconPositionOnLink(link, a, b, layout)
     const middle = lerpPoint(a, b, fraction)
     const { unit } = layout.sizes
     const angle = (Math.atan2(b.y - a.y, b.x - a.x) * 180) / Math.PI + 90
@@ -152,7 +152,7 @@ export class LinkRenderer {
       )
   }
 
-  drawLabel(layout: StageLayout, occupied: readonly Occupancy[]): Occupancy | undefined {
+  drawLabel(layout: StageLayout, occupied: readonly OccupiedStageArea[]): OccupiedStageArea | undefined {
     const slot = findLinkLabelSlot(this.model, this.a, this.b, layout, occupied)
     this.label.show(slot !== undefined)
     if (!slot) return undefined

@@ -1,23 +1,23 @@
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
-import type { StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
+import type { StageElementSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
 import { getDiscCrackPoints } from './crash-effect.ts'
-import type { SvgNode } from './svg-node.ts'
-import { easedProgress, type Animator } from './animator.ts'
+import type { CachedSvgElement } from './cached-svg-element.ts'
+import { easedProgress, type SingleAnimationRunner } from './animator.ts'
 
 /** Presses shorter than this are clicks and show no crack. */
 const CLICK_MS = 200
 
 /** Animates a crack growing through a server during a long press. */
 export class LongPressEffect {
-  private readonly crack: SvgNode<'path'>
-  private readonly animator: Animator
+  private readonly crack: CachedSvgElement<'path'>
+  private readonly animator: SingleAnimationRunner
 
-  constructor(layer: SvgNode, animator: Animator) {
+  constructor(layer: CachedSvgElement, animator: SingleAnimationRunner) {
     this.crack = layer.addLazy('path', 'strain').set('pathLength', 1)
     this.animator = animator
   }
 
-  begin(position: Point, { radius }: StageSizes, durationMs: number): void {
+  begin(position: Point, { radius }: StageElementSizes, durationMs: number): void {
     this.crack.set('d', `M${getDiscCrackPoints(radius)}`).moveTo(position.x, position.y)
     this.animator.run(durationMs, (elapsedMs) => {
       const progress = easedProgress(elapsedMs, CLICK_MS, durationMs)

@@ -1,29 +1,29 @@
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
-import type { CellSlot } from '../../../view-model/scene/layout/node-slots.ts'
-import type { StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
+import type { StorageCellRowSlot } from '../../../view-model/scene/layout/node-slots.ts'
+import type { StageElementSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
 import { stackCollections } from '../../../view-model/scene/layout/collection-stack.ts'
-import type { ItemGroup, CollectionModel } from '../../../view-model/scene/node-storage.ts'
-import type { SvgNode } from './svg-node.ts'
-import { easedProgress, type Animator } from './animator.ts'
-import { layOutCollection, CollectionRenderer, type CollectionLayout } from './collection-renderer.ts'
-import { getItemWidth } from './item-renderer.ts'
+import type { StoredItemGroup, NodeCollectionViewModel } from '../../../view-model/scene/node-storage.ts'
+import type { CachedSvgElement } from './cached-svg-element.ts'
+import { easedProgress, type SingleAnimationRunner } from './animator.ts'
+import { layOutCollectionCells, NodeCollectionRenderer, type CollectionCellsLayout } from './collection-renderer.ts'
+import { getCollectionItemWidth } from './collection-item-renderer.ts'
 
 const SLIDE_MS = 500
 
 /** Lays out a node's collections. `slot` is in stage coordinates; the result is relative to the node's `position`. */
 export const layOutNodeCollections = (
-  collections: readonly CollectionModel[],
-  slot: CellSlot,
+  collections: readonly NodeCollectionViewModel[],
+  slot: StorageCellRowSlot,
   position: Point,
-  sizes: StageSizes,
-): readonly CollectionLayout[] =>
+  sizes: StageElementSizes,
+): readonly CollectionCellsLayout[] =>
   stackCollections(collections, slot, sizes).entries.map(({ collection, centerY, lines }, i) => {
     const y = slot.y - position.y - sizes.cellHeight / 2 + centerY
     // Only the first row may be wider than the slot.
     const { stretch, ...rest } = slot
     const wider = i === 0 &&
       stretch && { stretch: { left: stretch.left - position.x, right: stretch.right - position.x } }
-    return layOutCollection(collection, { ...rest, ...wider, x: slot.x - position.x, y }, lines, sizes)
+    return layOutCollectionCells(collection, { ...rest, ...wider, x: slot.x - position.x, y }, lines, sizes)
   })
 
 /** Like `layOutNodeCollections`, but wraps the first row if it is too wide and all of its lines fit. */
@@ -33,16 +33,16 @@ export const layOutWrappedCollections: typeof layOutNodeCollections = (collectio
 }
 
 function wrapFirstRow(
-  collections: readonly CollectionModel[],
-  slot: CellSlot,
-  sizes: StageSizes,
-): readonly CollectionModel[] {
+  collections: readonly NodeCollectionViewModel[],
+  slot: StorageCellRowSlot,
+  sizes: StageElementSizes,
+): readonly NodeCollectionViewModel[] {
   const [first, ...rest] = collections
   if (first?.as !== 'row') return collections
-  const lines: ItemGroup[][] = []
+  const lines: StoredItemGroup[][] = []
   let remaining = 0
   for (const group of first.groups) {
-    const width = getItemWidth(group, sizes)
+    const width = getCollectionItemWidth(group, sizes)
     if (width > remaining) {
       lines.push([])
       remaining = slot.width
@@ -55,27 +55,31 @@ function wrapFirstRow(
 }
 
 /** Draws the collections below a node, such as its log or its stored values. */
-export class NodeCollections {
-  private readonly group: SvgNode<'g'>
-  private readonly renderers: CollectionRenderer[] = []
-  private readonly animator: Animator
-  private collections: readonly CollectionLayout[] | undefined
-  private sizes: StageSizes | undefined
+export class NodeCollectionsView {
+  private readonly group: CachedSvgElement<'g'>
+  private readonly renderers: NodeCollectionRenderer[] = []
+  private readonly animator: SingleAnimationRunner
+  private collections: readonly CollectionCellsLayout[] | undefined
+  private sizes: StageElementSizes | undefined
   private selectedOp: string | undefined
 
-  constructor(parent: SvgNode, animator: Animator) {
+  constructor(parent: CachedSvgElement, animator: SingleAnimationRunner) {
     this.group = parent.add('g', 'piles')
     this.animator = animator
   }
 
   /** Draws the collections. `deliveredOps` are the operations that a message just delivered; `false` skips animations. */
-  draw(collections: readonly CollectionLayout[], sizes: StageSizes, deliveredOps: readonly string[] | false): void {
+  draw(
+    collections: readonly CollectionCellsLayout[],
+    sizes: StageElementSizes,
+    deliveredOps: readonly string[] | false,
+  ): void {
     if (collections === this.collections) return
     const before = deliveredOps && sizes === this.sizes ? this.getItemPositions() : undefined
     this.collections = collections
     this.sizes = sizes
     this.animator.stop()
-    while (this.renderers.length < collections.length) this.renderers.push(new CollectionRenderer(this.group))
+    while (this.renderers.length < collections.length) this.renderers.push(new NodeCollectionRenderer(this.group))
     for (const [i, renderer] of this.renderers.entries()) {
       const layout = collections[i]
       if (layout) renderer.draw(layout, sizes)
@@ -100,7 +104,7 @@ export class NodeCollections {
    * Animates items moving from their previous collection on this node. A newly delivered item slides in along its row;
    * on a path from the node's centre it would mostly be hidden while writes keep arriving.
    */
-  private slide(before: readonly ItemPosition[], deliveredOps: ReadonlySet<string>, { cell }: StageSizes): void {
+  private slide(before: readonly ItemPosition[], deliveredOps: ReadonlySet<string>, { cell }: StageElementSizes): void {
     const moves = this.renderers.flatMap(({ key, boxes }) =>
       boxes.flatMap((box) => {
         const { ops = [] } = box.items ?? {}

@@ -1,32 +1,32 @@
-import type { NodeGroupModel } from '../../../view-model/scene/node-groups.ts'
-import { SvgNode, roundToTenth } from './svg-node.ts'
+import type { NodeGroupLineModel } from '../../../view-model/scene/node-group-lines.ts'
+import { CachedSvgElement, roundToTenth } from './cached-svg-element.ts'
 
 /** Draws node groups such as chains and shards: a broad line through the nodes, or a line with a dot per replica. */
 export class NodeGroupLayer {
-  private readonly layer: SvgNode
+  private readonly layer: CachedSvgElement
   private readonly renderers: NodeGroupRenderer[] = []
 
-  constructor(layer: SvgNode) {
+  constructor(layer: CachedSvgElement) {
     this.layer = layer
   }
 
-  draw(groups: readonly NodeGroupModel[], unit: number): void {
+  draw(groups: readonly NodeGroupLineModel[], unit: number): void {
     while (this.renderers.length < groups.length) this.renderers.push(new NodeGroupRenderer(this.layer))
     for (const [i, renderer] of this.renderers.entries()) renderer.draw(groups[i], unit)
   }
 }
 
 class NodeGroupRenderer {
-  private readonly group: SvgNode<'g'>
-  private readonly line: SvgNode<'path'>
-  private readonly dots: SvgNode<'circle'>[] = []
+  private readonly group: CachedSvgElement<'g'>
+  private readonly line: CachedSvgElement<'path'>
+  private readonly dots: CachedSvgElement<'circle'>[] = []
 
-  constructor(layer: SvgNode) {
+  constructor(layer: CachedSvgElement) {
     this.group = layer.add('g', 'tie').set('role', 'img')
     this.line = this.group.add('path', 'line')
   }
 
-  draw(model: NodeGroupModel | undefined, unit: number): void {
+  draw(model: NodeGroupLineModel | undefined, unit: number): void {
     this.group.show(model !== undefined)
     if (!model) return
     const { as, d, description, dots, isMissing } = model

@@ -1,55 +1,60 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { joinWithCommas } from '../../../view-model/scene/display-names.ts'
-import { placeNodeCaption, type NodeCaption, type CaptionLine } from '../../../view-model/scene/layout/node-captions.ts'
-import { getStageBounds, RIM_WIDTH } from '../../../view-model/scene/layout/node-extents.ts'
-import { translateOccupancy, type Occupancy } from '../../../view-model/scene/layout/occupancy.ts'
+import { joinWithCommas } from '../../../view-model/scene/format-names-and-times.ts'
+import {
+  placeNodeCaption,
+  type NodeCaption,
+  type NodeCaptionLine,
+} from '../../../view-model/scene/layout/node-captions.ts'
+import { getStageBounds, NODE_RIM_WIDTH } from '../../../view-model/scene/layout/node-extents.ts'
+import { translateOccupiedArea, type OccupiedStageArea } from '../../../view-model/scene/layout/occupied-areas.ts'
 import type { StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
-import type { RingSlot } from '../../../view-model/scene/layout/ring-placement.ts'
-import { getTextSlotRect, type NodeSlots } from '../../../view-model/scene/layout/node-slots.ts'
-import { hasNameInside, type StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
+import type { RingLayoutNodeSlot } from '../../../view-model/scene/layout/ring-placement.ts'
+import { getTextSlotRect, type NodeAttachmentSlots } from '../../../view-model/scene/layout/node-slots.ts'
+import { doNamesFitOnDiscs, type StageElementSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
 import { LINE_HEIGHT } from '../../../view-model/scene/layout/label-slots.ts'
-import { isSameNodeModel, type NodeModel } from '../../../view-model/scene/node-model.ts'
-import type { SceneNode } from '../../../view-model/scene/scene.ts'
-import { setElementTarget } from '../input/hit-test.ts'
+import { isSameNodeModel, type NodeViewModel } from '../../../view-model/scene/node-model.ts'
+import type { SceneNode } from '../../../view-model/scene/build-stage-scene.ts'
+import { setElementStageTarget } from '../input/element-target-map.ts'
 import {
   ClientShape,
   nameFitsInDisc,
   termFitsInDisc,
-  getDiscLabelSize,
+  getNodeLabelFontSize,
   ServerShape,
   type NodeShape,
 } from './node-shapes.ts'
-import { SvgNode, roundToTenth } from './svg-node.ts'
-import { ClockFace } from './clock-face.ts'
-import { layOutRingDetails, getOutsideLabel } from './ring-details.ts'
+import { CachedSvgElement, roundToTenth } from './cached-svg-element.ts'
+import { ClockSkewDial } from './clock-skew-dial.ts'
+import { allocateRingNodeDetails, getLabelOutsideNodeDisc } from './ring-layout-labels.ts'
 import { CountdownRenderer } from './countdown-renderer.ts'
 import { truncateToWidth, textWidth } from './text-measure.ts'
-import type { Animator } from './animator.ts'
-import type { FrameDiff } from './frame-diff.ts'
-import { getCollectionOccupancy, type CollectionLayout } from './collection-renderer.ts'
-import { layOutWrappedCollections, layOutNodeCollections, NodeCollections } from './node-collections.ts'
-import { ArrivalPulse } from './arrival-pulse.ts'
-import { getAriaLabel } from './aria-labels.ts'
+import type { SingleAnimationRunner } from './animator.ts'
+import type { StageFrameDiff } from './frame-diff.ts'
+import { getCollectionOccupiedAreas, type CollectionCellsLayout } from './collection-renderer.ts'
+import { layOutWrappedCollections, layOutNodeCollections, NodeCollectionsView } from './node-collections.ts'
+import { DiffBadge, TimerRing } from './node-indicators.ts'
+import { MessageArrivalPulse } from './arrival-pulse.ts'
+import { getStageElementAriaLabel } from './aria-labels.ts'
 import { strings } from './strings.ts'
 
 const NO_CHANGES = { isLive: false, deliveries: new Map<NodeId, readonly string[]>() }
 
 export class NodeLayer {
-  private readonly layer: SvgNode
-  private readonly labelLayer: SvgNode
+  private readonly layer: CachedSvgElement
+  private readonly labelLayer: CachedSvgElement
   private readonly renderers = new Map<NodeId, NodeRenderer>()
   private selectedOp: string | undefined
   private differing: ReadonlySet<NodeId> = new Set()
   private sceneNodes: readonly SceneNode[] = []
   private layout: StageLayout | undefined
   private hovered: readonly NodeId[] = []
-  private details: ReadonlyMap<NodeId, NodeSlots> = new Map()
+  private details: ReadonlyMap<NodeId, NodeAttachmentSlots> = new Map()
   /** The nodes that show a countdown. The array keeps its identity while its content is unchanged. */
   private countdownNodes: readonly NodeId[] = []
-  private readonly createAnimator: () => Animator
+  private readonly createAnimator: () => SingleAnimationRunner
 
   /** `labelLayer` holds the text and collections beside the nodes, above the packets. */
-  constructor(layer: SvgNode, labelLayer: SvgNode, createAnimator: () => Animator) {
+  constructor(layer: CachedSvgElement, labelLayer: CachedSvgElement, createAnimator: () => SingleAnimationRunner) {
     this.layer = layer
     this.labelLayer = labelLayer
     this.createAnimator = createAnimator
@@ -59,9 +64,9 @@ export class NodeLayer {
   draw(
     nodes: readonly SceneNode[],
     layout: StageLayout,
-    diff?: FrameDiff,
-    reserved: readonly Occupancy[] = [],
-  ): readonly Occupancy[] {
+    diff?: StageFrameDiff,
+    reserved: readonly OccupiedStageArea[] = [],
+  ): readonly OccupiedStageArea[] {
     const isSame =
       layout === this.layout &&
       nodes.length === this.sceneNodes.length &&
@@ -110,7 +115,7 @@ export class NodeLayer {
   private updateDetails(): void {
     const { sceneNodes, hovered, layout } = this
     const models = sceneNodes.map((node) => node.model)
-    if (layout) this.details = layOutRingDetails(models, hovered, layout)
+    if (layout) this.details = allocateRingNodeDetails(models, hovered, layout)
   }
 
   highlightOp(op: string | undefined): void {
@@ -137,40 +142,45 @@ export class NodeLayer {
 }
 
 class NodeRenderer {
-  private readonly group: SvgNode<'g'>
+  private readonly group: CachedSvgElement<'g'>
   /** In a ring layout, the hit area covers the node's arc of the ring, however small its disc is. */
-  private readonly hit: SvgNode<'rect'>
+  private readonly hit: CachedSvgElement<'rect'>
   private readonly shape: NodeShape
   private readonly labels: NodeLabels
   /** The node's stored data. Kept outside the button element, whose centre must stay on the node for clicks. */
-  private readonly store: SvgNode<'g'>
+  private readonly store: CachedSvgElement<'g'>
   private readonly timerRing: TimerRing
   private readonly countdown: CountdownRenderer
-  private readonly pulse: ArrivalPulse
-  private readonly clockFace: ClockFace
+  private readonly pulse: MessageArrivalPulse
+  private readonly clockFace: ClockSkewDial
   private readonly diffBadge: DiffBadge
   private differs = false
-  readonly collections: NodeCollections
-  private model: NodeModel | undefined
+  readonly collections: NodeCollectionsView
+  private model: NodeViewModel | undefined
   private layout: StageLayout | undefined
-  private slots: NodeSlots | undefined
-  private collectionLayouts: readonly CollectionLayout[] = []
+  private slots: NodeAttachmentSlots | undefined
+  private collectionLayouts: readonly CollectionCellsLayout[] = []
   /** The areas covered by the node and its collections, relative to its centre. */
-  private occupancy: readonly Occupancy[] = []
+  private occupancy: readonly OccupiedStageArea[] = []
 
-  constructor(layer: SvgNode, labelLayer: SvgNode, model: NodeModel, createAnimator: () => Animator) {
+  constructor(
+    layer: CachedSvgElement,
+    labelLayer: CachedSvgElement,
+    model: NodeViewModel,
+    createAnimator: () => SingleAnimationRunner,
+  ) {
     this.group = layer.add('g', 'thing node').setAll({ role: 'button', tabindex: -1 })
     this.hit = this.group.addLazy('rect', 'hit')
     this.timerRing = new TimerRing(this.group, model.client)
-    this.pulse = new ArrivalPulse(this.group, createAnimator())
+    this.pulse = new MessageArrivalPulse(this.group, createAnimator())
     this.shape = model.client ? new ClientShape(this.group) : new ServerShape(this.group, createAnimator)
-    this.clockFace = new ClockFace(this.group, createAnimator())
+    this.clockFace = new ClockSkewDial(this.group, createAnimator())
     this.diffBadge = new DiffBadge(this.group)
     this.store = labelLayer.add('g', 'store')
-    this.collections = new NodeCollections(this.store, createAnimator())
+    this.collections = new NodeCollectionsView(this.store, createAnimator())
     this.labels = new NodeLabels(labelLayer)
     this.countdown = new CountdownRenderer(this.store)
-    setElementTarget(this.group.node, { kind: 'node', id: model.id })
+    setElementStageTarget(this.group.node, { kind: 'node', id: model.id })
   }
 
   get element(): SVGElement {
@@ -199,9 +209,9 @@ class NodeRenderer {
     { model, x, y, timerFractionLeft, countdown, isDimmed, isStoreDimmed }: SceneNode,
     layout: StageLayout,
     countdownNodes: readonly NodeId[],
-    detail: NodeSlots | undefined,
-    { isLive, deliveries }: Pick<FrameDiff, 'isLive' | 'deliveries'> = NO_CHANGES,
-  ): readonly Occupancy[] {
+    detail: NodeAttachmentSlots | undefined,
+    { isLive, deliveries }: Pick<StageFrameDiff, 'isLive' | 'deliveries'> = NO_CHANGES,
+  ): readonly OccupiedStageArea[] {
     const { sizes } = layout
     const position = layout.positions.get(model.id)
     const slots = detail ?? layout.slots.get(model.id)
@@ -234,7 +244,7 @@ class NodeRenderer {
       this.layout = layout
       this.slots = slots
       this.group.setAll({
-        'aria-label': getAriaLabel(this.group, model.client ? 'client' : 'server', model.title),
+        'aria-label': getStageElementAriaLabel(this.group, model.client ? 'client' : 'server', model.title),
         'data-kind': model.kind,
         'data-up': model.up,
         'data-stale': String(model.stale),
@@ -248,14 +258,16 @@ class NodeRenderer {
       this.occupancy = [
         ...this.shape.draw(model, sizes, isLive, { left: left - position.x, right: right - position.x }),
         ...collectionLayouts
-          .flatMap((collection) => getCollectionOccupancy(collection, sizes))
+          .flatMap((collection) => getCollectionOccupiedAreas(collection, sizes))
           .map((area) => ({ ...area, nodeId: model.id })),
       ]
       this.diffBadge.draw(this.differs, model.client, sizes)
       this.pulse.runAfter(() => this.collections.draw(collectionLayouts, sizes, isLive && (deliveredOps ?? [])), isLive)
     }
     // Ring layouts use fixed label slots, so they need no occupancy.
-    return sizes.crowded ? [] : [...this.occupancy, ...countdownAreas].map((area) => translateOccupancy(area, { x, y }))
+    return sizes.crowded
+      ? []
+      : [...this.occupancy, ...countdownAreas].map((area) => translateOccupiedArea(area, { x, y }))
   }
 
   /**
@@ -265,9 +277,9 @@ class NodeRenderer {
   drawLabels(
     { model, clock, x, y }: SceneNode,
     layout: StageLayout,
-    occupied: readonly Occupancy[],
+    occupied: readonly OccupiedStageArea[],
     isDetailed: boolean,
-  ): Occupancy | undefined {
+  ): OccupiedStageArea | undefined {
     const { sizes } = layout
     const [position, slot] = [layout.positions.get(model.id), this.slots?.text]
     if (!position || !slot) return undefined
@@ -280,7 +292,7 @@ class NodeRenderer {
       this.labels.draw(model, { lines: fitting, slot: movedSlot }, sizes, isDetailed)
       return undefined
     }
-    const rim = (model.client ? sizes.client : sizes.radius) + RIM_WIDTH * sizes.unit
+    const rim = (model.client ? sizes.client : sizes.radius) + NODE_RIM_WIDTH * sizes.unit
     const above = Math.max(rim, ...this.occupancy.map(({ top }) => -top))
     const below = Math.max(rim, ...this.occupancy.map(({ bottom }) => bottom)) + 1
     const placed = placeNodeCaption(lines, { x, y, beside: rim, above, below }, occupied, layout, textWidth)
@@ -291,7 +303,7 @@ class NodeRenderer {
 
 const MIN_HIT_SIZE = 44
 
-function getRingHitRect({ inward, arcLength }: RingSlot, { radius }: StageSizes) {
+function getRingHitRect({ inward, arcLength }: RingLayoutNodeSlot, { radius }: StageElementSizes) {
   const height = Math.max(radius * 2, MIN_HIT_SIZE)
   const width = Math.min(arcLength, Math.max(height, radius * 2.4))
   const angle = (Math.atan2(inward.x, -inward.y) * 180) / Math.PI
@@ -300,10 +312,10 @@ function getRingHitRect({ inward, arcLength }: RingSlot, { radius }: StageSizes)
 
 /** Text lines beside a node: labels that do not fit on its disc, its fault or storage warning, and its clock. */
 class NodeLabels {
-  readonly group: SvgNode<'g'>
-  private readonly lines: SvgNode<'text'>[] = []
+  readonly group: CachedSvgElement<'g'>
+  private readonly lines: CachedSvgElement<'text'>[] = []
 
-  constructor(layer: SvgNode) {
+  constructor(layer: CachedSvgElement) {
     this.group = layer.add('g', 'node-words')
   }
 
@@ -311,7 +323,7 @@ class NodeLabels {
     this.group.node.remove()
   }
 
-  draw(model: NodeModel, placed: NodeCaption | undefined, { small }: StageSizes, isDetailed: boolean): void {
+  draw(model: NodeViewModel, placed: NodeCaption | undefined, { small }: StageElementSizes, isDetailed: boolean): void {
     const lines = placed?.lines ?? []
     if (placed) this.group.moveTo(placed.slot.x, placed.slot.y).set('text-anchor', placed.slot.anchor)
     this.group.set('data-kind', model.kind).set('data-detailed', String(isDetailed))
@@ -327,7 +339,12 @@ class NodeLabels {
 
 const MAX_LINE_WIDTH_EM = 30
 
-function getLabelLines(model: NodeModel, clock: string, sizes: StageSizes, isTiny: boolean): readonly CaptionLine[] {
+function getLabelLines(
+  model: NodeViewModel,
+  clock: string,
+  sizes: StageElementSizes,
+  isTiny: boolean,
+): readonly NodeCaptionLine[] {
   const { small } = sizes
   const texts = isTiny
     ? { aside: getOutsideName(model, sizes) }
@@ -337,9 +354,9 @@ function getLabelLines(model: NodeModel, clock: string, sizes: StageSizes, isTin
   )
 }
 
-function getSideLabel(model: NodeModel, sizes: StageSizes): string {
-  if (sizes.crowded) return getOutsideLabel(model, sizes)
-  const isInside = !model.client && getDiscLabelSize(model.label, sizes) > 0
+function getSideLabel(model: NodeViewModel, sizes: StageElementSizes): string {
+  if (sizes.crowded) return getLabelOutsideNodeDisc(model, sizes)
+  const isInside = !model.client && getNodeLabelFontSize(model.label, sizes) > 0
   // A down or paused status is as important as the name.
   if (!model.client && !nameFitsInDisc(model.name, sizes))
     return isInside || model.up === 'up' ? model.name : joinWithCommas([model.name, model.label])
@@ -347,50 +364,5 @@ function getSideLabel(model: NodeModel, sizes: StageSizes): string {
   return [model.label, model.term].filter((word) => word !== '').join(', ')
 }
 
-const getOutsideName = ({ client, name }: NodeModel, sizes: StageSizes): string =>
-  client || !hasNameInside(sizes) ? name : ''
-
-const DIFF_BADGE_RADIUS = 10
-
-/** A ≠ badge at the upper left of a node whose state differs in the compared run. */
-class DiffBadge {
-  private readonly group: SvgNode<'g'>
-
-  constructor(node: SvgNode<'g'>) {
-    this.group = node.addLazy('g', 'differs')
-    this.group.add('circle', 'seal').set('r', DIFF_BADGE_RADIUS)
-    this.group
-      .add('text', 'unequal')
-      .set('y', DIFF_BADGE_RADIUS / 2)
-      .setText('≠')
-  }
-
-  draw(differs: boolean, client: boolean, { client: half, radius }: StageSizes): void {
-    const offset = client ? half : radius * 0.78
-    this.group.moveTo(-offset, -offset).show(differs)
-  }
-}
-
-/** The timer ring is shown only when at most this fraction of the timeout is left. */
-const TIMER_VISIBLE_FRACTION = 1 / 3
-
-/** A thin arc around a node that shows the time left on its next timer, clockwise from the top. */
-class TimerRing {
-  private readonly arc: SvgNode
-
-  constructor(parent: SvgNode, client: boolean) {
-    this.arc = parent.addLazy(client ? 'rect' : 'circle', 'timer').set('pathLength', 100)
-    if (!client) this.arc.set('transform', 'rotate(-90)')
-  }
-
-  draw(remaining: number | undefined, radius: number, paused: boolean): void {
-    const isShown = remaining !== undefined && remaining > 0.004 && remaining <= TIMER_VISIBLE_FRACTION
-    this.arc.show(isShown)
-    if (!isShown) return
-    // Round to about half a pixel, to avoid invisible DOM updates.
-    this.arc.set('stroke-dasharray', `${Math.round(remaining * 500) / 5} 100`)
-    this.arc.set('data-paused', String(paused))
-    if (this.arc.node instanceof SVGCircleElement) this.arc.set('r', radius)
-    else this.arc.setAll({ x: -radius, y: -radius, width: radius * 2, height: radius * 2, rx: radius * 0.42 })
-  }
-}
+const getOutsideName = ({ client, name }: NodeViewModel, sizes: StageElementSizes): string =>
+  client || !doNamesFitOnDiscs(sizes) ? name : ''

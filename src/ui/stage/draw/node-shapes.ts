@@ -1,18 +1,22 @@
 import { CROWN_HEIGHT } from '../../../view-model/scene/layout/node-extents.ts'
 import { clamp, rectAround, type Rect } from '../../../view-model/scene/layout/geometry.ts'
-import { discOccupancy, type Occupancy } from '../../../view-model/scene/layout/occupancy.ts'
-import { getClientNameFontSize, hasNameInside, type StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
-import type { NodeModel } from '../../../view-model/scene/node-model.ts'
-import { SvgNode, roundToTenth } from './svg-node.ts'
+import { circularOccupiedArea, type OccupiedStageArea } from '../../../view-model/scene/layout/occupied-areas.ts'
+import {
+  getClientNameFontSize,
+  doNamesFitOnDiscs,
+  type StageElementSizes,
+} from '../../../view-model/scene/layout/stage-sizes.ts'
+import type { NodeViewModel } from '../../../view-model/scene/node-model.ts'
+import { CachedSvgElement, roundToTenth } from './cached-svg-element.ts'
 import { CrashEffect } from './crash-effect.ts'
 import { ElectionEffect, getCandidateVotes } from './election-effect.ts'
 import { pauseGlyph, personGlyph } from './glyphs.ts'
 import { truncateToWidth, textWidth } from './text-measure.ts'
-import type { Animator } from './animator.ts'
+import type { SingleAnimationRunner } from './animator.ts'
 
 export interface NodeShape {
   /** Draws the node and returns the areas covered. `isLive` is false after a seek; `bounds` are the stage's edges. */
-  draw(model: NodeModel, sizes: StageSizes, isLive: boolean, bounds: Span): readonly Occupancy[]
+  draw(model: NodeViewModel, sizes: StageElementSizes, isLive: boolean, bounds: Span): readonly OccupiedStageArea[]
 }
 
 type Span = Pick<Rect, 'left' | 'right'>
@@ -20,15 +24,15 @@ type Span = Pick<Rect, 'left' | 'right'>
 const ORIGIN = { x: 0, y: 0 }
 
 export class ClientShape implements NodeShape {
-  private readonly focus: SvgNode<'rect'>
-  private readonly outer: SvgNode<'rect'>
-  private readonly person: SvgNode<'path'>
-  private readonly name: SvgNode<'text'>
-  private readonly cross: SvgNode<'path'>
-  private readonly pauseIcon: SvgNode<'path'>
+  private readonly focus: CachedSvgElement<'rect'>
+  private readonly outer: CachedSvgElement<'rect'>
+  private readonly person: CachedSvgElement<'path'>
+  private readonly name: CachedSvgElement<'text'>
+  private readonly cross: CachedSvgElement<'path'>
+  private readonly pauseIcon: CachedSvgElement<'path'>
   private readonly badge: Badge
 
-  constructor(group: SvgNode) {
+  constructor(group: CachedSvgElement) {
     this.focus = group.add('rect', 'focus')
     this.outer = group.add('rect', 'outer')
     this.person = group.add('path', 'person').set('d', personGlyph)
@@ -38,7 +42,12 @@ export class ClientShape implements NodeShape {
     this.badge = new Badge(group)
   }
 
-  draw({ id, name, badge, up }: NodeModel, sizes: StageSizes, _isLive: boolean, bounds: Span): readonly Occupancy[] {
+  draw(
+    { id, name, badge, up }: NodeViewModel,
+    sizes: StageElementSizes,
+    _isLive: boolean,
+    bounds: Span,
+  ): readonly OccupiedStageArea[] {
     const { client, unit } = sizes
     const square = (half: number) => ({ x: -half, y: -half, width: half * 2, height: half * 2, rx: 10 * unit })
     this.outer.setAll(square(client))
@@ -70,20 +79,20 @@ const crossPath = (arm: number, inner = 0): string =>
   [-1, 1].flatMap((x) => [-1, 1].map((y) => `M${x * arm},${y * arm} L${x * inner},${y * inner}`)).join(' ')
 
 export class ServerShape implements NodeShape {
-  private readonly focus: SvgNode<'circle'>
-  private readonly outer: SvgNode<'circle'>
-  private readonly cross: SvgNode<'path'>
+  private readonly focus: CachedSvgElement<'circle'>
+  private readonly outer: CachedSvgElement<'circle'>
+  private readonly cross: CachedSvgElement<'path'>
   private readonly crashEffect: CrashEffect
   private readonly electionEffect: ElectionEffect
-  private readonly name: SvgNode<'text'>
-  private readonly label: SvgNode<'text'>
-  private readonly term: SvgNode<'text'>
-  private readonly pauseIcon: SvgNode<'path'>
+  private readonly name: CachedSvgElement<'text'>
+  private readonly label: CachedSvgElement<'text'>
+  private readonly term: CachedSvgElement<'text'>
+  private readonly pauseIcon: CachedSvgElement<'path'>
   private readonly badge: Badge
   /** The role at the previous draw, or `undefined` if the server was down. */
-  private kind: NodeModel['kind'] | undefined
+  private kind: NodeViewModel['kind'] | undefined
 
-  constructor(group: SvgNode, createAnimator: () => Animator) {
+  constructor(group: CachedSvgElement, createAnimator: () => SingleAnimationRunner) {
     this.focus = group.add('circle', 'focus')
     this.outer = group.add('circle', 'outer')
     this.cross = group.add('path', 'cross')
@@ -96,7 +105,7 @@ export class ServerShape implements NodeShape {
     this.badge = new Badge(group)
   }
 
-  draw(model: NodeModel, sizes: StageSizes, isLive: boolean, bounds: Span): readonly Occupancy[] {
+  draw(model: NodeViewModel, sizes: StageElementSizes, isLive: boolean, bounds: Span): readonly OccupiedStageArea[] {
     const { radius, unit } = sizes
     const isDown = model.up === 'down'
     this.outer.set('r', radius)
@@ -120,7 +129,7 @@ export class ServerShape implements NodeShape {
     this.drawText(model, sizes)
     const isCrowned = model.kind === 'leader' || getCandidateVotes(model, sizes)
     return [
-      { ...discOccupancy(ORIGIN, radius + 1), nodeId: model.id },
+      { ...circularOccupiedArea(ORIGIN, radius + 1), nodeId: model.id },
       ...(isCrowned
         ? [{ left: -22 * unit, right: 22 * unit, top: -radius - CROWN_HEIGHT * unit, bottom: -radius }]
         : []),
@@ -128,14 +137,14 @@ export class ServerShape implements NodeShape {
     ]
   }
 
-  private drawText(model: NodeModel, sizes: StageSizes): void {
+  private drawText(model: NodeViewModel, sizes: StageElementSizes): void {
     const { name, label, term } = model
     const { radius } = sizes
-    const labelPx = getDiscLabelSize(label, sizes)
+    const labelPx = getNodeLabelFontSize(label, sizes)
     const px = nameSize(name, sizes)
     const lines = labelPx > 0 && label !== '' ? (termFitsInDisc(model, sizes) ? 2 : 1) : 0
     const shiftUp = lines * labelPx * 0.55
-    const isNamed = hasNameInside(sizes) && nameFitsInDisc(name, sizes)
+    const isNamed = doNamesFitOnDiscs(sizes) && nameFitsInDisc(name, sizes)
     this.name.show(isNamed).setAll({ y: roundToTenth(px * 0.35 - shiftUp), 'font-size': px })
     this.name.setText(truncateToWidth(name, px, radius * 1.8))
     const y = isNamed ? px * 0.35 - shiftUp + labelPx * 1.25 : labelPx * (0.35 - 0.575 * (lines - 1))
@@ -146,22 +155,22 @@ export class ServerShape implements NodeShape {
   }
 }
 
-export const nameFitsInDisc = (name: string, { radius, small, crowded }: StageSizes): boolean =>
+export const nameFitsInDisc = (name: string, { radius, small, crowded }: StageElementSizes): boolean =>
   crowded || textWidth(name, small) <= radius * 1.8
 
-function nameSize(name: string, { name: size, radius, small }: StageSizes): number {
+function nameSize(name: string, { name: size, radius, small }: StageElementSizes): number {
   return Math.max(Math.min(size, (size * radius * 1.7) / textWidth(name, size)), small)
 }
 
 /** Returns half the width of the name if a corner badge reaches down to it, otherwise 0. */
-function nameHalfWidth({ name }: NodeModel, sizes: StageSizes): number {
+function nameHalfWidth({ name }: NodeViewModel, sizes: StageElementSizes): number {
   const px = nameSize(name, sizes)
   const overlaps = sizes.radius * 0.74 - badgeHeight(sizes) / 2 < px * 0.35 + sizes.label * 0.55
   return overlaps && !sizes.crowded ? Math.min(textWidth(name, px) / 2, sizes.radius * 0.9) : 0
 }
 
 /** Returns the font size at which the label fits on the disc, or 0 if the label must go beside the disc. */
-export function getDiscLabelSize(label: string, { label: size, radius }: StageSizes): number {
+export function getNodeLabelFontSize(label: string, { label: size, radius }: StageElementSizes): number {
   // The label is below the centre, where the disc is narrower than its diameter.
   const chord = 2 * Math.sqrt(Math.max(radius ** 2 - (radius * 0.06 + size) ** 2, 0))
   const available = Math.min(radius * 1.74, chord * 0.92)
@@ -169,35 +178,41 @@ export function getDiscLabelSize(label: string, { label: size, radius }: StageSi
   return fittingSize >= size * 0.92 ? Math.min(size, fittingSize) : 0
 }
 
-export function termFitsInDisc({ name, label, term }: NodeModel, sizes: StageSizes): boolean {
-  const size = getDiscLabelSize(label, sizes)
+export function termFitsInDisc({ name, label, term }: NodeViewModel, sizes: StageElementSizes): boolean {
+  const size = getNodeLabelFontSize(label, sizes)
   if (term === '' || size === 0) return false
   const baseline = nameSize(name, sizes) * 0.35 + size * 1.3
   const chord = 2 * Math.sqrt(Math.max(sizes.radius ** 2 - baseline ** 2, 0))
   return textWidth(term, size) <= chord
 }
 
-const badgeHeight = ({ label }: StageSizes): number => label * 1.55
+const badgeHeight = ({ label }: StageElementSizes): number => label * 1.55
 
 /** Returns the y of a badge's centre: on the top of the rim, or higher if it would overlap the name. */
-function badgeYAboveName({ name }: NodeModel, sizes: StageSizes): number {
+function badgeYAboveName({ name }: NodeViewModel, sizes: StageElementSizes): number {
   const nameTop = -nameSize(name, sizes) * 0.5
   return Math.min(-sizes.radius, nameTop - badgeHeight(sizes) / 2 - 2)
 }
 
-const badgeWidth = (text: string, { label, unit }: StageSizes): number => textWidth(text, label) + 14 * unit
+const badgeWidth = (text: string, { label, unit }: StageElementSizes): number => textWidth(text, label) + 14 * unit
 
 /** A pill-shaped label on a node, such as a candidate's votes (`2/3`). */
 class Badge {
-  private readonly box: SvgNode<'rect'>
-  private readonly text: SvgNode<'text'>
+  private readonly box: CachedSvgElement<'rect'>
+  private readonly text: CachedSvgElement<'text'>
 
-  constructor(parent: SvgNode) {
+  constructor(parent: CachedSvgElement) {
     this.box = parent.addLazy('rect', 'badge-box')
     this.text = parent.addLazy('text', 'badge')
   }
 
-  draw(text: string, preferredX: number, y: number, sizes: StageSizes, bounds: Span): readonly Occupancy[] {
+  draw(
+    text: string,
+    preferredX: number,
+    y: number,
+    sizes: StageElementSizes,
+    bounds: Span,
+  ): readonly OccupiedStageArea[] {
     const { label } = sizes
     const height = badgeHeight(sizes)
     this.box.show(text !== '')

@@ -1,37 +1,42 @@
-import type { Visual } from '../../../core/engine/visuals.ts'
-import type { CueFocus } from '../../../core/engine/scenario.ts'
+import type { ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import type { CaptionFocusTarget } from '../../../core/engine/scenario-schema.ts'
 import type { Rect } from '../../../view-model/scene/layout/geometry.ts'
-import type { StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
+import type { StageElementSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
 import { LINE_HEIGHT } from '../../../view-model/scene/layout/label-slots.ts'
-import type { OverlayCollectionModel, OverlayText } from '../../../view-model/scene/overlay-layout.ts'
-import { layOutOverlay } from '../../../view-model/scene/overlay-layout.ts'
-import { SvgNode, roundToTenth } from './svg-node.ts'
+import type { OverlayCollectionModel, OverlayText } from '../../../view-model/scene/protocol-overlay-layout.ts'
+import { layOutProtocolOverlay } from '../../../view-model/scene/protocol-overlay-layout.ts'
+import { CachedSvgElement, roundToTenth } from './cached-svg-element.ts'
 import { textWidth } from './text-measure.ts'
-import { layOutCollection, CollectionRenderer } from './collection-renderer.ts'
+import { layOutCollectionCells, NodeCollectionRenderer } from './collection-renderer.ts'
 import { wrapText } from './wrap-text.ts'
 
 /** Draws a protocol's overlay: collections that belong to no node, and one headline number. */
-export class OverlayLayer {
-  private readonly figure: SvgNode<'g'>
+export class ProtocolOverlayLayer {
+  private readonly figure: CachedSvgElement<'g'>
   private readonly labels: WrappedText
-  private readonly layer: SvgNode
+  private readonly layer: CachedSvgElement
   private readonly collections = new Map<string, OverlayCollection>()
-  private visuals: readonly Visual[] | undefined
+  private visuals: readonly ProtocolVisual[] | undefined
   private area: Rect | undefined
-  private focus: CueFocus | undefined
+  private focus: CaptionFocusTarget | undefined
 
-  constructor(layer: SvgNode) {
+  constructor(layer: CachedSvgElement) {
     this.layer = layer
     this.figure = layer.add('g', 'figure').set('role', 'img')
     this.labels = new WrappedText(this.figure)
   }
 
-  draw(visuals: readonly Visual[], area: Rect | undefined, sizes: StageSizes, focus: CueFocus | undefined): void {
+  draw(
+    visuals: readonly ProtocolVisual[],
+    area: Rect | undefined,
+    sizes: StageElementSizes,
+    focus: CaptionFocusTarget | undefined,
+  ): void {
     if (visuals === this.visuals && area === this.area && focus === this.focus) return
     this.focus = focus
     this.visuals = visuals
     this.area = area
-    const model = area && layOutOverlay(visuals, area, sizes)
+    const model = area && layOutProtocolOverlay(visuals, area, sizes)
     const dimmedAttr = (key: string) => String(focus !== undefined && !focus.marks?.includes(key))
     this.figure.show(model !== undefined).set('aria-label', model?.description ?? '')
     this.figure.set('data-back', dimmedAttr(visuals.find(({ is }) => is === 'figure')?.key ?? ''))
@@ -48,12 +53,16 @@ export class OverlayLayer {
 }
 
 class OverlayCollection {
-  readonly group: SvgNode<'g'>
-  private readonly shapes: { group: SvgNode<'g'>; box: SvgNode<'path'>; text: SvgNode<'text'> }[] = []
-  private readonly rows: CollectionRenderer[] = []
+  readonly group: CachedSvgElement<'g'>
+  private readonly shapes: {
+    group: CachedSvgElement<'g'>
+    box: CachedSvgElement<'path'>
+    text: CachedSvgElement<'text'>
+  }[] = []
+  private readonly rows: NodeCollectionRenderer[] = []
   private readonly labels: WrappedText
 
-  constructor(layer: SvgNode) {
+  constructor(layer: CachedSvgElement) {
     this.group = layer.add('g', 'free-place').set('role', 'img')
     this.labels = new WrappedText(this.group)
   }
@@ -62,7 +71,7 @@ class OverlayCollection {
     this.group.show(false)
   }
 
-  draw({ key, x, y, description, shapes, lines, texts }: OverlayCollectionModel, sizes: StageSizes): void {
+  draw({ key, x, y, description, shapes, lines, texts }: OverlayCollectionModel, sizes: StageElementSizes): void {
     const { small, cellHeight } = sizes
     this.group.show(true).moveTo(x, y).set('aria-label', description)
     while (this.shapes.length < shapes.length) {
@@ -81,7 +90,7 @@ class OverlayCollection {
         .setAll({ x: roundToTenth(left), y: roundToTenth(top + small * 0.35), 'font-size': small })
         .setText(shape.text)
     }
-    while (this.rows.length < lines.length) this.rows.push(new CollectionRenderer(this.group))
+    while (this.rows.length < lines.length) this.rows.push(new NodeCollectionRenderer(this.group))
     for (const [i, row] of this.rows.entries()) {
       const groups = lines[i]
       const slot = {
@@ -91,7 +100,7 @@ class OverlayCollection {
         width: Infinity,
         depth: cellHeight,
       } as const
-      if (groups) row.draw(layOutCollection({ key, as: 'row', name: description, groups }, slot, 1, sizes), sizes)
+      if (groups) row.draw(layOutCollectionCells({ key, as: 'row', name: description, groups }, slot, 1, sizes), sizes)
       else row.hide()
     }
     this.labels.draw(texts)
@@ -99,10 +108,10 @@ class OverlayCollection {
 }
 
 class WrappedText {
-  private readonly layer: SvgNode
-  private readonly lines: SvgNode<'text'>[] = []
+  private readonly layer: CachedSvgElement
+  private readonly lines: CachedSvgElement<'text'>[] = []
 
-  constructor(layer: SvgNode) {
+  constructor(layer: CachedSvgElement) {
     this.layer = layer
   }
 

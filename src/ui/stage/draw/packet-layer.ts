@@ -1,26 +1,26 @@
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
-import type { StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
+import type { StageElementSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
 import type { LinkPath } from '../../../view-model/scene/link-geometry.ts'
 import type { PacketModel } from '../../../view-model/scene/packet-model.ts'
 import type { LabeledPacket } from '../../../view-model/scene/packet-labels.ts'
-import { SvgNode, roundToTenth } from './svg-node.ts'
+import { CachedSvgElement, roundToTenth } from './cached-svg-element.ts'
 import { pauseGlyph } from './glyphs.ts'
-import { easedProgress, type Animator } from './animator.ts'
-import { setElementTarget } from '../input/hit-test.ts'
-import { getAriaLabel } from './aria-labels.ts'
+import { easedProgress, type SingleAnimationRunner } from './animator.ts'
+import { setElementStageTarget } from '../input/element-target-map.ts'
+import { getStageElementAriaLabel } from './aria-labels.ts'
 
 /** Draws in-flight messages with a pool of reusable elements. */
 export class PacketLayer {
-  private readonly layer: SvgNode
+  private readonly layer: CachedSvgElement
   private readonly inUse = new Map<string, PacketRenderer>()
   private readonly spare: PacketRenderer[] = []
-  private readonly createAnimator: () => Animator
+  private readonly createAnimator: () => SingleAnimationRunner
   private frame = 0
   fling: ({ readonly key: string } & Fling) | undefined
   /** Called when the packet that has the keyboard focus disappears. */
   onFocusLost: (model: PacketModel) => void = () => {}
 
-  constructor(layer: SvgNode, createAnimator: () => Animator) {
+  constructor(layer: CachedSvgElement, createAnimator: () => SingleAnimationRunner) {
     this.layer = layer
     this.createAnimator = createAnimator
   }
@@ -28,7 +28,7 @@ export class PacketLayer {
   /** Draws the packets. `isFalling` returns whether a vanished packet was just dropped and should fall off its link. */
   draw(
     packets: readonly LabeledPacket[],
-    sizes: StageSizes,
+    sizes: StageElementSizes,
     numbered: boolean,
     isFalling: (key: string) => boolean,
   ): void {
@@ -96,18 +96,18 @@ export class PacketRenderer {
   lastModel: PacketModel | undefined
   position = { x: 0, y: 0 }
   private dragOffset: Point = { x: 0, y: 0 }
-  private readonly group: SvgNode<'g'>
-  private readonly tail: SvgNode<'line'>
-  private readonly hit: SvgNode<'rect'>
-  private readonly body: SvgNode<'rect'>
-  private readonly text: SvgNode<'text'>
-  private readonly pauseIcon: SvgNode<'path'>
-  private readonly number: SvgNode<'text'>
-  private sizes: StageSizes | undefined
+  private readonly group: CachedSvgElement<'g'>
+  private readonly tail: CachedSvgElement<'line'>
+  private readonly hit: CachedSvgElement<'rect'>
+  private readonly body: CachedSvgElement<'rect'>
+  private readonly text: CachedSvgElement<'text'>
+  private readonly pauseIcon: CachedSvgElement<'path'>
+  private readonly number: CachedSvgElement<'text'>
+  private sizes: StageElementSizes | undefined
   size = { width: 0, height: 0 }
-  private readonly animator: Animator
+  private readonly animator: SingleAnimationRunner
 
-  constructor(layer: SvgNode, animator: Animator) {
+  constructor(layer: CachedSvgElement, animator: SingleAnimationRunner) {
     this.animator = animator
     this.group = layer.add('g', 'thing packet').setAll({ role: 'button', tabindex: -1 })
     this.tail = this.group.add('line', 'tail')
@@ -149,7 +149,7 @@ export class PacketRenderer {
     )
   }
 
-  draw(packet: LabeledPacket, sizes: StageSizes, numbered: boolean): void {
+  draw(packet: LabeledPacket, sizes: StageElementSizes, numbered: boolean): void {
     const { model, path, x, y, text, labelOffset, halfSize, isDimmed, isUnderLabel = false } = packet
     this.position = { x, y }
     this.group.moveTo(x + this.dragOffset.x, y + this.dragOffset.y).set('data-back', String(isDimmed))
@@ -178,16 +178,16 @@ export class PacketRenderer {
     this.tail.setAll({ x2: Math.round(ux * length), y2: Math.round(uy * length) })
   }
 
-  private restyle({ model, halfSize, labelOffset }: LabeledPacket, sizes: StageSizes): void {
+  private restyle({ model, halfSize, labelOffset }: LabeledPacket, sizes: StageElementSizes): void {
     if (model.key !== this.model?.key)
-      setElementTarget(this.group.node, { kind: 'message', messageId: model.messageId })
+      setElementStageTarget(this.group.node, { kind: 'message', messageId: model.messageId })
     this.model = model
     this.sizes = sizes
     const [width, height] = [halfSize.x * 2, halfSize.y * 2]
     this.size = { width, height }
     const held = model.heldAt !== undefined
     this.group.show(true).setAll({
-      'aria-label': getAriaLabel(this.group, 'message', model.title),
+      'aria-label': getStageElementAriaLabel(this.group, 'message', model.title),
       'data-tone': model.tone,
       'data-routine': String(model.routine),
       'data-dot': String(labelOffset !== undefined),

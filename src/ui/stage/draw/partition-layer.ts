@@ -1,13 +1,13 @@
 import { select } from 'd3-selection'
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
 import type { StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
-import type { TextSlot } from '../../../view-model/scene/layout/label-slots.ts'
-import { ANIMATION_MS } from '../../../runtime/player/slow-motion.ts'
-import { SvgNode, roundToTenth } from './svg-node.ts'
-import { easedProgress, type Animator } from './animator.ts'
+import type { TextLabelSlot } from '../../../view-model/scene/layout/label-slots.ts'
+import { FAULT_ANIMATION_MS } from '../../../runtime/player/slow-motion.ts'
+import { CachedSvgElement, roundToTenth } from './cached-svg-element.ts'
+import { easedProgress, type SingleAnimationRunner } from './animator.ts'
 
 /** A partition first draws its crack, then tints the sides. Healing reverses this and leaves a scar for `SCAR_MS`. */
-const { crack: CRACK_MS, cut: OPENING_MS } = ANIMATION_MS
+const { crack: CRACK_MS, cut: OPENING_MS } = FAULT_ANIMATION_MS
 const SCAR_MS = 1000
 
 const toPath = (points: readonly Point[]): string =>
@@ -15,13 +15,13 @@ const toPath = (points: readonly Point[]): string =>
 
 /** Draws a network partition: a tinted area for each side, and the cracks between them. */
 export class PartitionLayer {
-  private readonly sides: SvgNode
-  private readonly cracks: SvgNode
+  private readonly sides: CachedSvgElement
+  private readonly cracks: CachedSvgElement
   private readonly hatchIds: readonly string[]
-  private readonly areaNodes: { tint: SvgNode<'path'>; hatch: SvgNode<'path'> }[] = []
-  private readonly crackNodes: { band: SvgNode<'path'>; crack: SvgNode<'path'> }[] = []
-  private readonly label: SvgNode<'text'>
-  private readonly animator: Animator
+  private readonly areaNodes: { tint: CachedSvgElement<'path'>; hatch: CachedSvgElement<'path'> }[] = []
+  private readonly crackNodes: { band: CachedSvgElement<'path'>; crack: CachedSvgElement<'path'> }[] = []
+  private readonly label: CachedSvgElement<'text'>
+  private readonly animator: SingleAnimationRunner
   private elapsedMs = 0
   /** True while the crack is still spreading. Messages are not yet shown as blocked. */
   isSpreading = false
@@ -29,9 +29,13 @@ export class PartitionLayer {
 
   /** `sides` is the bottom layer and `cracks` is above the links. `hatchIds` are the ids of the two hatch patterns. */
   constructor(
-    { sides, cracks, labels }: { readonly sides: SvgNode; readonly cracks: SvgNode; readonly labels: SvgNode },
+    {
+      sides,
+      cracks,
+      labels,
+    }: { readonly sides: CachedSvgElement; readonly cracks: CachedSvgElement; readonly labels: CachedSvgElement },
     hatchIds: readonly string[],
-    animator: Animator,
+    animator: SingleAnimationRunner,
   ) {
     this.sides = sides
     this.cracks = cracks
@@ -65,7 +69,7 @@ export class PartitionLayer {
     )
   }
 
-  drawLabel(text: string, slot: TextSlot | undefined): void {
+  drawLabel(text: string, slot: TextLabelSlot | undefined): void {
     this.label.show(text !== '' && slot !== undefined)
     if (slot)
       this.label.setAll({ x: roundToTenth(slot.x), y: roundToTenth(slot.y), 'text-anchor': slot.anchor }).setText(text)

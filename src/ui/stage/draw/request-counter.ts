@@ -1,18 +1,18 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import { lerpPoint } from '../../../view-model/scene/layout/geometry.ts'
-import type { StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
+import type { StageElementSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
 import type { LinkModel } from '../../../view-model/scene/link-model.ts'
 import type { NodePositions } from '../../../view-model/scene/link-geometry.ts'
-import { SvgNode, roundToTenth } from './svg-node.ts'
+import { CachedSvgElement, roundToTenth } from './cached-svg-element.ts'
 import { textWidth } from './text-measure.ts'
 import { strings } from './strings.ts'
 
 /** Shows a request count on each client's link while playback is too fast to see individual messages. */
-export class RequestCounter {
-  private readonly layer: SvgNode
+export class RequestCountLabels {
+  private readonly layer: CachedSvgElement
   private readonly labels = new Map<NodeId, CounterLabel>()
 
-  constructor(layer: SvgNode) {
+  constructor(layer: CachedSvgElement) {
     this.layer = layer
   }
 
@@ -21,7 +21,7 @@ export class RequestCounter {
     callers: readonly NodeId[] | undefined,
     links: readonly LinkModel[],
     positions: NodePositions,
-    sizes: StageSizes,
+    sizes: StageElementSizes,
   ): void {
     if (!callers) {
       for (const label of this.labels.values()) label.reset()
@@ -42,11 +42,11 @@ export class RequestCounter {
 
 class CounterLabel {
   count = 0
-  private readonly group: SvgNode<'g'>
-  private readonly background: SvgNode<'rect'>
-  private readonly text: SvgNode<'text'>
+  private readonly group: CachedSvgElement<'g'>
+  private readonly background: CachedSvgElement<'rect'>
+  private readonly text: CachedSvgElement<'text'>
 
-  constructor(layer: SvgNode) {
+  constructor(layer: CachedSvgElement) {
     // Screen readers get the requests from the timeline and the inspector.
     this.group = layer.add('g', 'tally').set('aria-hidden', 'true').show(false)
     this.background = this.group.add('rect', 'ground')
@@ -58,7 +58,7 @@ class CounterLabel {
     this.group.show(false)
   }
 
-  draw({ x, y }: { readonly x: number; readonly y: number }, { pill }: StageSizes): void {
+  draw({ x, y }: { readonly x: number; readonly y: number }, { pill }: StageElementSizes): void {
     const text = strings.times({ count: this.count })
     const [width, height] = [textWidth(text, pill) + pill * 1.6, pill * 1.9]
     this.group.show(this.count > 1).moveTo(x, y)

@@ -1,7 +1,7 @@
-import { LABEL_FONT_PX, type StageBox } from '../../../view-model/scene/layout/stage-sizes.ts'
+import { LABEL_FONT_PX, type StageViewport } from '../../../view-model/scene/layout/stage-sizes.ts'
 import { clearTextWidthCache } from './text-measure.ts'
 
-function measureStage(svg: SVGSVGElement): StageBox | undefined {
+function measureStage(svg: SVGSVGElement): StageViewport | undefined {
   const { width, height } = svg.getBoundingClientRect()
   if (width === 0 || height === 0) return undefined
   const style = getComputedStyle(svg)
@@ -18,7 +18,7 @@ function measureStage(svg: SVGSVGElement): StageBox | undefined {
 }
 
 /** Calls `onResize` immediately, on each size change, and after fonts load (which changes text widths). */
-export function observeStageSize(svg: SVGSVGElement, onResize: (box: StageBox) => void) {
+export function observeStageSize(svg: SVGSVGElement, onResize: (box: StageViewport) => void) {
   let lastJson = ''
   const measure = () => {
     const box = measureStage(svg)

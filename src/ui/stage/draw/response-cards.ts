@@ -1,26 +1,26 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { getLastResponses, type LastResponse } from '../../../view-model/scene/last-responses.ts'
-import { joinWithCommas } from '../../../view-model/scene/display-names.ts'
-import { findResponseSlot, type ResponseCardSize } from '../../../view-model/scene/layout/response-slots.ts'
+import { getLastResponses, type LastClientResponse } from '../../../view-model/scene/last-responses.ts'
+import { joinWithCommas } from '../../../view-model/scene/format-names-and-times.ts'
+import { findResponseCardSlot, type ResponseCardSize } from '../../../view-model/scene/layout/response-card-slots.ts'
 import type { Rect } from '../../../view-model/scene/layout/geometry.ts'
-import type { Occupancy } from '../../../view-model/scene/layout/occupancy.ts'
+import type { OccupiedStageArea } from '../../../view-model/scene/layout/occupied-areas.ts'
 import type { StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
-import type { StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
+import type { StageElementSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
 import { LINE_HEIGHT } from '../../../view-model/scene/layout/label-slots.ts'
-import type { SceneNode } from '../../../view-model/scene/scene.ts'
-import { SvgNode, roundToTenth } from './svg-node.ts'
+import type { SceneNode } from '../../../view-model/scene/build-stage-scene.ts'
+import { CachedSvgElement, roundToTenth } from './cached-svg-element.ts'
 import type { StageRenderer } from './stage-renderer.ts'
 import type { LinkRenderer } from './link-layer.ts'
 import { textWidth } from './text-measure.ts'
 import type { StageFrame } from './frame-diff.ts'
-import { getCardConnectorPath } from './card-connector.ts'
+import { getClientToCardPath } from './client-card-connector.ts'
 import { strings } from './strings.ts'
 import { wrapText } from './wrap-text.ts'
 
 /** Shows each client's last response on a card beside it, if the card fits. */
 export function addResponseCards(renderer: StageRenderer): void {
   const cards = new Map<NodeId, ResponseCard>()
-  let last: { readonly inputs: readonly unknown[]; readonly covered: readonly Occupancy[] } | undefined
+  let last: { readonly inputs: readonly unknown[]; readonly covered: readonly OccupiedStageArea[] } | undefined
   renderer.addDrawHook((nodes, layout, occupied, frame) => {
     const inputs = [frame.world, frame.hidden, layout, renderer.layoutController.positions, occupied.length]
     if (last?.inputs.every((value, i) => value === inputs[i])) return last.covered
@@ -42,7 +42,7 @@ export function addResponseCards(renderer: StageRenderer): void {
 function getVisibleResponses(
   { world, trace, plan, hidden }: StageFrame,
   { sizes }: StageLayout,
-  occupied: readonly Occupancy[],
+  occupied: readonly OccupiedStageArea[],
 ) {
   if (sizes.crowded || (hidden?.size ?? 0) > 0) return []
   const hasReceipt = (client: NodeId) => occupied.some(({ kind, nodeId }) => kind === 'receipt' && nodeId === client)
@@ -56,17 +56,17 @@ interface CardShape extends ResponseCardSize {
 }
 
 interface PlacedCard {
-  readonly response: LastResponse
+  readonly response: LastClientResponse
   readonly shape: CardShape
   readonly rect: Rect
   readonly owner: SceneNode
 }
 
 function placeCards(
-  responses: readonly LastResponse[],
+  responses: readonly LastClientResponse[],
   nodes: readonly SceneNode[],
   layout: StageLayout,
-  occupied: readonly Occupancy[],
+  occupied: readonly OccupiedStageArea[],
   links: readonly LinkRenderer[],
 ): ReadonlyMap<NodeId, PlacedCard> {
   const positions = nodes.map(({ model: { id, client }, x, y }) => ({ id, client, x, y }))
@@ -80,7 +80,7 @@ function placeCards(
     if (!owner) continue
     // Avoid the lines to all servers, not only the current one, so that the card does not jump around.
     const lines = [...serverLinks, ...servers.map((server) => [owner, server] as const)]
-    const found = findResponseSlot(response.client, shapes, positions, { occupied: taken, links: lines }, layout)
+    const found = findResponseCardSlot(response.client, shapes, positions, { occupied: taken, links: lines }, layout)
     if (!found) continue
     placed.set(response.client, { response, shape: found.card, rect: found.slot, owner })
     taken.push(found.slot)
@@ -97,7 +97,10 @@ const LINE_COST = 0.3
 const MAX_CHARS = 70
 
 /** Returns the possible card layouts, from the most complete to the smallest. None truncates the text. */
-function getCardShapes({ text: request, detail, isOk }: LastResponse, { small }: StageSizes): readonly CardShape[] {
+function getCardShapes(
+  { text: request, detail, isOk }: LastClientResponse,
+  { small }: StageElementSizes,
+): readonly CardShape[] {
   // Some platforms round each character's width up to whole pixels.
   const measure = (line: string): number => line.length * Math.ceil(textWidth('0', small, 'mono'))
   // Keep a key on the same line as its value.
@@ -125,13 +128,13 @@ function getCardShapes({ text: request, detail, isOk }: LastResponse, { small }:
 }
 
 class ResponseCard {
-  private readonly group: SvgNode<'g'>
-  private readonly connector: SvgNode<'path'>
-  private readonly paper: SvgNode<'rect'>
-  private readonly lines: readonly SvgNode<'text'>[]
-  private readonly detail: SvgNode<'text'>
+  private readonly group: CachedSvgElement<'g'>
+  private readonly connector: CachedSvgElement<'path'>
+  private readonly paper: CachedSvgElement<'rect'>
+  private readonly lines: readonly CachedSvgElement<'text'>[]
+  private readonly detail: CachedSvgElement<'text'>
 
-  constructor(layer: SvgNode) {
+  constructor(layer: CachedSvgElement) {
     this.group = layer.add('g', 'reply').set('role', 'img')
     this.connector = this.group.add('path', 'tether')
     this.paper = this.group.add('rect', 'paper').set('rx', 6)
@@ -139,7 +142,7 @@ class ResponseCard {
     this.detail = this.group.addLazy('text', 'reply-by')
   }
 
-  draw(placed: PlacedCard | undefined, sizes: StageSizes): void {
+  draw(placed: PlacedCard | undefined, sizes: StageElementSizes): void {
     this.group.show(placed !== undefined)
     if (!placed) return
     const { response, shape, rect, owner } = placed
@@ -147,9 +150,9 @@ class ResponseCard {
     const summary = joinWithCommas([response.text, response.detail].filter((value) => value !== ''))
     this.group.moveTo(rect.left, rect.top).set('data-given', String(response.isOk))
     this.group.set('aria-label', strings.lastResponse({ client: owner.model.name, answer: summary }))
-    this.connector.set('d', getCardConnectorPath(owner, rect, sizes))
+    this.connector.set('d', getClientToCardPath(owner, rect, sizes))
     this.paper.setAll({ width: roundToTenth(shape.x), height: roundToTenth(shape.y) })
-    const put = (text: SvgNode<'text'>, line: number, content = ''): void => {
+    const put = (text: CachedSvgElement<'text'>, line: number, content = ''): void => {
       const y = small * (PADDING_EM.y + LINE_HEIGHT * (line + 0.5) + 0.35)
       text
         .show(content !== '')

@@ -4,44 +4,44 @@ import type { Point } from '../../../view-model/scene/layout/geometry.ts'
 import type { StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
 import { messageIdToKey } from '../../../view-model/scene/packet-model.ts'
 import { placePacketLabels, placeUndeliveredMarkers } from '../../../view-model/scene/packet-labels.ts'
-import { discOccupancy, type Occupancy } from '../../../view-model/scene/layout/occupancy.ts'
+import { circularOccupiedArea, type OccupiedStageArea } from '../../../view-model/scene/layout/occupied-areas.ts'
 import { getTextSlotRect } from '../../../view-model/scene/layout/node-slots.ts'
-import type { StageBox, StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
+import type { StageViewport, StageElementSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
 import {
-  buildScene,
-  type StageFocus,
-  type Scene,
+  buildStageScene,
+  type StageSpotlight,
+  type StageScene,
   type SceneNode,
   type ScenePacket,
-} from '../../../view-model/scene/scene.ts'
-import { getCoveredNodes } from '../../../view-model/scene/visibility.ts'
-import { LayoutController } from './layout-controller.ts'
-import { SvgNode } from './svg-node.ts'
+} from '../../../view-model/scene/build-stage-scene.ts'
+import { getNodesWithHiddenState } from '../../../view-model/scene/scenario-hidden-nodes.ts'
+import { NodeLayoutController } from './layout-controller.ts'
+import { CachedSvgElement } from './cached-svg-element.ts'
 import { PartitionLayer } from './partition-layer.ts'
-import { MenuButton } from '../input/menu-button.ts'
+import { StageContextMenuButton } from '../input/menu-button.ts'
 import { addHatchPatterns } from './partition-layer.ts'
 import { LinkLayer } from './link-layer.ts'
-import type { FaultEffects } from './fault-effects.ts'
+import type { FaultAnimations } from './fault-effects.ts'
 import { UndeliveredMarkers } from './undelivered-markers.ts'
 import { textWidth } from './text-measure.ts'
-import { Animator, type FrameClock } from './animator.ts'
-import { MIN_VISIBLE_FRAMES, diffFrames, type FrameDiff, type StageFrame } from './frame-diff.ts'
+import { SingleAnimationRunner, type AnimationFrameClock } from './animator.ts'
+import { MIN_MESSAGE_FLIGHT_FRAMES, diffStageFrames, type StageFrameDiff, type StageFrame } from './frame-diff.ts'
 import { NodeLayer } from './node-layer.ts'
 import { PacketLayer } from './packet-layer.ts'
-import { ReceiptLayer } from './receipt-layer.ts'
-import { RegionLayer } from './region-layer.ts'
-import { OverlayLayer } from './overlay-layer.ts'
-import { RequestCounter } from './request-counter.ts'
+import { WriteReceiptLayer } from './write-receipt-layer.ts'
+import { RegionLabelLayer } from './region-label-layer.ts'
+import { ProtocolOverlayLayer } from './overlay-layer.ts'
+import { RequestCountLabels } from './request-counter.ts'
 import { NodeGroupLayer } from './node-groups.ts'
-import { Highlighter } from '../input/highlighter.ts'
+import { StageTargetHighlighter } from '../input/highlighter.ts'
 
 /** An extra drawing step. Draws outside the `occupied` areas and returns the areas that it covers. */
 type DrawHook = (
   nodes: readonly SceneNode[],
   layout: StageLayout,
-  occupied: readonly Occupancy[],
+  occupied: readonly OccupiedStageArea[],
   frame: StageFrame,
-) => readonly Occupancy[]
+) => readonly OccupiedStageArea[]
 
 /** Maximum speed of a flung message, in pixels per millisecond. */
 const MAX_FLING_SPEED = 0.7
@@ -49,42 +49,42 @@ const MAX_FLING_SPEED = 0.7
 /** Renders the SVG stage: creates its layers from bottom to top and draws each frame on them. */
 export class StageRenderer {
   readonly links: LinkLayer
-  readonly highlighter: Highlighter
-  readonly layoutController: LayoutController
+  readonly highlighter: StageTargetHighlighter
+  readonly layoutController: NodeLayoutController
   /** The line that the user is drawing across links. */
-  readonly stroke: SvgNode<'polyline'>
+  readonly stroke: CachedSvgElement<'polyline'>
   /** Animations for crashes and cuts. Loaded after the first paint. */
-  faultEffects: FaultEffects | undefined
-  readonly linkLayer: SvgNode<'g'>
-  readonly crownLayer: SvgNode<'g'>
-  readonly conflictLayer: SvgNode<'g'>
-  readonly receiptLayer: SvgNode<'g'>
-  readonly calloutLayer: SvgNode<'g'>
-  readonly createAnimator: () => Animator
+  faultEffects: FaultAnimations | undefined
+  readonly linkLayer: CachedSvgElement<'g'>
+  readonly crownLayer: CachedSvgElement<'g'>
+  readonly conflictLayer: CachedSvgElement<'g'>
+  readonly receiptLayer: CachedSvgElement<'g'>
+  readonly calloutLayer: CachedSvgElement<'g'>
+  readonly createAnimator: () => SingleAnimationRunner
   private readonly svg: SVGSVGElement
   private readonly nodes: NodeLayer
   private readonly packets: PacketLayer
   private readonly undelivered: UndeliveredMarkers
-  private readonly requestCounter: RequestCounter
+  private readonly requestCounter: RequestCountLabels
   private readonly nodeGroups: NodeGroupLayer
-  private readonly protocolOverlay: OverlayLayer
-  private readonly receipts: ReceiptLayer
-  private readonly regions: RegionLayer
+  private readonly protocolOverlay: ProtocolOverlayLayer
+  private readonly receipts: WriteReceiptLayer
+  private readonly regions: RegionLabelLayer
   private readonly partition: PartitionLayer
   private readonly isMotionReduced: () => boolean
   private frame: StageFrame | undefined
   /** Simulated time between the last two frames during playback. */
   private elapsedUs: Micros = 0
-  private captionFocus: StageFocus | undefined
-  private hoverFocus: StageFocus | undefined
-  private sizes: StageSizes | undefined
+  private captionFocus: StageSpotlight | undefined
+  private hoverFocus: StageSpotlight | undefined
+  private sizes: StageElementSizes | undefined
   private readonly drawHooks: DrawHook[] = []
 
-  constructor(svg: SVGSVGElement, isMotionReduced: () => boolean, clock?: FrameClock) {
+  constructor(svg: SVGSVGElement, isMotionReduced: () => boolean, clock?: AnimationFrameClock) {
     this.svg = svg
     this.isMotionReduced = isMotionReduced
-    const layer = (name: string): SvgNode<'g'> => {
-      const group = new SvgNode('g', name)
+    const layer = (name: string): CachedSvgElement<'g'> => {
+      const group = new CachedSvgElement('g', name)
       svg.append(group.node)
       return group
     }
@@ -97,13 +97,13 @@ export class StageRenderer {
       layer('threads'),
       layer('regions'),
     ]
-    this.createAnimator = () => new Animator(isMotionReduced, clock)
+    this.createAnimator = () => new SingleAnimationRunner(isMotionReduced, clock)
     this.links = new LinkLayer(linkLayer, icons)
     this.linkLayer = linkLayer
     this.conflictLayer = conflictLayer
-    this.regions = new RegionLayer(regions)
+    this.regions = new RegionLabelLayer(regions)
     this.nodeGroups = new NodeGroupLayer(groupLayer)
-    this.protocolOverlay = new OverlayLayer(layer('picture'))
+    this.protocolOverlay = new ProtocolOverlayLayer(layer('picture'))
     this.packets = new PacketLayer(layer('packets'), this.createAnimator)
     const nodeLabels = layer('under')
     this.nodes = new NodeLayer(layer('nodes'), nodeLabels, this.createAnimator)
@@ -114,22 +114,22 @@ export class StageRenderer {
       this.createAnimator(),
     )
     this.receiptLayer = layer('receipts')
-    this.receipts = new ReceiptLayer(this.receiptLayer, this.createAnimator)
+    this.receipts = new WriteReceiptLayer(this.receiptLayer, this.createAnimator)
     this.undelivered = new UndeliveredMarkers(layer('ends'))
-    this.requestCounter = new RequestCounter(layer('tallies'))
+    this.requestCounter = new RequestCountLabels(layer('tallies'))
     this.calloutLayer = layer('calls')
     const overlay = layer('overlay')
     this.stroke = overlay.add('polyline', 'stroke').show(false)
-    this.layoutController = new LayoutController(
+    this.layoutController = new NodeLayoutController(
       this.partition,
       this.createAnimator(),
       () => this.paint(),
       () => this.frame && this.draw(this.frame),
     )
     const { nodes, packets, links, regions: regionLayer } = this
-    this.highlighter = new Highlighter(
+    this.highlighter = new StageTargetHighlighter(
       { nodes, packets, links, regions: regionLayer },
-      new MenuButton(overlay),
+      new StageContextMenuButton(overlay),
       this.layoutController,
     )
     this.partition.onCrackComplete = () => this.paint()
@@ -141,14 +141,14 @@ export class StageRenderer {
     this.layoutController.dispose()
   }
 
-  resize(box: StageBox): void {
+  resize(box: StageViewport): void {
     this.layoutController.resize(box)
     if (this.frame) this.draw(this.frame)
   }
 
   draw(input: StageFrame): void {
-    const frame = { ...input, hidden: getCoveredNodes(input.plan) ?? input.hidden }
-    const diff = diffFrames(frame, this.frame)
+    const frame = { ...input, hidden: getNodesWithHiddenState(input.plan) ?? input.hidden }
+    const diff = diffStageFrames(frame, this.frame)
     this.frame = frame
     this.elapsedUs = diff.elapsedUs
     this.layoutController.update(frame.world, frame.plan, frame.overlay !== undefined, diff.isLive)
@@ -167,7 +167,7 @@ export class StageRenderer {
   }
 
   /** Sets the elements that the caption refers to, and dims everything else. */
-  setFocus(focus: StageFocus | undefined): void {
+  setFocus(focus: StageSpotlight | undefined): void {
     if (JSON.stringify(focus) === JSON.stringify(this.captionFocus)) return
     this.captionFocus = focus
     this.paint()
@@ -180,7 +180,7 @@ export class StageRenderer {
     this.paint()
   }
 
-  private get focus(): StageFocus | undefined {
+  private get focus(): StageSpotlight | undefined {
     return this.hoverFocus ?? this.captionFocus
   }
 
@@ -191,19 +191,19 @@ export class StageRenderer {
   }
 
   /** Repaints the current frame. `diff` is given only for a new frame. */
-  paint(diff?: FrameDiff): void {
+  paint(diff?: StageFrameDiff): void {
     const { frame } = this
     const { layout, positions } = this.layoutController
     if (!frame || !layout) return
     const { sizes } = layout
     if (sizes !== this.sizes) this.applySizes(sizes)
-    const scene = buildScene({ ...frame, focus: this.focus, layout, positions, motion: !this.isMotionReduced() })
+    const scene = buildStageScene({ ...frame, focus: this.focus, layout, positions, motion: !this.isMotionReduced() })
     const { partitionLabel, partitionLabelSlot } = scene
     const occupied = [
       ...this.nodes.draw(scene.nodes, layout, diff, [
         ...layout.regionLabels.map(({ rect }) => rect),
         ...(partitionLabelSlot && partitionLabel ? [getTextSlotRect(partitionLabelSlot, sizes)] : []),
-        ...scene.groups.flatMap(({ dots }) => dots.map((dot) => discOccupancy(dot, 6 * sizes.unit))),
+        ...scene.groups.flatMap(({ dots }) => dots.map((dot) => circularOccupiedArea(dot, 6 * sizes.unit))),
       ]),
     ]
     this.faultEffects?.draw(scene, frame, this.layoutController, diff?.isLive ?? false)
@@ -219,10 +219,16 @@ export class StageRenderer {
     this.highlighter.updateMenuButton()
   }
 
-  private drawTraffic(scene: Scene, layout: StageLayout, reserved: readonly Occupancy[], diff?: FrameDiff): void {
+  private drawTraffic(
+    scene: StageScene,
+    layout: StageLayout,
+    reserved: readonly OccupiedStageArea[],
+    diff?: StageFrameDiff,
+  ): void {
     const { sizes } = layout
     const isFalling = (key: string) => (diff?.isLive ?? false) && scene.markers.some((marker) => marker.key === key)
-    const isVisible = ({ model }: ScenePacket) => model.arrivesAt - model.sentAt >= MIN_VISIBLE_FRAMES * this.elapsedUs
+    const isVisible = ({ model }: ScenePacket) =>
+      model.arrivesAt - model.sentAt >= MIN_MESSAGE_FLIGHT_FRAMES * this.elapsedUs
     const { markers, occupied } = placeUndeliveredMarkers(scene.markers, reserved, layout, textWidth)
     const packets = placePacketLabels(
       scene.packets.filter(isVisible),
@@ -244,7 +250,7 @@ export class StageRenderer {
   }
 
   /** Passes the sizes to CSS, so that stroke widths scale with the discs. */
-  private applySizes(sizes: StageSizes): void {
+  private applySizes(sizes: StageElementSizes): void {
     this.sizes = sizes
     this.svg.style.setProperty('--u', String(sizes.unit))
     this.svg.style.setProperty('--small', `${sizes.small}px`)

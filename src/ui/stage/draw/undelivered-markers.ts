@@ -1,31 +1,31 @@
-import type { StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
-import { getMarkerScale, type PlacedMarker } from '../../../view-model/scene/packet-labels.ts'
-import { SvgNode, roundToTenth } from './svg-node.ts'
+import type { StageElementSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
+import { getUndeliveredMarkerScale, type PlacedUndeliveredMarker } from '../../../view-model/scene/packet-labels.ts'
+import { CachedSvgElement, roundToTenth } from './cached-svg-element.ts'
 import { undeliveredGlyphs } from './glyphs.ts'
 
 /** Draws markers that show where and why messages were lost, with a pool of reusable elements. */
 export class UndeliveredMarkers {
-  private readonly layer: SvgNode
+  private readonly layer: CachedSvgElement
   private readonly renderers: MarkerRenderer[] = []
 
-  constructor(layer: SvgNode) {
+  constructor(layer: CachedSvgElement) {
     this.layer = layer
   }
 
-  draw(markers: readonly PlacedMarker[], sizes: StageSizes): void {
+  draw(markers: readonly PlacedUndeliveredMarker[], sizes: StageElementSizes): void {
     while (this.renderers.length < markers.length) this.renderers.push(new MarkerRenderer(this.layer))
     for (const [i, renderer] of this.renderers.entries()) renderer.draw(markers[i], sizes)
   }
 }
 
 class MarkerRenderer {
-  private readonly group: SvgNode<'g'>
-  private readonly icon: SvgNode<'g'>
-  private readonly outline: SvgNode<'path'>
-  private readonly stroke: SvgNode<'path'>
-  private readonly text: SvgNode<'text'>
+  private readonly group: CachedSvgElement<'g'>
+  private readonly icon: CachedSvgElement<'g'>
+  private readonly outline: CachedSvgElement<'path'>
+  private readonly stroke: CachedSvgElement<'path'>
+  private readonly text: CachedSvgElement<'text'>
 
-  constructor(layer: SvgNode) {
+  constructor(layer: CachedSvgElement) {
     this.group = layer.add('g', 'end').set('role', 'img')
     this.icon = this.group.add('g', 'sign')
     this.outline = this.icon.add('path', 'rim')
@@ -33,13 +33,13 @@ class MarkerRenderer {
     this.text = this.group.add('text', 'word')
   }
 
-  draw(marker: PlacedMarker | undefined, sizes: StageSizes): void {
+  draw(marker: PlacedUndeliveredMarker | undefined, sizes: StageElementSizes): void {
     this.group.show(marker !== undefined)
     if (!marker) return
     this.group.moveTo(marker.x, marker.y).setAll({ 'aria-label': marker.title, 'data-why': marker.reason })
     this.group.set('opacity', Math.round(marker.opacity * 20) / 20)
     const { outline, symbol } = undeliveredGlyphs[marker.reason]
-    this.icon.set('transform', `scale(${roundToTenth(getMarkerScale(sizes))})`)
+    this.icon.set('transform', `scale(${roundToTenth(getUndeliveredMarkerScale(sizes))})`)
     this.outline.set('d', outline)
     this.stroke.set('d', symbol)
     this.text

@@ -1,9 +1,9 @@
 import type { UntimedIntervention, Player } from '../../../runtime/player/player.ts'
-import type { StageTarget } from '../../state/stage-target.ts'
+import type { StageClickTarget } from '../../state/stage-target.ts'
 import type { StageRenderer } from '../draw/stage-renderer.ts'
-import { createFaultGestures, type GestureHandlers } from '../input/gestures.ts'
-import { attachKeyboardInput } from '../input/keyboard.ts'
-import { attachPointerInput } from '../input/pointer.ts'
+import { createFaultGestures, type StageGestureHandlers } from '../input/gestures.ts'
+import { attachStageKeyboardInput } from '../input/keyboard.ts'
+import { attachStagePointerInput } from '../input/pointer.ts'
 
 /** A touch that is held this long draws instead of scrolling. */
 const HOLD_TO_DRAW_MS = 200
@@ -19,10 +19,10 @@ export function attachFigureInput(
   apply: (...interventions: readonly UntimedIntervention[]) => void,
 ): () => void {
   const faultGestures = createFaultGestures(player, apply)
-  const toggle = (target: StageTarget | null): void => (target ? faultGestures.toggleFault(target) : undefined)
-  const isDown = (target: StageTarget | null): boolean =>
+  const toggle = (target: StageClickTarget | null): void => (target ? faultGestures.toggleFault(target) : undefined)
+  const isDown = (target: StageClickTarget | null): boolean =>
     target?.kind === 'node' && player.world().nodes.some(({ state }) => state.id === target.id && state.up === 'down')
-  const handlers: GestureHandlers = {
+  const handlers: StageGestureHandlers = {
     ...faultGestures,
     openMenu: toggle,
     // A tap only restarts a crashed server. Crashing one takes a long press, as in the app.
@@ -33,8 +33,8 @@ export function attachFigureInput(
   }
   renderer.highlighter.setTabStop(undefined)
   const cleanups = [
-    attachPointerInput(svg, renderer, handlers),
-    attachKeyboardInput(svg, renderer, handlers),
+    attachStagePointerInput(svg, renderer, handlers),
+    attachStageKeyboardInput(svg, renderer, handlers),
     preventScrollAfterHold(svg),
   ]
   return () => cleanups.forEach((cleanup) => cleanup())

@@ -1,13 +1,13 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { UntimedIntervention, Player } from '../../../runtime/player/player.ts'
 import { addResponseCards } from '../draw/response-cards.ts'
-import { FaultEffects } from '../draw/fault-effects.ts'
+import { FaultAnimations } from '../draw/fault-effects.ts'
 import { attachConflictLine } from '../draw/conflict-line.ts'
 import { bindStageToPlayer } from '../bind-player.ts'
 import { attachFigureInput } from './figure-input.ts'
 import '../stage.css'
 
-export interface FigureOptions {
+export interface FigureCallbacks {
   /** Called with the interventions of each gesture, and must apply them to the player. Omit for a read-only figure. */
   readonly onIntervene?: ((...interventions: readonly UntimedIntervention[]) => void) | undefined
   readonly onError: (error: unknown) => void
@@ -27,12 +27,12 @@ export interface MountedFigure {
 export function mountFigure(
   svg: SVGSVGElement,
   player: Player,
-  { onIntervene, onError }: FigureOptions,
+  { onIntervene, onError }: FigureCallbacks,
 ): MountedFigure {
   svg.dataset['figure'] = onIntervene ? 'touched' : 'seen'
   const binding = bindStageToPlayer(svg, player, onError)
   const { renderer } = binding
-  renderer.faultEffects = new FaultEffects(renderer)
+  renderer.faultEffects = new FaultAnimations(renderer)
   addResponseCards(renderer)
   const cleanups = [binding.dispose, attachConflictLine(renderer, player, false)]
   if (onIntervene) cleanups.push(attachFigureInput(svg, renderer, player, onIntervene))

@@ -1,39 +1,41 @@
 import type { Player } from '../../../runtime/player/player.ts'
 import type { StageRenderer } from '../draw/stage-renderer.ts'
-import { intervene } from '../../state/intervene.ts'
+import { applyUserInterventions } from '../../state/intervene.ts'
 import { inspectNode } from '../../state/inspector-actions.ts'
-import { useUi } from '../../state/ui-store.ts'
-import { deactivateTool, applyActiveTool } from '../tools/active-tool.ts'
-import { createFaultGestures, type GestureHandlers } from './gestures.ts'
-import { attachKeyboardInput } from './keyboard.ts'
-import { markToolTargets } from '../tools/target-markers.ts'
-import { attachPointerInput } from './pointer.ts'
+import { useUiStore } from '../../state/ui-store.ts'
+import { deactivateFaultTool, applyActiveFaultTool } from '../tools/active-tool.ts'
+import { createFaultGestures, type StageGestureHandlers } from './gestures.ts'
+import { attachStageKeyboardInput } from './keyboard.ts'
+import { highlightFaultToolTargets } from '../tools/target-markers.ts'
+import { attachStagePointerInput } from './pointer.ts'
 
 /** Attaches pointer and keyboard input to the stage. Loaded after the first paint. Returns a cleanup function. */
 export function attachStageInput(svg: SVGSVGElement, renderer: StageRenderer, player: Player): () => void {
   const handlers = createAppGestures(player)
   const cleanups = [
-    attachPointerInput(svg, renderer, handlers),
-    attachKeyboardInput(svg, renderer, handlers),
-    markToolTargets(svg, renderer, player),
+    attachStagePointerInput(svg, renderer, handlers),
+    attachStageKeyboardInput(svg, renderer, handlers),
+    highlightFaultToolTargets(svg, renderer, player),
   ]
   return () => {
     for (const cleanup of cleanups) cleanup()
   }
 }
 
-function createAppGestures(player: Player): GestureHandlers {
-  const faultGestures = createFaultGestures(player, (...interventions) => intervene(player, ...interventions))
+function createAppGestures(player: Player): StageGestureHandlers {
+  const faultGestures = createFaultGestures(player, (...interventions) =>
+    applyUserInterventions(player, ...interventions),
+  )
   return {
     ...faultGestures,
-    openMenu: (target, pointer) => useUi.getState().openMenu(target, pointer),
-    select: (target) => (target?.kind === 'node' ? inspectNode(target.id) : useUi.getState().select(target)),
-    applyTool: (target, pointer) => applyActiveTool(player, target, pointer),
-    extendsStrokes: () => useUi.getState().onboardingStep === 'stage',
-    getActiveTool: () => useUi.getState().tool,
+    openMenu: (target, pointer) => useUiStore.getState().openMenu(target, pointer),
+    select: (target) => (target?.kind === 'node' ? inspectNode(target.id) : useUiStore.getState().select(target)),
+    applyTool: (target, pointer) => applyActiveFaultTool(player, target, pointer),
+    extendsStrokes: () => useUiStore.getState().onboardingStep === 'stage',
+    getActiveTool: () => useUiStore.getState().tool,
     applyStroke(stroke) {
       faultGestures.applyStroke(stroke)
-      deactivateTool(player)
+      deactivateFaultTool(player)
     },
   }
 }

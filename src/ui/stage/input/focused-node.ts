@@ -1,12 +1,12 @@
-import { useUi } from '../../state/ui-store.ts'
-import type { StageTarget } from '../../state/stage-target.ts'
-import { getElementTarget } from './hit-test.ts'
+import { useUiStore } from '../../state/ui-store.ts'
+import type { StageClickTarget } from '../../state/stage-target.ts'
+import { getElementStageTarget } from './element-target-map.ts'
 
-type NodeTarget = Extract<StageTarget, { kind: 'node' }>
+type NodeTarget = Extract<StageClickTarget, { kind: 'node' }>
 
 export function getFocusedOrSelectedNode(): NodeTarget | undefined {
-  const focused = document.activeElement && getElementTarget(document.activeElement)
+  const focused = document.activeElement && getElementStageTarget(document.activeElement)
   if (focused?.kind === 'node') return focused
-  const { selection } = useUi.getState()
+  const { selection } = useUiStore.getState()
   return selection?.kind === 'node' ? selection : undefined
 }

@@ -1,55 +1,56 @@
 import type { MessageId } from '../../../core/engine/trace.ts'
 import type { UntimedIntervention, Player } from '../../../runtime/player/player.ts'
-import { interventionForTool, canApplyTool } from '../tools/fault-tools.ts'
-import type { StageTarget, FaultTool } from '../../state/stage-target.ts'
+import { interventionForTool, canApplyFaultTool } from '../tools/fault-tools.ts'
+import type { StageClickTarget, FaultTool } from '../../state/stage-target.ts'
 import {
   buildMessageDrop,
   findInterceptableMessage,
-  buildRegionToggle,
-  buildLinkToggle,
+  buildRegionIsolationToggle,
+  buildLinkCutOrHeal,
 } from './intervention-builders.ts'
-import { getStrokeInterventions, type FinishedStroke } from './drawn-line.ts'
+import { drawnLineToInterventions, type DrawnCutStroke } from './stroke-to-partition.ts'
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
 
 /** The actions that stage input can trigger, whether by mouse, touch or keyboard. */
-export interface GestureHandlers {
+export interface StageGestureHandlers {
   /** Opens the target's context menu at `pointer`, in viewport pixels. */
-  openMenu(target: StageTarget, pointer: Point): void
-  select(target: StageTarget | null): void
+  openMenu(target: StageClickTarget, pointer: Point): void
+  select(target: StageClickTarget | null): void
   /** Applies the active tool to the target. Returns whether a tool was active. */
-  applyTool(target: StageTarget | undefined, pointer: Point): boolean
+  applyTool(target: StageClickTarget | undefined, pointer: Point): boolean
   /** Whether the target is a server, which a long press can crash or restart. */
-  canKill(target: StageTarget): boolean
+  canKill(target: StageClickTarget): boolean
   /** Whether a drawn line is extended to the edges of the stage, as it is for first-time visitors. */
   extendsStrokes(): boolean
   getActiveTool(): FaultTool | null
   /** Drops a message, cuts or heals a link or region, or crashes or restarts a server. */
-  toggleFault(target: StageTarget): void
-  applyStroke(stroke: FinishedStroke): void
+  toggleFault(target: StageClickTarget): void
+  applyStroke(stroke: DrawnCutStroke): void
 }
 
 /** Creates the fault gestures shared by the app and essay figures. `apply` gets the interventions of one gesture. */
 export function createFaultGestures(
   player: Player,
   apply: (...interventions: readonly UntimedIntervention[]) => void,
-): Pick<GestureHandlers, 'canKill' | 'toggleFault' | 'applyStroke'> {
+): Pick<StageGestureHandlers, 'canKill' | 'toggleFault' | 'applyStroke'> {
   const isInFlight = (messageId: MessageId): boolean =>
     findInterceptableMessage(messageId, player.world()) !== undefined
-  const canKill = (target: StageTarget): boolean => canApplyTool('kill', target, player.world(), player.run().plan)
+  const canKill = (target: StageClickTarget): boolean =>
+    canApplyFaultTool('kill', target, player.world(), player.run().plan)
   return {
     canKill,
     toggleFault(target) {
       // The message may have arrived between press and release.
       if (target.kind === 'message' && isInFlight(target.messageId)) apply(buildMessageDrop(target.messageId))
-      if (target.kind === 'link') apply(buildLinkToggle(target.from, target.to, player.world()))
-      if (target.kind === 'region') apply(buildRegionToggle(target.nodes, player.world()))
+      if (target.kind === 'link') apply(buildLinkCutOrHeal(target.from, target.to, player.world()))
+      if (target.kind === 'region') apply(buildRegionIsolationToggle(target.nodes, player.world()))
       if (target.kind === 'node') {
         const intervention = canKill(target) && interventionForTool('kill', target, player.world())
         if (intervention) apply(intervention)
       }
     },
     applyStroke(stroke) {
-      const interventions = getStrokeInterventions(stroke, player.world(), player.run().plan)
+      const interventions = drawnLineToInterventions(stroke, player.world(), player.run().plan)
       if (interventions.length > 0) apply(...interventions)
     },
   }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import type { Moment } from '../../../core/engine/timeline.ts'
+import type { RunMoment } from '../../../core/engine/timeline.ts'
 import { interventionKinds, isFaultKind, type Intervention } from '../../../core/engine/interventions.ts'
-import type { World } from '../../../core/engine/world.ts'
+import type { World } from '../../../core/engine/world-snapshot-types.ts'
 import { protocol as primaryBackup } from '../../../content/protocols/primary-backup/protocol.ts'
 import { protocol as lockService } from '../../../content/protocols/lock-service/protocol.ts'
 import { protocol as raft } from '../../../content/protocols/raft/protocol.ts'
@@ -10,31 +10,31 @@ import { scenario as e11 } from '../../../content/scenarios/e11-locks-and-fencin
 import { scenario as e3 } from '../../../content/scenarios/e3-write-concern.ts'
 import { scenario as f3 } from '../../../content/scenarios/f3-raft-commit-rule.ts'
 import { getMenuActions } from './get-menu-actions.ts'
-import type { StageTarget } from '../../state/stage-target.ts'
-import { buildInterventionFromForm, type MenuAction } from './actions/menu-action.ts'
-import { buildLinkToggle } from './intervention-builders.ts'
+import type { StageClickTarget } from '../../state/stage-target.ts'
+import { buildInterventionFromForm, type InterventionMenuAction } from './actions/menu-action.ts'
+import { buildLinkCutOrHeal } from './intervention-builders.ts'
 
 const runs = [Run.create(e3, primaryBackup), Run.create(f3, raft)]
 
-function stateAt(run: Run, atMs: number): { readonly moment: Moment; readonly world: World } {
+function stateAt(run: Run, atMs: number): { readonly moment: RunMoment; readonly world: World } {
   run.timeline.advanceTo(atMs * 1000)
   const moment = run.timeline.momentAt(atMs * 1000)
   return { moment, world: run.timeline.worldAt(moment) }
 }
 
-function getTargets(world: World): readonly StageTarget[] {
+function getTargets(world: World): readonly StageClickTarget[] {
   const ids = world.nodes.map(({ state }) => state.id)
   return [
-    ...ids.map((id): StageTarget => ({ kind: 'node', id })),
-    ...world.inFlight.map(({ messageId }): StageTarget => ({ kind: 'message', messageId })),
-    ...ids.slice(1).map((to): StageTarget => ({ kind: 'link', from: ids[0] ?? '', to })),
+    ...ids.map((id): StageClickTarget => ({ kind: 'node', id })),
+    ...world.inFlight.map(({ messageId }): StageClickTarget => ({ kind: 'message', messageId })),
+    ...ids.slice(1).map((to): StageClickTarget => ({ kind: 'link', from: ids[0] ?? '', to })),
   ]
 }
 
-const actionsAt = (run: Run, atMs: number, target: StageTarget): readonly MenuAction[] =>
+const actionsAt = (run: Run, atMs: number, target: StageClickTarget): readonly InterventionMenuAction[] =>
   getMenuActions(target, stateAt(run, atMs).world, run.plan)
 
-const ids = (actions: readonly MenuAction[]) => actions.map(({ id }) => id)
+const ids = (actions: readonly InterventionMenuAction[]) => actions.map(({ id }) => id)
 
 describe('offered menu actions', () => {
   for (const run of runs) {
@@ -70,7 +70,7 @@ test('every fault kind appears in some menu', () => {
 
 describe('getMenuActions', () => {
   const [run] = runs as [Run, Run]
-  const n1: StageTarget = { kind: 'node', id: 'n1' }
+  const n1: StageClickTarget = { kind: 'node', id: 'n1' }
   const after = (intervention: object): Run =>
     run.intervene(stateAt(run, 1000).moment, { atMs: 1000, ...intervention } as Intervention)
 
@@ -90,8 +90,8 @@ describe('getMenuActions', () => {
   })
 
   test('offers a client only its requests, pause and resume', () => {
-    const ana: StageTarget = { kind: 'node', id: 'c1' }
-    const others = (actions: readonly MenuAction[]) => ids(actions).filter((id) => !id.startsWith('op-'))
+    const ana: StageClickTarget = { kind: 'node', id: 'c1' }
+    const others = (actions: readonly InterventionMenuAction[]) => ids(actions).filter((id) => !id.startsWith('op-'))
     expect(others(actionsAt(run, 1000, ana))).toEqual(['pause'])
     expect(others(actionsAt(after({ do: 'pause', node: 'c1' }), 1000, ana))).toEqual(['resume'])
   })
@@ -139,13 +139,13 @@ describe('getMenuActions', () => {
 test('buildLinkToggle cuts a healthy link and heals a cut one', () => {
   const [run] = runs as [Run, Run]
   const { moment, world } = stateAt(run, 1000)
-  expect(buildLinkToggle('n1', 'n2', world)).toEqual({ do: 'cut', from: 'n1', to: 'n2' })
+  expect(buildLinkCutOrHeal('n1', 'n2', world)).toEqual({ do: 'cut', from: 'n1', to: 'n2' })
   const cut = run.intervene(moment, { atMs: 1000, do: 'cut', from: 'n2', to: 'n1' })
-  expect(buildLinkToggle('n1', 'n2', stateAt(cut, 1000).world)).toEqual({ do: 'heal', from: 'n1', to: 'n2' })
+  expect(buildLinkCutOrHeal('n1', 'n2', stateAt(cut, 1000).world)).toEqual({ do: 'heal', from: 'n1', to: 'n2' })
 })
 
 describe('buildInterventionFromForm', () => {
-  const action: MenuAction = {
+  const action: InterventionMenuAction = {
     id: 'a',
     label: 'A…',
     intervention: { do: 'op', client: 'c1', op: 'write' },
@@ -166,7 +166,7 @@ describe('buildInterventionFromForm', () => {
   })
 
   test('clamps numbers and uses the default for invalid input', () => {
-    const slow: MenuAction = {
+    const slow: InterventionMenuAction = {
       id: 's',
       label: 'S…',
       intervention: { do: 'slow', node: 'n1', delayMs: 50 },
@@ -178,7 +178,7 @@ describe('buildInterventionFromForm', () => {
   })
 
   test('sets a nested property by its path', () => {
-    const tamper: MenuAction = {
+    const tamper: InterventionMenuAction = {
       id: 't',
       label: 'T…',
       intervention: { do: 'tamper', from: 'n1', to: 'n2', type: 'vote', sentAtMs: 1, patch: {} },
@@ -193,7 +193,7 @@ describe('buildInterventionFromForm', () => {
   })
 
   test('builds an array from numeric path segments', () => {
-    const cas: MenuAction = {
+    const cas: InterventionMenuAction = {
       id: 'c',
       label: 'C…',
       intervention: { do: 'op', client: 'c1', op: 'cas', key: 'x' },

@@ -1,27 +1,27 @@
-import type { Plan } from '../../../core/engine/plan.ts'
-import type { World } from '../../../core/engine/world.ts'
-import type { StageTarget } from '../../state/stage-target.ts'
-import type { MenuAction } from './actions/menu-action.ts'
-import { getLinkActions } from './actions/link-actions.ts'
-import { getMessageActions } from './actions/message-actions.ts'
-import { getNodeActions } from './actions/node-actions.ts'
+import type { Plan } from '../../../core/engine/run-plan.ts'
+import type { World } from '../../../core/engine/world-snapshot-types.ts'
+import type { StageClickTarget } from '../../state/stage-target.ts'
+import type { InterventionMenuAction } from './actions/menu-action.ts'
+import { getLinkMenuActions } from './actions/link-actions.ts'
+import { getMessageMenuActions } from './actions/message-actions.ts'
+import { getNodeMenuActions } from './actions/node-actions.ts'
 import { strings } from './actions/strings.ts'
-import { buildRegionToggle, findInterceptableMessage, isRegionIsolated } from './intervention-builders.ts'
+import { buildRegionIsolationToggle, findInterceptableMessage, isRegionIsolated } from './intervention-builders.ts'
 
 /** Returns the actions available for a target. Empty if the target is gone, such as a delivered message. */
-export function getMenuActions(target: StageTarget, world: World, plan: Plan): readonly MenuAction[] {
+export function getMenuActions(target: StageClickTarget, world: World, plan: Plan): readonly InterventionMenuAction[] {
   switch (target.kind) {
     case 'node':
-      return getNodeActions(target.id, world, plan)
+      return getNodeMenuActions(target.id, world, plan)
     case 'message': {
       const message = findInterceptableMessage(target.messageId, world)
-      return message ? getMessageActions(message, world) : []
+      return message ? getMessageMenuActions(message, world) : []
     }
     case 'link':
-      return getLinkActions(target.from, target.to, world, plan)
+      return getLinkMenuActions(target.from, target.to, world, plan)
     case 'region': {
       const label = isRegionIsolated(target.nodes, world) ? strings.reconnectRegion() : strings.cutOffRegion()
-      return [{ id: 'region', label, intervention: buildRegionToggle(target.nodes, world) }]
+      return [{ id: 'region', label, intervention: buildRegionIsolationToggle(target.nodes, world) }]
     }
   }
 }

@@ -1,15 +1,15 @@
 import { isDeepStrictEqual } from 'node:util'
 import { expect, test } from 'vitest'
 import { getMenuActions } from './get-menu-actions.ts'
-import { buildInterventionFromForm, type MenuAction, type FormValues } from './actions/menu-action.ts'
+import { buildInterventionFromForm, type InterventionMenuAction, type FormValues } from './actions/menu-action.ts'
 import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
-import { loadProtocol } from '../../../content/protocol-registry.ts'
+import { loadProtocolById } from '../../../content/protocol-registry.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { MessageId } from '../../../core/engine/trace.ts'
-import type { World } from '../../../core/engine/world.ts'
-import { replaySolution } from '../../../runtime/exercise-grading/grade.ts'
+import type { World } from '../../../core/engine/world-snapshot-types.ts'
+import { simulateAndGradeSolution } from '../../../runtime/exercise-grading/grade.ts'
 import { Run } from '../../../runtime/run.ts'
-import type { StageTarget } from '../../state/stage-target.ts'
+import type { StageClickTarget } from '../../state/stage-target.ts'
 
 /**
  * Checks that every lesson goal can be reached through the UI. Each solution is replayed as a learner would: start from
@@ -24,7 +24,7 @@ const stateAt = (run: Run, atMs: number) => {
   return { moment, world: run.timeline.worldAt(moment) }
 }
 
-const formValuesFor = ({ form = [] }: MenuAction, intervention: Intervention): FormValues =>
+const formValuesFor = ({ form = [] }: InterventionMenuAction, intervention: Intervention): FormValues =>
   Object.fromEntries(
     form.flatMap(({ name, kind }) => {
       const value = name
@@ -60,7 +60,11 @@ const normalizeSides = ({ sides }: { readonly sides: readonly (readonly string[]
   return sides.map((side) => side.filter(isUp).toSorted().join()).toSorted()
 }
 
-function findInMenus(run: Run, intervention: Intervention, targets: readonly StageTarget[]): Intervention | undefined {
+function findInMenus(
+  run: Run,
+  intervention: Intervention,
+  targets: readonly StageClickTarget[],
+): Intervention | undefined {
   const { world } = stateAt(run, intervention.atMs)
   for (const target of targets) {
     for (const action of getMenuActions(target, world, run.plan)) {
@@ -126,8 +130,8 @@ function toUiInterventions(run: Run, intervention: Intervention): readonly Inter
       return [first, { ...action.intervention, do: 'release', atMs: atMs + intervention.forMs } as Intervention]
     }
     default: {
-      const targets: readonly StageTarget[] = [
-        ...ids.map((id): StageTarget => ({ kind: 'node', id })),
+      const targets: readonly StageClickTarget[] = [
+        ...ids.map((id): StageClickTarget => ({ kind: 'node', id })),
         ...('from' in intervention && 'to' in intervention
           ? [{ kind: 'link', from: intervention.from, to: intervention.to } as const]
           : []),
@@ -142,7 +146,7 @@ test.each(scenarioIds)('the goal of %s can be reached through the UI', async (id
   const scenario = await loadScenario(id)
   const { reached, solution } = scenario.lesson ?? {}
   if (!reached || !solution) return
-  const protocol = await loadProtocol(scenario.protocol)
+  const protocol = await loadProtocolById(scenario.protocol)
   const shared = scenario.script.filter((intervention) => solution.some((step) => isSame(step, intervention)))
   let run = Run.create({ ...scenario, script: shared }, protocol)
   for (const intervention of solution.filter((step) => !shared.some((other) => isSame(other, step)))) {
@@ -151,6 +155,10 @@ test.each(scenarioIds)('the goal of %s can be reached through the UI', async (id
     for (const step of steps) run = run.intervene(stateAt(run, step.atMs).moment, step)
   }
   const { script, knobs = {}, rulesOff = [] } = run.plan.scenario
-  const { state } = replaySolution({ script, knobs, rulesOff }, { authored: scenario, goal: reached }, protocol)
+  const { state } = simulateAndGradeSolution(
+    { script, knobs, rulesOff },
+    { authored: scenario, goal: reached },
+    protocol,
+  )
   expect(state).toBe('reached')
 })

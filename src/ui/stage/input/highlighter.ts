@@ -1,53 +1,53 @@
 import { lerpPoint, type Point } from '../../../view-model/scene/layout/geometry.ts'
 import { messageIdToKey } from '../../../view-model/scene/packet-model.ts'
-import type { Selection } from '../../state/ui-store.ts'
-import type { StageTarget } from '../../state/stage-target.ts'
-import type { LayoutController } from '../draw/layout-controller.ts'
-import { getRingMenuButtonPosition } from '../draw/ring-details.ts'
-import type { MenuButton } from './menu-button.ts'
+import type { SelectedTargetOrOp } from '../../state/ui-store.ts'
+import type { StageClickTarget } from '../../state/stage-target.ts'
+import type { NodeLayoutController } from '../draw/layout-controller.ts'
+import { getRingMenuButtonPosition } from '../draw/ring-layout-labels.ts'
+import type { StageContextMenuButton } from './menu-button.ts'
 import type { LinkLayer } from '../draw/link-layer.ts'
 import type { PacketLayer } from '../draw/packet-layer.ts'
 import type { NodeLayer } from '../draw/node-layer.ts'
-import type { RegionLayer } from '../draw/region-layer.ts'
+import type { RegionLabelLayer } from '../draw/region-label-layer.ts'
 
 export interface StageLayers {
   readonly nodes: NodeLayer
   readonly packets: PacketLayer
   readonly links: LinkLayer
-  readonly regions: RegionLayer
+  readonly regions: RegionLabelLayer
 }
 
 /** Tracks the hovered, focused and selected targets, and shows the ⋯ menu button beside one of them. */
-export class Highlighter {
+export class StageTargetHighlighter {
   private readonly layers: StageLayers
-  private readonly menuButton: MenuButton
-  private readonly layoutController: LayoutController
-  private hovered: StageTarget | undefined
-  private focused: StageTarget | undefined
-  private selected: StageTarget | undefined
+  private readonly menuButton: StageContextMenuButton
+  private readonly layoutController: NodeLayoutController
+  private hovered: StageClickTarget | undefined
+  private focused: StageClickTarget | undefined
+  private selected: StageClickTarget | undefined
   private tabStop: SVGElement | undefined
 
-  constructor(layers: StageLayers, menuButton: MenuButton, layoutController: LayoutController) {
+  constructor(layers: StageLayers, menuButton: StageContextMenuButton, layoutController: NodeLayoutController) {
     this.layers = layers
     this.menuButton = menuButton
     this.layoutController = layoutController
   }
 
   /** Sets the hovered target. The menu button follows the hovered, else the focused, else the selected target. */
-  hover(target: StageTarget | undefined): void {
+  hover(target: StageClickTarget | undefined): void {
     this.hovered = target
     this.update()
   }
 
-  focus(target: StageTarget | undefined): void {
+  focus(target: StageClickTarget | undefined): void {
     this.focused = target
     this.update()
   }
 
-  select(selection: Selection | null): void {
+  select(selection: SelectedTargetOrOp | null): void {
     this.layers.nodes.highlightOp(selection?.kind === 'op' ? selection.id : undefined)
     const target = selection === null || selection.kind === 'op' ? undefined : selection
-    const element = (candidate: StageTarget | undefined): SVGElement | undefined =>
+    const element = (candidate: StageClickTarget | undefined): SVGElement | undefined =>
       candidate?.kind === 'node' ? this.getElement(candidate) : undefined
     element(this.selected)?.removeAttribute('data-selected')
     element(target)?.setAttribute('data-selected', 'true')
@@ -89,7 +89,7 @@ export class Highlighter {
     this.menuButton.show(target, this.getName(target) ?? '', position.x, position.y)
   }
 
-  private findButtonPosition(target: StageTarget): Point | undefined {
+  private findButtonPosition(target: StageClickTarget): Point | undefined {
     const { layout, positions } = this.layoutController
     if (!layout) return undefined
     switch (target.kind) {
@@ -115,7 +115,7 @@ export class Highlighter {
     }
   }
 
-  private getName(target: StageTarget): string | undefined {
+  private getName(target: StageClickTarget): string | undefined {
     const { nodes, packets, links } = this.layers
     switch (target.kind) {
       case 'node':
@@ -129,7 +129,7 @@ export class Highlighter {
     }
   }
 
-  getElement(target: StageTarget): SVGElement | undefined {
+  getElement(target: StageClickTarget): SVGElement | undefined {
     const { nodes, packets, links } = this.layers
     switch (target.kind) {
       case 'node':

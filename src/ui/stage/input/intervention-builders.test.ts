@@ -1,20 +1,20 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { PartitionPath } from '../../../core/engine/interventions.ts'
+import type { DrawnPartitionLine } from '../../../core/engine/interventions.ts'
 import { arePartitioned } from '../../../view-model/scene/link-model.ts'
 import { stubLink, stubNode, stubWorld } from '../../../view-model/scene/testing/world-builders.ts'
 import {
   buildLinkHeals,
   buildDrawnPartition,
-  buildRegionToggle,
-  buildPartition,
-  buildLinkToggle,
+  buildRegionIsolationToggle,
+  buildPartitionIntervention,
+  buildLinkCutOrHeal,
 } from './intervention-builders.ts'
 
 const nodes = ['n1', 'n2', 'n3', 'c1'].map((id) => stubNode(id))
 
 test('isolating a region keeps the existing partition among the other nodes', () => {
-  expect(buildRegionToggle(['n1', 'c1'], stubWorld(nodes))).toEqual({
+  expect(buildRegionIsolationToggle(['n1', 'c1'], stubWorld(nodes))).toEqual({
     do: 'partition',
     sides: [
       ['n1', 'c1'],
@@ -27,11 +27,11 @@ test('isolating a region keeps the existing partition among the other nodes', ()
       ['n2', 'n3'],
     ],
   })
-  expect(buildRegionToggle(['n2'], cut)).toEqual({ do: 'partition', sides: [['n2'], ['n1', 'c1'], ['n3']] })
+  expect(buildRegionIsolationToggle(['n2'], cut)).toEqual({ do: 'partition', sides: [['n2'], ['n1', 'c1'], ['n3']] })
 })
 
 test('a drawn partition keeps its line only if there are exactly two sides', () => {
-  const along: PartitionPath = [
+  const along: DrawnPartitionLine = [
     [50, 0],
     [40, 100],
   ]
@@ -48,9 +48,9 @@ test('toggling a region heals it if it is isolated, and isolates it if still rea
       ['n2', 'n3'],
     ],
   })
-  expect(buildRegionToggle(['n1', 'c1'], cut)).toEqual({ do: 'heal' })
+  expect(buildRegionIsolationToggle(['n1', 'c1'], cut)).toEqual({ do: 'heal' })
   const reached = stubWorld(nodes, { sides: [['n1'], ['n2', 'n3']] })
-  expect(buildRegionToggle(['n1'], reached)).toMatchObject({ do: 'partition' })
+  expect(buildRegionIsolationToggle(['n1'], reached)).toMatchObject({ do: 'partition' })
 })
 
 test('heals links one by one, but a partition as a whole', () => {
@@ -84,20 +84,20 @@ test('healing a partition by a link or a region keeps the faults of other links'
     links: [stubLink('n2', 'n3', { slowUs: 1000 })],
   })
   const heal = { do: 'heal', partitionOnly: true }
-  expect(buildLinkToggle('n1', 'n2', split)).toEqual(heal)
-  expect(buildRegionToggle(['n1', 'c1'], split)).toEqual(heal)
+  expect(buildLinkCutOrHeal('n1', 'n2', split)).toEqual(heal)
+  expect(buildRegionIsolationToggle(['n1', 'c1'], split)).toEqual(heal)
 })
 
 test('with three sides, a gesture reconnects only the sides that it touches', () => {
   const split = stubWorld(nodes, { sides: [['n1', 'c1'], ['n2'], ['n3']] })
-  expect(buildLinkToggle('n2', 'n3', split)).toEqual({
+  expect(buildLinkCutOrHeal('n2', 'n3', split)).toEqual({
     do: 'partition',
     sides: [
       ['n1', 'c1'],
       ['n2', 'n3'],
     ],
   })
-  expect(buildRegionToggle(['n1', 'c1'], split)).toEqual({ do: 'partition', sides: [['n2'], ['n3']] })
+  expect(buildRegionIsolationToggle(['n1', 'c1'], split)).toEqual({ do: 'partition', sides: [['n2'], ['n3']] })
 })
 
 test('a new partition never reconnects two nodes', () => {
@@ -107,7 +107,7 @@ test('a new partition never reconnects two nodes', () => {
   fc.assert(
     fc.property(anySides, fc.subarray(ids, { minLength: 1, maxLength: 3 }), (sideOf, group) => {
       const sides = [0, 1, 2].map((side) => ids.filter((_, i) => sideOf[i] === side))
-      const partition = buildPartition(group, stubWorld(nodes, { sides }))
+      const partition = buildPartitionIntervention(group, stubWorld(nodes, { sides }))
       if (partition.do !== 'partition') throw new Error('expected a partition')
       const reconnected = ids
         .flatMap((a) => ids.map((b) => [a, b] as const))

@@ -1,7 +1,7 @@
 import { microsToMs, type NodeId } from '../../../core/engine/protocol.ts'
-import type { PartitionPath } from '../../../core/engine/interventions.ts'
+import type { DrawnPartitionLine } from '../../../core/engine/interventions.ts'
 import type { MessageId } from '../../../core/engine/trace.ts'
-import type { InFlightMessage, World } from '../../../core/engine/world.ts'
+import type { InFlightMessage, World } from '../../../core/engine/world-snapshot-types.ts'
 import { arePartitioned } from '../../../view-model/scene/link-model.ts'
 import { isSameMessageId } from '../../../view-model/scene/packet-model.ts'
 import type { UntimedIntervention } from '../../../runtime/player/player.ts'
@@ -27,23 +27,23 @@ export const getInterceptableMessages = ({ inFlight, at }: World): readonly InFl
 export const findInterceptableMessage = (messageId: MessageId, world: World): InFlightMessage | undefined =>
   getInterceptableMessages(world).find((message) => isSameMessageId(message.messageId, messageId))
 
-export type LinkEnds = readonly [NodeId, NodeId]
+export type LinkEndpoints = readonly [NodeId, NodeId]
 type Sides = readonly NodeId[][]
 
 /** Builds an intervention that heals the partition or link fault between two nodes, or cuts their link if it is healthy. */
-export function buildLinkToggle(from: NodeId, to: NodeId, world: World): UntimedIntervention {
+export function buildLinkCutOrHeal(from: NodeId, to: NodeId, world: World): UntimedIntervention {
   if (arePartitioned(from, to, world)) return buildReconnect([[from, to]], world)
   return hasLinkFault(from, to, world) ? { do: 'heal', from, to } : { do: 'cut', from, to }
 }
 
 /** Builds interventions that heal the links. If a partition blocks one of them, heals the partition instead. */
-export const buildLinkHeals = (links: readonly LinkEnds[], world: World): readonly UntimedIntervention[] =>
+export const buildLinkHeals = (links: readonly LinkEndpoints[], world: World): readonly UntimedIntervention[] =>
   links.some(([from, to]) => arePartitioned(from, to, world))
     ? [buildReconnect(links, world)]
     : links.map(([from, to]) => ({ do: 'heal', from, to }))
 
 /** Merges the partition sides that the links connect, earlier links first. Other sides stay separate. */
-function buildReconnect(links: readonly LinkEnds[], world: World): UntimedIntervention {
+function buildReconnect(links: readonly LinkEndpoints[], world: World): UntimedIntervention {
   const sideOf = new Map(world.sides.flatMap((side, i) => side.map((id) => [id, i] as const)))
   const pairs = links.map(([a, b]) => [sideOf.get(a) ?? -1, sideOf.get(b) ?? -1] as const)
   const touched = new Set(pairs.flatMap(([p, q]) => [`${p} ${q}`, `${q} ${p}`]))
@@ -71,7 +71,7 @@ function withSides(sides: Sides, { links }: World): UntimedIntervention {
  * Partitions `group` from all other nodes. Nodes that are already partitioned from each other stay so. A partition cannot express
  * that a node reaches only some sides, so a node that was on no side joins the largest side of its half.
  */
-export function buildPartition(group: readonly NodeId[], world: World): UntimedIntervention {
+export function buildPartitionIntervention(group: readonly NodeId[], world: World): UntimedIntervention {
   const ids = world.nodes.map(({ state }) => state.id)
   const placed = world.sides.flat()
   const split = (half: NodeId[]): Sides => {
@@ -87,8 +87,8 @@ export function buildPartition(group: readonly NodeId[], world: World): UntimedI
 }
 
 /** Partitions a region from all other nodes, or reconnects it to all of them if it is cut off. */
-export function buildRegionToggle(region: readonly NodeId[], world: World): UntimedIntervention {
-  if (!isRegionIsolated(region, world)) return buildPartition(region, world)
+export function buildRegionIsolationToggle(region: readonly NodeId[], world: World): UntimedIntervention {
+  if (!isRegionIsolated(region, world)) return buildPartitionIntervention(region, world)
   // A node that is on no side reaches every side.
   const others = world.sides.filter((side) => !side.some((id) => region.includes(id)))
   return withSides(
@@ -98,8 +98,12 @@ export function buildRegionToggle(region: readonly NodeId[], world: World): Unti
 }
 
 /** Partitions the nodes along a drawn line. With only two sides, the crack is shown where the line was drawn. */
-export function buildDrawnPartition(group: readonly NodeId[], along: PartitionPath, world: World): UntimedIntervention {
-  const partition = buildPartition(group, world)
+export function buildDrawnPartition(
+  group: readonly NodeId[],
+  along: DrawnPartitionLine,
+  world: World,
+): UntimedIntervention {
+  const partition = buildPartitionIntervention(group, world)
   return partition.do === 'partition' && partition.sides.length === 2 ? { ...partition, along } : partition
 }
 

@@ -1,16 +1,16 @@
 import type { StageRenderer } from '../draw/stage-renderer.ts'
-import type { GestureHandlers } from './gestures.ts'
+import type { StageGestureHandlers } from './gestures.ts'
 import { getElementCenter } from './pointer.ts'
-import { getElementTarget } from './hit-test.ts'
+import { getElementStageTarget } from './element-target-map.ts'
 
 /**
  * Handles keys on the stage, which is a single tab stop from outside. Inside, Tab moves between nodes, messages and
  * links, and Up and Down move within a group. Left and Right are left to the player. Returns a cleanup function.
  */
-export function attachKeyboardInput(
+export function attachStageKeyboardInput(
   svg: SVGSVGElement,
   renderer: StageRenderer,
-  handlers: GestureHandlers,
+  handlers: StageGestureHandlers,
 ): () => void {
   const controller = new AbortController()
   const signal = controller.signal
@@ -35,7 +35,7 @@ export function attachKeyboardInput(
 
   function onKey(event: KeyboardEvent): void {
     const element = document.activeElement
-    const target = element && getElementTarget(element)
+    const target = element && getElementStageTarget(element)
     if (!element || !target || event.ctrlKey || event.metaKey || event.altKey) return
     const found = find(element)
     switch (event.key) {
@@ -64,7 +64,7 @@ export function attachKeyboardInput(
 
   function onFocus(event: FocusEvent): void {
     const element = event.target
-    const target = element instanceof SVGElement && svg.contains(element) ? getElementTarget(element) : undefined
+    const target = element instanceof SVGElement && svg.contains(element) ? getElementStageTarget(element) : undefined
     if (target) renderer.highlighter.setTabStop(element as SVGElement)
     renderer.highlighter.focus(target)
   }

@@ -1,20 +1,20 @@
-import type { StageTarget } from '../../state/stage-target.ts'
-import { SvgNode } from '../draw/svg-node.ts'
-import { dotsGlyph } from '../draw/glyphs.ts'
-import { setElementTarget } from './hit-test.ts'
+import type { StageClickTarget } from '../../state/stage-target.ts'
+import { CachedSvgElement } from '../draw/cached-svg-element.ts'
+import { ellipsisGlyph } from '../draw/glyphs.ts'
+import { setElementStageTarget } from './element-target-map.ts'
 import { strings } from '../draw/strings.ts'
 
 /** Width of the menu button in pixels, including padding. */
 export const MENU_BUTTON_SIZE = 30
 
 /** The ⋯ button beside the hovered, focused or selected target. Opens its context menu without a right click. */
-export class MenuButton {
-  private readonly group: SvgNode<'g'>
+export class StageContextMenuButton {
+  private readonly group: CachedSvgElement<'g'>
   private readonly getLabel: (thing: string) => string
-  private target: StageTarget | undefined
+  private target: StageClickTarget | undefined
 
   /** The scenario editor passes its own `glyph` and `getLabel`. */
-  constructor(layer: SvgNode, glyph = dotsGlyph, getLabel = (thing: string) => strings.menuOf({ thing })) {
+  constructor(layer: CachedSvgElement, glyph = ellipsisGlyph, getLabel = (thing: string) => strings.menuOf({ thing })) {
     this.getLabel = getLabel
     this.group = layer.add('g', 'handle').setAll({ role: 'button', tabindex: -1, 'aria-label': strings.menu() })
     this.group.add('circle', 'hit').set('r', 22)
@@ -27,10 +27,10 @@ export class MenuButton {
     return target instanceof Node && this.group.node.contains(target)
   }
 
-  show(target: StageTarget, name: string, x: number, y: number): void {
+  show(target: StageClickTarget, name: string, x: number, y: number): void {
     if (target !== this.target) {
       this.target = target
-      setElementTarget(this.group.node, target)
+      setElementStageTarget(this.group.node, target)
       this.group.set('aria-label', this.getLabel(name))
     }
     this.group.show(true).moveTo(x, y)

@@ -1,12 +1,12 @@
 import { intersectSegments, type Point } from '../../../view-model/scene/layout/geometry.ts'
-import type { StageTarget } from '../../state/stage-target.ts'
-import type { SvgNode } from '../draw/svg-node.ts'
+import type { StageClickTarget } from '../../state/stage-target.ts'
+import type { CachedSvgElement } from '../draw/cached-svg-element.ts'
 import type { StageRenderer } from '../draw/stage-renderer.ts'
-import type { GestureHandlers } from './gestures.ts'
-import type { FinishedStroke } from './drawn-line.ts'
+import type { StageGestureHandlers } from './gestures.ts'
+import type { DrawnCutStroke } from './stroke-to-partition.ts'
 import type { LinkRenderer } from '../draw/link-layer.ts'
 import { LongPressEffect } from '../draw/long-press-effect.ts'
-import { findClosestTarget } from './hit-test.ts'
+import { findClosestStageTarget } from './element-target-map.ts'
 
 const LONG_PRESS_MS = 500
 /** Holding a server this long crashes or restarts it. Releasing earlier cancels. */
@@ -19,7 +19,7 @@ const HOVER_LINGER_MS = 500
 
 interface Press {
   readonly id: number
-  readonly target: StageTarget | undefined
+  readonly target: StageClickTarget | undefined
   readonly from: Point
   stroke: Stroke | undefined
   /** The last pointer position and its time. `velocity` is in pixels per millisecond. */
@@ -27,7 +27,11 @@ interface Press {
   velocity: Point
 }
 
-export function attachPointerInput(svg: SVGSVGElement, renderer: StageRenderer, handlers: GestureHandlers): () => void {
+export function attachStagePointerInput(
+  svg: SVGSVGElement,
+  renderer: StageRenderer,
+  handlers: StageGestureHandlers,
+): () => void {
   const controller = new AbortController()
   const on = <K extends keyof SVGElementEventMap>(type: K, listener: (event: SVGElementEventMap[K]) => void): void =>
     svg.addEventListener(type, listener, { signal: controller.signal })
@@ -46,7 +50,7 @@ export function attachPointerInput(svg: SVGSVGElement, renderer: StageRenderer, 
 
   on('pointerdown', (event) => {
     if (event.button !== 0 || !event.isPrimary) return end()
-    const target = findClosestTarget(event.target)?.target
+    const target = findClosestStageTarget(event.target)?.target
     const isTouch = event.pointerType !== 'mouse'
     press = {
       id: event.pointerId,
@@ -123,13 +127,13 @@ export function attachPointerInput(svg: SVGSVGElement, renderer: StageRenderer, 
   })
   // A click with `detail` 0 comes from a screen reader or voice control.
   on('click', (event) => {
-    const hit = event.detail === 0 ? findClosestTarget(event.target) : undefined
+    const hit = event.detail === 0 ? findClosestStageTarget(event.target) : undefined
     if (hit) handlers.openMenu(hit.target, getElementCenter(hit.element))
   })
 
   on('contextmenu', (event) => {
     event.preventDefault()
-    const hit = findClosestTarget(event.target)
+    const hit = findClosestStageTarget(event.target)
     end()
     if (!hit) return
     const isByKey = event.clientX === 0 && event.clientY === 0
@@ -138,7 +142,7 @@ export function attachPointerInput(svg: SVGSVGElement, renderer: StageRenderer, 
   })
 
   on('pointerover', (event) => {
-    const hit = findClosestTarget(event.target)
+    const hit = findClosestStageTarget(event.target)
     if (event.pointerType !== 'mouse' || renderer.highlighter.isOnMenuButton(event.target))
       return clearTimeout(hoverTimer)
     clearTimeout(hoverTimer)
@@ -168,7 +172,7 @@ class Stroke {
   private readonly crossed = new Set<LinkRenderer>()
   private readonly points: Point[]
   private readonly renderer: StageRenderer
-  private readonly line: SvgNode
+  private readonly line: CachedSvgElement
   private readonly origin: Point
 
   constructor(svg: SVGSVGElement, renderer: StageRenderer, from: Point) {
@@ -179,7 +183,7 @@ class Stroke {
     this.line = renderer.stroke
   }
 
-  finish(isExtended: boolean): FinishedStroke | undefined {
+  finish(isExtended: boolean): DrawnCutStroke | undefined {
     const { layout, positions } = this.renderer.layoutController
     const links = this.renderer.links.all().map(({ model }) => model)
     return layout && { points: this.points, box: layout.box, positions, links, isExtended }

@@ -1,9 +1,9 @@
 import { useState, useLayoutEffect, useRef, type KeyboardEvent, type ReactNode } from 'react'
-import { useDismiss } from '../../hooks/useDismiss.ts'
+import { useEscapeOrClickOutside } from '../../hooks/useEscapeOrClickOutside.ts'
 import { useReturnFocus } from '../../hooks/useReturnFocus.ts'
 import type { MenuAnchor } from '../../state/ui-store.ts'
 import type { FormValues, FormFieldSpec } from '../input/actions/menu-action.ts'
-import { ActionForm } from './ActionForm.tsx'
+import { MenuActionForm } from './MenuActionForm.tsx'
 import { strings } from './strings.ts'
 
 export interface MenuEntry {
@@ -40,7 +40,7 @@ export function ContextMenu({ anchor, title, entries, initialEntryId, onClose }:
   if (openEntry?.form) {
     return (
       <MenuPopover key={openEntry.id} anchor={anchor} title={title} onClose={onClose}>
-        <ActionForm
+        <MenuActionForm
           title={openEntry.label}
           fields={openEntry.form}
           onCancel={() => setOpenEntry(null)}
@@ -93,7 +93,7 @@ interface MenuPopoverProps {
 /** Positions the menu at the pointer, within the viewport, and focuses it. On phones, CSS moves it to the bottom. */
 function MenuPopover({ anchor, title, onClose, children }: MenuPopoverProps) {
   const ref = useRef<HTMLDialogElement>(null)
-  useDismiss(ref, true, onClose)
+  useEscapeOrClickOutside(ref, true, onClose)
   useLayoutEffect(() => {
     const dialog = ref.current
     if (!dialog) return

@@ -1,22 +1,26 @@
 import { useState } from 'react'
-import { getNodeName } from '../../../view-model/scene/display-names.ts'
-import { intervene } from '../../state/intervene.ts'
+import { getNodeName } from '../../../view-model/scene/format-names-and-times.ts'
+import { applyUserInterventions } from '../../state/intervene.ts'
 import { Button } from '../../components/Button.tsx'
 import { DrawerPanel } from '../../components/DrawerPanel.tsx'
-import { Section } from '../../components/Section.tsx'
+import { TitledSection } from '../../components/TitledSection.tsx'
 import { CheckboxGroup } from '../../components/CheckboxGroup.tsx'
-import { ActionForm } from './ActionForm.tsx'
+import { MenuActionForm } from './MenuActionForm.tsx'
 import { getMenuActions } from '../input/get-menu-actions.ts'
-import type { StageTarget } from '../../state/stage-target.ts'
-import { buildInterventionFromForm, type MenuAction, type FormValues } from '../input/actions/menu-action.ts'
-import { useUi } from '../../state/ui-store.ts'
+import type { StageClickTarget } from '../../state/stage-target.ts'
+import {
+  buildInterventionFromForm,
+  type InterventionMenuAction,
+  type FormValues,
+} from '../input/actions/menu-action.ts'
+import { useUiStore } from '../../state/ui-store.ts'
 import { usePlayer, usePlayerSelector } from '../../state/usePlayer.ts'
 import type { UntimedIntervention } from '../../../runtime/player/player.ts'
 import { strings } from './strings.ts'
 
 /** A drawer that offers partitions, node faults and link faults as forms, without pointing at the stage. */
 export function FaultsPanel() {
-  const openDrawer = useUi((ui) => ui.openDrawer)
+  const openDrawer = useUiStore((ui) => ui.openDrawer)
   const player = usePlayer()
   const { plan } = player.run()
   const nodes = usePlayerSelector(() =>
@@ -39,7 +43,7 @@ interface NodeOption {
 
 function useIntervene(): (intervention: UntimedIntervention) => void {
   const player = usePlayer()
-  return (intervention) => intervene(player, intervention)
+  return (intervention) => applyUserInterventions(player, intervention)
 }
 
 function PartitionForm({ nodes }: { nodes: readonly NodeOption[] }) {
@@ -47,7 +51,7 @@ function PartitionForm({ nodes }: { nodes: readonly NodeOption[] }) {
   const [sideA, setSideA] = useState<readonly string[]>([])
   const sideB = nodes.map(({ id }) => id).filter((id) => !sideA.includes(id))
   return (
-    <Section title={strings.partition()}>
+    <TitledSection title={strings.partition()}>
       <form
         onSubmit={(event) => {
           event.preventDefault()
@@ -73,7 +77,7 @@ function PartitionForm({ nodes }: { nodes: readonly NodeOption[] }) {
           {strings.healAll()}
         </Button>
       </form>
-    </Section>
+    </TitledSection>
   )
 }
 
@@ -82,10 +86,10 @@ const selectClass = 'h-11 rounded-cell border-[1.5px] border-border bg-bg px-3'
 function NodeFaults({ nodes }: { nodes: readonly NodeOption[] }) {
   const [id, setId] = useState(nodes[0]?.id ?? '')
   return (
-    <Section title={strings.oneNode()}>
+    <TitledSection title={strings.oneNode()}>
       <NodeSelect label={strings.node()} nodes={nodes} value={id} onChange={setId} />
       <ActionList key={id} target={{ kind: 'node', id }} />
-    </Section>
+    </TitledSection>
   )
 }
 
@@ -93,7 +97,7 @@ function LinkFaults({ nodes }: { nodes: readonly NodeOption[] }) {
   const [from, setFrom] = useState(nodes[0]?.id ?? '')
   const [to, setTo] = useState(nodes[1]?.id ?? '')
   return (
-    <Section title={strings.oneLink()}>
+    <TitledSection title={strings.oneLink()}>
       <div dir="ltr" className="flex items-center gap-3 rtl:justify-end">
         <NodeSelect label={strings.from()} nodes={nodes} value={from} onChange={setFrom} />
         <span aria-hidden="true">→</span>
@@ -104,7 +108,7 @@ function LinkFaults({ nodes }: { nodes: readonly NodeOption[] }) {
       ) : (
         <ActionList key={`${from}/${to}`} target={{ kind: 'link', from, to }} />
       )}
-    </Section>
+    </TitledSection>
   )
 }
 
@@ -127,19 +131,19 @@ function NodeSelect({ label, nodes, value, onChange }: NodeSelectProps) {
   )
 }
 
-function ActionList({ target }: { target: StageTarget }) {
+function ActionList({ target }: { target: StageClickTarget }) {
   const player = usePlayer()
   const apply = useIntervene()
-  const [formAction, setFormAction] = useState<MenuAction | null>(null)
+  const [formAction, setFormAction] = useState<InterventionMenuAction | null>(null)
   const actions = usePlayerSelector(() => getMenuActions(target, player.world(), player.run().plan))
-  const perform = (action: MenuAction, values: FormValues) => {
+  const perform = (action: InterventionMenuAction, values: FormValues) => {
     setFormAction(null)
     apply(buildInterventionFromForm(action, values))
   }
   if (formAction?.form) {
     return (
       <div className="mt-3 -ms-4">
-        <ActionForm
+        <MenuActionForm
           title={formAction.label}
           fields={formAction.form}
           onCancel={() => setFormAction(null)}

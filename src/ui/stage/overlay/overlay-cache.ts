@@ -1,18 +1,18 @@
 import type { Protocol } from '../../../core/engine/protocol.ts'
-import type { Visual } from '../../../core/engine/visuals.ts'
+import type { ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import { markPagePartLoading } from '../../browser/prerender-handoff.ts'
+import { markPagePartLoading } from '../../browser/page-ready-flag.ts'
 import { hasProtocolOverlay, loadProtocolOverlay, getOverlayVisuals } from './registry.ts'
 
 /** Refresh interval during playback. An overlay for a simulated year takes longer than a frame to compute. */
 const REFRESH_INTERVAL_MS = 100
 
 /** Loads and caches the protocol overlay at a player's playhead. */
-export class OverlayCache {
+export class ProtocolOverlayCache {
   private readonly player: Player
   private readonly onLoad: () => void
   private protocol: Protocol | undefined
-  private visuals: readonly Visual[] = []
+  private visuals: readonly ProtocolVisual[] = []
   private refreshedAt = -Infinity
 
   constructor(player: Player, onLoad: () => void) {
@@ -20,7 +20,7 @@ export class OverlayCache {
     this.onLoad = onLoad
   }
 
-  get(): readonly Visual[] | undefined {
+  get(): readonly ProtocolVisual[] | undefined {
     const run = this.player.run()
     const { protocol } = run.plan
     if (!hasProtocolOverlay(protocol)) return undefined

@@ -1,11 +1,11 @@
-import type { Reducer, Micros, Protocol } from '../../../core/engine/protocol.ts'
-import type { Visual } from '../../../core/engine/visuals.ts'
-import type { OverlayInput } from '../../../core/engine/world.ts'
-import type { Moment } from '../../../core/engine/timeline.ts'
-import { getNodeName } from '../../../view-model/scene/display-names.ts'
+import type { RunStepReducer, Micros, Protocol } from '../../../core/engine/protocol.ts'
+import type { ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import type { ProtocolOverlayInput } from '../../../core/engine/world-snapshot-types.ts'
+import type { RunMoment } from '../../../core/engine/timeline.ts'
+import { getNodeName } from '../../../view-model/scene/format-names-and-times.ts'
 import type { Run } from '../../../runtime/run.ts'
 
-type DrawOverlay = (input: OverlayInput) => readonly Visual[]
+type DrawOverlay = (input: ProtocolOverlayInput) => readonly ProtocolVisual[]
 
 const files = import.meta.glob<DrawOverlay>('../../../content/protocols/*/overlay.ts', { import: 'overlay' })
 
@@ -29,14 +29,14 @@ export async function loadProtocolOverlay({ id }: Protocol): Promise<void> {
 }
 
 /** Returns the visuals of the protocol's overlay at the playhead. Empty until the overlay has loaded. */
-export function getOverlayVisuals(run: Run, moment: Moment, at: Micros): readonly Visual[] {
+export function getOverlayVisuals(run: Run, moment: RunMoment, at: Micros): readonly ProtocolVisual[] {
   const { plan, timeline } = run
   const { protocol } = plan
   const servers = timeline
     .worldAt(moment)
     .nodes.flatMap(({ state, client }) => (client || state.role === 'newcomer' ? [] : [state]))
   // Look up by id: `defineProtocol` wraps each reducer to see only servers, so it is a different object.
-  const registered = <H>(reducer: Reducer<H>): Reducer<H> =>
+  const registered = <H>(reducer: RunStepReducer<H>): RunStepReducer<H> =>
     protocol.metrics.find(({ id }) => id === reducer.id) ?? reducer
   const draw = loaded.get(protocol.id)
   return (

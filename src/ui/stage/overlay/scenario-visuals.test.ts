@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest'
 import { loadProtocolOverlay, getOverlayVisuals } from './registry.ts'
 import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
-import { loadProtocol } from '../../../content/protocol-registry.ts'
+import { loadProtocolById } from '../../../content/protocol-registry.ts'
 import { msToMicros } from '../../../core/engine/protocol.ts'
-import { applyVariant } from '../../../core/engine/parse-scenario.ts'
-import { getCollections } from '../../../view-model/scene/protocol-view-cache.ts'
+import { applyScenarioVariant } from '../../../core/engine/parse-scenario.ts'
+import { getCachedNodeCollections } from '../../../view-model/scene/protocol-view-cache.ts'
 import { Run } from '../../../runtime/run.ts'
 
 test.each(scenarioIds)("%s: every node and visual in a cue's focus exists at that time", async (id) => {
   const authored = await loadScenario(id)
-  const protocol = await loadProtocol(authored.protocol)
+  const protocol = await loadProtocolById(authored.protocol)
   await loadProtocolOverlay(protocol)
   for (const scenario of [
     authored,
-    ...(authored.variants ?? []).map((variant) => applyVariant(authored, variant.id)),
+    ...(authored.variants ?? []).map((variant) => applyScenarioVariant(authored, variant.id)),
   ]) {
     const cues = (scenario.beats ?? []).filter(({ eye }) => eye)
     if (cues.length === 0) continue
@@ -32,7 +32,7 @@ test.each(scenarioIds)("%s: every node and visual in a cue's focus exists at tha
 
 test.each(scenarioIds)("%s: some message's operations appear in its receiver's collections", async (id) => {
   const scenario = await loadScenario(id)
-  const { timeline, plan } = Run.create(scenario, await loadProtocol(scenario.protocol))
+  const { timeline, plan } = Run.create(scenario, await loadProtocolById(scenario.protocol))
   timeline.advanceTo(plan.endsAt)
   const deliveries = timeline.trace.flatMap((event) => {
     const carries = event.kind === 'deliver' && plan.protocol.label(event.message).carries
@@ -42,7 +42,7 @@ test.each(scenarioIds)("%s: some message's operations appear in its receiver's c
     const { nodes } = timeline.worldAt(timeline.momentOfStep(event.step))
     const receiver = nodes.find(({ state }) => state.id === event.node)
     const items = receiver
-      ? getCollections(plan.protocol, receiver.state).flatMap((collection) => collection.items)
+      ? getCachedNodeCollections(plan.protocol, receiver.state).flatMap((collection) => collection.items)
       : []
     return carries.every((op) => items.some((item) => item.op === op))
   }

@@ -1,19 +1,19 @@
 import { useState, type KeyboardEvent } from 'react'
-import { getArrowKeyStep } from '../../browser/arrow-keys.ts'
+import { getArrowKeyDirection } from '../../browser/arrow-keys.ts'
 import { Icon } from '../../components/Icon.tsx'
 import { useMediaQuery } from '../../hooks/useMediaQuery.ts'
-import { useUi } from '../../state/ui-store.ts'
-import { intervene } from '../../state/intervene.ts'
+import { useUiStore } from '../../state/ui-store.ts'
+import { applyUserInterventions } from '../../state/intervene.ts'
 import { usePlayer, usePlayerSelector } from '../../state/usePlayer.ts'
-import { deactivateTool, activateTool } from './active-tool.ts'
-import { toolShortcuts, faultTools } from './fault-tools.ts'
+import { deactivateFaultTool, toggleFaultTool } from './active-tool.ts'
+import { faultToolShortcuts, faultTools } from './fault-tools.ts'
 import { strings } from './strings.ts'
 import './tools.css'
 
 export function Toolbar() {
   const player = usePlayer()
-  const activeTool = useUi((ui) => ui.tool)
-  const openDrawer = useUi((ui) => ui.openDrawer)
+  const activeTool = useUiStore((ui) => ui.tool)
+  const openDrawer = useUiStore((ui) => ui.openDrawer)
   const isColumn = useMediaQuery('(min-width: 1000px)')
   const isCut = usePlayerSelector(() => {
     const { sides, links } = player.world()
@@ -23,7 +23,7 @@ export function Toolbar() {
   // Roving focus: one tab stop, on the last focused button. Arrow keys move between buttons.
   const [focusIndex, setFocusIndex] = useState(0)
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
-    const step = getArrowKeyStep(event, isColumn)
+    const step = getArrowKeyDirection(event, isColumn)
     if (step === undefined) return
     event.preventDefault()
     const buttons = event.currentTarget.querySelectorAll('button')
@@ -45,9 +45,9 @@ export function Toolbar() {
           className="tool"
           tabIndex={index === focusIndex ? 0 : -1}
           aria-pressed={activeTool === tool}
-          aria-keyshortcuts={toolShortcuts[tool]}
+          aria-keyshortcuts={faultToolShortcuts[tool]}
           onFocus={() => setFocusIndex(index)}
-          onClick={() => activateTool(player, tool)}
+          onClick={() => toggleFaultTool(player, tool)}
         >
           <Icon name={tool} size={28} />
           <span className="tool-name">{strings[tool]()}</span>
@@ -60,8 +60,8 @@ export function Toolbar() {
           tabIndex={focusIndex === faultTools.length ? 0 : -1}
           onFocus={() => setFocusIndex(faultTools.length)}
           onClick={() => {
-            deactivateTool(player)
-            intervene(player, { do: 'heal' })
+            deactivateFaultTool(player)
+            applyUserInterventions(player, { do: 'heal' })
           }}
         >
           <Icon name="heal" size={28} />

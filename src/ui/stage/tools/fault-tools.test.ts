@@ -5,26 +5,32 @@ import { Run } from '../../../runtime/run.ts'
 import { scenario } from '../../../content/scenarios/e3-write-concern.ts'
 import { scenario as e11 } from '../../../content/scenarios/e11-locks-and-fencing-tokens.ts'
 import { createPlayer } from '../../../runtime/player/player.ts'
-import type { InFlightMessage } from '../../../core/engine/world.ts'
+import type { InFlightMessage } from '../../../core/engine/world-snapshot-types.ts'
 import { buildMessageDrop } from '../input/intervention-builders.ts'
-import { interventionForTool, canApplyTool, getToolForm, resolveToolTarget, pauseAtMessage } from './fault-tools.ts'
+import {
+  interventionForTool,
+  canApplyFaultTool,
+  getFaultToolFormId,
+  resolveFaultToolTarget,
+  pauseWithMessageInFlight,
+} from './fault-tools.ts'
 import type { FaultTool } from '../../state/stage-target.ts'
-import type { StageTarget } from '../../state/stage-target.ts'
+import type { StageClickTarget } from '../../state/stage-target.ts'
 
 const run = Run.create(scenario, protocol)
 const worldAt = (ms: number) => {
   run.timeline.advanceTo(ms * 1000)
   return run.timeline.worldAt(run.timeline.momentAt(ms * 1000))
 }
-const s2: StageTarget = { kind: 'node', id: 'n2' }
-const ana: StageTarget = { kind: 'node', id: 'c1' }
-const link: StageTarget = { kind: 'link', from: 'n1', to: 'n2' }
+const s2: StageClickTarget = { kind: 'node', id: 'n2' }
+const ana: StageClickTarget = { kind: 'node', id: 'c1' }
+const link: StageClickTarget = { kind: 'link', from: 'n1', to: 'n2' }
 
 describe('stage tools', () => {
   test('each tool applies to one kind of target, and Kill and Skew skip clients', () => {
     const world = worldAt(5000)
     const targets = [s2, ana, link]
-    const applicability = (tool: FaultTool) => targets.map((target) => canApplyTool(tool, target, world, run.plan))
+    const applicability = (tool: FaultTool) => targets.map((target) => canApplyFaultTool(tool, target, world, run.plan))
     expect(applicability('kill')).toEqual([true, false, false])
     expect(applicability('skew')).toEqual([true, false, false])
     expect(applicability('cut')).toEqual([false, false, true])
@@ -35,17 +41,17 @@ describe('stage tools', () => {
     const flight = worldAt(3010).inFlight[0]
     if (!flight) throw new Error('No message is in flight.')
     const { messageId } = flight
-    const message: StageTarget = { kind: 'message', messageId }
-    expect(resolveToolTarget('cut', message)).toEqual({ kind: 'link', from: messageId.from, to: messageId.to })
-    expect(resolveToolTarget('drop', message)).toEqual(message)
+    const message: StageClickTarget = { kind: 'message', messageId }
+    expect(resolveFaultToolTarget('cut', message)).toEqual({ kind: 'link', from: messageId.from, to: messageId.to })
+    expect(resolveFaultToolTarget('drop', message)).toEqual(message)
   })
 
   test('Drop applies to a message in flight, but not after delivery', () => {
     const { inFlight } = worldAt(3010)
     const [first] = inFlight
     if (!first) throw new Error('No message is in flight.')
-    const message: StageTarget = { kind: 'message', messageId: first.messageId }
-    const appliesAt = (ms: number) => canApplyTool('drop', message, worldAt(ms), run.plan)
+    const message: StageClickTarget = { kind: 'message', messageId: first.messageId }
+    const appliesAt = (ms: number) => canApplyFaultTool('drop', message, worldAt(ms), run.plan)
     expect([3010, 5000].map(appliesAt)).toEqual([true, false])
   })
 
@@ -57,16 +63,19 @@ describe('stage tools', () => {
     const late = run.intervene({ at: arrivesAt, step }, { ...buildMessageDrop(messageId), atMs: 0 })
     expect(world.inFlight.map((flight) => flight.messageId)).toContainEqual(messageId)
     expect(late.timeline.trace.findLast(({ kind }) => kind === 'script')).toMatchObject({ applied: false })
-    expect(canApplyTool('drop', { kind: 'message', messageId }, world, run.plan)).toBe(false)
+    expect(canApplyFaultTool('drop', { kind: 'message', messageId }, world, run.plan)).toBe(false)
   })
 
   test("Skew applies to a client if the protocol uses the client's clock", () => {
     const locks = Run.create(e11, lockService)
     const { plan, timeline } = locks
     const world = timeline.worldAt(timeline.momentAt(0))
-    expect([canApplyTool('skew', ana, world, plan), canApplyTool('kill', ana, world, plan)]).toEqual([true, false])
-    expect(getToolForm('skew', ana, world, plan)).toBe('drift')
-    expect(getToolForm('skew', { kind: 'node', id: 'n1' }, world, plan)).toBe('skew')
+    expect([canApplyFaultTool('skew', ana, world, plan), canApplyFaultTool('kill', ana, world, plan)]).toEqual([
+      true,
+      false,
+    ])
+    expect(getFaultToolFormId('skew', ana, world, plan)).toBe('drift')
+    expect(getFaultToolFormId('skew', { kind: 'node', id: 'n1' }, world, plan)).toBe('skew')
   })
 
   test('Kill restarts a crashed server and Cut heals a blocked link', () => {
@@ -86,7 +95,7 @@ describe('stage tools', () => {
 test('pauseAtMessage always stops with a message in flight, even during a partition', () => {
   for (let ms = 3000; ms < 7000; ms += 50) {
     const player = createPlayer({ run, at: ms * 1000 })
-    pauseAtMessage(player)
+    pauseWithMessageInFlight(player)
     expect(player.world().inFlight, `from ${ms} ms on`).not.toEqual([])
   }
 })

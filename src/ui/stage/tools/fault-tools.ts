@@ -1,23 +1,23 @@
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
-import type { Plan } from '../../../core/engine/plan.ts'
+import type { Plan } from '../../../core/engine/run-plan.ts'
 import type { Timeline } from '../../../core/engine/timeline.ts'
-import type { World } from '../../../core/engine/world.ts'
+import type { World } from '../../../core/engine/world-snapshot-types.ts'
 import type { UntimedIntervention, Player } from '../../../runtime/player/player.ts'
-import type { StageTarget, FaultTool } from '../../state/stage-target.ts'
+import type { StageClickTarget, FaultTool } from '../../state/stage-target.ts'
 import {
   getInterceptableMessages,
   buildMessageDrop,
   findInterceptableMessage,
-  buildRegionToggle,
-  buildLinkToggle,
+  buildRegionIsolationToggle,
+  buildLinkCutOrHeal,
 } from '../input/intervention-builders.ts'
 import { runInterruptibly } from '../../state/time-slicing.ts'
 
 export const faultTools: readonly FaultTool[] = ['drop', 'cut', 'kill', 'skew']
 
-export const toolShortcuts: Readonly<Record<FaultTool, string>> = { drop: 'd', cut: 'c', kill: 'k', skew: 's' }
+export const faultToolShortcuts: Readonly<Record<FaultTool, string>> = { drop: 'd', cut: 'c', kill: 'k', skew: 's' }
 
-export function canApplyTool(tool: FaultTool, target: StageTarget, world: World, plan: Plan): boolean {
+export function canApplyFaultTool(tool: FaultTool, target: StageClickTarget, world: World, plan: Plan): boolean {
   switch (tool) {
     case 'drop':
       return target.kind === 'message' && findInterceptableMessage(target.messageId, world) !== undefined
@@ -31,7 +31,7 @@ export function canApplyTool(tool: FaultTool, target: StageTarget, world: World,
 }
 
 /** Returns the intended target of a click. With the Cut tool, a click on a message means its link. */
-export const resolveToolTarget = (tool: FaultTool, target: StageTarget): StageTarget =>
+export const resolveFaultToolTarget = (tool: FaultTool, target: StageClickTarget): StageClickTarget =>
   tool === 'cut' && target.kind === 'message'
     ? { kind: 'link', from: target.messageId.from, to: target.messageId.to }
     : target
@@ -42,7 +42,7 @@ const isClient = (node: NodeId, { nodes }: World): boolean =>
 const getClientClockFaults = ({ config }: World, { protocol }: Plan): readonly string[] =>
   protocol.clientClockFaults?.(config) ?? []
 
-export function getToolForm(tool: FaultTool, target: StageTarget, world: World, plan: Plan): string {
+export function getFaultToolFormId(tool: FaultTool, target: StageClickTarget, world: World, plan: Plan): string {
   const isClientSkew = tool === 'skew' && target.kind === 'node' && isClient(target.id, world)
   return (isClientSkew && getClientClockFaults(world, plan)[0]) || tool
 }
@@ -50,12 +50,12 @@ export function getToolForm(tool: FaultTool, target: StageTarget, world: World, 
 /** Returns the intervention for applying the tool, or `undefined` if the user must fill in a form first. */
 export function interventionForTool(
   tool: FaultTool,
-  target: StageTarget,
+  target: StageClickTarget,
   world: World,
 ): UntimedIntervention | undefined {
   if (target.kind === 'message') return buildMessageDrop(target.messageId)
-  if (target.kind === 'link') return buildLinkToggle(target.from, target.to, world)
-  if (target.kind === 'region') return buildRegionToggle(target.nodes, world)
+  if (target.kind === 'link') return buildLinkCutOrHeal(target.from, target.to, world)
+  if (target.kind === 'region') return buildRegionIsolationToggle(target.nodes, world)
   if (tool === 'skew') return undefined
   const node = target.id
   const isDown = world.nodes.some(({ state }) => state.id === node && state.up === 'down')
@@ -63,7 +63,7 @@ export function interventionForTool(
 }
 
 /** Pauses the player. If no message is in flight, seeks to where the next message is halfway to its receiver. */
-export function pauseAtMessage(player: Player): void {
+export function pauseWithMessageInFlight(player: Player): void {
   player.pause()
   if (getInterceptableMessages(player.world()).length > 0) return
   runInterruptibly(() => {

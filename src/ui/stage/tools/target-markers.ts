@@ -1,24 +1,24 @@
 import type { Player } from '../../../runtime/player/player.ts'
-import type { StageTarget } from '../../state/stage-target.ts'
-import { SvgNode } from '../draw/svg-node.ts'
+import type { StageClickTarget } from '../../state/stage-target.ts'
+import { CachedSvgElement } from '../draw/cached-svg-element.ts'
 import type { StageRenderer } from '../draw/stage-renderer.ts'
-import { getElementTarget } from '../input/hit-test.ts'
-import { useUi } from '../../state/ui-store.ts'
-import { canApplyTool } from './fault-tools.ts'
+import { getElementStageTarget } from '../input/element-target-map.ts'
+import { useUiStore } from '../../state/ui-store.ts'
+import { canApplyFaultTool } from './fault-tools.ts'
 
 const BADGE_OVERHANG_PX = 8
 /** Maximum number of numbered targets: one for each of the keys 1 to 9. */
 const MAX_NUMBERED = 9
 
 /** Outlines and numbers the targets of the active tool. Returns a cleanup function. */
-export function markToolTargets(svg: SVGSVGElement, renderer: StageRenderer, player: Player): () => void {
-  let numbers: readonly SvgNode<'g'>[] = []
+export function highlightFaultToolTargets(svg: SVGSVGElement, renderer: StageRenderer, player: Player): () => void {
+  let numbers: readonly CachedSvgElement<'g'>[] = []
   let marked: readonly SVGElement[] = []
 
   const mark = (): void => {
     for (const number of numbers) number.node.remove()
     for (const element of marked) element.removeAttribute('data-target')
-    const { tool } = useUi.getState()
+    const { tool } = useUiStore.getState()
     svg.toggleAttribute('data-aiming', tool !== null)
     const world = player.world()
     const found = !tool
@@ -26,43 +26,43 @@ export function markToolTargets(svg: SVGSVGElement, renderer: StageRenderer, pla
       : renderer.highlighter
           .getFocusGroups()
           .flat()
-          .flatMap((element): readonly [SVGElement, StageTarget][] => {
-            const target = getElementTarget(element)
-            return target && canApplyTool(tool, target, world, player.run().plan) ? [[element, target]] : []
+          .flatMap((element): readonly [SVGElement, StageClickTarget][] => {
+            const target = getElementStageTarget(element)
+            return target && canApplyFaultTool(tool, target, world, player.run().plan) ? [[element, target]] : []
           })
     marked = found.map(([element]) => element)
     for (const element of marked) element.setAttribute('data-target', 'true')
     numbers = marked.slice(0, MAX_NUMBERED).map((element, index) => addNumberBadge(element, index + 1, svg))
-    useUi.setState({ toolTargets: found.map(([, target]) => target) })
+    useUiStore.setState({ toolTargets: found.map(([, target]) => target) })
   }
 
   // Update after each paint: the drawn elements lag behind the world while a crack spreads, and activating the tool may
   // have switched back from the logs to the stage.
   renderer.addDrawHook(() => {
-    if (useUi.getState().tool) mark()
+    if (useUiStore.getState().tool) mark()
     return []
   })
   const cleanups = [
     player.subscribe(() => {
       // The run is paused while a tool is active, so resuming playback deactivates the tool.
-      if (useUi.getState().tool && player.getState().status === 'playing') useUi.setState({ tool: null })
+      if (useUiStore.getState().tool && player.getState().status === 'playing') useUiStore.setState({ tool: null })
     }),
-    useUi.subscribe((ui, before) => {
+    useUiStore.subscribe((ui, before) => {
       if (ui.tool !== before.tool) mark()
     }),
   ]
   return () => {
     cleanups.forEach((cleanup) => cleanup())
     // The tool's targets are gone with the stage.
-    useUi.setState({ tool: null })
+    useUiStore.setState({ tool: null })
   }
 }
 
 /** Adds a number badge at an element's upper right corner, in the middle of a link, or after a region name. */
-function addNumberBadge(element: SVGElement, number: number, svg: SVGSVGElement): SvgNode<'g'> {
-  const group = new SvgNode('g', 'number').set('aria-hidden', 'true')
+function addNumberBadge(element: SVGElement, number: number, svg: SVGSVGElement): CachedSvgElement<'g'> {
+  const group = new CachedSvgElement('g', 'number').set('aria-hidden', 'true')
   const { x, y, width, height } = (element as SVGGraphicsElement).getBBox()
-  const kind = getElementTarget(element)?.kind
+  const kind = getElementStageTarget(element)?.kind
   const isLink = kind === 'link'
   const overflow = element.getBoundingClientRect().right + BADGE_OVERHANG_PX - svg.getBoundingClientRect().right
   const corner = kind === 'region' ? x + width + BADGE_OVERHANG_PX : x + width - 6 - Math.max(0, overflow)

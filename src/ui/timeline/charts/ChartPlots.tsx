@@ -1,13 +1,20 @@
 import { memo, type ReactNode } from 'react'
 import { getCallLatency, type CompletedCall } from '../../../view-model/scene/charts/time-bins.ts'
-import type { ChartId } from './chart-values.ts'
-import { ThroughputRow, AvailabilityRow, LatencyRow, LeaderRow, MessagesRow, type PlotArea } from './ChartRows.tsx'
+import type { TimeSeriesChartId } from './playhead-readouts.ts'
+import {
+  ThroughputChartRow,
+  AvailabilityChartRow,
+  LatencyChartRow,
+  LeadershipChartRow,
+  MessageRateChartRow,
+  type PlotArea,
+} from './ChartRows.tsx'
 import type { ChartScales } from './chart-scales.ts'
 import type { useChartSeries } from './useChartSeries.ts'
 
 interface ChartPlotsProps {
   readonly series: ReturnType<typeof useChartSeries>
-  readonly charts: readonly ChartId[]
+  readonly charts: readonly TimeSeriesChartId[]
   readonly scales: ChartScales
   readonly plot: PlotArea
   readonly topOf: (chart: number) => number
@@ -30,17 +37,19 @@ export function ChartPlots({
   fontSize,
 }: ChartPlotsProps) {
   const { columns, calls, spreads, leadership, terms, frontierAt, selectedCall } = series
-  const drawings: Readonly<Record<ChartId, ReactNode>> = {
-    answered: <ThroughputRow columns={columns} plot={plot} maxRate={scales.maxRate} />,
+  const drawings: Readonly<Record<TimeSeriesChartId, ReactNode>> = {
+    answered: <ThroughputChartRow columns={columns} plot={plot} maxRate={scales.maxRate} />,
     latency: (
       <>
-        <LatencyRow calls={calls} spreads={spreads} plot={plot} yOf={scales.yOf} />
+        <LatencyChartRow calls={calls} spreads={spreads} plot={plot} yOf={scales.yOf} />
         {selectedCall && <SelectedCall call={selectedCall} plot={plot} yOf={scales.yOf} />}
       </>
     ),
-    available: <AvailabilityRow columns={columns} plot={plot} />,
-    leaderless: <LeaderRow {...{ leadership, terms, plot, frontierAt, repeatLabelX, fontSize }} />,
-    messages: <MessagesRow columns={columns} plot={plot} pxPerRate={scales.pxPerRate} baseline={scales.baseline} />,
+    available: <AvailabilityChartRow columns={columns} plot={plot} />,
+    leaderless: <LeadershipChartRow {...{ leadership, terms, plot, frontierAt, repeatLabelX, fontSize }} />,
+    messages: (
+      <MessageRateChartRow columns={columns} plot={plot} pxPerRate={scales.pxPerRate} baseline={scales.baseline} />
+    ),
   }
   return (
     <svg aria-hidden="true" className="charts-plots" width={width} height={height}>

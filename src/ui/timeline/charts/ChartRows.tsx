@@ -1,13 +1,13 @@
 import { memo } from 'react'
 import type { Micros } from '../../../core/engine/protocol.ts'
 import type { LeadershipInterval, TermInterval } from '../../../core/engine/role-history.ts'
-import type { ChartColumn, LatencySpread } from '../../../view-model/scene/charts/chart-columns.ts'
+import type { TimeBinChartColumn, LatencyMedianAndMax } from '../../../view-model/scene/charts/chart-columns.ts'
 import { getCallLatency, type CompletedCall } from '../../../view-model/scene/charts/time-bins.ts'
 import { formatDuration } from '../../../view-model/scene/format-duration.ts'
 import { textWidth } from '../../stage/draw/text-measure.ts'
 
 interface ColumnsProps {
-  readonly columns: readonly ChartColumn[]
+  readonly columns: readonly TimeBinChartColumn[]
   readonly plot: PlotArea
 }
 
@@ -31,11 +31,11 @@ const outcomes = ['ok', 'failed', 'unknown', 'waiting'] as const
 
 interface StackedBarsProps extends ColumnsProps {
   readonly gap: number
-  readonly getHeights: (column: ChartColumn) => readonly number[]
+  readonly getHeights: (column: TimeBinChartColumn) => readonly number[]
 }
 
 /** Chart of completed calls per second. `maxRate` maps to the full height. */
-export const ThroughputRow = memo(function ThroughputRow({
+export const ThroughputChartRow = memo(function ThroughputChartRow({
   columns,
   plot,
   maxRate,
@@ -50,7 +50,7 @@ export const ThroughputRow = memo(function ThroughputRow({
   )
 })
 
-export const AvailabilityRow = memo(function AvailabilityRow({ columns, plot }: ColumnsProps) {
+export const AvailabilityChartRow = memo(function AvailabilityChartRow({ columns, plot }: ColumnsProps) {
   return (
     <StackedBars
       {...{ columns, plot }}
@@ -61,7 +61,7 @@ export const AvailabilityRow = memo(function AvailabilityRow({ columns, plot }: 
 })
 
 /** Chart of messages per second: delivered above the baseline, undelivered below it, on the same scale. */
-export const MessagesRow = memo(function MessagesRow(
+export const MessageRateChartRow = memo(function MessageRateChartRow(
   props: ColumnsProps & { readonly pxPerRate: number; readonly baseline: number },
 ) {
   const { columns, plot, pxPerRate, baseline } = props
@@ -85,13 +85,13 @@ export const MessagesRow = memo(function MessagesRow(
 interface LatencyRowProps {
   readonly calls: readonly CompletedCall[]
   /** Latency per time bin, set when there are too many calls to draw a dot for each. */
-  readonly spreads: readonly LatencySpread[] | undefined
+  readonly spreads: readonly LatencyMedianAndMax[] | undefined
   readonly plot: PlotArea
   readonly yOf: (latency: Micros) => number
 }
 
 /** Chart of latency: a dot per call, or for each time bin the median with a line up to the maximum. */
-export const LatencyRow = memo(function LatencyRow({ calls, spreads, plot, yOf }: LatencyRowProps) {
+export const LatencyChartRow = memo(function LatencyChartRow({ calls, spreads, plot, yOf }: LatencyRowProps) {
   const { scale } = plot
   if (!spreads) {
     const points = calls.map((call) => ({ x: call.at * scale, y: yOf(getCallLatency(call)) }))
@@ -125,7 +125,7 @@ interface LeaderRowProps {
 const LABEL_PADDING_PX = 6
 
 /** Draws a solid bar for each period with a leader, labeled by term, and a hollow bar for each gap. */
-export const LeaderRow = memo(function LeaderRow(props: LeaderRowProps) {
+export const LeadershipChartRow = memo(function LeadershipChartRow(props: LeaderRowProps) {
   const { leadership, terms, plot, frontierAt, repeatLabelX, fontSize } = props
   const x = (at: Micros) => Math.round(Math.min(at, frontierAt) * plot.scale)
   const barHeight = Math.min(plot.height, fontSize + 7)

@@ -5,32 +5,37 @@ import {
   countCompletedCalls,
   countUndelivered,
   type CompletedCall,
-  type TimeBins,
+  type TimeBinnedRunStats,
 } from '../../../view-model/scene/charts/time-bins.ts'
 import { getSuccessfulCallsBetween } from '../../../view-model/scene/charts/chart-columns.ts'
-import { formatTime } from '../../../view-model/scene/display-names.ts'
-import { getMedianServerDelay } from '../../../view-model/scene/median-delay.ts'
+import { formatTime } from '../../../view-model/scene/format-names-and-times.ts'
+import { getMedianServerDelay } from '../../../view-model/scene/median-network-delay.ts'
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
 import { useStableCallback } from '../../hooks/useStableCallback.ts'
 import { useMediaQuery } from '../../hooks/useMediaQuery.ts'
 import { useLargeText } from '../../state/useLargeText.ts'
 import { usePlayer } from '../../state/usePlayer.ts'
-import { showOperation } from '../../state/inspector-actions.ts'
+import { selectAndSeekToOperation } from '../../state/inspector-actions.ts'
 import {
   assignFaultLabelLines,
   getFaultHeaderHeight,
-  LARGE_PANE_SIZES,
-  fitRows,
-  DEFAULT_PANE_SIZES,
-  type RowSizes,
+  LARGE_TIME_PANE_SIZES,
+  fitRowSpacingToHeight,
+  DEFAULT_TIME_PANE_SIZES,
+  type TimePaneRowSizes,
 } from '../pane/time-axis.ts'
 import { FaultBands } from '../pane/FaultBands.tsx'
-import { TimePane } from '../pane/TimePane.tsx'
-import { useTimePane } from '../pane/useTimePane.ts'
-import { ResponseList } from './ResponseList.tsx'
-import { ChartsTable } from './ChartsTable.tsx'
+import { ZoomableTimePane } from '../pane/ZoomableTimePane.tsx'
+import { useTimeAxisZoom } from '../pane/useTimeAxisZoom.ts'
+import { LatencyDotButtons } from './LatencyDotButtons.tsx'
+import { ChartsScreenReaderTable } from './ChartsScreenReaderTable.tsx'
 import { ChartPlots } from './ChartPlots.tsx'
-import { getVisibleCharts, getChartValuesAt, type ChartId, type ChartValue } from './chart-values.ts'
+import {
+  getVisibleCharts,
+  getChartValuesAt,
+  type TimeSeriesChartId,
+  type ChartPlayheadReadout,
+} from './playhead-readouts.ts'
 import { getChartScales } from './chart-scales.ts'
 import { useChartSeries } from './useChartSeries.ts'
 import { strings } from './strings.ts'
@@ -38,10 +43,10 @@ import './charts.css'
 
 const TALL_PANE_PX = 260
 
-const defaultSizes: RowSizes = { ...DEFAULT_PANE_SIZES, labelWidth: 236, spacingRange: [22, 52] }
-const largeSizes: RowSizes = { ...LARGE_PANE_SIZES, labelWidth: 330, spacingRange: [24, 64] }
+const defaultSizes: TimePaneRowSizes = { ...DEFAULT_TIME_PANE_SIZES, labelWidth: 236, spacingRange: [22, 52] }
+const largeSizes: TimePaneRowSizes = { ...LARGE_TIME_PANE_SIZES, labelWidth: 330, spacingRange: [24, 64] }
 /** Sizes for phones, where each label is stacked above its value. */
-const narrowSizes: RowSizes = { ...DEFAULT_PANE_SIZES, labelWidth: 130, spacingRange: [56, 56] }
+const narrowSizes: TimePaneRowSizes = { ...DEFAULT_TIME_PANE_SIZES, labelWidth: 130, spacingRange: [56, 56] }
 const NARROW_QUERY = '(max-width: 699px)'
 
 const CHART_GAP_PX = 6
@@ -56,7 +61,7 @@ export function ChartsView() {
   const isLarge = useLargeText()
   const isNarrow = useMediaQuery(NARROW_QUERY)
   const sizes = isLarge ? largeSizes : isNarrow ? narrowSizes : defaultSizes
-  const time = useTimePane([0, plan.endsAt], sizes.labelWidth)
+  const time = useTimeAxisZoom([0, plan.endsAt], sizes.labelWidth)
   const { view, zoom, visibleWidth, width, scale, left, right, repeatLabelX, isMeasured, reveal } = time
   const medianDelay = useMemo(() => getMedianServerDelay(plan), [plan])
   const series = useChartSeries(
@@ -71,7 +76,7 @@ export function ChartsView() {
   const labelLines = assignFaultLabelLines(faults, scale, sizes.charWidth, view.height < TALL_PANE_PX ? 2 : 3)
   // Reserve one label line, so that the stage does not shift when the first fault appears.
   const headerHeight = getFaultHeaderHeight(labelLines, sizes, 1)
-  const { laneSpacing, height, preferredHeight } = fitRows(
+  const { laneSpacing, height, preferredHeight } = fitRowSpacingToHeight(
     sizes,
     charts.length,
     view.height,
@@ -90,7 +95,7 @@ export function ChartsView() {
 
   const [isHovering, setHovering] = useState(false)
   const onPick = useStableCallback(({ op, calledAt, at }: CompletedCall) =>
-    showOperation(player, { op, calledAt, returnedAt: at }),
+    selectAndSeekToOperation(player, { op, calledAt, returnedAt: at }),
   )
   const hitTest = ({ x, y }: Point, radius: number): CompletedCall | undefined =>
     getSuccessfulCallsBetween(bins, (x - radius) / scale, (x + radius) / scale)
@@ -107,7 +112,7 @@ export function ChartsView() {
   return (
     <div className="charts" dir="ltr">
       <Legend total={bins.total} />
-      <TimePane
+      <ZoomableTimePane
         {...{ time, sizes, height }}
         label={strings.charts()}
         hasPlayhead
@@ -143,19 +148,19 @@ export function ChartsView() {
             {...{ series, charts, scales, plot, width, repeatLabelX }}
           />
         )}
-        <ResponseList
+        <LatencyDotButtons
           top={latencyTop}
           yOf={scales.yOf}
           version={deferredVersion}
           {...{ player, bins, selectedOpId, scale, onPick, reveal }}
         />
-      </TimePane>
-      <ChartsTable {...{ player, bins, hasLeaders }} version={deferredVersion} />
+      </ZoomableTimePane>
+      <ChartsScreenReaderTable {...{ player, bins, hasLeaders }} version={deferredVersion} />
     </div>
   )
 }
 
-function Legend({ total }: { total: TimeBins['total'] }) {
+function Legend({ total }: { total: TimeBinnedRunStats['total'] }) {
   const entries = [
     { pattern: 'ok', title: strings.keyOk(), isPresent: countCompletedCalls(total) > 0 },
     { pattern: 'failed', title: strings.keyFailed(), isPresent: total.failed > 0 },
@@ -181,9 +186,9 @@ function Legend({ total }: { total: TimeBins['total'] }) {
 }
 
 interface ValueLabelsProps {
-  readonly charts: readonly ChartId[]
-  readonly values: Readonly<Record<ChartId, ChartValue>>
-  readonly maxLabels: Readonly<Partial<Record<ChartId, string>>>
+  readonly charts: readonly TimeSeriesChartId[]
+  readonly values: Readonly<Record<TimeSeriesChartId, ChartPlayheadReadout>>
+  readonly maxLabels: Readonly<Partial<Record<TimeSeriesChartId, string>>>
   readonly topOf: (chart: number) => number
   readonly rowHeight: number
   readonly height: number

@@ -1,8 +1,8 @@
 import type { Micros } from '../../../core/engine/protocol.ts'
 import { ceilToNiceNumber } from '../../../view-model/scene/charts/nice-numbers.ts'
-import type { TimeBins } from '../../../view-model/scene/charts/time-bins.ts'
+import type { TimeBinnedRunStats } from '../../../view-model/scene/charts/time-bins.ts'
 import { formatDuration } from '../../../view-model/scene/format-duration.ts'
-import { formatChartPercent, formatShortCount, type ChartId } from './chart-values.ts'
+import { formatChartPercent, formatShortCount, type TimeSeriesChartId } from './playhead-readouts.ts'
 
 export interface ChartScales {
   /** Calls per second at the top of the throughput chart. */
@@ -12,14 +12,14 @@ export interface ChartScales {
   /** For the message chart: pixels per message per second, and the height of the baseline. */
   readonly pxPerRate: number
   readonly baseline: number
-  readonly maxLabels: Readonly<Partial<Record<ChartId, string>>>
+  readonly maxLabels: Readonly<Partial<Record<TimeSeriesChartId, string>>>
 }
 
 const DOT_MARGIN_PX = 3
 const MIN_UNDELIVERED_PX = 4
 
 /** Returns scales with round maxima, so that they rarely change during playback. */
-export function getChartScales({ max, width }: Pick<TimeBins, 'max' | 'width'>, height: number): ChartScales {
+export function getChartScales({ max, width }: Pick<TimeBinnedRunStats, 'max' | 'width'>, height: number): ChartScales {
   const perSecond = (count: number) => (count * 1_000_000) / width
   const maxRate = ceilToNiceNumber(perSecond(max.completed))
   const latency = ceilToNiceNumber(max.latency, 1000)

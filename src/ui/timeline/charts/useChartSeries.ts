@@ -8,8 +8,8 @@ import {
   getLatencySpreads,
 } from '../../../view-model/scene/charts/chart-columns.ts'
 import { getTimeBins } from '../../../view-model/scene/charts/time-bins.ts'
-import { getPlaybackFrontier } from '../playback-frontier.ts'
-import { useUi } from '../../state/ui-store.ts'
+import { getFurthestPlayedMoment } from '../furthest-played-moment.ts'
+import { useUiStore } from '../../state/ui-store.ts'
 import { usePlayer, usePlayerState, usePlayerSelector } from '../../state/usePlayer.ts'
 
 /** Above this average number of calls per bin, the latency chart shows each bin's spread instead of dots. */
@@ -21,7 +21,7 @@ export function useChartSeries(width: Micros, from: Micros, to: Micros) {
   const { version } = usePlayerState()
   const run = player.run()
   const { timeline } = run
-  const { now, at, step } = usePlayerSelector(() => ({ now: player.getState().at, ...getPlaybackFrontier(player) }))
+  const { now, at, step } = usePlayerSelector(() => ({ now: player.getState().at, ...getFurthestPlayedMoment(player) }))
   const frontier = useMemo(() => ({ at, step }), [at, step])
 
   const bins = getTimeBins(timeline, frontier, width)
@@ -40,7 +40,7 @@ export function useChartSeries(width: Micros, from: Micros, to: Micros) {
   }, [timeline, frontier])
   const faults = useMemo(() => getFaultBands(run, frontier), [run, frontier])
 
-  const selectedOpId = useUi(({ selection }) => (selection?.kind === 'op' ? selection.id : undefined))
+  const selectedOpId = useUiStore(({ selection }) => (selection?.kind === 'op' ? selection.id : undefined))
   const selectedCall = useMemo(
     () => bins.succeeded.find(({ op }) => op.id === selectedOpId),
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- the selected call may have completed since

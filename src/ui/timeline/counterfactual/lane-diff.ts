@@ -1,16 +1,16 @@
 import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
-import type { Stop } from '../../../core/engine/scenario.ts'
-import { getRunPairAt } from '../../../view-model/narration/counterfactual/run-pair.ts'
-import { locateStops } from '../../../runtime/player/stops.ts'
+import type { LessonStop } from '../../../core/engine/scenario-schema.ts'
+import { getCounterfactualPairAt } from '../../../view-model/narration/counterfactual/run-pair.ts'
+import { resolveStopMoments } from '../../../runtime/player/lesson-stops.ts'
 import type { Run } from '../../../runtime/run.ts'
 import type { ViolationMark } from '../lanes/violation-marks.ts'
-import { buildLanes, type Lane } from '../lanes/build-lanes.ts'
+import { buildTimelineLanes, type TimelineLane } from '../lanes/build-lanes.ts'
 
 /** The lanes that would differ if the user's last edit had not been made. */
-export interface LaneDiff {
+export interface CounterfactualLaneDiff {
   readonly since: Micros
   readonly to: Micros
-  readonly lanes: readonly Lane[]
+  readonly lanes: readonly TimelineLane[]
   readonly violations: readonly ViolationMark[]
   /** True if the edit moved an intervention earlier. In the counterfactual run it keeps its original time. */
   readonly isMoved: boolean
@@ -21,19 +21,23 @@ export interface LaneDiff {
  * Returns the lanes that differ without the last edit, up to `at`. Stops at the first unanswered question so as not to
  * reveal its answer. Returns `undefined` if there is no edit or no difference.
  */
-export function getLaneDiff(run: Run, at: Micros, unanswered: readonly Stop[]): LaneDiff | undefined {
-  const pair = getRunPairAt(run, at)
+export function getCounterfactualLaneDiff(
+  run: Run,
+  at: Micros,
+  unanswered: readonly LessonStop[],
+): CounterfactualLaneDiff | undefined {
+  const pair = getCounterfactualPairAt(run, at)
   if (!pair) return undefined
   const { timeline } = pair.without
   const since = msToMicros(pair.edit.intervention.atMs)
   timeline.advanceTo(at)
-  const question = locateStops(unanswered, timeline)[0]?.moment
+  const question = resolveStopMoments(unanswered, timeline)[0]?.moment
   const to = Math.min(at, question?.at ?? Infinity)
   if (to <= since) return undefined
   // Hide violations in both runs, or hiding them in only one would count as a difference.
   const isOutcomeHidden = unanswered.length > 0
-  const actual = buildLanes(run, run.timeline.momentAt(to), isOutcomeHidden)
-  const counterfactual = buildLanes(pair.without, timeline.momentAt(to), isOutcomeHidden)
+  const actual = buildTimelineLanes(run, run.timeline.momentAt(to), isOutcomeHidden)
+  const counterfactual = buildTimelineLanes(pair.without, timeline.momentAt(to), isOutcomeHidden)
   const lanes = counterfactual.lanes.filter((lane) => {
     const actualLane = actual.lanes.find(({ node }) => node === lane.node)
     return actualLane && getLaneSignature(actualLane, since) !== getLaneSignature(lane, since)
@@ -51,14 +55,14 @@ export function getLaneDiff(run: Run, at: Micros, unanswered: readonly Stop[]): 
 }
 
 /** Returns the sequence of roles and call results after `since`, ignoring their exact timing. */
-function getLaneSignature({ bands, calls }: Lane, since: Micros): string {
+function getLaneSignature({ bands, calls }: TimelineLane, since: Micros): string {
   return [
     ...bands.filter(({ to }) => to > since).map(({ role }) => role),
     ...calls.filter(({ to, status }) => to > since && status !== 'waits').map(({ op, status }) => `${op} ${status}`),
   ].join()
 }
 
-const trimLane = (lane: Lane, since: Micros): Lane => ({
+const trimLane = (lane: TimelineLane, since: Micros): TimelineLane => ({
   ...lane,
   bands: lane.bands.flatMap((band) => (band.to > since ? [{ ...band, from: Math.max(band.from, since) }] : [])),
   calls: lane.calls.filter(({ to }) => to > since),

@@ -1,12 +1,12 @@
 import { useSyncExternalStore } from 'react'
-import { getUserEdits } from '../../../core/engine/user-edits.ts'
-import type { Finding } from '../../../view-model/narration/counterfactual/claims.ts'
+import { getUserScriptEdits } from '../../../core/engine/user-script-edits.ts'
+import type { CounterfactualFinding } from '../../../view-model/narration/counterfactual/claim-types.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { usePlayer, usePlayerState } from '../../state/usePlayer.ts'
-import { isResultFresh, watchCounterfactual, type CounterfactualResult } from './watch-counterfactual.ts'
-import type { LaneDiff } from './lane-diff.ts'
-import type { EditComparison } from './worker-api.ts'
+import { isCounterfactualFresh, watchCounterfactual, type CounterfactualResult } from './watch-counterfactual.ts'
+import type { CounterfactualLaneDiff } from './lane-diff.ts'
+import type { CounterfactualComparison } from './worker-api.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
 
 /** Shares one `watchCounterfactual` among all subscribers, and stops it when the last one leaves. */
@@ -37,21 +37,21 @@ class CounterfactualStore {
   readonly getSnapshot = (): CounterfactualResult | undefined => this.result
 }
 
-const NO_FINDINGS: readonly Finding[] = []
+const NO_FINDINGS: readonly CounterfactualFinding[] = []
 
 const getStore = memoizeWeak((player: Player) => new CounterfactualStore(player))
 
 /** Returns the effect of the last edit up to the playhead, or `null` if there is none or it is pending. */
-export function useLastEditEffect(): EditComparison | null {
+export function useLastEditCounterfactual(): CounterfactualComparison | null {
   const player = usePlayer()
   const { at, speed } = usePlayerState()
   const { subscribe, getSnapshot } = getStore(player)
   const result = useSyncExternalStore(subscribe, getSnapshot)
-  return result?.run === player.run() && isResultFresh(result, at, speed) ? result.comparison : null
+  return result?.run === player.run() && isCounterfactualFresh(result, at, speed) ? result.comparison : null
 }
 
 /** Returns the separate effect of each edit. Empty while pending or with fewer than two edits. */
-export function useEditEffects(): readonly Finding[] {
+export function usePerEditCounterfactuals(): readonly CounterfactualFinding[] {
   const player = usePlayer()
   const { moment } = usePlayerState()
   const { subscribe, getSnapshot } = getStore(player)
@@ -63,9 +63,9 @@ export function useEditEffects(): readonly Finding[] {
 const noopSubscribe = (): (() => void) => () => undefined
 
 /** Returns the lanes that would differ without the last edit, or `undefined` if there is no edit. */
-export function useLaneDiff(run: Run): LaneDiff | undefined {
+export function useCounterfactualLaneDiff(run: Run): CounterfactualLaneDiff | undefined {
   const { subscribe, getSnapshot } = getStore(usePlayer())
-  const hasEdits = getUserEdits(run.plan).length > 0
+  const hasEdits = getUserScriptEdits(run.plan).length > 0
   return useSyncExternalStore(hasEdits ? subscribe : noopSubscribe, () => {
     const result = getSnapshot()
     return result?.run === run ? result.laneDiff : undefined

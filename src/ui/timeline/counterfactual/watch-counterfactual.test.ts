@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { momentAtMs, runDefaultScenario } from '../../../view-model/narration/testing/sample-runs.ts'
-import { isResultFresh } from './watch-counterfactual.ts'
+import { isCounterfactualFresh } from './watch-counterfactual.ts'
 
 test('a result goes stale with age or after a newer edit, and lasts longer at high speed', () => {
   const authored = runDefaultScenario()
@@ -9,7 +9,12 @@ test('a result goes stale with age or after a newer edit, and lasts longer at hi
     .intervene(momentAtMs(authored, 4000), { atMs: 0, do: 'crash', node: 'n3' })
   run.timeline.advanceTo(run.plan.endsAt)
   const result = { run, moment: momentAtMs(run, 3900) }
-  expect([3800, 3950, 4050, 12_000].map((ms) => isResultFresh(result, ms * 1000))).toEqual([false, true, false, false])
+  expect([3800, 3950, 4050, 12_000].map((ms) => isCounterfactualFresh(result, ms * 1000))).toEqual([
+    false,
+    true,
+    false,
+    false,
+  ])
   const fast = { run: authored, moment: momentAtMs(authored, 3900) }
-  expect([1, 10].map((speed) => isResultFresh(fast, 6_000_000, speed))).toEqual([false, true])
+  expect([1, 10].map((speed) => isCounterfactualFresh(fast, 6_000_000, speed))).toEqual([false, true])
 })

@@ -1,30 +1,30 @@
 import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
-import { getUserEditsUpTo } from '../../../core/engine/user-edits.ts'
-import type { Moment } from '../../../core/engine/timeline.ts'
-import type { Finding } from '../../../view-model/narration/counterfactual/claims.ts'
+import { getUserEditsUpTo } from '../../../core/engine/user-script-edits.ts'
+import type { RunMoment } from '../../../core/engine/timeline.ts'
+import type { CounterfactualFinding } from '../../../view-model/narration/counterfactual/claim-types.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import { getUnansweredQuestions } from '../../../runtime/player/stops.ts'
+import { getUnansweredQuestions } from '../../../runtime/player/lesson-stops.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { createWorkerClient, type WorkerClient } from '../../browser/worker-client.ts'
-import { getPlaybackFrontier } from '../playback-frontier.ts'
-import type { counterfactualApi, EditComparison } from './worker-api.ts'
-import type { LaneDiff } from './lane-diff.ts'
+import { getFurthestPlayedMoment } from '../furthest-played-moment.ts'
+import type { counterfactualWorkerApi, CounterfactualComparison } from './worker-api.ts'
+import type { CounterfactualLaneDiff } from './lane-diff.ts'
 
 /** The effect of the user's last edit, computed for one moment of a run. */
 export interface CounterfactualResult {
   readonly run: Run
-  readonly moment: Moment
-  readonly comparison: EditComparison | null
+  readonly moment: RunMoment
+  readonly comparison: CounterfactualComparison | null
   /** The lanes that would differ without the last edit, up to the playback frontier. */
-  readonly laneDiff: LaneDiff | undefined
+  readonly laneDiff: CounterfactualLaneDiff | undefined
   /** The separate effect of each edit. Computed last, and only while paused with several edits. */
-  readonly perEdit?: readonly Finding[]
+  readonly perEdit?: readonly CounterfactualFinding[]
 }
 
-type Client = WorkerClient<typeof counterfactualApi>
+type Client = WorkerClient<typeof counterfactualWorkerApi>
 
 const createMainThreadClient = async (): Promise<Client> => ({
-  api: (await import('./worker-api.ts')).counterfactualApi as unknown as Client['api'],
+  api: (await import('./worker-api.ts')).counterfactualWorkerApi as unknown as Client['api'],
   guard: async (call) => call,
   terminate: () => undefined,
 })
@@ -38,7 +38,7 @@ const MAX_AGE_SECONDS = 1.2
  * Returns true if a result may still be shown at `at`: it is not from the future, too old, or from before a newer edit.
  * At the end of the run only the final result is valid. The maximum age grows with `speed`.
  */
-export function isResultFresh(
+export function isCounterfactualFresh(
   { run, moment }: Pick<CounterfactualResult, 'run' | 'moment'>,
   at: Micros,
   speed = 1,
@@ -60,14 +60,14 @@ export function watchCounterfactual(player: Player, onResult: (result: Counterfa
   let client: Client | undefined
   let isOnMainThread = false
   let loadedRun: Run | undefined
-  let cached: { readonly key: string; readonly laneDiff: LaneDiff | undefined } | undefined
+  let cached: { readonly key: string; readonly laneDiff: CounterfactualLaneDiff | undefined } | undefined
   let timer: ReturnType<typeof setTimeout> | undefined
   let isUpdating = false
   let isStopped = false
 
   /** Loads `run` into the worker if needed, then calls `request`. Falls back to the main thread on error. */
   const query = async <Result>(run: Run, request: (target: Client) => Promise<Result>): Promise<Result> => {
-    client ??= createWorkerClient<typeof counterfactualApi>(
+    client ??= createWorkerClient<typeof counterfactualWorkerApi>(
       new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' }),
     )
     try {
@@ -87,10 +87,10 @@ export function watchCounterfactual(player: Player, onResult: (result: Counterfa
     }
   }
 
-  const compute = (run: Run, moment: Moment): Promise<CounterfactualResult> =>
+  const compute = (run: Run, moment: RunMoment): Promise<CounterfactualResult> =>
     query(run, async ({ api, guard }) => {
       const comparison = await guard(api.compareAt(moment))
-      const { at } = getPlaybackFrontier(player)
+      const { at } = getFurthestPlayedMoment(player)
       const unanswered = getUnansweredQuestions(run.plan, player.session())
       const key = `${at} ${unanswered.length}`
       if (cached?.key !== key) cached = { key, laneDiff: await guard(api.getLaneDiff(at, unanswered)) }
@@ -99,7 +99,7 @@ export function watchCounterfactual(player: Player, onResult: (result: Counterfa
 
   const computePerEdit = async (result: CounterfactualResult, isCurrent: () => boolean): Promise<void> => {
     const edits = getUserEditsUpTo(result.run.plan, result.moment.at)
-    const perEdit: Finding[] = []
+    const perEdit: CounterfactualFinding[] = []
     for (let index = 0; index < edits.length && edits.length > 1; index++) {
       const finding = await query(result.run, ({ api, guard }) => guard(api.findEffect(index, result.moment)))
       if (!isCurrent()) return
@@ -111,7 +111,7 @@ export function watchCounterfactual(player: Player, onResult: (result: Counterfa
   const getStateKey = (): string => {
     const { moment } = player.getState()
     const unanswered = getUnansweredQuestions(player.run().plan, player.session())
-    return `${moment.at} ${moment.step} ${getPlaybackFrontier(player).at} ${unanswered.length}`
+    return `${moment.at} ${moment.step} ${getFurthestPlayedMoment(player).at} ${unanswered.length}`
   }
   const update = async () => {
     if (isUpdating) return

@@ -1,4 +1,4 @@
 import { expose } from 'comlink'
-import { counterfactualApi } from './worker-api.ts'
+import { counterfactualWorkerApi } from './worker-api.ts'
 
-expose(counterfactualApi)
+expose(counterfactualWorkerApi)

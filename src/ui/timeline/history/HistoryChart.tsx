@@ -1,22 +1,22 @@
 import { useEffect, useMemo, type CSSProperties } from 'react'
-import type { Call, History } from '../../../core/checkers/history.ts'
+import type { HistoryCall, OperationHistory } from '../../../core/checkers/history.ts'
 import type { LinearizabilityResult } from '../../../core/checkers/linearizability/result.ts'
 import { useStableCallback } from '../../hooks/useStableCallback.ts'
 import { useLargeText } from '../../state/useLargeText.ts'
 import {
   assignFaultLabelLines,
   getFaultHeaderHeight,
-  LARGE_PANE_SIZES,
-  DEFAULT_PANE_SIZES,
-  type AxisExtent,
+  LARGE_TIME_PANE_SIZES,
+  DEFAULT_TIME_PANE_SIZES,
+  type TimeAxisRange,
 } from '../pane/time-axis.ts'
 import { FaultBands } from '../pane/FaultBands.tsx'
-import { TimePane } from '../pane/TimePane.tsx'
-import { useTimePane } from '../pane/useTimePane.ts'
+import { ZoomableTimePane } from '../pane/ZoomableTimePane.tsx'
+import { useTimeAxisZoom } from '../pane/useTimeAxisZoom.ts'
 import { useRovingFocus } from '../pane/useRovingFocus.ts'
-import { CallRow } from './CallRow.tsx'
+import { ClientCallsRow } from './ClientCallsRow.tsx'
 import {
-  getHistoryExtent,
+  getHistoryTimeRange,
   getLegibleHistoryZoom,
   layoutHistoryRows,
   buildHistoryRows,
@@ -28,20 +28,20 @@ import { formatHistoryOp } from '../../../view-model/scene/format-requests.ts'
 import './calls.css'
 
 interface HistoryChartProps {
-  readonly history: History
+  readonly history: OperationHistory
   readonly label: string
   /** The checker's result, drawn as linearization points or as a counterexample. */
   readonly result?: LinearizabilityResult | undefined
   readonly selected?: string | undefined
-  readonly onSelect: (call: Call) => void
-  readonly formatCall?: (call: Call) => string
+  readonly onSelect: (call: HistoryCall) => void
+  readonly formatCall?: (call: HistoryCall) => string
   /** Processes with the same client name share a row. */
   readonly getClientName?: (process: string) => string
   /** Clients that get a row even if they have no calls. */
   readonly clientNames?: readonly string[]
   readonly formatAt: (at: number, tickInterval?: number) => string
   /** The time range to show. Defaults to the range of the calls. */
-  readonly axis?: AxisExtent
+  readonly axis?: TimeAxisRange
   readonly hasPlayhead?: boolean
   /** Starts zoomed out to the whole range, even if calls are too narrow to read. */
   readonly fitToWidth?: boolean
@@ -53,8 +53,8 @@ interface HistoryChartProps {
 
 const getSizes = (isLarge: boolean) =>
   isLarge
-    ? { ...LARGE_PANE_SIZES, rowHeight: 52, callWidth: 130 }
-    : { ...DEFAULT_PANE_SIZES, rowHeight: 44, callWidth: 84 }
+    ? { ...LARGE_TIME_PANE_SIZES, rowHeight: 52, callWidth: 130 }
+    : { ...DEFAULT_TIME_PANE_SIZES, rowHeight: 44, callWidth: 84 }
 
 const identity = (process: string) => process
 const NONE: readonly string[] = []
@@ -75,10 +75,10 @@ export function HistoryChart(props: HistoryChartProps) {
     () => buildHistoryRows(history, getClientName, clientNames, getLateResponse),
     [history, getClientName, clientNames, getLateResponse],
   )
-  const extent = useMemo(() => axis ?? getHistoryExtent(history), [axis, history])
+  const extent = useMemo(() => axis ?? getHistoryTimeRange(history), [axis, history])
   const points = useMemo(() => getLinearizationPoints(history, result, extent[1]), [history, result, extent])
 
-  const time = useTimePane(extent, sizes.labelWidth, (width) =>
+  const time = useTimeAxisZoom(extent, sizes.labelWidth, (width) =>
     props.fitToWidth ? 1 : getLegibleHistoryZoom(rows, extent, width, sizes.callWidth),
   )
   const { origin, scale, width, view, isMeasured } = time
@@ -113,7 +113,7 @@ export function HistoryChart(props: HistoryChartProps) {
     () => rows.map(({ bars }) => bars.map(({ call, from }) => ({ id: call.id, at: from }))),
     ({ id }) => revealCall(id),
   )
-  const onPick = useStableCallback((call: Call) => {
+  const onPick = useStableCallback((call: HistoryCall) => {
     activate(call.id)
     onSelect(call)
   })
@@ -124,7 +124,7 @@ export function HistoryChart(props: HistoryChartProps) {
   const tabStop = [active, selected].find((id) => id !== undefined && visibleIds.includes(id)) ?? visibleIds[0]
 
   return (
-    <TimePane
+    <ZoomableTimePane
       {...{ time, label, sizes, height, hasPlayhead, formatAt }}
       style={{ '--row': `${sizes.rowHeight}px` } as CSSProperties}
       rowLabels={
@@ -141,7 +141,7 @@ export function HistoryChart(props: HistoryChartProps) {
       {/* oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- the container handles arrow keys for its buttons */}
       <div ref={containerRef} className="contents" onKeyDown={onKeyDown}>
         {visibleRows.map(({ name, top, layout }) => (
-          <CallRow
+          <ClientCallsRow
             key={name}
             clientName={name}
             top={top}
@@ -162,6 +162,6 @@ export function HistoryChart(props: HistoryChartProps) {
           />
         ))}
       </div>
-    </TimePane>
+    </ZoomableTimePane>
   )
 }

@@ -1,16 +1,16 @@
 import { useCallback, useMemo } from 'react'
-import { sessionOf } from '../../../core/checkers/operation-strings.ts'
+import { getCallSession } from '../../../core/checkers/operation-strings.ts'
 import { recordsToCalls } from '../../../core/checkers/run-to-history.ts'
-import type { Call } from '../../../core/checkers/history.ts'
+import type { HistoryCall } from '../../../core/checkers/history.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import { getNodeName, formatTime } from '../../../view-model/scene/display-names.ts'
+import { getNodeName, formatTime } from '../../../view-model/scene/format-names-and-times.ts'
 import { formatLateResponse, formatOperationRecord } from '../../../view-model/scene/format-requests.ts'
 import { linearizationAt } from '../../../runtime/verdicts.ts'
-import { getPlaybackFrontier } from '../playback-frontier.ts'
-import { useUi } from '../../state/ui-store.ts'
+import { getFurthestPlayedMoment } from '../furthest-played-moment.ts'
+import { useUiStore } from '../../state/ui-store.ts'
 import { usePlayer, usePlayerSelector } from '../../state/usePlayer.ts'
-import { showOperation } from '../../state/inspector-actions.ts'
-import { getRunStatus } from '../../../view-model/narration/run-status.ts'
+import { selectAndSeekToOperation } from '../../state/inspector-actions.ts'
+import { getRunVerdictSummary } from '../../../view-model/narration/verdict-summary.ts'
 import { getFaultBands } from '../../../view-model/scene/fault-intervals.ts'
 import { HistoryChart } from './HistoryChart.tsx'
 import { strings } from './strings.ts'
@@ -21,7 +21,7 @@ export function HistoryView({ fitToWidth }: { fitToWidth: boolean }) {
   const { plan } = run
   const summary = usePlayerSelector(summarizeHistory)
   const { history, result } = useMemo(() => {
-    const frontier = getPlaybackFrontier(player)
+    const frontier = getFurthestPlayedMoment(player)
     const { history: checked, result: checkResult } = linearizationAt(run, frontier)
     // Show all calls, including those that the checker ignores.
     const calls = recordsToCalls(getOperations(player), plan.protocol)
@@ -32,24 +32,24 @@ export function HistoryView({ fitToWidth }: { fitToWidth: boolean }) {
   const { formatCall, getLateResponse } = useMemo(() => {
     const records = new Map(getOperations(player).map((record) => [record.op.id, record]))
     return {
-      formatCall: ({ id }: Call) => {
+      formatCall: ({ id }: HistoryCall) => {
         const record = records.get(id)
         return record ? formatOperationRecord(record, plan) : id
       },
-      getLateResponse: ({ id }: Call) => {
+      getLateResponse: ({ id }: HistoryCall) => {
         const record = records.get(id)
         return record?.late && { at: record.late.at, text: formatLateResponse(record, record.late.at, plan) }
       },
     }
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- the counts in `summary` change whenever the records do
   }, [player, plan, summary.calls, summary.responses])
-  const getClientName = useCallback((process: string) => getNodeName(plan, sessionOf({ process })), [plan])
+  const getClientName = useCallback((process: string) => getNodeName(plan, getCallSession({ process })), [plan])
   const clientNames = useMemo(() => plan.nodes.filter(({ client }) => client).map(({ name }) => name), [plan])
   const axis = useMemo(() => [0, plan.endsAt] as const, [plan])
-  const selected = useUi(({ selection }) => (selection?.kind === 'op' ? selection.id : undefined))
-  const onSelect = ({ id }: Call) => {
+  const selected = useUiStore(({ selection }) => (selection?.kind === 'op' ? selection.id : undefined))
+  const onSelect = ({ id }: HistoryCall) => {
     const record = getOperations(player).find(({ op }) => op.id === id)
-    if (record) showOperation(player, record)
+    if (record) selectAndSeekToOperation(player, record)
   }
   return (
     <HistoryChart
@@ -72,15 +72,15 @@ export function HistoryView({ fitToWidth }: { fitToWidth: boolean }) {
   )
 }
 
-const getOperations = (player: Player) => player.run().timeline.worldAt(getPlaybackFrontier(player)).operations
+const getOperations = (player: Player) => player.run().timeline.worldAt(getFurthestPlayedMoment(player)).operations
 
 /** Returns a cheap summary that changes whenever the history does. */
 function summarizeHistory(player: Player) {
   const run = player.run()
-  const frontier = getPlaybackFrontier(player)
+  const frontier = getFurthestPlayedMoment(player)
   const operations = getOperations(player)
   const pending = operations.filter(({ outcome }) => outcome === 'open').map(({ op }) => op.id)
-  const { violated } = getRunStatus(run, frontier)
+  const { violated } = getRunVerdictSummary(run, frontier)
   return {
     calls: operations.length,
     responses: operations.filter(({ late }) => late).length + operations.length - pending.length,

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import {
-  layoutBars,
-  getHistoryExtent,
+  layOutCallBars,
+  getHistoryTimeRange,
   getLegibleHistoryZoom,
   layoutHistoryRows,
   buildHistoryRows,
 } from './history-layout.ts'
-import { createHistoryCall, createRegisterHistory } from './testing/calls.ts'
+import { createHistoryCall, createRegisterHistory } from './testing/call-builders.ts'
 
 const identity = (process: string) => process
 const buildRows = (calls: Parameters<typeof createRegisterHistory>[0]) =>
@@ -51,11 +51,11 @@ describe('buildHistoryRows', () => {
 })
 
 test('the extent covers all known times, with padding', () => {
-  const [from, to] = getHistoryExtent(
+  const [from, to] = getHistoryTimeRange(
     createRegisterHistory([createHistoryCall('a', 'p', 100, 200), createHistoryCall('b', 'q', 150)]),
   )
   expect([from, to]).toEqual([98, 202])
-  expect(getHistoryExtent(createRegisterHistory([]))).toEqual([0, 1])
+  expect(getHistoryTimeRange(createRegisterHistory([]))).toEqual([0, 1])
 })
 
 describe('getLegibleHistoryZoom', () => {
@@ -81,10 +81,10 @@ describe('getLegibleHistoryZoom', () => {
   })
 })
 
-describe('layoutBars', () => {
+describe('layOutCallBars', () => {
   const [row] = buildRows(Array.from({ length: 100_000 }, (_, i) => createHistoryCall(`${i}`, 'p', i * 10, i * 10 + 5)))
   const draw = (scale: number, left: number, right: number, isPinned: (id: string) => boolean = () => false) =>
-    row ? layoutBars(row, { scale, origin: 0, left, right }, isPinned) : { bars: [], clusters: [] }
+    row ? layOutCallBars(row, { scale, origin: 0, left, right }, isPinned) : { bars: [], clusters: [] }
 
   test('returns the bars in the window, including partly visible ones', () => {
     expect(draw(1, 502, 525).bars.map(({ bar, x, width, labelWidth }) => [bar.call.id, x, width, labelWidth])).toEqual([

@@ -1,45 +1,45 @@
 import { partitionPoint, groupBy } from '../../../lib/lists.ts'
-import type { Call, History } from '../../../core/checkers/history.ts'
+import type { HistoryCall, OperationHistory } from '../../../core/checkers/history.ts'
 import { compareNatural } from '../../browser/natural-sort.ts'
-import type { AxisExtent, PaneSizes, AxisWindow, PaneViewport } from '../pane/time-axis.ts'
+import type { TimeAxisRange, TimePaneSizes, VisibleAxisWindow, TimePaneViewport } from '../pane/time-axis.ts'
 
-/** Layout of the history chart. Times are in the unit of `Call.when` until scaled to pixels. */
+/** Layout of the history chart. Times are in the unit of `HistoryCall.when` until scaled to pixels. */
 
 interface Bar {
-  readonly call: Call
+  readonly call: HistoryCall
   readonly from: number
   /** The call's end or the start of the row's next call, whichever is first; `Infinity` if there is neither. */
   readonly to: number
 }
 
-export interface HistoryRow {
+export interface HistoryClientRow {
   readonly name: string
   /** The row's bars, sorted by start and non-overlapping. */
   readonly bars: readonly Bar[]
 }
 
-export const getCallStart = ({ when }: Call): number => when.start
+export const getCallStart = ({ when }: HistoryCall): number => when.start
 
 /** Returns `Infinity` if the call has no known response. */
-export function getCallEnd({ when, outcome }: Call): number {
+export function getCallEnd({ when, outcome }: HistoryCall): number {
   if (outcome === 'unknown') return Infinity
   return when.end ?? Infinity
 }
 
 /** Returns the response that arrived after the client timed out, if any. */
-export type LateResponseLookup = (call: Call) => { readonly at: number; readonly text: string } | undefined
+export type LateResponseLookup = (call: HistoryCall) => { readonly at: number; readonly text: string } | undefined
 
 /**
  * Groups calls into one row per client name, so a client that continues as a new process after an unknown outcome keeps
  * its row. `names` get a row even if they have no calls.
  */
 export function buildHistoryRows(
-  { calls }: History,
+  { calls }: OperationHistory,
   nameOf: (process: string) => string,
   names: readonly string[],
   getLateResponse?: LateResponseLookup,
-): readonly HistoryRow[] {
-  const emptyRows = names.map((name): readonly [string, readonly Call[]] => [name, []])
+): readonly HistoryClientRow[] {
+  const emptyRows = names.map((name): readonly [string, readonly HistoryCall[]] => [name, []])
   return [...new Map([...emptyRows, ...groupBy(calls, ({ process }) => nameOf(process))])]
     .toSorted(([a], [b]) => compareNatural(a, b))
     .map(([name, rowCalls]) => {
@@ -53,7 +53,7 @@ export function buildHistoryRows(
     })
 }
 
-export function getHistoryExtent({ calls, faults }: History): AxisExtent {
+export function getHistoryTimeRange({ calls, faults }: OperationHistory): TimeAxisRange {
   let [from, to] = [Infinity, -Infinity]
   const include = (...times: readonly number[]) => {
     for (const time of times.filter(Number.isFinite)) {
@@ -70,8 +70,8 @@ export function getHistoryExtent({ calls, faults }: History): AxisExtent {
 
 /** Returns the zoom that gives the densest row about `callPx` per call. A power of two, so that it rarely changes. */
 export function getLegibleHistoryZoom(
-  rows: readonly HistoryRow[],
-  [from, to]: AxisExtent,
+  rows: readonly HistoryClientRow[],
+  [from, to]: TimeAxisRange,
   width: number,
   callPx: number,
 ): number {
@@ -86,7 +86,7 @@ export function getLegibleHistoryZoom(
   return zoom
 }
 
-export interface PositionedBar {
+export interface PositionedCallBar {
   readonly bar: Bar
   readonly x: number
   readonly width: number
@@ -103,13 +103,13 @@ const MIN_BAR_PX = 6
 const MIN_SPACING_PX = 4
 
 /** Positions a row's visible bars. Bars too close to tell apart are merged into clusters, unless pinned. */
-export function layoutBars(
-  { bars }: HistoryRow,
-  { scale, origin, left, right }: AxisWindow,
+export function layOutCallBars(
+  { bars }: HistoryClientRow,
+  { scale, origin, left, right }: VisibleAxisWindow,
   isPinned: (id: string) => boolean,
-): { readonly bars: readonly PositionedBar[]; readonly clusters: readonly Cluster[] } {
+): { readonly bars: readonly PositionedCallBar[]; readonly clusters: readonly Cluster[] } {
   const x = (time: number) => (time - origin) * scale
-  const visible: PositionedBar[] = []
+  const visible: PositionedCallBar[] = []
   const clusters: { x: number; width: number }[] = []
   // Binary search works because the ends of a row's bars are sorted.
   for (let i = partitionPoint(bars, ({ to }) => to < origin + left / scale); i < bars.length; i++) {
@@ -130,19 +130,19 @@ export function layoutBars(
 }
 
 export function layoutHistoryRows(
-  rows: readonly HistoryRow[],
+  rows: readonly HistoryClientRow[],
   headerHeight: number,
-  { rowHeight, axisHeight }: Pick<PaneSizes, 'axisHeight'> & { readonly rowHeight: number },
+  { rowHeight, axisHeight }: Pick<TimePaneSizes, 'axisHeight'> & { readonly rowHeight: number },
 ) {
   const topOf = (index: number) => headerHeight + index * rowHeight
   return {
     topOf,
     height: topOf(rows.length) + axisHeight,
-    getVisibleRows: (view: PaneViewport, axisWindow: AxisWindow, isPinned: (id: string) => boolean) => {
+    getVisibleRows: (view: TimePaneViewport, axisWindow: VisibleAxisWindow, isPinned: (id: string) => boolean) => {
       const first = Math.max(0, Math.floor((view.top - headerHeight) / rowHeight) - 2)
       return rows
         .slice(first, first + Math.ceil(view.height / rowHeight) + 8)
-        .map((row, i) => ({ name: row.name, top: topOf(first + i), layout: layoutBars(row, axisWindow, isPinned) }))
+        .map((row, i) => ({ name: row.name, top: topOf(first + i), layout: layOutCallBars(row, axisWindow, isPinned) }))
     },
   }
 }

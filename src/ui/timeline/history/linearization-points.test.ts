@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import type { LinearizabilityResult } from '../../../core/checkers/linearizability/result.ts'
 import { getCallEnd, getCallStart } from './history-layout.ts'
 import { getLinearizationPoints, getCounterexampleRole } from './linearization-points.ts'
-import { createHistoryCall, createRegisterHistory } from './testing/calls.ts'
+import { createHistoryCall, createRegisterHistory } from './testing/call-builders.ts'
 
 const linearizable = (order: readonly string[]): LinearizabilityResult => ({ holds: true, why: '', order })
 

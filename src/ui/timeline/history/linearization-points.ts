@@ -1,5 +1,5 @@
 import { groupBy } from '../../../lib/lists.ts'
-import type { Call, History } from '../../../core/checkers/history.ts'
+import type { HistoryCall, OperationHistory } from '../../../core/checkers/history.ts'
 import type { LinearizabilityResult } from '../../../core/checkers/linearizability/result.ts'
 import { getCallEnd, getCallStart } from './history-layout.ts'
 
@@ -10,9 +10,9 @@ export interface LinearizationPoint {
 }
 
 /** A call's role: the `culprit` fits no valid order, `part` is in the minimal counterexample, `aside` is outside it. */
-export type CounterexampleRole = 'culprit' | 'part' | 'aside' | 'plain'
+export type CallRoleInCounterexample = 'culprit' | 'part' | 'aside' | 'plain'
 
-export function getCounterexampleRole(id: string, result: LinearizabilityResult | undefined): CounterexampleRole {
+export function getCounterexampleRole(id: string, result: LinearizabilityResult | undefined): CallRoleInCounterexample {
   if (result?.holds !== false) return 'plain'
   if (id === result.culprit) return 'culprit'
   return result.part.includes(id) ? 'part' : 'aside'
@@ -23,7 +23,7 @@ export function getCounterexampleRole(id: string, result: LinearizabilityResult 
  * earliest and latest valid position, to spread the points out.
  */
 export function getLinearizationPoints(
-  { calls }: History,
+  { calls }: OperationHistory,
   result: LinearizabilityResult | undefined,
   endAt: number,
 ): ReadonlyMap<string, LinearizationPoint> {
@@ -35,7 +35,10 @@ export function getLinearizationPoints(
   )
 }
 
-function getPointsForKey(calls: readonly Call[], endAt: number): readonly (readonly [string, LinearizationPoint])[] {
+function getPointsForKey(
+  calls: readonly HistoryCall[],
+  endAt: number,
+): readonly (readonly [string, LinearizationPoint])[] {
   const earliest: number[] = []
   for (const call of calls) earliest.push(Math.max(earliest.at(-1) ?? -Infinity, getCallStart(call)))
   const latest: number[] = []

@@ -1,14 +1,14 @@
-import type { Plan } from '../../../core/engine/plan.ts'
+import type { Plan } from '../../../core/engine/run-plan.ts'
 import { ViolationIcon } from '../../components/Icon.tsx'
-import type { LaneDiff } from '../counterfactual/lane-diff.ts'
+import type { CounterfactualLaneDiff } from '../counterfactual/lane-diff.ts'
 import { ResponseTicks, RoleBands } from './LaneBands.tsx'
-import type { Lane } from './build-lanes.ts'
+import type { TimelineLane } from './build-lanes.ts'
 import type { LaneLayout, LaneSizes } from './lane-layout.ts'
 import { strings } from './strings.ts'
 
 interface CounterfactualLanesProps {
   readonly plan: Plan
-  readonly diff: LaneDiff
+  readonly diff: CounterfactualLaneDiff
   readonly rowOf: (node: string) => number
   readonly x: (at: number) => number
   readonly layout: LaneLayout
@@ -76,9 +76,9 @@ export function CounterfactualLanes({ plan, diff, rowOf, x, layout, sizes, width
   )
 }
 
-const hasNotableRole = ({ isClient, bands }: Lane): boolean => !isClient && bands.at(-1)?.role !== 'up'
+const hasNotableRole = ({ isClient, bands }: TimelineLane): boolean => !isClient && bands.at(-1)?.role !== 'up'
 
-function formatLastRole({ bands }: Lane, plan: Plan): string {
+function formatLastRole({ bands }: TimelineLane, plan: Plan): string {
   const role = bands.at(-1)?.role ?? 'up'
   if (role === 'leads') return plan.protocol.leaderTitle ?? strings.leads()
   return role === 'up' ? '' : strings[role]()

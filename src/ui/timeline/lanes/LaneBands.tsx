@@ -1,10 +1,10 @@
 import { memo } from 'react'
-import type { Lane } from './build-lanes.ts'
-import { responseTicksPath, waitLinesPath } from './lane-paths.ts'
+import type { TimelineLane } from './build-lanes.ts'
+import { responseTicksPath, callWaitLinesPath } from './lane-svg-paths.ts'
 import type { LaneSizes } from './lane-layout.ts'
 
 interface LaneBandsProps {
-  readonly lane: Lane
+  readonly lane: TimelineLane
   readonly x: (at: number) => number
   readonly y: number
   readonly sizes: LaneSizes
@@ -17,7 +17,7 @@ export const LaneBands = memo(function LaneBands({ lane, x, y, sizes }: LaneBand
   return (
     <>
       <path className="lane-client" d={`M0 ${y}H${x(Infinity)}`} />
-      <path className="lane-waits" d={waitLinesPath(calls, x, y)} />
+      <path className="lane-waits" d={callWaitLinesPath(calls, x, y)} />
       <ResponseTicks {...{ calls, x, y }} halfHeight={sizes.tickHalfHeight} />
     </>
   )
@@ -29,7 +29,7 @@ interface LanePosition {
 }
 
 interface RoleBandsProps extends LanePosition {
-  readonly bands: Lane['bands']
+  readonly bands: TimelineLane['bands']
   readonly height: number
   readonly variant: 'lane' | 'hollow'
 }
@@ -62,7 +62,7 @@ export const RoleBands = ({ bands, x, y, height, variant }: RoleBandsProps) =>
   })
 
 interface ResponseTicksProps extends LanePosition {
-  readonly calls: Lane['calls']
+  readonly calls: TimelineLane['calls']
   readonly halfHeight: number
   readonly className?: string
 }

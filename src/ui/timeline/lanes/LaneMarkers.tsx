@@ -1,16 +1,16 @@
-import type { Plan } from '../../../core/engine/plan.ts'
+import type { Plan } from '../../../core/engine/run-plan.ts'
 import { describeIntervention } from '../../../view-model/scene/intervention-labels.ts'
-import { getReconnectTime } from '../../../view-model/scene/fault-intervals.ts'
+import { getPartitionHealTime } from '../../../view-model/scene/fault-intervals.ts'
 import { Icon, ViolationIcon } from '../../components/Icon.tsx'
-import type { LanesModel } from './build-lanes.ts'
+import type { TimelineLanesModel } from './build-lanes.ts'
 import { interventionIcons } from './intervention-icons.ts'
-import { laneCrackPath } from './lane-paths.ts'
+import { partitionZigzagPath } from './lane-svg-paths.ts'
 import type { LaneLayout, LaneSizes } from './lane-layout.ts'
 import { strings } from './strings.ts'
 
 interface LaneMarkersProps {
   readonly plan: Plan
-  readonly model: LanesModel
+  readonly model: TimelineLanesModel
   readonly rowOf: (node: string | undefined) => number
   readonly x: (at: number) => number
   readonly layout: LaneLayout
@@ -29,7 +29,9 @@ export function LaneMarkers({ plan, model, rowOf, x, layout, sizes, width, heigh
         {partitions.map(({ startedBy, from, sides, isCut }) => {
           const ends = sides.flat().map((node) => yOf(rowOf(node)))
           const [first, last] = [Math.min(...ends), Math.max(...ends)]
-          const path = isCut ? laneCrackPath(x(from), first, last) : laneCrackPath(x(from), top - 4, bottom + 4)
+          const path = isCut
+            ? partitionZigzagPath(x(from), first, last)
+            : partitionZigzagPath(x(from), top - 4, bottom + 4)
           return (
             <g key={startedBy}>
               <path className="lanes-crack-ground" d={path} />
@@ -81,13 +83,13 @@ export function LaneMarkers({ plan, model, rowOf, x, layout, sizes, width, heigh
 
 /** Returns labels for the start and healing of each partition. If two overlap, keeps the earlier one. */
 function getPartitionLabels(
-  { partitions }: LanesModel,
+  { partitions }: TimelineLanesModel,
   endsAt: number,
   areApart: (from: number, to: number) => boolean,
 ) {
   const all = partitions.flatMap((partition) => [
     { at: partition.from, text: strings.cut() },
-    ...(partition.to <= endsAt && getReconnectTime([partition], partitions) === partition.to
+    ...(partition.to <= endsAt && getPartitionHealTime([partition], partitions) === partition.to
       ? [{ at: partition.to, text: strings.healed() }]
       : []),
   ])

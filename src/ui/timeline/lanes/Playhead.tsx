@@ -1,16 +1,16 @@
 import { useRef } from 'react'
-import { getPlaybackFrontier } from '../playback-frontier.ts'
-import { getRunFraction, usePlayheadEffect } from '../usePlayheadEffect.ts'
+import { getFurthestPlayedMoment } from '../furthest-played-moment.ts'
+import { getRunProgressFraction, usePlayheadEffect } from '../usePlayheadEffect.ts'
 import type { LaneLayout } from './lane-layout.ts'
-import type { Lane } from './build-lanes.ts'
+import type { TimelineLane } from './build-lanes.ts'
 
 /** Draws the playhead across all lanes, and dims the interval between it and the playback frontier. */
 export function Playhead({ top, bottom }: Pick<LaneLayout, 'top' | 'bottom'>) {
   const line = useRef<HTMLSpanElement>(null)
   const dimmer = useRef<HTMLSpanElement>(null)
   usePlayheadEffect((player) => {
-    const now = getRunFraction(player.getState().at, player)
-    const frontier = getRunFraction(getPlaybackFrontier(player).at, player)
+    const now = getRunProgressFraction(player.getState().at, player)
+    const frontier = getRunProgressFraction(getFurthestPlayedMoment(player).at, player)
     if (line.current) line.current.style.transform = `translateX(${now * 100}%)`
     if (dimmer.current) {
       dimmer.current.style.transform = `translateX(${now * 100}%) scaleX(${Math.max(0, frontier - now)})`
@@ -25,17 +25,17 @@ export function Playhead({ top, bottom }: Pick<LaneLayout, 'top' | 'bottom'>) {
 }
 
 interface UnplayedCoverProps {
-  readonly lanes: readonly Lane[]
+  readonly lanes: readonly TimelineLane[]
   readonly yOf: (lane: number) => number
   readonly bandHeight: number
 }
 
 /** Covers the unplayed part of the run with empty lanes. Only the cover moves during playback. */
-export function UnplayedCover({ lanes, yOf, bandHeight }: UnplayedCoverProps) {
+export function UnplayedTimelineMask({ lanes, yOf, bandHeight }: UnplayedCoverProps) {
   const cover = useRef<HTMLDivElement>(null)
   usePlayheadEffect((player) => {
-    const frontier = Math.max(player.getState().at, getPlaybackFrontier(player).at)
-    const fraction = getRunFraction(frontier, player)
+    const frontier = Math.max(player.getState().at, getFurthestPlayedMoment(player).at)
+    const fraction = getRunProgressFraction(frontier, player)
     if (!cover.current) return
     cover.current.hidden = fraction === 1
     cover.current.style.transform = `translateX(${fraction * 100}%)`

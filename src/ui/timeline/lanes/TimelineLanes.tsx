@@ -3,33 +3,33 @@ import { flushSync } from 'react-dom'
 import { scaleLinear } from 'd3-scale'
 import { useLargeText } from '../../state/useLargeText.ts'
 import { useMediaQuery } from '../../hooks/useMediaQuery.ts'
-import { useUi } from '../../state/ui-store.ts'
+import { useUiStore } from '../../state/ui-store.ts'
 import { usePlayerState, usePlayer } from '../../state/usePlayer.ts'
-import type { Moment } from '../../../core/engine/timeline.ts'
+import type { RunMoment } from '../../../core/engine/timeline.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import { getHiddenNodes, isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
+import { getSpoilerHiddenNodes, isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
 import type { Run } from '../../../runtime/run.ts'
-import { useElementSize } from '../pane/useTimePane.ts'
-import { subscribeThrottled } from '../../state/throttled-subscribe.ts'
-import { useLaneDiff } from '../counterfactual/useCounterfactual.ts'
-import { getPlaybackFrontier } from '../playback-frontier.ts'
-import { AxisRow } from './AxisRow.tsx'
+import { useElementSize } from '../pane/useTimeAxisZoom.ts'
+import { subscribeToPlayerThrottled } from '../../state/throttled-subscribe.ts'
+import { useCounterfactualLaneDiff } from '../counterfactual/useCounterfactual.ts'
+import { getFurthestPlayedMoment } from '../furthest-played-moment.ts'
+import { TimeAxisRow } from './TimeAxisRow.tsx'
 import { groupLanesToFit } from './group-lanes.ts'
 import { CounterfactualLanes } from './CounterfactualLanes.tsx'
 import { LaneBands } from './LaneBands.tsx'
 import { LaneMarkers } from './LaneMarkers.tsx'
-import { Playhead, UnplayedCover } from './Playhead.tsx'
+import { Playhead, UnplayedTimelineMask } from './Playhead.tsx'
 import { LARGE_LANE_SIZES, getMaxLanes, getLaneLayout, COMPACT_LANE_SIZES, DEFAULT_LANE_SIZES } from './lane-layout.ts'
-import { buildLanes, type LanesModel } from './build-lanes.ts'
+import { buildTimelineLanes, type TimelineLanesModel } from './build-lanes.ts'
 import './lanes.css'
 
 const COMPACT_QUERY = '(max-width: 999px)'
 
 export function TimelineLanes() {
   const { run, lanes: model } = useLanes()
-  const diff = useLaneDiff(run)
+  const diff = useCounterfactualLaneDiff(run)
   const { loop } = usePlayerState()
-  const selected = useUi(({ selection }) => (selection?.kind === 'node' ? selection.id : undefined))
+  const selected = useUiStore(({ selection }) => (selection?.kind === 'node' ? selection.id : undefined))
   const containerRef = useRef<HTMLDivElement>(null)
   const { width, height } = useElementSize(containerRef)
   const isLarge = useLargeText()
@@ -86,11 +86,11 @@ export function TimelineLanes() {
                 )
               })}
             </svg>
-            <UnplayedCover lanes={lanes} yOf={layout.yOf} bandHeight={sizes.bandHeight} />
+            <UnplayedTimelineMask lanes={lanes} yOf={layout.yOf} bandHeight={sizes.bandHeight} />
           </div>
           {diff && <CounterfactualLanes {...{ plan, diff, x, rowOf, layout, sizes, width, height }} />}
           <LaneMarkers {...{ plan, model, rowOf, x, layout, sizes, width, height }} />
-          <AxisRow {...{ x, plan, loop, width }} tickGap={sizes.tickGap} y={layout.bottom} />
+          <TimeAxisRow {...{ x, plan, loop, width }} tickGap={sizes.tickGap} y={layout.bottom} />
           <Playhead top={layout.top} bottom={layout.bottom} />
         </>
       )}
@@ -100,9 +100,9 @@ export function TimelineLanes() {
 
 interface LanesSnapshot {
   readonly run: Run
-  readonly frontier: Moment
+  readonly frontier: RunMoment
   readonly isOutcomeHidden: boolean
-  readonly lanes: LanesModel
+  readonly lanes: TimelineLanesModel
 }
 
 function useLanes(): LanesSnapshot {
@@ -115,7 +115,7 @@ function useLanes(): LanesSnapshot {
       return () => setSnapshot(last.current)
     }
     update()()
-    return subscribeThrottled(player, update, flushSync)
+    return subscribeToPlayerThrottled(player, update, flushSync)
   }, [player])
   return snapshot
 }
@@ -123,7 +123,7 @@ function useLanes(): LanesSnapshot {
 /** Returns `previous` if nothing has changed, to avoid a re-render. */
 function getSnapshot(player: Player, previous?: LanesSnapshot): LanesSnapshot {
   const run = player.run()
-  const frontier = getPlaybackFrontier(player)
+  const frontier = getFurthestPlayedMoment(player)
   const hideOutcome = isOutcomeHidden(player)
   const isSame =
     previous?.run === run &&
@@ -136,6 +136,6 @@ function getSnapshot(player: Player, previous?: LanesSnapshot): LanesSnapshot {
         run,
         frontier,
         isOutcomeHidden: hideOutcome,
-        lanes: buildLanes(run, frontier, hideOutcome, getHiddenNodes(player, frontier.at)),
+        lanes: buildTimelineLanes(run, frontier, hideOutcome, getSpoilerHiddenNodes(player, frontier.at)),
       }
 }

@@ -1,27 +1,27 @@
 import { expect, test } from 'vitest'
 import { loadScenario } from '../../../content/scenario-registry.ts'
-import { loadProtocol } from '../../../content/protocol-registry.ts'
-import { applyVariant } from '../../../core/engine/parse-scenario.ts'
+import { loadProtocolById } from '../../../content/protocol-registry.ts'
+import { applyScenarioVariant } from '../../../core/engine/parse-scenario.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import { Run } from '../../../runtime/run.ts'
 import { createPlayer } from '../../../runtime/player/player.ts'
-import { getHiddenNodes } from '../../../runtime/player/spoilers.ts'
-import { getRunStatus } from '../../../view-model/narration/run-status.ts'
-import { getLaneDiff } from '../counterfactual/lane-diff.ts'
-import { buildLanes, type LanesModel } from './build-lanes.ts'
+import { getSpoilerHiddenNodes } from '../../../runtime/player/spoilers.ts'
+import { getRunVerdictSummary } from '../../../view-model/narration/verdict-summary.ts'
+import { getCounterfactualLaneDiff } from '../counterfactual/lane-diff.ts'
+import { buildTimelineLanes, type TimelineLanesModel } from './build-lanes.ts'
 
 async function loadRun(id: string): Promise<Run> {
   const scenario = await loadScenario(id)
-  return Run.create(scenario, await loadProtocol(scenario.protocol))
+  return Run.create(scenario, await loadProtocolById(scenario.protocol))
 }
 
-function lanesAt(run: Run, ms: number, isOutcomeHidden = false): LanesModel {
+function lanesAt(run: Run, ms: number, isOutcomeHidden = false): TimelineLanesModel {
   run.timeline.advanceTo(ms * 1000)
-  return buildLanes(run, run.timeline.momentAt(ms * 1000), isOutcomeHidden)
+  return buildTimelineLanes(run, run.timeline.momentAt(ms * 1000), isOutcomeHidden)
 }
 
-const findLane = ({ lanes }: LanesModel, name: string) => lanes.find((item) => item.name === name)
-const countStatuses = (lanes: LanesModel, name: string) => {
+const findLane = ({ lanes }: TimelineLanesModel, name: string) => lanes.find((item) => item.name === name)
+const countStatuses = (lanes: TimelineLanesModel, name: string) => {
   const counts: Record<string, number> = {}
   for (const call of findLane(lanes, name)?.calls ?? []) counts[call.status] = (counts[call.status] ?? 0) + 1
   return counts
@@ -65,7 +65,7 @@ test.each([
   const { endsAt } = run.plan
   run.timeline.advanceTo(endsAt)
   const isLost = ({ check }: { readonly check: string }) => check === 'acked-writes-survive'
-  const findLoss = (us: number) => getRunStatus(run, run.timeline.momentAt(us)).violated.find(isLost)
+  const findLoss = (us: number) => getRunVerdictSummary(run, run.timeline.momentAt(us)).violated.find(isLost)
   expect(findLoss(endsAt)?.since).toBe(lostAtMs * 1000)
   expect(findLoss(lostAtMs * 1000 - 1)).toBeUndefined()
   expect(findLoss(lostAtMs * 1000)).toBeDefined()
@@ -99,8 +99,8 @@ test('shows a late response at its arrival time, in addition to the timeout', as
 })
 
 test('shows no timeout for a client that does not wait for responses', async () => {
-  const fixed = applyVariant(await loadScenario('B1'), 'fixed')
-  expect(countStatuses(lanesAt(Run.create(fixed, await loadProtocol('channel')), 400), 'Ana')).toEqual({ ok: 3 })
+  const fixed = applyScenarioVariant(await loadScenario('B1'), 'fixed')
+  expect(countStatuses(lanesAt(Run.create(fixed, await loadProtocolById('channel')), 400), 'Ana')).toEqual({ ok: 3 })
 })
 
 test('shows no violations while the outcome is hidden', async () => {
@@ -144,15 +144,15 @@ test('the lane diff has only changed lanes, starts at the edit and stops at a qu
   run.timeline.advanceTo(5_300_000)
   const edited = run.intervene(run.timeline.momentAt(5_300_000), { atMs: 0, do: 'crash', node: 'n2' })
   edited.timeline.advanceTo(9_000_000)
-  const diff = getLaneDiff(edited, 9_000_000, [])
+  const diff = getCounterfactualLaneDiff(edited, 9_000_000, [])
   expect(diff?.lanes.map(({ name }) => name)).toEqual(['Ana', 'S1', 'S2', 'S3'])
   expect(diff?.lanes[2]?.bands.map(({ role }) => role)).toEqual(['up', 'stands', 'leads'])
   expect(diff?.violations.map(({ node }) => node)).toEqual(['n2', 'c1'])
   expect(Math.min(...(diff?.lanes ?? []).flatMap(({ bands }) => bands.map(({ from }) => from)))).toBe(5_300_000)
 
   const unanswered = run.plan.scenario.stops?.filter(({ ask }) => ask !== undefined) ?? []
-  expect(getLaneDiff(edited, 9_000_000, unanswered)).toBeUndefined()
-  expect(getLaneDiff(run, 5_000_000, [])).toBeUndefined()
+  expect(getCounterfactualLaneDiff(edited, 9_000_000, unanswered)).toBeUndefined()
+  expect(getCounterfactualLaneDiff(run, 5_000_000, [])).toBeUndefined()
 })
 
 test('E1: skewing an unused clock changes no lane, even while the outcome is hidden', async () => {
@@ -160,14 +160,14 @@ test('E1: skewing an unused clock changes no lane, even while the outcome is hid
   const edited = run.edit([...run.plan.script, { atMs: 100, do: 'skew', node: 'n1', offsetMs: 5000 }])
   edited.timeline.advanceTo(5_000_000)
   const unanswered = run.plan.scenario.stops?.filter(({ ask }) => ask !== undefined) ?? []
-  expect(getLaneDiff(edited, 5_000_000, unanswered)).toBeUndefined()
-  expect(getLaneDiff(edited, 5_000_000, [])).toBeUndefined()
+  expect(getCounterfactualLaneDiff(edited, 5_000_000, unanswered)).toBeUndefined()
+  expect(getCounterfactualLaneDiff(edited, 5_000_000, [])).toBeUndefined()
 })
 
 test('C1: hides crashes, pauses and partitions until the question is answered', async () => {
   const run = await loadRun('C1')
   const player = createPlayer({ run, at: 6_000_000 })
-  const model = () => buildLanes(run, player.getState().moment, true, getHiddenNodes(player))
+  const model = () => buildTimelineLanes(run, player.getState().moment, true, getSpoilerHiddenNodes(player))
   const workers = ['W1', 'W2', 'W3'].map((name) => findLane(model(), name)?.bands.map(({ role }) => role))
   expect([model().partitions, model().interventions, ...workers]).toEqual([[], [], ['up'], ['up'], ['up']])
   player.seek(6_990_000)

@@ -1,26 +1,26 @@
-import { getUserEdits, getEditInterventions } from '../../../core/engine/user-edits.ts'
+import { getUserScriptEdits, getEditInterventions } from '../../../core/engine/user-script-edits.ts'
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { Intervention, InterventionKind } from '../../../core/engine/interventions.ts'
 import { getRoleChanges } from '../../../core/engine/role-history.ts'
-import type { Moment, Timeline } from '../../../core/engine/timeline.ts'
+import type { RunMoment, Timeline } from '../../../core/engine/timeline.ts'
 import type { Run } from '../../../runtime/run.ts'
 import {
   getFaultEvents,
-  isFaultMasked,
+  isFaultMaskedByDowntime,
   getFaultIntervals,
-  getInactiveStateAt,
+  getDownOrPausedAt,
   getPartitionIntervals,
   type PartitionInterval,
 } from '../../../view-model/scene/fault-intervals.ts'
-import { getNodeName } from '../../../view-model/scene/display-names.ts'
-import { getRunStatus } from '../../../view-model/narration/run-status.ts'
-import type { HiddenNodes } from '../../../runtime/player/spoilers.ts'
+import { getNodeName } from '../../../view-model/scene/format-names-and-times.ts'
+import { getRunVerdictSummary } from '../../../view-model/narration/verdict-summary.ts'
+import type { SpoilerHiddenNodes } from '../../../runtime/player/spoilers.ts'
 import { getViolationMarks, type ViolationMark } from './violation-marks.ts'
 import { getLaneCalls, type LaneCall } from './lane-calls.ts'
 import { getRoleBands, type RoleBand } from './role-bands.ts'
 
 /** One row of the timeline, for a client or a server. */
-export interface Lane {
+export interface TimelineLane {
   readonly node: NodeId
   /** The nodes in this lane. More than one if similar nodes were grouped to save space. */
   readonly nodes: readonly NodeId[]
@@ -30,8 +30,8 @@ export interface Lane {
   readonly calls: readonly LaneCall[]
 }
 
-export interface LanesModel {
-  readonly lanes: readonly Lane[]
+export interface TimelineLanesModel {
+  readonly lanes: readonly TimelineLane[]
   readonly partitions: readonly PartitionInterval[]
   readonly interventions: readonly InterventionMark[]
   readonly violations: readonly ViolationMark[]
@@ -52,7 +52,7 @@ const unmarkedKinds: ReadonlySet<InterventionKind> = new Set([
 ])
 
 function getInterventionMarks({ plan, trace }: Timeline, count: number): readonly InterventionMark[] {
-  const userEdits = new Set(getUserEdits(plan).flatMap(getEditInterventions))
+  const userEdits = new Set(getUserScriptEdits(plan).flatMap(getEditInterventions))
   const faults = getFaultIntervals({ plan, trace }, count)
   return getFaultEvents(trace, count).flatMap((event): readonly InterventionMark[] => {
     if (event.kind !== 'script' || !event.applied) return []
@@ -60,7 +60,7 @@ function getInterventionMarks({ plan, trace }: Timeline, count: number): readonl
     const intervention = plan.script[event.line]
     if (!intervention) return []
     const isUserEdit = userEdits.has(intervention)
-    const isMasked = isFaultMasked(intervention.do, getInactiveStateAt(faults, nodes[0], event.id))
+    const isMasked = isFaultMaskedByDowntime(intervention.do, getDownOrPausedAt(faults, nodes[0], event.id))
     return isUserEdit || !(isMasked || unmarkedKinds.has(intervention.do))
       ? [{ at, intervention, isUserEdit, nodes }]
       : []
@@ -68,16 +68,21 @@ function getInterventionMarks({ plan, trace }: Timeline, count: number): readonl
 }
 
 /** Builds the lanes up to `moment`. `isOutcomeHidden` omits violations; `hidden` omits some nodes' events. */
-export function buildLanes(run: Run, moment: Moment, isOutcomeHidden: boolean, hidden?: HiddenNodes): LanesModel {
+export function buildTimelineLanes(
+  run: Run,
+  moment: RunMoment,
+  isOutcomeHidden: boolean,
+  hidden?: SpoilerHiddenNodes,
+): TimelineLanesModel {
   const { timeline, plan } = run
   const count = timeline.traceCount(moment)
   const bands = getRoleBands(getRoleChanges(timeline, moment), plan.protocol)
   const world = timeline.worldAt(moment)
   const writeStatuses = run.writeStatusesAt(moment)
-  const violated = isOutcomeHidden ? [] : getRunStatus(run, moment).violated
+  const violated = isOutcomeHidden ? [] : getRunVerdictSummary(run, moment).violated
   const calls = getLaneCalls(plan, world, { writeStatuses, violated, isOutcomeHidden })
   const lanes = world.nodes
-    .map(({ state: { id }, client }): Lane => {
+    .map(({ state: { id }, client }): TimelineLane => {
       const allBands = bands.get(id) ?? []
       const visibleBands = hidden?.nodes.has(id) ? truncateBands(hidden.since, allBands) : allBands
       const content = client ? { bands: [], calls: calls.get(id) ?? [] } : { bands: visibleBands, calls: [] }

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { groupLanesToFit } from './group-lanes.ts'
-import type { Lane } from './build-lanes.ts'
+import type { TimelineLane } from './build-lanes.ts'
 import type { RoleBand } from './role-bands.ts'
 
-const server = (number: number, ...roles: readonly RoleBand['role'][]): Lane => ({
+const server = (number: number, ...roles: readonly RoleBand['role'][]): TimelineLane => ({
   node: `n${number}`,
   nodes: [`n${number}`],
   name: `S${number}`,

@@ -1,12 +1,12 @@
 import { groupBy } from '../../../lib/lists.ts'
-import type { Lane } from './build-lanes.ts'
+import type { TimelineLane } from './build-lanes.ts'
 import { strings } from './strings.ts'
 
 /**
  * Reduces the lanes to at most `maxLanes`. First merges all clients, and servers with identical roles; if that is not
  * enough, merges the least important lanes into one "others" lane.
  */
-export function groupLanesToFit(lanes: readonly Lane[], maxLanes: number): readonly Lane[] {
+export function groupLanesToFit(lanes: readonly TimelineLane[], maxLanes: number): readonly TimelineLane[] {
   if (lanes.length <= maxLanes) return lanes
   const groups = groupBy(lanes, ({ isClient, bands }) => (isClient ? '' : JSON.stringify(bands)))
   const merged = [...groups.values()].map((group) => mergeLanes(group, formatGroupName(group)))
@@ -20,11 +20,11 @@ export function groupLanesToFit(lanes: readonly Lane[], maxLanes: number): reado
   ]
 }
 
-const getPriority = ({ isClient, bands }: Lane): number =>
+const getPriority = ({ isClient, bands }: TimelineLane): number =>
   isClient || bands.some(({ role }) => role === 'leads') ? 2 : bands.length > 1 ? 1 : 0
 
-function mergeLanes(lanes: readonly Lane[], name: string): Lane {
-  const [first] = lanes as [Lane]
+function mergeLanes(lanes: readonly TimelineLane[], name: string): TimelineLane {
+  const [first] = lanes as [TimelineLane]
   if (lanes.length === 1) return first
   const calls = lanes.flatMap((lane) => lane.calls).toSorted((a, b) => a.to - b.to)
   return { ...first, name, nodes: lanes.flatMap(({ nodes }) => nodes), calls }
@@ -33,8 +33,8 @@ function mergeLanes(lanes: readonly Lane[], name: string): Lane {
 const MAX_NAME_LENGTH = 10
 
 /** Formats names as ranges (`S2–S4`, `S1, S5–S9`), or as a count if that is too long. */
-function formatGroupName(lanes: readonly Lane[]): string {
-  const ranges: Lane[][] = []
+function formatGroupName(lanes: readonly TimelineLane[]): string {
+  const ranges: TimelineLane[][] = []
   for (const lane of lanes) {
     const last = ranges.at(-1)
     if (last && getNodeNumber(lane) === getNodeNumber(last.at(-1)) + 1) last.push(lane)
@@ -45,4 +45,5 @@ function formatGroupName(lanes: readonly Lane[]): string {
   return lanes[0]?.isClient ? strings.clients({ count: lanes.length }) : strings.servers({ count: lanes.length })
 }
 
-const getNodeNumber = (lane: Lane | undefined): number => Number(/\d+$/.exec(lane?.name ?? '')?.[0] ?? Number.NaN)
+const getNodeNumber = (lane: TimelineLane | undefined): number =>
+  Number(/\d+$/.exec(lane?.name ?? '')?.[0] ?? Number.NaN)

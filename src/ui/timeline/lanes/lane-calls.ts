@@ -1,10 +1,10 @@
-import type { DurabilityByWrite } from '../../../core/checkers/write-status.ts'
-import { createOpKindLookup, observesState } from '../../../core/checkers/operations.ts'
+import type { DurabilityByWrite } from '../../../core/checkers/write-durability.ts'
+import { createOpKindLookup, opKindObservesState } from '../../../core/checkers/operation-predicates.ts'
 import type { Evidence, Verdict } from '../../../core/checkers/verdict.ts'
 import type { OpSemantics, Micros } from '../../../core/engine/protocol.ts'
-import type { Plan } from '../../../core/engine/plan.ts'
-import { wasAwaited, type OperationRecord, type World } from '../../../core/engine/world.ts'
-import { getMedianServerDelay } from '../../../view-model/scene/median-delay.ts'
+import type { Plan } from '../../../core/engine/run-plan.ts'
+import { wasResponseAwaited, type OperationRecord, type World } from '../../../core/engine/world-snapshot-types.ts'
+import { getMedianServerDelay } from '../../../view-model/scene/median-network-delay.ts'
 import { isNegativeResponse } from '../../../view-model/scene/format-requests.ts'
 
 /** Status of a call. `bad`: its write is lost or at risk, or it violated a guarantee. `none`: rejected or unknown. */
@@ -36,7 +36,7 @@ export function getLaneCalls(
   // A write gets one round trip to replicate before it is shown as at risk.
   const settledBefore = at - 2 * getMedianServerDelay(plan)
   const observations = operations.filter(
-    (record) => !context.writeStatuses.has(record.op.id) || observesState(getSemantics(record)),
+    (record) => !context.writeStatuses.has(record.op.id) || opKindObservesState(getSemantics(record)),
   )
   const violating = new Set(context.violated.flatMap(({ evidence }) => findViolatingOps(evidence, observations)))
   const isBad = ({ op, returnedAt = at }: OperationRecord): boolean => {
@@ -53,7 +53,7 @@ export function getLaneCalls(
     const clientCalls = calls.get(client) ?? []
     calls.set(client, clientCalls)
     // A call that the client did not wait for has no timeout to show.
-    if (!late || wasAwaited(record)) clientCalls.push({ op: op.id, from: calledAt, to: returnedAt, status })
+    if (!late || wasResponseAwaited(record)) clientCalls.push({ op: op.id, from: calledAt, to: returnedAt, status })
     if (late) clientCalls.push({ op: op.id, from: late.at, to: late.at, status: getResponseStatus(late, semantics) })
   }
   return new Map([...calls].map(([client, clientCalls]) => [client, clientCalls.toSorted((a, b) => a.to - b.to)]))

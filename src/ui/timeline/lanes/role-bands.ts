@@ -1,6 +1,6 @@
 import { groupBy } from '../../../lib/lists.ts'
 import type { Micros, NodeId, Protocol } from '../../../core/engine/protocol.ts'
-import { toIntervals, type RoleChange } from '../../../core/engine/role-history.ts'
+import { startTimesToIntervals, type RoleChange } from '../../../core/engine/role-history.ts'
 
 /** An interval of a server's lane with a single role. `leads` means leader and `stands` means candidate. */
 export interface RoleBand {
@@ -24,7 +24,7 @@ export function getRoleBands(
   return new Map(
     [...groupBy(changes, ({ node }) => node)].map(([node, nodeChanges]) => [
       node,
-      toIntervals(
+      startTimesToIntervals(
         nodeChanges.map((change) => ({ from: change.at, role: roleOf(change) })),
         (a, b) => a.role === b.role,
       ),

@@ -1,8 +1,8 @@
-import type { DurabilityByWrite } from '../../../core/checkers/write-status.ts'
+import type { DurabilityByWrite } from '../../../core/checkers/write-durability.ts'
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
-import type { World } from '../../../core/engine/world.ts'
-import type { DisplayVerdict } from '../../../view-model/narration/run-status.ts'
+import type { World } from '../../../core/engine/world-snapshot-types.ts'
+import type { DisplayVerdict } from '../../../view-model/narration/verdict-summary.ts'
 import type { RoleBand } from './role-bands.ts'
 
 /** A violated guarantee, drawn as an octagon on the lane of the responsible node. */

@@ -2,10 +2,10 @@ import type { FaultBand } from '../../../core/checkers/history.ts'
 
 /** Layout of a time axis. Times are in the data's own unit; `scale` converts them to pixels. */
 
-export type AxisExtent = readonly [from: number, to: number]
+export type TimeAxisRange = readonly [from: number, to: number]
 
 /** Dimensions of a time pane, in pixels. */
-export interface PaneSizes {
+export interface TimePaneSizes {
   readonly labelWidth: number
   readonly axisHeight: number
   /** Height of one line of fault labels. */
@@ -14,14 +14,14 @@ export interface PaneSizes {
   readonly fontSize: number
 }
 
-export const DEFAULT_PANE_SIZES: PaneSizes = {
+export const DEFAULT_TIME_PANE_SIZES: TimePaneSizes = {
   labelWidth: 88,
   axisHeight: 22,
   bandHeight: 20,
   charWidth: 7.5,
   fontSize: 13,
 }
-export const LARGE_PANE_SIZES: PaneSizes = {
+export const LARGE_TIME_PANE_SIZES: TimePaneSizes = {
   labelWidth: 100,
   axisHeight: 30,
   bandHeight: 28,
@@ -29,7 +29,7 @@ export const LARGE_PANE_SIZES: PaneSizes = {
   fontSize: 20,
 }
 
-export interface PaneViewport {
+export interface TimePaneViewport {
   readonly width: number
   readonly height: number
   readonly left: number
@@ -40,7 +40,7 @@ export interface PaneViewport {
 const SCROLL_STEP_PX = 200
 export const quantizeScroll = (px: number): number => Math.floor(px / SCROLL_STEP_PX) * SCROLL_STEP_PX
 
-export interface AxisWindow {
+export interface VisibleAxisWindow {
   /** Pixels per time unit. */
   readonly scale: number
   /** The time at the start of the axis. */
@@ -54,7 +54,7 @@ export interface AxisWindow {
 const OVERSCAN_PX = 400
 
 /** Returns the range of the axis to render. At zoom 1 the whole extent fits beside the labels. */
-export function getAxisWindow([origin, end]: AxisExtent, view: PaneViewport, labelWidth: number, zoom: number) {
+export function getAxisWindow([origin, end]: TimeAxisRange, view: TimePaneViewport, labelWidth: number, zoom: number) {
   const visibleWidth = Math.max(1, view.width - labelWidth)
   const width = visibleWidth * zoom
   return {
@@ -73,7 +73,7 @@ export function getAxisWindow([origin, end]: AxisExtent, view: PaneViewport, lab
 const MIN_TICK_GAP_PX = 88
 
 export function getAxisTicks(
-  { scale, origin, left, right }: AxisWindow,
+  { scale, origin, left, right }: VisibleAxisWindow,
   minGapPx = MIN_TICK_GAP_PX,
 ): readonly number[] {
   const interval = getTickInterval(scale, minGapPx)
@@ -88,13 +88,13 @@ export function getTickInterval(scale: number, minGapPx = MIN_TICK_GAP_PX): numb
   return Math.max(1, decade * ([1, 2, 5].find((factor) => factor * decade >= min) ?? 10))
 }
 
-export interface RowSizes extends PaneSizes {
+export interface TimePaneRowSizes extends TimePaneSizes {
   readonly spacingRange: readonly [min: number, max: number]
 }
 
 /** Returns the row spacing and total height for a pane. `reservedPx` is the height used by other content. */
-export function fitRows(
-  { axisHeight, spacingRange: [min, max] }: RowSizes,
+export function fitRowSpacingToHeight(
+  { axisHeight, spacingRange: [min, max] }: TimePaneRowSizes,
   rows: number,
   height: number,
   reservedPx = 0,
@@ -127,5 +127,8 @@ export function assignFaultLabelLines(
 
 const TOP_PADDING_PX = 6
 
-export const getFaultHeaderHeight = (lines: readonly number[], { bandHeight }: PaneSizes, minLines: number): number =>
-  TOP_PADDING_PX + bandHeight * Math.max(minLines, ...lines.map((line) => line + 1))
+export const getFaultHeaderHeight = (
+  lines: readonly number[],
+  { bandHeight }: TimePaneSizes,
+  minLines: number,
+): number => TOP_PADDING_PX + bandHeight * Math.max(minLines, ...lines.map((line) => line + 1))

@@ -2,10 +2,10 @@ import { useEffect, useRef, type PointerEvent } from 'react'
 import type { Player } from '../../../runtime/player/player.ts'
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
 import { useStableCallback } from '../../hooks/useStableCallback.ts'
-import type { TimePaneState } from './useTimePane.ts'
+import type { TimeAxisZoomState } from './useTimeAxisZoom.ts'
 
 /** Hit testing and pointer callbacks for drawn items that are not DOM elements. */
-export interface PickHandlers<Item> {
+export interface HitTestHandlers<Item> {
   readonly player: Player
   readonly hitTest: (point: Point, radius: number) => Item | undefined
   readonly onSelect: (item: Item | undefined) => void
@@ -19,7 +19,7 @@ const DRAG_THRESHOLD_PX = 5
  * Zooms on pinch and on Ctrl+wheel (which a touchpad pinch sends). With `picking`, a click also selects the nearest
  * item or seeks, a drag scrubs, and the plain wheel zooms if the pane has no vertical overflow.
  */
-export function usePaneGestures<Item>(time: TimePaneState, picking: PickHandlers<Item> | undefined) {
+export function usePaneGestures<Item>(time: TimeAxisZoomState, picking: HitTestHandlers<Item> | undefined) {
   const { pane, labelWidth, zoomBy, scrollOffset, scale, visibleWidth } = time
   const press = useRef<{ readonly x: number; isDrag: boolean }>(null)
   const hovered = useRef<Item>(undefined)

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { findNextStop } from './useRovingFocus.ts'
+import { findNextFocusItem } from './useRovingFocus.ts'
 
 const stop = (id: string, at: number) => ({ id, at })
 const rows = [[stop('a1', 1), stop('a2', 5), stop('a3', 9)], [], [stop('c1', 4), stop('c2', 8)]]
-const press = (id: string, key: string) => findNextStop(rows, id, key)?.id
+const press = (id: string, key: string) => findNextFocusItem(rows, id, key)?.id
 
 test('Left and Right move along a row, Home and End go to its ends, and nothing wraps', () => {
   expect(['ArrowLeft', 'ArrowRight', 'Home', 'End'].map((key) => press('a2', key))).toEqual(['a1', 'a3', 'a1', 'a3'])

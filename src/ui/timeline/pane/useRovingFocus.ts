@@ -1,21 +1,21 @@
 import { useEffect, useRef, useState, type FocusEvent, type KeyboardEvent } from 'react'
 
 /** A keyboard-focusable item on a time axis. Its button has `id` in the `data-stop` attribute. */
-export interface FocusStop {
+export interface RovingFocusItem {
   readonly id: string
   readonly at: number
 }
 
-type Rows = readonly (readonly FocusStop[])[]
+type Rows = readonly (readonly RovingFocusItem[])[]
 
 /** Returns the stop that a key moves to. Up and Down pick the closest in time in the next non-empty row. */
-export function findNextStop(rows: Rows, id: string, key: string): FocusStop | undefined {
+export function findNextFocusItem(rows: Rows, id: string, key: string): RovingFocusItem | undefined {
   const rowIndex = rows.findIndex((row) => row.some((stop) => stop.id === id))
   const row = rows[rowIndex] ?? []
   const index = row.findIndex((stop) => stop.id === id)
   const { at = 0 } = row[index] ?? {}
-  const hasStops = (other: readonly FocusStop[]) => other.length > 0
-  const nearest = (other: readonly FocusStop[] | undefined) =>
+  const hasStops = (other: readonly RovingFocusItem[]) => other.length > 0
+  const nearest = (other: readonly RovingFocusItem[] | undefined) =>
     other?.reduce((a, b) => (Math.abs(b.at - at) < Math.abs(a.at - at) ? b : a))
   switch (key) {
     case 'ArrowLeft':
@@ -42,7 +42,10 @@ const verticalKeys = ['ArrowUp', 'ArrowDown']
  * Moves focus between stops with the arrow keys. Only the `active` stop is in the tab order. `reveal` scrolls to a
  * stop; focus moves once its button has rendered.
  */
-export function useRovingFocus<Container extends HTMLElement>(getRows: () => Rows, reveal: (stop: FocusStop) => void) {
+export function useRovingFocus<Container extends HTMLElement>(
+  getRows: () => Rows,
+  reveal: (stop: RovingFocusItem) => void,
+) {
   const containerRef = useRef<Container>(null)
   const [active, activate] = useState<string>()
   const pendingFocus = useRef<string>(undefined)
@@ -60,7 +63,7 @@ export function useRovingFocus<Container extends HTMLElement>(getRows: () => Row
     // With a single row, let Up and Down scroll the page.
     if (rows.length === 1 && verticalKeys.includes(event.key)) return
     event.preventDefault()
-    const next = findNextStop(rows, id, event.key)
+    const next = findNextFocusItem(rows, id, event.key)
     if (!next) return
     pendingFocus.current = next.id
     activate(next.id)

@@ -1,26 +1,30 @@
 import { useDeferredValue, useMemo, type CSSProperties, type ReactNode } from 'react'
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import { formatTime, getNodeName } from '../../../view-model/scene/display-names.ts'
-import type { DiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
+import { formatTime, getNodeName } from '../../../view-model/scene/format-names-and-times.ts'
+import type { SpaceTimeDiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
 import type { CausalCone } from '../../../view-model/scene/spacetime/causal-cone.ts'
-import { findEventAtPoint, getLaneY, type DiagramCoordinates } from '../../../view-model/scene/spacetime/coordinates.ts'
+import {
+  findEventAtPoint,
+  getLaneY,
+  type SpaceTimeCoordinates,
+} from '../../../view-model/scene/spacetime/coordinates.ts'
 import { useStableCallback } from '../../hooks/useStableCallback.ts'
 import { useLargeText } from '../../state/useLargeText.ts'
 import { formatTimeOffset } from '../../../view-model/scene/format-duration.ts'
-import { useUi } from '../../state/ui-store.ts'
+import { useUiStore } from '../../state/ui-store.ts'
 import { usePlayerSelector } from '../../state/usePlayer.ts'
 import { Button } from '../../components/Button.tsx'
 import { downloadImage, type ImageFormat } from '../../browser/download.ts'
-import { getPlaybackFrontier } from '../playback-frontier.ts'
-import { fitRows, type RowSizes } from '../pane/time-axis.ts'
-import { TimePane } from '../pane/TimePane.tsx'
-import { useTimePane } from '../pane/useTimePane.ts'
-import { CanvasLayer } from './CanvasLayer.tsx'
-import { EventList } from './EventList.tsx'
-import { LARGE_DIAGRAM_SIZES, getLegibleDiagramZoom, DEFAULT_DIAGRAM_SIZES } from './diagram-sizes.ts'
+import { getFurthestPlayedMoment } from '../furthest-played-moment.ts'
+import { fitRowSpacingToHeight, type TimePaneRowSizes } from '../pane/time-axis.ts'
+import { ZoomableTimePane } from '../pane/ZoomableTimePane.tsx'
+import { useTimeAxisZoom } from '../pane/useTimeAxisZoom.ts'
+import { SpaceTimeCanvas } from './SpaceTimeCanvas.tsx'
+import { AccessibleEventButtons } from './AccessibleEventButtons.tsx'
+import { LARGE_SPACE_TIME_SIZES, getLegibleDiagramZoom, DEFAULT_SPACE_TIME_SIZES } from './diagram-sizes.ts'
 import { strings } from './strings.ts'
-import { renderDiagramSvg } from './export-svg.ts'
+import { renderSpaceTimeSvg } from './export-svg.ts'
 
 interface SpaceTimeChartProps {
   readonly player: Player
@@ -28,7 +32,7 @@ interface SpaceTimeChartProps {
   readonly version: number
   readonly frontierAt: Micros
   readonly modelStep: number
-  readonly model: DiagramModel
+  readonly model: SpaceTimeDiagramModel
   readonly cone: CausalCone | undefined
   readonly fitToWidth: boolean
   readonly selectedNode: NodeId | undefined
@@ -42,14 +46,14 @@ interface SpaceTimeChartProps {
 export function SpaceTimeChart(props: SpaceTimeChartProps) {
   const { player, version, frontierAt, modelStep, model, cone, selectedNode, onSelect, onHover, children } = props
   const { plan, lanes } = model
-  const sizes = useLargeText() ? LARGE_DIAGRAM_SIZES : DEFAULT_DIAGRAM_SIZES
-  const time = useTimePane([0, plan.endsAt], sizes.labelWidth, (width) =>
+  const sizes = useLargeText() ? LARGE_SPACE_TIME_SIZES : DEFAULT_SPACE_TIME_SIZES
+  const time = useTimeAxisZoom([0, plan.endsAt], sizes.labelWidth, (width) =>
     props.fitToWidth ? 1 : getLegibleDiagramZoom(plan, width),
   )
   const { scale, left, right, repeatLabelX, reveal } = time
-  const { laneSpacing, height, preferredHeight } = fitRows(sizes, lanes.length, time.view.height)
+  const { laneSpacing, height, preferredHeight } = fitRowSpacingToHeight(sizes, lanes.length, time.view.height)
   const firstLaneY = Math.max(Math.round(laneSpacing * 0.64), sizes.fontSize + 5)
-  const coords = useMemo<DiagramCoordinates>(
+  const coords = useMemo<SpaceTimeCoordinates>(
     () => ({ scale, left, right, repeatLabelX, lanes, laneSpacing, firstLaneY }),
     [scale, left, right, repeatLabelX, lanes, laneSpacing, firstLaneY],
   )
@@ -68,7 +72,7 @@ export function SpaceTimeChart(props: SpaceTimeChartProps) {
         {children}
         <SaveButtons {...{ player, model, cone, coords, sizes, getVisibleRange }} />
       </div>
-      <TimePane
+      <ZoomableTimePane
         {...{ time, sizes, height, selectedAt }}
         label={strings.chart()}
         hasPlayhead
@@ -78,25 +82,30 @@ export function SpaceTimeChart(props: SpaceTimeChartProps) {
         rowLabels={<LaneNames {...{ model, coords, height }} selected={selectedNode} />}
         picking={{
           player,
-          hitTest: (point, radius) => findEventAtPoint(model, coords, getPlaybackFrontier(player).at, point, radius),
+          hitTest: (point, radius) =>
+            findEventAtPoint(model, coords, getFurthestPlayedMoment(player).at, point, radius),
           onSelect,
           onHover,
         }}
       >
-        <CanvasLayer
+        <SpaceTimeCanvas
           {...{ player, model, cone, coords, frontierAt, modelStep }}
           height={height - sizes.axisHeight}
           fontSize={sizes.fontSize}
         />
-        <EventList {...{ player, model, cone, coords, reveal }} version={deferredVersion} onSelect={onPick} />
-      </TimePane>
+        <AccessibleEventButtons
+          {...{ player, model, cone, coords, reveal }}
+          version={deferredVersion}
+          onSelect={onPick}
+        />
+      </ZoomableTimePane>
     </>
   )
 }
 
 interface LaneNamesProps {
-  readonly model: DiagramModel
-  readonly coords: DiagramCoordinates
+  readonly model: SpaceTimeDiagramModel
+  readonly coords: SpaceTimeCoordinates
   readonly height: number
   readonly selected: NodeId | undefined
 }
@@ -107,7 +116,7 @@ function LaneNames({ model, coords, height, selected }: LaneNamesProps) {
     const { at } = player.getState()
     return lanes.map((node) => clocks.offsetAt(node, at))
   })
-  const select = useUi((ui) => ui.select)
+  const select = useUiStore((ui) => ui.select)
   return (
     <ul className="chart-names lane-names" aria-label={strings.nodes()} style={{ height }}>
       {lanes.map((node, i) => {
@@ -134,10 +143,10 @@ function LaneNames({ model, coords, height, selected }: LaneNamesProps) {
 
 interface SaveButtonsProps {
   readonly player: Player
-  readonly model: DiagramModel
+  readonly model: SpaceTimeDiagramModel
   readonly cone: CausalCone | undefined
-  readonly coords: DiagramCoordinates
-  readonly sizes: RowSizes
+  readonly coords: SpaceTimeCoordinates
+  readonly sizes: TimePaneRowSizes
   /** Returns the left and right edges of the viewport, in pixels. */
   readonly getVisibleRange: () => readonly [number, number]
 }
@@ -147,7 +156,7 @@ function SaveButtons({ player, model, cone, coords, sizes, getVisibleRange }: Sa
   const save = async (format: ImageFormat) => {
     const [left, right] = getVisibleRange()
     const cropped = { ...coords, left, right, repeatLabelX: left }
-    const svg = await renderDiagramSvg(player, { model, cone, coords: cropped, sizes, theme: 'light' })
+    const svg = await renderSpaceTimeSvg(player, { model, cone, coords: cropped, sizes, theme: 'light' })
     await downloadImage(`${model.plan.scenario.id}-space-time.${format}`, svg, format)
   }
   return (['svg', 'png'] as const).map((format) => (

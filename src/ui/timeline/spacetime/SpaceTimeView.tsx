@@ -1,14 +1,17 @@
 import { useEffect, useReducer, useState } from 'react'
-import { narrateEvent } from '../../../view-model/scene/narrate.ts'
-import { getDiagramModel, type DiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
+import { narrateEvent } from '../../../view-model/scene/narrate-events.ts'
+import {
+  getSpaceTimeDiagramModel,
+  type SpaceTimeDiagramModel,
+} from '../../../view-model/scene/spacetime/diagram-model.ts'
 import { getCausalCone } from '../../../view-model/scene/spacetime/causal-cone.ts'
-import { describeConcurrentEvents } from '../../../view-model/scene/spacetime/concurrency-text.ts'
-import { useUi, type Selection } from '../../state/ui-store.ts'
+import { describeConcurrentEvents } from '../../../view-model/scene/spacetime/describe-concurrent-events.ts'
+import { useUiStore, type SelectedTargetOrOp } from '../../state/ui-store.ts'
 import { usePlayer, usePlayerState } from '../../state/usePlayer.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { getEventNode } from '../../../view-model/scene/spacetime/event-lanes.ts'
-import { getPlaybackFrontier } from '../playback-frontier.ts'
+import { getFurthestPlayedMoment } from '../furthest-played-moment.ts'
 import { SpaceTimeChart } from './SpaceTimeChart.tsx'
 import { strings } from './strings.ts'
 import './spacetime.css'
@@ -16,15 +19,15 @@ import './spacetime.css'
 /** The event picked in the diagram. Its id is kept because a selected message or operation has several events. */
 interface PickedEvent {
   readonly id: number
-  readonly selection: Selection | null
+  readonly selection: SelectedTargetOrOp | null
 }
 
 export function SpaceTimeView({ fitToWidth }: { fitToWidth: boolean }) {
   const player = usePlayer()
   const { version } = usePlayerState()
   const { timeline, plan } = player.run()
-  const frontier = getPlaybackFrontier(player)
-  const model = getDiagramModel(timeline, frontier)
+  const frontier = getFurthestPlayedMoment(player)
+  const model = getSpaceTimeDiagramModel(timeline, frontier)
   const [loadedChunks, loadNextChunk] = useReducer((count: number) => count + 1, 0)
   const { step } = model
   useEffect(() => {
@@ -33,7 +36,7 @@ export function SpaceTimeView({ fitToWidth }: { fitToWidth: boolean }) {
     return () => cancelAnimationFrame(frame)
   }, [step, frontier.step])
 
-  const selection = useUi((ui) => ui.selection)
+  const selection = useUiStore((ui) => ui.selection)
   const [picked, setPicked] = useState<PickedEvent>()
   const [hovered, setHovered] = useState<number>()
   const eventId = picked?.selection === selection ? picked?.id : findSelectedEvent(selection, model)
@@ -46,7 +49,7 @@ export function SpaceTimeView({ fitToWidth }: { fitToWidth: boolean }) {
       return
     }
     setPicked(undefined)
-    useUi.getState().select(null)
+    useUiStore.getState().select(null)
   }
 
   const described = timeline.trace[hovered ?? selected ?? -1]
@@ -75,7 +78,7 @@ export function SpaceTimeView({ fitToWidth }: { fitToWidth: boolean }) {
   )
 }
 
-function getEventSelection(event: TraceEvent, { plan }: DiagramModel): Selection | null {
+function getEventSelection(event: TraceEvent, { plan }: SpaceTimeDiagramModel): SelectedTargetOrOp | null {
   switch (event.kind) {
     case 'send':
     case 'deliver':
@@ -92,16 +95,19 @@ function getEventSelection(event: TraceEvent, { plan }: DiagramModel): Selection
   }
 }
 
-function goToEvent(player: Player, model: DiagramModel, event: TraceEvent): Selection | null {
+function goToEvent(player: Player, model: SpaceTimeDiagramModel, event: TraceEvent): SelectedTargetOrOp | null {
   const selection = getEventSelection(event, model)
-  useUi.getState().select(selection)
+  useUiStore.getState().select(selection)
   player.pause()
   player.seek(event.at)
   return selection
 }
 
 /** Returns the first event of a selection: a message's send or an operation's call. Nodes have none. */
-function findSelectedEvent(selection: Selection | null, { arrows, trace }: DiagramModel): number | undefined {
+function findSelectedEvent(
+  selection: SelectedTargetOrOp | null,
+  { arrows, trace }: SpaceTimeDiagramModel,
+): number | undefined {
   switch (selection?.kind) {
     case 'message':
       return arrows.findByMessageId(selection.messageId)?.id

@@ -1,9 +1,9 @@
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
-import type { TextStyle, DiagramPen, StrokeStyle } from './diagram-pen.ts'
+import type { DiagramTextStyle, DiagramDrawingBackend, StrokeStyle } from './diagram-pen.ts'
 
 const FONT_FAMILY = "'Atkinson Hyperlegible Next Variable', 'Atkinson Hyperlegible Next', system-ui, sans-serif"
 
-export class CanvasPen implements DiagramPen {
+export class CanvasDrawingBackend implements DiagramDrawingBackend {
   private readonly context: CanvasRenderingContext2D
   private readonly paths = new Map<string, Path2D>()
 
@@ -52,7 +52,7 @@ export class CanvasPen implements DiagramPen {
     context.restore()
   }
 
-  text(text: string, { x, y }: Point, { fontSize, color, weight, halo }: TextStyle): void {
+  text(text: string, { x, y }: Point, { fontSize, color, weight, halo }: DiagramTextStyle): void {
     const { context } = this
     context.font = `${weight} ${fontSize}px ${FONT_FAMILY}`
     // Keep text left-aligned at (x, y) in right-to-left locales too.

@@ -6,7 +6,7 @@ export interface StrokeStyle {
   readonly dash?: readonly number[]
 }
 
-export interface TextStyle {
+export interface DiagramTextStyle {
   readonly fontSize: number
   readonly color: string
   readonly weight: 400 | 600 | 700
@@ -27,12 +27,12 @@ export const rectToPolygon = ({ left, right, top, bottom }: Rect): readonly Poin
 ]
 
 /** Drawing backend for the space-time diagram, implemented for canvas and SVG. */
-export interface DiagramPen {
+export interface DiagramDrawingBackend {
   setOpacity(opacity: number): void
   lines(lines: readonly (readonly Point[])[], stroke: StrokeStyle): void
   polygons(polygons: readonly (readonly Point[])[], fill: string): void
   /** Draws an SVG path that is centered on (0, 0), as in `glyphs.ts`. */
   glyph(path: string, at: Point, scale: number, fill: string | undefined, stroke?: StrokeStyle): void
   /** Draws text with its baseline starting at `at`. */
-  text(text: string, at: Point, style: TextStyle): void
+  text(text: string, at: Point, style: DiagramTextStyle): void
 }

@@ -1,9 +1,9 @@
-import type { Plan } from '../../../core/engine/plan.ts'
-import { getMedianServerDelay } from '../../../view-model/scene/median-delay.ts'
-import { LARGE_PANE_SIZES, DEFAULT_PANE_SIZES, type RowSizes } from '../pane/time-axis.ts'
+import type { Plan } from '../../../core/engine/run-plan.ts'
+import { getMedianServerDelay } from '../../../view-model/scene/median-network-delay.ts'
+import { LARGE_TIME_PANE_SIZES, DEFAULT_TIME_PANE_SIZES, type TimePaneRowSizes } from '../pane/time-axis.ts'
 
-export const DEFAULT_DIAGRAM_SIZES: RowSizes = { ...DEFAULT_PANE_SIZES, spacingRange: [20, 46] }
-export const LARGE_DIAGRAM_SIZES: RowSizes = { ...LARGE_PANE_SIZES, spacingRange: [30, 56] }
+export const DEFAULT_SPACE_TIME_SIZES: TimePaneRowSizes = { ...DEFAULT_TIME_PANE_SIZES, spacingRange: [20, 46] }
+export const LARGE_SPACE_TIME_SIZES: TimePaneRowSizes = { ...LARGE_TIME_PANE_SIZES, spacingRange: [30, 56] }
 
 /** Minimum width of a message arrow for its slant to be visible. */
 const MIN_HOP_PX = 12

@@ -1,31 +1,31 @@
-import { getNodeName, formatTime } from '../../../view-model/scene/display-names.ts'
+import { getNodeName, formatTime } from '../../../view-model/scene/format-names-and-times.ts'
 import { getLaneY } from '../../../view-model/scene/spacetime/coordinates.ts'
 import { translate } from '../../../lib/i18n.ts'
-import { getTickInterval, getAxisTicks, type PaneSizes } from '../pane/time-axis.ts'
+import { getTickInterval, getAxisTicks, type TimePaneSizes } from '../pane/time-axis.ts'
 import { textWidth } from '../../stage/draw/text-measure.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { AtRiskWritesCache } from '../../state/at-risk-writes.ts'
-import { getPlaybackFrontier } from '../playback-frontier.ts'
-import { paintDiagram } from './paint-diagram.ts'
+import { getFurthestPlayedMoment } from '../furthest-played-moment.ts'
+import { paintSpaceTimeDiagram } from './paint-diagram.ts'
 import { lineSegment } from './diagram-pen.ts'
 import { getThemePalette } from './palette.ts'
-import { createPaintInput, type PaintInput } from './paint-input.ts'
+import { createSpaceTimePaintInput, type SpaceTimePaintInput } from './paint-input.ts'
 import { escapeHtml } from '../../browser/escape-html.ts'
 import { getEmbeddedFontCss } from '../../browser/embedded-fonts.ts'
-import { SvgPen } from './svg-pen.ts'
+import { SvgDrawingBackend } from './svg-pen.ts'
 import { strings } from './strings.ts'
 
-interface ExportOptions extends Pick<PaintInput, 'model' | 'coords' | 'cone'> {
-  readonly sizes: PaneSizes
+interface ExportOptions extends Pick<SpaceTimePaintInput, 'model' | 'coords' | 'cone'> {
+  readonly sizes: TimePaneSizes
   readonly theme: 'light' | 'dark'
 }
 
 const PADDING_PX = 12
 
 function paintFrame(
-  pen: SvgPen,
-  { coords, palette, fontSize, model }: PaintInput,
-  { labelWidth, axisHeight }: PaneSizes,
+  pen: SvgDrawingBackend,
+  { coords, palette, fontSize, model }: SpaceTimePaintInput,
+  { labelWidth, axisHeight }: TimePaneSizes,
   width: number,
 ) {
   const { plan } = model
@@ -45,16 +45,16 @@ function paintFrame(
 }
 
 /** Renders the space-time diagram as a standalone SVG document with embedded fonts. */
-export async function renderDiagramSvg(player: Player, { sizes, theme, ...view }: ExportOptions): Promise<string> {
+export async function renderSpaceTimeSvg(player: Player, { sizes, theme, ...view }: ExportOptions): Promise<string> {
   const base = { ...view, palette: getThemePalette(theme), fontSize: sizes.fontSize }
-  const input = createPaintInput(player, new AtRiskWritesCache(player, getPlaybackFrontier), base)
+  const input = createSpaceTimePaintInput(player, new AtRiskWritesCache(player, getFurthestPlayedMoment), base)
   const { coords, palette, model } = input
   const { labelWidth, axisHeight } = sizes
   const width = Math.ceil(labelWidth + coords.right - coords.left + PADDING_PX)
   const height = Math.ceil(coords.lanes.length * coords.laneSpacing + axisHeight + PADDING_PX)
-  const [framePen, plotPen] = [new SvgPen(), new SvgPen()]
+  const [framePen, plotPen] = [new SvgDrawingBackend(), new SvgDrawingBackend()]
   paintFrame(framePen, input, sizes, width)
-  paintDiagram(plotPen, input)
+  paintSpaceTimeDiagram(plotPen, input)
   const { title } = model.plan.scenario
   return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" font-family="'Atkinson Hyperlegible Next Variable', 'Atkinson Hyperlegible Next', system-ui, sans-serif" role="img">
 <title>${escapeHtml(strings.savedTitle({ scenario: translate(title) }))}</title>

@@ -1,11 +1,11 @@
 import { textWidth } from '../../stage/draw/text-measure.ts'
-import type { TextStyle, DiagramPen } from './diagram-pen.ts'
+import type { DiagramTextStyle, DiagramDrawingBackend } from './diagram-pen.ts'
 import { rectsOverlap, type Point, type Rect } from '../../../view-model/scene/layout/geometry.ts'
 
 interface Label {
   readonly text: string
   readonly at: Point
-  readonly style: TextStyle
+  readonly style: DiagramTextStyle
   readonly opacity: number
 }
 
@@ -15,7 +15,7 @@ export class LabelPlacer {
   private readonly taken: Rect[] = []
 
   /** Places a label at the first free candidate position. Returns false if none is free. */
-  place(text: string, candidates: readonly Point[], style: TextStyle, opacity = 1): boolean {
+  place(text: string, candidates: readonly Point[], style: DiagramTextStyle, opacity = 1): boolean {
     const width = textWidth(text, style.fontSize)
     const at = candidates.find((point) => this.isFree(getLabelRect(point, width, style.fontSize)))
     if (!at) return false
@@ -25,7 +25,7 @@ export class LabelPlacer {
   }
 
   /** Draws the labels that extend past `dirtyX`. The others are already on the canvas. */
-  draw(pen: DiagramPen, dirtyX: number): void {
+  draw(pen: DiagramDrawingBackend, dirtyX: number): void {
     for (const { text, at, style, opacity } of this.labels) {
       if (at.x + textWidth(text, style.fontSize) + PADDING_PX < dirtyX) continue
       pen.setOpacity(opacity)

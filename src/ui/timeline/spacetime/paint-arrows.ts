@@ -1,14 +1,14 @@
-import { getNodeName } from '../../../view-model/scene/display-names.ts'
+import { getNodeName } from '../../../view-model/scene/format-names-and-times.ts'
 import { getMessageLabel, formatMessageLabel } from '../../../view-model/scene/protocol-view-cache.ts'
 import { rectAround, type Point } from '../../../view-model/scene/layout/geometry.ts'
 import type { MessageArrow } from '../../../view-model/scene/spacetime/message-arrows.ts'
-import { getArrowPoints } from '../../../view-model/scene/spacetime/coordinates.ts'
-import { getLaneStateAt, getLaneSpans } from '../../../view-model/scene/spacetime/lane-spans.ts'
+import { getMessageArrowPixels } from '../../../view-model/scene/spacetime/coordinates.ts'
+import { getLaneStateAt, getLaneRoleSpans } from '../../../view-model/scene/spacetime/lane-role-spans.ts'
 import { undeliveredGlyphs, pauseGlyph } from '../../stage/draw/glyphs.ts'
 import type { LabelPlacer } from './label-placer.ts'
 import type { DiagramPalette } from './palette.ts'
-import { rectToPolygon, type DiagramPen, type StrokeStyle } from './diagram-pen.ts'
-import { FADED_OPACITY, getGlyphScale, type PaintInput } from './paint-input.ts'
+import { rectToPolygon, type DiagramDrawingBackend, type StrokeStyle } from './diagram-pen.ts'
+import { FADED_OPACITY, getGlyphScale, type SpaceTimePaintInput } from './paint-input.ts'
 
 interface ArrowShape {
   readonly arrow: MessageArrow
@@ -20,7 +20,7 @@ interface ArrowShape {
 /** With more arrows than this in view, labels are omitted and only the dirty area is processed. */
 const CROWDED_ARROW_COUNT = 400
 
-export function paintArrows(pen: DiagramPen, input: PaintInput, labels: LabelPlacer): void {
+export function paintMessageArrows(pen: DiagramDrawingBackend, input: SpaceTimePaintInput, labels: LabelPlacer): void {
   const { cone, coords, dirtyX, model, now } = input
   const inView = model.arrows.between(coords.left / coords.scale, Math.min(now, coords.right / coords.scale))
   const isCrowded = inView.length > CROWDED_ARROW_COUNT
@@ -46,11 +46,11 @@ export function paintArrows(pen: DiagramPen, input: PaintInput, labels: LabelPla
 }
 
 function getArrowShapes(
-  { model, coords, now, palette }: PaintInput,
+  { model, coords, now, palette }: SpaceTimePaintInput,
   arrows: readonly MessageArrow[],
 ): readonly ArrowShape[] {
   const { plan } = model
-  const spans = getLaneSpans(model.roleChanges)
+  const spans = getLaneRoleSpans(model.roleChanges)
   const clients = new Set(plan.nodes.filter(({ client }) => client).map(({ id }) => id))
   const colorOf = ({ messageId: { from, to }, sentAt }: MessageArrow): string => {
     if (clients.has(from) || clients.has(to)) return palette.client
@@ -58,7 +58,7 @@ function getArrowShapes(
     return kind === 'leader' || kind === 'candidate' ? palette[kind] : palette.follower
   }
   return arrows.flatMap((arrow): ArrowShape[] => {
-    const points = getArrowPoints(arrow, coords, now)
+    const points = getMessageArrowPixels(arrow, coords, now)
     if (points.length === 0) return []
     const { routine: isRoutine } = getMessageLabel(plan.protocol, arrow.message)
     return [{ arrow, points, isRoutine, color: colorOf(arrow) }]
@@ -66,7 +66,7 @@ function getArrowShapes(
 }
 
 /** Paints arrows, batching those with the same stroke into one draw call. */
-function paintShapes(pen: DiagramPen, input: PaintInput, shapes: readonly ArrowShape[]): void {
+function paintShapes(pen: DiagramDrawingBackend, input: SpaceTimePaintInput, shapes: readonly ArrowShape[]): void {
   const { palette, cone, isDense } = input
   const batches = new Map<string, { readonly stroke: StrokeStyle; readonly lines: (readonly Point[])[] }>()
   for (const { arrow, points, isRoutine, color } of shapes) {
@@ -99,7 +99,7 @@ const lossColor = (outcome: keyof typeof undeliveredGlyphs, palette: DiagramPale
 
 const HEAD_PX = 7
 
-function paintHeads(pen: DiagramPen, input: PaintInput, shapes: readonly ArrowShape[]): void {
+function paintHeads(pen: DiagramDrawingBackend, input: SpaceTimePaintInput, shapes: readonly ArrowShape[]): void {
   const { palette } = input
   const heads = new Map<string, (readonly Point[])[]>()
   const size = HEAD_PX * getGlyphScale(input)
@@ -129,7 +129,11 @@ function getArrowhead(points: readonly Point[], size: number, spread = 0.42): re
 }
 
 /** Paints a glyph for an undelivered or held message, and an open arrowhead for one in flight. */
-function paintEnd(pen: DiagramPen, input: PaintInput, { arrow, points, isRoutine, color }: ArrowShape): void {
+function paintEnd(
+  pen: DiagramDrawingBackend,
+  input: SpaceTimePaintInput,
+  { arrow, points, isRoutine, color }: ArrowShape,
+): void {
   const { palette, now } = input
   const { end, heldAt } = arrow
   const at = points.at(-1)
@@ -154,7 +158,7 @@ function paintEnd(pen: DiagramPen, input: PaintInput, { arrow, points, isRoutine
 
 /** Labels arrows near their sender or receiver, in the order they ended, so labels never move later. */
 function labelArrows(
-  { model, coords, palette, fontSize, cone }: PaintInput,
+  { model, coords, palette, fontSize, cone }: SpaceTimePaintInput,
   labels: LabelPlacer,
   shapes: readonly ArrowShape[],
 ): void {

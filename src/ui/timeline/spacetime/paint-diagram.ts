@@ -1,20 +1,20 @@
 import { LabelPlacer } from './label-placer.ts'
-import { paintArrows } from './paint-arrows.ts'
+import { paintMessageArrows } from './paint-arrows.ts'
 import { paintLanes } from './paint-lanes.ts'
 import { paintNodeEvents } from './paint-events.ts'
 import { labelPartitionSides, paintPartitions } from './paint-partitions.ts'
-import type { DiagramPen } from './diagram-pen.ts'
-import type { PaintInput } from './paint-input.ts'
-import { CanvasPen } from './canvas-pen.ts'
+import type { DiagramDrawingBackend } from './diagram-pen.ts'
+import type { SpaceTimePaintInput } from './paint-input.ts'
+import { CanvasDrawingBackend } from './canvas-pen.ts'
 
 /** Paints the whole diagram, back to front. Labels are drawn last; those placed first win overlaps. */
-export function paintDiagram(pen: DiagramPen, input: PaintInput): void {
+export function paintSpaceTimeDiagram(pen: DiagramDrawingBackend, input: SpaceTimePaintInput): void {
   const labels = new LabelPlacer()
   paintPartitions(pen, input)
   // In a dense view, paint arrows first so that they do not hide the lanes.
-  if (input.isDense) paintArrows(pen, input, labels)
+  if (input.isDense) paintMessageArrows(pen, input, labels)
   paintLanes(pen, input, labels)
-  if (!input.isDense) paintArrows(pen, input, labels)
+  if (!input.isDense) paintMessageArrows(pen, input, labels)
   paintNodeEvents(pen, input, labels)
   labelPartitionSides(input, labels)
   labels.draw(pen, input.dirtyX)
@@ -24,11 +24,11 @@ export function paintDiagram(pen: DiagramPen, input: PaintInput): void {
 const OVERHANG_PX = 90
 
 /** Paints the diagram on a canvas. During playback, repaints only the strip that may have changed. */
-export class DiagramPainter {
+export class SpaceTimeCanvasPainter {
   private readonly canvas: HTMLCanvasElement
   private readonly context: CanvasRenderingContext2D
-  private readonly pen: CanvasPen
-  private lastInput: PaintInput | undefined
+  private readonly pen: CanvasDrawingBackend
+  private lastInput: SpaceTimePaintInput | undefined
   private signature: readonly unknown[] = []
   private oldestInFlightAt = Infinity
   private step = 0
@@ -38,10 +38,10 @@ export class DiagramPainter {
     if (!context) throw new Error('canvas has no 2D context')
     this.canvas = canvas
     this.context = context
-    this.pen = new CanvasPen(context)
+    this.pen = new CanvasDrawingBackend(context)
   }
 
-  repaint(input: PaintInput, height: number): void {
+  repaint(input: SpaceTimePaintInput, height: number): void {
     const { left, right } = input.coords
     const ratio = devicePixelRatio
     this.canvas.width = Math.round((right - left) * ratio)
@@ -50,7 +50,7 @@ export class DiagramPainter {
   }
 
   /** Paints what has changed since the last paint. The coordinates must be the same. */
-  update(input: PaintInput): void {
+  update(input: SpaceTimePaintInput): void {
     const previous = this.lastInput
     if (!previous || isUnchanged(previous, input, this.step)) return
     const isSame = getSignature(input).every((part, i) => part === this.signature[i])
@@ -59,7 +59,7 @@ export class DiagramPainter {
     this.paintFrom(isSame ? Math.max(left, Math.floor(since * scale) - OVERHANG_PX) : left, input)
   }
 
-  private paintFrom(dirtyX: number, input: PaintInput): void {
+  private paintFrom(dirtyX: number, input: SpaceTimePaintInput): void {
     const { context, pen, canvas } = this
     const ratio = devicePixelRatio
     const { left } = input.coords
@@ -71,7 +71,7 @@ export class DiagramPainter {
     context.rect(dirtyX, 0, canvas.width, canvas.height)
     context.clip()
     context.clearRect(dirtyX, 0, canvas.width, canvas.height)
-    paintDiagram(pen, { ...input, dirtyX })
+    paintSpaceTimeDiagram(pen, { ...input, dirtyX })
     context.restore()
     this.lastInput = input
     this.signature = getSignature(input)
@@ -81,11 +81,14 @@ export class DiagramPainter {
 }
 
 /** Returns true if there are no new events and time has advanced by less than a pixel. */
-const isUnchanged = (previous: PaintInput, { now, coords, model }: PaintInput, step: number): boolean =>
-  model.step === step && Math.floor(previous.now * coords.scale) === Math.floor(now * coords.scale)
+const isUnchanged = (
+  previous: SpaceTimePaintInput,
+  { now, coords, model }: SpaceTimePaintInput,
+  step: number,
+): boolean => model.step === step && Math.floor(previous.now * coords.scale) === Math.floor(now * coords.scale)
 
 /** Returns the values that require a full repaint when they change. */
-const getSignature = ({ model, writeRisks, isDense }: PaintInput): readonly unknown[] => [
+const getSignature = ({ model, writeRisks, isDense }: SpaceTimePaintInput): readonly unknown[] => [
   isDense,
   model.roleChanges,
   model.partitions,

@@ -1,13 +1,13 @@
-import { isSelfCrash, type TraceEvent } from '../../../core/engine/trace.ts'
+import { isSelfInflictedCrash, type TraceEvent } from '../../../core/engine/trace.ts'
 import { formatRequest } from '../../../view-model/scene/format-requests.ts'
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
 import { getLaneY } from '../../../view-model/scene/spacetime/coordinates.ts'
 import type { LabelPlacer } from './label-placer.ts'
-import type { DiagramPen } from './diagram-pen.ts'
-import { FADED_OPACITY, getGlyphScale, type PaintInput } from './paint-input.ts'
+import type { DiagramDrawingBackend } from './diagram-pen.ts'
+import { FADED_OPACITY, getGlyphScale, type SpaceTimePaintInput } from './paint-input.ts'
 import { strings } from './strings.ts'
 
-export function paintNodeEvents(pen: DiagramPen, input: PaintInput, labels: LabelPlacer): void {
+export function paintNodeEvents(pen: DiagramDrawingBackend, input: SpaceTimePaintInput, labels: LabelPlacer): void {
   const { model, coords, cone, palette, writeRisks, dirtyX, isDense } = input
   const { scale, right } = coords
   // The label of a lost write can extend into the dirty area from far to its left.
@@ -25,13 +25,19 @@ export function paintNodeEvents(pen: DiagramPen, input: PaintInput, labels: Labe
   pen.setOpacity(1)
 }
 
-function isImportant(event: TraceEvent, { writeRisks, cone }: PaintInput): boolean {
+function isImportant(event: TraceEvent, { writeRisks, cone }: SpaceTimePaintInput): boolean {
   if (event.id === cone?.id || event.kind === 'script') return true
   if (event.kind === 'note') return event.tier === 'surprising'
   return event.kind === 'return' && writeRisks.has(event.op)
 }
 
-function paintEvent(pen: DiagramPen, input: PaintInput, event: TraceEvent, at: Point, labels: LabelPlacer): void {
+function paintEvent(
+  pen: DiagramDrawingBackend,
+  input: SpaceTimePaintInput,
+  event: TraceEvent,
+  at: Point,
+  labels: LabelPlacer,
+): void {
   const { palette, writeRisks, model, fontSize } = input
   const { bg, ink, client, lost, muted } = palette
   const unit = getGlyphScale(input)
@@ -40,7 +46,7 @@ function paintEvent(pen: DiagramPen, input: PaintInput, event: TraceEvent, at: P
     case 'timer':
       return pen.glyph(circle, at, 2.5 * unit, bg, { color: muted, widthPx: 1 })
     case 'note':
-      if (isSelfCrash(event)) return pen.glyph(cross, at, 5.5 * unit, undefined, { color: ink, widthPx: 3 })
+      if (isSelfInflictedCrash(event)) return pen.glyph(cross, at, 5.5 * unit, undefined, { color: ink, widthPx: 3 })
       return pen.glyph(diamond, at, 4.5 * unit, event.tier === 'surprising' ? ink : bg, outline(ink))
     case 'call':
       return pen.glyph(square, at, 4 * unit, client)

@@ -1,18 +1,18 @@
 import type { Micros } from '../../../core/engine/protocol.ts'
-import type { DiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
+import type { SpaceTimeDiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
 import type { CausalCone } from '../../../view-model/scene/spacetime/causal-cone.ts'
-import type { DiagramCoordinates } from '../../../view-model/scene/spacetime/coordinates.ts'
-import type { WriteRisks } from '../../../view-model/scene/node-storage.ts'
+import type { SpaceTimeCoordinates } from '../../../view-model/scene/spacetime/coordinates.ts'
+import type { AckedWriteRiskByOp } from '../../../view-model/scene/node-storage.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import type { AtRiskWritesCache } from '../../state/at-risk-writes.ts'
-import { getPlaybackFrontier } from '../playback-frontier.ts'
+import { getFurthestPlayedMoment } from '../furthest-played-moment.ts'
 import type { DiagramPalette } from './palette.ts'
 
-export interface PaintInput {
-  readonly model: DiagramModel
+export interface SpaceTimePaintInput {
+  readonly model: SpaceTimeDiagramModel
   /** Events after this time are not drawn. */
   readonly now: Micros
-  readonly coords: DiagramCoordinates
+  readonly coords: SpaceTimeCoordinates
   /** Left edge of the area to repaint, in pixels. */
   readonly dirtyX: number
   readonly palette: DiagramPalette
@@ -21,21 +21,21 @@ export interface PaintInput {
   readonly fontSize: number
   /** The selected event's causal past and future. Concurrent events are faded. */
   readonly cone: CausalCone | undefined
-  readonly writeRisks: WriteRisks
+  readonly writeRisks: AckedWriteRiskByOp
 }
 
 const DENSE_MESSAGES_PER_PX = 1.2
 
-export function createPaintInput(
+export function createSpaceTimePaintInput(
   player: Player,
   atRisk: AtRiskWritesCache,
-  base: Pick<PaintInput, 'model' | 'coords' | 'palette' | 'fontSize' | 'cone'>,
-): PaintInput {
+  base: Pick<SpaceTimePaintInput, 'model' | 'coords' | 'palette' | 'fontSize' | 'cone'>,
+): SpaceTimePaintInput {
   const { left, right, scale } = base.coords
   const inView = base.model.arrows.between(left / scale, right / scale)
   return {
     ...base,
-    now: getPlaybackFrontier(player).at,
+    now: getFurthestPlayedMoment(player).at,
     dirtyX: left,
     isDense: inView.length > (right - left) * DENSE_MESSAGES_PER_PX,
     writeRisks: atRisk.get(),
@@ -43,7 +43,7 @@ export function createPaintInput(
 }
 
 /** Returns the scale for glyphs: 1 at a 13 px font, and less if the lanes are close together. */
-export const getGlyphScale = ({ fontSize, coords }: PaintInput): number =>
+export const getGlyphScale = ({ fontSize, coords }: SpaceTimePaintInput): number =>
   Math.min(fontSize / 13, coords.laneSpacing / 26)
 
 export const FADED_OPACITY = 0.16

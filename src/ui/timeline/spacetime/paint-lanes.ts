@@ -1,20 +1,24 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { formatTime } from '../../../view-model/scene/display-names.ts'
+import { formatTime } from '../../../view-model/scene/format-names-and-times.ts'
 import { formatNodeStatus } from '../../../view-model/scene/node-model.ts'
 import { getLaneY } from '../../../view-model/scene/spacetime/coordinates.ts'
-import { getLaneSpans, type LaneState, type LaneSpan } from '../../../view-model/scene/spacetime/lane-spans.ts'
+import {
+  getLaneRoleSpans,
+  type LaneRoleAndStatus,
+  type LaneRoleSpan,
+} from '../../../view-model/scene/spacetime/lane-role-spans.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { getTickInterval } from '../pane/time-axis.ts'
 import type { LabelPlacer } from './label-placer.ts'
 import type { DiagramPalette } from './palette.ts'
-import { lineSegment, type DiagramPen, type StrokeStyle } from './diagram-pen.ts'
-import { FADED_OPACITY, type PaintInput } from './paint-input.ts'
+import { lineSegment, type DiagramDrawingBackend, type StrokeStyle } from './diagram-pen.ts'
+import { FADED_OPACITY, type SpaceTimePaintInput } from './paint-input.ts'
 import { strings } from './strings.ts'
 
 /** Paints each node's lane with its roles, and ticks for its local clock if that is skewed. */
-export function paintLanes(pen: DiagramPen, input: PaintInput, labels: LabelPlacer): void {
+export function paintLanes(pen: DiagramDrawingBackend, input: SpaceTimePaintInput, labels: LabelPlacer): void {
   const { model, coords } = input
-  const spans = getLaneSpans(model.roleChanges)
+  const spans = getLaneRoleSpans(model.roleChanges)
   for (const node of coords.lanes) {
     const y = getLaneY(coords, node)
     if (y === undefined) continue
@@ -29,11 +33,11 @@ export function paintLanes(pen: DiagramPen, input: PaintInput, labels: LabelPlac
 
 /** Paints a span, faded where it is concurrent with the selected event. */
 function paintSpan(
-  pen: DiagramPen,
-  { coords, palette, now, cone }: PaintInput,
+  pen: DiagramDrawingBackend,
+  { coords, palette, now, cone }: SpaceTimePaintInput,
   node: NodeId,
   y: number,
-  { from, to, state }: LaneSpan,
+  { from, to, state }: LaneRoleSpan,
 ): void {
   const line = (begin: number, end: number) => {
     const left = Math.max(coords.left, Math.max(from, begin) * coords.scale)
@@ -50,7 +54,7 @@ function paintSpan(
   line(bounds.from, Infinity)
 }
 
-function getLaneStroke({ kind, up, stale }: LaneState, palette: DiagramPalette): StrokeStyle {
+function getLaneStroke({ kind, up, stale }: LaneRoleAndStatus, palette: DiagramPalette): StrokeStyle {
   if (up === 'down') return { color: palette.border, widthPx: 1.5, dash: [2, 6] }
   if (up === 'paused') return { color: palette.ink, widthPx: 2.5, dash: [1, 7] }
   switch (kind) {
@@ -66,11 +70,11 @@ function getLaneStroke({ kind, up, stale }: LaneState, palette: DiagramPalette):
 }
 
 function labelSpan(
-  { coords, palette, fontSize, now, cone }: PaintInput,
+  { coords, palette, fontSize, now, cone }: SpaceTimePaintInput,
   labels: LabelPlacer,
   node: NodeId,
   y: number,
-  { from, to, state }: LaneSpan,
+  { from, to, state }: LaneRoleSpan,
 ): void {
   const [left, right] = [from * coords.scale, Math.min(to, now) * coords.scale]
   if (right < coords.left || left > coords.right) return
@@ -87,7 +91,7 @@ function labelSpan(
     labels.place(text, [{ x: coords.repeatLabelX + 5, y: y - 6 }], style, opacity)
 }
 
-function getSpanLabel({ kind, up, label, stale }: LaneState, palette: DiagramPalette) {
+function getSpanLabel({ kind, up, label, stale }: LaneRoleAndStatus, palette: DiagramPalette) {
   if (up !== 'up') return { text: formatNodeStatus(up), color: palette.muted, weight: 700 as const }
   const role = translate(label)
   if (kind === 'leader')
@@ -99,8 +103,8 @@ function getSpanLabel({ kind, up, label, stale }: LaneState, palette: DiagramPal
 const TICK_PX = 5
 
 function paintClock(
-  pen: DiagramPen,
-  { model, coords, now, palette, fontSize }: PaintInput,
+  pen: DiagramDrawingBackend,
+  { model, coords, now, palette, fontSize }: SpaceTimePaintInput,
   labels: LabelPlacer,
   node: NodeId,
   y: number,

@@ -1,16 +1,19 @@
-import { formatSideName } from '../../../view-model/scene/display-names.ts'
+import { formatPartitionSideName } from '../../../view-model/scene/format-names-and-times.ts'
 import type { Point, Rect } from '../../../view-model/scene/layout/geometry.ts'
-import { getLaneY, type DiagramCoordinates } from '../../../view-model/scene/spacetime/coordinates.ts'
+import { getLaneY, type SpaceTimeCoordinates } from '../../../view-model/scene/spacetime/coordinates.ts'
 import type { PartitionInterval } from '../../../view-model/scene/fault-intervals.ts'
 import type { LabelPlacer } from './label-placer.ts'
-import { rectToPolygon, lineSegment, type DiagramPen } from './diagram-pen.ts'
-import type { PaintInput } from './paint-input.ts'
+import { rectToPolygon, lineSegment, type DiagramDrawingBackend } from './diagram-pen.ts'
+import type { SpaceTimePaintInput } from './paint-input.ts'
 import { strings } from './strings.ts'
 
 const HATCH_PX = 8
 
 /** Hatches the lanes of each partition side in alternating directions. A cut link gets no background fill. */
-export function paintPartitions(pen: DiagramPen, { model, coords, now, palette, dirtyX }: PaintInput): void {
+export function paintPartitions(
+  pen: DiagramDrawingBackend,
+  { model, coords, now, palette, dirtyX }: SpaceTimePaintInput,
+): void {
   for (const partition of model.partitions) {
     for (const [i, side] of partition.sides.entries()) {
       for (const node of side) {
@@ -35,7 +38,10 @@ export function paintPartitions(pen: DiagramPen, { model, coords, now, palette, 
 }
 
 /** Labels each side of a partition as the stage does. Both ends of a cut link are labeled "cut". */
-export function labelPartitionSides({ model, coords, palette, fontSize, now }: PaintInput, labels: LabelPlacer): void {
+export function labelPartitionSides(
+  { model, coords, palette, fontSize, now }: SpaceTimePaintInput,
+  labels: LabelPlacer,
+): void {
   for (const { from, to, sides, isCut } of model.partitions) {
     const x = from * coords.scale + 5
     const isShort = (Math.min(to, now) - from) * coords.scale < fontSize * 5
@@ -43,7 +49,7 @@ export function labelPartitionSides({ model, coords, palette, fontSize, now }: P
     for (const [i, [node = '']] of sides.entries()) {
       const y = getLaneY(coords, node)
       if (y === undefined) continue
-      const text = isCut ? strings.cut() : formatSideName(i)
+      const text = isCut ? strings.cut() : formatPartitionSideName(i)
       const style = { fontSize, color: palette.muted, weight: 600, halo: palette.bg } as const
       labels.place(text, [{ x, y: y + fontSize + 2 }], style)
     }
@@ -52,7 +58,7 @@ export function labelPartitionSides({ model, coords, palette, fontSize, now }: P
 
 const getLaneRect = (
   { from, to }: PartitionInterval,
-  { scale, left, right, laneSpacing, lanes }: DiagramCoordinates,
+  { scale, left, right, laneSpacing, lanes }: SpaceTimeCoordinates,
   now: number,
   y: number,
 ): Rect => ({

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { SvgPen } from './svg-pen.ts'
+import { SvgDrawingBackend } from './svg-pen.ts'
 
 test('writes drawing commands as SVG elements, in order', () => {
-  const pen = new SvgPen()
+  const pen = new SvgDrawingBackend()
   pen.lines(
     [
       [
@@ -21,7 +21,7 @@ test('writes drawing commands as SVG elements, in order', () => {
 })
 
 test('escapes text', () => {
-  const pen = new SvgPen()
+  const pen = new SvgDrawingBackend()
   pen.text('a < b & "c"', { x: 1, y: 2 }, { fontSize: 13, color: 'black', weight: 400 })
   expect(pen.markup).toContain('>a &lt; b &amp; &quot;c&quot;</text>')
 })

@@ -1,8 +1,8 @@
 import { escapeHtml } from '../../browser/escape-html.ts'
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
-import type { TextStyle, DiagramPen, StrokeStyle } from './diagram-pen.ts'
+import type { DiagramTextStyle, DiagramDrawingBackend, StrokeStyle } from './diagram-pen.ts'
 
-export class SvgPen implements DiagramPen {
+export class SvgDrawingBackend implements DiagramDrawingBackend {
   private readonly elements: string[] = []
   private opacity = ''
 
@@ -28,7 +28,7 @@ export class SvgPen implements DiagramPen {
     this.path(path, `${transform} fill="${fill}"${strokeAttrs}`)
   }
 
-  text(text: string, { x, y }: Point, { fontSize, color, weight, halo }: TextStyle): void {
+  text(text: string, { x, y }: Point, { fontSize, color, weight, halo }: DiagramTextStyle): void {
     const haloAttrs =
       halo === undefined ? '' : ` stroke="${halo}" stroke-width="4" stroke-linejoin="round" paint-order="stroke"`
     this.elements.push(

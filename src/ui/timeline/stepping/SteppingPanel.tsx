@@ -1,19 +1,19 @@
 import { useId, type ReactNode } from 'react'
-import { getNodeName } from '../../../view-model/scene/display-names.ts'
-import type { StepFilter } from '../../../runtime/player/stepping.ts'
+import { getNodeName } from '../../../view-model/scene/format-names-and-times.ts'
+import type { SteppingEventFilter } from '../../../runtime/player/stepping.ts'
 import { Button } from '../../components/Button.tsx'
 import { Icon } from '../../components/Icon.tsx'
 import { useReturnFocus } from '../../hooks/useReturnFocus.ts'
-import { useUi } from '../../state/ui-store.ts'
+import { useUiStore } from '../../state/ui-store.ts'
 import { usePlayer, usePlayerState } from '../../state/usePlayer.ts'
-import { setLoopEdge, formatLoop } from './playback-loop.ts'
-import { runUntil, type RunUntilTarget } from './run-until.ts'
+import { setLoopEdgeAtPlayhead, formatPlaybackLoop } from './playback-loop.ts'
+import { seekUntilCondition, type SeekUntilCondition } from './run-until.ts'
 import { strings } from './strings.ts'
 
 /** These buttons use `aria-disabled`, not `disabled`, so that they keep focus after a click. */
 const softDisabledClass = 'text-14 aria-disabled:opacity-50'
 
-const targets: readonly RunUntilTarget[] = ['broken', 'leader', 'quiet']
+const targets: readonly SeekUntilCondition[] = ['broken', 'leader', 'quiet']
 
 export function SteppingPanel() {
   const player = usePlayer()
@@ -30,7 +30,12 @@ export function SteppingPanel() {
       <Group title={strings.runUntil()}>
         <div className="flex flex-wrap gap-2">
           {targets.map((target) => (
-            <Button key={target} variant="outline" className="px-3 text-14" onClick={() => runUntil(player, target)}>
+            <Button
+              key={target}
+              variant="outline"
+              className="px-3 text-14"
+              onClick={() => seekUntilCondition(player, target)}
+            >
               {strings[target]()}
             </Button>
           ))}
@@ -64,7 +69,7 @@ function Group({ title, aside, children }: { title: string; aside?: ReactNode; c
   )
 }
 
-function StepRow({ filter, name }: { filter?: StepFilter; name: string }) {
+function StepRow({ filter, name }: { filter?: SteppingEventFilter; name: string }) {
   const player = usePlayer()
   const go = (direction: 1 | -1) => () => filter !== undefined && player.step(direction, filter)
   const isDisabled = filter === undefined
@@ -83,7 +88,7 @@ function StepRow({ filter, name }: { filter?: StepFilter; name: string }) {
 
 function NodeStepRow() {
   const { plan } = usePlayer().run()
-  const selection = useUi((ui) => ui.selection)
+  const selection = useUiStore((ui) => ui.selection)
   if (selection?.kind !== 'node') return <StepRow name={strings.selectNodeFirst()} />
   const { id: node } = selection
   return <StepRow filter={{ node }} name={strings.eventOf({ node: getNodeName(plan, node) })} />
@@ -93,12 +98,15 @@ function LoopGroup() {
   const player = usePlayer()
   const { loop } = usePlayerState()
   return (
-    <Group title={strings.loop()} aside={<output className="font-mono tabular-nums">{formatLoop(player)}</output>}>
+    <Group
+      title={strings.loop()}
+      aside={<output className="font-mono tabular-nums">{formatPlaybackLoop(player)}</output>}
+    >
       <div className="flex flex-wrap gap-2">
-        <Button variant="outline" className="px-3 text-14" onClick={() => setLoopEdge(player, 'from')}>
+        <Button variant="outline" className="px-3 text-14" onClick={() => setLoopEdgeAtPlayhead(player, 'from')}>
           {strings.fromHere()}
         </Button>
-        <Button variant="outline" className="px-3 text-14" onClick={() => setLoopEdge(player, 'to')}>
+        <Button variant="outline" className="px-3 text-14" onClick={() => setLoopEdgeAtPlayhead(player, 'to')}>
           {strings.toHere()}
         </Button>
         <Button className={softDisabledClass} aria-disabled={!loop} onClick={() => player.loop(null)}>

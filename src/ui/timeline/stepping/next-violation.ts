@@ -1,5 +1,5 @@
 import type { Verdict } from '../../../core/checkers/verdict.ts'
-import type { Moment } from '../../../core/engine/timeline.ts'
+import type { RunMoment } from '../../../core/engine/timeline.ts'
 import {
   isMomentAfter,
   findNextMoment,
@@ -13,14 +13,14 @@ import { verdictsAt } from '../../../runtime/verdicts.ts'
 import { runInterruptibly } from '../../state/time-slicing.ts'
 
 /** Returns the next moment at which another guarantee is violated, if any. Simulates the run to its end. */
-export function findNextViolation(run: Run, now: Moment): Moment | undefined {
+export function findNextViolation(run: Run, now: RunMoment): RunMoment | undefined {
   const { timeline, plan } = run
   timeline.advanceTo(plan.endsAt)
   return findViolationsBetween(run, now, timeline.momentAt(plan.endsAt))[0]
 }
 
 /** Returns the next quiet moment, or a violation that occurs before the end of its quiet period. */
-export function findNextQuietOrViolation(run: Run, now: Moment): Moment | undefined {
+export function findNextQuietOrViolation(run: Run, now: RunMoment): RunMoment | undefined {
   const { timeline, plan } = run
   const quiet = findNextQuietMoment(timeline, now)
   if (!quiet) return findNextViolation(run, now)
@@ -28,7 +28,7 @@ export function findNextQuietOrViolation(run: Run, now: Moment): Moment | undefi
 }
 
 /** Steps to the next or previous significant event, stopping at any violation on the way. */
-export const stepSignificant = (player: Player, direction: 1 | -1): void =>
+export const stepToSignificantEvent = (player: Player, direction: 1 | -1): void =>
   runInterruptibly(() => stepNow(player, direction))
 
 function stepNow(player: Player, direction: 1 | -1): void {
@@ -46,10 +46,10 @@ function stepNow(player: Player, direction: 1 | -1): void {
   else player.stepSignificant(direction)
 }
 
-const START: Moment = { at: 0, step: 0 }
+const START: RunMoment = { at: 0, step: 0 }
 
 /** Returns the moments at which guarantees that hold at `from` become violated. */
-function findViolationsBetween(run: Run, from: Moment, to: Moment): readonly Moment[] {
+function findViolationsBetween(run: Run, from: RunMoment, to: RunMoment): readonly RunMoment[] {
   const before = new Set(violationsAt(run, from).map(({ check }) => check))
   const isNew = ({ check }: Verdict) => !before.has(check)
   const times = violationsAt(run, to)
@@ -61,5 +61,5 @@ function findViolationsBetween(run: Run, from: Moment, to: Moment): readonly Mom
     .filter((moment) => violationsAt(run, moment).some(isNew))
 }
 
-const violationsAt = (run: Run, moment: Moment): readonly Verdict[] =>
+const violationsAt = (run: Run, moment: RunMoment): readonly Verdict[] =>
   verdictsAt(run, moment).filter(({ holds }) => holds === false)

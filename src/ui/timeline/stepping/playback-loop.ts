@@ -1,33 +1,33 @@
 import type { Micros } from '../../../core/engine/protocol.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import type { LoopInterval } from '../../../runtime/player/session.ts'
-import { formatTime } from '../../../view-model/scene/display-names.ts'
+import type { PlaybackLoopInterval } from '../../../runtime/player/session.ts'
+import { formatTime } from '../../../view-model/scene/format-names-and-times.ts'
 import { strings } from './strings.ts'
 
-export type LoopEdge = 'from' | 'to'
+export type PlaybackLoopEdge = 'from' | 'to'
 
 /**
  * Returns the loop with one edge moved to `at`, swapping the edges if needed. Without a loop, the other edge is the
  * start or end of the run. Returns `null` if the interval would be empty.
  */
-export function withLoopEdge(
-  loop: LoopInterval | undefined,
-  edge: LoopEdge,
+export function withLoopEdgeMoved(
+  loop: PlaybackLoopInterval | undefined,
+  edge: PlaybackLoopEdge,
   at: Micros,
   endsAt: Micros,
-): LoopInterval | null {
-  const { from, to }: LoopInterval = { ...(loop ?? { from: 0, to: endsAt }), [edge]: at }
+): PlaybackLoopInterval | null {
+  const { from, to }: PlaybackLoopInterval = { ...(loop ?? { from: 0, to: endsAt }), [edge]: at }
   return from === to ? null : { from: Math.min(from, to), to: Math.max(from, to) }
 }
 
-export function setLoopEdge(player: Player, edge: LoopEdge): void {
+export function setLoopEdgeAtPlayhead(player: Player, edge: PlaybackLoopEdge): void {
   const { at, loop } = player.getState()
-  const interval = withLoopEdge(loop, edge, at, player.run().plan.endsAt)
+  const interval = withLoopEdgeMoved(loop, edge, at, player.run().plan.endsAt)
   if (interval) player.loop(interval)
 }
 
 /** Formats the loop as `4.30 s to 4.96 s`, or returns an empty string if there is none. */
-export function formatLoop(player: Player): string {
+export function formatPlaybackLoop(player: Player): string {
   const { loop } = player.getState()
   const { plan } = player.run()
   return loop ? strings.loopRange({ from: formatTime(loop.from, plan), to: formatTime(loop.to, plan) }) : ''

@@ -1,27 +1,27 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { loadScenario } from '../../../content/scenario-registry.ts'
-import { loadProtocol } from '../../../content/protocol-registry.ts'
-import type { Moment } from '../../../core/engine/timeline.ts'
+import { loadProtocolById } from '../../../content/protocol-registry.ts'
+import type { RunMoment } from '../../../core/engine/timeline.ts'
 import { Run } from '../../../runtime/run.ts'
 import { findNextQuietMoment } from '../../../runtime/player/stepping.ts'
 import { verdictsAt } from '../../../runtime/verdicts.ts'
 import { momentAtMs, runDefaultScenario } from '../../../view-model/narration/testing/sample-runs.ts'
 import { findNextViolation, findNextQuietOrViolation } from './next-violation.ts'
-import { findNextLeader } from './run-until.ts'
+import { findNextLeaderMoment } from './run-until.ts'
 
 async function loadRun(id: string, seed?: number): Promise<Run> {
   const scenario = await loadScenario(id)
-  const protocol = await loadProtocol(scenario.protocol)
+  const protocol = await loadProtocolById(scenario.protocol)
   return Run.create({ ...scenario, ...(seed !== undefined && { seed }) }, protocol)
 }
-const violatedAt = (run: Run, moment: Moment) =>
+const violatedAt = (run: Run, moment: RunMoment) =>
   verdictsAt(run, moment).flatMap(({ check, holds }) => (holds === false ? [check] : []))
 
 describe('findNextViolation', () => {
   test('finds two concurrent writers first and the lost write last', () => {
     const run = runDefaultScenario()
-    const moments: Moment[] = []
+    const moments: RunMoment[] = []
     for (let next = findNextViolation(run, { at: 0, step: 0 }); next; next = findNextViolation(run, next))
       moments.push(next)
     expect(violatedAt(run, moments[0]!)).toEqual(['one-writer-at-once'])
@@ -40,7 +40,7 @@ describe('findNextViolation', () => {
           timeline.advanceTo(plan.endsAt)
           const now = timeline.momentAt(Math.floor(fraction * plan.endsAt))
           const before = violatedAt(run, now)
-          const isNew = (moment: Moment) => violatedAt(run, moment).some((check) => !before.includes(check))
+          const isNew = (moment: RunMoment) => violatedAt(run, moment).some((check) => !before.includes(check))
           const violation = findNextViolation(run, now)
           // If no violation is found, there must be no new one at the end of the run.
           expect(isNew(violation ?? timeline.momentAt(plan.endsAt))).toBe(violation !== undefined)
@@ -57,9 +57,9 @@ describe('findNextViolation', () => {
 })
 
 describe('findNextQuietOrViolation', () => {
-  const start: Moment = { at: 0, step: 0 }
-  const collectMoments = (run: Run, findNext: typeof findNextViolation): readonly Moment[] => {
-    const moments: Moment[] = []
+  const start: RunMoment = { at: 0, step: 0 }
+  const collectMoments = (run: Run, findNext: typeof findNextViolation): readonly RunMoment[] => {
+    const moments: RunMoment[] = []
     for (let next = findNext(run, start); next; next = findNext(run, next)) moments.push(next)
     return moments
   }
@@ -79,25 +79,25 @@ describe('findNextQuietOrViolation', () => {
   })
 })
 
-describe('findNextLeader', () => {
+describe('findNextLeaderMoment', () => {
   test('finds the leader of epoch 2, and none after it', () => {
     const run = runDefaultScenario()
-    const next = findNextLeader(run.timeline, momentAtMs(run, 1000))
+    const next = findNextLeaderMoment(run.timeline, momentAtMs(run, 1000))
     const views = run.timeline
       .worldAt(next!)
       .nodes.map(({ state }) => run.plan.protocol.view(state))
       .filter(({ kind }) => kind === 'leader')
     expect(views.map(({ epoch }) => epoch)).toContain(2)
-    expect(findNextLeader(run.timeline, next!)).toBeUndefined()
+    expect(findNextLeaderMoment(run.timeline, next!)).toBeUndefined()
   })
 
   test('returns the exact moment at which Raft elects its first leader, for several seeds', async () => {
     const runs = await Promise.all([1, 2, 3, 4].map((seed) => loadRun('F1', seed)))
     for (const run of runs) {
       const { timeline, plan } = run
-      const first = findNextLeader(timeline, { at: 0, step: 0 })
+      const first = findNextLeaderMoment(timeline, { at: 0, step: 0 })
       if (!first) continue
-      const hasLeader = (moment: Moment) =>
+      const hasLeader = (moment: RunMoment) =>
         timeline.worldAt(moment).nodes.some(({ state }) => plan.protocol.view(state).kind === 'leader')
       expect(hasLeader(first)).toBe(true)
       expect(hasLeader(timeline.momentAt(first.at - 1))).toBe(false)

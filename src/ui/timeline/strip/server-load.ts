@@ -1,10 +1,10 @@
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
-import type { Item } from '../../../core/engine/visuals.ts'
+import type { CollectionItem } from '../../../core/engine/protocol-visuals.ts'
 import type { Timeline } from '../../../core/engine/timeline.ts'
-import { getCollections } from '../../../view-model/scene/protocol-view-cache.ts'
+import { getCachedNodeCollections } from '../../../view-model/scene/protocol-view-cache.ts'
 
 /** An interval during which a server processed one queue item. */
-export interface ServerJob {
+export interface ServerBusyInterval {
   readonly from: Micros
   readonly to: Micros
   readonly text: string
@@ -17,13 +17,13 @@ const MAX_SAMPLES = 1500
  * Returns the intervals in which each server was processing the item at the head of its queue. The run must already be
  * simulated up to `to`.
  */
-export function getServerJobs(
+export function getServerBusyIntervals(
   timeline: Timeline,
   servers: ReadonlySet<NodeId>,
   [from, to]: readonly [Micros, Micros],
-): ReadonlyMap<NodeId, readonly ServerJob[]> {
-  const jobs = new Map<NodeId, ServerJob[]>([...servers].map((id) => [id, []]))
-  const open = new Map<NodeId, { readonly item: Item; readonly since: Micros }>()
+): ReadonlyMap<NodeId, readonly ServerBusyInterval[]> {
+  const jobs = new Map<NodeId, ServerBusyInterval[]>([...servers].map((id) => [id, []]))
+  const open = new Map<NodeId, { readonly item: CollectionItem; readonly since: Micros }>()
   const close = (id: NodeId, at: Micros): void => {
     const last = open.get(id)
     if (last) jobs.get(id)?.push({ from: last.since, to: at, text: last.item.text })
@@ -45,7 +45,7 @@ export function getServerJobs(
   return jobs
 }
 
-export interface QueueSample {
+export interface QueueLengthSample {
   readonly at: Micros
   readonly count: number
 }
@@ -56,8 +56,8 @@ export function sampleQueueLengths(
   timeline: Timeline,
   servers: ReadonlySet<NodeId>,
   [from, to]: readonly [Micros, Micros],
-): ReadonlyMap<NodeId, readonly QueueSample[]> {
-  const samples = new Map<NodeId, QueueSample[]>([...servers].map((id) => [id, []]))
+): ReadonlyMap<NodeId, readonly QueueLengthSample[]> {
+  const samples = new Map<NodeId, QueueLengthSample[]>([...servers].map((id) => [id, []]))
   for (const at of evenlySpaced(from, to, QUEUE_SAMPLES)) {
     for (const { state, queue } of queuesAt(timeline, servers, at))
       samples.get(state.id)?.push({ at, count: queue?.items.length ?? 0 })
@@ -71,7 +71,7 @@ const queuesAt = (timeline: Timeline, servers: ReadonlySet<NodeId>, at: Micros) 
     .nodes.filter(({ state }) => servers.has(state.id))
     .map(({ state }) => ({
       state,
-      queue: getCollections(timeline.plan.protocol, state).find(({ as }) => as === 'queue'),
+      queue: getCachedNodeCollections(timeline.plan.protocol, state).find(({ as }) => as === 'queue'),
     }))
 
 const evenlySpaced = (from: Micros, to: Micros, steps: number): readonly Micros[] =>

@@ -1,5 +1,5 @@
 import { microsToMs, type Micros } from '../../../core/engine/protocol.ts'
-import type { StripSpec } from '../../../view-model/essay/figure.ts'
+import type { StripChartSpec } from '../../../view-model/essay/figure-types.ts'
 import { formatNumber } from '../../../view-model/narration/format-metrics.ts'
 import { strings } from './strings.ts'
 
@@ -9,7 +9,7 @@ interface TimeUnit {
 }
 
 /** Returns the largest unit that fits into the duration at least twice, so that no singular name is needed. */
-export function pickTimeUnit(us: Micros, { units = [] }: StripSpec): TimeUnit {
+export function pickTimeUnit(us: Micros, { units = [] }: StripChartSpec): TimeUnit {
   const smallest = units[0] ?? { ms: 1, name: strings.ms() }
   if (units.length === 0 && us >= 1_000_000) return { ms: 1000, name: strings.s() }
   return units.findLast(({ ms }) => microsToMs(us) >= 2 * ms) ?? smallest
@@ -18,7 +18,7 @@ export function pickTimeUnit(us: Micros, { units = [] }: StripSpec): TimeUnit {
 /** Formats a duration as `400 ms` or `2.05 s`, or in the figure's own units, such as `4,021 min`. */
 export function formatStripDuration(
   us: Micros,
-  spec: StripSpec,
+  spec: StripChartSpec,
   { ms, name }: TimeUnit = pickTimeUnit(us, spec),
 ): string {
   const number = microsToMs(us) / ms

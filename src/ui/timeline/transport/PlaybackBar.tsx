@@ -1,21 +1,21 @@
 import { useRef, type ReactNode } from 'react'
-import { formatTime } from '../../../view-model/scene/display-names.ts'
+import { formatTime } from '../../../view-model/scene/format-names-and-times.ts'
 import { Button } from '../../components/Button.tsx'
 import { Icon } from '../../components/Icon.tsx'
 import { lazyComponent } from '../../components/lazy-component.tsx'
 import { useMediaQuery } from '../../hooks/useMediaQuery.ts'
-import { useUi } from '../../state/ui-store.ts'
+import { useUiStore } from '../../state/ui-store.ts'
 import { usePlayer, usePlayerState } from '../../state/usePlayer.ts'
-import { stepSignificant } from '../stepping/next-violation.ts'
+import { stepToSignificantEvent } from '../stepping/next-violation.ts'
 import { usePlayheadEffect } from '../usePlayheadEffect.ts'
-import { TimeViewSwitch } from '../views/TimeViewSwitch.tsx'
+import { TimelineViewSwitch } from '../views/TimelineViewSwitch.tsx'
 import { Scrubber } from './Scrubber.tsx'
-import { TimeTools } from './TimeTools.tsx'
+import { PlaybackOptionsPopover } from './PlaybackOptionsPopover.tsx'
 import { strings } from './strings.ts'
 import './transport.css'
 
-const InlineTimeView = lazyComponent(() => import('../views/TimeViews.tsx'), 'InlineTimeView')
-const ExpandedTimeView = lazyComponent(() => import('../views/TimeViews.tsx'), 'ExpandedTimeView')
+const InlineTimeView = lazyComponent(() => import('../views/TimelineViewContainers.tsx'), 'InlineTimeView')
+const ExpandedTimeView = lazyComponent(() => import('../views/TimelineViewContainers.tsx'), 'ExpandedTimeView')
 
 /** On narrower screens, timeline views open over the stage instead of inline. */
 const WIDE_QUERY = '(min-width: 1000px)'
@@ -25,8 +25,8 @@ export function PlaybackBar({ children, title }: { children?: ReactNode; title?:
   const player = usePlayer()
   const { status } = usePlayerState()
   const isPlaying = status === 'playing'
-  const view = useUi((ui) => ui.timeView)
-  const isExpanded = useUi((ui) => ui.isTimeViewExpanded)
+  const view = useUiStore((ui) => ui.timeView)
+  const isExpanded = useUiStore((ui) => ui.isTimeViewExpanded)
   const isInline = useMediaQuery(WIDE_QUERY) && !isExpanded && view !== 'lanes'
   return (
     <section
@@ -42,7 +42,7 @@ export function PlaybackBar({ children, title }: { children?: ReactNode; title?:
             variant="bare"
             className="timeline-step"
             aria-label={strings.previousEvent()}
-            onClick={() => stepSignificant(player, -1)}
+            onClick={() => stepToSignificantEvent(player, -1)}
           >
             <Icon name="back" size={22} />
           </Button>
@@ -58,14 +58,14 @@ export function PlaybackBar({ children, title }: { children?: ReactNode; title?:
             variant="bare"
             className="timeline-step"
             aria-label={strings.nextEvent()}
-            onClick={() => stepSignificant(player, 1)}
+            onClick={() => stepToSignificantEvent(player, 1)}
           >
             <Icon name="forward" size={22} />
           </Button>
-          <TimeTools>{children}</TimeTools>
+          <PlaybackOptionsPopover>{children}</PlaybackOptionsPopover>
         </div>
         <CurrentTime />
-        <TimeViewSwitch />
+        <TimelineViewSwitch />
       </div>
       {isInline && <InlineTimeView view={view} />}
       <Scrubber isCompact={isInline} />
@@ -76,20 +76,20 @@ export function PlaybackBar({ children, title }: { children?: ReactNode; title?:
 
 export function MobilePlaybackControls({ children }: { children: ReactNode }) {
   const player = usePlayer()
-  const view = useUi((ui) => ui.timeView)
+  const view = useUiStore((ui) => ui.timeView)
   return (
     <section aria-label={strings.moreControls()} dir="ltr" className="flex flex-1 items-center gap-1 laptop:hidden">
-      <Button aria-label={strings.previousEvent()} onClick={() => stepSignificant(player, -1)}>
+      <Button aria-label={strings.previousEvent()} onClick={() => stepToSignificantEvent(player, -1)}>
         <Icon name="back" size={22} />
       </Button>
-      <Button aria-label={strings.nextEvent()} onClick={() => stepSignificant(player, 1)}>
+      <Button aria-label={strings.nextEvent()} onClick={() => stepToSignificantEvent(player, 1)}>
         <Icon name="forward" size={22} />
       </Button>
       {/* The key closes the popover when the view changes, so that it does not cover the new view. */}
-      <TimeTools key={view}>
-        <TimeViewSwitch />
+      <PlaybackOptionsPopover key={view}>
+        <TimelineViewSwitch />
         {children}
-      </TimeTools>
+      </PlaybackOptionsPopover>
     </section>
   )
 }

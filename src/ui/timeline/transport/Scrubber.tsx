@@ -1,7 +1,7 @@
 import { useEffect, useRef, type PointerEvent } from 'react'
-import { formatTime } from '../../../view-model/scene/display-names.ts'
+import { formatTime } from '../../../view-model/scene/format-names-and-times.ts'
 import { lazyComponent } from '../../components/lazy-component.tsx'
-import { subscribeThrottled } from '../../state/throttled-subscribe.ts'
+import { subscribeToPlayerThrottled } from '../../state/throttled-subscribe.ts'
 import { usePlayer, usePlayerState } from '../../state/usePlayer.ts'
 import { strings } from './strings.ts'
 
@@ -30,7 +30,7 @@ export function Scrubber({ isCompact }: { isCompact: boolean }) {
       slider.setAttribute('aria-valuetext', formatTime(at, plan))
     }
     update()
-    return subscribeThrottled(player, update)
+    return subscribeToPlayerThrottled(player, update)
   }, [player])
 
   const pressX = useRef(0)

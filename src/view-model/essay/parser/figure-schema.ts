@@ -1,7 +1,7 @@
 import * as v from 'valibot'
 import { inputLimits } from '../../../core/engine/input-limits.ts'
-import { isRecord } from '../../../core/engine/errors.ts'
-import { stageOptionsSchema } from '../../../core/engine/scenario.ts'
+import { isRecord } from '../../../core/engine/scenario-errors.ts'
+import { stageOptionsSchema } from '../../../core/engine/scenario-schema.ts'
 import {
   shortListSchema,
   objectSchema,
@@ -10,21 +10,24 @@ import {
   msSchema,
   nonNegativeMsSchema,
   numberSchema,
-  positiveSchema,
+  positiveNumberSchema,
   recordSchema,
   textSchema,
   integerRangeSchema,
-} from '../../../core/engine/schema.ts'
+} from '../../../core/engine/schema-primitives.ts'
 
 const nameHint = 'one word of letters and digits'
-export const nameSchema = v.pipe(
+export const figureIdentifierSchema = v.pipe(
   v.string(nameHint),
   v.regex(/^[A-Za-z][A-Za-z0-9]{0,31}$/, nameHint),
   v.check((name) => !(name in Object.prototype), 'a name that is no field of every object'),
 )
 
 /** A record schema that rejects keys such as `constructor`, which Valibot would drop silently. */
-const recordOf = <const Item extends v.GenericSchema>(item: Item, key: v.GenericSchema<string> = nameSchema) =>
+const recordOf = <const Item extends v.GenericSchema>(
+  item: Item,
+  key: v.GenericSchema<string> = figureIdentifierSchema,
+) =>
   v.pipe(
     recordSchema,
     v.check(
@@ -64,7 +67,7 @@ const numberControl = v.pipe(
     adds: v.optional(oneOrMany(path), []),
     from: numberSchema,
     to: numberSchema,
-    by: positiveSchema,
+    by: positiveNumberSchema,
     /** Initial value. Defaults to `from`. */
     starts: v.optional(numberSchema),
   }),
@@ -78,7 +81,7 @@ const numberControl = v.pipe(
 )
 
 const optionNames = v.pipe(
-  shortListSchema(nameSchema),
+  shortListSchema(figureIdentifierSchema),
   v.transform((names): Record<string, unknown> => Object.fromEntries(names.map((name) => [name, name]))),
 )
 const optionValues = recordOf(v.unknown())
@@ -124,13 +127,15 @@ const strip = objectSchema({
   fromMs: v.optional(nonNegativeMsSchema),
   toMs: v.optional(nonNegativeMsSchema),
   /** Display units for simulated time, smallest first: `[{ ms: 1, name: min }, { ms: 60, name: h }]`. */
-  units: v.optional(shortListSchema(objectSchema({ ms: positiveSchema, name: textSchema }))),
+  units: v.optional(shortListSchema(objectSchema({ ms: positiveNumberSchema, name: textSchema }))),
   /** Shows each server's queue length instead of its work in progress. */
   queues: v.optional(booleanSchema),
   /** Shows the servers twice: by their local clocks (as in their logs) and by real time. */
   clocks: v.optional(booleanSchema),
   /** An extra lane for comparison. Its bar lasts `times` × the duration at the scenario path `of`. */
-  versus: v.optional(objectSchema({ name: textSchema, fromMs: nonNegativeMsSchema, of: path, times: positiveSchema })),
+  versus: v.optional(
+    objectSchema({ name: textSchema, fromMs: nonNegativeMsSchema, of: path, times: positiveNumberSchema }),
+  ),
 })
 
 /** Schema of an essay's figure block. Authors' files use these keys, so they must not be renamed. */

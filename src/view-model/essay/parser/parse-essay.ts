@@ -2,24 +2,29 @@ import { Lexer, type MarkedToken, type Token } from 'marked'
 import { inputLimits } from '../../../core/engine/input-limits.ts'
 import { extractCover } from '../cover.ts'
 import { EssayError } from '../essay-error.ts'
-import { plainText } from '../essay.ts'
-import type { EssayBlock, Essay, FigureHandle, LinkNode, EssaySection, RichText } from '../essay.ts'
-import type { Figure } from '../figure.ts'
-import { formatControlValue, getDefaultSetting } from '../figure-settings.ts'
+import { richTextToPlainText } from '../essay-ast.ts'
+import type { EssayBlock, Essay, FigureControlInlineNode, EssayLinkNode, EssaySection, RichText } from '../essay-ast.ts'
+import type { EssayFigure } from '../figure-types.ts'
+import { formatFigureControlValue, getDefaultFigureSetting } from '../figure-settings.ts'
 import { parseFigure, type ParsedFigure } from './parse-figure.ts'
-import { countNewlines, unsupportedTokenError, parseInline, type InlineContext } from './parse-inline.ts'
+import {
+  countNewlines,
+  unsupportedTokenError,
+  parseInlineMarkdown,
+  type InlineMarkdownContext,
+} from './parse-inline.ts'
 
 /** A link or figure handle with its line number in the essay file. */
-export interface LocatedLink {
-  readonly link: FigureHandle | LinkNode
+export interface EssayLinkWithLine {
+  readonly link: FigureControlInlineNode | EssayLinkNode
   readonly line: number
 }
 
 interface ParsedEssay {
   readonly essay: Essay
-  readonly links: readonly LocatedLink[]
+  readonly links: readonly EssayLinkWithLine[]
   /** Returns the file line of a path in a figure's block. */
-  readonly getLine: (figure: Figure, path: string) => number
+  readonly getLine: (figure: EssayFigure, path: string) => number
 }
 
 /** A top-level Markdown block with its position in the file. */
@@ -38,8 +43,8 @@ export function parseEssay(markdown: string): ParsedEssay {
   const figureBlocks = sourceBlocks.filter(({ figure }) => figure)
   const tooMany = figureBlocks[inputLimits.essayFigures]
   if (tooMany) throw new EssayError(tooMany.line, `an essay has at most ${inputLimits.essayFigures} figures.`)
-  const links: LocatedLink[] = []
-  const getContext = (source: SourceBlock): InlineContext => ({
+  const links: EssayLinkWithLine[] = []
+  const getContext = (source: SourceBlock): InlineMarkdownContext => ({
     line: source.line,
     figures: sortFiguresByDistance(source, figureBlocks),
     onLink: (link, line) => links.push({ link, line }),
@@ -50,11 +55,11 @@ export function parseEssay(markdown: string): ParsedEssay {
   if (second?.token.type !== 'paragraph') {
     throw new EssayError(second?.line ?? first.line, 'under its title an essay asks its question, in a paragraph.')
   }
-  const title = plainText(parseInline(first.token.tokens, getContext(first)))
-  const question = plainText(parseInline(second.token.tokens, getContext(second)))
+  const title = richTextToPlainText(parseInlineMarkdown(first.token.tokens, getContext(first)))
+  const question = richTextToPlainText(parseInlineMarkdown(second.token.tokens, getContext(second)))
   const { sections, footerLinks } = splitFooterLinks(parseSections(sourceBlocks, getContext))
   const figures = collectFigures(sourceBlocks, links)
-  const getLine = ({ line }: Figure, path: string): number =>
+  const getLine = ({ line }: EssayFigure, path: string): number =>
     sourceBlocks.find((source) => source.line === line)?.getLine?.(path) ?? line
   const { minutes } = extractCover(markdown)
   return { essay: { title, question, minutes, sections, footerLinks, figures }, links, getLine }
@@ -120,7 +125,7 @@ function assertWithinLimits(text: string): void {
 function sortFiguresByDistance(
   { index, section }: SourceBlock,
   figureBlocks: readonly SourceBlock[],
-): readonly Figure[] {
+): readonly EssayFigure[] {
   const isElsewhere = (other: SourceBlock): number => Number(other.section !== section)
   const distance = (other: SourceBlock): number => Math.abs(other.index - index)
   return figureBlocks
@@ -130,7 +135,7 @@ function sortFiguresByDistance(
 
 function parseSections(
   sourceBlocks: readonly SourceBlock[],
-  getContext: (source: SourceBlock) => InlineContext,
+  getContext: (source: SourceBlock) => InlineMarkdownContext,
 ): readonly EssaySection[] {
   const sections: { heading?: string; blocks: EssayBlock[] }[] = [{ blocks: [] }]
   for (const source of sourceBlocks) {
@@ -140,14 +145,14 @@ function parseSections(
         .at(-1)
         ?.blocks.push(figure ? { is: 'figure', figure: figure.name } : parseBlock(token, getContext(source)))
     } else if (token.depth === 2) {
-      sections.push({ heading: plainText(parseInline(token.tokens, getContext(source))), blocks: [] })
+      sections.push({ heading: richTextToPlainText(parseInlineMarkdown(token.tokens, getContext(source))), blocks: [] })
     } else throw new EssayError(line, 'after the title, every heading begins with “## ”.')
   }
   return sections
 }
 
-function parseBlock(token: MarkedToken, context: InlineContext): EssayBlock {
-  if (token.type === 'paragraph') return { is: 'paragraph', words: parseInline(token.tokens, context) }
+function parseBlock(token: MarkedToken, context: InlineMarkdownContext): EssayBlock {
+  if (token.type === 'paragraph') return { is: 'paragraph', words: parseInlineMarkdown(token.tokens, context) }
   if (token.type === 'blockquote') return { is: 'rule', words: parseNestedText(token.tokens, context) }
   if (token.type === 'code') return { is: 'code', text: token.text }
   if (token.type !== 'list') throw unsupportedTokenError(token, context.line)
@@ -161,12 +166,12 @@ function parseBlock(token: MarkedToken, context: InlineContext): EssayBlock {
 }
 
 /** Parses the content of a quote or list item, joining its paragraphs into one. */
-function parseNestedText(tokens: readonly Token[], context: InlineContext): RichText {
+function parseNestedText(tokens: readonly Token[], context: InlineMarkdownContext): RichText {
   const inline = tokens.map((token) => {
     if (token.type === 'space') return { type: 'br', raw: token.raw }
     return token.type === 'paragraph' ? { ...token, type: 'text' } : token
   })
-  return parseInline(inline, context)
+  return parseInlineMarkdown(inline, context)
 }
 
 /** Extracts the last paragraph as the footer links if it contains only links. */
@@ -175,14 +180,19 @@ function splitFooterLinks(sections: readonly EssaySection[]): Pick<Essay, 'secti
   const block = last?.blocks.at(-1)
   if (!last || block?.is !== 'paragraph') return { sections, footerLinks: [] }
   const inlines = block.words.filter((inline) => typeof inline !== 'string' || /[^\s·]/.test(inline))
-  const footerLinks = inlines.filter((inline): inline is LinkNode => typeof inline !== 'string' && isLink(inline.is))
+  const footerLinks = inlines.filter(
+    (inline): inline is EssayLinkNode => typeof inline !== 'string' && isLink(inline.is),
+  )
   if (footerLinks.length < inlines.length) return { sections, footerLinks: [] }
   return { sections: [...sections.slice(0, -1), { ...last, blocks: last.blocks.slice(0, -1) }], footerLinks }
 }
 
 const isLink = (kind: string): boolean => kind === 'essay' || kind === 'scenario' || kind === 'web'
 
-function collectFigures(sourceBlocks: readonly SourceBlock[], links: readonly LocatedLink[]): readonly Figure[] {
+function collectFigures(
+  sourceBlocks: readonly SourceBlock[],
+  links: readonly EssayLinkWithLine[],
+): readonly EssayFigure[] {
   const figures = sourceBlocks.flatMap(({ figure }) => figure ?? [])
   return figures.map((figure, i) => {
     if (figures.findIndex(({ name }) => name === figure.name) < i) {
@@ -196,15 +206,15 @@ function collectFigures(sourceBlocks: readonly SourceBlock[], links: readonly Lo
 }
 
 /** Records the prose text of each number control. Throws if the text does not match the initial value. */
-function withControlTexts(figure: Figure, links: readonly LocatedLink[]): Figure {
+function withControlTexts(figure: EssayFigure, links: readonly EssayLinkWithLine[]): EssayFigure {
   const numbers = links.flatMap(({ link, line }) =>
     link.is === 'number' && link.figure === figure.name
-      ? [{ name: link.number, text: plainText(link.words), line }]
+      ? [{ name: link.number, text: richTextToPlainText(link.words), line }]
       : [],
   )
   const result = { ...figure, written: Object.fromEntries(numbers.map(({ name, text }) => [name, text])) }
   for (const { name, text, line } of numbers) {
-    const expected = formatControlValue(result, name, Number(getDefaultSetting(figure)[name]))
+    const expected = formatFigureControlValue(result, name, Number(getDefaultFigureSetting(figure)[name]))
     if (expected !== text) {
       throw new EssayError(
         line,

@@ -1,13 +1,13 @@
 import { isNode, LineCounter, parseDocument, type Document } from 'yaml'
-import { ScenarioError } from '../../../core/engine/errors.ts'
+import { ScenarioError } from '../../../core/engine/scenario-errors.ts'
 import { parseWithSchema, parseIntervention } from '../../../core/engine/parse-scenario.ts'
 import type { UntimedIntervention } from '../../../runtime/player/player.ts'
-import { EssayError, toFigureError } from '../essay-error.ts'
-import type { Figure } from '../figure.ts'
-import { figureSchema, nameSchema } from './figure-schema.ts'
+import { EssayError, toEssayErrorWithLine } from '../essay-error.ts'
+import type { EssayFigure } from '../figure-types.ts'
+import { figureSchema, figureIdentifierSchema } from './figure-schema.ts'
 
 export interface ParsedFigure {
-  readonly figure: Figure
+  readonly figure: EssayFigure
   /** Returns the file line of a path such as `says[1].if`, or of its nearest existing ancestor. */
   readonly getLine: (path: string) => number
 }
@@ -26,7 +26,7 @@ export function parseFigure(name: string, yaml: string, line: number): ParsedFig
     throw new EssayError(lineAt(problem.pos[0]), `the figure “${name}” is not written in YAML. ${problem.message}.`)
   }
   try {
-    parseWithSchema(nameSchema, name, 'its name')
+    parseWithSchema(figureIdentifierSchema, name, 'its name')
     const { acts, ...figure } = parseWithSchema(figureSchema, toPlainValue(document), '')
     const actions = Object.entries(acts).map(
       ([action, entries]) => [action, parseInterventions(entries, `acts.${action}`)] as const,
@@ -35,7 +35,7 @@ export function parseFigure(name: string, yaml: string, line: number): ParsedFig
     if (duplicate) throw new ScenarioError(`choices.${duplicate}`, 'the name of a number', 'a name of its own')
     return { figure: { ...figure, name, line, acts: Object.fromEntries(actions), written: {} }, getLine }
   } catch (error) {
-    throw toFigureError(error, name, getLine)
+    throw toEssayErrorWithLine(error, name, getLine)
   }
 }
 

@@ -1,19 +1,19 @@
 import * as v from 'valibot'
 import type { MarkedToken, Token } from 'marked'
-import { formatChoices } from '../../../core/engine/errors.ts'
+import { formatAllowedValues } from '../../../core/engine/scenario-errors.ts'
 import { EssayError } from '../essay-error.ts'
-import type { FigureHandle, InlineNode, LinkNode, RichText } from '../essay.ts'
-import type { Figure } from '../figure.ts'
+import type { FigureControlInlineNode, EssayInlineNode, EssayLinkNode, RichText } from '../essay-ast.ts'
+import type { EssayFigure } from '../figure-types.ts'
 
 /** The position and surroundings of the inline Markdown being parsed. */
-export interface InlineContext {
+export interface InlineMarkdownContext {
   readonly line: number
   /** Nesting depth of the enclosing emphasis and links. Defaults to 0. */
   readonly depth?: number
   /** The essay's figures, nearest first. */
-  readonly figures: readonly Figure[]
+  readonly figures: readonly EssayFigure[]
   /** Called for each link and figure handle, with its line number. */
-  readonly onLink: (link: FigureHandle | LinkNode, line: number) => void
+  readonly onLink: (link: FigureControlInlineNode | EssayLinkNode, line: number) => void
 }
 
 const MAX_DEPTH = 8
@@ -21,7 +21,7 @@ const MAX_DEPTH = 8
 export const countNewlines = (text: string): number => text.split('\n').length - 1
 
 /** Parses inline Markdown. Throws `EssayError` for unsupported syntax or a link that matches no figure. */
-export function parseInline(tokens: readonly Token[], context: InlineContext): RichText {
+export function parseInlineMarkdown(tokens: readonly Token[], context: InlineMarkdownContext): RichText {
   let { line } = context
   const depth = (context.depth ?? 0) + 1
   if (depth > MAX_DEPTH) throw new EssayError(line, 'too many stressed words and links stand inside each other.')
@@ -32,16 +32,17 @@ export function parseInline(tokens: readonly Token[], context: InlineContext): R
   })
 }
 
-function parseToken(token: MarkedToken, context: InlineContext): readonly InlineNode[] {
-  if (token.type === 'text') return token.tokens ? parseInline(token.tokens, context) : [parseText(token.text, context)]
+function parseToken(token: MarkedToken, context: InlineMarkdownContext): readonly EssayInlineNode[] {
+  if (token.type === 'text')
+    return token.tokens ? parseInlineMarkdown(token.tokens, context) : [parseText(token.text, context)]
   if (token.type === 'escape') return [token.text]
   if (token.type === 'br') return [' ']
   if (token.type === 'codespan') return [{ is: 'code', words: [token.text] }]
   if (token.type === 'em' || token.type === 'strong') {
-    return [{ is: token.type, words: parseInline(token.tokens, context) }]
+    return [{ is: token.type, words: parseInlineMarkdown(token.tokens, context) }]
   }
   if (token.type !== 'link') throw unsupportedTokenError(token, context.line)
-  const words = parseInline(token.tokens, context)
+  const words = parseInlineMarkdown(token.tokens, context)
   const link = parseLink(token.href, words) ?? parseHandle(token.href, words, context)
   context.onLink(link, context.line)
   return [link]
@@ -63,7 +64,7 @@ export const unsupportedTokenError = ({ type }: Token, line: number): EssayError
   )
 
 /** Returns plain text. Throws for malformed links and HTML entities, which Markdown leaves as text. */
-function parseText(text: string, { line }: InlineContext): string {
+function parseText(text: string, { line }: InlineMarkdownContext): string {
   const broken = /\]\((?:act|set|node|essay):/.exec(text)
   if (broken) {
     throw new EssayError(line + countNewlines(text.slice(0, broken.index)), 'a name in a link has to be one word.')
@@ -78,7 +79,7 @@ function parseText(text: string, { line }: InlineContext): string {
 
 const webUrlSchema = v.pipe(v.string(), v.regex(/^https?:\/\/[^\s/]/), v.url())
 
-function parseLink(href: string, words: RichText): LinkNode | undefined {
+function parseLink(href: string, words: RichText): EssayLinkNode | undefined {
   const [, chapter] = /^essay:(\d{1,2})$/.exec(href) ?? []
   if (chapter) return { is: 'essay', chapter: Number(chapter), words }
   const [, scenario, variant] = /^\?scenario=(\w+)(?:&variant=([\w-]+))?$/.exec(href) ?? []
@@ -87,12 +88,12 @@ function parseLink(href: string, words: RichText): LinkNode | undefined {
 }
 
 /** Binds a link to the nearest figure that defines its name. Node ids are validated later. */
-function parseHandle(href: string, words: RichText, { line, figures }: InlineContext): FigureHandle {
+function parseHandle(href: string, words: RichText, { line, figures }: InlineMarkdownContext): FigureControlInlineNode {
   const [, kind, name = '', option] = /^(act|set|node):([\w-]+)(?:=(\w+))?$/.exec(href) ?? []
-  const findFigure = (what: string, getNames: (figure: Figure) => readonly string[], wanted = name): string => {
+  const findFigure = (what: string, getNames: (figure: EssayFigure) => readonly string[], wanted = name): string => {
     const figure = figures.find((candidate) => getNames(candidate).includes(wanted))
     if (figure) return figure.name
-    const hint = figures[0] ? ` The nearest has ${formatChoices(getNames(figures[0]))}.` : ''
+    const hint = figures[0] ? ` The nearest has ${formatAllowedValues(getNames(figures[0]))}.` : ''
     throw new EssayError(line, `no figure has the ${what} “${wanted}”.${hint}`)
   }
   if (kind === 'set' && option) {
@@ -117,5 +118,5 @@ function parseHandle(href: string, words: RichText, { line, figures }: InlineCon
   )
 }
 
-const getChoiceOptions = ({ choices }: Figure): readonly string[] =>
+const getChoiceOptions = ({ choices }: EssayFigure): readonly string[] =>
   Object.entries(choices).flatMap(([name, { of }]) => Object.keys(of).map((option) => `${name}=${option}`))

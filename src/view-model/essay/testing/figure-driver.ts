@@ -1,42 +1,46 @@
 import { msToMicros } from '../../../core/engine/protocol.ts'
-import type { OperationRecord } from '../../../core/engine/world.ts'
+import type { OperationRecord } from '../../../core/engine/world-snapshot-types.ts'
 import type { UntimedIntervention } from '../../../runtime/player/player.ts'
 import { Run } from '../../../runtime/run.ts'
-import type { Figure, FigureSetting } from '../figure.ts'
+import type { EssayFigure, FigureControlValues } from '../figure-types.ts'
 import { simulateToEnd } from '../run-to-end.ts'
-import { createMetricReader, type MetricValue, type FigureSnapshot } from '../figure-metrics.ts'
+import { createMetricReader, type FigureMetricValue, type FigureRunAtMoment } from '../figure-metrics.ts'
 import { getFigureStartTime, getNumberAtPath, buildFigureScenario } from '../figure-scenario.ts'
 import { getFigureCaption } from '../figure-caption.ts'
-import type { FigureSource } from '../precompute-captions.ts'
+import type { FigureScenarioAndProtocol } from '../precompute-captions.ts'
 
 /** An immutable test driver for a figure. Each action returns a new driver, so tests can branch. */
-export class FigureDriver {
-  readonly snapshot: FigureSnapshot
+export class FigureTestDriver {
+  readonly snapshot: FigureRunAtMoment
 
-  private constructor(snapshot: Omit<FigureSnapshot, 'moment'>, at: number) {
+  private constructor(snapshot: Omit<FigureRunAtMoment, 'moment'>, at: number) {
     snapshot.run.timeline.advanceTo(at)
     this.snapshot = { ...snapshot, moment: snapshot.run.timeline.momentAt(at) }
   }
 
   /** Creates a driver at the start of a live figure or at the end of a `whole` figure. */
-  static create(figure: Figure, { origin, protocol }: FigureSource, setting: FigureSetting = {}): FigureDriver {
+  static create(
+    figure: EssayFigure,
+    { origin, protocol }: FigureScenarioAndProtocol,
+    setting: FigureControlValues = {},
+  ): FigureTestDriver {
     const scenario = buildFigureScenario(figure, origin, setting)
     const run = Run.create(scenario, protocol)
-    return new FigureDriver(
+    return new FigureTestDriver(
       { figure, setting, run },
       figure.runs === 'live' ? getFigureStartTime(figure, scenario) : simulateToEnd(run).at,
     )
   }
 
-  wait(ms: number): FigureDriver {
-    return new FigureDriver(
+  wait(ms: number): FigureTestDriver {
+    return new FigureTestDriver(
       this.snapshot,
       Math.min(this.snapshot.moment.at + msToMicros(ms), this.snapshot.run.plan.endsAt),
     )
   }
 
   /** Applies a named figure action or an arbitrary intervention. */
-  perform(action: string | UntimedIntervention): FigureDriver {
+  perform(action: string | UntimedIntervention): FigureTestDriver {
     const { figure, run, moment } = this.snapshot
     const interventions = typeof action === 'string' ? figure.acts[action] : [action]
     if (!interventions) throw new Error(`The figure ${figure.name} has no such act.`)
@@ -44,10 +48,10 @@ export class FigureDriver {
       (before, intervention) => before.intervene(moment, { ...intervention, atMs: 0 }),
       run,
     )
-    return new FigureDriver({ ...this.snapshot, run: edited }, moment.at)
+    return new FigureTestDriver({ ...this.snapshot, run: edited }, moment.at)
   }
 
-  metric(name: string): MetricValue {
+  metric(name: string): FigureMetricValue {
     return createMetricReader(this.snapshot)(name)
   }
 

@@ -1,21 +1,21 @@
 import { describe, expect, test } from 'vitest'
 import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { createPlan, type Plan } from '../../../core/engine/plan.ts'
-import { applyVariant } from '../../../core/engine/parse-scenario.ts'
+import { createRunPlan, type Plan } from '../../../core/engine/run-plan.ts'
+import { applyScenarioVariant } from '../../../core/engine/parse-scenario.ts'
 import { Timeline } from '../../../core/engine/timeline.ts'
 import { protocol } from '../../../content/protocols/primary-backup/protocol.ts'
 import { scenario } from '../../../content/scenarios/e3-write-concern.ts'
-import { diffNodes, type ComparedRun } from './node-differences.ts'
-import { getDivergenceAt, type ViewedTrace } from './trace-divergence.ts'
+import { diffNodeStatesAcrossRuns, type ComparedRun } from './node-differences.ts'
+import { getDivergenceAt, type PlayedTracePrefix } from './trace-divergence.ts'
 import { diffRunSetups } from './setup-differences.ts'
 
-const base = applyVariant(scenario, 'opening')
+const base = applyScenarioVariant(scenario, 'opening')
 const planWith = (...more: readonly Intervention[]): Plan =>
-  createPlan({ ...base, script: [...base.script, ...more] }, protocol)
-const broken = createPlan(base, protocol)
+  createRunPlan({ ...base, script: [...base.script, ...more] }, protocol)
+const broken = createRunPlan(base, protocol)
 /** The default scenario with the fix: the primary waits for a majority. */
-const fixed = createPlan({ ...base, knobs: { ...base.knobs, ack: 'majority' } }, protocol)
+const fixed = createRunPlan({ ...base, knobs: { ...base.knobs, ack: 'majority' } }, protocol)
 
 function simulate(plan: Plan): Timeline {
   const timeline = new Timeline(plan, [])
@@ -26,7 +26,7 @@ const sideAt = (plan: Plan, ms: number): ComparedRun => {
   const timeline = simulate(plan)
   return { run: { plan, timeline }, moment: timeline.momentAt(msToMicros(ms)) }
 }
-const viewed = ({ plan, trace }: Timeline, count = trace.length): ViewedTrace => ({
+const viewed = ({ plan, trace }: Timeline, count = trace.length): PlayedTracePrefix => ({
   plan,
   trace,
   count,
@@ -44,7 +44,7 @@ describe('diffRunSetups', () => {
     const fork = planWith({ atMs: 2000, do: 'crash', node: 'n2' })
     expect(diffRunSetups(broken, fork)).toEqual([{ label: 'At 2.00 s', a: '–', b: 'Crash S2' }])
     const rule = protocol.rules[0]!
-    const without = createPlan({ ...base, rulesOff: [rule.id] }, protocol)
+    const without = createRunPlan({ ...base, rulesOff: [rule.id] }, protocol)
     expect(diffRunSetups(without, broken)).toEqual([{ label: `Rule: ${rule.title}`, a: 'off', b: 'on' }])
   })
 
@@ -100,15 +100,15 @@ describe('getDivergenceAt', () => {
   })
 })
 
-describe('diffNodes', () => {
+describe('diffNodeStatesAcrossRuns', () => {
   test('reports nothing before the runs diverge', () => {
     const fork = planWith({ atMs: 2000, do: 'crash', node: 'n2' })
-    expect(diffNodes(sideAt(broken, 1999), sideAt(fork, 1999))).toEqual([])
+    expect(diffNodeStatesAcrossRuns(sideAt(broken, 1999), sideAt(fork, 1999))).toEqual([])
   })
 
   test('reports a crashed node as down and its entries as no longer committed', () => {
     const fork = planWith({ atMs: 2000, do: 'crash', node: 'n2' })
-    expect(diffNodes(sideAt(broken, 2000), sideAt(fork, 2000))).toEqual([
+    expect(diffNodeStatesAcrossRuns(sideAt(broken, 2000), sideAt(fork, 2000))).toEqual([
       {
         node: 'n2',
         name: 'S2',
@@ -123,18 +123,18 @@ describe('diffNodes', () => {
 
   test('reports clock skew and data that only one run has', () => {
     const skewed = planWith({ atMs: 3000, do: 'skew', node: 'n3', offsetMs: 5000 })
-    expect(diffNodes(sideAt(broken, 3000), sideAt(skewed, 3000))).toEqual([
+    expect(diffNodeStatesAcrossRuns(sideAt(broken, 3000), sideAt(skewed, 3000))).toEqual([
       { node: 'n3', name: 'S3', differences: [{ label: 'Clock', a: 'exact', b: '+5 s' }] },
     ])
-    const noWorkload = createPlan({ ...base, workload: [] }, protocol)
-    const [first] = diffNodes(sideAt(broken, 2000), sideAt(noWorkload, 2000))
+    const noWorkload = createRunPlan({ ...base, workload: [] }, protocol)
+    const [first] = diffNodeStatesAcrossRuns(sideAt(broken, 2000), sideAt(noWorkload, 2000))
     expect(first).toMatchObject({ name: 'S1' })
     expect(first?.differences).toContainEqual({ label: 'Store: x', a: '1, confirmed', b: '–' })
   })
 
   test('reports a node that exists in only one run', () => {
     const larger = planWith({ atMs: 1000, do: 'add', node: 'n4' })
-    const differences = diffNodes(sideAt(broken, 1500), sideAt(larger, 1500))
+    const differences = diffNodeStatesAcrossRuns(sideAt(broken, 1500), sideAt(larger, 1500))
     expect(differences.find(({ node }) => node === 'n4')).toMatchObject({
       name: 'N4',
       differences: expect.arrayContaining([expect.objectContaining({ label: 'State', a: 'not there' })]),

@@ -1,11 +1,11 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { getItemContent } from '../../../core/engine/visuals.ts'
-import type { Moment } from '../../../core/engine/timeline.ts'
-import type { NodeView } from '../../../core/engine/world.ts'
+import { getItemTextWithVersion } from '../../../core/engine/protocol-visuals.ts'
+import type { RunMoment } from '../../../core/engine/timeline.ts'
+import type { NodeSnapshot } from '../../../core/engine/world-snapshot-types.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { translate } from '../../../lib/i18n.ts'
-import { getNodeName } from '../../scene/display-names.ts'
-import { getNodeView, getCollections } from '../../scene/protocol-view-cache.ts'
+import { getNodeName } from '../../scene/format-names-and-times.ts'
+import { getCachedProtocolView, getCachedNodeCollections } from '../../scene/protocol-view-cache.ts'
 import { formatNodeStatus } from '../../scene/node-model.ts'
 import { itemStateStrings } from '../../scene/strings.ts'
 import { formatTimeOffset } from '../../scene/format-duration.ts'
@@ -27,11 +27,11 @@ export interface NodeDifferences {
 /** One side of a comparison: a run at a given moment. */
 export interface ComparedRun {
   readonly run: Pick<Run, 'plan' | 'timeline'>
-  readonly moment: Moment
+  readonly moment: RunMoment
 }
 
 /** Returns the differences in node state between two runs, in the scenario's node order. */
-export function diffNodes(a: ComparedRun, b: ComparedRun): readonly NodeDifferences[] {
+export function diffNodeStatesAcrossRuns(a: ComparedRun, b: ComparedRun): readonly NodeDifferences[] {
   const [nodesA, nodesB] = [a, b].map(({ run, moment }) => run.timeline.worldAt(moment).nodes)
   const ids = new Set([...(nodesA ?? []), ...(nodesB ?? [])].map(({ state }) => state.id))
   return [...ids].flatMap((node) => {
@@ -54,11 +54,11 @@ function diffProperties(a: Properties, b: Properties): readonly RunDifference[] 
 function getNodeProperties({ run: { plan, timeline }, moment }: ComparedRun, node: NodeId): Properties {
   const view = timeline.worldAt(moment).nodes.find(({ state }) => state.id === node)
   if (!view) return new Map([[strings.state(), strings.nodeMissing()]])
-  const display = getNodeView(plan.protocol, view.state)
-  const itemEntries = getCollections(plan.protocol, view.state).flatMap(({ name, items }) =>
+  const display = getCachedProtocolView(plan.protocol, view.state)
+  const itemEntries = getCachedNodeCollections(plan.protocol, view.state).flatMap(({ name, items }) =>
     items.map((item, i): [string, string] => [
       strings.itemLabel({ place: translate(name), column: getNodeName(plan, String(item.at ?? i + 1)) }),
-      itemStateStrings[item.state ?? 'plain']({ text: getItemContent(item) }),
+      itemStateStrings[item.state ?? 'plain']({ text: getItemTextWithVersion(item) }),
     ]),
   )
   return new Map([
@@ -68,7 +68,7 @@ function getNodeProperties({ run: { plan, timeline }, moment }: ComparedRun, nod
   ])
 }
 
-function describeState({ state }: NodeView, label: string): string {
+function describeState({ state }: NodeSnapshot, label: string): string {
   const up = formatNodeStatus(state.up)
   if (state.up === 'down') return up
   return up === '' ? translate(label) : strings.stateAnd({ up, label: translate(label) })

@@ -1,17 +1,17 @@
 import type { Verdict } from '../../../core/checkers/verdict.ts'
-import type { Plan } from '../../../core/engine/plan.ts'
-import type { Moment } from '../../../core/engine/timeline.ts'
-import { getNodeName } from '../../scene/display-names.ts'
-import { humanizeText } from '../../scene/narrate.ts'
-import { getObservableState, type ObservableState } from '../counterfactual/observable-state.ts'
-import type { Claim, Finding } from '../counterfactual/claims.ts'
+import type { Plan } from '../../../core/engine/run-plan.ts'
+import type { RunMoment } from '../../../core/engine/timeline.ts'
+import { getNodeName } from '../../scene/format-names-and-times.ts'
+import { humanizeIdsAndTimes } from '../../scene/narrate-events.ts'
+import { getUserVisibleRunState, type UserVisibleRunState } from '../counterfactual/observable-state.ts'
+import type { CounterfactualClaim, CounterfactualFinding } from '../counterfactual/claim-types.ts'
 import { compareResponses } from '../counterfactual/compare-responses.ts'
-import { withTradeOffs } from '../counterfactual/find-difference.ts'
-import { compareStoredData, compareNodeLabels } from '../counterfactual/replica-contents.ts'
+import { withTradeOffClaims } from '../counterfactual/find-difference.ts'
+import { compareStoredData, compareNodeLabels } from '../counterfactual/compare-replicas.ts'
 import { compareLeaders } from '../counterfactual/compare-leadership.ts'
-import { describeFinding } from '../counterfactual/describe-finding.ts'
-import { compareImpact, type RunComparator } from '../counterfactual/comparators.ts'
-import { compareLostWrites } from '../counterfactual/writes.ts'
+import { describeCounterfactualFinding } from '../counterfactual/describe-finding.ts'
+import { compareImpactMetric, type RunComparator } from '../counterfactual/comparators.ts'
+import { compareLostWrites } from '../counterfactual/compare-writes.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { metricsAt, verdictsAt } from '../../../runtime/verdicts.ts'
 import { translate } from '../../../lib/i18n.ts'
@@ -19,13 +19,13 @@ import { getMetricName, formatNumber } from '../format-metrics.ts'
 import { strings } from './strings.ts'
 
 /** One of two compared runs, at a given moment. */
-export interface RunSnapshot {
+export interface ComparedRunAtMoment {
   readonly run: Run
-  readonly moment: Moment
+  readonly moment: RunMoment
 }
 
 /** The outcome of one run, described by its most important difference from the other run. */
-export interface OutcomeSummary {
+export interface RunOutcomeSummary {
   /** `broken` (red) if only this run violates a guarantee; `kept` (green) if the other run is worse. */
   readonly tone: 'broken' | 'kept' | 'plain'
   readonly text: string
@@ -39,18 +39,18 @@ export interface OutcomeSummary {
   readonly why?: string
 }
 
-type OutcomeText = Pick<OutcomeSummary, 'text' | 'cost' | 'isNeutral'> & { readonly isRescue?: boolean }
+type OutcomeText = Pick<RunOutcomeSummary, 'text' | 'cost' | 'isNeutral'> & { readonly isRescue?: boolean }
 
 interface CheckedRun {
-  readonly state: ObservableState
+  readonly state: UserVisibleRunState
   readonly verdicts: readonly Verdict[]
 }
 
 /** Summarizes both runs in terms of the same difference. `undefined` if nothing user-visible differs. */
-export function summarizeOutcomes(
-  a: RunSnapshot,
-  b: RunSnapshot,
-): readonly [OutcomeSummary, OutcomeSummary] | undefined {
+export function summarizeComparedRuns(
+  a: ComparedRunAtMoment,
+  b: ComparedRunAtMoment,
+): readonly [RunOutcomeSummary, RunOutcomeSummary] | undefined {
   const [runA, runB] = [checkRun(a), checkRun(b)]
   for (const describe of describers) {
     const [textA, textB] = [describe(runA, runB), describe(runB, runA)]
@@ -59,8 +59,8 @@ export function summarizeOutcomes(
   return undefined
 }
 
-const checkRun = ({ run, moment }: RunSnapshot): CheckedRun => ({
-  state: getObservableState(run, moment),
+const checkRun = ({ run, moment }: ComparedRunAtMoment): CheckedRun => ({
+  state: getUserVisibleRunState(run, moment),
   verdicts: verdictsAt(run, moment),
 })
 
@@ -73,8 +73,8 @@ const describeWith =
 
 /** Ways to describe a difference, in order of importance to users. */
 const describers: readonly ((run: CheckedRun, other: CheckedRun) => OutcomeText | undefined)[] = [
-  describeWith(withTradeOffs(compareImpact)),
-  describeWith(withTradeOffs(compareLostWrites)),
+  describeWith(withTradeOffClaims(compareImpactMetric)),
+  describeWith(withTradeOffClaims(compareLostWrites)),
   describeGuarantee,
   describeWith(compareLeaders),
   describeWith(compareResponses),
@@ -85,7 +85,7 @@ const describers: readonly ((run: CheckedRun, other: CheckedRun) => OutcomeText 
   }),
 ]
 
-function toSummary({ isRescue = false, ...text }: OutcomeText, run: CheckedRun, other: CheckedRun): OutcomeSummary {
+function toSummary({ isRescue = false, ...text }: OutcomeText, run: CheckedRun, other: CheckedRun): RunOutcomeSummary {
   const [violated, violatedInOther] = [getViolatedTitles(run), getViolatedTitles(other)]
   const isWorse = violated.some((title) => !violatedInOther.includes(title))
   const isBetter = isRescue || violatedInOther.some((title) => !violated.includes(title))
@@ -94,14 +94,14 @@ function toSummary({ isRescue = false, ...text }: OutcomeText, run: CheckedRun, 
     ...text,
     tone: isWorse ? 'broken' : isBetter ? 'kept' : 'plain',
     broken: violated,
-    ...(why !== undefined && isShort(why) && { why: humanizeText(why, run.state.run.plan) }),
+    ...(why !== undefined && isShort(why) && { why: humanizeIdsAndTimes(why, run.state.run.plan) }),
   }
 }
 
 const getViolatedTitles = ({ verdicts }: CheckedRun): readonly string[] =>
   verdicts.flatMap(({ holds, title }) => (holds === false ? [translate(title)] : []))
 
-function toOutcomeText({ effect, now }: Finding, state: ObservableState): OutcomeText | undefined {
+function toOutcomeText({ effect, now }: CounterfactualFinding, state: UserVisibleRunState): OutcomeText | undefined {
   const { plan } = state.run
   // Omit takeovers and crashed servers, which are visible on the stage.
   const first = now.find(({ is }) => is !== 'takesOver')
@@ -110,14 +110,14 @@ function toOutcomeText({ effect, now }: Finding, state: ObservableState): Outcom
   if (!claim) return undefined
   const isOver = state.moment.at >= plan.endsAt
   return {
-    text: describeFinding({ effect: 'nothing', now: [claim], without: [] }, plan, isOver).now,
+    text: describeCounterfactualFinding({ effect: 'nothing', now: [claim], without: [] }, plan, isOver).now,
     ...(costClaim && { cost: describeFewerSuccesses(costClaim, plan, isOver) }),
     isRescue: effect === 'rescue',
   }
 }
 
 function describeFewerSuccesses(
-  { client, count, fewer }: Extract<Claim, { is: 'successCount' }>,
+  { client, count, fewer }: Extract<CounterfactualClaim, { is: 'successCount' }>,
   plan: Plan,
   isOver: boolean,
 ): string {
@@ -145,7 +145,7 @@ function describeGuarantee(run: CheckedRun, other: CheckedRun): OutcomeText | un
     if (!counterpart || verdict.holds === null || counterpart.holds === null || counterpart.holds === verdict.holds)
       continue
     if (!isShort(why)) continue
-    return { text: verdict.holds ? `${translate(verdict.title)}.` : humanizeText(why, run.state.run.plan) }
+    return { text: verdict.holds ? `${translate(verdict.title)}.` : humanizeIdsAndTimes(why, run.state.run.plan) }
   }
   return undefined
 }

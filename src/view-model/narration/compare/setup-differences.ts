@@ -1,12 +1,12 @@
-import { subtractScript, isJsonEqual } from '../../../core/engine/user-edits.ts'
+import { subtractInterventions, isJsonEqual } from '../../../core/engine/user-script-edits.ts'
 import { msToMicros } from '../../../core/engine/protocol.ts'
-import type { Plan } from '../../../core/engine/plan.ts'
-import type { RunEntry } from '../../../runtime/player/run-list.ts'
+import type { Plan } from '../../../core/engine/run-plan.ts'
+import type { RunListEntry } from '../../../runtime/player/run-list.ts'
 import { translate } from '../../../lib/i18n.ts'
-import { formatTime } from '../../scene/display-names.ts'
+import { formatTime } from '../../scene/format-names-and-times.ts'
 import {
   describeIntervention,
-  describeInterventions,
+  describeInterventionGroup,
   getKnobName,
   formatKnobValue,
   formatKnobValueWithUnit,
@@ -41,7 +41,7 @@ const pairRuleStates = (a: Plan, b: Plan): readonly RunDifference[] =>
 /** Returns the interventions that occur in only one of the two scripts. */
 function diffScripts(a: Plan, b: Plan): readonly RunDifference[] {
   const uniqueTo = (plan: Plan, other: Plan) =>
-    subtractScript(plan.script, other.script).map((intervention) => {
+    subtractInterventions(plan.script, other.script).map((intervention) => {
       const label = strings.script({ time: formatTime(msToMicros(intervention.atMs), plan) })
       const [text, none] = [describeIntervention(intervention, plan), strings.absent()]
       return {
@@ -53,7 +53,7 @@ function diffScripts(a: Plan, b: Plan): readonly RunDifference[] {
 }
 
 /** Describes how a run differs from its parent run, and from what time. */
-export function describeFork(entry: RunEntry, parent: RunEntry | undefined): string {
+export function describeRunFork(entry: RunListEntry, parent: RunListEntry | undefined): string {
   if (!parent) return strings.original()
   const what = describeForkCause(entry, parent)
   return entry.forkedAt
@@ -62,7 +62,7 @@ export function describeFork(entry: RunEntry, parent: RunEntry | undefined): str
 }
 
 /** Returns the run's own title, else the first script difference, else the first changed setting. */
-function describeForkCause(entry: RunEntry, parent: RunEntry): string {
+function describeForkCause(entry: RunListEntry, parent: RunListEntry): string {
   if (entry.title !== undefined && entry.title !== parent.title) return translate(entry.title)
   const scriptChange = describeFirstScriptChange(entry, parent)
   if (scriptChange !== undefined) return scriptChange
@@ -71,17 +71,17 @@ function describeForkCause(entry: RunEntry, parent: RunEntry): string {
 }
 
 function describeFirstScriptChange(
-  { run: { plan } }: RunEntry,
-  { run: { plan: before } }: RunEntry,
+  { run: { plan } }: RunListEntry,
+  { run: { plan: before } }: RunListEntry,
 ): string | undefined {
-  const added = getEarliest(subtractScript(plan.script, before.script))
-  const removed = getEarliest(subtractScript(before.script, plan.script))
+  const added = getEarliest(subtractInterventions(plan.script, before.script))
+  const removed = getEarliest(subtractInterventions(before.script, plan.script))
   if (added.length === 0)
-    return removed.length === 0 ? undefined : strings.without({ act: describeInterventions(removed, before) })
+    return removed.length === 0 ? undefined : strings.without({ act: describeInterventionGroup(removed, before) })
   const moved = added.filter((intervention) =>
     removed.some((old) => isJsonEqual({ ...old, atMs: intervention.atMs }, intervention)),
   )
-  const act = describeInterventions(added, plan)
+  const act = describeInterventionGroup(added, plan)
   return moved.length === added.length ? strings.moved({ act }) : act
 }
 

@@ -1,17 +1,17 @@
 import type { Micros } from '../../../core/engine/protocol.ts'
-import type { Plan } from '../../../core/engine/plan.ts'
+import type { Plan } from '../../../core/engine/run-plan.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
-import { formatTime } from '../../scene/display-names.ts'
-import { isCaptionWorthy, narrateEvent } from '../../scene/narrate.ts'
-import type { RunEntry } from '../../../runtime/player/run-list.ts'
-import { findDivergence, countSharedSteps } from '../../../runtime/player/divergence.ts'
+import { formatTime } from '../../scene/format-names-and-times.ts'
+import { isCaptionWorthy, narrateEvent } from '../../scene/narrate-events.ts'
+import type { RunListEntry } from '../../../runtime/player/run-list.ts'
+import { findFirstDifferingEvent, countSharedSteps } from '../../../runtime/player/divergence.ts'
 import type { Run } from '../../../runtime/run.ts'
-import { diffNodes } from './node-differences.ts'
+import { diffNodeStatesAcrossRuns } from './node-differences.ts'
 import { strings } from './strings.ts'
 
 /** The part of a run's trace that the user has seen. */
-export interface ViewedTrace {
+export interface PlayedTracePrefix {
   readonly plan: Plan
   readonly trace: readonly TraceEvent[]
   /** Number of events shown so far. */
@@ -42,10 +42,14 @@ export interface TraceDivergence {
 }
 
 /** Returns the divergence of two traces at `index`, or `undefined` until it has been shown in both runs. */
-export function getDivergenceAt(index: number, a: ViewedTrace, b: ViewedTrace): TraceDivergence | undefined {
+export function getDivergenceAt(
+  index: number,
+  a: PlayedTracePrefix,
+  b: PlayedTracePrefix,
+): TraceDivergence | undefined {
   const at = Math.min(a.trace[index]?.at ?? Infinity, b.trace[index]?.at ?? Infinity)
   // One run may have no event for a while after the other one continues.
-  const isShown = ({ trace, count, at: until }: ViewedTrace): boolean =>
+  const isShown = ({ trace, count, at: until }: PlayedTracePrefix): boolean =>
     index < count || (until >= at && trace[index]?.at !== at)
   if (at === Infinity || !isShown(a) || !isShown(b)) return undefined
   const [notableA, notableB] = findDistinctEvents(index, a, b)
@@ -63,7 +67,11 @@ const eventFilters: readonly ((event: TraceEvent) => boolean)[] = [
   () => true,
 ]
 
-function findDistinctEvents(index: number, a: ViewedTrace, b: ViewedTrace): readonly (NarratedEvent | undefined)[] {
+function findDistinctEvents(
+  index: number,
+  a: PlayedTracePrefix,
+  b: PlayedTracePrefix,
+): readonly (NarratedEvent | undefined)[] {
   for (const filter of eventFilters) {
     const [eventsA, eventsB] = [narrateFrom(index, a, filter), narrateFrom(index, b, filter)]
     const found = [findFirstUnique(eventsA, eventsB), findFirstUnique(eventsB, eventsA)]
@@ -72,12 +80,12 @@ function findDistinctEvents(index: number, a: ViewedTrace, b: ViewedTrace): read
   return []
 }
 
-function narrateAt(index: number, viewed: ViewedTrace): NarratedEvent | undefined {
+function narrateAt(index: number, viewed: PlayedTracePrefix): NarratedEvent | undefined {
   const event = index < viewed.count ? viewed.trace[index] : undefined
   return event && toNarrated(event, viewed)
 }
 
-const toNarrated = (event: TraceEvent, { plan, trace }: ViewedTrace): NarratedEvent => ({
+const toNarrated = (event: TraceEvent, { plan, trace }: PlayedTracePrefix): NarratedEvent => ({
   at: event.at,
   step: event.step,
   text: narrateEvent(event, { plan, trace }),
@@ -85,7 +93,7 @@ const toNarrated = (event: TraceEvent, { plan, trace }: ViewedTrace): NarratedEv
 
 const narrateFrom = (
   index: number,
-  viewed: ViewedTrace,
+  viewed: PlayedTracePrefix,
   filter: (event: TraceEvent) => boolean,
 ): readonly NarratedEvent[] =>
   viewed.trace
@@ -102,7 +110,7 @@ const findFirstUnique = (
   others: readonly NarratedEvent[],
 ): NarratedEvent | undefined => events.find(({ text }) => !others.some((other) => other.text === text))
 
-type Pair = readonly [RunEntry, RunEntry]
+type Pair = readonly [RunListEntry, RunListEntry]
 
 /** Returns where two compared runs diverge, or `undefined` if the parts shown so far are identical. */
 export function findRunDivergence([a, b]: Pair): TraceDivergence | undefined {
@@ -111,7 +119,7 @@ export function findRunDivergence([a, b]: Pair): TraceDivergence | undefined {
   const step = findFirstDifferentStep(a.run, b.run, last)
   const index =
     step === undefined
-      ? findDivergence(timeline, b.run.timeline)
+      ? findFirstDifferingEvent(timeline, b.run.timeline)
       : step && timeline.traceCount(timeline.momentOfStep(step - 1))
   return index === undefined ? undefined : getDivergenceAt(index, getViewedTrace(a), getViewedTrace(b))
 }
@@ -133,7 +141,7 @@ function findFirstDifferentStep(a: Run, b: Run, last: number): number | undefine
   getBisections(a).set(b, range)
   const probe = (step: number): void => {
     const [sideA, sideB] = [a, b].map((run) => ({ run, moment: run.timeline.momentOfStep(step) }))
-    if (sideA && sideB && diffNodes(sideA, sideB).length > 0) range.firstDifferent = step
+    if (sideA && sideB && diffNodeStatesAcrossRuns(sideA, sideB).length > 0) range.firstDifferent = step
     else range.lastEqual = step
   }
   if (range.firstDifferent === undefined && range.lastEqual < 0) probe(0)
@@ -143,7 +151,7 @@ function findFirstDifferentStep(a: Run, b: Run, last: number): number | undefine
   return range.firstDifferent
 }
 
-const getViewedTrace = ({ run: { plan, timeline }, frontier }: RunEntry): ViewedTrace => ({
+const getViewedTrace = ({ run: { plan, timeline }, frontier }: RunListEntry): PlayedTracePrefix => ({
   plan,
   trace: timeline.trace,
   count: timeline.traceCount(frontier),

@@ -1,19 +1,22 @@
-import type { Plan } from '../../../core/engine/plan.ts'
+import type { Plan } from '../../../core/engine/run-plan.ts'
 import { verdictsAt } from '../../../runtime/verdicts.ts'
-import { getHarm, type ObservableState } from './observable-state.ts'
-import type { Claim, Finding, FindingEffect } from './claims.ts'
-import { describeImpact } from './phrases.ts'
+import { getImpactBeyondLimit, type UserVisibleRunState } from './observable-state.ts'
+import type { CounterfactualClaim, CounterfactualFinding, EditEffectKind } from './claim-types.ts'
+import { describeImpactMetric } from './phrases.ts'
 
 /** Compares one aspect of a run and its counterfactual. Returns `undefined` if they do not differ in it. */
-export type RunComparator = (run: ObservableState, without: ObservableState) => Finding | undefined
+export type RunComparator = (
+  run: UserVisibleRunState,
+  without: UserVisibleRunState,
+) => CounterfactualFinding | undefined
 
 export const isJsonEqual = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b)
 
 /** Builds a comparator: `find` locates a difference, and `toClaim` describes it for each of the two runs. */
-export const createComparator =
+export const createRunComparator =
   <Diff>(
-    find: (run: ObservableState, without: ObservableState) => Diff | undefined | false,
-    toClaim: (state: ObservableState, diff: Diff) => Claim | undefined,
+    find: (run: UserVisibleRunState, without: UserVisibleRunState) => Diff | undefined | false,
+    toClaim: (state: UserVisibleRunState, diff: Diff) => CounterfactualClaim | undefined,
   ): RunComparator =>
   (run, without) => {
     const diff = find(run, without)
@@ -21,24 +24,28 @@ export const createComparator =
     const [now, other] = [toClaim(run, diff), toClaim(without, diff)]
     if (!now || !other || isJsonEqual(now, other)) return undefined
     const { plan } = run.run
-    return { effect: classifyEffect(getClaimHarm(now, plan), getClaimHarm(other, plan)), now: [now], without: [other] }
+    return {
+      effect: classifyEffect(getClaimHarmScore(now, plan), getClaimHarmScore(other, plan)),
+      now: [now],
+      without: [other],
+    }
   }
 
 /** Returns the amount of harm that a claim describes, or `undefined` if the claim is neither good nor bad. */
-export function getClaimHarm(claim: Claim, { scenario: { stakes } }: Plan): number | undefined {
-  if (claim.is === 'impact') return stakes && getHarm(claim.count, stakes)
+export function getClaimHarmScore(claim: CounterfactualClaim, { scenario: { stakes } }: Plan): number | undefined {
+  if (claim.is === 'impact') return stakes && getImpactBeyondLimit(claim.count, stakes)
   if (claim.is === 'guarantee') return claim.holds === null ? undefined : Number(!claim.holds)
   return claim.is === 'writes' ? getClaimAmount(claim) : undefined
 }
 
-function classifyEffect(inRun: number | undefined, inOther: number | undefined): FindingEffect {
+function classifyEffect(inRun: number | undefined, inOther: number | undefined): EditEffectKind {
   if (inRun === undefined || inOther === undefined || inRun === inOther) return 'otherwise'
   if (inRun === 0) return 'rescue'
   return inOther === 0 ? 'harm' : inRun > inOther ? 'more' : 'less'
 }
 
 /** Returns the quantity in a claim (copies, impact, or lost or unreachable writes), or 0 if it has none. */
-export function getClaimAmount(claim: Claim): number {
+export function getClaimAmount(claim: CounterfactualClaim): number {
   if (claim.is === 'copies') return claim.on.length
   if (claim.is === 'impact') return claim.count
   const isGone = claim.is === 'writes' && (claim.fate === 'lost' || claim.fate === 'outOfReach')
@@ -46,50 +53,53 @@ export function getClaimAmount(claim: Claim): number {
 }
 
 /** Finds a claim in `others` that is equal to `claim` or differs only in amount. */
-export const findMatchingClaim = (claim: Claim, others: readonly Claim[]): Claim | undefined =>
+export const findMatchingClaim = (
+  claim: CounterfactualClaim,
+  others: readonly CounterfactualClaim[],
+): CounterfactualClaim | undefined =>
   others.find(
     (other) =>
       isJsonEqual(other, claim) ||
       (getClaimAmount(claim) > 0 && getClaimAmount(other) > 0 && hasSameSubject(claim, other)),
   )
 
-function hasSameSubject(a: Claim, b: Claim): boolean {
+function hasSameSubject(a: CounterfactualClaim, b: CounterfactualClaim): boolean {
   if (a.is !== 'writes' || b.is !== 'writes') return a.is === b.is
   // Two different single writes are separate subjects, because each is mentioned by name.
   const areMany = a.writes.length > 1 || b.writes.length > 1
   return a.fate === b.fate && (areMany || a.writes[0]?.op.id === b.writes[0]?.op.id)
 }
 
-export const getImpactClaim = ({ impact: count }: ObservableState): Claim | undefined =>
+export const getImpactMetricClaim = ({ impact: count }: UserVisibleRunState): CounterfactualClaim | undefined =>
   count === null ? undefined : { is: 'impact', count }
 
 /** Compares the impact metric by its wording, because one phrase can cover several values. */
-export const compareImpact = createComparator((run, without) => {
+export const compareImpactMetric = createRunComparator((run, without) => {
   const [inRun, inOther] = [run, without].map(({ impact }) =>
-    impact === null ? undefined : describeImpact(run.run.plan.scenario.stakes?.now, impact),
+    impact === null ? undefined : describeImpactMetric(run.run.plan.scenario.stakes?.now, impact),
   )
   return inRun !== undefined && inOther !== undefined && inRun !== inOther
-}, getImpactClaim)
+}, getImpactMetricClaim)
 
-export function getGuaranteeClaim({ run, moment }: ObservableState, id: string): Claim | undefined {
+export function getGuaranteeClaim({ run, moment }: UserVisibleRunState, id: string): CounterfactualClaim | undefined {
   const verdict = verdictsAt(run, moment).find(({ check }) => check === id)
   return verdict && { is: 'guarantee', guaranteeId: id, title: verdict.title, holds: verdict.holds }
 }
 
 /** Returns the ids of the protocol invariants that have been violated so far. */
-export const getViolatedInvariants = ({ run, moment }: ObservableState): readonly string[] =>
+export const getViolatedInvariants = ({ run, moment }: UserVisibleRunState): readonly string[] =>
   run.suite.invariants.flatMap(({ id, monitor }) =>
     run.timeline.reducerStateAt(monitor, moment).violation === undefined ? [] : [id],
   )
 
 /** Finds a protocol invariant that is violated in only one of the two runs. */
-export const compareInvariants = createComparator((run, without) => {
+export const compareInvariants = createRunComparator((run, without) => {
   const [inRun, inOther] = [getViolatedInvariants(run), getViolatedInvariants(without)]
   return inRun.find((id) => !inOther.includes(id)) ?? inOther.find((id) => !inRun.includes(id))
 }, getGuaranteeClaim)
 
 /** Finds any guarantee that is violated in only one of the two runs. */
-export const compareGuarantees = createComparator((run, without) => {
+export const compareGuarantees = createRunComparator((run, without) => {
   const others = new Map(verdictsAt(without.run, without.moment).map(({ check, holds }) => [check, holds]))
   return verdictsAt(run.run, run.moment).find(
     ({ check, holds }) => others.has(check) && (holds === false) !== (others.get(check) === false),

@@ -1,14 +1,14 @@
 import { msToMicros, type NodeId } from '../../../core/engine/protocol.ts'
 import type { LeadershipInterval } from '../../../core/engine/role-history.ts'
-import { getNodeView } from '../../scene/protocol-view-cache.ts'
-import { getLeadershipsUpTo, type ObservableState } from './observable-state.ts'
-import type { Claim } from './claims.ts'
-import { isJsonEqual, createComparator, type RunComparator } from './comparators.ts'
+import { getCachedProtocolView } from '../../scene/protocol-view-cache.ts'
+import { getLeadershipsUpTo, type UserVisibleRunState } from './observable-state.ts'
+import type { CounterfactualClaim } from './claim-types.ts'
+import { isJsonEqual, createRunComparator, type RunComparator } from './comparators.ts'
 
 /** Leadership differences shorter than this, in seconds of playback time, are ignored. */
 const TOLERANCE_SECONDS = 0.5
 
-type RunAtMoment = Pick<ObservableState, 'run' | 'moment'>
+type RunAtMoment = Pick<UserVisibleRunState, 'run' | 'moment'>
 
 /** Returns the current leaders. A paused leader still counts until another node takes over. */
 function getLeaders({ run, moment }: RunAtMoment): readonly NodeId[] {
@@ -17,14 +17,16 @@ function getLeaders({ run, moment }: RunAtMoment): readonly NodeId[] {
   return run.timeline
     .worldAt(moment)
     .nodes.flatMap(({ state, client }) =>
-      !client && state.up === 'paused' && getNodeView(run.plan.protocol, state).kind === 'leader' ? [state.id] : [],
+      !client && state.up === 'paused' && getCachedProtocolView(run.plan.protocol, state).kind === 'leader'
+        ? [state.id]
+        : [],
     )
 }
 
-export const getLeaderClaim = (state: RunAtMoment): Claim => ({ is: 'leaders', who: getLeaders(state) })
+export const getLeaderClaim = (state: RunAtMoment): CounterfactualClaim => ({ is: 'leaders', who: getLeaders(state) })
 
 /** Finds a different leader in the two runs, ignoring small timing differences. May simulate past the end. */
-export const compareLeaders = createComparator((run, without) => {
+export const compareLeaders = createRunComparator((run, without) => {
   const differsAfter = (seconds: number): boolean => {
     const [inRun, inOther] = [run, without].map((state) => {
       const { timeline, plan } = state.run
@@ -38,12 +40,12 @@ export const compareLeaders = createComparator((run, without) => {
 }, getLeaderClaim)
 
 /** Finds the latest period with the most concurrent leaders, if there are more than in the other run. */
-export const compareConcurrentLeaders = createComparator(
+export const compareConcurrentLeaders = createRunComparator(
   (run, without) => {
     const [inRun, inOther] = [findPeakLeadership(run), findPeakLeadership(without)]
     return inRun && inRun.leaders.length > Math.max(1, inOther?.leaders.length ?? 0) && inRun
   },
-  (state, { from, to }): Claim => {
+  (state, { from, to }): CounterfactualClaim => {
     const peak = findPeakLeadership(state)
     if (peak && peak.leaders.length > 1) return toLeaderClaim(peak)
     if (to === Infinity) return getLeaderClaim(state)
@@ -52,19 +54,22 @@ export const compareConcurrentLeaders = createComparator(
   },
 )
 
-const findPeakLeadership = ({ leaderships, editAt }: ObservableState): LeadershipInterval | undefined =>
+const findPeakLeadership = ({ leaderships, editAt }: UserVisibleRunState): LeadershipInterval | undefined =>
   leaderships
     .filter(({ to }) => to > editAt)
     .reduce<LeadershipInterval | undefined>((a, b) => (a && a.leaders.length > b.leaders.length ? a : b), undefined)
 
-const toLeaderClaim = ({ leaders, from, to }: LeadershipInterval): Claim => ({
+const toLeaderClaim = ({ leaders, from, to }: LeadershipInterval): CounterfactualClaim => ({
   is: 'leaders',
   who: leaders,
   ...(to !== Infinity && { during: [from, to] as const }),
 })
 
 /** Returns a claim about a node that replaces a leader in `state` but never leads in `other`. */
-export function getTakeoverClaims(state: ObservableState, other: ObservableState): readonly Claim[] {
+export function getLeaderTakeoverClaims(
+  state: UserVisibleRunState,
+  other: UserVisibleRunState,
+): readonly CounterfactualClaim[] {
   const first = state.leaderships.findIndex(({ leaders }) => leaders.length > 0)
   const known = new Set(
     [...other.leaderships, ...state.leaderships.slice(0, first + 1)].flatMap(({ leaders }) => leaders),
@@ -77,14 +82,18 @@ export function getTakeoverClaims(state: ObservableState, other: ObservableState
 }
 
 /** Reports that neither run has an elected leader, and names any competing candidates. */
-export const findLeaderlessInBoth: RunComparator = (run, without) => {
-  const views = run.world.nodes.map(({ state }) => ({ ...getNodeView(run.run.plan.protocol, state), ...state }))
+export const findNoLeaderInEitherRun: RunComparator = (run, without) => {
+  const views = run.world.nodes.map(({ state }) => ({
+    ...getCachedProtocolView(run.run.plan.protocol, state),
+    ...state,
+  }))
   const candidates = views.filter(({ up, kind }) => up === 'up' && kind === 'candidate').map(({ id }) => id)
   const hasElections =
     views.some(({ epoch }) => epoch !== undefined) && (run.leaderships.length > 1 || candidates.length > 0)
   const hasLeader = run.leaderships.length === 0 || [run, without].some((state) => getLeaders(state).length > 0)
   if (!hasElections || hasLeader) return undefined
-  const nobody: Claim = { is: 'leaders', who: [] }
-  const reason: readonly Claim[] = candidates.length > 1 ? [{ is: 'competingCandidates', who: candidates }] : []
+  const nobody: CounterfactualClaim = { is: 'leaders', who: [] }
+  const reason: readonly CounterfactualClaim[] =
+    candidates.length > 1 ? [{ is: 'competingCandidates', who: candidates }] : []
   return { effect: 'nothing', now: [nobody, ...reason], without: [nobody] }
 }

@@ -1,12 +1,12 @@
-import type { UserEdit } from '../../../core/engine/user-edits.ts'
+import type { UserScriptEdit } from '../../../core/engine/user-script-edits.ts'
 import { msToMicros, type NodeId } from '../../../core/engine/protocol.ts'
-import type { OperationRecord } from '../../../core/engine/world.ts'
-import type { ObservableState } from './observable-state.ts'
-import type { ClaimedResponse, Claim, Finding } from './claims.ts'
-import { isJsonEqual, createComparator, type RunComparator } from './comparators.ts'
+import type { OperationRecord } from '../../../core/engine/world-snapshot-types.ts'
+import type { UserVisibleRunState } from './observable-state.ts'
+import type { ClientResponseInClaim, CounterfactualClaim, CounterfactualFinding } from './claim-types.ts'
+import { isJsonEqual, createRunComparator, type RunComparator } from './comparators.ts'
 
 /** Returns the response to an operation, including one that arrived after the client timed out. */
-function getResponse({ outcome, value, late }: OperationRecord): ClaimedResponse {
+function getResponse({ outcome, value, late }: OperationRecord): ClientResponseInClaim {
   const response = late ?? { outcome, value }
   if (response.outcome === 'open') return { outcome: 'open' }
   if (response.outcome === 'unknown') return { outcome: 'none' }
@@ -15,17 +15,17 @@ function getResponse({ outcome, value, late }: OperationRecord): ClaimedResponse
   return { outcome: 'ok', ...(response.value !== undefined && { value: response.value }) }
 }
 
-export function getResponseClaim({ world }: ObservableState, id: string): Claim | undefined {
+export function getResponseClaim({ world }: UserVisibleRunState, id: string): CounterfactualClaim | undefined {
   const record = world.operations.find(({ op }) => op.id === id)
   return record && { is: 'response', client: record.client, op: record.op, answer: getResponse(record) }
 }
 
-const isMissing = ({ outcome }: ClaimedResponse): boolean => outcome === 'open' || outcome === 'none'
+const isMissing = ({ outcome }: ClientResponseInClaim): boolean => outcome === 'open' || outcome === 'none'
 
 /** Returns the id of the first operation that exists in both runs and satisfies `predicate`. */
 const findMatchingOpId = (
-  { world }: ObservableState,
-  other: ObservableState,
+  { world }: UserVisibleRunState,
+  other: UserVisibleRunState,
   predicate: (inRun: OperationRecord, inOther: OperationRecord) => boolean,
 ): string | undefined => {
   const othersById = new Map(other.world.operations.map((record) => [record.op.id, record]))
@@ -36,7 +36,7 @@ const findMatchingOpId = (
 }
 
 /** Finds a request that got a different response in the two runs, or a response in only one. */
-export const compareResponses: RunComparator = createComparator(
+export const compareResponses: RunComparator = createRunComparator(
   (run, without) =>
     findMatchingOpId(run, without, (inRun, inOther) => {
       const [response, other] = [getResponse(inRun), getResponse(inOther)]
@@ -47,7 +47,7 @@ export const compareResponses: RunComparator = createComparator(
   getResponseClaim,
 )
 
-const toComparativeFinding = (now: readonly Claim[]): Finding | undefined =>
+const toComparativeFinding = (now: readonly CounterfactualClaim[]): CounterfactualFinding | undefined =>
   now.length === 0 ? undefined : { effect: 'otherwise', now, without: [] }
 
 /** Reports fewer successes across several clients. Naming only one would imply that the rest were served. */
@@ -56,10 +56,10 @@ export const compareSuccessCounts: RunComparator = (run, without) =>
 
 /** Reports the outcome of a request that the user added, which has no counterpart in the other run. */
 export function findAddedRequestOutcome(
-  run: ObservableState,
-  without: ObservableState,
-  { intervention, isRemoved }: UserEdit,
-): Finding | undefined {
+  run: UserVisibleRunState,
+  without: UserVisibleRunState,
+  { intervention, isRemoved }: UserScriptEdit,
+): CounterfactualFinding | undefined {
   if (intervention.do !== 'op' || intervention.client === undefined || isRemoved) return undefined
   const others = new Set(without.world.operations.map(({ op }) => op.id))
   const added = run.world.operations.find(
@@ -83,10 +83,13 @@ export const compareLatencies: RunComparator = (run, without) => {
     : undefined
 }
 
-type SuccessCountClaim = Extract<Claim, { is: 'successCount' }>
+type SuccessCountClaim = Extract<CounterfactualClaim, { is: 'successCount' }>
 
 /** Returns a claim about the client with fewer successes, or about the total if several have fewer. */
-export function getFewerSuccessClaims(run: ObservableState, without: ObservableState): readonly SuccessCountClaim[] {
+export function getFewerSuccessClaims(
+  run: UserVisibleRunState,
+  without: UserVisibleRunState,
+): readonly SuccessCountClaim[] {
   const [inRun, inOther] = [countSuccessesByClient(run), countSuccessesByClient(without)]
   const shortfall = (client: NodeId) => (inOther.get(client) ?? 0) - (inRun.get(client) ?? 0)
   const [worst, ...more] = [...inOther.keys()]
@@ -105,7 +108,7 @@ export function getFewerSuccessClaims(run: ObservableState, without: ObservableS
   return [{ is: 'successCount', ...counts, ...(isLate && { isLate }) }]
 }
 
-function countSuccessesByClient({ world }: ObservableState): ReadonlyMap<NodeId, number> {
+function countSuccessesByClient({ world }: UserVisibleRunState): ReadonlyMap<NodeId, number> {
   const counts = new Map<NodeId, number>()
   for (const { client, outcome } of world.operations)
     if (outcome === 'ok') counts.set(client, (counts.get(client) ?? 0) + 1)

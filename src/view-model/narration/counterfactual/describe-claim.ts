@@ -1,44 +1,44 @@
-import { createOpKindLookup } from '../../../core/checkers/operations.ts'
-import type { Plan } from '../../../core/engine/plan.ts'
-import { getNodeNameInSentence } from '../../scene/display-names.ts'
-import { humanizeText } from '../../scene/narrate.ts'
+import { createOpKindLookup } from '../../../core/checkers/operation-predicates.ts'
+import type { Plan } from '../../../core/engine/run-plan.ts'
+import { getNodeNameInSentence } from '../../scene/format-names-and-times.ts'
+import { humanizeIdsAndTimes } from '../../scene/narrate-events.ts'
 import { formatResponseValue } from '../../scene/format-requests.ts'
 import { formatDuration } from '../../scene/format-duration.ts'
 import { translate } from '../../../lib/i18n.ts'
-import type { Claim } from './claims.ts'
+import type { CounterfactualClaim } from './claim-types.ts'
 import {
   describeWriteCount,
   spellCount,
   describeStoredValues,
-  isEmptyResult,
-  isBareAck,
+  isEmptyReadResult,
+  isAckWithoutValue,
   formatNodeNames,
   describeClientRequest,
-  describeImpact,
+  describeImpactMetric,
   describeClientWrite,
 } from './phrases.ts'
 import { getClaimAmount } from './comparators.ts'
 import { strings } from './strings.ts'
 
-type ClaimOf<Kind extends Claim['is']> = Extract<Claim, { readonly is: Kind }>
+type ClaimOf<Kind extends CounterfactualClaim['is']> = Extract<CounterfactualClaim, { readonly is: Kind }>
 
 interface PhrasingContext {
   readonly plan: Plan
   /** True if the run has ended, so the text can drop "yet" and "so far". */
   readonly isOver: boolean
   /** The claims already stated, whose subjects can be replaced by a pronoun. */
-  readonly preceding?: readonly Claim[]
+  readonly preceding?: readonly CounterfactualClaim[]
   /** The claims about the other run. */
-  readonly others?: readonly Claim[]
+  readonly others?: readonly CounterfactualClaim[]
 }
 
 /** Returns the text for a claim. The wording is the same for the actual run and the counterfactual. */
-export function describeClaim(claim: Claim, context: PhrasingContext): string {
+export function describeClaim(claim: CounterfactualClaim, context: PhrasingContext): string {
   const { plan, isOver, preceding = [] } = context
   const name = (id: string) => getNodeNameInSentence(plan, id)
   switch (claim.is) {
     case 'impact':
-      return describeImpact(plan.scenario.stakes?.now, claim.count)
+      return describeImpactMetric(plan.scenario.stakes?.now, claim.count)
     case 'writes':
       return describeWritesClaim(claim, context)
     case 'guarantee': {
@@ -108,7 +108,7 @@ export function describeClaim(claim: Claim, context: PhrasingContext): string {
     case 'notApplied':
       return claim.reason === undefined
         ? strings.notSent()
-        : strings.unfit({ reason: toPastTense(translate(humanizeText(claim.reason, plan))) })
+        : strings.unfit({ reason: toPastTense(translate(humanizeIdsAndTimes(claim.reason, plan))) })
     case 'unchanged': {
       const { because } = claim
       if (!because) return isOver ? strings.unchangedToTheEnd() : strings.unchanged()
@@ -124,14 +124,18 @@ export function describeClaim(claim: Claim, context: PhrasingContext): string {
     case 'already':
     case 'noClock':
       return strings[claim.is]()
-    // `describeFinding` appends this claim to the previous one as its reason.
+    // `describeCounterfactualFinding` appends this claim to the previous one as its reason.
     case 'competingCandidates':
       return ''
   }
 }
 
 /** Describes both runs in one phrase if possible: `nine visits fail instead of eight`. */
-export function describeClaimPair(claim: Claim, counterpart: Claim, context: PhrasingContext): string | undefined {
+export function describeClaimPair(
+  claim: CounterfactualClaim,
+  counterpart: CounterfactualClaim,
+  context: PhrasingContext,
+): string | undefined {
   const [count, otherCount] = [getClaimAmount(claim), getClaimAmount(counterpart)]
   // Use a number even for a single write, and omit the reason, which would separate the two numbers.
   const [text = '', other] = [claim, counterpart].map((side) =>
@@ -151,12 +155,12 @@ const describeTimes = (count: number): string =>
   count === 1 ? strings.once() : count === 2 ? strings.twice() : strings.times({ number: spellCount(count) })
 
 /** Whether the claim's subject (a guarantee or requests) is the most recently mentioned one. */
-function wasJustMentioned(claim: Claim, preceding: readonly Claim[]): boolean {
+function wasJustMentioned(claim: CounterfactualClaim, preceding: readonly CounterfactualClaim[]): boolean {
   const subject = getSubjectKey(claim)
   return subject !== undefined && preceding.flatMap((previous) => getSubjectKey(previous) ?? []).at(-1) === subject
 }
 
-function getSubjectKey(claim: Claim): string | undefined {
+function getSubjectKey(claim: CounterfactualClaim): string | undefined {
   if ('guaranteeId' in claim) return claim.guaranteeId
   if ('writes' in claim) return claim.writes.map(({ op }) => op.id).join() || undefined
   return 'op' in claim ? claim.op.id : undefined
@@ -222,7 +226,7 @@ function describeResponseClaim(claim: ClaimOf<'response'>, { plan, preceding = [
   const opKind = createOpKindLookup(plan.protocol)({ op })
   if (answer.outcome === 'ok' && opKind === 'read') {
     const [who, key] = [getNodeNameInSentence(plan, client), op.key ?? '']
-    return isEmptyResult(answer.value)
+    return isEmptyReadResult(answer.value)
       ? strings.findsNothing({ who, key })
       : strings.reads({ who, key, value: formatResponseValue(answer.value) })
   }
@@ -238,7 +242,7 @@ function describeResponseClaim(claim: ClaimOf<'response'>, { plan, preceding = [
       return strings.fails({ request })
     case 'ok':
       // A response that only echoes the requested key is treated as a plain acknowledgement.
-      if (!isBareAck(answer.value, opKind) && answer.value !== op.key)
+      if (!isAckWithoutValue(answer.value, opKind) && answer.value !== op.key)
         return strings.returns({ request, answer: formatResponseValue(answer.value) })
       return opKind === 'write' ? strings.getsOk({ request }) : strings.isAnswered({ request })
   }

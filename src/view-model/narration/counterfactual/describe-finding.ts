@@ -1,12 +1,12 @@
-import type { Plan } from '../../../core/engine/plan.ts'
-import { formatTime, capitalize } from '../../scene/display-names.ts'
-import type { Claim, Finding } from './claims.ts'
+import type { Plan } from '../../../core/engine/run-plan.ts'
+import { formatTime, capitalize } from '../../scene/format-names-and-times.ts'
+import type { CounterfactualClaim, CounterfactualFinding } from './claim-types.ts'
 import { describeClaimPair, describeClaim } from './describe-claim.ts'
 import { formatNodeNames } from './phrases.ts'
 import { findMatchingClaim } from './comparators.ts'
 import { strings } from './strings.ts'
 
-export interface FindingText {
+export interface CounterfactualSentences {
   readonly now: string
   readonly without?: string
 }
@@ -18,20 +18,24 @@ const MAX_WORDS = { now: 15, without: 18 }
  * Keeps only the claims caused by the user edit, for use while the scenario's question is unanswered. Claims that hold
  * in both runs would reveal the answer or be wrongly attributed to the edit.
  */
-export function withoutSpoilers(finding: Finding): Finding {
+export function stripFindingSpoilers(finding: CounterfactualFinding): CounterfactualFinding {
   const now = finding.now.filter((claim) => !findMatchingClaim(claim, finding.without))
   // No claim is specific to the edit, so describe the current state without attributing it.
   return now.length > 0 ? { ...finding, now } : { effect: 'nothing', now: finding.now.slice(0, 1), without: [] }
 }
 
 /** Returns the sentences for a finding. `isOver` is true if the run has ended, so the outcome is final. */
-export function describeFinding(finding: Finding, plan: Plan, isOver: boolean): FindingText {
+export function describeCounterfactualFinding(
+  finding: CounterfactualFinding,
+  plan: Plan,
+  isOver: boolean,
+): CounterfactualSentences {
   const { effect, now, without, was, isOpen } = finding
-  const describePair = (claim: Claim): string | undefined => {
+  const describePair = (claim: CounterfactualClaim): string | undefined => {
     const counterpart = findMatchingClaim(claim, without)
     return counterpart && describeClaimPair(claim, counterpart, { plan, isOver })
   }
-  const describe = (claims: readonly Claim[]): string =>
+  const describe = (claims: readonly CounterfactualClaim[]): string =>
     claims.reduce((first, claim, i) => {
       if (claim.is === 'competingCandidates')
         return strings.competingCandidates({ text: first, who: formatNodeNames(claim.who, plan) })
@@ -45,7 +49,7 @@ export function describeFinding(finding: Finding, plan: Plan, isOver: boolean): 
   // Skip claims that the first sentence already covers for both runs.
   const remaining = without.filter((claim) => !now.some((own) => describePair(own) && findMatchingClaim(own, [claim])))
   // Only the first claim may use a pronoun. After another subject it would be ambiguous.
-  const describeOther = (claims: readonly Claim[]): string =>
+  const describeOther = (claims: readonly CounterfactualClaim[]): string =>
     claims
       .map((claim, i) => describeClaim(claim, { plan, isOver, preceding: i === 0 ? stated : [], others: now }))
       .reduce((first, next) => strings.and({ first, next }))
@@ -68,7 +72,7 @@ export function describeFinding(finding: Finding, plan: Plan, isOver: boolean): 
   }
 }
 
-function introduceCounterfactual(text: string, was: Finding['was'], plan: Plan): string {
+function introduceCounterfactual(text: string, was: CounterfactualFinding['was'], plan: Plan): string {
   if (was === undefined) return strings.without({ text })
   return was === 'otherwise'
     ? strings.withAuthoredEdit({ text })
@@ -77,10 +81,10 @@ function introduceCounterfactual(text: string, was: Finding['was'], plan: Plan):
 
 /** Drops claims to fit `maxWords`: first a takeover, then all but the first claim. */
 function fitToLength(
-  claims: readonly Claim[],
+  claims: readonly CounterfactualClaim[],
   maxWords: number,
-  describe: (claims: readonly Claim[]) => string,
-): readonly Claim[] {
+  describe: (claims: readonly CounterfactualClaim[]) => string,
+): readonly CounterfactualClaim[] {
   const [first, ...rest] = claims
   const words = describe(claims).match(/\S*[\p{L}\p{N}]\S*/gu) ?? []
   if (!first || rest.length === 0 || words.length <= maxWords) return claims

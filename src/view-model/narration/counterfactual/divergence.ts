@@ -7,7 +7,7 @@ export const isNodeActivity = (event: TraceEvent): event is Exclude<TraceEvent, 
   event.kind !== 'script' && event.kind !== 'send' && event.kind !== 'gone'
 
 /** Returns true if any node that is not ignored has had different events in the two runs by time `at`. */
-export type DivergenceCheck = (at: Micros) => boolean
+export type HaveRunsDivergedBy = (at: Micros) => boolean
 
 /** Creates an incremental comparison of two traces. Both runs must be simulated up to each queried time. */
 export function createDivergenceCheck(
@@ -15,7 +15,7 @@ export function createDivergenceCheck(
   b: Timeline,
   since: Micros,
   ignored: ReadonlySet<NodeId>,
-): DivergenceCheck {
+): HaveRunsDivergedBy {
   for (const timeline of [a, b]) timeline.advanceTo(since)
   const cursors = new Map([a, b].map((timeline) => [timeline, timeline.traceCount(timeline.momentAt(since - 1))]))
   /** Time of the first difference. Stored so that queries for earlier times still return false. */

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { formatTime } from '../../scene/display-names.ts'
-import { applyRandomEdits, getScenarioCaseName, pickScenarioCase } from './testing/edited-runs.ts'
-import { describeAppliedEdits, verifyEditedRun } from './testing/verify-edited-run.ts'
+import { formatTime } from '../../scene/format-names-and-times.ts'
+import { applyRandomEdits, getScenarioCaseName, pickScenarioCase } from './testing/randomly-edited-runs.ts'
+import { describeAppliedEdits, verifyEditedRunNarration } from './testing/verify-edited-run.ts'
 import { libraryCases } from './testing/library-cases.ts'
 
 /** Set `SEEDS` and `FIRST_SEED` in the environment to run more or different seeds. */
@@ -14,7 +14,7 @@ function checkSeed(seed: number, name?: string): readonly string[] {
   const scenarioCase = pickScenarioCase(libraryCases, seed, name)
   const edited = applyRandomEdits(scenarioCase, seed)
   const { plan } = edited.run
-  return verifyEditedRun(edited)
+  return verifyEditedRunNarration(edited)
     .filter(({ problems }) => problems.length > 0)
     .map(
       ({ at, text, problems }) => `Seed ${seed}, ${plan.scenario.id}: ${describeAppliedEdits(edited)}

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { getUserEdits } from '../../../core/engine/user-edits.ts'
+import { getUserScriptEdits } from '../../../core/engine/user-script-edits.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import { Run } from '../../../runtime/run.ts'
-import { getObservableState, type ObservableState } from './observable-state.ts'
+import { getUserVisibleRunState, type UserVisibleRunState } from './observable-state.ts'
 import { describeLastEditEffect } from './find-difference.ts'
 import { getLeaderClaim, compareLeaders } from './compare-leadership.ts'
-import { withoutSpoilers } from './describe-finding.ts'
-import { compareImpact } from './comparators.ts'
-import { getWritesClaim } from './writes.ts'
+import { stripFindingSpoilers } from './describe-finding.ts'
+import { compareImpactMetric } from './comparators.ts'
+import { getWritesByStatusClaim } from './compare-writes.ts'
 import { loadLibraryRun } from '../testing/sample-runs.ts'
 
 const describeAtEnd = (run: Run) => {
@@ -20,7 +20,7 @@ test('treats moving an intervention earlier as one edit and compares with the or
   const run = authored.edit(
     authored.plan.script.map((entry) => (entry.do === 'heal' ? { ...entry, atMs: 5150 } : entry)),
   )
-  expect(getUserEdits(run.plan).map(({ intervention, isRemoved }) => [intervention.do, isRemoved])).toEqual([
+  expect(getUserScriptEdits(run.plan).map(({ intervention, isRemoved }) => [intervention.do, isRemoved])).toEqual([
     ['heal', false],
   ])
   expect(describeAtEnd(run)).toEqual({
@@ -38,7 +38,7 @@ test('compares an edited partition with the one that it replaced', async () => {
   ]
   const intervention: Intervention = { atMs: 150, do: 'partition', sides }
   const run = authored.edit([intervention, ...rest])
-  expect(getUserEdits(run.plan)).toEqual([{ intervention, isRemoved: false, replaced }])
+  expect(getUserScriptEdits(run.plan)).toEqual([{ intervention, isRemoved: false, replaced }])
   expect(describeAtEnd(run)).toEqual({
     now: 'So Ana’s write gets no OK in time.',
     without: 'With that as in the story: it gets its OK, but it is lost.',
@@ -48,19 +48,19 @@ test('compares an edited partition with the one that it replaced', async () => {
 test('withoutSpoilers does not attribute claims that hold in both runs to the edit', () => {
   const drones = { is: 'impact', count: 6 } as const
   const unattributed = { effect: 'nothing', now: [drones], without: [] }
-  expect(withoutSpoilers({ effect: 'nothing', now: [drones], without: [drones] })).toEqual(unattributed)
-  expect(withoutSpoilers({ effect: 'more', now: [drones], without: [{ is: 'impact', count: 5 }] })).toEqual(
+  expect(stripFindingSpoilers({ effect: 'nothing', now: [drones], without: [drones] })).toEqual(unattributed)
+  expect(stripFindingSpoilers({ effect: 'more', now: [drones], without: [{ is: 'impact', count: 5 }] })).toEqual(
     unattributed,
   )
   const leads = { is: 'leaders', who: ['n2'] } as const
-  expect(withoutSpoilers({ effect: 'otherwise', now: [leads, drones], without: [drones] })?.now).toEqual([leads])
+  expect(stripFindingSpoilers({ effect: 'otherwise', now: [leads, drones], without: [drones] })?.now).toEqual([leads])
 })
 
 test('J8: ignores impact values that have the same wording', async () => {
   const run = await loadLibraryRun('J8')
-  const state = getObservableState(run, run.timeline.momentAt(0))
+  const state = getUserVisibleRunState(run, run.timeline.momentAt(0))
   const differ = (impact: number, other: number) =>
-    compareImpact({ ...state, impact }, { ...state, impact: other }) !== undefined
+    compareImpactMetric({ ...state, impact }, { ...state, impact: other }) !== undefined
   expect([differ(1, 2), differ(0, 1)]).toEqual([false, true])
 })
 
@@ -84,7 +84,7 @@ test('names crashed servers as the reason only if they store every unreachable w
   const unreachableAfter = (...interventions: readonly Intervention[]) => {
     const run = authored.edit([...authored.plan.script, ...interventions])
     run.timeline.advanceTo(600_000)
-    return getWritesClaim('outOfReach', getObservableState(run, run.timeline.momentAt(600_000)))
+    return getWritesByStatusClaim('outOfReach', getUserVisibleRunState(run, run.timeline.momentAt(600_000)))
   }
   const kill = { atMs: 600, do: 'crash', node: 'n2' } as const
   expect(unreachableAfter(kill, { ...kill, node: 'n1' }).on).toEqual(['n1', 'n2'])
@@ -102,8 +102,8 @@ test('ignores a leader difference caused by a small shift in election time', asy
   ])
   const [late, soon] = [run, authored].map((side) => {
     side.timeline.advanceTo(5_600_000)
-    return getObservableState(side, side.timeline.momentAt(5_600_000))
-  }) as [ObservableState, ObservableState]
+    return getUserVisibleRunState(side, side.timeline.momentAt(5_600_000))
+  }) as [UserVisibleRunState, UserVisibleRunState]
   expect([late, soon].map(getLeaderClaim)).toMatchObject([{ who: ['n1'] }, { who: ['n1', 'n2'] }])
   expect([compareLeaders(late, soon), compareLeaders(soon, late)]).toEqual([undefined, undefined])
 })

@@ -1,9 +1,9 @@
-import { isLaterCopy, type UserEdit } from '../../../core/engine/user-edits.ts'
+import { isSameInterventionLater, type UserScriptEdit } from '../../../core/engine/user-script-edits.ts'
 import { msToMicros } from '../../../core/engine/protocol.ts'
-import type { Moment } from '../../../core/engine/timeline.ts'
-import type { World } from '../../../core/engine/world.ts'
+import type { RunMoment } from '../../../core/engine/timeline.ts'
+import type { World } from '../../../core/engine/world-snapshot-types.ts'
 import type { Run } from '../../../runtime/run.ts'
-import { getObservableState, type ObservableState } from './observable-state.ts'
+import { getUserVisibleRunState, type UserVisibleRunState } from './observable-state.ts'
 import {
   compareResponses,
   compareLatencies,
@@ -11,45 +11,45 @@ import {
   findAddedRequestOutcome,
   compareSuccessCounts,
 } from './compare-responses.ts'
-import type { Claim, Finding } from './claims.ts'
-import { compareReplicaCounts, compareStoredData, compareNodeLabels } from './replica-contents.ts'
-import { findNextDeliveryClaim, findNoEffectReason, getNoOpClaim } from './no-effect.ts'
+import type { CounterfactualClaim, CounterfactualFinding } from './claim-types.ts'
+import { compareReplicaCounts, compareStoredData, compareNodeLabels } from './compare-replicas.ts'
+import { findNextDeliveryClaim, findNoEffectReason, getNoOpEditClaim } from './no-effect-reasons.ts'
 import {
   compareLeaders,
-  findLeaderlessInBoth,
+  findNoLeaderInEitherRun,
   compareConcurrentLeaders,
-  getTakeoverClaims,
+  getLeaderTakeoverClaims,
 } from './compare-leadership.ts'
-import { describeFinding, type FindingText } from './describe-finding.ts'
+import { describeCounterfactualFinding, type CounterfactualSentences } from './describe-finding.ts'
 import {
-  getClaimHarm,
+  getClaimHarmScore,
   getViolatedInvariants,
   compareInvariants,
   getGuaranteeClaim,
   compareGuarantees,
-  getImpactClaim,
-  compareImpact,
+  getImpactMetricClaim,
+  compareImpactMetric,
   findMatchingClaim,
   type RunComparator,
 } from './comparators.ts'
-import { getRunPairAt, type RunPair } from './run-pair.ts'
-import { compareLostWrites, getWritesClaim } from './writes.ts'
+import { getCounterfactualPairAt, type CounterfactualRunPair } from './run-pair.ts'
+import { compareLostWrites, getWritesByStatusClaim } from './compare-writes.ts'
 
 /** Returns the effect of the last user edit up to `moment`, if any. Simulates the counterfactual run. */
-export function findLastEditEffect(run: Run, moment: Moment): Finding | undefined {
-  const pair = getRunPairAt(run, moment.at)
+export function findLastEditEffect(run: Run, moment: RunMoment): CounterfactualFinding | undefined {
+  const pair = getCounterfactualPairAt(run, moment.at)
   return pair && findEditEffect(pair, moment)
 }
 
 /** Returns the most important difference that the pair's edit has made up to a moment. */
-export function findEditEffect(pair: RunPair, { at }: Moment): Finding {
+export function findEditEffect(pair: CounterfactualRunPair, { at }: RunMoment): CounterfactualFinding {
   const { edit, run, without } = pair
   const [state, other] = [run, without].map((side) => {
     // Include all steps at this instant, because their order is not visible to the user.
     side.timeline.advanceTo(at)
-    return getObservableState(side, side.timeline.momentAt(at), msToMicros(edit.intervention.atMs))
-  }) as [ObservableState, ObservableState]
-  const noOp = getNoOpClaim(state, edit)
+    return getUserVisibleRunState(side, side.timeline.momentAt(at), msToMicros(edit.intervention.atMs))
+  }) as [UserVisibleRunState, UserVisibleRunState]
+  const noOp = getNoOpEditClaim(state, edit)
   const finding = noOp
     ? noEffect(noOp)
     : (findDifference(state, other, edit) ?? explainNoDifference(state, other, pair))
@@ -58,19 +58,19 @@ export function findEditEffect(pair: RunPair, { at }: Moment): Finding {
     ...finding,
     ...(isOpen && { isOpen }),
     ...(edit.replaced && {
-      was: isLaterCopy(edit.replaced, edit.intervention) ? msToMicros(edit.replaced.atMs) : 'otherwise',
+      was: isSameInterventionLater(edit.replaced, edit.intervention) ? msToMicros(edit.replaced.atMs) : 'otherwise',
     }),
   }
 }
 
 /** Describes the effect of the last user edit up to `moment` as text. */
-export function describeLastEditEffect(run: Run, moment: Moment): FindingText | undefined {
+export function describeLastEditEffect(run: Run, moment: RunMoment): CounterfactualSentences | undefined {
   const finding = findLastEditEffect(run, moment)
-  return finding && describeFinding(finding, run.plan, moment.at >= run.plan.endsAt)
+  return finding && describeCounterfactualFinding(finding, run.plan, moment.at >= run.plan.endsAt)
 }
 
 /** Extends a comparator's finding: adds the cost of a benefit, or the takeover that preceded a harm. */
-export const withTradeOffs =
+export const withTradeOffClaims =
   (find: RunComparator): RunComparator =>
   (run, without) => {
     const finding = find(run, without)
@@ -78,24 +78,32 @@ export const withTradeOffs =
     const isMissing = claim?.is === 'writes' && ['waits', 'unacknowledged'].includes(claim.fate)
     if (!finding || !claim || isMissing || finding.effect === 'otherwise') return finding
     const { effect, now, without: other } = finding
-    if (effect === 'harm' || effect === 'more') return { ...finding, now: [...getTakeoverClaims(run, without), ...now] }
+    if (effect === 'harm' || effect === 'more')
+      return { ...finding, now: [...getLeaderTakeoverClaims(run, without), ...now] }
     const cost = getCostClaims(run, without, claim)
     return {
       effect,
       now: [...now, ...cost.now],
-      without: [...getTakeoverClaims(without, run), ...other, ...cost.without],
+      without: [...getLeaderTakeoverClaims(without, run), ...other, ...cost.without],
     }
   }
 
 /** Returns the cost of a benefit: lost or unreachable writes, a violated invariant, or fewer successes. */
-function getCostClaims(run: ObservableState, without: ObservableState, claim: Claim): Pick<Finding, 'now' | 'without'> {
-  const isHarmless = (getClaimHarm(claim, run.run.plan) ?? 0) === 0
+function getCostClaims(
+  run: UserVisibleRunState,
+  without: UserVisibleRunState,
+  claim: CounterfactualClaim,
+): Pick<CounterfactualFinding, 'now' | 'without'> {
+  const isHarmless = (getClaimHarmScore(claim, run.run.plan) ?? 0) === 0
   if (claim.is !== 'writes' && run.lost.length > (isHarmless ? 0 : without.lost.length)) {
-    const [state, other] = [run, without].map((side) => getWritesClaim('lost', side)) as [Claim, Claim]
+    const [state, other] = [run, without].map((side) => getWritesByStatusClaim('lost', side)) as [
+      CounterfactualClaim,
+      CounterfactualClaim,
+    ]
     return { now: [state], without: without.lost.length > 0 ? [other] : [] }
   }
   if (run.outOfReach.length > without.outOfReach.length)
-    return { now: [{ ...getWritesClaim('outOfReach', run), on: [] }], without: [] }
+    return { now: [{ ...getWritesByStatusClaim('outOfReach', run), on: [] }], without: [] }
   return { now: findNewViolation(run, without)?.now ?? getFewerSuccessClaims(run, without), without: [] }
 }
 
@@ -110,21 +118,22 @@ const findNewViolation: RunComparator = (run, without) => {
 
 /** Builds a comparator for harm that began after the edit and also occurs without it. */
 const harmInBoth =
-  (find: (side: ObservableState) => Claim | undefined): RunComparator =>
+  (find: (side: UserVisibleRunState) => CounterfactualClaim | undefined): RunComparator =>
   (run, without) => {
     const { editAt } = run
     const [harm, other] = [find(run), find(without)]
     if (!harm || !other || !findMatchingClaim(harm, [other])) return undefined
-    const isOld = editAt > 0 && find(getObservableState(run.run, run.run.timeline.momentAt(editAt - 1))) !== undefined
+    const isOld =
+      editAt > 0 && find(getUserVisibleRunState(run.run, run.run.timeline.momentAt(editAt - 1))) !== undefined
     return isOld ? undefined : { effect: 'nothing', now: [harm], without: [other] }
   }
 
-const getHarmClaim = (side: ObservableState): Claim | undefined =>
-  [getImpactClaim(side), getWritesClaim('lost', side)].find(
-    (claim) => claim && (getClaimHarm(claim, side.run.plan) ?? 0) > 0,
+const getHarmClaim = (side: UserVisibleRunState): CounterfactualClaim | undefined =>
+  [getImpactMetricClaim(side), getWritesByStatusClaim('lost', side)].find(
+    (claim) => claim && (getClaimHarmScore(claim, side.run.plan) ?? 0) > 0,
   )
 
-const getViolationClaim = (side: ObservableState): Claim | undefined =>
+const getViolationClaim = (side: UserVisibleRunState): CounterfactualClaim | undefined =>
   getViolatedInvariants(side)
     .slice(0, 1)
     .map((id) => getGuaranteeClaim(side, id))[0]
@@ -134,14 +143,18 @@ const minorComparators = [
   compareResponses,
   compareStoredData,
   harmInBoth(getViolationClaim),
-  withTradeOffs(compareInvariants),
+  withTradeOffClaims(compareInvariants),
   compareNodeLabels,
   compareLatencies,
 ]
 
 /** Returns the first difference between the runs, trying the comparators in order of importance to users. */
-function findDifference(run: ObservableState, without: ObservableState, edit: UserEdit): Finding | undefined {
-  const firstMatch = (...comparators: readonly RunComparator[]): Finding | undefined => {
+function findDifference(
+  run: UserVisibleRunState,
+  without: UserVisibleRunState,
+  edit: UserScriptEdit,
+): CounterfactualFinding | undefined {
+  const firstMatch = (...comparators: readonly RunComparator[]): CounterfactualFinding | undefined => {
     for (const find of comparators) {
       const finding = find(run, without)
       if (finding) return finding
@@ -150,27 +163,31 @@ function findDifference(run: ObservableState, without: ObservableState, edit: Us
   }
   const severe =
     firstMatch(
-      withTradeOffs(compareImpact),
-      withTradeOffs(compareLostWrites),
+      withTradeOffClaims(compareImpactMetric),
+      withTradeOffClaims(compareLostWrites),
       compareConcurrentLeaders,
       findNewViolation,
     ) ?? findAddedRequestOutcome(run, without, edit)
   if (severe) return severe
   // If a dropped message had no other effect, report when the next one arrived.
   const nextDelivery = findNextDeliveryClaim(run, edit)
-  if (nextDelivery && !firstMatch(compareLeaders, ...minorComparators, findLeaderlessInBoth))
+  if (nextDelivery && !firstMatch(compareLeaders, ...minorComparators, findNoLeaderInEitherRun))
     return noEffect(nextDelivery)
-  return firstMatch(harmInBoth(getHarmClaim), compareLeaders, ...minorComparators, findLeaderlessInBoth)
+  return firstMatch(harmInBoth(getHarmClaim), compareLeaders, ...minorComparators, findNoLeaderInEitherRun)
 }
 
-const noEffect = (...now: readonly Claim[]): Finding => ({ effect: 'nothing', now, without: [] })
+const noEffect = (...now: readonly CounterfactualClaim[]): CounterfactualFinding => ({
+  effect: 'nothing',
+  now,
+  without: [],
+})
 
 /** Explains, as far as possible, why the edit made no difference to outcomes, leadership or responses. */
 function explainNoDifference(
-  run: ObservableState,
-  without: ObservableState,
-  { edit, anyNodeDiverged, otherNodesDiverged }: RunPair,
-): Finding {
+  run: UserVisibleRunState,
+  without: UserVisibleRunState,
+  { edit, anyNodeDiverged, otherNodesDiverged }: CounterfactualRunPair,
+): CounterfactualFinding {
   const { at } = run.moment
   const isUnchanged = !anyNodeDiverged(at) && serializeNodeStatuses(run.world) === serializeNodeStatuses(without.world)
   const isUnnoticed = 'node' in edit.intervention && !otherNodesDiverged(at)

@@ -3,8 +3,8 @@ import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { describeIntervention } from '../../scene/intervention-labels.ts'
 import { describeLastEditEffect, findLastEditEffect } from './find-difference.ts'
-import { isFindingStillTrue, refreshFindingCounts } from './revalidate.ts'
-import { sampleEdits } from './testing/sample-edits.ts'
+import { isFindingStillTrue, refreshFindingCounts } from './revalidate-finding.ts'
+import { goldenTestUserEdits } from './testing/sample-edits.ts'
 import { narrationRegressionCases } from './testing/regression-cases.ts'
 import { loadLibraryRun, runWithAdded } from '../testing/sample-runs.ts'
 
@@ -25,7 +25,7 @@ function describeEffectAt(run: Run, at: number): readonly string[] {
 
 test('the final effect of each sample edit matches the golden file', { timeout: 300_000 }, async () => {
   const lines: string[] = []
-  for (const { scenario: id, before = [], edit } of sampleEdits) {
+  for (const { scenario: id, before = [], edit } of goldenTestUserEdits) {
     const run = await runWithEdits(id, [...before, edit])
     const { plan, timeline } = run
     // A finding must pass revalidation at the moment for which it was computed.

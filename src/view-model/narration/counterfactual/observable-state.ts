@@ -1,17 +1,17 @@
-import type { DurabilityByWrite } from '../../../core/checkers/write-status.ts'
+import type { DurabilityByWrite } from '../../../core/checkers/write-durability.ts'
 import type { Micros } from '../../../core/engine/protocol.ts'
 import { getLeadershipIntervals, getRoleChanges, type LeadershipInterval } from '../../../core/engine/role-history.ts'
-import type { ImpactMetric } from '../../../core/engine/impact-metric.ts'
-import type { Moment } from '../../../core/engine/timeline.ts'
-import type { OperationRecord, World } from '../../../core/engine/world.ts'
+import type { RunComparisonMetric } from '../../../core/engine/run-comparison-metric.ts'
+import type { RunMoment } from '../../../core/engine/timeline.ts'
+import type { OperationRecord, World } from '../../../core/engine/world-snapshot-types.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { metricAt } from '../../../runtime/verdicts.ts'
-import { getWriteStatus, type WriteStatus } from '../../../lib/write-status.ts'
+import { getWriteDurabilityStatus, type WriteDurabilityStatus } from '../../../lib/write-status.ts'
 
 /** The user-visible state of a run at one moment, used to compare it with a counterfactual run. */
-export interface ObservableState {
+export interface UserVisibleRunState {
   readonly run: Run
-  readonly moment: Moment
+  readonly moment: RunMoment
   /** Time of the user edit. Anything that was already true before it is not reported. */
   readonly editAt: Micros
   readonly world: World
@@ -24,12 +24,12 @@ export interface ObservableState {
   readonly leaderships: readonly LeadershipInterval[]
 }
 
-export const getObservableState = (run: Run, moment: Moment, editAt: Micros = 0): ObservableState => ({
+export const getUserVisibleRunState = (run: Run, moment: RunMoment, editAt: Micros = 0): UserVisibleRunState => ({
   run,
   moment,
   editAt,
   world: run.timeline.worldAt(moment),
-  impact: getImpactAt(run, moment),
+  impact: getImpactMetricAt(run, moment),
   writeStatuses: run.writeStatusesAt(moment),
   lost: getWritesWithStatus('lost', run, moment),
   outOfReach: getWritesWithStatus('outOfReach', run, moment),
@@ -37,7 +37,7 @@ export const getObservableState = (run: Run, moment: Moment, editAt: Micros = 0)
 })
 
 /** Returns the value of the scenario's impact metric (`stakes`), or null if it cannot be measured. */
-export function getImpactAt(run: Run, moment: Moment): number | null {
+export function getImpactMetricAt(run: Run, moment: RunMoment): number | null {
   const { stakes } = run.plan.scenario
   const value = stakes ? metricAt(run, moment, stakes.measure, stakes) : null
   if (value === null) return null
@@ -48,7 +48,7 @@ export function getImpactAt(run: Run, moment: Moment): number | null {
 }
 
 /** Returns how far `count` is outside the acceptable range of the impact metric. */
-export function getHarm(count: number, { atMost, atLeast }: ImpactMetric): number {
+export function getImpactBeyondLimit(count: number, { atMost, atLeast }: RunComparisonMetric): number {
   if (atLeast !== undefined) return Math.max(0, atLeast - count)
   return Math.max(0, count - (atMost ?? 0))
 }
@@ -63,11 +63,17 @@ const hasAddedServer = ({ plan }: Run, { nodes }: World): boolean =>
   nodes.some(({ state, client }) => !client && !plan.nodes.some(({ id }) => id === state.id))
 
 /** Returns the acknowledged writes that have the given status. All counts in the UI use this function. */
-export function getWritesWithStatus(status: WriteStatus, run: Run, moment: Moment): readonly OperationRecord[] {
+export function getWritesWithStatus(
+  status: WriteDurabilityStatus,
+  run: Run,
+  moment: RunMoment,
+): readonly OperationRecord[] {
   const writeStatuses = run.writeStatusesAt(moment)
-  return run.timeline.worldAt(moment).operations.filter(({ op }) => getWriteStatus(writeStatuses.get(op.id)) === status)
+  return run.timeline
+    .worldAt(moment)
+    .operations.filter(({ op }) => getWriteDurabilityStatus(writeStatuses.get(op.id)) === status)
 }
 
 /** Returns the leadership periods up to `moment`. Empty if the protocol never changes leaders. */
-export const getLeadershipsUpTo = ({ timeline, plan }: Run, moment: Moment): readonly LeadershipInterval[] =>
+export const getLeadershipsUpTo = ({ timeline, plan }: Run, moment: RunMoment): readonly LeadershipInterval[] =>
   plan.protocol.leaderTitle === null ? [] : getLeadershipIntervals(getRoleChanges(timeline, moment))

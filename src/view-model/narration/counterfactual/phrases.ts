@@ -1,10 +1,10 @@
-import { createOpKindLookup } from '../../../core/checkers/operations.ts'
+import { createOpKindLookup } from '../../../core/checkers/operation-predicates.ts'
 import type { OpSemantics, NodeId, Op, Value } from '../../../core/engine/protocol.ts'
-import type { Plan } from '../../../core/engine/plan.ts'
-import { formatList, getNodeNameInSentence } from '../../scene/display-names.ts'
+import type { Plan } from '../../../core/engine/run-plan.ts'
+import { formatList, getNodeNameInSentence } from '../../scene/format-names-and-times.ts'
 import { formatQuotedRequest, formatOpValue } from '../../scene/format-requests.ts'
 import { fillTemplate, translate } from '../../../lib/i18n.ts'
-import type { Claim, ClientWrite } from './claims.ts'
+import type { CounterfactualClaim, ClientWrite } from './claim-types.ts'
 import { strings } from './strings.ts'
 
 const NUMBER_WORDS = [
@@ -25,7 +25,7 @@ const NUMBER_WORDS = [
 
 export const spellCount = (count: number): string => NUMBER_WORDS[count] ?? String(Math.round(count))
 
-export function describeImpact(phrases: readonly string[] = [], count: number): string {
+export function describeImpactMetric(phrases: readonly string[] = [], count: number): string {
   const text = phrases[Math.min(count, phrases.length - 1)] ?? ''
   return fillTemplate(translate(text), { count: spellCount(count) })
 }
@@ -55,7 +55,7 @@ export function describeClientWrite({ client, op }: ClientWrite, plan: Plan): st
 
 /** Describes a number of writes, e.g. `ten of Ana’s writes` or `no acknowledged write`. */
 export function describeWriteCount(
-  { writes, whose }: Pick<Extract<Claim, { is: 'writes' }>, 'writes' | 'whose'>,
+  { writes, whose }: Pick<Extract<CounterfactualClaim, { is: 'writes' }>, 'writes' | 'whose'>,
   plan: Plan,
 ): string {
   const [count, number] = [writes.length, spellCount(writes.length)]
@@ -64,12 +64,12 @@ export function describeWriteCount(
 }
 
 /** Whether a read found nothing, because the key was never written or all its values were removed. */
-export const isEmptyResult = (value: Value | undefined): boolean =>
+export const isEmptyReadResult = (value: Value | undefined): boolean =>
   value === undefined || value === null || (Array.isArray(value) && value.length === 0)
 
 /** Whether a response only confirms success and has no value worth showing. */
-export const isBareAck = (value: Value | undefined, opKind: OpSemantics | undefined): boolean =>
-  value === undefined || opKind === 'txn' || (opKind !== undefined && isEmptyResult(value))
+export const isAckWithoutValue = (value: Value | undefined, opKind: OpSemantics | undefined): boolean =>
+  value === undefined || opKind === 'txn' || (opKind !== undefined && isEmptyReadResult(value))
 
 const isNumeric = (key: string): boolean => /^\d+$/.test(key)
 

@@ -1,38 +1,38 @@
-import { getUserEditsUpTo, getEditInterventions, type UserEdit } from '../../../core/engine/user-edits.ts'
+import { getUserEditsUpTo, getEditInterventions, type UserScriptEdit } from '../../../core/engine/user-script-edits.ts'
 import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { Run } from '../../../runtime/run.ts'
-import { createDivergenceCheck, type DivergenceCheck } from './divergence.ts'
+import { createDivergenceCheck, type HaveRunsDivergedBy } from './divergence.ts'
 
 /** A run and its counterfactual: the same run without one user edit. */
-export interface RunPair {
+export interface CounterfactualRunPair {
   readonly run: Run
   readonly without: Run
-  readonly edit: UserEdit
+  readonly edit: UserScriptEdit
   /** Checks whether any node's events differ between the two runs. */
-  readonly anyNodeDiverged: DivergenceCheck
+  readonly anyNodeDiverged: HaveRunsDivergedBy
   /** Like `anyNodeDiverged`, but ignores the nodes that the edit targets. */
-  readonly otherNodesDiverged: DivergenceCheck
+  readonly otherNodesDiverged: HaveRunsDivergedBy
 }
 
-const cache = new WeakMap<Run, Map<UserEdit, RunPair>>()
+const cache = new WeakMap<Run, Map<UserScriptEdit, CounterfactualRunPair>>()
 
 /** Pairs a run with its counterfactual for the last user edit up to `at`. `undefined` if there is no edit. */
-export function getRunPairAt(run: Run, at: Micros): RunPair | undefined {
+export function getCounterfactualPairAt(run: Run, at: Micros): CounterfactualRunPair | undefined {
   const edit = getUserEditsUpTo(run.plan, at).at(-1)
-  return edit && getRunPairForEdit(run, edit)
+  return edit && getCounterfactualPairForEdit(run, edit)
 }
 
 /** Pairs a run with its counterfactual for `edit`. Later edits stay in both runs. Cached. */
-export function getRunPairForEdit(run: Run, edit: UserEdit): RunPair {
-  const pairs = cache.get(run) ?? new Map<UserEdit, RunPair>()
+export function getCounterfactualPairForEdit(run: Run, edit: UserScriptEdit): CounterfactualRunPair {
+  const pairs = cache.get(run) ?? new Map<UserScriptEdit, CounterfactualRunPair>()
   cache.set(run, pairs)
   const pair = pairs.get(edit) ?? createRunPair(run, edit)
   pairs.set(edit, pair)
   return pair
 }
 
-function createRunPair(run: Run, edit: UserEdit): RunPair {
+function createRunPair(run: Run, edit: UserScriptEdit): CounterfactualRunPair {
   const { script } = run.plan
   const { intervention, isRemoved, replaced } = edit
   const interventions = getEditInterventions(edit)

@@ -1,4 +1,4 @@
-import { writeStatusTemplates } from '../../../lib/write-status.ts'
+import { writeDurabilityTemplates } from '../../../lib/write-status.ts'
 import { defineStrings } from '../../../lib/i18n.ts'
 
 /** Sentence templates that compare the current run with the same run without a user edit. */
@@ -23,7 +23,7 @@ export const strings = defineStrings('counterfactual', {
   they: { one: 'it', other: 'they' },
 
   // Acknowledged writes.
-  ...writeStatusTemplates,
+  ...writeDurabilityTemplates,
   replaced: '{what} is replaced by a later one',
   waits: '{what} has no OK yet',
   unacknowledged: '{what} gets no OK in time',

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
-import { applyVariant } from '../../../core/engine/parse-scenario.ts'
-import type { Scenario } from '../../../core/engine/scenario.ts'
+import { applyScenarioVariant } from '../../../core/engine/parse-scenario.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { protocol } from '../../../content/protocols/raft/protocol.ts'
-import { clusterScenario } from '../../../content/protocols/testing/scenario-builders.ts'
+import { clusterTestScenario } from '../../../content/protocols/testing/scenario-builders.ts'
 import type { Counterexample } from '../../../runtime/fault-search/search.ts'
 import { ruleUnderTest } from '../../../runtime/fault-search/setting-under-test.ts'
-import { runToEnd } from '../../../runtime/verdicts.ts'
-import { buildCounterexampleReport, describeSearchProgress } from './counterexample-report.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
+import { buildCounterexampleReport, describeFaultSearchProgress } from './counterexample-report.ts'
 
-const userScenario = clusterScenario(protocol)
+const userScenario = clusterTestScenario(protocol)
 
 const failing: Scenario = {
   ...userScenario,
@@ -50,14 +50,14 @@ test('lists differences from the user’s run and other disabled rules', () => {
 
 test('builds a scenario and a fixed variant that both meet their expectations', () => {
   const { scenario } = buildReport({}, { is: 'own' })
-  const results = [scenario, applyVariant(scenario, 'fixed')].flatMap(
-    (candidate) => runToEnd(candidate, protocol).expectationResults,
+  const results = [scenario, applyScenarioVariant(scenario, 'fixed')].flatMap(
+    (candidate) => runScenarioHeadless(candidate, protocol).expectationResults,
   )
   expect(results.map(({ met }) => met)).toEqual([true, true])
 })
 
 test('does not present a search without results as a proof', () => {
-  expect(describeSearchProgress({ runs: 2140 }, false)).toBe('2,140 runs, nothing yet')
-  expect(describeSearchProgress({ runs: 2140 }, true)).toContain('does not prove')
-  expect(describeSearchProgress({ runs: 2140, stage: 'shrinking' }, true)).toContain('Something was found')
+  expect(describeFaultSearchProgress({ runs: 2140 }, false)).toBe('2,140 runs, nothing yet')
+  expect(describeFaultSearchProgress({ runs: 2140 }, true)).toContain('does not prove')
+  expect(describeFaultSearchProgress({ runs: 2140, stage: 'shrinking' }, true)).toContain('Something was found')
 })

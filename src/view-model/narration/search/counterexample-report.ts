@@ -1,28 +1,28 @@
-import { countChanges } from '../../../core/checkers/learner-changes.ts'
-import { isJsonEqual } from '../../../core/engine/user-edits.ts'
+import { countLearnerChanges } from '../../../core/checkers/learner-changes.ts'
+import { isJsonEqual } from '../../../core/engine/user-script-edits.ts'
 import { msToMicros, microsToMs, type Protocol } from '../../../core/engine/protocol.ts'
-import { createPlan, type Plan } from '../../../core/engine/plan.ts'
-import type { Scenario, Variant } from '../../../core/engine/scenario.ts'
-import { withSetting, type Setting } from '../../../core/engine/setting.ts'
-import { formatList, formatTime } from '../../scene/display-names.ts'
-import { humanizeText } from '../../scene/narrate.ts'
+import { createRunPlan, type Plan } from '../../../core/engine/run-plan.ts'
+import type { Scenario, ScenarioVariant } from '../../../core/engine/scenario-schema.ts'
+import { scenarioWithSetting, type KnobOrRuleSetting } from '../../../core/engine/knob-or-rule-setting.ts'
+import { formatList, formatTime } from '../../scene/format-names-and-times.ts'
+import { humanizeIdsAndTimes } from '../../scene/narrate-events.ts'
 import { describeIntervention, getKnobName, formatKnobValueWithUnit } from '../../scene/intervention-labels.ts'
 import {
   countFaultsAndCommands,
-  getSearchScenario,
+  getFaultSearchScenario,
   REPRODUCTION_SEEDS,
   type Counterexample,
   type FaultSearchProgress,
-  type SearchRequest,
+  type FaultSearchRequest,
 } from '../../../runtime/fault-search/search.ts'
-import { getLosslessNetwork, hasRandomLoss } from '../../../runtime/fault-search/network-randomness.ts'
+import { getLosslessNetwork, hasRandomLoss } from '../../../runtime/fault-search/random-to-scripted-loss.ts'
 import { isRecurringOp } from '../../../runtime/fault-search/shrink.ts'
-import { runToEnd } from '../../../runtime/verdicts.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { pairKnobValues } from '../compare/setup-differences.ts'
 import { formatNumber } from '../format-metrics.ts'
 import { strings } from './strings.ts'
-import { type RunBudget } from '../../../core/engine/budget.ts'
+import { type RunBudget } from '../../../core/engine/run-budget.ts'
 
 /** A readable description of a counterexample found by the fault search. */
 export interface CounterexampleReport {
@@ -47,12 +47,12 @@ const MAX_PLAYBACK_SECONDS = 25
 
 export function buildCounterexampleReport(
   found: Counterexample,
-  request: SearchRequest,
+  request: FaultSearchRequest,
   protocol: Protocol,
   budget?: RunBudget,
 ): CounterexampleReport {
   const { check } = found
-  const { plan, verdicts } = runToEnd(found.scenario, protocol, found.scenario.seed, budget)
+  const { plan, verdicts } = runScenarioHeadless(found.scenario, protocol, found.scenario.seed, budget)
   const { title = check, why = '', at = plan.endsAt } = verdicts.find((verdict) => verdict.check === check) ?? {}
   const guarantee = translate(title)
   const { underTest } = request
@@ -60,10 +60,10 @@ export function buildCounterexampleReport(
   return {
     headline: getHeadline(plan.scenario, guarantee),
     steps: getSteps(plan),
-    why: translate(humanizeText(why, plan)),
+    why: translate(humanizeIdsAndTimes(why, plan)),
     remarks: [
       ...describeCause(plan, request),
-      ...describeSetupDifferences(found, plan, createPlan(getSearchScenario(request, protocol), protocol)),
+      ...describeSetupDifferences(found, plan, createRunPlan(getFaultSearchScenario(request, protocol), protocol)),
       ...(hasRandomLoss(plan.scenario) ? [strings.randomLoss()] : []),
       describeReproducibility(found),
       strings.shortest(),
@@ -82,7 +82,7 @@ export function buildCounterexampleReport(
 }
 
 /** Describes how many runs the search tried. It never claims that no counterexample exists. */
-export function describeSearchProgress(
+export function describeFaultSearchProgress(
   { runs, stage, undecided }: Pick<FaultSearchProgress, 'runs'> & Partial<FaultSearchProgress>,
   isOver: boolean,
 ): string {
@@ -94,7 +94,7 @@ export function describeSearchProgress(
 }
 
 function getHeadline(scenario: Scenario, guarantee: string): string {
-  const { faults } = countChanges(scenario, { ...scenario, script: [] })
+  const { faults } = countLearnerChanges(scenario, { ...scenario, script: [] })
   if (faults > 0) return strings.breaks({ count: faults, promise: guarantee })
   if (hasRandomLoss(scenario)) return strings.breaksOnItsNetwork({ promise: guarantee })
   return strings[countFaultsAndCommands(scenario) > 0 ? 'breaksByOperator' : 'breaksByItself']({ promise: guarantee })
@@ -119,18 +119,18 @@ const getRuleTitle = ({ rules }: Protocol, id: string): string =>
   translate(rules.find((rule) => rule.id === id)?.title ?? id)
 
 /** Returns a knob's display name and value, or `undefined` if the setting is a safety rule. */
-function describeKnobSetting({ knobs }: Protocol, { knob: name = '', value }: Setting) {
+function describeKnobSetting({ knobs }: Protocol, { knob: name = '', value }: KnobOrRuleSetting) {
   const knob = knobs[name]
   return knob && { knob: getKnobName(knob), value: formatKnobValueWithUnit(knob, value) }
 }
 
-function getTitle(protocol: Protocol, current: Setting | undefined): string {
+function getTitle(protocol: Protocol, current: KnobOrRuleSetting | undefined): string {
   if (!current) return strings.protocolBroken({ protocol: translate(protocol.title) })
   const set = describeKnobSetting(protocol, current)
   return set ? strings.withKnob(set) : strings.withoutRule({ rule: getRuleTitle(protocol, current.rule ?? '') })
 }
 
-function describeCause({ scenario, protocol }: Plan, { underTest }: SearchRequest): readonly string[] {
+function describeCause({ scenario, protocol }: Plan, { underTest }: FaultSearchRequest): readonly string[] {
   const off = (scenario.rulesOff ?? []).filter((id) => id !== underTest?.current.rule)
   const rules = formatList(off.map((id) => `“${getRuleTitle(protocol, id)}”`))
   const others = off.length > 0 ? [strings.alsoOff({ count: off.length, rules })] : []
@@ -179,11 +179,15 @@ function describeReproducibility({ failingSeeds: count }: Counterexample): strin
     : strings.someSeeds({ count, of: REPRODUCTION_SEEDS })
 }
 
-function buildFixVariant({ scenario, protocol, budget }: Plan, before: Setting, check: string): Variant {
-  const fixed = withSetting(scenario, before)
+function buildFixVariant(
+  { scenario, protocol, budget }: Plan,
+  before: KnobOrRuleSetting,
+  check: string,
+): ScenarioVariant {
+  const fixed = scenarioWithSetting(scenario, before)
   const set = describeKnobSetting(protocol, before)
   // With the rule on, the check may be vacuous, for example because no write is acknowledged.
-  const doesHold = runToEnd(fixed, protocol, fixed.seed, budget).verdicts.some(
+  const doesHold = runScenarioHeadless(fixed, protocol, fixed.seed, budget).verdicts.some(
     (verdict) => verdict.check === check && verdict.holds === true,
   )
   return {

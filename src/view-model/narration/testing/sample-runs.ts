@@ -1,25 +1,28 @@
 import { loadScenario } from '../../../content/scenario-registry.ts'
-import { loadProtocol } from '../../../content/protocol-registry.ts'
+import { loadProtocolById } from '../../../content/protocol-registry.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { applyVariant } from '../../../core/engine/parse-scenario.ts'
-import type { Moment } from '../../../core/engine/timeline.ts'
+import { applyScenarioVariant } from '../../../core/engine/parse-scenario.ts'
+import type { RunMoment } from '../../../core/engine/timeline.ts'
 import { Run } from '../../../runtime/run.ts'
 
 const scenario = await loadScenario('E3')
-const protocol = await loadProtocol(scenario.protocol)
+const protocol = await loadProtocolById(scenario.protocol)
 
 /** Simulates the default scenario without cues. Ana's x = 2 is acknowledged at 4.3 s and later lost. */
 export function runDefaultScenario(script?: readonly Intervention[]): Run {
-  const { beats: _, ...opening } = applyVariant(scenario, 'opening')
+  const { beats: _, ...opening } = applyScenarioVariant(scenario, 'opening')
   return finishRun(Run.create(script ? { ...opening, script: [...script] } : opening, protocol))
 }
 
-export const momentAtMs = (run: Run, ms: number): Moment => run.timeline.momentAt(ms * 1000)
+export const momentAtMs = (run: Run, ms: number): RunMoment => run.timeline.momentAt(ms * 1000)
 
 /** Creates the run of a library scenario, or of one of its variants, without simulating it. */
 export async function loadLibraryRun(id: string, variant?: string): Promise<Run> {
   const loaded = await loadScenario(id)
-  return Run.create(variant === undefined ? loaded : applyVariant(loaded, variant), await loadProtocol(loaded.protocol))
+  return Run.create(
+    variant === undefined ? loaded : applyScenarioVariant(loaded, variant),
+    await loadProtocolById(loaded.protocol),
+  )
 }
 
 /** Loads a library scenario and simulates it to its end. */

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest'
-import { toProgramFields } from '../../../core/engine/user-program.ts'
-import { challenges } from '../../../content/challenges/registry.ts'
-import type { Challenge, TestCaseId } from '../../../content/challenges/challenge.ts'
+import { toScenarioProgramFields } from '../../../core/engine/user-program.ts'
+import { codingChallenges } from '../../../content/challenges/registry.ts'
+import type { CodingChallenge, ChallengeTestCaseId } from '../../../content/challenges/challenge.ts'
 import { loadProtocolFor } from '../../../content/protocol-registry.ts'
 import { runTestCases } from '../../../runtime/challenge-grading/grade.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { buildFailureReport, buildMinimalFailureReport } from './failure-report.ts'
 
-const getChallenge = (id: string) => challenges.find((challenge) => challenge.id === id) as Challenge
+const getChallenge = (id: string) => codingChallenges.find((challenge) => challenge.id === id) as CodingChallenge
 
-async function getFailureSteps(id: string, text: string, testCase: TestCaseId): Promise<readonly string[]> {
-  const [challenge, protocol] = [getChallenge(id), await loadProtocolFor(toProgramFields(text))]
+async function getFailureSteps(id: string, text: string, testCase: ChallengeTestCaseId): Promise<readonly string[]> {
+  const [challenge, protocol] = [getChallenge(id), await loadProtocolFor(toScenarioProgramFields(text))]
   const failure = buildMinimalFailureReport(
     challenge,
     protocol,
@@ -48,7 +48,7 @@ test('reports no reordering if the failure occurs in any message order', async (
 })
 
 test('reports no reordering if FIFO delivery would only delay the failure', async () => {
-  const protocol = await loadProtocolFor(toProgramFields(counter('0')))
+  const protocol = await loadProtocolFor(toScenarioProgramFields(counter('0')))
   const graded = runTestCases(getChallenge('visitors'), protocol, 2, ['oldNews'])
   const later = () => graded.violation && { ...graded.violation, at: Infinity }
   expect(buildFailureReport(protocol, graded, later)?.steps.map(({ kind }) => kind)).not.toContain('reordered')

@@ -1,29 +1,29 @@
 import { quoteValue } from '../../../core/checkers/response-checkers.ts'
-import { startsFault } from '../../../core/checkers/learner-changes.ts'
+import { interventionStartsFault } from '../../../core/checkers/learner-changes.ts'
 import type { Verdict } from '../../../core/checkers/verdict.ts'
 import { msToMicros, type Micros, type Protocol } from '../../../core/engine/protocol.ts'
-import { ignoreScenarioError } from '../../../core/engine/errors.ts'
-import { NO_ERRORS_INVARIANT_ID } from '../../../core/engine/user-program.ts'
+import { ignoreScenarioError } from '../../../core/engine/scenario-errors.ts'
+import { NO_PROGRAM_ERRORS_ID } from '../../../core/engine/user-program.ts'
 import { getRoleChanges } from '../../../core/engine/role-history.ts'
-import type { Scenario } from '../../../core/engine/scenario.ts'
-import type { OperationRecord } from '../../../core/engine/world.ts'
-import type { Plan } from '../../../core/engine/plan.ts'
-import type { Challenge } from '../../../content/challenges/challenge.ts'
-import { getNodeName, formatTime } from '../../scene/display-names.ts'
-import { humanizeText } from '../../scene/narrate.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import type { OperationRecord } from '../../../core/engine/world-snapshot-types.ts'
+import type { Plan } from '../../../core/engine/run-plan.ts'
+import type { CodingChallenge } from '../../../content/challenges/challenge.ts'
+import { getNodeName, formatTime } from '../../scene/format-names-and-times.ts'
+import { humanizeIdsAndTimes } from '../../scene/narrate-events.ts'
 import { describeIntervention } from '../../scene/intervention-labels.ts'
 import { formatRequest } from '../../scene/format-requests.ts'
 import { simulateToTime } from '../../../runtime/player/session.ts'
 import { Run } from '../../../runtime/run.ts'
-import { hasRandomLoss } from '../../../runtime/fault-search/network-randomness.ts'
+import { hasRandomLoss } from '../../../runtime/fault-search/random-to-scripted-loss.ts'
 import { gradeScenario, type GradedRun } from '../../../runtime/challenge-grading/grade.ts'
 import { shrinkFailure } from '../../../runtime/challenge-grading/shrink.ts'
 import { translate } from '../../../lib/i18n.ts'
-import { findCausalReorderings, type RerunWithNetwork } from './reordered-messages.ts'
+import { findCulpritMessageReorderings, type RerunWithNetworkOverrides } from './reordered-messages.ts'
 import { strings } from './strings.ts'
 
 /** A readable report of how a student's program failed. */
-export interface FailureReport {
+export interface ProgramFailureReport {
   /** One-sentence summary, e.g. `Your program lost Ben’s write of 4.` */
   readonly headline: string
   /** Number of faults and requests in the counterexample, as text. Empty if the program ran no steps. */
@@ -31,12 +31,12 @@ export interface FailureReport {
   /** The checker's explanation of the violation. */
   readonly why: string
   /** The events that lead to the violation, sorted by time. */
-  readonly steps: readonly FailureStep[]
+  readonly steps: readonly FailureReportStep[]
   /** The scenario that reproduces the failure. */
   readonly scenario: Scenario
 }
 
-export interface FailureStep {
+export interface FailureReportStep {
   /** Simulated time of the step. */
   readonly at: Micros
   readonly time: string
@@ -44,17 +44,17 @@ export interface FailureStep {
   /** The step's type. `request` includes responses, and `broken` is the violation itself. */
   readonly kind: 'request' | 'fault' | 'recovery' | 'leader' | 'reordered' | 'broken'
 }
-type UntimedStep = Omit<FailureStep, 'time'>
+type UntimedStep = Omit<FailureReportStep, 'time'>
 
 /** Shrinks a failing run and reports it; `undefined` if the run passed. Can take several seconds. */
 export function buildMinimalFailureReport(
-  challenge: Challenge,
+  challenge: CodingChallenge,
   protocol: Protocol,
   graded: GradedRun,
-): FailureReport | undefined {
+): ProgramFailureReport | undefined {
   const minimal = shrinkFailure(challenge, protocol, graded)
   const { scenario } = minimal
-  const rerun: RerunWithNetwork = (overrides) => {
+  const rerun: RerunWithNetworkOverrides = (overrides) => {
     const other = { ...scenario, network: { ...scenario.network, ...overrides } }
     // If the rerun cannot finish, treat it as having the same violation.
     return (ignoreScenarioError(() => gradeScenario(challenge, protocol, other)) ?? minimal).violation
@@ -66,13 +66,13 @@ export function buildMinimalFailureReport(
 export function buildFailureReport(
   protocol: Protocol,
   { violation, scenario, steps: stepCount }: GradedRun,
-  rerun?: RerunWithNetwork,
-): FailureReport | undefined {
+  rerun?: RerunWithNetworkOverrides,
+): ProgramFailureReport | undefined {
   if (!violation) return undefined
   const { plan, timeline } = Run.create(scenario, protocol)
   const end = simulateToTime(timeline, plan.endsAt)
   const { operations } = timeline.worldAt(end)
-  const why = translate(humanizeText(violation.why, plan))
+  const why = translate(humanizeIdsAndTimes(violation.why, plan))
   const leaders = getRoleChanges(timeline, end)
     .filter(({ kind, up }) => kind === 'leader' && up === 'up')
     .filter(({ node, epoch }, i, all) => all.findIndex((role) => role.node === node && role.epoch === epoch) === i)
@@ -84,7 +84,7 @@ export function buildFailureReport(
         what: epoch === undefined ? strings.leads({ server }) : strings.leadsTerm({ server, term: epoch }),
       }
     })
-  const reordered = (rerun ? findCausalReorderings(violation, timeline, rerun) : []).map(
+  const reordered = (rerun ? findCulpritMessageReorderings(violation, timeline, rerun) : []).map(
     ({ at, birth: { from, to, type } }): UntimedStep => {
       const what = strings.reordered({ server: getNodeName(plan, to), sender: getNodeName(plan, from), type })
       return { at, kind: 'reordered', what }
@@ -112,7 +112,7 @@ const getScriptSteps = (plan: Plan): readonly UntimedStep[] =>
     .map((intervention) => ({
       at: msToMicros(intervention.atMs),
       what: describeIntervention(intervention, plan),
-      kind: startsFault(intervention) || intervention.do === 'remove' ? 'fault' : 'recovery',
+      kind: interventionStartsFault(intervention) || intervention.do === 'remove' ? 'fault' : 'recovery',
     }))
 
 function getRequestSteps(
@@ -135,7 +135,7 @@ function getRequestSteps(
 
 function describeSize(scenario: Scenario, requests: number): string {
   const count = scenario.script.filter(
-    (intervention) => startsFault(intervention) || intervention.do === 'remove',
+    (intervention) => interventionStartsFault(intervention) || intervention.do === 'remove',
   ).length
   const faults = count === 0 ? strings.noFault() : strings.faults({ count })
   return strings.size({
@@ -152,7 +152,7 @@ function getHeadline({ check, title, evidence }: Verdict, operations: readonly O
     value: quoteValue(first?.op.value),
   }
   const headlines: Readonly<Record<string, (values: typeof params) => string>> = {
-    [NO_ERRORS_INVARIANT_ID]: strings.programError,
+    [NO_PROGRAM_ERRORS_ID]: strings.programError,
     'serves-requests': strings.missingHandler,
     'answers-say-what-was-asked': strings.wrongEcho,
     'answers-differ': strings.duplicateId,

@@ -1,13 +1,13 @@
 import type { Verdict } from '../../../core/checkers/verdict.ts'
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { NetworkSpec } from '../../../core/engine/scenario.ts'
+import type { NetworkSpec } from '../../../core/engine/scenario-schema.ts'
 import type { Timeline } from '../../../core/engine/timeline.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
 
 type Delivery = Extract<TraceEvent, { kind: 'deliver' }>
 
 /** Reruns a scenario with network overrides and returns the violation, if there is one. */
-export type RerunWithNetwork = (overrides: NetworkSpec) => Verdict | undefined
+export type RerunWithNetworkOverrides = (overrides: NetworkSpec) => Verdict | undefined
 
 /** Limits on the number of reordered messages reported and the number of links tested by a rerun. */
 const [MAX_REPORTED, MAX_LINKS_TRIED] = [2, 8]
@@ -17,10 +17,10 @@ const [MAX_REPORTED, MAX_LINKS_TRIED] = [2, 8]
  * all links. Includes the last one on each link where FIFO alone removes or moves the violation. The timeline must be
  * simulated up to the violation.
  */
-export function findCausalReorderings(
+export function findCulpritMessageReorderings(
   violation: Verdict,
   timeline: Timeline,
-  rerun: RerunWithNetwork,
+  rerun: RerunWithNetworkOverrides,
 ): readonly Delivery[] {
   const late = getLastReorderingPerLink(timeline, violation.at ?? Infinity)
   if (late.length === 0 || rerun({ fifo: true })) return []

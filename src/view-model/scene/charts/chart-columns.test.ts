@@ -4,27 +4,33 @@ import {
   getSuccessfulCallsBetween,
   getAvailabilityUpTo,
   getChartColumns,
-  getCurrentColumn,
+  getChartColumnAtPlayhead,
   getLatencySpreads,
 } from './chart-columns.ts'
 import { getTimeBins } from './time-bins.ts'
-import { callEvent, deliverEvent, lossEvent, returnEvent, binEvents } from './testing/trace-events.ts'
+import {
+  stubCallEvent,
+  stubDeliverEvent,
+  stubMessageLossEvent,
+  stubReturnEvent,
+  binStubEventsByTime,
+} from './testing/trace-event-stubs.ts'
 import { loadLibraryRun } from '../../narration/testing/sample-runs.ts'
 
-const bins = binEvents(450, [
-  callEvent(0, 'a'),
-  deliverEvent(5),
-  returnEvent(20, 'a'),
-  callEvent(20, 'b'),
-  deliverEvent(30),
-  lossEvent(40, 'lost'),
-  returnEvent(60, 'b'),
-  callEvent(90, 'c'),
-  lossEvent(120, 'blocked'),
-  returnEvent(340, 'c', 'unknown'),
-  callEvent(340, 'd'),
-  returnEvent(390, 'd'),
-  callEvent(400, 'e'),
+const bins = binStubEventsByTime(450, [
+  stubCallEvent(0, 'a'),
+  stubDeliverEvent(5),
+  stubReturnEvent(20, 'a'),
+  stubCallEvent(20, 'b'),
+  stubDeliverEvent(30),
+  stubMessageLossEvent(40, 'lost'),
+  stubReturnEvent(60, 'b'),
+  stubCallEvent(90, 'c'),
+  stubMessageLossEvent(120, 'blocked'),
+  stubReturnEvent(340, 'c', 'unknown'),
+  stubCallEvent(340, 'd'),
+  stubReturnEvent(390, 'd'),
+  stubCallEvent(400, 'e'),
 ])
 
 test('computes rates per second of virtual time, also for a shorter last bin', () => {
@@ -65,10 +71,10 @@ test('returns columns only for the requested range and the simulated time', () =
 })
 
 test('uses the latest fully simulated bin as the current column', () => {
-  expect(getCurrentColumn(bins, 120_000, 450_000)?.from).toBe(100_000)
-  expect(getCurrentColumn(bins, 120_000, 120_000)?.from).toBe(0)
-  expect(getCurrentColumn(bins, 50_000, 50_000)).toBeUndefined()
-  expect(getCurrentColumn(bins, 450_000, 450_000)?.from).toBe(400_000)
+  expect(getChartColumnAtPlayhead(bins, 120_000, 450_000)?.from).toBe(100_000)
+  expect(getChartColumnAtPlayhead(bins, 120_000, 120_000)?.from).toBe(0)
+  expect(getChartColumnAtPlayhead(bins, 50_000, 50_000)).toBeUndefined()
+  expect(getChartColumnAtPlayhead(bins, 450_000, 450_000)?.from).toBe(400_000)
 })
 
 test('computes the median and maximum latency of successful calls per bin', () => {

@@ -1,5 +1,11 @@
 import type { Micros } from '../../../core/engine/protocol.ts'
-import { countCallsUpTo, countUndelivered, getCallLatency, type CompletedCall, type TimeBins } from './time-bins.ts'
+import {
+  countCallsUpTo,
+  countUndelivered,
+  getCallLatency,
+  type CompletedCall,
+  type TimeBinnedRunStats,
+} from './time-bins.ts'
 
 /** Fractions by outcome of the calls that ended in a time bin or spanned it. `ok` is the availability. */
 interface OutcomeFractions {
@@ -10,7 +16,7 @@ interface OutcomeFractions {
 }
 
 /** The chart data for one time bin. */
-export interface ChartColumn {
+export interface TimeBinChartColumn {
   readonly from: Micros
   readonly to: Micros
   /** Completed calls per second of virtual time, by outcome. */
@@ -26,17 +32,17 @@ export interface ChartColumn {
 
 /** Returns a column for each bin that overlaps the range `from` to `to`, up to `simulatedUntil`. */
 export function getChartColumns(
-  bins: TimeBins,
+  bins: TimeBinnedRunStats,
   from: Micros,
   to: Micros,
   simulatedUntil: Micros,
-): readonly ChartColumn[] {
+): readonly TimeBinChartColumn[] {
   const first = bins.binOf(Math.max(0, from))
   const last = bins.binOf(Math.min(to, simulatedUntil))
   return Array.from({ length: Math.max(0, last - first + 1) }, (_, i) => buildColumn(bins, first + i, simulatedUntil))
 }
 
-function buildColumn(bins: TimeBins, bin: number, simulatedUntil: Micros): ChartColumn {
+function buildColumn(bins: TimeBinnedRunStats, bin: number, simulatedUntil: Micros): TimeBinChartColumn {
   const counts = bins.countsOf(bin)
   const [from, to] = [bins.startOf(bin), bins.endOf(bin)]
   const perSecond = (count: number) => (count * 1_000_000) / (to - from)
@@ -53,7 +59,7 @@ function buildColumn(bins: TimeBins, bin: number, simulatedUntil: Micros): Chart
 }
 
 /** Returns `null` if no call ended in the bin or was open throughout it. */
-function getOutcomeFractions(bins: TimeBins, bin: number, simulatedUntil: Micros): OutcomeFractions | null {
+function getOutcomeFractions(bins: TimeBinnedRunStats, bin: number, simulatedUntil: Micros): OutcomeFractions | null {
   const { ok, failed, unknown } = bins.countsOf(bin)
   const waiting = bins.openThrough(bin, simulatedUntil)
   const total = ok + failed + unknown + waiting
@@ -66,32 +72,43 @@ function getOutcomeFractions(bins: TimeBins, bin: number, simulatedUntil: Micros
  * Returns the fraction of completed calls that succeeded, or `null` if there are none. At the end of the run, open
  * calls count as failures, as in the availability checker.
  */
-export function getAvailabilityUpTo(bins: TimeBins, at: Micros): number | null {
+export function getAvailabilityUpTo(bins: TimeBinnedRunStats, at: Micros): number | null {
   const total = countCallsUpTo(bins.completed, at) + (at >= bins.endsAt ? bins.open.size : 0)
   return total === 0 ? null : countCallsUpTo(bins.succeeded, at) / total
 }
 
 /** Returns the column that contains `now`, or the previous one if that bin is not fully simulated yet. */
-export function getCurrentColumn(bins: TimeBins, now: Micros, simulatedUntil: Micros): ChartColumn | undefined {
+export function getChartColumnAtPlayhead(
+  bins: TimeBinnedRunStats,
+  now: Micros,
+  simulatedUntil: Micros,
+): TimeBinChartColumn | undefined {
   const bin = bins.binOf(now)
   const completeBin = bins.endOf(bin) <= simulatedUntil ? bin : bin - 1
   return completeBin < 0 ? undefined : buildColumn(bins, completeBin, simulatedUntil)
 }
 
 /** The median (the lower of two middle values) and maximum latency of the successful calls in one bin. */
-export interface LatencySpread {
+export interface LatencyMedianAndMax {
   readonly from: Micros
   readonly to: Micros
   readonly median: Micros
   readonly max: Micros
 }
 
-export const getSuccessfulCallsBetween = (bins: TimeBins, from: Micros, to: Micros): readonly CompletedCall[] =>
+export const getSuccessfulCallsBetween = (
+  bins: TimeBinnedRunStats,
+  from: Micros,
+  to: Micros,
+): readonly CompletedCall[] =>
   bins.succeeded.slice(countCallsUpTo(bins.succeeded, from - 1), countCallsUpTo(bins.succeeded, to))
 
 /** Returns the latency spread of each non-empty bin. `calls` must be sorted by end time. */
-export function getLatencySpreads(bins: TimeBins, calls: readonly CompletedCall[]): readonly LatencySpread[] {
-  const spreads: LatencySpread[] = []
+export function getLatencySpreads(
+  bins: TimeBinnedRunStats,
+  calls: readonly CompletedCall[],
+): readonly LatencyMedianAndMax[] {
+  const spreads: LatencyMedianAndMax[] = []
   let first = 0
   for (let i = 1; i <= calls.length; i++) {
     const [call, next] = [calls[first], calls[i]]

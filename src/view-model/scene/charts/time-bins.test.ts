@@ -1,20 +1,26 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { countCompletedCalls, countUndelivered, getTimeBins, type TimeBins } from './time-bins.ts'
-import { callEvent, deliverEvent, lossEvent, returnEvent, binEvents } from './testing/trace-events.ts'
+import { countCompletedCalls, countUndelivered, getTimeBins, type TimeBinnedRunStats } from './time-bins.ts'
+import {
+  stubCallEvent,
+  stubDeliverEvent,
+  stubMessageLossEvent,
+  stubReturnEvent,
+  binStubEventsByTime,
+} from './testing/trace-event-stubs.ts'
 import { runLibraryScenario } from '../../narration/testing/sample-runs.ts'
 
-const binIndexes = (bins: TimeBins) => Array.from({ length: bins.lastBin + 1 }, (_, bin) => bin)
+const binIndexes = (bins: TimeBinnedRunStats) => Array.from({ length: bins.lastBin + 1 }, (_, bin) => bin)
 
 test('counts a call once by outcome, in the bin where it ends, ignoring late responses', () => {
-  const bins = binEvents(300, [
-    callEvent(10, 'a'),
-    returnEvent(40, 'a'),
-    callEvent(50, 'b'),
-    returnEvent(100, 'b', 'unknown'),
-    callEvent(110, 'c'),
-    returnEvent(120, 'b', 'ok', true),
-    returnEvent(199, 'c', 'failed'),
+  const bins = binStubEventsByTime(300, [
+    stubCallEvent(10, 'a'),
+    stubReturnEvent(40, 'a'),
+    stubCallEvent(50, 'b'),
+    stubReturnEvent(100, 'b', 'unknown'),
+    stubCallEvent(110, 'c'),
+    stubReturnEvent(120, 'b', 'ok', true),
+    stubReturnEvent(199, 'c', 'failed'),
   ])
   expect(binIndexes(bins).map((bin) => bins.countsOf(bin))).toMatchObject([
     { ok: 1, failed: 0, unknown: 0 },
@@ -24,17 +30,21 @@ test('counts a call once by outcome, in the bin where it ends, ignoring late res
 })
 
 test('ignores a call that the client did not wait for', () => {
-  const bins = binEvents(100, [callEvent(10, 'a'), returnEvent(10, 'a', 'unknown'), returnEvent(30, 'a', 'ok', true)])
+  const bins = binStubEventsByTime(100, [
+    stubCallEvent(10, 'a'),
+    stubReturnEvent(10, 'a', 'unknown'),
+    stubReturnEvent(30, 'a', 'ok', true),
+  ])
   expect(countCompletedCalls(bins.total) + bins.completed.length + bins.open.size).toBe(0)
 })
 
 test('counts messages by delivery result, with the final instant in the last bin', () => {
-  const bins = binEvents(200, [
-    deliverEvent(0),
-    deliverEvent(99),
-    lossEvent(100, 'blocked'),
-    lossEvent(150, 'refused'),
-    deliverEvent(200),
+  const bins = binStubEventsByTime(200, [
+    stubDeliverEvent(0),
+    stubDeliverEvent(99),
+    stubMessageLossEvent(100, 'blocked'),
+    stubMessageLossEvent(150, 'refused'),
+    stubDeliverEvent(200),
   ])
   expect(binIndexes(bins).map((bin) => bins.countsOf(bin))).toMatchObject([
     { delivered: 2, blocked: 0, refused: 0 },
@@ -43,7 +53,7 @@ test('counts messages by delivery result, with the final instant in the last bin
 })
 
 test('counts a call as open in each bin that it fully spans', () => {
-  const bins = binEvents(700, [callEvent(100, 'a'), returnEvent(400, 'a'), callEvent(450, 'b')])
+  const bins = binStubEventsByTime(700, [stubCallEvent(100, 'a'), stubReturnEvent(400, 'a'), stubCallEvent(450, 'b')])
   const open = (knownMs: number) => binIndexes(bins).map((bin) => bins.openThrough(bin, knownMs * 1000))
   expect(open(599)).toEqual([0, 1, 1, 1, 0, 0, 0])
   expect(open(600)).toEqual([0, 1, 1, 1, 0, 1, 0])
@@ -51,7 +61,7 @@ test('counts a call as open in each bin that it fully spans', () => {
 })
 
 test('counts a call that is still open at the end of the run in the last bin', () => {
-  const bins = binEvents(200, [callEvent(150, 'a')])
+  const bins = binStubEventsByTime(200, [stubCallEvent(150, 'a')])
   expect(bins.openThrough(1, 199_000)).toBe(0)
   expect(bins.openThrough(1, 200_000)).toBe(1)
 })

@@ -1,9 +1,9 @@
 import { partitionPoint } from '../../../lib/lists.ts'
-import type { Micros, NodeId, Op, Outcome } from '../../../core/engine/protocol.ts'
+import type { Micros, NodeId, Op, OpOutcome } from '../../../core/engine/protocol.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
-import type { Moment, Timeline } from '../../../core/engine/timeline.ts'
-import { lossReasons, type LossReason, type TraceEvent } from '../../../core/engine/trace.ts'
-import { wasAwaited } from '../../../core/engine/world.ts'
+import type { RunMoment, Timeline } from '../../../core/engine/timeline.ts'
+import { messageLossReasons, type MessageLossReason, type TraceEvent } from '../../../core/engine/trace.ts'
+import { wasResponseAwaited } from '../../../core/engine/world-snapshot-types.ts'
 
 export interface ClientCall {
   readonly op: Op
@@ -14,13 +14,13 @@ export interface ClientCall {
 /** A call that the client waited for and that has ended, with any outcome. */
 export interface CompletedCall extends ClientCall {
   readonly at: Micros
-  readonly outcome: Outcome
+  readonly outcome: OpOutcome
 }
 
 /** Number of calls by outcome, and number of messages by delivery result. */
-export type BinCounts = Readonly<Record<Outcome | 'delivered' | LossReason, number>>
+export type TimeBinOutcomeCounts = Readonly<Record<OpOutcome | 'delivered' | MessageLossReason, number>>
 
-interface Bin extends Record<keyof BinCounts, number> {
+interface Bin extends Record<keyof TimeBinOutcomeCounts, number> {
   /** Number of completed calls that were open for the whole bin. */
   openThrough: number
 }
@@ -37,15 +37,15 @@ const EMPTY_BIN: Bin = {
   openThrough: 0,
 }
 
-export const countCompletedCalls = ({ ok, failed, unknown }: BinCounts): number => ok + failed + unknown
-export const countUndelivered = (counts: BinCounts): number =>
-  lossReasons.reduce((sum, reason) => sum + counts[reason], 0)
+export const countCompletedCalls = ({ ok, failed, unknown }: TimeBinOutcomeCounts): number => ok + failed + unknown
+export const countUndelivered = (counts: TimeBinOutcomeCounts): number =>
+  messageLossReasons.reduce((sum, reason) => sum + counts[reason], 0)
 
 /**
  * Counts of call outcomes and message deliveries, in bins of virtual time. Built incrementally during playback: each
  * trace event is counted once. The last bin includes the run's final instant.
  */
-export class TimeBins {
+export class TimeBinnedRunStats {
   readonly width: Micros
   readonly endsAt: Micros
   /** All completed calls, ordered by end time. */
@@ -72,7 +72,7 @@ export class TimeBins {
     return Math.min(this.lastBin, Math.floor(at / this.width))
   }
 
-  countsOf(bin: number): BinCounts {
+  countsOf(bin: number): TimeBinOutcomeCounts {
     return this.bins[bin] ?? EMPTY_BIN
   }
 
@@ -117,12 +117,12 @@ export class TimeBins {
     }
   }
 
-  private end(id: string, at: Micros, outcome: Outcome): void {
+  private end(id: string, at: Micros, outcome: OpOutcome): void {
     const call = this.open.get(id)
     // A late response arrives after its call has already ended.
     if (!call) return
     this.open.delete(id)
-    if (!wasAwaited({ outcome, calledAt: call.calledAt, returnedAt: at })) return
+    if (!wasResponseAwaited({ outcome, calledAt: call.calledAt, returnedAt: at })) return
     const completed = { ...call, at, outcome }
     this.completed.push(completed)
     this.count(at, outcome)
@@ -136,7 +136,7 @@ export class TimeBins {
     this.max.latency = Math.max(this.max.latency, getCallLatency(completed))
   }
 
-  private count(at: Micros, key: keyof BinCounts): void {
+  private count(at: Micros, key: keyof TimeBinOutcomeCounts): void {
     const bin = this.binAt(this.binOf(at))
     bin[key]++
     this.total[key]++
@@ -159,14 +159,14 @@ export const countCallsUpTo = (calls: readonly CompletedCall[], until: Micros): 
   partitionPoint(calls, ({ at }) => at <= until)
 
 /** Cache of bins per timeline and bin width. Widths are round numbers, so there are few. */
-const binsByWidth = memoizeWeak((_timeline: Timeline) => new Map<Micros, TimeBins>())
+const binsByWidth = memoizeWeak((_timeline: Timeline) => new Map<Micros, TimeBinnedRunStats>())
 
 /** Returns the time bins of a run up to `moment`. Recounts from the start if `moment` has moved backward. */
-export function getTimeBins(timeline: Timeline, moment: Moment, width: Micros): TimeBins {
+export function getTimeBins(timeline: Timeline, moment: RunMoment, width: Micros): TimeBinnedRunStats {
   const cache = binsByWidth(timeline)
   const count = timeline.traceCount(moment)
   const cached = cache.get(width)
-  const bins = cached && cached.eventCount <= count ? cached : new TimeBins(timeline.plan.endsAt, width)
+  const bins = cached && cached.eventCount <= count ? cached : new TimeBinnedRunStats(timeline.plan.endsAt, width)
   cache.set(width, bins)
   for (let id = bins.eventCount; id < count; id++) {
     const event = timeline.trace[id]

@@ -1,5 +1,5 @@
 import { clamp, distance, minPairDistance, type Point, type Rect } from './geometry.ts'
-import type { StageSizes } from './stage-sizes.ts'
+import type { StageElementSizes } from './stage-sizes.ts'
 
 export interface NodeArrangement {
   readonly servers: readonly Point[]
@@ -7,15 +7,15 @@ export interface NodeArrangement {
 }
 
 /** The edges of an area along which clients are placed. With a partition, the edge away from the crack. */
-export type ClientEdge = 'left' | 'right' | 'both'
+export type ClientPlacementEdge = 'left' | 'right' | 'both'
 
 /** Places servers in `area` with the clients beside or below them, whichever leaves more space between nodes. */
 export function arrangeNodes(
   area: Rect,
   servers: number,
   clients: number,
-  edge: ClientEdge,
-  sizes: StageSizes,
+  edge: ClientPlacementEdge,
+  sizes: StageElementSizes,
 ): NodeArrangement {
   const beside = clientsBeside(area, servers, clients, edge, sizes)
   if (clients === 0) return beside
@@ -30,8 +30,8 @@ function clientsBeside(
   area: Rect,
   servers: number,
   clients: number,
-  edge: ClientEdge,
-  sizes: StageSizes,
+  edge: ClientPlacementEdge,
+  sizes: StageElementSizes,
 ): NodeArrangement {
   const strip = sizes.client * 2 + 56 * sizes.unit
   const onLeft = edge === 'both' ? Math.ceil(clients / 2) : edge === 'left' ? clients : 0
@@ -64,7 +64,7 @@ function interleave(left: readonly Point[], right: readonly Point[]): readonly P
     .filter((point) => point !== undefined)
 }
 
-function clientsBelow(area: Rect, servers: number, clients: number, sizes: StageSizes): NodeArrangement {
+function clientsBelow(area: Rect, servers: number, clients: number, sizes: StageElementSizes): NodeArrangement {
   const row = sizes.client * 2 + sizes.small + 20 * sizes.unit
   const step = (area.right - area.left) / clients
   return {
@@ -77,7 +77,7 @@ function clientsBelow(area: Rect, servers: number, clients: number, sizes: Stage
 }
 
 /** Returns the bounds for server centers, leaving space for crowns above and cells beside and below. */
-function getServerBounds(area: Rect, { radius, small, cellHeight, unit }: StageSizes): Rect {
+function getServerBounds(area: Rect, { radius, small, cellHeight, unit }: StageElementSizes): Rect {
   const width = area.right - area.left
   const beside = radius + clamp((width - 11 * radius) * 0.25, 38 * unit, 90 * unit)
   const bounds = {

@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest'
-import type { CollectionModel } from '../node-storage.ts'
-import { getStageSizes } from './stage-sizes.ts'
+import type { NodeCollectionViewModel } from '../node-storage.ts'
+import { getStageElementSizes } from './stage-sizes.ts'
 import { stackCollections } from './collection-stack.ts'
-import { testStages } from './testing/overlaps.ts'
+import { testStageViewports } from './testing/overlaps.ts'
 
-const sizes = getStageSizes(40, testStages.laptop)
+const sizes = getStageElementSizes(40, testStageViewports.laptop)
 const line = sizes.cellHeight + 3
-const collection = (as: CollectionModel['as'], count = 1): CollectionModel => ({
+const collection = (as: NodeCollectionViewModel['as'], count = 1): NodeCollectionViewModel => ({
   key: as,
   as,
   name: as,
   isTable: false,
   groups: Array.from({ length: count }, (_, i) => ({ text: `${i}`, state: 'plain', ops: [] })),
 })
-const linesIn = (depth: number, ...collections: readonly CollectionModel[]) =>
+const linesIn = (depth: number, ...collections: readonly NodeCollectionViewModel[]) =>
   stackCollections(collections, { x: 0, y: 0, towards: 'below', width: 100, depth }, sizes).entries.map(
     ({ lines }) => lines,
   )

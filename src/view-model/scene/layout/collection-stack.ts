@@ -1,16 +1,16 @@
-import type { ItemGroup, CollectionModel } from '../node-storage.ts'
-import type { CellSlot } from './node-slots.ts'
-import type { StageSizes } from './stage-sizes.ts'
+import type { StoredItemGroup, NodeCollectionViewModel } from '../node-storage.ts'
+import type { StorageCellRowSlot } from './node-slots.ts'
+import type { StageElementSizes } from './stage-sizes.ts'
 
 /** The vertical layout of the collections under a node. */
-export interface CollectionStack {
+export interface StackedCollectionsLayout {
   readonly entries: readonly StackEntry[]
   /** Total height. The node's caption goes below it. */
   readonly height: number
 }
 
 interface StackEntry {
-  readonly collection: CollectionModel
+  readonly collection: NodeCollectionViewModel
   /** Distance from the top of the slot to the center of the first line. */
   readonly centerY: number
   /** Greater than 1 only for a queue. */
@@ -22,19 +22,20 @@ const MAX_QUEUE_LINES = 7
 const GAP = 3
 
 /** Estimates a cell's width from its text. The renderer measures the exact width. */
-const estimateWidth = ({ text }: ItemGroup, { cell }: StageSizes): number => (text.length * 0.65 + 2.5) * cell
+const estimateWidth = ({ text }: StoredItemGroup, { cell }: StageElementSizes): number =>
+  (text.length * 0.65 + 2.5) * cell
 
 /** Stacks as many collections as fit into the slot, in order. A queue runs downward from its head. */
 export function stackCollections(
-  collections: readonly CollectionModel[],
-  { depth, width }: CellSlot,
-  sizes: StageSizes,
-): CollectionStack {
+  collections: readonly NodeCollectionViewModel[],
+  { depth, width }: StorageCellRowSlot,
+  sizes: StageElementSizes,
+): StackedCollectionsLayout {
   const stacked: StackEntry[] = []
   const line = sizes.cellHeight + GAP
   let height = 0
   /** Makes a table vertical if it is too wide, provided that it and the collections after it still fit. */
-  const withOrientation = (collection: CollectionModel, after: number): CollectionModel => {
+  const withOrientation = (collection: NodeCollectionViewModel, after: number): NodeCollectionViewModel => {
     const { groups, isTable } = collection
     const isWide = groups.reduce((sum, group) => sum + estimateWidth(group, sizes), 0) > width
     const isHigh = (groups.length + after) * line > depth - height

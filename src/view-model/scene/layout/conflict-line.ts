@@ -1,6 +1,12 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import { lerpPoint, distance, rectAround, type Point, type Rect } from './geometry.ts'
-import { discOccupancy, isRectFree, overlapsOccupancy, getRectCenter, type Occupancy } from './occupancy.ts'
+import {
+  circularOccupiedArea,
+  isRectFree,
+  overlapsOccupiedArea,
+  getRectCenter,
+  type OccupiedStageArea,
+} from './occupied-areas.ts'
 import type { StageLayout } from './stage-layout.ts'
 
 /** The path of the red line between two facts that contradict each other. */
@@ -24,7 +30,7 @@ const COST = { node: 4, bow: 14, noIcon: 8 }
 /** Routes the conflict line from a client's receipt to the lost write if both are visible, else from node to node. */
 export function routeConflictLine(
   ends: readonly [NodeId, NodeId],
-  occupied: readonly Occupancy[],
+  occupied: readonly OccupiedStageArea[],
   { box, sizes, positions }: Pick<StageLayout, 'box' | 'sizes' | 'positions'>,
 ): ConflictLinePath | undefined {
   const isLostWrite = occupied.some(({ kind, nodeId }) => kind === 'receipt' && nodeId === ends[0])
@@ -35,7 +41,7 @@ export function routeConflictLine(
     return (
       fact ??
       own.find(({ kind }) => kind === 'disc' || kind === 'client') ??
-      (position && discOccupancy(position, sizes.radius))
+      (position && circularOccupiedArea(position, sizes.radius))
     )
   })
   if (!from || !to) return undefined
@@ -50,7 +56,7 @@ export function routeConflictLine(
     const at = (fraction: number) =>
       lerpPoint(lerpPoint(curve[0], control, fraction), lerpPoint(control, curve[2], fraction), fraction)
     for (const point of SAMPLES.map((fraction) => rectAround(at(fraction), 3, 3))) {
-      const under = others.find((area) => overlapsOccupancy(point, area))
+      const under = others.find((area) => overlapsOccupiedArea(point, area))
       if (under?.kind === 'disc' || under?.kind === 'client' || !isRectFree(point, [], box)) cost += COST.node
       else if (under) cost++
     }
@@ -64,7 +70,7 @@ export function routeConflictLine(
 export const getConflictIconRect = (position: Point): Rect => rectAround(position, ICON_RADIUS, ICON_RADIUS)
 
 /** Returns the point where the line from the center of `area` to `towards` leaves the area. */
-function getEdgePoint(area: Occupancy, towards: Point): Point {
+function getEdgePoint(area: OccupiedStageArea, towards: Point): Point {
   const center = getRectCenter(area)
   const [halfWidth, halfHeight] = [(area.right - area.left) / 2, (area.bottom - area.top) / 2]
   const fraction =

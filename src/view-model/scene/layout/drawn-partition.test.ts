@@ -1,15 +1,15 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { PartitionPath } from '../../../core/engine/interventions.ts'
+import type { DrawnPartitionLine } from '../../../core/engine/interventions.ts'
 import { stubCluster } from '../testing/world-builders.ts'
 import { simplifyStroke, splitNodesByLine } from './drawn-partition.ts'
-import { findCrackCrossing } from './crack-path.ts'
+import { findCrackCrossing } from './partition-crack-path.ts'
 import type { Point } from './geometry.ts'
 import { layOutSmallCluster, applyPartitionToLayout, toPlacedNodes } from './stage-layout.ts'
-import { testStages } from './testing/overlaps.ts'
+import { testStageViewports } from './testing/overlaps.ts'
 
 const nodes = stubCluster(3, 2)
-const { laptop, projector, phone } = testStages
+const { laptop, projector, phone } = testStageViewports
 const layout = layOutSmallCluster(nodes, [], laptop)
 
 /** A jittery stroke from top to bottom or from left to right. */
@@ -60,12 +60,12 @@ test('scales the crack to a larger stage and bends it around nodes', () => {
 test('falls back to a straight crack if the drawn line does not separate the sides', () => {
   const sides = [['n1'], ['n2', 'n3', 'c1', 'c2']]
   const { positions } = layOutSmallCluster(nodes, sides, phone)
-  const beyond: PartitionPath = [
+  const beyond: DrawnPartitionLine = [
     [0, 100],
     [1, 100],
   ]
   expect(splitNodesByLine(beyond, positions, phone)[1]).toEqual([])
-  const split = (along?: PartitionPath) =>
+  const split = (along?: DrawnPartitionLine) =>
     applyPartitionToLayout(layOutSmallCluster(nodes, sides, phone), nodes, sides, along).cracks
   expect(split(beyond)).toEqual(split())
 })

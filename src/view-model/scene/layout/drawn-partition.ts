@@ -1,10 +1,10 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { PartitionPath } from '../../../core/engine/interventions.ts'
-import { getCrackAmplitude, getCrackToothOffset } from './crack-path.ts'
-import { RIM_WIDTH } from './node-extents.ts'
+import type { DrawnPartitionLine } from '../../../core/engine/interventions.ts'
+import { getCrackAmplitude, getCrackZigzagOffset } from './partition-crack-path.ts'
+import { NODE_RIM_WIDTH } from './node-extents.ts'
 import type { Point } from './geometry.ts'
 import type { PlacedNode } from './node-slots.ts'
-import type { StageBox, StageSizes } from './stage-sizes.ts'
+import type { StageViewport, StageElementSizes } from './stage-sizes.ts'
 import { STAGE_OVERSCAN, type PartitionLayout } from './partition-layout.ts'
 
 /**
@@ -20,11 +20,11 @@ interface StrokeFunction {
 const SAMPLE_COUNT = 7
 
 /** Resamples a stroke in stage pixels to a few points in percent of the stage size. */
-export function simplifyStroke(stroke: readonly Point[], box: StageBox): PartitionPath {
+export function simplifyStroke(stroke: readonly Point[], box: StageViewport): DrawnPartitionLine {
   const { isVertical, across } = fitStroke(stroke, box)
   const length = isVertical ? box.height : box.width
   const breadth = isVertical ? box.width : box.height
-  return Array.from({ length: SAMPLE_COUNT }, (_, i): PartitionPath[number] => {
+  return Array.from({ length: SAMPLE_COUNT }, (_, i): DrawnPartitionLine[number] => {
     const pos = (length * i) / (SAMPLE_COUNT - 1)
     const percents = [toPercent(across(pos) / breadth), toPercent(pos / length)] as const
     return isVertical ? [percents[0], percents[1]] : [percents[1], percents[0]]
@@ -33,10 +33,10 @@ export function simplifyStroke(stroke: readonly Point[], box: StageBox): Partiti
 
 const toPercent = (fraction: number): number => Math.round(Math.min(1, Math.max(0, fraction)) * 100)
 
-const toPixels = (along: PartitionPath, { width, height }: StageBox): readonly Point[] =>
+const toPixels = (along: DrawnPartitionLine, { width, height }: StageViewport): readonly Point[] =>
   along.map(([x, y]) => ({ x: (x / 100) * width, y: (y / 100) * height }))
 
-function fitStroke(points: readonly Point[], { width, height }: StageBox): StrokeFunction {
+function fitStroke(points: readonly Point[], { width, height }: StageViewport): StrokeFunction {
   const [first = { x: 0, y: 0 }, last = first] = [points[0], points.at(-1)]
   const isVertical = Math.abs(last.y - first.y) * width >= Math.abs(last.x - first.x) * height
   const rotated = points.map(({ x, y }) => (isVertical ? { pos: y, offset: x } : { pos: x, offset: y }))
@@ -55,9 +55,9 @@ function fitStroke(points: readonly Point[], { width, height }: StageBox): Strok
 
 /** Splits nodes into those left of or above a drawn line, and those on its other side. */
 export function splitNodesByLine(
-  along: PartitionPath,
+  along: DrawnPartitionLine,
   positions: Iterable<readonly [NodeId, Point]>,
-  box: StageBox,
+  box: StageViewport,
 ): readonly [readonly NodeId[], readonly NodeId[]] {
   const { isVertical, across } = fitStroke(toPixels(along, box), box)
   const sides: [NodeId[], NodeId[]] = [[], []]
@@ -70,11 +70,11 @@ export function splitNodesByLine(
  * because the nodes are placed differently on this stage.
  */
 export function layOutDrawnPartition(
-  along: PartitionPath,
+  along: DrawnPartitionLine,
   nodes: readonly PlacedNode[],
   sides: readonly (readonly NodeId[])[],
-  box: StageBox,
-  sizes: StageSizes,
+  box: StageViewport,
+  sizes: StageElementSizes,
 ): PartitionLayout | undefined {
   const [before, after] = splitNodesByLine(
     along,
@@ -91,14 +91,14 @@ export function layOutDrawnPartition(
   const avoidNodes = (pos: number): number =>
     nodes.reduce((offset, { id, client, x, y }) => {
       const [at, from] = isVertical ? [x, y] : [y, x]
-      const clearance = (client ? sizes.client : sizes.radius) + amplitude + RIM_WIDTH * unit
+      const clearance = (client ? sizes.client : sizes.radius) + amplitude + NODE_RIM_WIDTH * unit
       const half = Math.sqrt(Math.max(0, clearance ** 2 - (pos - from) ** 2))
       return half === 0 ? offset : before.includes(id) ? Math.max(offset, at + half) : Math.min(offset, at - half)
     }, across(pos))
   const [from, to] = isVertical ? [0, box.height] : [-STAGE_OVERSCAN, box.width + STAGE_OVERSCAN]
   const crack: Point[] = []
   for (let i = Math.floor(from / toothWidth) - 1; i * toothWidth <= to + toothWidth; i++) {
-    const [pos, offset] = [i * toothWidth, avoidNodes(i * toothWidth) + getCrackToothOffset(i) * amplitude]
+    const [pos, offset] = [i * toothWidth, avoidNodes(i * toothWidth) + getCrackZigzagOffset(i) * amplitude]
     crack.push(isVertical ? { x: offset, y: pos } : { x: pos, y: offset })
   }
   const [first, last] = [crack[0], crack.at(-1)]

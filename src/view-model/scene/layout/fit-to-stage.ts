@@ -1,16 +1,16 @@
 import { getNodeCenterBounds } from './place-nodes.ts'
-import type { LayoutNode } from './stage-columns.ts'
-import { isPortrait, getMaxNodeRadius, getStageSizes, type StageBox } from './stage-sizes.ts'
+import type { NodeLayoutInput } from './partition-side-columns.ts'
+import { isPortrait, getMaxNodeRadius, getStageElementSizes, type StageViewport } from './stage-sizes.ts'
 
 /** Maximum factor by which the scenario's distances between nodes are stretched. */
 const MAX_STRETCH = 1.5
 
 /** Centers and scales the scenario's node positions to fill the stage, unless `isExact` is set. */
 export function fitNodesToStage(
-  authored: readonly LayoutNode[],
-  box: StageBox,
+  authored: readonly NodeLayoutInput[],
+  box: StageViewport,
   isExact = false,
-): readonly LayoutNode[] {
+): readonly NodeLayoutInput[] {
   const usesPortrait = isPortrait(box) && authored.every(({ portraitAt }) => portraitAt)
   const nodes = authored.map((node) => (usesPortrait && node.portraitAt ? { ...node, at: node.portraitAt } : node))
   const positions = nodes.flatMap(({ at }) => (at ? [at] : []))
@@ -19,7 +19,7 @@ export function fitNodesToStage(
   const { left, right, top, bottom } = getNodeCenterBounds(
     false,
     box,
-    getStageSizes(getMaxNodeRadius(box, servers), box),
+    getStageElementSizes(getMaxNodeRadius(box, servers), box),
   )
   const scaleX = createScale(
     positions.map(([x]) => x),
@@ -45,7 +45,7 @@ const MAX_NODES_FOR_LARGE_FONT = 3
 const MIN_SIZE_FOR_LARGE_FONT = { width: 680, height: 400 }
 
 /** Enlarges the font scale if a large stage has only a few nodes. */
-export function scaleFontForNodeCount(box: StageBox, nodeCount: number): StageBox {
+export function scaleFontForNodeCount(box: StageViewport, nodeCount: number): StageViewport {
   const { width, height, scale, minScale = scale } = box
   const hasSpace =
     nodeCount <= MAX_NODES_FOR_LARGE_FONT &&

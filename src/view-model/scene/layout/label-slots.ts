@@ -1,7 +1,7 @@
 import type { Point } from './geometry.ts'
 
 /** Space reserved for a label. The point is its `anchor` at the vertical center of the first line. */
-export interface TextSlot extends Point {
+export interface TextLabelSlot extends Point {
   readonly anchor: 'start' | 'middle' | 'end'
   /** Maximum number of lines; 0 if there is no space. */
   readonly lines: number
@@ -12,7 +12,12 @@ export interface TextSlot extends Point {
 /** Line height as a multiple of the font size. */
 export const LINE_HEIGHT = 1.3
 
-export const singleLineSlot = (x: number, y: number, anchor: TextSlot['anchor'], width: number): TextSlot => ({
+export const singleLineSlot = (
+  x: number,
+  y: number,
+  anchor: TextLabelSlot['anchor'],
+  width: number,
+): TextLabelSlot => ({
   x,
   y,
   anchor,
@@ -20,4 +25,4 @@ export const singleLineSlot = (x: number, y: number, anchor: TextSlot['anchor'],
   width,
 })
 
-export const emptyTextSlot = ({ x, y }: Point): TextSlot => ({ ...singleLineSlot(x, y, 'middle', 0), lines: 0 })
+export const emptyTextSlot = ({ x, y }: Point): TextLabelSlot => ({ ...singleLineSlot(x, y, 'middle', 0), lines: 0 })

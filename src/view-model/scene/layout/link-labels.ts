@@ -1,10 +1,10 @@
 import type { LinkModel } from '../link-model.ts'
-import { findCrackCrossing } from './crack-path.ts'
+import { findCrackCrossing } from './partition-crack-path.ts'
 import { lerpPoint, distance, type Point } from './geometry.ts'
-import { isRectFree, type Occupancy } from './occupancy.ts'
+import { isRectFree, type OccupiedStageArea } from './occupied-areas.ts'
 import type { StageLayout } from './stage-layout.ts'
 import { getTextSlotRect } from './node-slots.ts'
-import { singleLineSlot, type TextSlot } from './label-slots.ts'
+import { singleLineSlot, type TextLabelSlot } from './label-slots.ts'
 
 type Link = Pick<LinkModel, 'state' | 'faultLabel'>
 
@@ -14,7 +14,12 @@ const CHAR_WIDTH_EM = 0.55
  * Returns where a link's fault icon goes, as a fraction along a → b: at the crack for a partition, near the blocked
  * sender for a one-way cut, and otherwise in the middle.
  */
-export function getLinkIconFraction({ state }: Link, a: Point, b: Point, { cracks, sizes }: StageLayout): number {
+export function getFaultIconPositionOnLink(
+  { state }: Link,
+  a: Point,
+  b: Point,
+  { cracks, sizes }: StageLayout,
+): number {
   if (state === 'severed') return findCrackCrossing(a, b, cracks) ?? 0.5
   const near = Math.min(0.4, (sizes.radius + 34 * sizes.unit) / Math.max(distance(a, b), 1))
   return state === 'cutA' ? near : state === 'cutB' ? 1 - near : 0.5
@@ -26,17 +31,17 @@ export function findLinkLabelSlot(
   a: Point,
   b: Point,
   layout: StageLayout,
-  occupied: readonly Occupancy[],
-): TextSlot | undefined {
+  occupied: readonly OccupiedStageArea[],
+): TextLabelSlot | undefined {
   if (link.faultLabel === '') return undefined
   const { box, sizes } = layout
   const { small, unit } = sizes
-  const iconAt = getLinkIconFraction(link, a, b, layout)
+  const iconAt = getFaultIconPositionOnLink(link, a, b, layout)
   // Leave space for the markers of blocked messages.
   const preferred = link.state === 'whole' ? iconAt : iconAt > 0.5 ? iconAt - 0.18 : iconAt + 0.18
   const width = link.faultLabel.length * CHAR_WIDTH_EM * small
   const isSteep = Math.abs(b.y - a.y) > Math.abs(b.x - a.x) * 0.6
-  const at = (along: number, side: 1 | -1, offset: number): TextSlot => {
+  const at = (along: number, side: 1 | -1, offset: number): TextLabelSlot => {
     const { x, y } = lerpPoint(a, b, along)
     return isSteep
       ? singleLineSlot(x + side * 18 * unit, y, side > 0 ? 'start' : 'end', width)

@@ -1,20 +1,20 @@
 import { stripTermSuffix } from '../packet-labels.ts'
 import { getStageBounds } from './node-extents.ts'
 import { clamp, type Point } from './geometry.ts'
-import { isRectFree, type Occupancy, type MeasureText } from './occupancy.ts'
+import { isRectFree, type OccupiedStageArea, type MeasureText } from './occupied-areas.ts'
 import type { StageLayout } from './stage-layout.ts'
 import { getTextSlotRect } from './node-slots.ts'
-import { LINE_HEIGHT, type TextSlot } from './label-slots.ts'
+import { LINE_HEIGHT, type TextLabelSlot } from './label-slots.ts'
 
 /** One line of a node's caption. `kind` identifies what the line describes. */
-export interface CaptionLine {
+export interface NodeCaptionLine {
   readonly kind: string
   readonly text: string
 }
 
 export interface NodeCaption {
-  readonly lines: readonly CaptionLine[]
-  readonly slot: TextSlot
+  readonly lines: readonly NodeCaptionLine[]
+  readonly slot: TextLabelSlot
 }
 
 /** A node's center, and how far the node and its attachments extend from it. */
@@ -31,15 +31,15 @@ const PADDING = 3
  * lines if not all fit, and returns `undefined` if none does.
  */
 export function placeNodeCaption(
-  wanted: readonly CaptionLine[],
+  wanted: readonly NodeCaptionLine[],
   node: NodeExtent,
-  occupied: readonly Occupancy[],
+  occupied: readonly OccupiedStageArea[],
   { box, sizes }: Pick<StageLayout, 'box' | 'sizes'>,
   measure: MeasureText,
 ): NodeCaption | undefined {
   const { small } = sizes
   const bounds = getStageBounds(box)
-  const getSlot = (lines: readonly CaptionLine[], side: (typeof SIDES)[number]): TextSlot => {
+  const getSlot = (lines: readonly NodeCaptionLine[], side: (typeof SIDES)[number]): TextLabelSlot => {
     const width = Math.max(...lines.map(({ text }) => measure(text, small))) + PADDING
     const [half, height] = [(small * LINE_HEIGHT) / 2, (lines.length - 1) * small * LINE_HEIGHT]
     const block = { lines: lines.length, width }
@@ -70,7 +70,7 @@ const SIDES = ['below', 'right', 'left', 'above'] as const
 const MIN_WRAP_LENGTH = 10
 
 /** Splits a line at the space nearest to its middle. */
-function wrapInTwo({ kind, text }: CaptionLine): readonly CaptionLine[] {
+function wrapInTwo({ kind, text }: NodeCaptionLine): readonly NodeCaptionLine[] {
   const spaces = [...text.matchAll(/ /g)].map(({ index }) => index)
   const [at] = spaces.toSorted((a, b) => Math.abs(a - text.length / 2) - Math.abs(b - text.length / 2))
   if (at === undefined || text.length < MIN_WRAP_LENGTH) return [{ kind, text }]

@@ -1,9 +1,9 @@
 import { rectAround, type Point, type Rect } from './geometry.ts'
-import { getClientNameFontSize, type StageBox, type StageSizes } from './stage-sizes.ts'
+import { getClientNameFontSize, type StageViewport, type StageElementSizes } from './stage-sizes.ts'
 
 export const STAGE_MARGIN = 3
 
-export const getStageBounds = ({ width, height }: StageBox): Rect => ({
+export const getStageBounds = ({ width, height }: StageViewport): Rect => ({
   left: STAGE_MARGIN,
   top: STAGE_MARGIN,
   right: width - STAGE_MARGIN,
@@ -13,10 +13,10 @@ export const getStageBounds = ({ width, height }: StageBox): Rect => ({
 /** Space above a disc for the leader's crown, in multiples of `sizes.unit`. */
 export const CROWN_HEIGHT = 37
 /** Space around a disc for the timer arc and the selection ring, in multiples of `sizes.unit`. */
-export const RIM_WIDTH = 9
+export const NODE_RIM_WIDTH = 9
 
 /** Returns the largest rectangle that a client's name can occupy below its square. */
-export function getClientNameRect({ x, y }: Point, sizes: StageSizes): Rect {
+export function getClientNameRect({ x, y }: Point, sizes: StageElementSizes): Rect {
   const { client, unit } = sizes
   const px = getClientNameFontSize(sizes)
   const half = Math.max(client + 14 * unit, 1.6 * px)
@@ -29,9 +29,12 @@ export function getClientNameRect({ x, y }: Point, sizes: StageSizes): Rect {
 }
 
 /** Returns the bounding box of a server including its crown, or of a client including its name. */
-export function getNodeRect({ x, y, client: isClient }: Point & { readonly client: boolean }, sizes: StageSizes): Rect {
+export function getNodeRect(
+  { x, y, client: isClient }: Point & { readonly client: boolean },
+  sizes: StageElementSizes,
+): Rect {
   const { radius, client, unit } = sizes
-  const half = (isClient ? client : radius) + RIM_WIDTH * unit
+  const half = (isClient ? client : radius) + NODE_RIM_WIDTH * unit
   const { left, top, right, bottom } = rectAround({ x, y }, half, half)
   return isClient
     ? { left, top, right, bottom: bottom + getClientNameFontSize(sizes) * 1.3 }

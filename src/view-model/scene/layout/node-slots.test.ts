@@ -1,16 +1,16 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
-import { loadProtocol } from '../../../content/protocol-registry.ts'
-import { createPlan } from '../../../core/engine/plan.ts'
+import { loadProtocolById } from '../../../content/protocol-registry.ts'
+import { createRunPlan } from '../../../core/engine/run-plan.ts'
 import { stubCluster } from '../testing/world-builders.ts'
 import { fitNodesToStage } from './fit-to-stage.ts'
 import { layOutSmallCluster } from './stage-layout.ts'
 import { allocateNodeSlots } from './node-slots.ts'
-import { getStageSizes } from './stage-sizes.ts'
-import { findLayoutOverlaps, testStages } from './testing/overlaps.ts'
+import { getStageElementSizes } from './stage-sizes.ts'
+import { findLayoutOverlaps, testStageViewports } from './testing/overlaps.ts'
 
-for (const [name, stage] of Object.entries(testStages)) {
+for (const [name, stage] of Object.entries(testStageViewports)) {
   test(`allocates slots without overlaps for up to nine servers on stage ${name}`, () => {
     const nodes = fc
       .tuple(fc.integer({ min: 1, max: 9 }), fc.integer({ min: 0, max: 3 }))
@@ -28,7 +28,7 @@ for (const [name, stage] of Object.entries(testStages)) {
 
 test.each([3, 5])('gives each of %i servers a cell slot and a text slot on every stage', (servers) => {
   const all = stubCluster(servers, 2)
-  const missing = Object.entries(testStages).flatMap(([name, stage]) => {
+  const missing = Object.entries(testStageViewports).flatMap(([name, stage]) => {
     const { slots } = layOutSmallCluster(all, [], stage)
     return all
       .filter(({ id, client }) => !client && !(slots.get(id)!.text.lines > 0 && slots.get(id)!.cells.width > 0))
@@ -38,17 +38,17 @@ test.each([3, 5])('gives each of %i servers a cell slot and a text slot on every
 })
 
 test('gives slots to a server directly below another', () => {
-  const box = { ...testStages.phone, height: 176 }
+  const box = { ...testStageViewports.phone, height: 176 }
   const nodes = ['n1', 'n2'].map((id, i) => ({ id, client: false, x: 195, y: 48 + i * 46 }))
-  const nodeSlots = allocateNodeSlots(nodes, box, getStageSizes(12, box)).get('n2')
+  const nodeSlots = allocateNodeSlots(nodes, box, getStageElementSizes(12, box)).get('n2')
   expect([nodeSlots!.cells.width > 0, nodeSlots!.text.lines > 0]).toEqual([true, true])
 })
 
 test('E3: reserves a receipt slot for Ana on every stage', async () => {
   const scenario = await loadScenario('E3')
-  const { nodes, script } = createPlan(scenario, await loadProtocol(scenario.protocol))
+  const { nodes, script } = createRunPlan(scenario, await loadProtocolById(scenario.protocol))
   const plannedSides = script.find((intervention) => intervention.do === 'partition')?.sides ?? []
-  const missing = Object.entries(testStages).flatMap(([name, box]) =>
+  const missing = Object.entries(testStageViewports).flatMap(([name, box]) =>
     layOutSmallCluster(fitNodesToStage(nodes, box), plannedSides, box).slots.get('c1')?.receipt ? [] : [name],
   )
   expect(missing).toEqual([])
@@ -57,9 +57,9 @@ test('E3: reserves a receipt slot for Ana on every stage', async () => {
 describe.each(scenarioIds)('%s', (id) => {
   test('fills every stage without overlaps', async () => {
     const scenario = await loadScenario(id)
-    const { nodes, script } = createPlan(scenario, await loadProtocol(scenario.protocol))
+    const { nodes, script } = createRunPlan(scenario, await loadProtocolById(scenario.protocol))
     const plannedSides = script.find((intervention) => intervention.do === 'partition')?.sides ?? []
-    for (const [name, box] of Object.entries(testStages)) {
+    for (const [name, box] of Object.entries(testStageViewports)) {
       const placed = fitNodesToStage(nodes, box)
       const layout = layOutSmallCluster(placed, plannedSides, box)
       expect(findLayoutOverlaps(layout, placed), name).toEqual([])

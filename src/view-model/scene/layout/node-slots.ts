@@ -1,13 +1,13 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { touchesCrack, type CrackPath } from './crack-path.ts'
+import { touchesPartitionCrack, type PartitionCrackPath } from './partition-crack-path.ts'
 import { getNodeRect, getStageBounds, STAGE_MARGIN } from './node-extents.ts'
 import { rectsOverlap, type Point, type Rect } from './geometry.ts'
-import { RECEIPT_SIZES, findReceiptSlot } from './receipt-slots.ts'
-import type { StageBox, StageSizes } from './stage-sizes.ts'
-import { LINE_HEIGHT, emptyTextSlot, type TextSlot } from './label-slots.ts'
+import { RECEIPT_CARD_SIZES, findReceiptSlot } from './write-receipt-slots.ts'
+import type { StageViewport, StageElementSizes } from './stage-sizes.ts'
+import { LINE_HEIGHT, emptyTextSlot, type TextLabelSlot } from './label-slots.ts'
 
 /** Space reserved for a row of cells. The point is the row's center if it is `below`, else its end at the node. */
-export interface CellSlot extends Point {
+export interface StorageCellRowSlot extends Point {
   readonly towards: 'left' | 'right' | 'below'
   /** Maximum row width; 0 if there is no space. */
   readonly width: number
@@ -20,9 +20,9 @@ export interface CellSlot extends Point {
 }
 
 /** Space reserved around a node for its stored items, its lines of text and, for a client, its receipt. */
-export interface NodeSlots {
-  readonly cells: CellSlot
-  readonly text: TextSlot
+export interface NodeAttachmentSlots {
+  readonly cells: StorageCellRowSlot
+  readonly text: TextLabelSlot
   readonly receipt?: Rect
 }
 
@@ -38,7 +38,7 @@ const MAX_WIDTH_EM = 22
 const MAX_STRETCH_EM = 26
 
 /** Returns empty slots for a node, whose storage is then shown only in the panel. */
-export const emptyNodeSlots = ({ x, y }: Point): NodeSlots => ({
+export const emptyNodeSlots = ({ x, y }: Point): NodeAttachmentSlots => ({
   cells: { x, y, towards: 'below', width: 0, depth: 0 },
   text: emptyTextSlot({ x, y }),
 })
@@ -46,11 +46,11 @@ export const emptyNodeSlots = ({ x, y }: Point): NodeSlots => ({
 /** Allocates centered slots under each node, as wide as its neighbors allow: cells first, then text. */
 export function allocateNodeSlots(
   nodes: readonly PlacedNode[],
-  box: StageBox,
-  sizes: StageSizes,
-): ReadonlyMap<NodeId, NodeSlots> {
+  box: StageViewport,
+  sizes: StageElementSizes,
+): ReadonlyMap<NodeId, NodeAttachmentSlots> {
   const slotsById = new Map(nodes.map((node) => [node.id, getSlotsUnder(node, nodes, box, sizes)]))
-  const taken = nodes.flatMap((node) => [getNodeRect(node, sizes), ...getSlotRects(slotsById.get(node.id), sizes)])
+  const taken = nodes.flatMap((node) => [getNodeRect(node, sizes), ...getNodeSlotRects(slotsById.get(node.id), sizes)])
   for (const node of nodes) {
     const slots = slotsById.get(node.id)
     if (!slots || !node.client) continue
@@ -58,7 +58,7 @@ export function allocateNodeSlots(
     // A receipt takes priority over the client's own text.
     const others = taken.filter((rect) => rect.left !== textRect?.left || rect.top !== textRect.top)
     const receipt = [taken, others]
-      .flatMap((obstacles) => RECEIPT_SIZES.map((size) => ({ obstacles, size })))
+      .flatMap((obstacles) => RECEIPT_CARD_SIZES.map((size) => ({ obstacles, size })))
       .reduce<Rect | undefined>(
         (found, { obstacles, size }) => found ?? findReceiptSlot(node, size, nodes, obstacles, box, sizes),
         undefined,
@@ -74,7 +74,7 @@ export function allocateNodeSlots(
   const receipts = new Set([...slotsById.values()].map(({ receipt }) => receipt))
   return new Map(
     [...slotsById].map(([id, slots]) => {
-      const own = getSlotRects(slots, sizes)
+      const own = getNodeSlotRects(slots, sizes)
       const others = taken.filter(
         (rect) => !own.some((ownRect) => ownRect.left === rect.left && ownRect.top === rect.top),
       )
@@ -91,11 +91,11 @@ export function allocateNodeSlots(
 
 /** Widens a row of cells at the stage's edge up to the next obstacle, or to the center if another row faces it. */
 function getStretch(
-  cells: CellSlot,
+  cells: StorageCellRowSlot,
   others: readonly Rect[],
-  box: StageBox,
-  sizes: StageSizes,
-): Pick<CellSlot, 'stretch'> {
+  box: StageViewport,
+  sizes: StageElementSizes,
+): Pick<StorageCellRowSlot, 'stretch'> {
   const row = getCellSlotRect(cells, sizes)
   const edges = getStageBounds(box)
   const [isLeft, isRight] = [row.left < edges.left + 1, row.right > edges.right - 1]
@@ -115,21 +115,30 @@ function getStretch(
 }
 
 /** Shortens a stretched row of cells so that it does not cross a partition's crack into the other side. */
-export function clipSlotsAtCracks(slots: NodeSlots, cracks: readonly CrackPath[], sizes: StageSizes): NodeSlots {
+export function clipSlotsAtCracks(
+  slots: NodeAttachmentSlots,
+  cracks: readonly PartitionCrackPath[],
+  sizes: StageElementSizes,
+): NodeAttachmentSlots {
   const { stretch, ...cells } = slots.cells
   const row = getCellSlotRect(cells, sizes)
-  if (!stretch || !touchesCrack({ ...row, ...stretch }, cracks)) return slots
+  if (!stretch || !touchesPartitionCrack({ ...row, ...stretch }, cracks)) return slots
   const shorter = [0.8, 0.6, 0.4, 0.2]
     .map((fraction) => ({
       left: row.left + (stretch.left - row.left) * fraction,
       right: row.right + (stretch.right - row.right) * fraction,
     }))
-    .find((range) => !touchesCrack({ ...row, ...range }, cracks))
+    .find((range) => !touchesPartitionCrack({ ...row, ...range }, cracks))
   return { ...slots, cells: { ...cells, ...(shorter && { stretch: shorter }) } }
 }
 
 /** Returns the free height from the top of the row to the next obstacle or the bottom of the stage. */
-function getDepth({ cells, text }: NodeSlots, others: readonly Rect[], box: StageBox, sizes: StageSizes): number {
+function getDepth(
+  { cells, text }: NodeAttachmentSlots,
+  others: readonly Rect[],
+  box: StageViewport,
+  sizes: StageElementSizes,
+): number {
   if (cells.width === 0) return 0
   const width = text.lines > 0 ? Math.min(cells.width, text.width) : cells.width
   const { left, right, top } = getCellSlotRect({ ...cells, width }, sizes)
@@ -137,7 +146,12 @@ function getDepth({ cells, text }: NodeSlots, others: readonly Rect[], box: Stag
   return Math.min(getStageBounds(box).bottom, ...below.map((rect) => rect.top - STAGE_MARGIN)) - top
 }
 
-function getSlotsUnder(node: PlacedNode, nodes: readonly PlacedNode[], box: StageBox, sizes: StageSizes): NodeSlots {
+function getSlotsUnder(
+  node: PlacedNode,
+  nodes: readonly PlacedNode[],
+  box: StageViewport,
+  sizes: StageElementSizes,
+): NodeAttachmentSlots {
   const { cellHeight, small } = sizes
   const { x } = node
   const top = getSlotsTop(node, sizes)
@@ -147,7 +161,7 @@ function getSlotsUnder(node: PlacedNode, nodes: readonly PlacedNode[], box: Stag
   for (let lines = MAX_LINES; lines > 0; lines--) {
     const textWidth = getAvailableWidth(node, textTop, textTop + lines * small * LINE_HEIGHT, nodes, box, sizes)
     if (textWidth === 0) continue
-    const text: TextSlot = {
+    const text: TextLabelSlot = {
       x,
       y: textTop + (small * LINE_HEIGHT) / 2,
       anchor: 'middle',
@@ -159,7 +173,8 @@ function getSlotsUnder(node: PlacedNode, nodes: readonly PlacedNode[], box: Stag
   return { cells: { x, y: top + cellHeight / 2, towards: 'below', width, depth: 0 }, text: emptyTextSlot(node) }
 }
 
-const getSlotsTop = (node: PlacedNode, sizes: StageSizes): number => getNodeRect(node, sizes).bottom + 2 * sizes.unit
+const getSlotsTop = (node: PlacedNode, sizes: StageElementSizes): number =>
+  getNodeRect(node, sizes).bottom + 2 * sizes.unit
 
 /** Returns the width available under a node between `top` and `bottom`, or 0 if it is too narrow or off stage. */
 function getAvailableWidth(
@@ -167,8 +182,8 @@ function getAvailableWidth(
   top: number,
   bottom: number,
   nodes: readonly PlacedNode[],
-  { width, height }: StageBox,
-  sizes: StageSizes,
+  { width, height }: StageViewport,
+  sizes: StageElementSizes,
 ): number {
   const { small, cellHeight } = sizes
   if (bottom > height - STAGE_MARGIN) return 0
@@ -189,7 +204,7 @@ function getAvailableWidth(
 }
 
 /** Returns the rectangles that a node's slots cover when they are full. */
-export function getSlotRects(slots: NodeSlots | undefined, sizes: StageSizes): readonly Rect[] {
+export function getNodeSlotRects(slots: NodeAttachmentSlots | undefined, sizes: StageElementSizes): readonly Rect[] {
   if (!slots) return []
   const { cells, text, receipt } = slots
   return [
@@ -199,17 +214,17 @@ export function getSlotRects(slots: NodeSlots | undefined, sizes: StageSizes): r
   ]
 }
 
-export function getCellSlotRect({ x, y, towards, width }: CellSlot, { cellHeight }: StageSizes): Rect {
+export function getCellSlotRect({ x, y, towards, width }: StorageCellRowSlot, { cellHeight }: StageElementSizes): Rect {
   const left = towards === 'right' ? x : towards === 'left' ? x - width : x - width / 2
   return { left, right: left + width, top: y - cellHeight / 2, bottom: y + cellHeight / 2 }
 }
 
-export function getTextSlotRect({ x, y, anchor, lines, width }: TextSlot, { small }: StageSizes): Rect {
+export function getTextSlotRect({ x, y, anchor, lines, width }: TextLabelSlot, { small }: StageElementSizes): Rect {
   const left = anchor === 'start' ? x : anchor === 'end' ? x - width : x - width / 2
   const line = small * LINE_HEIGHT
   return { left, right: left + width, top: y - line / 2, bottom: y + line * (lines - 0.5) }
 }
 
 /** Returns the width of a row of `count` cells, each with three characters and a check mark, plus an ellipsis. */
-export const getCellRowWidth = ({ cell, unit, gap }: StageSizes, count: number): number =>
+export const getCellRowWidth = ({ cell, unit, gap }: StageElementSizes, count: number): number =>
   cell * 1.1 + count * (cell * 1.95 + 26 * unit + gap) - gap

@@ -3,9 +3,9 @@ import { stubCluster } from '../testing/world-builders.ts'
 import { layOutSmallCluster, applyPartitionToLayout } from './stage-layout.ts'
 import { getTextSlotRect } from './node-slots.ts'
 import { findPartitionLabelSlot } from './partition-label.ts'
-import { testStages } from './testing/overlaps.ts'
+import { testStageViewports } from './testing/overlaps.ts'
 
-test.each(Object.entries(testStages))('keeps the partition label clear of the crack on stage %s', (_, box) => {
+test.each(Object.entries(testStageViewports))('keeps the partition label clear of the crack on stage %s', (_, box) => {
   const all = stubCluster(3, 1)
   const sides = [
     ['n1', 'c1'],

@@ -1,17 +1,17 @@
 import { memoizeWeak } from '../../../lib/memoize.ts'
-import type { CrackPath } from './crack-path.ts'
+import type { PartitionCrackPath } from './partition-crack-path.ts'
 import { getNodeRect, getStageBounds } from './node-extents.ts'
 import { isRectWithin, intersectSegments, rectsOverlap } from './geometry.ts'
 import type { StageLayout } from './stage-layout.ts'
-import { getTextSlotRect, getSlotRects } from './node-slots.ts'
-import { singleLineSlot, type TextSlot } from './label-slots.ts'
+import { getTextSlotRect, getNodeSlotRects } from './node-slots.ts'
+import { singleLineSlot, type TextLabelSlot } from './label-slots.ts'
 
 /** Width of a label such as `cut at 5.05 s`, in multiples of the font size. */
 const LABEL_WIDTH_EM = 7.4
 
 /** Finds a free slot, if any, for the partition's start time: beside the first crack, preferably low and left. */
 export const findPartitionLabelSlot = memoizeWeak(
-  (layout: StageLayout, clients: ReadonlySet<string>): TextSlot | undefined => {
+  (layout: StageLayout, clients: ReadonlySet<string>): TextLabelSlot | undefined => {
     const {
       box,
       sizes,
@@ -25,7 +25,7 @@ export const findPartitionLabelSlot = memoizeWeak(
       ...regionLabels.map(({ rect }) => rect),
       ...[...positions].flatMap(([id, position]) => [
         getNodeRect({ ...position, client: clients.has(id) }, sizes),
-        ...getSlotRects(slots.get(id), sizes),
+        ...getNodeSlotRects(slots.get(id), sizes),
       ]),
     ]
     const gap = 14 * Math.max(sizes.unit, 0.6)
@@ -46,13 +46,13 @@ export const findPartitionLabelSlot = memoizeWeak(
 )
 
 /** Returns the x coordinates of the crack's zigzag between `top` and `bottom`. */
-const getCrackXs = (crack: CrackPath, top: number, bottom: number, width: number): readonly number[] => [
+const getCrackXs = (crack: PartitionCrackPath, top: number, bottom: number, width: number): readonly number[] => [
   ...crack.filter(({ y }) => y > top && y < bottom).map(({ x }) => x),
   ...[top, bottom].flatMap((y) => getCrackXAt(crack, y, width) ?? []),
 ]
 
 /** Returns the x coordinate at which the crack crosses the height `y`. */
-function getCrackXAt(crack: CrackPath, y: number, width: number): number | undefined {
+function getCrackXAt(crack: PartitionCrackPath, y: number, width: number): number | undefined {
   for (let i = 1; i < crack.length; i++) {
     const [c, d] = [crack[i - 1], crack[i]]
     const fraction = c && d && intersectSegments({ x: 0, y }, { x: width, y }, c, d)

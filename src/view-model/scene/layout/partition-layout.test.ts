@@ -1,16 +1,16 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { stubCluster } from '../testing/world-builders.ts'
-import { findCrackCrossing } from './crack-path.ts'
+import { findCrackCrossing } from './partition-crack-path.ts'
 import { layOutSmallCluster, applyPartitionToLayout } from './stage-layout.ts'
-import { usesRingLayout } from './ring-threshold.ts'
-import { layOutLargeCluster } from './ring-layout.ts'
-import { testStages } from './testing/overlaps.ts'
+import { usesRingLayout } from './ring-layout-threshold.ts'
+import { layOutLargeClusterOnRing } from './ring-layout.ts'
+import { testStageViewports } from './testing/overlaps.ts'
 
-const laptop = testStages.laptop
+const laptop = testStageViewports.laptop
 const layOut = (count: number, clients: number, sides: readonly (readonly string[])[], plannedSides = sides) => {
   const nodes = stubCluster(count, clients)
-  const layOutCluster = usesRingLayout(nodes.length) ? layOutLargeCluster : layOutSmallCluster
+  const layOutCluster = usesRingLayout(nodes.length) ? layOutLargeClusterOnRing : layOutSmallCluster
   const before = layOutCluster(nodes, plannedSides, laptop)
   return { nodes, before, after: applyPartitionToLayout(before, nodes, sides) }
 }

@@ -1,19 +1,24 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { getCrackAmplitude, buildCrackPath, projectOntoLine, type CrackPath } from './crack-path.ts'
+import {
+  getCrackAmplitude,
+  buildPartitionCrackPath,
+  projectOntoLine,
+  type PartitionCrackPath,
+} from './partition-crack-path.ts'
 import { getNodeRect } from './node-extents.ts'
 import { distance, rectAround, type Point, type Rect } from './geometry.ts'
 import type { PlacedNode } from './node-slots.ts'
 import { findSeparatingLine, type SeparatingLine } from './separating-line.ts'
-import type { StageBox, StageSizes } from './stage-sizes.ts'
+import type { StageViewport, StageElementSizes } from './stage-sizes.ts'
 
 /** The geometry of a partition: a background area for each side, and the cracks between them. Nodes do not move. */
 export interface PartitionLayout {
-  readonly areas: readonly SideArea[]
-  readonly cracks: readonly CrackPath[]
+  readonly areas: readonly PartitionSideArea[]
+  readonly cracks: readonly PartitionCrackPath[]
 }
 
 /** The background polygon of one side of a partition. */
-export interface SideArea {
+export interface PartitionSideArea {
   /** Index of the side, or `undefined` for a node that can reach all sides. */
   readonly side: number | undefined
   readonly outline: readonly Point[]
@@ -28,12 +33,12 @@ export const STAGE_OVERSCAN = 400
 export function layOutPartition(
   nodes: readonly PlacedNode[],
   sides: readonly (readonly NodeId[])[],
-  box: StageBox,
-  sizes: StageSizes,
+  box: StageViewport,
+  sizes: StageElementSizes,
 ): PartitionLayout {
   const groups = sides.map((side) => nodes.filter(({ id }) => side.includes(id))).filter((group) => group.length > 0)
   if (groups.length < 2) return NO_PARTITION
-  const islands = (members: readonly PlacedNode[], side?: number): readonly SideArea[] =>
+  const islands = (members: readonly PlacedNode[], side?: number): readonly PartitionSideArea[] =>
     members.map((node) => ({ side, outline: getIslandOutline(node, sizes) }))
   const others = nodes.filter((node) => !groups.some((group) => group.includes(node)))
   const neutral = islands(others)
@@ -66,7 +71,10 @@ interface Border extends SeparatingLine {
   readonly b: number
 }
 
-function findBorders(groups: readonly (readonly PlacedNode[])[], sizes: StageSizes): readonly Border[] | undefined {
+function findBorders(
+  groups: readonly (readonly PlacedNode[])[],
+  sizes: StageElementSizes,
+): readonly Border[] | undefined {
   const amplitude = getCrackAmplitude(sizes.unit) + 2
   const centers = groups.map((group) => group.map((node) => rectAround(node, amplitude, amplitude)))
   // Prefer a line that also clears the nodes' crowns, names and cells.
@@ -83,7 +91,7 @@ function findBorders(groups: readonly (readonly PlacedNode[])[], sizes: StageSiz
   return borders
 }
 
-function getRectWithCells(node: PlacedNode, sizes: StageSizes): Rect {
+function getRectWithCells(node: PlacedNode, sizes: StageElementSizes): Rect {
   const body = getNodeRect(node, sizes)
   return node.client ? body : { ...body, bottom: body.bottom + sizes.cellHeight }
 }
@@ -139,26 +147,30 @@ function clipPolygon(edges: readonly Edge[], border: Border, sign: 1 | -1): read
 }
 
 /** Returns the outline points of an edge: a jagged line on a border, and only the start point otherwise. */
-function getEdgePoints({ from, to, border }: Edge, { unit }: StageSizes): readonly Point[] {
+function getEdgePoints({ from, to, border }: Edge, { unit }: StageElementSizes): readonly Point[] {
   if (!border) return [from]
   const [start, end] = [projectOntoLine(border, from), projectOntoLine(border, to)]
-  const points = buildCrackPath(border, Math.min(start, end), Math.max(start, end), unit)
+  const points = buildPartitionCrackPath(border, Math.min(start, end), Math.max(start, end), unit)
   return start < end ? points : points.toReversed()
 }
 
-function buildBorderCrack(border: Border, edges: readonly Edge[], { unit }: StageSizes): readonly CrackPath[] {
+function buildBorderCrack(
+  border: Border,
+  edges: readonly Edge[],
+  { unit }: StageElementSizes,
+): readonly PartitionCrackPath[] {
   const positions = edges
     .filter((edge) => edge.border === border)
     .flatMap(({ from, to }) => [projectOntoLine(border, from), projectOntoLine(border, to)])
   if (positions.length === 0) return []
-  const crack = buildCrackPath(border, Math.min(...positions), Math.max(...positions), unit)
+  const crack = buildPartitionCrackPath(border, Math.min(...positions), Math.max(...positions), unit)
   // The crack is animated from the top down.
   return [(crack[0]?.y ?? 0) <= (crack.at(-1)?.y ?? 0) ? crack : crack.toReversed()]
 }
 
 const ISLAND_VERTICES = 24
 
-function getIslandOutline({ x, y, client }: PlacedNode, sizes: StageSizes): readonly Point[] {
+function getIslandOutline({ x, y, client }: PlacedNode, sizes: StageElementSizes): readonly Point[] {
   const radius = (client ? sizes.client * 1.2 : sizes.radius) + 14 * sizes.unit
   return Array.from({ length: ISLAND_VERTICES }, (_, i) => {
     const angle = (2 * Math.PI * i) / ISLAND_VERTICES

@@ -1,12 +1,12 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { stubCluster } from '../testing/world-builders.ts'
-import { placeCallout, type CalloutArea, type CalloutSize } from './place-callout.ts'
+import { placeCallout, type CalloutPlacementSpace, type CalloutSize } from './place-callout.ts'
 import { getStageBounds } from './node-extents.ts'
 import { distance, distanceToRect, isRectWithin, rectsOverlap, rectAround } from './geometry.ts'
 import { layOutSmallCluster } from './stage-layout.ts'
 
-const areaWith = (obstacles: CalloutArea['obstacles'] = []): CalloutArea => ({
+const areaWith = (obstacles: CalloutPlacementSpace['obstacles'] = []): CalloutPlacementSpace => ({
   bounds: { left: 3, top: 3, right: 397, bottom: 297 },
   obstacles,
   lineHeight: 20,

@@ -27,7 +27,7 @@ export interface CalloutObstacle {
   readonly weight: number
 }
 
-export interface CalloutArea {
+export interface CalloutPlacementSpace {
   /** The callout always stays within these bounds. */
   readonly bounds: Rect
   readonly obstacles: readonly CalloutObstacle[]
@@ -50,7 +50,7 @@ const GRID_STEP = 0.5
 export function placeCallout(
   target: CalloutTarget,
   sizes: readonly CalloutSize[],
-  area: CalloutArea,
+  area: CalloutPlacementSpace,
 ): CalloutPlacement | undefined {
   const { bounds, lineHeight } = area
   const step = Math.max(lineHeight * GRID_STEP, 4)
@@ -82,7 +82,7 @@ function distanceCost(rect: Rect, target: CalloutTarget, lineHeight: number): nu
 function coverCost(
   rect: Rect,
   { from, to }: Pick<CalloutPlacement, 'from' | 'to'>,
-  { obstacles, lineHeight }: CalloutArea,
+  { obstacles, lineHeight }: CalloutPlacementSpace,
 ): number {
   const padding = lineHeight * 0.3
   let cost = 0

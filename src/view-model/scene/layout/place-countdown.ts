@@ -1,8 +1,8 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { getNodeRect, getStageBounds, RIM_WIDTH } from './node-extents.ts'
+import { getNodeRect, getStageBounds, NODE_RIM_WIDTH } from './node-extents.ts'
 import { isRectWithin, rectsOverlap, type Point, type Rect } from './geometry.ts'
 import type { StageLayout } from './stage-layout.ts'
-import { getSlotRects } from './node-slots.ts'
+import { getNodeSlotRects } from './node-slots.ts'
 
 /** The position of a countdown ring relative to its node's center. Its label is on the side away from the node. */
 export interface CountdownPlacement extends Point {
@@ -28,7 +28,7 @@ export function placeCountdown(
   const radius = small * 0.75
   const reach = rim + radius + small * 0.4
   // Stay above the node's stored items.
-  const y = Math.min(reach * Math.SQRT1_2, rim + RIM_WIDTH * unit - radius)
+  const y = Math.min(reach * Math.SQRT1_2, rim + NODE_RIM_WIDTH * unit - radius)
   const x = Math.sqrt(reach ** 2 - y ** 2)
   const node = positions.get(id) ?? { x: 0, y: 0 }
   const getLabelRect = (center: Point, side: 1 | -1): Rect => {
@@ -42,7 +42,7 @@ export function placeCountdown(
     .filter(([other]) => other !== id)
     .flatMap(([other, position]) => [
       getNodeRect({ ...position, client: false }, sizes),
-      ...getSlotRects(slots.get(other), sizes),
+      ...getNodeSlotRects(slots.get(other), sizes),
       // A neighbor at the edge of the stage must put its own label on the left.
       ...(!isLeft && countdownNodes.includes(other) && isFlipped(position) ? [getLabelRect(position, -1)] : []),
     ])

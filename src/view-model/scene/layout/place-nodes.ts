@@ -1,33 +1,38 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { arrangeNodes, type ClientEdge } from './arrange-nodes.ts'
-import { CROWN_HEIGHT, RIM_WIDTH } from './node-extents.ts'
+import { arrangeNodes, type ClientPlacementEdge } from './arrange-nodes.ts'
+import { CROWN_HEIGHT, NODE_RIM_WIDTH } from './node-extents.ts'
 import type { Point, Rect } from './geometry.ts'
-import type { LayoutNode, StageColumn } from './stage-columns.ts'
+import type { NodeLayoutInput, PartitionSideColumn } from './partition-side-columns.ts'
 import { separateDiscs } from './separate-discs.ts'
 import { LINE_HEIGHT } from './label-slots.ts'
-import { getClientNameFontSize, getStageSizes, type StageBox, type StageSizes } from './stage-sizes.ts'
+import {
+  getClientNameFontSize,
+  getStageElementSizes,
+  type StageViewport,
+  type StageElementSizes,
+} from './stage-sizes.ts'
 
 export interface NodePlacement {
-  readonly sizes: StageSizes
+  readonly sizes: StageElementSizes
   readonly positions: ReadonlyMap<NodeId, Point>
 }
 
 /** Computes the node positions and sizes for a given server radius. */
 export function placeNodes(
-  nodes: readonly LayoutNode[],
-  columns: readonly StageColumn[],
-  box: StageBox,
+  nodes: readonly NodeLayoutInput[],
+  columns: readonly PartitionSideColumn[],
+  box: StageViewport,
   radius: number,
 ): NodePlacement {
-  const sizes = getStageSizes(radius, box)
+  const sizes = getStageElementSizes(radius, box)
   return { sizes, positions: resolveOverlaps(nodes, getInitialPositions(columns, box, sizes), box, sizes) }
 }
 
 /** Returns each node's position from the scenario, or else from the arrangement of its column. */
 function getInitialPositions(
-  columns: readonly StageColumn[],
-  box: StageBox,
-  sizes: StageSizes,
+  columns: readonly PartitionSideColumn[],
+  box: StageViewport,
+  sizes: StageElementSizes,
 ): ReadonlyMap<NodeId, Point> {
   const positions = new Map<NodeId, Point>()
   for (const [i, column] of columns.entries()) {
@@ -41,12 +46,18 @@ function getInitialPositions(
   return positions
 }
 
-const toPixels = ([x, y]: readonly [number, number], { width, height }: StageBox): Point => ({
+const toPixels = ([x, y]: readonly [number, number], { width, height }: StageViewport): Point => ({
   x: x * width,
   y: y * height,
 })
 
-function arrangeColumn(column: StageColumn, index: number, count: number, box: StageBox, sizes: StageSizes) {
+function arrangeColumn(
+  column: PartitionSideColumn,
+  index: number,
+  count: number,
+  box: StageViewport,
+  sizes: StageElementSizes,
+) {
   const clients = column.nodes.filter((node) => node.client).length
   const crackGap = 32 * sizes.unit
   const area: Rect = {
@@ -55,16 +66,16 @@ function arrangeColumn(column: StageColumn, index: number, count: number, box: S
     top: 0,
     bottom: box.height,
   }
-  const edge: ClientEdge = count === 1 ? 'both' : index === 0 ? 'left' : index === count - 1 ? 'right' : 'both'
+  const edge: ClientPlacementEdge = count === 1 ? 'both' : index === 0 ? 'left' : index === count - 1 ? 'right' : 'both'
   return arrangeNodes(area, column.nodes.length - clients, clients, edge, sizes)
 }
 
 /** Minimum padding at the left and right of the stage, as a fraction of its width. */
 const SIDE_PADDING = 0.02
 
-export function getNodeCenterBounds(client: boolean, { width, height }: StageBox, sizes: StageSizes): Rect {
+export function getNodeCenterBounds(client: boolean, { width, height }: StageViewport, sizes: StageElementSizes): Rect {
   const { unit, cellHeight, small } = sizes
-  const half = (client ? sizes.client : sizes.radius) + RIM_WIDTH * unit
+  const half = (client ? sizes.client : sizes.radius) + NODE_RIM_WIDTH * unit
   const beside = half + Math.max(4 * unit, width * SIDE_PADDING)
   return {
     left: beside,
@@ -75,10 +86,10 @@ export function getNodeCenterBounds(client: boolean, { width, height }: StageBox
 }
 
 function resolveOverlaps(
-  nodes: readonly LayoutNode[],
+  nodes: readonly NodeLayoutInput[],
   positions: ReadonlyMap<NodeId, Point>,
-  box: StageBox,
-  sizes: StageSizes,
+  box: StageViewport,
+  sizes: StageElementSizes,
 ): ReadonlyMap<NodeId, Point> {
   const discs = nodes.map(({ id, client }) => ({
     ...(positions.get(id) ?? { x: box.width / 2, y: box.height / 2 }),

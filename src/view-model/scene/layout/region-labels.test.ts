@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { distanceToRect } from './geometry.ts'
 import { layOutSmallCluster } from './stage-layout.ts'
-import type { LayoutNode } from './stage-columns.ts'
-import { layOutLargeCluster } from './ring-layout.ts'
-import { findLayoutOverlaps, testStages } from './testing/overlaps.ts'
+import type { NodeLayoutInput } from './partition-side-columns.ts'
+import { layOutLargeClusterOnRing } from './ring-layout.ts'
+import { findLayoutOverlaps, testStageViewports } from './testing/overlaps.ts'
 
-const node = (id: string, region?: string, name = id): LayoutNode => ({
+const node = (id: string, region?: string, name = id): NodeLayoutInput => ({
   id,
   name,
   client: id.startsWith('c'),
@@ -19,10 +19,10 @@ const threeRegions = [
   node('n5', 'Tokyo'),
   node('c1', 'Frankfurt'),
 ]
-const namesIn = (nodes: readonly LayoutNode[]) =>
-  layOutSmallCluster(nodes, [], testStages.laptop).regionLabels.map(({ name }) => name)
+const namesIn = (nodes: readonly NodeLayoutInput[]) =>
+  layOutSmallCluster(nodes, [], testStageViewports.laptop).regionLabels.map(({ name }) => name)
 
-test.each(Object.entries(testStages))(
+test.each(Object.entries(testStageViewports))(
   'labels each region next to one of its nodes, without overlaps, on stage %s',
   (_, box) => {
     const layout = layOutSmallCluster(threeRegions, [], box)
@@ -46,6 +46,6 @@ test('omits the label of a region named like one of its nodes or containing all 
 test('lays out 128 servers in 128 regions within 2 s of CPU time', () => {
   const many = Array.from({ length: 128 }, (_, i) => node(`n${i}`, `Region ${i}`))
   const before = process.cpuUsage()
-  expect(layOutLargeCluster(many, [], testStages.laptop).regionLabels).not.toEqual([])
+  expect(layOutLargeClusterOnRing(many, [], testStageViewports.laptop).regionLabels).not.toEqual([])
   expect(process.cpuUsage(before).user / 1000).toBeLessThan(2000)
 })

@@ -1,10 +1,10 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { usesRingLayout } from './ring-threshold.ts'
+import { usesRingLayout } from './ring-layout-threshold.ts'
 import { getNodeRect, getStageBounds } from './node-extents.ts'
 import { distance, distanceToRect, rectsOverlap, segmentTouchesRect, type Rect } from './geometry.ts'
-import type { LayoutNode } from './stage-columns.ts'
-import { getSlotRects, type NodeSlots, type PlacedNode } from './node-slots.ts'
-import type { StageBox, StageSizes } from './stage-sizes.ts'
+import type { NodeLayoutInput } from './partition-side-columns.ts'
+import { getNodeSlotRects, type NodeAttachmentSlots, type PlacedNode } from './node-slots.ts'
+import type { StageViewport, StageElementSizes } from './stage-sizes.ts'
 
 /** The label of a network region, and its position. */
 export interface RegionLabel {
@@ -26,14 +26,14 @@ const GRID_STEP_EM = 0.75
  * a node of the same name.
  */
 export function placeRegionLabels(
-  nodes: readonly LayoutNode[],
+  nodes: readonly NodeLayoutInput[],
   placed: readonly PlacedNode[],
-  slots: ReadonlyMap<NodeId, NodeSlots>,
-  box: StageBox,
-  sizes: StageSizes,
+  slots: ReadonlyMap<NodeId, NodeAttachmentSlots>,
+  box: StageViewport,
+  sizes: StageElementSizes,
 ): readonly RegionLabel[] {
   const names = new Set(nodes.flatMap(({ region }) => region ?? []))
-  const taken = placed.flatMap((node) => [getNodeRect(node, sizes), ...getSlotRects(slots.get(node.id), sizes)])
+  const taken = placed.flatMap((node) => [getNodeRect(node, sizes), ...getNodeSlotRects(slots.get(node.id), sizes)])
   return [...names].flatMap((name): RegionLabel[] => {
     const members = nodes.filter(({ region }) => region === name)
     if (members.length === nodes.length || members.some((node) => node.name === name)) return []
@@ -50,8 +50,8 @@ function findLabelRect(
   ids: readonly NodeId[],
   placed: readonly PlacedNode[],
   taken: readonly Rect[],
-  box: StageBox,
-  { small }: StageSizes,
+  box: StageViewport,
+  { small }: StageElementSizes,
 ): Rect | undefined {
   const [width, height] = [Math.min(name.length, MAX_CHARS) * CHAR_WIDTH_EM * small, HEIGHT_EM * small]
   const edges = getStageBounds(box)

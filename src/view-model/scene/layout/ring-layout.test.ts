@@ -3,11 +3,11 @@ import { describe, expect, test } from 'vitest'
 import { stubCluster } from '../testing/world-builders.ts'
 import { placeRingNodeDetails } from './ring-node-details.ts'
 import { distanceToRect, isRectWithin, minPairDistance, rectAround, type Point, type Rect } from './geometry.ts'
-import { usesRingLayout } from './ring-threshold.ts'
+import { usesRingLayout } from './ring-layout-threshold.ts'
 import type { StageLayout } from './stage-layout.ts'
-import { layOutLargeCluster } from './ring-layout.ts'
-import type { LayoutNode } from './stage-columns.ts'
-import { hasNameInside } from './stage-sizes.ts'
+import { layOutLargeClusterOnRing } from './ring-layout.ts'
+import type { NodeLayoutInput } from './partition-side-columns.ts'
+import { doNamesFitOnDiscs } from './stage-sizes.ts'
 import { findLayoutOverlaps } from './testing/overlaps.ts'
 
 const MIN_NODES = 13
@@ -26,7 +26,7 @@ const nodes = fc
 /** Assigns each node to side 0, 1 or 2, or to none. Sides 0 and 1 are never empty. */
 const nodesWithSides = fc
   .tuple(nodes, fc.array(fc.integer({ min: 0, max: 3 }), { minLength: MAX_NODES, maxLength: MAX_NODES }))
-  .map(([all, assigned]): [readonly LayoutNode[], string[][]] => {
+  .map(([all, assigned]): [readonly NodeLayoutInput[], string[][]] => {
     const sideOf = (i: number): number => (i < 2 ? i : (assigned[i] ?? 0))
     return [
       all,
@@ -36,7 +36,7 @@ const nodesWithSides = fc
     ]
   })
 
-const positionOf = ({ positions }: StageLayout, { id }: LayoutNode): Point => positions.get(id)!
+const positionOf = ({ positions }: StageLayout, { id }: NodeLayoutInput): Point => positions.get(id)!
 const boundsOf = ({ width, height }: { width: number; height: number }): Rect => ({
   left: 0,
   top: 0,
@@ -51,7 +51,7 @@ describe('layOutLargeCluster with any nodes, sides and stage size', () => {
   test('keeps all discs on the stage without overlaps', () => {
     fc.assert(
       fc.property(nodesWithSides, box, ([all, sides], stage) => {
-        const layout = layOutLargeCluster(all, sides, stage)
+        const layout = layOutLargeClusterOnRing(all, sides, stage)
         const { radius } = layout.sizes
         const positions = all.map((node) => positionOf(layout, node))
         expect(radius).toBeGreaterThan(1.9)
@@ -67,10 +67,10 @@ describe('layOutLargeCluster with any nodes, sides and stage size', () => {
   test('keeps names on the stage, off the discs and off each other', () => {
     fc.assert(
       fc.property(nodes, box, (all, stage) => {
-        const layout = layOutLargeCluster(all, [], stage)
+        const layout = layOutLargeClusterOnRing(all, [], stage)
         const names = [...layout.slots.values()].filter(({ text }) => text.lines > 0)
         expect(findLayoutOverlaps(layout, all)).toEqual([])
-        expect(names.length > 2 || hasNameInside(layout.sizes)).toBe(true)
+        expect(names.length > 2 || doNamesFitOnDiscs(layout.sizes)).toBe(true)
       }),
       { numRuns: RUNS },
     )
@@ -80,7 +80,7 @@ describe('layOutLargeCluster with any nodes, sides and stage size', () => {
     const wanted = { lines: 3, width: 130, cells: 2, padding: 0 }
     fc.assert(
       fc.property(nodes, box, (all, stage) => {
-        const layout = layOutLargeCluster(all, [], stage)
+        const layout = layOutLargeClusterOnRing(all, [], stage)
         const bad = all.filter((node) => {
           const [position, ringSlot] = [positionOf(layout, node), layout.ringSlots!.get(node.id)!]
           const { rect } = placeRingNodeDetails(position, ringSlot, wanted, stage, layout.sizes)
@@ -95,7 +95,7 @@ describe('layOutLargeCluster with any nodes, sides and stage size', () => {
   test('is deterministic', () => {
     fc.assert(
       fc.property(nodesWithSides, box, ([all, sides], stage) => {
-        expect(layOutLargeCluster(all, sides, stage)).toEqual(layOutLargeCluster(all, sides, stage))
+        expect(layOutLargeClusterOnRing(all, sides, stage)).toEqual(layOutLargeClusterOnRing(all, sides, stage))
       }),
       { numRuns: 5 },
     )
@@ -104,7 +104,7 @@ describe('layOutLargeCluster with any nodes, sides and stage size', () => {
 
 test('places 50 nodes clockwise from the top in scenario order', () => {
   const all = stubCluster(50, 0)
-  const layout = layOutLargeCluster(all, [], laptop)
+  const layout = layOutLargeClusterOnRing(all, [], laptop)
   const center = { x: laptop.width / 2, y: laptop.height / 2 }
   const angles = all.map((node) => {
     const { x, y } = positionOf(layout, node)
@@ -117,7 +117,7 @@ test('places 50 nodes clockwise from the top in scenario order', () => {
 test('shows every second name of 50 on a phone', () => {
   const all = stubCluster(50, 0)
   const countNames = (stage: typeof phone) => {
-    const { slots } = layOutLargeCluster(all, [], stage)
+    const { slots } = layOutLargeClusterOnRing(all, [], stage)
     return all.filter((node) => slots.get(node.id)!.text.lines > 0).length
   }
   expect(countNames(laptop)).toBe(50)

@@ -1,12 +1,12 @@
 import { getStageBounds } from './node-extents.ts'
 import { clamp, type Point, type Rect } from './geometry.ts'
-import type { RingSlot } from './ring-placement.ts'
-import { getCellRowWidth, type NodeSlots } from './node-slots.ts'
-import type { StageBox, StageSizes } from './stage-sizes.ts'
+import type { RingLayoutNodeSlot } from './ring-placement.ts'
+import { getCellRowWidth, type NodeAttachmentSlots } from './node-slots.ts'
+import type { StageViewport, StageElementSizes } from './stage-sizes.ts'
 import { LINE_HEIGHT } from './label-slots.ts'
 
 /** The amount of detail to show for a node in a ring layout. */
-export interface DetailSize {
+export interface RingNodeDetailSize {
   readonly lines: number
   readonly width: number
   /** Number of cells to show; may be 0. */
@@ -21,11 +21,11 @@ const CROWN_CLEARANCE = 20
 /** Places a node's details next to it inside the ring: lines of text, with the cells below them. */
 export function placeRingNodeDetails(
   position: Point,
-  { inward }: RingSlot,
-  { lines, width, cells, padding }: DetailSize,
-  box: StageBox,
-  sizes: StageSizes,
-): NodeSlots & { readonly rect: Rect } {
+  { inward }: RingLayoutNodeSlot,
+  { lines, width, cells, padding }: RingNodeDetailSize,
+  box: StageViewport,
+  sizes: StageElementSizes,
+): NodeAttachmentSlots & { readonly rect: Rect } {
   const { radius, small, cellHeight, unit } = sizes
   const line = small * LINE_HEIGHT
   const halfWidth = Math.max(width, cells > 0 ? getCellRowWidth(sizes, cells) : 0) / 2

@@ -1,13 +1,19 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import { distanceToRect, minPairDistance, rectsOverlap, type Point, type Rect } from './geometry.ts'
 import { createEllipse, type Ellipse, type EllipsePoint } from './ellipse.ts'
-import { groupNodesBySide, type LayoutNode } from './stage-columns.ts'
-import { emptyNodeSlots, getTextSlotRect, type NodeSlots } from './node-slots.ts'
-import { getCrowdedSizes, hasNameInside, getMaxNodeRadius, type StageBox, type StageSizes } from './stage-sizes.ts'
+import { groupNodesBySide, type NodeLayoutInput } from './partition-side-columns.ts'
+import { emptyNodeSlots, getTextSlotRect, type NodeAttachmentSlots } from './node-slots.ts'
+import {
+  getRingLayoutElementSizes,
+  doNamesFitOnDiscs,
+  getMaxNodeRadius,
+  type StageViewport,
+  type StageElementSizes,
+} from './stage-sizes.ts'
 import { singleLineSlot } from './label-slots.ts'
 
 /** The section of the ring layout that belongs to one node. */
-export interface RingSlot {
+export interface RingLayoutNodeSlot {
   readonly inward: Point
   /** Length of the section in pixels. Within it, pointer events hit only this node. */
   readonly arcLength: number
@@ -15,10 +21,10 @@ export interface RingSlot {
   readonly nameWidth: number
 }
 
-export interface RingPlacement {
-  readonly sizes: StageSizes
+export interface RingLayoutPositions {
+  readonly sizes: StageElementSizes
   readonly positions: ReadonlyMap<NodeId, Point>
-  readonly ringSlots: ReadonlyMap<NodeId, RingSlot>
+  readonly ringSlots: ReadonlyMap<NodeId, RingLayoutNodeSlot>
 }
 
 /** Minimum distance between the centers of neighbors, in radii. */
@@ -29,11 +35,11 @@ const MIN_RADIUS = 2
  * Places all nodes on an ellipse, clockwise from the top in scenario order. Nodes on the same side of a planned
  * partition are adjacent, so that a straight crack can separate the sides.
  */
-export function placeOnRing(
-  nodes: readonly LayoutNode[],
+export function placeNodesOnRingLayout(
+  nodes: readonly NodeLayoutInput[],
   plannedSides: readonly (readonly NodeId[])[],
-  box: StageBox,
-): RingPlacement {
+  box: StageViewport,
+): RingLayoutPositions {
   const grouped = groupNodesBySide(nodes, plannedSides).flat()
   const ordered = [...grouped, ...nodes.filter((node) => !grouped.includes(node))]
   let [low, high] = [MIN_RADIUS, getMaxNodeRadius(box, nodes.length)]
@@ -50,8 +56,12 @@ export function placeOnRing(
 }
 
 /** Spaces discs of this radius evenly on the ring. Returns `undefined` if they would be too close. */
-function tryRing(radius: number, nodes: readonly LayoutNode[], box: StageBox): RingPlacement | undefined {
-  const sizes = getCrowdedSizes(radius, box)
+function tryRing(
+  radius: number,
+  nodes: readonly NodeLayoutInput[],
+  box: StageViewport,
+): RingLayoutPositions | undefined {
+  const sizes = getRingLayoutElementSizes(radius, box)
   const ellipse = fitEllipse(nodes, box, sizes)
   const pitch = ellipse.length / nodes.length
   if (pitch < radius * MIN_PITCH_RADII) return undefined
@@ -61,9 +71,13 @@ function tryRing(radius: number, nodes: readonly LayoutNode[], box: StageBox): R
 }
 
 /** Fits an ellipse into the stage, leaving space outside it for crowns and names. */
-function fitEllipse(nodes: readonly LayoutNode[], { width, height }: StageBox, sizes: StageSizes): Ellipse {
+function fitEllipse(
+  nodes: readonly NodeLayoutInput[],
+  { width, height }: StageViewport,
+  sizes: StageElementSizes,
+): Ellipse {
   const { radius, small, unit } = sizes
-  const hasNames = !hasNameInside(sizes) || nodes.some((node) => node.client)
+  const hasNames = !doNamesFitOnDiscs(sizes) || nodes.some((node) => node.client)
   const beside = radius + Math.max(17 * unit, hasNames ? 5 + nameWidth(sizes) : 0)
   const above = radius + Math.max(32 * unit, hasNames ? small * 1.5 : 0)
   const below = radius + Math.max(17 * unit, hasNames ? small * 1.5 : 0)
@@ -72,20 +86,20 @@ function fitEllipse(nodes: readonly LayoutNode[], { width, height }: StageBox, s
 }
 
 /** Returns the width of a name such as `S42`. */
-const nameWidth = ({ small }: StageSizes): number => small * 2.3
+const nameWidth = ({ small }: StageElementSizes): number => small * 2.3
 
 /** Returns each node's section of the ring. If not all names fit, only every nth node gets space for one. */
 function getRingSlots(
-  nodes: readonly LayoutNode[],
+  nodes: readonly NodeLayoutInput[],
   points: ReadonlyMap<NodeId, EllipsePoint>,
   pitch: number,
-  sizes: StageSizes,
-): ReadonlyMap<NodeId, RingSlot> {
+  sizes: StageElementSizes,
+): ReadonlyMap<NodeId, RingLayoutNodeSlot> {
   const nameInterval = Math.ceil((nameWidth(sizes) + 4) / pitch)
   return new Map(
-    nodes.map((node, i): [NodeId, RingSlot] => {
+    nodes.map((node, i): [NodeId, RingLayoutNodeSlot] => {
       const inward = points.get(node.id)?.inward ?? { x: 0, y: 1 }
-      const isOutside = node.client || !hasNameInside(sizes)
+      const isOutside = node.client || !doNamesFitOnDiscs(sizes)
       // The last node is next to the first, which always gets a name.
       const getsName = i % nameInterval === 0 && i + nameInterval <= nodes.length
       return [node.id, { inward, arcLength: pitch, nameWidth: isOutside && getsName ? pitch * nameInterval - 4 : 0 }]
@@ -94,12 +108,16 @@ function getRingSlots(
 }
 
 /** Returns slots outside the ring for the names of clients and of discs too small to hold their name. */
-export function getRingNameSlots({ positions, ringSlots, sizes }: RingPlacement): ReadonlyMap<NodeId, NodeSlots> {
+export function getRingNameSlots({
+  positions,
+  ringSlots,
+  sizes,
+}: RingLayoutPositions): ReadonlyMap<NodeId, NodeAttachmentSlots> {
   const { radius, small } = sizes
   const discs = [...positions.values()]
   const taken: Rect[] = []
   return new Map(
-    [...positions].map(([id, position]): [NodeId, NodeSlots] => {
+    [...positions].map(([id, position]): [NodeId, NodeAttachmentSlots] => {
       const { inward, nameWidth: width } = ringSlots.get(id) ?? { inward: { x: 0, y: 1 }, nameWidth: 0 }
       const isBeside = Math.abs(inward.x) > 0.5
       const anchor = !isBeside ? 'middle' : inward.x > 0 ? 'end' : 'start'

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { stubCluster } from '../testing/world-builders.ts'
 import { distance } from './geometry.ts'
 import { layOutSmallCluster, type StageLayout } from './stage-layout.ts'
-import type { LayoutNode } from './stage-columns.ts'
+import type { NodeLayoutInput } from './partition-side-columns.ts'
 
 const laptop = { width: 956, height: 540, scale: 1 }
 const projector = { width: 1280, height: 430, scale: 1.6 }
@@ -15,14 +15,14 @@ const nodes = fc
 /** Assigns each node to side 0, 1 or 2, or to none. */
 const nodesWithSides = fc
   .tuple(nodes, fc.array(fc.integer({ min: 0, max: 3 }), { minLength: 12, maxLength: 12 }))
-  .map(([all, sides]): [readonly LayoutNode[], string[][]] => [
+  .map(([all, sides]): [readonly NodeLayoutInput[], string[][]] => [
     all,
     [0, 1, 2]
       .map((side) => all.filter((_, i) => sides[i] === side).map((node) => node.id))
       .filter((side) => side.length > 0),
   ])
 
-const sizeOf = (node: LayoutNode, { sizes }: StageLayout): number => (node.client ? sizes.client : sizes.radius)
+const sizeOf = (node: NodeLayoutInput, { sizes }: StageLayout): number => (node.client ? sizes.client : sizes.radius)
 
 const positionOf = (layout: StageLayout, id: string) => {
   const position = layout.positions.get(id)
@@ -61,7 +61,7 @@ describe('layOutSmallCluster with any nodes, sides and stage size', () => {
 })
 
 describe('positions set by the scenario', () => {
-  const placed: readonly LayoutNode[] = [
+  const placed: readonly NodeLayoutInput[] = [
     { id: 'n1', client: false, at: [0.27, 0.32] },
     { id: 'n2', client: false, at: [0.67, 0.26] },
     { id: 'n3', client: false, at: [0.7, 0.7] },

@@ -1,28 +1,28 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { PartitionPath } from '../../../core/engine/interventions.ts'
+import type { DrawnPartitionLine } from '../../../core/engine/interventions.ts'
 import { layOutDrawnPartition } from './drawn-partition.ts'
-import type { CrackPath } from './crack-path.ts'
+import type { PartitionCrackPath } from './partition-crack-path.ts'
 import { getClientNameRect } from './node-extents.ts'
 import { distance, rectsOverlap, rectAround, type Point } from './geometry.ts'
 import { placeNodes, type NodePlacement } from './place-nodes.ts'
-import { splitStageIntoColumns, type LayoutNode } from './stage-columns.ts'
+import { splitStageIntoColumns, type NodeLayoutInput } from './partition-side-columns.ts'
 import { placeRegionLabels, type RegionLabel } from './region-labels.ts'
-import type { RingSlot } from './ring-placement.ts'
-import { clipSlotsAtCracks, allocateNodeSlots, type NodeSlots, type PlacedNode } from './node-slots.ts'
-import { getMaxNodeRadius, type StageBox } from './stage-sizes.ts'
-import { layOutPartition, type SideArea } from './partition-layout.ts'
+import type { RingLayoutNodeSlot } from './ring-placement.ts'
+import { clipSlotsAtCracks, allocateNodeSlots, type NodeAttachmentSlots, type PlacedNode } from './node-slots.ts'
+import { getMaxNodeRadius, type StageViewport } from './stage-sizes.ts'
+import { layOutPartition, type PartitionSideArea } from './partition-layout.ts'
 
 /** The positions and sizes of all elements on a stage of a given size. */
 export interface StageLayout {
-  readonly box: StageBox
+  readonly box: StageViewport
   readonly sizes: NodePlacement['sizes']
   readonly positions: ReadonlyMap<NodeId, Point>
-  readonly slots: ReadonlyMap<NodeId, NodeSlots>
+  readonly slots: ReadonlyMap<NodeId, NodeAttachmentSlots>
   readonly regionLabels: readonly RegionLabel[]
-  readonly areas: readonly SideArea[]
-  readonly cracks: readonly CrackPath[]
+  readonly areas: readonly PartitionSideArea[]
+  readonly cracks: readonly PartitionCrackPath[]
   /** Defined only for a ring layout. */
-  readonly ringSlots: ReadonlyMap<NodeId, RingSlot> | undefined
+  readonly ringSlots: ReadonlyMap<NodeId, RingLayoutNodeSlot> | undefined
 }
 
 const MIN_RADIUS = 7
@@ -34,9 +34,9 @@ const MIN_RADIUS_FRACTION = 0.66
  * partition are separated from the start. Deterministic. For large clusters, see `ring-layout.ts`.
  */
 export function layOutSmallCluster(
-  nodes: readonly LayoutNode[],
+  nodes: readonly NodeLayoutInput[],
   plannedSides: readonly (readonly NodeId[])[],
-  box: StageBox,
+  box: StageViewport,
 ): StageLayout {
   const columns = splitStageIntoColumns(nodes, plannedSides, box)
   const placeWith = (radius: number): NodePlacement => placeNodes(nodes, columns, box, radius)
@@ -65,9 +65,9 @@ export function layOutSmallCluster(
 /** Adds a partition to a layout without moving nodes. The crack follows `along` if that line separates the sides. */
 export function applyPartitionToLayout(
   layout: StageLayout,
-  nodes: readonly LayoutNode[],
+  nodes: readonly NodeLayoutInput[],
   sides: readonly (readonly NodeId[])[],
-  along?: PartitionPath,
+  along?: DrawnPartitionLine,
 ): StageLayout {
   const { positions, box, sizes } = layout
   const placed = toPlacedNodes(nodes, positions)
@@ -78,7 +78,7 @@ export function applyPartitionToLayout(
 }
 
 export const toPlacedNodes = (
-  nodes: readonly LayoutNode[],
+  nodes: readonly NodeLayoutInput[],
   positions: ReadonlyMap<NodeId, Point>,
 ): readonly PlacedNode[] => nodes.map(({ id, client }) => ({ id, client, ...(positions.get(id) ?? { x: 0, y: 0 }) }))
 
@@ -94,8 +94,8 @@ function findLargestRadius(fits: (radius: number) => boolean, min: number, max: 
   return low
 }
 
-function hasSpaceForMessages({ sizes, positions }: NodePlacement, nodes: readonly LayoutNode[]): boolean {
-  const halfSize = ({ client }: LayoutNode): number => (client ? sizes.client : sizes.radius)
+function hasSpaceForMessages({ sizes, positions }: NodePlacement, nodes: readonly NodeLayoutInput[]): boolean {
+  const halfSize = ({ client }: NodeLayoutInput): number => (client ? sizes.client : sizes.radius)
   return nodes.every((a, i) =>
     nodes.slice(i + 1).every((b) => {
       const [p, q] = [positions.get(a.id), positions.get(b.id)]
@@ -104,7 +104,7 @@ function hasSpaceForMessages({ sizes, positions }: NodePlacement, nodes: readonl
   )
 }
 
-const hasSpaceForClientNames = ({ sizes, positions }: NodePlacement, nodes: readonly LayoutNode[]): boolean =>
+const hasSpaceForClientNames = ({ sizes, positions }: NodePlacement, nodes: readonly NodeLayoutInput[]): boolean =>
   nodes.every(({ id, client }) => {
     const position = positions.get(id)
     if (!client || !position) return true
@@ -117,7 +117,11 @@ const hasSpaceForClientNames = ({ sizes, positions }: NodePlacement, nodes: read
   })
 
 /** Returns true if each server has space for its cells and a line of text, and each client for text or a receipt. */
-function hasSpaceForLabels({ sizes, positions }: NodePlacement, nodes: readonly LayoutNode[], box: StageBox): boolean {
+function hasSpaceForLabels(
+  { sizes, positions }: NodePlacement,
+  nodes: readonly NodeLayoutInput[],
+  box: StageViewport,
+): boolean {
   const slots = allocateNodeSlots(toPlacedNodes(nodes, positions), box, sizes)
   return nodes.every(({ id, client }) => {
     const nodeSlots = slots.get(id)

@@ -1,5 +1,5 @@
 /** The stage's size in pixels, and its font scale relative to a laptop (1.6 or more on a projector). */
-export interface StageBox {
+export interface StageViewport {
   readonly width: number
   readonly height: number
   readonly scale: number
@@ -10,7 +10,7 @@ export interface StageBox {
 }
 
 /** The pixel sizes of stage elements, derived from the node radius and the font scale. */
-export interface StageSizes {
+export interface StageElementSizes {
   /** Radius of a server's disc. */
   readonly radius: number
   /** Half the side of a client's square. */
@@ -35,13 +35,13 @@ export interface StageSizes {
 export const estimatePacketHalfSize = (
   label: string,
   isRoutine: boolean,
-  { pill, packet, unit, crowded }: StageSizes,
+  { pill, packet, unit, crowded }: StageElementSizes,
 ): { readonly x: number; readonly y: number } =>
   isRoutine || crowded
     ? { x: 5 * unit, y: 5 * unit }
     : { x: Math.min(label.length * pill * 0.27 + 13 * unit, packet / 2), y: pill * 0.95 }
 
-export const getClientNameFontSize = ({ small }: StageSizes): number => small * 1.14
+export const getClientNameFontSize = ({ small }: StageElementSizes): number => small * 1.14
 
 /** The area of the stage on a laptop, excluding the toolbar. */
 const REFERENCE_AREA = 956 * 540
@@ -64,13 +64,13 @@ export const LABEL_FONT_PX = 14
 const PHONE_FONT_PX = 13
 const PHONE_WIDTH = 500
 
-export const isPhone = ({ width }: StageBox): boolean => width < PHONE_WIDTH
+export const isPhone = ({ width }: StageViewport): boolean => width < PHONE_WIDTH
 
 /** Returns true if the stage is at most slightly wider than tall, as on a phone in portrait orientation. */
-export const isPortrait = (box: StageBox): boolean => box.width < box.height * (isPhone(box) ? 1.4 : 1.3)
+export const isPortrait = (box: StageViewport): boolean => box.width < box.height * (isPhone(box) ? 1.4 : 1.3)
 
 /** Returns the largest disc radius for this stage size and server count, ignoring node positions. */
-export function getMaxNodeRadius({ width, height, scale }: StageBox, servers: number): number {
+export function getMaxNodeRadius({ width, height, scale }: StageViewport, servers: number): number {
   const sizeRatio = Math.sqrt((width * height) / REFERENCE_AREA)
   const { radius } = RADII.find((entry) => servers <= entry.servers) ?? { radius: 0 }
   return Math.min(
@@ -80,7 +80,7 @@ export function getMaxNodeRadius({ width, height, scale }: StageBox, servers: nu
   )
 }
 
-export function getStageSizes(radius: number, { width, scale }: StageBox): StageSizes {
+export function getStageElementSizes(radius: number, { width, scale }: StageViewport): StageElementSizes {
   const unit = radius / UNIT_RADIUS
   const fontPx = (width < PHONE_WIDTH * scale ? PHONE_FONT_PX : LABEL_FONT_PX) * scale
   return {
@@ -100,11 +100,11 @@ export function getStageSizes(radius: number, { width, scale }: StageBox): Stage
 }
 
 /** Returns the sizes for a ring of small discs. Crowns and icons shrink less than the discs, to stay legible. */
-export function getCrowdedSizes(radius: number, box: StageBox): StageSizes {
+export function getRingLayoutElementSizes(radius: number, box: StageViewport): StageElementSizes {
   const unit = Math.max(radius / UNIT_RADIUS, MIN_UNIT * box.scale)
-  return { ...getStageSizes(unit * UNIT_RADIUS, box), radius, client: radius * 0.9, crowded: true }
+  return { ...getStageElementSizes(unit * UNIT_RADIUS, box), radius, client: radius * 0.9, crowded: true }
 }
 
 /** Returns true if a server's name fits on its disc. Only the discs of a ring layout can be too small. */
-export const hasNameInside = ({ radius, small, crowded }: StageSizes): boolean =>
+export const doNamesFitOnDiscs = ({ radius, small, crowded }: StageElementSizes): boolean =>
   !crowded || radius >= small * MIN_RADIUS_FOR_NAME_EM

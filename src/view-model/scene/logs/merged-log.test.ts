@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest'
-import type { LogOrder } from '../../../core/engine/scenario.ts'
+import type { EventLogSortOrder } from '../../../core/engine/scenario-schema.ts'
 import { protocol as channel } from '../../../content/protocols/message-delivery/protocol.ts'
 import { protocol } from '../../../content/protocols/primary-backup/protocol.ts'
 import { scenario as b2 } from '../../../content/scenarios/b2-retries-and-idempotency.ts'
 import { scenario } from '../../../content/scenarios/l2-distributed-tracing.ts'
 import { simulateToEnd } from '../spacetime/testing/diagram-fixtures.ts'
-import { formatLogLine, MergedLog } from './merged-log.ts'
+import { formatLogLine, MergedServerLog } from './merged-log.ts'
 
 const timeline = simulateToEnd(scenario, protocol)
 const { plan, trace } = timeline
-const log = new MergedLog(timeline)
-const linesBy = (order: LogOrder, atMs = scenario.endMs) => log.linesAt(timeline.momentAt(atMs * 1000), order)
-const textsBy = (order: LogOrder) => linesBy(order).map((line) => formatLogLine(line, { plan, trace }))
+const log = new MergedServerLog(timeline)
+const linesBy = (order: EventLogSortOrder, atMs = scenario.endMs) => log.linesAt(timeline.momentAt(atMs * 1000), order)
+const textsBy = (order: EventLogSortOrder) => linesBy(order).map((line) => formatLogLine(line, { plan, trace }))
 
 const takeover = '2 of 3 voted for S2, so it applies its log of 6 entries and is the primary of term 2.'
 const lastResponse = 'S1 answers Ana, who asked “ana = 6”: ok.'
@@ -59,7 +59,7 @@ test('causal order is consistent with happens-before', () => {
 
 test('orders a note before the response from the same step', () => {
   const payment = simulateToEnd(b2, channel)
-  const payments = new MergedLog(payment)
+  const payments = new MergedServerLog(payment)
   const [note, response] = payments.linesAt(payment.momentAt(b2.endMs * 1000), 'cause')
   expect([note, response].map((line) => line && formatLogLine(line, payment))).toEqual([
     'A request from Ana has come, so Bank takes 100 from ana: 900 is left.',

@@ -1,18 +1,18 @@
 import type { Micros, NodeId, Op } from '../../../core/engine/protocol.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
-import type { LogOrder } from '../../../core/engine/scenario.ts'
-import type { Moment, Timeline } from '../../../core/engine/timeline.ts'
+import type { EventLogSortOrder } from '../../../core/engine/scenario-schema.ts'
+import type { RunMoment, Timeline } from '../../../core/engine/timeline.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
-import { ClockHistory } from '../spacetime/clock-history.ts'
+import { ClockSkewHistory } from '../spacetime/clock-skew-history.ts'
 import type { CausalRelation } from '../spacetime/causal-cone.ts'
 import { getCausalFuture, HappensBefore, getCausalPast } from '../spacetime/happens-before.ts'
-import { getNodeName } from '../display-names.ts'
-import { narrateEvent, formatMessageText, type NarrationContext } from '../narrate.ts'
+import { getNodeName } from '../format-names-and-times.ts'
+import { narrateEvent, formatMessageText, type NarrationContext } from '../narrate-events.ts'
 import { formatRequest } from '../format-requests.ts'
 import { strings } from './strings.ts'
 
 /** A line in a server's log: the evidence that an operator would have after an incident. */
-export interface LogLine {
+export interface ServerLogLine {
   /** Trace id of the line's event. */
   readonly id: number
   readonly node: NodeId
@@ -23,12 +23,12 @@ export interface LogLine {
 }
 
 /** The logs of all servers of a run. Built incrementally during playback; each event is processed once. */
-export class MergedLog {
+export class MergedServerLog {
   private readonly timeline: Timeline
   private readonly order: HappensBefore
-  private readonly clocks: ClockHistory
+  private readonly clocks: ClockSkewHistory
   private readonly clients: ReadonlySet<NodeId>
-  private readonly lines: LogLine[] = []
+  private readonly lines: ServerLogLine[] = []
   /** The request that caused each event, by trace id. */
   private readonly requests: (Op | undefined)[] = []
 
@@ -36,12 +36,12 @@ export class MergedLog {
     const { plan } = timeline
     this.timeline = timeline
     this.order = new HappensBefore(plan.script)
-    this.clocks = new ClockHistory(plan)
+    this.clocks = new ClockSkewHistory(plan)
     this.clients = new Set(plan.nodes.flatMap(({ id, client }) => (client ? [id] : [])))
   }
 
   /** Returns all lines written up to `moment`, in the given order. */
-  linesAt(moment: Moment, by: LogOrder): readonly LogLine[] {
+  linesAt(moment: RunMoment, by: EventLogSortOrder): readonly ServerLogLine[] {
     const { trace } = this.timeline
     const count = this.timeline.traceCount(moment)
     for (let id = this.order.size; id < count; id++) {
@@ -111,19 +111,19 @@ export class MergedLog {
 }
 
 /** Sorts lines by timestamp, by request (in order of first appearance, lines without one last), or causally. */
-function sortLines(lines: readonly LogLine[], by: LogOrder): readonly LogLine[] {
+function sortLines(lines: readonly ServerLogLine[], by: EventLogSortOrder): readonly ServerLogLine[] {
   if (by === 'cause') return lines
   if (by === 'clock') return lines.toSorted((a, b) => a.wall - b.wall)
   const ranks = new Map<string, number>()
   for (const { request } of lines) if (request && !ranks.has(request.id)) ranks.set(request.id, ranks.size)
-  const rankOf = ({ request }: LogLine) => ranks.get(request?.id ?? '') ?? ranks.size
+  const rankOf = ({ request }: ServerLogLine) => ranks.get(request?.id ?? '') ?? ranks.size
   return lines.toSorted((a, b) => rankOf(a) - rankOf(b))
 }
 
-export const getMergedLog = memoizeWeak((timeline: Timeline) => new MergedLog(timeline))
+export const getMergedServerLog = memoizeWeak((timeline: Timeline) => new MergedServerLog(timeline))
 
 /** Formats a log line. A response is shown with its request; other events use `narrateEvent`. */
-export function formatLogLine({ id, node, request }: LogLine, context: NarrationContext): string {
+export function formatLogLine({ id, node, request }: ServerLogLine, context: NarrationContext): string {
   const { plan, trace } = context
   const event = trace[id]
   if (event?.kind !== 'send' || !request) return event ? narrateEvent(event, context) : ''

@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest'
-import { applyVariant } from '../../../core/engine/parse-scenario.ts'
+import { applyScenarioVariant } from '../../../core/engine/parse-scenario.ts'
 import { protocol as primaryBackup } from '../../../content/protocols/primary-backup/protocol.ts'
 import { protocol as raft } from '../../../content/protocols/raft/protocol.ts'
 import { scenario as e3 } from '../../../content/scenarios/e3-write-concern.ts'
-import { DiagramModel, getMarksAround } from './diagram-model.ts'
+import { SpaceTimeDiagramModel, getEventMarksAroundTime } from './diagram-model.ts'
 import { CausalCone } from './causal-cone.ts'
-import { findEventAtPoint, getLaneY, type DiagramCoordinates } from './coordinates.ts'
-import { getReconnectTime } from '../fault-intervals.ts'
-import { describeConcurrentEvents } from './concurrency-text.ts'
+import { findEventAtPoint, getLaneY, type SpaceTimeCoordinates } from './coordinates.ts'
+import { getPartitionHealTime } from '../fault-intervals.ts'
+import { describeConcurrentEvents } from './describe-concurrent-events.ts'
 import { raftScenario, simulateToEnd, buildFullDiagram } from './testing/diagram-fixtures.ts'
 
 /** The app's default scenario. */
-const timeline = simulateToEnd(applyVariant(e3, 'opening'), primaryBackup)
+const timeline = simulateToEnd(applyScenarioVariant(e3, 'opening'), primaryBackup)
 const diagram = buildFullDiagram(timeline)
 const { trace } = diagram
 const idOf = (matches: (event: (typeof trace)[number]) => boolean): number => {
@@ -45,7 +45,7 @@ describe('causal cone of the lost write', () => {
   })
 
   test('grows incrementally to the same future as a cone built later', () => {
-    const growing = new DiagramModel(timeline)
+    const growing = new SpaceTimeDiagramModel(timeline)
     growing.advance(timeline.momentAt(4_200_000))
     const early = new CausalCone(growing, lostWrite)
     const before = early.future.size
@@ -58,7 +58,7 @@ describe('causal cone of the lost write', () => {
 })
 
 describe('diagram coordinates', () => {
-  const coords: DiagramCoordinates = {
+  const coords: SpaceTimeCoordinates = {
     scale: 1 / 10_000,
     left: 0,
     right: 1200,
@@ -88,7 +88,7 @@ describe('diagram coordinates', () => {
 })
 
 test('getMarksAround limits the number of marks per lane', () => {
-  for (const { marks } of getMarksAround(diagram, 6_000_000, 5)) expect(marks.length).toBeLessThanOrEqual(10)
+  for (const { marks } of getEventMarksAroundTime(diagram, 6_000_000, 5)) expect(marks.length).toBeLessThanOrEqual(10)
 })
 
 describe('partitions and cuts', () => {
@@ -130,7 +130,7 @@ describe('partitions and cuts', () => {
       [400, 600],
     ])
     // S1 and S2 stay separated until the final heal; S1 and S3 reconnect earlier.
-    expect(partitions.map((partition) => getReconnectTime([partition], partitions) / 1000)).toEqual([
+    expect(partitions.map((partition) => getPartitionHealTime([partition], partitions) / 1000)).toEqual([
       600, 600, 500, 600,
     ])
   })

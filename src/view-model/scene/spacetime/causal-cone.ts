@@ -1,6 +1,6 @@
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { MessageArrow } from './message-arrows.ts'
-import type { DiagramModel } from './diagram-model.ts'
+import type { SpaceTimeDiagramModel } from './diagram-model.ts'
 import { getCausalFuture, getCausalPast } from './happens-before.ts'
 import { getEventNode } from './event-lanes.ts'
 
@@ -20,11 +20,11 @@ export class CausalCone {
   readonly id: number
   readonly past: ReadonlySet<number>
   readonly future = new Set<number>()
-  private readonly diagram: DiagramModel
+  private readonly diagram: SpaceTimeDiagramModel
   private readonly laneBounds = new Map<NodeId, LaneBounds>()
   private size: number
 
-  constructor(diagram: DiagramModel, id: number) {
+  constructor(diagram: SpaceTimeDiagramModel, id: number) {
     this.diagram = diagram
     this.id = id
     this.past = getCausalPast(diagram.order, id)
@@ -68,10 +68,10 @@ export class CausalCone {
   }
 }
 
-const cones = new WeakMap<DiagramModel, CausalCone>()
+const cones = new WeakMap<SpaceTimeDiagramModel, CausalCone>()
 
 /** Returns the up-to-date causal cone of event `id`. Returns the same object while `id` stays the same. */
-export function getCausalCone(diagram: DiagramModel, id: number): CausalCone {
+export function getCausalCone(diagram: SpaceTimeDiagramModel, id: number): CausalCone {
   const cached = cones.get(diagram)
   const cone = cached?.id === id ? cached : new CausalCone(diagram, id)
   cones.set(diagram, cone)

@@ -1,10 +1,10 @@
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { Point } from '../layout/geometry.ts'
-import { getArrowPath, type MessageArrow } from './message-arrows.ts'
-import type { DiagramModel } from './diagram-model.ts'
+import { getMessageArrowPath, type MessageArrow } from './message-arrows.ts'
+import type { SpaceTimeDiagramModel } from './diagram-model.ts'
 
 /** The pixel coordinates of the space-time diagram: time runs to the right, with one lane per node. */
-export interface DiagramCoordinates {
+export interface SpaceTimeCoordinates {
   /** Pixels per microsecond. Time 0 is at x = 0. */
   readonly scale: number
   /** The horizontal range that is drawn. */
@@ -18,17 +18,21 @@ export interface DiagramCoordinates {
 }
 
 /** Returns the y coordinate of a node's lane, or `undefined` if it has none. */
-export function getLaneY({ lanes, laneSpacing, firstLaneY }: DiagramCoordinates, node: NodeId): number | undefined {
+export function getLaneY({ lanes, laneSpacing, firstLaneY }: SpaceTimeCoordinates, node: NodeId): number | undefined {
   const index = lanes.indexOf(node)
   return index < 0 ? undefined : firstLaneY + index * laneSpacing
 }
 
 /** Returns the polyline of a message's arrow in pixels. Empty if the sender or receiver has no lane. */
-export function getArrowPoints(arrow: MessageArrow, coords: DiagramCoordinates, now: Micros): readonly Point[] {
+export function getMessageArrowPixels(
+  arrow: MessageArrow,
+  coords: SpaceTimeCoordinates,
+  now: Micros,
+): readonly Point[] {
   const from = getLaneY(coords, arrow.messageId.from)
   const to = getLaneY(coords, arrow.messageId.to)
   if (from === undefined || to === undefined) return []
-  return getArrowPath(arrow, now).map(({ at, progress }) => ({
+  return getMessageArrowPath(arrow, now).map(({ at, progress }) => ({
     x: at * coords.scale,
     y: from + (to - from) * progress,
   }))
@@ -39,8 +43,8 @@ const MARK_BIAS_PX = 4
 
 /** Returns the trace id of the mark or arrow nearest to `point`, or `undefined` if none is within `tolerancePx`. */
 export function findEventAtPoint(
-  diagram: DiagramModel,
-  coords: DiagramCoordinates,
+  diagram: SpaceTimeDiagramModel,
+  coords: SpaceTimeCoordinates,
   now: Micros,
   point: Point,
   tolerancePx: number,
@@ -54,7 +58,7 @@ export function findEventAtPoint(
     nearest = id
   }
   for (const arrow of diagram.arrows.between(at(point.x - tolerancePx), at(point.x + tolerancePx))) {
-    consider(arrow.id, distanceToPolyline(getArrowPoints(arrow, coords, now), point))
+    consider(arrow.id, distanceToPolyline(getMessageArrowPixels(arrow, coords, now), point))
   }
   for (const { event, node } of diagram.marksBetween(at(point.x - tolerancePx), at(point.x + tolerancePx))) {
     const y = getLaneY(coords, node)

@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest'
-import { applyVariant } from '../../../core/engine/parse-scenario.ts'
+import { applyScenarioVariant } from '../../../core/engine/parse-scenario.ts'
 import { protocol as primaryBackup } from '../../../content/protocols/primary-backup/protocol.ts'
 import { protocol as raft } from '../../../content/protocols/raft/protocol.ts'
 import { scenario as e3 } from '../../../content/scenarios/e3-write-concern.ts'
-import { DiagramModel, getDiagramModel } from './diagram-model.ts'
+import { SpaceTimeDiagramModel, getSpaceTimeDiagramModel } from './diagram-model.ts'
 import { raftScenario, simulateToEnd, buildFullDiagram } from './testing/diagram-fixtures.ts'
 
 /** The app's default scenario: leader S1 is cut off at 3.05 s, S2 is elected, and Ana's x = 2 is lost. */
-const opening = () => simulateToEnd(applyVariant(e3, 'opening'), primaryBackup)
+const opening = () => simulateToEnd(applyScenarioVariant(e3, 'opening'), primaryBackup)
 
 test('builds the same model incrementally as in one pass', () => {
   const timeline = opening()
   const full = buildFullDiagram(timeline)
-  const incremental = new DiagramModel(timeline)
+  const incremental = new SpaceTimeDiagramModel(timeline)
   for (let step = 0; step < timeline.frontier.step; step += 7) incremental.advance(timeline.momentOfStep(step))
   incremental.advance(timeline.frontier)
   expect(incremental.roleChanges).toEqual(full.roleChanges)
@@ -22,7 +22,7 @@ test('builds the same model incrementally as in one pass', () => {
 
 test('contains no events after the given moment, even if they are already simulated', () => {
   const timeline = opening()
-  const diagram = new DiagramModel(timeline)
+  const diagram = new SpaceTimeDiagramModel(timeline)
   diagram.advance(timeline.momentAt(4_000_000))
   expect(diagram.order.size).toBe(timeline.traceCount(timeline.momentAt(4_000_000)))
   expect(diagram.roleChanges.every(({ at }) => at <= 4_000_000)).toBe(true)
@@ -33,9 +33,9 @@ test('contains no events after the given moment, even if they are already simula
 test('rebuilds the model when the moment moves backward', () => {
   const timeline = opening()
   const [early, late] = [timeline.momentAt(3_000_000), timeline.momentAt(6_000_000)]
-  const first = getDiagramModel(timeline, late)
-  expect(getDiagramModel(timeline, late)).toBe(first)
-  expect(getDiagramModel(timeline, early)).not.toBe(first)
+  const first = getSpaceTimeDiagramModel(timeline, late)
+  expect(getSpaceTimeDiagramModel(timeline, late)).toBe(first)
+  expect(getSpaceTimeDiagramModel(timeline, early)).not.toBe(first)
 })
 
 test('adds a lane for a node added at run time', () => {

@@ -1,17 +1,17 @@
 import { partitionPoint } from '../../../lib/lists.ts'
 import type { NodeId, Micros } from '../../../core/engine/protocol.ts'
-import type { Plan } from '../../../core/engine/plan.ts'
+import type { Plan } from '../../../core/engine/run-plan.ts'
 import { getRoleChanges, type RoleChange } from '../../../core/engine/role-history.ts'
-import type { Moment, Timeline } from '../../../core/engine/timeline.ts'
+import type { RunMoment, Timeline } from '../../../core/engine/timeline.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
-import { ArrowIndex } from './message-arrows.ts'
-import { ClockHistory } from './clock-history.ts'
+import { MessageArrowIndex } from './message-arrows.ts'
+import { ClockSkewHistory } from './clock-skew-history.ts'
 import { HappensBefore } from './happens-before.ts'
 import { hasLaneMark, getEventNode } from './event-lanes.ts'
 import { getFaultIntervals, getPartitionIntervals, type PartitionInterval } from '../fault-intervals.ts'
 
 /** An event that is drawn as a mark on a node's lane. */
-export interface LaneMark {
+export interface LaneEventMark {
   readonly event: TraceEvent
   readonly node: NodeId
 }
@@ -19,22 +19,22 @@ export interface LaneMark {
 const MAX_STEPS_PER_FRAME = 4000
 
 /** The data for a run's space-time diagram. Built incrementally during playback; each event is processed once. */
-export class DiagramModel {
+export class SpaceTimeDiagramModel {
   readonly order: HappensBefore
-  readonly arrows: ArrowIndex
-  readonly clocks: ClockHistory
+  readonly arrows: MessageArrowIndex
+  readonly clocks: ClockSkewHistory
   private readonly timeline: Timeline
   private steps = 0
   private roles: readonly RoleChange[] = []
-  private readonly marks: LaneMark[] = []
+  private readonly marks: LaneEventMark[] = []
   private laneIds: readonly NodeId[]
 
   constructor(timeline: Timeline) {
     const { plan } = timeline
     this.timeline = timeline
     this.order = new HappensBefore(plan.script)
-    this.arrows = new ArrowIndex(plan)
-    this.clocks = new ClockHistory(plan)
+    this.arrows = new MessageArrowIndex(plan)
+    this.clocks = new ClockSkewHistory(plan)
     const idsOf = (client: boolean) => plan.nodes.filter((node) => node.client === client).map(({ id }) => id)
     this.laneIds = [...idsOf(false), ...idsOf(true)]
   }
@@ -66,12 +66,12 @@ export class DiagramModel {
     return this.laneIds
   }
 
-  marksBetween(from: number, to: number): readonly LaneMark[] {
+  marksBetween(from: number, to: number): readonly LaneEventMark[] {
     return this.marks.slice(this.firstMarkIndex(from), this.firstMarkIndex(to + 1))
   }
 
   /** Processes events up to `moment`, at most `MAX_STEPS_PER_FRAME` steps. Returns true if it has caught up. */
-  advance(moment: Moment): boolean {
+  advance(moment: RunMoment): boolean {
     const { timeline } = this
     const target = timeline.momentOfStep(Math.min(moment.step, this.steps + MAX_STEPS_PER_FRAME))
     this.steps = target.step
@@ -100,34 +100,34 @@ export class DiagramModel {
   }
 }
 
-const diagrams = new WeakMap<Timeline, DiagramModel>()
+const diagrams = new WeakMap<Timeline, SpaceTimeDiagramModel>()
 
 /** Returns the cached diagram of a run, advanced toward `moment`. Starts over if `moment` has moved backward. */
-export function getDiagramModel(timeline: Timeline, moment: Moment): DiagramModel {
+export function getSpaceTimeDiagramModel(timeline: Timeline, moment: RunMoment): SpaceTimeDiagramModel {
   const cached = diagrams.get(timeline)
-  const diagram = cached && cached.step <= moment.step ? cached : new DiagramModel(timeline)
+  const diagram = cached && cached.step <= moment.step ? cached : new SpaceTimeDiagramModel(timeline)
   diagrams.set(timeline, diagram)
   diagram.advance(moment)
   return diagram
 }
 
 /** Returns the marks on a node's lane, oldest first. */
-export const getLaneMarks = (diagram: DiagramModel, node: string): readonly LaneMark[] =>
+export const getLaneMarks = (diagram: SpaceTimeDiagramModel, node: string): readonly LaneEventMark[] =>
   diagram.marksBetween(0, Infinity).filter((mark) => mark.node === node)
 
 /** Returns the mark closest in time to `at`, or `undefined` if there are none. */
-export const findNearestMark = (marks: readonly LaneMark[], at: Micros): LaneMark | undefined =>
-  marks.reduce<LaneMark | undefined>(
+export const findNearestEventMark = (marks: readonly LaneEventMark[], at: Micros): LaneEventMark | undefined =>
+  marks.reduce<LaneEventMark | undefined>(
     (best, mark) => (best && Math.abs(best.event.at - at) <= Math.abs(mark.event.at - at) ? best : mark),
     undefined,
   )
 
 /** Returns up to `limit` marks before and after `at` for each lane, so that the list stays short in long runs. */
-export function getMarksAround(
-  diagram: DiagramModel,
+export function getEventMarksAroundTime(
+  diagram: SpaceTimeDiagramModel,
   at: Micros,
   limit: number,
-): readonly { readonly node: string; readonly marks: readonly LaneMark[] }[] {
+): readonly { readonly node: string; readonly marks: readonly LaneEventMark[] }[] {
   return diagram.lanes.map((node) => {
     const marks = getLaneMarks(diagram, node)
     const after = marks.findIndex(({ event }) => event.at > at)

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import { applyVariant } from '../../../core/engine/parse-scenario.ts'
+import { applyScenarioVariant } from '../../../core/engine/parse-scenario.ts'
 import { protocol as primaryBackup } from '../../../content/protocols/primary-backup/protocol.ts'
 import { protocol as raft } from '../../../content/protocols/raft/protocol.ts'
 import { scenario as e3 } from '../../../content/scenarios/e3-write-concern.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { getArrowPath, type MessageArrow } from './message-arrows.ts'
+import { getMessageArrowPath, type MessageArrow } from './message-arrows.ts'
 import { raftScenario, simulateToEnd, buildFullDiagram } from './testing/diagram-fixtures.ts'
 
 const elect: Intervention = { atMs: 20, do: 'timeout', node: 'n1', timer: 'election' }
@@ -20,9 +20,9 @@ const arrowFrom = (arrows: ReturnType<typeof arrowsOf>, ms: number): MessageArro
   return found
 }
 
-describe('getArrowPath', () => {
+describe('getMessageArrowPath', () => {
   const path = (arrow: MessageArrow, ms: number) =>
-    getArrowPath(arrow, ms * 1000).map(({ at, progress }) => [at / 1000, progress])
+    getMessageArrowPath(arrow, ms * 1000).map(({ at, progress }) => [at / 1000, progress])
   const inMs = ({ sentAt }: MessageArrow) => sentAt / 1000
 
   test('moves at constant speed', () => {
@@ -78,7 +78,7 @@ describe('getArrowPath', () => {
 })
 
 test('finds all messages in flight during a time range', () => {
-  const { arrows } = buildFullDiagram(simulateToEnd(applyVariant(e3, 'opening'), primaryBackup))
+  const { arrows } = buildFullDiagram(simulateToEnd(applyScenarioVariant(e3, 'opening'), primaryBackup))
   const all = arrows.between(0, Infinity)
   expect(all.length).toBeGreaterThan(100)
   for (let ms = 0; ms < 12_000; ms += 130) {

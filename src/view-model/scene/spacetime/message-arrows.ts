@@ -1,9 +1,9 @@
 import { partitionPoint } from '../../../lib/lists.ts'
 import type { Message, Micros } from '../../../core/engine/protocol.ts'
 import type { InterventionOf } from '../../../core/engine/interventions.ts'
-import type { Plan } from '../../../core/engine/plan.ts'
+import type { Plan } from '../../../core/engine/run-plan.ts'
 import { isSameMessageId } from '../packet-model.ts'
-import type { MessageId, LossReason, TraceEvent, TraceEventOf } from '../../../core/engine/trace.ts'
+import type { MessageId, MessageLossReason, TraceEvent, TraceEventOf } from '../../../core/engine/trace.ts'
 
 /** A message in the space-time diagram, from its send to its delivery or loss. */
 export interface MessageArrow {
@@ -23,13 +23,13 @@ interface ArrowEnd {
   /** Trace id of the `deliver` or `gone` event. */
   readonly id: number
   readonly at: Micros
-  readonly outcome: 'arrived' | LossReason
+  readonly outcome: 'arrived' | MessageLossReason
   /** How far the message traveled, from 0 to 1. */
   readonly progress: number
 }
 
 /** A point on an arrow: a time, and the progress from sender (0) to receiver (1). */
-export interface ArrowPoint {
+export interface MessageArrowPoint {
   readonly at: Micros
   readonly progress: number
 }
@@ -38,11 +38,11 @@ export interface ArrowPoint {
  * Returns the polyline of an arrow, up to `now` if it has not ended. A message moves at constant speed, stops while it
  * is held, and waits at a receiver that is paused or slow.
  */
-export function getArrowPath(arrow: MessageArrow, now: Micros): readonly ArrowPoint[] {
+export function getMessageArrowPath(arrow: MessageArrow, now: Micros): readonly MessageArrowPoint[] {
   const { sentAt, arrivesAt, heldAt, end } = arrow
-  const start: ArrowPoint = { at: sentAt, progress: 0 }
+  const start: MessageArrowPoint = { at: sentAt, progress: 0 }
   const progressAt = (at: Micros) => (arrivesAt > sentAt ? Math.min(1, (at - sentAt) / (arrivesAt - sentAt)) : 1)
-  const last: ArrowPoint = end ?? { at: now, progress: progressAt(Math.min(now, heldAt ?? now)) }
+  const last: MessageArrowPoint = end ?? { at: now, progress: progressAt(Math.min(now, heldAt ?? now)) }
   if (heldAt !== undefined && heldAt < last.at) {
     const progress = progressAt(heldAt)
     const remaining = Math.max(0, (last.progress - progress) * (arrivesAt - sentAt))
@@ -53,7 +53,7 @@ export function getArrowPath(arrow: MessageArrow, now: Micros): readonly ArrowPo
 }
 
 /** The messages of a trace, ordered by send time. */
-export class ArrowIndex {
+export class MessageArrowIndex {
   private readonly plan: Plan
   private readonly all: MessageArrow[] = []
   /** Index into `all`, by the trace id of the send event. */

@@ -1,7 +1,7 @@
 import type { Point } from '../layout/geometry.ts'
 
 /** A rectangle whose `x` and `y` are its center. */
-export interface ChartBox extends Point {
+export interface StatechartBox extends Point {
   readonly width: number
   readonly height: number
 }

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { scenarioIds } from '../../../content/scenario-registry.ts'
-import { getTransitionPath } from '../../../core/engine/statechart/traversal.ts'
+import { getTransitionExitsAndEntries } from '../../../core/engine/statechart/traversal.ts'
 import type { TraceEventOf } from '../../../core/engine/trace.ts'
-import { buildStatechartModel, formatTransitionTrigger, findChartTransition } from './statechart-model.ts'
+import { buildStatechartModel, formatTransitionTrigger, findStatechartTransition } from './statechart-model.ts'
 import { getRecentHandledEvents } from './handled-events.ts'
 import { loadLibraryRun } from '../../narration/testing/sample-runs.ts'
 
@@ -18,7 +18,7 @@ async function runUntil(id: string, untilMs: number) {
     const summarize = (handled: typeof last) =>
       handled && {
         type: handled.type,
-        transitions: handled.edges.map((edge) => formatTransitionTrigger(findChartTransition(chart, edge)!)),
+        transitions: handled.edges.map((edge) => formatTransitionTrigger(findStatechartTransition(chart, edge)!)),
         guards: handled.guards.map(({ guard, passed }) => `${guard}: ${passed ? 'yes' : 'no'}`),
       }
     return { last: summarize(last), change: summarize(change) }
@@ -71,6 +71,8 @@ test.each(scenarioIds)("%s: the reported transitions end in the node's actual st
     const machine = plan.protocol.roles[nodeState?.role ?? '']?.machine
     if (!nodeState || !machine) throw new Error('expected the node and its machine')
     const last = getRecentHandledEvents(timeline, moment, event.node, machine).change?.edges.at(-1)
-    expect(last && getTransitionPath(last.source, last).to.id, `${event.node} at ${event.at}`).toBe(nodeState.leaf.id)
+    expect(last && getTransitionExitsAndEntries(last.source, last).to.id, `${event.node} at ${event.at}`).toBe(
+      nodeState.leaf.id,
+    )
   }
 })

@@ -1,31 +1,31 @@
-import type { Role, NodeId } from '../../../core/engine/protocol.ts'
+import type { NodeRole, NodeId } from '../../../core/engine/protocol.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
-import { compileStatechart, type LeafState } from '../../../core/engine/statechart.ts'
+import { compileStatechart, type StatechartLeaf } from '../../../core/engine/compile-statechart.ts'
 import {
   getCandidateTransitions,
-  getTransitionPath,
-  type TransitionDef,
-  type StateNodeDef,
+  getTransitionExitsAndEntries,
+  type XStateTransitionDef,
+  type XStateNodeDef,
 } from '../../../core/engine/statechart/traversal.ts'
-import type { Timeline, Moment } from '../../../core/engine/timeline.ts'
-import type { EngineNote, TraceEvent, TraceEventOf } from '../../../core/engine/trace.ts'
+import type { Timeline, RunMoment } from '../../../core/engine/timeline.ts'
+import type { EngineTraceNote, TraceEvent, TraceEventOf } from '../../../core/engine/trace.ts'
 
 interface RecentEvents {
   /** The last event that the node handled in its current incarnation. */
-  readonly last: HandledEvent | undefined
+  readonly last: MachineEventTrace | undefined
   /** The last event that changed or re-entered a state. */
-  readonly change: HandledEvent | undefined
+  readonly change: MachineEventTrace | undefined
 }
 
 /** Returns the events that explain a node's state at `moment`: the last one handled, and the last state change. */
 export function getRecentHandledEvents(
   timeline: Timeline,
-  moment: Moment,
+  moment: RunMoment,
   node: NodeId,
-  machine: Role['machine'],
+  machine: NodeRole['machine'],
 ): RecentEvents {
   const { trace } = timeline
-  let last: HandledEvent | undefined
+  let last: MachineEventTrace | undefined
   for (let id = timeline.traceCount(moment) - 1; id >= 0; id--) {
     const event = trace[id]
     if (!event || event.kind === 'script' || event.node !== node) continue
@@ -37,7 +37,7 @@ export function getRecentHandledEvents(
     if (!isMachineEvent(event)) continue
     const handled = last ? undefined : replayEvent(event, timeline, machine)
     last ??= handled
-    if (handled?.edges.some(exitsState)) return { last, change: handled }
+    if (handled?.edges.some(transitionExitsState)) return { last, change: handled }
     if (event.kind === 'start') break
   }
   return { last, change: undefined }
@@ -51,12 +51,12 @@ interface GuardResult {
 }
 
 /** The transitions and guards that a state machine went through for one event. */
-export interface HandledEvent {
+export interface MachineEventTrace {
   readonly event: MachineEvent
   /** The event type as the machine names it. */
   readonly type: string
   /** The transitions taken, in order. Empty if the current state ignores the event. */
-  readonly edges: readonly TransitionDef[]
+  readonly edges: readonly XStateTransitionDef[]
   /** The guards evaluated, in order. Empty if they cannot be reconstructed. */
   readonly guards: readonly GuardResult[]
 }
@@ -65,51 +65,53 @@ const isMachineEvent = (event: TraceEvent): event is MachineEvent =>
   event.kind === 'start' || event.kind === 'deliver' || event.kind === 'timer' || event.kind === 'call'
 
 /** Returns true if a transition exits a state, even if it then re-enters it. */
-export const exitsState = ({ source, target, reenter }: TransitionDef): boolean =>
+export const transitionExitsState = ({ source, target, reenter }: XStateTransitionDef): boolean =>
   target !== undefined && (reenter || target[0] !== source || source.type === 'compound')
 
-const DISK_FULL_NOTES: ReadonlySet<string> = new Set<EngineNote>(['outOfDisk', 'notStored'])
+const DISK_FULL_NOTES: ReadonlySet<string> = new Set<EngineTraceNote>(['outOfDisk', 'notStored'])
 
 /** Returns a stepper for `machine` that records each transition it tries in `tried`. */
-const getTracingStepper = memoizeWeak((machine: Role['machine']) => {
-  const tried: { readonly edge: TransitionDef; readonly isTaken: boolean }[] = []
+const getTracingStepper = memoizeWeak((machine: NodeRole['machine']) => {
+  const tried: { readonly edge: XStateTransitionDef; readonly isTaken: boolean }[] = []
   return { tried, stepper: compileStatechart(machine, (edge, isTaken) => tried.push({ edge, isTaken })) }
 })
 
 /** Replays an event on the node's previous state. Guesses the transitions if the replay ends in another state. */
-const replayEvent = memoizeWeak((event: MachineEvent, timeline: Timeline, machine: Role['machine']): HandledEvent => {
-  const atStep = (step: number) => {
-    const { nodes, config } = timeline.worldAt(timeline.momentOfStep(step))
-    return { config, view: nodes.find(({ state }) => state.id === event.node) }
-  }
-  const { config, view: before } = atStep(event.step - 1)
-  const { view: after } = atStep(event.step)
-  const type = getEventType(event)
-  if (!after || wasDiscarded(timeline, event)) return { event, type, edges: [], guards: [] }
-  const { leaf } = after.state
-  const { stepper, tried } = getTracingStepper(machine)
-  const startLeaf = event.kind === 'start' ? stepper.initial : (before ?? after).state.leaf
-  const from = machine.getStateNodeById(startLeaf.id)
-  const guessed: HandledEvent = { event, type, edges: guessTransitions(from, type, leaf), guards: [] }
-  // The context at boot is not recorded, so a start event cannot be replayed.
-  if (!before || event.kind === 'start') return guessed
+const replayEvent = memoizeWeak(
+  (event: MachineEvent, timeline: Timeline, machine: NodeRole['machine']): MachineEventTrace => {
+    const atStep = (step: number) => {
+      const { nodes, config } = timeline.worldAt(timeline.momentOfStep(step))
+      return { config, view: nodes.find(({ state }) => state.id === event.node) }
+    }
+    const { config, view: before } = atStep(event.step - 1)
+    const { view: after } = atStep(event.step)
+    const type = getEventType(event)
+    if (!after || wasDiscarded(timeline, event)) return { event, type, edges: [], guards: [] }
+    const { leaf } = after.state
+    const { stepper, tried } = getTracingStepper(machine)
+    const startLeaf = event.kind === 'start' ? stepper.initial : (before ?? after).state.leaf
+    const from = machine.getStateNodeById(startLeaf.id)
+    const guessed: MachineEventTrace = { event, type, edges: guessTransitions(from, type, leaf), guards: [] }
+    // The context at boot is not recorded, so a start event cannot be replayed.
+    if (!before || event.kind === 'start') return guessed
 
-  const { context } = before.state
-  const { wall, mono } = after.clock
-  // No guard uses `random`. If one ever does, the comparison below catches a different result.
-  const input = { ...getEventPayload(event), type, wall, mono, config, random: () => 0 }
-  tried.length = 0
-  const stepped = stepper.step({ leaf: startLeaf, context }, input)
-  if (stepped.leaf.id !== leaf.id) return guessed
-  return {
-    event,
-    type,
-    edges: tried.flatMap(({ edge, isTaken }) => (isTaken ? [edge] : [])),
-    guards: tried.flatMap(({ edge, isTaken }) =>
-      edge.guard === undefined ? [] : [{ guard: edge.guard as string, passed: isTaken }],
-    ),
-  }
-})
+    const { context } = before.state
+    const { wall, mono } = after.clock
+    // No guard uses `random`. If one ever does, the comparison below catches a different result.
+    const input = { ...getEventPayload(event), type, wall, mono, config, random: () => 0 }
+    tried.length = 0
+    const stepped = stepper.step({ leaf: startLeaf, context }, input)
+    if (stepped.leaf.id !== leaf.id) return guessed
+    return {
+      event,
+      type,
+      edges: tried.flatMap(({ edge, isTaken }) => (isTaken ? [edge] : [])),
+      guards: tried.flatMap(({ edge, isTaken }) =>
+        edge.guard === undefined ? [] : [{ guard: edge.guard as string, passed: isTaken }],
+      ),
+    }
+  },
+)
 
 /** Returns true if the step was discarded because the disk was full. */
 function wasDiscarded({ trace }: Timeline, { id, step, node }: MachineEvent): boolean {
@@ -139,9 +141,9 @@ function getEventPayload(event: MachineEvent): object {
 }
 
 /** Returns transitions for an event of `type` that end in `leaf`, directly if possible, else via eventless ones. */
-function guessTransitions(from: StateNodeDef, type: string, leaf: LeafState): readonly TransitionDef[] {
+function guessTransitions(from: XStateNodeDef, type: string, leaf: StatechartLeaf): readonly XStateTransitionDef[] {
   const paths = getCandidateTransitions(from, type).flatMap((edge) => {
-    const { to } = getTransitionPath(from, edge)
+    const { to } = getTransitionExitsAndEntries(from, edge)
     const onward = findEventlessPath(to, leaf)
     return to.id === leaf.id || onward.length > 0 ? [[edge, ...onward]] : []
   })
@@ -149,13 +151,15 @@ function guessTransitions(from: StateNodeDef, type: string, leaf: LeafState): re
 }
 
 /** Returns the shortest path of eventless transitions to `leaf`. */
-function findEventlessPath(from: StateNodeDef, leaf: LeafState): readonly TransitionDef[] {
-  const paths: { readonly at: StateNodeDef; readonly path: readonly TransitionDef[] }[] = [{ at: from, path: [] }]
+function findEventlessPath(from: XStateNodeDef, leaf: StatechartLeaf): readonly XStateTransitionDef[] {
+  const paths: { readonly at: XStateNodeDef; readonly path: readonly XStateTransitionDef[] }[] = [
+    { at: from, path: [] },
+  ]
   const seen = new Set([from.id])
   for (const { at, path } of paths) {
     if (at.id === leaf.id) return path
     for (const edge of getCandidateTransitions(at, undefined)) {
-      const { to } = getTransitionPath(at, edge)
+      const { to } = getTransitionExitsAndEntries(at, edge)
       if (seen.has(to.id)) continue
       seen.add(to.id)
       paths.push({ at: to, path: [...path, edge] })

@@ -1,21 +1,21 @@
 import { describe, expect, test } from 'vitest'
-import { loadProtocol, protocolIds } from '../../../content/protocol-registry.ts'
-import { nestedMachine } from '../../../core/engine/testing/nested-machine.ts'
+import { loadProtocolById, protocolIds } from '../../../content/protocol-registry.ts'
+import { nestedTestStatechart } from '../../../core/engine/testing/nested-machine.ts'
 import { getArrowLabelLines, getTransitionLabel, wrapWords } from './transition-arrows.ts'
 import { buildStatechartModel } from './statechart-model.ts'
-import type { ChartBox } from './geometry.ts'
+import type { StatechartBox } from './geometry.ts'
 import { layOutStatechart, statechartSizes } from './layout.ts'
 
-const protocols = await Promise.all(protocolIds.map(loadProtocol))
+const protocols = await Promise.all(protocolIds.map(loadProtocolById))
 const protocolMachines = protocols.flatMap(({ id, roles }) =>
   Object.entries(roles).map(([role, { machine }]) => [`${id}: ${role}`, machine] as const),
 )
-const machines = [...protocolMachines, ['nested states', nestedMachine] as const]
+const machines = [...protocolMachines, ['nested states', nestedTestStatechart] as const]
 
-const overlap = (a: ChartBox, b: ChartBox): boolean =>
+const overlap = (a: StatechartBox, b: StatechartBox): boolean =>
   Math.abs(a.x - b.x) * 2 < a.width + b.width && Math.abs(a.y - b.y) * 2 < a.height + b.height
 
-const isInside = (inner: ChartBox, outer: ChartBox): boolean =>
+const isInside = (inner: StatechartBox, outer: StatechartBox): boolean =>
   Math.abs(inner.x - outer.x) * 2 + inner.width <= outer.width + 0.01 &&
   Math.abs(inner.y - outer.y) * 2 + inner.height <= outer.height + 0.01
 
@@ -23,7 +23,7 @@ describe.each(machines)('%s', (_name, machine) => {
   const chart = buildStatechartModel(machine)
   const layout = layOutStatechart(chart)
   const { states, arrows, anyStates, maxChars } = layout
-  const bounds: ChartBox = {
+  const bounds: StatechartBox = {
     x: layout.width / 2,
     y: layout.height / 2,
     width: layout.width,

@@ -7,8 +7,8 @@ import {
   wrapWords,
   type TransitionArrow,
 } from './transition-arrows.ts'
-import type { StatechartState, DrawableChart } from './statechart-model.ts'
-import { translatePoint, type ChartBox } from './geometry.ts'
+import type { StatechartState, DrawableStatechart } from './statechart-model.ts'
+import { translatePoint, type StatechartBox } from './geometry.ts'
 import { strings } from './strings.ts'
 import type { Point } from '../layout/geometry.ts'
 
@@ -27,19 +27,19 @@ export const statechartSizes = {
   dot: 10,
 } as const
 
-export interface PlacedState extends ChartBox {
+export interface PlacedStatechartState extends StatechartBox {
   readonly state: StatechartState
   readonly selfArrows: readonly TransitionArrow[]
 }
 
-export interface PlacedArrow {
+export interface PlacedTransitionArrow {
   readonly arrow: TransitionArrow
   readonly points: readonly Point[]
   /** Large enough for the label of any one of the arrow's transitions. */
-  readonly label: ChartBox
+  readonly label: StatechartBox
 }
 
-interface PseudoState extends ChartBox {
+interface PseudoState extends StatechartBox {
   readonly id: string
 }
 
@@ -50,8 +50,8 @@ export interface StatechartLayout {
   /** Maximum characters per line of an arrow's label. */
   readonly maxChars: number
   /** Parents come before their children. */
-  readonly states: readonly PlacedState[]
-  readonly arrows: readonly PlacedArrow[]
+  readonly states: readonly PlacedStatechartState[]
+  readonly arrows: readonly PlacedTransitionArrow[]
   /** The initial-state dot and its arrow, for the root and each compound state. */
   readonly initialDots: readonly (PseudoState & { readonly points: readonly Point[] })[]
   /** The "any state" boxes, for the root or a compound state. */
@@ -63,7 +63,7 @@ const TARGET_WIDTH = 386
 const lineLengths = [24, 20, 16, 12]
 
 /** Lays out a statechart with the longest label lines that still fit a phone, or else as narrow as possible. */
-export function layOutStatechart(chart: DrawableChart): StatechartLayout {
+export function layOutStatechart(chart: DrawableStatechart): StatechartLayout {
   const arrows = buildTransitionArrows(chart)
   const layouts = lineLengths.map((maxChars) => layOutScope(chart, arrows, null, maxChars))
   const narrowest = layouts.reduce((best, candidate) => (candidate.width <= best.width ? candidate : best))
@@ -75,7 +75,7 @@ export function layOutStatechart(chart: DrawableChart): StatechartLayout {
  * layered layout (Gansner et al., "A Technique for Drawing Directed Graphs", 1993).
  */
 function layOutScope(
-  chart: DrawableChart,
+  chart: DrawableStatechart,
   arrows: readonly TransitionArrow[],
   scope: string | null,
   maxChars: number,
@@ -107,7 +107,7 @@ function layOutScope(
   }
   layout(graph)
 
-  const boxOf = (id: string): ChartBox => {
+  const boxOf = (id: string): StatechartBox => {
     const { x = 0, y = 0, width, height } = graph.node(id)
     return { x, y, width, height }
   }

@@ -1,8 +1,8 @@
-import type { Role } from '../../../core/engine/protocol.ts'
+import type { NodeRole } from '../../../core/engine/protocol.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
-import { getInitialStates, getDescendantStates } from '../../../core/engine/statechart/traversal.ts'
-import type { TransitionDef, StateNodeDef } from '../../../core/engine/statechart/traversal.ts'
-import { camelCaseToWords } from '../display-names.ts'
+import { getInitialDescendantStates, getDescendantStates } from '../../../core/engine/statechart/traversal.ts'
+import type { XStateTransitionDef, XStateNodeDef } from '../../../core/engine/statechart/traversal.ts'
+import { camelCaseToWords } from '../format-names-and-times.ts'
 import { strings } from './strings.ts'
 
 /** The states and transitions of a state machine, prepared for display. */
@@ -22,7 +22,7 @@ export interface StatechartState {
   readonly children: readonly string[]
 }
 
-export interface BaseTransition {
+export interface DrawableTransition {
   /** Index in the chart's `transitions`. */
   readonly id: number
   /** `null` for a transition on the root, which applies in any state. */
@@ -36,18 +36,18 @@ export interface BaseTransition {
   readonly otherwise: boolean
 }
 
-export interface StatechartTransition extends BaseTransition {
-  readonly edge: TransitionDef
+export interface StatechartTransition extends DrawableTransition {
+  readonly edge: XStateTransitionDef
 }
 
 /** The part of a statechart that the layout needs. Any directed graph can be drawn in this form. */
-export interface DrawableChart extends Pick<StatechartModel, 'states' | 'initials'> {
-  readonly transitions: readonly BaseTransition[]
+export interface DrawableStatechart extends Pick<StatechartModel, 'states' | 'initials'> {
+  readonly transitions: readonly DrawableTransition[]
 }
 
-export const buildStatechartModel = memoizeWeak(({ root }: Role['machine']): StatechartModel => {
+export const buildStatechartModel = memoizeWeak(({ root }: NodeRole['machine']): StatechartModel => {
   const all = getDescendantStates(root)
-  const idOf = (state: StateNodeDef | undefined) => (!state || state === root ? null : state.id)
+  const idOf = (state: XStateNodeDef | undefined) => (!state || state === root ? null : state.id)
   const transitions = [root, ...all].flatMap((state) =>
     getTransitionsByEvent(state).flatMap(([event, edges]) =>
       edges.map((edge, index) => ({
@@ -69,18 +69,18 @@ export const buildStatechartModel = memoizeWeak(({ root }: Role['machine']): Sta
     })),
     transitions: transitions.map((transition, id) => ({ id, ...transition })),
     initials: [root, ...all].flatMap((state) => {
-      const [target] = getInitialStates(state)
+      const [target] = getInitialDescendantStates(state)
       return target ? [{ parent: idOf(state), target: target.id }] : []
     }),
   }
 })
 
-const nameOf = (state: StateNodeDef): string => camelCaseToWords(state.path.at(-1) ?? state.id)
+const nameOf = (state: XStateNodeDef): string => camelCaseToWords(state.path.at(-1) ?? state.id)
 
 /** Returns a state's own transitions, grouped by event. The event is `null` for eventless transitions. */
 const getTransitionsByEvent = (
-  state: StateNodeDef,
-): readonly (readonly [string | null, readonly TransitionDef[]])[] => [
+  state: XStateNodeDef,
+): readonly (readonly [string | null, readonly XStateTransitionDef[]])[] => [
   ...(state.always ? [[null, state.always] as const] : []),
   ...state.transitions,
 ]
@@ -101,5 +101,7 @@ export function formatTransitionTrigger({ event, guard, otherwise }: StatechartT
 }
 
 /** Finds the chart transition for a transition definition. Definitions are shared, so they compare by identity. */
-export const findChartTransition = (chart: StatechartModel, edge: TransitionDef): StatechartTransition | undefined =>
-  chart.transitions.find((transition) => transition.edge === edge)
+export const findStatechartTransition = (
+  chart: StatechartModel,
+  edge: XStateTransitionDef,
+): StatechartTransition | undefined => chart.transitions.find((transition) => transition.edge === edge)

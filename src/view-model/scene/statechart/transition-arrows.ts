@@ -1,4 +1,4 @@
-import type { DrawableChart, BaseTransition } from './statechart-model.ts'
+import type { DrawableStatechart, DrawableTransition } from './statechart-model.ts'
 import { getStateAndAncestors } from './statechart-model.ts'
 import { strings } from './strings.ts'
 
@@ -14,10 +14,10 @@ export interface TransitionArrow {
   readonly from: string | null
   /** Equal to `from` for a self-transition. */
   readonly to: string
-  readonly transitions: readonly BaseTransition[]
+  readonly transitions: readonly DrawableTransition[]
 }
 
-export function buildTransitionArrows(chart: DrawableChart): readonly TransitionArrow[] {
+export function buildTransitionArrows(chart: DrawableStatechart): readonly TransitionArrow[] {
   const arrows = new Map<string, TransitionArrow>()
   for (const transition of chart.transitions) {
     const ends = getArrowEnds(chart, transition)
@@ -30,8 +30,8 @@ export function buildTransitionArrows(chart: DrawableChart): readonly Transition
 }
 
 function getArrowEnds(
-  chart: DrawableChart,
-  { from, to }: BaseTransition,
+  chart: DrawableStatechart,
+  { from, to }: DrawableTransition,
 ): Pick<TransitionArrow, 'scope' | 'from' | 'to'> | undefined {
   if (to === null) return undefined
   // Paths from the root to each state.
@@ -47,7 +47,7 @@ function getArrowEnds(
 }
 
 /** Returns a transition's event, or its guard if it is eventless. */
-export const getTransitionLabel = ({ event, guard }: BaseTransition): string =>
+export const getTransitionLabel = ({ event, guard }: DrawableTransition): string =>
   event ?? `[${guard ?? strings.immediately()}]`
 
 /** Returns an arrow's label: the event and guard of a single transition, or else the first events and a count. */

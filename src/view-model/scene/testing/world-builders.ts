@@ -1,10 +1,22 @@
-import type { View, Message, Micros, NodeState, MessageLabel, Protocol } from '../../../core/engine/protocol.ts'
-import { NO_TOGGLE_FAULTS } from '../../../core/engine/interventions.ts'
-import type { Plan } from '../../../core/engine/plan.ts'
-import type { MessageId, LossReason } from '../../../core/engine/trace.ts'
-import type { InFlightMessage, LinkView, NodeView, World } from '../../../core/engine/world.ts'
+import type {
+  NodeRoleDisplay,
+  Message,
+  Micros,
+  NodeState,
+  MessageLabel,
+  Protocol,
+} from '../../../core/engine/protocol.ts'
+import { NO_ON_OFF_NODE_FAULTS } from '../../../core/engine/interventions.ts'
+import type { Plan } from '../../../core/engine/run-plan.ts'
+import type { MessageId, MessageLossReason } from '../../../core/engine/trace.ts'
+import type {
+  InFlightMessage,
+  FaultyLinkSnapshot,
+  NodeSnapshot,
+  World,
+} from '../../../core/engine/world-snapshot-types.ts'
 import type { UndeliveredEvent } from '../undelivered-markers.ts'
-import type { LayoutNode } from '../layout/stage-columns.ts'
+import type { NodeLayoutInput } from '../layout/partition-side-columns.ts'
 
 // Builders for stub worlds in tests. A node's context holds its view, and a message is its own label.
 
@@ -12,19 +24,23 @@ const ms = (value: number): Micros => value * 1000
 
 export const stubProtocol = {
   id: 'hand-made',
-  view: (state: NodeState) => (state.context as { view: View }).view,
+  view: (state: NodeState) => (state.context as { view: NodeRoleDisplay }).view,
   label: (message: Message) => message as Message & MessageLabel,
 } as unknown as Protocol
 
-export const leaderView = (epoch: number): Partial<View> => ({
+export const stubLeaderView = (epoch: number): Partial<NodeRoleDisplay> => ({
   kind: 'leader',
   epoch,
   label: `LEADER T${epoch}`,
 })
 
-export function stubNode(id: string, protocolView: Partial<View> = {}, view: Partial<NodeView> = {}): NodeView {
+export function stubNode(
+  id: string,
+  protocolView: Partial<NodeRoleDisplay> = {},
+  view: Partial<NodeSnapshot> = {},
+): NodeSnapshot {
   const client = id.startsWith('c')
-  const fullView: View = {
+  const fullView: NodeRoleDisplay = {
     kind: client ? 'client' : 'follower',
     label: client ? 'idle' : 'follower T1',
     ...protocolView,
@@ -41,7 +57,7 @@ export function stubNode(id: string, protocolView: Partial<View> = {}, view: Par
     clock: { wall: 0, mono: 0, offset: 0, driftPpm: 0 },
     timers: [],
     slowUs: 0,
-    ...NO_TOGGLE_FAULTS,
+    ...NO_ON_OFF_NODE_FAULTS,
     disk: undefined,
     deferredCount: 0,
     inbox: [],
@@ -49,7 +65,7 @@ export function stubNode(id: string, protocolView: Partial<View> = {}, view: Par
   }
 }
 
-export const withNodeStatus = (view: NodeView, up: NodeState['up']): NodeView => ({
+export const withNodeStatus = (view: NodeSnapshot, up: NodeState['up']): NodeSnapshot => ({
   ...view,
   state: { ...view.state, up },
 })
@@ -81,7 +97,7 @@ export const stubUndeliveredEvent = (
   from: string,
   to: string,
   atMs: number,
-  why: LossReason,
+  why: MessageLossReason,
   overrides: Partial<UndeliveredEvent> = {},
 ): UndeliveredEvent => ({
   id: 0,
@@ -98,7 +114,11 @@ export const stubUndeliveredEvent = (
   ...overrides,
 })
 
-export const stubLink = (from: string, to: string, overrides: Partial<LinkView> = {}): LinkView => ({
+export const stubLink = (
+  from: string,
+  to: string,
+  overrides: Partial<FaultyLinkSnapshot> = {},
+): FaultyLinkSnapshot => ({
   from,
   to,
   cut: false,
@@ -108,7 +128,7 @@ export const stubLink = (from: string, to: string, overrides: Partial<LinkView> 
   ...overrides,
 })
 
-export const stubWorld = (nodes: readonly NodeView[], overrides: Partial<World> = {}): World => ({
+export const stubWorld = (nodes: readonly NodeSnapshot[], overrides: Partial<World> = {}): World => ({
   at: 0,
   step: 0,
   nodes,
@@ -139,7 +159,7 @@ export function stubPlan({ nodes }: World, topology?: readonly (readonly [string
 }
 
 /** Returns layout nodes for the servers n1, n2, … and the clients c1, c2, …. */
-export const stubCluster = (servers: number, clients: number): readonly LayoutNode[] => [
+export const stubCluster = (servers: number, clients: number): readonly NodeLayoutInput[] => [
   ...Array.from({ length: servers }, (_, i) => ({ id: `n${i + 1}`, client: false })),
   ...Array.from({ length: clients }, (_, i) => ({ id: `c${i + 1}`, client: true })),
 ]

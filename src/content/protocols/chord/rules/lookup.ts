@@ -1,73 +1,79 @@
 import { msToMicros, microsToMs } from '../../../../core/engine/protocol.ts'
 import type { NodeId } from '../../../../core/engine/protocol.ts'
 import {
-  ID_BITS,
-  isInOpenInterval,
-  isInHalfOpenInterval,
+  CHORD_ID_BITS,
+  isInOpenRingInterval,
+  isInHalfOpenRingInterval,
   getPeerRingPoint,
   getKeyRingPoint,
 } from '../identifier-ring.ts'
-import { syncRoutingTable } from '../routing-table.ts'
+import { rebuildRoutesOnRuleChange } from '../routing-table.ts'
 import { chordSpec, countLookupHops } from '../definitions.ts'
-import type { PendingRpc, Decision, Event, On, ChordPeer, ChordLookup } from '../definitions.ts'
+import type { PendingChordRpc, Decision, Event, On, ChordNodeState, ChordLookup } from '../definitions.ts'
 
 const { note, send, startTimerUntil } = chordSpec
 
-export const getPointOnRing = ({ members }: ChordPeer, peer: NodeId): number => getPeerRingPoint(members, peer)
-export const getOwnPoint = (peer: ChordPeer): number => getPointOnRing(peer, peer.self)
-export const isResponsive = ({ suspected }: ChordPeer, other: NodeId): boolean =>
+export const getChordIdOfPeer = ({ members }: ChordNodeState, peer: NodeId): number => getPeerRingPoint(members, peer)
+export const getOwnChordId = (peer: ChordNodeState): number => getChordIdOfPeer(peer, peer.self)
+export const isResponsive = ({ suspected }: ChordNodeState, other: NodeId): boolean =>
   !suspected.some(({ id }) => id === other)
 
-export const getLiveSuccessor = (peer: ChordPeer): NodeId | undefined =>
+export const getLiveSuccessor = (peer: ChordNodeState): NodeId | undefined =>
   peer.successors.find((id) => isResponsive(peer, id))
 
-export const hasLostAllSuccessors = (peer: ChordPeer): boolean =>
+export const hasLostAllSuccessors = (peer: ChordNodeState): boolean =>
   peer.successors.length > 0 && getLiveSuccessor(peer) === undefined
 
-export function startLookup(before: ChordPeer, event: On<'request'>): Decision {
+export function startChordLookup(before: ChordNodeState, event: On<'request'>): Decision {
   const { from, message, config } = event
   const { id, key = '' } = message
-  const peer = syncRoutingTable(before, config)
+  const peer = rebuildRoutesOnRuleChange(before, config)
   const point = getKeyRingPoint(key)
   const { patch, effects = [] } = routeLookup(peer, { point, way: [peer.self], asker: from, of: id }, event)
   return { patch: { ...peer, ...patch }, effects: [note('begins', { client: from, key, point }), ...effects] }
 }
 
-export function findSuccessor(before: ChordPeer, event: On<'find'>): Decision {
+export function findSuccessor(before: ChordNodeState, event: On<'find'>): Decision {
   const { from, message, config } = event
   const { nth, search, isLast } = message
-  const peer = clearPeerSuspicion(syncRoutingTable(before, config), from)
+  const peer = clearPeerSuspicion(rebuildRoutesOnRuleChange(before, config), from)
   const { patch, effects = [] } = isLast ? finishLookup(peer, search) : routeLookup(peer, search, event)
   return { patch: { ...peer, ...patch }, effects: [send(from, { type: 'got', nth }), ...effects] }
 }
 
 /** `find_successor` (§4.3): forwards to the successor if it owns the point, else to the closest preceding finger. */
-export function routeLookup(peer: ChordPeer, lookup: ChordLookup, event: Event): Decision {
+export function routeLookup(peer: ChordNodeState, lookup: ChordLookup, event: Event): Decision {
   const { point } = lookup
   const { predecessor, successors } = peer
   const isOwn =
-    predecessor !== null && isInHalfOpenInterval(point, getPointOnRing(peer, predecessor.id), getOwnPoint(peer))
+    predecessor !== null && isInHalfOpenRingInterval(point, getChordIdOfPeer(peer, predecessor.id), getOwnChordId(peer))
   if (isOwn || successors.length === 0) return finishLookup(peer, lookup)
   const next = getLiveSuccessor(peer)
-  const isLast = next !== undefined && isInHalfOpenInterval(point, getOwnPoint(peer), getPointOnRing(peer, next))
+  const isLast =
+    next !== undefined && isInHalfOpenRingInterval(point, getOwnChordId(peer), getChordIdOfPeer(peer, next))
   const to = isLast ? next : (closestPrecedingFinger(peer, point) ?? next)
   return to === undefined ? failLookup(lookup) : sendChordRpc(peer, to, event, lookup, isLast)
 }
 
-const closestPrecedingFinger = (peer: ChordPeer, point: number): NodeId | undefined =>
+const closestPrecedingFinger = (peer: ChordNodeState, point: number): NodeId | undefined =>
   peer.fingers.findLast(
-    (finger) => isResponsive(peer, finger) && isInOpenInterval(getPointOnRing(peer, finger), getOwnPoint(peer), point),
+    (finger) =>
+      isResponsive(peer, finger) && isInOpenRingInterval(getChordIdOfPeer(peer, finger), getOwnChordId(peer), point),
   )
 
-export const withFinger = ({ self, fingers }: ChordPeer, changed: number, to: NodeId): readonly NodeId[] =>
-  Array.from({ length: ID_BITS }, (_, finger) => (finger === changed ? to : (fingers[finger] ?? self)))
+export const withFingerTableEntry = (
+  { self, fingers }: ChordNodeState,
+  changed: number,
+  to: NodeId,
+): readonly NodeId[] =>
+  Array.from({ length: CHORD_ID_BITS }, (_, finger) => (finger === changed ? to : (fingers[finger] ?? self)))
 
-function finishLookup(peer: ChordPeer, lookup: ChordLookup): Decision {
+function finishLookup(peer: ChordNodeState, lookup: ChordLookup): Decision {
   const { self } = peer
   const { point, way, asker, of } = lookup
   if (typeof of === 'number') {
     return asker === self
-      ? { patch: { fingers: withFinger(peer, of, self) } }
+      ? { patch: { fingers: withFingerTableEntry(peer, of, self) } }
       : { effects: [send(asker, { type: 'found', finger: of })] }
   }
   return {
@@ -87,7 +93,7 @@ const failLookup = ({ asker, of, point, way }: ChordLookup): Decision =>
       }
 
 export function sendChordRpc(
-  peer: ChordPeer,
+  peer: ChordNodeState,
   to: NodeId,
   event: Event,
   lookup: ChordLookup | null,
@@ -104,20 +110,20 @@ export function sendChordRpc(
   }
 }
 
-export const clearPeerSuspicion = (peer: ChordPeer, from: NodeId): ChordPeer =>
+export const clearPeerSuspicion = (peer: ChordNodeState, from: NodeId): ChordNodeState =>
   isResponsive(peer, from) ? peer : { ...peer, suspected: peer.suspected.filter(({ id }) => id !== from) }
 
-export const completeChordRpc = (peer: ChordPeer, from: NodeId, rpcId: number): ChordPeer => ({
+export const completeChordRpc = (peer: ChordNodeState, from: NodeId, rpcId: number): ChordNodeState => ({
   ...clearPeerSuspicion(peer, from),
   pending: peer.pending.filter((rpc) => rpc.rpcId !== rpcId),
 })
 
-export const handleFindAck = (peer: ChordPeer, { from, message }: On<'got'>): Decision => ({
+export const handleLookupHopAck = (peer: ChordNodeState, { from, message }: On<'got'>): Decision => ({
   patch: completeChordRpc(peer, from, message.nth),
 })
 
 /** §5.2: suspects the peers that missed their deadline and reroutes their lookups. */
-export function handleRpcTimeout(peer: ChordPeer, event: On<'answerTimeout'>): Decision {
+export function handleChordRpcTimeout(peer: ChordNodeState, event: On<'answerTimeout'>): Decision {
   const { mono, config } = event
   const expired = peer.pending.filter(({ deadline }) => deadline <= mono)
   const pending = peer.pending.filter(({ deadline }) => deadline > mono)
@@ -136,11 +142,11 @@ export function handleRpcTimeout(peer: ChordPeer, event: On<'answerTimeout'>): D
 }
 
 interface RetryState {
-  readonly peer: ChordPeer
+  readonly peer: ChordNodeState
   readonly effects: NonNullable<Decision['effects']>
 }
 
-function retryLookup({ peer, effects }: RetryState, { lookup }: PendingRpc, event: Event): RetryState {
+function retryLookup({ peer, effects }: RetryState, { lookup }: PendingChordRpc, event: Event): RetryState {
   if (lookup === null) return { peer, effects }
   const next = routeLookup(peer, lookup, event)
   return { peer: { ...peer, ...next.patch }, effects: [...effects, ...(next.effects ?? [])] }

@@ -1,28 +1,28 @@
 import { msToMicros } from '../../../../core/engine/protocol.ts'
-import { ID_BITS, getFingerStart, isInOpenInterval } from '../identifier-ring.ts'
+import { CHORD_ID_BITS, getFingerStart, isInOpenRingInterval } from '../identifier-ring.ts'
 import { getSuccessorListLength } from '../routing-table.ts'
 import { chordSpec } from '../definitions.ts'
-import type { Decision, On, ChordPeer, ChordLookup } from '../definitions.ts'
+import type { Decision, On, ChordNodeState, ChordLookup } from '../definitions.ts'
 import {
   sendChordRpc,
   clearPeerSuspicion,
   completeChordRpc,
-  getOwnPoint,
+  getOwnChordId,
   isResponsive,
-  getPointOnRing,
+  getChordIdOfPeer,
   routeLookup,
   getLiveSuccessor,
-  withFinger,
+  withFingerTableEntry,
 } from './lookup.ts'
 
 const { note, send, startTimer } = chordSpec
 
-export const startMaintenanceTimers = (_peer: ChordPeer, { config }: On<'start'>): Decision => ({
+export const startStabilizationTimers = (_peer: ChordNodeState, { config }: On<'start'>): Decision => ({
   effects: [startTimer('stabilise', config.stabiliseMs), startTimer('fingers', config.fingersMs)],
 })
 
 /** §5.1 `stabilize`. If all successors are suspected, keeps probing the first one, which may recover. */
-export function stabilize(peer: ChordPeer, event: On<'stabiliseTimeout'>): Decision {
+export function stabilizeRing(peer: ChordNodeState, event: On<'stabiliseTimeout'>): Decision {
   const { mono, config } = event
   const { predecessor, successors } = peer
   const restartTimer = startTimer('stabilise', config.stabiliseMs)
@@ -34,12 +34,12 @@ export function stabilize(peer: ChordPeer, event: On<'stabiliseTimeout'>): Decis
 }
 
 /** `notify` (§5.1): adopts the sender as predecessor if it is closer. Replies with the old one and the successors. */
-export function handleNotify(peer: ChordPeer, { from, message, mono }: On<'check'>): Decision {
+export function handleChordNotify(peer: ChordNodeState, { from, message, mono }: On<'check'>): Decision {
   const { predecessor, successors } = peer
   const isCloser =
     predecessor === null ||
     from === predecessor.id ||
-    isInOpenInterval(getPointOnRing(peer, from), getPointOnRing(peer, predecessor.id), getOwnPoint(peer))
+    isInOpenRingInterval(getChordIdOfPeer(peer, from), getChordIdOfPeer(peer, predecessor.id), getOwnChordId(peer))
   return {
     patch: {
       suspected: clearPeerSuspicion(peer, from).suspected,
@@ -58,7 +58,7 @@ export function handleNotify(peer: ChordPeer, { from, message, mono }: On<'check
 }
 
 /** Rebuilds the successor list from the reply. The sender's predecessor comes first if it is closer and alive. */
-export function updateSuccessorList(before: ChordPeer, { from, message, mono, config }: On<'about'>): Decision {
+export function updateSuccessorList(before: ChordNodeState, { from, message, mono, config }: On<'about'>): Decision {
   const { predecessor, heardUs, nth } = message
   const answered = completeChordRpc(before, from, nth)
   const hasRecovered = before.suspected.some(({ id, since }) => id === predecessor && since < mono - heardUs)
@@ -66,7 +66,7 @@ export function updateSuccessorList(before: ChordPeer, { from, message, mono, co
   const isCloser =
     predecessor !== null &&
     isResponsive(peer, predecessor) &&
-    isInOpenInterval(getPointOnRing(peer, predecessor), getOwnPoint(peer), getPointOnRing(peer, from))
+    isInOpenRingInterval(getChordIdOfPeer(peer, predecessor), getOwnChordId(peer), getChordIdOfPeer(peer, from))
   const candidates = [...(isCloser ? [predecessor] : []), from, ...message.successors]
   const successors = [...new Set(candidates)].filter((id) => id !== peer.self).slice(0, getSuccessorListLength(config))
   const [next = from] = successors
@@ -77,20 +77,20 @@ export function updateSuccessorList(before: ChordPeer, { from, message, mono, co
 }
 
 /** Chord's `fix_fingers`: refreshes one finger per timeout, round-robin. */
-export function fixFingers(peer: ChordPeer, event: On<'fingersTimeout'>): Decision {
+export function fixFingers(peer: ChordNodeState, event: On<'fingersTimeout'>): Decision {
   const { self, nextFinger } = peer
   const restartTimer = startTimer('fingers', event.config.fingersMs)
   if (!event.config.rules.fingers) return { effects: [restartTimer] }
   const lookup: ChordLookup = {
-    point: getFingerStart(getOwnPoint(peer), nextFinger),
+    point: getFingerStart(getOwnChordId(peer), nextFinger),
     way: [self],
     asker: self,
     of: nextFinger,
   }
   const { patch, effects = [] } = routeLookup(peer, lookup, event)
-  return { patch: { ...patch, nextFinger: (nextFinger + 1) % ID_BITS }, effects: [restartTimer, ...effects] }
+  return { patch: { ...patch, nextFinger: (nextFinger + 1) % CHORD_ID_BITS }, effects: [restartTimer, ...effects] }
 }
 
-export const updateFinger = (peer: ChordPeer, { from, message: { finger } }: On<'found'>): Decision => ({
-  patch: { suspected: clearPeerSuspicion(peer, from).suspected, fingers: withFinger(peer, finger, from) },
+export const updateFinger = (peer: ChordNodeState, { from, message: { finger } }: On<'found'>): Decision => ({
+  patch: { suspected: clearPeerSuspicion(peer, from).suspected, fingers: withFingerTableEntry(peer, finger, from) },
 })

@@ -1,24 +1,24 @@
 import type { Value } from '../../../../core/engine/protocol.ts'
-import type { OpSpec, Scenario } from '../../../../core/engine/scenario.ts'
+import type { WorkloadOpSpec, Scenario } from '../../../../core/engine/scenario-schema.ts'
 import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
-import { clusterScenario } from '../../testing/scenario-builders.ts'
-import { partitionAt } from '../../testing/interventions.ts'
+import { clusterTestScenario } from '../../testing/scenario-builders.ts'
+import { partitionNetworkAt } from '../../testing/intervention-builders.ts'
 import { protocol } from '../protocol.ts'
 import type { CrdtReplica } from '../definitions.ts'
 import { readCrdtValues } from '../types/crdt-state.ts'
 
 /** Returns a scenario with three replicas and one client for each. */
-export const crdtScenario = (overrides: Partial<Scenario> = {}): Scenario =>
-  clusterScenario(protocol, { clients: 3 }, overrides)
+export const crdtTestScenario = (overrides: Partial<Scenario> = {}): Scenario =>
+  clusterTestScenario(protocol, { clients: 3 }, overrides)
 
 /** Returns an operation that client `c<index>` sends to replica `n<index>`. */
-export const replicaOp = (
+export const clientOpAtReplica = (
   atMs: number,
   index: 1 | 2 | 3,
   op: string,
   value?: Value,
-  overrides: Partial<OpSpec> = {},
-): OpSpec => ({
+  overrides: Partial<WorkloadOpSpec> = {},
+): WorkloadOpSpec => ({
   atMs,
   client: `c${index}`,
   to: `n${index}`,
@@ -30,7 +30,7 @@ export const replicaOp = (
 
 /** Returns a partition that leaves each replica connected only to its own client. */
 export const isolateReplicasAt = (atMs: number): Scenario['script'][number] =>
-  partitionAt(atMs, 'n1 c1', 'n2 c2', 'n3 c3')
+  partitionNetworkAt(atMs, 'n1 c1', 'n2 c2', 'n3 c3')
 
 class CrdtRun extends TestRun {
   replica(id: string, ms?: number): CrdtReplica {
@@ -47,5 +47,5 @@ class CrdtRun extends TestRun {
   }
 }
 
-export const runCrdt = (overrides?: Partial<Scenario>): CrdtRun =>
-  new CrdtRun(runTestScenario(crdtScenario(overrides), protocol).timeline)
+export const runCrdtScenario = (overrides?: Partial<Scenario>): CrdtRun =>
+  new CrdtRun(runTestScenario(crdtTestScenario(overrides), protocol).timeline)

@@ -1,10 +1,10 @@
 import type { ReplicaEntry, Micros, Value } from '../../../../core/engine/protocol.ts'
-import { counterValue, countCounterEntries, joinCounters, getIncrements } from './pn-counter.ts'
+import { pnCounterValue, countCounterEntries, joinPnCounters, listPnCounterOps } from './pn-counter.ts'
 import type { PnCounter, CounterJoinMode } from './pn-counter.ts'
-import { joinRecords } from './join-records.ts'
-import { pruneSetTombstones, getSetElements, joinOrSets } from './or-set.ts'
+import { mergeRecordsWith } from './merge-records-with.ts'
+import { pruneSetTombstones, getOrSetElements, joinOrSets } from './or-set.ts'
 import type { OrSet } from './or-set.ts'
-import { joinRegisters } from './lww-register.ts'
+import { joinLwwRegisters } from './lww-register.ts'
 import type { LwwRegister } from './lww-register.ts'
 
 /** All CRDTs of a replica, by key. Also the payload of a gossip message, as a full state or a delta. */
@@ -20,11 +20,11 @@ export const emptyCrdtState: CrdtState = { counters: {}, sets: {}, registers: {}
 
 /** Returns the least upper bound of two states (Shapiro et al. 2011, §2.3), or `local` itself if nothing changed. */
 export function joinCrdtStates(local: CrdtState, remote: CrdtState, mode: CounterJoinMode): CrdtState {
-  const joinCounter = (a: PnCounter, b: PnCounter): PnCounter => joinCounters(a, b, mode)
-  const counters = joinRecords(local.counters, remote.counters, joinCounter)
-  const sets = joinRecords(local.sets, remote.sets, joinOrSets)
-  const registers = joinRecords(local.registers, remote.registers, joinRegisters)
-  const siblings = joinRecords(local.siblings, remote.siblings, joinOrSets)
+  const joinCounter = (a: PnCounter, b: PnCounter): PnCounter => joinPnCounters(a, b, mode)
+  const counters = mergeRecordsWith(local.counters, remote.counters, joinCounter)
+  const sets = mergeRecordsWith(local.sets, remote.sets, joinOrSets)
+  const registers = mergeRecordsWith(local.registers, remote.registers, joinLwwRegisters)
+  const siblings = mergeRecordsWith(local.siblings, remote.siblings, joinOrSets)
   const isUnchanged =
     counters === local.counters && sets === local.sets && registers === local.registers && siblings === local.siblings
   return isUnchanged ? local : { counters, sets, registers, siblings }
@@ -42,7 +42,7 @@ function pruneSets(sets: CrdtState['sets'], cutoff: Micros): CrdtState['sets'] {
 }
 
 /** Returns the number of counter entries, adds, tombstones and registers. Used as the size of a gossip message. */
-export function crdtStateSize(state: CrdtState): number {
+export function countCrdtStateEntries(state: CrdtState): number {
   const entries = Object.values(state.counters).reduce((sum, counter) => sum + countCounterEntries(counter), 0)
   const dots = getAllOrSets(state).reduce((sum, set) => sum + countDots(set), 0)
   return entries + dots + Object.keys(state.registers).length
@@ -60,13 +60,13 @@ export const countTombstones = (state: CrdtState): number =>
   getAllOrSets(state).reduce((sum, { removed }) => sum + Object.keys(removed).length, 0)
 
 /** Lists the operations whose effects are in the state. Removed adds are included, so they do not count as lost. */
-export function toReplicaEntries({ counters, sets, registers, siblings }: CrdtState): readonly ReplicaEntry[] {
+export function crdtStateToReplicaEntries({ counters, sets, registers, siblings }: CrdtState): readonly ReplicaEntry[] {
   const entries: ReplicaEntry[] = []
   const add = (key: string, value: Value, op: string): void => {
     entries.push({ key, value, op, state: 'committed' })
   }
   for (const [key, counter] of Object.entries(counters)) {
-    for (const { op, by } of getIncrements(counter)) add(key, by, op)
+    for (const { op, by } of listPnCounterOps(counter)) add(key, by, op)
   }
   for (const [key, { adds, removed }] of [...Object.entries(sets), ...Object.entries(siblings)]) {
     // Deduplicate by operation id: a retried operation may have been added under two dots.
@@ -79,8 +79,8 @@ export function toReplicaEntries({ counters, sets, registers, siblings }: CrdtSt
 }
 
 /** Returns the value of a multi-value register: `null`, a single value, or a list of concurrent values. */
-export function readMultiValue(set: OrSet): Value {
-  const values = getSetElements(set)
+export function readMultiValueRegister(set: OrSet): Value {
+  const values = getOrSetElements(set)
   return values.length > 1 ? values : (values[0] ?? null)
 }
 
@@ -97,10 +97,10 @@ export function readCrdtValues({
   siblings,
 }: CrdtState): readonly (readonly [string, Value])[] {
   const values: (readonly [string, Value])[] = [
-    ...Object.entries(counters).map(([key, counter]) => [key, counterValue(counter)] as const),
-    ...Object.entries(sets).map(([key, set]) => [key, getSetElements(set)] as const),
+    ...Object.entries(counters).map(([key, counter]) => [key, pnCounterValue(counter)] as const),
+    ...Object.entries(sets).map(([key, set]) => [key, getOrSetElements(set)] as const),
     ...Object.entries(registers).map(([key, { value }]) => [key, value] as const),
-    ...Object.entries(siblings).map(([key, set]) => [key, readMultiValue(set)] as const),
+    ...Object.entries(siblings).map(([key, set]) => [key, readMultiValueRegister(set)] as const),
   ]
   return values.toSorted(([a], [b]) => compare(a, b))
 }

@@ -9,11 +9,11 @@ export interface LwwRegister {
   readonly entry: string
 }
 
-export const joinRegisters = (local: LwwRegister, remote: LwwRegister): LwwRegister =>
+export const joinLwwRegisters = (local: LwwRegister, remote: LwwRegister): LwwRegister =>
   isLater(remote, local) ? remote : local
 
 const isLater = (a: LwwRegister, b: LwwRegister): boolean => a.at > b.at || (a.at === b.at && a.entry > b.entry)
 
 /** Returns the wall clock, raised above the current value's timestamp if needed, so that the new write wins. */
-export const nextWriteTimestamp = (current: LwwRegister | undefined, wall: Micros): Micros =>
+export const nextLwwTimestamp = (current: LwwRegister | undefined, wall: Micros): Micros =>
   Math.max(wall, current === undefined ? 0 : current.at + 1)

@@ -1,5 +1,5 @@
 import type { Micros, Value } from '../../../../core/engine/protocol.ts'
-import { joinRecords } from './join-records.ts'
+import { mergeRecordsWith } from './merge-records-with.ts'
 
 /**
  * An observed-remove set (OR-Set; Shapiro et al. 2011, Specification 15). Each add has a unique tag, its dot. A removal
@@ -22,8 +22,8 @@ interface Tombstone extends AddedElement {
 export const emptyOrSet: OrSet = { adds: {}, removed: {} }
 
 export function joinOrSets(local: OrSet, remote: OrSet): OrSet {
-  const removed = joinRecords(local.removed, remote.removed, laterRemoval)
-  const adds = joinRecords(local.adds, remote.adds, (existing) => existing)
+  const removed = mergeRecordsWith(local.removed, remote.removed, laterRemoval)
+  const adds = mergeRecordsWith(local.adds, remote.adds, (existing) => existing)
   if (removed === local.removed && adds === local.adds) return local
   const live = omitDots(adds, removed)
   const isUnchanged = removed === local.removed && Object.keys(live).length === Object.keys(local.adds).length
@@ -58,10 +58,10 @@ export function pruneSetTombstones(set: OrSet, cutoff: Micros): OrSet {
   return remaining.length === Object.keys(set.removed).length ? set : { ...set, removed: Object.fromEntries(remaining) }
 }
 
-export const isSameElement = (a: Value, b: Value): boolean => JSON.stringify(a) === JSON.stringify(b)
+export const isSameOrSetElement = (a: Value, b: Value): boolean => JSON.stringify(a) === JSON.stringify(b)
 
 /** Returns the distinct elements, sorted so that all replicas list them in the same order. */
-export function getSetElements({ adds }: OrSet): readonly Value[] {
+export function getOrSetElements({ adds }: OrSet): readonly Value[] {
   const byJson = new Map(Object.values(adds).map(({ element }) => [JSON.stringify(element), element]))
   return [...byJson].toSorted(([a], [b]) => (a < b ? -1 : 1)).map(([, element]) => element)
 }

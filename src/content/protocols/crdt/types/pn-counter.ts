@@ -1,4 +1,4 @@
-import { joinRecords } from './join-records.ts'
+import { mergeRecordsWith } from './merge-records-with.ts'
 
 /**
  * A PN-Counter: two grow-only counters, in which each replica updates only its own entry (Shapiro, Preguiça, Baquero &
@@ -32,15 +32,15 @@ const JOINS: Readonly<Record<CounterJoinMode, (local: CounterEntry, remote: Coun
 const isLarger = (a: CounterEntry, b: CounterEntry): boolean =>
   a.sum > b.sum || (a.sum === b.sum && (a.ops.at(-1)?.op ?? '') > (b.ops.at(-1)?.op ?? ''))
 
-export const emptyCounter: PnCounter = { plus: {}, minus: {} }
+export const emptyPnCounter: PnCounter = { plus: {}, minus: {} }
 
-export function joinCounters(local: PnCounter, remote: PnCounter, mode: CounterJoinMode): PnCounter {
-  const plus = joinRecords(local.plus, remote.plus, JOINS[mode])
-  const minus = joinRecords(local.minus, remote.minus, JOINS[mode])
+export function joinPnCounters(local: PnCounter, remote: PnCounter, mode: CounterJoinMode): PnCounter {
+  const plus = mergeRecordsWith(local.plus, remote.plus, JOINS[mode])
+  const minus = mergeRecordsWith(local.minus, remote.minus, JOINS[mode])
   return plus === local.plus && minus === local.minus ? local : { plus, minus }
 }
 
-export interface CounterUpdate {
+export interface PnCounterUpdate {
   readonly side: keyof PnCounter
   readonly entry: string
   readonly by: number
@@ -48,25 +48,25 @@ export interface CounterUpdate {
 }
 
 /** Returns the delta for an update: the entry's new value in `larger` mode, only the increment in `sum` mode. */
-export function counterDelta(
+export function pnCounterDelta(
   counter: PnCounter,
-  { side, entry, by, op }: CounterUpdate,
+  { side, entry, by, op }: PnCounterUpdate,
   mode: CounterJoinMode,
 ): PnCounter {
   const increment: CounterEntry = { sum: by, ops: [{ op, by }] }
   const before = counter[side][entry]
   return {
-    ...emptyCounter,
+    ...emptyPnCounter,
     [side]: { [entry]: mode === 'larger' && before ? JOINS.sum(before, increment) : increment },
   }
 }
 
 const sumOf = (counter: GCounter): number => Object.values(counter).reduce((sum, entry) => sum + entry.sum, 0)
 
-export const counterValue = ({ plus, minus }: PnCounter): number => sumOf(plus) - sumOf(minus)
+export const pnCounterValue = ({ plus, minus }: PnCounter): number => sumOf(plus) - sumOf(minus)
 
 /** Returns an entry's net count: the share that its owner may spend without coordination (Balegas et al. 2015). */
-export const getCounterShare = ({ plus, minus }: PnCounter, entry: string): number =>
+export const getReplicaCounterShare = ({ plus, minus }: PnCounter, entry: string): number =>
   (plus[entry]?.sum ?? 0) - (minus[entry]?.sum ?? 0)
 
 export const countCounterEntries = ({ plus, minus }: PnCounter): number =>
@@ -75,7 +75,7 @@ export const countCounterEntries = ({ plus, minus }: PnCounter): number =>
 export const getCounterEntryIds = ({ plus, minus }: PnCounter): readonly string[] =>
   [...new Set([...Object.keys(plus), ...Object.keys(minus)])].toSorted()
 
-export const getIncrements = ({ plus, minus }: PnCounter): readonly Increment[] => [
+export const listPnCounterOps = ({ plus, minus }: PnCounter): readonly Increment[] => [
   ...Object.values(plus).flatMap(({ ops }) => ops),
   ...Object.values(minus).flatMap(({ ops }) => ops.map(({ op, by }) => ({ op, by: -by }))),
 ]

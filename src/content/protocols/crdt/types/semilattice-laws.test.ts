@@ -1,9 +1,15 @@
 import { expect, test } from 'vitest'
 import fc from 'fast-check'
-import { counterValue, emptyCounter, counterDelta } from './pn-counter.ts'
-import { orSetAddDelta, getSetElements, orSetRemoveDelta } from './or-set.ts'
-import { nextWriteTimestamp } from './lww-register.ts'
-import { toReplicaEntries, joinCrdtStates, emptyCrdtState, readCrdtValues, crdtStateSize } from './crdt-state.ts'
+import { pnCounterValue, emptyPnCounter, pnCounterDelta } from './pn-counter.ts'
+import { orSetAddDelta, getOrSetElements, orSetRemoveDelta } from './or-set.ts'
+import { nextLwwTimestamp } from './lww-register.ts'
+import {
+  crdtStateToReplicaEntries,
+  joinCrdtStates,
+  emptyCrdtState,
+  readCrdtValues,
+  countCrdtStateEntries,
+} from './crdt-state.ts'
 import type { CrdtState } from './crdt-state.ts'
 
 /** Property tests of the semilattice laws (Shapiro et al. 2011, §2.3). */
@@ -52,7 +58,7 @@ function deltaOf(
     case 'plus':
     case 'minus': {
       const update = { side: step.do, entry, by: step.by, op }
-      return { ...emptyCrdtState, counters: { x: counterDelta(counters['x'] ?? emptyCounter, update, 'larger') } }
+      return { ...emptyCrdtState, counters: { x: pnCounterDelta(counters['x'] ?? emptyPnCounter, update, 'larger') } }
     }
     case 'add':
       return { ...emptyCrdtState, sets: { x: orSetAddDelta(`${entry}#${i}`, step.element, op) } }
@@ -61,7 +67,7 @@ function deltaOf(
       return { ...emptyCrdtState, sets: { x: orSetRemoveDelta(set, (element) => element === step.element, i) } }
     }
     case 'write': {
-      const at = nextWriteTimestamp(registers['x'], i)
+      const at = nextLwwTimestamp(registers['x'], i)
       return { ...emptyCrdtState, registers: { x: { value: step.element, op, at, entry } } }
     }
   }
@@ -110,7 +116,7 @@ test('a counter counts every increment and decrement exactly once', () => {
         (sum, step) => sum + (step.do === 'plus' ? step.by : step.do === 'minus' ? -step.by : 0),
         0,
       )
-      expect(counterValue(joinAll(run(script).states).counters['x'] ?? emptyCounter)).toBe(expected)
+      expect(pnCounterValue(joinAll(run(script).states).counters['x'] ?? emptyPnCounter)).toBe(expected)
     }),
   )
 })
@@ -123,7 +129,7 @@ test('a set contains an element if one of its adds has no tombstone (add wins)',
         step.do === 'add' ? [[`n${step.at}#${i}`, step.element] as const] : [],
       )
       const live = added.filter(([dot]) => all.removed[dot] === undefined).map(([, element]) => element)
-      expect(getSetElements(all)).toEqual([...new Set(live)].toSorted((a, b) => a - b))
+      expect(getOrSetElements(all)).toEqual([...new Set(live)].toSorted((a, b) => a - b))
     }),
   )
 })
@@ -131,11 +137,11 @@ test('a set contains an element if one of its adds has no tombstone (add wins)',
 test('the `sum` merge is not idempotent', () => {
   const five = {
     ...emptyCrdtState,
-    counters: { x: counterDelta(emptyCounter, { side: 'plus', entry: 'n1', by: 5, op: 'a' }, 'sum') },
+    counters: { x: pnCounterDelta(emptyPnCounter, { side: 'plus', entry: 'n1', by: 5, op: 'a' }, 'sum') },
   }
   const twice = joinCrdtStates(five, five, 'sum')
   expect(readCrdtValues(twice)).toEqual([['x', 10]])
-  expect(toReplicaEntries(twice).map(({ op }) => op)).toEqual(['a', 'a'])
+  expect(crdtStateToReplicaEntries(twice).map(({ op }) => op)).toEqual(['a', 'a'])
 })
 
 test('the size counts each counter entry, add, tombstone and register', () => {
@@ -147,5 +153,5 @@ test('the size counts each counter entry, add, tombstone and register', () => {
     { do: 'remove', at: 0, element: 1 },
     { do: 'write', at: 0, element: 1 },
   ])
-  expect(states.map(crdtStateSize)).toEqual([5, 0, 0])
+  expect(states.map(countCrdtStateEntries)).toEqual([5, 0, 0])
 })

@@ -1,7 +1,7 @@
 import { msToMicros, microsToMs } from '../../../../core/engine/protocol.ts'
-import type { EngineEffect, Micros, Outcome, Value } from '../../../../core/engine/protocol.ts'
+import type { EngineEffect, Micros, OpOutcome, Value } from '../../../../core/engine/protocol.ts'
 import { lockServiceSpec, getLockServerId, sendLockMessage, getStorageServerId } from '../definitions.ts'
-import type { LockClient, ClientDecision, Event, On, EditTask, LockTenure } from '../definitions.ts'
+import type { LockClientState, LockClientDecision, Event, On, LockedFileEdit, LockAcquisition } from '../definitions.ts'
 
 const { note, reply, startTimer, stopTimer } = lockServiceSpec
 
@@ -13,7 +13,7 @@ const { note, reply, startTimer, stopTimer } = lockServiceSpec
 const DEFAULT_KEY = 'file'
 const NO_TOKEN = 0
 
-const createTask = ({ op, mono }: On<'op'>): EditTask => ({
+const createTask = ({ op, mono }: On<'op'>): LockedFileEdit => ({
   op,
   key: op.key ?? DEFAULT_KEY,
   startedAt: mono,
@@ -22,9 +22,9 @@ const createTask = ({ op, mono }: On<'op'>): EditTask => ({
   entries: [],
 })
 
-export const isReadOp = (_client: LockClient, { op }: On<'op'>): boolean => op.op === 'read'
+export const isReadOp = (_client: LockClientState, { op }: On<'op'>): boolean => op.op === 'read'
 
-export function readWithoutLock({ servers }: LockClient, event: On<'op'>): ClientDecision {
+export function readWithoutLock({ servers }: LockClientState, event: On<'op'>): LockClientDecision {
   const task = createTask(event)
   const { key, op } = task
   return {
@@ -42,17 +42,19 @@ export function readWithoutLock({ servers }: LockClient, event: On<'op'>): Clien
   }
 }
 
-export const isForCurrentOp = ({ task }: LockClient, { message }: On<'contents' | 'granted' | 'free'>): boolean =>
-  message.id === task?.op.id
+export const isReplyForCurrentOp = (
+  { task }: LockClientState,
+  { message }: On<'contents' | 'granted' | 'free'>,
+): boolean => message.id === task?.op.id
 
-export const finishRead = (client: LockClient, { message }: On<'contents'>): ClientDecision =>
+export const finishUnlockedRead = (client: LockClientState, { message }: On<'contents'>): LockClientDecision =>
   endTask(
     client,
     'ok',
     message.entries.map(({ value }) => value),
   )
 
-export function startEdit(client: LockClient, event: On<'op'>): ClientDecision {
+export function requestLockForEdit(client: LockClientState, event: On<'op'>): LockClientDecision {
   const task = createTask(event)
   return {
     patch: { task },
@@ -61,19 +63,19 @@ export function startEdit(client: LockClient, event: On<'op'>): ClientDecision {
 }
 
 const requestLock = (
-  { servers }: LockClient,
-  { op, key }: EditTask,
+  { servers }: LockClientState,
+  { op, key }: LockedFileEdit,
   { mono, config }: Event,
 ): readonly EngineEffect[] => [
   sendLockMessage(getLockServerId(servers), { type: 'acquire', id: op.id, key, askedAt: mono }),
   startTimer('ask', config.askAgainMs),
 ]
 
-export const retryAcquire = (client: LockClient, event: On<'askTimeout' | 'free'>): ClientDecision =>
+export const retryLockAcquire = (client: LockClientState, event: On<'askTimeout' | 'free'>): LockClientDecision =>
   client.task ? { effects: requestLock(client, client.task, event) } : {}
 
 /** Counts the lease from the time of the request, because the server cannot have started counting earlier. */
-export function handleGranted({ servers, task }: LockClient, event: On<'granted'>): ClientDecision {
+export function handleLockGranted({ servers, task }: LockClientState, event: On<'granted'>): LockClientDecision {
   const { from: service, message, config } = event
   const { id, key, token, askedAt } = message
   if (!task) return {}
@@ -88,21 +90,24 @@ export function handleGranted({ servers, task }: LockClient, event: On<'granted'
   }
 }
 
-export const isCurrentRead = ({ task }: LockClient, { message }: On<'contents'>): boolean =>
+export const isReadReplyForHeldLock = ({ task }: LockClientState, { message }: On<'contents'>): boolean =>
   matchesTenure(tenureOf(task), message)
 
-export const isReadRejected = ({ task }: LockClient, { message }: On<'refused'>): boolean =>
+export const isReadFencedOff = ({ task }: LockClientState, { message }: On<'refused'>): boolean =>
   message.request === 'fetch' && matchesTenure(tenureOf(task), message)
 
-export const startWork = ({ task }: LockClient, { message, config }: On<'contents'>): ClientDecision => ({
+export const startWorkUnderLock = (
+  { task }: LockClientState,
+  { message, config }: On<'contents'>,
+): LockClientDecision => ({
   patch: { task: task && { ...task, entries: message.entries } },
   effects: [startTimer('work', config.workMs)],
 })
 
-export const isLeaseExpired = ({ task }: LockClient, { mono, config }: On<'workTimeout'>): boolean =>
+export const isLeaseExpired = ({ task }: LockClientState, { mono, config }: On<'workTimeout'>): boolean =>
   config.checksLease && task !== null && mono >= task.leaseExpiresAt
 
-export function reacquireLock(client: LockClient, event: On<'workTimeout'>): ClientDecision {
+export function reacquireLock(client: LockClientState, event: On<'workTimeout'>): LockClientDecision {
   const { task } = client
   if (!task) return {}
   return {
@@ -114,7 +119,7 @@ export function reacquireLock(client: LockClient, event: On<'workTimeout'>): Cli
   }
 }
 
-export function prepareWrite({ task }: LockClient, { mono, config }: On<'workTimeout'>): ClientDecision {
+export function startPreWriteDelay({ task }: LockClientState, { mono, config }: On<'workTimeout'>): LockClientDecision {
   if (!task) return {}
   const wait = startTimer('prepare', config.prepareMs)
   if (!config.checksLease) return { effects: [wait] }
@@ -124,7 +129,10 @@ export function prepareWrite({ task }: LockClient, { mono, config }: On<'workTim
 const roundToMs = (us: Micros): number => Math.round(microsToMs(us))
 
 /** Sends the write without checking the lease again. */
-export function sendWrite({ servers, task }: LockClient, { mono }: On<'prepareTimeout'>): ClientDecision {
+export function sendWriteToStorage(
+  { servers, task }: LockClientState,
+  { mono }: On<'prepareTimeout'>,
+): LockClientDecision {
   if (!task) return {}
   const { op, key, token, leaseExpiresAt } = task
   const entries = [...task.entries, { op: op.id, value: op.value ?? null, token }]
@@ -137,24 +145,28 @@ export function sendWrite({ servers, task }: LockClient, { mono }: On<'prepareTi
   }
 }
 
-export const isWriteResponse = ({ task }: LockClient, event: On<'stored' | 'refused'>): boolean =>
+export const isWriteResponse = ({ task }: LockClientState, event: On<'stored' | 'refused'>): boolean =>
   isWriteResponseFor(tenureOf(task), event)
 
-export const finishWrite = (client: LockClient, _event: On<'stored'>): ClientDecision => endTask(client, 'ok')
+export const finishFileWrite = (client: LockClientState, _event: On<'stored'>): LockClientDecision =>
+  endTask(client, 'ok')
 
-export function handleRefused(client: LockClient, { from: storage, message }: On<'refused'>): ClientDecision {
+export function handleStorageRefusal(
+  client: LockClientState,
+  { from: storage, message }: On<'refused'>,
+): LockClientDecision {
   const { patch = {}, effects = [] } = endTask(client, 'failed')
   return { patch, effects: [...effects, note('clientRefused', { storage, seen: message.seen })] }
 }
 
 /** Fails an operation that timed out before any write was sent. */
-export function failOnTimeout(client: LockClient, { mono }: On<'requestTimeout'>): ClientDecision {
+export function failOnTimeout(client: LockClientState, { mono }: On<'requestTimeout'>): LockClientDecision {
   const { patch = {}, effects = [] } = endTask(client, 'failed')
   const waitedMs = roundToMs(mono - (client.task?.startedAt ?? mono))
   return { patch, effects: [...effects, note('clientStopped', { waitedMs })] }
 }
 
-export function abandonWrite(client: LockClient, { mono }: On<'requestTimeout'>): ClientDecision {
+export function abandonTimedOutWrite(client: LockClientState, { mono }: On<'requestTimeout'>): LockClientDecision {
   const { patch = {}, effects = [] } = endTask(client, 'unknown')
   const waitedMs = roundToMs(mono - (client.task?.startedAt ?? mono))
   return {
@@ -164,7 +176,7 @@ export function abandonWrite(client: LockClient, { mono }: On<'requestTimeout'>)
 }
 
 /** Stops all timers, releases the lock if it is held, and reports the outcome. */
-function endTask({ servers, task }: LockClient, outcome: Outcome, value?: Value): ClientDecision {
+function endTask({ servers, task }: LockClientState, outcome: OpOutcome, value?: Value): LockClientDecision {
   if (!task) return {}
   const { op, key, token } = task
   const { id } = op
@@ -181,20 +193,23 @@ function endTask({ servers, task }: LockClient, outcome: Outcome, value?: Value)
   }
 }
 
-export const isLateResponse = ({ unresolvedWrite }: LockClient, event: On<'stored' | 'refused'>): boolean =>
+export const isLateWriteResponse = ({ unresolvedWrite }: LockClientState, event: On<'stored' | 'refused'>): boolean =>
   isWriteResponseFor(unresolvedWrite, event)
 
 /** Reports the real outcome of a timed-out write to observers. For the client, it stays `unknown`. */
-export const handleLateResponse = (_client: LockClient, { message }: On<'stored' | 'refused'>): ClientDecision => ({
+export const reportLateWriteOutcome = (
+  _client: LockClientState,
+  { message }: On<'stored' | 'refused'>,
+): LockClientDecision => ({
   patch: { unresolvedWrite: null },
   effects: [reply(message.id, message.type === 'stored' ? 'ok' : 'failed')],
 })
 
-const tenureOf = (task: EditTask | null): LockTenure | null => task && { id: task.op.id, token: task.token }
+const tenureOf = (task: LockedFileEdit | null): LockAcquisition | null => task && { id: task.op.id, token: task.token }
 
 /** Checks both id and token, to ignore late or duplicate responses from an earlier acquisition. */
-const matchesTenure = (tenure: LockTenure | null, { id, token }: LockTenure): boolean =>
+const matchesTenure = (tenure: LockAcquisition | null, { id, token }: LockAcquisition): boolean =>
   id === tenure?.id && token === tenure.token
 
-const isWriteResponseFor = (tenure: LockTenure | null, { message }: On<'stored' | 'refused'>): boolean =>
+const isWriteResponseFor = (tenure: LockAcquisition | null, { message }: On<'stored' | 'refused'>): boolean =>
   matchesTenure(tenure, message) && (message.type === 'stored' || message.request === 'store')

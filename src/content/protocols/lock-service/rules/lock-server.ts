@@ -1,20 +1,29 @@
 import { msToMicros } from '../../../../core/engine/protocol.ts'
 import type { EngineEffect, Micros, NodeId } from '../../../../core/engine/protocol.ts'
 import { lockServiceSpec, sendLockMessage } from '../definitions.ts'
-import type { Decision, Event, LockHolder, LockState, LocksByKey, On, LockServer, LockWaiter } from '../definitions.ts'
+import type {
+  Decision,
+  Event,
+  LockHolder,
+  LockState,
+  LocksByKey,
+  On,
+  LockServiceNodeState,
+  LockWaiter,
+} from '../definitions.ts'
 
 const { note, startTimerUntil, stopTimer } = lockServiceSpec
 
 /** The lock server, which grants each lock to at most one holder at a time (Burrows 2006). */
 
-export const isLockServer = ({ self, members }: LockServer): boolean => self === members[0]
+export const isLockServer = ({ self, members }: LockServiceNodeState): boolean => self === members[0]
 
 /** Restarts the lease timer for the locks recovered from disk. */
-export const startLockServer = ({ disk }: LockServer, { mono }: On<'start'>): Decision => ({
+export const startLockServer = ({ disk }: LockServiceNodeState, { mono }: On<'start'>): Decision => ({
   effects: [resetLeaseTimer(disk.locks, mono)],
 })
 
-export function handleAcquire(server: LockServer, event: On<'acquire'>): Decision {
+export function handleAcquire(server: LockServiceNodeState, event: On<'acquire'>): Decision {
   const { from: client, message, mono, config } = event
   const { id, key } = message
   const current = lockOf(server, key)
@@ -44,7 +53,7 @@ export function handleAcquire(server: LockServer, event: On<'acquire'>): Decisio
 const sendGrant = (key: string, { client, id, token, askedAt }: LockHolder): EngineEffect =>
   sendLockMessage(client, { type: 'granted', id, key, token, askedAt })
 
-export function handleRelease(server: LockServer, event: On<'release'>): Decision {
+export function handleRelease(server: LockServiceNodeState, event: On<'release'>): Decision {
   const { from: client, message } = event
   const { key, token } = message
   const lock = lockOf(server, key)
@@ -55,7 +64,7 @@ export function handleRelease(server: LockServer, event: On<'release'>): Decisio
 }
 
 /** Frees the locks whose lease or reservation has expired. */
-export function expireLocks(server: LockServer, event: On<'leaseTimeout'>): Decision {
+export function expireLocks(server: LockServiceNodeState, event: On<'leaseTimeout'>): Decision {
   const locks: Record<string, LockState> = { ...server.disk.locks }
   const effects: EngineEffect[] = []
   for (const [key, lock] of Object.entries(locks)) {
@@ -90,7 +99,7 @@ function freeAndNotify(key: string, lock: LockState, { mono, config }: Event): L
 
 /** Stores the locks and sets the timer to the next deadline. */
 const saveLocks = (
-  { disk }: LockServer,
+  { disk }: LockServiceNodeState,
   locks: LocksByKey,
   effects: readonly EngineEffect[],
   { mono }: Event,
@@ -104,7 +113,7 @@ function resetLeaseTimer(locks: LocksByKey, now: Micros): EngineEffect {
 
 const FREE_LOCK: LockState = { holder: null, waiters: [], reservedUntil: null }
 
-const lockOf = ({ disk }: LockServer, key: string): LockState => disk.locks[key] ?? FREE_LOCK
+const lockOf = ({ disk }: LockServiceNodeState, key: string): LockState => disk.locks[key] ?? FREE_LOCK
 
 const canAcquire = ({ holder, waiters }: LockState, client: NodeId): boolean =>
   holder === null && (waiters.length === 0 || waiters[0]?.client === client)

@@ -1,10 +1,10 @@
-import type { Scenario } from '../../../../core/engine/scenario.ts'
+import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
 import type { KeyedRng } from '../../../../core/engine/keyed-rng.ts'
 import type { RandomScenarioOverrides } from '../../testing/random-faults.ts'
 
-export const SCALED_YEAR_MS = 365_250
+export const MS_PER_MODEL_YEAR = 365_250
 
-export const fiveRacksForOneYear: Partial<Scenario> = { nodes: 5, clients: 0, endMs: SCALED_YEAR_MS }
+export const fiveRackYearScenario: Partial<Scenario> = { nodes: 5, clients: 0, endMs: MS_PER_MODEL_YEAR }
 
 /** Returns overrides for random scenarios with frequent machine failures and a steady client workload. */
 export const frequentFailureOverrides = ({ seed }: KeyedRng): RandomScenarioOverrides => ({

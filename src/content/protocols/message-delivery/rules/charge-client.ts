@@ -1,17 +1,26 @@
 import { microsToMs } from '../../../../core/engine/protocol.ts'
 import type { EngineEffect } from '../../../../core/engine/protocol.ts'
-import { channelSpec, signCharge } from '../definitions.ts'
-import type { ChannelClient, ClientDecision, Config, On, OutstandingCharge } from '../definitions.ts'
-import { resetResendTimer } from './streams.ts'
+import { messageDeliverySpec, signCharge } from '../definitions.ts'
+import type {
+  DeliveryClientState,
+  DeliveryClientDecision,
+  Config,
+  On,
+  UnansweredChargeRequest,
+} from '../definitions.ts'
+import { resetResendTimer } from './sequenced-streams.ts'
 
-const { note, reply, send, startTimer, stopTimer } = channelSpec
+const { note, reply, send, startTimer, stopTimer } = messageDeliverySpec
 
 /** A client that sends a charge request, waits for the response, and retries or gives up on a timeout. */
 
 const DEFAULT_ACCOUNT = 'account'
 const DEFAULT_AMOUNT = 100
 
-export const startCharge = (client: ChannelClient, { op, mono, config }: On<'op'>): ClientDecision =>
+export const sendChargeRequest = (
+  client: DeliveryClientState,
+  { op, mono, config }: On<'op'>,
+): DeliveryClientDecision =>
   sendRequest(
     client,
     {
@@ -26,7 +35,11 @@ export const startCharge = (client: ChannelClient, { op, mono, config }: On<'op'
   )
 
 /** Stores the request before sending it, so that its key survives a crash. The unique operation id is the key. */
-function sendRequest({ disk }: ChannelClient, pending: OutstandingCharge, config: Config): Required<ClientDecision> {
+function sendRequest(
+  { disk }: DeliveryClientState,
+  pending: UnansweredChargeRequest,
+  config: Config,
+): Required<DeliveryClientDecision> {
   const { id, to, account, amount } = pending
   const fields = { id, account, amount, ...(config.rules['keys'] && { key: id }) }
   return {
@@ -38,20 +51,25 @@ function sendRequest({ disk }: ChannelClient, pending: OutstandingCharge, config
   }
 }
 
-export const isPendingResponse = ({ disk }: ChannelClient, { message }: On<'response'>): boolean =>
+export const answersPendingCharge = ({ disk }: DeliveryClientState, { message }: On<'response'>): boolean =>
   message.id === disk.pending?.id
 
-export const handleChargeResponse = (client: ChannelClient, { message }: On<'response'>): ClientDecision =>
-  endRequest(client, stopTimer('answer'), reply(message.id, message.outcome, message.value))
+export const handleChargeResponse = (
+  client: DeliveryClientState,
+  { message }: On<'response'>,
+): DeliveryClientDecision => endRequest(client, stopTimer('answer'), reply(message.id, message.outcome, message.value))
 
-const endRequest = ({ disk }: ChannelClient, ...effects: readonly EngineEffect[]): ClientDecision => ({
+const endRequest = ({ disk }: DeliveryClientState, ...effects: readonly EngineEffect[]): DeliveryClientDecision => ({
   patch: { disk: { ...disk, pending: null } },
   effects,
 })
 
-export const hasRetries = ({ disk }: ChannelClient): boolean => (disk.pending?.retriesLeft ?? 0) > 0
+export const hasRetriesLeft = ({ disk }: DeliveryClientState): boolean => (disk.pending?.retriesLeft ?? 0) > 0
 
-export function retryRequest(client: ChannelClient, { mono, config }: On<'answerTimeout'>): ClientDecision {
+export function retryChargeRequest(
+  client: DeliveryClientState,
+  { mono, config }: On<'answerTimeout'>,
+): DeliveryClientDecision {
   const { pending } = client.disk
   if (!pending) return {}
   const retry = { ...pending, sentAt: mono, retriesLeft: pending.retriesLeft - 1 }
@@ -60,7 +78,7 @@ export function retryRequest(client: ChannelClient, { mono, config }: On<'answer
   return { patch, effects: [...effects, note('askedAgain', { to: pending.to, waitedMs })] }
 }
 
-export function abandonCharge(client: ChannelClient, { mono }: On<'answerTimeout'>): ClientDecision {
+export function abandonCharge(client: DeliveryClientState, { mono }: On<'answerTimeout'>): DeliveryClientDecision {
   const { pending } = client.disk
   if (!pending) return {}
   const waitedMs = Math.round(microsToMs(mono - pending.sentAt))
@@ -68,19 +86,28 @@ export function abandonCharge(client: ChannelClient, { mono }: On<'answerTimeout
 }
 
 /** Reports the real outcome of a timed-out request to observers. For the client, it stays `unknown`. */
-export const handleLateResponse = (_client: ChannelClient, { message }: On<'response'>): ClientDecision => ({
+export const reportLateChargeOutcome = (
+  _client: DeliveryClientState,
+  { message }: On<'response'>,
+): DeliveryClientDecision => ({
   effects: [reply(message.id, message.outcome, message.value)],
 })
 
-export const hasPendingRequest = ({ disk }: ChannelClient): boolean => disk.pending !== null
+export const hasPendingRequest = ({ disk }: DeliveryClientState): boolean => disk.pending !== null
 
 /** Restarts the retransmission timer for the messages that were unacknowledged before a crash. */
-export const resumeResendTimer = ({ disk }: ChannelClient, { mono, config }: On<'start'>): ClientDecision => ({
+export const resumeResendTimer = (
+  { disk }: DeliveryClientState,
+  { mono, config }: On<'start'>,
+): DeliveryClientDecision => ({
   effects: [resetResendTimer(disk.unacked, mono, config)],
 })
 
 /** Resends the request that was pending when the client crashed. */
-export function resumeRequest(client: ChannelClient, { mono, config }: On<'start'>): ClientDecision {
+export function resendChargeAfterCrash(
+  client: DeliveryClientState,
+  { mono, config }: On<'start'>,
+): DeliveryClientDecision {
   const { pending, unacked } = client.disk
   if (!pending) return {}
   const { patch, effects } = sendRequest(client, { ...pending, sentAt: mono }, config)

@@ -1,41 +1,41 @@
-import { chunkedPush, chunkedSlice } from '../../../../core/engine/chunked-list.ts'
+import { chunkedListPush, chunkedListSlice } from '../../../../core/engine/chunked-list.ts'
 import { msToMicros } from '../../../../core/engine/protocol.ts'
 import type { EngineEffect, Micros } from '../../../../core/engine/protocol.ts'
-import { channelSpec, signCharge } from '../definitions.ts'
+import { messageDeliverySpec, signCharge } from '../definitions.ts'
 import type {
-  PendingCharge,
+  UnappliedCharge,
   ChargeRequest,
   Config,
   Decision,
   Event,
   IdempotencyRecord,
   On,
-  ChannelServer,
-  ChannelServerDisk,
+  DeliveryServerState,
+  DeliveryServerDisk,
 } from '../definitions.ts'
 
-const { note, send, startTimer, startTimerUntil } = channelSpec
+const { note, send, startTimer, startTimerUntil } = messageDeliverySpec
 
 /** A server that charges accounts, and uses idempotency keys to apply each request only once. */
 
 const getUnexpiredKeys = (keys: readonly IdempotencyRecord[], { mono, config }: Event): readonly IdempotencyRecord[] =>
   keys.filter(({ storedAt }) => mono - storedAt < msToMicros(config.keepKeyMs))
 
-export const hasInvalidSignature = (_server: ChannelServer, { message, config }: On<'charge'>): boolean =>
+export const hasInvalidSignature = (_server: DeliveryServerState, { message, config }: On<'charge'>): boolean =>
   config.signed && message.seal !== signCharge(message)
 
 /** Sends no response, so the client times out and retries with the original request. */
-export const ignoreForged = (_server: ChannelServer, { from }: On<'charge'>): Decision => ({
+export const ignoreForgedCharge = (_server: DeliveryServerState, { from }: On<'charge'>): Decision => ({
   effects: [note('forged', { from }, 'surprising')],
 })
 
-const findKeyRecord = ({ keys }: ChannelServer, event: On<'charge'>): IdempotencyRecord | undefined =>
+const findKeyRecord = ({ keys }: DeliveryServerState, event: On<'charge'>): IdempotencyRecord | undefined =>
   getUnexpiredKeys(keys, event).find(({ key }) => key === event.message.key)
 
-export const hasKnownKey = (server: ChannelServer, event: On<'charge'>): boolean =>
+export const hasKnownIdempotencyKey = (server: DeliveryServerState, event: On<'charge'>): boolean =>
   findKeyRecord(server, event) !== undefined
 
-export function replayResponse(server: ChannelServer, event: On<'charge'>): Decision {
+export function replayStoredResponse(server: DeliveryServerState, event: On<'charge'>): Decision {
   const record = findKeyRecord(server, event)
   if (!record) return {}
   const { from, config } = event
@@ -43,16 +43,17 @@ export function replayResponse(server: ChannelServer, event: On<'charge'>): Deci
   return { effects: [respond(event, record.balance), replayNote] }
 }
 
-type IncomingCharge = Pick<PendingCharge, 'from' | 'message'>
+type IncomingCharge = Pick<UnappliedCharge, 'from' | 'message'>
 
 const respond = ({ from, message }: IncomingCharge, balance: number): EngineEffect =>
   send(from, { type: 'response', id: message.id, outcome: 'ok', value: balance })
 
-export const handleCharge = (server: ChannelServer, event: On<'charge'>): Decision => applyCharge(server, event, event)
+export const handleCharge = (server: DeliveryServerState, event: On<'charge'>): Decision =>
+  applyCharge(server, event, event)
 
 /** Applies a charge. Overdrafts are allowed, because a rejection would also have to be stored under its key. */
 function applyCharge(
-  { disk, keys, liveCount }: ChannelServer,
+  { disk, keys, liveCount }: DeliveryServerState,
   request: IncomingCharge,
   event: Event,
 ): Required<Decision> {
@@ -63,9 +64,9 @@ function applyCharge(
   const balance = config.openingBalance - total
   const nextKeys = addKey(keys, message, balance, event)
   const isCounting = config.recountEveryMs > 0
-  const charged: ChannelServerDisk = {
+  const charged: DeliveryServerDisk = {
     ...disk,
-    effects: chunkedPush(disk.effects, { id, from, kind: 'charge', key: account, value: amount }),
+    effects: chunkedListPush(disk.effects, { id, from, kind: 'charge', key: account, value: amount }),
     charged: { ...disk.charged, [account]: total },
     keys: config.rules['key-with-charge'] || isKeyFirst(config) ? nextKeys : disk.keys,
   }
@@ -79,7 +80,7 @@ function applyCharge(
   }
 }
 
-const getTotalAfter = ({ charged }: ChannelServerDisk, { account, amount }: ChargeRequest): number =>
+const getTotalAfter = ({ charged }: DeliveryServerDisk, { account, amount }: ChargeRequest): number =>
   (charged[account] ?? 0) + amount
 
 function addKey(
@@ -102,10 +103,10 @@ const CHARGE_DELAY = msToMicros(500)
 
 const isKeyFirst = ({ rules, keyComes }: Config): boolean => !rules['key-with-charge'] && keyComes === 'before'
 
-export const mustStoreKeyFirst = (_server: ChannelServer, { message, config }: On<'charge'>): boolean =>
+export const mustStoreKeyFirst = (_server: DeliveryServerState, { message, config }: On<'charge'>): boolean =>
   message.key !== undefined && isKeyFirst(config)
 
-export function storeIdempotencyKey(server: ChannelServer, event: On<'charge'>): Decision {
+export function storeIdempotencyKey(server: DeliveryServerState, event: On<'charge'>): Decision {
   const { from, message, mono, config } = event
   const { account, amount } = message
   const balance = config.openingBalance - getTotalAfter(server.disk, message)
@@ -121,18 +122,18 @@ export function storeIdempotencyKey(server: ChannelServer, event: On<'charge'>):
   }
 }
 
-const scheduleCharge = ([next]: readonly PendingCharge[], mono: Micros): readonly EngineEffect[] =>
+const scheduleCharge = ([next]: readonly UnappliedCharge[], mono: Micros): readonly EngineEffect[] =>
   next ? [startTimerUntil('charge', next.startedAt + CHARGE_DELAY, mono)] : []
 
 /** Detects a retry of a request that is still being processed. A response now would be premature. */
-export const isChargeInProgress = ({ pendingCharges }: ChannelServer, { message }: On<'charge'>): boolean =>
+export const isChargeInProgress = ({ pendingCharges }: DeliveryServerState, { message }: On<'charge'>): boolean =>
   pendingCharges.some((other) => other.message.id === message.id)
 
-export const ignoreRetry = (_server: ChannelServer, { from }: On<'charge'>): Decision => ({
+export const ignoreInProgressRetry = (_server: DeliveryServerState, { from }: On<'charge'>): Decision => ({
   effects: [note('stillAtIt', { from })],
 })
 
-export function applyPendingCharge(server: ChannelServer, event: On<'chargeTimeout'>): Decision {
+export function applyPendingCharge(server: DeliveryServerState, event: On<'chargeTimeout'>): Decision {
   const [next, ...pendingCharges] = server.pendingCharges
   if (!next) return {}
   const { patch, effects } = applyCharge(server, next, event)
@@ -141,14 +142,15 @@ export function applyPendingCharge(server: ChannelServer, event: On<'chargeTimeo
 
 // Charges are counted in memory, which a crash resets, and are periodically recounted from disk.
 
-export const isRecountEnabled = (_server: ChannelServer, { config }: On<'start'>): boolean => config.recountEveryMs > 0
+export const isChargeRecountEnabled = (_server: DeliveryServerState, { config }: On<'start'>): boolean =>
+  config.recountEveryMs > 0
 
-export const scheduleRecount = (_server: ChannelServer, { config }: On<'start'>): Decision => ({
+export const scheduleChargeRecount = (_server: DeliveryServerState, { config }: On<'start'>): Decision => ({
   effects: [startTimer('recount', config.recountEveryMs)],
 })
 
-export function recountCharges({ disk, liveCount }: ChannelServer, { config }: On<'recountTimeout'>): Decision {
-  const charges = chunkedSlice(disk.effects).filter(({ kind }) => kind === 'charge').length
+export function recountCharges({ disk, liveCount }: DeliveryServerState, { config }: On<'recountTimeout'>): Decision {
+  const charges = chunkedListSlice(disk.effects).filter(({ kind }) => kind === 'charge').length
   return {
     patch: { liveCount: charges },
     effects: [

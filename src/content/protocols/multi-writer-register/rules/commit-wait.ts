@@ -1,16 +1,16 @@
-import type { EngineEffect, EventContext, NodeId } from '../../../../core/engine/protocol.ts'
-import { registerSpec } from '../definitions.ts'
+import type { EngineEffect, MachineEventBase, NodeId } from '../../../../core/engine/protocol.ts'
+import { multiWriterRegisterSpec } from '../definitions.ts'
 import type {
   Config,
   Decision,
   On,
-  RegisterRequest,
+  RegisterOpRequest,
   CausalContext,
-  RegisterServer,
+  RegisterServerState,
   CommitWait,
 } from '../definitions.ts'
 
-const { note, send, startTimerUntil } = registerSpec
+const { note, send, startTimerUntil } = multiWriterRegisterSpec
 
 /** Commit wait (Corbett et al. 2012, Spanner, §4.1.2): delay the OK until the timestamp is past on every clock. */
 
@@ -19,11 +19,11 @@ const respond = (client: NodeId, requestId: string, context: CausalContext | und
 
 /** Acknowledges a write, immediately or after the commit wait of `waitOutMs`. */
 export function acknowledgeWrite(
-  server: RegisterServer,
+  server: RegisterServerState,
   client: NodeId,
-  { id }: RegisterRequest,
+  { id }: RegisterOpRequest,
   context: CausalContext | undefined,
-  { mono, config: { waitOutMs } }: EventContext<Config>,
+  { mono, config: { waitOutMs } }: MachineEventBase<Config>,
 ): Decision {
   if (waitOutMs === 0) return { effects: [respond(client, id, context)] }
   if (server.commitWaits.some(({ requestId }) => requestId === id)) return {}
@@ -34,7 +34,7 @@ export function acknowledgeWrite(
   }
 }
 
-export function finishCommitWaits({ commitWaits }: RegisterServer, { mono }: On<'stampTimeout'>): Decision {
+export function finishCommitWaits({ commitWaits }: RegisterServerState, { mono }: On<'stampTimeout'>): Decision {
   const [due, rest] = [
     commitWaits.filter(({ until }) => until <= mono),
     commitWaits.filter(({ until }) => until > mono),

@@ -1,21 +1,27 @@
 import type { EngineEffect } from '../../../../core/engine/protocol.ts'
 import { getOtherMembers } from '../../../../core/protocol-kit/quorum.ts'
-import { isDominatedBy, toVersionVector } from '../causal-history.ts'
+import { isVersionVectorDominated, toVersionVector } from '../causal-history.ts'
 import { compareTimestamps, maxTimestamp } from '../timestamps.ts'
-import type { Timestamp } from '../timestamps.ts'
-import { usesLogicalClock, registerSpec } from '../definitions.ts'
-import type { Config, Decision, RegisterDisk, On, RegisterServer } from '../definitions.ts'
-import { descendsFrom, isSameVersion, formatVersionClock, getCausalHistory, formatRegisterValue } from '../versions.ts'
+import type { WriteTimestamp } from '../timestamps.ts'
+import { usesLogicalClock, multiWriterRegisterSpec } from '../definitions.ts'
+import type { Config, Decision, RegisterDisk, On, RegisterServerState } from '../definitions.ts'
+import {
+  versionDescendsFrom,
+  isSameVersion,
+  formatVersionClock,
+  getCausalHistory,
+  formatRegisterValue,
+} from '../versions.ts'
 import type { RegisterVersion } from '../versions.ts'
 
-const { note, send, startTimer } = registerSpec
+const { note, send, startTimer } = multiWriterRegisterSpec
 
-export const startSyncTimer = (_: RegisterServer, { config }: On<'start'>): Decision => ({
+export const startAntiEntropyTimer = (_: RegisterServerState, { config }: On<'start'>): Decision => ({
   effects: [startTimer('sync', config.syncEveryMs)],
 })
 
 /** Sends all stored versions to the other servers (anti-entropy), which repairs lost `replicate` messages. */
-export function sendSync(server: RegisterServer, { config }: On<'syncTimeout'>): Decision {
+export function sendAntiEntropySync(server: RegisterServerState, { config }: On<'syncTimeout'>): Decision {
   const held = Object.entries(server.disk.store).flatMap(([key, versions]) =>
     versions.map((version) => ({ key, version })),
   )
@@ -24,34 +30,34 @@ export function sendSync(server: RegisterServer, { config }: On<'syncTimeout'>):
 }
 
 export function handleRemoteVersions(
-  server: RegisterServer,
+  server: RegisterServerState,
   { message, config }: On<'replicate'> | On<'sync'>,
 ): Decision {
   const received = message.type === 'sync' ? message.held : [message]
   let disk: RegisterDisk = server.disk
   const notes: EngineEffect[] = []
   for (const { key, version } of received) {
-    const result = applyVersion(disk, key, version, config)
+    const result = storeRegisterVersion(disk, key, version, config)
     disk = result.disk
     notes.push(...result.effects)
   }
   return disk === server.disk ? { effects: notes } : { patch: { disk }, effects: notes }
 }
 
-export interface AppliedVersion {
+export interface StoreVersionResult {
   readonly disk: RegisterDisk
-  readonly outcome: MergeOutcome
+  readonly outcome: VersionMergeOutcome
   readonly effects: readonly EngineEffect[]
 }
 
-export function applyVersion(
+export function storeRegisterVersion(
   disk: RegisterDisk,
   key: string,
   incoming: RegisterVersion,
   config: Config,
-): AppliedVersion {
+): StoreVersionResult {
   const stored = disk.store[key] ?? []
-  const merged = mergeVersion(stored, incoming, config)
+  const merged = mergeRegisterVersion(stored, incoming, config)
   const store = isSameList(merged.versions, stored) ? disk.store : { ...disk.store, [key]: merged.versions }
   const updated = store === disk.store ? disk : { ...disk, store }
   return {
@@ -65,7 +71,7 @@ const isSameList = (a: readonly RegisterVersion[], b: readonly RegisterVersion[]
   a.length === b.length && a.every((version, i) => version === b[i])
 
 /** Advances a logical clock to a received timestamp (Lamport 1978, IR2). Physical clocks are not adjusted. */
-const advanceClock = (disk: RegisterDisk, stamp: Timestamp, config: Config): RegisterDisk => {
+const advanceClock = (disk: RegisterDisk, stamp: WriteTimestamp, config: Config): RegisterDisk => {
   if (!usesLogicalClock(config) || !config.rules['learn-from-messages']) return disk
   const lastTimestamp = maxTimestamp(disk.lastTimestamp, stamp)
   return lastTimestamp === disk.lastTimestamp ? disk : { ...disk, lastTimestamp }
@@ -75,20 +81,20 @@ const advanceClock = (disk: RegisterDisk, stamp: Timestamp, config: Config): Reg
  * The relation of an incoming version to the stored ones. `concurrent` may apply to only some of them; `forced`
  * means that it replaced them without comparison, because `newest-wins` is off.
  */
-export type MergeOutcome = 'same' | 'newer' | 'older' | 'tieWon' | 'tieLost' | 'concurrent' | 'forced'
+export type VersionMergeOutcome = 'same' | 'newer' | 'older' | 'tieWon' | 'tieLost' | 'concurrent' | 'forced'
 
-export interface VersionMerge {
+export interface VersionMergeResult {
   readonly versions: readonly RegisterVersion[]
-  readonly outcome: MergeOutcome
+  readonly outcome: VersionMergeOutcome
   /** The stored version that determined the outcome. */
   readonly comparedTo?: RegisterVersion
 }
 
-export function mergeVersion(
+export function mergeRegisterVersion(
   stored: readonly RegisterVersion[],
   incoming: RegisterVersion,
   config: Config,
-): VersionMerge {
+): VersionMergeResult {
   const duplicate = stored.find((version) => isSameVersion(version, incoming))
   if (duplicate) return { versions: stored, outcome: 'same', comparedTo: duplicate }
   const [first] = stored
@@ -99,7 +105,11 @@ export function mergeVersion(
     : lastWriteWins(stored, incoming, config)
 }
 
-function lastWriteWins(stored: readonly RegisterVersion[], incoming: RegisterVersion, config: Config): VersionMerge {
+function lastWriteWins(
+  stored: readonly RegisterVersion[],
+  incoming: RegisterVersion,
+  config: Config,
+): VersionMergeResult {
   const best = stored.reduce((a, b) => (wins(b, a, config) ? b : a))
   const order = compareTimestamps(incoming.stamp, best.stamp)
   const won = wins(incoming, best, config)
@@ -130,7 +140,11 @@ const winsTieBreak = (a: RegisterVersion, b: RegisterVersion, onlyIfEqual: boole
   (a.lot > b.lot || (a.lot === b.lot && a.op > b.op))
 
 /** Keeps every version that no other version supersedes (Dynamo, §4.4), in the same order on all servers. */
-function mergeSiblings(stored: readonly RegisterVersion[], incoming: RegisterVersion, config: Config): VersionMerge {
+function mergeSiblings(
+  stored: readonly RegisterVersion[],
+  incoming: RegisterVersion,
+  config: Config,
+): VersionMergeResult {
   const successor = stored.find((version) => supersedes(version, incoming, config))
   if (successor) return { versions: stored, outcome: 'older', comparedTo: successor }
   const rest = stored.filter((version) => !supersedes(incoming, version, config))
@@ -142,13 +156,13 @@ function mergeSiblings(stored: readonly RegisterVersion[], incoming: RegisterVer
 /** Returns true if `a` replaces `b`. With `dots` off, a server's second write always seems to follow its first. */
 const supersedes = (a: RegisterVersion, b: RegisterVersion, config: Config): boolean =>
   config.rules['dots']
-    ? descendsFrom(a, b)
-    : isDominatedBy(toVersionVector(getCausalHistory(b)), toVersionVector(getCausalHistory(a)))
+    ? versionDescendsFrom(a, b)
+    : isVersionVectorDominated(toVersionVector(getCausalHistory(b)), toVersionVector(getCausalHistory(a)))
 
 const sortKey = ({ by, stamp, op }: RegisterVersion): string => `${by} ${stamp.time} ${op}`
 
 /** Returns the placeholder values for a note that compares two versions. */
-export const getComparisonValues = (key: string, incoming: RegisterVersion, stored: RegisterVersion) => ({
+export const getVersionCompareNoteValues = (key: string, incoming: RegisterVersion, stored: RegisterVersion) => ({
   what: formatKeyValue(key, incoming),
   stamp: formatVersionClock(incoming),
   held: formatKeyValue(key, stored),
@@ -162,11 +176,11 @@ function getMergeNotes(
   key: string,
   incoming: RegisterVersion,
   stored: readonly RegisterVersion[],
-  { outcome, comparedTo, versions }: VersionMerge,
+  { outcome, comparedTo, versions }: VersionMergeResult,
   config: Config,
 ): readonly EngineEffect[] {
   if (comparedTo === undefined) return []
-  const values = getComparisonValues(key, incoming, comparedTo)
+  const values = getVersionCompareNoteValues(key, incoming, comparedTo)
   const isVector = config.order === 'version vector'
   switch (outcome) {
     case 'same':
@@ -175,7 +189,7 @@ function getMergeNotes(
       return [isVector ? supersededNote(key, incoming, stored, versions) : note('replaces', values)]
     case 'older':
       if (!isVector) return [note('drops', values, 'routine')]
-      return [note(descendsFrom(comparedTo, incoming) ? 'superseded' : 'seemsOlder', values, 'routine')]
+      return [note(versionDescendsFrom(comparedTo, incoming) ? 'superseded' : 'seemsOlder', values, 'routine')]
     case 'tieWon':
     case 'tieLost':
       return [note(getTieNoteId(outcome, config, values.what === values.held), values)]
@@ -194,7 +208,7 @@ function supersededNote(
   remaining: readonly RegisterVersion[],
 ): EngineEffect {
   const replaced = stored.filter((version) => !remaining.includes(version))
-  const isSeen = replaced.every((version) => descendsFrom(incoming, version))
+  const isSeen = replaced.every((version) => versionDescendsFrom(incoming, version))
   return note(isSeen ? 'supersedes' : 'seemsNewer', {
     what: formatKeyValue(key, incoming),
     stamp: formatVersionClock(incoming),

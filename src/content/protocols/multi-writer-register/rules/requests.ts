@@ -1,43 +1,51 @@
 import { msToMicros } from '../../../../core/engine/protocol.ts'
-import type { EventContext, NodeId } from '../../../../core/engine/protocol.ts'
+import type { MachineEventBase, NodeId } from '../../../../core/engine/protocol.ts'
 import { getOtherMembers } from '../../../../core/protocol-kit/quorum.ts'
 import { emptyCausalHistory, mergeCausalHistories, toVersionVector } from '../causal-history.ts'
-import { counterTimestamp, maxTimestamp, monotonicTimestamp, formatTimestamp } from '../timestamps.ts'
-import type { Timestamp } from '../timestamps.ts'
-import { checksClockSkew, DEFAULT_KEY, usesLogicalClock, registerSpec, usesServerTimestamps } from '../definitions.ts'
+import { logicalCounterTimestamp, maxTimestamp, nextMonotonicTimestamp, formatWriteTimestamp } from '../timestamps.ts'
+import type { WriteTimestamp } from '../timestamps.ts'
+import {
+  isClockSkewCheckEnabled,
+  DEFAULT_REGISTER_KEY,
+  usesLogicalClock,
+  multiWriterRegisterSpec,
+  usesServerTimestamps,
+} from '../definitions.ts'
 import type {
-  PendingWrite,
+  WriteAwaitingTimestamps,
   Config,
   Decision,
   RegisterDisk,
   On,
-  RegisterRequest,
+  RegisterOpRequest,
   CausalContext,
-  RegisterServer,
+  RegisterServerState,
 } from '../definitions.ts'
 import { formatVersionClock, getCausalHistory, formatRegisterValue } from '../versions.ts'
 import type { RegisterVersion } from '../versions.ts'
-import { getComparisonValues, formatKeyValue, applyVersion } from './merge-versions.ts'
+import { getVersionCompareNoteValues, formatKeyValue, storeRegisterVersion } from './merge-versions.ts'
 import { acknowledgeWrite } from './commit-wait.ts'
 
-const { note, send } = registerSpec
+const { note, send } = multiWriterRegisterSpec
 
-export const isRead = (_server: RegisterServer, { message }: On<'request'>): boolean => message.op === 'read'
+export const isReadRequest = (_server: RegisterServerState, { message }: On<'request'>): boolean =>
+  message.op === 'read'
 
-export const isWrite = (_server: RegisterServer, { message }: On<'request'>): boolean => message.op === 'write'
+export const isWriteRequest = (_server: RegisterServerState, { message }: On<'request'>): boolean =>
+  message.op === 'write'
 
 const findStoredWrite = (
-  { disk }: RegisterServer,
-  { id, key = DEFAULT_KEY }: RegisterRequest,
+  { disk }: RegisterServerState,
+  { id, key = DEFAULT_REGISTER_KEY }: RegisterOpRequest,
 ): RegisterVersion | undefined => (disk.store[key] ?? []).find(({ op }) => op === id)
 
 /** Returns true for a retried write that is already stored, and so must not get a new timestamp. */
-export const isDuplicate = (server: RegisterServer, { message }: On<'request'>): boolean =>
+export const isRetryOfStoredWrite = (server: RegisterServerState, { message }: On<'request'>): boolean =>
   message.op === 'write' && findStoredWrite(server, message) !== undefined
 
 /** Replies with the local value: `null`, a single value, or a list of unmerged siblings. */
-export function handleRead({ disk }: RegisterServer, { from, message }: On<'request'>): Decision {
-  const stored = disk.store[message.key ?? DEFAULT_KEY] ?? []
+export function handleRegisterRead({ disk }: RegisterServerState, { from, message }: On<'request'>): Decision {
+  const stored = disk.store[message.key ?? DEFAULT_REGISTER_KEY] ?? []
   const values = stored.map(({ value }) => value)
   const value = values.length > 1 ? values : (values[0] ?? null)
   const response = { type: 'response', id: message.id, outcome: 'ok', value, seen: toCausalContext(stored) } as const
@@ -46,39 +54,39 @@ export function handleRead({ disk }: RegisterServer, { from, message }: On<'requ
 
 /** Returns the causal context of some versions. Its history is empty unless version vectors are used. */
 const toCausalContext = (versions: readonly RegisterVersion[]): CausalContext => ({
-  stamp: versions.reduce<Timestamp | null>((highest, { stamp }) => maxTimestamp(highest, stamp), null),
+  stamp: versions.reduce<WriteTimestamp | null>((highest, { stamp }) => maxTimestamp(highest, stamp), null),
   history: versions
     .filter(({ stamp }) => stamp.kind === 'vector')
     .reduce((history, version) => mergeCausalHistories(history, getCausalHistory(version)), emptyCausalHistory),
 })
 
-export function handleDuplicate(server: RegisterServer, event: On<'request'>): Decision {
+export function ackRetriedWrite(server: RegisterServerState, event: On<'request'>): Decision {
   const { from, message } = event
   const stored = findStoredWrite(server, message)
   const { patch, effects = [] } = acknowledgeWrite(server, from, message, stored && toCausalContext([stored]), event)
   return { ...(patch && { patch }), effects: [...effects, note('recognised', { client: from }, 'routine')] }
 }
 
-export const rejectUnknownOp = (_: RegisterServer, { from, message }: On<'request'>): Decision => ({
+export const rejectUnknownOp = (_: RegisterServerState, { from, message }: On<'request'>): Decision => ({
   effects: [send(from, { type: 'response', id: message.id, outcome: 'failed' })],
 })
 
 /** Returns the servers to contact before a write, for a sequence number, their timestamps or a clock skew check. */
-function getPeersToQuery(server: RegisterServer, config: Config): readonly NodeId[] {
+function getPeersToQuery(server: RegisterServerState, config: Config): readonly NodeId[] {
   if (config.order === 'sequencer') return isSequencer(server) ? [] : server.members.slice(0, 1)
-  const mustQuery = checksClockSkew(config) || (config.after === 'servers' && usesServerTimestamps(config))
+  const mustQuery = isClockSkewCheckEnabled(config) || (config.after === 'servers' && usesServerTimestamps(config))
   return mustQuery ? getOtherMembers(server) : []
 }
 
-const isSequencer = ({ self, members }: RegisterServer): boolean => self === members[0]
+const isSequencer = ({ self, members }: RegisterServerState): boolean => self === members[0]
 
-export function handleWrite(server: RegisterServer, event: On<'request'>): Decision {
+export function handleRegisterWrite(server: RegisterServerState, event: On<'request'>): Decision {
   const { from: client, message: request, config } = event
   const awaiting = getPeersToQuery(server, config)
   if (awaiting.length === 0) return acceptWrite(server, client, request, null, event)
-  const { id, key = DEFAULT_KEY, value = null } = request
-  const stamp = checksClockSkew(config) ? nextTimestamp(server, request, null, event) : null
-  const pending: PendingWrite = { client, request, awaiting, maxTimestamp: null }
+  const { id, key = DEFAULT_REGISTER_KEY, value = null } = request
+  const stamp = isClockSkewCheckEnabled(config) ? nextTimestamp(server, request, null, event) : null
+  const pending: WriteAwaitingTimestamps = { client, request, awaiting, maxTimestamp: null }
   const others = server.pendingWrites.filter((write) => write.client !== client)
   return {
     patch: { pendingWrites: [...others, pending] },
@@ -93,44 +101,47 @@ export function handleWrite(server: RegisterServer, event: On<'request'>): Decis
   }
 }
 
-export function handleTimestampRequest(server: RegisterServer, event: On<'ask'>): Decision {
+export function handleTimestampRequest(server: RegisterServerState, event: On<'ask'>): Decision {
   const { from, message, config } = event
   const { id, key, stamp } = message
   const aheadMs = stamp === null ? 0 : getSkewMs(stamp, event)
-  if (stamp && checksClockSkew(config) && aheadMs > config.maxAheadMs) {
+  if (stamp && isClockSkewCheckEnabled(config) && aheadMs > config.maxAheadMs) {
     return {
       effects: [
         send(from, { type: 'tell', id, answer: 'tooFarAhead', stamp: null }),
-        note('objects', { from, stamp: formatTimestamp(stamp), aheadMs: Math.round(aheadMs) }, 'surprising'),
+        note('objects', { from, stamp: formatWriteTimestamp(stamp), aheadMs: Math.round(aheadMs) }, 'surprising'),
       ],
     }
   }
   if (config.order === 'sequencer') return isSequencer(server) ? issueSequenceNumber(server, event) : {}
   const stored = config.after === 'servers' ? (server.disk.store[key] ?? []) : []
-  const highest = stored.reduce<Timestamp | null>((top, version) => maxTimestamp(top, version.stamp), null)
+  const highest = stored.reduce<WriteTimestamp | null>((top, version) => maxTimestamp(top, version.stamp), null)
   return { effects: [send(from, { type: 'tell', id, answer: 'fine', stamp: highest })] }
 }
 
 /** Returns how far a timestamp is ahead of the local clock, or 0 for a counter timestamp. */
-const getSkewMs = ({ kind, time }: Timestamp, { wall }: On<'ask'>): number =>
+const getSkewMs = ({ kind, time }: WriteTimestamp, { wall }: On<'ask'>): number =>
   kind === 'clock' ? (msToMicros(time) - wall) / 1000 : 0
 
-function issueSequenceNumber(server: RegisterServer, { from, message }: On<'ask'>): Decision {
+function issueSequenceNumber(server: RegisterServerState, { from, message }: On<'ask'>): Decision {
   const sequence = server.disk.sequence + 1
-  const stamp = counterTimestamp(sequence)
+  const stamp = logicalCounterTimestamp(sequence)
   return {
     patch: { disk: { ...server.disk, sequence } },
     effects: [
       send(from, { type: 'tell', id: message.id, answer: 'fine', stamp }),
-      note('numbers', { from, stamp: formatTimestamp(stamp) }, 'routine'),
+      note('numbers', { from, stamp: formatWriteTimestamp(stamp) }, 'routine'),
     ],
   }
 }
 
-const findPendingWrite = ({ pendingWrites }: RegisterServer, { from, message }: On<'tell'>): PendingWrite | undefined =>
+const findPendingWrite = (
+  { pendingWrites }: RegisterServerState,
+  { from, message }: On<'tell'>,
+): WriteAwaitingTimestamps | undefined =>
   pendingWrites.find(({ request, awaiting }) => request.id === message.id && awaiting.includes(from))
 
-export function handleTimestampResponse(server: RegisterServer, event: On<'tell'>): Decision {
+export function handleTimestampResponse(server: RegisterServerState, event: On<'tell'>): Decision {
   const { from, message } = event
   const pending = findPendingWrite(server, event)
   if (!pending) return {}
@@ -155,18 +166,18 @@ export function handleTimestampResponse(server: RegisterServer, event: On<'tell'
 
 /** Timestamps a write, then stores and replicates it unless a stored version wins. Acknowledges it either way. */
 function acceptWrite(
-  server: RegisterServer,
+  server: RegisterServerState,
   client: NodeId,
-  request: RegisterRequest,
-  peerTimestamp: Timestamp | null,
-  event: EventContext<Config>,
+  request: RegisterOpRequest,
+  peerTimestamp: WriteTimestamp | null,
+  event: MachineEventBase<Config>,
 ): Decision {
   const { config } = event
-  const { key = DEFAULT_KEY } = request
+  const { key = DEFAULT_REGISTER_KEY } = request
   const stamp = nextTimestamp(server, request, peerTimestamp, event)
   const version = createVersion(server, client, request, stamp, event)
   const before = recordTimestamp(server.disk, stamp, config, peerTimestamp === null)
-  const { disk, outcome, effects: notes } = applyVersion(before, key, version, config)
+  const { disk, outcome, effects: notes } = storeRegisterVersion(before, key, version, config)
   const [stored] = disk.store[key] ?? []
   const isDropped = stored !== undefined && (outcome === 'older' || outcome === 'tieLost')
   const { patch, effects = [] } = acknowledgeWrite(server, client, request, toCausalContext([version]), event)
@@ -176,7 +187,7 @@ function acceptWrite(
       ...effects,
       ...(isDropped && outcome === 'older' ? [] : notes),
       ...(isDropped
-        ? [note('saysOkAndDrops', { ...getComparisonValues(key, version, stored), client }, 'surprising')]
+        ? [note('saysOkAndDrops', { ...getVersionCompareNoteValues(key, version, stored), client }, 'surprising')]
         : [
             ...getOtherMembers(server).map((id) => send(id, { type: 'replicate', key, version })),
             note(
@@ -190,11 +201,11 @@ function acceptWrite(
 }
 
 const createVersion = (
-  { self }: RegisterServer,
+  { self }: RegisterServerState,
   client: NodeId,
-  { id, value = null, lot = 0, stamp: clientTimestamp, seen }: RegisterRequest,
-  stamp: Timestamp,
-  { config }: EventContext<Config>,
+  { id, value = null, lot = 0, stamp: clientTimestamp, seen }: RegisterOpRequest,
+  stamp: WriteTimestamp,
+  { config }: MachineEventBase<Config>,
 ): RegisterVersion => ({
   op: id,
   value,
@@ -206,37 +217,42 @@ const createVersion = (
 
 /** Returns a write's timestamp. `peerTimestamp` is the peers' highest timestamp or the sequencer's number. */
 function nextTimestamp(
-  { self, disk }: RegisterServer,
-  request: RegisterRequest,
-  peerTimestamp: Timestamp | null,
-  { wall, config }: EventContext<Config>,
-): Timestamp {
+  { self, disk }: RegisterServerState,
+  request: RegisterOpRequest,
+  peerTimestamp: WriteTimestamp | null,
+  { wall, config }: MachineEventBase<Config>,
+): WriteTimestamp {
   const last = config.rules['stamps-rise'] || usesLogicalClock(config) ? disk.lastTimestamp : null
   const seen = config.after === 'client' ? (request.seen?.stamp ?? null) : null
   const floor = maxTimestamp(last, maxTimestamp(seen, peerTimestamp))
   switch (config.order) {
     case 'server clock':
     case 'hybrid':
-      return monotonicTimestamp(wall, floor)
+      return nextMonotonicTimestamp(wall, floor)
     case 'lamport':
-      return counterTimestamp((floor?.time ?? 0) + 1)
+      return logicalCounterTimestamp((floor?.time ?? 0) + 1)
     case 'client clock':
     case 'client counter':
       // A request that was sent before the `order` setting changed has no client timestamp.
-      return request.stamp ?? monotonicTimestamp(wall, floor)
+      return request.stamp ?? nextMonotonicTimestamp(wall, floor)
     case 'sequencer':
-      return peerTimestamp ?? counterTimestamp(disk.sequence + 1)
+      return peerTimestamp ?? logicalCounterTimestamp(disk.sequence + 1)
     case 'version vector':
       return { kind: 'vector', time: countOwnWrites(self, disk, request.key) + 1, count: 0 }
   }
 }
 
 /** Counts this server's writes to a key. Replaced writes remain in the causal history of their successors. */
-const countOwnWrites = (self: string, { store }: RegisterDisk, key = DEFAULT_KEY): number =>
+const countOwnWrites = (self: string, { store }: RegisterDisk, key = DEFAULT_REGISTER_KEY): number =>
   Math.max(0, ...(store[key] ?? []).map((version) => toVersionVector(getCausalHistory(version))[self] ?? 0))
 
 /** Records an assigned timestamp on disk. `isOwnNumber` is true if the sequencer numbered its own write. */
-function recordTimestamp(disk: RegisterDisk, stamp: Timestamp, config: Config, isOwnNumber: boolean): RegisterDisk {
+function recordTimestamp(
+  disk: RegisterDisk,
+  stamp: WriteTimestamp,
+  config: Config,
+  isOwnNumber: boolean,
+): RegisterDisk {
   const isNumbered = config.order === 'sequencer' && isOwnNumber
   return {
     ...disk,

@@ -1,57 +1,70 @@
 import type { EngineEffect } from '../../../../core/engine/protocol.ts'
-import { getPartitionHosts, getPartitionForKey } from '../cluster.ts'
-import { findFreeRow } from '../table.ts'
+import { getPartitionHosts, getPartitionForKey } from '../membership-and-placement.ts'
+import { findUnassignedRow } from '../stored-procedures.ts'
 import {
-  chainHostUpdate,
-  toHostDecision,
+  pipeHostStateUpdate,
+  hostUpdateToDecision,
   isPartitionLeader,
   partitionedStoreSpec,
   getHostedPartitions,
 } from '../definitions.ts'
-import type { Decision, Event, StoreHost, QueuedCall, On, HostUpdate } from '../definitions.ts'
-import { toProcedureCall, canAcceptCalls, executeAndReplicate } from './replication.ts'
+import type {
+  Decision,
+  Event,
+  PartitionHostState,
+  QueuedProcedureCall,
+  On,
+  HostStateWithEffects,
+} from '../definitions.ts'
+import { toProcedureCall, isLeaderCaughtUp, executeAndReplicate } from './replication.ts'
 
 const { note, send, startTimerUntil } = partitionedStoreSpec
 
 /** Returns whether a request must go through this host's queue, where a partition runs one call at a time. */
-export function mustQueueCall(host: StoreHost, { message, config }: On<'request'>): boolean {
+export function mustQueueCall(host: PartitionHostState, { message, config }: On<'request'>): boolean {
   const { op, key = '' } = message
   if (op === 'prices') return findLedPartition(host) !== undefined
   const partition = getPartitionForKey(host.cluster.catalog, key)
   const isOrdered = op !== 'read' || config.reads === 'safe'
-  return config.callMs > 0 && isOrdered && isPartitionLeader(host, partition) && canAcceptCalls(host, partition)
+  return config.callMs > 0 && isOrdered && isPartitionLeader(host, partition) && isLeaderCaughtUp(host, partition)
 }
 
 /** Returns any partition that this host leads. A replicated table can be read from any of them. */
-const findLedPartition = (host: StoreHost): number | undefined =>
+const findLedPartition = (host: PartitionHostState): number | undefined =>
   getHostedPartitions(host).find((partition) => isPartitionLeader(host, partition))
 
-export function enqueueCall(host: StoreHost, event: On<'request'>): Decision {
+export function enqueueProcedureCall(host: PartitionHostState, event: On<'request'>): Decision {
   const { from: client } = event
   const call = toProcedureCall(event)
   const keyPartition = getPartitionForKey(host.cluster.catalog, call.key)
   const partition = call.procedure === 'prices' ? (findLedPartition(host) ?? keyPartition) : keyPartition
   const update = startQueuedCalls({ ...host, queue: [...host.queue, { partition, call, client, endsAt: null }] }, event)
   const mustWait = update.state.queue.at(-1)?.endsAt === null
-  return toHostDecision({ ...update, effects: [...(mustWait ? [note('waits', { client })] : []), ...update.effects] })
+  return hostUpdateToDecision({
+    ...update,
+    effects: [...(mustWait ? [note('waits', { client })] : []), ...update.effects],
+  })
 }
 
-export const isReportCommand = (_host: StoreHost, { op }: On<'op'>): boolean => op.op === 'report'
+export const isReportQueryOp = (_host: PartitionHostState, { op }: On<'op'>): boolean => op.op === 'report'
 
 /** Queues a report in every partition that this host leads. A report only occupies the partition. */
-export function enqueueReport(host: StoreHost, event: On<'op'>): Decision {
+export function enqueueReportQuery(host: PartitionHostState, event: On<'op'>): Decision {
   const call = { id: event.op.id, procedure: 'report', key: '', value: null, acceptedAt: event.wall }
   const reports = getHostedPartitions(host)
     .filter((partition) => isPartitionLeader(host, partition))
-    .map((partition): QueuedCall => ({ partition, call, client: null, endsAt: null }))
-  return toHostDecision(startQueuedCalls({ ...host, queue: [...host.queue, ...reports] }, event))
+    .map((partition): QueuedProcedureCall => ({ partition, call, client: null, endsAt: null }))
+  return hostUpdateToDecision(startQueuedCalls({ ...host, queue: [...host.queue, ...reports] }, event))
 }
 
 /** The duration of a report, in units of `callMs`. */
 const REPORT_COST_CALLS = 20
 
 /** Returns the duration of the entry's next slice and the work that remains after it, in units of `callMs`. */
-function getNextSlice({ call, remainingCalls = REPORT_COST_CALLS }: QueuedCall, { reports }: Event['config']): Slice {
+function getNextSlice(
+  { call, remainingCalls = REPORT_COST_CALLS }: QueuedProcedureCall,
+  { reports }: Event['config'],
+): Slice {
   if (call.procedure !== 'report') return { calls: 1 }
   return reports === 'whole'
     ? { calls: remainingCalls, remainingCalls: 0 }
@@ -63,10 +76,10 @@ interface Slice {
   readonly remainingCalls?: number
 }
 
-export function startQueuedCalls(host: StoreHost, event: Event): HostUpdate {
-  const initial: HostUpdate = { state: { ...host, queue: [] }, effects: [] }
+export function startQueuedCalls(host: PartitionHostState, event: Event): HostStateWithEffects {
+  const initial: HostStateWithEffects = { state: { ...host, queue: [] }, effects: [] }
   const started = host.queue.reduce(
-    (update, entry) => chainHostUpdate(update, (state) => startOrWait(state, entry, event)),
+    (update, entry) => pipeHostStateUpdate(update, (state) => startOrWait(state, entry, event)),
     initial,
   )
   const endsAt = getNextEndTime(started.state)
@@ -76,46 +89,50 @@ export function startQueuedCalls(host: StoreHost, event: Event): HostUpdate {
 }
 
 /** Appends `entry` to the queue being rebuilt, and starts it unless an earlier call occupies its partition. */
-function startOrWait(host: StoreHost, entry: QueuedCall, event: Event): HostUpdate {
+function startOrWait(host: PartitionHostState, entry: QueuedProcedureCall, event: Event): HostStateWithEffects {
   const { partition, call, client, endsAt } = entry
   const { rules, callMs } = event.config
   const isBusy = host.queue.some((other) => other.partition === partition && (other.endsAt !== null || other.isBlocked))
-  const append = (last: QueuedCall): HostUpdate => ({ state: { ...host, queue: [...host.queue, last] }, effects: [] })
+  const append = (last: QueuedProcedureCall): HostStateWithEffects => ({
+    state: { ...host, queue: [...host.queue, last] },
+    effects: [],
+  })
   if (endsAt !== null || entry.isBlocked || (rules['one-at-a-time'] && isBusy)) return append(entry)
   const { calls, ...rest } = getNextSlice(entry, event.config)
   const running = { ...entry, ...rest, endsAt: event.mono + callMs * 1000 * calls }
   const replica = host.replicas[partition]
-  const found = replica && findFreeRow(replica, call.key, event.config)
+  const found = replica && findUnassignedRow(replica, call.key, event.config)
   if (rules['one-at-a-time'] || !client || call.procedure === 'prices' || found === undefined) return append(running)
   const { state } = append({ ...running, call: { ...call, found } })
   return { state, effects: isBusy ? [note('overlaps', { client, row: `${call.key} ${found}` })] : [] }
 }
 
-const getNextEndTime = ({ queue }: StoreHost): number => Math.min(...queue.map(({ endsAt }) => endsAt ?? Infinity))
+const getNextEndTime = ({ queue }: PartitionHostState): number =>
+  Math.min(...queue.map(({ endsAt }) => endsAt ?? Infinity))
 
-export function handleCallTimeout(host: StoreHost, event: On<'callTimeout'>): Decision {
+export function finishRunningCall(host: PartitionHostState, event: On<'callTimeout'>): Decision {
   const endsAt = getNextEndTime(host)
   const ended = host.queue.find((entry) => entry.endsAt === endsAt)
   if (!ended) return {}
   if (ended.isBlocked === false) {
     const queue = host.queue.map((entry) => (entry === ended ? { ...entry, endsAt: null, isBlocked: true } : entry))
     const effects = sendFragmentDone(host, ended)
-    return toHostDecision(
-      chainHostUpdate({ state: { ...host, queue }, effects }, (state) => startQueuedCalls(state, event)),
+    return hostUpdateToDecision(
+      pipeHostStateUpdate({ state: { ...host, queue }, effects }, (state) => startQueuedCalls(state, event)),
     )
   }
   const others = host.queue.filter((entry) => entry !== ended)
   // The rest of a report goes to the back of the queue, behind calls that arrived in the meantime.
   const state = { ...host, queue: ended.remainingCalls ? [...others, { ...ended, endsAt: null }] : others }
-  return toHostDecision(
-    chainHostUpdate(finishCall(state, ended, event), (finished) => startQueuedCalls(finished, event)),
+  return hostUpdateToDecision(
+    pipeHostStateUpdate(finishCall(state, ended, event), (finished) => startQueuedCalls(finished, event)),
   )
 }
 
 /** Notifies the coordinator (the leader of partition 0) that a fragment has run and its partition is blocked. */
 export function sendFragmentDone(
-  { self, cluster }: StoreHost,
-  { partition, call }: QueuedCall,
+  { self, cluster }: PartitionHostState,
+  { partition, call }: QueuedProcedureCall,
 ): readonly EngineEffect[] {
   const [leader] = getPartitionHosts(cluster, 0)
   return leader === undefined || leader === self
@@ -123,7 +140,11 @@ export function sendFragmentDone(
     : [send(leader, { type: 'stands', epoch: cluster.epoch, partition, id: call.id })]
 }
 
-function finishCall(host: StoreHost, { partition, call, client }: QueuedCall, event: Event): HostUpdate {
+function finishCall(
+  host: PartitionHostState,
+  { partition, call, client }: QueuedProcedureCall,
+  event: Event,
+): HostStateWithEffects {
   const replica = host.replicas[partition]
   if (client === null || !replica) return { state: host, effects: [] }
   if (call.procedure !== 'prices') return executeAndReplicate(host, partition, replica, { call, client }, event)

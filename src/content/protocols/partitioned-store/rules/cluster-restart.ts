@@ -1,8 +1,8 @@
-import { toHostDecision } from '../definitions.ts'
+import { hostUpdateToDecision } from '../definitions.ts'
 import type { NodeId } from '../../../../core/engine/protocol.ts'
-import type { ClusterMembership } from '../cluster.ts'
-import type { JoinRequest } from '../messages.ts'
-import type { Decision, Event, StoreHost, On } from '../definitions.ts'
+import type { ClusterMembership } from '../membership-and-placement.ts'
+import type { ClusterJoinRequest } from '../messages.ts'
+import type { Decision, Event, PartitionHostState, On } from '../definitions.ts'
 import { createJoinRequest, proposeMembership, withRestoredReplicas } from './membership.ts'
 
 /**
@@ -11,21 +11,21 @@ import { createJoinRequest, proposeMembership, withRestoredReplicas } from './me
  */
 
 /** Stores another host's join request. It is kept only while this host is joining too. */
-export const recordJoinRequest = ({ joinRequests }: StoreHost, { from, message }: On<'join'>): Decision => ({
+export const recordJoinRequest = ({ joinRequests }: PartitionHostState, { from, message }: On<'join'>): Decision => ({
   patch: { joinRequests: { ...joinRequests, [from]: message } },
 })
 
-const getJoinRequest = (host: StoreHost, member: NodeId): JoinRequest | undefined =>
+const getJoinRequest = (host: PartitionHostState, member: NodeId): ClusterJoinRequest | undefined =>
   member === host.self ? createJoinRequest(host) : host.joinRequests[member]
 
 /** Returns whether all hosts are back and this host, as the first one with a disk, should start the restart. */
-export const canRestartCluster = (host: StoreHost): boolean =>
+export const canRestartCluster = (host: PartitionHostState): boolean =>
   host.proposal === null &&
   host.disk !== null &&
   host.members.every((member) => getJoinRequest(host, member) !== undefined) &&
   host.members.find((member) => getJoinRequest(host, member)?.saved) === host.self
 
-export function restartCluster(host: StoreHost, event: Event): Decision {
+export function restartCluster(host: PartitionHostState, event: Event): Decision {
   const { disk, members } = host
   if (!disk) return {}
   const joins = members.flatMap((member) => getJoinRequest(host, member) ?? [])
@@ -37,5 +37,7 @@ export function restartCluster(host: StoreHost, event: Event): Decision {
   const cluster: ClusterMembership = { epoch, hosts: [], catalog: disk.catalog, savedIn }
   const lastContactAt = Object.fromEntries(members.map((member) => [member, event.mono]))
   const hosts = joins.map((join) => join.host)
-  return toHostDecision(proposeMembership({ ...withRestoredReplicas(host, cluster), lastContactAt }, hosts, event))
+  return hostUpdateToDecision(
+    proposeMembership({ ...withRestoredReplicas(host, cluster), lastContactAt }, hosts, event),
+  )
 }

@@ -1,14 +1,19 @@
-import type { ClusterMembership } from '../cluster.ts'
-import { appendToCommandLog, takeSnapshots } from '../disk.ts'
-import type { HostDisk } from '../disk.ts'
-import type { ProcedureCall } from '../table.ts'
+import type { ClusterMembership } from '../membership-and-placement.ts'
+import { appendToCommandLog, snapshotPartitions } from '../snapshots-and-command-log.ts'
+import type { PartitionHostDisk } from '../snapshots-and-command-log.ts'
+import type { StoredProcedureCall } from '../stored-procedures.ts'
 import { partitionedStoreSpec } from '../definitions.ts'
-import type { Config, StoreHost, On, HostUpdate } from '../definitions.ts'
+import type { Config, PartitionHostState, On, HostStateWithEffects } from '../definitions.ts'
 
 const { note, startTimer } = partitionedStoreSpec
 
 /** Buffers a call for the command log, so that calls are flushed in batches (group commit). */
-export function bufferCallForLog(host: StoreHost, partition: number, call: ProcedureCall, config: Config): HostUpdate {
+export function bufferForCommandLog(
+  host: PartitionHostState,
+  partition: number,
+  call: StoredProcedureCall,
+  config: Config,
+): HostStateWithEffects {
   if (config.commandLog === 'off') return { state: host, effects: [] }
   const isFirst = Object.keys(host.unlogged).length === 0
   const calls = [...(host.unlogged[partition] ?? []), call]
@@ -18,19 +23,26 @@ export function bufferCallForLog(host: StoreHost, partition: number, call: Proce
   }
 }
 
-const withSaved = (host: StoreHost, saved: HostDisk['saved'], { epoch, catalog } = host.cluster): StoreHost => ({
+const withSaved = (
+  host: PartitionHostState,
+  saved: PartitionHostDisk['saved'],
+  { epoch, catalog } = host.cluster,
+): PartitionHostState => ({
   ...host,
   disk: { epoch, catalog, saved },
   unlogged: {},
 })
 
-export const flushCommandLog = (host: StoreHost, { commandLog }: Config): StoreHost =>
+export const flushCommandLog = (host: PartitionHostState, { commandLog }: Config): PartitionHostState =>
   commandLog === 'off'
     ? host
     : withSaved(host, appendToCommandLog(host.disk?.saved ?? {}, host.replicas, host.unlogged))
 
 /** Takes a snapshot on the first heartbeat of each snapshot interval, so all hosts do so at about the same time. */
-export function snapshotIfDue(host: StoreHost, { mono, config }: On<'heartbeatTimeout'>): HostUpdate {
+export function snapshotIfDue(
+  host: PartitionHostState,
+  { mono, config }: On<'heartbeatTimeout'>,
+): HostStateWithEffects {
   const { snapshotEveryMs, heartbeatMs } = config
   const isDue = snapshotEveryMs > 0 && mono % (snapshotEveryMs * 1000) < heartbeatMs * 1000
   const hasChanged = Object.entries(host.replicas).some(
@@ -39,7 +51,7 @@ export function snapshotIfDue(host: StoreHost, { mono, config }: On<'heartbeatTi
   if (!isDue || !hasChanged) return { state: host, effects: [] }
   const calls = Object.values(host.replicas).reduce((sum, replica) => sum + replica.calls, 0)
   return {
-    state: withSaved(host, takeSnapshots(host.replicas)),
+    state: withSaved(host, snapshotPartitions(host.replicas)),
     effects: [note('saves', { calls: formatCallCount(calls) })],
   }
 }
@@ -47,7 +59,11 @@ export function snapshotIfDue(host: StoreHost, { mono, config }: On<'heartbeatTi
 export const formatCallCount = (calls: number): string => (calls === 1 ? '1 call' : `${calls} calls`)
 
 /** Saves the new epoch before the host acts in it. Drops saved partitions that the host no longer has. */
-export function persistMembership(host: StoreHost, cluster: ClusterMembership, config: Config): StoreHost {
+export function persistMembership(
+  host: PartitionHostState,
+  cluster: ClusterMembership,
+  config: Config,
+): PartitionHostState {
   if (config.snapshotEveryMs === 0 && config.commandLog === 'off') return host
   const { disk, replicas } = flushCommandLog(host, config)
   const retained = Object.entries(disk?.saved ?? {}).filter(([partition]) => replicas[Number(partition)])

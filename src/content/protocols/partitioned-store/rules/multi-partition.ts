@@ -1,8 +1,15 @@
 import type { EngineEffect } from '../../../../core/engine/protocol.ts'
-import { getPartitionHosts } from '../cluster.ts'
+import { getPartitionHosts } from '../membership-and-placement.ts'
 import type { MultiPartitionRequest } from '../messages.ts'
-import { chainHostUpdate, toHostDecision, isPartitionLeader, partitionedStoreSpec } from '../definitions.ts'
-import type { Decision, Event, StoreHost, QueuedCall, On, HostUpdate } from '../definitions.ts'
+import { pipeHostStateUpdate, hostUpdateToDecision, isPartitionLeader, partitionedStoreSpec } from '../definitions.ts'
+import type {
+  Decision,
+  Event,
+  PartitionHostState,
+  QueuedProcedureCall,
+  On,
+  HostStateWithEffects,
+} from '../definitions.ts'
 import { toProcedureCall } from './replication.ts'
 import { startQueuedCalls, sendFragmentDone } from './call-queue.ts'
 
@@ -13,30 +20,30 @@ const { note, send } = partitionedStoreSpec
  * 0 coordinates one such call at a time, because two could deadlock.
  */
 
-export const isMultiPartitionCall = (_host: StoreHost, { message, config }: On<'request'>): boolean =>
+export const isMultiPartitionCall = (_host: PartitionHostState, { message, config }: On<'request'>): boolean =>
   message.op === 'prices' && config.priceList === 'divided'
 
-export function forwardToCoordinator(host: StoreHost, event: On<'request'>): Decision {
+export function forwardToCoordinator(host: PartitionHostState, event: On<'request'>): Decision {
   const { epoch } = host.cluster
   const [leader] = getPartitionHosts(host.cluster, 0)
   const request = { call: toProcedureCall(event), client: event.from, askedOf: host.self }
-  if (leader === host.self) return toHostDecision(enqueue(host, request, event))
+  if (leader === host.self) return hostUpdateToDecision(enqueue(host, request, event))
   return leader === undefined ? {} : { effects: [send(leader, { type: 'gather', epoch, ...request })] }
 }
 
 /** Queues a multi-partition call that another host forwarded to the coordinator. */
-export const handleForwardedCall = (host: StoreHost, event: On<'gather'>): Decision => {
+export const handleForwardedCall = (host: PartitionHostState, event: On<'gather'>): Decision => {
   const { call, client, askedOf } = event.message
-  return isPartitionLeader(host, 0) ? toHostDecision(enqueue(host, { call, client, askedOf }, event)) : {}
+  return isPartitionLeader(host, 0) ? hostUpdateToDecision(enqueue(host, { call, client, askedOf }, event)) : {}
 }
 
-function enqueue(host: StoreHost, request: MultiPartitionRequest, event: Event): HostUpdate {
+function enqueue(host: PartitionHostState, request: MultiPartitionRequest, event: Event): HostStateWithEffects {
   if (host.multiPartitionCalls.some(({ call }) => call.id === request.call.id)) return { state: host, effects: [] }
   const state = { ...host, multiPartitionCalls: [...host.multiPartitionCalls, { ...request, blocked: [] }] }
   return host.multiPartitionCalls.length > 0 ? { state, effects: [] } : startNextCall(state, event)
 }
 
-function startNextCall(host: StoreHost, event: Event): HostUpdate {
+function startNextCall(host: PartitionHostState, event: Event): HostStateWithEffects {
   const [next] = host.multiPartitionCalls
   if (!next) return { state: host, effects: [] }
   const ledPartitions = getAllPartitions(host).filter((partition) => isPartitionLeader(host, partition))
@@ -45,9 +52,9 @@ function startNextCall(host: StoreHost, event: Event): HostUpdate {
   return { state, effects: [note('stopsAll', { client: next.client }), ...effects, ...sendFragments(host)] }
 }
 
-const getAllPartitions = ({ cluster }: StoreHost): readonly number[] => [...cluster.catalog.homes.keys()]
+const getAllPartitions = ({ cluster }: PartitionHostState): readonly number[] => [...cluster.catalog.homes.keys()]
 
-const createFragment = (call: QueuedCall['call'], partition: number): QueuedCall => ({
+const createFragment = (call: QueuedProcedureCall['call'], partition: number): QueuedProcedureCall => ({
   partition,
   call,
   client: null,
@@ -56,7 +63,7 @@ const createFragment = (call: QueuedCall['call'], partition: number): QueuedCall
 })
 
 /** Sends the current call to the remote partitions that are not blocked yet. */
-function sendFragments(host: StoreHost): readonly EngineEffect[] {
+function sendFragments(host: PartitionHostState): readonly EngineEffect[] {
   const [first] = host.multiPartitionCalls
   if (!first) return []
   const { epoch } = host.cluster
@@ -70,19 +77,21 @@ function sendFragments(host: StoreHost): readonly EngineEffect[] {
 }
 
 /** Queues this partition's fragment of a multi-partition call, unless it is a duplicate. */
-export function handleRunFragment(host: StoreHost, event: On<'stand'>): Decision {
+export function handleRunFragment(host: PartitionHostState, event: On<'stand'>): Decision {
   const { epoch, partition, call } = event.message
   const isKnown = host.queue.some((entry) => entry.partition === partition && entry.call.id === call.id)
   if (epoch !== host.cluster.epoch || isKnown) return {}
-  return toHostDecision(startQueuedCalls({ ...host, queue: [...host.queue, createFragment(call, partition)] }, event))
+  return hostUpdateToDecision(
+    startQueuedCalls({ ...host, queue: [...host.queue, createFragment(call, partition)] }, event),
+  )
 }
 
-export const resendFragmentMessages = (host: StoreHost): readonly EngineEffect[] => [
+export const resendFragmentMessages = (host: PartitionHostState): readonly EngineEffect[] => [
   ...sendFragments(host),
   ...host.queue.filter(({ isBlocked }) => isBlocked).flatMap((fragment) => sendFragmentDone(host, fragment)),
 ]
 
-export function handleFragmentDone(host: StoreHost, { from, message }: On<'stands'>): Decision {
+export function handleFragmentDone(host: PartitionHostState, { from, message }: On<'stands'>): Decision {
   const { epoch, partition, id } = message
   const [first, ...later] = host.multiPartitionCalls
   if (epoch !== host.cluster.epoch) return {}
@@ -92,11 +101,12 @@ export function handleFragmentDone(host: StoreHost, { from, message }: On<'stand
 }
 
 /** Once every partition has run its fragment, completes the call and unblocks them all. */
-export function releaseIfAllBlocked(host: StoreHost, event: Event): Decision {
+export function finishIfAllFragmentsRan(host: PartitionHostState, event: Event): Decision {
   const [first, ...multiPartitionCalls] = host.multiPartitionCalls
   if (!first) return {}
   const { call, client, askedOf, blocked } = first
-  const isBlockedFragment = ({ isBlocked, call: { id } }: QueuedCall): boolean => isBlocked === true && id === call.id
+  const isBlockedFragment = ({ isBlocked, call: { id } }: QueuedProcedureCall): boolean =>
+    isBlocked === true && id === call.id
   const localBlocked = host.queue.filter(isBlockedFragment).map(({ partition }) => partition)
   const hasRun = (partition: number): boolean => blocked.includes(partition) || localBlocked.includes(partition)
   if (!getAllPartitions(host).every(hasRun)) return {}
@@ -110,26 +120,26 @@ export function releaseIfAllBlocked(host: StoreHost, event: Event): Decision {
     ),
   ]
   const state = { ...host, multiPartitionCalls, queue: host.queue.filter((entry) => !isBlockedFragment(entry)) }
-  return toHostDecision(
-    chainHostUpdate(
-      chainHostUpdate({ state, effects }, (released) => startQueuedCalls(released, event)),
+  return hostUpdateToDecision(
+    pipeHostStateUpdate(
+      pipeHostStateUpdate({ state, effects }, (released) => startQueuedCalls(released, event)),
       (started) => startNextCall(started, event),
     ),
   )
 }
 
 /** Unblocks this host's partitions after a multi-partition call. Responds to the client in `answers`, if any. */
-export function handleRelease(host: StoreHost, event: On<'goOn'>): Decision {
+export function handleRelease(host: PartitionHostState, event: On<'goOn'>): Decision {
   const { id, answers } = event.message
   const effects = answers === undefined ? [] : [send(answers, { type: 'response', id, outcome: 'ok' })]
   const queue = host.queue.filter(({ call }) => call.id !== id)
-  return toHostDecision(
-    chainHostUpdate({ state: { ...host, queue }, effects }, (state) => startQueuedCalls(state, event)),
+  return hostUpdateToDecision(
+    pipeHostStateUpdate({ state: { ...host, queue }, effects }, (state) => startQueuedCalls(state, event)),
   )
 }
 
 /** Drops all multi-partition calls on a membership change, because the coordinator or a participant may be gone. */
-export const abortMultiPartitionCalls = (host: StoreHost, event: Event): HostUpdate =>
+export const abortMultiPartitionCalls = (host: PartitionHostState, event: Event): HostStateWithEffects =>
   startQueuedCalls(
     { ...host, multiPartitionCalls: [], queue: host.queue.filter(({ isBlocked }) => isBlocked === undefined) },
     event,

@@ -1,12 +1,12 @@
 import type { EngineEffect, NodeId, Value } from '../../../../core/engine/protocol.ts'
-import { getPartitionHosts, getHostNode, getPartitionForKey } from '../cluster.ts'
-import { reverseRowOrder, getWrittenRows, executeProcedureCall, getReplicaTable } from '../table.ts'
-import type { ProcedureCall, PartitionReplica, TableRow } from '../table.ts'
-import type { HostMessage, ReplicaProgress } from '../messages.ts'
+import { getPartitionHosts, hostIdToNodeId, getPartitionForKey } from '../membership-and-placement.ts'
+import { reverseFreeRowOrder, getWrittenRows, executeProcedureCall, getReplicaTable } from '../stored-procedures.ts'
+import type { StoredProcedureCall, PartitionReplica, PartitionTableRow } from '../stored-procedures.ts'
+import type { PartitionedStoreMessage, ReplicaProgress } from '../messages.ts'
 import {
-  chainHostUpdate,
-  toHostDecision,
-  getLeaderState,
+  pipeHostStateUpdate,
+  hostUpdateToDecision,
+  getPartitionLeaderState,
   isPartitionLeader,
   partitionedStoreSpec,
   getOtherReplicas,
@@ -16,31 +16,35 @@ import type {
   Config,
   Decision,
   Event,
-  StoreHost,
+  PartitionHostState,
   PartitionLeaderState,
   On,
-  PendingCall,
-  HostUpdate,
+  UnackedProcedureCall,
+  HostStateWithEffects,
 } from '../definitions.ts'
-import { bufferCallForLog, flushCommandLog } from './durability.ts'
+import { bufferForCommandLog, flushCommandLog } from './durability.ts'
 
 const { note, send } = partitionedStoreSpec
 
-const withReplica = (host: StoreHost, partition: number, replica: PartitionReplica): StoreHost => ({
+const withReplica = (host: PartitionHostState, partition: number, replica: PartitionReplica): PartitionHostState => ({
   ...host,
   replicas: { ...host.replicas, [partition]: replica },
 })
 
-const withLeaderState = (host: StoreHost, partition: number, leaderState: PartitionLeaderState): StoreHost => ({
+const withLeaderState = (
+  host: PartitionHostState,
+  partition: number,
+  leaderState: PartitionLeaderState,
+): PartitionHostState => ({
   ...host,
   leaderState: { ...host.leaderState, [partition]: leaderState },
 })
 
-export const sendToHosts = (nodes: readonly NodeId[], message: HostMessage): readonly EngineEffect[] =>
+export const sendToHosts = (nodes: readonly NodeId[], message: PartitionedStoreMessage): readonly EngineEffect[] =>
   nodes.map((node) => send(node, message))
 
 /** Serves a fast read locally. Other calls are ordered and replicated by the partition leader. */
-export function handleCallRequest(host: StoreHost, event: On<'request'>): Decision {
+export function handleProcedureCall(host: PartitionHostState, event: On<'request'>): Decision {
   const { self, cluster, replicas } = host
   const { from, message, config } = event
   const { id, op, key = '' } = message
@@ -54,38 +58,38 @@ export function handleCallRequest(host: StoreHost, event: On<'request'>): Decisi
     const isElsewhere = leader !== undefined && leader !== self
     return { effects: [send(from, { type: 'redirect', id, ...(isElsewhere && { leader }) })] }
   }
-  if (!canAcceptCalls(host, partition)) return rejectCall(host, event)
-  return toHostDecision(
+  if (!isLeaderCaughtUp(host, partition)) return rejectProcedureCall(host, event)
+  return hostUpdateToDecision(
     executeAndReplicate(host, partition, replica, { call: toProcedureCall(event), client: from }, event),
   )
 }
 
-export const rejectCall = (_host: StoreHost, { from, message }: On<'request'>): Decision => ({
+export const rejectProcedureCall = (_host: PartitionHostState, { from, message }: On<'request'>): Decision => ({
   effects: [send(from, { type: 'redirect', id: message.id })],
 })
 
 /** Returns whether no replica is ahead of this leader. The previous leader's last call may have reached only some. */
-export const canAcceptCalls = (host: StoreHost, partition: number): boolean =>
+export const isLeaderCaughtUp = (host: PartitionHostState, partition: number): boolean =>
   getOtherReplicas(host, partition).every((node) => {
-    const progress = getLeaderState(host, partition).progress[node]
+    const progress = getPartitionLeaderState(host, partition).progress[node]
     return progress !== undefined && progress.calls <= getReplicaProgress(host, partition).calls
   })
 
-export function toProcedureCall({ message, wall }: On<'request'>): ProcedureCall {
+export function toProcedureCall({ message, wall }: On<'request'>): StoredProcedureCall {
   const { id, op: procedure, key = '', value = null } = message
   return { id, procedure, key, value, acceptedAt: wall }
 }
 
 export function executeAndReplicate(
-  host: StoreHost,
+  host: PartitionHostState,
   partition: number,
   replica: PartitionReplica,
-  { call, client }: Pick<PendingCall, 'call' | 'client'>,
+  { call, client }: Pick<UnackedProcedureCall, 'call' | 'client'>,
   event: Event,
-): HostUpdate {
+): HostStateWithEffects {
   const after = executeProcedureCall(replica, call, event)
   const number = after.calls
-  const leaderState = getLeaderState(host, partition)
+  const leaderState = getPartitionLeaderState(host, partition)
   const pending = [...leaderState.pending, { number, call, client, hash: after.hash, sentAt: event.mono }]
   const { epoch } = host.cluster
   const state = withReplica(withLeaderState(host, partition, { ...leaderState, pending }), partition, after)
@@ -93,8 +97,8 @@ export function executeAndReplicate(
     note('runs', { client, number, ...describeOutcome(after, call) }),
     ...sendToHosts(getOtherReplicas(host, partition), { type: 'run', epoch, partition, number, call }),
   ]
-  return chainHostUpdate(
-    chainHostUpdate({ state, effects }, (executed) => bufferCallForLog(executed, partition, call, event.config)),
+  return pipeHostStateUpdate(
+    pipeHostStateUpdate({ state, effects }, (executed) => bufferForCommandLog(executed, partition, call, event.config)),
     (logged) => commitCalls(logged, partition, event.config),
   )
 }
@@ -102,12 +106,12 @@ export function executeAndReplicate(
 const readValues = (replica: PartitionReplica, key: string, call?: number): readonly Value[] =>
   getWrittenRows(getReplicaTable(replica, key), call).map(({ value }) => value)
 
-const findWrittenRow = (replica: PartitionReplica, { key, id }: ProcedureCall): TableRow | undefined =>
+const findWrittenRow = (replica: PartitionReplica, { key, id }: StoredProcedureCall): PartitionTableRow | undefined =>
   getReplicaTable(replica, key).taken.find(({ op }) => op === id)
 
 function describeOutcome(
   replica: PartitionReplica,
-  call: ProcedureCall,
+  call: StoredProcedureCall,
 ): { readonly procedure: string; readonly what: string } {
   const row = findWrittenRow(replica, call)
   if (call.procedure === 'read')
@@ -119,9 +123,9 @@ function describeOutcome(
 }
 
 /** Responds to the calls that every replica has executed (and, with a synchronous command log, flushed). */
-function commitCalls(host: StoreHost, partition: number, { commandLog }: Config): HostUpdate {
+function commitCalls(host: PartitionHostState, partition: number, { commandLog }: Config): HostStateWithEffects {
   const replica = host.replicas[partition]
-  const leaderState = getLeaderState(host, partition)
+  const leaderState = getPartitionLeaderState(host, partition)
   if (!replica || leaderState.pending.length === 0) return { state: host, effects: [] }
   const committableCalls = ({ calls, logged = calls }: ReplicaProgress): number =>
     commandLog === 'sync' ? logged : calls
@@ -130,7 +134,7 @@ function commitCalls(host: StoreHost, partition: number, { commandLog }: Config)
     committableCalls(getReplicaProgress(host, partition)),
     ...others.map((progress) => (progress ? committableCalls(progress) : -1)),
   )
-  const isCommitted = ({ number }: PendingCall): boolean => number <= committed
+  const isCommitted = ({ number }: UnackedProcedureCall): boolean => number <= committed
   const done = leaderState.pending.filter(isCommitted)
   if (done.length === 0) return { state: host, effects: [] }
   const pending = leaderState.pending.filter((call) => !isCommitted(call))
@@ -141,7 +145,7 @@ function commitCalls(host: StoreHost, partition: number, { commandLog }: Config)
 }
 
 /** Builds the response to a call: the row number for an `order`, otherwise the values read or the value written. */
-function respond(replica: PartitionReplica, { call, client, number }: PendingCall): EngineEffect {
+function respond(replica: PartitionReplica, { call, client, number }: UnackedProcedureCall): EngineEffect {
   const { id, procedure, key } = call
   if (procedure === 'read')
     return send(client, { type: 'response', id, outcome: 'ok', value: readValues(replica, key, number) })
@@ -152,17 +156,17 @@ function respond(replica: PartitionReplica, { call, client, number }: PendingCal
 }
 
 /** Commits pending calls in every partition that this host leads, since a replica they awaited may be gone. */
-export const commitAllPartitions = (update: HostUpdate, config: Config): HostUpdate =>
+export const commitAllPartitions = (update: HostStateWithEffects, config: Config): HostStateWithEffects =>
   update.state.isStopped
     ? update
-    : Object.keys(update.state.leaderState).reduce<HostUpdate>(
-        (all, partition) => chainHostUpdate(all, (state) => commitCalls(state, Number(partition), config)),
+    : Object.keys(update.state.leaderState).reduce<HostStateWithEffects>(
+        (all, partition) => pipeHostStateUpdate(all, (state) => commitCalls(state, Number(partition), config)),
         update,
       )
 
 /** Resends calls that are unacknowledged after one heartbeat interval. */
 export const resendPendingCalls = (
-  host: StoreHost,
+  host: PartitionHostState,
   { mono, config }: On<'heartbeatTimeout'>,
 ): readonly EngineEffect[] =>
   Object.entries(host.leaderState).flatMap(([name, { pending, progress }]) => {
@@ -179,23 +183,23 @@ export const resendPendingCalls = (
 
 /** Each replica executes the calls serially, without locks. A replica that is too far behind gets a state transfer. */
 
-const isFromLeader = ({ cluster }: StoreHost, { from, message }: On<'run' | 'copy'>): boolean =>
+const isFromLeader = ({ cluster }: PartitionHostState, { from, message }: On<'run' | 'copy'>): boolean =>
   message.epoch === cluster.epoch && getPartitionHosts(cluster, message.partition)[0] === from
 
-export function executeReplicatedCall(host: StoreHost, event: On<'run'>): Decision {
+export function executeReplicatedCall(host: PartitionHostState, event: On<'run'>): Decision {
   const { from, message } = event
   const { partition, number, call } = message
   const replica = host.replicas[partition]
   if (!replica || !isFromLeader(host, event) || number > replica.calls + 1) return {}
   if (number <= replica.calls) return { effects: acknowledge(host, partition, event.config) }
   const after = executeProcedureCall(replica, call, event)
-  const { state, effects } = bufferCallForLog(withReplica(host, partition, after), partition, call, event.config)
+  const { state, effects } = bufferForCommandLog(withReplica(host, partition, after), partition, call, event.config)
   const narration = note('runsToo', { leader: from, ...describeOutcome(after, call) })
   return { patch: state, effects: [narration, ...effects, ...acknowledge(state, partition, event.config)] }
 }
 
 /** Acknowledges to the partition leader. With a synchronous command log, sends nothing until the log is flushed. */
-function acknowledge(host: StoreHost, partition: number, { commandLog }: Config): readonly EngineEffect[] {
+function acknowledge(host: PartitionHostState, partition: number, { commandLog }: Config): readonly EngineEffect[] {
   const { epoch } = host.cluster
   const progress = getReplicaProgress(host, partition)
   if (commandLog === 'sync' && progress.logged !== undefined) return []
@@ -207,24 +211,26 @@ function acknowledge(host: StoreHost, partition: number, { commandLog }: Config)
   })
 }
 
-export function handleFlushTimeout(host: StoreHost, { config }: On<'flushTimeout'>): Decision {
+export function flushCommandLogOnTimer(host: PartitionHostState, { config }: On<'flushTimeout'>): Decision {
   // A snapshot or a state transfer has already saved the buffered calls.
   if (Object.keys(host.unlogged).length === 0)
-    return toHostDecision(commitAllPartitions({ state: host, effects: [] }, config))
+    return hostUpdateToDecision(commitAllPartitions({ state: host, effects: [] }, config))
   const state = flushCommandLog(host, config)
   const acks = Object.keys(host.unlogged)
     .map(Number)
     .filter((partition) => config.commandLog === 'sync' && !isPartitionLeader(host, partition))
     .flatMap((partition) => acknowledge(state, partition, config))
-  return toHostDecision(commitAllPartitions({ state, effects: acks }, config))
+  return hostUpdateToDecision(commitAllPartitions({ state, effects: acks }, config))
 }
 
-export function handleCallAck(host: StoreHost, event: On<'ran'>): Decision {
+export function handleReplicaCallAck(host: PartitionHostState, event: On<'ran'>): Decision {
   const { type: _, epoch, partition, ...progress } = event.message
   if (epoch !== host.cluster.epoch) return {}
   const update = handleReplicaProgress(host, { ...event, partition, progress })
-  return toHostDecision(
-    update.state.isStopped ? update : chainHostUpdate(update, (state) => commitCalls(state, partition, event.config)),
+  return hostUpdateToDecision(
+    update.state.isStopped
+      ? update
+      : pipeHostStateUpdate(update, (state) => commitCalls(state, partition, event.config)),
   )
 }
 
@@ -235,9 +241,9 @@ interface ProgressReport extends Pick<On<'ran'>, 'from' | 'config'> {
 
 /** Records another replica's progress, and sends it the whole partition if the pending calls cannot catch it up. */
 export function handleReplicaProgress(
-  host: StoreHost,
+  host: PartitionHostState,
   { from, partition, progress, config }: ProgressReport,
-): HostUpdate {
+): HostStateWithEffects {
   const own = host.replicas[partition]
   const [leader] = getPartitionHosts(host.cluster, partition)
   const transfer = (copy: PartitionReplica): readonly EngineEffect[] => [
@@ -247,7 +253,7 @@ export function handleReplicaProgress(
     const isBehind = from === leader && own !== undefined && progress.calls < own.calls
     return { state: host, effects: isBehind ? transfer(own) : [] }
   }
-  const leaderState = getLeaderState(host, partition)
+  const leaderState = getPartitionLeaderState(host, partition)
   const before = leaderState.progress[from]
   const latest = before && isLater(before, progress) ? before : progress
   const state = withLeaderState(host, partition, {
@@ -267,51 +273,53 @@ const estimateBytes = ({ calls }: PartitionReplica): number => 200 + 50 * calls
 /** Returns whether another replica's hash differs from this one's after the same number of calls. */
 function hasDiverged(
   own: PartitionReplica,
-  pending: readonly PendingCall[],
+  pending: readonly UnackedProcedureCall[],
   { calls, hash }: ReplicaProgress,
 ): boolean {
   const expected = calls === own.calls ? own.hash : pending.find(({ number }) => number === calls)?.hash
   return expected !== undefined && expected !== hash
 }
 
-function halt(host: StoreHost, peer: NodeId): HostUpdate {
+function halt(host: PartitionHostState, peer: NodeId): HostStateWithEffects {
   const { epoch, hosts } = host.cluster
-  const others = hosts.map(getHostNode).filter((node) => node !== host.self)
+  const others = hosts.map(hostIdToNodeId).filter((node) => node !== host.self)
   return {
     state: { ...host, isStopped: true },
     effects: [note('parted', { peer }, 'surprising'), ...sendToHosts(others, { type: 'halt', epoch })],
   }
 }
 
-export const isCurrentEpoch = ({ cluster }: StoreHost, { message }: On<'halt' | 'gather' | 'goOn'>): boolean =>
+export const isCurrentEpoch = ({ cluster }: PartitionHostState, { message }: On<'halt' | 'gather' | 'goOn'>): boolean =>
   message.epoch === cluster.epoch
 
-export const handleHalt = (_host: StoreHost, { from }: On<'halt'>): Decision => ({
+export const noteHaltOrder = (_host: PartitionHostState, { from }: On<'halt'>): Decision => ({
   effects: [note('isToldToStop', { from }, 'surprising')],
 })
 
 /** Installs a newer replica, sent by the partition leader or to a new leader that is still catching up. */
-export function handleStateTransfer(host: StoreHost, event: On<'copy'>): Decision {
+export function handleStateTransfer(host: PartitionHostState, event: On<'copy'>): Decision {
   const { from, message } = event
   const { epoch, partition, copy } = message
   const isCatchingUp =
-    isPartitionLeader(host, partition) && epoch === host.cluster.epoch && !canAcceptCalls(host, partition)
+    isPartitionLeader(host, partition) && epoch === host.cluster.epoch && !isLeaderCaughtUp(host, partition)
   if ((!isCatchingUp && !isFromLeader(host, event)) || copy.calls <= getReplicaProgress(host, partition).calls)
     return {}
   const { [partition]: _, ...unlogged } = host.unlogged
-  const state = flushCommandLog(withReplica({ ...host, unlogged }, partition, reverseRowOrder(copy)), event.config)
+  const state = flushCommandLog(withReplica({ ...host, unlogged }, partition, reverseFreeRowOrder(copy)), event.config)
   return {
     patch: state,
     effects: [note('copies', { from }), ...(isCatchingUp ? [] : acknowledge(state, partition, event.config))],
   }
 }
 
-export const hasLostPartition = (host: StoreHost): boolean =>
+export const hasLostPartition = (host: PartitionHostState): boolean =>
   host.cluster.catalog.homes.some(
     (_, partition) =>
       isPartitionLeader(host, partition) &&
       !host.replicas[partition] &&
-      getOtherReplicas(host, partition).every((node) => getLeaderState(host, partition).progress[node]?.calls === -1),
+      getOtherReplicas(host, partition).every(
+        (node) => getPartitionLeaderState(host, partition).progress[node]?.calls === -1,
+      ),
   )
 
 export const noteLostPartition = (): Decision => ({ effects: [note('stopsEmpty', {}, 'surprising')] })

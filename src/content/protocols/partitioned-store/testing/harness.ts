@@ -1,22 +1,22 @@
 import type { NodeState } from '../../../../core/engine/protocol.ts'
-import type { Scenario } from '../../../../core/engine/scenario.ts'
+import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
 import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
-import { clusterScenario } from '../../testing/scenario-builders.ts'
+import { clusterTestScenario } from '../../testing/scenario-builders.ts'
 import { protocol } from '../protocol.ts'
-import { getWrittenRows, getReplicaTable } from '../table.ts'
-import type { StoreHost } from '../definitions.ts'
+import { getWrittenRows, getReplicaTable } from '../stored-procedures.ts'
+import type { PartitionHostState } from '../definitions.ts'
 import { isHostServing } from '../view.ts'
 
 /** Builds a scenario with two fully replicated hosts, 10 ms apart, and a client 2 ms from each. */
-export const storeScenario = (overrides: Partial<Scenario> = {}): Scenario =>
-  clusterScenario(protocol, { nodes: 2, knobs: { partitions: 1 } }, overrides)
+export const partitionedStoreScenario = (overrides: Partial<Scenario> = {}): Scenario =>
+  clusterTestScenario(protocol, { nodes: 2, knobs: { partitions: 1 } }, overrides)
 
-export const runStoreScenario = (overrides?: Partial<Scenario>): StoreTestRun =>
-  new StoreTestRun(runTestScenario(storeScenario(overrides), protocol).timeline)
+export const runPartitionedStoreScenario = (overrides?: Partial<Scenario>): PartitionedStoreTestRun =>
+  new PartitionedStoreTestRun(runTestScenario(partitionedStoreScenario(overrides), protocol).timeline)
 
-export class StoreTestRun extends TestRun {
-  host(id: string, ms?: number): StoreHost {
-    return this.node(id, ms).state.context as StoreHost
+export class PartitionedStoreTestRun extends TestRun {
+  host(id: string, ms?: number): PartitionHostState {
+    return this.node(id, ms).state.context as PartitionHostState
   }
 
   /** Returns each host's status, with the cluster size if it is serving: `serving 2`, `stopped`. */
@@ -24,7 +24,7 @@ export class StoreTestRun extends TestRun {
     return this.worldAt(ms)
       .nodes.filter(({ client }) => !client)
       .map((node) => {
-        const state = node.state as NodeState<StoreHost>
+        const state = node.state as NodeState<PartitionHostState>
         const { hosts } = state.context.cluster
         if (state.up !== 'up') return state.up
         return isHostServing(state) ? `serving ${hosts.length}` : state.leaf.path

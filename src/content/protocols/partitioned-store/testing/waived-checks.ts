@@ -1,11 +1,11 @@
-import type { Scenario } from '../../../../core/engine/scenario.ts'
+import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
 import type { TestRun } from '../../../../core/engine/testing/test-run.ts'
-import { usesOperation } from '../../testing/waived-checks.ts'
+import { scenarioUsesOperation } from '../../testing/waived-checks.ts'
 import type { GetWaivedChecks } from '../../testing/waived-checks.ts'
 
 export const getWaivedChecks: GetWaivedChecks = (scenario, replay) => [
   // `rejoin` discards the host's data, which is lost if there is no other replica.
-  ...(usesOperation(scenario, 'rejoin') && (scenario.nodes === 1 || scenario.knobs?.['kSafety'] === 0)
+  ...(scenarioUsesOperation(scenario, 'rejoin') && (scenario.nodes === 1 || scenario.knobs?.['kSafety'] === 0)
     ? ['acked-writes-survive']
     : []),
   // After a restart from disk, a row that was saved on no disk is free again.

@@ -1,9 +1,9 @@
 import { microsToMs } from '../../../../core/engine/protocol.ts'
 import type { EngineEffect, NodeId } from '../../../../core/engine/protocol.ts'
-import { maxCommonLength, epochAt, mergeEntries } from '../log.ts'
-import type { PrimaryLogEntry } from '../log.ts'
+import { maxCommonLogPrefix, getLogEntryEpoch, mergeLogEntries } from '../replicated-log.ts'
+import type { PrimaryLogEntry } from '../replicated-log.ts'
 import { primaryBackupSpec } from '../definitions.ts'
-import type { Config, Decision, PrimaryBackupDisk, Event, On, DatabaseServer } from '../definitions.ts'
+import type { Config, Decision, PrimaryBackupDisk, Event, On, PrimaryBackupServer } from '../definitions.ts'
 
 const { note, send, startTimer } = primaryBackupSpec
 
@@ -13,26 +13,26 @@ type PrimaryEvent = On<'ship'> | On<'heartbeat'>
 type ServerEvent = PrimaryEvent | On<'shipAck'> | On<'requestVote'> | On<'vote'>
 
 /** Restarts the failure detector. Automatic failover randomizes the timeout to avoid split votes (Raft §5.2). */
-export const resetDetectTimer = ({ detectMs, failover }: Config): EngineEffect =>
+export const resetFailureDetector = ({ detectMs, failover }: Config): EngineEffect =>
   startTimer('detect', detectMs, failover === 'automatic' ? detectMs * 1.5 : detectMs)
 
 export const becomeBackup = (): Decision => ({ patch: { primaryState: null, votes: [] } })
 
 /** Handles a failure detector timeout under manual failover: forgets the primary and waits for an operator. */
-export function suspectPrimary(server: DatabaseServer, event: On<'detectTimeout'>): Decision {
+export function suspectPrimary(server: PrimaryBackupServer, event: On<'detectTimeout'>): Decision {
   const { knownPrimary } = server
   const notes =
     knownPrimary === null
       ? []
-      : [note('waitsForOperator', { leader: knownPrimary, silentMs: getSilenceMs(server, event) })]
-  return { patch: { knownPrimary: null }, effects: [...notes, resetDetectTimer(event.config)] }
+      : [note('waitsForOperator', { leader: knownPrimary, silentMs: getMsSincePrimaryContact(server, event) })]
+  return { patch: { knownPrimary: null }, effects: [...notes, resetFailureDetector(event.config)] }
 }
 
-export const getSilenceMs = ({ lastHeardAt }: DatabaseServer, { mono }: Event): number =>
+export const getMsSincePrimaryContact = ({ lastHeardAt }: PrimaryBackupServer, { mono }: Event): number =>
   Math.round(microsToMs(mono - lastHeardAt))
 
 /** Returns true if the message has a higher epoch. Pre-votes do not count, because their epoch has not begun. */
-export const hasHigherEpoch = ({ disk }: DatabaseServer, { message }: ServerEvent): boolean =>
+export const hasHigherEpoch = ({ disk }: PrimaryBackupServer, { message }: ServerEvent): boolean =>
   message.epoch > disk.epoch && !(message.type === 'requestVote' && message.dryRun)
 
 /** Moves to `epoch` if it is higher, clearing the vote and the primary flag. */
@@ -40,21 +40,27 @@ export const advanceEpoch = (disk: PrimaryBackupDisk, epoch: number): PrimaryBac
   epoch > disk.epoch ? { ...disk, epoch, votedFor: null, isPrimary: false } : disk
 
 /** Adopts the higher epoch of a response. The primary of that epoch is not known yet. */
-export const adoptEpoch = ({ disk }: DatabaseServer, { message, config }: On<'shipAck'> | On<'vote'>): Decision => ({
+export const adoptEpoch = (
+  { disk }: PrimaryBackupServer,
+  { message, config }: On<'shipAck'> | On<'vote'>,
+): Decision => ({
   patch: { disk: advanceEpoch(disk, message.epoch), knownPrimary: null },
-  effects: [resetDetectTimer(config)],
+  effects: [resetFailureDetector(config)],
 })
 
 /** Steps down on seeing a higher epoch. Starts the failure detector, because the sender may never become primary. */
-export const yieldToHigherEpoch = ({ disk }: DatabaseServer, { from, message, config }: ServerEvent): Decision => ({
-  effects: [note('gaveWay', { by: from, epoch: message.epoch, old: disk.epoch }), resetDetectTimer(config)],
+export const yieldToHigherEpoch = (
+  { disk }: PrimaryBackupServer,
+  { from, message, config }: ServerEvent,
+): Decision => ({
+  effects: [note('gaveWay', { by: from, epoch: message.epoch, old: disk.epoch }), resetFailureDetector(config)],
 })
 
-export const hasStaleEpoch = ({ disk }: DatabaseServer, { message, config }: PrimaryEvent): boolean =>
+export const hasStaleEpoch = ({ disk }: PrimaryBackupServer, { message, config }: PrimaryEvent): boolean =>
   message.epoch < disk.epoch && config.rules['fencing']
 
 /** Rejects a message from a stale epoch (`fencing`) and tells the sender the current epoch. */
-export const rejectStalePrimary = ({ disk }: DatabaseServer, { from, message }: PrimaryEvent): Decision => ({
+export const rejectStalePrimary = ({ disk }: PrimaryBackupServer, { from, message }: PrimaryEvent): Decision => ({
   effects: [
     send(from, { type: 'shipAck', epoch: disk.epoch, answer: 'refused', length: 0, lastEpoch: 0 }),
     note('fenced', { from, old: message.epoch, epoch: disk.epoch }),
@@ -62,13 +68,16 @@ export const rejectStalePrimary = ({ disk }: DatabaseServer, { from, message }: 
 })
 
 /** Appends the primary's entries if the consistency check passes, and replies with the matching log length. */
-export function handleAppendEntries(server: DatabaseServer, { from, message, mono, config }: PrimaryEvent): Decision {
+export function handleAppendEntries(
+  server: PrimaryBackupServer,
+  { from, message, mono, config }: PrimaryEvent,
+): Decision {
   const { epoch, length, lastEpoch } = message
   const entries = message.type === 'ship' ? message.entries : []
   const disk = advanceEpoch(server.disk, epoch)
-  const matches = epochAt(disk.log, length) === lastEpoch
-  const { log, removed } = matches ? mergeEntries(disk.log, length, entries) : { log: disk.log, removed: [] }
-  const matchLength = matches ? length + entries.length : maxCommonLength(log, length, lastEpoch)
+  const matches = getLogEntryEpoch(disk.log, length) === lastEpoch
+  const { log, removed } = matches ? mergeLogEntries(disk.log, length, entries) : { log: disk.log, removed: [] }
+  const matchLength = matches ? length + entries.length : maxCommonLogPrefix(log, length, lastEpoch)
   const commitIndex = Math.max(server.commitIndex, matches ? Math.min(message.safe, matchLength) : 0)
   return {
     patch: {
@@ -83,9 +92,9 @@ export function handleAppendEntries(server: DatabaseServer, { from, message, mon
         epoch,
         answer: matches ? 'has' : 'differs',
         length: matchLength,
-        lastEpoch: epochAt(log, matchLength),
+        lastEpoch: getLogEntryEpoch(log, matchLength),
       }),
-      resetDetectTimer(config),
+      resetFailureDetector(config),
       ...getAppendNotes(server, from, epoch, removed),
     ],
   }
@@ -103,7 +112,7 @@ function withLog(
 }
 
 function getAppendNotes(
-  { knownPrimary: oldLeader, disk }: DatabaseServer,
+  { knownPrimary: oldLeader, disk }: PrimaryBackupServer,
   leader: NodeId,
   epoch: number,
   removed: readonly PrimaryLogEntry[],
@@ -113,9 +122,9 @@ function getAppendNotes(
     ...(oldLeader === leader && disk.epoch === epoch ? [] : [note('follows', { leader, epoch }, 'routine')]),
     ...(count === 0
       ? []
-      : [note('rolledBack', { leader, epoch, writes: formatCount(count, 'write', 'writes') }, 'surprising')]),
+      : [note('rolledBack', { leader, epoch, writes: formatPluralCount(count, 'write', 'writes') }, 'surprising')]),
   ]
 }
 
-export const formatCount = (count: number, singular: string, plural: string): string =>
+export const formatPluralCount = (count: number, singular: string, plural: string): string =>
   `${count} ${count === 1 ? singular : plural}`

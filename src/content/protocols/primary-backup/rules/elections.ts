@@ -1,12 +1,20 @@
-import { chunkedPush } from '../../../../core/engine/chunked-list.ts'
+import { chunkedListPush } from '../../../../core/engine/chunked-list.ts'
 import { msToMicros } from '../../../../core/engine/protocol.ts'
 import type { EngineEffect, NodeId } from '../../../../core/engine/protocol.ts'
 import { getOtherMembers, majorityOf } from '../../../../core/protocol-kit/quorum.ts'
-import { getLogEnd, isSameLogEnd, isLogEndUpToDate, replayLog } from '../log.ts'
+import { getLogEnd, isSameLogEnd, isLogEndUpToDate, replayLogIntoDatabase } from '../replicated-log.ts'
 import { primaryBackupSpec } from '../definitions.ts'
-import type { Config, Decision, PrimaryBackupDisk, Event, PrimaryState, On, DatabaseServer } from '../definitions.ts'
-import { resetDetectTimer, formatCount, advanceEpoch, getSilenceMs } from './backup.ts'
-import { shipsImmediately, shipToAll } from './primary.ts'
+import type {
+  Config,
+  Decision,
+  PrimaryBackupDisk,
+  Event,
+  PrimaryVolatileState,
+  On,
+  PrimaryBackupServer,
+} from '../definitions.ts'
+import { resetFailureDetector, formatPluralCount, advanceEpoch, getMsSincePrimaryContact } from './backup.ts'
+import { shipsLogImmediately, shipLogToAllBackups } from './primary.ts'
 
 const { note, send, startTimer, stopTimer } = primaryBackupSpec
 
@@ -17,53 +25,53 @@ const { note, send, startTimer, stopTimer } = primaryBackupSpec
 
 type VoteRequest = On<'requestVote'>
 
-export const isAutomaticFailover = (_server: DatabaseServer, { config }: Event): boolean =>
+export const isAutomaticFailover = (_server: PrimaryBackupServer, { config }: Event): boolean =>
   config.failover === 'automatic'
 
-export function startPreVote(server: DatabaseServer, event: Event): Decision {
+export function startPreVote(server: PrimaryBackupServer, event: Event): Decision {
   const epoch = server.disk.epoch + 1
   const leader = server.knownPrimary ?? 'a primary'
   return {
     patch: { knownPrimary: null, votes: [server.self] },
     effects: [
-      resetDetectTimer(event.config),
-      note('soundsOut', { leader, silentMs: getSilenceMs(server, event), epoch }),
+      resetFailureDetector(event.config),
+      note('soundsOut', { leader, silentMs: getMsSincePrimaryContact(server, event), epoch }),
       ...requestVotes(server, epoch, true),
     ],
   }
 }
 
 /** Starts a real election after a successful pre-vote. */
-export function startElection(server: DatabaseServer, { config }: Event): Decision {
+export function startElection(server: PrimaryBackupServer, { config }: Event): Decision {
   const { votes, members, disk } = server
   const values = { votes: votes.length, members: members.length, epoch: disk.epoch + 1 }
   return campaign(server, config, note('stands', values))
 }
 
-export const isPromoteCommand = (_server: DatabaseServer, { op }: On<'op'>): boolean => op.op === 'promote'
+export const isPromoteCommand = (_server: PrimaryBackupServer, { op }: On<'op'>): boolean => op.op === 'promote'
 
 /** Starts an election at an operator's request, even if the primary is healthy. */
-export const forceElection = (server: DatabaseServer, { config }: On<'op'>): Decision =>
+export const forceElection = (server: PrimaryBackupServer, { config }: On<'op'>): Decision =>
   campaign(server, config, note('standsAsTold', { epoch: server.disk.epoch + 1 }))
 
-function campaign(server: DatabaseServer, config: Config, reason: EngineEffect): Decision {
+function campaign(server: PrimaryBackupServer, config: Config, reason: EngineEffect): Decision {
   const { self } = server
   const disk = { ...advanceEpoch(server.disk, server.disk.epoch + 1), votedFor: self }
   return {
     patch: { disk, knownPrimary: null, votes: [self] },
-    effects: [resetDetectTimer(config), reason, ...requestVotes(server, disk.epoch, false)],
+    effects: [resetFailureDetector(config), reason, ...requestVotes(server, disk.epoch, false)],
   }
 }
 
-function requestVotes(server: DatabaseServer, epoch: number, dryRun: boolean): readonly EngineEffect[] {
+function requestVotes(server: PrimaryBackupServer, epoch: number, dryRun: boolean): readonly EngineEffect[] {
   const message = { type: 'requestVote', epoch, dryRun, ...getLogEnd(server.disk.log) } as const
   return getOtherMembers(server).map((id) => send(id, message))
 }
 
-export const handleRequestVote = (server: DatabaseServer, event: VoteRequest): Decision =>
+export const handleRequestVote = (server: PrimaryBackupServer, event: VoteRequest): Decision =>
   event.message.dryRun ? respondToPreVote(server, event) : respondToVote(server, event)
 
-function respondToVote(server: DatabaseServer, event: VoteRequest): Decision {
+function respondToVote(server: PrimaryBackupServer, event: VoteRequest): Decision {
   const { from, message, config } = event
   const advanced = advanceEpoch(server.disk, message.epoch)
   const rejection = checkVote(advanced, event)
@@ -74,7 +82,7 @@ function respondToVote(server: DatabaseServer, event: VoteRequest): Decision {
     patch: { disk, ...(epoch !== server.disk.epoch && { knownPrimary: null }) },
     effects: [
       sendVote(event, epoch, rejection === null),
-      ...(rejection ? [rejection] : [note(reason, { candidate: from, epoch }), resetDetectTimer(config)]),
+      ...(rejection ? [rejection] : [note(reason, { candidate: from, epoch }), resetFailureDetector(config)]),
     ],
   }
 }
@@ -93,25 +101,25 @@ const checkLog = ({ log }: PrimaryBackupDisk, { from, message, config }: VoteReq
     ? note('refusesBehind', { candidate: from })
     : null
 
-function respondToPreVote(server: DatabaseServer, event: VoteRequest): Decision {
+function respondToPreVote(server: PrimaryBackupServer, event: VoteRequest): Decision {
   const rejection = checkPreVote(server, event)
   return { effects: [sendVote(event, server.disk.epoch, rejection === null), ...(rejection ? [rejection] : [])] }
 }
 
-export const shouldWithdraw = (server: DatabaseServer, event: VoteRequest): boolean =>
+export const shouldWithdrawCandidacy = (server: PrimaryBackupServer, event: VoteRequest): boolean =>
   event.message.dryRun && checkPreVote(server, event) === null
 
 /** Grants a rival's pre-vote and abandons this server's own candidacy. */
-export const withdrawCandidacy = ({ disk }: DatabaseServer, event: VoteRequest): Decision => ({
+export const withdrawCandidacy = ({ disk }: PrimaryBackupServer, event: VoteRequest): Decision => ({
   effects: [
     sendVote(event, disk.epoch, true),
-    resetDetectTimer(event.config),
+    resetFailureDetector(event.config),
     note('standsBack', { candidate: event.from }),
   ],
 })
 
 /** Returns a note that explains why the pre-vote is denied, or `null` if it is granted. */
-function checkPreVote(server: DatabaseServer, event: VoteRequest): EngineEffect | null {
+function checkPreVote(server: PrimaryBackupServer, event: VoteRequest): EngineEffect | null {
   const { from, message } = event
   const { epoch } = server.disk
   if (server.primaryState) return note('refusesAsPrimary', { candidate: from, epoch }, 'routine')
@@ -123,49 +131,56 @@ function checkPreVote(server: DatabaseServer, event: VoteRequest): EngineEffect 
 }
 
 /** Returns true if this candidate has an equal log and is listed first. This tie-break avoids split votes. */
-const outranksCandidate = ({ self, members, votes, disk }: DatabaseServer, { from, message }: VoteRequest): boolean =>
-  votes.length > 0 && isSameLogEnd(message, disk.log) && members.indexOf(self) < members.indexOf(from)
+const outranksCandidate = (
+  { self, members, votes, disk }: PrimaryBackupServer,
+  { from, message }: VoteRequest,
+): boolean => votes.length > 0 && isSameLogEnd(message, disk.log) && members.indexOf(self) < members.indexOf(from)
 
-const getLivePrimary = ({ knownPrimary, lastHeardAt }: DatabaseServer, { mono, config }: Event): NodeId | null =>
+const getLivePrimary = ({ knownPrimary, lastHeardAt }: PrimaryBackupServer, { mono, config }: Event): NodeId | null =>
   knownPrimary !== null && mono - lastHeardAt < msToMicros(config.detectMs) ? knownPrimary : null
 
 const sendVote = ({ from, message }: VoteRequest, epoch: number, granted: boolean): EngineEffect =>
   send(from, { type: 'vote', epoch, granted, asked: message.epoch, dryRun: message.dryRun })
 
-export const isPreVoteGranted = ({ disk }: DatabaseServer, { message }: On<'vote'>): boolean =>
+export const isPreVoteGranted = ({ disk }: PrimaryBackupServer, { message }: On<'vote'>): boolean =>
   message.granted && message.dryRun && message.asked === disk.epoch + 1
 
-export const isVoteGranted = ({ disk }: DatabaseServer, { message }: On<'vote'>): boolean =>
+export const isVoteGranted = ({ disk }: PrimaryBackupServer, { message }: On<'vote'>): boolean =>
   message.granted && !message.dryRun && message.asked === disk.epoch
 
-export const recordVote = ({ votes }: DatabaseServer, { from }: On<'vote'>): Decision =>
+export const recordVote = ({ votes }: PrimaryBackupServer, { from }: On<'vote'>): Decision =>
   votes.includes(from) ? {} : { patch: { votes: [...votes, from] } }
 
-export const hasMajority = ({ votes, members }: DatabaseServer): boolean => votes.length >= majorityOf(members.length)
+export const hasVoteMajority = ({ votes, members }: PrimaryBackupServer): boolean =>
+  votes.length >= majorityOf(members.length)
 
-const describeLogLength = ({ log }: PrimaryBackupDisk): string => formatCount(log.length, 'entry', 'entries')
+const describeLogLength = ({ log }: PrimaryBackupDisk): string => formatPluralCount(log.length, 'entry', 'entries')
 
-export function winElection(server: DatabaseServer, event: Event): Decision {
+export function winElection(server: PrimaryBackupServer, event: Event): Decision {
   const { disk, members, votes } = server
   const values = { votes: votes.length, members: members.length, entries: describeLogLength(disk), epoch: disk.epoch }
   return beginEpoch(server, disk.epoch, event, note('elected', values))
 }
 
-export const canSelfPromote = (_server: DatabaseServer, { config }: Event): boolean =>
+export const canSelfPromote = (_server: PrimaryBackupServer, { config }: Event): boolean =>
   config.failover === 'automatic' && !config.rules['majority-to-promote']
 
 /** Becomes primary without an election. Used only when the `majority-to-promote` rule is off. */
-export function selfPromote(server: DatabaseServer, event: Event): Decision {
+export function selfPromoteToPrimary(server: PrimaryBackupServer, event: Event): Decision {
   const epoch = server.disk.epoch + 1
-  const values = { leader: server.knownPrimary ?? 'a primary', silentMs: getSilenceMs(server, event), epoch }
+  const values = {
+    leader: server.knownPrimary ?? 'a primary',
+    silentMs: getMsSincePrimaryContact(server, event),
+    epoch,
+  }
   return beginEpoch(server, epoch, event, note('tookOver', values))
 }
 
-export const isForcedPromotion = (server: DatabaseServer, event: On<'op'>): boolean =>
+export const isForcedPromotion = (server: PrimaryBackupServer, event: On<'op'>): boolean =>
   isPromoteCommand(server, event) && (event.config.failover === 'manual' || !event.config.rules['majority-to-promote'])
 
 /** Becomes primary on an operator's command, without an election. */
-export function promoteByOperator(server: DatabaseServer, event: On<'op'>): Decision {
+export function promoteByOperator(server: PrimaryBackupServer, event: On<'op'>): Decision {
   const epoch = nextOwnEpoch(server)
   return beginEpoch(server, epoch, event, note('promoted', { entries: describeLogLength(server.disk), epoch }))
 }
@@ -174,38 +189,38 @@ export function promoteByOperator(server: DatabaseServer, event: On<'op'>): Deci
  * Returns the next epoch reserved for this server. As with Paxos proposal numbers, the servers' epochs are disjoint, so
  * two servers that are promoted independently never share an epoch.
  */
-function nextOwnEpoch({ self, members, disk }: DatabaseServer): number {
+function nextOwnEpoch({ self, members, disk }: PrimaryBackupServer): number {
   const own = members.indexOf(self) + 1
   const rounds = Math.floor((disk.epoch - own) / members.length) + 1
   return own + Math.max(0, rounds) * members.length
 }
 
 /** Becomes the primary of `epoch` and appends the no-op entry that opens it. */
-function beginEpoch(server: DatabaseServer, epoch: number, event: Event, reason: EngineEffect): Decision {
+function beginEpoch(server: PrimaryBackupServer, epoch: number, event: Event, reason: EngineEffect): Decision {
   const { disk, self } = server
-  const log = chunkedPush(disk.log, { epoch, write: null })
+  const log = chunkedListPush(disk.log, { epoch, write: null })
   return becomePrimary(server, { ...disk, epoch, votedFor: self, isPrimary: true, log }, event, reason)
 }
 
 function becomePrimary(
-  server: DatabaseServer,
+  server: PrimaryBackupServer,
   disk: PrimaryBackupDisk,
   { config, mono }: Event,
   ...reasons: EngineEffect[]
 ): Decision {
-  const isBatching = !shipsImmediately(config)
+  const isBatching = !shipsLogImmediately(config)
   // Assume that the backups have this server's log. A backup that does not will report a mismatch.
   const others = getOtherMembers(server)
   const peer = { sentLength: server.disk.log.length, ackedLength: 0, lastAckAt: mono }
-  const primaryState: PrimaryState = {
-    database: replayLog(disk.log),
+  const primaryState: PrimaryVolatileState = {
+    database: replayLogIntoDatabase(disk.log),
     backups: Object.fromEntries(others.map((id) => [id, peer])),
     unacked: [],
     isBatching,
     isAsyncFallback: false,
     pendingRestore: null,
   }
-  const shipped = shipToAll({ ...server, disk, primaryState }, config)
+  const shipped = shipLogToAllBackups({ ...server, disk, primaryState }, config)
   return {
     patch: { disk, knownPrimary: server.self, votes: [], primaryState: shipped.primaryState },
     effects: [
@@ -220,33 +235,33 @@ function becomePrimary(
 }
 
 /** Returns true at cluster setup, but not for a server that restarts with an empty disk. */
-const isFirstBoot = ({ disk }: DatabaseServer, { mono }: On<'start'>): boolean => mono === 0 && disk.epoch === 0
+const isFirstBoot = ({ disk }: PrimaryBackupServer, { mono }: On<'start'>): boolean => mono === 0 && disk.epoch === 0
 
-const initialDisk = ({ disk, members }: DatabaseServer): PrimaryBackupDisk => ({
+const initialDisk = ({ disk, members }: PrimaryBackupServer): PrimaryBackupDisk => ({
   ...disk,
   epoch: 1,
   votedFor: members[0] ?? null,
 })
 
-export const isInitialPrimary = (server: DatabaseServer, event: On<'start'>): boolean =>
+export const isInitialPrimary = (server: PrimaryBackupServer, event: On<'start'>): boolean =>
   isFirstBoot(server, event) && server.members[0] === server.self
 
 /** Starts the first member as the primary of epoch 1, by configuration. */
-export const startAsPrimary = (server: DatabaseServer, event: On<'start'>): Decision =>
+export const startAsPrimary = (server: PrimaryBackupServer, event: On<'start'>): Decision =>
   becomePrimary(server, { ...initialDisk(server), isPrimary: true }, event)
 
-export const shouldResumePrimary = ({ disk }: DatabaseServer, { config }: On<'start'>): boolean =>
+export const shouldResumePrimary = ({ disk }: PrimaryBackupServer, { config }: On<'start'>): boolean =>
   disk.isPrimary && config.failover === 'manual'
 
 /** Resumes as primary after a restart under manual failover, unaware of any later promotion. */
-export const resumePrimary = (server: DatabaseServer, event: On<'start'>): Decision =>
+export const resumePrimary = (server: PrimaryBackupServer, event: On<'start'>): Decision =>
   becomePrimary(server, { ...server.disk }, event, note('resumed', { epoch: server.disk.epoch }))
 
-export function startAsBackup(server: DatabaseServer, event: On<'start'>): Decision {
+export function startAsBackup(server: PrimaryBackupServer, event: On<'start'>): Decision {
   const { members } = server
   const isFirst = isFirstBoot(server, event)
   return {
     patch: { lastHeardAt: event.mono, ...(isFirst && { disk: initialDisk(server), knownPrimary: members[0] ?? null }) },
-    effects: [resetDetectTimer(event.config)],
+    effects: [resetFailureDetector(event.config)],
   }
 }

@@ -1,34 +1,35 @@
-import { chunkedSlice } from '../../../../core/engine/chunked-list.ts'
+import { chunkedListSlice } from '../../../../core/engine/chunked-list.ts'
 import { msToMicros, microsToMs } from '../../../../core/engine/protocol.ts'
 import type { EngineEffect, Micros, NodeId } from '../../../../core/engine/protocol.ts'
 import { highestReachedByMajority } from '../../../../core/protocol-kit/quorum.ts'
-import { maxCommonLength, epochAt } from '../log.ts'
+import { maxCommonLogPrefix, getLogEntryEpoch } from '../replicated-log.ts'
 import { primaryBackupSpec } from '../definitions.ts'
 import type {
   Config,
   Decision,
   Event,
-  PrimaryState,
+  PrimaryVolatileState,
   On,
-  BackupProgress,
-  DatabaseServer,
-  ShipAck,
+  BackupReplicationProgress,
+  PrimaryBackupServer,
+  LogShippingAck,
   UnackedWrite,
 } from '../definitions.ts'
-import { resetDetectTimer } from './backup.ts'
+import { resetFailureDetector } from './backup.ts'
 
 const { note, send, startTimer, startTimerUntil, stopTimer } = primaryBackupSpec
 
-export interface PrimaryServer extends DatabaseServer {
-  readonly primaryState: PrimaryState
+export interface ServerWithPrimaryState extends PrimaryBackupServer {
+  readonly primaryState: PrimaryVolatileState
 }
 
-export const hasPrimaryState = (server: DatabaseServer): server is PrimaryServer => server.primaryState !== null
+export const hasPrimaryState = (server: PrimaryBackupServer): server is ServerWithPrimaryState =>
+  server.primaryState !== null
 
 // Log shipping. Entries that have not been shipped yet are lost if the primary fails.
 
-export interface ShipResult {
-  readonly primaryState: PrimaryState
+export interface LogShippingResult {
+  readonly primaryState: PrimaryVolatileState
   readonly effects: readonly EngineEffect[]
 }
 
@@ -38,21 +39,21 @@ const HEADER_BYTES = 200
 const BYTES_PER_ENTRY = 50
 
 /** Returns true unless writes are batched. Only `async` batches, because the other modes wait for backups. */
-export const shipsImmediately = ({ ack, shipEveryMs }: Config): boolean => ack !== 'async' || shipEveryMs === 0
+export const shipsLogImmediately = ({ ack, shipEveryMs }: Config): boolean => ack !== 'async' || shipEveryMs === 0
 
-export function shipBatch(server: DatabaseServer, { config }: On<'shipTimeout'>): Decision {
+export function shipLogBatch(server: PrimaryBackupServer, { config }: On<'shipTimeout'>): Decision {
   if (!hasPrimaryState(server)) return {}
-  const { primaryState, effects } = shipToAll(server, config)
-  if (shipsImmediately(config)) return { patch: { primaryState: { ...primaryState, isBatching: false } }, effects }
+  const { primaryState, effects } = shipLogToAllBackups(server, config)
+  if (shipsLogImmediately(config)) return { patch: { primaryState: { ...primaryState, isBatching: false } }, effects }
   return { patch: { primaryState }, effects: [...effects, startTimer('ship', config.shipEveryMs)] }
 }
 
 /** Ships unsent entries to every backup. If all backups get a message, it also counts as a heartbeat. */
-export function shipToAll(primary: PrimaryServer, config: Config): ShipResult {
+export function shipLogToAllBackups(primary: ServerWithPrimaryState, config: Config): LogShippingResult {
   const backups = Object.keys(primary.primaryState.backups)
   const behind = backups.filter((id) => isBehind(primary, id))
   const reachesAll = behind.length > 0 && behind.length === backups.length
-  const start: ShipResult = {
+  const start: LogShippingResult = {
     primaryState: primary.primaryState,
     effects: reachesAll ? [startTimer('heartbeat', config.heartbeatMs)] : [],
   }
@@ -62,15 +63,15 @@ export function shipToAll(primary: PrimaryServer, config: Config): ShipResult {
   }, start)
 }
 
-const isBehind = ({ disk, primaryState }: PrimaryServer, id: NodeId): boolean =>
+const isBehind = ({ disk, primaryState }: ServerWithPrimaryState, id: NodeId): boolean =>
   (primaryState.backups[id]?.sentLength ?? 0) < disk.log.length
 
-function shipTo({ disk, primaryState, commitIndex }: PrimaryServer, id: NodeId): ShipResult {
+function shipTo({ disk, primaryState, commitIndex }: ServerWithPrimaryState, id: NodeId): LogShippingResult {
   const peer = primaryState.backups[id]
-  const entries = chunkedSlice(disk.log, peer?.sentLength ?? 0, (peer?.sentLength ?? 0) + MAX_BATCH_ENTRIES)
+  const entries = chunkedListSlice(disk.log, peer?.sentLength ?? 0, (peer?.sentLength ?? 0) + MAX_BATCH_ENTRIES)
   if (!peer || entries.length === 0) return { primaryState, effects: [] }
   const { epoch, log } = disk
-  const lastEpoch = epochAt(log, peer.sentLength)
+  const lastEpoch = getLogEntryEpoch(log, peer.sentLength)
   const message = { type: 'ship', epoch, length: peer.sentLength, lastEpoch, safe: commitIndex, entries } as const
   return {
     primaryState: withPeer(primaryState, id, { ...peer, sentLength: peer.sentLength + entries.length }),
@@ -78,29 +79,29 @@ function shipTo({ disk, primaryState, commitIndex }: PrimaryServer, id: NodeId):
   }
 }
 
-const withPeer = (state: PrimaryState, id: NodeId, peer: BackupProgress): PrimaryState => ({
+const withPeer = (state: PrimaryVolatileState, id: NodeId, peer: BackupReplicationProgress): PrimaryVolatileState => ({
   ...state,
   backups: { ...state.backups, [id]: peer },
 })
 
 /** Sends every backup a heartbeat, which also checks that the backup has all entries shipped so far. */
-export function sendHeartbeats(server: DatabaseServer, { config }: On<'heartbeatTimeout'>): Decision {
+export function sendHeartbeats(server: PrimaryBackupServer, { config }: On<'heartbeatTimeout'>): Decision {
   if (!hasPrimaryState(server)) return {}
   const { disk, primaryState, commitIndex } = server
   const heartbeats = Object.entries(primaryState.backups).map(([id, { sentLength }]) => {
-    const lastEpoch = epochAt(disk.log, sentLength)
+    const lastEpoch = getLogEntryEpoch(disk.log, sentLength)
     return send(id, { type: 'heartbeat', epoch: disk.epoch, length: sentLength, lastEpoch, safe: commitIndex })
   })
   return { effects: [...heartbeats, startTimer('heartbeat', config.heartbeatMs)] }
 }
 
 interface CommitResult {
-  readonly primary: PrimaryServer
+  readonly primary: ServerWithPrimaryState
   readonly effects: readonly EngineEffect[]
 }
 
 /** Returns the length of the log prefix that is on as many servers as `ack` requires (a majority for `async`). */
-export function getReplicatedLength(primary: PrimaryServer, ack: Config['ack']): number {
+export function getReplicatedLogLength(primary: ServerWithPrimaryState, ack: Config['ack']): number {
   const { disk, primaryState } = primary
   const own = disk.log.length
   const acked = Object.values(primaryState.backups).map((peer) => peer.ackedLength)
@@ -112,37 +113,41 @@ export function getReplicatedLength(primary: PrimaryServer, ack: Config['ack']):
     default: {
       // An entry from an older epoch is committed only through a later entry of the current epoch (Raft §5.4.2).
       const reached = highestReachedByMajority([own, ...acked])
-      return epochAt(disk.log, reached) === disk.epoch ? reached : 0
+      return getLogEntryEpoch(disk.log, reached) === disk.epoch ? reached : 0
     }
   }
 }
 
-const getSyncStandbys = ({ self, members, disk }: DatabaseServer): readonly NodeId[] =>
+const getSyncStandbys = ({ self, members, disk }: PrimaryBackupServer): readonly NodeId[] =>
   (disk.syncStandbys ?? members).filter((id) => id !== self)
 
 /** Returns the length of the log prefix whose writes may be acknowledged to clients. */
-export function getAckableLength(primary: PrimaryServer, { ack }: Config): number {
+export function getAckableLogLength(primary: ServerWithPrimaryState, { ack }: Config): number {
   const isAsync = ack === 'async' || (ack === 'semi-sync' && primary.primaryState.isAsyncFallback)
-  return isAsync ? primary.disk.log.length : getReplicatedLength(primary, ack)
+  return isAsync ? primary.disk.log.length : getReplicatedLogLength(primary, ack)
 }
 
 /** Advances the commit index, acknowledges the writes that are ready, and updates the semi-sync timer. */
-export function advanceCommit(before: DatabaseServer, primary: PrimaryServer, { mono, config }: Event): CommitResult {
-  const ackable = getAckableLength(primary, config)
+export function advanceCommitAndAck(
+  before: PrimaryBackupServer,
+  primary: ServerWithPrimaryState,
+  { mono, config }: Event,
+): CommitResult {
+  const ackable = getAckableLogLength(primary, config)
   const { unacked } = primary.primaryState
   const done = unacked.filter(({ length }) => length <= ackable)
   const remaining = done.length === 0 ? unacked : unacked.filter(({ length }) => length > ackable)
-  const commitIndex = Math.max(primary.commitIndex, getReplicatedLength(primary, config.ack))
+  const commitIndex = Math.max(primary.commitIndex, getReplicatedLogLength(primary, config.ack))
   return {
     primary: { ...primary, commitIndex, primaryState: { ...primary.primaryState, unacked: remaining } },
     effects: [
-      ...done.map(ackWrite),
+      ...done.map(ackWriteToClient),
       ...updateSemiSyncTimer(before.primaryState?.unacked[0], remaining[0], mono, config),
     ],
   }
 }
 
-export const ackWrite = ({ id, client, key }: Pick<UnackedWrite, 'id' | 'client' | 'key'>): EngineEffect =>
+export const ackWriteToClient = ({ id, client, key }: Pick<UnackedWrite, 'id' | 'client' | 'key'>): EngineEffect =>
   send(client, { type: 'response', id, outcome: 'ok', ...(key !== undefined && { key }) })
 
 function updateSemiSyncTimer(
@@ -157,10 +162,10 @@ function updateSemiSyncTimer(
 }
 
 /** Falls back to asynchronous replication after a semi-sync timeout, until a standby catches up (as in MySQL). */
-export function fallBackToAsync(server: DatabaseServer, event: On<'semiSyncTimeout'>): Decision {
+export function fallBackToAsync(server: PrimaryBackupServer, event: On<'semiSyncTimeout'>): Decision {
   if (!hasPrimaryState(server) || event.config.ack !== 'semi-sync') return {}
   const { primaryState } = server
-  const { primary, effects } = advanceCommit(
+  const { primary, effects } = advanceCommitAndAck(
     server,
     { ...server, primaryState: { ...primaryState, isAsyncFallback: true } },
     event,
@@ -169,19 +174,19 @@ export function fallBackToAsync(server: DatabaseServer, event: On<'semiSyncTimeo
   return { patch: toPatch(primary), effects: [note('fellBack', { waitedMs }, 'surprising'), ...effects] }
 }
 
-const toPatch = ({ primaryState, commitIndex }: PrimaryServer): Partial<DatabaseServer> => ({
+const toPatch = ({ primaryState, commitIndex }: ServerWithPrimaryState): Partial<PrimaryBackupServer> => ({
   primaryState,
   commitIndex,
 })
 
-export function handleShipAck(server: DatabaseServer, event: On<'shipAck'>): Decision {
+export function handleLogShippingAck(server: PrimaryBackupServer, event: On<'shipAck'>): Decision {
   const { from, message, mono, config } = event
   const before = server.primaryState?.backups[from]
   if (!hasPrimaryState(server) || !before || message.epoch !== server.disk.epoch) return {}
   const peer = { ...updateProgress(server, before, message), lastAckAt: mono }
   const state = withPeer(server.primaryState, from, peer)
-  const committed = advanceCommit(server, { ...server, primaryState: state }, event)
-  const shipped = shipsImmediately(config)
+  const committed = advanceCommitAndAck(server, { ...server, primaryState: state }, event)
+  const shipped = shipsLogImmediately(config)
     ? shipTo(committed.primary, from)
     : { primaryState: committed.primary.primaryState, effects: [] }
   const caughtUp = state.isAsyncFallback && peer.ackedLength === server.disk.log.length
@@ -201,19 +206,23 @@ export function handleShipAck(server: DatabaseServer, event: On<'shipAck'>): Dec
 }
 
 /** Updates a backup's progress from its ack. On a mismatch, rewinds `sentLength` to the longest possible common prefix. */
-function updateProgress({ disk }: PrimaryServer, peer: BackupProgress, ack: ShipAck): BackupProgress {
+function updateProgress(
+  { disk }: ServerWithPrimaryState,
+  peer: BackupReplicationProgress,
+  ack: LogShippingAck,
+): BackupReplicationProgress {
   if (ack.answer === 'has') {
     const ackedLength = Math.max(peer.ackedLength, ack.length)
     return { ...peer, ackedLength, sentLength: Math.max(peer.sentLength, ackedLength) }
   }
-  const sentLength = maxCommonLength(disk.log, ack.length, ack.lastEpoch)
+  const sentLength = maxCommonLogPrefix(disk.log, ack.length, ack.lastEpoch)
   return { ...peer, sentLength, ackedLength: Math.min(peer.ackedLength, sentLength) }
 }
 
 /** Restarts the step-down timer from the latest contact with a majority, which includes the primary itself. */
 function extendStepDownTimer(
-  before: PrimaryState,
-  after: PrimaryState,
+  before: PrimaryVolatileState,
+  after: PrimaryVolatileState,
   mono: Micros,
   config: Config,
 ): readonly EngineEffect[] {
@@ -222,31 +231,34 @@ function extendStepDownTimer(
   return [startTimerUntil('stepDown', contactAt + msToMicros(config.stepDownMs), mono)]
 }
 
-const majorityContactAt = ({ backups }: PrimaryState, mono: Micros): Micros =>
+const majorityContactAt = ({ backups }: PrimaryVolatileState, mono: Micros): Micros =>
   highestReachedByMajority([mono, ...Object.values(backups).map(({ lastAckAt }) => lastAckAt)])
 
 /** Steps down after losing contact with a majority. Pending writes get no response, as their outcome is unknown. */
-export function stepDown({ disk, primaryState }: DatabaseServer, { mono, config }: On<'stepDownTimeout'>): Decision {
+export function stepDownAsPrimary(
+  { disk, primaryState }: PrimaryBackupServer,
+  { mono, config }: On<'stepDownTimeout'>,
+): Decision {
   const silentMs = primaryState ? Math.round(microsToMs(mono - majorityContactAt(primaryState, mono))) : 0
   return {
     patch: { disk: { ...disk, isPrimary: false }, knownPrimary: null },
-    effects: [resetDetectTimer(config), note('steppedDown', { silentMs, epoch: disk.epoch })],
+    effects: [resetFailureDetector(config), note('steppedDown', { silentMs, epoch: disk.epoch })],
   }
 }
 
 /** Stops the primary's timers, and records that a primary (this server) was alive until now. */
-export const exitPrimary = (_server: DatabaseServer, { mono }: Event): Decision => ({
+export const stopPrimaryTimers = (_server: PrimaryBackupServer, { mono }: Event): Decision => ({
   patch: { lastHeardAt: mono },
   effects: (['heartbeat', 'ship', 'stepDown', 'semiSync', 'unpack'] as const).map(stopTimer),
 })
 
-export const isReconfiguration = (_server: DatabaseServer, { op }: On<'op'>): boolean => op.op === 'reconfigure'
+export const isReconfiguration = (_server: PrimaryBackupServer, { op }: On<'op'>): boolean => op.op === 'reconfigure'
 
 /** Sets the standbys that `sync` waits for. The value is a list of ids or a string of space-separated ids. */
-export function setSyncStandbys(server: DatabaseServer, event: On<'op'>): Decision {
+export function setSyncStandbys(server: PrimaryBackupServer, event: On<'op'>): Decision {
   const syncStandbys = parseStandbys(event.op.value, server)
   const updated = { ...server, disk: { ...server.disk, syncStandbys } }
-  const committed = hasPrimaryState(updated) ? advanceCommit(server, updated, event) : undefined
+  const committed = hasPrimaryState(updated) ? advanceCommitAndAck(server, updated, event) : undefined
   const standbys = syncStandbys.length === 0 ? 'nobody' : syncStandbys.join(' and ')
   return {
     patch: { disk: updated.disk, ...(committed && toPatch(committed.primary)) },
@@ -254,7 +266,7 @@ export function setSyncStandbys(server: DatabaseServer, event: On<'op'>): Decisi
   }
 }
 
-function parseStandbys(value: unknown, { self, members }: DatabaseServer): readonly NodeId[] {
+function parseStandbys(value: unknown, { self, members }: PrimaryBackupServer): readonly NodeId[] {
   const text = Array.isArray(value) ? value.join(' ') : typeof value === 'string' ? value : ''
   const named = text.split(/[\s,]+/)
   return members.filter((id) => id !== self && named.includes(id))

@@ -1,18 +1,25 @@
-import { chunkedAt, chunkedPush } from '../../../../core/engine/chunked-list.ts'
+import { chunkedListAt, chunkedListPush } from '../../../../core/engine/chunked-list.ts'
 import type { EngineEffect, NodeId } from '../../../../core/engine/protocol.ts'
-import type { ResponseMessage } from '../../../../core/protocol-kit/client-messages.ts'
-import { applyWrite, highestRowId } from '../log.ts'
+import type { ClientResponseMessage } from '../../../../core/protocol-kit/client-messages.ts'
+import { applyLoggedWrite, highestRowId } from '../replicated-log.ts'
 import { primaryBackupSpec } from '../definitions.ts'
-import type { Decision, PrimaryState, On, DatabaseServer } from '../definitions.ts'
-import { ackWrite, getAckableLength, hasPrimaryState, advanceCommit, shipsImmediately, shipToAll } from './primary.ts'
-import type { PrimaryServer, ShipResult } from './primary.ts'
+import type { Decision, PrimaryVolatileState, On, PrimaryBackupServer } from '../definitions.ts'
+import {
+  ackWriteToClient,
+  getAckableLogLength,
+  hasPrimaryState,
+  advanceCommitAndAck,
+  shipsLogImmediately,
+  shipLogToAllBackups,
+} from './primary.ts'
+import type { ServerWithPrimaryState, LogShippingResult } from './primary.ts'
 
 const { note, send, startTimer } = primaryBackupSpec
 
 type Request = On<'request'>
 
 /** Redirects a client to the primary, if one is known. */
-export function redirectToPrimary({ knownPrimary }: DatabaseServer, { from, message }: Request): Decision {
+export function redirectToPrimary({ knownPrimary }: PrimaryBackupServer, { from, message }: Request): Decision {
   const { id } = message
   return {
     effects: [
@@ -21,7 +28,7 @@ export function redirectToPrimary({ knownPrimary }: DatabaseServer, { from, mess
   }
 }
 
-export function handleRequest(server: DatabaseServer, event: Request): Decision {
+export function serveRequestAsPrimary(server: PrimaryBackupServer, event: Request): Decision {
   if (!hasPrimaryState(server)) return {}
   switch (event.message.op) {
     case 'read':
@@ -37,24 +44,24 @@ export function handleRequest(server: DatabaseServer, event: Request): Decision 
 const DEFAULT_KEY = 'x'
 
 /** Reads the primary's local state, including uncommitted writes (MongoDB's read concern "local"). */
-const handleRead = ({ database }: PrimaryState, event: Request): EngineEffect =>
+const handleRead = ({ database }: PrimaryVolatileState, event: Request): EngineEffect =>
   respond(event, 'ok', database.values[event.message.key ?? DEFAULT_KEY] ?? null)
 
 const respond = (
   { from, message }: Request,
-  outcome: ResponseMessage['outcome'],
-  value?: ResponseMessage['value'],
+  outcome: ClientResponseMessage['outcome'],
+  value?: ClientResponseMessage['value'],
 ): EngineEffect => send(from, { type: 'response', id: message.id, outcome, ...(value !== undefined && { value }) })
 
-function handleWrite(primary: PrimaryServer, event: Request): Decision {
+function handleWrite(primary: ServerWithPrimaryState, event: Request): Decision {
   const { session, serial } = event.message
   const last = primary.primaryState.database.sessions[session]
   if (last && serial < last.serial) return {}
   if (last && serial === last.serial) return handleDuplicate(primary, event, last.length)
   const { primary: written, effects: notes } = append(primary, event)
-  const committed = advanceCommit(primary, written, event)
-  const shipped = shipsImmediately(event.config)
-    ? shipToAll(committed.primary, event.config)
+  const committed = advanceCommitAndAck(primary, written, event)
+  const shipped = shipsLogImmediately(event.config)
+    ? shipLogToAllBackups(committed.primary, event.config)
     : scheduleBatch(committed.primary.primaryState, event.config.shipEveryMs)
   return {
     patch: { disk: written.disk, commitIndex: committed.primary.commitIndex, primaryState: shipped.primaryState },
@@ -63,17 +70,20 @@ function handleWrite(primary: PrimaryServer, event: Request): Decision {
 }
 
 interface Appended {
-  readonly primary: PrimaryServer
+  readonly primary: ServerWithPrimaryState
   readonly effects: readonly EngineEffect[]
 }
 
-function append(primary: PrimaryServer, { from: client, message, mono: receivedAt, config }: Request): Appended {
+function append(
+  primary: ServerWithPrimaryState,
+  { from: client, message, mono: receivedAt, config }: Request,
+): Appended {
   const { disk, primaryState } = primary
   const { id, session, serial, value = null } = message
   const row = message.op === 'insert' ? nextRowId(client, primaryState, config.firstId) : undefined
   const key = row?.key ?? message.key ?? DEFAULT_KEY
   const entry = { id, session, serial, key, value }
-  const log = chunkedPush(disk.log, { epoch: disk.epoch, write: entry })
+  const log = chunkedListPush(disk.log, { epoch: disk.epoch, write: entry })
   const { length } = log
   return {
     primary: {
@@ -81,7 +91,7 @@ function append(primary: PrimaryServer, { from: client, message, mono: receivedA
       disk: { ...disk, log },
       primaryState: {
         ...primaryState,
-        database: applyWrite(primaryState.database, entry, length),
+        database: applyLoggedWrite(primaryState.database, entry, length),
         unacked: [...primaryState.unacked, { id, client, length, receivedAt, ...(row && { key }) }],
       },
     },
@@ -90,27 +100,32 @@ function append(primary: PrimaryServer, { from: client, message, mono: receivedA
 }
 
 /** Returns the highest local row id plus one (MySQL's AUTO_INCREMENT). May reuse the id of an unreplicated row. */
-function nextRowId(client: NodeId, { database }: PrimaryState, firstId: number): { key: string; reason: EngineEffect } {
+function nextRowId(
+  client: NodeId,
+  { database }: PrimaryVolatileState,
+  firstId: number,
+): { key: string; reason: EngineEffect } {
   const highest = highestRowId(database)
   const id = highest === 0 ? firstId : highest + 1
   const reason = highest === 0 ? note('firstRow', { client, id }) : note('nextRow', { client, highest, id })
   return { key: String(id), reason }
 }
 
-function scheduleBatch(primaryState: PrimaryState, shipEveryMs: number): ShipResult {
+function scheduleBatch(primaryState: PrimaryVolatileState, shipEveryMs: number): LogShippingResult {
   if (primaryState.isBatching) return { primaryState, effects: [] }
   return { primaryState: { ...primaryState, isBatching: true }, effects: [startTimer('ship', shipEveryMs)] }
 }
 
 /** Handles a retried write: does not append it again, and acknowledges it once the original can be acknowledged. */
-function handleDuplicate(primary: PrimaryServer, event: Request, length: number): Decision {
+function handleDuplicate(primary: ServerWithPrimaryState, event: Request, length: number): Decision {
   const { from: client, message, mono: receivedAt, config } = event
   const { primaryState, disk } = primary
   const { id } = message
-  const key = message.op === 'insert' ? chunkedAt(disk.log, length - 1)?.write?.key : undefined
+  const key = message.op === 'insert' ? chunkedListAt(disk.log, length - 1)?.write?.key : undefined
   const row = key === undefined ? {} : { key }
   const duplicateNote = note('recognised', { client })
-  if (length <= getAckableLength(primary, config)) return { effects: [ackWrite({ id, client, ...row }), duplicateNote] }
+  if (length <= getAckableLogLength(primary, config))
+    return { effects: [ackWriteToClient({ id, client, ...row }), duplicateNote] }
   if (primaryState.unacked.some((write) => write.id === id)) return { effects: [duplicateNote] }
   const unacked = [...primaryState.unacked, { id, client, length, receivedAt, ...row }]
   return { patch: { primaryState: { ...primaryState, unacked } }, effects: [duplicateNote] }

@@ -1,7 +1,7 @@
 import { microsToMs } from '../../../../core/engine/protocol.ts'
-import { replayLog } from '../log.ts'
+import { replayLogIntoDatabase } from '../replicated-log.ts'
 import { primaryBackupSpec } from '../definitions.ts'
-import type { Decision, Event, On, DatabaseServer } from '../definitions.ts'
+import type { Decision, Event, On, PrimaryBackupServer } from '../definitions.ts'
 import { hasPrimaryState } from './primary.ts'
 
 const { note, send, startTimer } = primaryBackupSpec
@@ -9,22 +9,25 @@ const { note, send, startTimer } = primaryBackupSpec
 /** Snapshots are point-in-time copies kept apart from the log, so later writes and deletions do not affect them. */
 
 /** Schedules the next snapshot, unless `snapshotEveryMs` is 0. */
-export const scheduleSnapshot = (_server: DatabaseServer, { config: { snapshotEveryMs } }: Event): Decision =>
+export const scheduleSnapshot = (_server: PrimaryBackupServer, { config: { snapshotEveryMs } }: Event): Decision =>
   snapshotEveryMs === 0 ? {} : { effects: [startTimer('snapshot', snapshotEveryMs)] }
 
-export function takeSnapshot(server: DatabaseServer, event: On<'snapshotTimeout'>): Decision {
-  const { values } = server.primaryState?.database ?? replayLog(server.disk.log)
+export function takeSnapshot(server: PrimaryBackupServer, event: On<'snapshotTimeout'>): Decision {
+  const { values } = server.primaryState?.database ?? replayLogIntoDatabase(server.disk.log)
   return {
     ...scheduleSnapshot(server, event),
     patch: { disk: { ...server.disk, snapshot: { takenAt: event.mono, values } } },
   }
 }
 
-export const isRestoreRequest = (_server: DatabaseServer, { message }: On<'request'>): boolean =>
+export const isRestoreRequest = (_server: PrimaryBackupServer, { message }: On<'request'>): boolean =>
   message.op === 'recover'
 
 /** Starts restoring a key from the snapshot. The server rejects other requests for `unpackMs`. */
-export function startRestore(server: DatabaseServer, { from, message, mono, config }: On<'request'>): Decision {
+export function startSnapshotRestore(
+  server: PrimaryBackupServer,
+  { from, message, mono, config }: On<'request'>,
+): Decision {
   const { id, key = '' } = message
   const { snapshot } = server.disk
   if (!hasPrimaryState(server) || snapshot?.values[key] === undefined) {
@@ -41,17 +44,17 @@ export function startRestore(server: DatabaseServer, { from, message, mono, conf
   }
 }
 
-export const isRestoring = ({ primaryState }: DatabaseServer): boolean =>
+export const isRestoringSnapshot = ({ primaryState }: PrimaryBackupServer): boolean =>
   primaryState !== null && primaryState.pendingRestore !== null
 
 /** Rejects a request during a restore. A retry of the restore request is ignored, since it is answered later. */
 export const rejectWhileRestoring = (
-  { primaryState }: DatabaseServer,
+  { primaryState }: PrimaryBackupServer,
   { from, message: { id } }: On<'request'>,
 ): Decision =>
   id === primaryState?.pendingRestore?.id ? {} : { effects: [send(from, { type: 'response', id, outcome: 'failed' })] }
 
-export function finishRestore(server: DatabaseServer): Decision {
+export function finishSnapshotRestore(server: PrimaryBackupServer): Decision {
   if (!hasPrimaryState(server) || server.primaryState.pendingRestore === null) return {}
   const { id, client, key } = server.primaryState.pendingRestore
   const value = server.disk.snapshot?.values[key] ?? null

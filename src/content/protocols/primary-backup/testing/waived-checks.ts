@@ -1,9 +1,9 @@
-import { usesOperation, CONSISTENCY_CHECK_IDS } from '../../testing/waived-checks.ts'
+import { scenarioUsesOperation, CONSISTENCY_CHECK_IDS } from '../../testing/waived-checks.ts'
 import type { GetWaivedChecks } from '../../testing/waived-checks.ts'
 
 export const getWaivedChecks: GetWaivedChecks = (scenario) => {
   const { nodes, knobs = {} } = scenario
-  const isPromoted = usesOperation(scenario, 'promote')
+  const isPromoted = scenarioUsesOperation(scenario, 'promote')
   const hasSnapshots = Boolean(knobs['snapshotEveryMs'])
   return [
     // Promoting a backup while the primary is alive briefly creates two primaries, and the old one's writes are lost.
@@ -18,7 +18,7 @@ export const getWaivedChecks: GetWaivedChecks = (scenario) => {
         ]
       : []),
     // A primary rejects requests while it restores from a snapshot.
-    ...(hasSnapshots && usesOperation(scenario, 'recover') ? ['enough-answered'] : []),
+    ...(hasSnapshots && scenarioUsesOperation(scenario, 'recover') ? ['enough-answered'] : []),
     // Semi-sync waits for a standby, and a single node has none.
     ...(nodes === 1 && knobs['ack'] === 'semi-sync' ? ['enough-answered'] : []),
   ]

@@ -1,23 +1,44 @@
 import { microsToMs } from '../../../../core/engine/protocol.ts'
 import type { EngineEffect, Value } from '../../../../core/engine/protocol.ts'
 import { getOtherMembers } from '../../../../core/protocol-kit/quorum.ts'
-import { DEFAULT_KEY, quorumSpec } from '../definitions.ts'
-import type { QuorumOp, CompletedOp, QuorumNode, On, QuorumOpName, PutRequest, QuorumTask } from '../definitions.ts'
-import { isSameTag, mergeAllListCopies, findNewestCopy, formatQuorumValue, appendToList } from '../versions.ts'
-import type { VersionedValue } from '../versions.ts'
-import { handleHandoffAck, storeCopy, awaitLateReplies, awaitLateAcks, readRepair, recordHints } from './replica.ts'
+import { DEFAULT_QUORUM_KEY, quorumSpec } from '../definitions.ts'
+import type {
+  QuorumClientRequest,
+  CompletedQuorumOp,
+  QuorumNodeState,
+  On,
+  QuorumOpName,
+  ReplicaPutRequest,
+  InFlightQuorumOp,
+} from '../definitions.ts'
 import {
-  getRetryAt,
-  withNodePatch,
-  getDeadline,
-  withEffects,
-  earliestRetry,
-  earliestDeadline,
-  draftHandler,
-  withoutTask,
-  withTask,
-} from './step-draft.ts'
-import type { StepDraft } from './step-draft.ts'
+  isSameVersionTag,
+  mergeAllVersionedLists,
+  findNewestCopy,
+  formatQuorumValue,
+  appendToVersionedList,
+} from '../versioned-values.ts'
+import type { VersionedValue } from '../versioned-values.ts'
+import {
+  handleHandoffAck,
+  storeCopyIfNewer,
+  awaitLateReadReplies,
+  awaitLateWriteAcks,
+  readRepair,
+  recordHandoffHints,
+} from './replica-and-repair.ts'
+import {
+  getQuorumOpRetryTime,
+  patchDraftNodeState,
+  getDeadlineAfterMs,
+  addEffectsToDraft,
+  earliestQuorumOpRetry,
+  earliestQuorumOpDeadline,
+  createDraftHandler,
+  removeQuorumOpFromDraft,
+  putQuorumOpInDraft,
+} from './handler-draft.ts'
+import type { QuorumHandlerDraft } from './handler-draft.ts'
 
 const { note, reply, send } = quorumSpec
 
@@ -27,32 +48,42 @@ const { note, reply, send } = quorumSpec
  */
 
 /** Starts a client's operation, which the client coordinates or delegates (DeCandia et al. 2007, §6.4). */
-export const startOperation = draftHandler((draft, { op: operation, config }: On<'op'>) => {
+export const startQuorumOperation = createDraftHandler((draft, { op: operation, config }: On<'op'>) => {
   const { node } = draft
-  const { id, op, key = DEFAULT_KEY, value = null, to = node.defaultServer } = operation
-  const request: QuorumOp = { id, op: op as QuorumOpName, key, value, client: null }
+  const { id, op, key = DEFAULT_QUORUM_KEY, value = null, to = node.defaultServer } = operation
+  const request: QuorumClientRequest = { id, op: op as QuorumOpName, key, value, client: null }
   if (config.coordination === 'client') return coordinate(draft, request)
   const serial = node.counter + 1
-  const task = newTask(request, 'delegated', getDeadline(draft, config.clientTimeoutMs))
+  const task = newTask(request, 'delegated', getDeadlineAfterMs(draft, config.clientTimeoutMs))
   const payload = op === 'read' ? {} : { value }
-  return withEffects(
-    withTask(withNodePatch(draft, { counter: serial }), task),
+  return addEffectsToDraft(
+    putQuorumOpInDraft(patchDraftNodeState(draft, { counter: serial }), task),
     send(to, { type: 'request', id, session: node.incarnation, serial, op, key, ...payload }),
   )
 })
 
 /** Coordinates a client's request. Persists its serial number first, to detect duplicates even after a crash. */
-export const handleRequest = draftHandler((draft, { from, message, config }: On<'request'>) => {
-  const { id, session, serial, op, key = DEFAULT_KEY, value = null } = message
+export const coordinateClientRequest = createDraftHandler((draft, { from, message, config }: On<'request'>) => {
+  const { id, session, serial, op, key = DEFAULT_QUORUM_KEY, value = null } = message
   const { disk } = draft.node
   if (!disk) return draft
   const isDuplicate = serial <= (disk.lastSerials[session] ?? 0)
-  if (isDuplicate && config.rules['serve-once']) return withEffects(draft, note('recognises', { from, op }))
+  if (isDuplicate && config.rules['serve-once']) return addEffectsToDraft(draft, note('recognises', { from, op }))
   const updated = { ...disk, lastSerials: { ...disk.lastSerials, [session]: serial } }
-  return coordinate(withNodePatch(draft, { disk: updated }), { id, op: op as QuorumOpName, key, value, client: from })
+  return coordinate(patchDraftNodeState(draft, { disk: updated }), {
+    id,
+    op: op as QuorumOpName,
+    key,
+    value,
+    client: from,
+  })
 })
 
-const newTask = (request: QuorumOp, phase: QuorumTask['phase'], deadline: QuorumTask['deadline']): QuorumTask => ({
+const newTask = (
+  request: QuorumClientRequest,
+  phase: InFlightQuorumOp['phase'],
+  deadline: InFlightQuorumOp['deadline'],
+): InFlightQuorumOp => ({
   ...request,
   phase,
   replies: [],
@@ -63,47 +94,47 @@ const newTask = (request: QuorumOp, phase: QuorumTask['phase'], deadline: Quorum
 })
 
 /** Starts coordinating an operation. A coordinator that is also a replica counts its own copy immediately. */
-function coordinate(draft: StepDraft, request: QuorumOp): StepDraft {
+function coordinate(draft: QuorumHandlerDraft, request: QuorumClientRequest): QuorumHandlerDraft {
   const { node, event } = draft
   const { id, op, key, value } = request
-  const task = newTask(request, 'gather', getDeadline(draft, event.config.quorumTimeoutMs))
+  const task = newTask(request, 'gather', getDeadlineAfterMs(draft, event.config.quorumTimeoutMs))
   if (op === 'write' && event.config.versionsFrom === 'own-count') return write(draft, task, { value })
   const gets = getOtherMembers(node).map((to) => send(to, { type: 'get', task: id, op, key }))
   const replies = node.disk ? [{ from: node.self, stored: node.disk.copies[key] ?? null }] : []
-  return checkReadQuorum(withEffects(draft, ...gets), scheduleRetry(draft, { ...task, replies }))
+  return checkReadQuorum(addEffectsToDraft(draft, ...gets), scheduleRetry(draft, { ...task, replies }))
 }
 
 /** Sets the time of a task's next retry, if `askAgainMs` is enabled. */
-function scheduleRetry(draft: StepDraft, task: QuorumTask): QuorumTask {
+function scheduleRetry(draft: QuorumHandlerDraft, task: InFlightQuorumOp): InFlightQuorumOp {
   const { retryAt: _, ...rest } = task
   const { askAgainMs } = draft.event.config
-  return askAgainMs > 0 ? { ...rest, retryAt: getDeadline(draft, askAgainMs) } : rest
+  return askAgainMs > 0 ? { ...rest, retryAt: getDeadlineAfterMs(draft, askAgainMs) } : rest
 }
 
 /** Limits a quorum size to the number of replicas. */
-const clampQuorum = (size: number, { node }: StepDraft): number => Math.min(size, node.members.length)
+const clampQuorum = (size: number, { node }: QuorumHandlerDraft): number => Math.min(size, node.members.length)
 
 // Phase 1: collect copies from R replicas
 
-export const handleGetResponse = draftHandler((draft, { from, message, config }: On<'got'>) => {
+export const handleReplicaGetResponse = createDraftHandler((draft, { from, message, config }: On<'got'>) => {
   const task = draft.node.tasks[message.task]
   if (!task || (task.phase !== 'gather' && task.phase !== 'linger')) return draft
   const isDuplicate = task.replies.some((response) => response.from === from)
   if (isDuplicate && config.rules['count-replicas-once']) return draft
   const updated = { ...task, replies: [...task.replies, { from, stored: message.stored }] }
-  return task.phase === 'gather' ? checkReadQuorum(draft, updated) : awaitLateReplies(draft, updated)
+  return task.phase === 'gather' ? checkReadQuorum(draft, updated) : awaitLateReadReplies(draft, updated)
 })
 
-function checkReadQuorum(draft: StepDraft, task: QuorumTask): StepDraft {
+function checkReadQuorum(draft: QuorumHandlerDraft, task: InFlightQuorumOp): QuorumHandlerDraft {
   const hasQuorum = task.replies.length >= clampQuorum(draft.event.config.readQuorum, draft)
-  return hasQuorum ? finishReadPhase(draft, task) : withTask(draft, task)
+  return hasQuorum ? finishReadPhase(draft, task) : putQuorumOpInDraft(draft, task)
 }
 
-function finishReadPhase(draft: StepDraft, task: QuorumTask): StepDraft {
+function finishReadPhase(draft: QuorumHandlerDraft, task: InFlightQuorumOp): QuorumHandlerDraft {
   const copies = task.replies.map(({ stored }) => stored)
   const { rules, lists } = draft.event.config
   const newest = rules['newest-answers'] ? findNewestCopy(copies) : (copies[0] ?? null)
-  const found = lists === 'join' ? mergeAllListCopies(copies) : newest
+  const found = lists === 'join' ? mergeAllVersionedLists(copies) : newest
   switch (task.op) {
     case 'read':
       return read(draft, task, found)
@@ -111,7 +142,7 @@ function finishReadPhase(draft: StepDraft, task: QuorumTask): StepDraft {
       return write(draft, task, { value: task.value })
     // Not atomic: entries that were added since phase 1 are missing from the list that is written back.
     case 'add':
-      return write(draft, task, appendToList(found, { op: task.id, value: task.value }, lists))
+      return write(draft, task, appendToVersionedList(found, { op: task.id, value: task.value }, lists))
     case 'cas': {
       const [expected = null, next = null] = Array.isArray(task.value) ? (task.value as readonly Value[]) : []
       return (found?.value ?? null) === expected
@@ -125,57 +156,66 @@ function finishReadPhase(draft: StepDraft, task: QuorumTask): StepDraft {
  * Completes a read. With `before-response` repair, first writes the value back to a quorum unless it is known to be on
  * one (Attiya, Bar-Noy & Dolev 1995).
  */
-function read(draft: StepDraft, task: QuorumTask, found: VersionedValue | null): StepDraft {
+function read(draft: QuorumHandlerDraft, task: InFlightQuorumOp, found: VersionedValue | null): QuorumHandlerDraft {
   const { config } = draft.event
-  const holders = task.replies.filter(({ stored }) => isSameTag(stored?.version, found?.version))
+  const holders = task.replies.filter(({ stored }) => isSameVersionTag(stored?.version, found?.version))
   const isOnQuorum = holders.length >= clampQuorum(config.writeQuorum, draft)
   if (!found || config.repair !== 'before-answer' || isOnQuorum || task.isDegraded)
     return finish(draft, task, toResult(found))
-  const noted = withEffects(draft, note('writesBack', { key: task.key, value: formatQuorumValue(found.value) }))
+  const noted = addEffectsToDraft(draft, note('writesBack', { key: task.key, value: formatQuorumValue(found.value) }))
   return store(noted, task, found, 'repair')
 }
 
 /** Starts phase 2 of a write, with a version higher than any seen in phase 1 or issued by this node. */
-function write(draft: StepDraft, task: QuorumTask, content: Pick<VersionedValue, 'value' | 'addedBy'>): StepDraft {
+function write(
+  draft: QuorumHandlerDraft,
+  task: InFlightQuorumOp,
+  content: Pick<VersionedValue, 'value' | 'addedBy'>,
+): QuorumHandlerDraft {
   const { counter, incarnation, disk } = draft.node
   const newest = findNewestCopy([...task.replies.map(({ stored }) => stored), disk?.copies[task.key] ?? null])
   const number = Math.max(counter, newest?.version.number ?? 0) + 1
   const stored: VersionedValue = { version: { number, by: incarnation }, ...content, op: task.id }
-  return store(withNodePatch(draft, { counter: number }), task, stored, 'write')
+  return store(patchDraftNodeState(draft, { counter: number }), task, stored, 'write')
 }
 
 // Phase 2: store the copy on W replicas
 
-function store(draft: StepDraft, task: QuorumTask, stored: VersionedValue, why: PutRequest['why']): StepDraft {
+function store(
+  draft: QuorumHandlerDraft,
+  task: InFlightQuorumOp,
+  stored: VersionedValue,
+  why: ReplicaPutRequest['why'],
+): QuorumHandlerDraft {
   const { node, event } = draft
   const { id, key } = task
   const puts = getOtherMembers(node).map((to) => send(to, { type: 'put', task: id, key, stored, why }))
-  const disk = node.disk && storeCopy(node.disk, key, stored, event.config)
-  return checkWriteQuorum(withEffects(withNodePatch(draft, { disk }), ...puts), {
+  const disk = node.disk && storeCopyIfNewer(node.disk, key, stored, event.config)
+  return checkWriteQuorum(addEffectsToDraft(patchDraftNodeState(draft, { disk }), ...puts), {
     ...scheduleRetry(draft, task),
     phase: 'store',
     storing: stored,
     acks: node.disk ? [node.self] : [],
-    deadline: getDeadline(draft, event.config.quorumTimeoutMs),
+    deadline: getDeadlineAfterMs(draft, event.config.quorumTimeoutMs),
   })
 }
 
-export const handlePutAck = draftHandler((draft, event: On<'kept'>) => {
+export const handleReplicaPutAck = createDraftHandler((draft, event: On<'kept'>) => {
   const { from, message, config } = event
   if (message.why === 'handoff') return handleHandoffAck(draft, event)
   const task = draft.node.tasks[message.task]
   if (!task?.storing) return draft
   if (task.acks.includes(from) && config.rules['count-replicas-once']) return draft
   const updated = { ...task, acks: [...task.acks, from] }
-  return task.phase === 'store' ? checkWriteQuorum(draft, updated) : awaitLateAcks(draft, updated)
+  return task.phase === 'store' ? checkWriteQuorum(draft, updated) : awaitLateWriteAcks(draft, updated)
 })
 
-const checkWriteQuorum = (draft: StepDraft, task: QuorumTask): StepDraft =>
+const checkWriteQuorum = (draft: QuorumHandlerDraft, task: InFlightQuorumOp): QuorumHandlerDraft =>
   task.acks.length < clampQuorum(draft.event.config.writeQuorum, draft)
-    ? withTask(draft, task)
+    ? putQuorumOpInDraft(draft, task)
     : finish(draft, task, getStoreResult(task))
 
-type Result = Pick<CompletedOp, 'outcome' | 'value' | 'version'>
+type Result = Pick<CompletedQuorumOp, 'outcome' | 'value' | 'version'>
 
 const toResult = (found: VersionedValue | null): Result => ({
   outcome: 'ok',
@@ -184,7 +224,7 @@ const toResult = (found: VersionedValue | null): Result => ({
 })
 
 /** Returns the result after phase 2: the written-back value for a read, `true` for a `cas`, otherwise `null`. */
-const getStoreResult = ({ op, storing }: QuorumTask): Result => ({
+const getStoreResult = ({ op, storing }: InFlightQuorumOp): Result => ({
   ...toResult(storing),
   ...(op !== 'read' && { value: op === 'cas' ? true : null }),
 })
@@ -193,31 +233,31 @@ const FAILED: Result = { outcome: 'failed', value: null, version: null }
 const UNKNOWN: Result = { ...FAILED, outcome: 'unknown' }
 
 /** Completes a delegated operation. Ignores a response that arrives after the client timed out. */
-export const handleResponse = draftHandler((draft, { message }: On<'response'>) => {
+export const finishDelegatedOp = createDraftHandler((draft, { message }: On<'response'>) => {
   const { id, outcome, value = null, version = null } = message
   const task = draft.node.tasks[id]
   return task ? finish(draft, task, { outcome, value, version }) : draft
 })
 
 /** Completes an operation and responds. The task lingers if read repair or hinted handoff needs late replies. */
-function finish(draft: StepDraft, task: QuorumTask, result: Result): StepDraft {
+function finish(draft: QuorumHandlerDraft, task: InFlightQuorumOp, result: Result): QuorumHandlerDraft {
   const { node, event } = draft
   const { repair, handoffEveryMs } = event.config
-  const next = withEffects(
-    withNodePatch(draft, { completed: [...node.completed, toCompletedOp(task, result)] }),
+  const next = addEffectsToDraft(
+    patchDraftNodeState(draft, { completed: [...node.completed, toCompletedOp(task, result)] }),
     ...respond(task, result),
     ...ackNotes(node, task, result),
   )
-  const lingering: QuorumTask = { ...task, phase: 'linger' }
+  const lingering: InFlightQuorumOp = { ...task, phase: 'linger' }
   if (task.op === 'read') {
     const shouldRepair = repair === 'after-answer' && task.phase !== 'delegated' && result.outcome === 'ok'
-    return shouldRepair ? awaitLateReplies(next, lingering) : withoutTask(next, task)
+    return shouldRepair ? awaitLateReadReplies(next, lingering) : removeQuorumOpFromDraft(next, task)
   }
   const mayHandOff = handoffEveryMs > 0 && node.disk !== null && task.storing !== null
-  return mayHandOff ? awaitLateAcks(next, lingering) : withoutTask(next, task)
+  return mayHandOff ? awaitLateWriteAcks(next, lingering) : removeQuorumOpFromDraft(next, task)
 }
 
-function toCompletedOp({ id, op, key, replies, acks, storing }: QuorumTask, result: Result): CompletedOp {
+function toCompletedOp({ id, op, key, replies, acks, storing }: InFlightQuorumOp, result: Result): CompletedQuorumOp {
   const won = op === 'cas' && storing !== null && result.outcome === 'ok'
   return {
     id,
@@ -231,14 +271,14 @@ function toCompletedOp({ id, op, key, replies, acks, storing }: QuorumTask, resu
 }
 
 /** Returns the response to the client. A server sends none if the outcome is unknown, so the client times out. */
-function respond({ id, op, client }: QuorumTask, { outcome, value, version }: Result): readonly EngineEffect[] {
+function respond({ id, op, client }: InFlightQuorumOp, { outcome, value, version }: Result): readonly EngineEffect[] {
   const hasValue = outcome === 'ok' && op !== 'write'
   if (client === null) return [reply(id, outcome, hasValue ? value : undefined)]
   if (outcome === 'unknown') return []
   return [send(client, { type: 'response', id, outcome, ...(hasValue && { value }), ...(version && { version }) })]
 }
 
-function ackNotes({ members }: QuorumNode, task: QuorumTask, { outcome }: Result): readonly EngineEffect[] {
+function ackNotes({ members }: QuorumNodeState, task: InFlightQuorumOp, { outcome }: Result): readonly EngineEffect[] {
   const { op, key, storing, acks, isDegraded } = task
   if (outcome !== 'ok' || storing === null || isDegraded || op === 'read') return []
   const values = { key, value: formatQuorumValue(storing.value), copies: acks.length, members: members.length }
@@ -249,34 +289,37 @@ function ackNotes({ members }: QuorumNode, task: QuorumTask, { outcome }: Result
  * Resends the requests that are due, which is safe because they are idempotent. If a script fires the timer early, the
  * earliest retry is treated as due.
  */
-export const retryRequests = draftHandler((draft, { mono }: On<'againTimeout'>) => {
+export const retryReplicaRequests = createDraftHandler((draft, { mono }: On<'againTimeout'>) => {
   const { tasks } = draft.node
-  const until = Math.max(mono, earliestRetry(tasks))
+  const until = Math.max(mono, earliestQuorumOpRetry(tasks))
   return Object.values(tasks)
-    .filter((task) => getRetryAt(task) < Infinity && getRetryAt(task) <= until)
+    .filter((task) => getQuorumOpRetryTime(task) < Infinity && getQuorumOpRetryTime(task) <= until)
     .reduce(resendToPending, draft)
 })
 
-function resendToPending(draft: StepDraft, task: QuorumTask): StepDraft {
+function resendToPending(draft: QuorumHandlerDraft, task: InFlightQuorumOp): QuorumHandlerDraft {
   const { id, op, key, storing: stored } = task
   const replied = stored ? task.acks : task.replies.map(({ from }) => from)
   const why = op === 'read' ? 'repair' : 'write'
   const requests = getOtherMembers(draft.node)
     .filter((to) => !replied.includes(to))
     .map((to) => send(to, stored ? { type: 'put', task: id, key, stored, why } : { type: 'get', task: id, op, key }))
-  return withTask(withEffects(draft, note('asksAgain', { op, key }), ...requests), scheduleRetry(draft, task))
+  return putQuorumOpInDraft(
+    addEffectsToDraft(draft, note('asksAgain', { op, key }), ...requests),
+    scheduleRetry(draft, task),
+  )
 }
 
 /** Expires the tasks whose deadline has passed. If a script fires the timer early, the earliest task expires. */
-export const expireTasks = draftHandler((draft, { mono }: On<'deadlineTimeout'>) => {
+export const expireOverdueQuorumOps = createDraftHandler((draft, { mono }: On<'deadlineTimeout'>) => {
   const { tasks } = draft.node
-  const until = Math.max(mono, earliestDeadline(tasks))
+  const until = Math.max(mono, earliestQuorumOpDeadline(tasks))
   return Object.values(tasks)
     .filter(({ deadline }) => deadline <= until)
     .reduce(expireTask, draft)
 })
 
-function expireTask(draft: StepDraft, task: QuorumTask): StepDraft {
+function expireTask(draft: QuorumHandlerDraft, task: InFlightQuorumOp): QuorumHandlerDraft {
   switch (task.phase) {
     case 'delegated':
       return onClientTimeout(draft, task)
@@ -290,43 +333,46 @@ function expireTask(draft: StepDraft, task: QuorumTask): StepDraft {
 }
 
 /** Returns how long a task actually waited, which is less than `timeoutMs` if its timer was fired early. */
-const waitedMs = ({ event }: StepDraft, { deadline }: QuorumTask, timeoutMs: number): number =>
+const waitedMs = ({ event }: QuorumHandlerDraft, { deadline }: InFlightQuorumOp, timeoutMs: number): number =>
   Math.round(timeoutMs + microsToMs(event.mono - deadline))
 
-function onClientTimeout(draft: StepDraft, task: QuorumTask): StepDraft {
+function onClientTimeout(draft: QuorumHandlerDraft, task: InFlightQuorumOp): QuorumHandlerDraft {
   const values = { op: task.op, waitedMs: waitedMs(draft, task, draft.event.config.clientTimeoutMs) }
-  return finish(withEffects(draft, note('clientGaveUp', values)), task, UNKNOWN)
+  return finish(addEffectsToDraft(draft, note('clientGaveUp', values)), task, UNKNOWN)
 }
 
 /** Handles a phase 1 timeout, the CAP trade-off: fail, or continue with possibly stale data. */
-function onReadQuorumTimeout(draft: StepDraft, task: QuorumTask): StepDraft {
+function onReadQuorumTimeout(draft: QuorumHandlerDraft, task: InFlightQuorumOp): QuorumHandlerDraft {
   const { readQuorum, quorumTimeoutMs, withoutQuorum } = draft.event.config
   const { op, key, replies } = task
   const needed = clampQuorum(readQuorum, draft)
   const values = { op, key, count: replies.length, needed, waitedMs: waitedMs(draft, task, quorumTimeoutMs) }
   return withoutQuorum === 'refuse' || replies.length === 0
-    ? finish(withEffects(draft, note('refuses', values)), task, FAILED)
-    : finishReadPhase(withEffects(draft, note('goesOnAlone', values, 'surprising')), { ...task, isDegraded: true })
+    ? finish(addEffectsToDraft(draft, note('refuses', values)), task, FAILED)
+    : finishReadPhase(addEffectsToDraft(draft, note('goesOnAlone', values, 'surprising')), {
+        ...task,
+        isDegraded: true,
+      })
 }
 
 /** Handles a phase 2 timeout. A write that reached too few replicas cannot be undone, so it is never `failed`. */
-function onWriteQuorumTimeout(draft: StepDraft, task: QuorumTask): StepDraft {
+function onWriteQuorumTimeout(draft: QuorumHandlerDraft, task: InFlightQuorumOp): QuorumHandlerDraft {
   const { writeQuorum, quorumTimeoutMs, withoutQuorum } = draft.event.config
   const { op, key, acks } = task
   const needed = clampQuorum(writeQuorum, draft)
   const values = { op, key, count: acks.length, needed, waitedMs: waitedMs(draft, task, quorumTimeoutMs) }
   if (withoutQuorum === 'answer' && acks.length > 0) {
-    const noted = withEffects(draft, note('acknowledgesAlone', values, 'surprising'))
+    const noted = addEffectsToDraft(draft, note('acknowledgesAlone', values, 'surprising'))
     return stopAwaitingAcks(finish(noted, { ...task, isDegraded: true }, getStoreResult(task)), task)
   }
   return op === 'read'
-    ? finish(withEffects(draft, note('refuses', values)), task, FAILED)
-    : stopAwaitingAcks(finish(withEffects(draft, note('leavesOpen', values)), task, UNKNOWN), task)
+    ? finish(addEffectsToDraft(draft, note('refuses', values)), task, FAILED)
+    : stopAwaitingAcks(finish(addEffectsToDraft(draft, note('leavesOpen', values)), task, UNKNOWN), task)
 }
 
 /** Stops waiting for the acks of a write that timed out, and records hints for the missing replicas. */
-const stopAwaitingAcks = (draft: StepDraft, task: QuorumTask): StepDraft =>
+const stopAwaitingAcks = (draft: QuorumHandlerDraft, task: InFlightQuorumOp): QuorumHandlerDraft =>
   task.op === 'read' || !(task.id in draft.node.tasks) ? draft : endLinger(draft, task)
 
-const endLinger = (draft: StepDraft, task: QuorumTask): StepDraft =>
-  task.op === 'read' ? readRepair(draft, task) : recordHints(draft, task)
+const endLinger = (draft: QuorumHandlerDraft, task: InFlightQuorumOp): QuorumHandlerDraft =>
+  task.op === 'read' ? readRepair(draft, task) : recordHandoffHints(draft, task)

@@ -1,12 +1,12 @@
 import { msToMicros, microsToMs } from '../../../../core/engine/protocol.ts'
 import type { EngineEffect, Micros, NodeId } from '../../../../core/engine/protocol.ts'
 import { highestReachedByMajority } from '../../../../core/protocol-kit/quorum.ts'
-import { entryAt, isInAnyConfiguration, findLatestConfiguration } from '../log.ts'
+import { raftEntryAt, wasEverClusterMember, findLatestClusterConfig } from '../log.ts'
 import type { RaftLog } from '../log.ts'
-import { applyCommand, EMPTY_STORE } from '../state-machine.ts'
-import type { SessionResponse, KeyValueStore } from '../state-machine.ts'
+import { applyRaftCommand, EMPTY_KEY_VALUE_STORE } from '../key-value-state-machine.ts'
+import type { CachedSessionResponse, RaftKeyValueStore } from '../key-value-state-machine.ts'
 import { raftSpec } from '../definitions.ts'
-import type { Config, Decision, Event, On, RaftRpc, RaftServer } from '../definitions.ts'
+import type { Config, Decision, Event, On, RaftRpc, RaftServerState } from '../definitions.ts'
 
 /** The "All Servers" rules from Figure 2 of the Raft paper. */
 
@@ -19,10 +19,10 @@ export const resetElectionTimer = ({ electionTimeoutMs: [min, max] }: Config): E
  * Starts the election timer. A restarted server acts as if it had just heard from a leader: it may have acknowledged
  * one just before the crash, and must not cut that leader's lease short.
  */
-export function startServer(server: RaftServer, { mono, config }: On<'start'>): Decision {
+export function startRaftServer(server: RaftServerState, { mono, config }: On<'start'>): Decision {
   const { currentTerm: term, log } = server
   const isNew = term === 0 && log.length === 0
-  const joinNotes = isNonMember(server) ? [note('waitsToJoin')] : []
+  const joinNotes = isOutsideClusterConfig(server) ? [note('waitsToJoin')] : []
   if (isNew) return { patch: { startedAt: mono }, effects: [resetElectionTimer(config), ...joinNotes] }
   return {
     patch: { lastHeardAt: mono, startedAt: mono },
@@ -36,7 +36,7 @@ export function startServer(server: RaftServer, { mono, config }: On<'start'>): 
  * "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower" (§5.1). Also
  * clears the vote and the known leader.
  */
-export function adoptTerm(server: RaftServer, event: On<RaftRpc['type']>): Decision {
+export function adoptTerm(server: RaftServerState, event: On<RaftRpc['type']>): Decision {
   if (!hasHigherTerm(server, event)) return {}
   const { type, from, message } = event
   const { term } = message
@@ -49,9 +49,9 @@ export function adoptTerm(server: RaftServer, event: On<RaftRpc['type']>): Decis
 }
 
 /** Wraps an RPC handler so that the server first adopts the request's term if it is higher. */
-export const withTermUpdate =
-  <E extends On<RaftRpc['type']>>(handler: (server: RaftServer, event: E) => Decision) =>
-  (server: RaftServer, event: E): Decision => {
+export const adoptingHigherTerm =
+  <E extends On<RaftRpc['type']>>(handler: (server: RaftServerState, event: E) => Decision) =>
+  (server: RaftServerState, event: E): Decision => {
     if (!hasHigherTerm(server, event)) return handler(server, event)
     const { patch } = adoptTerm(server, event)
     const decision = handler({ ...server, ...patch }, event)
@@ -59,10 +59,10 @@ export const withTermUpdate =
   }
 
 /** Returns true on a higher term, unless the rule is off: then the server adopts the term but keeps its role. */
-export const mustStepDown = (server: RaftServer, event: On<RaftRpc['type']>): boolean =>
+export const mustStepDown = (server: RaftServerState, event: On<RaftRpc['type']>): boolean =>
   event.config.rules['step-down-on-higher-term'] && hasHigherTerm(server, event)
 
-export function hasHigherTerm(server: RaftServer, event: On<RaftRpc['type']>): boolean {
+export function hasHigherTerm(server: RaftServerState, event: On<RaftRpc['type']>): boolean {
   if (event.message.term <= server.currentTerm) return false
   switch (event.type) {
     // A pre-vote request or grant carries a term that no server has started yet (thesis §9.6).
@@ -81,21 +81,21 @@ export function hasHigherTerm(server: RaftServer, event: On<RaftRpc['type']>): b
  * Returns true if RequestVote must be ignored because a leader is active. This keeps a rejoining or removed server from
  * deposing the leader (§6, thesis §4.2.3). Leases also depend on it (thesis §6.4.1).
  */
-export function ignoresCandidates(server: RaftServer, event: Event): boolean {
+export function ignoresCandidates(server: RaftServerState, event: Event): boolean {
   const { checkQuorum, readMode } = event.config
   return (checkQuorum || readMode === 'lease') && hasRecentLeaderContact(server, event)
 }
 
 /** Returns true if the last leader contact was within the minimum election timeout (§6). */
-export const hasRecentLeaderContact = (server: RaftServer, event: Event): boolean =>
+export const hasRecentLeaderContact = (server: RaftServerState, event: Event): boolean =>
   timeSinceContact(server, event) < msToMicros(event.config.electionTimeoutMs[0])
 
 /** CheckQuorum: returns true if no majority has responded within the maximum election timeout (thesis §6.2). */
-export const hasLostQuorum = (server: RaftServer, event: Event): boolean =>
+export const hasLostQuorum = (server: RaftServerState, event: Event): boolean =>
   event.config.checkQuorum && timeSinceContact(server, event) > msToMicros(event.config.electionTimeoutMs[1])
 
 /** Returns the time without leader contact for use in notes, capped at the time since boot or stepping down. */
-export function getSilenceMs(server: RaftServer, event: Event): number {
+export function getMsSinceLeaderContact(server: RaftServerState, event: Event): number {
   const { startedAt, steppedDownAt } = server
   return Math.round(
     microsToMs(Math.min(timeSinceContact(server, event), event.mono - Math.max(startedAt, steppedDownAt))),
@@ -103,24 +103,25 @@ export function getSilenceMs(server: RaftServer, event: Event): number {
 }
 
 /** Returns the time since the last contact with a leader (for a leader, with a majority), or `Infinity`. */
-function timeSinceContact(server: RaftServer, { mono }: Event): Micros {
+function timeSinceContact(server: RaftServerState, { mono }: Event): Micros {
   const isLeader = server.ackedSendTimes.length > 0
   const at = isLeader ? getQuorumContactTime(server) : (server.lastHeardAt ?? -Infinity)
   return Math.max(0, mono - at)
 }
 
 /** Returns the latest local time at which a majority is known to have still followed this leader. */
-export const getQuorumContactTime = ({ ackedSendTimes }: RaftServer): Micros => highestReachedByMajority(ackedSendTimes)
+export const getQuorumContactTime = ({ ackedSendTimes }: RaftServerState): Micros =>
+  highestReachedByMajority(ackedSendTimes)
 
 // Membership
 
 /** Adopts the latest configuration in `log`, committed or not (thesis §4.1). Entries before `from` are unchanged. */
-export function updateConfiguration(
-  { self, members, initialMembers }: RaftServer,
+export function adoptLatestClusterConfig(
+  { self, members, initialMembers }: RaftServerState,
   log: RaftLog,
   from: number,
-): Partial<RaftServer> {
-  const latest = findLatestConfiguration(log, from) ?? (from === 1 ? initialMembers : members)
+): Partial<RaftServerState> {
+  const latest = findLatestClusterConfig(log, from) ?? (from === 1 ? initialMembers : members)
   return latest === members ? {} : { members: latest, selfIndex: latest.indexOf(self) }
 }
 
@@ -128,21 +129,21 @@ export function updateConfiguration(
  * Returns true if the server is not in its own configuration. Such a server never needs to start an election, because a
  * leader never removes itself (thesis §4.2.2).
  */
-export const isNonMember = ({ selfIndex }: RaftServer): boolean => selfIndex < 0
+export const isOutsideClusterConfig = ({ selfIndex }: RaftServerState): boolean => selfIndex < 0
 
-export const wasRemoved = ({ members, initialMembers, log }: RaftServer, id: NodeId): boolean =>
-  !members.includes(id) && (initialMembers.includes(id) || isInAnyConfiguration(log, id))
+export const wasRemovedFromCluster = ({ members, initialMembers, log }: RaftServerState, id: NodeId): boolean =>
+  !members.includes(id) && (initialMembers.includes(id) || wasEverClusterMember(log, id))
 
-export const waitToJoin = (_server: RaftServer, { config }: Event): Decision => ({
+export const waitToJoinCluster = (_server: RaftServerState, { config }: Event): Decision => ({
   effects: [resetElectionTimer(config)],
 })
 
 // Applying entries
 
 /** A server's commit index and state machine after applying entries, with the resulting effects. */
-export interface ApplyProgress {
+export interface LogApplyResult {
   readonly commitIndex: number
-  readonly store: KeyValueStore
+  readonly store: RaftKeyValueStore
   readonly effects: readonly EngineEffect[]
   /** The responses that a leader sends to its clients, in log order. */
   readonly responses: readonly ClientResponse[]
@@ -151,13 +152,13 @@ export interface ApplyProgress {
 interface ClientResponse {
   readonly client: NodeId
   readonly id: string
-  readonly response: SessionResponse
+  readonly response: CachedSessionResponse
 }
 
 const NONE: readonly never[] = []
 
 /** "If commitIndex > lastApplied: increment lastApplied, apply log[lastApplied] to state machine" (§5.3). */
-export function applyUpTo(server: RaftServer, log: RaftLog, index: number, { rules }: Config): ApplyProgress {
+export function applyLogUpTo(server: RaftServerState, log: RaftLog, index: number, { rules }: Config): LogApplyResult {
   const { commitIndex } = server
   let { stateMachine } = server
   if (index <= commitIndex) return { commitIndex, store: stateMachine, effects: NONE, responses: NONE }
@@ -165,10 +166,10 @@ export function applyUpTo(server: RaftServer, log: RaftLog, index: number, { rul
   const responses: ClientResponse[] = []
   const effects: EngineEffect[] = []
   for (let next = commitIndex + 1; next <= index; next++) {
-    const command = entryAt(log, next)?.command
+    const command = raftEntryAt(log, next)?.command
     if (!command) continue
     const { client, id } = command
-    const { store: after, response, isDuplicate } = applyCommand(stateMachine, next, command, deduplicate)
+    const { store: after, response, isDuplicate } = applyRaftCommand(stateMachine, next, command, deduplicate)
     stateMachine = after
     if (client === null) continue
     if (isDuplicate) effects.push(noteDuplicateCommand(server, client, next, deduplicate))
@@ -178,16 +179,16 @@ export function applyUpTo(server: RaftServer, log: RaftLog, index: number, { rul
 }
 
 /** Rebuilds the state machine if applied entries were truncated, which can happen only when safety is violated. */
-export function rollBackStateMachine(server: RaftServer, truncated: RaftLog, config: Config): RaftServer {
+export function rollBackStateMachine(server: RaftServerState, truncated: RaftLog, config: Config): RaftServerState {
   if (server.commitIndex <= truncated.length) return server
-  const reset = { ...server, commitIndex: 0, stateMachine: EMPTY_STORE }
-  const { commitIndex, store: stateMachine } = applyUpTo(reset, truncated, truncated.length, config)
+  const reset = { ...server, commitIndex: 0, stateMachine: EMPTY_KEY_VALUE_STORE }
+  const { commitIndex, store: stateMachine } = applyLogUpTo(reset, truncated, truncated.length, config)
   return { ...server, commitIndex, stateMachine }
 }
 
 /** Notes a duplicate command. Every server processes the entry, so the note is routine except on the leader. */
 function noteDuplicateCommand(
-  { self, leader }: RaftServer,
+  { self, leader }: RaftServerState,
   client: NodeId,
   index: number,
   deduplicate: boolean,

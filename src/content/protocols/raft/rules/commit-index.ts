@@ -1,13 +1,13 @@
 import type { EngineEffect, Micros } from '../../../../core/engine/protocol.ts'
 import { highestReachedByMajority } from '../../../../core/protocol-kit/quorum.ts'
-import { termAt } from '../log.ts'
+import { logTermAt } from '../log.ts'
 import type { RaftLog } from '../log.ts'
 import { raftSpec } from '../definitions.ts'
-import type { Config, RaftServer } from '../definitions.ts'
+import type { Config, RaftServerState } from '../definitions.ts'
 import { sendClientResponse } from './reads.ts'
 import { broadcastAppendEntries } from './replication.ts'
-import { applyUpTo } from './all-servers.ts'
-import type { ApplyProgress } from './all-servers.ts'
+import { applyLogUpTo } from './all-servers.ts'
+import type { LogApplyResult } from './all-servers.ts'
 
 /** The leader's commit rule from Figure 2 of the Raft paper. */
 
@@ -18,19 +18,19 @@ const { note, startTimer } = raftSpec
  * commitIndex = N" (§5.3, §5.4). Uses the updated `log` and `matchIndex`, not those in `server`.
  */
 export function advanceCommitIndex(
-  server: RaftServer,
+  server: RaftServerState,
   log: RaftLog,
   matchIndex: readonly number[],
   config: Config,
-): Omit<ApplyProgress, 'responses'> {
+): Omit<LogApplyResult, 'responses'> {
   const { commitIndex, stateMachine, currentTerm, members } = server
   const needsMajority = config.rules['majority-to-commit']
   const index = needsMajority ? highestReachedByMajority(matchIndex) : log.length
-  const term = termAt(log, index)
+  const term = logTermAt(log, index)
   if (index <= commitIndex || (config.rules['count-only-current-term'] && term !== currentTerm)) {
     return { commitIndex, store: stateMachine, effects: [] }
   }
-  const applied = applyUpTo(server, log, index, config)
+  const applied = applyLogUpTo(server, log, index, config)
   const copies = matchIndex.filter((match) => match >= index).length
   const noteId = !needsMajority ? 'committedAlone' : term === currentTerm ? 'committed' : 'committedOlder'
   const committedNote = note(noteId, { index, term, copies, size: members.length })
@@ -42,27 +42,27 @@ export function advanceCommitIndex(
 }
 
 /** Sends only the last response to each client, because a client waits for one operation at a time. */
-function sendLatestResponses(responses: ApplyProgress['responses']): readonly EngineEffect[] {
+function sendLatestResponses(responses: LogApplyResult['responses']): readonly EngineEffect[] {
   if (responses.length < 2) return responses.map(sendResponse)
   const byClient = new Map(responses.map((response) => [response.client, response]))
   return [...byClient.values()].map(sendResponse)
 }
 
-const sendResponse = ({ client, id, response }: ApplyProgress['responses'][number]): EngineEffect =>
+const sendResponse = ({ client, id, response }: LogApplyResult['responses'][number]): EngineEffect =>
   sendClientResponse(client, id, response)
 
-export const isSingleServer = ({ members }: RaftServer): boolean => members.length === 1
+export const isSingleServer = ({ members }: RaftServerState): boolean => members.length === 1
 
 /**
  * Sets the leader's own `matchIndex`, except in a single-server cluster. There the entry would commit before it is on
  * disk, so the leader counts it in a later step, which never runs if the disk write fails.
  */
 export const withOwnMatchIndex = (
-  server: RaftServer,
+  server: RaftServerState,
   matchIndex: readonly number[],
   index: number,
 ): readonly number[] => (isSingleServer(server) ? matchIndex : matchIndex.with(server.selfIndex, index))
 
 /** Sends AppendEntries to all followers. A single server instead fires its heartbeat now to commit its own entries. */
-export const replicateLog = (server: RaftServer, mono: Micros): readonly EngineEffect[] =>
+export const replicateLog = (server: RaftServerState, mono: Micros): readonly EngineEffect[] =>
   isSingleServer(server) ? [startTimer('heartbeat', 0)] : broadcastAppendEntries(server, mono)

@@ -1,14 +1,14 @@
 import type { EngineEffect } from '../../../../core/engine/protocol.ts'
 import { countVotes, getVoteResult } from '../../../../core/protocol-kit/quorum.ts'
-import { isUpToDate, termAt } from '../log.ts'
+import { isCandidateLogUpToDate, logTermAt } from '../log.ts'
 import { raftSpec } from '../definitions.ts'
-import type { Decision, Event, On, RequestVote, RaftServer } from '../definitions.ts'
+import type { Decision, Event, On, RequestVote, RaftServerState } from '../definitions.ts'
 import {
   resetElectionTimer,
-  withTermUpdate,
+  adoptingHigherTerm,
   hasRecentLeaderContact,
   ignoresCandidates,
-  getSilenceMs,
+  getMsSinceLeaderContact,
 } from './all-servers.ts'
 
 /** The RequestVote RPC and the "Candidates" rules from Figure 2 of the Raft paper (§5.2). */
@@ -17,7 +17,7 @@ const { note, send } = raftSpec
 
 // RequestVote RPC: receiver implementation
 
-export const handleRequestVote = withTermUpdate((server, event: On<'requestVote'>) => {
+export const handleRequestVote = adoptingHigherTerm((server, event: On<'requestVote'>) => {
   if (event.message.preVote) return handlePreVote(server, event)
   if (ignoresCandidates(server, event)) return ignoreCandidate(server, event)
   const { currentTerm, votedFor } = server
@@ -32,7 +32,7 @@ export const handleRequestVote = withTermUpdate((server, event: On<'requestVote'
   const reply = send(candidateId, { type: 'requestVoteReply', term: currentTerm, granted, preVote: false })
   if (granted) {
     const isSecondVote = votedFor !== null && votedFor !== candidateId
-    const isOlderLog = !isUpToDate(server.log, message.lastLogTerm, message.lastLogIndex)
+    const isOlderLog = !isCandidateLogUpToDate(server.log, message.lastLogTerm, message.lastLogIndex)
     const noteId = isSecondVote ? 'votedTwice' : isOlderLog ? 'votedForOlderLog' : 'voteGranted'
     const voteNote = note(noteId, { candidate: candidateId, term: currentTerm })
     return { patch: { votedFor: candidateId }, effects: [resetElectionTimer(config), reply, voteNote] }
@@ -42,7 +42,7 @@ export const handleRequestVote = withTermUpdate((server, event: On<'requestVote'
 })
 
 /** Replies whether the server would grant the vote, without changing its term or vote (thesis §9.6). */
-function handlePreVote(server: RaftServer, event: On<'requestVote'>): Decision {
+function handlePreVote(server: RaftServerState, event: On<'requestVote'>): Decision {
   const { from, message } = event
   const noteRejection = hasRecentLeaderContact(server, event)
     ? noteLeaderAlive
@@ -60,48 +60,48 @@ function handlePreVote(server: RaftServer, event: On<'requestVote'>): Decision {
   }
 }
 
-const isCandidateLogBehind = ({ log }: RaftServer, { message, config }: On<'requestVote'>): boolean =>
-  config.rules['up-to-date-log-wins'] && !isUpToDate(log, message.lastLogTerm, message.lastLogIndex)
+const isCandidateLogBehind = ({ log }: RaftServerState, { message, config }: On<'requestVote'>): boolean =>
+  config.rules['up-to-date-log-wins'] && !isCandidateLogUpToDate(log, message.lastLogTerm, message.lastLogIndex)
 
-const ignoreCandidate = (server: RaftServer, event: On<'requestVote'>): Decision => ({
+const ignoreCandidate = (server: RaftServerState, event: On<'requestVote'>): Decision => ({
   effects: [noteLeaderContact(server, event, 'candidateIgnored')],
 })
 
-const noteLeaderAlive = (server: RaftServer, event: On<'requestVote'>): EngineEffect =>
+const noteLeaderAlive = (server: RaftServerState, event: On<'requestVote'>): EngineEffect =>
   noteLeaderContact(server, event, 'leaderAliveRefused')
 
 /** Explains a vote denied because a leader is active. Uses `noteId` if this follower has heard from one since boot. */
 function noteLeaderContact(
-  server: RaftServer,
+  server: RaftServerState,
   event: On<'requestVote'>,
   noteId: 'candidateIgnored' | 'leaderAliveRefused',
 ): EngineEffect {
-  const values = { candidate: event.from, silentMs: getSilenceMs(server, event) }
+  const values = { candidate: event.from, silentMs: getMsSinceLeaderContact(server, event) }
   if (server.ackedSendTimes.length > 0) return note('leaderNotUnseated', { ...values, term: server.currentTerm })
   return note(server.lastHeardAt === server.startedAt ? 'mayHaveHeardLeader' : noteId, values)
 }
 
-const noteStaleTerm = ({ currentTerm: term }: RaftServer, { from, message }: On<'requestVote'>): EngineEffect =>
+const noteStaleTerm = ({ currentTerm: term }: RaftServerState, { from, message }: On<'requestVote'>): EngineEffect =>
   note('oldTermRefused', { candidate: from, asked: message.term, term })
 
 const noteAlreadyVoted = (
-  { self, votedFor, currentTerm: term }: RaftServer,
+  { self, votedFor, currentTerm: term }: RaftServerState,
   { from: candidate }: On<'requestVote'>,
 ): EngineEffect =>
   votedFor === self
     ? note('rivalRefused', { candidate, term }, 'routine')
     : note('secondVoteRefused', { candidate, vote: votedFor ?? '', term })
 
-function noteOlderLog({ log }: RaftServer, { from, message }: On<'requestVote'>): EngineEffect {
+function noteOlderLog({ log }: RaftServerState, { from, message }: On<'requestVote'>): EngineEffect {
   const { lastLogIndex: theirIndex, lastLogTerm: theirTerm } = message
-  const own = { index: log.length, lastTerm: termAt(log, log.length) }
+  const own = { index: log.length, lastTerm: logTermAt(log, log.length) }
   return note('olderLogRefused', { candidate: from, theirIndex, theirTerm, ...own })
 }
 
 // Candidates
 
 /** "Increment currentTerm, vote for self, reset election timer, send RequestVote RPCs to all other servers" (§5.2). */
-export function startElection(server: RaftServer, event: Event): Decision {
+export function startElection(server: RaftServerState, event: Event): Decision {
   const currentTerm = server.currentTerm + 1
   return {
     patch: { currentTerm, votedFor: server.self, leader: null, votes: voteForSelf(server) },
@@ -114,7 +114,7 @@ export function startElection(server: RaftServer, event: Event): Decision {
 }
 
 /** Asks whether this server could win the next term, without incrementing its term (thesis §9.6). */
-export const startPreVote = (server: RaftServer, event: Event): Decision => ({
+export const startPreVote = (server: RaftServerState, event: Event): Decision => ({
   patch: { votes: voteForSelf(server) },
   effects: [
     resetElectionTimer(event.config),
@@ -123,15 +123,15 @@ export const startPreVote = (server: RaftServer, event: Event): Decision => ({
   ],
 })
 
-const voteForSelf = ({ members, selfIndex }: RaftServer): RaftServer['votes'] =>
+const voteForSelf = ({ members, selfIndex }: RaftServerState): RaftServerState['votes'] =>
   members.map((_, member) => (member === selfIndex ? true : null))
 
-function requestVotes({ self, members, currentTerm, log }: RaftServer, preVote: boolean): EngineEffect[] {
+function requestVotes({ self, members, currentTerm, log }: RaftServerState, preVote: boolean): EngineEffect[] {
   const message: RequestVote = {
     type: 'requestVote',
     term: currentTerm + 1,
     lastLogIndex: log.length,
-    lastLogTerm: termAt(log, log.length),
+    lastLogTerm: logTermAt(log, log.length),
     preVote,
   }
   return members.filter((member) => member !== self).map((member) => send(member, message))
@@ -139,27 +139,27 @@ function requestVotes({ self, members, currentTerm, log }: RaftServer, preVote: 
 
 /** Explains why an election starts. A timer that fires before the minimum timeout was forced by an intervention. */
 function noteElectionStart(
-  server: RaftServer,
+  server: RaftServerState,
   event: Event,
   timeoutNote: 'electionStarted' | 'preVoteStarted',
   forcedNote: 'electionForced' | 'preVoteForced',
 ): EngineEffect {
   const term = server.currentTerm + 1
-  const silentMs = getSilenceMs(server, event)
+  const silentMs = getMsSinceLeaderContact(server, event)
   return silentMs < event.config.electionTimeoutMs[0]
     ? note(forcedNote, { term })
     : note(timeoutNote, { term, silentMs })
 }
 
-export const isCurrentVoteReply = ({ currentTerm }: RaftServer, { message }: On<'requestVoteReply'>): boolean =>
+export const isCurrentVoteReply = ({ currentTerm }: RaftServerState, { message }: On<'requestVoteReply'>): boolean =>
   !message.preVote && message.term === currentTerm
 
-export const isCurrentPreVoteReply = ({ currentTerm }: RaftServer, { message }: On<'requestVoteReply'>): boolean =>
+export const isCurrentPreVoteReply = ({ currentTerm }: RaftServerState, { message }: On<'requestVoteReply'>): boolean =>
   message.preVote && (!message.granted || message.term === currentTerm + 1)
 
 /** Records a member's vote. A duplicated reply counts only once. */
 export const handleRequestVoteReply = (
-  { votes, members }: RaftServer,
+  { votes, members }: RaftServerState,
   { from, message }: On<'requestVoteReply'>,
 ): Decision => ({
   patch: {
@@ -168,35 +168,35 @@ export const handleRequestVoteReply = (
 })
 
 /** "If votes received from majority of servers: become leader" (§5.2). */
-export const hasMajority = ({ votes }: RaftServer): boolean => votes.length > 0 && getVoteResult(votes) === 'won'
+export const hasMajority = ({ votes }: RaftServerState): boolean => votes.length > 0 && getVoteResult(votes) === 'won'
 
-export const hasLostElection = ({ votes }: RaftServer): boolean => getVoteResult(votes) === 'lost'
+export const hasLostElection = ({ votes }: RaftServerState): boolean => getVoteResult(votes) === 'lost'
 
-const getVoteCounts = ({ votes, members, currentTerm }: RaftServer) => ({
+const getVoteCounts = ({ votes, members, currentTerm }: RaftServerState) => ({
   granted: countVotes(votes, true),
   refused: countVotes(votes, false),
   size: members.length,
   term: currentTerm,
 })
 
-export const isPreVoteEnabled = (_server: RaftServer, { config }: Event): boolean => config.preVote
+export const isPreVoteEnabled = (_server: RaftServerState, { config }: Event): boolean => config.preVote
 
-export function notePreVoteWon(server: RaftServer): Decision {
+export function notePreVoteWon(server: RaftServerState): Decision {
   const { granted, size, term } = getVoteCounts(server)
   return { effects: [note('preVoteWon', { granted, size, term: term + 1 })] }
 }
 
-export function noteNoMajority(server: RaftServer): Decision {
+export function noteNoMajority(server: RaftServerState): Decision {
   const { granted, size, term } = getVoteCounts(server)
   return { effects: [note('noMajority', { granted, size, term })] }
 }
 
-export function abandonPreVote(server: RaftServer): Decision {
+export function abandonPreVote(server: RaftServerState): Decision {
   const { refused, size, term } = getVoteCounts(server)
   return { patch: { votes: [] }, effects: [note('preVoteLost', { refused, size, term: term + 1 })] }
 }
 
-export function abandonElection(server: RaftServer): Decision {
+export function abandonElection(server: RaftServerState): Decision {
   const { refused, size, term } = getVoteCounts(server)
   return { patch: { votes: [] }, effects: [note('electionLost', { refused, size, term })] }
 }

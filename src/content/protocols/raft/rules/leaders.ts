@@ -1,16 +1,16 @@
-import { chunkedPush } from '../../../../core/engine/chunked-list.ts'
+import { chunkedListPush } from '../../../../core/engine/chunked-list.ts'
 import type { EngineEffect, Micros } from '../../../../core/engine/protocol.ts'
-import type { RequestMessage } from '../../../../core/protocol-kit/client-messages.ts'
+import type { ClientRequestMessage } from '../../../../core/protocol-kit/client-messages.ts'
 import { countVotes } from '../../../../core/protocol-kit/quorum.ts'
-import { formatCommand } from '../log.ts'
+import { formatRaftCommand } from '../log.ts'
 import type { RaftCommand } from '../log.ts'
 import { raftSpec } from '../definitions.ts'
-import type { Config, Decision, Event, On, RaftServer } from '../definitions.ts'
+import type { Config, Decision, Event, On, RaftServerState } from '../definitions.ts'
 import { advanceCommitIndex, isSingleServer, replicateLog, withOwnMatchIndex } from './commit-index.ts'
 import { advanceMembershipChange } from './membership.ts'
-import { sendClientResponse, serveReads, handleRead } from './reads.ts'
+import { sendClientResponse, servePendingReads, handleLeaderRead } from './reads.ts'
 import { MAX_ENTRIES_PER_MESSAGE, broadcastAppendEntries, sendAppendEntries } from './replication.ts'
-import { resetElectionTimer, getSilenceMs, wasRemoved } from './all-servers.ts'
+import { resetElectionTimer, getMsSinceLeaderContact, wasRemovedFromCluster } from './all-servers.ts'
 
 /** The "Leaders" rules from Figure 2 of the Raft paper. */
 
@@ -22,9 +22,9 @@ const { note, send, startTimer, stopTimer } = raftSpec
 const ALWAYS_ACKED: Micros = Number.MAX_SAFE_INTEGER
 
 /** "Upon election: send initial AppendEntries RPCs to each server" (§5.2). Initializes `nextIndex` as in §5.3. */
-export function becomeLeader(server: RaftServer, { mono, config }: Event): Decision {
+export function becomeLeader(server: RaftServerState, { mono, config }: Event): Decision {
   const { self, members, selfIndex, currentTerm: term, votes } = server
-  const log = config.rules['noop-on-election'] ? chunkedPush(server.log, { term, command: null }) : server.log
+  const log = config.rules['noop-on-election'] ? chunkedListPush(server.log, { term, command: null }) : server.log
   const zeros = members.map(() => 0)
   const matchIndex = withOwnMatchIndex(server, zeros, log.length)
   const { commitIndex, store: stateMachine, effects } = advanceCommitIndex(server, log, matchIndex, config)
@@ -53,7 +53,7 @@ export function becomeLeader(server: RaftServer, { mono, config }: Event): Decis
 const resetHeartbeatTimer = ({ heartbeatMs }: Config): EngineEffect => startTimer('heartbeat', heartbeatMs)
 
 /** Sends AppendEntries to all followers "during idle periods to prevent election timeouts" (§5.2). */
-export function sendHeartbeats(server: RaftServer, event: On<'heartbeatTimeout'>): Decision {
+export function sendHeartbeats(server: RaftServerState, event: On<'heartbeatTimeout'>): Decision {
   const effects = [resetHeartbeatTimer(event.config), ...broadcastAppendEntries(server, event.mono)]
   if (!isSingleServer(server)) return { effects }
   const decision = acknowledgeOwnLog(server, event)
@@ -61,7 +61,7 @@ export function sendHeartbeats(server: RaftServer, event: On<'heartbeatTimeout'>
 }
 
 /** Clears the leader state. Pending reads had no effect, so they are rejected and can be retried elsewhere. */
-export const stepDown = (server: RaftServer, event: Event): Decision => ({
+export const stepDownAsLeader = (server: RaftServerState, event: Event): Decision => ({
   patch: {
     steppedDownAt: event.mono,
     leader: null,
@@ -79,11 +79,11 @@ export const stepDown = (server: RaftServer, event: Event): Decision => ({
   ],
 })
 
-function noteStepDown(server: RaftServer, event: Event): readonly EngineEffect[] {
+function noteStepDown(server: RaftServerState, event: Event): readonly EngineEffect[] {
   const { currentTerm: term } = server
   switch (event.type) {
     case 'heartbeatTimeout':
-      return [note('lostTouch', { silentMs: getSilenceMs(server, event), term })]
+      return [note('lostTouch', { silentMs: getMsSinceLeaderContact(server, event), term })]
     case 'requestVote':
       return [noteDeposedByCandidate(server, event)]
     case 'requestVoteReply':
@@ -97,17 +97,17 @@ function noteStepDown(server: RaftServer, event: Event): readonly EngineEffect[]
 
 /** Explains a step-down caused by RequestVote, possibly from a removed, disruptive server (thesis §4.2.3). */
 function noteDeposedByCandidate(
-  server: RaftServer,
+  server: RaftServerState,
   { from, message: { term }, config }: On<'requestVote'>,
 ): EngineEffect {
-  const noteId = !config.preVote && wasRemoved(server, from) ? 'unseatedFromOutside' : 'steppedDown'
+  const noteId = !config.preVote && wasRemovedFromCluster(server, from) ? 'unseatedFromOutside' : 'steppedDown'
   return note(noteId, { from, old: server.currentTerm, term })
 }
 
 // Client requests
 
 /** Rejects a request on a non-leader and points the client to the leader, if known (§8). */
-export function redirectClient({ leader }: RaftServer, { from, message: { id } }: On<'request'>): Decision {
+export function redirectToLeader({ leader }: RaftServerState, { from, message: { id } }: On<'request'>): Decision {
   if (leader === null) {
     return { effects: [send(from, { type: 'redirect', id }), note('leaderUnknown', { client: from })] }
   }
@@ -115,10 +115,10 @@ export function redirectClient({ leader }: RaftServer, { from, message: { id } }
   return { effects: [send(from, { type: 'redirect', id, leader }), redirectNote] }
 }
 
-export function handleClientRequest(server: RaftServer, event: On<'request'>): Decision {
+export function handleClientRequest(server: RaftServerState, event: On<'request'>): Decision {
   const { message, mono, config } = event
   if (message.op === 'read' && config.readMode !== 'log') {
-    const { reads: pendingReads, effects } = handleRead(server, event)
+    const { reads: pendingReads, effects } = handleLeaderRead(server, event)
     const isQueued = pendingReads.length > server.pendingReads.length
     return {
       patch: { pendingReads },
@@ -130,7 +130,7 @@ export function handleClientRequest(server: RaftServer, event: On<'request'>): D
 
 /** Resends the response to an applied request and ignores an older one (thesis §6.3). Returns `null` if it is new. */
 function handleDuplicateRequest(
-  { stateMachine }: RaftServer,
+  { stateMachine }: RaftServerState,
   { message, from, config }: On<'request'>,
 ): Decision | null {
   const lastResponse = stateMachine.sessions[message.session]
@@ -140,10 +140,10 @@ function handleDuplicateRequest(
 }
 
 /** "If command received from client: append entry to local log, respond after entry applied to state machine" (§5.3). */
-function appendCommand(server: RaftServer, { message, from, mono, config }: On<'request'>): Decision {
+function appendCommand(server: RaftServerState, { message, from, mono, config }: On<'request'>): Decision {
   const { currentTerm: term } = server
   const command = toCommand(message, from)
-  const log = chunkedPush(server.log, { term, command })
+  const log = chunkedListPush(server.log, { term, command })
   const index = log.length
   const matchIndex = withOwnMatchIndex(server, server.matchIndex, index)
   const { commitIndex, store: stateMachine, effects } = advanceCommitIndex(server, log, matchIndex, config)
@@ -151,21 +151,21 @@ function appendCommand(server: RaftServer, { message, from, mono, config }: On<'
     patch: { log, matchIndex, commitIndex, stateMachine },
     effects: [
       ...replicateLog({ ...server, log, commitIndex }, mono),
-      note('appended', { client: from, what: formatCommand(command), index, term }, 'routine'),
+      note('appended', { client: from, what: formatRaftCommand(command), index, term }, 'routine'),
       ...effects,
     ],
   }
 }
 
 const toCommand = (
-  { id, session, serial, op, key = '', value = null }: RequestMessage,
+  { id, session, serial, op, key = '', value = null }: ClientRequestMessage,
   client: string,
 ): RaftCommand => ({ id, client, session, serial, op, key, value })
 
 // AppendEntries replies
 
 /** Updates a follower's progress, then any membership change and pending reads. Ignores replies of earlier terms. */
-export function handleAppendEntriesReply(server: RaftServer, event: On<'appendEntriesReply'>): Decision {
+export function handleAppendEntriesReply(server: RaftServerState, event: On<'appendEntriesReply'>): Decision {
   const { from, message } = event
   const member = server.members.indexOf(from)
   if (message.term < server.currentTerm || member < 0) return {}
@@ -175,13 +175,13 @@ export function handleAppendEntriesReply(server: RaftServer, event: On<'appendEn
   const decision = server.targetMembers.length === 0 ? progress : advanceMembershipChange(server, progress, event)
   if (server.pendingReads.length === 0) return decision
   const { patch, effects } = decision
-  const served = serveReads({ ...server, ...patch }, event)
+  const served = servePendingReads({ ...server, ...patch }, event)
   return { patch: { ...patch, pendingReads: served.reads }, effects: [...effects, ...served.effects] }
 }
 
 type ReplyHandler = (
-  server: RaftServer,
-  ackedSendTimes: RaftServer['ackedSendTimes'],
+  server: RaftServerState,
+  ackedSendTimes: RaftServerState['ackedSendTimes'],
   member: number,
   event: On<'appendEntriesReply'>,
 ) => Required<Decision>
@@ -217,7 +217,7 @@ const raiseAt = (values: readonly number[], member: number, value: number): read
   value > (values[member] ?? 0) ? values.with(member, value) : values
 
 /** In a single-server cluster, acknowledges the entries that the leader persisted in earlier steps. */
-function acknowledgeOwnLog(server: RaftServer, event: On<'heartbeatTimeout'>): Decision {
+function acknowledgeOwnLog(server: RaftServerState, event: On<'heartbeatTimeout'>): Decision {
   const { self: from, currentTerm: term, log } = server
   const type = 'appendEntriesReply'
   const message = { type, term, success: true, index: log.length, sentAt: event.mono } as const

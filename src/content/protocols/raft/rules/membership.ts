@@ -1,8 +1,8 @@
-import { chunkedPush } from '../../../../core/engine/chunked-list.ts'
+import { chunkedListPush } from '../../../../core/engine/chunked-list.ts'
 import type { NodeId } from '../../../../core/engine/protocol.ts'
-import { findLatestConfiguration, termAt } from '../log.ts'
+import { findLatestClusterConfig, logTermAt } from '../log.ts'
 import { raftSpec } from '../definitions.ts'
-import type { Decision, Event, On, RaftServer } from '../definitions.ts'
+import type { Decision, Event, On, RaftServerState } from '../definitions.ts'
 import { advanceCommitIndex, replicateLog, withOwnMatchIndex } from './commit-index.ts'
 
 /** Cluster membership changes (Ongaro's thesis, chapter 4). */
@@ -10,7 +10,7 @@ import { advanceCommitIndex, replicateLog, withOwnMatchIndex } from './commit-in
 const { note } = raftSpec
 
 /** Starts a membership change. The command's value lists all members, as an array or a space-separated string. */
-export function handleReconfigure(server: RaftServer, event: On<'op'>): Decision {
+export function startMembershipChange(server: RaftServerState, event: On<'op'>): Decision {
   const targetMembers = parseServerIds(event.op.value)
   if (!targetMembers.includes(server.self)) return { effects: [note('leaderMustStay')] }
   const decision = {
@@ -20,7 +20,7 @@ export function handleReconfigure(server: RaftServer, event: On<'op'>): Decision
   return advanceMembershipChange(server, decision, event)
 }
 
-export const rejectReconfigure = (): Decision => ({ effects: [note('reconfigureRefused')] })
+export const rejectMembershipChange = (): Decision => ({ effects: [note('reconfigureRefused')] })
 
 const parseServerIds = (value: unknown): readonly NodeId[] => {
   const text = Array.isArray(value) ? value.join(' ') : typeof value === 'string' ? value : ''
@@ -29,7 +29,7 @@ const parseServerIds = (value: unknown): readonly NodeId[] => {
 
 /** Extends `decision` with the next step towards `targetMembers`, if one is needed and currently allowed. */
 export function advanceMembershipChange(
-  before: RaftServer,
+  before: RaftServerState,
   decision: Required<Decision>,
   event: Event,
 ): Required<Decision> {
@@ -43,7 +43,7 @@ export function advanceMembershipChange(
 }
 
 /** Returns the members with one server added, or else one removed, so that old and new majorities overlap (§4.1). */
-function nextConfiguration({ members, targetMembers }: RaftServer): readonly NodeId[] {
+function nextConfiguration({ members, targetMembers }: RaftServerState): readonly NodeId[] {
   const added = targetMembers.find((id) => !members.includes(id))
   if (added !== undefined) return [...members, added]
   const removed = members.find((id) => !targetMembers.includes(id))
@@ -58,17 +58,17 @@ const isSameSet = (a: readonly NodeId[], b: readonly NodeId[]): boolean =>
  * condition, an earlier leader's uncommitted change could still take effect (Ongaro, "Bug in single-server membership
  * changes", 2015).
  */
-const canChangeConfiguration = ({ log, commitIndex, currentTerm }: RaftServer): boolean =>
-  termAt(log, commitIndex) === currentTerm && findLatestConfiguration(log, commitIndex + 1) === undefined
+const canChangeConfiguration = ({ log, commitIndex, currentTerm }: RaftServerState): boolean =>
+  logTermAt(log, commitIndex) === currentTerm && findLatestClusterConfig(log, commitIndex + 1) === undefined
 
 /** Appends a configuration entry. It takes effect immediately, and also governs its own commitment. */
 function appendConfiguration(
-  server: RaftServer,
+  server: RaftServerState,
   members: readonly NodeId[],
   { mono, config }: Event,
 ): Required<Decision> {
   const { currentTerm: term } = server
-  const log = chunkedPush(server.log, { term, command: null, members })
+  const log = chunkedListPush(server.log, { term, command: null, members })
   const remap = (values: readonly number[], initial: number) =>
     members.map((id) => values[server.members.indexOf(id)] ?? initial)
   const updates = {

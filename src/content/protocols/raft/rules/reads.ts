@@ -1,10 +1,10 @@
 import type { EngineEffect, NodeId } from '../../../../core/engine/protocol.ts'
-import { termAt } from '../log.ts'
-import { readKey } from '../state-machine.ts'
-import type { SessionResponse } from '../state-machine.ts'
+import { logTermAt } from '../log.ts'
+import { readStateMachineKey } from '../key-value-state-machine.ts'
+import type { CachedSessionResponse } from '../key-value-state-machine.ts'
 import { raftSpec } from '../definitions.ts'
-import type { Event, On, PendingRead, RaftServer } from '../definitions.ts'
-import { getQuorumContactTime, hasRecentLeaderContact, getSilenceMs } from './all-servers.ts'
+import type { Event, On, PendingLeaderRead, RaftServerState } from '../definitions.ts'
+import { getQuorumContactTime, hasRecentLeaderContact, getMsSinceLeaderContact } from './all-servers.ts'
 
 /** Reads that bypass the log: ReadIndex, lease and local reads (thesis §6.4). */
 
@@ -12,14 +12,14 @@ const { note, send } = raftSpec
 
 interface ReadProgress {
   /** The reads that are still pending. */
-  readonly reads: readonly PendingRead[]
+  readonly reads: readonly PendingLeaderRead[]
   readonly effects: readonly EngineEffect[]
 }
 
 /** Serves a read or queues it. If it is queued, the caller must send heartbeats to confirm leadership. */
-export function handleRead(server: RaftServer, event: On<'request'>): ReadProgress {
+export function handleLeaderRead(server: RaftServerState, event: On<'request'>): ReadProgress {
   const { from: client, message, mono, config } = event
-  const read: PendingRead = { client, id: message.id, key: message.key ?? '', receivedAt: mono }
+  const read: PendingLeaderRead = { client, id: message.id, key: message.key ?? '', receivedAt: mono }
   if (config.readMode === 'local') {
     return {
       reads: server.pendingReads,
@@ -27,7 +27,7 @@ export function handleRead(server: RaftServer, event: On<'request'>): ReadProgre
     }
   }
   const pendingReads = [...server.pendingReads, read]
-  const served = serveReads({ ...server, pendingReads }, event)
+  const served = servePendingReads({ ...server, pendingReads }, event)
   if (served.reads !== pendingReads) return served
   const heldNote = hasCommittedInTerm(server)
     ? note('readHeld', { client }, 'routine')
@@ -36,15 +36,15 @@ export function handleRead(server: RaftServer, event: On<'request'>): ReadProgre
 }
 
 /** Responds to the pending reads that a majority's acknowledgements or a valid lease cover. */
-export function serveReads(server: RaftServer, event: Event): ReadProgress {
+export function servePendingReads(server: RaftServerState, event: Event): ReadProgress {
   const { pendingReads } = server
   if (!hasCommittedInTerm(server)) return { reads: pendingReads, effects: [] }
   const hasLease = event.config.readMode === 'lease' && hasRecentLeaderContact(server, event)
   const confirmedAt = getQuorumContactTime(server)
-  const canServe = ({ receivedAt }: PendingRead) => hasLease || receivedAt <= confirmedAt
+  const canServe = ({ receivedAt }: PendingLeaderRead) => hasLease || receivedAt <= confirmedAt
   const ready = pendingReads.filter(canServe)
   if (ready.length === 0) return { reads: pendingReads, effects: [] }
-  const silentMs = getSilenceMs(server, event)
+  const silentMs = getMsSinceLeaderContact(server, event)
   return {
     reads: pendingReads.filter((read) => !canServe(read)),
     effects: ready.flatMap((read) => [
@@ -57,20 +57,20 @@ export function serveReads(server: RaftServer, event: Event): ReadProgress {
 }
 
 /** Returns true once an entry of the current term is committed. Until then a leader's commit index may be stale. */
-const hasCommittedInTerm = ({ log, commitIndex, currentTerm }: RaftServer): boolean =>
-  termAt(log, commitIndex) === currentTerm
+const hasCommittedInTerm = ({ log, commitIndex, currentTerm }: RaftServerState): boolean =>
+  logTermAt(log, commitIndex) === currentTerm
 
-const respondToRead = ({ stateMachine }: RaftServer, { client, id, key }: PendingRead): EngineEffect =>
-  sendClientResponse(client, id, { outcome: 'ok', value: readKey(stateMachine, key) })
+const respondToRead = ({ stateMachine }: RaftServerState, { client, id, key }: PendingLeaderRead): EngineEffect =>
+  sendClientResponse(client, id, { outcome: 'ok', value: readStateMachineKey(stateMachine, key) })
 
 export const sendClientResponse = (
   client: NodeId,
   id: string,
-  { outcome, value }: Omit<SessionResponse, 'serial'>,
+  { outcome, value }: Omit<CachedSessionResponse, 'serial'>,
 ): EngineEffect => send(client, { type: 'response', id, outcome, ...(value !== undefined && { value }) })
 
 const noteReadIndex = (
   name: 'readConfirmed' | 'readLocally',
-  { commitIndex }: RaftServer,
-  { client }: PendingRead,
+  { commitIndex }: RaftServerState,
+  { client }: PendingLeaderRead,
 ): EngineEffect => note(name, { client, index: commitIndex }, name === 'readLocally' ? 'significant' : 'routine')

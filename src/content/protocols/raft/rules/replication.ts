@@ -1,14 +1,14 @@
-import { chunkedPush, chunkedSlice } from '../../../../core/engine/chunked-list.ts'
+import { chunkedListPush, chunkedListSlice } from '../../../../core/engine/chunked-list.ts'
 import type { EngineEffect, Micros, NodeId } from '../../../../core/engine/protocol.ts'
-import { findConflict, termAt, truncateLog } from '../log.ts'
+import { findLogConflictIndex, logTermAt, truncateLog } from '../log.ts'
 import type { RaftEntry, RaftLog } from '../log.ts'
 import { raftSpec } from '../definitions.ts'
-import type { AppendEntries, Config, On, RaftServer } from '../definitions.ts'
+import type { AppendEntries, Config, On, RaftServerState } from '../definitions.ts'
 import {
-  applyUpTo,
-  updateConfiguration,
+  applyLogUpTo,
+  adoptLatestClusterConfig,
   resetElectionTimer,
-  withTermUpdate,
+  adoptingHigherTerm,
   rollBackStateMachine,
 } from './all-servers.ts'
 
@@ -18,7 +18,7 @@ const { note, send } = raftSpec
 
 // AppendEntries RPC: receiver implementation
 
-export const handleAppendEntries = withTermUpdate((server, event: On<'appendEntries'>) => {
+export const handleAppendEntries = adoptingHigherTerm((server, event: On<'appendEntries'>) => {
   const { from: leader, message, mono: lastHeardAt, config } = event
   const { prevLogIndex, prevLogTerm, entries, leaderCommit } = message
   const { log } = server
@@ -32,7 +32,7 @@ export const handleAppendEntries = withTermUpdate((server, event: On<'appendEntr
     return { patch: { leader, lastHeardAt }, effects: [resetElectionTimer(config), reply, rejectionNote] }
   }
   const lastNewIndex = prevLogIndex + entries.length
-  const conflict = findConflict(log, prevLogIndex, entries)
+  const conflict = findLogConflictIndex(log, prevLogIndex, entries)
   // Fast path for most heartbeats: no new entries and no new commit index.
   if (conflict === 0 && lastNewIndex <= log.length && leaderCommit <= server.commitIndex) {
     const reply = replyTo(event, message.term, true, lastNewIndex)
@@ -42,13 +42,13 @@ export const handleAppendEntries = withTermUpdate((server, event: On<'appendEntr
   // follow it (§5.3).
   const truncated = conflict === 0 ? log : truncateLog(log, conflict - 1)
   // 4. Append any new entries not already in the log.
-  const newLog = entries.slice(Math.max(0, truncated.length - prevLogIndex)).reduce(chunkedPush, truncated)
+  const newLog = entries.slice(Math.max(0, truncated.length - prevLogIndex)).reduce(chunkedListPush, truncated)
   // 5. If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry).
   const {
     commitIndex,
     store: stateMachine,
     effects,
-  } = applyUpTo(
+  } = applyLogUpTo(
     rollBackStateMachine(server, truncated, config),
     newLog,
     Math.min(leaderCommit, lastNewIndex, newLog.length),
@@ -62,7 +62,7 @@ export const handleAppendEntries = withTermUpdate((server, event: On<'appendEntr
       log: newLog,
       commitIndex,
       stateMachine,
-      ...updateConfiguration(server, newLog, conflict === 0 ? truncated.length + 1 : 1),
+      ...adoptLatestClusterConfig(server, newLog, conflict === 0 ? truncated.length + 1 : 1),
     },
     effects: [
       resetElectionTimer(config),
@@ -75,15 +75,15 @@ export const handleAppendEntries = withTermUpdate((server, event: On<'appendEntr
 })
 
 /** For candidates: "If AppendEntries RPC received from new leader: convert to follower" (§5.2). */
-export const isFromCurrentLeader = ({ currentTerm }: RaftServer, { message }: On<'appendEntries'>): boolean =>
+export const isFromCurrentLeader = ({ currentTerm }: RaftServerState, { message }: On<'appendEntries'>): boolean =>
   message.term >= currentTerm
 
 /** The AppendEntries consistency check. Index 0 matches every log. */
 const matchesPrevEntry = (log: RaftLog, { prevLogIndex, prevLogTerm }: AppendEntries, { rules }: Config): boolean =>
-  !rules['consistency-check'] || (prevLogIndex <= log.length && prevLogTerm === termAt(log, prevLogIndex))
+  !rules['consistency-check'] || (prevLogIndex <= log.length && prevLogTerm === logTermAt(log, prevLogIndex))
 
 /** Rejects an AppendEntries RPC that has a stale term or that reaches a leader. */
-export const rejectAppendEntries = withTermUpdate(({ currentTerm: term }, event: On<'appendEntries'>) => {
+export const rejectAppendEntries = adoptingHigherTerm(({ currentTerm: term }, event: On<'appendEntries'>) => {
   const { from, message } = event
   return {
     effects: [
@@ -108,7 +108,7 @@ function noteStored(leader: NodeId, first: number, last: number): EngineEffect {
 }
 
 function noteTruncated(
-  { log, commitIndex }: RaftServer,
+  { log, commitIndex }: RaftServerState,
   { from: leader, message }: On<'appendEntries'>,
   index: number,
 ): EngineEffect {
@@ -117,7 +117,7 @@ function noteTruncated(
   const standing = wasCommitted
     ? 'though it had counted some of them as committed'
     : 'none of them committed as far as it knows'
-  const values = { leader, index, term, own: termAt(log, index), standing }
+  const values = { leader, index, term, own: logTermAt(log, index), standing }
   return note('conflictErased', values, wasCommitted ? 'surprising' : 'significant')
 }
 
@@ -130,7 +130,7 @@ const ENTRY_BYTES = 100
 const NO_ENTRIES: readonly RaftEntry[] = []
 
 /** Sends each follower the entries from its `nextIndex` on. Lost entries are resent with the next heartbeat. */
-export function broadcastAppendEntries(leader: RaftServer, mono: Micros): EngineEffect[] {
+export function broadcastAppendEntries(leader: RaftServerState, mono: Micros): EngineEffect[] {
   const { members, selfIndex, nextIndex } = leader
   const effects: EngineEffect[] = []
   let message: AppendEntries | undefined
@@ -145,17 +145,21 @@ export function broadcastAppendEntries(leader: RaftServer, mono: Micros): Engine
 }
 
 /** Sends one follower the entries from its `nextIndex` on. */
-export const sendAppendEntries = (leader: RaftServer, member: number, mono: Micros): EngineEffect =>
+export const sendAppendEntries = (leader: RaftServerState, member: number, mono: Micros): EngineEffect =>
   sendEntries(leader.members[member] ?? '', buildAppendEntries(leader, leader.nextIndex[member] ?? 1, mono))
 
 /** "If last log index ≥ nextIndex for a follower: send AppendEntries RPC with log entries starting at nextIndex" (§5.3). */
-function buildAppendEntries({ currentTerm, log, commitIndex }: RaftServer, next: number, mono: Micros): AppendEntries {
+function buildAppendEntries(
+  { currentTerm, log, commitIndex }: RaftServerState,
+  next: number,
+  mono: Micros,
+): AppendEntries {
   return {
     type: 'appendEntries',
     term: currentTerm,
     prevLogIndex: next - 1,
-    prevLogTerm: termAt(log, next - 1),
-    entries: next > log.length ? NO_ENTRIES : chunkedSlice(log, next - 1, next - 1 + MAX_ENTRIES_PER_MESSAGE),
+    prevLogTerm: logTermAt(log, next - 1),
+    entries: next > log.length ? NO_ENTRIES : chunkedListSlice(log, next - 1, next - 1 + MAX_ENTRIES_PER_MESSAGE),
     leaderCommit: commitIndex,
     sentAt: mono,
   }

@@ -1,18 +1,22 @@
 import { getNodeCollections } from '../../../../core/engine/testing/collection-items.ts'
 import type { Intervention } from '../../../../core/engine/interventions.ts'
-import type { OpSpec, Scenario } from '../../../../core/engine/scenario.ts'
-import type { World } from '../../../../core/engine/world.ts'
-import { clusterScenario } from '../../testing/scenario-builders.ts'
-import { fireTimerAt } from '../../testing/interventions.ts'
+import type { WorkloadOpSpec, Scenario } from '../../../../core/engine/scenario-schema.ts'
+import type { World } from '../../../../core/engine/world-snapshot-types.ts'
+import { clusterTestScenario } from '../../testing/scenario-builders.ts'
+import { fireTimerAt } from '../../testing/intervention-builders.ts'
 import { protocol } from '../protocol.ts'
 
 /** Builds a 4 s Raft scenario with election timeouts of at least 5 s, so that only scripted elections occur. */
-export const raftScenario = (overrides: Partial<Scenario> = {}): Scenario =>
-  clusterScenario(protocol, { knobs: { electionTimeoutMs: [5000, 6000] }, endMs: 4000 }, overrides)
+export const raftTestScenario = (overrides: Partial<Scenario> = {}): Scenario =>
+  clusterTestScenario(protocol, { knobs: { electionTimeoutMs: [5000, 6000] }, endMs: 4000 }, overrides)
 
-export const campaignAt = (atMs: number, node: string): Intervention => fireTimerAt(atMs, node, 'election')
+export const startElectionAt = (atMs: number, node: string): Intervention => fireTimerAt(atMs, node, 'election')
 
-export const appendOp = (atMs: number, value: string | number, fields: Partial<OpSpec> = {}): OpSpec => ({
+export const listAppendOp = (
+  atMs: number,
+  value: string | number,
+  fields: Partial<WorkloadOpSpec> = {},
+): WorkloadOpSpec => ({
   atMs,
   op: 'append',
   key: 'list',
@@ -21,7 +25,11 @@ export const appendOp = (atMs: number, value: string | number, fields: Partial<O
 })
 
 /** Builds an initial disk whose log has one no-op entry for each of `terms`. */
-export const diskWithTerms = (terms: readonly number[], term = terms.at(-1) ?? 0, vote: string | null = null) => ({
+export const raftDiskWithLogTerms = (
+  terms: readonly number[],
+  term = terms.at(-1) ?? 0,
+  vote: string | null = null,
+) => ({
   term,
   vote,
   log: terms.map((entryTerm) => ({ term: entryTerm })),

@@ -1,15 +1,22 @@
 import { msToMicros } from '../../../../core/engine/protocol.ts'
 import type { Micros, Value } from '../../../../core/engine/protocol.ts'
-import { servicesSpec } from '../definitions.ts'
-import type { CachedAddress, Decision, Event, On, OpenServiceRequest, ServiceState } from '../definitions.ts'
+import { serviceCallsSpec } from '../definitions.ts'
+import type {
+  CachedServerAddress,
+  Decision,
+  Event,
+  On,
+  RequestAwaitingDownstream,
+  ServiceNodeState,
+} from '../definitions.ts'
 
-const { startTimerUntil } = servicesSpec
+const { startTimerUntil } = serviceCallsSpec
 
 /** A service with a directory looks up which server to call, and caches the address for `ttlMs`. */
 
-export function cacheAddress(
-  { disk, addresses }: ServiceState,
-  { request: { key }, round }: OpenServiceRequest,
+export function cacheServerAddress(
+  { disk, addresses }: ServiceNodeState,
+  { request: { key }, round }: RequestAwaitingDownstream,
   node: Value,
   { mono, config }: Event,
 ): Required<Decision> {
@@ -19,16 +26,16 @@ export function cacheAddress(
   return setAddresses([...addresses.filter((address) => address.key !== key), { key, node, expiresAt }], mono)
 }
 
-const setAddresses = (addresses: readonly CachedAddress[], mono: Micros): Required<Decision> => ({
+const setAddresses = (addresses: readonly CachedServerAddress[], mono: Micros): Required<Decision> => ({
   patch: { addresses },
   effects: addresses.length === 0 ? [] : [startTimerUntil('forget', getEarliestExpiry(addresses), mono)],
 })
 
-const getEarliestExpiry = (addresses: readonly CachedAddress[]): Micros =>
+const getEarliestExpiry = (addresses: readonly CachedServerAddress[]): Micros =>
   Math.min(...addresses.map(({ expiresAt }) => expiresAt))
 
 /** Evicts the addresses whose TTL has ended. The directory never invalidates a cached address. */
-export function evictExpiredAddresses({ addresses }: ServiceState, { mono }: On<'forgetTimeout'>): Decision {
+export function evictExpiredAddresses({ addresses }: ServiceNodeState, { mono }: On<'forgetTimeout'>): Decision {
   // If the timer fired early, evict the address that expires first.
   const cutoff = Math.max(mono, getEarliestExpiry(addresses))
   return setAddresses(

@@ -1,12 +1,12 @@
 import type { NodeId } from '../../../../core/engine/protocol.ts'
-import { hashUint32 } from './scheme.ts'
-import type { ShardMapEntry, PlacementScheme } from './scheme.ts'
+import { hashUint32 } from './scheme-types.ts'
+import type { ShardMapEntry, ShardingScheme } from './scheme-types.ts'
 
 /**
  * Consistent hashing: a key belongs to the first token at or after its hash on a ring of 2³² points (Karger et al.,
  * STOC 1997). Each shard has many tokens (virtual nodes) to balance the load (DeCandia et al., SOSP 2007, §4.2).
  */
-export const consistentHashingScheme: PlacementScheme = {
+export const consistentHashingScheme: ShardingScheme = {
   getPoint: hashUint32,
   entries: (shards, { tokens, seed }) =>
     shards
@@ -22,7 +22,7 @@ export const consistentHashingScheme: PlacementScheme = {
 export const HASH_RING_SIZE = 4_294_967_296
 
 /** Returns the fraction of the ring that each shard owns, in ascending order. */
-export function getRingFractions(entries: readonly ShardMapEntry[]): readonly number[] {
+export function getShardRingFractions(entries: readonly ShardMapEntry[]): readonly number[] {
   const fractions = new Map<NodeId, number>()
   let from = (entries.at(-1)?.until ?? 0) - HASH_RING_SIZE
   for (const { until, shard } of entries) {

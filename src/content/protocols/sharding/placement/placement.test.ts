@@ -2,10 +2,10 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { createShardMap, getMigrationRoutes, nextShardMap, getShardForKey } from './shard-map.ts'
 import type { ShardMap } from './shard-map.ts'
-import { shardPlacements } from './scheme.ts'
-import type { ShardMapConfig, ShardPlacement } from './scheme.ts'
+import { shardingSchemeIds } from './scheme-types.ts'
+import type { ShardMapConfig, ShardingSchemeId } from './scheme-types.ts'
 
-const mapConfig = (placement: ShardPlacement, tokens = 100, keys = 1000): ShardMapConfig => ({
+const mapConfig = (placement: ShardingSchemeId, tokens = 100, keys = 1000): ShardMapConfig => ({
   placement,
   tokens,
   keys,
@@ -27,7 +27,7 @@ const getMoves = (before: ShardMap, after: ShardMap, allKeys: readonly string[])
 
 /** Changes the number of shards from `from` to `to`, and returns both maps and the keys that move. */
 function resize(
-  placement: ShardPlacement,
+  placement: ShardingSchemeId,
   from: number,
   to: number,
   { tokens = 100, prefix = 'n', count = 1000 } = {},
@@ -132,7 +132,7 @@ describe('map-based placements', () => {
 })
 
 test('keys move only along the migration routes, for any pair of placements', () => {
-  const placement = fc.constantFrom(...shardPlacements)
+  const placement = fc.constantFrom(...shardingSchemeIds)
   const shards = fc.uniqueArray(fc.constantFrom(...names(6)), { minLength: 1 })
   const tokens = fc.integer({ min: 1, max: 8 })
   fc.assert(

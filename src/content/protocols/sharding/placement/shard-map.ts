@@ -1,14 +1,14 @@
 import { partitionPoint } from '../../../../lib/lists.ts'
 import type { NodeId } from '../../../../core/engine/protocol.ts'
-import { directoryScheme } from './directory.ts'
-import { rangeScheme } from './ranges.ts'
+import { directoryShardingScheme } from './slot-directory.ts'
+import { rangeShardingScheme } from './range-partitioning.ts'
 import { consistentHashingScheme } from './consistent-hashing.ts'
-import { hashUint32 } from './scheme.ts'
-import type { ShardMapEntry, ShardMapConfig, ShardPlacement, PlacementScheme } from './scheme.ts'
+import { hashUint32 } from './scheme-types.ts'
+import type { ShardMapEntry, ShardMapConfig, ShardingSchemeId, ShardingScheme } from './scheme-types.ts'
 
 export interface ShardMap {
   readonly epoch: number
-  readonly placement: ShardPlacement
+  readonly placement: ShardingSchemeId
   readonly shards: readonly NodeId[]
   /** Sorted by `until`. Empty for `modulo` placement. */
   readonly entries: readonly ShardMapEntry[]
@@ -16,12 +16,12 @@ export interface ShardMap {
   readonly seed?: number
 }
 
-const moduloScheme: PlacementScheme = { getPoint: hashUint32, entries: () => [] }
-const schemes: Readonly<Record<ShardPlacement, PlacementScheme>> = {
+const moduloScheme: ShardingScheme = { getPoint: hashUint32, entries: () => [] }
+const schemes: Readonly<Record<ShardingSchemeId, ShardingScheme>> = {
   modulo: moduloScheme,
   ring: consistentHashingScheme,
-  ranges: rangeScheme,
-  directory: directoryScheme,
+  ranges: rangeShardingScheme,
+  directory: directoryShardingScheme,
 }
 
 const pickSeed = ({ seed }: Pick<ShardMapConfig, 'seed'>): Pick<ShardMapConfig, 'seed'> =>
@@ -43,28 +43,28 @@ export function nextShardMap(map: ShardMap, shards: readonly NodeId[], config: S
   return { epoch: map.epoch + 1, placement, shards, entries, ...pickSeed(map) }
 }
 
-export const getShardMapPoint = ({ placement }: ShardMap, key: string): number => schemes[placement].getPoint(key)
+export const getKeyPointInShardMap = ({ placement }: ShardMap, key: string): number => schemes[placement].getPoint(key)
 
 /** Returns the shard that owns `key`, or `undefined` if there are no shards. */
 export const getShardForKey = (map: ShardMap, key: string): NodeId | undefined =>
-  getOwnerAt(map, getShardMapPoint(map, key))
+  getOwnerAt(map, getKeyPointInShardMap(map, key))
 
 function getOwnerAt({ shards, entries }: ShardMap, point: number): NodeId | undefined {
   if (entries.length === 0) return shards[point % shards.length]
   return (entries[partitionPoint(entries, ({ until }) => until < point)] ?? entries[0])?.shard
 }
 
-export interface MigrationRoute {
+export interface ShardMigrationRoute {
   readonly from: NodeId
   readonly to: NodeId
 }
 
 /** Returns the distinct pairs of shards between which the change of map can move keys. */
-export function getMigrationRoutes(before: ShardMap, after: ShardMap): readonly MigrationRoute[] {
-  const routes = new Map<string, MigrationRoute>()
+export function getMigrationRoutes(before: ShardMap, after: ShardMap): readonly ShardMigrationRoute[] {
+  const routes = new Map<string, ShardMigrationRoute>()
   const owners =
     before.placement === after.placement
-      ? getOwnershipRanges(before, after)
+      ? getRangeOwnerChanges(before, after)
       : before.shards.flatMap((from) => after.shards.map((to) => ({ from, to })))
   for (const { from, to } of owners) {
     if (from !== undefined && to !== undefined && from !== to) routes.set(`${from} ${to}`, { from, to })
@@ -73,7 +73,7 @@ export function getMigrationRoutes(before: ShardMap, after: ShardMap): readonly 
 }
 
 /** A range of points, ending at `until`, with its owner in the old map (`from`) and in the new map (`to`). */
-export interface OwnershipRange {
+export interface RangeOwnerChange {
   readonly until: number
   readonly from: NodeId | undefined
   readonly to: NodeId | undefined
@@ -83,11 +83,11 @@ export interface OwnershipRange {
  * Splits the points into ranges (unsorted) in which neither map changes owner. The maps must have the same placement.
  * For `modulo`, the pattern repeats after `remainders` points: the product of the shard counts.
  */
-export function getOwnershipRanges(
+export function getRangeOwnerChanges(
   before: ShardMap,
   after: ShardMap,
   remainders = before.shards.length * after.shards.length,
-): readonly OwnershipRange[] {
+): readonly RangeOwnerChange[] {
   const boundaries = [...before.entries, ...after.entries].map(({ until }) => until)
   const points = boundaries.length > 0 ? boundaries : Array.from({ length: remainders }, (_, point) => point)
   return points.map((until) => ({ until, from: getOwnerAt(before, until), to: getOwnerAt(after, until) }))

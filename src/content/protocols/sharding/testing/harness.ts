@@ -1,16 +1,16 @@
 import type { Intervention } from '../../../../core/engine/interventions.ts'
-import type { Scenario } from '../../../../core/engine/scenario.ts'
+import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
 import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
-import { clusterScenario } from '../../testing/scenario-builders.ts'
+import { clusterTestScenario } from '../../testing/scenario-builders.ts'
 import { protocol } from '../protocol.ts'
 import { countShardRows } from '../rows.ts'
-import type { ShardServer } from '../definitions.ts'
+import type { ShardServerState } from '../definitions.ts'
 
 /** Builds a scenario in which n1 is the controller, n2 to n4 are shards with 12 keys in total, and n5 is a spare. */
 export const shardingScenario = (overrides: Partial<Scenario> = {}): Scenario =>
-  clusterScenario(protocol, { nodes: 5 }, overrides)
+  clusterTestScenario(protocol, { nodes: 5 }, overrides)
 
-export const mapChangeAt = (atMs: number, op: 'join' | 'leave' | 'remap', key?: string): Intervention => ({
+export const shardMapChangeAt = (atMs: number, op: 'join' | 'leave' | 'remap', key?: string): Intervention => ({
   atMs,
   do: 'op',
   node: 'n1',
@@ -22,8 +22,8 @@ export const runShardingScenario = (overrides?: Partial<Scenario>): ShardingTest
   new ShardingTestRun(runTestScenario(shardingScenario(overrides), protocol).timeline)
 
 class ShardingTestRun extends TestRun {
-  server(id: string, ms?: number): ShardServer {
-    return this.node(id, ms).state.context as ShardServer
+  server(id: string, ms?: number): ShardServerState {
+    return this.node(id, ms).state.context as ShardServerState
   }
 
   /** Returns the number of keys on n2 to n5. */

@@ -1,12 +1,12 @@
 import type { Value } from '../../../../core/engine/protocol.ts'
 import { matchesRowPredicate } from '../../../../core/engine/row-predicate.ts'
 import type { RowPredicate } from '../../../../core/engine/row-predicate.ts'
-import { updateTxn, isVersionInSnapshot, getOtherTxns, getRowVersions, readVisibleValue } from '../mvcc-store.ts'
-import type { MvccStore } from '../mvcc-store.ts'
-import { isTxnActive, transactionsSpec } from '../definitions.ts'
-import type { DatabaseTxn } from '../definitions.ts'
+import { updateTxn, isVersionInSnapshot, getOtherTxns, getRowVersions, readRowVisibleToTxn } from '../mvcc-store.ts'
+import type { MvccWorkingCopy } from '../mvcc-store.ts'
+import { isTxnActive, transactionIsolationSpec } from '../definitions.ts'
+import type { ServerSideTxn } from '../definitions.ts'
 
-const { note } = transactionsSpec
+const { note } = transactionIsolationSpec
 
 /**
  * Serializable snapshot isolation (Cahill, Röhm & Fekete 2008), as in PostgreSQL (Ports & Grittner 2012). A transaction
@@ -15,21 +15,21 @@ const { note } = transactionsSpec
  * the cycle to commit.
  */
 
-const isTracked = ({ level }: DatabaseTxn): boolean => level === 'serializable'
+const isTracked = ({ level }: ServerSideTxn): boolean => level === 'serializable'
 
 /** Records a read, and an rw-antidependency on each writer whose version the reader cannot see. */
-export function trackSsiRead(store: MvccStore, txn: DatabaseTxn, key: string): void {
+export function trackSsiRead(store: MvccWorkingCopy, txn: ServerSideTxn, key: string): void {
   if (!isTracked(txn)) return
   const reader = updateTxn(store, txn, { readSet: [...new Set([...txn.readSet, key])] })
   for (const { txn: writer } of getInvisibleVersions(store, reader, key)) addRwConflict(store, reader, writer)
 }
 
 /** Records a predicate read, and an rw-antidependency on each invisible write that could change its result. */
-export function trackSsiPredicateRead(store: MvccStore, txn: DatabaseTxn, predicate: RowPredicate): void {
+export function trackSsiPredicateRead(store: MvccWorkingCopy, txn: ServerSideTxn, predicate: RowPredicate): void {
   if (!isTracked(txn)) return
   const reader = updateTxn(store, txn, { predicateReads: [...txn.predicateReads, predicate] })
   for (const key of store.rows.keys()) {
-    const seen = readVisibleValue(store, reader, key)
+    const seen = readRowVisibleToTxn(store, reader, key)
     for (const { txn: writer, value } of getInvisibleVersions(store, reader, key)) {
       if (matchesRowPredicate(predicate, seen) || matchesRowPredicate(predicate, value))
         addRwConflict(store, reader, writer)
@@ -38,11 +38,11 @@ export function trackSsiPredicateRead(store: MvccStore, txn: DatabaseTxn, predic
 }
 
 /** Records an rw-antidependency from each concurrent transaction that read the row. */
-export function trackSsiWrite(store: MvccStore, writer: DatabaseTxn, key: string, value: Value): void {
+export function trackSsiWrite(store: MvccWorkingCopy, writer: ServerSideTxn, key: string, value: Value): void {
   if (!isTracked(writer)) return
   for (const reader of getOtherTxns(store, writer)) {
     if (!isTracked(reader) || !isConcurrent(reader, writer)) continue
-    const seen = readVisibleValue(store, reader, key)
+    const seen = readRowVisibleToTxn(store, reader, key)
     const isSelected = reader.predicateReads.some(
       (predicate) => matchesRowPredicate(predicate, seen) || matchesRowPredicate(predicate, value),
     )
@@ -50,14 +50,14 @@ export function trackSsiWrite(store: MvccStore, writer: DatabaseTxn, key: string
   }
 }
 
-const isConcurrent = (reader: DatabaseTxn, { snapshot }: DatabaseTxn): boolean =>
+const isConcurrent = (reader: ServerSideTxn, { snapshot }: ServerSideTxn): boolean =>
   reader.committedAt === null || (snapshot !== null && reader.committedAt > snapshot)
 
-const getInvisibleVersions = (store: MvccStore, reader: DatabaseTxn, key: string) =>
+const getInvisibleVersions = (store: MvccWorkingCopy, reader: ServerSideTxn, key: string) =>
   getRowVersions(store, key).filter((version) => version.txn !== reader.number && !isVersionInSnapshot(version, reader))
 
 /** Records that a reader did not see a writer's version, then checks whether either is now a pivot. */
-function addRwConflict(store: MvccStore, { number }: DatabaseTxn, writerNumber: number): void {
+function addRwConflict(store: MvccWorkingCopy, { number }: ServerSideTxn, writerNumber: number): void {
   const reader = store.txns.get(number)
   const writer = store.txns.get(writerNumber)
   if (!reader || !writer || !isTracked(writer) || reader.outConflicts.includes(writerNumber)) return
@@ -72,7 +72,7 @@ function addRwConflict(store: MvccStore, { number }: DatabaseTxn, writerNumber: 
 }
 
 /** Rechecks the readers that did not see this transaction's writes, since its commit can make them pivots. */
-export function trackSsiCommit(store: MvccStore, writer: DatabaseTxn, at: number): void {
+export function trackSsiCommit(store: MvccWorkingCopy, writer: ServerSideTxn, at: number): void {
   for (const reader of getOtherTxns(store, writer)) {
     if (!reader.outConflicts.includes(writer.number)) continue
     checkDangerousStructure(
@@ -83,7 +83,7 @@ export function trackSsiCommit(store: MvccStore, writer: DatabaseTxn, at: number
 }
 
 /** Dooms the pivot of a dangerous structure or, if it has committed, its reader (Ports & Grittner 2012, §5.4). */
-function checkDangerousStructure(store: MvccStore, pivot: DatabaseTxn): void {
+function checkDangerousStructure(store: MvccWorkingCopy, pivot: ServerSideTxn): void {
   const { earliestOutCommit, committedAt } = pivot
   if (!store.config.rules['pivots-abort'] || earliestOutCommit === null) return
   if (pivot.doomed || (committedAt !== null && committedAt < earliestOutCommit)) return
@@ -109,14 +109,14 @@ function checkDangerousStructure(store: MvccStore, pivot: DatabaseTxn): void {
  * Returns whether the pivot's reader can complete a cycle. The pivot's out-conflict must have committed first (Ports &
  * Grittner 2012, theorem 1), and before the reader's snapshot if that is read-only (theorem 3).
  */
-function mayCloseCycle({ committedAt, writeSet, snapshot }: DatabaseTxn, outCommit: number): boolean {
+function mayCloseCycle({ committedAt, writeSet, snapshot }: ServerSideTxn, outCommit: number): boolean {
   if (committedAt === null) return true
   if (committedAt < outCommit) return false
   return writeSet.length > 0 || (snapshot !== null && outCommit <= snapshot)
 }
 
 /** Drops the committed transactions that no active serializable transaction is concurrent with. */
-export function pruneCommittedTxns(store: MvccStore): void {
+export function pruneCommittedTxns(store: MvccWorkingCopy): void {
   const open = [...store.txns.values()].filter((txn) => isTxnActive(txn) && isTracked(txn))
   const oldest = open.reduce((min, { snapshot }) => Math.min(min, snapshot ?? min), store.commits)
   for (const { number, committedAt } of store.txns.values()) {

@@ -1,5 +1,5 @@
 import type { Op, Value } from '../../../../core/engine/protocol.ts'
-import type { TxnProgress, ResultMessage, TxnStatement } from '../definitions.ts'
+import type { TxnProgress, StatementResultMessage, TxnStatement } from '../definitions.ts'
 
 export type TxnStep = NonNullable<Op['txn']>[number]
 
@@ -13,13 +13,13 @@ export function getTxnSteps({ op, key = DEFAULT_KEY, value = null, txn }: Op): r
 }
 
 /** Returns the index of the `commit` or `abort` step, or the number of steps if the commit is implicit. */
-export function getLastStepIndex(op: Op): number {
+export function getLastTxnStepIndex(op: Op): number {
   const steps = getTxnSteps(op)
   const end = steps.findIndex(isCommitOrAbort)
   return end < 0 ? steps.length : end
 }
 
-export const getFirstStepIndex = (op: Op): number => (getTxnSteps(op)[0]?.do === 'begin' ? 0 : -1)
+export const getFirstTxnStepIndex = (op: Op): number => (getTxnSteps(op)[0]?.do === 'begin' ? 0 : -1)
 
 /** Returns the current step, supplying an implicit `begin` or `commit` and evaluating a computed value. */
 export function getCurrentTxnStep({
@@ -55,7 +55,7 @@ function meetsCondition({ if: condition }: TxnStep, { counts }: TxnProgress): bo
 /** Records a step's result and advances to the next step whose condition holds. */
 export function advanceTxnStep<P extends TxnProgress>(
   progress: P,
-  { told, count }: Pick<ResultMessage, 'told' | 'count'>,
+  { told, count }: Pick<StatementResultMessage, 'told' | 'count'>,
 ): { readonly next: P; readonly skipped: readonly TxnStep[] } {
   const counts = { ...progress.counts, [progress.stepIndex]: count }
   const updated = { ...progress, results: [...progress.results, ...told], counts }
@@ -73,7 +73,11 @@ export function advanceTxnStep<P extends TxnProgress>(
 }
 
 /** Returns the fields of a step that are sent to the database, omitting its timing and condition. */
-export const toStatementFields = ({ do: kind, key, value }: TxnStep): Pick<TxnStatement, 'do' | 'key' | 'value'> => ({
+export const txnStepToStatementFields = ({
+  do: kind,
+  key,
+  value,
+}: TxnStep): Pick<TxnStatement, 'do' | 'key' | 'value'> => ({
   do: kind,
   ...(key !== undefined && { key }),
   ...(value !== undefined && { value }),

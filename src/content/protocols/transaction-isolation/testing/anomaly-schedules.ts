@@ -1,5 +1,5 @@
 import type { DatabaseIsolationLevel } from '../definitions.ts'
-import type { HermitageCase } from './hermitage.ts'
+import type { HermitageCase } from './hermitage-schedules.ts'
 
 /**
  * Our own schedules for the anomalies of Berenson et al. 1995 and Adya 1999. The table starts as 1 => 10, 2 => 20.

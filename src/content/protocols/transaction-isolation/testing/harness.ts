@@ -1,15 +1,15 @@
 import type { Op, Value } from '../../../../core/engine/protocol.ts'
-import type { Scenario } from '../../../../core/engine/scenario.ts'
+import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
 import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
-import { clusterScenario } from '../../testing/scenario-builders.ts'
+import { clusterTestScenario } from '../../testing/scenario-builders.ts'
 import { protocol } from '../protocol.ts'
-import type { ResultMessage, DatabaseServer, TxnMicroOp } from '../definitions.ts'
+import type { StatementResultMessage, MvccDatabaseState, TxnMicroOp } from '../definitions.ts'
 
 export type TxnSteps = NonNullable<Op['txn']>
 
 /** Builds a scenario with one database holding Hermitage's rows (1 → 10, 2 → 20) and three sessions 1 ms away. */
-export const databaseScenario = (overrides: Partial<Scenario> = {}): Scenario =>
-  clusterScenario(
+export const isolationTestScenario = (overrides: Partial<Scenario> = {}): Scenario =>
+  clusterTestScenario(
     protocol,
     {
       nodes: [{ id: 'n1', disk: { rows: { 1: 10, 2: 20 } } }],
@@ -20,12 +20,12 @@ export const databaseScenario = (overrides: Partial<Scenario> = {}): Scenario =>
     overrides,
   )
 
-export const runDatabaseScenario = (overrides?: Partial<Scenario>): DatabaseTestRun =>
-  new DatabaseTestRun(runTestScenario(databaseScenario(overrides), protocol).timeline)
+export const runIsolationScenario = (overrides?: Partial<Scenario>): IsolationTestRun =>
+  new IsolationTestRun(runTestScenario(isolationTestScenario(overrides), protocol).timeline)
 
-export class DatabaseTestRun extends TestRun {
-  server(ms?: number): DatabaseServer {
-    return this.node('n1', ms).state.context as DatabaseServer
+export class IsolationTestRun extends TestRun {
+  server(ms?: number): MvccDatabaseState {
+    return this.node('n1', ms).state.context as MvccDatabaseState
   }
 
   /** Returns the committed rows. */
@@ -47,7 +47,7 @@ export class DatabaseTestRun extends TestRun {
   /** Returns the result of statement `n` of an attempt, or `undefined` if none was delivered. */
   resultOf(attemptId: string, n: number): readonly TxnMicroOp[] | undefined {
     return this.events('deliver')
-      .map(({ message }) => message as ResultMessage)
+      .map(({ message }) => message as StatementResultMessage)
       .find((message) => message.type === 'result' && message.run === attemptId && message.n === n)?.told
   }
 }

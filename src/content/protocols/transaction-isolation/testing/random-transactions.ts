@@ -1,4 +1,4 @@
-import { pickRandom, drawUniform } from '../../../../core/engine/random.ts'
+import { pickRandom, sampleUniform } from '../../../../core/engine/random.ts'
 import type { KeyedRng } from '../../../../core/engine/keyed-rng.ts'
 import type { RandomScenarioOverrides } from '../../testing/random-faults.ts'
 import type { DatabaseIsolationLevel } from '../definitions.ts'
@@ -28,7 +28,7 @@ export const randomTxnOverrides = ({ seed }: KeyedRng, level: DatabaseIsolationL
 /** Generates one to four random steps. The written values are unique to the transaction. */
 function createRandomSteps(seed: number, txnIndex: number): TxnSteps {
   const random = seed / 4_294_967_296
-  const length = 1 + Math.floor(drawUniform(random, `${txnIndex}/length`) * 4)
+  const length = 1 + Math.floor(sampleUniform(random, `${txnIndex}/length`) * 4)
   const steps = Array.from({ length }, (_, i): TxnSteps[number] => {
     const label = `${txnIndex}/${i}`
     const key = pickRandom(random, `${label}/key`, ['x', 'y', 'z'])
@@ -46,6 +46,6 @@ function createRandomSteps(seed: number, txnIndex: number): TxnSteps {
         return { do: 'write', key, value }
     }
   })
-  const shouldAbort = drawUniform(random, `${txnIndex}/undone`) < 0.1
+  const shouldAbort = sampleUniform(random, `${txnIndex}/undone`) < 0.1
   return shouldAbort ? [...steps, { do: 'abort' }] : steps
 }

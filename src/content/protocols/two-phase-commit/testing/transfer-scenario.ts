@@ -1,12 +1,12 @@
-import type { Scenario } from '../../../../core/engine/scenario.ts'
+import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
 import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
-import { clusterScenario } from '../../testing/scenario-builders.ts'
+import { clusterTestScenario } from '../../testing/scenario-builders.ts'
 import { protocol } from '../protocol.ts'
 import type { TwoPhaseCommitServer } from '../definitions.ts'
 
 /** Builds a scenario with coordinator n1, banks n2 and n3 with 1,000 each, and a transfer of 100 at 100 ms. */
-export const transferScenario = (overrides: Partial<Scenario> = {}): Scenario =>
-  clusterScenario(
+export const bankTransferScenario = (overrides: Partial<Scenario> = {}): Scenario =>
+  clusterTestScenario(
     protocol,
     {
       knobs: { clientTimeoutMs: 3000 },
@@ -16,8 +16,8 @@ export const transferScenario = (overrides: Partial<Scenario> = {}): Scenario =>
     overrides,
   )
 
-export const runTransferScenario = (overrides?: Partial<Scenario>): TransferRun =>
-  new TransferRun(runTestScenario(transferScenario(overrides), protocol).timeline)
+export const runBankTransferScenario = (overrides?: Partial<Scenario>): TransferRun =>
+  new TransferRun(runTestScenario(bankTransferScenario(overrides), protocol).timeline)
 
 class TransferRun extends TestRun {
   server(id: string, ms?: number): TwoPhaseCommitServer {

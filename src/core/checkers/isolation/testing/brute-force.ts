@@ -1,5 +1,5 @@
 import type { Value } from '../../../engine/protocol.ts'
-import type { Call, History } from '../../history.ts'
+import type { HistoryCall, OperationHistory } from '../../history.ts'
 import { matchesRowPredicate } from '../../../engine/row-predicate.ts'
 import type { RowPredicate } from '../../../engine/row-predicate.ts'
 import type { SelectedRow } from '../transactions.ts'
@@ -7,20 +7,27 @@ import { isSelect, type Step } from './reference-stores.ts'
 
 /** A brute-force serializability oracle for tests: tries every serial order of a few transactions. */
 
-export interface OrderConstraints {
-  readonly mayPrecede?: (first: Call, second: Call) => boolean
+export interface SerialOrderConstraints {
+  readonly mayPrecede?: (first: HistoryCall, second: HistoryCall) => boolean
   /** The required version order of each key: list elements, or each transaction's final register write. */
   readonly versions?: ReadonlyMap<string, readonly Value[]>
   readonly initialValues?: ReadonlyMap<string, Value>
 }
 
 /** Returns true if a serial order of the committed and some indeterminate transactions explains every read. */
-export function hasSerialOrder({ model, calls, initial }: History, constraints: OrderConstraints = {}): boolean {
+export function hasSerialOrder(
+  { model, calls, initial }: OperationHistory,
+  constraints: SerialOrderConstraints = {},
+): boolean {
   const isListAppend = model === 'list-append'
   const start = initial === 'any' ? null : initial.value
   const mayPrecede = constraints.mayPrecede ?? (() => true)
 
-  const extend = (placed: readonly Call[], remaining: readonly Call[], states: ReadonlyMap<string, State>): boolean => {
+  const extend = (
+    placed: readonly HistoryCall[],
+    remaining: readonly HistoryCall[],
+    states: ReadonlyMap<string, State>,
+  ): boolean => {
     if (remaining.every(({ outcome }) => outcome === 'unknown') && hasRequiredVersions(states)) return true
     return remaining.some((next) => {
       const others = remaining.filter((call) => call !== next)
@@ -30,7 +37,7 @@ export function hasSerialOrder({ model, calls, initial }: History, constraints: 
       return after !== undefined && extend([...placed, next], others, after)
     })
   }
-  const run = ({ outcome, input, output }: Call, states: ReadonlyMap<string, State>) => {
+  const run = ({ outcome, input, output }: HistoryCall, states: ReadonlyMap<string, State>) => {
     const data = new Map([...states].map(([key, state]) => [key, state.value]))
     const steps = (outcome === 'ok' ? output : input) as unknown as readonly Step[]
     const written = new Map<string, readonly Value[]>()

@@ -1,18 +1,18 @@
-import type { Outcome, Value } from '../../../engine/protocol.ts'
-import type { Call, History } from '../../history.ts'
+import type { OpOutcome, Value } from '../../../engine/protocol.ts'
+import type { HistoryCall, OperationHistory } from '../../history.ts'
 import type { TxnModel } from '../transactions.ts'
-import { checkIsolation } from '../check.ts'
+import { checkIsolation } from '../check-isolation.ts'
 
 /**
  * Parses the notation of Elle's tests: `ax1` appends 1 to x, `wx1` writes 1, `rx12` reads [1, 2], and `rx` or `rx_`
  * reads nothing.
  */
 
-export interface TxnSpec {
+export interface TestTxnSpec {
   /** A string in Elle's notation, or a list of `[kind, key, value]` operations. */
   readonly ops: string | readonly (readonly Value[])[]
   readonly process?: string
-  readonly outcome?: Outcome
+  readonly outcome?: OpOutcome
   /** Positions in the history. By default, all transactions are concurrent. */
   readonly start?: number
   readonly end?: number
@@ -30,13 +30,13 @@ function parseOps(ops: string, model: TxnModel): readonly (readonly Value[])[] {
 }
 
 /** Builds a history of transactions T1, T2, …. By default they are concurrent and in separate sessions. */
-export function parseTxnHistory(
+export function parseElleNotation(
   model: TxnModel,
-  specs: readonly (string | TxnSpec)[],
-  initial: History['initial'] = 'any',
-): History {
-  const calls = specs.map((item, i): Call => {
-    const spec: TxnSpec = typeof item === 'string' ? { ops: item } : item
+  specs: readonly (string | TestTxnSpec)[],
+  initial: OperationHistory['initial'] = 'any',
+): OperationHistory {
+  const calls = specs.map((item, i): HistoryCall => {
+    const spec: TestTxnSpec = typeof item === 'string' ? { ops: item } : item
     const outcome = spec.outcome ?? 'ok'
     const steps = typeof spec.ops === 'string' ? parseOps(spec.ops, model) : spec.ops
     const input = steps.map(([does = '', key = '', value = null]) => [
@@ -62,11 +62,13 @@ export function parseTxnHistory(
   return { model, initial, calls, faults: [] }
 }
 
-export const inOneSession = (...specs: readonly string[]): readonly TxnSpec[] =>
+export const txnsInOneSession = (...specs: readonly string[]): readonly TestTxnSpec[] =>
   specs.map((ops, i) => ({ ops, process: 'p1', start: 2 * i, end: 2 * i + 1 }))
 
-export const lists = (...txns: readonly (string | TxnSpec)[]): History => parseTxnHistory('list-append', txns)
-export const registers = (...txns: readonly (string | TxnSpec)[]): History => parseTxnHistory('rw-register', txns)
+export const lists = (...txns: readonly (string | TestTxnSpec)[]): OperationHistory =>
+  parseElleNotation('list-append', txns)
+export const registers = (...txns: readonly (string | TestTxnSpec)[]): OperationHistory =>
+  parseElleNotation('rw-register', txns)
 
 /** Returns the checker options for a known version order of each key. */
 export const withVersions = (orders: Readonly<Record<string, readonly Value[]>>) => ({
@@ -74,5 +76,5 @@ export const withVersions = (orders: Readonly<Record<string, readonly Value[]>>)
 })
 
 /** Returns the types of the anomalies in a history. */
-export const typesOf = (history: History): readonly string[] =>
+export const typesOf = (history: OperationHistory): readonly string[] =>
   checkIsolation(history).anomalies.map(({ type }) => type)

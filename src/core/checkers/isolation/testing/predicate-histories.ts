@@ -1,13 +1,13 @@
-import type { Outcome, Value } from '../../../engine/protocol.ts'
+import type { OpOutcome, Value } from '../../../engine/protocol.ts'
 import { matchesRowPredicate } from '../../../engine/row-predicate.ts'
 import type { RowPredicate } from '../../../engine/row-predicate.ts'
-import { parseTxnHistory } from './elle-notation.ts'
+import { parseElleNotation } from './elle-notation.ts'
 import type { GeneratedHistory } from './random-histories.ts'
 
 /** Generates test histories whose transactions read, write and select rows from possibly stale snapshots. */
 
 export interface PredicateTxnPlan {
-  readonly outcome: Outcome
+  readonly outcome: OpOutcome
   readonly steps: readonly {
     readonly does: 'read' | 'write' | 'delete' | RowPredicate
     readonly key: string
@@ -41,5 +41,5 @@ export function generatePredicateHistory(
     }
     return { ops, outcome }
   })
-  return { history: parseTxnHistory('rw-register', txns, { value: null }), versions }
+  return { history: parseElleNotation('rw-register', txns, { value: null }), versions }
 }

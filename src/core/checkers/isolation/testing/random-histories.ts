@@ -1,34 +1,34 @@
 import type { Value } from '../../../engine/protocol.ts'
-import type { Call, History } from '../../history.ts'
+import type { HistoryCall, OperationHistory } from '../../history.ts'
 import type { TxnModel } from '../transactions.ts'
 
 /** Generates test histories by running a few transactions serially and then corrupting some reads. */
 
 type Step = readonly [string, string, Value]
 
-export interface ReadMutation {
+export interface ReadResultCorruption {
   readonly read: number
   readonly offset: number
 }
 
-export interface TxnPlan {
+export interface RandomTxnPlan {
   readonly steps: readonly { readonly isRead: boolean; readonly key: string }[]
-  readonly outcome: Call['outcome']
+  readonly outcome: HistoryCall['outcome']
   readonly process: number
   readonly start: number
   readonly length: number
 }
 
 export interface GeneratedHistory {
-  readonly history: History
+  readonly history: OperationHistory
   /** The true version order of each key. */
   readonly versions: ReadonlyMap<string, readonly Value[]>
 }
 
 export function generateTxnHistory(
   model: TxnModel,
-  plans: readonly TxnPlan[],
-  mutations: readonly ReadMutation[],
+  plans: readonly RandomTxnPlan[],
+  mutations: readonly ReadResultCorruption[],
 ): GeneratedHistory {
   const states = new Map<string, readonly Value[]>([
     ['x', []],
@@ -54,9 +54,9 @@ export function generateTxnHistory(
     const target = reads[read % Math.max(1, reads.length)]
     if (target) changed.set(target, mutateRead(model, target, offset, writes, states))
   }
-  const calls = schedule(plans).map(({ index, start, end, process }): Call => {
+  const calls = schedule(plans).map(({ index, start, end, process }): HistoryCall => {
     const steps = executed[index] ?? []
-    const { outcome } = plans[index] as TxnPlan
+    const { outcome } = plans[index] as RandomTxnPlan
     return {
       id: `T${index + 1}`,
       process,
@@ -105,7 +105,7 @@ function mutateRead(
 }
 
 /** Assigns unique start and end positions, and processes such that each has one open call at a time. */
-function schedule(plans: readonly TxnPlan[]) {
+function schedule(plans: readonly RandomTxnPlan[]) {
   const events = plans
     .flatMap(({ start, length }, index) => [
       { index, isStart: true, at: start },

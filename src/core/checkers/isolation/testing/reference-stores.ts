@@ -1,5 +1,5 @@
 import type { Value } from '../../../engine/protocol.ts'
-import type { Call, History } from '../../history.ts'
+import type { HistoryCall, OperationHistory } from '../../history.ts'
 import { matchesRowPredicate } from '../../../engine/row-predicate.ts'
 import type { RowPredicate } from '../../../engine/row-predicate.ts'
 import type { SelectedRow } from '../transactions.ts'
@@ -39,8 +39,11 @@ interface OpenTxn {
  * - strong-snapshot-isolation: reads see a snapshot; the first committer wins (Berenson et al. 1995).
  * - strict-serializable: a transaction also aborts if a key that it read has changed.
  */
-export function runTxnWorkload({ model, clients, schedule }: TxnWorkload, level: StoreIsolationLevel): History {
-  const calls: Call[] = []
+export function runTxnWorkload(
+  { model, clients, schedule }: TxnWorkload,
+  level: StoreIsolationLevel,
+): OperationHistory {
+  const calls: HistoryCall[] = []
   const open = new Map<number, OpenTxn>()
   const txnCounts = clients.map(() => 0)
   const changedAt = new Map<string, number>()

@@ -1,6 +1,6 @@
 import type { Value } from '../../../engine/protocol.ts'
-import type { Call } from '../../history.ts'
-import { asList, isRead, asText, isSameJson } from '../problem.ts'
+import type { HistoryCall } from '../../history.ts'
+import { valueAsList, isReadCall, valueAsText, isSameJson } from '../problem.ts'
 import type { LinearizabilityProblem } from '../problem.ts'
 import {
   describeCallWithoutKey,
@@ -13,7 +13,7 @@ import type { ViolationContext } from '../result.ts'
 
 export function explainCollectionViolation(context: ViolationContext): string | null {
   const { full, prefix, culprit } = context
-  if (!isRead(culprit) || prefix.initial === 'any') return null
+  if (!isReadCall(culprit) || prefix.initial === 'any') return null
   const seen = splitIntoPieces(prefix, culprit.output)
   if (seen === null) return explainUnwritten(full, culprit)
   const duplicate = seen.find(
@@ -32,9 +32,9 @@ export function explainCollectionViolation(context: ViolationContext): string | 
   )
 }
 
-function explainUnwritten(full: LinearizabilityProblem, culprit: Call): string {
+function explainUnwritten(full: LinearizabilityProblem, culprit: HistoryCall): string {
   if (splitIntoPieces(full, culprit.output) === null) {
-    const unwritten = asList(culprit.output).find(
+    const unwritten = valueAsList(culprit.output).find(
       (item) => !isInitial(full, item) && findWriters(full, item).length === 0,
     )
     return unwritten === undefined || full.model === 'kv'
@@ -43,14 +43,20 @@ function explainUnwritten(full: LinearizabilityProblem, culprit: Call): string {
   }
   const later = full.calls.find(
     (call) =>
-      !isRead(call) && call.start > culprit.end && (splitIntoPieces(full, culprit.output) ?? []).includes(call.input),
+      !isReadCall(call) &&
+      call.start > culprit.end &&
+      (splitIntoPieces(full, culprit.output) ?? []).includes(call.input),
   )
   return later === undefined
     ? 'not all of it had been asked for by then'
     : `${abbreviateValue(later.input)} came only later: ${describeCallWithoutKey(later)} was called ${describeInvocationTime(later)}`
 }
 
-function explainOverwritten(prefix: LinearizabilityProblem, culprit: Call, seen: readonly Value[]): string | null {
+function explainOverwritten(
+  prefix: LinearizabilityProblem,
+  culprit: HistoryCall,
+  seen: readonly Value[],
+): string | null {
   const baseWrites = findBaseWrites(prefix, seen)
   const newer = prefix.calls.findLast(
     (call) =>
@@ -63,12 +69,12 @@ function explainOverwritten(prefix: LinearizabilityProblem, culprit: Call, seen:
   return `${describeCallWithoutKey(newer)} had returned ${describeCompletionTime(newer)}, before that read was called, and what it replaced was not written again`
 }
 
-function explainMissing(prefix: LinearizabilityProblem, culprit: Call, seen: readonly Value[]): string | null {
+function explainMissing(prefix: LinearizabilityProblem, culprit: HistoryCall, seen: readonly Value[]): string | null {
   const baseWrites = findBaseWrites(prefix, seen)
   const isLast = prefix.model === 'list' && culprit.output !== null && !Array.isArray(culprit.output)
   if (isLast) return null
   // The call must have completed before the read, or before the write of an element in the read.
-  const isBefore = (call: Call): boolean =>
+  const isBefore = (call: HistoryCall): boolean =>
     call.end < culprit.start || seen.some((piece) => isWrittenAfter(prefix, piece, call) && !isInitial(prefix, piece))
   const lost = prefix.calls.find(
     (call) =>
@@ -98,14 +104,14 @@ function explainReordered(prefix: LinearizabilityProblem, seen: readonly Value[]
   return null
 }
 
-const isWrittenAfter = (problem: LinearizabilityProblem, piece: Value, { end }: Call): boolean =>
+const isWrittenAfter = (problem: LinearizabilityProblem, piece: Value, { end }: HistoryCall): boolean =>
   findWriters(problem, piece).every(({ start }) => end < start)
 
 function explainIncompatibleRead(
   { prefix, culprit, counterexample }: ViolationContext,
   seen: readonly Value[],
 ): string | null {
-  const others = counterexample.filter((call) => call !== culprit && isRead(call))
+  const others = counterexample.filter((call) => call !== culprit && isReadCall(call))
   for (const other of others) {
     const otherSeen = splitIntoPieces(prefix, other.output)
     if (otherSeen === null || findBaseWrites(prefix, otherSeen).length + findBaseWrites(prefix, seen).length > 2)
@@ -127,14 +133,17 @@ function explainIncompatibleRead(
 /** Splits a read's value into written or initial pieces. Returns null if some part has no source. */
 function splitIntoPieces(problem: LinearizabilityProblem, value: Value): readonly Value[] | null {
   if (problem.model !== 'kv') {
-    const elements = asList(value)
+    const elements = valueAsList(value)
     const isKnown = (item: Value): boolean => isInitial(problem, item) || findWriters(problem, item).length > 0
     return elements.every(isKnown) ? elements : null
   }
-  const text = asText(value)
-  const initialText = problem.initial === 'any' ? '' : asText(problem.initial.value)
+  const text = valueAsText(value)
+  const initialText = problem.initial === 'any' ? '' : valueAsText(problem.initial.value)
   const candidates = [
-    ...new Set([initialText, ...problem.calls.filter((call) => !isRead(call)).map(({ input }) => asText(input))]),
+    ...new Set([
+      initialText,
+      ...problem.calls.filter((call) => !isReadCall(call)).map(({ input }) => valueAsText(input)),
+    ]),
   ]
     .filter((piece) => piece !== '')
     .sort((a, b) => b.length - a.length)
@@ -148,14 +157,14 @@ function splitIntoPieces(problem: LinearizabilityProblem, value: Value): readonl
   return pieces
 }
 
-const findWriters = ({ calls }: LinearizabilityProblem, piece: Value): readonly Call[] =>
-  calls.filter((call) => !isRead(call) && isSameJson(call.input, piece))
+const findWriters = ({ calls }: LinearizabilityProblem, piece: Value): readonly HistoryCall[] =>
+  calls.filter((call) => !isReadCall(call) && isSameJson(call.input, piece))
 
 const isInitial = ({ initial }: LinearizabilityProblem, piece: Value): boolean =>
-  initial !== 'any' && asList(initial.value).some((item) => isSameJson(item, piece))
+  initial !== 'any' && valueAsList(initial.value).some((item) => isSameJson(item, piece))
 
 /** Returns the writes that may have produced the first piece. Empty if the value extends the initial value. */
-const findBaseWrites = (problem: LinearizabilityProblem, pieces: readonly Value[]): readonly Call[] =>
+const findBaseWrites = (problem: LinearizabilityProblem, pieces: readonly Value[]): readonly HistoryCall[] =>
   pieces[0] === undefined ? [] : findWriters(problem, pieces[0]).filter(({ does }) => does === 'write')
 
 const hasSameBase = (problem: LinearizabilityProblem, a: readonly Value[], b: readonly Value[]): boolean =>

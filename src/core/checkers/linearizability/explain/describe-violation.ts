@@ -3,19 +3,19 @@ import { explainQueueViolation } from './queue-violation.ts'
 import { explainRegisterViolation } from './register-violation.ts'
 import { joinWithAnd } from '../../strings.ts'
 import {
-  describeCompletion,
+  describeCallResponse,
   describeCallWithoutKey,
   describeClient,
-  sessionOf,
+  getCallSession,
   describeCompletionTime,
 } from '../../operation-strings.ts'
-import { callReturnedFalse, isRead, asNumber } from '../problem.ts'
-import type { Call } from '../../history.ts'
+import { callReturnedFalse, isReadCall, valueAsNumber } from '../problem.ts'
+import type { HistoryCall } from '../../history.ts'
 import type { ViolationContext } from '../result.ts'
 
 /** Returns one sentence that states the culprit's response and why it is impossible. */
 export const describeLinearizabilityViolation = (context: ViolationContext): string =>
-  `${describeCompletion(context.culprit)}, but ${explainByModel(context) ?? explainGeneric(context)}.`
+  `${describeCallResponse(context.culprit)}, but ${explainByModel(context) ?? explainGeneric(context)}.`
 
 function explainByModel(context: ViolationContext): string | null {
   switch (context.prefix.model) {
@@ -63,7 +63,8 @@ function explainMutexViolation({ prefix, culprit }: ViolationContext): string | 
       call.outcome === 'ok' &&
       !callReturnedFalse(call) &&
       !calls.some(
-        (other) => other.does === 'release' && sessionOf(other) === sessionOf(call) && other.start > call.start,
+        (other) =>
+          other.does === 'release' && getCallSession(other) === getCallSession(call) && other.start > call.start,
       ),
   )
   if (holder === undefined) return null
@@ -71,19 +72,21 @@ function explainMutexViolation({ prefix, culprit }: ViolationContext): string | 
 }
 
 function explainCounterViolation({ prefix, culprit }: ViolationContext): string | null {
-  if (!isRead(culprit) || prefix.initial === 'any') return null
-  const initialValue = asNumber(prefix.initial.value)
-  const seen = asNumber(culprit.output)
-  const adds = prefix.calls.filter((call) => !isRead(call) && call.start < culprit.end)
-  const min = sum(initialValue, adds, (call) => asNumber(call.input) < 0 || call.end < culprit.start)
-  const max = sum(initialValue, adds, (call) => asNumber(call.input) > 0 || call.end < culprit.start)
+  if (!isReadCall(culprit) || prefix.initial === 'any') return null
+  const initialValue = valueAsNumber(prefix.initial.value)
+  const seen = valueAsNumber(culprit.output)
+  const adds = prefix.calls.filter((call) => !isReadCall(call) && call.start < culprit.end)
+  const min = sum(initialValue, adds, (call) => valueAsNumber(call.input) < 0 || call.end < culprit.start)
+  const max = sum(initialValue, adds, (call) => valueAsNumber(call.input) > 0 || call.end < culprit.start)
   if (seen < min) return `what had been added before that read was called makes at least ${min}`
   if (seen > max) return `with all that had been asked for by then it was ${max} at most`
-  const isMonotonic = adds.every(({ input }) => asNumber(input) >= 0)
-  const higher = prefix.calls.find((call) => isRead(call) && call.end < culprit.start && asNumber(call.output) > seen)
+  const isMonotonic = adds.every(({ input }) => valueAsNumber(input) >= 0)
+  const higher = prefix.calls.find(
+    (call) => isReadCall(call) && call.end < culprit.start && valueAsNumber(call.output) > seen,
+  )
   if (!isMonotonic || higher === undefined) return null
-  return `${describeCallWithoutKey(higher)} had answered ${asNumber(higher.output)} ${describeCompletionTime(higher)}, and nothing was taken away since`
+  return `${describeCallWithoutKey(higher)} had answered ${valueAsNumber(higher.output)} ${describeCompletionTime(higher)}, and nothing was taken away since`
 }
 
-const sum = (initialValue: number, adds: readonly Call[], isIncluded: (call: Call) => boolean): number =>
-  adds.filter(isIncluded).reduce((total, { input }) => total + asNumber(input), initialValue)
+const sum = (initialValue: number, adds: readonly HistoryCall[], isIncluded: (call: HistoryCall) => boolean): number =>
+  adds.filter(isIncluded).reduce((total, { input }) => total + valueAsNumber(input), initialValue)

@@ -6,9 +6,9 @@ import {
   describeCompletionTime,
   describeInvocationTime,
 } from '../../operation-strings.ts'
-import type { Call, ModelName } from '../../history.ts'
-import { createSearchChecker, createZoneChecker } from '../prefix-checkers.ts'
-import { asList, isSameJson } from '../problem.ts'
+import type { HistoryCall, HistoryModelName } from '../../history.ts'
+import { createWingGongChecker, createZoneTestChecker } from '../prefix-checkers.ts'
+import { valueAsList, isSameJson } from '../problem.ts'
 import type { LinearizabilityProblem } from '../problem.ts'
 import type { ViolationContext } from '../result.ts'
 
@@ -21,12 +21,12 @@ const MAX_CONFIGURATIONS = 20_000
  */
 export function findQueueCounterexample(
   problem: LinearizabilityProblem,
-  culprit: Call,
-  hint: readonly Call[] | null,
-): readonly Call[] {
+  culprit: HistoryCall,
+  hint: readonly HistoryCall[] | null,
+): readonly HistoryCall[] {
   const { calls, initial, model } = problem
   const pending = calls.filter(({ does, end }) => does === 'dequeue' && end === Infinity)
-  const fails = (subset: readonly Call[], checkAs: ModelName): boolean => {
+  const fails = (subset: readonly HistoryCall[], checkAs: HistoryModelName): boolean => {
     const values = new Set(subset.map((call) => JSON.stringify(valueOf(call))))
     // Calls outside the subset may have taken effect at any time.
     const others = calls.filter(
@@ -35,7 +35,7 @@ export function findQueueCounterexample(
         (pending.includes(call) || (call.does === 'enqueue' && values.has(JSON.stringify(call.input)))),
     )
     const before = (calls[0]?.start ?? 0) - others.length
-    const weakened = others.map((call, i): Call => ({
+    const weakened = others.map((call, i): HistoryCall => ({
       ...call,
       outcome: 'unknown',
       start: before + i - 1,
@@ -43,14 +43,15 @@ export function findQueueCounterexample(
     }))
     const wasDequeued = (value: Value): boolean =>
       calls.some((call) => call.does === 'dequeue' && isSameJson(call.output, value) && !subset.includes(call))
-    const initialItems = initial === 'any' ? [] : asList(initial.value).filter((value) => !wasDequeued(value))
+    const initialItems = initial === 'any' ? [] : valueAsList(initial.value).filter((value) => !wasDequeued(value))
     const subproblem = { ...problem, model: checkAs, initial: { value: initialItems }, calls: [...weakened, ...subset] }
     return (
-      (createZoneChecker(subproblem) ?? createSearchChecker(subproblem, { limit: MAX_CONFIGURATIONS }))(Infinity)
+      (createZoneTestChecker(subproblem) ?? createWingGongChecker(subproblem, { limit: MAX_CONFIGURATIONS }))(Infinity)
         .holds === false
     )
   }
-  const withCulprit = (subset: readonly Call[]) => calls.filter((call) => call === culprit || subset.includes(call))
+  const withCulprit = (subset: readonly HistoryCall[]) =>
+    calls.filter((call) => call === culprit || subset.includes(call))
   const candidates = hint === null ? [] : [withCulprit(hint), withCulprit([...hint, ...pending])]
   const sameValue = calls.filter((call) => isSameJson(valueOf(call), valueOf(culprit)))
   return (
@@ -63,7 +64,7 @@ export function explainQueueViolation({ full, prefix, culprit, counterexample }:
   if (culprit.does !== 'dequeue' || prefix.initial === 'any') return null
   const seen = culprit.output
   if (seen === null) return null
-  const isInitial = asList(prefix.initial.value).some((value) => isSameJson(value, seen))
+  const isInitial = valueAsList(prefix.initial.value).some((value) => isSameJson(value, seen))
   const enqueues = prefix.calls.filter(({ does, input }) => does === 'enqueue' && isSameJson(input, seen))
   if (enqueues.length === 0 && !isInitial) {
     const later = full.calls.find(({ does, input }) => does === 'enqueue' && isSameJson(input, seen))
@@ -84,4 +85,4 @@ export function explainQueueViolation({ full, prefix, culprit, counterexample }:
   return `${describeCallWithoutKey(before)} had returned ${describeCompletionTime(before)}, before that of ${abbreviateValue(seen)} was called, and had not come out yet`
 }
 
-const valueOf = ({ does, input, output }: Call): Value => (does === 'enqueue' ? input : output)
+const valueOf = ({ does, input, output }: HistoryCall): Value => (does === 'enqueue' ? input : output)

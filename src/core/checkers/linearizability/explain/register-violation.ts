@@ -1,6 +1,6 @@
 import type { Value } from '../../../engine/protocol.ts'
-import type { Call } from '../../history.ts'
-import { getCasArgs, isRead, callReturnedFalse, isSameJson } from '../problem.ts'
+import type { HistoryCall } from '../../history.ts'
+import { getCasArgs, isReadCall, callReturnedFalse, isSameJson } from '../problem.ts'
 import {
   describeCallWithoutKey,
   formatKeySuffix,
@@ -13,7 +13,7 @@ import type { ViolationContext } from '../result.ts'
 
 export function explainRegisterViolation({ full, prefix, culprit, counterexample }: ViolationContext): string | null {
   if (culprit.does === 'cas' && callReturnedFalse(culprit)) return explainFailedCas(prefix.calls, culprit)
-  if (!isRead(culprit) && culprit.does !== 'cas') return null
+  if (!isReadCall(culprit) && culprit.does !== 'cas') return null
   const seen = culprit.does === 'cas' ? getCasArgs(culprit)[0] : culprit.output
   const writers = prefix.calls.filter((call) => call !== culprit && writesValue(call, seen))
   const mayBeInitial = prefix.initial === 'any' || isSameJson(prefix.initial.value, seen)
@@ -26,14 +26,19 @@ export function explainRegisterViolation({ full, prefix, culprit, counterexample
   )
 }
 
-function explainUnwritten(calls: readonly Call[], culprit: Call, seen: Value): string {
+function explainUnwritten(calls: readonly HistoryCall[], culprit: HistoryCall, seen: Value): string {
   const later = calls.find((call) => call !== culprit && writesValue(call, seen))
   if (later === undefined)
     return `nobody ever ${describeWrittenValue(seen)}${seen === null ? '' : formatKeySuffix(culprit)}`
   return `${abbreviateValue(seen)} was written only later: ${describeCallWithoutKey(later)} was called ${describeInvocationTime(later)}`
 }
 
-function explainStaleRead(calls: readonly Call[], writers: readonly Call[], culprit: Call, seen: Value): string | null {
+function explainStaleRead(
+  calls: readonly HistoryCall[],
+  writers: readonly HistoryCall[],
+  culprit: HistoryCall,
+  seen: Value,
+): string | null {
   const newer = calls
     .filter((call) => isUpdate(call) && !writesValue(call, seen) && call.end < culprit.start)
     .filter(({ start }) => writers.every(({ end }) => end < start))
@@ -44,13 +49,13 @@ function explainStaleRead(calls: readonly Call[], writers: readonly Call[], culp
 
 /** Explains a new-old inversion: an earlier read had already returned a newer value. */
 function explainReadInversion(
-  counterexample: readonly Call[],
-  writers: readonly Call[],
-  culprit: Call,
+  counterexample: readonly HistoryCall[],
+  writers: readonly HistoryCall[],
+  culprit: HistoryCall,
   seen: Value,
 ): string | null {
   const others = counterexample.filter(
-    (call) => isRead(call) && call.end < culprit.start && !isSameJson(call.output, seen),
+    (call) => isReadCall(call) && call.end < culprit.start && !isSameJson(call.output, seen),
   )
   const newer = lastToEnd(others.filter(({ start }) => writers.every(({ end }) => end < start)))
   if (newer !== undefined)
@@ -58,7 +63,7 @@ function explainReadInversion(
   if (writers.length > 1) return null
   for (const between of others) {
     const before = lastToEnd(
-      counterexample.filter((call) => isRead(call) && isSameJson(call.output, seen) && call.end < between.start),
+      counterexample.filter((call) => isReadCall(call) && isSameJson(call.output, seen) && call.end < between.start),
     )
     if (before !== undefined)
       return `${describeCallWithoutKey(before)} had answered ${abbreviateValue(seen)} and after it ${describeCallWithoutKey(between)} the newer ${abbreviateValue(between.output)}, and nobody ${describeWrittenValue(seen)} again`
@@ -66,7 +71,12 @@ function explainReadInversion(
   return null
 }
 
-function explainConsumedByCas(calls: readonly Call[], times: number, culprit: Call, seen: Value): string | null {
+function explainConsumedByCas(
+  calls: readonly HistoryCall[],
+  times: number,
+  culprit: HistoryCall,
+  seen: Value,
+): string | null {
   const consumers = calls.filter(
     (call) =>
       call.does === 'cas' &&
@@ -81,13 +91,13 @@ function explainConsumedByCas(calls: readonly Call[], times: number, culprit: Ca
 }
 
 function explainDisagreeingReads(
-  calls: readonly Call[],
-  counterexample: readonly Call[],
-  culprit: Call,
+  calls: readonly HistoryCall[],
+  counterexample: readonly HistoryCall[],
+  culprit: HistoryCall,
 ): string | null {
   const other = counterexample.find(
     (read) =>
-      isRead(read) &&
+      isReadCall(read) &&
       !isSameJson(read.output, culprit.output) &&
       !calls.some(
         (call) =>
@@ -96,12 +106,12 @@ function explainDisagreeingReads(
           call.start < Math.max(read.end, culprit.end),
       ),
   )
-  if (other === undefined || !isRead(culprit)) return null
+  if (other === undefined || !isReadCall(culprit)) return null
   return `${describeCallWithoutKey(other)} answered ${abbreviateValue(other.output)} ${describeCompletionTime(other)}, and nothing was written while either ran, nor between`
 }
 
 /** Explains a compare-and-set that failed although the register held the expected value. */
-function explainFailedCas(calls: readonly Call[], culprit: Call): string | null {
+function explainFailedCas(calls: readonly HistoryCall[], culprit: HistoryCall): string | null {
   const [expected] = getCasArgs(culprit)
   const last = lastToEnd(calls.filter((call) => writesValue(call, expected) && call.end < culprit.start))
   if (last === undefined) return null
@@ -112,12 +122,16 @@ function explainFailedCas(calls: readonly Call[], culprit: Call): string | null 
   return `${describeCallWithoutKey(last)} had returned ${describeCompletionTime(last)}, and nobody wrote anything but ${abbreviateValue(expected)} since`
 }
 
-const isUpdate = (call: Call): boolean => call.does === 'write' || (call.does === 'cas' && !callReturnedFalse(call))
+const isUpdate = (call: HistoryCall): boolean =>
+  call.does === 'write' || (call.does === 'cas' && !callReturnedFalse(call))
 
-const writesValue = (call: Call, value: Value): boolean =>
+const writesValue = (call: HistoryCall, value: Value): boolean =>
   isUpdate(call) && isSameJson(call.does === 'cas' ? getCasArgs(call)[1] : call.input, value)
 
-const nounOf = ({ does }: Call): string => (does === 'cas' ? 'compare-and-set' : 'read')
+const nounOf = ({ does }: HistoryCall): string => (does === 'cas' ? 'compare-and-set' : 'read')
 
-const lastToEnd = (calls: readonly Call[]): Call | undefined =>
-  calls.reduce<Call | undefined>((last, call) => (last === undefined || call.end > last.end ? call : last), undefined)
+const lastToEnd = (calls: readonly HistoryCall[]): HistoryCall | undefined =>
+  calls.reduce<HistoryCall | undefined>(
+    (last, call) => (last === undefined || call.end > last.end ? call : last),
+    undefined,
+  )

@@ -1,8 +1,8 @@
-import { isRead, asNumber, isInformativeRead } from '../problem.ts'
+import { isReadCall, valueAsNumber, isInformativeRead } from '../problem.ts'
 import type { LinearizabilityProblem } from '../problem.ts'
 import { ValueInterner } from '../value-interner.ts'
-import { INCONSISTENT_STATE, NO_OP, OpTable, memoizeTransition } from './model.ts'
-import type { SequentialModel } from './model.ts'
+import { ILLEGAL_MODEL_STATE, NO_MODEL_OP_ID, ModelOpInterner, memoizeModelStep } from './sequential-model.ts'
+import type { SequentialModel } from './sequential-model.ts'
 
 const READ = 0
 const READ_ANY = 1
@@ -25,35 +25,37 @@ export function createCounterModel(problem: LinearizabilityProblem): SequentialM
   }
   const numberAt = (id: number): number => numbers[id] as number
 
-  const added = calls.filter((call) => !isRead(call)).map(({ input }) => asNumber(input))
+  const added = calls.filter((call) => !isReadCall(call)).map(({ input }) => valueAsNumber(input))
   // A monotonic counter never returns to a value that it has passed.
   const neverFalls = added.every((number) => number >= 0)
   const neverRises = added.every((number) => number <= 0)
   let min = Infinity
   let max = -Infinity
   for (const call of calls) {
-    if (!isRead(call) || !isInformativeRead(problem, call.output)) continue
-    min = Math.min(min, asNumber(call.output))
-    max = Math.max(max, asNumber(call.output))
+    if (!isReadCall(call) || !isInformativeRead(problem, call.output)) continue
+    min = Math.min(min, valueAsNumber(call.output))
+    max = Math.max(max, valueAsNumber(call.output))
   }
   const stateOf = (number: number): number => {
     const isPast = (neverFalls && number > max) || (neverRises && number < min)
     return isPast ? OUT_OF_RANGE : idOf(number) + STATE_OFFSET
   }
-  const ops = new OpTable()
+  const ops = new ModelOpInterner()
 
   return {
-    initialStates: [initial === 'any' ? UNKNOWN : stateOf(asNumber(initial.value))],
+    initialStates: [initial === 'any' ? UNKNOWN : stateOf(valueAsNumber(initial.value))],
     completedOp(call) {
-      if (!isRead(call)) return ops.idOf(ADD, idOf(asNumber(call.input)))
-      return isInformativeRead(problem, call.output) ? ops.idOf(READ, idOf(asNumber(call.output))) : ops.idOf(READ_ANY)
+      if (!isReadCall(call)) return ops.idOf(ADD, idOf(valueAsNumber(call.input)))
+      return isInformativeRead(problem, call.output)
+        ? ops.idOf(READ, idOf(valueAsNumber(call.output)))
+        : ops.idOf(READ_ANY)
     },
-    pendingOp: (call) => (isRead(call) ? NO_OP : ops.idOf(ADD, idOf(asNumber(call.input)))),
-    step: memoizeTransition((state, op) => {
+    pendingOp: (call) => (isReadCall(call) ? NO_MODEL_OP_ID : ops.idOf(ADD, idOf(valueAsNumber(call.input)))),
+    step: memoizeModelStep((state, op) => {
       const operand = ops.arg1[op] as number
       switch (ops.kinds[op]) {
         case READ:
-          return state === UNKNOWN || state === operand + STATE_OFFSET ? operand + STATE_OFFSET : INCONSISTENT_STATE
+          return state === UNKNOWN || state === operand + STATE_OFFSET ? operand + STATE_OFFSET : ILLEGAL_MODEL_STATE
         case ADD:
           return state < STATE_OFFSET ? state : stateOf(numberAt(state - STATE_OFFSET) + numberAt(operand))
         default:

@@ -1,14 +1,14 @@
 import type { LinearizabilityProblem } from '../problem.ts'
 import { createCounterModel } from './counter.ts'
-import type { SequentialModel } from './model.ts'
+import type { SequentialModel } from './sequential-model.ts'
 import { createMultiRegisterModel } from './multi-register.ts'
 import { createMutexModel } from './mutex.ts'
 import { createRegisterModel } from './register.ts'
 import { createQueueModel } from './queue.ts'
-import { createKvModel, createListModel } from './sequence.ts'
+import { createKvModel, createListModel } from './append-string-and-list.ts'
 import { createSetModel } from './set.ts'
 
-/** Creates the sequential model for a problem's calls. The problem must have passed `whyNotCheckable`. */
+/** Creates the sequential model for a problem's calls. The problem must have passed `whyHistoryNotCheckable`. */
 export function createSequentialModel(problem: LinearizabilityProblem): SequentialModel {
   switch (problem.model) {
     case 'register':

@@ -1,9 +1,9 @@
 import type { Value } from '../../../engine/protocol.ts'
-import { pairsToMap, isInformativeRead, getTxnOps } from '../problem.ts'
-import type { LinearizabilityProblem, TxnOp } from '../problem.ts'
+import { pairsToMap, isInformativeRead, getMultiRegisterOps } from '../problem.ts'
+import type { LinearizabilityProblem, MultiRegisterOp } from '../problem.ts'
 import { ValueInterner } from '../value-interner.ts'
-import { INCONSISTENT_STATE, NO_OP, memoizeTransition, createInterner } from './model.ts'
-import type { SequentialModel } from './model.ts'
+import { ILLEGAL_MODEL_STATE, NO_MODEL_OP_ID, memoizeModelStep, createInterner } from './sequential-model.ts'
+import type { SequentialModel } from './sequential-model.ts'
 
 /** Value ids: `OTHER` for any value that is never read, `ANY` for an unknown value that the first read fixes. */
 const OTHER = 0
@@ -12,10 +12,10 @@ const ANY = 1
 export function createMultiRegisterModel(problem: LinearizabilityProblem): SequentialModel {
   const { initial, calls } = problem
   const initialValues = initial === 'any' ? 'any' : pairsToMap(initial.value)
-  const allOps = calls.flatMap((call) => getTxnOps(call))
+  const allOps = calls.flatMap((call) => getMultiRegisterOps(call))
   const keys = new ValueInterner()
   for (const { key } of allOps) keys.idOf(key)
-  const isInformative = ({ key, value }: TxnOp): boolean => isInformativeRead(problem, value, key)
+  const isInformative = ({ key, value }: MultiRegisterOp): boolean => isInformativeRead(problem, value, key)
   const valuesRead = new ValueInterner()
   for (const op of allOps) if (op.isRead && isInformative(op)) valuesRead.idOf([op.key, op.value])
   const valueIdOf = (key: string, value: Value): number => (valuesRead.find([key, value]) ?? OTHER - 2) + 2
@@ -30,7 +30,7 @@ export function createMultiRegisterModel(problem: LinearizabilityProblem): Seque
 
   const effects: (readonly (readonly [isRead: boolean, key: number, value: number])[])[] = []
   const internEffect = createInterner(effects)
-  const opOf = (txnOps: readonly TxnOp[]): number => {
+  const opOf = (txnOps: readonly MultiRegisterOp[]): number => {
     const effect = txnOps
       .filter((txnOp) => !txnOp.isRead || isInformative(txnOp))
       .map(({ isRead, key, value }) => [isRead, keys.idOf(key), valueIdOf(key, value)] as const)
@@ -39,15 +39,15 @@ export function createMultiRegisterModel(problem: LinearizabilityProblem): Seque
 
   return {
     initialStates: [stateOf(initialIds)],
-    completedOp: (call) => opOf(getTxnOps(call)),
+    completedOp: (call) => opOf(getMultiRegisterOps(call)),
     pendingOp(call) {
-      const writes = getTxnOps({ ...call, outcome: 'unknown' })
-      return writes.length === 0 ? NO_OP : opOf(writes)
+      const writes = getMultiRegisterOps({ ...call, outcome: 'unknown' })
+      return writes.length === 0 ? NO_MODEL_OP_ID : opOf(writes)
     },
-    step: memoizeTransition((state, op) => {
+    step: memoizeModelStep((state, op) => {
       const valueIds = [...(cells[state] as readonly number[])]
       for (const [isRead, key, value] of effects[op] ?? []) {
-        if (isRead && valueIds[key] !== value && valueIds[key] !== ANY) return INCONSISTENT_STATE
+        if (isRead && valueIds[key] !== value && valueIds[key] !== ANY) return ILLEGAL_MODEL_STATE
         valueIds[key] = value
       }
       return stateOf(valueIds)

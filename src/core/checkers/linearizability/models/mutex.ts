@@ -1,6 +1,6 @@
 import { callReturnedFalse } from '../problem.ts'
-import { INCONSISTENT_STATE } from './model.ts'
-import type { SequentialModel } from './model.ts'
+import { ILLEGAL_MODEL_STATE } from './sequential-model.ts'
+import type { SequentialModel } from './sequential-model.ts'
 
 const FREE = 0
 const HELD = 1
@@ -20,7 +20,7 @@ export const createMutexModel = (): SequentialModel => ({
   pendingOp: ({ does }) => (does === 'acquire' ? ACQUIRE : RELEASE),
   step(state, op) {
     const required = op === ACQUIRE || op === FAILED_RELEASE ? FREE : HELD
-    if (state !== required) return INCONSISTENT_STATE
+    if (state !== required) return ILLEGAL_MODEL_STATE
     return op === ACQUIRE ? HELD : op === RELEASE ? FREE : state
   },
   isReadOnly: (op) => op >= FAILED_ACQUIRE,

@@ -1,8 +1,14 @@
-import { asList } from '../problem.ts'
+import { valueAsList } from '../problem.ts'
 import type { LinearizabilityProblem } from '../problem.ts'
 import { ValueInterner } from '../value-interner.ts'
-import { INCONSISTENT_STATE, NO_OP, OpTable, memoizeTransition, createInterner } from './model.ts'
-import type { SequentialModel } from './model.ts'
+import {
+  ILLEGAL_MODEL_STATE,
+  NO_MODEL_OP_ID,
+  ModelOpInterner,
+  memoizeModelStep,
+  createInterner,
+} from './sequential-model.ts'
+import type { SequentialModel } from './sequential-model.ts'
 
 const DEQUEUE_EMPTY = 0
 const ENQUEUE = 1
@@ -20,8 +26,8 @@ export function createQueueModel({ model, initial, calls }: LinearizabilityProbl
     const normalized = isOrdered ? items : items.toSorted((a, b) => a - b)
     return internState(normalized.join(), normalized)
   }
-  const ops = new OpTable()
-  const root = stateOf(initial === 'any' ? [] : asList(initial.value).map((value) => values.idOf(value)))
+  const ops = new ModelOpInterner()
+  const root = stateOf(initial === 'any' ? [] : valueAsList(initial.value).map((value) => values.idOf(value)))
 
   return {
     initialStates: [root],
@@ -32,9 +38,9 @@ export function createQueueModel({ model, initial, calls }: LinearizabilityProbl
     pendingOp({ does, input }) {
       if (does === 'dequeue') return ops.idOf(DEQUEUE_ANY)
       const id = values.idOf(input)
-      return dequeued.has(id) ? ops.idOf(ENQUEUE, id) : NO_OP
+      return dequeued.has(id) ? ops.idOf(ENQUEUE, id) : NO_MODEL_OP_ID
     },
-    step: memoizeTransition((state, op) => {
+    step: memoizeModelStep((state, op) => {
       const items = contents[state] ?? []
       const value = ops.arg1[op] as number
       switch (ops.kinds[op]) {
@@ -42,13 +48,13 @@ export function createQueueModel({ model, initial, calls }: LinearizabilityProbl
           return stateOf([...items, value])
         case DEQUEUE: {
           const index = items.indexOf(value)
-          return index < 0 || (isOrdered && index > 0) ? INCONSISTENT_STATE : stateOf(items.toSpliced(index, 1))
+          return index < 0 || (isOrdered && index > 0) ? ILLEGAL_MODEL_STATE : stateOf(items.toSpliced(index, 1))
         }
         case DEQUEUE_ANY:
           // In an unordered queue this matters only for a later empty dequeue, so any element will do.
           return stateOf(items.slice(1))
         default:
-          return items.length === 0 ? state : INCONSISTENT_STATE
+          return items.length === 0 ? state : ILLEGAL_MODEL_STATE
       }
     }),
     isReadOnly: (op) => ops.kinds[op] === DEQUEUE_EMPTY,

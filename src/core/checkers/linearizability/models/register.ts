@@ -1,10 +1,10 @@
 import type { Value } from '../../../engine/protocol.ts'
-import type { Call } from '../../history.ts'
-import { getCasArgs, isRead, isInformativeRead, callReturnedFalse } from '../problem.ts'
+import type { HistoryCall } from '../../history.ts'
+import { getCasArgs, isReadCall, isInformativeRead, callReturnedFalse } from '../problem.ts'
 import type { LinearizabilityProblem } from '../problem.ts'
 import { ValueInterner } from '../value-interner.ts'
-import { INCONSISTENT_STATE, NO_OP, OpTable } from './model.ts'
-import type { SequentialModel } from './model.ts'
+import { ILLEGAL_MODEL_STATE, NO_MODEL_OP_ID, ModelOpInterner } from './sequential-model.ts'
+import type { SequentialModel } from './sequential-model.ts'
 
 const READ = 0
 const WRITE = 1
@@ -20,14 +20,14 @@ export function createRegisterModel(problem: LinearizabilityProblem): Sequential
   const observed = new ValueInterner()
   for (const call of calls) {
     if (call.does === 'cas') observed.idOf(getCasArgs(call)[0])
-    else if (isRead(call) && isInformativeRead(problem, call.output)) observed.idOf(call.output)
+    else if (isReadCall(call) && isInformativeRead(problem, call.output)) observed.idOf(call.output)
   }
   const stateOf = (value: Value): number => (observed.find(value) ?? -1) + 1
   // A failed compare-and-set can observe `OTHER`, because it found something other than the expected value.
   const hasFailedCas = calls.some((call) => call.does === 'cas' && callReturnedFalse(call))
-  const ops = new OpTable()
+  const ops = new ModelOpInterner()
   const opsByResult = new Map<number, number[]>()
-  const updateOp = (call: Call): number => {
+  const updateOp = (call: HistoryCall): number => {
     const [expected, next] = call.does === 'cas' ? getCasArgs(call) : [null, call.input]
     const result = stateOf(next)
     const op = call.does === 'cas' ? ops.idOf(CAS, stateOf(expected), result) : ops.idOf(WRITE, result)
@@ -41,27 +41,27 @@ export function createRegisterModel(problem: LinearizabilityProblem): Sequential
     initialStates:
       initial === 'any' ? Array.from({ length: observed.size + 1 }, (_, id) => id) : [stateOf(initial.value)],
     completedOp(call) {
-      if (isRead(call))
+      if (isReadCall(call))
         return isInformativeRead(problem, call.output) ? ops.idOf(READ, stateOf(call.output)) : ops.idOf(READ_ANY)
       return callReturnedFalse(call) && call.does === 'cas'
         ? ops.idOf(FAILED_CAS, stateOf(getCasArgs(call)[0]))
         : updateOp(call)
     },
     pendingOp(call) {
-      const next = isRead(call) ? OTHER : stateOf(call.does === 'cas' ? getCasArgs(call)[1] : call.input)
-      return isRead(call) || (next === OTHER && !hasFailedCas) ? NO_OP : updateOp(call)
+      const next = isReadCall(call) ? OTHER : stateOf(call.does === 'cas' ? getCasArgs(call)[1] : call.input)
+      return isReadCall(call) || (next === OTHER && !hasFailedCas) ? NO_MODEL_OP_ID : updateOp(call)
     },
     step(state, op) {
       const arg = ops.arg1[op] as number
       switch (ops.kinds[op]) {
         case READ:
-          return state === arg ? state : INCONSISTENT_STATE
+          return state === arg ? state : ILLEGAL_MODEL_STATE
         case WRITE:
           return arg
         case CAS:
-          return state === arg ? (ops.arg2[op] as number) : INCONSISTENT_STATE
+          return state === arg ? (ops.arg2[op] as number) : ILLEGAL_MODEL_STATE
         case FAILED_CAS:
-          return state === arg ? INCONSISTENT_STATE : state
+          return state === arg ? ILLEGAL_MODEL_STATE : state
         default:
           return state
       }

@@ -1,9 +1,15 @@
 import type { Value } from '../../../engine/protocol.ts'
-import { asList, isRead, isInformativeRead } from '../problem.ts'
+import { valueAsList, isReadCall, isInformativeRead } from '../problem.ts'
 import type { LinearizabilityProblem } from '../problem.ts'
 import { ValueInterner } from '../value-interner.ts'
-import { INCONSISTENT_STATE, NO_OP, OpTable, memoizeTransition, createInterner } from './model.ts'
-import type { SequentialModel } from './model.ts'
+import {
+  ILLEGAL_MODEL_STATE,
+  NO_MODEL_OP_ID,
+  ModelOpInterner,
+  memoizeModelStep,
+  createInterner,
+} from './sequential-model.ts'
+import type { SequentialModel } from './sequential-model.ts'
 
 const READ = 0
 const READ_ANY = 1
@@ -15,9 +21,10 @@ const UNOBSERVED = 0
 export function createSetModel(problem: LinearizabilityProblem): SequentialModel {
   const { initial, calls } = problem
   const values = new ValueInterner()
-  const toIds = (value: Value): ReadonlySet<number> => new Set(asList(value).map((element) => values.idOf(element)))
+  const toIds = (value: Value): ReadonlySet<number> =>
+    new Set(valueAsList(value).map((element) => values.idOf(element)))
   const seen = calls
-    .filter((call) => isRead(call) && isInformativeRead(problem, call.output))
+    .filter((call) => isReadCall(call) && isInformativeRead(problem, call.output))
     .map(({ output }) => toIds(output))
 
   const sets: ReadonlySet<number>[] = [new Set()]
@@ -27,21 +34,21 @@ export function createSetModel(problem: LinearizabilityProblem): SequentialModel
     return internState([...set].sort((a, b) => a - b).join(), set)
   }
   const setAt = (state: number): ReadonlySet<number> => sets[state] as ReadonlySet<number>
-  const ops = new OpTable()
+  const ops = new ModelOpInterner()
 
   return {
     initialStates: [stateOf(initial === 'any' ? findSmallest(seen) : toIds(initial.value))],
     completedOp(call) {
-      if (!isRead(call)) return ops.idOf(ADD, values.idOf(call.input))
+      if (!isReadCall(call)) return ops.idOf(ADD, values.idOf(call.input))
       return isInformativeRead(problem, call.output) ? ops.idOf(READ, stateOf(toIds(call.output))) : ops.idOf(READ_ANY)
     },
     pendingOp(call) {
       const id = values.idOf(call.input)
-      return isRead(call) || !seen.some((read) => read.has(id)) ? NO_OP : ops.idOf(ADD, id)
+      return isReadCall(call) || !seen.some((read) => read.has(id)) ? NO_MODEL_OP_ID : ops.idOf(ADD, id)
     },
-    step: memoizeTransition((state, op) => {
+    step: memoizeModelStep((state, op) => {
       const operand = ops.arg1[op] as number
-      if (ops.kinds[op] === READ) return state === operand && state !== UNOBSERVED ? state : INCONSISTENT_STATE
+      if (ops.kinds[op] === READ) return state === operand && state !== UNOBSERVED ? state : ILLEGAL_MODEL_STATE
       if (ops.kinds[op] === READ_ANY || state === UNOBSERVED || setAt(state).has(operand)) return state
       return stateOf(new Set([...setAt(state), operand]))
     }),

@@ -1,9 +1,9 @@
-import type { Call } from '../../history.ts'
-import { NO_OP } from '../models/model.ts'
-import type { SequentialModel } from '../models/model.ts'
+import type { HistoryCall } from '../../history.ts'
+import { NO_MODEL_OP_ID } from '../models/sequential-model.ts'
+import type { SequentialModel } from '../models/sequential-model.ts'
 
 /** The input of the linearization search. Calls are identified by their index in the problem. */
-export interface SearchInput {
+export interface LinearizationSearchInput {
   readonly model: SequentialModel
   /** Calls that must be linearized, in invocation order. */
   readonly completed: CompletedCalls
@@ -27,8 +27,12 @@ export interface PendingCallGroup {
 }
 
 /** Builds the search input for the history up to and including `until`. Calls that end later are pending. */
-export function buildSearchInput(calls: readonly Call[], model: SequentialModel, until: number): SearchInput {
-  const completed: { readonly index: number; readonly call: Call }[] = []
+export function buildLinearizationInput(
+  calls: readonly HistoryCall[],
+  model: SequentialModel,
+  until: number,
+): LinearizationSearchInput {
+  const completed: { readonly index: number; readonly call: HistoryCall }[] = []
   const pending = new Map<number, { op: number; calls: number[]; starts: number[] }>()
   for (const [index, call] of calls.entries()) {
     if (call.start > until) break
@@ -37,7 +41,7 @@ export function buildSearchInput(calls: readonly Call[], model: SequentialModel,
       continue
     }
     const op = model.pendingOp(call)
-    if (op === NO_OP) continue
+    if (op === NO_MODEL_OP_ID) continue
     const group = pending.get(op) ?? { op, calls: [], starts: [] }
     pending.set(op, group)
     group.calls.push(index)

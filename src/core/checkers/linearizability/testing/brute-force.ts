@@ -1,24 +1,24 @@
 import type { Value } from '../../../engine/protocol.ts'
-import type { Call, InitialValue, ModelName } from '../../history.ts'
+import type { HistoryCall, HistoryInitialValue, HistoryModelName } from '../../history.ts'
 
-export interface BruteForceObject {
-  readonly model: ModelName
-  readonly initial: InitialValue
+export interface BruteForceModelSpec {
+  readonly model: HistoryModelName
+  readonly initial: HistoryInitialValue
   /** The keys to which some call writes null. The key is `''` for every model except the multi-register. */
   readonly keysWithNullWrites: ReadonlySet<string>
 }
 
-export const createBruteForceObject = (
-  model: ModelName,
-  initial: InitialValue,
-  calls: readonly Call[],
-): BruteForceObject => ({
+export const createBruteForceModelSpec = (
+  model: HistoryModelName,
+  initial: HistoryInitialValue,
+  calls: readonly HistoryCall[],
+): BruteForceModelSpec => ({
   model,
   initial,
   keysWithNullWrites: new Set(calls.filter(({ outcome }) => outcome !== 'failed').flatMap(getNullWriteKeys)),
 })
 
-function getNullWriteKeys({ does, input }: Call): readonly string[] {
+function getNullWriteKeys({ does, input }: HistoryCall): readonly string[] {
   const parts = (input ?? []) as readonly Value[]
   if (does === 'cas') return parts[1] === null ? [''] : []
   if (does !== 'txn') return does === 'write' && input === null ? [''] : []
@@ -27,13 +27,13 @@ function getNullWriteKeys({ does, input }: Call): readonly string[] {
 }
 
 /** A test oracle that tries every order, every subset of the pending calls and every initial state. */
-export function isLinearizableByBruteForce(object: BruteForceObject, calls: readonly Call[]): boolean {
+export function isLinearizableByBruteForce(object: BruteForceModelSpec, calls: readonly HistoryCall[]): boolean {
   const remaining = calls.filter(({ outcome }) => outcome !== 'failed')
   return getInitialStates(object).some((state) => canFinish(object, remaining, state))
 }
 
 /** Returns the calls as of position `end`. Calls that complete later get an unknown outcome. */
-export const truncateCalls = (calls: readonly Call[], end: number): readonly Call[] =>
+export const truncateHistoryCalls = (calls: readonly HistoryCall[], end: number): readonly HistoryCall[] =>
   calls
     .filter(({ start }) => start < end)
     .map((call) =>
@@ -44,12 +44,12 @@ export const truncateCalls = (calls: readonly Call[], end: number): readonly Cal
 
 /** Returns true if `order` respects real time, includes every completed call and explains every response. */
 export function isValidLinearization(
-  object: BruteForceObject,
-  calls: readonly Call[],
+  object: BruteForceModelSpec,
+  calls: readonly HistoryCall[],
   order: readonly string[],
 ): boolean {
   const byId = new Map(calls.map((call) => [call.id, call]))
-  const ordered = order.map((id) => byId.get(id) as Call)
+  const ordered = order.map((id) => byId.get(id) as HistoryCall)
   const isComplete =
     new Set(order).size === order.length &&
     calls.every(({ id, outcome }) => outcome !== 'ok' || order.includes(id)) &&
@@ -60,13 +60,13 @@ export function isValidLinearization(
   )
 }
 
-function isLegalSequence(object: BruteForceObject, order: readonly Call[], first: Value): boolean {
+function isLegalSequence(object: BruteForceModelSpec, order: readonly HistoryCall[], first: Value): boolean {
   let state: Value | undefined = first
   for (const call of order) if (state !== undefined) state = apply(object, state, call)
   return state !== undefined
 }
 
-function canFinish(object: BruteForceObject, remaining: readonly Call[], state: Value): boolean {
+function canFinish(object: BruteForceModelSpec, remaining: readonly HistoryCall[], state: Value): boolean {
   if (remaining.every(({ end }) => end === Infinity)) return true
   return remaining.some((next) => {
     if (remaining.some((other) => other.end < next.start)) return false
@@ -92,7 +92,7 @@ const lists: readonly Value[] = [
   [9, 1, 2],
 ]
 
-function getInitialStates({ model, initial }: BruteForceObject): readonly Value[] {
+function getInitialStates({ model, initial }: BruteForceModelSpec): readonly Value[] {
   const isAny = initial === 'any'
   const initialValue = isAny ? null : initial.value
   switch (model) {
@@ -119,9 +119,9 @@ function getInitialStates({ model, initial }: BruteForceObject): readonly Value[
 const values: readonly Value[] = [null, 0, 1, 2, 3, 4, 99]
 
 function apply(
-  { model, initial, keysWithNullWrites }: BruteForceObject,
+  { model, initial, keysWithNullWrites }: BruteForceModelSpec,
   state: Value,
-  { does, input, output, outcome }: Call,
+  { does, input, output, outcome }: HistoryCall,
 ): Value | undefined {
   const initialValue = initial === 'any' ? null : initial.value
   const isNullWildcard = (key: string, first: Value): boolean =>

@@ -1,17 +1,17 @@
 import type { OpSemantics, Value } from '../../../engine/protocol.ts'
-import type { Call, History, InitialValue, ModelName } from '../../history.ts'
+import type { HistoryCall, OperationHistory, HistoryInitialValue, HistoryModelName } from '../../history.ts'
 
-export interface LabeledHistory {
+export interface HistoryWithExpectedResult {
   readonly id: string
   readonly expected: 'ok' | 'illegal' | 'unknown'
-  readonly history: History
+  readonly history: OperationHistory
 }
 
 interface Line {
   readonly id: string
-  readonly model: ModelName
+  readonly model: HistoryModelName
   readonly initial: Value | Readonly<Record<string, Value>>
-  readonly expected: LabeledHistory['expected']
+  readonly expected: HistoryWithExpectedResult['expected']
   readonly ops: readonly Operation[]
 }
 
@@ -27,7 +27,7 @@ interface Operation {
 }
 
 /** Parses a `.jsonl` file with one history per line. See docs/test-data.md. */
-export const parseJsonlHistories = (text: string): readonly LabeledHistory[] =>
+export const parseJsonlHistories = (text: string): readonly HistoryWithExpectedResult[] =>
   text
     .trim()
     .split('\n')
@@ -37,12 +37,12 @@ export const parseJsonlHistories = (text: string): readonly LabeledHistory[] =>
       return { id, expected, history: { model, initial: toInitialValue(initial), calls, faults: [] } }
     })
 
-const toInitialValue = (initial: Line['initial']): InitialValue =>
+const toInitialValue = (initial: Line['initial']): HistoryInitialValue =>
   initial !== null && typeof initial === 'object' && !Array.isArray(initial)
     ? { value: Object.entries(initial) }
     : { value: initial as Value }
 
-function toCall({ p, f, k, call, ret, status, v = null, out = null }: Operation): Call {
+function toCall({ p, f, k, call, ret, status, v = null, out = null }: Operation): HistoryCall {
   const isOk = status === 'ok' && ret !== undefined
   return {
     id: `${call}`,

@@ -1,16 +1,16 @@
 import type { Value } from '../../../engine/protocol.ts'
-import type { Call, History, ModelName } from '../../history.ts'
+import type { HistoryCall, OperationHistory, HistoryModelName } from '../../history.ts'
 
 /** A request generator with a sequential implementation of the object, for building test histories. */
-export interface ObjectWorkload<State> {
-  readonly model: ModelName
+export interface SyntheticHistoryWorkload<State> {
+  readonly model: HistoryModelName
   readonly initial: Value
   readonly initialState: State
-  nextRequest(random: () => number, index: number): Pick<Call, 'does' | 'input'>
-  apply(state: State, does: Call['does'], input: Value): { readonly next: State; readonly output: Value }
+  nextRequest(random: () => number, index: number): Pick<HistoryCall, 'does' | 'input'>
+  apply(state: State, does: HistoryCall['does'], input: Value): { readonly next: State; readonly output: Value }
 }
 
-export const uniqueRegisterWorkload: ObjectWorkload<Value> = {
+export const uniqueRegisterWorkload: SyntheticHistoryWorkload<Value> = {
   model: 'register',
   initial: null,
   initialState: null,
@@ -18,13 +18,13 @@ export const uniqueRegisterWorkload: ObjectWorkload<Value> = {
   apply: (state, does, input) => (does === 'read' ? { next: state, output: state } : { next: input, output: null }),
 }
 
-export const smallRegisterWorkload: ObjectWorkload<Value> = {
+export const fewValuesRegisterWorkload: SyntheticHistoryWorkload<Value> = {
   ...uniqueRegisterWorkload,
   nextRequest: (random) =>
     random() < 0.5 ? { does: 'read', input: null } : { does: 'write', input: Math.floor(random() * 10) },
 }
 
-export const repeatingTextWorkload: ObjectWorkload<string> = {
+export const repeatedAppendsWorkload: SyntheticHistoryWorkload<string> = {
   model: 'kv',
   initial: '',
   initialState: '',
@@ -45,9 +45,9 @@ export const repeatingTextWorkload: ObjectWorkload<string> = {
  * response, and half of those calls have no effect.
  */
 export function generateLinearizableHistory<State>(
-  workload: ObjectWorkload<State>,
+  workload: SyntheticHistoryWorkload<State>,
   { count, clients, seed, lostEvery = Infinity }: { count: number; clients: number; seed: number; lostEvery?: number },
-): History {
+): OperationHistory {
   const random = createMulberry32(seed)
   const plans = Array.from({ length: clients }, () => ({ freeAt: random(), process: 0 }))
   const drafts = Array.from({ length: count }, (_, index) => {
@@ -93,8 +93,8 @@ export function generateLinearizableHistory<State>(
   const starts: number[] = []
   const ends: number[] = []
   for (const [position, { index, isEnd }] of events.entries()) (isEnd ? ends : starts)[index] = position
-  const calls = drafts.map(({ index, process, does, input, output, startAt, endAt, isLost }): Call => {
-    const when: Call['when'] = {
+  const calls = drafts.map(({ index, process, does, input, output, startAt, endAt, isLost }): HistoryCall => {
+    const when: HistoryCall['when'] = {
       unit: 'us',
       start: Math.floor(startAt * 1000),
       ...(!isLost && { end: Math.floor(endAt * 1000) }),

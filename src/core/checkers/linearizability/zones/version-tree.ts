@@ -2,7 +2,7 @@
 export class VersionTree {
   /** The parent of each version (-1 for a root). `writer`, `cluster` and `depth` are also indexed by version. */
   readonly parent: number[] = [-1]
-  readonly writer: number[] = [NO_WRITER]
+  readonly writer: number[] = [NO_WRITER_CALL]
   readonly cluster: number[] = [0]
   readonly depth: number[] = [0]
   readonly #children = new Map<number, number>()
@@ -12,7 +12,7 @@ export class VersionTree {
   }
 
   afterAppend(version: number, call: number): number {
-    if (version === IMPOSSIBLE_VERSION) return version
+    if (version === IMPOSSIBLE_READ_VERSION) return version
     return this.#intern(version, call, this.cluster[version] as number, (this.depth[version] as number) + 1)
   }
 
@@ -30,18 +30,18 @@ export class VersionTree {
   }
 }
 
-export const NO_WRITER = -1
+export const NO_WRITER_CALL = -1
 
 export const INITIAL_VERSION = 0
 /** Sentinel version for a read that no sequence of writes can explain. */
-export const IMPOSSIBLE_VERSION = -1
+export const IMPOSSIBLE_READ_VERSION = -1
 /** Sentinel version for a read that matches any value. */
-export const ANY_VERSION = -2
+export const WILDCARD_READ_VERSION = -2
 /** `LAST_APPEND_BASE - call` is the version of a read that returned only the element appended by `call`. */
-export const LAST_APPEND_BASE = -3
+export const LAST_APPEND_VERSION_BASE = -3
 
 /** The version that each read returned. Requires that all written and appended values are unique. */
-export interface DecodedReads {
+export interface ReadVersionMapping {
   readonly versions: VersionTree
   readonly readVersions: Int32Array
 }

@@ -1,6 +1,6 @@
-import type { DelayMixture } from '../../../../core/engine/distribution.ts'
-import type { Scenario } from '../../../../core/engine/scenario.ts'
-import type { StudySeries } from '../../study.ts'
+import type { DelayMixture } from '../../../../core/engine/delay-distribution.ts'
+import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
+import type { StudySeries } from '../../study-types.ts'
 
 export const pbsPaper = {
   title: 'Probabilistically Bounded Staleness for Practical Partial Quorums',
@@ -9,7 +9,7 @@ export const pbsPaper = {
   url: 'https://arxiv.org/abs/1204.6082',
 }
 
-export const pbsProvenance =
+export const pbsDataSourceNote =
   'The paper’s source, writeup/ernst.tex in the history of github.com/pbailis/pbs-vldb-historical-paper-material.'
 
 /** Returns an exponential delay distribution with rate `lambda` per ms. */
@@ -39,7 +39,7 @@ export const yammerNetwork = warsDelayModel(
 const PAIRS = 100
 const EVERY_MS = 100
 const recurring = { every: EVERY_MS, untilMs: PAIRS * EVERY_MS, client: 'c1', key: 'x' }
-export const pbsWrites = { ...recurring, atMs: 0, op: 'write' }
+export const pbsWriteWorkload = { ...recurring, atMs: 0, op: 'write' }
 
 /** A client sends one request at a time, so each read starts exactly when its write is acknowledged. */
 export const pbsScenario: Scenario = {
@@ -63,7 +63,7 @@ export const pbsScenario: Scenario = {
   network: { delayMs: [0, 0] },
   seed: 1,
   endMs: 2 * PAIRS * EVERY_MS,
-  workload: [pbsWrites, { ...recurring, atMs: 0.001, op: 'read' }],
+  workload: [pbsWriteWorkload, { ...recurring, atMs: 0.001, op: 'read' }],
   script: [],
   expect: [],
 }
@@ -95,5 +95,5 @@ export const pbsAssumptions = [
   'A run has 100 writes, and a read after each. Where the paper waits before it reads, the read’s way to the replicas is that much longer here.',
 ]
 
-export const pbsTolerance =
+export const pbsToleranceNote =
   'Three standard errors of the difference between our 10,000 reads and 50,000 of the paper’s, and half of the last digit that it prints.'

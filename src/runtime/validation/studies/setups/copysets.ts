@@ -1,5 +1,5 @@
-import type { Scenario } from '../../../../core/engine/scenario.ts'
-import type { Study } from '../../study.ts'
+import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
+import type { PaperReproductionStudy } from '../../study-types.ts'
 
 export const copysetsPaper = {
   title: 'Copysets: Reducing the Frequency of Data Loss in Cloud Storage',
@@ -14,7 +14,7 @@ export const copysetsAssumptions = [
 ]
 
 /** Returns a scenario that simulates 1,000 power outages. */
-export const createOutageScenario = (id: string): Scenario => ({
+export const createPowerOutageScenario = (id: string): Scenario => ({
   v: 1,
   id,
   title: 'A thousand power outages',
@@ -33,6 +33,6 @@ export const createOutageScenario = (id: string): Scenario => ({
   expect: [],
 })
 
-export const copysetsSeries = {
+export const copysetsDataLossSeries = {
   loss: { title: 'Outages that lose data', unit: '%', measure: 'lossPct', statistic: 'mean' },
-} as const satisfies Study['series']
+} as const satisfies PaperReproductionStudy['series']

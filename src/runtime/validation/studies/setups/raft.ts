@@ -1,4 +1,4 @@
-import type { Scenario } from '../../../../core/engine/scenario.ts'
+import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
 
 type Network = NonNullable<Scenario['network']>
 type ExtraDelay = NonNullable<Network['extraDelays']>[number]
@@ -20,7 +20,7 @@ export const raftDissertation = {
 export const LAST_HEARTBEAT_MS = 200
 
 /** Five Raft servers with timeouts long enough for S5 to be elected uncontested. */
-export const fiveServerScenario: Scenario = {
+export const fiveServerRaftScenario: Scenario = {
   v: 1,
   id: 'raft-election',
   title: 'The leader of five servers crashes',
@@ -59,26 +59,26 @@ const uniformDelay = (type: string, minMs: number, maxMs: number): ExtraDelay =>
   ],
 })
 
-/** Gigabit Ethernet. The extra delays model disk writes and are fitted: see `lanCalibration`. */
+/** Gigabit Ethernet. The extra delays model disk writes and are fitted: see `raftLanCalibrationNote`. */
 const lan: Network = {
   delayMs: [0.25, 0.75],
   clientDelayMs: [0, 0],
   extraDelays: [uniformDelay('requestVote', 0, 5), uniformDelay('requestVoteReply', 8, 10)],
 }
 
-export const lanCalibration =
+export const raftLanCalibrationNote =
   'The two disk delays (0 to 5 ms for a candidate, 8 to 10 ms for a voter) were fitted to the numbers of Figure 16: we tried 18 combinations. A match therefore shows that the model can reproduce these numbers, not that it predicts them. With the fitted delays, a vote takes 12.5 ms on average, where the paper says “roughly 15 ms”.'
 
 /** The cluster used in the Raft paper's election benchmark. */
 export const raftLanScenario: Scenario = {
-  ...fiveServerScenario,
+  ...fiveServerRaftScenario,
   clients: 1,
   network: lan,
   workload: [{ atMs: LAST_HEARTBEAT_MS + 0.002, client: 'c1', op: 'write', key: 'x', value: 1, to: 'n5' }],
 }
 
 /** Builds one curve of Figure 16. S1 and S2 miss the last entry and cannot win; S5 crashes before its next heartbeat. */
-export const leaderCrashPoint = (min: number, max: number, durationMs: number) => ({
+export const leaderCrashSweepPoint = (min: number, max: number, durationMs: number) => ({
   label: `${min}–${max}`,
   patch: {
     endMs: LAST_HEARTBEAT_MS + durationMs,
@@ -97,7 +97,7 @@ export const leaderCrashPoint = (min: number, max: number, durationMs: number) =
   },
 })
 
-export const lanAssumptions = [
+export const raftLanStudyAssumptions = [
   'As in the paper, the leader crashes at a random moment between two heartbeats, which come at half the shortest timeout, and two of the four others have logs too short to win.',
   'The paper gives only the sum of a round trip and a disk write: roughly 15 ms. Here a message takes 0.25 to 0.75 ms. In LogCabin, the implementation that was measured, a candidate writes to disk once before it sends its requests, and a voter writes twice (the term, then its vote). We model these writes as extra message delays, whose lengths are a calibration.',
   'The paper stops its clock when the new leader’s first heartbeat arrives. We stop ours when it leads, and add 0.5 ms.',

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../../../core/engine/scenario.ts'
+import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
 
 export const swimPaper = {
   title: 'SWIM: Scalable Weakly-consistent Infection-style Process Group Membership Protocol',

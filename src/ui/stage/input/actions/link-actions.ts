@@ -1,13 +1,18 @@
 import type { NodeId } from '../../../../core/engine/protocol.ts'
-import type { World } from '../../../../core/engine/world.ts'
-import type { Plan } from '../../../../core/engine/plan.ts'
-import { getNodeName } from '../../../../view-model/scene/display-names.ts'
+import type { World } from '../../../../core/engine/world-snapshot-types.ts'
+import type { Plan } from '../../../../core/engine/run-plan.ts'
+import { getNodeName } from '../../../../view-model/scene/format-names-and-times.ts'
 import { arePartitioned } from '../../../../view-model/scene/link-model.ts'
 import { hasLinkFault } from '../intervention-builders.ts'
-import { createAction, numberField, type MenuAction, type FormFieldSpec } from './menu-action.ts'
+import { createAction, numberField, type InterventionMenuAction, type FormFieldSpec } from './menu-action.ts'
 import { strings } from './strings.ts'
 
-export function getLinkActions(from: NodeId, to: NodeId, world: World, plan: Plan): readonly MenuAction[] {
+export function getLinkMenuActions(
+  from: NodeId,
+  to: NodeId,
+  world: World,
+  plan: Plan,
+): readonly InterventionMenuAction[] {
   const fromName = getNodeName(plan, from)
   const toName = getNodeName(plan, to)
   const oneWayField: FormFieldSpec = {
@@ -52,5 +57,5 @@ export function getLinkActions(from: NodeId, to: NodeId, world: World, plan: Pla
   ]
 }
 
-const oneWayCut = (from: NodeId, to: NodeId, isAlreadyCut: boolean, label: string): readonly MenuAction[] =>
+const oneWayCut = (from: NodeId, to: NodeId, isAlreadyCut: boolean, label: string): readonly InterventionMenuAction[] =>
   isAlreadyCut ? [] : [{ id: `cut-${from}-${to}`, label, intervention: { do: 'cut', from, to, oneWay: true } }]

@@ -32,7 +32,7 @@ interface Choice {
   readonly label: string
 }
 
-export interface MenuAction {
+export interface InterventionMenuAction {
   readonly id: string
   readonly label: string
   readonly hint?: string
@@ -44,7 +44,7 @@ export interface MenuAction {
 }
 
 /** Creates an action whose id is the kind of its intervention. */
-export function createAction(intervention: UntimedIntervention, label: string, hint: string): MenuAction {
+export function createAction(intervention: UntimedIntervention, label: string, hint: string): InterventionMenuAction {
   return { id: intervention.do, label, hint, intervention }
 }
 
@@ -62,23 +62,23 @@ export type FormValue = string | number | boolean | readonly string[]
 export type FormValues = Readonly<Record<string, FormValue>>
 
 /** Returns the action's intervention with the form values applied. Missing values use the field's default. */
-export function buildInterventionFromForm(action: MenuAction, values: FormValues): UntimedIntervention {
+export function buildInterventionFromForm(action: InterventionMenuAction, values: FormValues): UntimedIntervention {
   let intervention: object = action.intervention
   for (const field of action.form ?? []) {
-    const value = parseField(field, getFieldValue(field, values))
+    const value = parseField(field, getFormFieldValue(field, values))
     if (value !== undefined) intervention = setPath(intervention, field.name.split('.'), value)
   }
   return intervention as UntimedIntervention
 }
 
-export const getAvailableChoices = ({ choices, distinctFrom }: ChoiceField, values: FormValues): readonly Choice[] =>
+export const getFormFieldChoices = ({ choices, distinctFrom }: ChoiceField, values: FormValues): readonly Choice[] =>
   distinctFrom === undefined ? choices : choices.filter(({ value }) => value !== values[distinctFrom])
 
 /** Returns the field's value, or the first available choice if the value equals that of its `distinctFrom` field. */
-export function getFieldValue(field: FormFieldSpec, values: FormValues): FormValue {
+export function getFormFieldValue(field: FormFieldSpec, values: FormValues): FormValue {
   const input = values[field.name] ?? field.value
   if (field.kind !== 'choice' || field.distinctFrom === undefined || input !== values[field.distinctFrom]) return input
-  return getAvailableChoices(field, values)[0]?.value ?? ''
+  return getFormFieldChoices(field, values)[0]?.value ?? ''
 }
 
 function parseField(field: FormFieldSpec, input: FormValue): Value | undefined {

@@ -1,19 +1,23 @@
-import type { InFlightMessage, World } from '../../../../core/engine/world.ts'
+import type { InFlightMessage, World } from '../../../../core/engine/world-snapshot-types.ts'
 import { isLinkBlocked } from '../../../../view-model/scene/link-model.ts'
 import { toMessageRef } from '../intervention-builders.ts'
-import { createAction, type MenuAction, type FormFieldSpec } from './menu-action.ts'
+import { createAction, type InterventionMenuAction, type FormFieldSpec } from './menu-action.ts'
 import { strings } from './strings.ts'
 
-export function getMessageActions(message: InFlightMessage, world: World): readonly MenuAction[] {
+export function getMessageMenuActions(message: InFlightMessage, world: World): readonly InterventionMenuAction[] {
   const ref = toMessageRef(message.messageId)
   const drop = createAction({ do: 'drop', ...ref }, strings.drop(), strings.dropHint())
   // A message on a blocked link will be lost anyway, so only Drop is offered.
   if (isLinkBlocked(message.messageId.from, message.messageId.to, world)) return [drop]
-  const release: MenuAction = { id: 'release', label: strings.deliver(), intervention: { do: 'release', ...ref } }
+  const release: InterventionMenuAction = {
+    id: 'release',
+    label: strings.deliver(),
+    intervention: { do: 'release', ...ref },
+  }
   const hold = createAction({ do: 'hold', ...ref }, strings.hold(), strings.holdHint())
   const duplicate = createAction({ do: 'duplicate', ...ref }, strings.duplicate(), strings.duplicateHint())
   const form = buildTamperForm(message)
-  const tamper: MenuAction = {
+  const tamper: InterventionMenuAction = {
     id: 'tamper',
     label: strings.tamper(),
     hint: strings.tamperHint(),

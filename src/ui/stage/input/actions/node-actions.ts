@@ -1,15 +1,15 @@
 import { microsToMs, type NodeId } from '../../../../core/engine/protocol.ts'
-import { toggleFaultKinds } from '../../../../core/engine/interventions.ts'
-import type { Plan } from '../../../../core/engine/plan.ts'
-import type { NodeView, World } from '../../../../core/engine/world.ts'
-import { buildPartition } from '../intervention-builders.ts'
-import { createAction, numberField, type MenuAction } from './menu-action.ts'
-import { camelCaseToWords } from '../../../../view-model/scene/display-names.ts'
-import { toggleFaultStrings } from '../../../../view-model/scene/fault-strings.ts'
-import { getClientRequestActions, getOperatorActions, getServerRequestActions } from './request-actions.ts'
+import { onOffNodeFaultKinds } from '../../../../core/engine/interventions.ts'
+import type { Plan } from '../../../../core/engine/run-plan.ts'
+import type { NodeSnapshot, World } from '../../../../core/engine/world-snapshot-types.ts'
+import { buildPartitionIntervention } from '../intervention-builders.ts'
+import { createAction, numberField, type InterventionMenuAction } from './menu-action.ts'
+import { camelCaseToWords } from '../../../../view-model/scene/format-names-and-times.ts'
+import { toggleFaultStrings } from '../../../../view-model/scene/toggle-fault-strings.ts'
+import { getClientRequestActions, getOperatorMenuActions, getServerRequestActions } from './request-actions.ts'
 import { strings } from './strings.ts'
 
-export function getNodeActions(node: NodeId, world: World, plan: Plan): readonly MenuAction[] {
+export function getNodeMenuActions(node: NodeId, world: World, plan: Plan): readonly InterventionMenuAction[] {
   const view = world.nodes.find((other) => other.state.id === node)
   if (!view) return []
   if (view.client) return clientActions(node, view, world, plan)
@@ -18,13 +18,13 @@ export function getNodeActions(node: NodeId, world: World, plan: Plan): readonly
     ...timerActions(node, view),
     ...networkActions(node, world),
     ...getServerRequestActions(node, world, plan),
-    ...(view.state.up === 'up' ? getOperatorActions(view, world, plan) : []),
+    ...(view.state.up === 'up' ? getOperatorMenuActions(view, world, plan) : []),
     ...clockActions(node, view),
     ...toggleFaultActions(node, view),
   ]
 }
 
-function clientActions(node: NodeId, view: NodeView, world: World, plan: Plan): readonly MenuAction[] {
+function clientActions(node: NodeId, view: NodeSnapshot, world: World, plan: Plan): readonly InterventionMenuAction[] {
   const clockFaults: readonly string[] = plan.protocol.clientClockFaults?.(world.config) ?? []
   return [
     ...getClientRequestActions(node, world, plan),
@@ -33,9 +33,9 @@ function clientActions(node: NodeId, view: NodeView, world: World, plan: Plan): 
   ]
 }
 
-function lifecycleActions(node: NodeId, { state }: NodeView): readonly MenuAction[] {
+function lifecycleActions(node: NodeId, { state }: NodeSnapshot): readonly InterventionMenuAction[] {
   const crash = createAction({ do: 'crash', node }, strings.crash(), strings.crashHint())
-  const wipe: MenuAction = {
+  const wipe: InterventionMenuAction = {
     id: 'wipe',
     label: strings.wipe(),
     hint: strings.wipeHint(),
@@ -52,7 +52,7 @@ function lifecycleActions(node: NodeId, { state }: NodeView): readonly MenuActio
   }
 }
 
-const timerActions = (node: NodeId, { state, timers }: NodeView): readonly MenuAction[] =>
+const timerActions = (node: NodeId, { state, timers }: NodeSnapshot): readonly InterventionMenuAction[] =>
   state.up !== 'up'
     ? []
     : timers.map(({ name }) => ({
@@ -61,22 +61,22 @@ const timerActions = (node: NodeId, { state, timers }: NodeView): readonly MenuA
         intervention: { do: 'timeout', node, timer: name },
       }))
 
-function networkActions(node: NodeId, world: World): readonly MenuAction[] {
+function networkActions(node: NodeId, world: World): readonly InterventionMenuAction[] {
   const others = world.nodes.filter((other) => other.state.id !== node)
   const servers = others.filter((other) => !other.client).map((other) => other.state.id)
-  const cutOff: MenuAction = {
+  const cutOff: InterventionMenuAction = {
     id: 'cutOff',
     label: strings.cutOff(),
     hint: strings.cutOffHint(),
     // Keep the existing partition among the other nodes.
     intervention: { do: 'partition', sides: [[node], ...getRemainingSides(node, servers, world)] },
   }
-  const isolate: MenuAction = {
+  const isolate: InterventionMenuAction = {
     id: 'isolate',
     label: strings.isolate(),
-    intervention: buildPartition([node], world),
+    intervention: buildPartitionIntervention([node], world),
   }
-  const heal: MenuAction = { id: 'heal', label: strings.healAll(), intervention: { do: 'heal' } }
+  const heal: InterventionMenuAction = { id: 'heal', label: strings.healAll(), intervention: { do: 'heal' } }
   const hasNetworkFault = world.sides.length > 0 || world.links.length > 0
   return [...(servers.length > 0 ? [cutOff] : []), isolate, ...(hasNetworkFault ? [heal] : [])]
 }
@@ -88,7 +88,7 @@ function getRemainingSides(node: NodeId, servers: readonly NodeId[], { sides }: 
   return [...remaining, others].filter((part) => part.length > 0)
 }
 
-const clockActions = (node: NodeId, { slowUs, clock }: NodeView): readonly MenuAction[] => [
+const clockActions = (node: NodeId, { slowUs, clock }: NodeSnapshot): readonly InterventionMenuAction[] => [
   {
     id: 'slow',
     label: strings.slow(),
@@ -127,8 +127,8 @@ const clockActions = (node: NodeId, { slowUs, clock }: NodeView): readonly MenuA
   },
 ]
 
-const toggleFaultActions = (node: NodeId, view: NodeView): readonly MenuAction[] =>
-  toggleFaultKinds.map((kind) => {
+const toggleFaultActions = (node: NodeId, view: NodeSnapshot): readonly InterventionMenuAction[] =>
+  onOffNodeFaultKinds.map((kind) => {
     const labels = toggleFaultStrings[kind]
     const isOn = view[kind]
     return {

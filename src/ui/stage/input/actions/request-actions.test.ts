@@ -1,29 +1,29 @@
 import { describe, expect, test } from 'vitest'
 import { loadScenario } from '../../../../content/scenario-registry.ts'
-import { loadProtocol } from '../../../../content/protocol-registry.ts'
+import { loadProtocolById } from '../../../../content/protocol-registry.ts'
 import { describeIntervention } from '../../../../view-model/scene/intervention-labels.ts'
 import { Run } from '../../../../runtime/run.ts'
 import { getMenuActions } from '../get-menu-actions.ts'
 import {
-  getFieldValue,
-  getAvailableChoices,
+  getFormFieldValue,
+  getFormFieldChoices,
   buildInterventionFromForm,
-  type MenuAction,
+  type InterventionMenuAction,
   type FormValues,
 } from './menu-action.ts'
 
 async function loadMenu(scenario: string, node: string, atMs: number) {
   const loaded = await loadScenario(scenario)
-  const run = Run.create(loaded, await loadProtocol(loaded.protocol))
+  const run = Run.create(loaded, await loadProtocolById(loaded.protocol))
   run.timeline.advanceTo(atMs * 1000)
   const world = run.timeline.worldAt(run.timeline.momentAt(atMs * 1000))
   const actions = getMenuActions({ kind: 'node', id: node }, world, run.plan)
-  const describeAction = (action: MenuAction, values: FormValues = {}) =>
+  const describeAction = (action: InterventionMenuAction, values: FormValues = {}) =>
     describeIntervention({ ...buildInterventionFromForm(action, values), atMs }, run.plan)
   return { describeAction, get: (op: string) => actions.find(({ id }) => id === `op-${op}`) }
 }
 
-const getChoiceField = (action: MenuAction | undefined, name: string) => {
+const getChoiceField = (action: InterventionMenuAction | undefined, name: string) => {
   const field = action?.form?.find((candidate) => candidate.name === name)
   if (!action || !field || !('choices' in field)) throw new Error(`No choice of ${name}`)
   return { action, field, names: field.choices.map(({ label }) => label) }
@@ -64,8 +64,8 @@ describe('server arguments of a request', () => {
     const { action, field } = getChoiceField((await loadMenu('C2', 'c1', 100)).get('ask'), 'key')
     expect(buildInterventionFromForm(action, {})).toMatchObject({ to: 'A', key: 'B' })
     const values = { to: 'B', key: 'B' }
-    expect(getFieldValue(field, values)).toBe('A')
-    expect(field.kind === 'choice' && getAvailableChoices(field, values)).not.toContainEqual(
+    expect(getFormFieldValue(field, values)).toBe('A')
+    expect(field.kind === 'choice' && getFormFieldChoices(field, values)).not.toContainEqual(
       expect.objectContaining({ value: 'B' }),
     )
     expect(buildInterventionFromForm(action, values)).toMatchObject({ to: 'B', key: 'A' })
@@ -84,7 +84,7 @@ test('does not default a write to a key that is used for appends', async () => {
 })
 
 describe('receiver of a request', () => {
-  const fieldNames = (action: MenuAction | undefined) => action?.form?.map(({ name }) => name)
+  const fieldNames = (action: InterventionMenuAction | undefined) => action?.form?.map(({ name }) => name)
 
   test('is chosen from the servers that the client has a link to', async () => {
     const { get } = await loadMenu('A4', 'c1', 100)

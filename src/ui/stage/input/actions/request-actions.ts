@@ -1,22 +1,22 @@
-import type { ServerArgument, NodeId, OperationSpec } from '../../../../core/engine/protocol.ts'
-import type { Plan } from '../../../../core/engine/plan.ts'
-import type { NodeView, World } from '../../../../core/engine/world.ts'
+import type { ServerIdArgumentSpec, NodeId, ProtocolOperationSpec } from '../../../../core/engine/protocol.ts'
+import type { Plan } from '../../../../core/engine/run-plan.ts'
+import type { NodeSnapshot, World } from '../../../../core/engine/world-snapshot-types.ts'
 import type { UntimedIntervention } from '../../../../runtime/player/player.ts'
 import { translate } from '../../../../lib/i18n.ts'
-import { getNodeName } from '../../../../view-model/scene/display-names.ts'
+import { getNodeName } from '../../../../view-model/scene/format-names-and-times.ts'
 import {
-  canDirectClientTo,
+  canClientTargetServer,
   getServerArgumentOptions,
   formatServerArgument,
 } from '../../../../view-model/scene/request-targets.ts'
-import { canSubmitFromForm, nextUnusedValue } from '../../../../view-model/scene/format-requests.ts'
-import type { MenuAction, FormFieldSpec } from './menu-action.ts'
+import { canSubmitOpFromForm, nextUniqueWriteValue } from '../../../../view-model/scene/format-requests.ts'
+import type { InterventionMenuAction, FormFieldSpec } from './menu-action.ts'
 import { strings } from './strings.ts'
 
-export function getServerRequestActions(server: NodeId, world: World, plan: Plan): readonly MenuAction[] {
+export function getServerRequestActions(server: NodeId, world: World, plan: Plan): readonly InterventionMenuAction[] {
   const clients = getNodeIds(
     world,
-    (view) => view.client && canDirectClientTo(view.state.id, server, plan, world.config),
+    (view) => view.client && canClientTargetServer(view.state.id, server, plan, world.config),
   )
   const [first] = clients
   if (first === undefined) return []
@@ -30,10 +30,10 @@ export function getServerRequestActions(server: NodeId, world: World, plan: Plan
   })
 }
 
-export function getClientRequestActions(client: NodeId, world: World, plan: Plan): readonly MenuAction[] {
+export function getClientRequestActions(client: NodeId, world: World, plan: Plan): readonly InterventionMenuAction[] {
   const servers = getNodeIds(
     world,
-    (view) => !view.client && canDirectClientTo(client, view.state.id, plan, world.config),
+    (view) => !view.client && canClientTargetServer(client, view.state.id, plan, world.config),
   )
   const soleServer = servers.length === 1 ? servers[0] : undefined
   return getOperations('client', plan).map((operation) => {
@@ -55,7 +55,11 @@ export function getClientRequestActions(client: NodeId, world: World, plan: Plan
 }
 
 /** Returns the operator commands for a server. Omits a command that needs a server argument but has no choices. */
-export const getOperatorActions = ({ state }: NodeView, world: World, plan: Plan): readonly MenuAction[] =>
+export const getOperatorMenuActions = (
+  { state }: NodeSnapshot,
+  world: World,
+  plan: Plan,
+): readonly InterventionMenuAction[] =>
   getOperations('operator', plan)
     .filter((operation) => !operation.leaderOnly || plan.protocol.view(state).kind === 'leader')
     .map((operation) =>
@@ -67,17 +71,17 @@ export const getOperatorActions = ({ state }: NodeView, world: World, plan: Plan
     )
     .filter(({ form = [] }) => form.every((field) => field.kind !== 'choice' || field.choices.length > 0))
 
-const getNodeIds = (world: World, predicate: (view: NodeView) => boolean): readonly NodeId[] =>
+const getNodeIds = (world: World, predicate: (view: NodeSnapshot) => boolean): readonly NodeId[] =>
   world.nodes.filter(predicate).map((view) => view.state.id)
 
-const getOperations = (by: OperationSpec['by'], plan: Plan): readonly OperationSpec[] =>
-  plan.protocol.operations.filter((operation) => operation.by === by && canSubmitFromForm(operation))
+const getOperations = (by: ProtocolOperationSpec['by'], plan: Plan): readonly ProtocolOperationSpec[] =>
+  plan.protocol.operations.filter((operation) => operation.by === by && canSubmitOpFromForm(operation))
 
 const buildAction = (
-  { op, label }: OperationSpec,
+  { op, label }: ProtocolOperationSpec,
   intervention: UntimedIntervention,
   form: readonly FormFieldSpec[],
-): MenuAction => {
+): InterventionMenuAction => {
   const id = `op-${op}`
   const text = translate(label)
   return form.length > 0
@@ -106,7 +110,11 @@ interface KeyedOp {
 const keysIn = (ops: readonly Pick<KeyedOp, 'key'>[]): readonly string[] => ops.flatMap(({ key }) => key ?? [])
 
 /** Returns the keys used with the other data type: appends to a list and writes to a register do not see each other. */
-function getIncompatibleKeys({ semantics }: OperationSpec, ops: readonly KeyedOp[], plan: Plan): ReadonlySet<string> {
+function getIncompatibleKeys(
+  { semantics }: ProtocolOperationSpec,
+  ops: readonly KeyedOp[],
+  plan: Plan,
+): ReadonlySet<string> {
   const kindOf = (op: string) => plan.protocol.operations.find((operation) => operation.op === op)?.semantics
   const incompatible =
     semantics === 'append' ? ['write', 'cas'] : semantics === 'write' || semantics === 'cas' ? ['append'] : []
@@ -118,7 +126,7 @@ function getIncompatibleKeys({ semantics }: OperationSpec, ops: readonly KeyedOp
  * expected value is the last one written.
  */
 function buildOperationFields(
-  operation: OperationSpec,
+  operation: ProtocolOperationSpec,
   world: World,
   plan: Plan,
   receiver?: NodeId,
@@ -131,7 +139,7 @@ function buildOperationFields(
   const key = usable(keysIn(ops)).at(-1) ?? usable(keysIn(plan.workload))[0] ?? 'x'
   const keyField: FormFieldSpec =
     serverField?.name === 'key' ? serverField : { name: 'key', label: strings.key(), kind: 'text', value: key }
-  const value = nextUnusedValue(operation, ops)
+  const value = nextUniqueWriteValue(operation, ops)
   const valueField = (name: string, label: string, number: number): FormFieldSpec => ({
     name,
     label,
@@ -148,7 +156,7 @@ function buildOperationFields(
 }
 
 /** Builds a field whose choices are servers. Without `receiver`, the user picks the receiver in the same form. */
-function buildServerField(argument: ServerArgument, world: World, plan: Plan, receiver?: NodeId): FormFieldSpec {
+function buildServerField(argument: ServerIdArgumentSpec, world: World, plan: Plan, receiver?: NodeId): FormFieldSpec {
   const servers = getNodeIds(world, (view) => !view.client)
   const label = translate(argument.label)
   const choices = getServerArgumentOptions(argument, servers, receiver).map((value) => ({

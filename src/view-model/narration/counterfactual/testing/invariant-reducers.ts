@@ -1,12 +1,12 @@
-import type { Reducer, Micros, Protocol } from '../../../../core/engine/protocol.ts'
+import type { RunStepReducer, Micros, Protocol } from '../../../../core/engine/protocol.ts'
 
 /** The time of an invariant's first violation (`undefined` if none) and the invariant's own state. */
-export interface InvariantProgress {
+export interface InvariantReducerState {
   readonly at: Micros | undefined
   readonly state: unknown
 }
 
-export const createInvariantReducers = ({ invariants }: Protocol): readonly Reducer<InvariantProgress>[] =>
+export const createInvariantReducers = ({ invariants }: Protocol): readonly RunStepReducer<InvariantReducerState>[] =>
   invariants.map((invariant) => ({
     id: `witness/${invariant.id}`,
     start: (nodes, config) => ({ at: undefined, state: invariant.start(nodes, config) }),

@@ -1,11 +1,11 @@
-import { loadProtocol } from '../../../../content/protocol-registry.ts'
+import { loadProtocolById } from '../../../../content/protocol-registry.ts'
 import { loadScenario, scenarioIds } from '../../../../content/scenario-registry.ts'
-import { getScenarioCases } from './edited-runs.ts'
+import { getScenarioCases } from './randomly-edited-runs.ts'
 
 /** The cases of each library scenario. */
 export const libraryCases = await Promise.all(
   scenarioIds.map(async (id) => {
     const scenario = await loadScenario(id)
-    return getScenarioCases(scenario, await loadProtocol(scenario.protocol))
+    return getScenarioCases(scenario, await loadProtocolById(scenario.protocol))
   }),
 )

@@ -1,8 +1,8 @@
-import { msToMicros, microsToMs, type OperationSpec } from '../../../../core/engine/protocol.ts'
+import { msToMicros, microsToMs, type ProtocolOperationSpec } from '../../../../core/engine/protocol.ts'
 import type { Intervention, InterventionKind } from '../../../../core/engine/interventions.ts'
-import { scaleToInteger, pickRandom, drawUniform } from '../../../../core/engine/random.ts'
-import type { Moment } from '../../../../core/engine/timeline.ts'
-import type { World } from '../../../../core/engine/world.ts'
+import { scaleToIntegerRange, pickRandom, sampleUniform } from '../../../../core/engine/random.ts'
+import type { RunMoment } from '../../../../core/engine/timeline.ts'
+import type { World } from '../../../../core/engine/world-snapshot-types.ts'
 import type { Run } from '../../../../runtime/run.ts'
 
 /** Seeded random numbers for tests. Draws are keyed by name, so they are independent of call order. */
@@ -16,15 +16,15 @@ export function createTestRng(seed: number): TestRng {
   const random = ((seed * 2_654_435_761) % 4_294_967_296) / 4_294_967_296
   return {
     pick: (name, items) => pickRandom(random, name, items),
-    integer: (name, min, max) => scaleToInteger(drawUniform(random, name), min, max),
-    uniform: (name) => drawUniform(random, name),
+    integer: (name, min, max) => scaleToIntegerRange(sampleUniform(random, name), min, max),
+    uniform: (name) => sampleUniform(random, name),
   }
 }
 
 /** The visible state of a run, from which a generator picks its target. */
 interface GeneratorContext {
   readonly run: Run
-  readonly moment: Moment
+  readonly moment: RunMoment
   readonly world: World
   readonly atMs: number
   readonly servers: readonly string[]
@@ -239,7 +239,7 @@ function tamperValue(value: unknown, world: World, rng: TestRng): unknown {
 /** Generates a client request or operator command modelled on those in the scenario. */
 function randomRequest(
   { atMs, run, rng, servers, clients }: GeneratorContext,
-  by: OperationSpec['by'],
+  by: ProtocolOperationSpec['by'],
 ): Intervention | undefined {
   const { protocol, workload, script } = run.plan
   const operation = pickIfAny(

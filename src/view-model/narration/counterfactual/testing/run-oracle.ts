@@ -1,21 +1,21 @@
 import type {
-  Reducer,
+  RunStepReducer,
   Micros,
   NodeId,
   NodeState,
   Op,
-  Outcome,
+  OpOutcome,
   Protocol,
   Value,
-  View,
+  NodeRoleDisplay,
 } from '../../../../core/engine/protocol.ts'
 import type { Intervention } from '../../../../core/engine/interventions.ts'
-import { getExtendedEnd } from '../../../../core/engine/extend-run.ts'
-import { createPlan, withScript, type Plan } from '../../../../core/engine/plan.ts'
-import type { Scenario } from '../../../../core/engine/scenario.ts'
+import { getExtendedRunEnd } from '../../../../core/engine/extend-run.ts'
+import { createRunPlan, planWithScript, type Plan } from '../../../../core/engine/run-plan.ts'
+import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
 import { Simulation } from '../../../../core/engine/simulation.ts'
 import type { TraceEvent, TraceEventOf } from '../../../../core/engine/trace.ts'
-import { createInvariantReducers, type InvariantProgress } from './invariant-reducers.ts'
+import { createInvariantReducers, type InvariantReducerState } from './invariant-reducers.ts'
 import { groupBy } from '../../../../lib/lists.ts'
 
 interface StateRecord {
@@ -24,18 +24,18 @@ interface StateRecord {
   readonly previous: StateRecord | undefined
 }
 
-const recordStates: Reducer<StateRecord | undefined> = {
+const recordStates: RunStepReducer<StateRecord | undefined> = {
   id: 'witness',
   start: (nodes) => nodes.reduce<StateRecord | undefined>((previous, state) => ({ at: 0, state, previous }), undefined),
   step: (previous, { at }, _before, state) => ({ at, state, previous }),
 }
 
 /** A client's request and its response. */
-export interface OracleCall {
+export interface OracleClientCall {
   readonly client: NodeId
   readonly op: Op
   readonly calledAt: Micros
-  outcome: Outcome | 'open'
+  outcome: OpOutcome | 'open'
   value?: Value
   returnedAt?: Micros
 }
@@ -53,16 +53,16 @@ function memoize<K, T>(find: (key: K) => T): (key: K) => T {
 }
 
 /** A test oracle that replays a run and derives facts from only its trace and node states. */
-export class RunOracle {
+export class RunReplayTestOracle {
   readonly plan: Plan
   readonly trace: readonly TraceEvent[]
   readonly states: readonly StateRecord[]
-  private readonly invariantResults: ReadonlyMap<string, InvariantProgress>
+  private readonly invariantResults: ReadonlyMap<string, InvariantReducerState>
 
   /** `script` replaces the scenario's script. It may refer to nodes that only the original script adds. */
   constructor(scenario: Scenario, protocol: Protocol, script?: readonly Intervention[], endsAt?: Micros) {
-    const plan = createPlan(scenario, protocol)
-    this.plan = script ? withScript(plan, script, endsAt) : plan
+    const plan = createRunPlan(scenario, protocol)
+    this.plan = script ? planWithScript(plan, script, endsAt) : plan
     const trace: TraceEvent[] = []
     const reducers = createInvariantReducers(protocol)
     const simulation = new Simulation(this.plan, { reducers: [recordStates, ...reducers], trace })
@@ -71,7 +71,7 @@ export class RunOracle {
     this.invariantResults = new Map(
       protocol.invariants.map(({ id }, i) => [
         id,
-        simulation.getReducerState(reducers[i] as Reducer<InvariantProgress>),
+        simulation.getReducerState(reducers[i] as RunStepReducer<InvariantReducerState>),
       ]),
     )
     const states: StateRecord[] = []
@@ -81,7 +81,7 @@ export class RunOracle {
     this.leaderChanges = this.findLeaderChanges()
   }
 
-  private findLeaderChanges(): RunOracle['leaderChanges'] {
+  private findLeaderChanges(): RunReplayTestOracle['leaderChanges'] {
     const leading = new Set<NodeId>()
     const leaderChanges: { at: Micros; leaders: readonly NodeId[] }[] = [{ at: 0, leaders: [] }]
     for (const { at, state } of this.states) {
@@ -144,8 +144,8 @@ export class RunOracle {
     return this.leaderChanges.findLast((change) => change.at <= at)?.leaders ?? []
   }
 
-  readonly callsAt = memoize((at: Micros): readonly OracleCall[] => {
-    const calls = new Map<string, OracleCall>()
+  readonly callsAt = memoize((at: Micros): readonly OracleClientCall[] => {
+    const calls = new Map<string, OracleClientCall>()
     for (const event of this.trace) {
       if (event.at > at) break
       if (event.kind === 'call' && !event.operator) {
@@ -192,7 +192,7 @@ export class RunOracle {
       .map(({ id }) => id)
   }
 
-  hasRoleAt(kind: View['kind'], id: NodeId, at: Micros): boolean {
+  hasRoleAt(kind: NodeRoleDisplay['kind'], id: NodeId, at: Micros): boolean {
     const node = this.nodesAt(at).get(id)
     return node?.up === 'up' && this.plan.protocol.view(node).kind === kind
   }
@@ -201,13 +201,13 @@ export class RunOracle {
     return this.plan.protocol.operations.find((spec) => spec.op === op)?.semantics
   }
 
-  private isRegisterWrite({ op }: OracleCall): boolean {
+  private isRegisterWrite({ op }: OracleClientCall): boolean {
     const semantics = this.semanticsOf(op)
     return semantics === 'write' || semantics === 'cas'
   }
 
   /** Whether an operation returned before `next` was called. Trace order breaks ties. */
-  private returnedBefore({ op, returnedAt = Infinity }: OracleCall, next: OracleCall): boolean {
+  private returnedBefore({ op, returnedAt = Infinity }: OracleClientCall, next: OracleClientCall): boolean {
     if (returnedAt !== next.calledAt) return returnedAt < next.calledAt
     const returnIndex = this.trace.findIndex((event) => event.kind === 'return' && event.op === op.id)
     return returnIndex < this.trace.findIndex((event) => event.kind === 'call' && event.op.id === next.op.id)
@@ -234,11 +234,11 @@ export class RunOracle {
   })
 
   /** Returns the run continued past its end, with all nodes restarted and the network healed. */
-  readonly recovered = memoize<void, RunOracle>(() => {
+  readonly recovered = memoize<void, RunReplayTestOracle>(() => {
     const { scenario, protocol, script, endsAt, pace } = this.plan
     const heal = { atMs: (endsAt + 1) / 1000, do: 'heal', all: true } as const
-    const later = [1, 2, 3, 4].reduce((end) => getExtendedEnd({ endsAt: end, pace }), endsAt)
-    return new RunOracle(scenario, protocol, [...script.filter(({ atMs }) => atMs < heal.atMs), heal], later)
+    const later = [1, 2, 3, 4].reduce((end) => getExtendedRunEnd({ endsAt: end, pace }), endsAt)
+    return new RunReplayTestOracle(scenario, protocol, [...script.filter(({ atMs }) => atMs < heal.atMs), heal], later)
   })
 
   readonly copyStatusesAt = memoize((at: Micros): ReadonlyMap<string, CopyStatus> => {
@@ -265,7 +265,7 @@ export class RunOracle {
   })
 
   /** Whether a later write existed when the last copy was discarded (or exists now, if one remains). */
-  private isReplaced(call: OracleCall, at: Micros): boolean {
+  private isReplaced(call: OracleClientCall, at: Micros): boolean {
     const { protocol } = this.plan
     const gone = this.lastDiscardTime(call.op.id, at)
     if (gone === undefined) return false
@@ -379,7 +379,7 @@ export class RunOracle {
 }
 
 /** Returns true if the write is gone after recovery, or is missing from one of several remaining clusters. */
-function isWriteMissingAfterRecovery(recovered: RunOracle, { id, key }: Op): boolean {
+function isWriteMissingAfterRecovery(recovered: RunReplayTestOracle, { id, key }: Op): boolean {
   const { endsAt, protocol } = recovered.plan
   const status = recovered.copyStatusesAt(endsAt).get(id)
   if (status === 'gone' || status === 'replaced') return status === 'gone' && !recovered.isInFlight(id, endsAt)

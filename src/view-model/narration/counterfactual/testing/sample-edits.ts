@@ -1,7 +1,7 @@
 import type { Intervention } from '../../../../core/engine/interventions.ts'
 
 /** User edits for the golden test. Each `edit` is applied to its scenario after the edits in `before`. */
-export const sampleEdits: readonly {
+export const goldenTestUserEdits: readonly {
   readonly scenario: string
   readonly before?: readonly Intervention[]
   readonly edit: Intervention

@@ -1,37 +1,41 @@
-import { getUserEdits, getEditInterventions } from '../../../../core/engine/user-edits.ts'
+import { getUserScriptEdits, getEditInterventions } from '../../../../core/engine/user-script-edits.ts'
 import type { Micros } from '../../../../core/engine/protocol.ts'
 import type { Intervention } from '../../../../core/engine/interventions.ts'
 import { describeIntervention } from '../../../scene/intervention-labels.ts'
-import { formatTime } from '../../../scene/display-names.ts'
+import { formatTime } from '../../../scene/format-names-and-times.ts'
 import type { Run } from '../../../../runtime/run.ts'
 import { verdictsAt } from '../../../../runtime/verdicts.ts'
 import { findEditEffect } from '../find-difference.ts'
-import type { Claim, Finding } from '../claims.ts'
-import { describeFinding } from '../describe-finding.ts'
-import { getRunPairForEdit } from '../run-pair.ts'
-import { verifyFinding } from './verify-finding.ts'
-import type { EditedRun, AppliedEdit } from './edited-runs.ts'
-import { RunOracle } from './run-oracle.ts'
-import { verifyFindingText, TOO_LONG_MESSAGE } from './verify-wording.ts'
+import type { CounterfactualClaim, CounterfactualFinding } from '../claim-types.ts'
+import { describeCounterfactualFinding } from '../describe-finding.ts'
+import { getCounterfactualPairForEdit } from '../run-pair.ts'
+import { verifyFindingAgainstOracles } from './verify-finding.ts'
+import type { RandomlyEditedRun, AppliedScriptEdit } from './randomly-edited-runs.ts'
+import { RunReplayTestOracle } from './run-oracle.ts'
+import { verifyFindingText, SENTENCE_TOO_LONG_ERROR } from './verify-wording.ts'
 import { isJsonEqual } from '../comparators.ts'
 
 /** The narration generated at one time, and the problems found in it. */
-export interface NarrationSample {
+export interface VerifiedNarrationSample {
   readonly at: Micros
   readonly text: string
   readonly problems: readonly string[]
 }
 
 /** Verifies the narration of each edit at each sample time against fresh replays of both runs. */
-export function verifyEditedRun({ run, edits, sampleTimes }: EditedRun): readonly NarrationSample[] {
+export function verifyEditedRunNarration({
+  run,
+  edits,
+  sampleTimes,
+}: RandomlyEditedRun): readonly VerifiedNarrationSample[] {
   const { plan } = run
-  const oracle = new RunOracle(plan.scenario, plan.protocol)
-  const otherOracles = new Map<AppliedEdit, RunOracle>()
-  return sampleTimes.flatMap((at): readonly NarrationSample[] =>
+  const oracle = new RunReplayTestOracle(plan.scenario, plan.protocol)
+  const otherOracles = new Map<AppliedScriptEdit, RunReplayTestOracle>()
+  return sampleTimes.flatMap((at): readonly VerifiedNarrationSample[] =>
     edits.flatMap((edit) => {
       const { intervention, isRemoved } = edit
       if (Math.round(intervention.atMs * 1000) > at) return []
-      const userEdit = getUserEdits(plan).find((candidate) =>
+      const userEdit = getUserScriptEdits(plan).find((candidate) =>
         getEditInterventions(candidate).some((part) => isJsonEqual(part, intervention)),
       )
       // Skip edits that were merged with another one, or undone or replaced by it.
@@ -40,10 +44,10 @@ export function verifyEditedRun({ run, edits, sampleTimes }: EditedRun): readonl
         ...plan.script.filter((entry) => entry !== intervention),
         ...(isRemoved ? [intervention] : userEdit.replaced ? [userEdit.replaced] : []),
       ].toSorted((a, b) => a.atMs - b.atMs)
-      const otherOracle = otherOracles.get(edit) ?? new RunOracle(plan.scenario, plan.protocol, script)
+      const otherOracle = otherOracles.get(edit) ?? new RunReplayTestOracle(plan.scenario, plan.protocol, script)
       otherOracles.set(edit, otherOracle)
-      const finding = findEditEffect(getRunPairForEdit(run, userEdit), run.timeline.momentAt(at))
-      const sentences = describeFinding(finding, plan, at >= plan.endsAt)
+      const finding = findEditEffect(getCounterfactualPairForEdit(run, userEdit), run.timeline.momentAt(at))
+      const sentences = describeCounterfactualFinding(finding, plan, at >= plan.endsAt)
       // A finding must contain at least one claim.
       if (finding.now.length === 0) return [{ at, text: '', problems: ['the finding has no claims'] }]
       const wasSkipped = oracle.trace.some(
@@ -56,10 +60,12 @@ export function verifyEditedRun({ run, edits, sampleTimes }: EditedRun): readonl
           at,
           text: `${isLast ? '' : `of ${describeIntervention(intervention, plan)}: `}${[sentences.now, sentences.without].filter(Boolean).join(' ')}`,
           problems: [
-            ...verifyFinding(finding, oracle, otherOracle, at, edit),
+            ...verifyFindingAgainstOracles(finding, oracle, otherOracle, at, edit),
             ...findVerdictMismatches(finding, run, script, at),
             // Earlier edits are shown in a panel, where the length limit does not apply.
-            ...verifyFindingText(sentences, finding, plan).filter((error) => isLast || error !== TOO_LONG_MESSAGE),
+            ...verifyFindingText(sentences, finding, plan).filter(
+              (error) => isLast || error !== SENTENCE_TOO_LONG_ERROR,
+            ),
             ...(wasSkipped && finding.now[0]?.is !== 'notApplied'
               ? ['the edit did not apply, but the text does not say so']
               : []),
@@ -71,7 +77,7 @@ export function verifyEditedRun({ run, edits, sampleTimes }: EditedRun): readonl
 }
 
 /** Claims that mean the edit had no effect. */
-const NO_EFFECT_CLAIMS: ReadonlySet<Claim['is']> = new Set([
+const NO_EFFECT_CLAIMS: ReadonlySet<CounterfactualClaim['is']> = new Set([
   'notApplied',
   'already',
   'noClock',
@@ -84,7 +90,7 @@ type CheckResults = Map<string, boolean | null>
 
 /** Checks that guarantee claims match the checkers, and that no verdict differs if no effect is claimed. */
 function findVerdictMismatches(
-  { now, without }: Finding,
+  { now, without }: CounterfactualFinding,
   run: Run,
   script: readonly Intervention[],
   at: Micros,
@@ -93,7 +99,7 @@ function findVerdictMismatches(
     side.timeline.advanceTo(at)
     return new Map(verdictsAt(side, side.timeline.momentAt(at)).map(({ check, holds }) => [check, holds]))
   }) as [CheckResults, CheckResults]
-  const findMismatches = (claims: readonly Claim[], checks: CheckResults) =>
+  const findMismatches = (claims: readonly CounterfactualClaim[], checks: CheckResults) =>
     claims.flatMap((claim) =>
       claim.is === 'guarantee' && checks.get(claim.guaranteeId) !== claim.holds
         ? [`the checker disagrees about ${claim.guaranteeId}`]
@@ -110,7 +116,7 @@ function findVerdictMismatches(
 }
 
 /** Lists the edits of a run with their times, for failure messages. */
-export const describeAppliedEdits = ({ run: { plan }, edits }: EditedRun): string =>
+export const describeAppliedEdits = ({ run: { plan }, edits }: RandomlyEditedRun): string =>
   edits
     .map(({ intervention, isRemoved }) => {
       const text = `${formatTime(intervention.atMs * 1000, plan)} ${describeIntervention(intervention, plan)}`

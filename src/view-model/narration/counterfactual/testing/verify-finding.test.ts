@@ -1,26 +1,26 @@
 import { expect, test } from 'vitest'
 import { loadScenario } from '../../../../content/scenario-registry.ts'
-import { loadProtocol } from '../../../../content/protocol-registry.ts'
+import { loadProtocolById } from '../../../../content/protocol-registry.ts'
 import type { Op } from '../../../../core/engine/protocol.ts'
 import type { Intervention } from '../../../../core/engine/interventions.ts'
-import type { Claim, ClientWrite } from '../claims.ts'
-import { verifyFinding } from './verify-finding.ts'
-import { RunOracle } from './run-oracle.ts'
+import type { CounterfactualClaim, ClientWrite } from '../claim-types.ts'
+import { verifyFindingAgainstOracles } from './verify-finding.ts'
+import { RunReplayTestOracle } from './run-oracle.ts'
 
 const scenario = await loadScenario('E3')
-const protocol = await loadProtocol(scenario.protocol)
+const protocol = await loadProtocolById(scenario.protocol)
 const intervention: Intervention = { atMs: 5060, do: 'crash', node: 'n2' }
-const run = new RunOracle(
+const run = new RunReplayTestOracle(
   { ...scenario, script: [...scenario.script, intervention].toSorted((a, b) => a.atMs - b.atMs) },
   protocol,
 )
-const authored = new RunOracle(scenario, protocol)
+const authored = new RunReplayTestOracle(scenario, protocol)
 
 const op: Op = { id: 'c1@7000', op: 'write', key: 'x', value: 71 }
 const write: ClientWrite = { client: 'c1', op }
 
 /** One false claim of each kind. S2 crashes before it can take over, so none of Ana's writes is lost. */
-const falseClaims: { readonly [Kind in Claim['is']]: Extract<Claim, { is: Kind }> } = {
+const falseClaims: { readonly [Kind in CounterfactualClaim['is']]: Extract<CounterfactualClaim, { is: Kind }> } = {
   impact: { is: 'impact', count: 1 },
   writes: { is: 'writes', fate: 'lost', writes: [write] },
   guarantee: { is: 'guarantee', guaranteeId: 'one-primary-per-epoch', title: '', holds: false },
@@ -43,8 +43,8 @@ const falseClaims: { readonly [Kind in Claim['is']]: Extract<Claim, { is: Kind }
   unharmed: { is: 'unharmed' },
 }
 
-const verify = (now: readonly Claim[], without: readonly Claim[] = [], at = 11_000_000) =>
-  verifyFinding({ effect: 'harm', now, without }, run, authored, at, { intervention, isRemoved: false })
+const verify = (now: readonly CounterfactualClaim[], without: readonly CounterfactualClaim[] = [], at = 11_000_000) =>
+  verifyFindingAgainstOracles({ effect: 'harm', now, without }, run, authored, at, { intervention, isRemoved: false })
 
 test.each(Object.values(falseClaims).map((claim) => [JSON.stringify(claim), claim] as const))(
   'rejects the false claim %s',
@@ -65,6 +65,11 @@ test('rejects a claim that is attributed to the edit but also true without it', 
   expect(verify(now, without, 5_700_000)).toEqual([])
   const ackedWrite = authored.callsAt(5_500_000).find((call) => call.outcome === 'ok')
   if (!ackedWrite) throw new Error('expected an acknowledged write')
-  const claim: Claim = { is: 'response', client: ackedWrite.client, op: ackedWrite.op, answer: { outcome: 'ok' } }
+  const claim: CounterfactualClaim = {
+    is: 'response',
+    client: ackedWrite.client,
+    op: ackedWrite.op,
+    answer: { outcome: 'ok' },
+  }
   expect(verify([claim], now, 5_500_000).join()).toContain('is also true without the edit')
 })

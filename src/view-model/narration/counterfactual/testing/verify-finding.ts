@@ -1,38 +1,38 @@
 import type { Micros, Value } from '../../../../core/engine/protocol.ts'
-import type { Claim, Finding } from '../claims.ts'
+import type { CounterfactualClaim, CounterfactualFinding } from '../claim-types.ts'
 import { isJsonEqual, findMatchingClaim } from '../comparators.ts'
 import {
   verifyNextDeliveryClaim,
-  verifyAlreadyClaim,
+  verifyRedundantEditClaim,
   verifyNoEffectReason,
   findEditInScript,
   getEditTime,
   isRedundantEdit,
-  type ClaimContext,
+  type ClaimVerificationContext,
 } from './verify-no-effect.ts'
 import { verifyWritesClaim } from './verify-writes.ts'
 import { verifyImpactClaim } from './verify-impact.ts'
-import type { AppliedEdit } from './edited-runs.ts'
-import type { OracleCall, RunOracle } from './run-oracle.ts'
+import type { AppliedScriptEdit } from './randomly-edited-runs.ts'
+import type { OracleClientCall, RunReplayTestOracle } from './run-oracle.ts'
 
 /** Checks a finding against the oracles of both runs. Returns a message for each false claim or omission. */
-export function verifyFinding(
-  { effect, now, without }: Finding,
-  actual: RunOracle,
-  counterfactual: RunOracle,
+export function verifyFindingAgainstOracles(
+  { effect, now, without }: CounterfactualFinding,
+  actual: RunReplayTestOracle,
+  counterfactual: RunReplayTestOracle,
   at: Micros,
-  edit: AppliedEdit,
+  edit: AppliedScriptEdit,
 ): readonly string[] {
   const [context, other] = [
     { run: actual, other: counterfactual, at, edit },
     { run: counterfactual, other: actual, at, edit },
   ]
-  const verifyAll = (claims: readonly Claim[], claimContext: ClaimContext) =>
+  const verifyAll = (claims: readonly CounterfactualClaim[], claimContext: ClaimVerificationContext) =>
     claims.flatMap((claim) => {
       const result = verifyClaim(claim, claimContext)
       return result === true ? [] : [`${JSON.stringify(claim)}: ${JSON.stringify(result)}`]
     })
-  const hasClaim = (...kinds: readonly Claim['is'][]) => now.some(({ is }) => kinds.includes(is))
+  const hasClaim = (...kinds: readonly CounterfactualClaim['is'][]) => now.some(({ is }) => kinds.includes(is))
   // A claim attributed to the edit must be false without it. Guarantees and impact are not checked.
   const misattributed = now.filter((claim) => {
     const isUnattributed =
@@ -42,7 +42,8 @@ export function verifyFinding(
     return (claim.is !== 'leaders' || !isSoleLeaderClaim(claim, without)) && verifyClaim(claim, other) === true
   })
   // A claim about both runs ("all the same") must have become true after the edit.
-  const wasTrueBefore = (claim: Claim) => verifyClaim(claim, { ...context, at: getEditTime(edit) - 1 }) === true
+  const wasTrueBefore = (claim: CounterfactualClaim) =>
+    verifyClaim(claim, { ...context, at: getEditTime(edit) - 1 }) === true
   const stale = now.filter(
     (claim) =>
       effect === 'nothing' &&
@@ -64,11 +65,13 @@ export function verifyFinding(
   ]
 }
 
-const isSoleLeaderClaim = ({ who }: Extract<Claim, { is: 'leaders' }>, others: readonly Claim[]): boolean =>
-  others.some((claim) => claim.is === 'leaders' && claim.who.length > who.length)
+const isSoleLeaderClaim = (
+  { who }: Extract<CounterfactualClaim, { is: 'leaders' }>,
+  others: readonly CounterfactualClaim[],
+): boolean => others.some((claim) => claim.is === 'leaders' && claim.who.length > who.length)
 
 /** Returns a message for each write that has a different number of copies in the two runs. */
-const findCopyCountDifferences = (a: RunOracle, b: RunOracle, at: Micros): readonly string[] =>
+const findCopyCountDifferences = (a: RunReplayTestOracle, b: RunReplayTestOracle, at: Micros): readonly string[] =>
   [...a.writesAt(at)].flatMap(([op, status]) => {
     const [count, otherCount] = [a, b].map((run) => run.holdersOf(op, at).length)
     const isKept = status === 'kept' && b.writesAt(at).get(op) === 'kept'
@@ -76,7 +79,7 @@ const findCopyCountDifferences = (a: RunOracle, b: RunOracle, at: Micros): reado
   })
 
 /** Returns a node's stored key-value pairs, without log indexes. */
-function getStoredValues(run: RunOracle, id: string, at: Micros): readonly (readonly [string, Value])[] {
+function getStoredValues(run: RunReplayTestOracle, id: string, at: Micros): readonly (readonly [string, Value])[] {
   const node = run.nodesAt(at).get(id)
   const copies = node ? run.plan.protocol.replica(node) : []
   return copies
@@ -85,7 +88,11 @@ function getStoredValues(run: RunOracle, id: string, at: Micros): readonly (read
 }
 
 /** Returns the response to a call, including a late one. */
-const getOracleResponse = (run: RunOracle, { op, outcome, value, returnedAt }: OracleCall, at: Micros) => {
+const getOracleResponse = (
+  run: RunReplayTestOracle,
+  { op, outcome, value, returnedAt }: OracleClientCall,
+  at: Micros,
+) => {
   const late = run.lateResponseTo(op.id, at)
   const response = late ? { outcome: late.outcome, value: late.value } : { outcome, value }
   const { outcome: is } = response
@@ -94,9 +101,9 @@ const getOracleResponse = (run: RunOracle, { op, outcome, value, returnedAt }: O
 }
 
 /** Returns `true` if the claim holds, otherwise the actual data for the failure message. */
-function verifyClaim(claim: Claim, context: ClaimContext): unknown {
+function verifyClaim(claim: CounterfactualClaim, context: ClaimVerificationContext): unknown {
   const { run, other, at, edit } = context
-  const getResponse = (oracle: RunOracle, id: string) => {
+  const getResponse = (oracle: RunReplayTestOracle, id: string) => {
     const call = oracle.callsAt(at).find(({ op }) => op.id === id)
     return call && getOracleResponse(oracle, call, at)
   }
@@ -175,7 +182,7 @@ function verifyClaim(claim: Claim, context: ClaimContext): unknown {
       return at >= run.plan.endsAt || 'it may yet apply'
     }
     case 'already':
-      return verifyAlreadyClaim(context)
+      return verifyRedundantEditClaim(context)
     case 'resent':
       return verifyNextDeliveryClaim(claim, context)
     case 'noClock': {

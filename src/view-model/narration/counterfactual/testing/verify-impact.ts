@@ -2,10 +2,10 @@ import type { Micros, NodeState, Value } from '../../../../core/engine/protocol.
 import type { TraceEventOf } from '../../../../core/engine/trace.ts'
 import { Run } from '../../../../runtime/run.ts'
 import { metricAt } from '../../../../runtime/verdicts.ts'
-import type { RunOracle } from './run-oracle.ts'
+import type { RunReplayTestOracle } from './run-oracle.ts'
 
 /** Computes a metric as an exact value or as bounds. Returns null if there is nothing to count yet. */
-type Counter = (run: RunOracle, at: Micros) => number | readonly [min: number, max: number] | null
+type Counter = (run: RunReplayTestOracle, at: Micros) => number | readonly [min: number, max: number] | null
 
 const contextOf = (node: NodeState): Record<string, never> => node.context as Record<string, never>
 
@@ -254,10 +254,10 @@ const counters: Readonly<Record<string, Counter>> = {
     ),
 }
 
-const replays = new WeakMap<RunOracle, Run>()
+const replays = new WeakMap<RunReplayTestOracle, Run>()
 
 /** Fallback for metrics with no independent counter: reads the protocol's own metric in a fresh run. */
-function readProtocolMetric(oracle: RunOracle, at: Micros, metric: string): number | null {
+function readProtocolMetric(oracle: RunReplayTestOracle, at: Micros, metric: string): number | null {
   const { plan } = oracle
   const run = replays.get(oracle) ?? Run.create(plan.scenario, plan.protocol)
   replays.set(oracle, run)
@@ -266,13 +266,13 @@ function readProtocolMetric(oracle: RunOracle, at: Micros, metric: string): numb
   return value === null ? null : Math.round(value)
 }
 
-function countAt(run: RunOracle, at: Micros, metric: string): ReturnType<Counter> {
+function countAt(run: RunReplayTestOracle, at: Micros, metric: string): ReturnType<Counter> {
   const count = counters[metric]
   return count ? count(run, at) : readProtocolMetric(run, at, metric)
 }
 
 /** Verifies the claimed value of the impact metric. Returns `true`, or the actual value or a message. */
-export function verifyImpactClaim(run: RunOracle, at: Micros, count: number): unknown {
+export function verifyImpactClaim(run: RunReplayTestOracle, at: Micros, count: number): unknown {
   const { stakes } = run.plan.scenario
   if (!stakes) return 'the scenario has no impact metric'
   const counted = countAt(run, at, stakes.measure)

@@ -1,32 +1,32 @@
-import { getEditInterventions } from '../../../../core/engine/user-edits.ts'
+import { getEditInterventions } from '../../../../core/engine/user-script-edits.ts'
 import type { Micros } from '../../../../core/engine/protocol.ts'
-import type { Claim, NoEffectReason } from '../claims.ts'
+import type { CounterfactualClaim, EditNoEffectReason } from '../claim-types.ts'
 import { isJsonEqual } from '../comparators.ts'
-import type { AppliedEdit } from './edited-runs.ts'
-import type { RunOracle } from './run-oracle.ts'
+import type { AppliedScriptEdit } from './randomly-edited-runs.ts'
+import type { RunReplayTestOracle } from './run-oracle.ts'
 
 /** The context for verifying a claim: the run that it describes, the other run, the time and the edit. */
-export interface ClaimContext {
-  readonly run: RunOracle
-  readonly other: RunOracle
+export interface ClaimVerificationContext {
+  readonly run: RunReplayTestOracle
+  readonly other: RunReplayTestOracle
   readonly at: Micros
-  readonly edit: AppliedEdit
+  readonly edit: AppliedScriptEdit
 }
 
-export const getEditTime = ({ intervention }: AppliedEdit): Micros => Math.round(intervention.atMs * 1000)
+export const getEditTime = ({ intervention }: AppliedScriptEdit): Micros => Math.round(intervention.atMs * 1000)
 
-export const findEditInScript = (run: RunOracle, { intervention }: AppliedEdit) =>
+export const findEditInScript = (run: RunReplayTestOracle, { intervention }: AppliedScriptEdit) =>
   run.plan.script.find((entry) => isJsonEqual(entry, intervention))
 
 /** Verifies an `already` claim: both runs have the same node events. Returns `true` or a message. */
-export function verifyAlreadyClaim({ run, other, edit }: ClaimContext): unknown {
-  const serializeEvents = (oracle: RunOracle) =>
+export function verifyRedundantEditClaim({ run, other, edit }: ClaimVerificationContext): unknown {
+  const serializeEvents = (oracle: RunReplayTestOracle) =>
     oracle.plan.nodes.map(({ id }) => oracle.serializeNodeEvents(id, getEditTime(edit), oracle.plan.endsAt)).join('\n')
   return serializeEvents(run) === serializeEvents(other) || 'the runs differ'
 }
 
 /** Whether an edit changes nothing: it heals a healthy network or sets a clock to its current offset. */
-export function isRedundantEdit(run: RunOracle, { intervention, isRemoved }: AppliedEdit): boolean {
+export function isRedundantEdit(run: RunReplayTestOracle, { intervention, isRemoved }: AppliedScriptEdit): boolean {
   if (isRemoved) return false
   const { script, nodes } = run.plan
   const before = script.slice(
@@ -47,9 +47,13 @@ export function isRedundantEdit(run: RunOracle, { intervention, isRemoved }: App
 }
 
 /** Verifies the stated reason why an edit has had no effect. */
-export function verifyNoEffectReason(reason: NoEffectReason, { run, other, at, edit }: ClaimContext): boolean {
+export function verifyNoEffectReason(
+  reason: EditNoEffectReason,
+  { run, other, at, edit }: ClaimVerificationContext,
+): boolean {
   const since = getEditTime(edit)
-  const eventsSinceEdit = (oracle: RunOracle) => oracle.trace.filter((event) => event.at >= since && event.at <= at)
+  const eventsSinceEdit = (oracle: RunReplayTestOracle) =>
+    oracle.trace.filter((event) => event.at >= since && event.at <= at)
   const hasNoEvent = (kind: string) =>
     !eventsSinceEdit(run).some((event) => event.kind === kind && 'node' in event && event.node === reason.node)
   switch (reason.is) {
@@ -67,7 +71,7 @@ export function verifyNoEffectReason(reason: NoEffectReason, { run, other, at, e
       const ends = getEditInterventions(edit).flatMap((intervention) =>
         'from' in intervention ? [[intervention.from, intervention.to]] : [],
       )
-      const between = (oracle: RunOracle, kind: string) =>
+      const between = (oracle: RunReplayTestOracle, kind: string) =>
         eventsSinceEdit(oracle).filter(
           (event) =>
             event.kind === kind &&
@@ -81,8 +85,8 @@ export function verifyNoEffectReason(reason: NoEffectReason, { run, other, at, e
 
 /** Verifies the delay from a dropped message to the next of its type. Returns `true` or the facts. */
 export function verifyNextDeliveryClaim(
-  { from, to, after }: Extract<Claim, { is: 'resent' }>,
-  { run, other, at, edit }: ClaimContext,
+  { from, to, after }: Extract<CounterfactualClaim, { is: 'resent' }>,
+  { run, other, at, edit }: ClaimVerificationContext,
 ): unknown {
   const dropped = run.trace.find(
     (event) =>

@@ -1,9 +1,9 @@
-import type { Plan } from '../../../../core/engine/plan.ts'
-import { getNodeName, formatTime } from '../../../scene/display-names.ts'
+import type { Plan } from '../../../../core/engine/run-plan.ts'
+import { getNodeName, formatTime } from '../../../scene/format-names-and-times.ts'
 import { formatDuration } from '../../../scene/format-duration.ts'
-import type { Claim, Finding } from '../claims.ts'
+import type { CounterfactualClaim, CounterfactualFinding } from '../claim-types.ts'
 import { spellCount } from '../phrases.ts'
-import type { FindingText } from '../describe-finding.ts'
+import type { CounterfactualSentences } from '../describe-finding.ts'
 
 /** Detects a number at the start of a clause that disagrees with its verb, e.g. `two drones is`. */
 const hasAgreementError = (text: string): boolean =>
@@ -37,10 +37,14 @@ export function lintSentence(text: string, plan: Plan): readonly string[] {
 
 const countWords = (text: string): number => (text.replaceAll(/ = /g, '=').match(/[^\s]+/g) ?? []).length
 
-export const TOO_LONG_MESSAGE = 'the sentence is too long'
+export const SENTENCE_TOO_LONG_ERROR = 'the sentence is too long'
 
 /** Returns the errors in a finding's text, including numbers or names that do not match its claims. */
-export function verifyFindingText({ now, without }: FindingText, finding: Finding, plan: Plan): readonly string[] {
+export function verifyFindingText(
+  { now, without }: CounterfactualSentences,
+  finding: CounterfactualFinding,
+  plan: Plan,
+): readonly string[] {
   const fullText = `${now} ${without ?? ''}`
   const claims = [...finding.now, ...finding.without]
   const numbers = claims.flatMap((claim) => getClaimNumbers(claim, plan))
@@ -58,7 +62,7 @@ export function verifyFindingText({ now, without }: FindingText, finding: Findin
   const mayBeTruncated = finding.now.length > 1
   return [
     ...lintSentence(now, plan),
-    ...(countWords(now) > 16 || countWords(without ?? '') > 22 ? [TOO_LONG_MESSAGE] : []),
+    ...(countWords(now) > 16 || countWords(without ?? '') > 22 ? [SENTENCE_TOO_LONG_ERROR] : []),
     ...(without === undefined ? [] : lintSentence(without, plan)),
     ...(unexplained.length > 0 ? [`${unexplained.join(', ')} is in no claim`] : []),
     ...(unnamed.length > 0 && unnamed.length < 9 && !mayBeTruncated ? [`${unnamed.join(', ')} is not named`] : []),
@@ -68,7 +72,7 @@ export function verifyFindingText({ now, without }: FindingText, finding: Findin
   ]
 }
 
-function getClaimNumbers(claim: Claim, plan: Plan): readonly string[] {
+function getClaimNumbers(claim: CounterfactualClaim, plan: Plan): readonly string[] {
   const [from = 0, to = 0] = 'during' in claim ? (claim.during ?? []) : []
   return [...Object.values(claim), to - from].flatMap((value: unknown) => {
     if (typeof value !== 'number') return Array.isArray(value) ? [String(value.length)] : []
@@ -77,13 +81,13 @@ function getClaimNumbers(claim: Claim, plan: Plan): readonly string[] {
 }
 
 /** Returns the tokens with digits in a claim's requests, responses and stored values. */
-function getQuotedData(claim: Claim): readonly string[] {
+function getQuotedData(claim: CounterfactualClaim): readonly string[] {
   const { op, answer, key, value, values, label, writes, has } = claim as Readonly<Record<string, unknown>>
   const data = JSON.stringify([op, answer, key, value, values, label, writes, has])
   return data.match(/[^\s"[\]{},:]*\d[^\s"[\]{},:]*/g) ?? []
 }
 
-const getClaimNodes = (claim: Claim): readonly string[] => {
+const getClaimNodes = (claim: CounterfactualClaim): readonly string[] => {
   if ('node' in claim) return [claim.node]
   if ('client' in claim) return [claim.client]
   if (claim.is === 'writes' && claim.on) return claim.on

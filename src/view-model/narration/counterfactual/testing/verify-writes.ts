@@ -1,11 +1,11 @@
 import type { Micros } from '../../../../core/engine/protocol.ts'
-import type { Claim } from '../claims.ts'
-import type { RunOracle } from './run-oracle.ts'
+import type { CounterfactualClaim } from '../claim-types.ts'
+import type { RunReplayTestOracle } from './run-oracle.ts'
 
-type WritesClaim = Extract<Claim, { is: 'writes' }>
+type WritesClaim = Extract<CounterfactualClaim, { is: 'writes' }>
 
 /** Verifies that exactly the claimed writes have the outcome. Returns `true` or the actual outcomes. */
-export function verifyWritesClaim(claim: WritesClaim, run: RunOracle, at: Micros): unknown {
+export function verifyWritesClaim(claim: WritesClaim, run: RunReplayTestOracle, at: Micros): unknown {
   const { fate, whose, writes } = claim
   const calls = run.callsAt(at)
   const outcomeOf = (id: string) => {
@@ -31,7 +31,7 @@ export function verifyWritesClaim(claim: WritesClaim, run: RunOracle, at: Micros
   )
 }
 
-function isOnDisks({ writes, on = [] }: WritesClaim, run: RunOracle, at: Micros): boolean {
+function isOnDisks({ writes, on = [] }: WritesClaim, run: RunReplayTestOracle, at: Micros): boolean {
   if (on.length === 0) return true
   const disks = run
     .serversAt(at)
@@ -49,7 +49,7 @@ function isOnDisks({ writes, on = [] }: WritesClaim, run: RunOracle, at: Micros)
   )
 }
 
-function getOutcome(run: RunOracle, id: string, at: Micros): WritesClaim['fate'] {
+function getOutcome(run: RunReplayTestOracle, id: string, at: Micros): WritesClaim['fate'] {
   const status = run.writesAt(at).get(id)
   if (status === undefined) return 'unacknowledged'
   if (run.lostAt(at).includes(id)) return 'lost'

@@ -1,11 +1,11 @@
 import { getNodeRect, getClientNameRect } from '../node-extents.ts'
 import { distanceToRect, isRectWithin, rectsOverlap, rectAround, type Rect } from '../geometry.ts'
 import type { StageLayout } from '../stage-layout.ts'
-import type { LayoutNode } from '../stage-columns.ts'
+import type { NodeLayoutInput } from '../partition-side-columns.ts'
 import { getCellSlotRect, getTextSlotRect } from '../node-slots.ts'
 
 /** Stage sizes on typical screens, excluding the toolbar. */
-export const testStages = {
+export const testStageViewports = {
   laptop: { width: 956, height: 540, scale: 1 },
   smallLaptop: { width: 796, height: 432, scale: 1 },
   projector: { width: 1818, height: 668, scale: 27 / 14 },
@@ -28,7 +28,7 @@ function getLabelRects({ slots, regionLabels, sizes }: StageLayout): readonly { 
 }
 
 /** Describes every slot that overlaps something or leaves the stage when full. The renderer clips text to its slot. */
-export function findLayoutOverlaps(layout: StageLayout, nodes: readonly LayoutNode[]): readonly string[] {
+export function findLayoutOverlaps(layout: StageLayout, nodes: readonly NodeLayoutInput[]): readonly string[] {
   const { box, sizes, positions } = layout
   if (sizes.crowded) return findRingOverlaps(layout)
   const bounds = { left: 0, top: 0, right: box.width, bottom: box.height }

@@ -1,18 +1,18 @@
 import type { Protocol } from '../../../../core/engine/protocol.ts'
-import { createPlan } from '../../../../core/engine/plan.ts'
-import { getRoleReducer } from '../../../../core/engine/role-history.ts'
-import type { Scenario } from '../../../../core/engine/scenario.ts'
+import { createRunPlan } from '../../../../core/engine/run-plan.ts'
+import { getRoleChangeReducer } from '../../../../core/engine/role-history.ts'
+import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
 import { Timeline } from '../../../../core/engine/timeline.ts'
-import { DiagramModel } from '../diagram-model.ts'
+import { SpaceTimeDiagramModel } from '../diagram-model.ts'
 
 export function simulateToEnd(scenario: Scenario, protocol: Protocol): Timeline {
-  const timeline = new Timeline(createPlan(scenario, protocol), [getRoleReducer(protocol)])
+  const timeline = new Timeline(createRunPlan(scenario, protocol), [getRoleChangeReducer(protocol)])
   timeline.advanceTo(timeline.plan.endsAt)
   return timeline
 }
 
-export function buildFullDiagram(timeline: Timeline): DiagramModel {
-  const diagram = new DiagramModel(timeline)
+export function buildFullDiagram(timeline: Timeline): SpaceTimeDiagramModel {
+  const diagram = new SpaceTimeDiagramModel(timeline)
   while (!diagram.advance(timeline.frontier));
   return diagram
 }

@@ -1,0 +1,91 @@
+import { useEffect, useState } from 'react'
+import { lazyComponent } from '../ui/components/lazy-component.tsx'
+import { usePlayer, useWorkspaceOpener } from '../ui/state/usePlayer.ts'
+import { CloseDialogContext } from '../ui/components/error-boundary/ErrorBoundary.tsx'
+import { closeTraceViewer, useTraceViewerStore } from '../features/trace-viewer/trace-store.ts'
+import { closeHistoryChecker, useHistoryCheckerStore } from '../features/history-checker/store.ts'
+import { strings } from '../features/history-checker/strings.ts'
+import { openFiles } from './open-files-by-type.ts'
+import { useStableCallback } from '../ui/hooks/useStableCallback.ts'
+
+const HistoryChecker = lazyComponent(() => import('../features/history-checker/HistoryChecker.tsx'), 'HistoryChecker')
+const TraceView = lazyComponent(() => import('../features/trace-viewer/TraceView.tsx'), 'TraceView')
+
+/** Opens files dropped anywhere on the page, and hosts the history checker and trace viewer overlays. */
+export function FileDropHost() {
+  const player = usePlayer()
+  const isCheckerOpen = useHistoryCheckerStore(({ opened }) => opened !== null)
+  const isTraceOpen = useTraceViewerStore(({ open }) => open !== null)
+  const opener = useWorkspaceOpener()
+  const isDragging = useDroppedFiles(useStableCallback((files) => void openFiles(files, opener)))
+  useEffect(() => {
+    if (isCheckerOpen || isTraceOpen) player.pause()
+  }, [isCheckerOpen, isTraceOpen, player])
+
+  return (
+    <>
+      {isCheckerOpen && (
+        <CloseDialogContext value={closeHistoryChecker}>
+          <HistoryChecker />
+        </CloseDialogContext>
+      )}
+      {isTraceOpen && (
+        <CloseDialogContext value={closeTraceViewer}>
+          <TraceView />
+        </CloseDialogContext>
+      )}
+      {isDragging && <DropOverlay />}
+    </>
+  )
+}
+
+const hasFiles = ({ dataTransfer }: DragEvent) => dataTransfer?.types.includes('Files') === true
+
+/** Calls `onDrop` with dropped files and ignores other drags. Returns true while files are dragged over the page. */
+function useDroppedFiles(onDrop: (files: readonly File[]) => void): boolean {
+  const [isDragging, setDragging] = useState(false)
+  useEffect(() => {
+    const controller = new AbortController()
+    const { signal } = controller
+    const over = (event: DragEvent) => {
+      if (!hasFiles(event)) return
+      event.preventDefault()
+      setDragging(true)
+    }
+    const drop = (event: DragEvent) => {
+      setDragging(false)
+      // Some drop targets handle files themselves.
+      if (!hasFiles(event) || event.defaultPrevented) return
+      event.preventDefault()
+      const files = [...(event.dataTransfer?.files ?? [])]
+      if (files.length > 0) onDrop(files)
+    }
+    const leave = (event: DragEvent) => {
+      if (event.relatedTarget === null) setDragging(false)
+    }
+    addEventListener('dragenter', over, { signal })
+    addEventListener('dragover', over, { signal })
+    addEventListener('dragleave', leave, { signal })
+    addEventListener('drop', drop, { signal })
+    return () => controller.abort()
+  }, [onDrop])
+  return isDragging
+}
+
+function DropOverlay() {
+  return (
+    // A popover is in the top layer, so it also covers the library.
+    <div
+      popover="manual"
+      ref={(frame) => frame?.showPopover()}
+      className="pointer-events-none h-full w-full bg-bg/80 p-4 text-ink"
+    >
+      <div className="flex h-full w-full items-center justify-center rounded-card border-[3px] border-dashed border-ink">
+        <div className="max-w-2xl rounded-card bg-bg p-8 text-center">
+          <p className="text-28 font-bold">{strings.dropHere()}</p>
+          <p className="mt-1 text-18 text-balance text-muted">{strings.supportedFormats()}</p>
+        </div>
+      </div>
+    </div>
+  )
+}

@@ -1,0 +1,81 @@
+import { inputLimits } from '../core/engine/input-limits.ts'
+import { useUiStore } from '../ui/state/ui-store.ts'
+import type { WorkspaceOpener } from '../ui/state/workspace.ts'
+import { closeHistoryChecker, openHistoryFiles } from '../features/history-checker/store.ts'
+import { strings } from '../features/history-checker/strings.ts'
+import { getUrlsRelativeToLabPage } from '../features/book/urls.ts'
+import { isChapterFile, openChapterFile } from '../features/book/custom/custom-chapter-storage.ts'
+import { showFileOrLinkError } from '../features/share/open-link.ts'
+import { closeTraceViewer } from '../features/trace-viewer/trace-store.ts'
+import { isLectureFile, isWorkspaceOrScenario } from '../features/saved-work/workspace-file.ts'
+
+/** Opens files by type: saved work, scenario, lecture, Markdown chapter, vector-clock log or else history. */
+export async function openFiles(files: readonly File[], opener: WorkspaceOpener): Promise<void> {
+  const { openDrawer, setNotice } = useUiStore.getState()
+  // Close the library, which would cover any notice.
+  openDrawer(null)
+  const contents = await Promise.all(files.map(readWorkFile))
+  const { isShivizLogFile, openShivizLogFiles } = await import('../features/trace-viewer/open-trace.ts')
+  const traces = await Promise.all(files.map(isShivizLogFile))
+  const [first] = files
+  const [content] = contents
+  if (!first) return undefined
+  if (files.length === 1 && content !== undefined) {
+    // Close the viewers that would cover the run.
+    closeHistoryChecker()
+    closeTraceViewer()
+    return openWorkFile(content, first.name, opener)
+  }
+  if (files.length === 1 && isChapterFile(first)) return openChapter(first)
+  if (contents.every((text) => text !== undefined))
+    return setNotice({ text: strings.mixedFileKinds({ count: files.length }), actions: [] })
+  // Both viewers list the files that they skip.
+  const logs = files.filter((_, i) => traces[i])
+  const others = files.filter((_, i) => !traces[i])
+  const hasHistory = (await Promise.all(others.map(mayBeHistory))).includes(true)
+  if (logs.length === 0 || hasHistory) return openHistoryFiles(files, closeTraceViewer)
+  return openShivizLogFiles(
+    logs,
+    others.map(({ name }) => name),
+  )
+}
+
+async function mayBeHistory(file: File): Promise<boolean> {
+  const head = await file
+    .slice(0, 20_000)
+    .text()
+    .catch(() => '')
+  return /[:"](?:invoke|ok)\b|"(?:ops|call|Call|Kind)"/.test(head)
+}
+
+/** Returns the content of a saved work, scenario or lecture file, or `undefined` for any other file. */
+async function readWorkFile(file: File): Promise<string | undefined> {
+  if (file.size > inputLimits.workFileBytes) return undefined
+  // The history checker reports unreadable files.
+  const content = await file.text().catch(() => '')
+  return isWorkspaceOrScenario(content) || isLectureFile(content) ? content : undefined
+}
+
+async function openChapter(file: File): Promise<void> {
+  const problem = await openChapterFile(file, getUrlsRelativeToLabPage().lab)
+  if (problem !== undefined) useUiStore.getState().setNotice({ text: problem, actions: [] })
+}
+
+async function openWorkFile(content: string, name: string, opener: WorkspaceOpener): Promise<void> {
+  useUiStore.setState({ drawer: null, menu: null, notice: null })
+  if (isLectureFile(content)) return openLectureFile(content, name)
+  await opener.workspace(async () => {
+    const { openWorkspaceOrScenarioText } = await import('../features/saved-work/restore-workspace.ts')
+    return openWorkspaceOrScenarioText(content, name)
+  })
+}
+
+async function openLectureFile(content: string, name: string): Promise<void> {
+  const { readLectureFile } = await import('../features/lecture/lecture-file.ts')
+  const { importLecture } = await import('../features/lecture/editor/editor-store.ts')
+  try {
+    await importLecture(await readLectureFile(content, name))
+  } catch (error) {
+    await showFileOrLinkError(error)
+  }
+}

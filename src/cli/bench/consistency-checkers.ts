@@ -1,0 +1,90 @@
+import type { OperationHistory } from '../../core/checkers/history.ts'
+import { checkIsolation } from '../../core/checkers/isolation/check-isolation.ts'
+import { runTxnWorkload } from '../../core/checkers/isolation/testing/reference-stores.ts'
+import { checkLinearizability } from '../../core/checkers/linearizability/check-linearizability.ts'
+import {
+  createMulberry32,
+  repeatedAppendsWorkload,
+  fewValuesRegisterWorkload,
+  generateLinearizableHistory,
+  uniqueRegisterWorkload,
+} from '../../core/checkers/linearizability/testing/synthetic-histories.ts'
+import { readHistories } from '../../core/history-formats/read-history.ts'
+import { hasThirdPartyTestData, readTestData, titleWithSkipReason } from '../../testing/test-data.ts'
+import { measureBestSeconds } from './measure.ts'
+import type { BenchResult } from './print-results.ts'
+
+const rounds = 3
+
+/**
+ * The real histories to check. For comparison, Porcupine took 503 ms for 102 similar logs on two cores, and 0.7 ms per
+ * fuzz history.
+ */
+const files = [
+  { name: 'etcd', label: '52 etcd logs', atMost: 256 },
+  { name: 'fuzz', label: '600 generated histories', atMost: 420 },
+  { name: 'knossos', label: "61 of Knossos's test histories", atMost: 100 },
+] as const
+
+/** Benchmarks the consistency checkers on real histories, if available, and on long synthetic ones. */
+export function* benchConsistencyCheckers(): Generator<BenchResult> {
+  for (const { name, label, atMost } of files) {
+    if (!hasThirdPartyTestData()) {
+      console.log(`  ${titleWithSkipReason(label)}`)
+      continue
+    }
+    const histories = readHistories(readTestData(`linearizability/${name}.jsonl`), name).map(({ history }) => history)
+    yield { label, value: 1000 * timeLinearizability(histories), unit: 'ms', atMost }
+  }
+  const register = generateLinearizableHistory(uniqueRegisterWorkload, { count: 100_000, clients: 50, seed: 1 })
+  yield { label: 'register, 100,000 calls, 50 clients', value: timeLinearizability([register]), unit: 's', atMost: 1 }
+  const stale = withStaleLastRead(register)
+  yield { label: 'the same, its last answer stale', value: timeLinearizability([stale]), unit: 's', atMost: 2 }
+  const text = generateLinearizableHistory(repeatedAppendsWorkload, {
+    count: 10_000,
+    clients: 10,
+    seed: 1,
+    lostEvery: 500,
+  })
+  yield {
+    label: 'key-value, 10,000 calls, values that repeat',
+    value: timeLinearizability([text]),
+    unit: 's',
+    atMost: 1,
+  }
+  const small = generateLinearizableHistory(fewValuesRegisterWorkload, { count: 10_000, clients: 5, seed: 1 })
+  yield { label: 'register, 10,000 calls, ten values', value: timeLinearizability([small]), unit: 's', atMost: 1 }
+  const lists = generateTransactions(10_000, 10)
+  yield {
+    label: `list-append, ${lists.calls.length} transactions, 10 clients`,
+    value: measureBestSeconds(rounds, () => checkIsolation(lists)),
+    unit: 's',
+    atMost: 2,
+  }
+}
+
+const timeLinearizability = (histories: readonly OperationHistory[]): number =>
+  measureBestSeconds(rounds, () => histories.forEach((history) => checkLinearizability(history)))
+
+function withStaleLastRead(history: OperationHistory): OperationHistory {
+  const last = history.calls.findLastIndex(({ does, outcome }) => does === 'read' && outcome === 'ok')
+  const calls = history.calls.map((call, index) => (index === last ? { ...call, output: null } : call))
+  return { ...history, calls }
+}
+
+/** Generates a snapshot-isolated history of four-step list-append transactions over 100 keys. */
+function generateTransactions(count: number, clients: number): OperationHistory {
+  const random = createMulberry32(1)
+  const randomInt = (end: number) => Math.floor(random() * end)
+  const listOf = <T>(length: number, make: () => T): readonly T[] => Array.from({ length }, make)
+  return runTxnWorkload(
+    {
+      model: 'list-append',
+      clients: listOf(clients, () =>
+        listOf(count / clients, () => listOf(4, () => ({ isRead: random() < 0.5, key: `k${randomInt(100)}` }))),
+      ),
+      schedule: listOf(count * 6, () => randomInt(clients)),
+    },
+    'strong-snapshot-isolation',
+  )
+}

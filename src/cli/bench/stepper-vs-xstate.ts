@@ -1,0 +1,138 @@
+import { transition } from 'xstate'
+import type { NodeState } from '../../core/engine/protocol.ts'
+import { createRunPlan, type Plan } from '../../core/engine/run-plan.ts'
+import { Simulation } from '../../core/engine/simulation.ts'
+import type { MachineState, CompiledStatechart } from '../../core/engine/compile-statechart.ts'
+import { compileStatechart } from '../../core/engine/compile-statechart.ts'
+import { measureBestSeconds } from './measure.ts'
+import { raftBenchScenario, raftProtocol } from './raft-scenario.ts'
+import type { BenchResult } from './print-results.ts'
+import {
+  stepHandWrittenBaseline,
+  benchmarkMachine,
+  initialBenchmarkContext,
+  createBenchmarkEvents,
+  type BenchmarkMachineState,
+} from '../../core/engine/testing/benchmark-machine.ts'
+
+interface Step {
+  readonly server: number
+  readonly event: { readonly type: string }
+}
+
+interface Recording {
+  /** Each server's state before its first event. */
+  readonly initialStates: readonly MachineState<unknown>[]
+  readonly steps: readonly Step[]
+}
+
+/** Replays the events of a Raft run through the compiled stepper and XState's `transition()`, and compares speed. */
+export function* benchRaftStepperVsXState(): Generator<BenchResult> {
+  yield* benchPlan('idle', createRunPlan(raftBenchScenario(5, 60_000, 0), raftProtocol))
+  yield* benchPlan('10 writes/s', createRunPlan(raftBenchScenario(5, 20_000, 10), raftProtocol))
+}
+
+function* benchPlan(load: string, plan: Plan): Generator<BenchResult> {
+  const machine = raftProtocol.roles['server']?.machine
+  const stepper = plan.steppers['server']
+  if (!machine || !stepper) throw new Error('raft has no servers')
+  const { initialStates, steps } = recordSteps(plan, stepper)
+
+  const stepperSeconds = measureBestSeconds(30, () => {
+    const states = [...initialStates]
+    for (const { server, event } of steps) {
+      states[server] = stepper.step(states[server] as MachineState<unknown>, event)
+    }
+  })
+
+  const xstateSeconds = measureBestSeconds(3, () => {
+    const snapshots = initialStates.map(({ leaf, context }) => machine.resolveState({ value: leaf.value, context }))
+    for (const { server, event } of steps) {
+      ;[snapshots[server]] = transition(machine, snapshots[server] as (typeof snapshots)[number], event)
+    }
+  })
+
+  yield { label: `${load}, stepper`, value: steps.length / stepperSeconds, unit: 'events/s' }
+  yield { label: `${load}, XState's transition()`, value: steps.length / xstateSeconds, unit: 'events/s' }
+  yield {
+    label: `${load}, the one by the other`,
+    value: xstateSeconds / stepperSeconds,
+    unit: '×',
+    atLeast: 20,
+    floor: 4,
+  }
+}
+
+function recordSteps(plan: Plan, server: CompiledStatechart<unknown>): Recording {
+  const initialStates: MachineState<unknown>[] = []
+  const steps: Step[] = []
+  const indexes = new Map<string, number>()
+  const recording: CompiledStatechart<unknown> = {
+    ...server,
+    step(state, event) {
+      const { id } = state as NodeState
+      const index = indexes.get(id) ?? initialStates.push(state) - 1
+      indexes.set(id, index)
+      steps.push({ server: index, event })
+      return server.step(state, event)
+    },
+  }
+  new Simulation({ ...plan, steppers: { ...plan.steppers, server: recording } }).runTo(plan.endsAt)
+  return { initialStates, steps }
+}
+
+const events = createBenchmarkEvents(5000)
+const rounds = 400
+
+/** Compares the stepper, XState's `transition()` and a hand-written reducer on a machine with no-op actions. */
+export function* benchStepperOverhead(): Generator<BenchResult> {
+  const { stepper, xstate, reducer } = measureThroughput()
+  yield { label: 'stepper', value: stepper, unit: 'events/s' }
+  yield { label: "XState's transition()", value: xstate, unit: 'events/s' }
+  yield { label: 'a reducer written by hand', value: reducer, unit: 'events/s' }
+  yield { label: 'stepper / transition()', value: stepper / xstate, unit: '×', atLeast: 50, floor: 10 }
+  yield { label: 'stepper / reducer', value: stepper / reducer, unit: '×', atLeast: 0.5, floor: 0.1 }
+}
+
+/** Returns events per second for each implementation, using five nodes as in a simulation. */
+function measureThroughput() {
+  const stepper = compileStatechart(benchmarkMachine)
+  // Read the effects as a real caller would, or the JIT could optimize them away.
+  let effectCount = 0
+  const stepped = measureBestSeconds(rounds, () => {
+    const start: MachineState<unknown> = { leaf: stepper.initial, context: initialBenchmarkContext }
+    const nodes = Array.from({ length: 5 }, () => start)
+    let i = 0
+    for (const event of events) {
+      const node = i++ % 5
+      const step = stepper.step(nodes[node] ?? start, event)
+      nodes[node] = step
+      effectCount += step.effects.length
+    }
+  })
+
+  const reduced = measureBestSeconds(rounds, () => {
+    const start: BenchmarkMachineState = { value: 'booting', context: initialBenchmarkContext }
+    const nodes = Array.from({ length: 5 }, () => start)
+    let i = 0
+    for (const event of events) {
+      const node = i++ % 5
+      const [state, effects] = stepHandWrittenBaseline(nodes[node] ?? start, event)
+      nodes[node] = state
+      effectCount += effects.length
+    }
+  })
+
+  const sample = events.slice(0, 500)
+  const transitioned = measureBestSeconds(rounds / 40, () => {
+    let snapshot = benchmarkMachine.resolveState({ value: 'booting', context: initialBenchmarkContext })
+    for (const event of sample) [snapshot] = transition(benchmarkMachine, snapshot, event)
+  })
+
+  if (effectCount > 0) throw new Error(`rules that do nothing have asked for ${effectCount} effects`)
+  return {
+    stepper: events.length / stepped,
+    reducer: events.length / reduced,
+    xstate: sample.length / transitioned,
+  }
+}

@@ -1,0 +1,47 @@
+import { percentile } from '../../core/checkers/service-metrics.ts'
+import { Run } from '../../runtime/run.ts'
+import { verdictsAt } from '../../runtime/verdicts.ts'
+import { measureHeapMb, measureMs } from './measure.ts'
+import { raftBenchScenario, raftProtocol } from './raft-scenario.ts'
+import type { BenchResult } from './print-results.ts'
+import { unlimitedRunBudget } from '../../core/engine/run-budget.ts'
+
+const seeks = 400
+
+/** Measures seek time and memory use for recorded runs with 10 writes per second. */
+export function* benchTimelineSeek(): Generator<BenchResult> {
+  const before = measureHeapMb()
+  const run = recordRun(5, 600_000)
+  yield { label: 'memory, 5 nodes, 600 s', value: measureHeapMb() - before, unit: 'MB', atMost: 150 }
+
+  const seekTimes = timeSeeks(run, (at) => run.timeline.worldAt(run.timeline.momentAt(at)))
+  yield { label: 'seek to a random moment, median', value: percentile(seekTimes, 50) ?? NaN, unit: 'ms' }
+  yield { label: 'seek to a random moment, p95', value: percentile(seekTimes, 95) ?? NaN, unit: 'ms', atMost: 16 }
+  yield { label: 'seek to a random moment, slowest', value: seekTimes.at(-1) ?? NaN, unit: 'ms' }
+
+  const verdicts = timeSeeks(run, (at) => verdictsAt(run, run.timeline.momentAt(at)))
+  yield { label: 'and its verdicts, p95', value: percentile(verdicts, 95) ?? NaN, unit: 'ms' }
+
+  const between = measureHeapMb()
+  const large = recordRun(25, 60_000)
+  yield { label: 'memory, 25 nodes, 60 s', value: measureHeapMb() - between, unit: 'MB', atMost: 50 }
+  // Use both runs so that they are not garbage collected before the measurement.
+  if (large.timeline.trace.length + run.timeline.trace.length === 0) throw new Error('nothing was recorded')
+}
+
+function recordRun(nodes: number, endMs: number): Run {
+  const run = Run.create(raftBenchScenario(nodes, endMs, 10), raftProtocol, undefined, unlimitedRunBudget)
+  run.timeline.advanceTo(run.plan.endsAt)
+  return run
+}
+
+/** Times `action` at many points of the run. Returns milliseconds in ascending order. */
+function timeSeeks({ plan }: Run, action: (at: number) => unknown): readonly number[] {
+  const times: number[] = []
+  for (let seek = 0; seek < seeks; seek++) {
+    // Golden-ratio steps cover the run evenly and keep consecutive seeks far apart.
+    const at = Math.floor(((seek * 0.618_033_988_75) % 1) * plan.endsAt)
+    times.push(measureMs(() => action(at)))
+  }
+  return times.toSorted((a, b) => a - b)
+}

@@ -1,0 +1,71 @@
+import { existsSync, readFileSync, statSync } from 'node:fs'
+import { loadScenario, findNearestScenarioId, scenarioIds } from '../content/scenario-registry.ts'
+import { inputLimits } from '../core/engine/input-limits.ts'
+import type { Protocol } from '../core/engine/protocol.ts'
+import { applyScenarioVariant, parseScenario } from '../core/engine/parse-scenario.ts'
+import type { Scenario } from '../core/engine/scenario-schema.ts'
+import { parseJsonSource } from '../core/history-formats/json-scanner.ts'
+import { loadProtocolFor } from '../content/protocol-registry.ts'
+import { openShareLink, type RunFingerprint } from '../runtime/share-link/create-and-open-link.ts'
+import { formatDidYouMean, CliUsageError } from './args-and-output.ts'
+
+/** A scenario loaded from a command-line argument: a scenario id, a file or a link. */
+export interface LoadedCliScenario {
+  readonly origin: Scenario
+  readonly isPreset: boolean
+  readonly variant?: string
+  /** The scenario with its variant and any edits from the link applied. */
+  readonly scenario: Scenario
+  readonly protocol: Protocol
+  readonly isEdited: boolean
+  /** The checksum and protocol version recorded in the link. */
+  readonly shared?: RunFingerprint
+}
+
+/** Loads a scenario by id, file name or link. Throws `CliUsageError`, `ScenarioError` or `ShareLinkError`. */
+export async function loadScenarioArgument(name: string, variant?: string): Promise<LoadedCliScenario> {
+  if (/#|%23/.test(name) && !existsSync(name)) return openLinkInput(name, variant)
+  const isPreset = scenarioIds.some((id) => id.toLowerCase() === name.toLowerCase())
+  const origin = isPreset ? await loadScenario(name) : parseScenario(readScenarioFile(name))
+  return {
+    origin,
+    isPreset,
+    ...(variant !== undefined && { variant: resolveVariantId(origin, variant) }),
+    scenario: variant === undefined ? origin : applyScenarioVariant(origin, variant),
+    protocol: await loadProtocolFor(origin),
+    isEdited: false,
+  }
+}
+
+async function openLinkInput(text: string, variant?: string): Promise<LoadedCliScenario> {
+  if (variant !== undefined) throw new CliUsageError('--variant: a link names its variant itself')
+  const run = await openShareLink(text, { ids: scenarioIds, loadScenario, loadProtocolFor })
+  return { ...run, protocol: await loadProtocolFor(run.scenario) }
+}
+
+/** Finds a variant id, ignoring case. Throws `CliUsageError` if there is none. */
+function resolveVariantId(origin: Scenario, input: string): string {
+  const known = (origin.variants ?? []).map(({ id }) => id)
+  const id = known.find((candidate) => candidate.toLowerCase() === input.toLowerCase())
+  if (id !== undefined) return id
+  throw new CliUsageError(
+    `--variant: ${origin.id} has no variant '${input}'; it has ${known.join(', ') || 'none'}${formatDidYouMean(input, known)}`,
+  )
+}
+
+function readScenarioFile(name: string): unknown {
+  if (existsSync(name)) return readJsonFile(name, 'a scenario', inputLimits.workFileBytes)
+  const closest = findNearestScenarioId(name)
+  const hint = closest === undefined ? `There are the scenarios ${scenarioIds.join(', ')}` : `Did you mean ${closest}?`
+  throw new CliUsageError(`'${name}' is no scenario, file or link. ${hint}`)
+}
+
+/** Reads a JSON file. Throws `CliUsageError` if it is missing or too large, and `HistoryParseError` if it is not JSON. */
+export function readJsonFile(name: string, description: string, maxBytes: number): unknown {
+  const stats = existsSync(name) ? statSync(name) : undefined
+  if (!stats?.isFile()) throw new CliUsageError(`'${name}' is no file; expected the JSON file of ${description}`)
+  if (stats.size > maxBytes) {
+    throw new CliUsageError(`'${name}' has ${stats.size} bytes; expected ${description}, of ${maxBytes} at the most`)
+  }
+  return parseJsonSource({ name, text: readFileSync(name, 'utf8').replace(/^\uFEFF/, ''), firstLine: 1 })
+}

@@ -1,0 +1,65 @@
+import { MAX_CONVENIENT_LINK_LENGTH, createShareLink } from '../runtime/share-link/create-and-open-link.ts'
+import { Run } from '../runtime/run.ts'
+import { assertKnownCheckIds } from '../runtime/verdicts.ts'
+import {
+  printError,
+  printEscapedLines,
+  printEscapedText,
+  parseCliArgs,
+  CliUsageError,
+  type ExitStatus,
+} from './args-and-output.ts'
+import { loadScenarioArgument } from './load-scenario-argument.ts'
+
+const usage = `Turns a scenario into a link, and a link into the scenario that it plays.
+
+  npm run -s link -- encode <scenario id | file.json>
+  npm run -s link -- decode <link>
+
+A link is a full address, or the part from # on; decode prints a scenario as JSON, which encode and sim take.`
+
+export async function runShareLinkCommand(args: readonly string[]): Promise<ExitStatus> {
+  const { values, positionals } = parseCliArgs(usage, args, {})
+  const [verb, name, ...more] = positionals
+  if (values.help || verb === 'help') {
+    console.log(usage)
+    return 0
+  }
+  if ((verb !== 'encode' && verb !== 'decode') || name === undefined || more.length > 0) {
+    throw new CliUsageError(`Found '${args.join(' ')}'; expected encode or decode, and what.\n\n${usage}`)
+  }
+  await (verb === 'encode' ? encode(name) : decode(name))
+  return 0
+}
+
+/** Prints a share link. Simulates the run first, so a scenario that the app would reject gets no link. */
+async function encode(name: string): Promise<void> {
+  const { origin, isPreset, variant, scenario, protocol } = await loadScenarioArgument(name)
+  assertKnownCheckIds(scenario, protocol)
+  const { timeline, plan } = Run.create(scenario, protocol)
+  const text = createShareLink(
+    {
+      origin,
+      isPreset,
+      ...(variant !== undefined && { variant }),
+      scenario: plan.scenario,
+      protocolVersion: protocol.version,
+      checksum: timeline.checksum(),
+    },
+    protocol,
+  )
+  printEscapedLines([text])
+  if (text.length > MAX_CONVENIENT_LINK_LENGTH) {
+    printError(`This link has ${text.length} characters: some programs cut it short. Share the file instead.`)
+  }
+}
+
+async function decode(text: string): Promise<void> {
+  if (!/#|%23/.test(text))
+    throw new CliUsageError(`Found '${text}'; expected a link: an address with a #, or what follows from it on`)
+  const { scenario, origin, variant, isEdited, shared } = await loadScenarioArgument(text)
+  printEscapedText(JSON.stringify(isEdited ? { ...scenario, expect: [] } : scenario, null, 2))
+  printError(
+    [origin.id, variant && `variant ${variant}`, shared && `checksum ${shared.checksum}`].filter(Boolean).join(', '),
+  )
+}

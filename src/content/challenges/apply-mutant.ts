@@ -1,0 +1,31 @@
+import type { ChallengeTestCaseId } from './challenge.ts'
+
+/**
+ * A deliberately wrong program, defined as edits to a correct one so that it picks up fixes to the original. Each
+ * challenge lists its mutants in `mutants.ts`, which only tests read.
+ */
+export interface SolutionMutant {
+  readonly name: string
+  /** A one-sentence description of the bug. */
+  readonly flaw: string
+  /** The test case that should catch the mutant. */
+  readonly testCase: ChallengeTestCaseId
+  /** The source file in the challenge's folder. Defaults to `solution.js`. */
+  readonly file?: string
+  /** Text replacements, applied in order. Omitted if the file itself contains the bug. */
+  readonly changes?: readonly Replacement[]
+}
+
+/** A text replacement. The tuple form must match exactly once; the `every` form replaces all matches. */
+type Replacement = readonly [text: string, by: string] | { readonly every: string; readonly by: string }
+
+/** Returns the mutant's source code. Throws if a replacement has no match or an ambiguous one. */
+export function buildMutantSource(original: string, { name, changes = [] }: SolutionMutant): string {
+  return changes.reduce((program, change) => {
+    const [text, by] = 'by' in change ? [change.every, change.by] : change
+    const parts = program.split(text)
+    const matches = parts.length - 1
+    if (matches === 1 || (matches > 1 && 'by' in change)) return parts.join(by)
+    throw new Error(`The mutant “${name}” finds “${text}” in ${matches} places: update it to match the program.`)
+  }, original)
+}

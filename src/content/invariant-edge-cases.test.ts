@@ -1,0 +1,233 @@
+import { describe, expect, test } from 'vitest'
+import type { Intervention } from '../core/engine/interventions.ts'
+import type { Scenario } from '../core/engine/scenario-schema.ts'
+import { runScenarioHeadless } from '../runtime/verdicts.ts'
+import { loadProtocolById, protocolIds } from './protocol-registry.ts'
+import { clusterTestScenario, workloadReadOp, workloadWriteOp } from './protocols/testing/scenario-builders.ts'
+import { createRandomFaultScenario } from './protocols/testing/random-faults.ts'
+import { runScenarioWithChecks } from './protocols/testing/run-scenario-with-checks.ts'
+import { cutLinkAt, fireTimerAt, partitionNetworkAt } from './protocols/testing/intervention-builders.ts'
+
+/** Invariants and their explanations must stay accurate when a safety rule is off or a fault is not tolerated. */
+
+async function describeVerdict(id: string, check: string, overrides: Partial<Scenario>) {
+  const protocol = await loadProtocolById(id)
+  const { holds, why } = runScenarioHeadless(clusterTestScenario(protocol, overrides), protocol).verdicts.find(
+    (verdict) => verdict.check === check,
+  )!
+  return holds === true ? 'holds' : `${holds === null ? 'open' : 'violated'}: ${why}`
+}
+
+const faultAt = (atMs: number, kind: 'crash' | 'restart' | 'wipe', node: string): Intervention => ({
+  atMs,
+  do: kind,
+  node,
+})
+const noFsync = (node: string): Intervention => ({ atMs: 0, do: 'noFsync', node, on: true })
+const tamper = (from: string, to: string, type: string, patch: Record<string, unknown>): Intervention => ({
+  atMs: 0,
+  do: 'tamper',
+  from,
+  to,
+  type,
+  patch,
+})
+
+describe('Paxos: a proposer reuses its number', () => {
+  const runWithReuse = (...script: readonly Intervention[]) =>
+    describeVerdict('paxos', 'one-value', {
+      clients: 2,
+      endMs: 400,
+      rulesOff: ['promise-is-durable'],
+      knobs: { retryMs: [1000, 1000] },
+      workload: [
+        { atMs: 100, client: 'c1', op: 'propose', value: 'red', to: 'n1' },
+        { atMs: 300, client: 'c2', op: 'propose', value: 'blue', to: 'n1' },
+      ],
+      script: [
+        { atMs: 115, do: 'cut', from: 'n1', to: 'n2', type: 'accept', oneWay: true },
+        faultAt(135, 'crash', 'n1'),
+        faultAt(200, 'restart', 'n1'),
+        ...script,
+        cutLinkAt(295, 'n1', 'n3'),
+      ],
+    })
+
+  test('a second value accepted by only one acceptor is not chosen', async () => {
+    expect(await runWithReuse()).toBe('holds')
+  })
+
+  test('a second value accepted by a majority is reported with its own acceptors', async () => {
+    expect(await runWithReuse({ atMs: 290, do: 'heal' })).toBe(
+      'violated: n1 and n3 have accepted red, and n1 and n2 have accepted blue.',
+    )
+  })
+})
+
+test('Raft: a tampered command violates Log Matching', async () => {
+  const command = { id: 'c1@500', client: 'c1', session: 'c1', serial: 1, op: 'write', key: 'x', value: 9 }
+  const patch = { entries: [{ term: 1, command }] }
+  const script = [fireTimerAt(10, 'n1', 'election'), { ...tamper('n1', 'n2', 'appendEntries', patch), atMs: 502 }]
+  expect(
+    await describeVerdict('raft', 'log-matching', { script, workload: [workloadWriteOp(500, 1)], endMs: 700 }),
+  ).toMatch(/^violated: n1 and n2 .* one was "write x = 1" of term 1 and the other "write x = 9"/)
+})
+
+test('Byzantine generals: a commander that lost its disk is not reported as a traitor', async () => {
+  const workload = [
+    { atMs: 100, op: 'attack' },
+    { atMs: 500, op: 'retreat' },
+  ]
+  expect(
+    await describeVerdict('generals', 'order-obeyed', { nodes: 4, workload, script: [faultAt(300, 'wipe', 'n1')] }),
+  ).toMatch(/^violated: n1 ordered: retreat\. n\d chose to attack/)
+})
+
+describe('chain replication', () => {
+  test('a wiped server is reported as missing the update, not as having a different one', async () => {
+    const overrides = { workload: [workloadWriteOp(100, 1, { to: 'n2' })], script: [faultAt(300, 'wipe', 'n2')] }
+    expect(await describeVerdict('chain-replication', 'update-propagation', overrides)).toMatch(
+      /in the chain, had none\.$/,
+    )
+  })
+
+  test('a value tampered from a number to a string counts as a different update', async () => {
+    const updates = [{ index: 1, id: 'c1@100', key: 'x', value: '1', client: 'c1' }]
+    const overrides = {
+      workload: [workloadWriteOp(100, 1, { to: 'n2' })],
+      script: [tamper('n2', 'n3', 'append', { updates })],
+    }
+    expect(await describeVerdict('chain-replication', 'update-propagation', overrides)).toMatch(/had another one\.$/)
+  })
+
+  test('a wiped tail is checked again even if it answered a query before the wipe', async () => {
+    const workload = [
+      workloadWriteOp(100, 1, { to: 'n2' }),
+      workloadReadOp(800, { to: 'n3' }),
+      workloadReadOp(1050, { to: 'n3' }),
+    ]
+    const overrides = { rulesOff: ['tail-has-lease'], workload, script: [faultAt(1000, 'wipe', 'n3')] }
+    expect(await describeVerdict('chain-replication', 'queries-see-acknowledged', overrides)).toMatch(/^violated/)
+  })
+
+  test('detects a read that misses an acknowledged update whose index was reused', async () => {
+    const workload = [
+      workloadWriteOp(100, 1, { to: 'n2' }),
+      workloadWriteOp(1000, 2, { key: 'y', to: 'n2' }),
+      workloadReadOp(2000, { to: 'n3' }),
+    ]
+    const script = [faultAt(300, 'wipe', 'n2'), faultAt(300, 'wipe', 'n3')]
+    expect(await describeVerdict('chain-replication', 'queries-see-acknowledged', { workload, script })).toBe(
+      'violated: n3 answered a query without the update x = 1, which had been acknowledged.',
+    )
+  })
+})
+
+test('Chandy-Lamport: a payment delivered with a tampered amount is not in flight', async () => {
+  const workload = [
+    { atMs: 100, op: 'pay', key: 'n2', value: 10, to: 'n1' },
+    { atMs: 500, op: 'count', to: 'n1' },
+  ]
+  const script = [tamper('n1', 'n2', 'payment', { amount: 4 })]
+  expect(await describeVerdict('money', 'counts-all-money', { workload, script })).toMatch(/began with \d+\.$/)
+})
+
+describe('CRDTs', () => {
+  const add = (atMs: number, value: string) => ({ atMs, op: 'add', key: 'x', value, to: 'n1' })
+
+  test('tombstone expiry does not hide the loss of other changes', async () => {
+    const script = [noFsync('n1'), faultAt(300, 'crash', 'n1')]
+    const overrides = { knobs: { tombstoneMs: 1000 }, workload: [add(100, 'a')], script }
+    expect(await describeVerdict('crdt', 'nothing-is-forgotten', overrides)).toMatch(
+      /^violated: n1 has forgotten a change/,
+    )
+  })
+
+  test('two different adds with the same dot count as different changes', async () => {
+    const script = [partitionNetworkAt(900, 'n1 c1', 'n2 n3'), faultAt(1000, 'wipe', 'n1')]
+    const overrides = { rulesOff: ['fresh-entry'], workload: [add(100, 'a'), add(1500, 'b')], script }
+    expect(await describeVerdict('crdt', 'same-effects-same-state', overrides)).toBe('holds')
+  })
+})
+
+test('leases: a wiped monitor can safely reassign a task under a lower term', async () => {
+  const knobs = { watch: 'first', tasks: 1, beatMs: 100, timeoutMs: 350, leaseMs: 1060, workMs: 50 }
+  const script = [
+    faultAt(300, 'crash', 'n2'),
+    faultAt(3000, 'crash', 'n3'),
+    faultAt(3100, 'wipe', 'n1'),
+    faultAt(3200, 'restart', 'n2'),
+  ]
+  expect(await describeVerdict('heartbeat', 'one-owner-per-task', { knobs, script })).toBe('holds')
+})
+
+test('streams: a gap is detected after the sender reuses a sequence number', async () => {
+  const workload = ['a', 'b', 'c'].map((value, i) => ({ atMs: 100 + 400 * i, op: 'send', value }))
+  expect(
+    await describeVerdict('channel', 'no-silent-gaps', { nodes: 1, workload, script: [faultAt(300, 'wipe', 'c1')] }),
+  ).toBe('violated: n1 showed c of c1 and did not know that it lacked number 2.')
+})
+
+test('Lamport clocks: timestamps decrease after a server loses its disk', async () => {
+  const workload = [workloadWriteOp(100, 1), workloadWriteOp(200, 2), workloadWriteOp(500, 3)]
+  const overrides = {
+    nodes: 1,
+    knobs: { order: 'lamport', after: 'nothing' },
+    workload,
+    script: [faultAt(300, 'wipe', 'n1')],
+  }
+  expect(await describeVerdict('register', 'stamps-rise', overrides)).toMatch(/^violated: n1 stamped a write #1, .* #2/)
+})
+
+test('sharding: a newer migrated row may replace an older one', async () => {
+  const keys = Array.from({ length: 12 }, (_, i) => `k${i + 1}`)
+  // The old owner is not known here, so every key is written first on the joining shard and then on all others.
+  const workload = ['n5', 'n2', 'n3', 'n4'].flatMap((to, i) =>
+    keys.map((key, k) => workloadWriteOp(100 + 200 * i + 10 * k, i, { key, to })),
+  )
+  const script = [{ atMs: 1500, do: 'op', node: 'n1', op: 'join', key: 'n5' } as const]
+  const overrides = { nodes: 5, rulesOff: ['owner-answers'], workload, script }
+  expect(await describeVerdict('sharding', 'newest-stays', overrides)).toBe('holds')
+})
+
+describe('two-phase commit', () => {
+  const transfer = (atMs: number, key: string, value: number) => ({
+    atMs,
+    op: 'transfer',
+    key,
+    value,
+    to: 'n1',
+  })
+
+  test('a participant that loses its committed part violates durability and atomicity', async () => {
+    const overrides = { workload: [transfer(100, 'n2>n3', 100)], script: [faultAt(500, 'wipe', 'n3')] }
+    expect(await describeVerdict('two-phase-commit', 'acked-transfers-survive', overrides)).toBe(
+      'violated: n1 has answered OK to T1, and n3 has lost its part.',
+    )
+    expect(await describeVerdict('two-phase-commit', 'all-or-nothing', overrides)).toMatch(
+      /^violated: n2 has committed T1/,
+    )
+  })
+
+  test('two transfers with the same number are checked separately', async () => {
+    const workload = [transfer(500, 'n2>n3', 5000), transfer(1500, 'n4>n5', 100)]
+    const script = [faultAt(100, 'wipe', 'n1'), faultAt(1000, 'wipe', 'n1')]
+    expect(await describeVerdict('two-phase-commit', 'all-or-nothing', { nodes: 5, workload, script })).toBe('holds')
+  })
+})
+
+test.each(protocolIds)(
+  '%s: with rules off and lost disks, no explanation compares a server with itself',
+  async (id) => {
+    const protocol = await loadProtocolById(id)
+    for (let seed = 1; seed <= Number(process.env['SEEDS'] ?? 3); seed++) {
+      const scenario = createRandomFaultScenario(protocol, seed, (rng) => ({
+        kinds: [...protocol.tolerates, 'wipe', 'noFsync'],
+        rulesOff: protocol.rules.flatMap((rule) => rng.pick(rule.id, [[rule.id], [], []])),
+      }))
+      for (const { why } of runScenarioWithChecks(scenario, protocol, []).verdicts) {
+        expect(why, `seed ${seed}`).not.toMatch(/\b(n\d+)(?: and|,) \1\b|\b(n\d+) .*, although \2\b|undefined|NaN/)
+      }
+    }
+  },
+)

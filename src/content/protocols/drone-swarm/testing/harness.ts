@@ -1,0 +1,30 @@
+import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
+import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
+import { clusterTestScenario } from '../../testing/scenario-builders.ts'
+import { protocol } from '../protocol.ts'
+import type { SwarmMemberState } from '../definitions.ts'
+
+/** Builds a scenario in which n1 is the command centre and n2 to n7 are drones, with 10 ms links. */
+export const swarmTestScenario = (overrides: Partial<Scenario> = {}): Scenario =>
+  clusterTestScenario(protocol, { nodes: 7, clients: 0, endMs: 12_000 }, overrides)
+
+export const runSwarmScenario = (overrides?: Partial<Scenario>): SwarmTestRun =>
+  new SwarmTestRun(runTestScenario(swarmTestScenario(overrides), protocol).timeline)
+
+export class SwarmTestRun extends TestRun {
+  member(id: string, ms?: number): SwarmMemberState {
+    return this.node(id, ms).state.context as SwarmMemberState
+  }
+
+  /** Returns each member's label, such as `LEADS T1` or `ACTS`, or `-` if it is down. */
+  labels(ms = this.timeline.plan.endsAt / 1000): readonly string[] {
+    return this.worldAt(ms).nodes.map(({ state }) => (state.up === 'down' ? '-' : protocol.view(state).label))
+  }
+
+  /** Returns the number of drones that are acting at `ms`. */
+  activeCount(ms: number): number {
+    return this.worldAt(ms).nodes.filter(
+      ({ state }) => state.up === 'up' && (state.context as SwarmMemberState).isActing,
+    ).length
+  }
+}

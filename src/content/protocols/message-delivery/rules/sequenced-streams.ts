@@ -1,0 +1,213 @@
+import { chunkedListPush } from '../../../../core/engine/chunked-list.ts'
+import { msToMicros, microsToMs } from '../../../../core/engine/protocol.ts'
+import type { EngineEffect, Micros } from '../../../../core/engine/protocol.ts'
+import { formatSeqNumbers, messageDeliverySpec, joinWithAnd, formatPayload } from '../definitions.ts'
+import type {
+  DeliveryClientState,
+  DeliveryClientDecision,
+  Config,
+  Decision,
+  AppliedMessageOrCharge,
+  On,
+  OutgoingStreamMessage,
+  DeliveryServerState,
+  DeliveryServerDisk,
+  ReceiverStreamState,
+  UnackedMessage,
+} from '../definitions.ts'
+
+const { note, reply, send, startTimerUntil, stopTimer } = messageDeliverySpec
+
+// Sender
+
+export const isSendOp = (_client: DeliveryClientState, { op }: On<'op'>): boolean => op.op === 'send'
+
+/** Sends a message without waiting. Its outcome is `unknown` until an acknowledgement arrives. */
+export function sendStreamMessage(client: DeliveryClientState, { op, mono, config }: On<'op'>): DeliveryClientDecision {
+  const { disk, servers, self, transmissions } = client
+  const to = op.to ?? servers[0] ?? self
+  const n = (disk.lastSeq[to] ?? 0) + 1
+  const message: OutgoingStreamMessage = { id: op.id, to, n, value: op.value ?? null }
+  const unacked = config.acks ? [...disk.unacked, { ...message, sentAt: mono }] : disk.unacked
+  return {
+    patch: {
+      disk: {
+        ...disk,
+        sent: chunkedListPush(disk.sent, message),
+        lastSeq: { ...disk.lastSeq, [to]: n },
+        unacked,
+      },
+      transmissions: transmissions + 1,
+    },
+    effects: [
+      transmit(message, config),
+      note('sent', { what: formatPayload(message.value), to }, 'routine'),
+      reply(op.id, 'unknown'),
+      ...(config.acks ? [resetResendTimer(unacked, mono, config)] : []),
+    ],
+  }
+}
+
+const transmit = ({ id, to, n, value }: OutgoingStreamMessage, config: Config): EngineEffect =>
+  send(to, { type: 'data', id, value, ...(config.rules['numbers'] && { n }) })
+
+/** Sets the retransmission timer for the oldest unacknowledged message (RFC 6298, §5). */
+export const resetResendTimer = (
+  [oldest]: readonly UnackedMessage[],
+  mono: Micros,
+  { resendMs }: Config,
+): EngineEffect =>
+  oldest ? startTimerUntil('resend', oldest.sentAt + msToMicros(resendMs), mono) : stopTimer('resend')
+
+export function handleStreamAck(
+  { disk }: DeliveryClientState,
+  { from, message, mono, config }: On<'ack'>,
+): DeliveryClientDecision {
+  const acked = disk.unacked.find(({ id }) => id === message.id)
+  if (!acked) return {}
+  const unacked = disk.unacked.filter((other) => other !== acked)
+  return {
+    patch: { disk: { ...disk, unacked } },
+    effects: [
+      ...(unacked[0] === disk.unacked[0] ? [] : [resetResendTimer(unacked, mono, config)]),
+      reply(message.id, 'ok'),
+      note('acknowledged', { from, what: formatPayload(acked.value) }, 'routine'),
+    ],
+  }
+}
+
+/** Retransmits the oldest unacknowledged message and moves it to the end of the queue. */
+export function retransmitOldestUnacked(
+  { disk, transmissions }: DeliveryClientState,
+  { mono, config }: On<'resendTimeout'>,
+): DeliveryClientDecision {
+  const [oldest, ...others] = disk.unacked
+  if (!oldest || !config.acks) return {}
+  const unacked = [...others, { ...oldest, sentAt: mono }]
+  const waitedMs = Math.round(microsToMs(mono - oldest.sentAt))
+  return {
+    patch: { disk: { ...disk, unacked }, transmissions: transmissions + 1 },
+    effects: [
+      transmit(oldest, config),
+      note('resent', { what: formatPayload(oldest.value), to: oldest.to, waitedMs }),
+      resetResendTimer(unacked, mono, config),
+    ],
+  }
+}
+
+// Receiver
+
+const EMPTY_STREAM: ReceiverStreamState = { highest: 0, missing: [], buffered: [] }
+
+const streamOf = ({ disk }: DeliveryServerState, { from }: On<'data'>): ReceiverStreamState =>
+  disk.streams[from] ?? EMPTY_STREAM
+
+export const lacksSequenceNumber = (_server: DeliveryServerState, { message }: On<'data'>): boolean =>
+  message.n === undefined
+
+export function isDuplicateMessage(server: DeliveryServerState, event: On<'data'>): boolean {
+  const { n } = event.message
+  const { highest, missing } = streamOf(server, event)
+  return n !== undefined && n <= highest && !missing.includes(n)
+}
+
+/** Delivers the message. Without sequence numbers, duplicates and gaps cannot be detected. */
+export const deliverUnsequencedMessage = (server: DeliveryServerState, event: On<'data'>): Decision =>
+  withAck(server, event, {
+    patch: { disk: append(server.disk, [toEffect(event)]) },
+    effects: [note('shown', { what: formatPayload(event.message.value), from: event.from }, 'routine')],
+  })
+
+/** Acknowledges a duplicate again, because the first acknowledgement may have been lost. */
+export const discardDuplicate = (server: DeliveryServerState, event: On<'data'>): Decision =>
+  withAck(server, event, {
+    patch: {},
+    effects: [note('repetition', { what: formatPayload(event.message.value), from: event.from })],
+  })
+
+export function deliverSequencedMessage(server: DeliveryServerState, event: On<'data'>): Decision {
+  const arrived = toEffect(event)
+  const before = streamOf(server, event)
+  const updated = recordArrival(before, arrived)
+  const [delivered, buffered] = splitDeliverable(updated, event.config)
+  const streams = { ...server.disk.streams, [event.from]: { ...updated, buffered } }
+  return withAck(server, event, {
+    patch: { disk: append({ ...server.disk, streams }, delivered) },
+    effects: createDeliveryNotes(before, updated, arrived, delivered),
+  })
+}
+
+const toEffect = ({ from, message: { id, value, n } }: On<'data'>): AppliedMessageOrCharge => ({
+  id,
+  from,
+  kind: 'message',
+  key: '',
+  value,
+  ...(n !== undefined && { n }),
+})
+
+const append = (disk: DeliveryServerDisk, effects: readonly AppliedMessageOrCharge[]): DeliveryServerDisk => ({
+  ...disk,
+  effects: effects.reduce((list, effect) => chunkedListPush(list, effect), disk.effects),
+})
+
+/** Acknowledges a message once it is stored, even if it is only buffered. The receiver is then responsible for it. */
+function withAck(
+  { transmissions }: DeliveryServerState,
+  { from, message, config }: On<'data'>,
+  { patch, effects }: Required<Decision>,
+): Decision {
+  if (!config.acks) return { patch, effects }
+  return {
+    patch: { ...patch, transmissions: transmissions + 1 },
+    effects: [...effects, send(from, { type: 'ack', id: message.id })],
+  }
+}
+
+/** Buffers a message and marks any sequence numbers that it skips as missing. */
+function recordArrival(
+  { highest, missing, buffered }: ReceiverStreamState,
+  arrived: AppliedMessageOrCharge,
+): ReceiverStreamState {
+  const { n = highest + 1 } = arrived
+  return {
+    highest: Math.max(highest, n),
+    missing:
+      n <= highest
+        ? missing.filter((seq) => seq !== n)
+        : [...missing, ...Array.from({ length: n - highest - 1 }, (_, i) => highest + 1 + i)],
+    buffered: [...buffered, arrived].toSorted((a, b) => seqOf(a) - seqOf(b)),
+  }
+}
+
+const seqOf = ({ n = 0 }: AppliedMessageOrCharge): number => n
+
+/** Splits the buffer into the messages that can be delivered now and those that wait for a missing one. */
+function splitDeliverable(
+  { missing: [first = Infinity], buffered }: ReceiverStreamState,
+  { early }: Config,
+): readonly [shown: readonly AppliedMessageOrCharge[], held: readonly AppliedMessageOrCharge[]] {
+  if (early === 'show') return [buffered, []]
+  return [buffered.filter((effect) => seqOf(effect) < first), buffered.filter((effect) => seqOf(effect) > first)]
+}
+
+function createDeliveryNotes(
+  before: ReceiverStreamState,
+  after: ReceiverStreamState,
+  arrived: AppliedMessageOrCharge,
+  delivered: readonly AppliedMessageOrCharge[],
+): readonly EngineEffect[] {
+  const what = formatPayload(arrived.value)
+  const notes: EngineEffect[] = []
+  const newGaps = after.missing.filter((n) => !before.missing.includes(n))
+  if (newGaps.length > 0) notes.push(note('gapSeen', { what, missing: formatSeqNumbers(newGaps) }, 'surprising'))
+  if (!delivered.includes(arrived)) {
+    const awaited = after.missing.filter((n) => n < seqOf(arrived))
+    notes.push(note('heldBack', { what, missing: formatSeqNumbers(awaited) }))
+  } else if (before.missing.includes(seqOf(arrived))) {
+    notes.push(note('gapFilled', { what, shown: joinWithAnd(delivered.map(({ value }) => formatPayload(value))) }))
+  } else {
+    notes.push(note('shown', { what, from: arrived.from }, 'routine'))
+  }
+  return notes
+}

@@ -1,0 +1,62 @@
+import { chunkedListSlice } from '../../../../core/engine/chunked-list.ts'
+import type { Value } from '../../../../core/engine/protocol.ts'
+import type { Intervention } from '../../../../core/engine/interventions.ts'
+import type { WorkloadOpSpec, Scenario } from '../../../../core/engine/scenario-schema.ts'
+import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
+import { clusterTestScenario } from '../../testing/scenario-builders.ts'
+import { protocol } from '../protocol.ts'
+import type { DeliveryServerState } from '../definitions.ts'
+
+/** Builds a scenario with one server and one client, with a 10 ms link. */
+export const deliveryTestScenario = (overrides: Partial<Scenario> = {}): Scenario =>
+  clusterTestScenario(protocol, { nodes: 1, network: { clientDelayMs: [10, 10] } }, overrides)
+
+export const runDeliveryScenario = (overrides?: Partial<Scenario>): DeliveryTestRun =>
+  new DeliveryTestRun(runTestScenario(deliveryTestScenario(overrides), protocol).timeline)
+
+export const streamSendOp = (atMs: number, value: Value, overrides: Partial<WorkloadOpSpec> = {}): WorkloadOpSpec => ({
+  atMs,
+  op: 'send',
+  value,
+  ...overrides,
+})
+
+export const chargeAccountOp = (
+  atMs: number,
+  value: Value = 100,
+  overrides: Partial<WorkloadOpSpec> = {},
+): WorkloadOpSpec => ({
+  atMs,
+  op: 'charge',
+  key: 'ana',
+  value,
+  ...overrides,
+})
+
+/** Drops the `nth` message from the client or, with `fromServer`, from the server. */
+export const dropNthMessage = (nth: number, fromServer = false): Intervention => ({
+  atMs: 0,
+  do: 'drop',
+  from: fromServer ? 'n1' : 'c1',
+  to: fromServer ? 'c1' : 'n1',
+  nth,
+})
+
+export class DeliveryTestRun extends TestRun {
+  server(ms?: number): DeliveryServerState {
+    return this.node('n1', ms).state.context as DeliveryServerState
+  }
+
+  /** Returns the delivered values and charged amounts, in order. */
+  effects(ms?: number): readonly Value[] {
+    return chunkedListSlice(this.server(ms).disk.effects).map(({ value }) => value)
+  }
+
+  /** Formats each operation as `outcome@latencyMs value`, such as `ok@20 900`. A late response follows after `+`. */
+  override outcomes(): readonly string[] {
+    return this.operations().map(({ outcome, value, calledAt, returnedAt = calledAt, late }) => {
+      const first = `${outcome}@${(returnedAt - calledAt) / 1000}${value === undefined ? '' : ` ${JSON.stringify(value)}`}`
+      return late ? `${first} +${late.outcome}@${(late.at - calledAt) / 1000}` : first
+    })
+  }
+}

@@ -1,0 +1,169 @@
+import type { Config, HandledStepInfo, Invariant, Metric, NodeId, NodeState } from '../../../core/engine/protocol.ts'
+import { microsToMs } from '../../../core/engine/protocol.ts'
+import type { ClientRequestMessage } from '../../../core/protocol-kit/client-messages.ts'
+import { getPartitionForKey } from './membership-and-placement.ts'
+import { isLeaderCaughtUp } from './rules/replication.ts'
+import { getWrittenRows, getReplicaTable } from './stored-procedures.ts'
+import type { PartitionReplica, PartitionTableRow } from './stored-procedures.ts'
+import { getPartitionLeaderState, isPartitionLeader } from './definitions.ts'
+import type { PartitionHostState } from './definitions.ts'
+import { isHostServing } from './view.ts'
+
+interface ServedRead {
+  readonly client: NodeId
+  readonly partition: number
+  readonly key: string
+  /** The read reflects the writes of all calls up to this one. */
+  readonly call: number
+  readonly waitedMs: number
+}
+
+/** Returns the reads that a host answered in this step: a fast read, or safe reads that just committed. */
+function getServedReads(
+  { type, message, from = '', mono }: HandledStepInfo,
+  before: NodeState<PartitionHostState>,
+  after: NodeState<PartitionHostState>,
+  { reads }: Config,
+): readonly ServedRead[] {
+  if (!isHostServing(after)) return []
+  const { cluster, replicas, leaderState } = after.context
+  if (type === 'request' && reads === 'fast') {
+    const { op, key = '' } = message as ClientRequestMessage
+    const partition = getPartitionForKey(cluster.catalog, key)
+    const replica = replicas[partition]
+    if (op === 'read' && replica) return [{ client: from, partition, key, call: replica.calls, waitedMs: 0 }]
+  }
+  if (leaderState === before.context.leaderState) return []
+  return Object.entries(before.context.leaderState).flatMap(([name, { pending }]) => {
+    const partition = Number(name)
+    const { committed } = getPartitionLeaderState(after.context, partition)
+    return pending
+      .filter(({ call, number }) => call.procedure === 'read' && number <= committed)
+      .map(({ call: { key }, client, number, sentAt }): ServedRead => {
+        return { client, partition, key, call: number, waitedMs: microsToMs(mono - sentAt) }
+      })
+  })
+}
+
+interface ObservedRow {
+  readonly client: NodeId
+  readonly partition: number
+  readonly key: string
+  readonly row: PartitionTableRow
+  readonly node: NodeId
+  readonly epoch: number
+}
+
+interface LeaderReplica {
+  readonly node: NodeId
+  readonly epoch: number
+  readonly replica: PartitionReplica
+}
+
+interface ReadHistory {
+  /** The last read of each row, keyed by the operation that wrote the row. */
+  readonly observed: Readonly<Record<string, ObservedRow>>
+  /** For each partition, the leader's replica in the latest epoch. */
+  readonly leaders: Readonly<Record<number, LeaderReplica>>
+}
+
+function recordReads(
+  history: ReadHistory,
+  reads: readonly ServedRead[],
+  { id: node, context }: NodeState<PartitionHostState>,
+): ReadHistory {
+  if (reads.length === 0) return history
+  const { replicas, cluster } = context
+  const observed = { ...history.observed }
+  for (const { client, partition, key, call } of reads) {
+    const replica = replicas[partition]
+    for (const row of replica ? getWrittenRows(getReplicaTable(replica, key), call) : [])
+      observed[row.op] = { client, partition, key, row, node, epoch: cluster.epoch }
+  }
+  return { ...history, observed }
+}
+
+/** Records the leader's replicas. Skips a leader that is not accepting calls yet, since it may still catch up. */
+function recordLeaders(
+  history: ReadHistory,
+  before: NodeState<PartitionHostState>,
+  { id: node, context }: NodeState<PartitionHostState>,
+): ReadHistory {
+  const { replicas, leaderState, cluster } = context
+  if (replicas === before.context.replicas && leaderState === before.context.leaderState) return history
+  const { epoch } = cluster
+  const changed = Object.entries(replicas).flatMap(([name, replica]): readonly (readonly [number, LeaderReplica])[] => {
+    const partition = Number(name)
+    const known = history.leaders[partition]
+    const isLatest = known === undefined || epoch > known.epoch || (epoch === known.epoch && node === known.node)
+    const isNew =
+      isLatest &&
+      replica !== known?.replica &&
+      isPartitionLeader(context, partition) &&
+      isLeaderCaughtUp(context, partition)
+    return isNew ? [[partition, { node, epoch, replica }]] : []
+  })
+  return changed.length === 0
+    ? history
+    : { ...history, leaders: { ...history.leaders, ...Object.fromEntries(changed) } }
+}
+
+/** Returns the rows that a client read but that the leader of a later epoch does not have. */
+const findDirtyReads = ({ observed, leaders }: ReadHistory): readonly ObservedRow[] =>
+  Object.values(observed).filter(({ partition, key, row, epoch }) => {
+    const last = leaders[partition]
+    if (last === undefined || last.epoch <= epoch) return false
+    return !getReplicaTable(last.replica, key).taken.some(({ op }) => op === row.op)
+  })
+
+const start = (): ReadHistory => ({ observed: {}, leaders: {} })
+
+const step: Metric<ReadHistory, PartitionHostState>['step'] = (history, event, before, after, config) =>
+  isHostServing(after)
+    ? recordLeaders(recordReads(history, getServedReads(event, before, after, config), after), before, after)
+    : history
+
+export const noDirtyReadsInvariant: Invariant<ReadHistory, PartitionHostState> = {
+  id: 'no-dirty-reads',
+  title: 'What somebody has read is not taken back',
+  of: 'read',
+  start,
+  step(previous, event, before, after, config) {
+    const state = step(previous, event, before, after, config)
+    const [dirty] = state === previous ? [] : findDirtyReads(state)
+    if (!dirty) return { state }
+    const { client, key, row, node, partition } = dirty
+    const name = `${key} ${row.number} = ${String(row.value)}`
+    const next = state.leaders[partition]?.node ?? after.id
+    const why = `${node} showed ${client} ${name}, and ${next} has gone on without it.`
+    return { state, violation: { why, nodes: [node, next], entries: [name] } }
+  },
+}
+
+export const dirtyReadsMetric: Metric<ReadHistory, PartitionHostState> = {
+  id: 'dirtyReads',
+  unit: 'rows',
+  of: 'read',
+  start,
+  step,
+  value: (history) => findDirtyReads(history).length,
+}
+
+interface WaitTotals {
+  readonly reads: number
+  readonly ms: number
+}
+
+export const meanReadWaitMetric: Metric<WaitTotals, PartitionHostState> = {
+  id: 'readWaitMs',
+  title: 'Mean time that a read waits for the other copies',
+  unit: 'ms',
+  of: 'read',
+  start: () => ({ reads: 0, ms: 0 }),
+  step: (totals, event, before, after, config) =>
+    getServedReads(event, before, after, config).reduce(
+      ({ reads, ms }, { waitedMs }) => ({ reads: reads + 1, ms: ms + waitedMs }),
+      totals,
+    ),
+  value: ({ reads, ms }) => (reads === 0 ? null : Math.round(ms / reads)),
+}

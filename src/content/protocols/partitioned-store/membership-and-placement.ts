@@ -1,0 +1,89 @@
+import type { NodeId } from '../../../core/engine/protocol.ts'
+import { hashId } from '../../../core/engine/random.ts'
+
+/**
+ * The id of one incarnation of a node, such as `n2#0`. As in VoltDB, a node that rejoins gets a new, higher id, so
+ * messages from its earlier incarnation cannot be mistaken for its own.
+ */
+export type HostIncarnationId = string
+
+export const createHostId = (node: NodeId, startedAt: number): HostIncarnationId => `${node}#${startedAt}`
+
+export const hostIdToNodeId = (host: HostIncarnationId): NodeId => host.slice(0, host.indexOf('#'))
+
+/** The settings that are fixed when the database is created. */
+export interface PartitionCatalog {
+  /** For each partition, the nodes that store it. */
+  readonly homes: readonly (readonly NodeId[])[]
+  readonly stock: number
+  /** The partitioning column. If omitted, the whole key is hashed. */
+  readonly splitBy?: Column
+}
+
+/** A column of a two-word key such as `Monday Rome`. */
+type Column = 'day' | 'town'
+
+/** The hosts that make up the database in one epoch. Each failure or rejoin starts a new epoch. */
+export interface ClusterMembership {
+  readonly epoch: number
+  /** Ordered by id, lowest first. */
+  readonly hosts: readonly HostIncarnationId[]
+  readonly catalog: PartitionCatalog
+  /** For each partition, the latest epoch in which a host saved it. Set only during a restart from disk. */
+  readonly savedIn?: Readonly<Record<number, number>>
+}
+
+export const EMPTY_CLUSTER_MEMBERSHIP: ClusterMembership = { epoch: 0, hosts: [], catalog: { homes: [], stock: 0 } }
+
+export interface PartitionPlacementConfig {
+  readonly partitions: number
+  readonly kSafety: number
+  readonly placement: 'ring' | 'groups'
+}
+
+/**
+ * Assigns each partition to K + 1 adjacent nodes on a ring. With `ring`, each partition starts one node further on.
+ * With `groups`, it starts after the previous group (Cidon et al. 2013, Copysets).
+ */
+export function placePartitions(
+  nodes: readonly NodeId[],
+  { partitions, kSafety, placement }: PartitionPlacementConfig,
+): PartitionCatalog['homes'] {
+  const replicas = Math.min(kSafety + 1, nodes.length)
+  const groups = Math.ceil(nodes.length / replicas)
+  const firstIndex = (partition: number) => (placement === 'ring' ? partition : (partition % groups) * replicas)
+  return Array.from({ length: partitions }, (_, partition) =>
+    Array.from({ length: replicas }, (_replica, i) => nodes[(firstIndex(partition) + i) % nodes.length] ?? ''),
+  )
+}
+
+export const getPartitionForKey = ({ homes, splitBy }: PartitionCatalog, key: string): number =>
+  homes.length === 0 ? 0 : (hashId(getPartitionColumn(key, splitBy)) >>> 0) % homes.length
+
+function getPartitionColumn(key: string, column: Column | undefined): string {
+  const [day = '', town = day] = key.split(' ')
+  return column === undefined ? key : { day, town }[column]
+}
+
+/** Returns the cluster's nodes that store `partition`. The first is the partition's leader. */
+export const getPartitionHosts = ({ hosts, catalog }: ClusterMembership, partition: number): readonly NodeId[] =>
+  hosts.map(hostIdToNodeId).filter((node) => catalog.homes[partition]?.includes(node))
+
+/**
+ * Applies VoltDB's partition detection: a side continues if it has a majority of the previous hosts, or exactly half
+ * including the lowest id. At most one side can qualify.
+ */
+export function survivesNetworkSplit(
+  before: readonly HostIncarnationId[],
+  survivors: readonly HostIncarnationId[],
+): boolean {
+  const doubled = 2 * before.filter((host) => survivors.includes(host)).length
+  const [lowest = ''] = before
+  return doubled > before.length || (doubled === before.length && survivors.includes(lowest))
+}
+
+export const coversAllPartitions = (cluster: ClusterMembership, hosts: readonly HostIncarnationId[]): boolean =>
+  cluster.catalog.homes.every((_, partition) => getPartitionHosts({ ...cluster, hosts }, partition).length > 0)
+
+export const areSameHosts = (a: readonly HostIncarnationId[], b: readonly HostIncarnationId[] | undefined): boolean =>
+  a.length === b?.length && a.every((host, i) => host === b[i])

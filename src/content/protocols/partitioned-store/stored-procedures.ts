@@ -1,0 +1,133 @@
+import type { Config, Micros, Value } from '../../../core/engine/protocol.ts'
+import { scaleToIntegerRange, hashId, sampleUniform } from '../../../core/engine/random.ts'
+
+/**
+ * The tables of a partition and the stored procedures that change them. Each call is one transaction, which takes a
+ * free row and writes a value into it.
+ */
+
+export interface PartitionTableRow {
+  readonly number: number
+  readonly value: Value
+  /** The id of the operation that wrote the row. `call` is that call's sequence number in the partition. */
+  readonly op: string
+  readonly call: number
+}
+
+interface Table {
+  /** The numbers of the free rows, in storage order. */
+  readonly waiting: readonly number[]
+  /** The writes, in order. If two have the same row number, the later one overwrites the earlier. */
+  readonly taken: readonly PartitionTableRow[]
+}
+
+export interface PartitionReplica {
+  readonly calls: number
+  /** A running hash of all writes, used to detect divergence between replicas. */
+  readonly hash: number
+  readonly stock: number
+  readonly tables: Readonly<Record<string, Table>>
+}
+
+export const createPartitionReplica = (stock: number): PartitionReplica => ({ calls: 0, hash: 0, stock, tables: {} })
+
+/** An invocation of a stored procedure. Replicas receive the call, not its result, and execute it themselves. */
+export interface StoredProcedureCall {
+  /** The id of the client's operation. */
+  readonly id: string
+  readonly procedure: string
+  readonly key: string
+  readonly value: Value
+  /** The time at which the call was accepted, on the accepting host's clock. */
+  readonly acceptedAt: Micros
+  /** The row that was free when the call began, if calls can overlap. If omitted, it is chosen at write time. */
+  readonly found?: number
+}
+
+export type SafetyRulesConfig = Pick<Config, 'rules'>
+
+interface ExecutionContext {
+  readonly wall: Micros
+  readonly random: () => number
+  readonly config: SafetyRulesConfig
+}
+
+export function getReplicaTable({ tables, stock }: PartitionReplica, key: string): Table {
+  const createTable = (): Table => ({ waiting: Array.from({ length: stock }, (_, i) => i + 1), taken: [] })
+  return tables[key] ?? createTable()
+}
+
+export function findUnassignedRow(
+  replica: PartitionReplica,
+  key: string,
+  config: SafetyRulesConfig,
+): number | undefined {
+  const { waiting } = getReplicaTable(replica, key)
+  return config.rules['ordered-rows'] && waiting.length > 0 ? Math.min(...waiting) : waiting[0]
+}
+
+/** Executes a call on a replica. A duplicate call is counted but writes nothing. */
+export function executeProcedureCall(
+  replica: PartitionReplica,
+  call: StoredProcedureCall,
+  context: ExecutionContext,
+): PartitionReplica {
+  const calls = replica.calls + 1
+  if (call.procedure === 'read') return { ...replica, calls }
+  const { waiting, taken } = getReplicaTable(replica, call.key)
+  const number = call.found ?? findUnassignedRow(replica, call.key, context.config)
+  if (number === undefined || taken.some(({ op }) => op === call.id)) return { ...replica, calls }
+  const value = computeValue(call, context)
+  const table = {
+    waiting: waiting.filter((free) => free !== number),
+    taken: [...taken, { number, value, op: call.id, call: calls }],
+  }
+  return {
+    ...replica,
+    calls,
+    hash: hashId(`${replica.hash} ${number} ${String(value)}`),
+    tables: { ...replica.tables, [call.key]: table },
+  }
+}
+
+const DIE_SIDES = 6
+
+/** Formats a time as minutes and seconds: `0:04`. */
+function formatClock(time: Micros): string {
+  const seconds = Math.floor(time / 1_000_000)
+  return `${Math.floor(seconds / 60)}:${String(((seconds % 60) + 60) % 60).padStart(2, '0')}`
+}
+
+function computeValue(
+  { id, procedure, value, acceptedAt }: StoredProcedureCall,
+  { wall, random, config }: ExecutionContext,
+): Value {
+  switch (procedure) {
+    case 'roll': {
+      const drawn = config.rules['seeded-random'] ? (hashId(id) >>> 0) / 4_294_967_296 : random()
+      return scaleToIntegerRange(sampleUniform(drawn, 'die'), 1, DIE_SIDES)
+    }
+    case 'stamp':
+      return formatClock(config.rules['call-time'] ? acceptedAt : wall)
+    default:
+      return value
+  }
+}
+
+/** Returns the rows scanned to pick a free one: all free rows with ORDER BY, otherwise just the first. */
+export const countRowsScanned = (replica: PartitionReplica, key: string, config: SafetyRulesConfig): number =>
+  Math.min(getReplicaTable(replica, key).waiting.length, config.rules['ordered-rows'] ? Infinity : 1)
+
+/** Reverses the storage order of the free rows, because a state transfer need not preserve that order. */
+export const reverseFreeRowOrder = (replica: PartitionReplica): PartitionReplica => ({
+  ...replica,
+  tables: Object.fromEntries(
+    Object.entries(replica.tables).map(([key, table]) => [key, { ...table, waiting: table.waiting.toReversed() }]),
+  ),
+})
+
+/** Returns the written rows, sorted by number. If `call` is given, returns them as of that call. */
+export const getWrittenRows = ({ taken }: Table, call = Infinity): readonly PartitionTableRow[] =>
+  [...new Map(taken.flatMap((row) => (row.call <= call ? [[row.number, row]] : []))).values()].toSorted(
+    (a, b) => a.number - b.number,
+  )

@@ -1,0 +1,132 @@
+import { describe, expect, test } from 'vitest'
+import type { Intervention } from '../../../core/engine/interventions.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
+import { clusterTestScenario, workloadWriteOp } from '../testing/scenario-builders.ts'
+import { cutLinkAt, partitionNetworkAt } from '../testing/intervention-builders.ts'
+import { protocol } from './protocol.ts'
+import { runPrimaryBackupScenario, promoteToPrimaryAt } from './testing/harness.ts'
+
+/** Runs a split brain: the partitioned n1 accepts the writes of c1, while the promoted n2 accepts those of c2. */
+const runSplitBrain = (healMs: number, knobs = {}) =>
+  runPrimaryBackupScenario({
+    knobs,
+    clients: 2,
+    script: [partitionNetworkAt(500, 'n1 c1', 'n2 n3 c2'), promoteToPrimaryAt(700, 'n2'), { atMs: healMs, do: 'heal' }],
+    workload: [
+      workloadWriteOp(100, 1),
+      workloadWriteOp(600, 2),
+      workloadWriteOp(650, 3),
+      workloadWriteOp(800, 7, { client: 'c2', to: 'n2' }),
+      { atMs: 3000, client: 'c1', op: 'read', key: 'x', to: 'n1' },
+    ],
+  })
+
+test('a stale primary serves an old value, which violates linearizability', () => {
+  const { verdicts, world } = runScenarioHeadless(
+    clusterTestScenario(protocol, {
+      clients: 2,
+      script: [partitionNetworkAt(500, 'n1 c1', 'n2 n3 c2'), promoteToPrimaryAt(700, 'n2')],
+      workload: [
+        workloadWriteOp(100, 1),
+        workloadWriteOp(800, 7, { client: 'c2', to: 'n2' }),
+        { atMs: 900, client: 'c1', op: 'read', key: 'x', to: 'n1' },
+      ],
+    }),
+    protocol,
+  )
+  expect(world.operations.at(-1)).toMatchObject({ outcome: 'ok', value: 1 })
+  expect(verdicts.find(({ check }) => check === 'linearizable')?.holds).toBe(false)
+})
+
+describe('rollback', () => {
+  test("moves writes that conflict with the new primary's log to the rollback file", () => {
+    const run = runSplitBrain(2000)
+    expect(run.log('n1', 1999)).toEqual(['1·1', '2·1', '3·1'])
+    expect(run.log('n1')).toEqual(['1·1', '–·2', '7·2'])
+    expect(run.rollback('n1')).toEqual([2, 3])
+    expect(run.notes('rolledBack')).toEqual([expect.stringMatching(/^rolledBack n1@20/)])
+    expect([run.rollback('n2'), run.rollback('n3')]).toEqual([[], []])
+  })
+
+  test('persists and shows rolled-back writes but does not serve them', () => {
+    const run = runSplitBrain(2000)
+    const { state: nodeState, disk } = run.node('n1')
+    expect(disk).toBe(run.server('n1').disk)
+    expect([run.items('n1', 'log'), run.items('n1', 'rollback')]).toEqual([
+      ['x = 1 · epoch 1, sure', '· epoch 2, sure', 'x = 7 · epoch 2, sure'],
+      ['x = 2 · epoch 1, out', 'x = 3 · epoch 1, out'],
+    ])
+    expect(protocol.replica(nodeState).map(({ op, state }) => `${op} ${state}`)).toEqual([
+      'c1@100 committed',
+      'c2@800 committed',
+      'c1@600 undone',
+      'c1@650 undone',
+    ])
+    expect(run.responses().at(-1)).toBe(7)
+  })
+
+  test('finds the point of divergence by epoch, not entry by entry', () => {
+    const workload = [workloadWriteOp(100, 1), { ...workloadWriteOp(600, 2, { to: 'n1' }), every: 10, untilMs: 1900 }]
+    const script: Intervention[] = [
+      partitionNetworkAt(500, 'n1 c1', 'n2 n3'),
+      promoteToPrimaryAt(700, 'n2'),
+      { atMs: 2000, do: 'heal' },
+    ]
+    const run = runPrimaryBackupScenario({ script, workload })
+    expect(run.rollback('n1')).toHaveLength(130)
+    const mismatches = run
+      .events('send')
+      .filter(({ birth, message }) => birth.from === 'n1' && 'answer' in message && message.answer === 'differs')
+    expect(mismatches).toHaveLength(1)
+  })
+})
+
+test('fencing: a backup rejects a stale epoch, which makes the old primary step down', () => {
+  // The link between n1 and n2 is cut; n3 can reach both.
+  const run = runPrimaryBackupScenario({
+    knobs: { ack: 'semi-sync' },
+    clients: 2,
+    script: [cutLinkAt(500, 'n1', 'n2'), promoteToPrimaryAt(700, 'n2')],
+    workload: [workloadWriteOp(708, 1, { to: 'n1' }), workloadWriteOp(800, 2, { client: 'c2', to: 'n2' })],
+  })
+  expect(run.notes('fenced', 'gaveWay')).toEqual(['fenced n3@720', 'gaveWay n1@730'])
+  expect(run.outcomes()).toEqual(['unknown@1000', 'ok@24'])
+  expect([run.log('n2'), run.log('n3')]).toEqual([
+    ['–·2', '2·2'],
+    ['–·2', '2·2'],
+  ])
+})
+
+describe('redirects', () => {
+  test('a backup redirects the client to the primary', () => {
+    const run = runPrimaryBackupScenario({ workload: [workloadWriteOp(100, 1, { to: 'n3' })] })
+    expect(run.outcomes()).toEqual(['ok@8'])
+    expect(run.log('n1')).toEqual(['1·1'])
+  })
+
+  test('the request fails if the backup knows no primary', () => {
+    const script: Intervention[] = [{ atMs: 500, do: 'crash', node: 'n1' }]
+    const run = runPrimaryBackupScenario({ script, workload: [workloadWriteOp(1500, 1, { to: 'n2' })] })
+    expect(run.outcomes()).toEqual(['failed@4'])
+  })
+})
+
+describe('snapshots', () => {
+  const restoreAt = (recoverMs: number, knobs = {}) =>
+    runPrimaryBackupScenario({
+      knobs: { snapshotEveryMs: 1000, ...knobs },
+      workload: [
+        workloadWriteOp(100, 1),
+        workloadWriteOp(1500, 2),
+        { atMs: recoverMs, client: 'c1', op: 'recover', key: 'x' },
+      ],
+    })
+      .operations()
+      .at(-1)
+
+  test('restores the value from the latest snapshot, and fails if there is none', () => {
+    expect(restoreAt(1800)).toMatchObject({ outcome: 'ok', value: 1 })
+    expect(restoreAt(2300)).toMatchObject({ outcome: 'ok', value: 2 })
+    expect(restoreAt(1800, { snapshotEveryMs: 0 })).toMatchObject({ outcome: 'failed' })
+  })
+})

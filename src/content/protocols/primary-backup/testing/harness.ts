@@ -1,0 +1,41 @@
+import { chunkedListSlice } from '../../../../core/engine/chunked-list.ts'
+import type { Intervention } from '../../../../core/engine/interventions.ts'
+import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
+import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
+import { clusterTestScenario } from '../../testing/scenario-builders.ts'
+import { protocol } from '../protocol.ts'
+import type { PrimaryBackupServer } from '../definitions.ts'
+
+export const runPrimaryBackupScenario = (overrides: Partial<Scenario> = {}): PrimaryBackupTestRun =>
+  new PrimaryBackupTestRun(runTestScenario(clusterTestScenario(protocol, overrides), protocol).timeline)
+
+export const promoteToPrimaryAt = (atMs: number, node: string): Intervention => ({
+  atMs,
+  do: 'op',
+  op: 'promote',
+  node,
+})
+
+/** A test run with accessors for primary-backup server state. */
+export class PrimaryBackupTestRun extends TestRun {
+  server(id: string, ms?: number): PrimaryBackupServer {
+    return this.node(id, ms).state.context as PrimaryBackupServer
+  }
+
+  /** Returns a server's role and epoch, such as `primary E2`. */
+  role(id: string, ms?: number): string {
+    const { leaf } = this.node(id, ms).state
+    return `${leaf.path} E${this.server(id, ms).disk.epoch}`
+  }
+
+  /** Returns each log entry as `value·epoch`, such as `1·1`. `–·2` is the no-op that opens epoch 2. */
+  log(id: string, ms?: number): readonly string[] {
+    return chunkedListSlice(this.server(id, ms).disk.log).map(
+      ({ epoch, write }) => `${write ? JSON.stringify(write.value) : '–'}·${epoch}`,
+    )
+  }
+
+  rollback(id: string, ms?: number): readonly unknown[] {
+    return this.server(id, ms).disk.rollback.map(({ write }) => write?.value)
+  }
+}

@@ -1,0 +1,57 @@
+import type { Intervention } from '../../../../core/engine/interventions.ts'
+import type { KeyedRng } from '../../../../core/engine/keyed-rng.ts'
+import type { RandomScenarioOverrides } from '../../testing/random-faults.ts'
+
+const FAULTS_UNTIL_MS = 3000
+
+/** Returns overrides with two writers, primary failures, random promotions and a final restart of all servers. */
+export function randomFailoverOverrides({ pick, integer }: KeyedRng): RandomScenarioOverrides {
+  const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'].slice(0, pick('size', [2, 3, 3, 3, 4, 5]))
+  const leaderFaults = Array.from({ length: 3 }, (_, i): readonly Intervention[] => {
+    const atMs = integer(`leader ${i}`, 0, FAULTS_UNTIL_MS)
+    return [
+      { atMs, do: pick(`fate ${i}`, ['crash', 'pause']), node: '@leader' },
+      {
+        atMs: integer(`promote ${i}`, 0, FAULTS_UNTIL_MS),
+        do: 'op',
+        op: 'promote',
+        node: pick(`heir ${i}`, nodes),
+      },
+    ]
+  })
+  const restarts = nodes.flatMap((node): readonly Intervention[] => [
+    { atMs: FAULTS_UNTIL_MS + 1, do: 'crash', node },
+    { atMs: FAULTS_UNTIL_MS + 2, do: 'restart', node },
+    { atMs: FAULTS_UNTIL_MS + 2, do: 'drift', node, driftPpm: 0 },
+  ])
+  return {
+    nodes: nodes.length,
+    faults: 12,
+    untilMs: FAULTS_UNTIL_MS,
+    endMs: 5000,
+    network: { delayMs: [1, 40], clientDelayMs: [1, 10], lossPct: 2, duplicatePct: 5 },
+    knobs: {
+      failover: pick('failover', ['manual', 'automatic', 'automatic']),
+      shipEveryMs: pick('shipEveryMs', [0, 100]),
+      stepDownMs: pick('stepDownMs', [200, 1000]),
+      detectMs: 200,
+      heartbeatMs: 40,
+      semiSyncTimeoutMs: 300,
+      clientTimeoutMs: 300,
+    },
+    workload: ['c1', 'c2'].map((client) => ({
+      every: 60,
+      untilMs: FAULTS_UNTIL_MS + 500,
+      client,
+      op: 'write',
+      key: 'x',
+    })),
+    script: [...leaderFaults.flat(), ...restarts],
+  }
+}
+
+/** Returns `randomFailoverOverrides` with majority acknowledgement and automatic failover. */
+export const autoFailoverOverrides = (rng: KeyedRng): RandomScenarioOverrides => {
+  const base = randomFailoverOverrides(rng)
+  return { ...base, knobs: { ...base.knobs, ack: 'majority', failover: 'automatic' }, endMs: 12_000 }
+}

@@ -1,0 +1,185 @@
+import type { EngineEffect, NodeId } from '../../../../core/engine/protocol.ts'
+import { quorumSpec } from '../definitions.ts'
+import type { Config, QuorumDisk, On, InFlightQuorumOp } from '../definitions.ts'
+import {
+  isNewerVersionTag,
+  isSameVersionTag,
+  mergeVersionedLists,
+  findNewestCopy,
+  formatQuorumValue,
+} from '../versioned-values.ts'
+import type { VersionedValue } from '../versioned-values.ts'
+import {
+  patchDraftNodeState,
+  addEffectsToDraft,
+  createDraftHandler,
+  removeQuorumOpFromDraft,
+  putQuorumOpInDraft,
+} from './handler-draft.ts'
+import type { QuorumHandlerDraft } from './handler-draft.ts'
+
+const { note, send, startTimer } = quorumSpec
+
+export const handleReplicaGet = createDraftHandler((draft, { from, message }: On<'get'>) => {
+  const { task, op, key } = message
+  const stored = draft.node.disk?.copies[key] ?? null
+  return addEffectsToDraft(
+    draft,
+    send(from, { type: 'got', task, op, key, stored }),
+    note('shows', { from, key, value: formatQuorumValue(stored?.value) }, 'routine'),
+  )
+})
+
+/** Stores a copy if it is newer. Also acknowledges an older copy, because the replica has a newer version. */
+export const handleReplicaPut = createDraftHandler((draft, { from, message, config }: On<'put'>) => {
+  const { task, key, stored, why } = message
+  const { disk } = draft.node
+  if (!disk) return draft
+  const next = storeCopyIfNewer(disk, key, stored, config)
+  const local = disk.copies[key]
+  const values = { from, key, value: formatQuorumValue(stored.value), own: formatQuorumValue(local?.value) }
+  const describe = () => {
+    if (next === disk) return note('isNewer', values, 'routine')
+    if (local && config.lists === 'join')
+      return note('joins', { ...values, all: formatQuorumValue(next.copies[key]?.value) })
+    return note(isNewerVersionTag(stored.version, local?.version) ? STORE_NOTES[why] : 'takesOlder', values)
+  }
+  return addEffectsToDraft(
+    patchDraftNodeState(draft, { disk: next }),
+    send(from, { type: 'kept', task, key, version: stored.version, why }),
+    describe(),
+  )
+})
+
+const STORE_NOTES = { write: 'keeps', repair: 'isRepaired', handoff: 'catchesUp' } as const
+
+/** Returns the disk with the copy stored, or the same disk if the copy is not newer. */
+export function storeCopyIfNewer(disk: QuorumDisk, key: string, stored: VersionedValue, config: Config): QuorumDisk {
+  const local = disk.copies[key]
+  if (local && config.lists === 'join') return storeMerged(disk, key, local, stored)
+  const shouldStore =
+    isNewerVersionTag(stored.version, local?.version) || (!config.rules['newest-stays'] && local !== stored)
+  return shouldStore ? { ...disk, copies: { ...disk.copies, [key]: stored } } : disk
+}
+
+function storeMerged(disk: QuorumDisk, key: string, local: VersionedValue, other: VersionedValue): QuorumDisk {
+  const merged = mergeVersionedLists(local, other)
+  const isUnchanged =
+    isSameVersionTag(merged.version, local.version) && merged.addedBy?.length === local.addedBy?.length
+  return isUnchanged ? disk : { ...disk, copies: { ...disk.copies, [key]: merged } }
+}
+
+// Read repair (DeCandia et al. 2007, §5)
+
+/** Keeps a completed read open until all replicas have replied, then repairs the stale ones. */
+export const awaitLateReadReplies = (draft: QuorumHandlerDraft, task: InFlightQuorumOp): QuorumHandlerDraft =>
+  task.replies.length >= draft.node.members.length ? readRepair(draft, task) : putQuorumOpInDraft(draft, task)
+
+/** Ends a read and sends the newest copy to every replica that returned an older one. */
+export function readRepair(draft: QuorumHandlerDraft, task: InFlightQuorumOp): QuorumHandlerDraft {
+  const next = removeQuorumOpFromDraft(draft, task)
+  const newest = findNewestCopy(task.replies.map(({ stored }) => stored))
+  if (!newest) return next
+  const stale = task.replies.filter(({ stored }) => isNewerVersionTag(newest.version, stored?.version))
+  return stale.reduce((current, { from }) => repairReplica(current, from, task, newest), next)
+}
+
+function repairReplica(
+  draft: QuorumHandlerDraft,
+  to: NodeId,
+  { id, key }: InFlightQuorumOp,
+  stored: VersionedValue,
+): QuorumHandlerDraft {
+  const { self, disk } = draft.node
+  return to === self
+    ? patchDraftNodeState(draft, { disk: disk && storeCopyIfNewer(disk, key, stored, draft.event.config) })
+    : addEffectsToDraft(draft, send(to, { type: 'put', task: id, key, stored, why: 'repair' }))
+}
+
+// Hinted handoff (DeCandia et al. 2007, §4.6)
+
+/**
+ * A coordinator records which replicas missed a write, and resends its own copy (that write or a newer one) until they
+ * acknowledge it.
+ */
+
+/** Keeps a completed write open until all replicas have acknowledged it, to find those that missed it. */
+export const awaitLateWriteAcks = (draft: QuorumHandlerDraft, task: InFlightQuorumOp): QuorumHandlerDraft =>
+  task.acks.length >= draft.node.members.length ? removeQuorumOpFromDraft(draft, task) : putQuorumOpInDraft(draft, task)
+
+/** Ends a write and records a hint for each replica that has not acknowledged it. */
+export function recordHandoffHints(draft: QuorumHandlerDraft, task: InFlightQuorumOp): QuorumHandlerDraft {
+  const { members, disk } = draft.node
+  const missing = members.filter((id) => !task.acks.includes(id))
+  const next = removeQuorumOpFromDraft(draft, task)
+  if (!disk || !task.storing || missing.length === 0 || draft.event.config.handoffEveryMs === 0) return next
+  const hinted = patchDraftNodeState(next, {
+    disk: missing.reduce((current, id) => withHint(current, id, task.key), disk),
+  })
+  return hasHints(disk) ? hinted : addEffectsToDraft(hinted, scheduleHandoff(draft.event.config))
+}
+
+function withHint(disk: QuorumDisk, node: NodeId, key: string): QuorumDisk {
+  const keys = disk.hints[node] ?? []
+  return keys.includes(key) ? disk : { ...disk, hints: { ...disk.hints, [node]: [...keys, key] } }
+}
+
+function withoutHint(disk: QuorumDisk, node: NodeId, key: string): QuorumDisk {
+  const { [node]: keys = [], ...others } = disk.hints
+  const remaining = keys.filter((other) => other !== key)
+  return { ...disk, hints: remaining.length === 0 ? others : { ...others, [node]: remaining } }
+}
+
+const hasHints = (disk: QuorumDisk): boolean => Object.keys(disk.hints).length > 0
+
+const scheduleHandoff = ({ handoffEveryMs }: Config): EngineEffect => startTimer('handoff', handoffEveryMs)
+
+/** Starts a new incarnation and the background timers. Hints survive a crash, so their handoff resumes. */
+export const startQuorumNode = createDraftHandler((draft, { mono, config }: On<'start'>) => {
+  const { self, disk } = draft.node
+  const started = patchDraftNodeState(draft, { incarnation: `${self}#${mono}` })
+  if (!disk) return started
+  return addEffectsToDraft(
+    started,
+    ...(hasHints(disk) && config.handoffEveryMs > 0 ? [scheduleHandoff(config)] : []),
+    ...(config.scrubEveryMs > 0 ? [startTimer('scrub', config.scrubEveryMs)] : []),
+  )
+})
+
+/** Sends the hinted copies to their replicas. If `handoffEveryMs` is 0, the hints are kept but not sent. */
+export const sendHintedHandoffs = createDraftHandler((draft, { config }: On<'handoffTimeout'>) => {
+  const { disk } = draft.node
+  if (!disk || !hasHints(disk) || config.handoffEveryMs === 0) return draft
+  const puts = Object.entries(disk.hints).flatMap(([to, keys]) =>
+    keys.flatMap((key) => {
+      const stored = disk.copies[key]
+      return stored ? [send(to, { type: 'put', task: stored.op, key, stored, why: 'handoff' })] : []
+    }),
+  )
+  return addEffectsToDraft(draft, ...puts, scheduleHandoff(config))
+})
+
+export function handleHandoffAck(draft: QuorumHandlerDraft, { from, message }: On<'kept'>): QuorumHandlerDraft {
+  const { disk } = draft.node
+  const { key, version } = message
+  const local = disk?.copies[key]
+  if (!disk?.hints[from]?.includes(key) || (local && isNewerVersionTag(local.version, version))) return draft
+  return addEffectsToDraft(
+    patchDraftNodeState(draft, { disk: withoutHint(disk, from, key) }),
+    note('handedOff', { to: from, key }),
+  )
+}
+
+// Anti-entropy (DeCandia et al. 2007, §4.7)
+
+/** Sends every copy to all other replicas. Unlike hinted handoff, this also repairs a replica that lost its disk. */
+export const runAntiEntropy = createDraftHandler((draft, { config }: On<'scrubTimeout'>) => {
+  const { self, members, disk } = draft.node
+  if (!disk || config.scrubEveryMs === 0) return draft
+  const puts = Object.entries(disk.copies).flatMap(([key, stored]) =>
+    members
+      .filter((id) => id !== self)
+      .map((to) => send(to, { type: 'put', task: stored.op, key, stored, why: 'handoff' })),
+  )
+  return addEffectsToDraft(draft, ...puts, startTimer('scrub', config.scrubEveryMs))
+})

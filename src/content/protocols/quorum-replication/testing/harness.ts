@@ -1,0 +1,30 @@
+import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
+import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
+import { clusterTestScenario } from '../../testing/scenario-builders.ts'
+import { protocol } from '../protocol.ts'
+
+export const runQuorumScenario = (overrides: Partial<Scenario>): QuorumRun =>
+  new QuorumRun(runTestScenario(clusterTestScenario(protocol, { endMs: 3000 }, overrides), protocol).timeline)
+
+/** A test run with accessors for the replicas' copies. */
+class QuorumRun extends TestRun {
+  /** Returns each server's copy of key x, formatted like `1 · v2`, or `undefined` if it has none. */
+  copies(ms?: number): readonly (string | undefined)[] {
+    const { nodes } = this.worldAt(ms ?? this.timeline.plan.endsAt / 1000)
+    return nodes
+      .filter(({ client }) => !client)
+      .map(({ state }) =>
+        this.items(state.id, 'store', ms)
+          .find((item) => item.startsWith('x: '))
+          ?.slice(3),
+      )
+  }
+
+  /** Returns each operation's outcome, value and latency in ms, formatted like `ok 1@20`. */
+  override outcomes(): readonly string[] {
+    return this.operations().map(({ outcome, value, calledAt, returnedAt }) => {
+      const suffix = value === undefined ? '' : ` ${String(value)}`
+      return outcome + suffix + (returnedAt === undefined ? '' : `@${(returnedAt - calledAt) / 1000}`)
+    })
+  }
+}

@@ -1,0 +1,79 @@
+import type { Value } from '../../../core/engine/protocol.ts'
+
+/** A version tag (Lynch & Shvartsman 1997): a number, with the coordinator's incarnation (`by`) to break ties. */
+export interface VersionTag {
+  readonly number: number
+  readonly by: string
+}
+
+/** A replica's copy of a key. */
+export interface VersionedValue {
+  readonly version: VersionTag
+  readonly value: Value
+  /** The id of the operation that wrote the value. */
+  readonly op: string
+  /** For a list: the id of the operation that added each entry. */
+  readonly addedBy?: readonly string[]
+}
+
+type ListEntry = readonly [by: string, value: Value]
+
+const getListEntries = ({ value, addedBy = [] }: VersionedValue): readonly ListEntry[] =>
+  addedBy.map((by, i) => [by, (value as readonly Value[])[i] ?? null])
+
+/** Sorts list entries by operation id, so that the order does not depend on arrival order. */
+const sortByOpId = (entries: Iterable<ListEntry>): readonly ListEntry[] =>
+  [...entries].toSorted(([a], [b]) => (a < b ? -1 : 1))
+
+const toListValue = (entries: readonly ListEntry[]): Required<Pick<VersionedValue, 'value' | 'addedBy'>> => ({
+  value: entries.map(([, value]) => value),
+  addedBy: entries.map(([by]) => by),
+})
+
+/**
+ * Returns the list with one more entry. A previous non-list value becomes the first entry. In `join` mode the list is
+ * always sorted, so that replicas that copy it agree with replicas that merge it.
+ */
+export function appendToVersionedList(
+  before: VersionedValue | null,
+  { op, value }: Pick<VersionedValue, 'op' | 'value'>,
+  lists: 'replace' | 'join',
+): Required<Pick<VersionedValue, 'value' | 'addedBy'>> {
+  const entries = before ? getListEntries(before.addedBy ? before : asList(before)) : []
+  const all = [...entries, [op, value] as const]
+  return toListValue(lists === 'join' ? sortByOpId(all) : all)
+}
+
+const asList = (stored: VersionedValue): VersionedValue => ({ ...stored, value: [stored.value], addedBy: [stored.op] })
+
+/** Returns the union of two lists, with the newer version. If either is not a list, returns the newer copy. */
+export function mergeVersionedLists(a: VersionedValue, b: VersionedValue): VersionedValue {
+  if (!a.addedBy || !b.addedBy) return isNewerVersionTag(a.version, b.version) ? a : b
+  const all = new Map([...getListEntries(a), ...getListEntries(b)])
+  return { ...(isNewerVersionTag(a.version, b.version) ? a : b), ...toListValue(sortByOpId(all)) }
+}
+
+/** Returns true if `version` is newer than `other`, or if `other` is `undefined`. */
+export function isNewerVersionTag(version: VersionTag, other: VersionTag | undefined): boolean {
+  if (other === undefined) return true
+  return version.number === other.number ? version.by > other.by : version.number > other.number
+}
+
+export const isSameVersionTag = (version: VersionTag | undefined, other: VersionTag | undefined): boolean =>
+  version?.number === other?.number && version?.by === other?.by
+
+export const mergeAllVersionedLists = (copies: readonly (VersionedValue | null)[]): VersionedValue | null =>
+  copies.reduce((all, copy) => (all && copy ? mergeVersionedLists(all, copy) : (all ?? copy)), null)
+
+/** Returns the copy with the highest version, or `null` if there is none. */
+export function findNewestCopy(copies: readonly (VersionedValue | null)[]): VersionedValue | null {
+  let newest: VersionedValue | null = null
+  for (const copy of copies) if (copy && isNewerVersionTag(copy.version, newest?.version)) newest = copy
+  return newest
+}
+
+export function formatQuorumValue(value: Value | undefined): string {
+  if (value === undefined || value === null) return 'nothing'
+  if (!Array.isArray(value)) return String(value)
+  return value.length === 1 ? '1 entry' : `${value.length} entries`
+}

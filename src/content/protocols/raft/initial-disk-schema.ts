@@ -1,0 +1,87 @@
+import * as v from 'valibot'
+import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
+import type { RaftEntry } from './log.ts'
+
+const termSchema = (min: number) => {
+  const expected = `a whole number from ${min}`
+  return v.pipe(v.number(expected), v.safeInteger(expected), v.minValue(min, expected))
+}
+
+/** An entry with `key` is a write, one with `members` is a configuration, and any other is a leader's no-op. */
+const entrySchema = (serverId: v.GenericSchema<string>) =>
+  v.pipe(
+    v.strictObject({
+      term: termSchema(1),
+      key: v.optional(v.string()),
+      value: v.optional(v.union([v.string(), v.number(), v.boolean(), v.null()])),
+      members: v.optional(
+        v.pipe(
+          v.array(serverId),
+          v.check((ids) => ids.length > 0 && new Set(ids).size === ids.length, 'one or more servers, each once'),
+        ),
+      ),
+    }),
+    v.check(({ key, members }) => key === undefined || !members, 'either "key" or "members", not both'),
+    v.check(({ key, value }) => key !== undefined || value === undefined, 'a "key" for the "value"'),
+  )
+
+/**
+ * Schema of the initial `disk` that a scenario may give to a Raft server. Disks are not compared with each other here:
+ * contradictory logs violate Log Matching at the start of the run.
+ */
+export const raftDiskSchema = (serverId: v.GenericSchema<string>) =>
+  v.pipe(
+    v.strictObject({
+      term: termSchema(0),
+      vote: v.optional(v.nullable(serverId)),
+      log: v.pipe(
+        v.array(entrySchema(serverId)),
+        v.checkItems(
+          ({ term }, i, log) => term >= (log[i - 1]?.term ?? 0),
+          'at least the term of the previous entry: terms never decrease in a log',
+        ),
+      ),
+    }),
+    v.check(
+      ({ term, log }) => term >= (log.at(-1)?.term ?? 0),
+      'a "term" that is at least the term of the last log entry',
+    ),
+  )
+
+export type InitialRaftDisk = v.InferOutput<ReturnType<typeof raftDiskSchema>>
+
+/** Converts an initial disk's entry to a log entry. The same term and index give the same id on every disk. */
+export const initialDiskEntryToRaftEntry = (
+  { term, key, value, members }: InitialRaftDisk['log'][number],
+  position: number,
+): RaftEntry => {
+  if (members) return { term, command: null, members }
+  const id = `disk-${term}-${position + 1}`
+  const command = { id, client: null, session: id, serial: 1, op: 'write', value: value ?? null }
+  return { term, command: key === undefined ? null : { ...command, key } }
+}
+
+/**
+ * Warns about the first entry whose leader cannot have been elected: a majority of the leader's configuration must have reached the
+ * entry's term (§5.2). A server with no disk or in term 0 may have been wiped after it voted, so it counts as a voter.
+ * This finds only some of the impossible states.
+ */
+export function getUnelectedLeaderWarnings(disks: ReadonlyMap<string, InitialRaftDisk | undefined>): readonly string[] {
+  const logs = [...disks.values()].map((disk) => disk?.log ?? [])
+  // If the membership has changed, the configuration before the first configuration entry is unknown.
+  const initial = logs.flat().some(({ members }) => members) ? undefined : [...disks.keys()]
+  for (const log of logs) {
+    let voters = initial
+    for (const [i, { term, members }] of log.entries()) {
+      if (voters && term !== log[i - 1]?.term) {
+        const behind = voters.filter((id) => (disks.get(id)?.term || term) < term).length
+        if (voters.length - behind < majorityOf(voters.length))
+          return [
+            `An initial disk has an entry of term ${term}, but ${behind} of ${voters.length} servers ${behind === 1 ? 'is' : 'are'} in an earlier term, so no majority elected its leader. Raft cannot reach this state without losing data, and may violate its guarantees from here.`,
+          ]
+      }
+      voters = members ?? voters
+    }
+  }
+  return []
+}

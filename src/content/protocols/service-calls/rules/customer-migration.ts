@@ -1,0 +1,79 @@
+import { getUnmigratedCustomers, serviceCallsSpec } from '../definitions.ts'
+import type { Config, Decision, On, IncomingServiceRequest, ServiceNodeState } from '../definitions.ts'
+import { dispatchDownstreamCalls, createDownstreamCalls } from './downstream-calls.ts'
+import { toServiceRequest } from './request-outcomes.ts'
+import type { ServiceRequestEvent } from './request-outcomes.ts'
+
+const { note, send, startTimer, stopTimer } = serviceCallsSpec
+
+/** A server with too many customers migrates half of them to a second server. */
+
+/** Records a new customer, which may trigger a split. */
+export function registerCustomer(
+  server: ServiceNodeState,
+  { key }: IncomingServiceRequest,
+  config: Config,
+): Required<Decision> {
+  if (server.disk.spec.splitsTo === null || server.customers.includes(key)) return { patch: {}, effects: [] }
+  const customers = [...server.customers, key]
+  const { patch, effects } = startNextMigration({ ...server, customers }, config)
+  return { patch: { ...patch, customers }, effects }
+}
+
+/** Once a split has begun, migrates one customer at a time until both servers have about the same number. */
+function startNextMigration(server: ServiceNodeState, { splitAt, moveMs }: Config): Required<Decision> {
+  const { moving, disk } = server
+  const own = getUnmigratedCustomers(server)
+  const isFirst = disk.moved.length === 0
+  const isDue = isFirst ? own.length >= splitAt : own.length > disk.moved.length + 1
+  const [next] = own
+  if (moving !== null || !isDue || next === undefined) return { patch: {}, effects: [] }
+  const splitNote = note('splits', { count: own.length, other: disk.spec.splitsTo ?? '' })
+  return { patch: { moving: next }, effects: [startTimer('move', moveMs), ...(isFirst ? [splitNote] : [])] }
+}
+
+/** Sends the customer's data, and resends it until the other server confirms. */
+export function sendMigratingCustomer({ moving, disk }: ServiceNodeState, { config }: On<'moveTimeout'>): Decision {
+  if (moving === null) return {}
+  const moved = send(disk.spec.splitsTo ?? '', { type: 'move', customer: moving })
+  return { effects: [moved, startTimer('move', config.moveMs)] }
+}
+
+export function receiveMigratingCustomer({ customers }: ServiceNodeState, { from, message }: On<'move'>): Decision {
+  const { customer } = message
+  return {
+    ...(!customers.includes(customer) && { patch: { customers: [...customers, customer] } }),
+    effects: [send(from, { type: 'movedIn', customer })],
+  }
+}
+
+export function finishCustomerMigration(
+  server: ServiceNodeState,
+  { from: other, message, config }: On<'movedIn'>,
+): Decision {
+  const { customer } = message
+  if (server.moving !== customer) return {}
+  const disk = { ...server.disk, moved: [...server.disk.moved, customer] }
+  const { patch, effects } = startNextMigration({ ...server, disk, moving: null }, config)
+  return {
+    patch: { disk, moving: null, ...patch },
+    effects: [
+      ...(effects.length > 0 ? effects : [stopTimer('move')]),
+      note('hasMoved', { customer, other }, 'routine'),
+    ],
+  }
+}
+
+/** Returns true if a request is for a migrated customer. Payments stay here, where their records are. */
+export function isCustomerMigrated(server: ServiceNodeState, event: ServiceRequestEvent): boolean {
+  const { op, key } = toServiceRequest(server, event)
+  return op !== 'pay' && server.disk.moved.includes(key)
+}
+
+/** Forwards a migrated customer's request without doing any local work. */
+export function forwardMigratedRequest(server: ServiceNodeState, event: ServiceRequestEvent): Decision {
+  const request = toServiceRequest(server, event)
+  const asks = [[server.disk.spec.splitsTo ?? '']]
+  const open = [...server.open, { request, round: 0, calls: createDownstreamCalls(server, request, asks, 0) }]
+  return dispatchDownstreamCalls(server, { open }, event)
+}

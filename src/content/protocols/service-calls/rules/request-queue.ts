@@ -1,0 +1,129 @@
+import { chunkedListPush, chunkedListSlice } from '../../../../core/engine/chunked-list.ts'
+import { sampleExponential } from '../../../../core/engine/random.ts'
+import { getQueuedRequests, MISSING_KEY_VALUE, serviceCallsSpec } from '../definitions.ts'
+import type {
+  Config,
+  Decision,
+  Event,
+  On,
+  ServiceNodeConfig,
+  IncomingServiceRequest,
+  ServiceNodeState,
+} from '../definitions.ts'
+import { dispatchDownstreamCalls, createDownstreamCalls } from './downstream-calls.ts'
+import { registerCustomer } from './customer-migration.ts'
+import { toServiceRequest, rejectServiceRequest, respondOk } from './request-outcomes.ts'
+import type { ServiceRequestEvent } from './request-outcomes.ts'
+
+const { note, startTimer } = serviceCallsSpec
+
+/** A service processes one request at a time, but starts the next while it waits for downstream calls. */
+
+const createRequestMatcher = (event: ServiceRequestEvent) => {
+  const id = event.type === 'op' ? event.op.id : event.message.id
+  const from = event.type === 'op' ? null : event.from
+  return (request: IncomingServiceRequest | null): boolean =>
+    request?.id === id && (from === null || request.from === from)
+}
+
+/** Detects a retry of a request in progress. The response to the original also answers the retry. */
+export function isRequestInProgress({ current, queue, open }: ServiceNodeState, event: ServiceRequestEvent): boolean {
+  const matches = createRequestMatcher(event)
+  return (
+    event.config.rules['know-repeats'] &&
+    (matches(current) || queue.some(matches) || open.some(({ request }) => matches(request)))
+  )
+}
+
+export const isQueueFull = (server: ServiceNodeState, { config }: Event): boolean =>
+  getQueuedRequests(server).length >= config.queueMax
+
+export function rejectQueueFull(server: ServiceNodeState, event: ServiceRequestEvent): Decision {
+  const request = toServiceRequest(server, event)
+  return rejectServiceRequest(request, event, note('lineFull', { count: getQueuedRequests(server).length }))
+}
+
+export function enqueueRequest(server: ServiceNodeState, event: ServiceRequestEvent): Decision {
+  const request = toServiceRequest(server, event)
+  const { patch, effects } = registerCustomer(server, request, event.config)
+  return { patch: { ...patch, queue: [...server.queue, request] }, effects }
+}
+
+export function acceptServiceRequest(server: ServiceNodeState, event: ServiceRequestEvent): Decision {
+  const request = toServiceRequest(server, event)
+  const { patch, effects } = registerCustomer(server, request, event.config)
+  const started = startWork({ ...server, ...patch }, request)
+  return { patch: { ...patch, ...started.patch }, effects: [...effects, ...started.effects] }
+}
+
+const startWork = (server: ServiceNodeState, request: IncomingServiceRequest): Required<Decision> => ({
+  patch: { current: request },
+  effects: [startTimer('work', getWorkMs(server, request.size))],
+})
+
+/** The fraction of its normal speed at which a server works during a migration. */
+const SPEED_WHILE_MIGRATING = 0.8
+
+function getWorkMs({ disk, moving }: ServiceNodeState, size: number): number {
+  const { workMs: mean, varies } = disk.spec
+  const baseMs = varies ? mean * sampleExponential(size, 'work') : mean
+  return moving === null ? baseMs : baseMs / SPEED_WHILE_MIGRATING
+}
+
+export const hasQueuedRequests = ({ queue }: ServiceNodeState): boolean => queue.length > 0
+
+export function startNextRequest(server: ServiceNodeState): Decision {
+  const [next, ...queue] = server.queue
+  if (!next) return {}
+  const { patch, effects } = startWork(server, next)
+  return { patch: { ...patch, queue }, effects }
+}
+
+/** Ends the local work on the current request, then calls its dependencies or responds. */
+export function finishLocalWork(server: ServiceNodeState, event: On<'workTimeout'>): Decision {
+  const { current: request, customers } = server
+  if (!request) return {}
+  const asks = getDependencies(server, request, event.config)
+  if (asks.length === 0) {
+    const { patch, effects } = executeLocally(server, request, event)
+    return { patch: { ...patch, current: null }, effects }
+  }
+  const isNew = event.config.balance === 'sticky' && !customers.includes(request.key)
+  const nextCustomers = isNew ? [...customers, request.key] : customers
+  const address = server.addresses.find(({ key }) => key === request.key)
+  const [round, targets] = address ? [1, [[address.node]]] : [0, asks]
+  const open = [...server.open, { request, round, calls: createDownstreamCalls(server, request, targets, round) }]
+  return dispatchDownstreamCalls(server, { open, current: null, customers: nextCustomers }, event)
+}
+
+/** Returns a request's dependencies. A server without any still passes payments to its ledger. */
+function getDependencies(
+  { disk }: ServiceNodeState,
+  { op }: IncomingServiceRequest,
+  { rules }: Config,
+): ServiceNodeConfig['asks'] {
+  const { asks, ledger } = disk.spec
+  if (asks.length > 0) return asks
+  return op === 'pay' && ledger !== null && rules['one-ledger'] ? [[ledger]] : []
+}
+
+const DEFAULT_AMOUNT = 10
+
+/** Executes a request that needs no downstream calls. */
+function executeLocally({ disk }: ServiceNodeState, request: IncomingServiceRequest, event: Event): Required<Decision> {
+  const { id, op, key, value } = request
+  if (op === 'put') {
+    const { patch, effects } = respondOk(request, null, event)
+    return { patch: { ...patch, disk: { ...disk, store: { ...disk.store, [key]: value } } }, effects }
+  }
+  if (op !== 'pay') return respondOk(request, disk.store[key] ?? (op === 'look' ? MISSING_KEY_VALUE : null), event)
+  const amount = typeof value === 'number' ? value : DEFAULT_AMOUNT
+  const { patch, effects } = respondOk(request, amount, event)
+  if (event.config.rules['know-repeats'] && chunkedListSlice(disk.payments).some((payment) => payment.id === id)) {
+    return { patch, effects: [...effects, note('paidBefore', {})] }
+  }
+  return {
+    patch: { ...patch, disk: { ...disk, payments: chunkedListPush(disk.payments, { id, account: key, amount }) } },
+    effects: [...effects, note('paid', { amount, account: key })],
+  }
+}

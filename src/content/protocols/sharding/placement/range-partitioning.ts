@@ -1,0 +1,41 @@
+import type { NodeId } from '../../../../core/engine/protocol.ts'
+import type { ShardMapEntry, ShardingScheme } from './scheme-types.ts'
+
+/**
+ * Range partitioning, as in Bigtable (Chang et al., OSDI 2006, §5). A new shard takes half of the widest range, and the
+ * range of a departing shard goes to its neighbor.
+ */
+export const rangeShardingScheme: ShardingScheme = {
+  getPoint: parseKeyNumber,
+  entries(shards, { keys }, before) {
+    if (before.length === 0) return splitEvenly(shards, keys)
+    const staying = before.filter(({ shard }) => shards.includes(shard))
+    const known = staying.map(({ shard }) => shard)
+    const joining = shards.filter((shard) => !known.includes(shard))
+    return joining.reduce((entries, shard) => splitWidestRange(entries, shard, keys), extendLastRange(staying))
+  },
+}
+
+/** Returns the number at the end of a key (17 for `k17`), or 0 if there is none. */
+function parseKeyNumber(key: string): number {
+  return Number(/\d{1,9}$/.exec(key)?.[0] ?? 0)
+}
+
+const MAX_POINT = Number.MAX_SAFE_INTEGER
+
+const extendLastRange = (entries: readonly ShardMapEntry[]): readonly ShardMapEntry[] =>
+  entries.map((entry, i) => (i === entries.length - 1 ? { ...entry, until: MAX_POINT } : entry))
+
+const splitEvenly = (shards: readonly NodeId[], keys: number): readonly ShardMapEntry[] =>
+  extendLastRange(shards.map((shard, i) => ({ shard, until: Math.round((keys * (i + 1)) / shards.length) })))
+
+/** Gives `shard` the lower half of the widest range. */
+function splitWidestRange(entries: readonly ShardMapEntry[], shard: NodeId, keys: number): readonly ShardMapEntry[] {
+  const bounds = entries.map(({ until }, i) => {
+    const from = entries[i - 1]?.until ?? 0
+    const to = Math.max(from, Math.min(until, keys))
+    return { width: to - from, middle: Math.floor((from + to) / 2) }
+  })
+  const widest = bounds.reduce((best, { width }, i) => (width > (bounds[best]?.width ?? 0) ? i : best), 0)
+  return entries.toSpliced(widest, 0, { shard, until: bounds[widest]?.middle ?? 0 })
+}

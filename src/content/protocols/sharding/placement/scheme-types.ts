@@ -1,0 +1,30 @@
+import type { NodeId } from '../../../../core/engine/protocol.ts'
+import { hashId } from '../../../../core/engine/random.ts'
+
+export const shardingSchemeIds = ['modulo', 'ring', 'ranges', 'directory'] as const
+export type ShardingSchemeId = (typeof shardingSchemeIds)[number]
+
+/** A range of points owned by `shard`: after the previous entry, up to and including `until`. The ranges wrap around. */
+export interface ShardMapEntry {
+  readonly until: number
+  readonly shard: NodeId
+}
+
+export interface ShardMapConfig {
+  readonly placement: ShardingSchemeId
+  /** The number of tokens (virtual nodes) per shard on the ring. */
+  readonly tokens: number
+  /** The initial number of keys. */
+  readonly keys: number
+  /** The seed for random tokens. If omitted, tokens are derived from the shard names alone. */
+  readonly seed?: number
+}
+
+/** A strategy for assigning keys to shards: modulo, consistent hashing, ranges or a directory. */
+export interface ShardingScheme {
+  getPoint(key: string): number
+  /** Builds the entries for `shards`. `before` holds the previous map's entries, and is empty for the first map. */
+  entries(shards: readonly NodeId[], config: ShardMapConfig, before: readonly ShardMapEntry[]): readonly ShardMapEntry[]
+}
+
+export const hashUint32 = (text: string): number => hashId(text) >>> 0

@@ -1,0 +1,212 @@
+import { msToMicros, microsToMs } from '../../../../core/engine/protocol.ts'
+import type { EngineEffect, Micros, Op, OpOutcome } from '../../../../core/engine/protocol.ts'
+import { transactionIsolationSpec } from '../definitions.ts'
+import type {
+  Config,
+  Event,
+  On,
+  DatabaseClientSession,
+  DatabaseSessionDecision,
+  TxnStatementMessage,
+  ClientSideTxn,
+  TxnMicroOp,
+} from '../definitions.ts'
+import {
+  getFirstTxnStepIndex,
+  isCommitOrAbort,
+  getLastTxnStepIndex,
+  formatTxnStep,
+  advanceTxnStep,
+  getCurrentTxnStep,
+  txnStepToStatementFields,
+} from './txn-steps.ts'
+import type { TxnStep } from './txn-steps.ts'
+
+const { note, reply, send, startTimer, startTimerUntil, stopTimer } = transactionIsolationSpec
+
+/** A session sends each step of a transaction once the previous one is answered and the step's `atMs` has come. */
+
+export function beginTxn({ self, servers, serial }: DatabaseClientSession, event: On<'op'>): DatabaseSessionDecision {
+  const { op, config, mono } = event
+  const current: ClientSideTxn = {
+    op,
+    database: op.to ?? servers[0] ?? self,
+    attemptId: op.id,
+    serial: serial + 1,
+    retriesLeft: config.runsAgain,
+    txn: 0,
+    stepIndex: getStartIndex(op, config),
+    sentCount: 0,
+    sentAt: mono,
+    results: [],
+    counts: {},
+  }
+  return sendStatement(current, event)
+}
+
+/** Returns the first step to wait for. For a transaction sent as one message, that is its last step. */
+const getStartIndex = (op: Op, { sentAs }: Config): number =>
+  sentAs === 'whole' ? getLastTxnStepIndex(op) : getFirstTxnStepIndex(op)
+
+const isSentAsOneMessage = ({ op, stepIndex, sentCount }: ClientSideTxn): boolean =>
+  sentCount === 0 && stepIndex !== getFirstTxnStepIndex(op)
+
+const sendStatement = (current: ClientSideTxn, { mono, config }: Event): Required<DatabaseSessionDecision> => ({
+  patch: { current: { ...current, sentAt: mono, sentCount: current.sentCount + 1 }, serial: current.serial },
+  effects: [
+    send(current.database, isSentAsOneMessage(current) ? createWholeStatement(current) : createStatement(current)),
+    startTimer('request', config.clientTimeoutMs),
+  ],
+})
+
+const createStatement = (current: ClientSideTxn): TxnStatementMessage => ({
+  type: 'statement',
+  run: current.attemptId,
+  serial: current.serial,
+  txn: current.txn,
+  n: current.sentCount,
+  op: current.op.id,
+  ...txnStepToStatementFields(getCurrentTxnStep(current)),
+})
+
+const createWholeStatement = (current: ClientSideTxn): TxnStatementMessage => ({
+  ...createStatement({ ...current, stepIndex: getFirstTxnStepIndex(current.op) }),
+  whole: current.op,
+})
+
+export const isAwaitedStatementReply = (
+  { current }: DatabaseClientSession,
+  { message }: On<'result' | 'aborted' | 'unknown'>,
+): boolean => message.run === current?.attemptId && (message.type === 'aborted' || message.n === current.sentCount - 1)
+
+export const isCommitOrAbortResult = (session: DatabaseClientSession, event: On<'result'>): boolean =>
+  isAwaitedStatementReply(session, event) &&
+  session.current !== null &&
+  isCommitOrAbort(getCurrentTxnStep(session.current))
+
+function applyResult(
+  current: ClientSideTxn,
+  { message }: On<'result'>,
+): { readonly current: ClientSideTxn; readonly skipped: readonly TxnStep[] } {
+  const { next, skipped } = advanceTxnStep(current, message)
+  return { current: { ...next, txn: message.txn }, skipped }
+}
+
+/** Returns the time at which the current step is due, on the session's clock. */
+const getStepTime = (current: ClientSideTxn): Micros => msToMicros(getCurrentTxnStep(current).atMs ?? 0)
+
+export const mustDelayNextTxnStep = (session: DatabaseClientSession, event: On<'result'>): boolean =>
+  isAwaitedStatementReply(session, event) &&
+  session.current !== null &&
+  getStepTime(applyResult(session.current, event).current) > event.mono
+
+export function sendNextStatement({ current }: DatabaseClientSession, event: On<'result'>): DatabaseSessionDecision {
+  if (!current) return {}
+  const { current: next, skipped } = applyResult(current, event)
+  const { patch, effects } = sendStatement(next, event)
+  return { patch, effects: [...skippedNotes(next, skipped), ...effects] }
+}
+
+export function delayNextTxnStep({ current }: DatabaseClientSession, event: On<'result'>): DatabaseSessionDecision {
+  if (!current) return {}
+  const { current: next, skipped } = applyResult(current, event)
+  return {
+    patch: { current: next },
+    effects: [
+      ...skippedNotes(next, skipped),
+      stopTimer('request'),
+      startTimerUntil('step', getStepTime(next), event.mono),
+    ],
+  }
+}
+
+const skippedNotes = ({ txn }: ClientSideTxn, skipped: readonly TxnStep[]): readonly EngineEffect[] =>
+  skipped.map((step) => note('skips', { txn, step: formatTxnStep(step) }))
+
+export const sendDelayedStatement = (
+  { current }: DatabaseClientSession,
+  event: On<'stepTimeout'>,
+): DatabaseSessionDecision => (current ? sendStatement(current, event) : {})
+
+export const canRetryTxn = (session: DatabaseClientSession, event: On<'aborted'>): boolean =>
+  isAwaitedStatementReply(session, event) && session.current !== null && session.current.retriesLeft > 0
+
+/** Restarts the transaction from its first step, because the values that it read may have changed. */
+export function retryTxn({ current }: DatabaseClientSession, event: On<'aborted'>): DatabaseSessionDecision {
+  if (!current) return {}
+  const { op, retriesLeft } = current
+  const retries = event.config.runsAgain - retriesLeft + 1
+  const retry: ClientSideTxn = {
+    ...current,
+    attemptId: `${op.id}/${retries + 1}`,
+    serial: current.serial + 1,
+    retriesLeft: retriesLeft - 1,
+    txn: 0,
+    stepIndex: getStartIndex(op, event.config),
+    sentCount: 0,
+    results: [],
+    counts: {},
+  }
+  const { patch, effects } = sendStatement(retry, event)
+  return { patch, effects: [note('runsAgain', { txn: event.message.txn }), ...effects] }
+}
+
+/** Reports the outcome to the history. An unanswered one-message transaction has no known reads or writes. */
+const endOperation = (
+  { op, txn, results }: ClientSideTxn,
+  outcome: OpOutcome,
+  ...effects: readonly EngineEffect[]
+): DatabaseSessionDecision => ({
+  patch: { current: null },
+  effects: [
+    stopTimer('request'),
+    stopTimer('step'),
+    ...effects,
+    reply(op.id, outcome, outcome === 'unknown' && txn === 0 ? undefined : results),
+  ],
+})
+
+export function finishSessionTxn(
+  { current }: DatabaseClientSession,
+  { message }: On<'result'>,
+): DatabaseSessionDecision {
+  if (!current) return {}
+  const results = [...current.results, ...message.told]
+  return endOperation({ ...current, results }, getCurrentTxnStep(current).do === 'commit' ? 'ok' : 'failed')
+}
+
+export const handleTxnAborted = ({ current }: DatabaseClientSession): DatabaseSessionDecision =>
+  current ? endOperation(current, 'failed') : {}
+
+/** Handles a timeout. An unanswered commit has an unknown outcome; any other statement aborts the transaction. */
+export function handleStatementTimeout(
+  { current }: DatabaseClientSession,
+  { mono }: On<'requestTimeout'>,
+): DatabaseSessionDecision {
+  if (!current) return {}
+  const isInDoubt = getCurrentTxnStep(current).do === 'commit'
+  const waitedMs = Math.round(microsToMs(mono - current.sentAt))
+  const timeoutNote = note(isInDoubt ? 'givesUpCommit' : 'givesUp', { server: current.database, waitedMs })
+  const abortMessage = send(current.database, { ...createStatement(current), do: 'abort' })
+  return isInDoubt
+    ? endOperation(current, 'unknown', timeoutNote)
+    : endOperation(withPendingWrite(current), 'failed', abortMessage, timeoutNote)
+}
+
+/** Ends a transaction that the database no longer knows, usually because it restarted. */
+export function handleUnknownTxn({ current }: DatabaseClientSession): DatabaseSessionDecision {
+  if (!current) return {}
+  const isInDoubt = getCurrentTxnStep(current).do === 'commit'
+  return endOperation(
+    withPendingWrite(current),
+    isInDoubt ? 'unknown' : 'failed',
+    note('isForgotten', { server: current.database, txn: current.txn }),
+  )
+}
+
+/** Adds an unanswered write to the results, because another transaction may have read it. */
+function withPendingWrite(current: ClientSideTxn): ClientSideTxn {
+  const { do: kind, key, value } = getCurrentTxnStep(current)
+  const pending: readonly TxnMicroOp[] = kind === 'write' && key !== undefined ? [['write', key, value ?? null]] : []
+  return { ...current, results: [...current.results, ...pending] }
+}

@@ -1,0 +1,111 @@
+import type { Value } from '../../../../core/engine/protocol.ts'
+import type { TxnSteps } from './harness.ts'
+
+/** Translates Hermitage's SQL schedules (Kleppmann 2014), which were run on real databases, into our transactions. */
+
+export interface HermitageCase {
+  readonly blocks: boolean
+  readonly aborts: boolean
+  readonly steps: readonly { readonly txn: string; readonly sql: string; readonly note: string }[]
+}
+
+/** The time between two statements. Longer than one round trip. */
+export const HERMITAGE_STEP_MS = 100
+
+/** One SQL statement of a schedule, and the attempt (`run`) that sends it. */
+export interface ScheduledSqlStatement {
+  readonly run: string
+  /** The sequence numbers of the resulting statements. Reading two rows by id takes two. */
+  readonly n: readonly number[]
+  readonly note: string
+  readonly atMs: number
+}
+
+export interface HermitageSchedule {
+  readonly workload: readonly {
+    readonly atMs: number
+    readonly client: string
+    readonly op: 'txn'
+    readonly txn: TxnSteps
+  }[]
+  readonly sent: readonly ScheduledSqlStatement[]
+}
+
+/** Builds one operation per transaction. A statement outside any transaction becomes its own transaction. */
+export function buildHermitageSchedule({ steps }: HermitageCase): HermitageSchedule {
+  const workload: { atMs: number; client: string; op: 'txn'; txn: TxnSteps[number][] }[] = []
+  const open = new Map<string, (typeof workload)[number]>()
+  const sent: ScheduledSqlStatement[] = []
+  for (const [index, { txn, sql, note }] of steps.entries()) {
+    const client = /^T\d$/.test(txn) ? `c${txn.slice(1)}` : 'c1'
+    const atMs = HERMITAGE_STEP_MS * (index + 1)
+    const statements = parseSql(sql)
+    let op = open.get(client)
+    if (op === undefined) {
+      op = { atMs, client, op: 'txn', txn: statements[0]?.do === 'begin' ? [] : [{ do: 'begin' }] }
+      workload.push(op)
+      if (statements[0]?.do === 'begin') open.set(client, op)
+    }
+    const first = op.txn.length
+    sent.push({ run: `${client}@${op.atMs}`, n: statements.map((_, i) => first + i), note, atMs })
+    op.txn.push(...statements.map((step, i) => (i === 0 ? { ...step, atMs } : step)))
+    if (['commit', 'abort'].includes(statements[0]?.do ?? '')) open.delete(client)
+  }
+  return { workload, sent }
+}
+
+const number = '(-?\\d+)'
+const grammar: readonly (readonly [RegExp, (a: number, b: number) => TxnSteps])[] = [
+  [/^(?:set session transaction isolation level [a-z ]+; )?begin;/, () => [{ do: 'begin' }]],
+  [/^commit;$/, () => [{ do: 'commit' }]],
+  [/^(?:abort|rollback);$/, () => [{ do: 'abort' }]],
+  [statement(`select \\* from test`), () => [{ do: 'select', value: true }]],
+  [statement(`select \\* from test where id = ${number}`), (id) => [{ do: 'read', key: `${id}` }]],
+  [
+    statement(`select \\* from test where id in \\(${number},${number}\\)`),
+    (a, b) => [a, b].map((id) => ({ do: 'read', key: `${id}` })),
+  ],
+  [statement(`select \\* from test where value = ${number}`), (value) => [{ do: 'select', value: ['=', value] }]],
+  [
+    statement(`select \\* from test where value % ${number} = ${number}`),
+    (divisor, remainder) => [{ do: 'select', value: ['mod', divisor, remainder] }],
+  ],
+  [statement(`update test set value = ${number} where id = ${number}`), (to, id) => write(`${id}`, to)],
+  [
+    statement(`update test set value = value \\+ ${number} where id = ${number}`),
+    (delta, id) => write(`${id}`, ['+', delta]),
+  ],
+  [statement(`update test set value = value \\+ ${number}`), (delta) => writeWhere(true, ['+', delta])],
+  [statement(`update test set value = ${number} where value = ${number}`), (to, value) => writeWhere(['=', value], to)],
+  [statement(`insert into test \\(id, value\\) values\\(${number}, ${number}\\)`), (id, to) => write(`${id}`, to)],
+  [statement(`delete from test where value = ${number}`), (value) => writeWhere(['=', value], null)],
+]
+
+function statement(sql: string): RegExp {
+  return new RegExp(`^${sql};$`)
+}
+const write = (key: string, value: Value): TxnSteps => [{ do: 'write', key, value }]
+const writeWhere = (predicate: Value, to: Value): TxnSteps => [{ do: 'write', value: [predicate, to] }]
+
+function parseSql(sql: string): TxnSteps {
+  for (const [pattern, toSteps] of grammar) {
+    const match = pattern.exec(sql)
+    if (match) return toSteps(Number(match[1]), Number(match[2]))
+  }
+  throw new Error(`no such statement: ${sql}`)
+}
+
+/** Returns a filter for the rows that a case's notes cover: the written ones, or all if a write has a predicate. */
+export function getHermitageRowFilter({ steps }: HermitageCase): (row: string) => boolean {
+  const writes = steps.flatMap(({ sql }) => parseSql(sql)).filter((step) => step.do === 'write')
+  const keys = writes.map(({ key }) => key)
+  return (row) => keys.includes(undefined) || keys.includes(row)
+}
+
+/** Parses the rows that a note expects, or returns `undefined` if it names none. */
+export function parseHermitageExpectedRows(note: string): readonly (readonly [string, number])[] | undefined {
+  if (/returns nothing|delete anything/i.test(note)) return []
+  if (/newly inserted row/.test(note)) return [['3', 30]]
+  const rows = [...note.matchAll(/(\d+) => (\d+)/g)].map(([, id = '', value]) => [id, Number(value)] as const)
+  return rows.length > 0 ? rows : undefined
+}

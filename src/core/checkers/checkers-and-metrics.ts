@@ -1,0 +1,255 @@
+import { memoizeWeak } from '../../lib/memoize.ts'
+import { chunkedListSlice } from '../engine/chunked-list.ts'
+import { microsToMs, type OpOutcome } from '../engine/protocol.ts'
+import { getDataReadabilityReducer } from '../engine/program-data-readability.ts'
+import { getLeaderlessTime, getLeadershipIntervals } from '../engine/role-history.ts'
+import { wasResponseAwaited } from '../engine/world-snapshot-types.ts'
+import { createAckedWritesChecker } from './acked-writes-survive.ts'
+import type { Checker, CheckerInput } from './checker.ts'
+import { getRequestedCheckers } from './optional-checkers.ts'
+import { createHistoryGetter, createHistoryChecker } from './history-checker.ts'
+import { appliesIfOpUsed, createInvariantChecker } from './invariant-checker.ts'
+import {
+  ackLatenciesMs,
+  getAvailability,
+  getGoodput,
+  longestRequestWaitMs,
+  dataLossWindowMs,
+  median,
+  percentile,
+  timeToRestoreMs,
+} from './service-metrics.ts'
+import { createIsolationCheckers, createRunIsolationCheck } from './isolation-level-checkers.ts'
+import { createLinearizableChecker, createRunLinearizabilityCheck } from './linearizability-checker.ts'
+import {
+  createMissingHoldsChecker,
+  skipCheckerIfUnreadable,
+  skipCheckerIfCounter,
+  whyReadsAreNotSets,
+  whyServerDataUnreadable,
+} from './unreadable-program-data.ts'
+import { createDuplicateEffectsChecker } from './no-duplicate-effects.ts'
+import { createGarbageReadsChecker } from './garbage-reads-checker.ts'
+import { createSingleWriterChecker } from './single-writer.ts'
+import { opKindObservesState } from './operation-predicates.ts'
+import { createConvergenceChecker } from './replicas-converge.ts'
+import { createSeqConsistencyChecker } from './sequential-consistency-checker.ts'
+import { checkMonotonicReads, checkReadYourWrites } from './session-guarantees/read-guarantees.ts'
+import { checkMonotonicWrites } from './session-guarantees/monotonic-writes.ts'
+import {
+  whyReadYourWritesVacuous,
+  whyWritesFollowReadsVacuous,
+  whyMonotonicReadsVacuous,
+  whyMonotonicWritesVacuous,
+} from './session-guarantees/vacuity.ts'
+import type { HistoryVacuityCheck } from './session-guarantees/vacuity.ts'
+import { checkWritesFollowReads } from './session-guarantees/writes-follow-reads.ts'
+import { assignsRowIds, uniqueRowIdsChecker, rowIdMetrics } from './row-id-reuse.ts'
+import type { CheckerSuite } from './checker-suite.ts'
+import {
+  vacuousIfNothingToCompare,
+  vacuousIfNoWriter,
+  vacuousIfNoAckedWrites,
+  vacuousIfNoWrites,
+  vacuousIfNoCommits,
+  vacuousIfNoReads,
+  vacuousIfNothingObserved,
+} from './vacuity.ts'
+import { findDivergedWrites } from './write-durability.ts'
+import type { LinearizabilityResult } from './linearizability/result.ts'
+
+/** A number computed from a run at a given time. `read` returns null while there is nothing to measure. */
+interface RunMetric {
+  readonly id: string
+  readonly unit: string
+  read(input: CheckerInput): number | null
+  /** Returns a lower bound if the value is censored (the measured interval is still running), otherwise null. */
+  readonly lowerBound?: (input: CheckerInput) => number | null
+  /** Returns whether the metric is relevant to this run. By default it always is. */
+  readonly appliesTo?: (input: CheckerInput) => boolean
+}
+
+/** The checkers and metrics of a `CheckerSuite`. Separate, so that the page can render before it checks. */
+export interface CheckersAndMetrics {
+  /** The row id checker, protocol invariants, generic checkers and optional checkers, in this order. */
+  readonly checkers: readonly Checker[]
+  readonly metrics: readonly RunMetric[]
+  /** Returns a linearization of the history, or the reason why there is none. */
+  readonly linearizability: (input: CheckerInput) => LinearizabilityResult
+}
+
+/** Treats a duration as censored if it would be longer one microsecond later, with nothing else changed. */
+const withCensoring = (metric: RunMetric): RunMetric => ({
+  ...metric,
+  lowerBound(input) {
+    const [now, later] = [metric.read(input), metric.read({ ...input, at: input.at + 1 })]
+    return now !== null && later !== null && later > now ? now : null
+  },
+})
+
+function toRunMetric(spec: CheckerSuite['metrics'][number]): RunMetric {
+  const metric: RunMetric = {
+    id: spec.id,
+    unit: spec.unit,
+    ...appliesIfOpUsed(spec.of),
+    read: (input) => spec.value(input.stateOf(spec), input.at),
+  }
+  if (spec.lowerBound)
+    return { ...metric, lowerBound: ({ stateOf, at }) => spec.lowerBound?.(stateOf(spec), at) ?? null }
+  return spec.unit === 'ms' ? withCensoring(metric) : metric
+}
+
+/** Restricts metrics to operations whose client waited for a response. They do not apply if no client waited. */
+function forAwaitedOps(...runMetrics: readonly RunMetric[]): readonly RunMetric[] {
+  const awaited = memoizeWeak((input: CheckerInput) => ({
+    ...input,
+    operations: input.operations.filter(wasResponseAwaited),
+  }))
+  return runMetrics.map((metric) => ({
+    ...metric,
+    read: (input) => metric.read(awaited(input)),
+    appliesTo: ({ operations }) => operations.length === 0 || operations.some(wasResponseAwaited),
+  }))
+}
+
+const withVacuity = (whyVacuous: NonNullable<Checker['whyVacuous']>, ...checkers: readonly Checker[]) =>
+  checkers.map((checker) => ({ ...checker, whyVacuous }))
+
+/** Only committed entries count as applied, and a program need not have a commit count. */
+const vacuousIfNothingApplied = (input: CheckerInput): string | undefined =>
+  vacuousIfNoWrites(input) ?? whyServerDataUnreadable(input, 'allCommits')
+
+const requireReadableWrites = (metric: RunMetric): RunMetric => ({
+  ...metric,
+  read: (input) => (whyServerDataUnreadable(input, 'writes') === undefined ? metric.read(input) : null),
+})
+
+const sessionGuarantees = [
+  ['read-your-writes', 'You read your own writes', checkReadYourWrites, whyReadYourWritesVacuous],
+  ['monotonic-reads', 'Reads never go back', checkMonotonicReads, whyMonotonicReadsVacuous],
+  ['monotonic-writes', 'Writes keep their order', checkMonotonicWrites, whyMonotonicWritesVacuous],
+  ['writes-follow-reads', 'Writes follow what was read', checkWritesFollowReads, whyWritesFollowReadsVacuous],
+] as const
+
+export function createCheckersAndMetrics(suite: CheckerSuite): CheckersAndMetrics {
+  const { protocol, copyChanges, duplicates, writers, initialData, installed, roles, invariants, metrics, durability } =
+    suite
+  const latencies = memoizeWeak((input: CheckerInput) => ackLatenciesMs(input.operations, protocol))
+  const countLost = (input: CheckerInput): number =>
+    [...durability(input).values()].filter(({ fate }) => fate === 'lost').length
+  const historyAt = createHistoryGetter(initialData)
+  const countOutcome = (outcome: OpOutcome): RunMetric => ({
+    id: outcome,
+    unit: 'operations',
+    read: ({ operations }) => operations.filter((record) => record.outcome === outcome).length,
+  })
+  const sessionVacuity = (vacuityCheck: HistoryVacuityCheck) => {
+    const cached = memoizeWeak(vacuityCheck)
+    return (input: CheckerInput) => vacuousIfNoReads(input) ?? cached(historyAt(input))
+  }
+  const checkLinearizability = createRunLinearizabilityCheck(protocol, initialData)
+  const linearizability = memoizeWeak((input: CheckerInput): LinearizabilityResult => {
+    const why = whyReadsAreNotSets(input)
+    return why === undefined ? checkLinearizability(input) : { holds: null, why }
+  })
+  const kinds = protocol.operations.flatMap((operation) => operation.semantics ?? [])
+  // The data checkers do not apply to protocols that store no client data.
+  const storesData = kinds.some((kind) => kind !== 'read')
+  // Transactions are covered by the isolation checkers.
+  const hasPlainOps = storesData && kinds.some((kind) => kind !== 'txn')
+  const isReadable = storesData && kinds.some(opKindObservesState)
+  const serves = (op: string) => protocol.operations.some((spec) => spec.op === op)
+  const servesWrites = getDataReadabilityReducer(protocol) !== undefined && ['write', 'append', 'cas'].some(serves)
+  const includeIf = <T>(condition: boolean, ...items: readonly T[]): readonly T[] => (condition ? items : [])
+  return {
+    linearizability,
+    checkers: [
+      ...(assignsRowIds(protocol) ? [uniqueRowIdsChecker] : []),
+      ...invariants.map(createInvariantChecker),
+      ...includeIf(
+        hasPlainOps,
+        ...withVacuity(vacuousIfNoAckedWrites, createAckedWritesChecker(copyChanges, durability)),
+      ),
+      ...includeIf(
+        storesData && protocol.replicates !== false,
+        ...withVacuity(vacuousIfNothingToCompare, createConvergenceChecker(copyChanges)),
+      ),
+      ...includeIf(
+        hasPlainOps,
+        ...withVacuity(
+          vacuousIfNothingObserved,
+          skipCheckerIfCounter(createGarbageReadsChecker(historyAt, initialData)),
+        ),
+      ),
+      ...includeIf(storesData, ...withVacuity(vacuousIfNothingApplied, createDuplicateEffectsChecker(duplicates))),
+      ...includeIf(
+        storesData && protocol.acceptsWrites !== undefined,
+        ...withVacuity(vacuousIfNoWriter(writers), createSingleWriterChecker(writers)),
+      ),
+      ...includeIf(
+        isReadable,
+        ...withVacuity(
+          vacuousIfNoReads,
+          createLinearizableChecker(linearizability),
+          createSeqConsistencyChecker(historyAt, linearizability),
+        ),
+        ...sessionGuarantees.map(([id, title, check, vacuityCheck]) => ({
+          ...createHistoryChecker(id, title, historyAt, check),
+          whyVacuous: sessionVacuity(vacuityCheck),
+        })),
+      ).map(skipCheckerIfCounter),
+      ...(installed === undefined
+        ? []
+        : withVacuity(
+            vacuousIfNoCommits,
+            ...createIsolationCheckers(memoizeWeak(createRunIsolationCheck(protocol, installed))),
+          )),
+      ...includeIf(
+        !storesData && servesWrites,
+        createMissingHoldsChecker('acked-writes-survive', createAckedWritesChecker(copyChanges, durability).title),
+        ...includeIf(
+          serves('read'),
+          createMissingHoldsChecker('linearizable', createLinearizableChecker(linearizability).title),
+        ),
+      ),
+      ...getRequestedCheckers(suite),
+    ].map(skipCheckerIfUnreadable),
+    metrics: [
+      ...forAwaitedOps(
+        countOutcome('ok'),
+        countOutcome('failed'),
+        countOutcome('unknown'),
+        { id: 'ackLatencyMs', unit: 'ms', read: (input) => median(latencies(input)) },
+        { id: 'ackLatencyP99Ms', unit: 'ms', read: (input) => percentile(latencies(input), 99) },
+      ),
+      ...forAwaitedOps({ id: 'longestWaitMs', unit: 'ms', read: longestRequestWaitMs }).map(withCensoring),
+      ...includeIf<RunMetric>(
+        storesData,
+        {
+          id: 'ackedLost',
+          unit: 'writes',
+          read: countLost,
+          lowerBound: (input) => (findDivergedWrites(durability(input)).length > 0 ? countLost(input) : null),
+        },
+        { id: 'lostWindowMs', unit: 'ms', read: (input) => dataLossWindowMs(input, durability(input)) },
+      ).map(requireReadableWrites),
+      ...forAwaitedOps(
+        { id: 'availability', unit: 'share', read: getAvailability },
+        { id: 'goodput', unit: 'ops/s', read: getGoodput },
+      ),
+      ...forAwaitedOps({ id: 'timeToRestoreMs', unit: 'ms', read: timeToRestoreMs }).map(withCensoring),
+      { id: 'messagesSent', unit: 'messages', read: (input) => input.messagesSent },
+      { id: 'bytesSent', unit: 'bytes', read: (input) => input.bytesSent },
+      withCensoring({
+        id: 'leaderlessMs',
+        unit: 'ms',
+        read: ({ stateOf, at }) => {
+          const leaderships = getLeadershipIntervals(chunkedListSlice(stateOf(roles)))
+          return leaderships.length === 0 ? null : microsToMs(getLeaderlessTime(leaderships, at))
+        },
+      }),
+      ...metrics.map(toRunMetric),
+      ...(assignsRowIds(protocol) ? rowIdMetrics : []),
+    ],
+  }
+}

@@ -1,0 +1,25 @@
+import type { HistoryCall } from './history.ts'
+
+/** The result of checking a history against one consistency property. `why` is shown to users. */
+export type ConsistencyResult = NoViolation | ConsistencyViolation
+
+interface NoViolation {
+  /** `null` if part of the history could not be checked. */
+  readonly holds: true | null
+  readonly why: string
+}
+
+export interface ConsistencyViolation {
+  readonly holds: false
+  readonly why: string
+  /** The call whose response revealed the violation. */
+  readonly culprit: HistoryCall
+  /** Ids of the calls that show the violation, including the culprit. */
+  readonly operations: readonly string[]
+}
+
+export const findEarliestViolation = (violations: readonly ConsistencyViolation[]): ConsistencyViolation | undefined =>
+  violations.reduce<ConsistencyViolation | undefined>(
+    (first, violation) => (first === undefined || violation.culprit.end < first.culprit.end ? violation : first),
+    undefined,
+  )

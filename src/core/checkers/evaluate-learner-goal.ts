@@ -1,0 +1,167 @@
+import { isJsonEqual } from '../engine/user-script-edits.ts'
+import type { InterventionKind } from '../engine/interventions.ts'
+import type { LearnerGoalSpec, GoalCondition } from '../engine/scenario-schema.ts'
+import {
+  countLearnerChanges,
+  keepsAuthoredPartitions,
+  isSettingReverted,
+  getScriptDeviations,
+  getInterventionName,
+  getInitialSetting,
+  getChangedSettings,
+  type LearnerEditableFields,
+  type ScriptDeviation,
+} from './learner-changes.ts'
+import { checkRunExpectations, type RunVerdictsAndMetrics } from './expectations.ts'
+
+/** A learner's change that the goal does not allow. */
+export type DisallowedLearnerChange =
+  | { readonly is: 'faults' | 'settings'; readonly count: number; readonly max: number }
+  /** A fault of a kind that may not be added. */
+  | { readonly is: 'kind'; readonly kind: InterventionKind }
+  | { readonly is: 'faultsRemoved' | 'partitionChanged' }
+  /** A change to the script. `only` is the kind of change that would be allowed. */
+  | {
+      readonly is: 'scriptChanged'
+      readonly kind: InterventionKind
+      readonly only?: 'moved' | 'altered'
+    }
+  | { readonly is: 'requestChanged'; readonly op: string; readonly only?: 'moved' }
+  /** A knob or safety rule that may not be changed. */
+  | { readonly is: 'set'; readonly name: string }
+
+export const getMaxSettingChanges = ({
+  settings = {},
+  settingsMax = Object.keys(settings).length,
+}: LearnerGoalSpec): number => settingsMax
+
+type AuthoredScenario = Parameters<typeof getScriptDeviations>[1] & Parameters<typeof keepsAuthoredPartitions>[1]
+
+/** Returns the disallowed change for a deviation from the authored script, or undefined if the goal allows it. */
+function checkDeviation(
+  { how, isFar, intervention }: ScriptDeviation,
+  may: NonNullable<LearnerGoalSpec['may']>,
+): DisallowedLearnerChange | undefined {
+  const { move = [], alter = [], change = [], ask = [] } = may
+  const name = getInterventionName(intervention)
+  const mayMove = move.includes(name)
+  const only = mayMove && { only: 'moved' as const }
+  if (mayMove && how === 'moved') return undefined
+  const mayAlter = alter.includes(name)
+  if (mayAlter && how !== 'changed' && !isFar) return undefined
+  if (intervention.do === 'op') return ask.includes(name) ? undefined : { is: 'requestChanged', op: name, ...only }
+  const { do: kind } = intervention
+  if (change.includes(kind)) return undefined
+  return { is: 'scriptChanged', kind, ...only, ...(mayAlter && { only: 'altered' }) }
+}
+
+export function findDisallowedChanges(
+  run: LearnerEditableFields,
+  authored: AuthoredScenario,
+  goal: LearnerGoalSpec,
+): readonly DisallowedLearnerChange[] {
+  const { faultsMax = Infinity, faultKinds, keepsFaults = false, keepsApart, settings, may } = goal
+  const settingsMax = getMaxSettingChanges(goal)
+  const counts = countLearnerChanges(run, authored)
+  const names = settings ? [...getChangedSettings(run, authored)].filter((name) => !Object.hasOwn(settings, name)) : []
+  const disallowed: (DisallowedLearnerChange | false)[] = [
+    counts.faults > faultsMax && { is: 'faults', count: counts.faults, max: faultsMax },
+    ...counts.kinds.map((kind) => faultKinds?.includes(kind) === false && ({ is: 'kind', kind } as const)),
+    keepsFaults && counts.faultsRemoved > 0 && { is: 'faultsRemoved' },
+    keepsApart !== undefined && !keepsAuthoredPartitions(run, authored, keepsApart) && { is: 'partitionChanged' },
+    ...names.map((name) => ({ is: 'set', name }) as const),
+    counts.settings > settingsMax && { is: 'settings', count: counts.settings, max: settingsMax },
+    ...(may ? getScriptDeviations(run, authored).flatMap((deviation) => checkDeviation(deviation, may) ?? []) : []),
+  ]
+  return disallowed.filter((change) => change !== false)
+}
+
+export type UnmetGoalCondition =
+  /** `actual` is the metric's value, or null if it has none yet. */
+  | { readonly is: 'expected'; readonly condition: GoalCondition; readonly actual: number | null }
+  /** A knob or safety rule that must have this value for the whole run. */
+  | { readonly is: 'setting'; readonly name: string; readonly value: unknown }
+  /** The goal limits the loss of acknowledged writes, and the run has ended with writes at risk. */
+  | { readonly is: 'atRisk' }
+  /** A guarantee that holds in the authored run is violated. */
+  | { readonly is: 'violated'; readonly check: string }
+
+/**
+ * The result of evaluating a run against a goal. `state` is:
+ * - `open`: not decided yet.
+ * - `reached`, `missed`: decided at the end of the run, or earlier by a violation, which is permanent.
+ * - `sandboxLimitMessages`: the learner made a change that the goal does not allow.
+ */
+export interface GoalEvaluation {
+  readonly state: 'open' | 'reached' | 'missed' | 'tooMuch'
+  readonly disallowed: readonly DisallowedLearnerChange[]
+  readonly unmet: readonly UnmetGoalCondition[]
+}
+
+/** A learner's run up to the current time. */
+export interface LearnerRunSoFar {
+  readonly run: LearnerEditableFields
+  readonly result: RunVerdictsAndMetrics
+  /** Computes a metric from one client's operations only. */
+  readonly metricForClient: (measure: string, client: string) => number | null
+  readonly isOver: boolean
+}
+
+/** An upper limit on lost writes that is met so far can still be exceeded by the writes at risk. */
+const dependsOnRisk = (condition: GoalCondition, isMet: boolean, check: string): boolean =>
+  'check' in condition
+    ? condition.check === check
+    : condition.measure === 'ackedLost' && condition.max !== undefined && isMet
+
+/** Evaluates a run against a goal. `getAuthoredViolations` is called only if it is needed. */
+export function evaluateGoal(
+  goal: LearnerGoalSpec,
+  { run, result, metricForClient, isOver }: LearnerRunSoFar,
+  authored: AuthoredScenario,
+  getAuthoredViolations: () => readonly string[],
+): GoalEvaluation {
+  const disallowed = findDisallowedChanges(run, authored, goal)
+  if (disallowed.length > 0) return { state: 'tooMuch', disallowed, unmet: [] }
+  const violated = result.verdicts.flatMap(({ check, holds }) => (holds === false ? [check] : []))
+  const resultFor = (condition: GoalCondition): RunVerdictsAndMetrics => {
+    if (!('by' in condition) || condition.by === undefined) return result
+    const { measure, by } = condition
+    return { ...result, measures: { [measure]: isOver ? metricForClient(measure, by) : null } }
+  }
+  const isViolated = (condition: GoalCondition) => 'check' in condition && violated.includes(condition.check)
+  const allowed = [
+    ...(goal.may?.break ?? []),
+    ...goal.expect.flatMap((condition) => ('check' in condition ? [condition.check] : [])),
+  ]
+  const notAllowed = goal.may ? violated.filter((check) => !allowed.includes(check)) : []
+  const newlyViolated =
+    notAllowed.length > 0 ? notAllowed.filter((check) => !getAuthoredViolations().includes(check)) : []
+  const unset = Object.entries(goal.settings ?? {}).filter(
+    ([name, value]) =>
+      value !== null &&
+      (!isJsonEqual(getInitialSetting(run, authored, name), value) || isSettingReverted(run, name, value)),
+  )
+  const atRisk = result.verdicts.find(({ isAtRisk }) => isAtRisk)
+  const unmet: readonly UnmetGoalCondition[] = [
+    ...unset.map(([name, value]) => ({ is: 'setting', name, value }) as const),
+    ...goal.expect.flatMap((condition): readonly UnmetGoalCondition[] => {
+      const scoped = resultFor(condition)
+      const actual = ('measure' in condition ? scoped.measures[condition.measure] : null) ?? null
+      const isMet = checkRunExpectations([condition], scoped).every(({ met }) => met)
+      if (atRisk && dependsOnRisk(condition, isMet, atRisk.check)) return [{ is: 'atRisk' }]
+      return isMet ? [] : [{ is: 'expected', condition, actual }]
+    }),
+    ...newlyViolated.map((check) => ({ is: 'violated', check }) as const),
+  ]
+  const state = (decided: 'open' | 'reached' | 'missed'): GoalEvaluation => ({ state: decided, disallowed, unmet })
+  if (isOver) return state(unmet.length === 0 ? 'reached' : 'missed')
+  if (
+    newlyViolated.length > 0 ||
+    goal.expect.some((condition) => isViolated(condition) && 'holds' in condition && condition.holds)
+  )
+    return state('missed')
+  const areAllViolated = goal.expect.every(
+    (condition) => isViolated(condition) && 'holds' in condition && !condition.holds,
+  )
+  return state(areAllViolated && unset.length === 0 ? 'reached' : 'open')
+}

@@ -1,0 +1,72 @@
+import type { RunStepReducer, Protocol } from '../engine/protocol.ts'
+import type { Checker, CheckerInput, CheckerFinding } from './checker.ts'
+import type { InstalledVersions } from './reducers/installed-versions.ts'
+import { buildRunHistory } from './run-to-history.ts'
+import { getViolatedIsolationLevels } from './isolation/anomalies.ts'
+import { allowsIsolationLevel, checkIsolation } from './isolation/check-isolation.ts'
+import { isIsolationLevelRuledOut } from './isolation/levels.ts'
+import type { IsolationLevel } from './isolation/levels.ts'
+import type { IsolationResult } from './isolation/result.ts'
+import type { Evidence } from './verdict.ts'
+import { capitalize } from './strings.ts'
+
+/** The isolation levels that databases commonly offer. */
+const levelTitles = {
+  'read-uncommitted': 'Read uncommitted',
+  'read-committed': 'Read committed',
+  'repeatable-read': 'Repeatable read, by the textbook',
+  'snapshot-isolation': 'Snapshot isolation',
+  serializable: 'Serializable',
+  'strict-serializable': 'Strictly serializable',
+} as const satisfies Partial<Record<IsolationLevel, string>>
+
+/** Creates a function that checks a run's transactions for anomalies, using the observed version order. */
+export function createRunIsolationCheck(
+  protocol: Protocol,
+  installed: RunStepReducer<InstalledVersions>,
+): (input: CheckerInput) => IsolationResult {
+  return ({ operations, stateOf }) => {
+    const { initial: first, versions: later } = stateOf(installed)
+    const initialValues = new Map([...first].map(([key, { value }]) => [key, value]))
+    // If a key had the same value twice, values do not identify versions, so its order is inferred from the reads.
+    const versions = new Map(
+      [...later].flatMap(([key, copies]) => {
+        const values = copies.map(({ value }) => value)
+        const all = [...values, initialValues.get(key) ?? null]
+        return new Set(all).size < all.length ? [] : [[key, values] as const]
+      }),
+    )
+    const history = buildRunHistory(operations, protocol)
+    const calls = history.calls.filter(({ does }) => does === 'txn')
+    // The model is set explicitly, because a history without transactions is inferred as another model.
+    return checkIsolation({ ...history, model: 'rw-register', calls }, { versions, initialValues })
+  }
+}
+
+/** Creates one checker per isolation level. A level is defined by the anomalies that it forbids (Adya 1999). */
+export const createIsolationCheckers = (getIsolation: (input: CheckerInput) => IsolationResult): readonly Checker[] =>
+  Object.entries(levelTitles).map(([id, title]) => ({
+    id,
+    title,
+    check: (input) => checkLevel(id as IsolationLevel, getIsolation(input), input),
+  }))
+
+function checkLevel(level: IsolationLevel, isolation: IsolationResult, { operations }: CheckerInput): CheckerFinding {
+  const { anomalies, holds, why, whyIncomplete } = isolation
+  const worst = anomalies.find((anomaly) => isIsolationLevelRuledOut(level, getViolatedIsolationLevels([anomaly])))
+  if (worst === undefined || allowsIsolationLevel(isolation, level)) {
+    if (whyIncomplete) return { holds: null, why: whyIncomplete }
+    return holds === null ? { holds, why } : { holds: true, why: 'No transaction saw what it forbids.' }
+  }
+  const culprit = operations.find(({ returnId }) => returnId === worst.at)
+  const evidence: Evidence = {
+    operations: worst.transactions,
+    ...(culprit?.returnId !== undefined && { trace: culprit.returnId }),
+  }
+  return {
+    holds: false,
+    ...(culprit?.returnedAt !== undefined && { at: culprit.returnedAt }),
+    why: `${capitalize(worst.called ?? worst.type)}: ${worst.why}`,
+    evidence,
+  }
+}

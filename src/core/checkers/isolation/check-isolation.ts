@@ -1,0 +1,108 @@
+import type { Value } from '../../engine/protocol.ts'
+import type { OperationHistory } from '../history.ts'
+import { sortAnomaliesBySeverity, getViolatedIsolationLevels } from './anomalies.ts'
+import type { IsolationAnomaly } from './anomalies.ts'
+import { describeAmbiguousInitialValue, isStrictlySerializable, findMissingInitialElements } from './initial-values.ts'
+import { findCycleAnomalies } from './cycle-anomalies.ts'
+import { buildDependencyGraph } from './build-dependency-graph.ts'
+import type { VersionOrders } from './build-dependency-graph.ts'
+import { isIsolationLevelRuledOut, getWeakestRuledOutLevels } from './levels.ts'
+import type { IsolationLevel } from './levels.ts'
+import { findVersionOrderAnomalies } from './version-order-anomalies.ts'
+import { findReadAnomalies } from './read-anomalies.ts'
+import type { IsolationResult } from './result.ts'
+import { findAnomaliesWithRollbacks } from './indeterminate-rollbacks.ts'
+import { indexTxnHistory } from './txn-history-index.ts'
+import type { TxnHistoryIndex } from './txn-history-index.ts'
+import { findUnorderedVersions } from './unordered-versions.ts'
+import { countWithNoun, capitalize } from '../strings.ts'
+import { joinNamesAbbreviated } from './strings.ts'
+
+export interface IsolationCheckOptions {
+  /** The true version order of each key, if a simulator provides it. Replaces inference from reads. */
+  readonly versions?: VersionOrders
+  /** The initial value of each key, if a simulator provides it. Other keys start empty. */
+  readonly initialValues?: ReadonlyMap<string, Value>
+  /** True if the initial value is a guess. The checker then picks the value that rules out the fewest levels. */
+  readonly isInitialAssumed?: boolean
+  /** Returns extra sentences for the result. Injected so that only pages that check files load that code. */
+  readonly describeAssumptions?: (
+    anomalies: readonly IsolationAnomaly[],
+    analysis: TxnHistoryIndex,
+  ) => readonly string[]
+  readonly onProgress?: (fraction: number) => void
+}
+
+/**
+ * Checks the isolation of a list-append or rw-register history like Elle (Kingsbury & Alvaro, VLDB 2020): infers
+ * version orders from reads, builds the dependency graph, and reports the anomalies of Adya (1999). Throws a
+ * user-facing error for any other history.
+ */
+export function checkIsolation(history: OperationHistory, options: IsolationCheckOptions = {}): IsolationResult {
+  const { versions, initialValues, isInitialAssumed = false, onProgress } = options
+  const analysis = indexTxnHistory(history, initialValues, isInitialAssumed)
+  const ambiguity = describeAmbiguousInitialValue(analysis, versions)
+  // The order of a list is inferred from its elements, which must be unique.
+  if (ambiguity && analysis.isListAppend) return { holds: null, why: ambiguity, anomalies: [], rulesOut: [] }
+  const findAnomalies = (variant: OperationHistory): readonly IsolationAnomaly[] => {
+    const current = variant === history ? analysis : indexTxnHistory(variant, initialValues, isInitialAssumed)
+    const { graph, anomalies: cyclic } = buildDependencyGraph(current, versions)
+    const others = [...findReadAnomalies(current), ...findVersionOrderAnomalies(current), ...cyclic]
+    if (history.initial !== 'any') others.push(...findMissingInitialElements(current))
+    return findCycleAnomalies(graph, current, findUnorderedVersions(current, versions), others, (fraction) =>
+      onProgress?.(fraction),
+    )
+  }
+  // A known version order shows which transactions committed.
+  const anomalies = sortAnomaliesBySeverity(
+    versions ? findAnomalies(history) : findAnomaliesWithRollbacks(history, findAnomalies),
+  )
+  const rulesOut = getWeakestRuledOutLevels(getViolatedIsolationLevels(anomalies))
+  const ambiguousKeys = analysis.writes.ambiguousKeys()
+  if (ambiguity && anomalies.length === 0 && !isStrictlySerializable(history, analysis))
+    return {
+      holds: null,
+      why: `No anomaly was identified, but no strictly serializable order was found either. ${ambiguity}`,
+      anomalies,
+      rulesOut,
+    }
+  // One anomaly rules out some levels. The weaker levels hold only if every read could be attributed to a write.
+  const whyIncomplete = ambiguity ?? describeAmbiguousRead(analysis)
+  const assumptions = options.describeAssumptions?.(anomalies, analysis) ?? []
+  return {
+    holds: anomalies.length > 0 ? false : ambiguousKeys.length > 0 ? null : true,
+    why: [describeResult(anomalies, rulesOut, ambiguousKeys, analysis), ...assumptions].join(' '),
+    anomalies,
+    rulesOut,
+    ...(versions && whyIncomplete && anomalies.length > 0 && { whyIncomplete }),
+  }
+}
+
+export const allowsIsolationLevel = ({ rulesOut }: IsolationResult, level: IsolationLevel): boolean =>
+  !isIsolationLevelRuledOut(level, rulesOut)
+
+function describeResult(
+  anomalies: readonly IsolationAnomaly[],
+  rulesOut: readonly IsolationLevel[],
+  ambiguousKeys: readonly string[],
+  { txns }: TxnHistoryIndex,
+): string {
+  const worst = anomalies[0]
+  if (worst) {
+    const name = worst.called ?? (worst.type.startsWith('G') ? worst.type : worst.type.replaceAll('-', ' '))
+    const stronger = joinNamesAbbreviated([...rulesOut, 'everything stronger'])
+    return `${capitalize(name)}: ${worst.why} Ruled out: ${stronger}.`
+  }
+  if (ambiguousKeys.length > 0) {
+    return `No anomaly was found, but some value was written to ${joinNamesAbbreviated(ambiguousKeys)} more than once: which of the writes a read saw cannot be told.`
+  }
+  const count = txns.filter(({ outcome }) => outcome === 'ok').length
+  return count === 0
+    ? 'No anomaly: no transaction is known to have committed.'
+    : `No anomaly: ${countWithNoun(count, 'transaction')} in an order that fits strict serializability, as far as the reads can tell.`
+}
+
+function describeAmbiguousRead({ observed, writes }: TxnHistoryIndex): string | undefined {
+  const read = observed.find(({ key, value }) => writes.findAll(key, value).length > 1)
+  return read && `A value of ${read.key} was written more than once, so it is unknown which write a read saw.`
+}

@@ -1,0 +1,157 @@
+import { partitionPoint, groupBy } from '../../../lib/lists.ts'
+import type { Value } from '../../engine/protocol.ts'
+import type { RowPredicate } from '../../engine/row-predicate.ts'
+
+/** Adya's direct serialization graph: the nodes are transactions and the edges are their dependencies. */
+
+/** Edge kinds as bit flags. `rwProcess` and `rwRealtime` are inferred from session and real-time order. */
+export const dependencyEdgeKinds = {
+  ww: 1,
+  wr: 2,
+  rw: 4,
+  process: 8,
+  realtime: 16,
+  rwProcess: 32,
+  rwRealtime: 64,
+  rwPredicate: 128,
+} as const
+export type DependencyEdgeKind = (typeof dependencyEdgeKinds)[keyof typeof dependencyEdgeKinds]
+
+export const ANTI_DEPENDENCY_MASK =
+  dependencyEdgeKinds.rw |
+  dependencyEdgeKinds.rwProcess |
+  dependencyEdgeKinds.rwRealtime |
+  dependencyEdgeKinds.rwPredicate
+
+export interface DependencyEdge {
+  readonly to: number
+  readonly kind: DependencyEdgeKind
+  readonly evidence: DependencyEvidence
+}
+
+/** The read or write that justifies a dependency edge. */
+export interface DependencyEvidence {
+  readonly key?: string
+  /** The predicate, if the edge comes from a predicate read. `seen` then holds the rows found. */
+  readonly predicate?: RowPredicate
+  readonly seen?: Value
+  readonly overwritten?: Value
+  readonly written?: Value
+  /** The history position at which the edge first became detectable. */
+  readonly at: number
+  /** The index of the reading transaction, if only an internally inconsistent read supports the edge. */
+  readonly inconsistentReader?: number
+  /** The index of the forced version order that produced the edge (see `findUnavoidableCycle`). */
+  readonly forcedOrder?: number
+}
+
+/**
+ * A compact form of many-to-many edges. A `EdgeToFanOut` leads to every target from its `offset` on, except its own source.
+ * Without hubs, 5,000 readers and 5,000 overwriters of one version need 25 million edges.
+ */
+export interface DependencyFanOut {
+  readonly kind: DependencyEdgeKind
+  readonly targets: readonly FanOutTarget[]
+}
+
+export interface FanOutTarget {
+  readonly to: number
+  readonly evidence: DependencyEvidence
+}
+
+export interface EdgeToFanOut {
+  readonly hub: number
+  readonly offset: number
+  readonly evidence: DependencyEvidence
+}
+
+export interface TxnDependencyGraph {
+  /** The id of each node in the parent graph, if this is a subgraph. */
+  readonly nodes: readonly number[]
+  readonly edges: readonly (readonly DependencyEdge[])[]
+  readonly hubEdges: readonly (readonly EdgeToFanOut[])[]
+  readonly hubs: readonly DependencyFanOut[]
+}
+
+export class DependencyGraphBuilder {
+  readonly #edges: DependencyEdge[][]
+  readonly #hubEdges: EdgeToFanOut[][]
+  readonly #hubs: DependencyFanOut[] = []
+
+  constructor(size: number) {
+    this.#edges = Array.from({ length: size }, () => [])
+    this.#hubEdges = Array.from({ length: size }, () => [])
+  }
+
+  addEdge(from: number, to: number, kind: DependencyEdgeKind, evidence: DependencyEvidence): void {
+    if (from !== to) this.#edges[from]?.push({ to, kind, evidence })
+  }
+
+  addHub(kind: DependencyEdgeKind, targets: readonly FanOutTarget[]): number {
+    return this.#hubs.push({ kind, targets }) - 1
+  }
+
+  addHubEdge(from: number, hub: number, offset: number, evidence: DependencyEvidence): void {
+    this.#hubEdges[from]?.push({ hub, offset, evidence })
+  }
+
+  build(): TxnDependencyGraph {
+    return { nodes: [...this.#edges.keys()], edges: this.#edges, hubEdges: this.#hubEdges, hubs: this.#hubs }
+  }
+}
+
+/** Extracts induced subgraphs, each in time proportional to its own size. */
+export class SubgraphExtractor {
+  readonly #graph: TxnDependencyGraph
+  readonly #slots: readonly (readonly HubSlot[])[]
+
+  constructor(graph: TxnDependencyGraph) {
+    this.#graph = graph
+    const slots: HubSlot[][] = graph.nodes.map(() => [])
+    for (const [hub, { targets }] of graph.hubs.entries()) {
+      for (const [offset, { to }] of targets.entries()) slots[to]?.push({ hub, offset })
+    }
+    this.#slots = slots
+  }
+
+  /** Returns the subgraph induced by `nodes`, which are renumbered from 0. */
+  extract(nodes: readonly number[]): TxnDependencyGraph {
+    const nodeIds = new Map(nodes.map((node, i) => [node, i]))
+    const slots = groupBy(
+      nodes.flatMap((node) => this.#slots[node] ?? []),
+      ({ hub }) => hub,
+    )
+    const hubIds = new Map([...slots.keys()].map((hub, i) => [hub, i]))
+    const offsets = new Map(
+      [...slots].map(([hub, hubSlots]) => [hub, hubSlots.map(({ offset }) => offset).sort((a, b) => a - b)]),
+    )
+    const renumber = <T extends { readonly to: number }>(item: T): readonly T[] => {
+      const to = nodeIds.get(item.to)
+      return to === undefined ? [] : [{ ...item, to }]
+    }
+    return {
+      nodes,
+      edges: nodes.map((node) => (this.#graph.edges[node] ?? []).flatMap(renumber)),
+      hubEdges: nodes.map((node) =>
+        (this.#graph.hubEdges[node] ?? []).flatMap((edge) => {
+          const hub = hubIds.get(edge.hub)
+          const offset = lowerBound(offsets.get(edge.hub) ?? [], edge.offset)
+          return hub === undefined ? [] : [{ ...edge, hub, offset }]
+        }),
+      ),
+      hubs: [...offsets].map(([hub, hubOffsets]) => {
+        const { kind, targets } = this.#graph.hubs[hub] as DependencyFanOut
+        return { kind, targets: hubOffsets.flatMap((offset) => renumber(targets[offset] as FanOutTarget)) }
+      }),
+    }
+  }
+}
+
+interface HubSlot {
+  readonly hub: number
+  readonly offset: number
+}
+
+/** Returns the index of the first number that is at least `min`, or the length if there is none. */
+export const lowerBound = (ascending: readonly number[], min: number): number =>
+  partitionPoint(ascending, (value) => value < min)

@@ -1,0 +1,129 @@
+import { ANTI_DEPENDENCY_MASK } from './dependency-graph.ts'
+import type { TxnDependencyGraph } from './dependency-graph.ts'
+import { groupBy } from '../../../lib/lists.ts'
+
+/**
+ * Restrictions on paths in the dependency graph. `kinds` is a mask of the allowed edges. `nonadjacentRw` forbids two
+ * consecutive rw edges, and `singleRw` allows only one in total. To enforce these, each node has two states (layers),
+ * and no rw edge may leave layer 1.
+ */
+export interface DependencyPathRules {
+  readonly kinds: number
+  readonly nonadjacentRw: boolean
+  readonly singleRw?: boolean
+}
+
+/** Returns a path's layer after an edge of this kind: 1 if `DependencyPathRules` forbid an rw edge next, otherwise 0. */
+export const getRwLayerAfterEdge = (
+  kind: number,
+  { nonadjacentRw, singleRw = false }: DependencyPathRules,
+  layer = 0,
+): number => {
+  if (singleRw) return layer | Number((kind & ANTI_DEPENDENCY_MASK) !== 0)
+  return nonadjacentRw && (kind & ANTI_DEPENDENCY_MASK) !== 0 ? 1 : 0
+}
+
+export const canFollowDependencyEdge = (kind: number, layer: number, { kinds }: DependencyPathRules): boolean =>
+  (kind & kinds) !== 0 && (layer === 0 || (kind & ANTI_DEPENDENCY_MASK) === 0)
+
+/** A dependency graph expanded into states: `2 * node + layer` for the nodes, followed by the hub targets. */
+export interface LayeredDependencyGraph {
+  readonly count: number
+  /** Returns the target of the `i`-th edge of `state`: -1 if the rules forbid it, undefined after the last edge. */
+  readonly successor: (state: number, i: number) => number | undefined
+}
+
+export function buildLayeredDependencyGraph(
+  graph: TxnDependencyGraph,
+  rules: DependencyPathRules,
+): LayeredDependencyGraph {
+  // With `singleRw`, the layer must be preserved through hubs.
+  const layers = rules.singleRw === true ? 2 : 1
+  const hubStates = graph.hubs.flatMap(({ targets }, hub) =>
+    targets.flatMap((_, offset) => Array.from({ length: layers }, (__, layer) => ({ hub, offset, layer }))),
+  )
+  const hubOffsets: number[] = []
+  let count = graph.nodes.length * 2
+  for (const { targets } of graph.hubs) {
+    hubOffsets.push(count)
+    count += targets.length * layers
+  }
+
+  const successor = (state: number, i: number): number | undefined => {
+    const hubState = hubStates[state - graph.nodes.length * 2]
+    if (hubState === undefined) {
+      const edges = graph.edges[state >> 1] ?? []
+      const edge = edges[i]
+      if (edge)
+        return canFollowDependencyEdge(edge.kind, state & 1, rules)
+          ? edge.to * 2 + getRwLayerAfterEdge(edge.kind, rules, state & 1)
+          : -1
+      const hubEdge = graph.hubEdges[state >> 1]?.[i - edges.length]
+      if (hubEdge === undefined) return undefined
+      const hub = graph.hubs[hubEdge.hub]
+      const isOpen =
+        hub !== undefined && hubEdge.offset < hub.targets.length && canFollowDependencyEdge(hub.kind, state & 1, rules)
+      return isOpen ? (hubOffsets[hubEdge.hub] ?? 0) + hubEdge.offset * layers + (layers === 2 ? state & 1 : 0) : -1
+    }
+    const hub = graph.hubs[hubState.hub]
+    const target = hub?.targets[hubState.offset]
+    if (hub === undefined || target === undefined || i > 1) return undefined
+    if (i === 0) return target.to * 2 + getRwLayerAfterEdge(hub.kind, rules, hubState.layer)
+    return hubState.offset + 1 < hub.targets.length ? state + layers : undefined
+  }
+  return { count, successor }
+}
+
+/**
+ * Returns the id of each state's strongly connected component (iterative Tarjan 1972). Ids are in reverse topological
+ * order: a state reaches only components with the same or a lower id.
+ */
+export function getStrongComponentIds(graph: TxnDependencyGraph, rules: DependencyPathRules): Int32Array {
+  const { count, successor } = buildLayeredDependencyGraph(graph, rules)
+  return tarjan(count, successor)
+}
+
+function tarjan(count: number, successor: (state: number, i: number) => number | undefined): Int32Array {
+  const component = new Int32Array(count).fill(-1)
+  const order = new Int32Array(count)
+  const low = new Int32Array(count)
+  const nextEdge = new Int32Array(count)
+  const stack: number[] = []
+  let visited = 0
+  let componentCount = 0
+  for (let root = 0; root < count; root++) {
+    if (order[root] !== 0) continue
+    const path = [root]
+    while (path.length > 0) {
+      const state = path[path.length - 1] as number
+      if (order[state] === 0) {
+        order[state] = low[state] = ++visited
+        stack.push(state)
+      }
+      const edge = nextEdge[state] ?? 0
+      nextEdge[state] = edge + 1
+      const to = successor(state, edge)
+      if (to === undefined) {
+        path.pop()
+        const parent = path[path.length - 1]
+        if (parent !== undefined) low[parent] = Math.min(low[parent] as number, low[state] as number)
+        if (low[state] === order[state]) {
+          for (let member = -1; member !== state;) {
+            member = stack.pop() as number
+            component[member] = componentCount
+          }
+          componentCount++
+        }
+      } else if (to >= 0 && order[to] === 0) path.push(to)
+      else if (to >= 0 && component[to] === -1) low[state] = Math.min(low[state] as number, order[to] as number)
+    }
+  }
+  return component
+}
+
+/** Returns the strongly connected components of two or more transactions, using only the edges in `kinds`. */
+export function stronglyConnectedComponents(graph: TxnDependencyGraph, kinds: number): readonly (readonly number[])[] {
+  const component = getStrongComponentIds(graph, { kinds, nonadjacentRw: false })
+  const groups = groupBy(graph.nodes.keys(), (node) => component[node * 2])
+  return [...groups.values()].filter(({ length }) => length > 1)
+}

@@ -1,0 +1,61 @@
+import { countWithNoun } from '../strings.ts'
+import type { IsolationAnomaly } from './anomalies.ts'
+import { formatTxnValue } from './strings.ts'
+import type { TxnHistoryIndex } from './txn-history-index.ts'
+
+/** Describes how the result depends on unstated initial values. `anomalies` must be sorted by severity. */
+export function describeInitialValueCaveats(
+  anomalies: readonly IsolationAnomaly[],
+  analysis: TxnHistoryIndex,
+): readonly string[] {
+  const { isListAppend, reads, initial, writes } = analysis
+  const [worst] = anomalies
+  if (isListAppend) return worst?.type === 'unwritten-read' ? [`This assumes that ${worst.key} started empty.`] : []
+  const keys = worst ? getKeys(worst) : []
+  const [guessed, ...others] = [...new Set([...keys, ...analysis.keys])].filter(
+    (key) => (initial(key) ?? null) !== null,
+  )
+  const more = others.length === 0 ? '' : ` The same applies to ${countWithNoun(others.length, 'other key')}.`
+  const readsOfWrites = (anomaly: IsolationAnomaly, anomalyKeys: readonly string[]) =>
+    anomalyKeys
+      .flatMap((key) => reads.get(key) ?? [])
+      .filter(({ txn, key, output }) => anomaly.transactions.includes(txn.id) && writes.findAll(key, output).length > 0)
+  // If a key has a guessed initial value, any other one adds a garbage read. Only a write cycle rules out more
+  // isolation levels than a garbage read.
+  const writeCycle = anomalies.find(({ type }) => type.startsWith('G0') || type === 'cyclic-versions')
+  const [read] = [
+    ...(worst && worst.type !== 'internal'
+      ? readsOfWrites(
+          worst,
+          keys.filter((key) => initial(key) === undefined),
+        )
+      : []),
+    ...(writeCycle ? readsOfWrites(writeCycle, getKeys(writeCycle)) : []),
+  ]
+  return [
+    ...(guessed === undefined
+      ? []
+      : [
+          `No transaction writes ${formatTxnValue(initial(guessed))} to ${guessed}, so it is taken as the initial value. With any other initial value, reading it is a garbage read.${more}`,
+        ]),
+    ...(read ? [`This assumes that ${read.key} did not start with ${formatTxnValue(read.output)}.`] : []),
+  ]
+}
+
+/**
+ * Returns a caveat about the first read that only an increment explains. In an exported run `['+', 1]` is an increment,
+ * but in other files it may be a literal value.
+ */
+export function describeIncrementCaveat({ observed, writes, initial }: TxnHistoryIndex): readonly string[] {
+  for (const { key, value, read } of observed) {
+    const write = writes.increments.get(key)
+    if (write && typeof value === 'number' && value !== initial(key) && writes.findAll(key, value).length === 0)
+      return [
+        `This assumes that ${write.txn.id}'s write of ${formatTxnValue(write.value)} to ${key} is an increment, as in an exported run, so ${read.txn.id}'s read of ${value} is not checked.`,
+      ]
+  }
+  return []
+}
+
+const getKeys = ({ key, cycle = [] }: IsolationAnomaly): readonly string[] =>
+  [key, ...cycle.map((edge) => edge.key)].filter((name) => name !== undefined)

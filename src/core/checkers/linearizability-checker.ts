@@ -1,0 +1,159 @@
+import { isSameList } from '../../lib/lists.ts'
+import type { ReplicaEntry, RunStepReducer, Protocol } from '../engine/protocol.ts'
+import type { OperationRecord } from '../engine/world-snapshot-types.ts'
+import { groupCallsByKey } from './history.ts'
+import type { Checker, CheckerInput } from './checker.ts'
+import type { HistoryCall, OpKind, HistoryInitialValue, HistoryModelName } from './history.ts'
+import { buildRunHistory, inferHistoryModel } from './run-to-history.ts'
+import { findFirstNonLinearizable, checkObjectLinearizability } from './linearizability/check-linearizability.ts'
+import type { LinearizabilityResult } from './linearizability/result.ts'
+import { excludeSiblingReads } from './sibling-version-reads.ts'
+import { countWithNoun } from './strings.ts'
+import { isSameJson } from './linearizability/problem.ts'
+
+/** The search limit per key, after which the result is undecided. Low, because the check runs during playback. */
+const MAX_CONFIGURATIONS = 50_000
+
+/** Creates a linearizability check for a growing run. Caches a key's result until its next response. */
+export function createRunLinearizabilityCheck(
+  protocol: Protocol,
+  initialData: RunStepReducer<readonly ReplicaEntry[]>,
+): (input: CheckerInput) => LinearizabilityResult {
+  let cache: ReadonlyMap<string, KeyResult> = new Map()
+  let last: { readonly answered: readonly OperationRecord[]; readonly result: LinearizabilityResult } | undefined
+  return ({ operations, stateOf }) => {
+    const answered = operations.filter(({ outcome }) => outcome === 'ok')
+    if (last && isSameList(last.answered, answered)) return last.result
+    const onDisks = new Set(stateOf(initialData).map(({ key }) => key))
+    const { calls } = buildRunHistory(operations, protocol)
+    const byKey = new Map<string, KeyResult>()
+    for (const [key, keyCalls] of groupCallsByKey(calls.filter(({ does }) => does !== 'txn'))) {
+      const completed = keyCalls.filter(({ outcome }) => outcome === 'ok').toSorted((a, b) => a.end - b.end)
+      const before = cache.get(key)
+      const isCached = before !== undefined && isStillValid(before, completed)
+      const check = () => checkKeyWithSiblings(key, keyCalls, inferHistoryModel(keyCalls, protocol), onDisks.has(key))
+      byKey.set(key, isCached ? before : { completed, result: check() })
+    }
+    cache = byKey
+    last = { answered, result: combineResults(byKey, calls) }
+    return last.result
+  }
+}
+
+interface KeyResult {
+  /** The successful calls, in completion order. */
+  readonly completed: readonly HistoryCall[]
+  readonly result: LinearizabilityResult
+}
+
+/** Returns true if a cached result still applies: no response is new, or none changed up to the violation. */
+function isStillValid({ completed, result }: KeyResult, now: readonly HistoryCall[]): boolean {
+  if (result.holds !== false) return isSameList(completed, now, isSameCall)
+  const settled = completed.findIndex(({ id }) => id === result.culprit) + 1
+  return isSameList(completed.slice(0, settled), now.slice(0, settled), isSameCall)
+}
+
+const isSameCall = (a: HistoryCall, b: HistoryCall): boolean =>
+  a.id === b.id && a.start === b.start && a.end === b.end && isSameJson(a.output, b.output)
+
+/** Checks one key without its sibling reads. If it has any, the result is undecided unless there is a violation. */
+function checkKeyWithSiblings(
+  key: string,
+  calls: readonly HistoryCall[],
+  model: HistoryModelName,
+  isOnDisk: boolean,
+): LinearizabilityResult {
+  const { others, why } = excludeSiblingReads(calls)
+  const result = checkKey(key, others, model, isOnDisk)
+  return why === undefined || result.holds === false ? result : { holds: null, why }
+}
+
+function checkKey(
+  key: string,
+  calls: readonly HistoryCall[],
+  model: HistoryModelName,
+  isOnDisk: boolean,
+): LinearizabilityResult {
+  if (calls.every(({ does }) => does === 'write' || does === 'append' || does === 'add')) {
+    const completed = calls.filter(({ outcome }) => outcome === 'ok').toSorted((a, b) => a.end - b.end)
+    return {
+      holds: true,
+      why: 'Nobody read anything, so there is nothing to explain.',
+      order: completed.map(({ id }) => id),
+    }
+  }
+  const kinds = new Set(calls.map(({ does }) => dataTypeByOp[does] ?? ''))
+  kinds.delete('')
+  if (kinds.size > 1) {
+    return {
+      holds: null,
+      why: `${key} is used as ${[...kinds].join(' and ')} at once; there is no model of that.`,
+    }
+  }
+  const initial: HistoryInitialValue = isOnDisk ? 'any' : { value: model === 'list' || model === 'set' ? [] : null }
+  if (isOnDisk && model !== 'register' && model !== 'cas-register') {
+    return {
+      holds: null,
+      why: `${key} was on a disk when the run began; this check cannot tell what it held at first.`,
+    }
+  }
+  return checkObjectLinearizability(model, initial, calls, { limit: MAX_CONFIGURATIONS })
+}
+
+/** The data type that each operation implies. Reads fit every type. */
+const dataTypeByOp: Readonly<Partial<Record<OpKind, string>>> = {
+  write: 'a register',
+  cas: 'a register',
+  append: 'a list',
+  add: 'a set',
+  acquire: 'a lock',
+  release: 'a lock',
+  enqueue: 'a queue',
+  dequeue: 'a queue',
+}
+
+/** Combines the results of all keys. Sound because linearizability is local (Herlihy & Wing 1990, §3.1). */
+function combineResults(byKey: ReadonlyMap<string, KeyResult>, calls: readonly HistoryCall[]): LinearizabilityResult {
+  const results = [...byKey.values()].map(({ result }) => result)
+  const order = results.flatMap((result) => (result.holds ? result.order : []))
+  const why = `One order of the ${countWithNoun(order.length, 'operation')} explains every answer and agrees with real time.`
+  return findFirstNonLinearizable(results, calls) ?? { holds: true, why, order }
+}
+
+/** Returns the culprit's id, then the ids of the conflicting operations, most recently completed first. */
+function sortByProximity(
+  { culprit, part }: Extract<LinearizabilityResult, { holds: false }>,
+  { operations }: CheckerInput,
+): readonly string[] {
+  const returned = new Map(operations.map(({ op, returnedAt }) => [op.id, returnedAt ?? Infinity]))
+  const end = returned.get(culprit) ?? Infinity
+  const ageOf = (id: string) => {
+    const age = end - (returned.get(id) ?? Infinity)
+    return age < 0 ? Infinity : age
+  }
+  const others = part.filter((id) => id !== culprit)
+  return [culprit, ...others.toSorted((a, b) => (ageOf(a) < ageOf(b) ? -1 : ageOf(a) > ageOf(b) ? 1 : 0))]
+}
+
+/** Creates the checker for linearizability (Herlihy & Wing 1990). */
+export function createLinearizableChecker(getResult: (input: CheckerInput) => LinearizabilityResult): Checker {
+  return {
+    id: 'linearizable',
+    title: 'Linearizable',
+    check(input) {
+      const result = getResult(input)
+      const { holds, why } = result
+      if (result.holds !== false) return { holds, why }
+      const record = input.operations.find(({ op }) => op.id === result.culprit)
+      return {
+        holds,
+        ...(record?.returnedAt !== undefined && { at: record.returnedAt }),
+        why,
+        evidence: {
+          operations: sortByProximity(result, input),
+          ...(record?.returnId !== undefined && { trace: record.returnId }),
+        },
+      }
+    },
+  }
+}

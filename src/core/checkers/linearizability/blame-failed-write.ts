@@ -1,0 +1,64 @@
+import type { Value } from '../../engine/protocol.ts'
+import type { HistoryCall, OperationHistory } from '../history.ts'
+import { toJsonWithEdn } from '../edn-literals.ts'
+import { describeCallResponse, describeCallWithoutKey, describeCompletionTime } from '../operation-strings.ts'
+import { checkObjectLinearizability } from './check-linearizability.ts'
+import { getCasArgs, valueAsList, isReadCall, getMultiRegisterOps, callReturnedFalse, asPending } from './problem.ts'
+import type { LinearizabilityViolation } from './result.ts'
+
+export const FAIL_VS_INFO_ADVICE =
+  'Use :fail only for an operation that certainly had no effect. A timeout belongs under :info.'
+
+/** The maximum number of failed calls to try, latest first. */
+const MAX_SUSPECTS = 3
+/** Search budget per suspect, in configurations. */
+const LIMIT = 20_000
+
+/**
+ * Looks for a failed call that would explain the violation if it had taken effect, because recording a timeout as a
+ * failure is a common mistake. Returns a replacement for `violation.why`, or undefined.
+ */
+export function blameFailedWrite(
+  { model, initial, calls }: OperationHistory,
+  violation: LinearizabilityViolation,
+): string | undefined {
+  const culprit = calls.find(({ id }) => id === violation.culprit)
+  if (!culprit) return undefined
+  const earlier = calls.filter(
+    ({ key, start }) => start < culprit.end && (model === 'multi-register' || key === culprit.key),
+  )
+  const seen = new Set(getValuesRead(culprit).map((value) => toJsonWithEdn(value)))
+  const isRelevant = (call: HistoryCall): boolean => {
+    if (model === 'counter' || model === 'mutex' || call.does === 'dequeue') return !isReadCall(call)
+    if (model === 'kv' && !isReadCall(call)) return String(culprit.output).includes(String(call.input))
+    return getValuesWritten(call).some((value) => seen.has(toJsonWithEdn(value)))
+  }
+  // The history truncated at the culprit's response.
+  const prefix = earlier.map((call) => (call.outcome === 'ok' && call.end > culprit.end ? asPending(call) : call))
+  // A compare-and-set fails in normal operation, so it is suspect only if nothing else writes the value.
+  const isOnlySource = !earlier.some((call) => call !== culprit && call.outcome !== 'failed' && isRelevant(call))
+  const suspect = earlier
+    .filter((call) => call.outcome === 'failed' && isRelevant(call) && (call.does !== 'cas' || isOnlySource))
+    .slice(-MAX_SUSPECTS)
+    .findLast((failed) => {
+      const revised = prefix.map((call) => (call === failed ? asPending(call) : call))
+      return checkObjectLinearizability(model, initial, revised, { limit: LIMIT }).holds === true
+    })
+  if (!suspect) return undefined
+  const recorded = `${describeCallWithoutKey(suspect)} is recorded as failed ${describeCompletionTime(suspect)}`
+  return isOnlySource
+    ? `${describeCallResponse(culprit)}, but ${recorded}. ${FAIL_VS_INFO_ADVICE}`
+    : `${violation.why} Note that ${recorded}, and would explain this response if it had taken effect. ${FAIL_VS_INFO_ADVICE}`
+}
+
+function getValuesRead(call: HistoryCall): readonly Value[] {
+  if (call.does === 'txn') return getMultiRegisterOps(call).flatMap((op) => (op.isRead ? [[op.key, op.value]] : []))
+  if (call.does === 'cas') return callReturnedFalse(call) ? [] : [getCasArgs(call)[0]]
+  return [call.output, ...valueAsList(call.output)]
+}
+
+function getValuesWritten(call: HistoryCall): readonly Value[] {
+  if (call.does === 'txn') return getMultiRegisterOps(call).flatMap((op) => (op.isRead ? [] : [[op.key, op.value]]))
+  if (call.does === 'cas') return [getCasArgs(call)[1]]
+  return isReadCall(call) ? [] : [call.input]
+}

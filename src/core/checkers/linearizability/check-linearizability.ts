@@ -1,0 +1,118 @@
+import { groupCallsByKey } from '../history.ts'
+import type { HistoryCall, OperationHistory, HistoryInitialValue, HistoryModelName } from '../history.ts'
+import { buildNonLinearizableReport } from './explain/violation-report.ts'
+import { findFirstViolatingResponse, createWingGongChecker, createZoneTestChecker } from './prefix-checkers.ts'
+import { whyHistoryNotCheckable, createLinearizabilityProblem } from './problem.ts'
+import type { LinearizabilityProblem } from './problem.ts'
+import type { LinearizabilityResult, LinearizabilityViolation } from './result.ts'
+import { countWithNoun } from '../strings.ts'
+
+export interface LinearizabilityOptions {
+  /** The maximum number of configurations to visit per object before the result is inconclusive. */
+  readonly limit?: number
+  readonly onProgress?: (fraction: number) => void
+}
+
+const LIMIT = 500_000
+
+/**
+ * Checks whether a history is linearizable (Herlihy & Wing, TOPLAS 1990) and reports the earliest violation.
+ * Linearizability is a local property, so keys are checked separately, except in a multi-register.
+ */
+export function checkLinearizability(
+  history: OperationHistory,
+  options: LinearizabilityOptions = {},
+): LinearizabilityResult {
+  const { model, initial, calls } = history
+  const objects = model === 'multi-register' ? [calls] : [...groupCallsByKey(calls).values()]
+  let done = 0
+  const results = objects.map((object) => {
+    const onProgress = (fraction: number): void =>
+      options.onProgress?.((done + fraction * object.length) / calls.length)
+    const result = checkObject(createLinearizabilityProblem(model, initial, object), { ...options, onProgress })
+    done += object.length
+    return result
+  })
+  return combineResults(results)
+}
+
+export const checkObjectLinearizability = (
+  model: HistoryModelName,
+  initial: HistoryInitialValue,
+  calls: readonly HistoryCall[],
+  options: LinearizabilityOptions = {},
+): LinearizabilityResult => combineResults([checkObject(createLinearizabilityProblem(model, initial, calls), options)])
+
+/** Returns the earliest violation, or else the first inconclusive result, or undefined if all results hold. */
+export function findFirstNonLinearizable(
+  results: readonly LinearizabilityResult[],
+  calls: readonly HistoryCall[],
+): LinearizabilityResult | undefined {
+  const ends = new Map(calls.map(({ id, end }) => [id, end]))
+  const endOf = ({ culprit }: LinearizabilityViolation) => ends.get(culprit) ?? Infinity
+  const violations = results.filter((result) => result.holds === false)
+  return violations.toSorted((a, b) => endOf(a) - endOf(b))[0] ?? results.find(({ holds }) => holds === null)
+}
+
+/** The result for one object, before any violation is explained. */
+type ObjectResult =
+  | { readonly holds: true; readonly order: readonly string[] }
+  | {
+      readonly holds: false
+      readonly problem: LinearizabilityProblem
+      readonly culprit: HistoryCall
+      readonly conflict: readonly HistoryCall[] | null
+    }
+  | { readonly holds: null; readonly why: string }
+
+function checkObject(
+  problem: LinearizabilityProblem,
+  { limit = LIMIT, onProgress }: LinearizabilityOptions,
+): ObjectResult {
+  const { initial, model, calls } = problem
+  const reason = whyHistoryNotCheckable(problem)
+  if (reason !== null) return { holds: null, why: reason }
+  const bounds = { limit, onProgress }
+  const zoneChecker = createZoneTestChecker(problem)
+  let check = zoneChecker ?? createWingGongChecker(problem, bounds)
+  let result = check(Infinity)
+  // An unknown initial value may equal a value written later. The zone test misses that case, so search.
+  if (zoneChecker !== null && result.holds === false && initial === 'any' && model !== 'set') {
+    check = createWingGongChecker(problem, bounds)
+    result = check(Infinity)
+  }
+  if (result.holds === null) return { holds: null, why: describeLimitExceeded(problem, limit) }
+  if (result.holds) return { holds: true, order: result.order.map((i) => (calls[i] as HistoryCall).id) }
+  const ends = calls.map(({ end }) => end).filter((end) => end !== Infinity)
+  const first = findFirstViolatingResponse(
+    check,
+    result,
+    ends.sort((a, b) => a - b),
+  )
+  if (first === null) return { holds: null, why: describeLimitExceeded(problem, limit) }
+  return {
+    holds: false,
+    problem,
+    culprit: calls.find(({ end }) => end === first.at) as HistoryCall,
+    conflict: first.conflict?.map((i) => calls[i] as HistoryCall) ?? null,
+  }
+}
+
+function combineResults(results: readonly ObjectResult[]): LinearizabilityResult {
+  const violations = results.filter((result) => result.holds === false)
+  const earliest = violations.toSorted((a, b) => a.culprit.end - b.culprit.end)[0]
+  if (earliest) {
+    return buildNonLinearizableReport(earliest.problem, earliest.culprit, earliest.conflict)
+  }
+  const inconclusive = results.find((result) => result.holds === null)
+  if (inconclusive) return inconclusive
+  const order = results.flatMap((result) => (result.holds === true ? result.order : []))
+  const why = `One order of the ${countWithNoun(order.length, 'operation')} explains every answer and agrees with real time.`
+  return { holds: true, why, order }
+}
+
+function describeLimitExceeded({ calls }: LinearizabilityProblem, limit: number): string {
+  const key = calls[0]?.key ?? ''
+  const where = key === '' ? '' : ` on ${key}`
+  return `Too many orders of the ${calls.length} operations${where}: ${limit} configurations were not enough.`
+}

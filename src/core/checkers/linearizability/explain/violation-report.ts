@@ -1,0 +1,98 @@
+import type { HistoryCall } from '../../history.ts'
+import { createWingGongChecker, createZoneTestChecker } from '../prefix-checkers.ts'
+import { isReadCall, type LinearizabilityProblem, asPending } from '../problem.ts'
+import type { LinearizabilityViolation, RejectedLinearizationPoint } from '../result.ts'
+import { findMinimalCounterexample } from './counterexample.ts'
+import { describeLinearizabilityViolation } from './describe-violation.ts'
+import type { Value } from '../../../engine/protocol.ts'
+import { applyCallToState, getInitialModelState, explainIllegalCall } from './replay-calls-on-model.ts'
+import { describeCallWithoutKey, describeInvocationTime } from '../../operation-strings.ts'
+
+/** Search budget for the longest linearization, in configurations. */
+const LIMIT = 100_000
+
+/** Builds the report of a linearizability violation at the culprit's response. `hint` is a known conflict. */
+export function buildNonLinearizableReport(
+  full: LinearizabilityProblem,
+  culprit: HistoryCall,
+  hint: readonly HistoryCall[] | null,
+): LinearizabilityViolation {
+  const prefix = getPrefix(full, culprit.end)
+  const counterexample = findMinimalCounterexample(
+    prefix,
+    culprit,
+    hint && prefix.calls.filter(({ id }) => hint.some((call) => call.id === id)),
+  )
+  const order = findLongestOrder({ ...prefix, calls: prefix.calls.filter((call) => call !== culprit) })
+  const positions = explainPositions(prefix, order, culprit)
+  return {
+    holds: false,
+    why: describeLinearizabilityViolation({ full, prefix, culprit, counterexample, positions }),
+    key: culprit.key,
+    culprit: culprit.id,
+    part: counterexample.map(({ id }) => id),
+    order: order.map(({ id }) => id),
+    places: positions,
+  }
+}
+
+const getPrefix = (problem: LinearizabilityProblem, until: number): LinearizabilityProblem => ({
+  ...problem,
+  calls: problem.calls
+    .filter(({ start }) => start < until)
+    .map((call) => (call.end <= until ? call : asPending(call)))
+    .filter((call) => call.outcome === 'ok' || !isReadCall(call)),
+})
+
+function findLongestOrder(problem: LinearizabilityProblem): readonly HistoryCall[] {
+  const byZones = problem.initial === 'any' ? null : createZoneTestChecker(problem)?.(Infinity)
+  const result = byZones?.holds === true ? byZones : createWingGongChecker(problem, { limit: LIMIT })(Infinity)
+  return (result.order ?? []).map((i) => problem.calls[i] as HistoryCall)
+}
+
+const MAX_POSITIONS = 40
+
+/** Explains why the culprit fits at no position in `order`. Adjacent positions with the same reason are merged. */
+function explainPositions(
+  problem: LinearizabilityProblem,
+  order: readonly HistoryCall[],
+  culprit: HistoryCall,
+): readonly RejectedLinearizationPoint[] {
+  const { model } = problem
+  const states: Value[] = [getInitialModelState(problem, order)]
+  for (const call of order) states.push(applyCallToState(model, states.at(-1) as Value, call))
+
+  // The culprit cannot precede a call that returned before the culprit was invoked.
+  const last = order.findLastIndex(({ end }) => end < culprit.start)
+  const positions: RejectedLinearizationPoint[] = []
+  if (last !== -1) {
+    const returned = order[last] as HistoryCall
+    positions.push({
+      after: null,
+      why: `${describeCallWithoutKey(returned)} had returned before it was called ${describeInvocationTime(culprit)}`,
+    })
+  }
+  for (let i = last + 1; i <= order.length && positions.length < MAX_POSITIONS; i++) {
+    const state = states[i] as Value
+    const why =
+      explainIllegalCall(problem, state, culprit) ??
+      explainLaterConflict(problem, applyCallToState(model, state, culprit), order.slice(i)) ??
+      'it fits there, but then others have no place'
+    if (positions.at(-1)?.why !== why) positions.push({ after: order[i - 1]?.id ?? null, why })
+  }
+  return positions
+}
+
+function explainLaterConflict(
+  problem: LinearizabilityProblem,
+  state: Value,
+  rest: readonly HistoryCall[],
+): string | null {
+  let current = state
+  for (const call of rest) {
+    const why = explainIllegalCall(problem, current, call)
+    if (why !== null) return `then ${describeCallWithoutKey(call)} does not fit: ${why}`
+    current = applyCallToState(problem.model, current, call)
+  }
+  return null
+}

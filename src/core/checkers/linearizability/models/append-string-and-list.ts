@@ -1,0 +1,170 @@
+import { partitionPoint } from '../../../../lib/lists.ts'
+import type { Value } from '../../../engine/protocol.ts'
+import type { HistoryCall } from '../../history.ts'
+import { valueAsList, isReadCall, isInformativeRead, valueAsText } from '../problem.ts'
+import type { LinearizabilityProblem } from '../problem.ts'
+import { ValueInterner } from '../value-interner.ts'
+import {
+  ILLEGAL_MODEL_STATE,
+  NO_MODEL_OP_ID,
+  ModelOpInterner,
+  memoizeModelStep,
+  createInterner,
+} from './sequential-model.ts'
+import type { SequentialModel } from './sequential-model.ts'
+
+const READ = 0
+const READ_LAST = 1
+const READ_ANY = 2
+const WRITE = 3
+const APPEND = 4
+
+/** An encoding of an appendable value as a string, such that prefixes map to prefixes. */
+interface Encoding {
+  readonly whole: (value: Value) => string
+  readonly piece: (value: Value) => string
+  readonly isWhole: (value: Value) => boolean
+}
+
+export const createKvModel = (problem: LinearizabilityProblem): SequentialModel =>
+  createSequenceModel(problem, { whole: valueAsText, piece: valueAsText, isWhole: () => true })
+
+/**
+ * Creates the model of an append-only list. A read returns the whole list or, for a log that backs a register, only the
+ * last element. Elements must not be null or `[]`.
+ */
+export function createListModel(problem: LinearizabilityProblem): SequentialModel {
+  const piece = (value: Value): string => `,${JSON.stringify(value)}`
+  return createSequenceModel(problem, {
+    whole: (value) => valueAsList(value).map(piece).join(''),
+    piece,
+    isWhole: (value) => value === null || Array.isArray(value),
+  })
+}
+
+/**
+ * Creates the model of a string or list. A state is the encoded value (null unless it is a prefix of some read), plus
+ * its last piece if some read returns that piece.
+ */
+function createSequenceModel(problem: LinearizabilityProblem, { whole, piece, isWhole }: Encoding): SequentialModel {
+  const { initial, calls } = problem
+  const reads = calls.filter((call) => isReadCall(call) && isInformativeRead(problem, call.output))
+  const seen = [...new Set(reads.filter(({ output }) => isWhole(output)).map(({ output }) => whole(output)))].sort()
+  const lasts = new Set(reads.filter(({ output }) => !isWhole(output)).map(({ output }) => piece(output)))
+  const pieces = new ValueInterner()
+
+  const texts: (string | null)[] = []
+  const lastPieces: string[] = []
+  const internState = createInterner(texts)
+  const stateOf = (text: string | null, last: string): number => {
+    const prefix = text !== null && isPrefixOfAny(seen, text) ? text : null
+    const lastPiece = lasts.has(last) ? last : ''
+    const key = `${lastPiece}\n${prefix === null ? '-' : `+${prefix}`}`
+    const state = internState(key, prefix)
+    lastPieces[state] = lastPiece
+    return state
+  }
+  const initialStateOf = (value: Value): number => {
+    const last = valueAsList(value).at(-1)
+    return stateOf(whole(value), last === undefined ? '' : piece(last))
+  }
+
+  const ops = new ModelOpInterner()
+  const pieceTexts: string[] = []
+  const opOf = (kind: number, text: string): number => {
+    const id = pieces.idOf(text)
+    pieceTexts[id] = text
+    return ops.idOf(kind, id)
+  }
+  const writes = new Map<string, number>()
+  const appends = new Map<string, number>()
+  const updateOp = ({ does, input }: HistoryCall): number => {
+    const text = piece(input)
+    const op = opOf(does === 'write' ? WRITE : APPEND, text)
+    ;(does === 'write' ? writes : appends).set(text, op)
+    return op
+  }
+  const textOfOp = (op: number): string => pieceTexts[ops.arg1[op] as number] ?? ''
+  const wasRead = createSubstringTest(seen)
+
+  return {
+    initialStates:
+      initial === 'any'
+        ? getInitialCandidates(seen, lasts, calls, piece).map(([text, last]) => stateOf(text, last))
+        : [initialStateOf(initial.value)],
+    completedOp(call) {
+      if (!isReadCall(call)) return updateOp(call)
+      if (!isInformativeRead(problem, call.output)) return ops.idOf(READ_ANY)
+      return isWhole(call.output) ? opOf(READ, whole(call.output)) : opOf(READ_LAST, piece(call.output))
+    },
+    pendingOp(call) {
+      if (isReadCall(call)) return NO_MODEL_OP_ID
+      const text = piece(call.input)
+      const isObserved = call.does === 'write' ? isPrefixOfAny(seen, text) : wasRead(text)
+      return isObserved || lasts.has(text) ? updateOp(call) : NO_MODEL_OP_ID
+    },
+    step: memoizeModelStep((state, op) => {
+      const text = textOfOp(op)
+      const before = texts[state] ?? null
+      switch (ops.kinds[op]) {
+        case READ:
+          return before === text ? state : ILLEGAL_MODEL_STATE
+        case READ_LAST:
+          return lastPieces[state] === text ? state : ILLEGAL_MODEL_STATE
+        case READ_ANY:
+          return state
+        case WRITE:
+          return stateOf(text, text)
+        default:
+          return stateOf(before === null ? null : before + text, text)
+      }
+    }),
+    isReadOnly: (op) => (ops.kinds[op] as number) <= READ_ANY,
+    mayEnable(state, op) {
+      if (ops.kinds[op] === READ) return textOfOp(op).startsWith(texts[state] ?? NO_TEXT)
+      return ops.kinds[op] !== READ_LAST || lastPieces[state] === textOfOp(op)
+    },
+    enablersOf(op) {
+      const text = textOfOp(op)
+      if (ops.kinds[op] === READ)
+        return [...writes].filter(([start]) => text.startsWith(start)).map(([, write]) => write)
+      return [writes.get(text), appends.get(text)].filter((update) => update !== undefined)
+    },
+    isUnobserved: (state) => texts[state] === null && lastPieces[state] === '',
+  }
+}
+
+/** A string that is not a prefix of any encoded value. */
+const NO_TEXT = '\n\n'
+
+function createSubstringTest(texts: readonly string[]): (piece: string) => boolean {
+  const cache = new Map<string, boolean>()
+  return (piece) => {
+    const occurs = cache.get(piece) ?? texts.some((text) => text.includes(piece))
+    cache.set(piece, occurs)
+    return occurs
+  }
+}
+
+const isPrefixOfAny = (sorted: readonly string[], text: string): boolean =>
+  sorted[partitionPoint(sorted, (other) => other < text)]?.startsWith(text) ?? false
+
+/** Returns the possible initial states: each value read, minus any trailing appends, or an unread value. */
+function getInitialCandidates(
+  seen: readonly string[],
+  lasts: ReadonlySet<string>,
+  calls: readonly HistoryCall[],
+  piece: (value: Value) => string,
+): readonly (readonly [text: string | null, last: string])[] {
+  const pieces = new Set(calls.filter(({ does }) => does === 'append').map(({ input }) => piece(input)))
+  const found = new Set(seen)
+  for (const text of found) {
+    for (const end of pieces) if (end !== '' && text.endsWith(end)) found.add(text.slice(0, -end.length))
+  }
+  const wholes = [...found].flatMap((text) => ['', ...lasts].map((last) => [text, last] as const))
+  return [
+    ...wholes.filter(([text, last]) => text.endsWith(last)),
+    ...[...lasts].map((last) => [null, last] as const),
+    [null, ''],
+  ]
+}

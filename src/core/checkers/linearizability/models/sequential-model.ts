@@ -1,0 +1,69 @@
+import type { HistoryCall } from '../../history.ts'
+
+/**
+ * The sequential specification of an object (a model, as in Knossos), with integers as states and operations. A model
+ * is built for a given list of calls, and merges the states that those calls cannot distinguish.
+ */
+export interface SequentialModel {
+  /** The initial state, or every relevant state if the initial value is unknown. */
+  readonly initialStates: readonly number[]
+  completedOp(call: HistoryCall): number
+  /** Returns the operation for a call without a response, or `NO_MODEL_OP_ID` if no other call can observe it. */
+  pendingOp(call: HistoryCall): number
+  /** Returns the next state, or `ILLEGAL_MODEL_STATE` if `op` is illegal in `state`. */
+  step(state: number, op: number): number
+  isReadOnly(op: number): boolean
+  /** Returns true if `op` is legal in `state`, or may become legal without any of `enablersOf(op)`. */
+  mayEnable(state: number, op: number): boolean
+  /** Returns the operations that can make `op` legal where `mayEnable` is false, such as a write for a read. */
+  enablersOf(op: number): readonly number[]
+  /** Returns true if no response matches or depends on `state`. The search tries such states last. */
+  isUnobserved(state: number): boolean
+}
+
+export const NO_MODEL_OP_ID = -1
+export const ILLEGAL_MODEL_STATE = -1
+
+/** Assigns integer ids to operations, each a kind with up to two arguments. */
+export class ModelOpInterner {
+  readonly kinds: number[] = []
+  readonly arg1: number[] = []
+  readonly arg2: number[] = []
+  readonly #ids = new Map<number, number>()
+
+  idOf(kind: number, arg1 = 0, arg2 = 0): number {
+    const key = (arg2 * 33_554_432 + arg1) * 8 + kind
+    const known = this.#ids.get(key)
+    if (known !== undefined) return known
+    const id = this.kinds.length
+    this.kinds.push(kind)
+    this.arg1.push(arg1)
+    this.arg2.push(arg2)
+    this.#ids.set(key, id)
+    return id
+  }
+}
+
+/** Returns a function that gives an item's index in `items`, appending the item if its key is new. */
+export function createInterner<Item>(items: Item[]): (key: string, item: Item) => number {
+  const indexes = new Map<string, number>()
+  return (key, item) => {
+    const known = indexes.get(key)
+    if (known !== undefined) return known
+    indexes.set(key, items.length)
+    return items.push(item) - 1
+  }
+}
+
+export function memoizeModelStep(step: (state: number, op: number) => number): typeof step {
+  const cache = new Map<number, number>()
+  return (state, op) => {
+    const key = state * 67_108_864 + op
+    let next = cache.get(key)
+    if (next === undefined) {
+      next = step(state, op)
+      cache.set(key, next)
+    }
+    return next
+  }
+}

@@ -1,0 +1,283 @@
+import { ILLEGAL_MODEL_STATE } from '../models/sequential-model.ts'
+import { VisitedSearchStates } from './visited-configurations.ts'
+import { LinearizationPruner } from './linearization-pruner.ts'
+import { PendingCallCountInterner } from './pending-call-count-interner.ts'
+import type { PendingCallGroup, LinearizationSearchInput } from './search-input.ts'
+
+/** The result of a linearization search. Calls are identified by their index in the problem. */
+export type LinearizationSearchResult = {
+  /** A full linearization if `holds` is true, otherwise the longest partial one. */
+  readonly order: readonly number[]
+  readonly visited: number
+} & (
+  | { readonly holds: true | null }
+  | {
+      readonly holds: false
+      /** The first call whose response cannot be explained by any linearization. */
+      readonly stuckAt: number
+    }
+)
+
+export interface LinearizationSearchLimits {
+  readonly limit: number
+  /** Called periodically with the largest fraction of calls linearized so far. */
+  readonly onProgress?: ((fraction: number) => void) | undefined
+}
+
+/** The maximum number of integers in the configuration cache (128 MiB). */
+const STORE_LIMIT = 33_554_432
+const PROGRESS_EVERY = 4096
+/** The number of cache comparisons that cost about as much as visiting one configuration. */
+const COMPARISONS_PER_STEP = 16
+/** The number of calls beyond the current candidates that are checked for dead ends. */
+const LOOK_AHEAD = 8
+
+/** The move for a root or a free operation. Other moves are a completed call's index, or `-2 - g` for pending group g. */
+const NO_CALL = -1
+
+/**
+ * Searches depth-first for a linearization (Wing & Gong, JPDC 1993), with a cache of visited configurations.
+ *
+ * Three rules keep the search short:
+ * - A read-only call is linearized as soon as it is legal, because delaying it never helps.
+ * - Among equivalent calls, only the first to end is tried (the first to start, if pending).
+ * - Other moves are tried earliest end first, and those that lead to an unobserved state last.
+ */
+export function findLinearization(
+  input: LinearizationSearchInput,
+  bounds: LinearizationSearchLimits,
+): LinearizationSearchResult {
+  return new Search(input).run(bounds)
+}
+
+class Search {
+  readonly #input: LinearizationSearchInput
+  readonly #pendingCounts: PendingCallCountInterner
+  readonly #configurations: VisitedSearchStates
+  readonly #deadEnds: LinearizationPruner
+  /** Flattened pairs of a configuration and an untried move from it. */
+  readonly #stack: number[] = []
+  /** The completed calls that may be linearized next, ascending. Candidates before `#top` were skipped (gaps). */
+  #candidates = new Int32Array(64)
+  #candidateCount = 0
+  #top = 0
+  /** The first completed call that starts too late to be a candidate. */
+  #frontier = 0
+  #deadline = Infinity
+  #deadlineCall = -1
+  #longest = -1
+  #longestLength = -1
+  #maxDeadline = -Infinity
+  #stuckAt = -1
+
+  constructor(input: LinearizationSearchInput) {
+    this.#input = input
+    this.#pendingCounts = new PendingCallCountInterner(input.pending.length)
+    this.#configurations = new VisitedSearchStates((a, b) => this.#pendingCounts.isAtMost(a, b))
+    this.#deadEnds = new LinearizationPruner(input)
+  }
+
+  run({ limit, onProgress }: LinearizationSearchLimits): LinearizationSearchResult {
+    const { model, completed } = this.#input
+    const count = completed.calls.length
+    for (const root of model.initialStates.toReversed()) {
+      this.#candidateCount = 0
+      this.#top = 0
+      const ref = this.#visit(-1, NO_CALL, 0, root)
+      if (ref !== -1 && this.#isComplete()) return this.#result(true, ref)
+    }
+    while (this.#stack.length > 0) {
+      const move = this.#stack.pop() as number
+      const ref = this.#applyMove(this.#stack.pop() as number, move)
+      if (ref === -1) continue
+      if (this.#isComplete()) return this.#result(true, ref)
+      const work = this.#configurations.count + this.#configurations.comparisons / COMPARISONS_PER_STEP
+      if (work > limit || this.#configurations.size > STORE_LIMIT) {
+        return this.#result(null, this.#longest)
+      }
+      if (onProgress && this.#configurations.count % PROGRESS_EVERY === 0) onProgress(this.#longestLength / count)
+    }
+    const stuckAt = completed.calls[this.#stuckAt] as number
+    return { ...this.#result(null, this.#longest), holds: false, stuckAt }
+  }
+
+  #result<H extends true | null>(holds: H, ref: number) {
+    return { holds, order: this.#orderTo(ref), visited: this.#configurations.count }
+  }
+
+  #isComplete(): boolean {
+    return this.#top === this.#input.completed.calls.length && this.#candidateCount === 0
+  }
+
+  /** Returns the configuration that the move leads to, or -1 if it was already visited. */
+  #applyMove(from: number, move: number): number {
+    const { model, completed, pending, freeOps } = this.#input
+    const configurations = this.#configurations
+    const state = configurations.state(from)
+    const countsId = configurations.pending(from)
+    this.#top = configurations.top(from)
+    this.#candidateCount = 0
+    for (let i = 0; i < configurations.gapCount(from); i++) this.#push(configurations.gap(from, i))
+    if (move >= 0) {
+      while (this.#top <= move) this.#push(this.#top++)
+      this.#remove(move)
+      return this.#visit(from, move, countsId, model.step(state, completed.ops[move] as number))
+    }
+    const group = -2 - move
+    if (group < pending.length) {
+      const { op } = pending[group] as PendingCallGroup
+      return this.#visit(from, move, this.#pendingCounts.increment(countsId, group), model.step(state, op))
+    }
+    const op = freeOps[group - pending.length] as number
+    return this.#visit(from, NO_CALL, countsId, model.step(state, op))
+  }
+
+  /** Linearizes the legal reads and, if the resulting configuration is new, stores it and pushes its moves. */
+  #visit(from: number, move: number, countsId: number, state: number): number {
+    this.#linearizeReads(state)
+    let gapCount = this.#candidateCount
+    while (gapCount > 0 && (this.#candidates[gapCount - 1] as number) >= this.#top) gapCount--
+    const ref = this.#configurations.add(from, move, countsId, state, this.#top, this.#candidates, gapCount)
+    if (ref === -1) return -1
+    const length = this.#top - gapCount
+    if (length > this.#longestLength) {
+      this.#longestLength = length
+      this.#longest = ref
+    }
+    if (this.#deadline > this.#maxDeadline) {
+      this.#maxDeadline = this.#deadline
+      this.#stuckAt = this.#deadlineCall
+    }
+    if (!this.#isDeadEnd(countsId, state)) this.#pushMoves(ref, countsId, state)
+    return ref
+  }
+
+  #linearizeReads(state: number): void {
+    const { model, completed } = this.#input
+    const { ops, starts } = completed
+    const fits = (call: number): boolean => {
+      const op = ops[call] as number
+      return model.isReadOnly(op) && model.step(state, op) === state
+    }
+    const gaps = this.#candidateCount
+    this.#candidateCount = 0
+    this.#deadline = Infinity
+    this.#deadlineCall = -1
+    for (let i = 0; i < gaps; i++) {
+      const call = this.#candidates[i] as number
+      if (!fits(call)) this.#addCandidate(call)
+    }
+    let call = this.#top
+    for (; call < ops.length && (starts[call] as number) < this.#deadline; call++) {
+      if (fits(call)) this.#top = call + 1
+      else this.#addCandidate(call)
+    }
+    this.#frontier = call
+  }
+
+  #isDeadEnd(countsId: number, state: number): boolean {
+    const counts = this.#pendingCounts.counts(countsId)
+    const until = Math.min(this.#frontier + LOOK_AHEAD, this.#input.completed.calls.length)
+    const isStuck = (call: number): boolean =>
+      this.#deadEnds.isDeadEnd(call, state, this.#candidates, this.#candidateCount, this.#frontier, counts)
+    for (let i = 0; i < this.#candidateCount; i++) if (isStuck(this.#candidates[i] as number)) return true
+    for (let call = this.#frontier; call < until; call++) if (isStuck(call)) return true
+    return false
+  }
+
+  #addCandidate(call: number): void {
+    this.#push(call)
+    const end = this.#input.completed.ends[call] as number
+    if (end < this.#deadline) {
+      this.#deadline = end
+      this.#deadlineCall = call
+    }
+  }
+
+  /** Pushes the legal moves onto the stack, the most promising one last so that it is tried first. */
+  #pushMoves(ref: number, countsId: number, state: number): void {
+    const { model, completed, pending, freeOps } = this.#input
+    for (const [i, op] of freeOps.entries()) {
+      if (changesState(model.step(state, op), state)) this.#stack.push(ref, -2 - pending.length - i)
+    }
+    this.#pushPendingMoves(ref, countsId, state)
+    const moves: Move[] = []
+    for (let i = 0; i < this.#candidateCount; i++) {
+      const call = this.#candidates[i] as number
+      const op = completed.ops[call] as number
+      if (model.isReadOnly(op)) continue
+      const next = model.step(state, op)
+      if (next === ILLEGAL_MODEL_STATE) continue
+      const move = { call, op, isUnobserved: model.isUnobserved(next), end: completed.ends[call] as number }
+      const duplicate = moves.findIndex((other) => other.op === op)
+      if (duplicate === -1) moves.push(move)
+      else if ((moves[duplicate] as Move).end > move.end) moves[duplicate] = move
+    }
+    moves.sort((a, b) => Number(b.isUnobserved) - Number(a.isUnobserved) || b.end - a.end)
+    for (const { call } of moves) this.#stack.push(ref, call)
+  }
+
+  #pushPendingMoves(ref: number, countsId: number, state: number): void {
+    const { model, pending } = this.#input
+    const counts = this.#pendingCounts.counts(countsId)
+    for (const [group, { op, starts }] of pending.entries()) {
+      const start = starts[counts[group] as number]
+      if (start === undefined || start >= this.#deadline) continue
+      const next = model.step(state, op)
+      if (changesState(next, state) && !model.isUnobserved(next)) this.#stack.push(ref, -2 - group)
+    }
+  }
+
+  #push(call: number): void {
+    if (this.#candidateCount === this.#candidates.length) {
+      const larger = new Int32Array(this.#candidates.length * 2)
+      larger.set(this.#candidates)
+      this.#candidates = larger
+    }
+    this.#candidates[this.#candidateCount++] = call
+  }
+
+  #remove(call: number): void {
+    const index = this.#candidates.indexOf(call)
+    this.#candidates.copyWithin(index, index + 1, this.#candidateCount--)
+  }
+
+  #orderTo(ref: number): readonly number[] {
+    const path: number[] = []
+    for (let node = ref; node !== -1; node = this.#configurations.parent(node)) path.push(node)
+    const { completed, pending } = this.#input
+    const order: number[] = []
+    let previousGaps: ReadonlySet<number> = new Set()
+    let top = 0
+    for (const node of path.toReversed()) {
+      const move = this.#configurations.move(node)
+      if (move >= 0) order.push(completed.calls[move] as number)
+      else if (move <= -2) {
+        const { calls } = pending[-2 - move] as PendingCallGroup
+        order.push(
+          calls[(this.#pendingCounts.counts(this.#configurations.pending(node))[-2 - move] as number) - 1] as number,
+        )
+      }
+      const gaps = new Set<number>()
+      for (let i = 0; i < this.#configurations.gapCount(node); i++) gaps.add(this.#configurations.gap(node, i))
+      for (const gap of previousGaps) if (gap !== move && !gaps.has(gap)) order.push(completed.calls[gap] as number)
+      const nextTop = this.#configurations.top(node)
+      for (let call = top; call < nextTop; call++) {
+        if (call !== move && !gaps.has(call)) order.push(completed.calls[call] as number)
+      }
+      previousGaps = gaps
+      top = nextTop
+    }
+    return order
+  }
+}
+
+interface Move {
+  readonly call: number
+  readonly op: number
+  readonly isUnobserved: boolean
+  readonly end: number
+}
+
+/** A pending call that leaves the state unchanged can be skipped, since it may never have happened. */
+const changesState = (next: number, state: number): boolean => next !== ILLEGAL_MODEL_STATE && next !== state

@@ -1,0 +1,38 @@
+/**
+ * Assigns integer ids to vectors that count the linearized pending calls of each group. Id 0 is all zeros. Calls in a
+ * group are interchangeable, so they are used in invocation order.
+ */
+export class PendingCallCountInterner {
+  readonly #counts: Int32Array[]
+  readonly #ids = new Map<string, number>()
+  readonly #transitions = new Map<number, number>()
+
+  constructor(groupCount: number) {
+    this.#counts = [new Int32Array(groupCount)]
+    this.#ids.set(this.counts(0).join(), 0)
+  }
+
+  counts(id: number): Int32Array {
+    return this.#counts[id] as Int32Array
+  }
+
+  increment(id: number, group: number): number {
+    const transition = id * 1_048_576 + group
+    const known = this.#transitions.get(transition)
+    if (known !== undefined) return known
+    const counts = this.counts(id).slice()
+    counts[group] = (counts[group] as number) + 1
+    const key = counts.join()
+    const nextId = this.#ids.get(key) ?? this.#counts.push(counts) - 1
+    this.#ids.set(key, nextId)
+    this.#transitions.set(transition, nextId)
+    return nextId
+  }
+
+  /** Returns true if no count in `a` exceeds the same count in `b`. */
+  isAtMost(a: number, b: number): boolean {
+    if (a === b) return true
+    const limits = this.counts(b)
+    return this.counts(a).every((count, group) => count <= (limits[group] as number))
+  }
+}

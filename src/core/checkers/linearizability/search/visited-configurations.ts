@@ -1,0 +1,122 @@
+/**
+ * The configurations that the search has visited (Lowe, Concurrency & Computation 2017). A configuration is a set of
+ * linearized calls plus a model state. It counts as visited if it was reached before with fewer pending calls.
+ *
+ * All completed calls before index `top` are linearized, except for the gaps. Gaps overlap in time, so there is at most
+ * one per client. Records are packed into one integer array and indexed by a hash table.
+ */
+export class VisitedSearchStates {
+  /** Record layout: parent, move, pending counts id, state, top, gap count, gaps. */
+  #store = new Int32Array(1 << 14)
+  #end = 0
+  #table = new Int32Array(1 << 11).fill(-1)
+  #count = 0
+  #comparisons = 0
+  readonly #isAtMost: (a: number, b: number) => boolean
+
+  constructor(isAtMost: (a: number, b: number) => boolean) {
+    this.#isAtMost = isAtMost
+  }
+
+  get count(): number {
+    return this.#count
+  }
+
+  /** The number of comparisons between configurations that differ only in their pending calls. */
+  get comparisons(): number {
+    return this.#comparisons
+  }
+
+  get size(): number {
+    return this.#end
+  }
+
+  parent = (ref: number): number => this.#store[ref] as number
+  /** Returns the move that led here from the parent, encoded as in `find-linearization.ts`. */
+  move = (ref: number): number => this.#store[ref + 1] as number
+  pending = (ref: number): number => this.#store[ref + 2] as number
+  state = (ref: number): number => this.#store[ref + 3] as number
+  top = (ref: number): number => this.#store[ref + 4] as number
+  gapCount = (ref: number): number => this.#store[ref + 5] as number
+  gap = (ref: number, i: number): number => this.#store[ref + 6 + i] as number
+
+  /** Stores a configuration and returns its offset, or -1 if it was already visited. `gaps` must be ascending. */
+  add(
+    parent: number,
+    move: number,
+    pending: number,
+    state: number,
+    top: number,
+    gaps: Int32Array,
+    gapCount: number,
+  ): number {
+    const ref = this.#end
+    this.#reserve(ref + 6 + gapCount)
+    const store = this.#store
+    store[ref] = parent
+    store[ref + 1] = move
+    store[ref + 2] = pending
+    store[ref + 3] = state
+    store[ref + 4] = top
+    store[ref + 5] = gapCount
+    for (let i = 0; i < gapCount; i++) store[ref + 6 + i] = gaps[i] as number
+    const slot = this.#findSlot(ref)
+    if (this.#table[slot] !== -1) return -1
+    this.#table[slot] = ref
+    this.#end = ref + 6 + gapCount
+    this.#count++
+    if (this.#count * 2 > this.#table.length) this.#rehash()
+    return ref
+  }
+
+  /** Returns the slot of a configuration that equals or subsumes this one, or else a free slot. */
+  #findSlot(ref: number): number {
+    const mask = this.#table.length - 1
+    let slot = this.#hash(ref) & mask
+    for (;;) {
+      const existing = this.#table[slot] as number
+      if (existing === -1) return slot
+      if (this.#isSame(existing, ref)) {
+        this.#comparisons++
+        if (this.#isAtMost(this.pending(existing), this.pending(ref))) return slot
+      }
+      slot = (slot + 1) & mask
+    }
+  }
+
+  #hash(ref: number): number {
+    const store = this.#store
+    const end = ref + 6 + (store[ref + 5] as number)
+    let hash = 0x9747b28c
+    for (let i = ref + 3; i < end; i++) {
+      hash = Math.imul(hash ^ (store[i] as number), 0x5bd1e995)
+      hash ^= hash >>> 15
+    }
+    hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35)
+    return hash ^ (hash >>> 16)
+  }
+
+  #isSame(a: number, b: number): boolean {
+    const store = this.#store
+    const length = 6 + (store[a + 5] as number)
+    for (let i = 3; i < length; i++) if (store[a + i] !== store[b + i]) return false
+    return true
+  }
+
+  #reserve(length: number): void {
+    if (length <= this.#store.length) return
+    const larger = new Int32Array(this.#store.length * 2)
+    larger.set(this.#store)
+    this.#store = larger
+  }
+
+  #rehash(): void {
+    this.#table = new Int32Array(this.#table.length * 2).fill(-1)
+    for (let ref = 0; ref < this.#end; ref += 6 + (this.#store[ref + 5] as number)) {
+      const mask = this.#table.length - 1
+      let slot = this.#hash(ref) & mask
+      while (this.#table[slot] !== -1) slot = (slot + 1) & mask
+      this.#table[slot] = ref
+    }
+  }
+}

@@ -1,0 +1,106 @@
+import * as fc from 'fast-check'
+import { describe, expect, it, vi } from 'vitest'
+import type { Value } from '../../../engine/protocol.ts'
+import type { HistoryCall } from '../../history.ts'
+import { findFirstViolatingResponse, createWingGongChecker, createZoneTestChecker } from '../prefix-checkers.ts'
+import type { HistoryPrefixChecker } from '../problem.ts'
+import { createLinearizabilityProblem } from '../problem.ts'
+import {
+  createMulberry32,
+  generateLinearizableHistory,
+  uniqueRegisterWorkload,
+} from '../testing/synthetic-histories.ts'
+import type { SyntheticHistoryWorkload } from '../testing/synthetic-histories.ts'
+
+vi.setConfig({ testTimeout: 60_000 })
+
+// These histories are too long for brute force, so the zone test is compared with the search.
+
+const uniqueText: SyntheticHistoryWorkload<string> = {
+  model: 'kv',
+  initial: '',
+  initialState: '',
+  nextRequest(random, index) {
+    const kind = random()
+    if (kind < 0.5) return { does: 'read', input: null }
+    return { does: kind < 0.6 ? 'write' : 'append', input: `${index};` }
+  },
+  apply: (text, does, input) =>
+    does === 'read'
+      ? { next: text, output: text }
+      : { next: does === 'write' ? String(input) : `${text}${String(input)}`, output: null },
+}
+
+const uniqueList: SyntheticHistoryWorkload<readonly Value[]> = {
+  model: 'list',
+  initial: null,
+  initialState: [],
+  nextRequest: (random, index) =>
+    random() < 0.5 ? { does: 'read', input: random() < 0.5 ? 'last' : null } : { does: 'append', input: index },
+  apply(list, does, input) {
+    if (does === 'append') return { next: [...list, input], output: null }
+    return { next: list, output: input === 'last' ? (list.at(-1) ?? null) : list }
+  },
+}
+
+const set: SyntheticHistoryWorkload<readonly Value[]> = {
+  model: 'set',
+  initial: null,
+  initialState: [],
+  nextRequest: (random) =>
+    random() < 0.5 ? { does: 'read', input: null } : { does: 'add', input: Math.floor(random() * 30) },
+  apply: (elements, does, input) =>
+    does === 'read' ? { next: elements, output: elements } : { next: [...new Set([...elements, input])], output: null },
+}
+
+function swapReads(calls: readonly HistoryCall[], seed: number): readonly HistoryCall[] {
+  const random = createMulberry32(seed)
+  const reads = calls.filter(({ does, outcome }) => does === 'read' && outcome === 'ok')
+  const index = Math.floor(random() * (reads.length - 4))
+  const a = reads[index]
+  const b = reads[index + 1 + Math.floor(random() * 3)]
+  if (a === undefined || b === undefined) return calls
+  return calls.map((call) =>
+    call === a ? { ...call, output: b.output } : call === b ? { ...call, output: a.output } : call,
+  )
+}
+
+const verdict = (check: HistoryPrefixChecker, calls: readonly HistoryCall[]): number | 'fine' | 'undecided' => {
+  const result = check(Infinity)
+  if (result.holds !== false) return result.holds === true ? 'fine' : 'undecided'
+  const ends = calls.map(({ end }) => end).filter((end) => end !== Infinity)
+  return (
+    findFirstViolatingResponse(
+      check,
+      result,
+      ends.sort((x, y) => x - y),
+    )?.at ?? 'undecided'
+  )
+}
+
+describe.each([
+  ['registers', uniqueRegisterWorkload],
+  ['texts', uniqueText],
+  ['lists', uniqueList],
+  ['sets', set],
+] as readonly (readonly [string, SyntheticHistoryWorkload<unknown>])[])(
+  'zone test against search: %s',
+  (_name, workload) => {
+    it('agrees on the verdict and on the first violating response', () => {
+      const seen = new Set<boolean>()
+      fc.assert(
+        fc.property(fc.nat(), fc.boolean(), (seed, isUnmodified) => {
+          const history = generateLinearizableHistory(workload, { count: 60, clients: 5, seed, lostEvery: 9 })
+          const calls = isUnmodified ? history.calls : swapReads(history.calls, seed)
+          const problem = createLinearizabilityProblem(history.model, history.initial, calls)
+          const byZones = verdict(createZoneTestChecker(problem) as HistoryPrefixChecker, problem.calls)
+          seen.add(byZones === 'fine')
+          expect(byZones).toBe(verdict(createWingGongChecker(problem, { limit: 200_000 }), problem.calls))
+          expect(isUnmodified && byZones !== 'fine').toBe(false)
+        }),
+        { numRuns: 60 },
+      )
+      expect(seen.size).toBe(2)
+    })
+  },
+)

@@ -1,0 +1,36 @@
+/**
+ * A grouping of calls into clusters: a write with the appends and reads that depend on it. A cluster must be contiguous
+ * in a linearization. Within it, lower ranks come first; calls of equal rank follow real time.
+ */
+export interface WriteClusterLayout {
+  readonly starts: Float64Array
+  /** The end position of each call, or `Infinity` if the call is pending. */
+  readonly ends: Float64Array
+  /** The cluster of each call, or `OMITTABLE_CALL_CLUSTER` or `WILDCARD_READ_CLUSTER`. Cluster 0 precedes all others. */
+  readonly clusters: Int32Array
+  readonly clusterCount: number
+  readonly ranks: Int32Array
+  /** The `CALL_KIND_*` of each call: an update, a read of the whole value, or a read of the last element. */
+  readonly kinds: Uint8Array
+  /** 1 for a call that repeats an earlier effect, and so may also be linearized later in its cluster. */
+  readonly isRedundant?: Uint8Array
+  /** Returns the range of ranks whose reads prove that rank `lower` precedes rank `higher`. */
+  witnessRanks(lower: number, higher: number): readonly [min: number, max: number]
+  /** Returns the updates that justify the rank of `call`: equivalent ones, or earlier ones in its cluster. */
+  supportingCalls(call: number): readonly number[]
+}
+
+export const CALL_KIND_UPDATE = 0
+export const CALL_KIND_READ_ALL = 1
+export const CALL_KIND_READ_LAST = 2
+
+/** The cluster id of a call that can be left out of the linearization. */
+export const OMITTABLE_CALL_CLUSTER = -1
+/** The cluster id of a completed read that matches any state. */
+export const WILDCARD_READ_CLUSTER = -2
+
+/** Calls that cannot be linearized together, and the history position by which that is certain. */
+export interface NonLinearizableCalls {
+  readonly calls: readonly number[]
+  readonly knownAt: number
+}

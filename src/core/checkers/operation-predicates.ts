@@ -1,0 +1,27 @@
+import type { OpSemantics, Protocol } from '../engine/protocol.ts'
+import type { OperationRecord } from '../engine/world-snapshot-types.ts'
+
+/** Returns a function that gives an operation's kind, or undefined if it is not part of the client history. */
+export function createOpKindLookup(
+  protocol: Protocol,
+): (record: Pick<OperationRecord, 'op'>) => OpSemantics | undefined {
+  const kinds = new Map(protocol.operations.map(({ op, semantics }) => [op, semantics]))
+  return ({ op }) => kinds.get(op.op)
+}
+
+/** Returns true for a write that succeeded. A `cas` that returned `false` wrote nothing. */
+export function isAcknowledgedWrite(record: OperationRecord, kind: OpSemantics | undefined): boolean {
+  if (kind === undefined || kind === 'read' || record.outcome !== 'ok') return false
+  return kind !== 'cas' || record.value !== false
+}
+
+/** Returns true if a write was acknowledged after its client timed out. As in Jepsen, it stays indeterminate. */
+export const isWriteAckedAfterTimeout = (record: OperationRecord, kind: OpSemantics | undefined): boolean =>
+  record.late !== undefined && isAcknowledgedWrite({ ...record, ...record.late }, kind)
+
+/** Returns true if the operation's response reveals state, and so constrains a consistency check. */
+export const opKindObservesState = (kind: OpSemantics | undefined): boolean =>
+  kind === 'read' || kind === 'cas' || kind === 'acquire' || kind === 'release'
+
+/** Returns true for writes that replace the previous value, unlike `append` and `add`. */
+export const isRegisterWrite = (kind: OpSemantics): boolean => kind === 'write' || kind === 'cas'

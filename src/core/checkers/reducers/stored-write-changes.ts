@@ -1,0 +1,93 @@
+import type { ReplicaEntry, RunStepReducer, HandledStepInfo, Micros, NodeState } from '../../engine/protocol.ts'
+import { subtractServedOpIds } from './replica-diff.ts'
+import type { ReplicaDiffer } from './replica-diff.ts'
+
+type AddedCopy = Required<Pick<ReplicaEntry, 'op' | 'key'>>
+
+/** A step in which a node stopped or started serving some writes. A linked list, newest first. */
+export interface StoredWriteChange {
+  readonly event: Pick<HandledStepInfo, 'at' | 'node' | 'type' | 'from' | 'traceId' | 'isRemoval'>
+  readonly removed: readonly string[]
+  readonly added: readonly AddedCopy[]
+  readonly previous: StoredWriteChange | undefined
+}
+
+export interface StoredWriteChangeLog {
+  /** The last time at which a disk or the set of served copies changed. */
+  readonly changedAt: Micros
+  readonly latest: StoredWriteChange | undefined
+}
+
+/** Creates a reducer that records when nodes gain or discard writes, to trace a loss to its cause. */
+export function createStoredWriteReducer(diffReplica: ReplicaDiffer): RunStepReducer<StoredWriteChangeLog> {
+  return {
+    id: 'checks/discards',
+    start: () => ({ changedAt: 0, latest: undefined }),
+    step(log, { at, node, type, from, traceId, isRemoval }, before, after) {
+      const diff = diffReplica(before, after) ?? NO_CHANGE
+      const removed = subtractServedOpIds(diff.removed, diff.added)
+      const arrived = new Set(subtractServedOpIds(diff.added, diff.removed))
+      const added = diff.added.flatMap(({ op = '', key, state }) =>
+        state !== 'undone' && arrived.has(op) ? [{ op, key }] : [],
+      )
+      if (removed.length + added.length > 0 || type === 'wipe') {
+        const event = {
+          at,
+          node,
+          type,
+          traceId,
+          ...(from !== undefined && { from }),
+          ...(isRemoval && { isRemoval }),
+        }
+        return {
+          changedAt: at,
+          latest: { event, removed: compact(removed), added: compact(added), previous: log.latest },
+        }
+      }
+      return diskOf(before) === diskOf(after) ? log : { changedAt: at, latest: log.latest }
+    },
+  }
+}
+
+const NONE: readonly never[] = []
+const NO_CHANGE = { removed: NONE, added: NONE }
+
+/** Copies a list to release spare capacity, because changes are retained for the whole run. */
+const compact = <T>(list: readonly T[]): readonly T[] => (list.length === 0 ? NONE : list.slice())
+
+const diskOf = ({ context }: NodeState): unknown =>
+  typeof context === 'object' && context !== null && 'disk' in context ? context.disk : undefined
+
+const STOP_EVENTS: ReadonlySet<string> = new Set(['crash', 'wipe', 'restart'])
+
+/** Returns the recorded changes, oldest first. */
+export function listStoredWriteChanges({ latest }: StoredWriteChangeLog): readonly StoredWriteChange[] {
+  const changes: StoredWriteChange[] = []
+  for (let change = latest; change !== undefined; change = change.previous) changes.push(change)
+  return changes.toReversed()
+}
+
+/**
+ * Maps each operation whose write some server discarded to the trace id of the last discard by the protocol, or to
+ * `'stopped'` if all its discards were due to a crash, wipe or restart.
+ */
+export function getWriteDiscardCauses({ latest }: StoredWriteChangeLog): ReadonlyMap<string, number | 'stopped'> {
+  const found = new Map<string, number | 'stopped'>()
+  for (let change = latest; change !== undefined; change = change.previous) {
+    const cause = STOP_EVENTS.has(change.event.type) ? 'stopped' : change.event.traceId
+    for (const op of change.removed) if (typeof found.get(op) !== 'number') found.set(op, cause)
+  }
+  return found
+}
+
+export function findLastWriteDiscards(
+  log: StoredWriteChangeLog,
+  ops: Iterable<string>,
+): ReadonlyMap<string, StoredWriteChange['event']> {
+  const wanted = new Set(ops)
+  const found = new Map<string, StoredWriteChange['event']>()
+  for (let change = log.latest; change !== undefined && wanted.size > 0; change = change.previous) {
+    for (const op of change.removed) if (wanted.delete(op)) found.set(op, change.event)
+  }
+  return found
+}

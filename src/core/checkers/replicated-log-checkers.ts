@@ -1,0 +1,124 @@
+import { chunkedListSlice } from '../engine/chunked-list.ts'
+import type { RunStepReducer, NodeId } from '../engine/protocol.ts'
+import { isSameList } from '../../lib/lists.ts'
+import type { OperationRecord } from '../engine/world-snapshot-types.ts'
+import { getOkOperations, violationByOperation, valueToJsonKey } from './response-checkers.ts'
+import type { Checker, CheckerInput } from './checker.ts'
+import { missingDataFinding } from './unreadable-program-data.ts'
+import { getNonRolledBackOpIds, type ServerLogState, type ServerLogHistory } from './reducers/server-log-history.ts'
+import {
+  whyNoStableInterval,
+  getFullyConnectedIntervals,
+  type LivenessCheckIntervals,
+} from './stable-fault-intervals.ts'
+import { vacuousIfNoAckedWrites, vacuousIfNoReads } from './vacuity.ts'
+import { formatAtMs, describeOperationRecord } from './strings.ts'
+
+/** Checkers for replicated logs. The `logs` parameter is the reducer from `getServerLogReducer`. */
+
+function describeEntry(id: string | undefined, { operations }: CheckerInput): string {
+  const record = operations.find(({ op }) => op.id === id)
+  return record ? describeOperationRecord(record) : 'an entry that nobody asked for'
+}
+
+/** Checks State Machine Safety: no two different entries are committed at the same index (Raft, Figure 3). */
+export const stateMachineSafetyChecker = (logs: RunStepReducer<ServerLogHistory>): Checker => ({
+  id: 'sure-entries-agree',
+  title: 'What is sure stays as it is',
+  whyVacuous: ({ stateOf }) =>
+    chunkedListSlice(stateOf(logs).changes).some(({ committed }) => committed.length > 0)
+      ? undefined
+      : 'No server has taken a write for sure.',
+  check(input) {
+    const firstCommits: ServerLogState[] = []
+    for (const snapshot of chunkedListSlice(input.stateOf(logs).changes)) {
+      for (const [index, op] of snapshot.committed.entries()) {
+        const first = (firstCommits[index] ??= snapshot)
+        const other = first.committed[index] ?? op
+        if (other === op) continue
+        const why = `At ${formatAtMs(first.at)} ${first.node} took ${describeEntry(other, input)} for sure as write number ${index + 1} of the log. At ${formatAtMs(snapshot.at)} ${snapshot.node} took ${describeEntry(op, input)} for sure in that place.`
+        return {
+          holds: false,
+          at: snapshot.at,
+          why,
+          evidence: { operations: [other, op], nodes: [first.node, snapshot.node], trace: snapshot.trace },
+        }
+      }
+    }
+    return { holds: true, why: 'No two different writes were taken for sure in the same place.' }
+  },
+})
+
+/** Keeps only the acknowledged writes of each log, because others may still be overwritten. */
+export const filterLogsToAckedWrites = (logs: readonly (readonly string[])[], acked: readonly OperationRecord[]) =>
+  logs.map((log) => log.filter((id) => acked.some(({ op }) => op.id === id)))
+
+/** Checks that after the grace period all replicas have the same acknowledged writes in the same order. */
+export const logCatchUpChecker = (logs: RunStepReducer<ServerLogHistory>, stable: LivenessCheckIntervals): Checker => ({
+  id: 'copies-catch-up',
+  title: 'Every log catches up',
+  whyVacuous: (input) =>
+    vacuousIfNoAckedWrites(input) ??
+    whyNoStableInterval(getFullyConnectedIntervals(stable), stable.gracePeriod, input.at),
+  check(input) {
+    const changes = chunkedListSlice(input.stateOf(logs).changes)
+    const replicas = input.nodes.map(({ id }) => id).filter((id) => stable.servers.includes(id))
+    for (const { from, to } of getFullyConnectedIntervals(stable)) {
+      const at = Math.min(to - 1, input.at)
+      if (at - stable.gracePeriod < from) continue
+      const required = input.operations.filter(
+        ({ outcome, returnedAt = at }) => outcome === 'ok' && returnedAt <= at - stable.gracePeriod,
+      )
+      const logOf = (node: NodeId) => changes.findLast((change) => change.node === node && change.at <= at)?.all ?? []
+      const held = filterLogsToAckedWrites(replicas.map(logOf), required)
+      const why = describeLogDifference(held, replicas, input)
+      if (why !== undefined)
+        return {
+          holds: false,
+          at,
+          why: `${why}, after ${formatAtMs(stable.gracePeriod)} or more in which all servers ran and no line was cut.`,
+        }
+    }
+    return { holds: true, why: 'No log lacked a confirmed write that it had had the time to get.' }
+  },
+})
+
+function describeLogDifference(
+  [first = [], ...others]: readonly (readonly string[])[],
+  servers: readonly NodeId[],
+  input: CheckerInput,
+): string | undefined {
+  const index = others.findIndex((log) => !isSameList(log, first))
+  const other = others[index]
+  if (!other) return undefined
+  const [nodeA, nodeB] = [servers[0], servers[index + 1]]
+  const lacking = first.find((op) => !other.includes(op))
+  if (lacking !== undefined) return `${nodeB} lacks ${describeEntry(lacking, input)}, which ${nodeA} holds`
+  const extra = other.find((op) => !first.includes(op))
+  if (extra !== undefined) return `${nodeA} lacks ${describeEntry(extra, input)}, which ${nodeB} holds`
+  return `${nodeA} and ${nodeB} hold the same writes, but ${first.length === other.length ? 'in different orders' : 'one of them holds some more often'}`
+}
+
+/** Checks that every write that a client has read is still in some log. Only valid for logs without compaction. */
+export const observedWritesSurviveChecker: Checker = {
+  id: 'seen-writes-survive',
+  title: 'What somebody has read survives',
+  whyVacuous: vacuousIfNoReads,
+  check(input) {
+    const held = new Set(input.nodes.flatMap((node) => getNonRolledBackOpIds(input.protocol.replica(node))))
+    const writes = input.operations.filter(({ op }) => op.op === 'write')
+    for (const read of getOkOperations(input, 'read')) {
+      const matching = writes.filter(
+        ({ op }) => op.key === read.op.key && valueToJsonKey(op.value) === valueToJsonKey(read.value),
+      )
+      const [write] = matching
+      if (!write || matching.some(({ op }) => held.has(op.id))) continue
+      const why = `${read.client} has read ${describeOperationRecord(write)}, and in the end no server’s log holds that request.`
+      return { ...violationByOperation(why, read, write), at: input.at }
+    }
+    const [other] = ['append', 'add', 'broadcast'].flatMap((op) => getOkOperations(input, op))
+    if (other && writes.length === 0)
+      return missingDataFinding(`This run has “${other.op.op}” requests, and this check needs “write” requests.`)
+    return { holds: true, why: 'Every write that was read is in a log.' }
+  },
+}

@@ -1,0 +1,29 @@
+import type { Checker, CheckerInput } from './checker.ts'
+import { createHistoryChecker } from './history-checker.ts'
+import type { OperationHistory } from './history.ts'
+import type { LinearizabilityResult } from './linearizability/result.ts'
+import { checkSequentialConsistency } from './sequential/check.ts'
+import { excludeSiblingReads } from './sibling-version-reads.ts'
+
+/** The search limit, after which the result is undecided. Low, because the check runs during playback. */
+const MAX_CONFIGURATIONS = 20_000
+
+/** Creates the checker for sequential consistency (Lamport 1979), which linearizability implies. */
+export function createSeqConsistencyChecker(
+  historyAt: (input: CheckerInput) => OperationHistory,
+  getLinearizability: (input: CheckerInput) => LinearizabilityResult,
+): Checker {
+  return createHistoryChecker('sequential', 'Sequentially consistent', historyAt, (history, input) => {
+    // The linearizability check ignores transactions, so its result cannot be reused.
+    const linearizability = history.calls.some(({ does }) => does === 'txn')
+      ? { holds: null }
+      : getLinearizability(input)
+    const { others, why } = excludeSiblingReads(history.calls)
+    const result = checkSequentialConsistency(
+      why === undefined ? history : { ...history, calls: others },
+      MAX_CONFIGURATIONS,
+      linearizability,
+    )
+    return why === undefined || result.holds === false ? result : { holds: null, why }
+  })
+}

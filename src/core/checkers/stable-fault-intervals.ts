@@ -1,0 +1,77 @@
+import { msToMicros, type Micros, type NodeId } from '../engine/protocol.ts'
+import { getInterventionTraits, type Intervention } from '../engine/interventions.ts'
+import type { Plan } from '../engine/run-plan.ts'
+import { nextActiveFaults, NO_FAULTS, getConnectedGroups, withLastingFault } from './active-faults.ts'
+import { formatAtMs } from './strings.ts'
+
+/**
+ * An interval in which the active faults do not change. Liveness is checked only in such intervals: progress cannot be
+ * guaranteed while faults continue (Fischer, Lynch and Paterson 1985), only once the system has been stable for long
+ * enough (Dwork, Lynch and Stockmeyer 1988).
+ */
+export interface StableFaultInterval {
+  readonly from: Micros
+  /** `Infinity` if the interval lasts to the end of the run. */
+  readonly to: Micros
+  readonly groups: readonly (readonly NodeId[])[]
+}
+
+/** The intervals of a run in which liveness checkers may require progress. */
+export interface LivenessCheckIntervals {
+  readonly servers: readonly NodeId[]
+  readonly intervals: readonly StableFaultInterval[]
+  /** The time that the servers get to recover, from the start of an interval. */
+  readonly gracePeriod: Micros
+}
+
+/**
+ * Splits a run into intervals at each change of the active faults. Client requests and single dropped, delayed or
+ * duplicated messages do not end an interval. Set `canReconfigure` if operator commands can change the membership.
+ */
+export function getLivenessCheckIntervals(
+  { script, nodes }: Pick<Plan, 'script' | 'nodes'>,
+  gracePeriod: Micros,
+  { canReconfigure = false } = {},
+): LivenessCheckIntervals {
+  const servers = nodes.flatMap(({ id, client }) => (client ? [] : [id]))
+  let faults = NO_FAULTS
+  const starts = [{ from: 0, groups: getConnectedGroups(faults, servers) }]
+  for (const intervention of script.filter(endsInterval)) {
+    faults =
+      canReconfigure && intervention.do === 'op'
+        ? withLastingFault(faults, intervention)
+        : nextActiveFaults(intervention, faults)
+    starts.push({ from: msToMicros(intervention.atMs), groups: getConnectedGroups(faults, servers) })
+  }
+  const intervals = starts.map((start, i) => ({ ...start, to: starts[i + 1]?.from ?? Infinity }))
+  return { servers, gracePeriod, intervals: intervals.filter(({ from, to }) => from < to) }
+}
+
+const endsInterval = (intervention: Intervention): boolean =>
+  intervention.do === 'op'
+    ? intervention.node !== undefined
+    : intervention.do === 'tamper' || getInterventionTraits(intervention.do).target !== 'message'
+
+export const getFullyConnectedIntervals = ({
+  intervals,
+  servers,
+}: LivenessCheckIntervals): readonly StableFaultInterval[] =>
+  intervals.filter(({ groups }) => groups.some(({ length }) => length === servers.length))
+
+export const findMajorityGroup = (
+  { groups }: StableFaultInterval,
+  { servers }: LivenessCheckIntervals,
+): readonly NodeId[] | undefined => groups.find(({ length }) => length > servers.length / 2)
+
+export const intervalContains = ({ from, to }: StableFaultInterval, start: Micros, end: Micros): boolean =>
+  from <= start && end < to
+
+/** Returns why no progress is required yet, or undefined if an interval has lasted `length` by `at`. */
+export const whyNoStableInterval = (
+  intervals: readonly StableFaultInterval[],
+  length: Micros,
+  at: Micros,
+): string | undefined =>
+  intervals.some(({ from, to }) => Math.min(to, at) - from >= length)
+    ? undefined
+    : `The servers have not been left alone for ${formatAtMs(length)} on end.`

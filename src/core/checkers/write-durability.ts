@@ -1,0 +1,278 @@
+import type { RunStepReducer, Micros, NodeId, NodeState, Op } from '../engine/protocol.ts'
+import type { OperationRecord } from '../engine/world-snapshot-types.ts'
+import type { WriteDurabilityStatus } from '../../lib/write-status.ts'
+import type { CheckerInput } from './checker.ts'
+import { findLastWriteDiscards, getWriteDiscardCauses } from './reducers/stored-write-changes.ts'
+import type { StoredWriteChange, StoredWriteChangeLog } from './reducers/stored-write-changes.ts'
+import { isAcknowledgedWrite, isRegisterWrite, createOpKindLookup } from './operation-predicates.ts'
+import { isServedReplicaEntry } from './reducers/replica-diff.ts'
+import { findOverwrittenWrites, mayOverwriteWrite, precedesInRealTime } from './overwritten-writes.ts'
+import type { DiscardedWrite } from './overwritten-writes.ts'
+
+/** The replication status of one client write. */
+export interface WriteDurability {
+  /** The number of servers with a live copy. */
+  readonly copies: number
+  readonly targetCopies: number
+  readonly liveOn: readonly NodeId[]
+  /** Servers that have the write only on a crashed disk or as a rolled-back copy. */
+  readonly inactiveOn: readonly NodeId[]
+  /** Set if some server once had the write and none has it now. */
+  readonly isGone?: true
+  /**
+   * The status of the write.
+   * - `none`: never acknowledged, so nothing is guaranteed.
+   * - `atRisk`: one more fault may lose it. With no live copy it is out of reach: on a crashed server or in flight.
+   * - `lost`: all copies were discarded, or none reappears in the simulated recovery after the end of the run.
+   * - `overwritten`: replaced by a later write to the same register, which is not a loss. A write that vanished with
+   * its server, or before the later write arrived, counts as `lost`.
+   */
+  readonly fate: 'none' | 'overwritten' | Exclude<WriteDurabilityStatus, 'outOfReach'>
+  /** The event that discarded the last live copy of a lost write; missing if no node ever held one. */
+  readonly lostBy?: StoredWriteChange['event']
+  /** The time from which the write counts as lost. All views report this time. */
+  readonly lostAt?: Micros
+  /** The time, in hindsight, at which the write had been acknowledged and its last live copy was discarded. */
+  readonly discardedAt?: Micros
+  /** Set if the write is lost although a crashed server's disk or an in-flight message still contains it. */
+  readonly isOutOfReach?: true
+  /**
+   * Set at the end of a run if running servers hold the write but the replicas have diverged. Its `fate` is then
+   * `atRisk`. `recovery`: the write is lost once all faults end. `splitBrain`: separate clusters remain after that, and
+   * one lacks the write. `readRepair`: an earlier write has a higher version, so the next read can overwrite it.
+   */
+  readonly threat?: 'recovery' | 'splitBrain' | 'readRepair'
+  /** Set if the simulated recovery hit its step limit before every replica had the write. */
+  readonly isUndecided?: true
+}
+
+interface CopyHolders {
+  readonly live: NodeId[]
+  readonly inactiveOn: NodeId[]
+  /** True if one of the inactive copies is on the disk of a server that is down. */
+  mayReturn: boolean
+}
+
+const NO_HOLDERS: CopyHolders = { live: [], inactiveOn: [], mayReturn: false }
+
+export type DurabilityByWrite = ReadonlyMap<string, WriteDurability>
+
+/** Returns the ids of the acknowledged writes that are at risk because the replicas have diverged. */
+export const findDivergedWrites = (writes: DurabilityByWrite): readonly string[] =>
+  [...writes].flatMap(([op, { fate, threat }]) => (fate === 'atRisk' && threat ? [op] : []))
+
+export function getWriteDurability(
+  input: CheckerInput,
+  reducer: RunStepReducer<StoredWriteChangeLog>,
+): DurabilityByWrite {
+  const { operations, protocol } = input
+  const changeLog = input.stateOf(reducer)
+  const kindOf = createOpKindLookup(protocol)
+  const targetCopiesOf = createTargetCopiesLookup(input)
+  const holders = findCopyHolders(input)
+  const discardCauses = getWriteDiscardCauses(changeLog)
+  const replaced = findReplacedWrites(input, changeLog, { holders, discardCauses })
+  const writes = new Map<string, WriteDurability>()
+  const lost: string[] = []
+  const recovered = createLazyRecovery(input, reducer)
+  const statusAfterRecovery = (op: string) => recovered?.().writes.get(op)?.fate
+  const isSettled = changeLog.changedAt <= input.at - input.quietUs
+  for (const record of operations) {
+    const kind = kindOf(record)
+    // Transactions may write nothing or be overwritten, so the isolation checker covers them instead.
+    if (kind === undefined || kind === 'read' || kind === 'txn') continue
+    const { live, inactiveOn, mayReturn } = holders.get(record.op.id) ?? NO_HOLDERS
+    const targetCopies = targetCopiesOf(record.op.key)
+    const canReappear = (): boolean => mayReturn || isOpInFlight(record, input)
+    const isReplaced = replaced.has(record.op.id)
+    const fate = isAcknowledgedWrite(record, kind)
+      ? classifyWrite(live.length, targetCopies, isReplaced, () =>
+          canReappear() ? statusAfterRecovery(record.op.id) : 'lost',
+        )
+      : 'none'
+    const isLost = fate === 'lost'
+    if (isLost) lost.push(record.op.id)
+    const outOfReach = isLost && canReappear() && { isOutOfReach: true as const }
+    const gone = live.length + inactiveOn.length === 0 && discardCauses.has(record.op.id) && { isGone: true as const }
+    const isServed = live.length > 0 && (fate === 'kept' || fate === 'atRisk')
+    // Simulating recovery is expensive, so do it only after a fault or if a replica has stopped catching up.
+    const mayHaveDiverged = input.hasActiveFault === true || (isSettled && live.length < targetCopies)
+    const recovery = isServed && mayHaveDiverged ? recovered?.() : undefined
+    const threat = recovery && findThreat(record.op, recovery)
+    writes.set(record.op.id, {
+      copies: live.length,
+      targetCopies,
+      liveOn: live,
+      inactiveOn,
+      fate,
+      ...gone,
+      ...outOfReach,
+      ...(threat && { fate: 'atRisk', threat }),
+      ...(recovery && isUnfinished(record.op, recovery) && { isUndecided: true }),
+    })
+  }
+  for (const [op, lostBy] of findLastWriteDiscards(changeLog, lost))
+    writes.set(op, { ...(writes.get(op) as WriteDurability), lostBy })
+  return writes
+}
+
+/** The state some time after the end of the run, with the network healed and all servers running. */
+interface Recovery {
+  readonly input: CheckerInput
+  readonly writes: DurabilityByWrite
+  readonly lostByRepair: ReadonlySet<string>
+}
+
+/** Returns a function that simulates the recovery once. Undefined before the end or without a simulation. */
+function createLazyRecovery(
+  { at, endsAt, afterRecovery }: CheckerInput,
+  reducer: RunStepReducer<StoredWriteChangeLog>,
+): (() => Recovery) | undefined {
+  if (at < endsAt || !afterRecovery) return undefined
+  let recovery: Recovery | undefined
+  return () => {
+    if (recovery) return recovery
+    const input = afterRecovery()
+    const writes = getWriteDurability(input, reducer)
+    recovery = { input, writes, lostByRepair: findLostByRepair(input, writes) }
+    return recovery
+  }
+}
+
+/** Returns the writes that read repair would overwrite although no later or concurrent write exists. */
+function findLostByRepair(
+  { protocol, nodes, config, operations }: CheckerInput,
+  writes: DurabilityByWrite,
+): ReadonlySet<string> {
+  const outdated = new Set(config && protocol.repairOverwrites?.(nodes, config))
+  const held = operations.filter(({ op }) => writes.get(op.id)?.copies)
+  const lost = held.filter(
+    (record) => outdated.has(record.op.id) && !held.some((other) => mayOverwriteWrite(other, record)),
+  )
+  return new Set(lost.map(({ op }) => op.id))
+}
+
+function isUnfinished({ id }: Op, { input, writes }: Recovery): boolean {
+  const { fate, copies = 0, targetCopies = 0 } = writes.get(id) ?? {}
+  return input.at < input.endsAt && fate !== 'overwritten' && copies < targetCopies
+}
+
+function findThreat(
+  { id, key }: Op,
+  { input: { nodes, protocol }, writes, lostByRepair }: Recovery,
+): WriteDurability['threat'] {
+  const { fate, liveOn = [] } = writes.get(id) ?? {}
+  if (fate === 'lost') return 'recovery'
+  if (lostByRepair.has(id)) return 'readRepair'
+  if (fate === 'overwritten' || !protocol.clusterOf) return undefined
+  const clustersOf = (servers: readonly NodeState[]) =>
+    new Set(servers.flatMap((node) => protocol.clusterOf?.(node) ?? []))
+  const all = clustersOf(nodes.filter((node) => protocol.isReplica?.(node, key, nodes) ?? true))
+  const holding = clustersOf(nodes.filter((node) => liveOn.includes(node.id)))
+  return all.size > 1 && all.size > holding.size ? 'splitBrain' : undefined
+}
+
+interface CopyInfo {
+  readonly holders: ReadonlyMap<string, CopyHolders>
+  readonly discardCauses: ReturnType<typeof getWriteDiscardCauses>
+}
+
+/** A trace id after all events, so that a write with a live copy is compared with the current state. */
+const LATEST = Number.MAX_SAFE_INTEGER
+
+/** Returns the ids of acknowledged writes that were replaced by a later write or deleted by a client. */
+function findReplacedWrites(
+  input: CheckerInput,
+  changeLog: StoredWriteChangeLog,
+  { holders, discardCauses }: CopyInfo,
+): ReadonlySet<string> {
+  const kindOf = createOpKindLookup(input.protocol)
+  const registers = new Map<string, OperationRecord>()
+  const written: DiscardedWrite[] = []
+  const replaced = new Set<string>()
+  // With one object per key, a write also replaces values that were added or appended under that key.
+  const hasOneObjectPerKey = input.protocol.operations.every(({ of }) => of === undefined)
+  for (const record of input.operations) {
+    const kind = kindOf(record)
+    if (kind === undefined || kind === 'read' || kind === 'txn') continue
+    if (isRegisterWrite(kind)) registers.set(record.op.id, record)
+    const { live, mayReturn } = holders.get(record.op.id) ?? NO_HOLDERS
+    const cause = discardCauses.get(record.op.id)
+    // A write that no server ever stored was ignored by all of them as outdated.
+    const isDiscarded = typeof cause === 'number' || (cause === undefined && live.length === 0 && !mayReturn)
+    if (live.length > 1 || !isDiscarded || !isAcknowledgedWrite(record, kind)) continue
+    const causeTrace = typeof cause === 'number' ? cause : 0
+    const discardTrace = live.length > 0 ? LATEST : Math.max(causeTrace, record.returnId ?? 0)
+    if (!isRegisterWrite(kind) && isRemovedByClient(record, discardTrace, input)) replaced.add(record.op.id)
+    else if (isRegisterWrite(kind) || hasOneObjectPerKey) written.push({ record, discardTrace })
+  }
+  if (written.length === 0) return replaced
+  return new Set([...replaced, ...findOverwrittenWrites(written, changeLog, registers)])
+}
+
+/** Returns a function that gives the number of servers that should store a key: 1 without replication. */
+function createTargetCopiesLookup({ nodes, protocol }: CheckerInput): (key?: string) => number {
+  if (protocol.replicates === false) return () => 1
+  if (!protocol.isReplica) return () => nodes.length
+  const cache = new Map<string | undefined, number>()
+  return (key) => {
+    const count =
+      cache.get(key) ??
+      Math.max(
+        nodes.filter((node) => protocol.isReplica?.(node, key, nodes)).length,
+        ...nodes.map((node) => protocol.replicationFactor?.(node, key ?? '') ?? 0),
+      )
+    cache.set(key, count)
+    return count
+  }
+}
+
+/** Returns true if a client requested the value's removal before `discardTrace`, when it may have been present. */
+function isRemovedByClient(
+  record: OperationRecord,
+  discardTrace: number,
+  { operations, protocol }: CheckerInput,
+): boolean {
+  const removals = protocol.operations.filter(({ removes }) => removes)
+  return operations.some(
+    (other) =>
+      removals.some(({ op }) => op === other.op.op) &&
+      other.outcome !== 'failed' &&
+      other.callId < discardTrace &&
+      other.op.key === record.op.key &&
+      JSON.stringify(other.op.value) === JSON.stringify(record.op.value) &&
+      !precedesInRealTime(other, record),
+  )
+}
+
+/** Returns true if an in-flight message carries the operation. Assumes that such messages contain its id. */
+export const isOpInFlight = ({ op }: OperationRecord, { inFlight }: CheckerInput): boolean =>
+  inFlight.some((message) => JSON.stringify(message).includes(JSON.stringify(op.id)))
+
+/** Classifies an acknowledged write. `statusIfUnserved` returns undefined if the write may reappear. */
+function classifyWrite(
+  live: number,
+  targetCopies: number,
+  isReplaced: boolean,
+  statusIfUnserved: () => WriteDurability['fate'] | undefined,
+): WriteDurability['fate'] {
+  if (live > 1 || (live === 1 && targetCopies === 1)) return 'kept'
+  if (isReplaced) return 'overwritten'
+  const status = live === 0 ? statusIfUnserved() : undefined
+  return status === 'lost' || status === 'overwritten' ? status : 'atRisk'
+}
+
+function findCopyHolders({ protocol, nodes }: CheckerInput): ReadonlyMap<string, CopyHolders> {
+  const holders = new Map<string, CopyHolders>()
+  for (const node of nodes) {
+    for (const copy of protocol.replica(node)) {
+      if (copy.op === undefined) continue
+      const held = holders.get(copy.op) ?? { live: [], inactiveOn: [], mayReturn: false }
+      holders.set(copy.op, held)
+      const side = isServedReplicaEntry(node, copy) ? held.live : held.inactiveOn
+      if (side.at(-1) !== node.id) side.push(node.id)
+      held.mayReturn ||= node.up === 'down' && copy.state !== 'undone'
+    }
+  }
+  return holders
+}

@@ -1,0 +1,119 @@
+import { interventionAwaitsMessage } from './apply-intervention.ts'
+import { readMonotonicClock, readWallClock } from './node-clock.ts'
+import { msToMicros, type Message, type Micros } from './protocol.ts'
+import { getTimerDeadline } from './timers.ts'
+import type { SimulationState, NodeRuntime } from './simulation-state.ts'
+import type { Intervention } from './interventions.ts'
+import { getMessageId } from './send-message.ts'
+import type {
+  InFlightMessage,
+  InterventionStatus,
+  FaultyLinkSnapshot,
+  NodeSnapshot,
+  World,
+} from './world-snapshot-types.ts'
+
+/** Builds an immutable snapshot of a simulation. Allocates a few small objects per node and message. */
+export function buildWorldSnapshot(sim: SimulationState, at: Micros): World {
+  const { partition } = sim
+  return {
+    at,
+    step: sim.steps,
+    nodes: sim.nodes.filter((node) => !node.removed).map((node) => buildNodeView(sim, node, at)),
+    inFlight: getInFlightMessages(sim),
+    links: sim.links.listFaulty().map(({ from, to, fault }): FaultyLinkSnapshot => {
+      const { lossPct } = sim.links.get(from, to, sim.nodes).params
+      return {
+        from: sim.nodeAt(from).planned.id,
+        to: sim.nodeAt(to).planned.id,
+        cut: fault.cut.length > 0,
+        ...(fault.cut.length > 0 && !fault.cut.includes(null) && { isPartialCut: true }),
+        lossPct: fault.loss.reduce((max, loss) => Math.max(max, loss.pct), lossPct),
+        slowUs: fault.slow.reduce((sum, slow) => sum + slow.delayUs, 0),
+        ...(fault.kbps !== undefined && { kbps: fault.kbps }),
+        since: fault.since,
+      }
+    }),
+    sides: partition?.sides ?? [],
+    ...(partition && { partitionedAt: partition.since }),
+    ...(partition?.path && { partitionPath: partition.path }),
+    operations: sim.operations.slice(),
+    messagesSent: sim.messagesSent,
+    bytesSent: sim.bytesSent,
+    config: sim.config,
+    script: sim.plan.script.map((intervention) => getInterventionStatus(sim, intervention, at)),
+  }
+}
+
+function buildNodeView(sim: SimulationState, node: NodeRuntime, at: Micros): NodeSnapshot {
+  const { clock, planned } = node
+  return {
+    state: node.state,
+    client: planned.client,
+    clock: {
+      wall: readWallClock(clock, at),
+      mono: readMonotonicClock(clock, at),
+      offset: readWallClock(clock, at) - at,
+      driftPpm: clock.driftPpm,
+    },
+    timers: node.timers
+      .filter((timer) => timer.running)
+      .map((timer) => ({ name: timer.name, startedAt: timer.startedAt, dueAt: getTimerDeadline(clock, timer) }))
+      .sort((a, b) => a.dueAt - b.dueAt),
+    slowUs: node.slowUs,
+    diskFull: node.diskFull,
+    noFsync: node.noFsync,
+    disk: node.syncedDisk,
+    deferredCount: node.deferred.length,
+    inbox: getInbox(sim, node),
+  }
+}
+
+function getInbox(sim: SimulationState, node: NodeRuntime): readonly Message[] {
+  // Sort into handling order, because the heap's internal order depends on earlier removals.
+  const queued = sim.eventQueue.items
+    .filter(({ slowed, nodeIndex }) => slowed && sim.nodeAt(nodeIndex) === node)
+    .toSorted((a, b) => a.at - b.at || a.seq - b.seq)
+  return [...node.deferred, ...queued].flatMap(({ envelope }) => (envelope ? [envelope.message] : []))
+}
+
+function getInFlightMessages(sim: SimulationState): readonly InFlightMessage[] {
+  const moving = sim.eventQueue.items.flatMap((event): InFlightMessage[] => {
+    const { envelope } = event
+    if (event.kind !== 'message' || !envelope || event.slowed) return []
+    const arrivesAt = envelope.loss ? 2 * event.at - envelope.key.sentAt : event.at
+    return [
+      {
+        messageId: getMessageId(sim, envelope),
+        message: envelope.message,
+        arrivesAt,
+        sendId: envelope.sendId,
+        ...(envelope.loss === 'blocked' && { isBlocked: true }),
+      },
+    ]
+  })
+  const held = sim.heldMessages.flatMap(({ event, heldAt, remainingUs }): InFlightMessage[] => {
+    const { envelope } = event
+    return envelope
+      ? [
+          {
+            messageId: getMessageId(sim, envelope),
+            message: envelope.message,
+            arrivesAt: heldAt + remainingUs,
+            heldAt,
+            sendId: envelope.sendId,
+          },
+        ]
+      : []
+  })
+  return [...moving, ...held].sort((a, b) => a.sendId - b.sendId)
+}
+
+/** A selector that has not matched a message by the end of the run is reported as `unfit`. */
+function getInterventionStatus(sim: SimulationState, intervention: Intervention, at: Micros): InterventionStatus {
+  if (msToMicros(intervention.atMs) > at) return { state: 'future' }
+  const status = sim.statuses.get(intervention)
+  if (status && status.state !== 'armed') return status
+  if (!interventionAwaitsMessage(intervention)) return { state: 'future' }
+  return at < sim.plan.endsAt ? { state: 'armed' } : { state: 'unfit', reason: 'no such message was sent' }
+}

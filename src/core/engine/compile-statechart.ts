@@ -1,0 +1,214 @@
+import type { AnyStateMachine, StateValue } from 'xstate'
+import {
+  getCandidateTransitions,
+  getInitialDescendantStates,
+  getTransitionExitsAndEntries,
+  getDescendantStates,
+} from './statechart/traversal.ts'
+import type { XStateTransitionDef, XStateNodeDef } from './statechart/traversal.ts'
+import type {
+  StatechartAction,
+  StatechartActionApi,
+  MachineEffect,
+  MachineEvent,
+} from './statechart/build-xstate-machine.ts'
+import { FastContextPatcher } from './statechart/fast-context-patcher.ts'
+
+/** An atomic state of a statechart (one without child states). */
+export interface StatechartLeaf {
+  /** The index in `CompiledStatechart.leaves`. */
+  readonly index: number
+  readonly id: string
+  readonly value: StateValue
+  /** The dotted state path for display, such as `candidate` or `up.leader`. */
+  readonly path: string
+}
+
+export interface MachineState<C> {
+  readonly leaf: StatechartLeaf
+  readonly context: C
+}
+
+/** The next state and the ordered effects of one event, like the result of XState's `transition()`. */
+interface StepResult<C> extends MachineState<C> {
+  readonly effects: readonly MachineEffect[]
+}
+
+export interface CompiledStatechart<C> {
+  readonly leaves: readonly StatechartLeaf[]
+  readonly initial: StatechartLeaf
+  /** Returns the leaf with the given state value. Throws if there is none. */
+  getLeaf(value: StateValue): StatechartLeaf
+  /** Handles one event. An unchanged leaf or context keeps its identity. Handler errors propagate. */
+  step(state: MachineState<C>, event: MachineEvent): StepResult<C>
+}
+
+interface GuardArgs {
+  context: unknown
+  event: MachineEvent
+}
+
+type Guard = (args: GuardArgs) => boolean
+
+/** A transition, precomputed for one source leaf. */
+interface Transition {
+  readonly guard: Guard | undefined
+  /** The exit, transition and entry actions, in execution order. */
+  readonly actions: readonly StatechartAction[]
+  readonly to: LeafRow
+}
+
+/** A leaf state with its row of the transition table. Transitions of inner states come first. */
+class LeafRow implements StatechartLeaf {
+  readonly index: number
+  readonly id: string
+  readonly value: StateValue
+  readonly path: string
+  readonly #find: (type?: string) => readonly Transition[]
+  readonly #byType = new Map<string, readonly Transition[]>()
+  #eventless: readonly Transition[] | undefined
+
+  /** `find` is called once per event type, and once without a type for the eventless transitions. */
+  constructor(index: number, { id, path }: XStateNodeDef, find: (type?: string) => readonly Transition[]) {
+    this.index = index
+    this.id = id
+    this.value = toStateValue(path)
+    this.path = path.join('.')
+    this.#find = find
+  }
+
+  get eventless(): readonly Transition[] {
+    return (this.#eventless ??= this.#find())
+  }
+
+  on(type: string): readonly Transition[] {
+    const cached = this.#byType.get(type)
+    if (cached) return cached
+    const found = this.#find(type)
+    this.#byType.set(type, found)
+    return found
+  }
+}
+
+/** Converts a path such as `['up', 'leader']` to the state value `{ up: 'leader' }`. */
+function toStateValue([key, ...rest]: readonly string[]): StateValue {
+  if (key === undefined) return {}
+  return rest.length === 0 ? key : { [key]: toStateValue(rest) }
+}
+
+function getGuard({ id, implementations }: AnyStateMachine, name: unknown): Guard {
+  const implementation: unknown = implementations.guards[name as string]
+  if (typeof implementation !== 'function') throw new Error(`Statechart '${id}' has no guard named ${String(name)}`)
+  return implementation as Guard
+}
+
+function getActionHandler({ id, implementations }: AnyStateMachine, name: unknown): StatechartAction {
+  const action: unknown = implementations.actions[name as string]
+  const { handler } = (action ?? {}) as { readonly handler?: StatechartAction }
+  if (!handler) throw new Error(`Statechart '${id}' has no action named ${String(name)} that decides`)
+  return handler
+}
+
+const NONE: readonly never[] = []
+
+/** The maximum number of eventless transitions after one event. */
+const MAX_MICROSTEPS = 1000
+
+/**
+ * Compiles a machine into a transition table that gives the same results as XState's `transition()`, about 50 times
+ * faster. Supports only nested states and named guards and actions, as created by `buildXStateMachine`. `onTransition` is
+ * called for each transition that is tried.
+ */
+export function compileStatechart<C>(
+  machine: AnyStateMachine,
+  onTransition?: (edge: XStateTransitionDef, isTaken: boolean) => void,
+): CompiledStatechart<C> {
+  const { root } = machine
+  const states = [root, ...getDescendantStates(root)].filter(({ type }) => type !== 'compound')
+  const rows = states.map(
+    (leaf, index) =>
+      new LeafRow(index, leaf, (type) =>
+        getCandidateTransitions(leaf, type).map((edge) => compileTransition(leaf, edge)),
+      ),
+  )
+
+  function compileTransition(leaf: XStateNodeDef, edge: XStateTransitionDef): Transition {
+    const { exited, entered, to } = getTransitionExitsAndEntries(leaf, edge)
+    const names = [...exited.flatMap(({ exit }) => exit), ...edge.actions, ...entered.flatMap(({ entry }) => entry)]
+    const guard = edge.guard === undefined ? undefined : getGuard(machine, edge.guard)
+    const observedGuard = (args: GuardArgs) => {
+      const isTaken = guard?.(args) ?? true
+      onTransition?.(edge, isTaken)
+      return isTaken
+    }
+    return {
+      guard: onTransition ? observedGuard : guard,
+      actions: names.map((name) => getActionHandler(machine, name)),
+      to: rows[states.indexOf(to)] as LeafRow,
+    }
+  }
+
+  function getLeaf(value: StateValue): LeafRow {
+    const text = JSON.stringify(value)
+    const row = rows.find((candidate) => JSON.stringify(candidate.value) === text)
+    if (row) return row
+    const paths = rows.map(({ path }) => path).join(', ')
+    throw new Error(`Statechart '${machine.id}' has no leaf ${text}; its leaves are ${paths}`)
+  }
+
+  // Scratch state of the current step. `step` is therefore not reentrant.
+  const args: GuardArgs = { context: undefined, event: { type: '' } }
+  let effects: readonly MachineEffect[] = NONE
+  const drafts = new FastContextPatcher()
+  const api: StatechartActionApi = {
+    patchContext: (context, patch, extraPatch) => drafts.patchContext(context, patch, extraPatch),
+    // Most steps emit only once, so reuse that array instead of copying it.
+    emit(emitted) {
+      effects = effects.length === 0 ? emitted : [...effects, ...emitted]
+    },
+  }
+
+  function selectTransition(candidates: readonly Transition[]): Transition | undefined {
+    for (const candidate of candidates) {
+      if (candidate.guard === undefined || candidate.guard(args)) return candidate
+    }
+    return undefined
+  }
+
+  function takeTransition({ actions, to }: Transition): LeafRow {
+    for (const handler of actions) args.context = handler(args.context as object, args.event, api)
+    return to
+  }
+
+  /** Takes eventless transitions until none is enabled or one changes nothing. */
+  function settle(from: LeafRow): LeafRow {
+    let row = from
+    for (let microstep = 0; microstep < MAX_MICROSTEPS; microstep++) {
+      const { context } = args
+      const taken = selectTransition(row.eventless)
+      if (!taken) return row
+      const before = row
+      row = takeTransition(taken)
+      if (row === before && args.context === context) return row
+    }
+    const detail = `${MAX_MICROSTEPS} microsteps after '${args.event.type}', in '${row.path}'`
+    throw new Error(`Statechart '${machine.id}' is not at rest ${detail}`)
+  }
+
+  return {
+    leaves: rows,
+    initial: rows[states.indexOf(getInitialDescendantStates(root).at(-1) ?? root)] as LeafRow,
+    getLeaf,
+    step({ leaf, context }, event) {
+      const indexed = rows[leaf.index]
+      const before = indexed === leaf ? indexed : getLeaf(leaf.value)
+      args.context = context
+      args.event = event
+      effects = NONE
+      const taken = selectTransition(before.on(event.type))
+      const row = taken ? takeTransition(taken) : before
+      const settled = row.eventless.length > 0 ? settle(row) : row
+      return { leaf: settled, context: args.context as C, effects }
+    },
+  }
+}

@@ -1,0 +1,64 @@
+import type { OpOutcome, ClientReplyParams } from './protocol.ts'
+import { ScheduledEvent, type SimulationState, type NodeRuntime } from './simulation-state.ts'
+import type { OperationRecord } from './world-snapshot-types.ts'
+
+/**
+ * Records the outcome of a client's operation. The first response after `unknown` is stored in `late`. Further
+ * responses are ignored, as are responses to unknown ids, which tampering can cause.
+ */
+export function completeClientRequest(
+  sim: SimulationState,
+  node: NodeRuntime,
+  { id, outcome: claimed, value, key }: ClientReplyParams,
+  cause: number,
+): void {
+  // A response that was tampered with can contain anything.
+  const outcome: OpOutcome = claimed === 'ok' || claimed === 'failed' ? claimed : 'unknown'
+  const open = sim.operations[node.openOpIndex]
+  const late = open?.op.id !== id
+  const index = late ? findUnknownOp(sim, node, id) : node.openOpIndex
+  if (index < 0) return
+  sim.trace?.push({
+    id: sim.traceCount,
+    at: sim.at,
+    step: sim.steps,
+    cause,
+    kind: 'return',
+    node: node.planned.id,
+    op: id,
+    outcome,
+    ...(value !== undefined && { value }),
+    ...(key !== undefined && { key }),
+    late,
+  })
+  const returnId = sim.traceCount++
+  const record = withKey(sim.operations[index] as OperationRecord, key)
+  const result = { outcome, ...(value !== undefined && { value }) }
+  if (late) {
+    sim.operations[index] = { ...record, late: { at: sim.at, ...result } }
+    return
+  }
+  // `Object.assign` is faster than a spread, and this runs for every request.
+  sim.operations[index] = Object.assign({}, record, result, { returnId, returnedAt: sim.at })
+  node.openOpIndex = -1
+  if (outcome === 'unknown') node.generation++
+  if (node.pendingOps.length > 0)
+    sim.eventQueue.push(new ScheduledEvent(sim.at, sim.seq++, 'nextOp', node.index, returnId))
+}
+
+/** Records the key that the service chose for the operation. */
+const withKey = (record: OperationRecord, key: string | undefined): OperationRecord =>
+  key === undefined ? record : { ...record, op: { ...record.op, key } }
+
+/** Returns the index of the client's `unknown` operation with this id and no late response yet, or -1. */
+const findUnknownOp = (sim: SimulationState, node: NodeRuntime, id: string): number =>
+  sim.operations.findLastIndex(
+    (record) =>
+      record.op.id === id && record.client === node.planned.id && record.outcome === 'unknown' && !record.late,
+  )
+
+/** Ends the open operation of a crashing client with the outcome `unknown`. */
+export function abandonClientRequest(sim: SimulationState, node: NodeRuntime, cause: number): void {
+  const open = sim.operations[node.openOpIndex]
+  if (open) completeClientRequest(sim, node, { id: open.op.id, outcome: 'unknown' }, cause)
+}

@@ -1,0 +1,29 @@
+import * as v from 'valibot'
+import { parseScenario } from './parse-scenario.ts'
+import { listPlannedNodes, createNodeReferenceScope } from './run-plan.ts'
+import type { Protocol } from './protocol.ts'
+import { findNodeId } from './validate-scenario-references.ts'
+import type { Scenario } from './scenario-schema.ts'
+
+const UNKNOWN_SERVER = 'unknown server'
+
+/**
+ * Fills `deletedServers` with the servers that a disk names but that no longer exist. Older editor versions left such
+ * references in links and saved work. Throws a `ScenarioError` if the scenario is malformed.
+ */
+export function withDeletedServerRefs(input: Scenario, protocol: Protocol): Scenario {
+  const scenario = parseScenario(input)
+  const nodes = listPlannedNodes(scenario, protocol)
+  const scope = createNodeReferenceScope(nodes, scenario.script, protocol)
+  const members = nodes.flatMap(({ id, client }) => (client ? [] : [id]))
+  const serverId = v.pipe(
+    v.string(),
+    v.check((id) => findNodeId(id, scope) !== undefined, UNKNOWN_SERVER),
+  )
+  const deleted = nodes.flatMap(({ id, role, disk }) => {
+    const schema = disk === undefined ? undefined : protocol.roles[role]?.disk?.(serverId, { self: id, members })
+    const issues = (schema && v.safeParse(schema, disk).issues) ?? []
+    return issues.flatMap((issue) => (issue.message === UNKNOWN_SERVER ? String(issue.input) : []))
+  })
+  return deleted.length === 0 ? input : { ...input, deletedServers: [...new Set(deleted)] }
+}

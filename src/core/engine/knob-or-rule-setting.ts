@@ -1,0 +1,15 @@
+import type { InterventionOf } from './interventions.ts'
+import type { Scenario } from './scenario-schema.ts'
+
+/** A knob value, or the on/off state of a safety rule. */
+export type KnobOrRuleSetting = Omit<InterventionOf<'set'>, 'atMs'>
+
+/** Returns the scenario with the setting applied from the start. */
+export function scenarioWithSetting(scenario: Scenario, { knob, value, rule, on }: KnobOrRuleSetting): Scenario {
+  if (knob !== undefined) return { ...scenario, knobs: { ...scenario.knobs, [knob]: value } }
+  if (rule === undefined) return scenario
+  const { rulesOff = [], ...rest } = scenario
+  const others = rulesOff.filter((id) => id !== rule)
+  const off = on ? others : [...others, rule]
+  return off.length > 0 ? { ...rest, rulesOff: off } : rest
+}

@@ -1,0 +1,87 @@
+import { nonYieldingScheduler, type CooperativeScheduler } from './cooperative-scheduler.ts'
+import { InputLimitExceededError } from './scenario-errors.ts'
+import { inputLimits } from './input-limits.ts'
+import { microsToMs, type Micros } from './protocol.ts'
+import type { Intervention } from './interventions.ts'
+import type { WorkloadOpSpec } from './scenario-schema.ts'
+
+/**
+ * Limits the work of one run. Every `Plan` has a budget, and `Simulation` enforces it, so no caller counts steps itself.
+ * A budget never changes what happens in a run. It only decides whether the run is simulated to its end.
+ */
+export interface RunBudget {
+  /** The step limit of a run. Above `inputLimits.steps`, the request and steps × nodes limits scale with it. */
+  readonly maxSteps: number
+  /** The maximum number of nodes, including clients and nodes that the script adds. */
+  readonly maxNodes: number
+  readonly scheduler: CooperativeScheduler
+}
+
+/** The budget for runs that are opened from a link or a file. */
+export const defaultRunBudget: RunBudget = {
+  maxSteps: inputLimits.steps,
+  maxNodes: inputLimits.nodes,
+  scheduler: nonYieldingScheduler,
+}
+
+/** The budget for runs that are not drawn, which may have more nodes. */
+export const headlessRunBudget: RunBudget = { ...defaultRunBudget, maxNodes: inputLimits.headlessNodes }
+
+/** The budget for runs that this browser has simulated before, which the user may have extended. */
+export const extendedRunBudget: RunBudget = { ...headlessRunBudget, maxSteps: inputLimits.extendedSteps }
+
+/** No limits. Only for trusted input (studies, benchmarks, tests, `--until`) or a fixed step count. */
+export const unlimitedRunBudget: RunBudget = { ...defaultRunBudget, maxSteps: Infinity, maxNodes: Infinity }
+
+/** The fields of a `Plan` that determine its size. */
+interface RunSize {
+  readonly nodes: readonly { readonly id: string }[]
+  readonly workload: readonly WorkloadOpSpec[]
+  readonly script: readonly Intervention[]
+  readonly endsAt: Micros
+}
+
+/** Returns a run's step limit. Throws a `InputLimitExceededError` if the run has too many nodes or requests. */
+export function getStepLimit(plan: RunSize, { maxSteps, maxNodes }: RunBudget): number {
+  const scale = Math.max(1, maxSteps / inputLimits.steps)
+  assertNodeCount(plan, maxNodes)
+  assertRequestCount(plan, Math.floor(scale * inputLimits.requests))
+  const stepsForNodes = (scale * inputLimits.nodeSteps) / Math.min(plan.nodes.length, inputLimits.nodes)
+  return Math.floor(Math.min(maxSteps, stepsForNodes))
+}
+
+export function createStepLimitError({ endsAt }: RunSize, limit: number): InputLimitExceededError {
+  const found = `${microsToMs(endsAt)}, and more than ${limit} steps until then`
+  return new InputLimitExceededError('endMs', found, 'a run that is over sooner')
+}
+
+/** Scales the step limit by `factor` (at most 2), up to `inputLimits.extendedSteps`. */
+export function extendStepBudget(budget: RunBudget, factor: number): RunBudget {
+  const extended = Math.min(Math.ceil(budget.maxSteps * Math.min(factor, 2)), inputLimits.extendedSteps)
+  return { ...budget, maxSteps: Math.max(budget.maxSteps, extended) }
+}
+
+/** Counts the requests of a workload entry. For Poisson arrivals, returns the expected number. */
+function countRequests({ atMs = 0, every, poissonPerSecond, untilMs }: WorkloadOpSpec, endMs: number): number {
+  const ms = Math.max(0, (untilMs ?? endMs) - atMs)
+  if (every !== undefined) return Math.ceil(ms / every)
+  return poissonPerSecond === undefined ? 1 : (ms * poissonPerSecond) / 1000
+}
+
+function assertRequestCount({ workload, endsAt }: RunSize, maxRequests: number): void {
+  let requests = 0
+  for (const [i, spec] of workload.entries()) {
+    requests += countRequests(spec, microsToMs(endsAt))
+    if (requests <= maxRequests) continue
+    const found = `${Math.ceil(requests)} requests up to here`
+    throw new InputLimitExceededError(`workload[${i}]`, found, `at most ${maxRequests} in a run`)
+  }
+}
+
+function assertNodeCount({ nodes, script }: RunSize, maxNodes: number): void {
+  const added = script.flatMap((intervention) => (intervention.do === 'add' ? [intervention.node] : []))
+  const { size } = new Set([...nodes.map(({ id }) => id), ...added])
+  if (size <= maxNodes) return
+  const path = nodes.length > maxNodes ? 'nodes' : 'script'
+  throw new InputLimitExceededError(path, `${size} nodes with those that are added`, `at most ${maxNodes} on a page`)
+}

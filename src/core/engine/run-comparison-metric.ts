@@ -1,0 +1,25 @@
+import * as v from 'valibot'
+import { objectSchema, listSchema, numberSchema, textSchema, boundedTextSchema } from './schema-primitives.ts'
+import type { DeepReadonly } from './schema-primitives.ts'
+
+/** Phrases indexed by count: 0, 1, 2, … The last one covers all higher counts and can use `{count}`. */
+const phrasesSchema = v.pipe(listSchema(boundedTextSchema(120)), v.minLength(2, 'a phrase for none, and one for more'))
+
+/** Schema for the metric by which a scenario compares two runs. Phrases have no capital or full stop. */
+export const runComparisonMetricSchema = objectSchema({
+  measure: textSchema,
+  /** Counts only requests for this operation. */
+  op: v.optional(textSchema),
+  /** The expected total. If set, the shortfall from it is counted instead of the metric's value. */
+  of: v.optional(numberSchema),
+  /** A higher value counts as harm. Default: 0. */
+  atMost: v.optional(numberSchema),
+  /** A lower value counts as harm. */
+  atLeast: v.optional(numberSchema),
+  /** The phrase for each count, such as `no seat is sold twice`. */
+  now: phrasesSchema,
+  /** Unused. Accepted because existing links and files contain it. */
+  would: v.optional(phrasesSchema),
+})
+
+export type RunComparisonMetric = DeepReadonly<v.InferOutput<typeof runComparisonMetricSchema>>

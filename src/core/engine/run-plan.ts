@@ -1,0 +1,366 @@
+import { indexNodesByDisplayName, toNodeSpecs, getNodeDisplayName } from './display-names.ts'
+import { compileStatechart, type CompiledStatechart } from './compile-statechart.ts'
+import { msToMicros, type Config, type Micros, type NodeId, type Protocol } from './protocol.ts'
+import { formatAllowedValues, ScenarioError, formatValueForError } from './scenario-errors.ts'
+import type { Intervention } from './interventions.ts'
+import { validateKnob } from './validate-knob.ts'
+import { applyFaultJitter } from './fault-jitter.ts'
+import { getLinkParams, getTypicalLinkDelay, type NetworkLinkParams } from './network.ts'
+import { hashId } from './random.ts'
+import {
+  createLessonStopMatcher,
+  parseIntervention,
+  parseScenario,
+  withoutCaptions,
+  withoutLesson,
+} from './parse-scenario.ts'
+import type { NetworkLinkSpec, NetworkSpec, ScenarioNodeSpec, WorkloadOpSpec, Scenario } from './scenario-schema.ts'
+import {
+  parseInitialDisk,
+  assertValidRole,
+  resolveWorkloadOp,
+  findNodeId,
+  resolveInterventionRefs,
+  createUnknownNodeError,
+  type NodeReferenceScope,
+} from './validate-scenario-references.ts'
+import { memoizeWeak } from '../../lib/memoize.ts'
+import { defaultRunBudget, type RunBudget } from './run-budget.ts'
+
+/** A validated scenario that is ready to run, with normalized ids and a value for every knob. */
+export interface Plan {
+  readonly scenario: Scenario
+  /**
+   * The scenario before user edits, which its stops, notes and costs describe. A stop that is only in `scenario` was
+   * written by the user and survives edits.
+   */
+  readonly authored: Scenario
+  readonly protocol: Protocol
+  /** All initial nodes: servers first, then clients, in scenario order. */
+  readonly nodes: readonly PlannedNode[]
+  readonly config: Config
+  readonly workload: readonly WorkloadOpSpec[]
+  /** The interventions in time order, with `withinMs` jitter applied. Ties keep their original order. */
+  readonly script: readonly Intervention[]
+  readonly seed: number
+  readonly endsAt: Micros
+  readonly quietUs: Micros
+  /** Virtual milliseconds per real second at 1× speed. */
+  readonly pace: number
+  readonly steppers: Readonly<Record<string, CompiledStatechart<unknown>>>
+  readonly budget: RunBudget
+}
+
+export interface PlannedNode {
+  readonly id: NodeId
+  readonly name: string
+  readonly client: boolean
+  readonly role: string
+  readonly hash: number
+  readonly region?: string
+  readonly at?: readonly [number, number]
+  readonly portraitAt?: readonly [number, number]
+  readonly disk?: unknown
+  readonly offset: Micros
+  readonly driftPpm: number
+}
+
+/** The maximum number of distinct nodes in a run, including those that the script adds. */
+export const MAX_NODES_PER_RUN = 2048
+
+/** The real time that a typical message takes to cross its link at 1× speed. */
+const HOP_PLAYBACK_MS = 700
+const DEFAULT_QUIET_MS = 1000
+
+/**
+ * Validates a scenario against its protocol and prepares it to run. Throws a `ScenarioError` for the first problem.
+ * `authored` is the scenario before user edits, and defaults to `input`.
+ */
+export function createRunPlan(
+  input: Scenario,
+  protocol: Protocol,
+  authored?: Scenario,
+  budget = defaultRunBudget,
+): Plan {
+  const scenario = parseScenario(input)
+  if (scenario.protocol.toLowerCase() !== protocol.id.toLowerCase()) {
+    throw new ScenarioError('protocol', formatValueForError(scenario.protocol), formatAllowedValues([protocol.id]))
+  }
+  const nodes = planNodes(scenario, protocol)
+  const scope = createNodeReferenceScope(nodes, scenario.script, protocol)
+  const workload = (scenario.workload ?? []).map((op, i) => resolveWorkloadOp(op, `workload[${i}]`, scope))
+  const script = sortInterventionsByTime(
+    scenario.script.map((intervention, i) => resolveInterventionRefs(intervention, `script[${i}]`, scope)),
+  )
+  validateNetwork(scenario, scope)
+  validateCaptions(scenario, scope)
+  validateGoal(scenario, scope)
+  const resolved = { ...scenario, script }
+  return {
+    scenario: resolved,
+    authored: authored === undefined ? resolved : createRunPlan(authored, protocol).scenario,
+    protocol,
+    nodes,
+    config: planConfig(scenario, protocol),
+    workload,
+    script: applyFaultJitter(script, scenario.seed),
+    seed: scenario.seed,
+    endsAt: msToMicros(scenario.endMs),
+    quietUs: msToMicros(scenario.quietMs ?? DEFAULT_QUIET_MS),
+    pace: scenario.pace ?? getDefaultPace(scenario, nodes),
+    steppers: compileRoles(protocol),
+    budget,
+  }
+}
+
+/**
+ * Returns the plan with a new script. Unchanged interventions must keep their identity, because forks compare by
+ * reference. Throws a `ScenarioError` if a new intervention is invalid.
+ */
+export function planWithScript(plan: Plan, script: readonly Intervention[], endsAt = plan.endsAt): Plan {
+  const scope = createNodeReferenceScope(plan.nodes, [...plan.script, ...script], plan.protocol)
+  const known = new Set(plan.script)
+  const checked = sortInterventionsByTime(
+    script.map((intervention, i) =>
+      known.has(intervention) ? intervention : validateIntervention(intervention, `script[${i}]`, scope),
+    ),
+  )
+  return {
+    ...plan,
+    script: checked,
+    endsAt,
+    scenario: { ...plan.scenario, script: checked, endMs: endsAt / 1000 },
+  }
+}
+
+/** Returns the plan with a different seed, without validating the scenario again. */
+export function planWithSeed(plan: Plan, seed: number): Plan {
+  if (seed === plan.seed) return plan
+  const scenario = { ...plan.scenario, seed }
+  const script = applyFaultJitter(scenario.script, seed)
+  return {
+    ...plan,
+    seed,
+    scenario,
+    script,
+    authored: plan.authored === plan.scenario ? scenario : plan.authored,
+  }
+}
+
+/** A run's title and stops. `isDifferentRun` is true if the authored lesson no longer applies. */
+export type RunTitleAndStops = Partial<Pick<Scenario, 'title' | 'stops'>> & { readonly isDifferentRun?: boolean }
+
+/** Returns the plan with a new title or stops (which replace the captions). May throw `ScenarioError`. */
+export function planWithTitleAndStops(plan: Plan, { isDifferentRun = false, ...annotations }: RunTitleAndStops): Plan {
+  const { title, stops } = parseScenario({ ...plan.scenario, ...annotations })
+  if (annotations.stops === undefined) return { ...plan, scenario: { ...plan.scenario, title } }
+  const scenario = { ...withoutCaptions(plan.scenario), title, ...(stops && { stops }) }
+  const { endMs, question, lesson } = plan.authored
+  const annotated = isDifferentRun || !lesson ? withoutLesson(scenario) : { ...scenario, question, lesson }
+  return {
+    ...plan,
+    scenario,
+    authored: { ...annotated, endMs, stops: plan.authored.stops?.filter(createLessonStopMatcher(stops)) },
+  }
+}
+
+const validateIntervention = (intervention: Intervention, path: string, scope: NodeReferenceScope): Intervention =>
+  resolveInterventionRefs(parseIntervention(intervention, path), path, scope)
+
+/** Returns the parameters of the link between two nodes, including nodes that the script adds. */
+export function getPlannedLinkParams(plan: Plan, from: PlannedNode, to: PlannedNode): NetworkLinkParams {
+  return getLinkParams(plan.scenario.network ?? {}, from, to)
+}
+
+/** Describes a node that the script adds. It has no position, region or initial disk. */
+export const planAddedNode = (id: NodeId, role: string): PlannedNode => ({
+  id,
+  name: id.toUpperCase(),
+  client: role === 'client',
+  role,
+  hash: hashId(id),
+  offset: 0,
+  driftPpm: 0,
+})
+
+export const sortInterventionsByTime = (script: readonly Intervention[]): readonly Intervention[] =>
+  script.toSorted((a, b) => a.atMs - b.atMs)
+
+const compileRoles = memoizeWeak((protocol: Protocol): Plan['steppers'] => {
+  return Object.fromEntries(
+    Object.entries(protocol.roles).map(([role, { machine }]) => [role, compileStatechart<unknown>(machine)]),
+  )
+})
+
+export const getDefaultServerRole = (protocol: Protocol): string =>
+  Object.keys(protocol.roles).find((role) => role !== 'client') ?? 'client'
+
+/**
+ * Returns the role of a server that the script adds, or `newcomer` if it cannot join. Reusing an id is unsafe in some
+ * protocols: peers would mistake the server for the old one, whose commitments it has lost.
+ */
+export function getAddedNodeRole({ roles, takesIn }: Protocol, requested: string, isReusedId: boolean): string {
+  const canJoin = takesIn === 'all' || (takesIn === 'new' && !isReusedId)
+  return canJoin || !('newcomer' in roles) ? requested : 'newcomer'
+}
+
+/** Lists a scenario's servers and clients, without validating their disks. */
+export function listPlannedNodes(scenario: Scenario, protocol: Protocol): readonly PlannedNode[] {
+  const seen = new Map<string, string>()
+  const planNode = (spec: ScenarioNodeSpec, path: string, client: boolean): PlannedNode => {
+    const earlier = seen.get(spec.id.toLowerCase())
+    if (earlier)
+      throw new ScenarioError(`${path}.id`, formatValueForError(spec.id), `an id that ${earlier} does not have already`)
+    if (spec.id.startsWith('@')) throw new ScenarioError(`${path}.id`, formatValueForError(spec.id), 'an id without @')
+    seen.set(spec.id.toLowerCase(), path)
+    const role = spec.role ?? (client ? 'client' : getDefaultServerRole(protocol))
+    assertValidRole(role, `${path}.role`, protocol)
+    return {
+      id: spec.id,
+      name: getNodeDisplayName(spec, client),
+      client,
+      role,
+      hash: hashId(spec.id),
+      ...(spec.region !== undefined && { region: spec.region }),
+      ...(spec.at && { at: spec.at }),
+      ...(spec.upright && { portraitAt: spec.upright }),
+      ...(spec.disk !== undefined && { disk: spec.disk }),
+      offset: msToMicros(spec.clock?.offsetMs ?? 0),
+      driftPpm: spec.clock?.driftPpm ?? 0,
+    }
+  }
+  return [
+    ...toNodeSpecs('n', scenario.nodes).map((spec, i) => planNode(spec, `nodes[${i}]`, false)),
+    ...toNodeSpecs('c', scenario.clients ?? 1).map((spec, i) => planNode(spec, `clients[${i}]`, true)),
+  ]
+}
+
+function planNodes(scenario: Scenario, protocol: Protocol): readonly PlannedNode[] {
+  const nodes = listPlannedNodes(scenario, protocol)
+  const deleted = new Set(scenario.deletedServers)
+  // A disk may refer to nodes that are listed later.
+  const scope = createNodeReferenceScope(nodes, scenario.script, protocol)
+  const members = nodes.flatMap(({ id, client }) => (client ? [] : [id]))
+  return nodes.map((node, i) => {
+    const role = protocol.roles[node.role]
+    if (node.disk === undefined || !role) return node
+    const path = node.client ? `clients[${i - members.length}].disk` : `nodes[${i}].disk`
+    return { ...node, disk: parseInitialDisk(node.disk, role, { self: node.id, members }, path, scope, deleted) }
+  })
+}
+
+export function createNodeReferenceScope(
+  nodes: readonly PlannedNode[],
+  script: readonly Intervention[],
+  protocol: Protocol,
+): NodeReferenceScope {
+  const added = script.flatMap((intervention) =>
+    intervention.do === 'add' ? [{ id: intervention.node, client: intervention.role === 'client' }] : [],
+  )
+  const ids = new Map<string, NodeId>()
+  const clients: NodeId[] = []
+  for (const { id, client } of [...nodes, ...added]) {
+    // A node that is added again keeps the original spelling of its id.
+    if (ids.has(id.toLowerCase())) continue
+    ids.set(id.toLowerCase(), id)
+    if (client) clients.push(id)
+  }
+  if (ids.size > MAX_NODES_PER_RUN) {
+    throw new ScenarioError('script', `${ids.size} nodes with those that are added`, `at most ${MAX_NODES_PER_RUN}`)
+  }
+  return { ids, idsByName: indexNodesByDisplayName(nodes, ids.values()), clients, protocol }
+}
+
+function planConfig(scenario: Scenario, protocol: Protocol): Config {
+  const config: Record<string, unknown> = {}
+  for (const [name, knob] of Object.entries(protocol.knobs)) config[name] = knob.default
+  for (const [name, value] of Object.entries(scenario.knobs ?? {})) {
+    const path = `knobs.${name}`
+    config[name] = validateKnob(protocol, name, value, { name: path, value: path })
+  }
+  const off = scenario.rulesOff ?? []
+  for (const [i, rule] of off.entries()) {
+    if (!protocol.rules.some((candidate) => candidate.id === rule)) {
+      throw new ScenarioError(
+        `rulesOff[${i}]`,
+        formatValueForError(rule),
+        formatAllowedValues(protocol.rules.map((candidate) => candidate.id)),
+      )
+    }
+  }
+  const rules = Object.fromEntries(protocol.rules.map((rule) => [rule.id, !off.includes(rule.id)]))
+  return { ...config, rules }
+}
+
+/** Checks that a goal refers only to existing nodes and settings, and that its values are valid. */
+function validateGoal({ lesson }: Scenario, scope: NodeReferenceScope): void {
+  const { protocol } = scope
+  for (const [i, id] of (lesson?.reached?.keepsApart ?? []).entries())
+    assertNodeExists(id, `lesson.reached.keepsApart[${i}]`, scope)
+  for (const [name, value] of Object.entries(lesson?.reached?.settings ?? {})) {
+    const path = `lesson.reached.settings.${name}`
+    if (protocol.rules.some(({ id }) => id === name)) {
+      if (value !== null && typeof value !== 'boolean')
+        throw new ScenarioError(path, formatValueForError(value), 'true, false or null')
+    } else {
+      const effective = value ?? protocol.knobs[name]?.default
+      validateKnob(protocol, name, effective, { name: path, value: path })
+    }
+  }
+}
+
+/** Rejects an extra delay for an unknown message type, which would otherwise be silently ignored. */
+function validateExtraDelays(link: NetworkSpec | NetworkLinkSpec | undefined, path: string, protocol: Protocol): void {
+  for (const [i, { type }] of (link?.extraDelays ?? []).entries()) {
+    if (type === undefined) continue
+    const handled = new Set(Object.values(protocol.roles).flatMap(({ machine }) => machine.events))
+    const types = [...handled].filter((candidate) => candidate !== 'start' && !candidate.endsWith('Timeout'))
+    if (!handled.has(type) && !handled.has('*'))
+      throw new ScenarioError(`${path}.extraDelays[${i}].type`, formatValueForError(type), formatAllowedValues(types))
+  }
+}
+
+function validateNetwork(scenario: Scenario, scope: NodeReferenceScope): void {
+  const linkSpecs = [
+    ['network', scenario.network] as const,
+    ...(scenario.network?.links ?? []).map((link, i) => [`network.links[${i}]`, link] as const),
+  ]
+  for (const [path, link] of linkSpecs) validateExtraDelays(link, path, scope.protocol)
+  for (const [i, link] of (scenario.network?.links ?? []).entries()) {
+    assertNodeExists(link.from, `network.links[${i}].from`, scope)
+    assertNodeExists(link.to, `network.links[${i}].to`, scope)
+  }
+  for (const [i, pair] of (scenario.network?.topology ?? []).entries()) {
+    for (const [j, id] of pair.entries()) assertNodeExists(id, `network.topology[${i}][${j}]`, scope)
+  }
+}
+
+function validateCaptions({ beats = [], stage }: Scenario, scope: NodeReferenceScope): void {
+  for (const [i, id] of (stage?.covered ?? []).entries()) assertNodeExists(id, `stage.covered[${i}]`, scope)
+  for (const [i, { hides = [], eye }] of beats.entries()) {
+    for (const [j, id] of hides.entries()) assertNodeExists(id, `beats[${i}].hides[${j}]`, scope)
+    for (const [j, id] of (eye?.nodes ?? []).entries()) assertNodeExists(id, `beats[${i}].eye.nodes[${j}]`, scope)
+  }
+}
+
+function assertNodeExists(id: string, path: string, scope: NodeReferenceScope): void {
+  if (findNodeId(id, scope) === undefined) throw createUnknownNodeError(id, path, scope, [...scope.ids.values()])
+}
+
+/** The number of servers sampled for the median delay. 1,000 servers would have a million links. */
+const PACE_SAMPLE_SIZE = 64
+
+/** Returns the pace at which the median message delay plays in `HOP_PLAYBACK_MS` of real time. */
+function getDefaultPace(scenario: Scenario, nodes: readonly PlannedNode[]): number {
+  const servers = nodes.filter((node) => !node.client).slice(0, PACE_SAMPLE_SIZE)
+  const delays: number[] = []
+  for (const from of servers.length > 1 ? servers : nodes) {
+    for (const to of servers.length > 1 ? servers : nodes) {
+      if (from === to) continue
+      delays.push(getTypicalLinkDelay(getLinkParams(scenario.network ?? {}, from, to)) / 1000)
+    }
+  }
+  delays.sort((a, b) => a - b)
+  const median = delays[Math.floor(delays.length / 2)] ?? 10
+  return (Math.max(median, 0.001) * 1000) / HOP_PLAYBACK_MS
+}

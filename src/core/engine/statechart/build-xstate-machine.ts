@@ -1,0 +1,59 @@
+import { createMachine, enqueueActions } from 'xstate'
+import type { AnyStateMachine } from 'xstate'
+
+/** A side effect that a state machine requests and the caller executes. */
+export interface MachineEffect {
+  readonly type: string
+  readonly params?: unknown
+}
+
+export interface StatechartActionApi {
+  /** Returns a copy of `context` with one or two patches applied. */
+  patchContext(context: object, patch: object, extraPatch?: object): object
+  /** Appends effects to the output of the current step. */
+  emit(effects: readonly MachineEffect[]): void
+}
+
+export interface MachineEvent {
+  readonly type: string
+}
+
+/** A statechart action. Emits effects and returns the next context, or the same object if nothing changed. */
+export type StatechartAction = (context: object, event: MachineEvent, api: StatechartActionApi) => object
+
+type Named<T> = Readonly<Record<string, T>>
+
+/** Builds an XState machine from a chart and the implementations of its named actions and guards. */
+export function buildXStateMachine(
+  chart: object,
+  actions: Named<StatechartAction>,
+  guards: Named<(context: object, event: MachineEvent) => unknown> = {},
+): AnyStateMachine {
+  return createMachine({ context: {}, ...chart }, {
+    actions: mapValues(actions, toXStateAction),
+    guards: mapValues(
+      guards,
+      (guard) =>
+        ({ context, event }: { context: object; event: MachineEvent }) =>
+          guard(context, event),
+    ),
+  } as never)
+}
+
+const mapValues = <T, U>(record: Named<T>, transform: (value: T) => U) =>
+  Object.fromEntries(Object.entries(record).map(([name, value]) => [name, transform(value)]))
+
+/** Wraps a handler as an XState action. `Stepper` calls the attached `handler` directly, for speed. */
+const toXStateAction = (handler: StatechartAction) =>
+  Object.assign(
+    enqueueActions(({ context, event, enqueue }) => {
+      const effects: MachineEffect[] = []
+      const next = handler(context, event, {
+        patchContext: (...parts) => Object.assign({}, ...parts),
+        emit: (emitted) => effects.push(...emitted),
+      })
+      if (next !== context) enqueue.assign(() => next)
+      for (const effect of effects) enqueue(effect)
+    }),
+    { handler },
+  )

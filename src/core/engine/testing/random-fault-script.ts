@@ -1,0 +1,40 @@
+import type { Protocol } from '../protocol.ts'
+import { createKeyedRng, type KeyedRng } from '../keyed-rng.ts'
+import { buildRandomFault, getOtherNodes, type FaultTimeAndTarget, type FaultTargets } from '../random-faults.ts'
+import type { Intervention } from '../interventions.ts'
+
+/** The kinds, number and possible targets of the faults in a random script. */
+export interface RandomFaultScriptOptions extends FaultTargets {
+  readonly seed: number
+  readonly kinds: Protocol['tolerates']
+  /** The time before which all faults start, and by which they are repaired. */
+  readonly untilMs: number
+  readonly faultCount: number
+}
+
+const MAX_DURATION_MS = 1500
+
+/** Returns a seeded script of random faults. All nodes and links have recovered by `untilMs`. */
+export function createRandomFaultScript(options: RandomFaultScriptOptions): Intervention[] {
+  const faults = Array.from({ length: options.faultCount }, (_, i) => {
+    const rng = createKeyedRng(options.seed).scope(i)
+    return buildRandomFault(rng.pick('kind', options.kinds), drawPlacement(options, rng), options, rng)
+  })
+  return faults.flat().toSorted((a, b) => a.atMs - b.atMs)
+}
+
+function drawPlacement(options: RandomFaultScriptOptions, rng: KeyedRng): FaultTimeAndTarget {
+  const { servers, clients, untilMs } = options
+  const atMs = rng.integer('at', 0, untilMs - 2)
+  const from = rng.pick('from', [...servers, ...clients])
+  return {
+    atMs,
+    recoverAtMs: rng.integer('end', atMs + 1, Math.min(atMs + MAX_DURATION_MS, untilMs)),
+    holdMs: rng.integer('hold', 1, MAX_DURATION_MS),
+    node: rng.pick('node', servers),
+    isolated: rng.pick('first', servers),
+    from,
+    to: rng.pick('to', getOtherNodes(from, options)),
+    selector: { nth: rng.integer('nth', 1, 4) },
+  }
+}

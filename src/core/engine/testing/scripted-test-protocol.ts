@@ -1,0 +1,217 @@
+import * as v from 'valibot'
+import type {
+  NodeBootInfo,
+  EngineEffect,
+  NodeRoleDisplay,
+  MachineEventBase,
+  Message,
+  NodeState,
+  Op,
+  Protocol,
+} from '../protocol.ts'
+import type { Intervention } from '../interventions.ts'
+import type { Scenario } from '../scenario-schema.ts'
+import { buildXStateMachine } from '../statechart/build-xstate-machine.ts'
+import type { StatechartAction } from '../statechart/build-xstate-machine.ts'
+
+/** A protocol for engine tests. Each node executes the commands that a test gives it and logs its events. */
+
+/** A command for a puppet node: an engine effect, a handler for later events, or a change of role. */
+export type ScriptedNodeCommand =
+  | EngineEffect
+  | { readonly type: 'onEvent'; readonly on: string; readonly commands: readonly ScriptedNodeCommand[] }
+  | { readonly type: 'setRole'; readonly view: Pick<NodeRoleDisplay, 'kind' | 'epoch'> }
+
+/** An event that a puppet node handled, without its `config`. */
+export interface ScriptedNodeEvent extends Omit<MachineEventBase, 'config' | 'random'> {
+  readonly type: string
+  readonly random: number
+  readonly from?: string
+  readonly message?: Message
+  readonly op?: Op
+  /** The value of the `tone` knob when the event was handled. */
+  readonly tone: unknown
+}
+
+interface PuppetContext {
+  readonly self: string
+  readonly members: readonly string[]
+  readonly clients: readonly string[]
+  readonly disk: ScriptedNodeDisk | undefined
+  readonly seen: readonly ScriptedNodeEvent[]
+  readonly handlers: Readonly<Record<string, readonly ScriptedNodeCommand[]>>
+  readonly view: Pick<NodeRoleDisplay, 'kind' | 'epoch'>
+}
+
+/** A puppet node's disk: a stored string, and commands that run on every start. */
+export interface ScriptedNodeDisk {
+  readonly data?: string | undefined
+  readonly commands?: readonly ScriptedNodeCommand[] | undefined
+}
+
+type PuppetEvent = MachineEventBase & {
+  type: string
+  from?: string
+  message?: Message & { commands?: readonly ScriptedNodeCommand[] }
+  op?: Op
+}
+
+function getCommands(
+  { type, message, op }: PuppetEvent,
+  { handlers, disk }: PuppetContext,
+): readonly ScriptedNodeCommand[] {
+  if (op) return JSON.parse(String(op.value ?? '[]')) as ScriptedNodeCommand[]
+  if (type === 'start') return disk?.commands ?? []
+  return handlers[type] ?? message?.commands ?? []
+}
+
+/** The number of earlier events that a node keeps in `seen`. */
+const MAX_SEEN = 100
+
+const toHandledEvent = ({ config, random, ...event }: PuppetEvent): ScriptedNodeEvent => ({
+  ...event,
+  random: random(),
+  tone: config['tone'],
+})
+
+const act: StatechartAction = (context, event, api) => {
+  const handlers = { ...(context as PuppetContext).handlers }
+  let { view } = context as PuppetContext
+  const effects: EngineEffect[] = []
+  for (const command of getCommands(event as PuppetEvent, context as PuppetContext)) {
+    if (command.type === 'onEvent') handlers[command.on] = command.commands
+    else if (command.type === 'setRole') view = command.view
+    else effects.push(command)
+  }
+  api.emit(effects)
+  const seen = [...(context as PuppetContext).seen.slice(-MAX_SEEN), toHandledEvent(event as PuppetEvent)]
+  return api.patchContext(context, { seen, handlers, view })
+}
+
+const machine = buildXStateMachine(
+  {
+    id: 'puppet',
+    initial: 'idle',
+    states: { idle: { on: { '*': { actions: 'act' } } } },
+  },
+  { act },
+)
+
+const role = {
+  machine,
+  start: ({ self, members, clients, disk }: NodeBootInfo): PuppetContext => ({
+    self,
+    members,
+    clients,
+    disk: disk as ScriptedNodeDisk | undefined,
+    seen: [],
+    handlers: {},
+    view: { kind: 'other' },
+  }),
+  disk: () => v.strictObject({ data: v.optional(v.string()), commands: v.optional(v.array(v.any())) }),
+}
+
+export const getScriptedNodeContext = (node: NodeState): PuppetContext => node.context as PuppetContext
+
+export const scriptedTestProtocol: Protocol = {
+  id: 'puppet',
+  version: 1,
+  title: 'Puppets',
+  roles: { server: role, client: role },
+  knobs: {
+    tone: { kind: 'choice', default: 'calm', choices: ['calm', 'loud'], label: 'Tone' },
+  },
+  rules: [{ id: 'obey', title: 'Obey', why: 'They would not.', source: 'none' }],
+  timers: ['a', 'b'],
+  operations: [
+    { op: 'tell', label: 'Tell a node', by: 'operator', takes: ['value'] },
+    { op: 'ask', label: 'Ask a client', by: 'client', takes: ['value'] },
+  ],
+  tolerates: [],
+  invariants: [],
+  metrics: [],
+  view: (node) => ({ ...getScriptedNodeContext(node).view, label: '' }),
+  replica: () => [],
+  label: (message) => ({ text: message.type, routine: false }),
+  noteTemplates: {},
+}
+
+/** Returns a scenario with three puppet servers and a client. Delays are 10 ms, or 2 ms to the client. */
+export const scriptedTestScenario = (overrides: Partial<Scenario> = {}): Scenario => ({
+  v: 1,
+  id: 'T2',
+  title: 'Puppets',
+  chapter: 'tests',
+  question: 'Who does what when?',
+  sources: [],
+  protocol: 'puppet',
+  nodes: 3,
+  seed: 1,
+  endMs: 1000,
+  script: [],
+  expect: [],
+  ...overrides,
+})
+
+/** Returns an intervention that makes a server execute `commands`. */
+export const scriptServerCommands = (
+  atMs: number,
+  node: string,
+  ...commands: readonly ScriptedNodeCommand[]
+): Intervention => ({
+  atMs,
+  do: 'op',
+  node,
+  op: 'tell',
+  value: JSON.stringify(commands),
+})
+
+/** Returns a client operation that makes the client execute `commands`. */
+export const scriptClientCommands = (
+  atMs: number,
+  client: string,
+  ...commands: readonly ScriptedNodeCommand[]
+): Intervention => ({
+  atMs,
+  do: 'op',
+  client,
+  op: 'ask',
+  value: JSON.stringify(commands),
+})
+
+/** Returns a command that sends a message. The receiver executes `commands` on delivery. */
+export const sendMessageCmd = (
+  to: string,
+  type: string,
+  commands: readonly ScriptedNodeCommand[] = [],
+  bytes?: number,
+): ScriptedNodeCommand => ({
+  type: 'send',
+  params: { to, message: { type, commands } as Message, ...(bytes !== undefined && { bytes }) },
+})
+
+export const startTimerCmd = (name: string, minMs: number, maxMs = minMs): ScriptedNodeCommand => ({
+  type: 'startTimer',
+  params: { name, range: [minMs * 1000, maxMs * 1000] },
+})
+
+export const stopTimerCmd = (name: string): ScriptedNodeCommand => ({ type: 'stopTimer', params: { name } })
+export const persistDiskCmd = (disk: ScriptedNodeDisk): ScriptedNodeCommand => ({ type: 'persist', params: { disk } })
+export const replyToClientCmd = (
+  id: string,
+  outcome: 'ok' | 'failed' | 'unknown',
+  value?: number,
+): ScriptedNodeCommand => ({
+  type: 'reply',
+  params: { id, outcome, ...(value !== undefined && { value }) },
+})
+export const emitNoteCmd = (name: string): ScriptedNodeCommand => ({ type: 'note', params: { note: name } })
+export const onEventCmd = (on: string, ...commands: readonly ScriptedNodeCommand[]): ScriptedNodeCommand => ({
+  type: 'onEvent',
+  on,
+  commands,
+})
+export const setRoleCmd = (kind: NodeRoleDisplay['kind'], epoch?: number): ScriptedNodeCommand => ({
+  type: 'setRole',
+  view: { kind, ...(epoch !== undefined && { epoch }) },
+})

@@ -1,0 +1,53 @@
+import type { ProtocolKnob, Protocol } from './protocol.ts'
+import { formatAllowedValues, ScenarioError, formatValueForError } from './scenario-errors.ts'
+
+/** Returns `value` if the protocol has this knob and the value is valid, else throws a `ScenarioError`. */
+export function validateKnob(
+  protocol: Protocol,
+  name: string,
+  value: unknown,
+  path: { readonly name: string; readonly value: string },
+): unknown {
+  const knob = Object.hasOwn(protocol.knobs, name) ? protocol.knobs[name] : undefined
+  if (!knob)
+    throw new ScenarioError(
+      path.name,
+      `the unknown knob ${formatValueForError(name)}`,
+      formatAllowedValues(Object.keys(protocol.knobs)),
+    )
+  if (!isValidValue(knob, value))
+    throw new ScenarioError(path.value, formatValueForError(value), describeValidValues(knob))
+  return value
+}
+
+function isValidValue(knob: ProtocolKnob, value: unknown): boolean {
+  switch (knob.kind) {
+    case 'number':
+      return isWithin(value, knob)
+    case 'range':
+      return (
+        Array.isArray(value) && value.length === 2 && value.every((end) => isWithin(end, knob)) && value[0] <= value[1]
+      )
+    case 'choice':
+      return typeof value === 'string' && knob.choices.includes(value)
+    case 'flag':
+      return typeof value === 'boolean'
+  }
+}
+
+const isWithin = (value: unknown, { min, max }: { readonly min: number; readonly max: number }): boolean =>
+  typeof value === 'number' && value >= min && value <= max
+
+function describeValidValues(knob: ProtocolKnob): string {
+  const unit = knob.unit ? ` ${knob.unit}` : ''
+  switch (knob.kind) {
+    case 'number':
+      return `a number from ${knob.min} to ${knob.max}${unit}`
+    case 'range':
+      return `[min, max] with ${knob.min} ≤ min ≤ max ≤ ${knob.max}${unit}`
+    case 'choice':
+      return formatAllowedValues(knob.choices)
+    case 'flag':
+      return 'true or false'
+  }
+}

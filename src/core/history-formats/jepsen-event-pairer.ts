@@ -1,0 +1,237 @@
+import { toCanonicalEdn } from '../checkers/edn-literals.ts'
+import type { OpOutcome, Value } from '../engine/protocol.ts'
+import { interpretOkCompletions } from './ok-completion-values.ts'
+import { getEdnName, isSameValue } from './edn-value.ts'
+import {
+  completionMismatchError,
+  type DraftHistoryOp,
+  type DraftFaultBand,
+  type RawHistoryOp,
+} from './raw-operation.ts'
+import { isNemesisEvent, type JepsenEvent } from './jepsen-event.ts'
+import { historyErrorAt, type HistoryParseError } from './history-parse-error.ts'
+import { classifyOps } from './classify-operations.ts'
+import { extractIndependentKeys } from './jepsen-independent-keys.ts'
+import { NemesisTracker } from './nemesis-tracker.ts'
+import { buildHistoryImportNote } from './import-notes.ts'
+import { assertSameTxnSteps, looksLikeTxn } from './txn-steps.ts'
+
+const outcomes = { ok: 'ok', fail: 'failed', info: 'unknown' } as const satisfies Record<string, OpOutcome>
+
+/** Pairs invocations with their completions. An invocation that never completes has an unknown outcome. */
+export class JepsenEventPairer {
+  private readonly open = new Map<string, JepsenEvent>()
+  /** Open invocations without a `:process`. */
+  private readonly anonymous: JepsenEvent[] = []
+  private readonly ops: RawHistoryOp[] = []
+  /** Operations whose `:info` completion has a different value from their invocation. */
+  private readonly altered: RawHistoryOp[] = []
+  private readonly nemesis = new NemesisTracker()
+  private hasInvocations = false
+  /** Completions without an invocation. Some files contain only these. */
+  private readonly orphans: JepsenEvent[] = []
+  private readonly origin: NonNullable<RawHistoryOp['origin']>
+
+  constructor(origin: NonNullable<RawHistoryOp['origin']>) {
+    this.origin = origin
+  }
+
+  /** Adds the next event. Throws `HistoryParseError` if it does not fit the open invocations. */
+  add(event: JepsenEvent): void {
+    rejectKafka(event)
+    if (event.type === 'invoke' && !isNemesisEvent(event)) {
+      this.addInvocation(event)
+      return
+    }
+    const invocation = this.takeInvocation(event)
+    if (invocation) {
+      const op = buildOp(invocation, event)
+      this.ops.push(op)
+      if (event.type === 'info' && isAltered(invocation, event)) this.altered.push(op)
+    } else if (isNemesisEvent(event) || isAnonymousFault(event)) this.nemesis.add(event)
+    else this.orphans.push(event)
+  }
+
+  finish(): {
+    readonly drafts: readonly DraftHistoryOp[]
+    readonly bands: readonly DraftFaultBand[]
+    readonly notes: readonly string[]
+  } {
+    const [orphan] = this.orphans
+    if (orphan && this.hasInvocations) throw orphanError(orphan)
+    const pending = [...this.open.values(), ...this.anonymous].map((invocation) => buildOp(invocation))
+    const unpaired = inferInvocations(this.orphans)
+    const all = [...this.ops, ...pending, ...unpaired]
+    const keyed = extractIndependentKeys(wrapSingleSteps(all).map((op) => ({ ...op, origin: this.origin })))
+    const { drafts, notes } = interpretOkCompletions(classifyOps(keyed.ops))
+    return {
+      drafts,
+      bands: this.nemesis.getBands(),
+      notes: [
+        ...buildHistoryImportNote(
+          pending,
+          'An operation without a completion may take effect at any later time, or never',
+        ),
+        ...buildHistoryImportNote(
+          unpaired,
+          'The file has no invocations, so each operation may have started right after the previous one of its process',
+        ),
+        ...buildHistoryImportNote(
+          unpaired.length > 0 ? [] : all.filter(({ process, number }) => process === callerName(number)),
+          'A completion without a :process is paired with the earliest open invocation that matches it',
+        ),
+        ...buildHistoryImportNote(
+          this.altered,
+          'The value of an :info completion differs from the value of its invocation and is ignored',
+        ),
+        ...keyed.notes,
+        ...notes,
+      ],
+    }
+  }
+
+  private addInvocation(event: JepsenEvent): void {
+    this.hasInvocations = true
+    const { process, source, at } = event
+    if (process === undefined) {
+      this.anonymous.push(event)
+      return
+    }
+    const earlier = this.open.get(process)
+    if (earlier) {
+      const found = `process ${process} asked again before it was answered`
+      const expected = `:ok, :fail or :info for its ${formatFunction(earlier)} of ${earlier.unit} ${earlier.line} first`
+      throw historyErrorAt(source, at, found, expected)
+    }
+    this.open.set(process, event)
+  }
+
+  private takeInvocation(event: JepsenEvent): JepsenEvent | undefined {
+    const { process, f, key, source, at } = event
+    if (process === undefined) {
+      // Match equal invocations in FIFO order. Any other order would add real-time constraints.
+      const candidates = this.anonymous.filter((candidate) => candidate.f === f && isSameValue(candidate.key, key))
+      const match = candidates.find((candidate) => matchesInvocation(event.value, candidate.value))
+      const invocation = match ?? (event.type === 'ok' ? undefined : candidates[0])
+      if (invocation) this.anonymous.splice(this.anonymous.indexOf(invocation), 1)
+      return invocation
+    }
+    const invocation = this.open.get(process)
+    if (invocation && invocation.f !== f) {
+      const found = `process ${process} returned from ${formatFunction(event)}`
+      throw historyErrorAt(
+        source,
+        at,
+        found,
+        `${formatFunction(invocation)}, which it asked for in ${invocation.unit} ${invocation.line}`,
+      )
+    }
+    this.open.delete(process)
+    return invocation
+  }
+}
+
+const formatFunction = ({ f }: JepsenEvent) => (f === undefined ? 'operation' : `:${f}`)
+
+/** Returns true if a completion changed the value. A value of another type, such as `:timed-out`, is an error. */
+const isAltered = ({ value: invoked }: JepsenEvent, { value }: JepsenEvent): boolean =>
+  value !== null && typeof value === typeof invoked && !looksLikeTxn(value) && !matchesInvocation(value, invoked)
+
+function rejectKafka(event: JepsenEvent): void {
+  const { f = '', value, source, at } = event
+  const first: unknown = Array.isArray(value) ? value[0] : undefined
+  const step = Array.isArray(first) ? getEdnName(first[0]) : undefined
+  const isKafka =
+    ['assign', 'subscribe', 'poll'].includes(f) || (['send', 'txn'].includes(f) && (step === 'send' || step === 'poll'))
+  if (!isKafka || isNemesisEvent(event)) return
+  throw historyErrorAt(
+    source,
+    at,
+    `found :${f} from Maelstrom's kafka workload, which is not supported`,
+    "another workload. For kafka, use Maelstrom's own verdict in results.edn",
+  )
+}
+
+/** If every value is a bare step such as `[:w :x 1]`, each operation is a transaction with one step. */
+function wrapSingleSteps(all: readonly RawHistoryOp[]): readonly RawHistoryOp[] {
+  const isStep = (value: Value) => looksLikeTxn([value]) && (value as readonly Value[]).length === 3
+  if (!all.every(({ f, input }) => f !== 'cas' && isStep(input))) return all
+  return all.map((op) => ({
+    ...op,
+    input: [op.input],
+    output: op.output === null ? null : [op.output],
+  }))
+}
+
+const callerName = (position: number): string => `caller ${position}`
+
+function orphanError({ process, type, f, source, at }: JepsenEvent): HistoryParseError {
+  const subject = process === undefined ? 'somebody' : `process ${process}`
+  const found = `${subject} returned (:${type}${f === undefined ? '' : ` :${f}`}) without having asked`
+  return historyErrorAt(
+    source,
+    at,
+    found,
+    `an :invoke ${process === undefined ? 'that fits' : `of ${subject}`} before it`,
+  )
+}
+
+const isAnonymousFault = ({ process, type, value }: JepsenEvent): boolean =>
+  process === undefined && type === 'info' && !looksLikeTxn(value)
+
+/** Returns true if a completion's value fits its invocation's. A nil argument or a boolean result always fits. */
+function matchesInvocation(completed: Value, invoked: Value): boolean {
+  if (invoked === null || typeof completed === 'boolean') return true
+  if (!Array.isArray(invoked)) return completed === invoked
+  return (
+    Array.isArray(completed) &&
+    completed.length === invoked.length &&
+    invoked.every((part: Value, i) => matchesInvocation(completed[i] as Value, part))
+  )
+}
+
+/** Builds operations from completions without invocations. Each starts right after its process's previous one. */
+function inferInvocations(completions: readonly JepsenEvent[]): readonly RawHistoryOp[] {
+  const lastCompleted = new Map<string, number>()
+  return completions.map((completion) => {
+    const { process, position } = completion
+    const before = process === undefined ? undefined : lastCompleted.get(process)
+    if (process !== undefined) lastCompleted.set(process, position)
+    return {
+      ...buildOp(completion, completion),
+      start: before === undefined ? -position : before + 0.5,
+    }
+  })
+}
+
+function buildOp(invocation: JepsenEvent, completion?: JepsenEvent): RawHistoryOp {
+  const { source, at, process, f, key, value, position, line, unit, time } = invocation
+  const outcome = completion && completion.type !== 'invoke' ? outcomes[completion.type] : 'unknown'
+  const definite = outcome === 'unknown' ? undefined : completion
+  const op: RawHistoryOp = {
+    source,
+    at,
+    ...(completion && { completion: { source: completion.source, at: completion.at } }),
+    ...((invocation.isFinal ?? completion?.isFinal) && { isFinal: true }),
+    // Without a `:process`, each operation is treated as a separate client.
+    process: process ?? callerName(position),
+    number: position,
+    ...(f !== undefined && { f }),
+    key: key ?? completion?.key ?? null,
+    input: value,
+    output: outcome === 'ok' && completion ? completion.value : null,
+    outcome,
+    start: position,
+    end: definite?.position ?? Infinity,
+    location: { unit, start: line, ...(definite && { end: definite.line }) },
+    ...(time !== undefined && {
+      time: { unit: 'us', start: time, ...(definite?.time !== undefined && { end: definite.time }) },
+    }),
+  }
+  if (completion && completion.key !== null && !isSameValue(completion.key, op.key))
+    throw completionMismatchError(op, `the key ${toCanonicalEdn(completion.key)}`, `the key ${toCanonicalEdn(op.key)}`)
+  // The steps of an :ok completion are compared later, once the model is known.
+  if (completion && outcome !== 'ok' && looksLikeTxn(value) && looksLikeTxn(completion.value))
+    assertSameTxnSteps(op, value, completion.value)
+  return op
+}

@@ -1,0 +1,199 @@
+import { groupBy } from '../../lib/lists.ts'
+import { toCanonicalEdn } from '../checkers/edn-literals.ts'
+import type { Value } from '../engine/protocol.ts'
+import { getEdnMapEntries, getEdnName, isSameValue } from './edn-value.ts'
+import { getOpKindByName } from './operation-names.ts'
+import { buildHistoryImportNote } from './import-notes.ts'
+import { completionMismatchError, type RawHistoryOp } from './raw-operation.ts'
+import { looksLikeTxn } from './txn-steps.ts'
+
+/** Returns a function that names keys: `:x` and `"x"` become `x`, unless two keys would then collide. */
+export function createHistoryKeyNamer(keys: readonly Value[]): (key: Value) => string {
+  const shortName = (key: Value): string => (key === null ? '' : (getEdnName(key) ?? toCanonicalEdn(key)))
+  const distinct = new Map(keys.map((key) => [toCanonicalEdn(key), key]))
+  const byName = groupBy(distinct.values(), shortName)
+  return (key) => {
+    const name = shortName(key)
+    return name !== '' && (byName.get(name)?.length ?? 0) > 1 ? toCanonicalEdn(key) : name
+  }
+}
+
+/** The accepted field names for each part of an operation, also inside a map-valued `:value`. */
+export const opFieldAliases = {
+  key: ['key', 'k'],
+  value: ['value', 'val', 'v'],
+  from: ['from', 'expected', 'expect', 'old'],
+  to: ['to', 'new'],
+} as const
+
+type Part = keyof typeof opFieldAliases
+
+/** Splits a map into operation parts. Returns `undefined` if it has an unknown or repeated field. */
+function parseParts(value: Value): Partial<Record<Part, Value>> | undefined {
+  const entries = getEdnMapEntries(value)?.map(([field, item]) => {
+    const name = getEdnName(field)?.toLowerCase()
+    return [
+      Object.entries(opFieldAliases).find(([, names]) => names.some((alias) => alias === name))?.[0],
+      item,
+    ] as const
+  })
+  if (!entries?.every(([part]) => part !== undefined)) return undefined
+  const parts = Object.fromEntries(entries) as Partial<Record<Part, Value>>
+  return Object.keys(parts).length === entries.length ? parts : undefined
+}
+
+function toCasPair(value: Value, parts = parseParts(value)): Value {
+  const next = parts?.to === undefined ? parts?.value : parts.to
+  return parts?.from === undefined || next === undefined ? value : [parts.from, next]
+}
+
+interface Keyed {
+  readonly key: Value
+  readonly value: Value
+  /** Whether the key came from an explicit key field. */
+  readonly isNamed?: true
+}
+
+/** Splits `[k v]`, `{:key k, :value v}`, `{k v}`, `[k old new]` or `{:key k, :from old, :to new}`. */
+function splitKey(whole: Value, isCas: boolean): Keyed | undefined {
+  const parts = parseParts(whole)
+  const keyed = (key: Value, value: Value) => ({ key, value: isCas ? toCasPair(value) : value })
+  if (parts?.key !== undefined) {
+    const value = isCas && parts.from !== undefined ? toCasPair(whole, parts) : (parts.value ?? null)
+    return { ...keyed(parts.key, value), isNamed: true }
+  }
+  const entries = getEdnMapEntries(whole)
+  const [key = null, ...rest] = Array.isArray(whole)
+    ? (whole as readonly Value[])
+    : entries?.length === 1
+      ? (entries[0] ?? [])
+      : []
+  if (key === null || looksLikeTxn([key])) return undefined
+  if (rest.length === 1) return keyed(key, rest[0] ?? null)
+  return isCas && rest.length === 2 ? keyed(key, rest) : undefined
+}
+
+const kindOf = ({ f }: RawHistoryOp) => getOpKindByName(f ?? '')
+
+const takesNoArgument = (op: RawHistoryOp): boolean =>
+  op.f === 'delete' || ['read', 'dequeue', 'acquire', 'release'].includes(kindOf(op) ?? '')
+
+/** Splits an invocation's value into key and argument. Without an argument, it may be just `k` or `[k]`. */
+function splitInput(op: RawHistoryOp): Keyed | undefined {
+  const { input } = op
+  const keyed = splitKey(input, kindOf(op) === 'cas')
+  if (keyed || !takesNoArgument(op) || input === null || looksLikeTxn(input)) return keyed
+  if (!Array.isArray(input)) return { key: input, value: null }
+  return input.length === 1 ? { key: input[0] as Value, value: null } : undefined
+}
+
+/** Returns true if the operation's value contains its key, or `undefined` if unclear. `writtenKeys` is EDN text. */
+function hasKeyInValue(op: RawHistoryOp, writtenKeys: ReadonlySet<string>): boolean | undefined {
+  const kind = kindOf(op)
+  const keyed = splitInput(op)
+  if (kind === 'echo' || kind === 'generate' || kind === 'broadcast') return false
+  if (!keyed) {
+    const mayLearnKey = takesNoArgument(op) && op.input === null
+    return mayLearnKey && (op.outcome !== 'ok' || splitKey(op.output, false)) ? undefined : false
+  }
+  if (looksLikeTxn(keyed.value)) return true
+  if (takesNoArgument(op)) {
+    if (splitKey(op.input, false)) return keyed.value === null
+    // Some clients copy a read's result into its invocation, and a lock may be called with a token.
+    const isCopy = isSameValue(op.input, op.output) && !writtenKeys.has(toCanonicalEdn(keyed.key))
+    return kind === 'read' && op.outcome === 'ok' && !isCopy ? true : undefined
+  }
+  if (kind !== 'cas') return undefined
+  if (!Array.isArray(keyed.value) || keyed.value.length !== 2) return false
+  return keyed.isNamed || !Array.isArray(keyed.key) || undefined
+}
+
+/**
+ * Extracts keys from the values of operations. `jepsen.independent` prints `[key value]` as a plain vector, so pairs
+ * are split only if a read or compare-and-set confirms this and no operation contradicts it. Throws `HistoryParseError` if a
+ * completion's key differs from its invocation's.
+ */
+export function extractIndependentKeys(rawOps: readonly RawHistoryOp[]): {
+  readonly ops: readonly RawHistoryOp[]
+  readonly notes: readonly string[]
+} {
+  // An operation with a key field may repeat that key in its value.
+  const candidates = rawOps.filter((op) => op.key === null || isSameValue(splitInput(op)?.key ?? null, op.key))
+  const writes = candidates.flatMap((op) => (takesNoArgument(op) ? [] : (splitInput(op) ?? [])))
+  const writtenKeys = new Set(writes.map(({ key }) => toCanonicalEdn(key)))
+  const evidence = candidates.map((op) => hasKeyInValue(op, writtenKeys))
+  const isKeyed = evidence.includes(true) && !evidence.includes(false)
+  const keyed = new Set(isKeyed ? candidates : [])
+  const bareReads = readsWithoutKeyInResult([...keyed])
+  const ops = rawOps.map((op) => normalizeCas(keyed.has(op) ? extractKey(op, bareReads.has(op)) : op))
+  const pairs = candidates.filter((op) => !takesNoArgument(op) && kindOf(op) !== 'cas' && kindOf(op) !== 'echo')
+  const isAmbiguous =
+    !isKeyed && pairs.every(({ input }) => splitKey(input, false) && (Array.isArray(input) || parseParts(input)))
+  return {
+    ops: qualifyStepKeys(ops),
+    notes: [
+      ...buildHistoryImportNote([...keyed], 'Each :value is read as a key and a value'),
+      ...buildHistoryImportNote(
+        isAmbiguous ? pairs : [],
+        'Each :value is read as one value, not as a key and a value. For keys, invoke each read with [key nil] or add a :key field',
+      ),
+    ],
+  }
+}
+
+/**
+ * Returns the reads whose result is a bare value rather than `[key value]`. A read invoked with only its key may return
+ * either. If values can be pairs too, results include the key only if all of them start with it.
+ */
+function readsWithoutKeyInResult(rawOps: readonly RawHistoryOp[]): ReadonlySet<RawHistoryOp> {
+  const reads = rawOps.filter(
+    (op) => takesNoArgument(op) && op.input !== null && op.output !== null && !splitKey(op.input, false),
+  )
+  const hasPairValues = rawOps.some(
+    (op) =>
+      kindOf(op) === 'append' ||
+      kindOf(op) === 'add' ||
+      (kindOf(op) !== 'cas' && splitKey(splitInput(op)?.value ?? null, false)),
+  )
+  const repeatsKey = (op: RawHistoryOp) =>
+    isSameValue(splitKey(op.output, false)?.key ?? null, splitInput(op)?.key ?? null)
+  return new Set(
+    hasPairValues && !reads.every(repeatsKey)
+      ? reads.filter((op) => kindOf(op) === 'read' || kindOf(op) === 'dequeue')
+      : [],
+  )
+}
+
+function extractKey(op: RawHistoryOp, isResultBare: boolean): RawHistoryOp {
+  const invoked = splitInput(op)
+  const completed = isResultBare ? undefined : splitKey(op.output, kindOf(op) === 'cas')
+  if (invoked && completed && !isSameValue(invoked.key, completed.key))
+    throw completionMismatchError(
+      op,
+      `the key ${toCanonicalEdn(completed.key)}`,
+      `the key ${toCanonicalEdn(invoked.key)}`,
+    )
+  const repeatsInput = kindOf(op) !== 'read' && isSameValue(op.input, op.output)
+  const output = completed ? completed.value : repeatsInput ? null : op.output
+  return { ...op, key: (invoked ?? completed)?.key ?? null, input: invoked?.value ?? null, output }
+}
+
+const normalizeCas = (op: RawHistoryOp): RawHistoryOp =>
+  kindOf(op) === 'cas' ? { ...op, input: toCasPair(op.input), output: toCasPair(op.output) } : op
+
+/** Prefixes step keys with the transaction's independent key, since different keys share no data. */
+function qualifyStepKeys(rawOps: readonly RawHistoryOp[]): readonly RawHistoryOp[] {
+  const keys = new Set(rawOps.filter(({ input }) => looksLikeTxn(input)).map(({ key }) => toCanonicalEdn(key)))
+  if (keys.size < 2) return rawOps
+  return rawOps.map((op) => {
+    const qualify = (steps: Value): Value =>
+      looksLikeTxn(steps)
+        ? (steps as readonly (readonly Value[])[]).map(([kind = null, key = null, value = null]) => [
+            kind,
+            [op.key, key],
+            value,
+          ])
+        : steps
+    return { ...op, input: qualify(op.input), output: qualify(op.output) }
+  })
+}

@@ -1,0 +1,136 @@
+import { useId } from 'react'
+import type { Plan } from '../../core/engine/run-plan.ts'
+import { joinWithCommas } from '../../view-model/scene/format-names-and-times.ts'
+import { getSweepParameterScale, type SweepParameter } from '../../runtime/batch/sweep-parameters.ts'
+import { getSweepAxisSettings } from '../../runtime/batch/sweep-grid.ts'
+import type { SweepRange } from '../../runtime/batch/sweep-values.ts'
+import {
+  getSweepParameterName,
+  getSweepParameterNotes,
+  formatCurrentParameterValue,
+  formatSweepParameterValue,
+} from '../../view-model/narration/sweep-parameter-labels.ts'
+import { NumberInput } from '../../ui/components/knobs/ProtocolKnobs.tsx'
+import type { SweepParameterChoice } from './store.ts'
+import { getCachedSweepParameters, MAX_SWEEP_STEPS, type SelectedSweepAxis } from './sweep-spec.ts'
+import { strings } from './strings.ts'
+
+interface ParameterPickerProps {
+  readonly plan: Plan
+  readonly axes: readonly SelectedSweepAxis[]
+  readonly onChoose: (chosen: readonly SweepParameterChoice[]) => void
+}
+
+/** Lets the user pick the x-axis parameter and then a second one, which adds a line per value. */
+export function SweepParameterPicker({ plan, axes, onChoose }: ParameterPickerProps) {
+  const parameters = getCachedSweepParameters(plan)
+  const [first, second] = axes
+  const toChoice = (axis: SelectedSweepAxis): SweepParameterChoice => ({ id: axis.parameter.id, range: axis.range })
+  const chooseFirst = (choice: SweepParameterChoice | undefined) => {
+    const firstKey = parameters.find(({ id }) => id === choice?.id)?.conflictKey
+    onChoose(choice ? [choice, ...(second && second.parameter.conflictKey !== firstKey ? [toChoice(second)] : [])] : [])
+  }
+  return (
+    <>
+      <AxisPicker index={0} plan={plan} parameters={parameters} axis={first} onChoose={chooseFirst} />
+      {first && (
+        <AxisPicker
+          index={1}
+          plan={plan}
+          parameters={parameters.filter(({ conflictKey }) => conflictKey !== first.parameter.conflictKey)}
+          axis={second}
+          onChoose={(choice) => onChoose([toChoice(first), ...(choice ? [choice] : [])])}
+        />
+      )}
+    </>
+  )
+}
+
+interface AxisPickerProps {
+  readonly index: 0 | 1
+  readonly plan: Plan
+  readonly parameters: readonly SweepParameter[]
+  readonly axis: SelectedSweepAxis | undefined
+  readonly onChoose: (choice: SweepParameterChoice | undefined) => void
+}
+
+const groupOf = ({ target: { kind } }: SweepParameter) =>
+  kind === 'knob' ? 'knobsGroup' : kind === 'intervention' ? 'scriptGroup' : 'networkGroup'
+
+function AxisPicker({ index, plan, parameters, axis, onChoose }: AxisPickerProps) {
+  const id = useId()
+  return (
+    <div className={index > 0 ? 'mt-3' : ''}>
+      <label htmlFor={id} className="mb-1 block text-13 text-muted">
+        {index === 0 ? strings.parameter() : strings.secondParameter()}
+      </label>
+      <select
+        id={id}
+        className="many-select"
+        value={axis?.parameter.id ?? ''}
+        onChange={({ target: { value } }) => onChoose(value === '' ? undefined : { id: value })}
+      >
+        <option value="">{index === 0 ? strings.noParameter() : strings.noSecondParameter()}</option>
+        {[...new Set(parameters.map(groupOf))].map((group) => (
+          <optgroup key={group} label={strings[group]()}>
+            {parameters
+              .filter((parameter) => groupOf(parameter) === group)
+              .map((parameter) => (
+                <option key={parameter.id} value={parameter.id}>
+                  {strings.parameterWithValue({
+                    dial: getSweepParameterName(parameter, plan),
+                    value: formatCurrentParameterValue(parameter),
+                  })}
+                </option>
+              ))}
+          </optgroup>
+        ))}
+      </select>
+      {axis && (
+        <>
+          <RangeFields
+            axis={axis}
+            name={getSweepParameterName(axis.parameter, plan)}
+            maxSteps={MAX_SWEEP_STEPS[index]}
+            onChange={(range) => onChoose({ id: axis.parameter.id, range })}
+          />
+          <p className="mt-1 text-13 text-muted">
+            {[
+              ...getSweepParameterNotes(axis.parameter, plan),
+              strings.sweepValues({
+                values: joinWithCommas(getSweepAxisSettings(axis).map(formatSweepParameterValue)),
+              }),
+            ].join(' ')}
+          </p>
+        </>
+      )}
+    </div>
+  )
+}
+
+interface RangeFieldsProps {
+  readonly axis: SelectedSweepAxis
+  readonly name: string
+  readonly maxSteps: number
+  readonly onChange: (range: SweepRange) => void
+}
+
+function RangeFields({ axis: { parameter, range }, name, maxSteps, onChange }: RangeFieldsProps) {
+  const scale = getSweepParameterScale(parameter)
+  if (!scale || !range) return null
+  return (
+    <div className="many-span">
+      {(['from', 'to', 'steps'] as const).map((field) => (
+        <div key={field}>
+          <span aria-hidden="true">{strings[field]()}</span>
+          <NumberInput
+            label={strings.parameterField({ dial: name, field: strings[field]() })}
+            knob={field === 'steps' ? { min: 2, max: maxSteps } : scale}
+            value={range[field]}
+            onChange={(value) => onChange({ ...range, [field]: field === 'steps' ? Math.round(value) : value })}
+          />
+        </div>
+      ))}
+    </div>
+  )
+}

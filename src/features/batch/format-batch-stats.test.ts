@@ -1,0 +1,67 @@
+import { formatNumber } from '../../view-model/narration/format-metrics.ts'
+import { expect, test } from 'vitest'
+import { buildHistogramAxis } from './Histogram.tsx'
+import { strings } from './strings.ts'
+import {
+  formatHistogramBinRange,
+  pluralParams,
+  formatVerdictCounts,
+  formatBatchExpectationLabel,
+  formatPercentage,
+} from './format-batch-stats.ts'
+
+test('formats numbers, counts and percentages', () => {
+  expect([0, 7, 12345.678, -1000, 0.76923, 999999].map(formatNumber)).toEqual([
+    '0',
+    '7',
+    '12,345.68',
+    '-1,000',
+    '0.7692',
+    '999,999',
+  ])
+  expect([1, 1000].map((count) => strings.runs(pluralParams(count)))).toEqual(['1 run', '1,000 runs'])
+  expect([formatPercentage(0.945), formatPercentage(1)]).toEqual(['94.5 %', '100 %'])
+})
+
+test('formats verdict counts', () => {
+  expect(formatVerdictCounts({ held: 963, broke: 37, undecided: 0 })).toBe('broke in 37 of 1,000')
+  expect(formatVerdictCounts({ held: 0, broke: 100, undecided: 0 })).toBe('broke in all 100')
+  expect(formatVerdictCounts({ held: 100, broke: 0, undecided: 0 })).toBe('held in all 100')
+  expect(formatVerdictCounts({ held: 1, broke: 2, undecided: 3 })).toBe('broke in 2 of 6, undecided in 3 of 6')
+})
+
+test('formats an integer bin with an inclusive upper bound', () => {
+  expect(formatHistogramBinRange({ from: 7, to: 8 }, true)).toBe('7')
+  expect(formatHistogramBinRange({ from: 10, to: 20 }, true)).toBe('10 to 19')
+  expect(formatHistogramBinRange({ from: 120, to: 140 }, false)).toBe('120 to 140')
+  expect(formatHistogramBinRange({ from: 0.25, to: 0.25 }, false)).toBe('0.25')
+})
+
+test('formats expectations as row labels', () => {
+  const over = { seeds: 10 }
+  const text = (expectation: Parameters<typeof formatBatchExpectationLabel>[0], of: 'share' | 'mean') =>
+    formatBatchExpectationLabel(expectation, of, {
+      checks: [{ id: 'a', title: 'Acknowledged writes survive' }],
+      measures: [{ id: 'movedShare', unit: '%', title: 'Keys moved, %' }],
+    })
+  expect(text({ check: 'a', holds: false, over }, 'share')).toBe('Acknowledged writes survive: breaks in')
+  expect(text({ measure: 'leaderlessMs', max: 9, over }, 'mean')).toBe('Leaderless, ms: on average')
+  expect(text({ measure: 'splitVotes', max: 0, over }, 'share')).toBe('Split votes: none in')
+  expect(text({ measure: 'movedShare', max: 0, over }, 'share')).toBe('Keys moved, %: none in')
+  expect(text({ measure: 'splitVotes', min: 1, max: 3, over }, 'share')).toBe('Split votes: 1 to 3 in')
+})
+
+test('centres an integer in its bin on the histogram axis', () => {
+  const bins = [
+    { from: 0, to: 1 },
+    { from: 1, to: 2 },
+  ]
+  expect(buildHistogramAxis(bins, true)).toMatchObject({
+    labels: [
+      { at: 0.25, value: 0 },
+      { at: 0.75, value: 1 },
+    ],
+  })
+  expect(buildHistogramAxis(bins, false).labels.map(({ at }) => at)).toEqual([0, 0.5, 1])
+  expect(buildHistogramAxis(bins, false).fractionOf(1.5)).toBe(0.75)
+})

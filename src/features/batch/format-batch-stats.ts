@@ -1,0 +1,74 @@
+import type { ScenarioExpectation } from '../../core/engine/scenario-schema.ts'
+import type { HistogramBin } from '../../runtime/batch/histogram.ts'
+import type { BatchCheckAndMetricColumns } from '../../runtime/batch/run-outcome.ts'
+import type { VerdictCounts } from '../../runtime/batch/totals.ts'
+import type { SampleSummaryStats } from '../../runtime/batch/sample-summary-stats.ts'
+import { describeCensoredNumber } from '../../view-model/narration/sweep-parameter-labels.ts'
+import { joinWithCommas } from '../../view-model/scene/format-names-and-times.ts'
+import { translate } from '../../lib/i18n.ts'
+import { getMetricLabel, formatNumber } from '../../view-model/narration/format-metrics.ts'
+import { strings } from './strings.ts'
+
+/** Returns the `count` and formatted `number` placeholders for a plural string. */
+export const pluralParams = (count: number) => ({ count, number: formatNumber(count) })
+
+/** Formats verdict counts, for example `broke in 37 of 1,000, undecided in 2 of 1,000`. */
+export function formatVerdictCounts({ held, broke, undecided }: VerdictCounts): string {
+  const total = held + broke + undecided
+  const all = formatNumber(total)
+  const format = (count: number, inAll: typeof strings.heldInAll, inSome: typeof strings.heldIn) =>
+    count === total ? inAll({ all }) : inSome({ number: formatNumber(count), all })
+  if (broke === 0 && undecided === 0) return format(held, strings.heldInAll, strings.heldIn)
+  return joinWithCommas([
+    ...(broke > 0 ? [format(broke, strings.brokeInAll, strings.brokeIn)] : []),
+    ...(undecided > 0 ? [format(undecided, strings.undecidedInAll, strings.undecidedIn)] : []),
+  ])
+}
+
+/** Formats a sample's mean, for example `mean 168, 3 runs with nothing to measure`. */
+export const formatSampleMean = (summary: SampleSummaryStats): string =>
+  joinWithCommas([strings.mean({ value: describeCensoredNumber(summary.mean) }), ...describeRunsWithoutValue(summary)])
+
+/** Describes how many runs have a censored value and how many have no value. */
+export const describeRunsWithoutValue = ({
+  notYet,
+  silent,
+}: Pick<SampleSummaryStats, 'notYet' | 'silent'>): readonly string[] => [
+  ...(notYet > 0 ? [strings.runsCensored(pluralParams(notYet))] : []),
+  ...(silent > 0 ? [strings.runsWithoutValue(pluralParams(silent))] : []),
+]
+
+/** Formats a histogram bin's range, for example `7` or `10 to 19`. */
+export function formatHistogramBinRange({ from, to }: HistogramBin, isDiscrete: boolean): string {
+  const last = isDiscrete ? to - 1 : to
+  return last <= from ? formatNumber(from) : strings.range({ from: formatNumber(from), to: formatNumber(last) })
+}
+
+export const getCheckTitle = (check: string, { checks }: BatchCheckAndMetricColumns): string =>
+  translate(checks.find(({ id }) => id === check)?.title ?? check)
+
+/** Formats an expectation as a row label, for example `Leaderless, ms: on average`. */
+export function formatBatchExpectationLabel(
+  expectation: ScenarioExpectation,
+  statistic: 'share' | 'mean',
+  columns: BatchCheckAndMetricColumns,
+): string {
+  if ('check' in expectation) {
+    const promise = getCheckTitle(expectation.check, columns)
+    return expectation.holds ? strings.holdsIn({ promise }) : strings.breaksIn({ promise })
+  }
+  const measure = getMetricLabel(expectation.measure, columns.measures)
+  return statistic === 'mean'
+    ? strings.onAverage({ measure })
+    : strings.rangeIn({ measure, range: formatRange(expectation) })
+}
+
+function formatRange({ min, max }: { readonly min?: number | undefined; readonly max?: number | undefined }): string {
+  if (min === undefined && max === undefined) return strings.anyNumber()
+  if (min === undefined) return max === 0 ? strings.none() : strings.atMost({ number: formatNumber(max ?? 0) })
+  if (max === undefined) return strings.atLeast({ number: formatNumber(min) })
+  return min === max ? formatNumber(min) : strings.range({ from: formatNumber(min), to: formatNumber(max) })
+}
+
+export const formatPercentage = (fraction: number): string =>
+  strings.percent({ number: Number((fraction * 100).toFixed(1)) })

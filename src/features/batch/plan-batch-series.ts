@@ -1,0 +1,89 @@
+import { isSameRun } from '../../core/engine/user-script-edits.ts'
+import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
+import { createRunPlan, type Plan } from '../../core/engine/run-plan.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { SweepAxis } from '../../runtime/batch/sweep-grid.ts'
+import { hasConstantNetworkDelay, withJitter } from '../../runtime/batch/jitter.ts'
+import type { Workspace } from '../../ui/state/workspace.ts'
+import { getRunWithFixApplied } from '../../ui/state/fix-variant-runs.ts'
+import { setBatchFormOptions, startBatch, useBatchStore, type BatchFormOptions, type BatchSeries } from './store.ts'
+import { getCachedSweepParameters, buildSweepSpec, getSelectedSweepAxes } from './sweep-spec.ts'
+import { strings } from './strings.ts'
+
+/** Returns the scenario of the current run, including user edits. */
+export const getCurrentScenario = ({ player }: Workspace): Scenario => player.run().plan.scenario
+
+/** Returns the fixed variant with the same faults, or `undefined` if there is none or it is already shown. */
+export const getScenarioWithFix = (workspace: Workspace): Scenario | undefined =>
+  getRunWithFixApplied(workspace.player.run(), workspace)?.plan.scenario
+
+/** Starts a batch of the current scenario with the selected options, beginning at the first run's seed. */
+export function startBatchOfCurrentScenario(workspace: Workspace): void {
+  const { options } = useBatchStore.getState()
+  const firstSeed = workspace.player.getState().runs[0]?.run.plan.seed ?? 0
+  const plan = withOptionalSweepJitter(workspace.player.run().plan, options.addJitter)
+  const axes = getSelectedSweepAxes(plan, getChosenSweepParameters(workspace, options))
+  const series = planBatchSeries(workspace, {
+    ...options,
+    withFix: options.withFix && canIncludeFixInSweep(workspace, axes),
+  })
+  const [first, second] = axes
+  if (!first) return startBatch(workspace, { series, sweep: undefined }, firstSeed, options.seedCount)
+  // Pin the ranges. Opening a result changes the current values, which would shift the default ranges.
+  setBatchFormOptions({
+    parameters: { workspace, chosen: axes.map(({ parameter: { id }, range }) => ({ id, range })) },
+  })
+  startBatch(workspace, buildSweepSpec(plan, series, first, second), firstSeed, options.seedsPerPoint)
+}
+
+/** Returns true if there is a fix, no second parameter, and the swept parameter would not override the fix. */
+export function canIncludeFixInSweep(workspace: Workspace, [first, second]: readonly SweepAxis[]): boolean {
+  const fix = second ? undefined : getRunWithFixApplied(workspace.player.run(), workspace)?.plan
+  if (!fix || !first) return fix !== undefined
+  const [current, fixed] = [workspace.player.run().plan, fix].map((plan) => {
+    const parameter = getCachedSweepParameters(plan).find(({ id }) => id === first.parameter.id)
+    return JSON.stringify(parameter?.settingAt(parameter.current))
+  })
+  return current === fixed
+}
+
+export const getChosenSweepParameters = (workspace: Workspace, { parameters }: BatchFormOptions) =>
+  parameters?.workspace === workspace ? parameters.chosen : []
+
+/** Adds jitter before the sweep parameters are read, so that the axis shows the values that are actually run. */
+export function withOptionalSweepJitter(plan: Plan, addJitter: boolean): Plan {
+  return addJitter && hasConstantNetworkDelay(plan.scenario)
+    ? createRunPlan(withJitter(plan.scenario), plan.protocol)
+    : plan
+}
+
+/** Returns the series to run, with no outcomes yet: the current scenario and, optionally, its fix. */
+export function planBatchSeries(
+  workspace: Workspace,
+  { withFix, addJitter }: Pick<BatchFormOptions, 'withFix' | 'addJitter'>,
+): readonly BatchSeries[] {
+  const needsJitter = addJitter && hasConstantNetworkDelay(getCurrentScenario(workspace))
+  const createSeries = (kind: 'current' | 'fixed', scenario: Scenario): BatchSeries => ({
+    title: strings[kind](),
+    inlineTitle: strings[`${kind}Inline`](),
+    difference: kind === 'fixed' ? strings.theFix() : undefined,
+    // Normalized through `createRunPlan`, so that it equals the scenario of any run opened from this series.
+    scenario: createRunPlan(needsJitter ? withJitter(scenario) : scenario, workspace.protocol).scenario,
+    expect: needsJitter ? [] : getAuthoredExpectations(workspace, scenario),
+    outcomes: [],
+  })
+  const fix = withFix ? getScenarioWithFix(workspace) : undefined
+  return [createSeries('current', getCurrentScenario(workspace)), ...(fix ? [createSeries('fixed', fix)] : [])]
+}
+
+/** Counts the interventions that target a message by send time, which may not match under another seed. */
+export const countSeedSpecificInterventions = ({ script }: Scenario): number =>
+  script.filter((intervention) => 'sentAtMs' in intervention && intervention.sentAtMs !== undefined).length
+
+/** Returns the author's expectations if the scenario is the original or one of its variants, unedited. */
+function getAuthoredExpectations({ origin, protocol }: Workspace, scenario: Scenario): BatchSeries['expect'] {
+  const authored = [origin, ...(origin.variants ?? []).map(({ id }) => applyScenarioVariant(origin, id))]
+  const matches = (candidate: Scenario) =>
+    candidate.endMs === scenario.endMs && isSameRun(createRunPlan(candidate, protocol).scenario, scenario)
+  return authored.find(matches)?.expect ?? []
+}

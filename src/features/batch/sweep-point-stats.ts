@@ -1,0 +1,108 @@
+import { joinWithCommas } from '../../view-model/scene/format-names-and-times.ts'
+import type { BatchCheckAndMetricColumns } from '../../runtime/batch/run-outcome.ts'
+import {
+  censoredLowerBound,
+  buildMetricSample,
+  type BatchMetric,
+  type MetricSample,
+} from '../../runtime/batch/metric-sample.ts'
+import { wilsonInterval, summarizeSample, type SampleSummaryStats } from '../../runtime/batch/sample-summary-stats.ts'
+import { describeCensoredNumber } from '../../view-model/narration/sweep-parameter-labels.ts'
+import { translate } from '../../lib/i18n.ts'
+import type { LineChartPoint, ChartPointIndex } from './chart-layout.ts'
+import type { BatchState, BatchSeries, SweepChartLabels } from './store.ts'
+import { strings } from './strings.ts'
+import { formatVerdictCounts, describeRunsWithoutValue } from './format-batch-stats.ts'
+
+export interface SweepPointStats {
+  readonly pointIndex: ChartPointIndex
+  /** The parameter and value (`Election timeout = 150–175 ms`), plus the line's name if there are several. */
+  readonly title: string
+  /** Why the point cannot be run. One failed run is enough, because the other runs would be a biased sample. */
+  readonly error?: string
+  readonly series?: BatchSeries
+  readonly sample?: MetricSample
+  readonly summary?: SampleSummaryStats | null
+}
+
+const isSameIndex = (a: ChartPointIndex | undefined, b: ChartPointIndex | undefined): boolean =>
+  a?.line === b?.line && a?.step === b?.step
+
+/** Returns the results so far, indexed by line and then by tick. */
+export function getSweepPointStats(
+  batch: BatchState,
+  sweep: SweepChartLabels,
+  metric: BatchMetric | undefined,
+  columns: BatchCheckAndMetricColumns,
+): readonly (readonly SweepPointStats[])[] {
+  return sweep.lines.map(({ inlineTitle }, line) =>
+    sweep.ticks.map((tick, step): SweepPointStats => {
+      const pointIndex = { line, step }
+      const title = sweep.lines.length > 1 ? joinWithCommas([tick.title, inlineTitle]) : tick.title
+      const index = batch.series.findIndex((item) => isSameIndex(item.pointIndex, pointIndex))
+      const series = batch.series[index]
+      if (!series)
+        return {
+          pointIndex,
+          title,
+          error: translate(sweep.invalid.find((item) => isSameIndex(item.pointIndex, pointIndex))?.reason ?? ''),
+        }
+      const failure = batch.failures.find((item) => item.scenarioIndex === index)
+      if (failure)
+        return {
+          pointIndex,
+          title,
+          error: strings.seedFailed({ seed: failure.seed, why: translate(failure.reason) }),
+        }
+      if (!metric || series.outcomes.length === 0) return { pointIndex, title, series }
+      const sample = buildMetricSample(series.outcomes, metric, columns)
+      return { pointIndex, title, series, sample, summary: summarizeSample(sample) }
+    }),
+  )
+}
+
+/** The plotted statistic: a metric's median or mean, or the fraction of runs that violated a check. */
+export type PlotStatistic = 'median' | 'mean' | 'share'
+
+export function sweepStatsToChartPoint(point: SweepPointStats, statistic: PlotStatistic): LineChartPoint {
+  const { title, summary, error } = point
+  const describe = (what: string) => strings.atPoint({ point: title, what })
+  if (!summary)
+    return { amount: null, isInvalid: error !== undefined, description: describe(describeEmptySweepPoint(point)) }
+  if (statistic === 'share') {
+    const fraction = censoredLowerBound(summary.mean)
+    const { runs, silent: undecided } = summary
+    const description = describe(formatViolatedRunCount(summary))
+    if (undecided === runs) return { amount: null, description }
+    // Any undecided run may be a violation.
+    const [from] = wilsonInterval(fraction, runs)
+    const [, to] = wilsonInterval((Math.round(fraction * runs) + undecided) / runs, runs)
+    return { amount: 100 * fraction, bands: [[100 * from, 100 * to]], description }
+  }
+  const { p5, p25, p75, p95, [statistic]: amount } = summary
+  const value = describeCensoredNumber(amount)
+  const spread = { from: describeCensoredNumber(p5), to: describeCensoredNumber(p95) }
+  return {
+    amount,
+    bands: [
+      [p5, p95],
+      [p25, p75],
+    ],
+    description: describe(
+      joinWithCommas([
+        statistic === 'mean' ? strings.mean({ value }) : strings.medianIs({ value }),
+        ...(spread.from === value && spread.to === value ? [] : [strings.p5ToP95(spread)]),
+        ...describeRunsWithoutValue(summary),
+      ]),
+    ),
+  }
+}
+
+export const describeEmptySweepPoint = ({ error, sample }: SweepPointStats): string =>
+  error === undefined ? (sample ? strings.nothingToMeasure() : strings.noneYet()) : strings.invalid()
+
+/** Formats a check's summary, for example `broke in 37 of 200`. */
+export function formatViolatedRunCount({ runs, mean, silent }: SampleSummaryStats): string {
+  const broke = Math.round(censoredLowerBound(mean) * runs)
+  return formatVerdictCounts({ broke, undecided: silent, held: runs - broke - silent })
+}

@@ -1,0 +1,104 @@
+import { inputLimits } from '../../core/engine/input-limits.ts'
+import type { Plan } from '../../core/engine/run-plan.ts'
+import { memoizeWeak } from '../../lib/memoize.ts'
+import { joinWithCommas } from '../../view-model/scene/format-names-and-times.ts'
+import {
+  getSweepParameters,
+  getSweepParameterScale,
+  getDefaultSweepValues,
+} from '../../runtime/batch/sweep-parameters.ts'
+import {
+  buildSweepCell,
+  getSweepAxisSettings,
+  type SweepParameterSetting,
+  type SweepAxis,
+} from '../../runtime/batch/sweep-grid.ts'
+import {
+  getSweepRangeAround,
+  DEFAULT_SWEEP_STEPS,
+  getSweepRangeValues,
+  type SweepRange,
+} from '../../runtime/batch/sweep-values.ts'
+import {
+  getParameterAxisLabel,
+  describeParameterSetting,
+  formatSweepParameterValue,
+} from '../../view-model/narration/sweep-parameter-labels.ts'
+import type { BatchSpec, SweepParameterChoice, BatchSeries } from './store.ts'
+
+export const getCachedSweepParameters = memoizeWeak((plan: Plan) => getSweepParameters(plan, inputLimits.nodes))
+
+/** The most ticks on the x axis, and the most lines. More would be unreadable. */
+export const MAX_SWEEP_STEPS = [25, 5] as const
+
+/** Returns the default number of values for a sweep axis. Touch screens get fewer, wider columns. */
+const getDefaultSteps = (index: number): number =>
+  index > 0 ? 3 : matchMedia('(pointer: coarse)').matches ? 7 : DEFAULT_SWEEP_STEPS
+
+/** A sweep axis selected in the form. `range` is `undefined` for a non-numeric parameter. */
+export type SelectedSweepAxis = SweepAxis & { readonly range: SweepRange | undefined }
+
+/** Resolves the chosen parameters, up to the first that the plan lacks (its intervention may have been removed). */
+export function getSelectedSweepAxes(
+  plan: Plan,
+  chosen: readonly SweepParameterChoice[],
+): readonly SelectedSweepAxis[] {
+  const axes: SelectedSweepAxis[] = []
+  for (const [index, { id, range: chosenRange }] of chosen.entries()) {
+    const parameter = getCachedSweepParameters(plan).find((candidate) => candidate.id === id)
+    if (!parameter) break
+    const scale = getSweepParameterScale(parameter)
+    const range =
+      scale && (chosenRange ?? getSweepRangeAround(Number(parameter.current), scale, getDefaultSteps(index)))
+    axes.push({
+      parameter,
+      range,
+      values: range ? getSweepRangeValues(range, scale) : getDefaultSweepValues(parameter),
+    })
+  }
+  return axes
+}
+
+/** Builds a sweep along `first`, with one line per base series or per value of `second`. */
+export function buildSweepSpec(
+  plan: Plan,
+  baseSeries: readonly BatchSeries[],
+  first: SweepAxis,
+  second: SweepAxis | undefined,
+): BatchSpec {
+  const lines = baseSeries.flatMap(
+    (base): readonly { base: BatchSeries; settings: readonly SweepParameterSetting[] }[] => {
+      if (!second) return [{ base, settings: [] }]
+      return getSweepAxisSettings(second).map((setting) => {
+        const title = describeParameterSetting(setting, plan)
+        return { base: { ...base, title, inlineTitle: title }, settings: [setting] }
+      })
+    },
+  )
+  const cells = lines.flatMap(({ base, settings }, line) =>
+    getSweepAxisSettings(first).map((setting, step) => {
+      const cellSettings = [setting, ...settings]
+      const difference = joinWithCommas([
+        ...(base.difference ? [base.difference] : []),
+        ...cellSettings.map((item) => describeParameterSetting(item, plan)),
+      ])
+      const series = { ...base, difference, pointIndex: { line, step }, expect: [] }
+      return { series, cell: buildSweepCell(base.scenario, plan.protocol, cellSettings) }
+    }),
+  )
+  return {
+    series: cells.flatMap(({ series, cell }) => ('scenario' in cell ? [{ ...series, ...cell }] : [])),
+    sweep: {
+      xLabel: getParameterAxisLabel(first.parameter, plan),
+      ticks: getSweepAxisSettings(first).map((setting, step) => ({
+        label: formatSweepParameterValue(setting),
+        x: typeof setting.value === 'number' ? setting.value : step,
+        title: describeParameterSetting(setting, plan),
+      })),
+      lines: lines.map(({ base: { title, inlineTitle } }) => ({ title, inlineTitle })),
+      invalid: cells.flatMap(({ series: { pointIndex }, cell }) =>
+        'error' in cell ? [{ pointIndex, reason: cell.error }] : [],
+      ),
+    },
+  }
+}

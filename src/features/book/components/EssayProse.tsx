@@ -1,0 +1,116 @@
+import { use, type ReactNode } from 'react'
+import {
+  richTextToPlainText,
+  type EssayBlock,
+  type FigureControlInlineNode,
+  type EssayInlineNode,
+  type EssayLinkNode,
+  type RichText,
+} from '../../../view-model/essay/essay-ast.ts'
+import { formatFigureControlValue, getNumberControlSteps } from '../../../view-model/essay/figure-settings.ts'
+import { BookContext, type BookContextValue } from './book-context.ts'
+import { LinkHostname } from '../../../ui/components/LinkHostname.tsx'
+
+/* oxlint-disable react/no-array-index-key -- an essay is rendered once and never reordered */
+
+export function EssayProse({ heading, blocks }: { heading?: string | undefined; blocks: readonly EssayBlock[] }) {
+  if (heading === undefined && blocks.length === 0) return null
+  return (
+    <div className="essay-prose">
+      {heading !== undefined && <h2>{heading}</h2>}
+      {blocks.map((block, i) => (
+        <Block key={i} block={block} />
+      ))}
+    </div>
+  )
+}
+
+function Block({ block }: { block: EssayBlock }) {
+  if (block.is === 'figure') return null
+  if (block.is === 'code') return <pre>{block.text}</pre>
+  if (block.is === 'list') {
+    const List = block.isOrdered ? 'ol' : 'ul'
+    return (
+      <List>
+        {block.items.map((words, i) => (
+          <li key={i}>
+            <EssayRichText words={words} />
+          </li>
+        ))}
+      </List>
+    )
+  }
+  const Tag = block.is === 'rule' ? 'blockquote' : 'p'
+  return (
+    <Tag>
+      <EssayRichText words={block.words} />
+    </Tag>
+  )
+}
+
+export const EssayRichText = ({ words }: { words: RichText }): ReactNode =>
+  words.map((inline, i) => <Inline key={i} inline={inline} />)
+
+function Inline({ inline }: { inline: EssayInlineNode }): ReactNode {
+  const context = use(BookContext)
+  if (typeof inline === 'string') return keepUnitsTogether(inline)
+  const words = <EssayRichText words={inline.words} />
+  if ('figure' in inline) return <FigureControlText handle={inline}>{words}</FigureControlText>
+  if (inline.is === 'web') {
+    // An inline block has its own text direction, so no override in the essay can move the host away from its link.
+    return (
+      <span style={{ display: 'inline-block' }}>
+        <a href={inline.url}>
+          <bdi>{words}</bdi>
+        </a>{' '}
+        (<LinkHostname url={inline.url} />)
+      </span>
+    )
+  }
+  if (inline.is === 'essay' || inline.is === 'scenario') return <a href={getEssayLinkUrl(inline, context)}>{words}</a>
+  return <inline.is>{words}</inline.is>
+}
+
+/** Puts a non-breaking space between a number and its unit. */
+const keepUnitsTogether = (text: string): string => text.replaceAll(/(?<=\d) (?=(?:m?s|%)(?!\p{L}))/gu, '\u00A0')
+
+/** Longest control label, in characters, that is kept on one line. Longer ones would leave a gap on phones. */
+const MAX_NOWRAP_LENGTH = 22
+
+/** Renders text that controls a figure. It stays plain text until the page is hydrated. */
+function FigureControlText({ handle, children }: { handle: FigureControlInlineNode; children: ReactNode }) {
+  const figure = use(BookContext).figures.find(({ name }) => name === handle.figure)
+  const control = handle.is === 'number' ? figure?.numbers[handle.number] : undefined
+  const attributes = {
+    'data-of': handle.figure,
+    ...(richTextToPlainText(handle.words).length <= MAX_NOWRAP_LENGTH && { 'data-short': '' }),
+    ...(handle.is === 'act' && { 'data-act': handle.act }),
+    ...(handle.is === 'node' && { 'data-node': handle.node }),
+    ...(handle.is === 'choice' && { 'data-choice': handle.choice, 'data-option': handle.option }),
+  }
+  if (handle.is !== 'number' || !figure || !control) return <span {...attributes}>{children}</span>
+  return (
+    <span {...attributes} data-number={handle.number}>
+      <span
+        data-widest={longestString(
+          getNumberControlSteps(control).map((value) => formatFigureControlValue(figure, handle.number, value)),
+        )}
+      >
+        {children}
+      </span>
+    </span>
+  )
+}
+
+export const longestString = (texts: readonly string[]): string =>
+  texts.reduce((longest, text) => (text.length > longest.length ? text : longest), '')
+
+export function getEssayLinkUrl(link: EssayLinkNode, { urls, covers }: BookContextValue): string {
+  if (link.is === 'web') return link.url
+  if (link.is === 'essay') {
+    const cover = covers.find(({ number }) => number === link.chapter)
+    return cover ? urls.chapter(cover) : urls.contents
+  }
+  const { scenario, variant } = link
+  return `${urls.lab}?${new URLSearchParams({ scenario, ...(variant !== undefined && { variant }) }).toString()}`
+}

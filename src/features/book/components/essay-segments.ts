@@ -1,0 +1,61 @@
+import {
+  getInlineElements,
+  getSectionTexts,
+  type EssayBlock,
+  type Essay,
+  type RichText,
+} from '../../../view-model/essay/essay-ast.ts'
+
+/** Prose with at most one figure. On narrow screens the figure sticks above the `pinned` blocks. */
+export interface EssaySegment {
+  readonly heading: string | undefined
+  readonly before: readonly EssayBlock[]
+  readonly figure: string | undefined
+  readonly pinned: readonly EssayBlock[]
+  readonly after: readonly EssayBlock[]
+}
+
+/** Splits an essay into segments of at most one figure each. The closing `takeaway` is returned separately. */
+export function splitEssayIntoSegments({ sections }: Essay): {
+  segments: readonly EssaySegment[]
+  takeaway: RichText | undefined
+} {
+  const last = sections.at(-1)?.blocks.at(-1)
+  const takeaway = last?.is === 'rule' ? last : undefined
+  const segments = sections.flatMap(({ heading, blocks }) =>
+    splitByFigure(blocks.filter((block) => block !== takeaway)).map((part, i) =>
+      createSegment(i === 0 ? heading : undefined, part),
+    ),
+  )
+  return { segments, takeaway: takeaway?.words }
+}
+
+/** Splits blocks into one group per figure, cutting after the last reference to the previous figure. */
+function splitByFigure(blocks: readonly EssayBlock[]): readonly (readonly EssayBlock[])[] {
+  const [first, second] = blocks.flatMap((block, index) => (block.is === 'figure' ? [{ ...block, index }] : []))
+  if (!first || !second) return [blocks]
+  const lastReference = blocks.slice(0, second.index).findLastIndex((block) => refersToFigure(block, first.figure))
+  const end = Math.max(lastReference + 1, first.index + 1, second.index - 1)
+  return [blocks.slice(0, end), ...splitByFigure(blocks.slice(end))]
+}
+
+/** Pins the figure up to the last block that refers to it, plus one more, which usually explains the result. */
+function createSegment(heading: string | undefined, blocks: readonly EssayBlock[]): EssaySegment {
+  const index = blocks.findIndex((block) => block.is === 'figure')
+  const block = blocks[index]
+  if (block?.is !== 'figure') return { heading, before: blocks, figure: undefined, pinned: [], after: [] }
+  const { figure } = block
+  const end = 2 + blocks.findLastIndex((other) => other === block || refersToFigure(other, figure))
+  return {
+    heading,
+    before: blocks.slice(0, index),
+    figure,
+    pinned: blocks.slice(index + 1, end),
+    after: blocks.slice(end),
+  }
+}
+
+const refersToFigure = (block: EssayBlock, figure: string): boolean =>
+  getSectionTexts({ blocks: [block] })
+    .flatMap(getInlineElements)
+    .some((element) => 'figure' in element && element.figure === figure)

@@ -1,0 +1,18 @@
+import { openChapterFile } from './custom-chapter-storage.ts'
+
+/** Opens a file that is dropped or picked on a book page as a custom chapter. */
+export function listenForChapterFileDrops(labUrl: string): void {
+  const openFile = async (file: File | undefined) => {
+    const problem = file && (await openChapterFile(file, labUrl))
+    if (problem !== undefined) alert(problem)
+  }
+  for (const type of ['dragover', 'drop'] as const) {
+    addEventListener(type, (event) => {
+      if (event.dataTransfer?.types.includes('Files')) event.preventDefault()
+    })
+  }
+  addEventListener('drop', ({ dataTransfer }) => void openFile(dataTransfer?.files[0]))
+  addEventListener('change', ({ target }) => {
+    if (target instanceof HTMLInputElement && 'chapterFile' in target.dataset) void openFile(target.files?.[0])
+  })
+}

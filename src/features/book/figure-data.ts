@@ -1,8 +1,0 @@
-import { loadScenario } from '../../content/scenario-registry.ts'
-import type { Essay } from '../../view-model/essay/essay.ts'
-import type { FigureData } from './chapter.ts'
-
-export async function loadFigureData({ figures }: Essay): Promise<FigureData> {
-  const origins = figures.map(async ({ scenario }) => [scenario, await loadScenario(scenario)] as const)
-  return { figures, origins: Object.fromEntries(await Promise.all(origins)) }
-}

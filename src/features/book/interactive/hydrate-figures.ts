@@ -1,0 +1,144 @@
+import { getFigureScenario, type FigureHydrationData } from '../chapter-data.ts'
+import { FigureView, type FigureViewOptions } from './FigureView.ts'
+import { attachInlineFigureControl } from './prose-controls.ts'
+import type { FigureCaption } from '../../../view-model/essay/figure-types.ts'
+import '../essay.css'
+import '../figure.css'
+
+/** Fraction of a figure that must be visible for it to play. */
+const MIN_VISIBLE_RATIO = 0.35
+const PRELOAD_INTERVAL_MS = 1200
+const ANNOUNCE_DEBOUNCE_MS = 700
+
+/** Makes the figures of an `EssayArticle` interactive, loading each lazily. Returns a cleanup function. */
+export function hydrateFigures(
+  article: HTMLElement,
+  data: FigureHydrationData,
+  options: Pick<FigureViewOptions, 'labUrl' | 'loadProtocol'>,
+): () => void {
+  const abort = new AbortController()
+  const { signal } = abort
+  const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)')
+  const announce = createCaptionAnnouncer(article, signal)
+  const refreshers = new Map<FigureView, readonly (() => void)[]>()
+  let activeView: FigureView | undefined
+  const onInteract = (view: FigureView) => {
+    activeView = view
+    announce(view.caption, true)
+  }
+  const onChange = (view: FigureView) => {
+    for (const refresh of refreshers.get(view) ?? []) refresh()
+    if (view === activeView && isInViewport(view.element)) announce(view.caption, false)
+  }
+  const viewOptions = { ...options, prefersReducedMotion: () => reducedMotion.matches, onChange, onInteract, signal }
+
+  for (const figure of data.figures) {
+    const figureElement = article.querySelector<HTMLElement>(`[data-name="${figure.name}"]`)
+    if (!figureElement) continue
+    const view = new FigureView(figureElement, figure, { ...viewOptions, origin: getFigureScenario(data, figure) })
+    const onUse = () => {
+      onInteract(view)
+      if (!isInViewport(figureElement) || isCaptionBelowFold(figureElement))
+        scrollToFigure(figureElement, reducedMotion.matches)
+    }
+    const controls = [...article.querySelectorAll<HTMLElement>(`[data-of="${figure.name}"]`)]
+    refreshers.set(
+      view,
+      controls.flatMap((element) => attachInlineFigureControl({ element, view, onInteract: onUse, signal }) ?? []),
+    )
+    onChange(view)
+    observeVisibility(view, signal)
+  }
+
+  const onKeyDown = (event: KeyboardEvent) => {
+    const isUndoKey = event.key.toLowerCase() === (event.ctrlKey || event.metaKey ? 'z' : 'u')
+    if (!isUndoKey || !activeView || !isInViewport(activeView.element)) return
+    event.preventDefault()
+    activeView.controller.undo()
+    onInteract(activeView)
+  }
+  addEventListener('keydown', onKeyDown, { signal })
+  const callOnAll = (method: 'postponeReset' | 'seekToResult') => () =>
+    refreshers.forEach((_, { controller }) => controller[method]())
+  addEventListener('scroll', callOnAll('postponeReset'), { signal, passive: true })
+  addEventListener('beforeprint', callOnAll('seekToResult'), { signal })
+  fitFiguresForPrint(article, signal)
+  void preloadFigures([...refreshers.keys()], signal)
+  return () => abort.abort()
+}
+
+/** Simulates the figures one by one while the introduction is read, so that scrolling stays smooth. */
+async function preloadFigures(views: readonly FigureView[], signal: AbortSignal): Promise<void> {
+  for (const { controller } of views) {
+    await new Promise((resolve) => {
+      setTimeout(resolve, PRELOAD_INTERVAL_MS)
+    })
+    if (signal.aborted) return
+    await controller.ensureLoaded()
+  }
+}
+
+/** Loads a figure when it is within one screen of the viewport, and plays it while it is visible. */
+function observeVisibility({ element, controller }: FigureView, signal: AbortSignal): void {
+  const near = new IntersectionObserver(
+    (entries) => {
+      if (!entries.some(({ isIntersecting }) => isIntersecting)) return
+      near.disconnect()
+      void controller.ensureLoaded()
+    },
+    { rootMargin: '100% 0px' },
+  )
+  const visible = new IntersectionObserver(
+    (entries) => controller.setVisible((entries.at(-1)?.intersectionRatio ?? 0) >= MIN_VISIBLE_RATIO),
+    { threshold: MIN_VISIBLE_RATIO },
+  )
+  for (const observer of [near, visible]) {
+    observer.observe(element)
+    signal.addEventListener('abort', () => observer.disconnect())
+  }
+}
+
+function isInViewport(element: HTMLElement): boolean {
+  const { top, bottom, height } = element.getBoundingClientRect()
+  return Math.min(bottom, innerHeight) - Math.max(top, 0) >= 0.75 * Math.min(height, innerHeight)
+}
+
+const isCaptionBelowFold = (element: HTMLElement): boolean =>
+  (element.querySelector('.essay-said')?.getBoundingClientRect().bottom ?? 0) > innerHeight
+
+const scrollToFigure = (element: HTMLElement, isInstant: boolean): void =>
+  element.scrollIntoView({ block: 'nearest', behavior: isInstant ? 'instant' : 'smooth' })
+
+/** Scales live stages to the paper size while printing. Needed for essays without still images. */
+function fitFiguresForPrint(article: HTMLElement, signal: AbortSignal): void {
+  const stages = [...article.querySelectorAll('.essay-stage:not(:has(.essay-still)) > svg')]
+  const sizes = new Map<Element, DOMRectReadOnly>()
+  const observer = new ResizeObserver((entries) => {
+    for (const { target, contentRect } of entries) sizes.set(target, contentRect)
+  })
+  for (const stage of stages) observer.observe(stage)
+  const fit = () => sizes.forEach(({ width, height }, stage) => stage.setAttribute('viewBox', `0 0 ${width} ${height}`))
+  addEventListener('beforeprint', fit, { signal })
+  addEventListener('afterprint', () => stages.forEach((stage) => stage.removeAttribute('viewBox')), {
+    signal,
+  })
+  signal.addEventListener('abort', () => observer.disconnect())
+}
+
+/** Announces captions to screen readers after an interaction, or when more than their numbers change. */
+function createCaptionAnnouncer(parent: HTMLElement, signal: AbortSignal) {
+  const output = Object.assign(document.createElement('output'), { className: 'sr-only' })
+  parent.append(output)
+  signal.addEventListener('abort', () => output.remove())
+  let lastShape: string | undefined
+  let latest = ''
+  let timer: ReturnType<typeof setTimeout> | undefined
+  return ({ lead, rest }: FigureCaption, isInteraction: boolean): void => {
+    latest = lead + rest
+    const shape = latest.replaceAll(/[\d,.]+/g, '')
+    if (shape === lastShape && !isInteraction) return
+    lastShape = shape
+    clearTimeout(timer)
+    timer = setTimeout(() => output.replaceChildren(latest), ANNOUNCE_DEBOUNCE_MS)
+  }
+}

@@ -1,0 +1,146 @@
+import { useEffect, useMemo, useRef, type ReactNode } from 'react'
+import { SHORT_ROOM_CODE_LENGTH, shortRoomCode } from '../../../runtime/classroom/room-code.ts'
+import {
+  getCurrentVoteChoice,
+  isVoteCounted,
+  type StudentPhoneState,
+} from '../../../runtime/classroom/student-state-machine.ts'
+import { decodeQuestionLink } from '../../../runtime/classroom/question-links.ts'
+import { Button } from '../../../ui/components/Button.tsx'
+import { Logo } from '../../../ui/components/Icon.tsx'
+import { Modal } from '../../../ui/components/FullPageDialog.tsx'
+import { useWorkspaceOpener, useWorkspace } from '../../../ui/state/usePlayer.ts'
+import { translate } from '../../../lib/i18n.ts'
+import { brokerConfig, roomCodeUrlParam } from '../room-config.ts'
+import { strings as roomStrings } from '../strings.ts'
+import { Ballot, VoteOutcome } from './Ballot.tsx'
+import { JoinRoomForm } from './JoinRoomForm.tsx'
+import { openRoomExercise, isExerciseWorkspace } from './follow-lecturer.ts'
+import { joinRoom, leaveRoom, useStudentPhoneStore, useStudentViewStore } from './phone-store.ts'
+import { strings } from './strings.ts'
+
+export function StudentRoomPage() {
+  const { phone, isInOtherTab } = useStudentPhoneStore()
+  const isJoined = phone?.broadcast && phone.status !== 'over' && !isInOtherTab
+  return (
+    <Modal
+      aria-label={strings.page()}
+      className="flex-col overflow-y-auto bg-bg text-ink open:flex"
+      onClose={() => (isJoined ? useStudentViewStore.setState({ isInFront: false }) : leaveRoom())}
+    >
+      <header className="flex min-h-13 shrink-0 items-center gap-3 border-b border-line pe-2 ps-4">
+        <Logo />
+        <p className="flex-1 font-mono text-20 font-bold">{phone?.broadcast && shortRoomCode(phone.session.code)}</p>
+        <Button className="text-14" onClick={leaveRoom}>
+          {strings.leave()}
+        </Button>
+      </header>
+      <div className="mx-auto flex w-full max-w-160 flex-1 flex-col gap-4 p-4">
+        {phone && isInOtherTab ? (
+          <FocusedHeading text={strings.inOtherTab()}>
+            <Button variant="filled" onClick={() => joinRoom(phone.session.code)}>
+              {strings.switchToThisTab()}
+            </Button>
+          </FocusedHeading>
+        ) : phone?.status === 'over' ? (
+          <FocusedHeading text={strings.roomClosed()}>
+            <Button variant="filled" onClick={leaveRoom}>
+              {strings.openSimulator()}
+            </Button>
+          </FocusedHeading>
+        ) : isJoined ? (
+          <RoomContent phone={phone} />
+        ) : (
+          <JoinRoomForm phone={phone} />
+        )}
+      </div>
+    </Modal>
+  )
+}
+
+/** A heading that takes the focus whenever `text` changes, so that screen readers announce it. */
+function FocusedHeading({ text, children }: { text: string; children?: ReactNode }) {
+  const heading = useRef<HTMLHeadingElement>(null)
+  // oxlint-disable-next-line react/exhaustive-effect-dependencies -- refocus whenever the text changes
+  useEffect(() => heading.current?.focus(), [text])
+  return (
+    <>
+      <h1 ref={heading} tabIndex={-1} className="text-24 leading-tight font-bold outline-none">
+        {text}
+      </h1>
+      {children}
+    </>
+  )
+}
+
+/** True if the room was joined by short code on an external broker, which may have no access rules. */
+const isSpoofable = () =>
+  brokerConfig?.isEmbedded === false && roomCodeUrlParam.read()?.length === SHORT_ROOM_CODE_LENGTH
+
+function RoomContent({ phone }: { phone: StudentPhoneState }) {
+  const { status, broadcast, dropped } = phone
+  const { link, votes } = broadcast?.question ?? {}
+  const stop = useMemo(() => (link === undefined ? undefined : decodeQuestionLink(link)), [link])
+  const choice = getCurrentVoteChoice(phone)
+  const isVoting = stop !== undefined && !votes
+  const problem =
+    status === 'joined' ? undefined : status === 'lecturerOffline' ? strings.lecturerAway() : strings.connectionLost()
+  return (
+    <FocusedHeading text={stop ? translate(stop.ask ?? '') : strings.waiting()}>
+      {!stop && <p className="text-18 text-muted">{strings.aboutWaiting()}</p>}
+      {!stop && isSpoofable() && <p className="text-14 text-muted">{strings.typedCodeWarning()}</p>}
+      {isVoting && <p className="-mt-2 text-14 text-muted">{translate(stop.say)}</p>}
+      {isVoting && <Ballot stop={stop} choice={choice} />}
+      {stop && votes && <VoteOutcome stop={stop} votes={votes} choice={choice} />}
+      {votes && choice !== undefined && !isVoteCounted(phone) && (
+        <p className="text-14 font-semibold">{strings.notCounted()}</p>
+      )}
+      <output className={`text-center text-14 font-semibold ${problem ? '' : 'text-muted'}`}>
+        {problem ?? (isVoting && (choice === undefined ? strings.anonymousHint() : strings.sent()))}
+      </output>
+      <RoomActions phone={phone} isVoting={isVoting} />
+      {dropped > 0 && <p className="text-13 text-muted">{roomStrings.dropped({ count: dropped })}</p>}
+    </FocusedHeading>
+  )
+}
+
+/** Buttons that open the simulator. During a vote they offer no new run, which would reveal the answer. */
+function RoomActions({ phone, isVoting }: { phone: StudentPhoneState; isVoting: boolean }) {
+  const workspace = useWorkspace()
+  const opener = useWorkspaceOpener()
+  const hasOwnRun = useStudentViewStore(({ lab }) => lab === 'own')
+  const lastExercise = useStudentViewStore((view) => view.exercise)
+  // The last exercise can be submitted for as long as the room is open.
+  const { part, exercise = lastExercise, question } = phone.broadcast ?? {}
+  const simulatorAction = (name: string, lab: 'taking' | 'following') => ({
+    name,
+    onClick: () => useStudentViewStore.setState({ isGivingWay: true, lab }),
+  })
+  const [takeOver, follow] = [
+    simulatorAction(strings.tryYourself(), 'taking'),
+    simulatorAction(strings.follow(), 'following'),
+  ]
+  const forward = [
+    ...(exercise
+      ? [{ name: strings.exercise(), onClick: () => void openRoomExercise(exercise, workspace, opener) }]
+      : []),
+    ...(part === undefined ? [] : question ? [takeOver, follow] : [follow]),
+  ]
+  const back = { name: strings.backToOwn(), onClick: () => useStudentViewStore.setState({ isInFront: false }) }
+  const isInExercise = exercise !== null && isExerciseWorkspace(workspace, exercise.link)
+  const actions = [...(isVoting ? [] : forward), ...(hasOwnRun && (isVoting || !isInExercise) ? [back] : [])]
+  return (
+    <div className="mt-auto flex flex-col gap-2 empty:hidden">
+      {actions.map(({ name, onClick }, index) => (
+        <Button
+          key={name}
+          variant={index === 0 && !isVoting ? 'filled' : 'outline'}
+          className="min-h-12 rounded-card!"
+          onClick={onClick}
+        >
+          {name}
+        </Button>
+      ))}
+    </div>
+  )
+}

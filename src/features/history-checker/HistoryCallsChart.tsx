@@ -1,0 +1,141 @@
+import { useMemo, useState } from 'react'
+import type { HistoryCall, OperationHistory } from '../../core/checkers/history.ts'
+import type { HistoryCheckResult } from '../../core/checkers/check-history.ts'
+import { getHistoryTimeRange } from '../../ui/timeline/history/history-layout.ts'
+import { HistoryChart } from '../../ui/timeline/history/HistoryChart.tsx'
+import { Button } from '../../ui/components/Button.tsx'
+import { assignProcessesToChartRows } from './process-chart-rows.ts'
+import type { DisplayedHistoryCheck } from './store.ts'
+import { strings } from './strings.ts'
+import { isIsolationResult, isLinearizabilityResult, createHistoryTimeFormatter } from './format-check-results.ts'
+
+interface CallsChartProps {
+  readonly checked: DisplayedHistoryCheck
+  readonly selected: string | undefined
+  readonly onSelect: (id: string) => void
+  /** The key whose calls are drawn, unless the chart is limited to the failing part. */
+  readonly selectedKey: string
+  readonly onKeyChange: (key: string) => void
+}
+
+/** Longer histories initially show only the failing part, which would otherwise be hard to find. */
+const MAX_UNFILTERED_CALLS = 400
+
+/** Draws the calls on one key of the history, or only the calls of the failing part. */
+export function HistoryCallsChart(props: CallsChartProps) {
+  const { checked, selected, onSelect, selectedKey, onKeyChange } = props
+  const { history, result } = checked
+  const linearizability = isLinearizabilityResult(result) ? result : undefined
+  const violation = linearizability?.holds === false ? linearizability : undefined
+  const keys = useMemo(() => [...new Set(history.calls.map((call) => call.key))], [history])
+  const rowOf = useMemo(() => assignProcessesToChartRows(history.calls), [history])
+  const formatTime = useMemo(() => createHistoryTimeFormatter(checked), [checked])
+  const [onlyFailing, setOnlyFailing] = useState(history.calls.length > MAX_UNFILTERED_CALLS)
+  const [scrollCount, setScrollCount] = useState(0)
+  const involved = useMemo(() => getInvolvedCalls(result, selected), [result, selected])
+  const visible = useMemo(() => {
+    const part = onlyFailing && violation ? new Set(violation.part) : undefined
+    const isVisible = (call: HistoryCall) => (part ? part.has(call.id) : call.key === selectedKey)
+    return { ...history, calls: history.calls.filter(isVisible) }
+  }, [history, selectedKey, onlyFailing, violation])
+  const axis = useMemo(() => getTimeRange(visible), [visible])
+  return (
+    <section aria-label={strings.callsTitle()} className="flex min-h-40 flex-initial flex-col">
+      <div className="flex flex-wrap items-center gap-x-2 gap-y-1 px-4 py-1.5 laptop:px-6">
+        {violation && (
+          <Button
+            variant="outline"
+            className="text-14 aria-pressed:bg-ink aria-pressed:text-bg"
+            aria-pressed={onlyFailing}
+            onClick={() => setOnlyFailing(!onlyFailing)}
+          >
+            {strings.onlyFailing()}
+          </Button>
+        )}
+        {violation && (
+          <Button
+            className="text-14"
+            onClick={() => {
+              onSelect(violation.culprit)
+              setScrollCount(scrollCount + 1)
+            }}
+          >
+            {strings.showCulprit()}
+          </Button>
+        )}
+        {keys.length > 1 && (
+          <KeyPicker
+            keys={keys}
+            chosen={selectedKey}
+            onChoose={(chosen) => {
+              onKeyChange(chosen)
+              setOnlyFailing(false)
+            }}
+          />
+        )}
+      </div>
+      <div className="flex min-h-0 flex-col max-laptop:max-h-[70dvh]">
+        <HistoryChart
+          // Remounting the chart scrolls it to the selected call.
+          key={`${onlyFailing} ${selectedKey} ${scrollCount}`}
+          history={visible}
+          label={strings.callsOfHistory()}
+          result={linearizability}
+          selected={selected}
+          violating={involved}
+          onSelect={(call: HistoryCall) => onSelect(call.id)}
+          getClientName={rowOf}
+          formatAt={formatTime}
+          axis={axis}
+        />
+      </div>
+    </section>
+  )
+}
+
+function getTimeRange(history: OperationHistory) {
+  const [from, to] = getHistoryTimeRange(history)
+  return [Math.max(0, from), to] as const
+}
+
+/** Returns the transactions that share an anomaly with `id`, or the calls that violate a workload's rule. */
+const getInvolvedCalls = (result: HistoryCheckResult, id: string | undefined): readonly string[] =>
+  isIsolationResult(result) && id !== undefined
+    ? result.anomalies
+        .map(({ transactions }) => transactions)
+        .filter((ids) => ids.includes(id))
+        .flat()
+    : 'rule' in result
+      ? result.operations
+      : []
+
+interface KeyPickerProps {
+  readonly keys: readonly string[]
+  readonly chosen: string
+  readonly onChoose: (key: string) => void
+}
+
+function KeyPicker({ keys, chosen, onChoose }: KeyPickerProps) {
+  const index = keys.indexOf(chosen)
+  return (
+    <div className="flex items-center gap-1 text-14">
+      <label className="flex items-center gap-2">
+        <span className="text-muted">{strings.key()}</span>
+        <select
+          className="min-h-11 rounded-cell border-[1.5px] border-border bg-bg px-2"
+          value={chosen}
+          onChange={({ target }) => onChoose(target.value)}
+        >
+          {keys.map((key) => (
+            <option key={key} value={key}>
+              {key.replace(/^key /, '')}
+            </option>
+          ))}
+        </select>
+      </label>
+      <Button className="text-14" onClick={() => onChoose(keys[(index + 1) % keys.length] ?? chosen)}>
+        {strings.nextKey()}
+      </Button>
+    </div>
+  )
+}

@@ -1,0 +1,111 @@
+import { getCallSession } from '../../core/checkers/operation-strings.ts'
+import type { HistoryCall, HistoryInitialValue } from '../../core/checkers/history.ts'
+import type { IsolationAnomaly, TxnDependency } from '../../core/checkers/isolation/anomalies.ts'
+import type { IsolationResult } from '../../core/checkers/isolation/result.ts'
+import type { HistoryCheckResult } from '../../core/checkers/check-history.ts'
+import type { LinearizabilityResult } from '../../core/checkers/linearizability/result.ts'
+import { toCanonicalEdn } from '../../core/checkers/edn-literals.ts'
+import { translate } from '../../lib/i18n.ts'
+import type { ImportedHistoryMetadata } from './check-session.ts'
+import type { DisplayedHistoryCheck } from './store.ts'
+import { strings } from './strings.ts'
+
+export const isIsolationResult = (result: HistoryCheckResult): result is IsolationResult => 'anomalies' in result
+
+export const isLinearizabilityResult = (result: HistoryCheckResult): result is LinearizabilityResult =>
+  !isIsolationResult(result) && !('rule' in result)
+
+const unitOf = ({ history }: DisplayedHistoryCheck) => history.calls[0]?.when.unit ?? 'event'
+
+/** Returns a function that formats a position in a history as seconds, a line number or an event number. */
+export function createHistoryTimeFormatter(
+  checked: DisplayedHistoryCheck,
+  unit = unitOf(checked),
+): (when: number) => string {
+  switch (unit) {
+    case 'us': {
+      const { calls } = checked.history
+      // In a short history, different times would round to the same millisecond.
+      const digits = (calls.at(-1)?.when.start ?? 0) - (calls[0]?.when.start ?? 0) < 100_000 ? 6 : 3
+      return (micros) => strings.seconds({ number: (micros / 1_000_000).toFixed(digits) })
+    }
+    case 'line':
+      return (number) => strings.line({ number })
+    case 'event':
+      return (number) => strings.event({ number })
+  }
+}
+
+export function formatHistoryVerdictHeadline(
+  checked: DisplayedHistoryCheck,
+  calls: ReadonlyMap<string, HistoryCall>,
+): string {
+  const { result, sinceLine } = checked
+  if (result.holds === null) return strings.undecidedHeadline()
+  if (isIsolationResult(result)) return result.holds ? strings.noAnomaly() : formatAnomalies(result.anomalies)
+  if ('rule' in result) return result.holds ? strings.isValid() : strings.isInvalid()
+  if (result.holds) return strings.isLinearizable()
+  const culprit = calls.get(result.culprit)
+  const { unit, end: respondedAt } = culprit?.location ?? culprit?.when ?? {}
+  if (sinceLine !== undefined) return strings.notLinearizableSince({ when: strings.line({ number: sinceLine }) })
+  return respondedAt === undefined
+    ? strings.isNotLinearizable()
+    : strings.notLinearizableSince({ when: createHistoryTimeFormatter(checked, unit)(respondedAt) })
+}
+
+export function formatRegisterInitialValue(initial: HistoryInitialValue): string {
+  if (initial === 'any') return strings.anything()
+  return toCanonicalEdn(initial.value)
+}
+
+/** Describes the guessed model and initial value, unless the user overrode them. Empty if there are none. */
+export function describeGuessedHistoryModel(
+  { overrides, history }: DisplayedHistoryCheck,
+  { model, assumed }: ImportedHistoryMetadata,
+): string {
+  const parts = [
+    ...(assumed.model === undefined || overrides.model !== undefined
+      ? []
+      : [strings.assumedModel({ model, why: translate(assumed.model) })]),
+    ...(assumed.initial === undefined ||
+    overrides.initial !== undefined ||
+    ['mutex', 'echo', 'unique-ids'].includes(history.model)
+      ? []
+      : [
+          strings.assumedInitial({
+            value:
+              history.model === 'rw-register' ? strings.unwrittenValue() : formatRegisterInitialValue(history.initial),
+          }),
+        ]),
+  ]
+  return parts.length === 0 ? '' : strings.assumed({ what: parts.join('; ') })
+}
+
+/** Formats a call's start and end, for example `line 3 to 7` or `event 3 on`. */
+export function formatCallTimeSpan({ when, location = when }: HistoryCall, checked: DisplayedHistoryCheck): string {
+  const { unit, start, end } = location
+  const formatTime = createHistoryTimeFormatter(checked, unit)
+  if (end === undefined) return strings.openSpan({ start: formatTime(start) })
+  return strings.span({ start: formatTime(start), end: unit === 'us' ? formatTime(end) : end })
+}
+
+/** Formats a numbered process as `process 3`. A named process keeps its name, even after an unknown outcome. */
+export const formatHistoryProcessName = (process: string): string =>
+  /^\d/.test(process) ? strings.process({ number: process }) : getCallSession({ process })
+
+/** Formats an anomaly's Adya/Elle name and its common name, for example `G2-item · write skew`. */
+export const formatAnomalyName = ({ type, called }: IsolationAnomaly): string =>
+  called === undefined ? type : `${type} · ${translate(called)}`
+
+/** Formats a dependency between transactions as its kind and key, for example `rw x`. */
+export const formatTxnDependency = ({ kind, key }: TxnDependency): string =>
+  key === undefined ? kind : `${kind} ${key}`
+
+function formatAnomalies(anomalies: readonly IsolationAnomaly[]): string {
+  const [first, ...rest] = anomalies
+  return first && rest.length === 0 ? formatAnomalyName(first) : strings.anomalies({ count: anomalies.length })
+}
+
+/** Translates a checker's explanation, capitalizing its first word if that is a known sentence opener. */
+export const translateAsSentence = (text: string): string =>
+  translate(text.replace(/^(before|it|process|then) /, (first) => first.charAt(0).toUpperCase() + first.slice(1)))

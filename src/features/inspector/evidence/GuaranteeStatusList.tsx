@@ -1,0 +1,181 @@
+import { useState, type ReactNode } from 'react'
+import { formatViolationTime, getNodeName } from '../../../view-model/scene/format-names-and-times.ts'
+import { TitledSection } from '../../../ui/components/TitledSection.tsx'
+import { seekToViolationEvidence, inspectNode, selectAndSeekToOperation } from '../../../ui/state/inspector-actions.ts'
+import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
+import { Collapsible } from '../../../ui/components/Collapsible.tsx'
+import { getGuaranteeList, type GuaranteeStatus } from '../../../ui/state/guarantee-status.ts'
+import { strings } from './strings.ts'
+import type { Player } from '../../../runtime/player/player.ts'
+import { linearizationAt } from '../../../runtime/verdicts.ts'
+import { humanizeIdsAndTimes } from '../../../view-model/scene/narrate-events.ts'
+import { formatHistoryOp, formatRequest } from '../../../view-model/scene/format-requests.ts'
+import { Button } from '../../../ui/components/Button.tsx'
+import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+
+/** Lists the guarantees checked in this run and their status at the playhead. */
+export function GuaranteeStatusList() {
+  const { primary, rest, hasStarted, showsStatus, hasEnded } = usePlayerSelector(getGuaranteeList)
+  if (primary.length + rest.length === 0) return null
+  return (
+    <TitledSection
+      title={showsStatus || primary.length === 0 ? strings.guarantees() : strings.atStake({ count: primary.length })}
+    >
+      <GuaranteeList guarantees={primary} showsStatus={showsStatus} isOver={hasEnded} />
+      {!hasStarted && <p className="border-t border-line pt-4 text-muted">{strings.startHint()}</p>}
+      {showsStatus && rest.length > 0 && (
+        <Collapsible id="promises" title={strings.moreGuarantees({ count: rest.length })}>
+          <GuaranteeList guarantees={rest} showsStatus isOver={hasEnded} />
+        </Collapsible>
+      )}
+    </TitledSection>
+  )
+}
+
+interface ListProps {
+  readonly guarantees: readonly GuaranteeStatus[]
+  readonly showsStatus: boolean
+  readonly isOver: boolean
+}
+
+function GuaranteeList({ guarantees, showsStatus, isOver }: ListProps) {
+  const player = usePlayer()
+  const [open, setOpen] = useState<string>()
+  return (
+    <ul>
+      {guarantees.map((guarantee) => {
+        const { check, title, why, needsExplanation } = guarantee
+        const isOpen = open === check && showsStatus
+        return (
+          <li key={check} className="border-t border-line">
+            <button
+              type="button"
+              aria-expanded={isOpen}
+              onClick={() => {
+                setOpen(isOpen ? undefined : check)
+                if (guarantee.status === 'violated' && !isOpen) seekToViolationEvidence(player, guarantee)
+              }}
+              className="flex min-h-11 w-full items-baseline justify-between gap-4 py-2 text-start outline-offset-[-3px]"
+            >
+              <span className="font-semibold">{title}</span>
+              {showsStatus && <StatusLabel guarantee={guarantee} isOver={isOver} />}
+            </button>
+            {isOpen ? (
+              <GuaranteeDetails guarantee={guarantee} />
+            ) : (
+              showsStatus && needsExplanation && <p className="pb-3 text-14 text-muted">{why}</p>
+            )}
+          </li>
+        )
+      })}
+    </ul>
+  )
+}
+
+function StatusLabel({ guarantee, isOver }: { guarantee: GuaranteeStatus; isOver: boolean }) {
+  const { plan } = usePlayer().run()
+  const baseClass = 'shrink-0 text-end text-14'
+  switch (guarantee.status) {
+    case 'violated':
+      return (
+        <span className={`${baseClass} font-bold text-lost`}>
+          <span aria-hidden="true">✕ </span>
+          {strings.violatedAt({ time: formatViolationTime(guarantee, plan) })}
+        </span>
+      )
+    case 'holding':
+      return (
+        <span className={`${baseClass} font-bold text-committed`}>
+          <span aria-hidden="true">✓ </span>
+          {isOver ? strings.holds() : strings.soFar()}
+        </span>
+      )
+    case 'undecided':
+      return <span className={`${baseClass} text-muted`}>{isOver ? strings.neverDecided() : strings.undecided()}</span>
+    case 'vacuous':
+      return <span className={`${baseClass} text-muted`}>{strings.vacuous()}</span>
+  }
+}
+
+const PartialLinearization = lazyComponent(async () => {
+  const { PartialLinearization: Part } = await import('../../history-checker/LinearizabilityEvidence.tsx')
+  return { Part }
+}, 'Part')
+
+const MAX_OPERATIONS = 8
+
+/** Explains a guarantee's status and links to the operations and nodes that are the evidence. */
+function GuaranteeDetails({ guarantee }: { guarantee: GuaranteeStatus }) {
+  const player = usePlayer()
+  const { plan } = player.run()
+  const selection = useUiStore((ui) => ui.selection)
+  const { check, status, why, evidence } = guarantee
+  const { operations = [], nodes = [] } = evidence
+  const records = player.world().operations.filter(({ op }) => operations.includes(op.id))
+  return (
+    <div className="pb-3 text-14">
+      <p>{why}</p>
+      {records.length + nodes.length > 0 && (
+        <ul aria-label={strings.evidence()} className="mt-2 flex flex-wrap gap-2">
+          {records.slice(0, MAX_OPERATIONS).map((record) => (
+            <EvidenceButton
+              key={record.op.id}
+              isPressed={selection?.kind === 'op' && selection.id === record.op.id}
+              onClick={() => selectAndSeekToOperation(player, record)}
+            >
+              {getNodeName(plan, record.client)}: {formatRequest(record.op, plan)}
+            </EvidenceButton>
+          ))}
+          {nodes.map((id) => (
+            <EvidenceButton key={id} onClick={() => inspectNode(id)}>
+              {getNodeName(plan, id)}
+            </EvidenceButton>
+          ))}
+        </ul>
+      )}
+      {status === 'violated' && check === 'linearizable' && <LinearizabilityFailure />}
+    </div>
+  )
+}
+
+function EvidenceButton(props: { isPressed?: boolean; onClick: () => void; children: ReactNode }) {
+  const { isPressed, onClick, children } = props
+  return (
+    <li>
+      <Button
+        variant="outline"
+        className="bg-bg text-14 aria-pressed:border-ink aria-pressed:outline-2 aria-pressed:outline-ink"
+        aria-pressed={isPressed}
+        onClick={onClick}
+      >
+        {children}
+      </Button>
+    </li>
+  )
+}
+
+/** Shows the longest valid order of operations, and why the offending operation fits nowhere in it. */
+function LinearizabilityFailure() {
+  const failure = usePlayerSelector(getLinearizabilityFailure)
+  const select = useUiStore((ui) => ui.select)
+  const selected = useUiStore(({ selection }) => (selection?.kind === 'op' ? selection.id : undefined))
+  const culprit = failure?.calls.find(({ id }) => id === failure.culprit)
+  if (!failure || !culprit) return null
+  const { order, places } = failure
+  const calls = new Map(failure.calls.map((call) => [call.id, call]))
+  return (
+    <>
+      <p className="my-2 font-semibold">{strings.longestOrder({ call: formatHistoryOp(culprit) })}</p>
+      <PartialLinearization {...{ order, places, calls, selected }} onSelect={(id) => select({ kind: 'op', id })} />
+    </>
+  )
+}
+
+function getLinearizabilityFailure(player: Player) {
+  const run = player.run()
+  const { history, result } = linearizationAt(run, player.getState().moment)
+  if (result.holds !== false) return undefined
+  const places = result.places.map(({ after, why }) => ({ after, why: humanizeIdsAndTimes(why, run.plan) }))
+  return { ...result, places, calls: history.calls }
+}

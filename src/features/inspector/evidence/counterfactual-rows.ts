@@ -1,0 +1,57 @@
+import type { Verdict } from '../../../core/checkers/verdict.ts'
+import { msToMicros } from '../../../core/engine/protocol.ts'
+import type { Plan } from '../../../core/engine/run-plan.ts'
+import { formatViolationTime } from '../../../view-model/scene/format-names-and-times.ts'
+import { formatDuration } from '../../../view-model/scene/format-duration.ts'
+import type { CounterfactualDiff } from '../../../view-model/narration/counterfactual/diff-verdicts-and-metrics.ts'
+import { translate } from '../../../lib/i18n.ts'
+import { getMetricName, formatNumber } from '../../../view-model/narration/format-metrics.ts'
+import { strings as narrationStrings } from '../../../view-model/narration/strings.ts'
+import { strings } from './strings.ts'
+
+const metricLabels: Readonly<Record<string, () => string>> = {
+  ackedLost: narrationStrings.thenLost,
+  outOfReach: narrationStrings.outOfReach,
+  leaderlessMs: strings.leaderless,
+}
+
+/** Returns a row for each metric and verdict that differs between the runs. `isOver` means the run has ended. */
+export function getCounterfactualRows({ verdicts, metrics }: CounterfactualDiff, plan: Plan, isOver: boolean) {
+  // The count of lost writes makes the `acked-writes-survive` verdict redundant.
+  const hasLostCount = metrics.some(({ measure }) => measure === 'ackedLost')
+  const verdictCell = (verdict: Verdict) => ({
+    text:
+      verdict.holds === false
+        ? strings.violatedAt({ time: formatViolationTime(verdict, plan) })
+        : verdict.isVacuous
+          ? strings.vacuous()
+          : verdict.holds === null
+            ? strings[isOver ? 'neverDecided' : 'undecided']()
+            : strings.notViolated(),
+    isBad: verdict.holds === false,
+  })
+  const metricCell = (measure: string, value: number) => ({
+    text: formatMetric(measure, value, plan),
+    isBad: (measure === 'ackedLost' || measure === 'outOfReach') && value > 0,
+  })
+  return [
+    ...metrics.map(({ measure, actual, counterfactual }) => ({
+      label: metricLabels[measure]?.() ?? getMetricName(measure, plan.protocol.metrics),
+      actual: metricCell(measure, actual),
+      counterfactual: metricCell(measure, counterfactual),
+    })),
+    ...verdicts
+      .filter(({ actual }) => !hasLostCount || actual.check !== 'acked-writes-survive')
+      .map(({ actual, counterfactual }) => ({
+        label: translate(actual.title),
+        actual: verdictCell(actual),
+        counterfactual: verdictCell(counterfactual),
+      })),
+    // Drop differences that disappear after formatting.
+  ].filter(({ actual, counterfactual }) => actual.text !== counterfactual.text)
+}
+
+function formatMetric(measure: string, value: number, { protocol }: Plan): string {
+  if (measure === 'leaderlessMs' && value === 0) return strings.never()
+  return measure.endsWith('Ms') ? formatDuration(msToMicros(value), protocol) : formatNumber(value)
+}

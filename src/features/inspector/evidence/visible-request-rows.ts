@@ -1,0 +1,38 @@
+import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
+import type { Player } from '../../../runtime/player/player.ts'
+import { getRequestOutcomeKey } from './request-groups.ts'
+import { getOperationTableRows, type OperationTableRow } from '../../../view-model/narration/operation-table-rows.ts'
+import { strings } from '../../../view-model/narration/strings.ts'
+import { isAskingQuestion } from '../../../ui/state/is-asking-question.ts'
+
+/** How long a new request stays hidden, in playback time rather than simulated time. */
+const DEBOUNCE_SECONDS = 0.25
+
+/** The playhead position at which each player was last paused. */
+const lastPausedAt = new WeakMap<Player, Micros>()
+
+/**
+ * Returns true during playback if a request is so recent that its row could flicker. Callers hide such a request unless
+ * it matches an existing row. Requests that were visible at the last pause never count as recent.
+ */
+export function isRecentRequest(calledAt: Micros, player: Player): boolean {
+  const { status, at: now } = player.getState()
+  if (status !== 'playing') lastPausedAt.set(player, now)
+  const isNew =
+    calledAt > (lastPausedAt.get(player) ?? 0) && now - calledAt < msToMicros(player.run().plan.pace * DEBOUNCE_SECONDS)
+  return status === 'playing' && isNew
+}
+
+export function getVisibleOperationRows(player: Player): readonly OperationTableRow[] {
+  const rows: OperationTableRow[] = []
+  for (const row of getOperationTableRows(player.run(), player.getState().moment)) {
+    const previous = rows.findLast(({ clientName }) => clientName === row.clientName)
+    const hasSameOutcome = previous !== undefined && getRequestOutcomeKey(previous) === getRequestOutcomeKey(row)
+    if (hasSameOutcome || !isRecentRequest(row.calledAt, player)) rows.push(row)
+  }
+  if (!isAskingQuestion(player)) return rows
+  return rows.map(({ risk, ...row }) => {
+    if (risk !== 'atRisk') return { ...row, ...(risk && { risk }) }
+    return { ...row, outcomeText: strings.ok(), detail: '' }
+  })
+}

@@ -1,0 +1,55 @@
+import { Suspense, use } from 'react'
+import { ScenarioError } from '../../core/engine/scenario-errors.ts'
+import { loadProtocolFor } from '../../content/protocol-registry.ts'
+import type { LecturePart } from '../../runtime/lecture/lecture-schema.ts'
+import { enqueueBackgroundJob, simulateRunTimeSliced, createTimeSlicedRun } from '../../ui/state/time-slicing.ts'
+import { ScenarioThumbnail, ThumbnailSvg } from '../library/thumbnails/ScenarioThumbnail.tsx'
+import type { Thumbnail } from '../library/thumbnails/thumbnail-size.ts'
+import { loadLecturePartScenario, type LecturePartInfo } from './part-info.ts'
+
+interface PartThumbnailProps {
+  readonly part: LecturePart
+  /** `null` if the part cannot be opened, `undefined` while it is loading. */
+  readonly info: LecturePartInfo | null | undefined
+  readonly className?: string
+}
+
+/** Shows the library's thumbnail for a part, or generates one on first use for a custom run. */
+export function LecturePartThumbnail({ part, info, className = '' }: PartThumbnailProps) {
+  if (info?.id !== undefined) return <ScenarioThumbnail id={info.id} className={`${className} [&_text]:hidden`} />
+  return (
+    <span
+      className={`block aspect-[20/11] overflow-hidden rounded-card border border-line ${className} [&_text]:hidden`}
+    >
+      {info && (
+        <Suspense>
+          <GeneratedThumbnail part={part} />
+        </Suspense>
+      )}
+    </span>
+  )
+}
+
+const GeneratedThumbnail = ({ part }: { part: LecturePart }) => <ThumbnailSvg thumbnail={use(getThumbnail(part))} />
+
+const thumbnailCache = new Map<string | undefined, Promise<Thumbnail | undefined>>()
+
+function getThumbnail(part: LecturePart): Promise<Thumbnail | undefined> {
+  const thumbnail = thumbnailCache.get(part.run) ?? enqueueBackgroundJob(() => renderPartThumbnail(part))
+  thumbnailCache.set(part.run, thumbnail)
+  return thumbnail
+}
+
+/** Renders a custom run's thumbnail. `undefined` if the run exceeds its limits, as one from an older version may. */
+async function renderPartThumbnail(part: LecturePart): Promise<Thumbnail | undefined> {
+  const { scenario } = await loadLecturePartScenario(part)
+  try {
+    const run = createTimeSlicedRun(scenario, await loadProtocolFor(scenario))
+    await simulateRunTimeSliced(run)
+    const { renderThumbnail } = await import('../library/thumbnails/render-thumbnails.ts')
+    return renderThumbnail(run)
+  } catch (error) {
+    if (error instanceof ScenarioError) return undefined
+    throw error
+  }
+}

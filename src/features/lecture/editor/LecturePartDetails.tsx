@@ -1,0 +1,121 @@
+import { inputLimits } from '../../../core/engine/input-limits.ts'
+import { simulateAndLocateStops } from '../../../runtime/player/position-sync.ts'
+import { TextArea } from '../../../ui/components/TextArea.tsx'
+import { LessonStopList } from '../../stop-editor/LessonStopList.tsx'
+import { Button } from '../../../ui/components/Button.tsx'
+import { Select } from '../../../ui/components/Select.tsx'
+import { useWorkspaceOpener, usePlayer, usePlayerState, WorkspaceContext } from '../../../ui/state/usePlayer.ts'
+import { ExerciseEditor } from '../exercise/ExerciseEditor.tsx'
+import { type LecturePartItem, updateLecturePart } from './editor-store.ts'
+import { useExpandedLecturePart, collapseLecturePart, withLecturePartSource } from './expand-part.ts'
+import { strings } from './strings.ts'
+import { createRewoundWorkspace } from '../../../ui/state/workspace-title-and-rewind.ts'
+import { showStopEditor } from '../../stop-editor/store.ts'
+import { markWorkspaceSaved } from '../../saved-work/unsaved-changes.ts'
+import { createWorkspaceLink } from '../../share/workspace-link.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import type { WorkspaceOpener, Workspace } from '../../../ui/state/workspace.ts'
+import { preloadLecturePartInfo } from '../part-info.ts'
+import { openLecturePart } from '../open-part.ts'
+
+interface PartDetailsProps {
+  readonly item: LecturePartItem
+  readonly title: string
+  readonly onCollapse: () => void
+}
+
+const MAX_NOTE_CHARS = inputLimits.paragraphChars
+
+export function LecturePartDetails({ item, title, onCollapse }: PartDetailsProps) {
+  const { key, part } = item
+  const opener = useWorkspaceOpener()
+  const workspace = useExpandedLecturePart((state) => state.workspace)
+  const setNote = (note: string) =>
+    updateLecturePart(key, ({ note: _note, ...current }) => (note === '' ? current : { ...current, note }))
+  return (
+    <div data-unfolded className="mt-2 border-t border-line px-2 pt-3">
+      {workspace ? (
+        <WorkspaceContext value={workspace}>
+          <LessonStopList isStandalone />
+          <StopRange item={item} />
+          <ExerciseEditor item={item} />
+        </WorkspaceContext>
+      ) : (
+        <p className="py-3 text-14 text-muted">{strings.loading()}</p>
+      )}
+      <TextArea
+        label={strings.note()}
+        hint={strings.noteHint()}
+        maxLength={MAX_NOTE_CHARS}
+        value={part.note ?? ''}
+        onChange={setNote}
+      />
+      <div className="mt-3 flex flex-wrap items-center justify-between gap-2">
+        <Button variant="link" className="text-14" onClick={() => void editOnStage(item, title, opener)}>
+          {strings.editOnStage()}
+        </Button>
+        <Button variant="outline" onClick={onCollapse}>
+          {strings.done()}
+        </Button>
+      </div>
+    </div>
+  )
+}
+
+function StopRange({ item: { key, part } }: { item: LecturePartItem }) {
+  const player = usePlayer()
+  usePlayerState()
+  const last = simulateAndLocateStops(player.run()).length
+  if (last < 2) return null
+  const numbers = Array.from({ length: last }, (_, index) => index + 1)
+  const from = Math.min(part.from ?? 1, last)
+  const to = Math.min(part.to ?? last, last)
+  /** Sets the range of stops. Default bounds are omitted, so that stops added later are included. */
+  const setRange = (first: number, end: number) =>
+    updateLecturePart(key, ({ from: _from, to: _to, ...current }) => ({
+      ...current,
+      ...(first > 1 && { from: first }),
+      ...(end < last && { to: end }),
+    }))
+  const getOptions = (first: number, end: number) =>
+    numbers.slice(first - 1, end).map((number) => ({ id: String(number), title: String(number) }))
+  return (
+    <div className="mb-3 flex flex-wrap items-center gap-2">
+      <Select
+        label={strings.from()}
+        options={getOptions(1, to)}
+        value={String(from)}
+        onChange={(chosen) => setRange(Number(chosen), to)}
+      />
+      <Select
+        label={strings.to()}
+        options={getOptions(from, last)}
+        value={String(to)}
+        onChange={(chosen) => setRange(from, Number(chosen))}
+      />
+    </div>
+  )
+}
+
+/** Opens a part in the simulator for editing, with a banner to apply or discard the changes. */
+async function editOnStage({ key, part }: LecturePartItem, title: string, opener: WorkspaceOpener): Promise<void> {
+  await collapseLecturePart()
+  const toLecture = () => useUiStore.getState().openDrawer('lecture')
+  const applyChanges = async (workspace: Workspace) => {
+    const source = await preloadLecturePartInfo({ run: await createWorkspaceLink(createRewoundWorkspace(workspace)) })
+    updateLecturePart(key, (current) => withLecturePartSource(current, source))
+    // The run is now saved as part of the lecture.
+    markWorkspaceSaved(workspace)
+    toLecture()
+  }
+  useUiStore.getState().openDrawer(null)
+  await opener.workspace(async () => {
+    const workspace = await openLecturePart({ ...part, from: 1 })
+    const actions = [
+      { label: strings.applyStageEdit(), onClick: () => void applyChanges(workspace) },
+      { label: strings.discardStageEdit(), onClick: toLecture },
+    ]
+    return { ...workspace, notice: { text: strings.editingOnStage({ title }), actions } }
+  })
+  showStopEditor()
+}

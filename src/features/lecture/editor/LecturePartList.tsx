@@ -1,0 +1,106 @@
+import { useEffect, useRef } from 'react'
+import { DropIndicator, GridList, GridListItem, useDragAndDrop, type DropItem } from 'react-aria-components'
+import type { LecturePart } from '../../../runtime/lecture/lecture-schema.ts'
+import { Button } from '../../../ui/components/Button.tsx'
+import { LecturePartRow, type LecturePartRowProps } from './LecturePartRow.tsx'
+import {
+  type ListDropPosition,
+  addLecturePart,
+  moveEditedLectureParts,
+  deleteEditedLecture,
+  useIsLectureSaved,
+  useLectureEditor,
+} from './editor-store.ts'
+import { useLecturePartTitle } from '../part-info.ts'
+import { strings } from './strings.ts'
+
+/** The drag data type for a scenario thumbnail. Its payload is a `DraggedLecturePart` as JSON. */
+export const LECTURE_PART_DRAG_TYPE = 'application/x-faultline-part'
+export interface DraggedLecturePart {
+  readonly part: LecturePart
+  readonly title: string
+}
+
+export function LecturePartList() {
+  const parts = useLectureEditor((state) => state.items)
+  const isSaved = useIsLectureSaved()
+  const isDragging = useRef(false)
+  // During a keyboard drag, Escape must cancel the drag without closing the editor.
+  useEffect(() => {
+    const onKey = (event: KeyboardEvent) => {
+      if (event.key === 'Escape' && isDragging.current) event.preventDefault()
+    }
+    addEventListener('keydown', onKey, { capture: true })
+    return () => removeEventListener('keydown', onKey, { capture: true })
+  }, [])
+  const { dragAndDropHooks } = useDragAndDrop({
+    // Drag only by the handle, because the rest of the row contains inputs.
+    pointerDragSource: 'handle',
+    // Reordering needs only the keys, so the payload is empty.
+    getItems: (keys) => [...keys].map(() => ({ [LECTURE_PART_DRAG_TYPE]: '' })),
+    onDragStart: () => (isDragging.current = true),
+    onDragEnd: () => (isDragging.current = false),
+    onReorder: ({ keys, target }) => moveEditedLectureParts(keys, toDropPosition(target)),
+    acceptedDragTypes: [LECTURE_PART_DRAG_TYPE],
+    onInsert: ({ items, target }) => void addDroppedParts(items, toDropPosition(target)),
+    onRootDrop: ({ items }) => void addDroppedParts(items),
+    renderDropIndicator: (target) => (
+      <DropIndicator target={target} className="-mt-2.5 mb-1.5 h-1 rounded-pill outline-none data-drop-target:bg-ink" />
+    ),
+  })
+  return (
+    <>
+      <GridList
+        aria-label={strings.parts()}
+        keyboardNavigationBehavior="tab"
+        disallowTypeAhead
+        dragAndDropHooks={dragAndDropHooks}
+        className="group/parts outline-none"
+        renderEmptyState={() => (
+          <div className="flex min-h-40 flex-col items-center justify-center rounded-card border-2 border-dashed border-border p-6 group-data-drop-target/parts:border-ink group-data-drop-target/parts:bg-bg text-center">
+            <p className="text-20 font-bold">{strings.empty()}</p>
+            <p className="mt-1 max-w-80 text-15 text-balance text-muted">{strings.emptyHint()}</p>
+          </div>
+        )}
+      >
+        {parts.map((item, index) => (
+          <PartListItem
+            key={item.key}
+            id={item.key}
+            item={item}
+            number={index + 1}
+            isLast={index === parts.length - 1}
+          />
+        ))}
+      </GridList>
+      {isSaved && (
+        <Button variant="link" className="mt-4 text-14" onClick={deleteEditedLecture}>
+          {strings.deleteLecture()}
+        </Button>
+      )}
+    </>
+  )
+}
+
+/** A row of the part list. Sets `textValue`, so that screen readers announce the part's title. */
+function PartListItem({ id, item, number, isLast }: LecturePartRowProps & { readonly id: string }) {
+  const title = useLecturePartTitle(item.part)
+  return (
+    <GridListItem id={id} textValue={title}>
+      <LecturePartRow item={item} number={number} isLast={isLast} />
+    </GridListItem>
+  )
+}
+
+const toDropPosition = ({ key, dropPosition }: { key: unknown; dropPosition: string }): ListDropPosition => ({
+  key: String(key),
+  side: dropPosition === 'before' ? 'before' : 'after',
+})
+
+async function addDroppedParts(items: readonly DropItem[], position?: ListDropPosition): Promise<void> {
+  for (const item of items) {
+    if (item.kind !== 'text' || !item.types.has(LECTURE_PART_DRAG_TYPE)) continue
+    const { part, title } = JSON.parse(await item.getText(LECTURE_PART_DRAG_TYPE)) as DraggedLecturePart
+    addLecturePart(part, title, position)
+  }
+}

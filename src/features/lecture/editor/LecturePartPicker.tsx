@@ -1,0 +1,149 @@
+import { useState, type DragEvent, type RefObject, useEffect } from 'react'
+import { translate } from '../../../lib/i18n.ts'
+import { scenarioCards, type ScenarioCard } from '../../../content/scenario-cards.ts'
+import { ScenarioThumbnail } from '../../library/thumbnails/ScenarioThumbnail.tsx'
+import { ScenarioSearchField, useScenarioSearch } from '../../library/ScenarioSearchField.tsx'
+import { strings as libraryStrings } from '../../library/strings.ts'
+import { curriculumChapters } from '../../lesson/curriculum.ts'
+import { Icon } from '../../../ui/components/Icon.tsx'
+import { getLecturePartThumbnailId, preloadLecturePartInfo } from '../part-info.ts'
+import { LECTURE_PART_DRAG_TYPE, type DraggedLecturePart } from './LecturePartList.tsx'
+import { addLecturePart, useLectureEditor } from './editor-store.ts'
+import { strings } from './strings.ts'
+import type { LecturePart } from '../../../runtime/lecture/lecture-schema.ts'
+import { createRewoundWorkspace, getWorkspaceTitle } from '../../../ui/state/workspace-title-and-rewind.ts'
+import { openNamedSave } from '../../saved-work/restore-workspace.ts'
+import { useSavedWork } from '../../saved-work/saved-work-store.ts'
+import { refreshSavedWork } from '../../saved-work/saved-work-actions.ts'
+import { hasUserChanges } from '../../saved-work/unsaved-changes.ts'
+import { createWorkspaceLink } from '../../share/workspace-link.ts'
+import { useWorkspace } from '../../../ui/state/usePlayer.ts'
+import type { Workspace } from '../../../ui/state/workspace.ts'
+import { showFileOrLinkError } from '../../share/open-link.ts'
+import { ChallengePicker } from './ChallengePicker.tsx'
+import { LecturePartNumberBadge } from './LecturePartRow.tsx'
+
+export function LecturePartPicker({ field }: { field: RefObject<HTMLInputElement | null> }) {
+  const [query, setQuery] = useState('')
+  const found = useScenarioSearch(query)
+  const sections = found
+    ? [
+        {
+          title: libraryStrings[found.isApproximate ? 'nearest' : 'bestFirst'](),
+          cards: [...found.cards.keys()].flatMap((id) => scenarioCards.get(id) ?? []),
+        },
+      ]
+    : curriculumChapters.map(({ title, cards }) => ({ title: translate(title), cards }))
+  return (
+    <section aria-label={strings.chooseScenarios()} className="min-w-0 flex-1 px-4 pt-4 pb-6 laptop:px-6">
+      <div className="items-center gap-4 tablet:flex">
+        <h2 className="mb-2 shrink-0 text-20 font-bold tablet:mb-0">{strings.chooseScenarios()}</h2>
+        <ScenarioSearchField inputRef={field} query={query} onChange={setQuery} />
+      </div>
+      {!found && <UserWorkspaces />}
+      {found?.cards.size === 0 && <p className="pt-6 text-muted">{libraryStrings.noResults()}</p>}
+      {sections
+        .filter(({ cards }) => cards.length > 0)
+        .map(({ title, cards }) => (
+          <section key={title} className="pt-6 [contain-intrinsic-size:auto_500px] [content-visibility:auto]">
+            <h3 className="text-18 font-bold">{title}</h3>
+            <ul className="grid grid-cols-[repeat(auto-fill,minmax(min(46%,11.5rem),1fr))] items-start gap-x-4 gap-y-4 py-3">
+              {cards.map((card) => (
+                <Card key={card.id} card={card} />
+              ))}
+            </ul>
+          </section>
+        ))}
+      {!found && <ChallengePicker />}
+    </section>
+  )
+}
+
+function Card({ card: { id, title: name, question, minutes = 0 } }: { card: ScenarioCard }) {
+  const title = translate(name)
+  const number = useLectureEditor(
+    ({ items }) => items.findIndex(({ part }) => getLecturePartThumbnailId(part) === id) + 1,
+  )
+  const dragged: DraggedLecturePart = { part: { scenario: id }, title }
+  const startDrag = ({ dataTransfer }: DragEvent) => {
+    dataTransfer.setData(LECTURE_PART_DRAG_TYPE, JSON.stringify(dragged))
+    dataTransfer.effectAllowed = 'copy'
+  }
+  return (
+    <li>
+      <button
+        type="button"
+        draggable
+        aria-label={strings.add({ title })}
+        className="group block w-full cursor-pointer text-start"
+        onDragStart={startDrag}
+        onClick={() => addLecturePart(dragged.part, title)}
+      >
+        <span className="relative block">
+          <ScenarioThumbnail id={id} className="group-hover:border-ink [&_text]:hidden" />
+          {number > 0 && <LecturePartNumberBadge number={number} />}
+          <span className="absolute end-1.5 bottom-1.5 flex size-9 items-center justify-center rounded-pill border-[1.5px] border-border bg-bg text-ink group-hover:border-ink group-hover:bg-ink group-hover:text-bg">
+            <Icon name="plus" size={18} />
+          </span>
+        </span>
+        <span className="mt-1.5 block text-15 leading-tight font-bold">{title}</span>
+        <span className="mt-0.5 line-clamp-3 text-14 leading-snug text-muted">
+          {libraryStrings.minutes({ count: minutes })} · {translate(question)}
+        </span>
+      </button>
+    </li>
+  )
+}
+
+function UserWorkspaces() {
+  const workspace = useWorkspace()
+  const named = useSavedWork((state) => state.named)
+  useEffect(() => void refreshSavedWork(), [])
+  const add = async (title: string, load: () => Promise<Workspace>) => {
+    try {
+      addLecturePart(await createPart(await load()), title)
+    } catch (error) {
+      void showFileOrLinkError(error)
+    }
+  }
+  const openTitle = translate(getWorkspaceTitle(workspace))
+  const entries = [
+    ...(hasUserChanges(workspace)
+      ? [{ key: '', title: openTitle, kind: strings.openNow(), load: async () => workspace }]
+      : []),
+    ...named.map((record) => ({
+      key: record.id,
+      title: record.name,
+      kind: strings.saved(),
+      load: () => openNamedSave(record),
+    })),
+  ]
+  if (entries.length === 0) return null
+  return (
+    <section className="pt-6">
+      <h3 className="text-18 font-bold">{strings.yours()}</h3>
+      <ul className="flex flex-wrap gap-3 py-3">
+        {entries.map(({ key, title, kind, load }) => (
+          <li key={key} className="max-w-full">
+            <button
+              type="button"
+              aria-label={strings.add({ title })}
+              className="flex min-h-11 max-w-full items-center gap-3 rounded-card border-[1.5px] border-border px-3 py-1.5 text-start hover:border-ink"
+              onClick={() => void add(title, load)}
+            >
+              <span className="min-w-0">
+                <span className="block truncate text-15 font-bold">{title}</span>
+                <span className="block text-14 text-muted">{kind}</span>
+              </span>
+              <Icon name="plus" size={18} />
+            </button>
+          </li>
+        ))}
+      </ul>
+    </section>
+  )
+}
+
+/** Converts a workspace to a lecture part. The run is rewound, because a part plays from the start. */
+const createPart = async (workspace: Workspace): Promise<LecturePart> =>
+  preloadLecturePartInfo({ run: await createWorkspaceLink(createRewoundWorkspace(workspace)) })

@@ -1,0 +1,202 @@
+import { Button as Handle } from 'react-aria-components'
+import { translate } from '../../../lib/i18n.ts'
+import { Button } from '../../../ui/components/Button.tsx'
+import { Icon } from '../../../ui/components/Icon.tsx'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { formatEpochDay } from '../../../ui/locale/calendar-day.ts'
+import { getLecturePartMinutes, useLecturePartInfo, useLecturePartTitle } from '../part-info.ts'
+import { openSubmissionsPanel } from '../exercise/submissions-store.ts'
+import { strings as exerciseStrings } from '../exercise/strings.ts'
+import { LecturePartThumbnail } from '../LecturePartThumbnail.tsx'
+import { type LecturePartItem, updateLecturePart, removeLecturePart, moveLecturePartByOne } from './editor-store.ts'
+import { showFileOrLinkError } from '../../share/open-link.ts'
+import { collapseLecturePart, expandLecturePart, useExpandedLecturePart } from './expand-part.ts'
+import { LecturePartDetails } from './LecturePartDetails.tsx'
+import { strings } from './strings.ts'
+import { useState } from 'react'
+
+export interface LecturePartRowProps {
+  readonly item: LecturePartItem
+  /** The 1-based position in the lecture. */
+  readonly number: number
+  readonly isLast: boolean
+}
+
+export function LecturePartRow({ item, number, isLast }: LecturePartRowProps) {
+  const { key, part } = item
+  const info = useLecturePartInfo(part)
+  const isOpen = useExpandedLecturePart((state) => state.key === key)
+  const title = useLecturePartTitle(part)
+  const actions = [
+    {
+      label: strings.moveUp({ title }),
+      icon: 'chevron',
+      isFlipped: true,
+      onClick: number > 1 ? () => moveLecturePartByOne(key, -1) : undefined,
+    },
+    {
+      label: strings.moveDown({ title }),
+      icon: 'chevron',
+      isFlipped: false,
+      onClick: isLast ? undefined : () => moveLecturePartByOne(key, 1),
+    },
+    {
+      label: strings.remove({ title }),
+      icon: 'close',
+      isFlipped: false,
+      onClick: () => removeLecturePart(item, title),
+    },
+  ] as const
+  return (
+    <div className="mb-3 rounded-card border-[1.5px] border-line bg-bg p-2">
+      <div className="flex gap-3">
+        <Handle
+          slot="drag"
+          aria-label={strings.drag({ title })}
+          className="-my-2 -ms-2 -me-3 flex w-11 shrink-0 cursor-grab items-center justify-center rounded-s-card text-muted hover:bg-panel hover:text-ink"
+        >
+          <Icon name="grip" size={18} />
+        </Handle>
+        <div className="relative w-16 shrink-0 self-start tablet:w-30">
+          <LecturePartThumbnail part={part} info={info} />
+          <LecturePartNumberBadge number={number} />
+        </div>
+        {/* On phones the title gets its own line. */}
+        <div className="-mt-1 flex min-w-0 flex-1 flex-wrap items-center justify-between">
+          <p className="line-clamp-2 min-h-5 min-w-0 flex-1 basis-full text-16 leading-tight font-bold wrap-anywhere max-tablet:py-1.5 tablet:basis-[calc(100%-9rem)]">
+            {title}
+          </p>
+          <div className="-me-1 flex shrink-0 max-tablet:order-1">
+            {actions.map(({ label, icon, isFlipped, onClick }) => (
+              <Button
+                key={label}
+                variant="bare"
+                className={isFlipped ? 'rotate-180' : ''}
+                aria-label={label}
+                disabled={!onClick}
+                onClick={onClick}
+              >
+                <Icon name={icon} size={18} />
+              </Button>
+            ))}
+          </div>
+          <MinutesInput
+            title={title}
+            minutes={getLecturePartMinutes(part)}
+            onChange={(minutes) => updateLecturePart(key, (current) => ({ ...current, minutes }))}
+          />
+          {info && (
+            <Button
+              variant="bare"
+              className="gap-1! text-14 text-muted hover:text-ink max-tablet:order-2 max-tablet:-ms-2"
+              aria-label={strings.changePartLabel({ title })}
+              aria-expanded={isOpen}
+              onClick={() => void (isOpen ? collapseLecturePart() : expandLecturePart(item, false))}
+            >
+              {strings.changePart()}
+              <Icon name="chevron" size={16} className={isOpen ? 'rotate-180' : ''} />
+            </Button>
+          )}
+        </div>
+      </div>
+      {info === null && <p className="p-2 text-14">{strings.brokenHint()}</p>}
+      {part.note !== undefined && !isOpen && (
+        <p className="line-clamp-2 px-8 text-14 text-muted italic wrap-anywhere">{part.note}</p>
+      )}
+      {info && !isOpen && (
+        <div className="ps-6">
+          {info.questions?.map((question) => (
+            <button
+              key={question}
+              type="button"
+              aria-label={strings.changeQuestion({ question: translate(question) })}
+              className="group flex min-h-11 w-full items-center gap-3 rounded-cell px-2 text-start text-15 hover:bg-panel"
+              onClick={() => void expandLecturePart(item, true)}
+            >
+              <span className="min-w-0 flex-1 py-1">{translate(question)}</span>
+              <span className="shrink-0 text-14 text-muted underline underline-offset-4 group-hover:text-ink">
+                {strings.change()}
+              </span>
+            </button>
+          ))}
+        </div>
+      )}
+      {info && part.goal && !isOpen && (
+        <div className="flex items-center gap-3 ps-8 pe-1">
+          <p className="min-w-0 flex-1 text-15">{exerciseStrings.collapsedTitle({ goal: translate(part.goal.say) })}</p>
+          <Button
+            variant="link"
+            className="text-14"
+            aria-label={exerciseStrings.submissionsFor({ title })}
+            onClick={() => void openSubmissionsPanel(item).catch(showFileOrLinkError)}
+          >
+            {exerciseStrings.submissions()}
+          </Button>
+        </div>
+      )}
+      {!isOpen && <SavedVotes item={item} />}
+      {isOpen && <LecturePartDetails item={item} title={title} onCollapse={() => void collapseLecturePart()} />}
+    </div>
+  )
+}
+
+function SavedVotes({ item: { key, part } }: { item: LecturePartItem }) {
+  if (!part.votes?.length) return null
+  const { votes, ...rest } = part
+  const days = [...new Set(votes.map(({ day }) => day))].toSorted((a, b) => a - b).map(formatEpochDay)
+  const deleteVotes = () => {
+    updateLecturePart(key, () => rest)
+    const undo = () => updateLecturePart(key, (current) => ({ ...current, votes }))
+    useUiStore.getState().showToast({ text: strings.votesDeleted(), undo })
+  }
+  return (
+    <div className="flex items-center gap-3 ps-8 pe-1">
+      <p className="min-w-0 flex-1 text-14 text-muted">{strings.votesSaved({ days: days.join('; ') })}</p>
+      <Button variant="link" className="text-14" onClick={deleteVotes}>
+        {strings.deleteVotes()}
+      </Button>
+    </div>
+  )
+}
+
+interface MinutesInputProps {
+  readonly title: string
+  readonly minutes: number
+  readonly onChange: (minutes: number) => void
+}
+
+const MAX_MINUTES = 600
+
+/** Edits a part's duration. Invalid text is allowed during typing and discarded on blur. */
+function MinutesInput({ title, minutes, onChange }: MinutesInputProps) {
+  const [draft, setDraft] = useState<string>()
+  const editMinutes = (text: string) => {
+    setDraft(text)
+    const planned = Number(text)
+    if (Number.isInteger(planned) && planned >= 1 && planned <= MAX_MINUTES) onChange(planned)
+  }
+  return (
+    <label className="flex min-h-11 items-center gap-1.5 text-14 text-muted">
+      <input
+        type="number"
+        min={1}
+        max={MAX_MINUTES}
+        aria-label={strings.minutes({ title })}
+        className="h-11 w-14 rounded-cell border border-border bg-bg px-2 text-ink"
+        value={draft ?? minutes}
+        onChange={({ target }) => editMinutes(target.value)}
+        onBlur={() => setDraft(undefined)}
+      />
+      {strings.min()}
+    </label>
+  )
+}
+
+export const LecturePartNumberBadge = ({ number }: { number: number }) => (
+  <span
+    aria-hidden="true"
+    className="absolute start-1 top-1 min-w-6 rounded-pill bg-ink px-1.5 text-center text-14 font-bold text-bg"
+  >
+    {number}
+  </span>
+)

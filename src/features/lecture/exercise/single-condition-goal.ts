@@ -1,0 +1,57 @@
+import type { ScenarioExpectation, LearnerGoalSpec } from '../../../core/engine/scenario-schema.ts'
+import type { RunVerdictsAndMetrics } from '../../../core/checkers/expectations.ts'
+import type { Protocol } from '../../../core/engine/protocol.ts'
+import { translate } from '../../../lib/i18n.ts'
+import { getMetricLabel } from '../../../view-model/narration/format-metrics.ts'
+import { strings } from './strings.ts'
+
+/** A goal that the exercise form can express: a condition on one guarantee or one metric. */
+export type SingleConditionGoal =
+  | { readonly kind: 'breaks' | 'holds'; readonly id: string }
+  | { readonly kind: MetricGoalOperator; readonly id: string; readonly amount: number }
+
+export const metricGoalOperators = ['exactly', 'least', 'most'] as const
+export type MetricGoalOperator = (typeof metricGoalOperators)[number]
+
+export const isMetricGoal = (
+  goal: SingleConditionGoal,
+): goal is Extract<SingleConditionGoal, { readonly amount: number }> => 'amount' in goal
+
+/** Returns `undefined` if the goal has several conditions or a range, which only scenarios can define. */
+export function toSingleConditionGoal({ expect }: LearnerGoalSpec): SingleConditionGoal | undefined {
+  const [only, ...others] = expect
+  if (!only || others.length > 0) return undefined
+  if ('check' in only) return { kind: only.holds ? 'holds' : 'breaks', id: only.check }
+  const { measure: id, min, max } = only
+  if (min !== undefined && min === max) return { kind: 'exactly', id, amount: min }
+  if (max === undefined && min !== undefined) return { kind: 'least', id, amount: min }
+  return min === undefined && max !== undefined ? { kind: 'most', id, amount: max } : undefined
+}
+
+export function toGoalExpectation(goal: SingleConditionGoal): ScenarioExpectation {
+  if (!isMetricGoal(goal)) return { check: goal.id, holds: goal.kind === 'holds' }
+  const { kind, id, amount } = goal
+  return {
+    measure: id,
+    ...(kind !== 'most' && { min: amount }),
+    ...(kind !== 'least' && { max: amount }),
+  }
+}
+
+/** A run's results, which list the guarantees and metrics that a goal can refer to. */
+export type GoalFormRunResults = RunVerdictsAndMetrics & { readonly protocol: Protocol }
+
+const metricSentences = { exactly: strings.measureExactly, least: strings.measureLeast, most: strings.measureMost }
+
+/** Returns the default description of a goal, or '' if it is not a `SingleConditionGoal`. */
+export function describeSingleConditionGoal(spec: LearnerGoalSpec, { verdicts, protocol }: GoalFormRunResults): string {
+  const goal = toSingleConditionGoal(spec)
+  if (!goal) return ''
+  if (isMetricGoal(goal))
+    return metricSentences[goal.kind]({
+      measure: getMetricLabel(goal.id, protocol.metrics),
+      wanted: goal.amount,
+    })
+  const guarantee = translate(verdicts.find(({ check }) => check === goal.id)?.title ?? goal.id)
+  return strings[goal.kind === 'breaks' ? 'violateGoal' : 'holdGoal']({ promise: guarantee })
+}

@@ -1,0 +1,63 @@
+import { COPY_LINK_AGAIN_HINT, toShareLinkError, ShareLinkError } from '../../runtime/share-link/error.ts'
+import { isSameLecture, type Lecture } from '../../runtime/lecture/lecture-schema.ts'
+import { decodeLectureInSteps, encodeLectureLink, isLectureLink } from '../../runtime/share-link/lecture-link.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
+import { openSharedLink, type Workspace } from '../../ui/state/workspace.ts'
+import { translate } from '../../lib/i18n.ts'
+import { addPartNumberToLectureUrl, parseLecturePartIndex } from './lecture-url.ts'
+import { strings } from './playback/strings.ts'
+import { openLectureAt } from './open-part.ts'
+import { useLecturePosition } from '../../ui/state/lecture-position.ts'
+import { validateLecturePart } from './lecture-file.ts'
+import { yieldToBrowser, forEachWithProgress } from '../../ui/state/time-slicing.ts'
+import { runLongTask } from '../../ui/state/long-task.ts'
+
+/** Opens a link bundle (link format C), which holds a run or a lecture. Throws `ShareLinkError`. */
+export async function openLinkBundle(link: string): Promise<Workspace> {
+  if (!isLectureLink(link)) return openSharedLink(link)
+  const lecture = await decodeWithProgress(link)
+  const requested = parseLecturePartIndex(link)
+  const partIndex = Math.max(requested, 0)
+  const part = lecture.parts[partIndex]
+  if (!part) throw new ShareLinkError('The link names a part that its lecture does not have.', COPY_LINK_AGAIN_HINT)
+  // Restore the slide and answers when returning to the current part, e.g. with the Back button.
+  const { lecture: current, part: currentPart, slide, answers } = useLecturePosition.getState()
+  const isCurrent = currentPart === partIndex && current !== null && isSameLecture(current, lecture)
+  const workspace = await (isCurrent
+    ? openLectureAt(lecture, partIndex, () => slide ?? 0, answers)
+    : openLectureAt(lecture, partIndex))
+  if (requested < 0) {
+    try {
+      await forEachWithProgress(lecture.parts, (item, _, task) => validateLecturePart(item, task))
+    } catch (error) {
+      throw toShareLinkError(error)
+    }
+    await (await import('./editor/editor-store.ts')).editSharedLecture(lecture)
+  } else if (!part.goal && useUiStore.getState().theme !== 'projector')
+    return { ...workspace, ...getExerciseNotice(lecture) }
+  return workspace
+}
+
+const decodeWithProgress = (link: string): Promise<Lecture> =>
+  runLongTask(strings.openingLecture(), async (signal, report) => {
+    const steps = decodeLectureInSteps(link)
+    for (;;) {
+      const step = steps.next()
+      if (step.done) return step.value
+      report(step.value)
+      await yieldToBrowser()
+      signal.throwIfAborted()
+    }
+  })
+
+/** Returns a notice that points students to the lecture's first exercise, if there is one. */
+function getExerciseNotice(lecture: Lecture): Pick<Workspace, 'notice'> {
+  const partIndex = lecture.parts.findIndex(({ goal }) => goal)
+  const { goal } = lecture.parts[partIndex] ?? {}
+  if (!goal) return {}
+  const onClick = () => {
+    location.hash = addPartNumberToLectureUrl(encodeLectureLink(lecture), partIndex)
+  }
+  const text = strings.upcomingExercise({ number: partIndex + 1, goal: translate(goal.say) })
+  return { notice: { text, actions: [{ label: strings.goToExercise(), onClick }] } }
+}

@@ -1,0 +1,13 @@
+import { openSharedLink, type Workspace } from '../../ui/state/workspace.ts'
+import { isLinkFromOwnBrowserHistory } from '../share/open-link.ts'
+
+/** Returns true if the link has format C, which lectures use. Does not validate the link. */
+const isBundleLink = (text: string): boolean => /(?:#|%23)C[^#]*$/.test(text)
+
+/** Opens a share link to a run or a lecture. Throws `ShareLinkError` with a user-facing message. */
+export async function openRunOrLectureLink(text: string): Promise<Workspace> {
+  const isOwn = isLinkFromOwnBrowserHistory(text)
+  const open = isBundleLink(text) ? (await import('./open-link-bundle.ts')).openLinkBundle : openSharedLink
+  const workspace = await open(text)
+  return isOwn ? { ...workspace, hasCustomText: false } : workspace
+}

@@ -1,0 +1,90 @@
+import { ScenarioError } from '../../../core/engine/scenario-errors.ts'
+import type { Workspace } from '../../../ui/state/workspace.ts'
+import { parseLecture, type LecturePart } from '../../../runtime/lecture/lecture-schema.ts'
+import { openLecturePartRun } from '../open-part.ts'
+import {
+  isLectureWorkspace,
+  getLecturePosition,
+  setLecturePosition,
+  useLecturePosition,
+  activateLecturePosition,
+} from '../../../ui/state/lecture-position.ts'
+import { setAuthoredRun, resolveAuthoredRun, indexOfAuthoredRun } from '../authored-run.ts'
+import { updateCurrentSlide } from './track-slide.ts'
+import * as v from 'valibot'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { isSameRunWithFix } from '../../../ui/state/fix-variant-runs.ts'
+import { lecturePositionSchema, type StoredLecturePosition } from './position-schema.ts'
+import { returnToSlide } from './navigate.ts'
+import { assignExerciseToWorkspace } from '../../lesson/goal-task.ts'
+import { savePresentationForReload } from '../../saved-work/tab-reload-state.ts'
+
+/** Restores the data that a serialized workspace lacks: the part's authored run and its exercise. */
+async function restorePartContext(workspace: Workspace, part: LecturePart | undefined): Promise<void> {
+  if (!part?.goal && part?.run === undefined) return
+  const authored = await openLecturePartRun(part)
+  setAuthoredRun(workspace, authored.player.run())
+  if (part.goal) assignExerciseToWorkspace(workspace, part.goal, authored)
+}
+
+export interface LecturePositionSync {
+  /** Returns `undefined` if nothing is being presented. */
+  read(workspace: Workspace): StoredLecturePosition | undefined
+  /** Applies a position from another window. If it includes no lecture, the current one is used. */
+  apply(workspace: Workspace, position: StoredLecturePosition): unknown
+}
+
+/** Syncs the lecture position between windows and across reloads. */
+export const lecturePositionSync: LecturePositionSync = {
+  read: (workspace) => {
+    updateCurrentSlide(workspace)
+    const { lecture, part, slide, answers } = useLecturePosition.getState()
+    if (!lecture && slide === null) return undefined
+    const isAside = lecture !== null && !isLectureWorkspace(workspace)
+    return {
+      part,
+      ...(slide !== null && { scene: slide }),
+      answers: answers.map(([stop, answer]) => [stop, answer]),
+      ...(isAside && { isAside }),
+      lecture,
+    }
+  },
+  apply: async (workspace, { lecture: received, part, scene: slide = null, answers = [], isAside }) => {
+    try {
+      const lecture =
+        received === undefined ? useLecturePosition.getState().lecture : received && parseLecture(received)
+      const position = { lecture, part, slide, answers }
+      useLecturePosition.setState(position)
+      const isNew = getLecturePosition(workspace) === undefined
+      if (!isAside) setLecturePosition(position, workspace)
+      if (!isAside && isNew) await restorePartContext(workspace, lecture?.parts[part])
+    } catch (error) {
+      if (!(error instanceof ScenarioError)) throw error
+    }
+  },
+}
+
+/** Stores the lecture position on every change, to survive a reload. Returns a function that stops this. */
+export function persistLecturePosition(workspace: Workspace): () => void {
+  const save = () => savePresentationForReload(lecturePositionSync.read(workspace))
+  save()
+  const unsubscribers = [
+    useLecturePosition.subscribe(save),
+    useUiStore.subscribe(({ theme }, before) => {
+      if (theme !== before.theme) save()
+    }),
+  ]
+  return () => unsubscribers.forEach((unsubscribe) => unsubscribe())
+}
+
+/** Restores the lecture position after a reload, and seeks to its slide unless another run was displayed. */
+export async function restoreLecturePosition(workspace: Workspace, stored: unknown): Promise<void> {
+  const { success, output } = v.safeParse(lecturePositionSchema, stored)
+  if (!success) return
+  await lecturePositionSync.apply(workspace, output)
+  activateLecturePosition(workspace)
+  if (output.isAside || output.scene === undefined) return
+  const isAuthoredShown = workspace.player.getState().shown === indexOfAuthoredRun(workspace)
+  if (isAuthoredShown || isSameRunWithFix(resolveAuthoredRun(workspace), workspace.player.run(), workspace))
+    returnToSlide(workspace)
+}

@@ -1,0 +1,202 @@
+import { useState } from 'react'
+import { getUserEditsUpTo, hasExactlyOneEdit } from '../../../core/engine/user-script-edits.ts'
+import { msToMicros } from '../../../core/engine/protocol.ts'
+import type { LessonStop } from '../../../core/engine/scenario-schema.ts'
+import type { RunMoment } from '../../../core/engine/timeline.ts'
+import { getLeadershipsUpTo } from '../../../view-model/narration/counterfactual/observable-state.ts'
+import {
+  stripFindingSpoilers,
+  describeCounterfactualFinding,
+} from '../../../view-model/narration/counterfactual/describe-finding.ts'
+import type { CounterfactualFinding } from '../../../view-model/narration/counterfactual/claim-types.ts'
+import {
+  isFindingStillTrue,
+  refreshFindingCounts,
+} from '../../../view-model/narration/counterfactual/revalidate-finding.ts'
+import type { Player } from '../../../runtime/player/player.ts'
+import { simulateToTime } from '../../../runtime/player/session.ts'
+import { getUnansweredQuestions } from '../../../runtime/player/lesson-stops.ts'
+import { getStageCaption } from '../../../view-model/narration/caption.ts'
+import { BigPlayButton } from '../../../ui/timeline/transport/BigPlayButton.tsx'
+import { CaptionBox } from '../caption/CaptionBox.tsx'
+import { MIN_CAPTION_MS, useMinDurationCaption } from '../caption/useMinDurationCaption.ts'
+import { getGoalAttemptStatus } from '../goal-attempt.ts'
+import { GoalStatus, useGoalText } from '../GoalStatus.tsx'
+import { askAdHocQuestion, useAdHocQuestionFeedback } from '../ad-hoc-question.ts'
+import { translate } from '../../../lib/i18n.ts'
+import { Button } from '../../../ui/components/Button.tsx'
+import { getRunVerdictSummary } from '../../../view-model/narration/verdict-summary.ts'
+import { usePlayer, usePlayerState, usePlayerSelector, useWorkspace } from '../../../ui/state/usePlayer.ts'
+import { buildEditEffectCaption, editHasEffect } from './edit-effect-caption.ts'
+import { describeEditWithDuration } from '../../../view-model/narration/counterfactual/describe-user-edit.ts'
+import {
+  askForPrediction,
+  describePredictionOutcome,
+  canAskForPrediction,
+  describeAnswerCorrectness,
+  usePredictionStore,
+} from './prediction.ts'
+import { resumeAuthoredRun } from './authored-run.ts'
+import { interventionIcons } from '../../../ui/timeline/lanes/intervention-icons.ts'
+import { useLastEditCounterfactual } from '../../../ui/timeline/counterfactual/useCounterfactual.ts'
+import { strings } from './strings.ts'
+
+/** The caption of an edited run: the user's last edit and its effect. */
+export function EditEffectCaption() {
+  const player = usePlayer()
+  const state = usePlayerState()
+  const caption = usePlayerSelector(() => getStageCaption(player.run(), player.getState().moment))
+  // If the edit was made during playback, delay the caption so that the stage shows the effect first.
+  const [mountedWhilePlaying] = useState(() => state.status === 'playing')
+  const run = player.run()
+  const { plan } = run
+  const lastEffect = useLastEditCounterfactual()?.finding
+  const refreshed = usePlayerSelector(
+    () => lastEffect && refreshFindingCounts(lastEffect, run, player.getState().moment),
+  )
+  const isStale = usePlayerSelector(() => refreshed !== undefined && !staysTrueUntilRead(refreshed, player))
+  const leaders = usePlayerSelector(() => getLeadershipsUpTo(run, player.getState().moment).at(-1)?.leaders)
+  const finding = isStale ? undefined : refreshed
+  const [question] = getUnansweredQuestions(plan, player.session())
+  // Hide the parts of the finding that would reveal the answer to the pending question.
+  const shown = finding && question ? stripFindingSpoilers(finding) : finding
+  const lastEdit = getUserEditsUpTo(plan, state.at).at(-1)
+  const { prediction } = usePredictionStore()
+  const predictionText = usePlayerSelector(() => (prediction ? describePredictionOutcome(prediction, player) : ''))
+  const answerText = useAdHocQuestionFeedback()
+  const workspace = useWorkspace()
+  const isShared = lastEdit !== undefined && workspace.sharedScript?.includes(lastEdit.intervention) === true
+  const hasGoal = useGoalText() !== undefined
+  const isGoalReached = usePlayerSelector(() => {
+    const status = hasGoal && getGoalAttemptStatus(workspace)
+    return status && status.kind === 'attempt' && status.state === 'reached'
+  })
+  const hasViolationSinceEdit = (moment: RunMoment) =>
+    getRunVerdictSummary(run, moment).violated.some(
+      ({ since = 0 }) => since > msToMicros(lastEdit?.intervention.atMs ?? 0),
+    )
+  const hasNewViolation = usePlayerSelector(() => hasViolationSinceEdit(state.moment))
+  const latest = buildEditEffectCaption({
+    editText: lastEdit ? describeEditWithDuration(lastEdit, run, state.moment, isShared) : '',
+    finding,
+    findingText: shown && describeCounterfactualFinding(shown, plan, state.at >= plan.endsAt),
+    caption,
+    isOnlyEdit: hasExactlyOneEdit(plan, state.at),
+    hasNewViolation,
+    hasQuestion: question !== undefined,
+    hasGoal,
+    isGoalReached,
+    outcomes: [predictionText, answerText],
+  })
+  const model = useMinDurationCaption(
+    { ...latest, finding },
+    (previous) => {
+      const { moment } = player.getState()
+      const isStillTrue = !previous.finding || isFindingStillTrue(previous.finding, run, moment)
+      return (
+        isStillTrue && (previous.tone === 'broken' ? hasViolationSinceEdit(moment) : editHasEffect(previous.finding))
+      )
+    },
+    leaders?.join(),
+    latest.tone === 'broken' || editHasEffect(finding),
+  )
+  const isBroken = model.tone === 'broken'
+  const offered = model.offersQuestion ? question : undefined
+  return (
+    <CaptionBox
+      tone={model.tone}
+      isNew={isBroken ? model.isNew : mountedWhilePlaying}
+      editIcon={
+        isBroken || !lastEdit ? undefined : lastEdit.isRemoved ? 'undo' : interventionIcons[lastEdit.intervention.do]
+      }
+      heading={model.heading}
+      text={model.text}
+      action={<UndoButtons />}
+    >
+      {model.detail || offered ? (
+        <p className="said-why">
+          {offered ? [model.detail, strings.counterfactualPrompt()].filter(Boolean).join(' ') : model.detail}
+          {offered && <QuestionLinks stop={offered} />}
+        </p>
+      ) : (
+        !hasGoal && <PredictionPrompt />
+      )}
+      {hasGoal && <GoalStatus />}
+    </CaptionBox>
+  )
+}
+
+/** Returns true if a finding holds now and, during playback, still holds after the minimum caption time. */
+function staysTrueUntilRead(finding: CounterfactualFinding, player: Player): boolean {
+  const run = player.run()
+  const { status, at, moment, speed } = player.getState()
+  if (status !== 'playing' || !isFindingStillTrue(finding, run, moment)) return isFindingStillTrue(finding, run, moment)
+  const { pace, endsAt } = run.plan
+  const later = simulateToTime(run.timeline, Math.min(at + Math.round(pace * speed * MIN_CAPTION_MS), endsAt))
+  return isFindingStillTrue(refreshFindingCounts(finding, run, later), run, later)
+}
+
+/** Invites the learner to predict the effect of their edit, or shows the prediction they made. */
+function PredictionPrompt() {
+  const player = usePlayer()
+  const { prediction } = usePredictionStore()
+  const isOpen = usePlayerSelector(canAskForPrediction)
+  if (prediction?.run === player.run())
+    return <p className="said-why">{strings.yourPrediction({ answer: prediction.answer })}</p>
+  return (
+    isOpen && (
+      <Button variant="link" className="said-link" onClick={() => askForPrediction(player)}>
+        {strings.whatWillHappen()}
+      </Button>
+    )
+  )
+}
+
+function UndoButtons() {
+  const workspace = useWorkspace()
+  const { player } = workspace
+  const { canUndo, at } = usePlayerState()
+  // At time 0 there is no earlier point to return to.
+  const hasStarted = at > 0
+  return (
+    <>
+      <BigPlayButton />
+      {canUndo && (
+        <Button variant={hasStarted ? 'filled' : 'outline'} className="rounded-pill" onClick={() => player.undo()}>
+          {strings.undo()} <span className="text-13 opacity-70 max-tablet:hidden">{strings.undoKey()}</span>
+        </Button>
+      )}
+      {(hasStarted || !canUndo) && (
+        <Button variant="outline" onClick={() => resumeAuthoredRun(workspace)}>
+          {strings.backToAuthored()}
+        </Button>
+      )}
+    </>
+  )
+}
+
+/** Links to answer or skip the authored run's question, whose answer the counterfactual would reveal. */
+function QuestionLinks({ stop }: { stop: LessonStop }) {
+  const player = usePlayer()
+  const ask = () =>
+    askAdHocQuestion(player, {
+      question: translate(stop.ask ?? ''),
+      subtitle: strings.authoredSubtitle(),
+      options: (stop.options ?? []).map(({ say }) => translate(say)),
+      onAnswer(answer) {
+        player.answerAuthored(stop, answer)
+        return describeAnswerCorrectness(stop, answer)
+      },
+    })
+  return (
+    <>
+      {' '}
+      <Button variant="link" className="said-link" onClick={ask}>
+        {strings.guess()}
+      </Button>{' '}
+      <Button variant="link" className="said-link" onClick={() => player.answerAuthored(stop, 'skip')}>
+        {strings.skipQuestion()}
+      </Button>
+    </>
+  )
+}

@@ -1,0 +1,155 @@
+import { expect, test } from 'vitest'
+import { loadScenario } from '../../../content/scenario-registry.ts'
+import { hasExactlyOneEdit } from '../../../core/engine/user-script-edits.ts'
+import type { Intervention } from '../../../core/engine/interventions.ts'
+import { applyScenarioVariant } from '../../../core/engine/parse-scenario.ts'
+import { loadProtocolById } from '../../../content/protocol-registry.ts'
+import { findLastEditEffect } from '../../../view-model/narration/counterfactual/find-difference.ts'
+import type { CounterfactualFinding } from '../../../view-model/narration/counterfactual/claim-types.ts'
+import { Run } from '../../../runtime/run.ts'
+import { getStageCaption } from '../../../view-model/narration/caption.ts'
+import {
+  buildEditEffectCaption,
+  editHasEffect,
+  type EditEffectCaptionModel,
+  type EditEffectCaptionInput,
+} from './edit-effect-caption.ts'
+
+const finding = (
+  effect: CounterfactualFinding['effect'],
+  is: CounterfactualFinding['now'][number]['is'] = 'writes',
+): CounterfactualFinding => ({
+  effect,
+  now: [{ is } as CounterfactualFinding['now'][number]],
+  without: effect === 'nothing' ? [] : [{ is } as CounterfactualFinding['now'][number]],
+})
+
+const heading = 'A promise broke at 2 s'
+
+/** The base case: the user killed S1, and Ana's write was lost. */
+const baseInput: EditEffectCaptionInput = {
+  editText: 'You killed S1.',
+  finding: finding('harm'),
+  findingText: { now: 'So a write is lost.', without: 'Without that: none is lost.' },
+  caption: { tone: 'broken', heading, text: 'An acknowledged write is gone.' },
+  isOnlyEdit: true,
+  hasNewViolation: true,
+  hasQuestion: false,
+  hasGoal: false,
+  isGoalReached: false,
+  outcomes: [],
+}
+const plain = { tone: 'plain', heading: '' } as const
+const red = { tone: 'broken', heading } as const
+const editAndEffect = 'You killed S1. So a write is lost.'
+
+test.each<[string, Partial<EditEffectCaptionInput>, Partial<EditEffectCaptionModel>]>([
+  [
+    'shows a new violation in red, with the edit below it',
+    {},
+    { ...red, text: 'An acknowledged write is gone.', detail: `${editAndEffect} Without that: none is lost.` },
+  ],
+  [
+    'does not attribute an earlier violation to the edit',
+    { hasNewViolation: false },
+    { ...plain, text: editAndEffect, detail: 'Without that: none is lost.' },
+  ],
+  [
+    'does not show a helpful edit in red, but keeps the violation heading',
+    { finding: finding('rescue') },
+    { tone: 'plain', heading, text: editAndEffect },
+  ],
+  [
+    'does not repeat a violation that the effect already describes',
+    { caption: { tone: 'broken', heading, text: 'A write is lost.' } },
+    { ...red, text: editAndEffect, detail: 'Without that: none is lost.' },
+  ],
+  [
+    'offers the pending question instead of a counterfactual that reveals its answer',
+    { hasQuestion: true },
+    { ...red, detail: editAndEffect, offersQuestion: true },
+  ],
+  [
+    'offers no question if the edit changed nothing',
+    { hasQuestion: true, finding: finding('nothing'), findingText: { now: 'Nothing has changed.', without: '' } },
+    { offersQuestion: false },
+  ],
+  [
+    'offers no question if no effect is described',
+    { hasQuestion: true, hasNewViolation: false, findingText: undefined },
+    { ...plain, text: 'You killed S1.', offersQuestion: false },
+  ],
+  [
+    'says that the authored run has the same violation if the edit changed nothing',
+    { finding: finding('nothing', 'unchanged'), findingText: { now: '', without: '' } },
+    { ...red, detail: 'It is so in the story, too. You killed S1.' },
+  ],
+  [
+    'makes no claim about the authored run if there are earlier edits',
+    { finding: finding('nothing', 'unchanged'), findingText: { now: '', without: '' }, isOnlyEdit: false },
+    { ...red, detail: 'You killed S1.' },
+  ],
+  [
+    'with a goal, shows only the edit below the violation',
+    { hasGoal: true, hasQuestion: true },
+    { ...red, detail: 'You killed S1.', offersQuestion: false },
+  ],
+  [
+    'with a goal, omits the edit if it did not cause the violation',
+    { hasGoal: true, finding: finding('nothing') },
+    { ...red, detail: '' },
+  ],
+  [
+    'does not show a violation in red once the goal is reached',
+    { hasGoal: true, isGoalReached: true },
+    { ...plain, text: editAndEffect },
+  ],
+  [
+    'puts the feedback on predictions first',
+    { outcomes: ['So it came.', 'You were right.'], hasNewViolation: false },
+    { detail: 'So it came. You were right. Without that: none is lost.' },
+  ],
+  [
+    'shows only the edit until its effect is known',
+    { finding: undefined, findingText: undefined, caption: { tone: 'plain', heading: '', text: 'Ana asks.' } },
+    { ...plain, text: 'You killed S1.', detail: '', offersQuestion: false },
+  ],
+])('%s', (_label, overrides, expected) => {
+  expect(buildEditEffectCaption({ ...baseInput, ...overrides })).toMatchObject(expected)
+})
+
+test('a leader change is a visible effect, but a missing or empty finding is not', () => {
+  expect([undefined, finding('nothing'), finding('otherwise', 'leaders')].map(editHasEffect)).toEqual([
+    false,
+    false,
+    true,
+  ])
+})
+
+const cuts = (['n2', 'n3'] as const).map((to) => ({ atMs: 2000, do: 'cut', from: 'n1', to }) as const)
+const fillDisk = { atMs: 1500, do: 'diskFull', node: 'n2', on: true } as const
+const editFile = { atMs: 12_000, do: 'op', client: 'c1', op: 'edit', key: 'file', value: 77 } as const
+
+test.each<[string, string, number, readonly Intervention[], boolean]>([
+  ['E11 with a violation that the authored run lacks', 'E11', 17, [fillDisk, editFile], false],
+  ['E3 with split brain between different leaders', 'E3 opening', 5.2, [...cuts, { atMs: 2600, do: 'heal' }], false],
+  ['E3 with an irrelevant disk fault', 'E3 opening', 5.2, [{ atMs: 2600, do: 'noFsync', node: 'n2', on: true }], true],
+])(
+  '%s: mentions the authored run only if it has the same violation',
+  async (_label, name, seconds, interventions, expected) => {
+    const [id = '', variant] = name.split(' ')
+    const origin = await loadScenario(id)
+    const scenario = variant === undefined ? origin : applyScenarioVariant(origin, variant)
+    const authored = Run.create(scenario, await loadProtocolById(scenario.protocol))
+    const run = authored.edit([...authored.plan.script, ...interventions])
+    run.timeline.advanceTo(seconds * 1_000_000)
+    const moment = run.timeline.momentAt(seconds * 1_000_000)
+    const { tone, detail } = buildEditEffectCaption({
+      ...baseInput,
+      finding: findLastEditEffect(run, moment),
+      caption: getStageCaption(run, moment),
+      isOnlyEdit: hasExactlyOneEdit(run.plan, moment.at),
+    })
+    expect([tone, detail.includes('in the story')]).toEqual(['broken', expected])
+  },
+)

@@ -1,0 +1,51 @@
+import { type RefObject, useEffect, useState } from 'react'
+import { strings } from './strings.ts'
+import type { searchScenarios } from './search.ts'
+
+interface SearchFieldProps {
+  readonly inputRef: RefObject<HTMLInputElement | null>
+  readonly query: string
+  readonly onChange: (query: string) => void
+  readonly className?: string
+}
+
+export function ScenarioSearchField({ inputRef, query, onChange, className = '' }: SearchFieldProps) {
+  return (
+    <search className={`relative min-w-0 flex-1 ${className}`}>
+      <input
+        ref={inputRef}
+        type="search"
+        aria-label={strings.search()}
+        aria-keyshortcuts="/"
+        className="peer h-11 w-full rounded-pill border-[1.5px] border-border bg-bg px-4 text-16 placeholder:text-muted laptop:w-105 [&::-webkit-search-cancel-button]:grayscale"
+        placeholder={strings.searchPlaceholder()}
+        value={query}
+        onChange={({ target }) => onChange(target.value)}
+      />
+      <kbd
+        aria-hidden="true"
+        className="pointer-events-none absolute inset-y-2 start-96 flex items-center rounded-cell border border-line px-2 text-14 text-muted peer-focus:hidden peer-not-placeholder-shown:hidden max-laptop:hidden"
+      >
+        /
+      </kbd>
+    </search>
+  )
+}
+
+/** Returns the results for `query`, or `undefined` if it is empty. Loads the search index on first use. */
+export function useScenarioSearch(query: string): ReturnType<typeof searchScenarios> | undefined {
+  const [result, setResult] = useState<ReturnType<typeof searchScenarios>>()
+  const trimmed = query.trim()
+  useEffect(() => {
+    let isCurrent = true
+    const runSearch = async () => {
+      const search = await import('./search.ts')
+      if (isCurrent) setResult(search.searchScenarios(trimmed))
+    }
+    if (trimmed !== '') void runSearch()
+    return () => {
+      isCurrent = false
+    }
+  }, [trimmed])
+  return trimmed === '' ? undefined : result
+}

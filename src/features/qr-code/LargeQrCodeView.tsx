@@ -1,0 +1,87 @@
+import type { ReactNode } from 'react'
+import { Button } from '../../ui/components/Button.tsx'
+import type { DrawerId } from '../../ui/state/ui-store.ts'
+import { toShareUrl, shareLinkDeployment } from '../share/share-url.ts'
+import type { ShareLinkResult } from '../share/useShareLink.ts'
+import { MAX_QR_URL_BYTES, utf8ByteLength, encodeQrCode, isReachableFromPhones } from './encode.ts'
+import { QrCode } from './QrCode.tsx'
+import { closeQrDialog } from '../share/qr-dialog-store.ts'
+import { strings } from './strings.ts'
+
+interface QrPosterProps {
+  readonly title: string
+  readonly result: ShareLinkResult | null
+  readonly description: string
+  readonly details: ReactNode
+  readonly children: ReactNode
+  /** Controls for shortening the link, shown if it is too long. */
+  readonly shortenOptions: ReactNode
+  /** The drawer that shares the same content as a link or file. */
+  readonly fallbackDrawer: DrawerId
+}
+
+/** Shows a link as a large QR code, or explains why it cannot be encoded. */
+export function LargeQrCodeView({
+  title,
+  details,
+  result,
+  description,
+  children,
+  shortenOptions,
+  fallbackDrawer,
+}: QrPosterProps) {
+  const url = result && 'link' in result ? toShareUrl(result.link) : ''
+  const code = url === '' || !isReachableFromPhones ? undefined : encodeQrCode(url)
+  return (
+    <>
+      <div className="qr-words">
+        <p className="text-28 leading-tight font-bold">{title}</p>
+        {details}
+        {code && (
+          <p className="text-18 text-muted">
+            {description} {shareLinkDeployment.reach === 'network' && strings.sameNetwork()}
+            {shareLinkDeployment.reach === 'frame' && strings.iframeWarning()}
+          </p>
+        )}
+        {children}
+      </div>
+      {code && <QrCode label={strings.code()} modules={code} />}
+      {code && (
+        <p className="qr-address text-16" dir="ltr">
+          {url}
+        </p>
+      )}
+      {result && !code && (
+        <QrError reason={describeProblem(result, url)} fallbackDrawer={fallbackDrawer}>
+          {isReachableFromPhones && shortenOptions}
+        </QrError>
+      )}
+    </>
+  )
+}
+
+function describeProblem(result: ShareLinkResult, url: string): string {
+  if ('problem' in result) return result.problem
+  if (!isReachableFromPhones) return strings.localOnly()
+  return strings.tooLong({ over: utf8ByteLength(url) - MAX_QR_URL_BYTES, most: MAX_QR_URL_BYTES })
+}
+
+interface QrErrorProps {
+  readonly reason: string
+  readonly fallbackDrawer: DrawerId
+  readonly children: ReactNode
+}
+
+function QrError({ reason, fallbackDrawer, children }: QrErrorProps) {
+  return (
+    <div role="alert" className="qr-code flex flex-col justify-center text-20">
+      <div className="mx-auto flex max-h-full w-full max-w-160 flex-col items-start gap-4">
+        <p>{reason}</p>
+        {children}
+        <Button variant="outline" onClick={() => closeQrDialog(fallbackDrawer)}>
+          {strings.shareAnotherWay()}
+        </Button>
+      </div>
+    </div>
+  )
+}

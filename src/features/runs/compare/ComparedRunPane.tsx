@@ -1,0 +1,136 @@
+import {
+  diffNodeStatesAcrossRuns,
+  type NodeDifferences,
+} from '../../../view-model/narration/compare/node-differences.ts'
+import { type ReactNode, useMemo } from 'react'
+import { Stage } from '../../../ui/stage/Stage.tsx'
+import type { RunListEntry } from '../../../runtime/player/run-list.ts'
+import { usePlayer, usePlayerState, useWorkspace, WorkspaceContext } from '../../../ui/state/usePlayer.ts'
+import { translate } from '../../../lib/i18n.ts'
+import { describeRunFork } from '../../../view-model/narration/compare/setup-differences.ts'
+import { getComparedRunIndexes, getRunLabel, getComparedSnapshots, useComparedRuns } from './compared-runs.ts'
+import { isSameRunWithFix } from '../../../ui/state/fix-variant-runs.ts'
+import { strings } from './strings.ts'
+import type { Timeline } from '../../../core/engine/timeline.ts'
+import type { World } from '../../../core/engine/world-snapshot-types.ts'
+import type { Player, PlayerState } from '../../../runtime/player/player.ts'
+
+/** One of two compared runs. Clicking or focusing it makes it the run that interventions apply to. */
+export function ComparedRunPane({ entry, children }: { entry: RunListEntry; children?: ReactNode }) {
+  const player = usePlayer()
+  const { runs, shown } = usePlayerState()
+  const index = runs.indexOf(entry)
+  const activate = () => {
+    if (index !== shown) player.show(index)
+  }
+  return (
+    <RunScope id={entry.id}>
+      <section
+        aria-label={getRunLabel(entry)}
+        className="compare-side"
+        data-shown={index === shown}
+        onPointerDownCapture={activate}
+        onFocusCapture={activate}
+      >
+        <SideTitle entry={entry} />
+        <div className="compare-stage">
+          <ScopedStage />
+        </div>
+        {children}
+      </section>
+    </RunScope>
+  )
+}
+
+/** Renders the stage. A separate component, so that `usePlayer` reads the enclosing `RunScope`. */
+function ScopedStage() {
+  return <Stage player={usePlayer()} />
+}
+
+function SideTitle({ entry }: { entry: RunListEntry }) {
+  const player = usePlayer()
+  const state = usePlayerState()
+  const text = useTitle(entry)
+  const pair: readonly number[] = getComparedRunIndexes(state) ?? []
+  const others = state.runs.filter((candidate, index) => !candidate.isHidden && !pair.includes(index))
+  if (others.length === 0) return <h2 className="compare-title">{text}</h2>
+  return (
+    <select
+      aria-label={strings.choose()}
+      className="compare-title"
+      value={entry.id}
+      onChange={({ target }) => player.show(state.runs.findIndex(({ id }) => id === target.value))}
+    >
+      <option value={entry.id}>{text}</option>
+      {others.map((candidate) => (
+        <option key={candidate.id} value={candidate.id}>
+          {getRunLabel(candidate)}
+        </option>
+      ))}
+    </select>
+  )
+}
+
+function useTitle(entry: RunListEntry): string {
+  const workspace = useWorkspace()
+  const { runs } = usePlayerState()
+  const other = useComparedRuns()?.find((candidate) => candidate !== entry)
+  const name = getRunLabel(entry)
+  const fix = workspace.origin.variants?.find(({ id }) => id === 'fixed')
+  if (fix && other && isSameRunWithFix(other.run, entry.run, workspace)) {
+    return strings.titled({ name, what: translate(fix.title) })
+  }
+  const parent = runs.find(({ id }) => id === entry.parent)
+  return parent ? strings.titled({ name, what: describeRunFork(entry, parent) }) : name
+}
+
+/** Makes its children see the run `id` as the current run. */
+function RunScope({ id, children }: { id: string; children: ReactNode }) {
+  const workspace = useWorkspace()
+  const scoped = useMemo(() => ({ ...workspace, player: createScopedPlayer(workspace.player, id) }), [workspace, id])
+  return <WorkspaceContext value={scoped}>{children}</WorkspaceContext>
+}
+
+/**
+ * Returns a view of `player` in which the run `id` is current. Interventions still go to the real current run, so a
+ * side must be activated before the user interacts with it.
+ */
+function createScopedPlayer(player: Player, id: string): Player {
+  let last: { readonly source: PlayerState; readonly state: PlayerState } | undefined
+  let cached: { readonly timeline: Timeline; readonly world: World } | undefined
+
+  const getState = (): PlayerState => {
+    const source = player.getState()
+    if (last?.source === source) return last.state
+    const { runs, beside } = source
+    const isBeside = beside !== undefined && runs[beside.index]?.id === id
+    const state = isBeside
+      ? {
+          ...source,
+          shown: beside.index,
+          moment: beside.moment,
+          beside: { index: source.shown, moment: source.moment },
+        }
+      : source
+    last = { source, state }
+    return state
+  }
+  const run = () => {
+    const { runs, shown } = getState()
+    return runs[shown]?.run ?? player.run()
+  }
+  const world = (): World => {
+    const { timeline } = run()
+    const { moment } = getState()
+    if (cached?.timeline === timeline && cached.world.step === moment.step) return cached.world
+    const current = timeline.worldAt(moment)
+    cached = { timeline, world: current }
+    return current
+  }
+  return { ...player, getState, run, world }
+}
+
+export function diffComparedNodes(player: Player): readonly NodeDifferences[] {
+  const [a, b] = getComparedSnapshots(player)
+  return a && b ? diffNodeStatesAcrossRuns(a, b) : []
+}

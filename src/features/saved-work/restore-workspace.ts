@@ -1,0 +1,186 @@
+import { withDeletedServerRefs } from '../../core/engine/deleted-server-references.ts'
+import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
+import { loadProtocolFor } from '../../content/protocol-registry.ts'
+import type { Protocol } from '../../core/engine/protocol.ts'
+import { InputLimitExceededError, formatAllowedValues, ScenarioError } from '../../core/engine/scenario-errors.ts'
+import { withoutLessonStops } from '../../core/engine/parse-scenario.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import { ShareLinkError } from '../../runtime/share-link/error.ts'
+import { openShareLink } from '../../runtime/share-link/create-and-open-link.ts'
+import type { RunListEntry, AddedRunRole } from '../../runtime/player/run-list.ts'
+import { getRunLetter } from '../../runtime/player/run-edits-and-undo.ts'
+import { createPlayer } from '../../runtime/player/player.ts'
+import { simulateToStep } from '../../runtime/player/session.ts'
+import { assertKnownCheckIds } from '../../runtime/verdicts.ts'
+import { translate } from '../../lib/i18n.ts'
+import { forEachWithProgress, createTimeSlicedRun, simulateRunWithProgress } from '../../ui/state/time-slicing.ts'
+import type { Workspace } from '../../ui/state/workspace.ts'
+import { FileOpenError } from './file-error.ts'
+import {
+  scenarioErrorToFileError,
+  parseWorkspaceOrScenario,
+  type SavedOriginScenario,
+  type SavedRun,
+  type WorkspaceFile,
+  getSavedAnswers,
+  parseWorkspaceFile,
+} from './workspace-file.ts'
+import { markWorkspaceSaved } from './unsaved-changes.ts'
+import { strings } from './strings.ts'
+import { restoreStopDrafts } from '../stop-editor/store.ts'
+import { parseAutosaveRecords, type NamedSaveRecord, type AutosaveRecord } from './record-schemas.ts'
+import { workspaceDb } from './database.ts'
+import { defaultRunBudget, extendedRunBudget } from '../../core/engine/run-budget.ts'
+import { inputLimits } from '../../core/engine/input-limits.ts'
+import { type LongTaskContext } from '../../ui/state/long-task.ts'
+import { type Run } from '../../runtime/run.ts'
+
+/** Opens the text of a saved workspace or scenario file. Throws `FileOpenError` if any part of it is invalid. */
+export async function openWorkspaceOrScenarioText(content: string, file: string): Promise<Workspace> {
+  const parsed = parseWorkspaceOrScenario(content, file)
+  if ('faultline' in parsed) {
+    const workspace = await restoreWorkspace(parsed, file)
+    // The file already holds this state.
+    markWorkspaceSaved(workspace)
+    return { ...workspace, ...(parsed.name !== undefined && { saved: { name: parsed.name } }) }
+  }
+  return withFilePath(file, '', async () => {
+    const protocol = await loadProtocolFor(parsed)
+    assertKnownCheckIds(parsed, protocol)
+    const run = createTimeSlicedRun(parsed, protocol, withoutLessonStops(parsed))
+    await simulateRunWithProgress(run)
+    const player = createPlayer({ run, at: 0 })
+    return { origin: parsed, isPreset: false, protocol, player }
+  })
+}
+
+/**
+ * Restores all runs, paused at the saved moment. Throws `FileOpenError`, using `name` in the message.
+ *
+ * `isOwn` means that this browser stored the data. A run that exceeds its step budget is then opened partially.
+ */
+export async function restoreWorkspace(file: WorkspaceFile, name: string, isOwn = false): Promise<Workspace> {
+  const { origin: savedOrigin, runs, shown, moment } = file
+  const { origin, isPreset, protocol } = await withFilePath(name, 'origin', () => loadOrigin(savedOrigin))
+  const entries: RunListEntry[] = []
+  let steps = 0
+  await forEachWithProgress(runs, async (saved, index, task) => {
+    const entry = await withFilePath(name, `runs[${index}]`, () => restoreRun(saved, index, protocol, task, isOwn))
+    entries.push(entry)
+    steps += entry.run.timeline.frontier.step
+    if (isOwn || steps <= inputLimits.stepsInFile) return
+    const found = `more than ${inputLimits.stepsInFile} steps in the first ${index + 1} runs`
+    throw scenarioErrorToFileError(name, new InputLimitExceededError('runs', found, 'fewer or shorter runs'))
+  })
+  const { run, variant } = entries[shown] as RunListEntry
+  const atUs = Math.min(moment.at, getReachableEnd(run))
+  const answers = getSavedAnswers(file)
+  const player = createPlayer({ run, variant, at: atUs, steps: moment.steps, runs: entries, answers })
+  return { origin, isPreset, protocol, player }
+}
+
+async function loadOrigin(savedOrigin: SavedOriginScenario) {
+  const isPreset = typeof savedOrigin === 'string'
+  const origin = isPreset ? await loadScenario(savedOrigin) : savedOrigin
+  const protocol = await loadProtocolFor(origin)
+  if (!isPreset) assertKnownCheckIds(origin, protocol)
+  return { origin: isPreset ? origin : withDeletedServerRefs(origin, protocol), isPreset, protocol }
+}
+
+/** Run kinds by title, for older files that have no `kind` field. */
+const legacyKinds: Readonly<Record<string, AddedRunRole>> = {
+  'your turn': 'attempt',
+  'a solution': 'solution',
+  'with the fix': 'fix',
+}
+
+/** Restores one saved run. It must use `originProtocol`, unless it has its own `source`. */
+async function restoreRun(
+  saved: SavedRun,
+  index: number,
+  originProtocol: Protocol,
+  task: LongTaskContext,
+  isOwn: boolean,
+): Promise<RunListEntry> {
+  const {
+    variant,
+    source,
+    title,
+    kind = legacyKinds[title ?? ''],
+    name = '',
+    parent,
+    forkedAt,
+    isPruned: isHidden = false,
+    seen,
+  } = saved
+  const { scenario, authored } = await loadSavedScenario(saved)
+  const loaded = source === undefined ? undefined : await loadOrigin(source)
+  const { id } = loaded?.protocol ?? originProtocol
+  const protocol = await loadProtocolFor(scenario)
+  if (protocol.id !== id) throw new ScenarioError('plays.protocol', `"${protocol.id}"`, formatAllowedValues([id]))
+  const run = createTimeSlicedRun(scenario, protocol, authored, isOwn ? extendedRunBudget : defaultRunBudget)
+  await simulateRunWithProgress(run, task).catch((error: unknown) => {
+    if (!isOwn || !(error instanceof InputLimitExceededError)) throw error
+  })
+  return {
+    id: getRunLetter(index),
+    run,
+    variant,
+    ...(loaded && { source: { origin: loaded.origin, isPreset: loaded.isPreset, variant } }),
+    ...(kind && { kind }),
+    ...(title !== undefined && { title }),
+    name,
+    ...(parent !== undefined && { parent: getRunLetter(parent) }),
+    ...(forkedAt !== undefined && { forkedAt }),
+    isHidden,
+    frontier: simulateToStep(run.timeline, Math.min(seen.at, getReachableEnd(run)), seen.steps),
+  }
+}
+
+/** Returns the end of a recorded run, or its last complete instant if it has exceeded its budget. */
+const getReachableEnd = ({ timeline, plan }: Run): number =>
+  timeline.hasChecksum ? plan.endsAt : Math.max(0, timeline.frontier.at - 1)
+
+const registry = { ids: scenarioIds, loadScenario, loadProtocolFor }
+
+async function loadSavedScenario({ plays }: SavedRun): Promise<{ scenario: Scenario; authored: Scenario }> {
+  if (typeof plays === 'string') return openShareLink(plays, registry)
+  const scenario = withDeletedServerRefs(plays, await loadProtocolFor(plays))
+  return { scenario, authored: withoutLessonStops(scenario) }
+}
+
+/** Runs `open`, converting its errors to a `FileOpenError` that names the JSON `path`. */
+async function withFilePath<Result>(file: string, path: string, open: () => Promise<Result>): Promise<Result> {
+  try {
+    return await open()
+  } catch (error) {
+    if (error instanceof ShareLinkError) {
+      throw new FileOpenError(strings.invalidLink({ file, place: `${path}.plays`, problem: translate(error.message) }))
+    }
+    throw scenarioErrorToFileError(file, error, path)
+  }
+}
+
+export async function openNamedSave({ id, name, savedAt, work: json }: NamedSaveRecord): Promise<Workspace> {
+  const workspace = await restoreWorkspace(parseWorkspaceFile(json, name), name, true)
+  markWorkspaceSaved(workspace)
+  return { ...workspace, saved: { named: { id, name, savedAt } } }
+}
+
+/** Restores an autosave and continues to use its slot. Throws `FileOpenError`. */
+export async function openAutosave(slot: AutosaveRecord): Promise<Workspace> {
+  const { id, title, named, isUnsaved, drafts, hasSentWords: hasCustomText, work: json } = slot
+  const name = named?.name ?? translate(title)
+  const workspace = await restoreWorkspace(parseWorkspaceFile(json, name), name, true)
+  if (isUnsaved) markWorkspaceSaved(workspace, [])
+  else markWorkspaceSaved(workspace)
+  restoreStopDrafts(workspace.player, drafts)
+  return { ...workspace, hasCustomText, saved: { slot: id, ...(named && { named }) } }
+}
+
+/** Restores this tab's workspace after a reload. Returns `undefined` if there is none; throws `FileOpenError`. */
+export async function reopenAutosave(slot: string): Promise<Workspace | undefined> {
+  const records = await workspaceDb.getAll('slots').catch(() => [])
+  const record = parseAutosaveRecords(records).find(({ id }) => id === slot)
+  return record && openAutosave(record)
+}

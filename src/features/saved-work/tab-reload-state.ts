@@ -1,0 +1,47 @@
+import { isRecord } from '../../core/engine/scenario-errors.ts'
+import { tryParseJson, webStorageItem } from '../../ui/browser/web-storage.ts'
+import { useUiStore, type Theme } from '../../ui/state/ui-store.ts'
+import { parseThemeParam } from '../../ui/state/theme.ts'
+
+/** This tab's autosave slot, stored across reloads. Without storage, a reload falls back to the URL. */
+const lastSlot = webStorageItem('sessionStorage', 'faultline')
+
+/** Returns the part of the URL that identifies the run: the hash, or else the `scenario` parameter. */
+const getUrlKey = (): string => location.hash || (/[?&]scenario=[^&]*/.exec(location.search)?.[0].slice(1) ?? '')
+
+/** Stores this tab's autosave slot together with the current URL. */
+export const saveTabAutosaveSlot = (slot: string | undefined): void => lastSlot.write(slot && `${slot} ${getUrlKey()}`)
+
+/** Returns this tab's autosave slot, unless the URL has changed since: a new URL takes precedence. */
+export function loadTabAutosaveSlot(): string | undefined {
+  const [slot, urlKey] = lastSlot.read()?.split(' ') ?? []
+  return urlKey === getUrlKey() ? slot : undefined
+}
+
+/** The theme and lecture position (`going`) that this tab restores after a reload or crash. */
+interface StoredPresentation {
+  readonly theme: Theme
+  readonly going?: unknown
+}
+
+const presentation = webStorageItem('sessionStorage', 'faultline.given')
+
+export function savePresentationForReload(position: unknown): void {
+  const { theme } = useUiStore.getState()
+  // Store nothing for the defaults, so that the next load can render immediately.
+  const isDefault = position === undefined && theme === parseThemeParam('')
+  presentation.write(isDefault ? undefined : JSON.stringify({ theme, going: position }))
+}
+
+/** Returns `undefined` after a fresh navigation, because the URL takes precedence over stored state. */
+export function loadPresentationAfterReload(): StoredPresentation | undefined {
+  const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]
+  // A tab restored after a crash may also report `navigate`, but it has a history state.
+  if (navigation?.type === 'navigate' && history.state === null) return undefined
+  // Speaker windows and embedded frames share the tab's session storage, but must not restore from it.
+  if (/[?&](?:speaker|embed)=/.test(location.search)) return undefined
+  const stored = tryParseJson(presentation.read())
+  return isRecord(stored)
+    ? { theme: parseThemeParam(`theme=${String(stored['theme'])}`), going: stored['going'] }
+    : undefined
+}

@@ -1,0 +1,119 @@
+import type { NetworkLinkSpec, NetworkSpec, Scenario, ScenarioNodeSpec } from '../../../core/engine/scenario-schema.ts'
+import { isSameNodeId, expandNodeCounts } from './node-spec-queries.ts'
+import { omit } from '../../../lib/omit.ts'
+import { microsToMs } from '../../../core/engine/protocol.ts'
+import { getLinkParams } from '../../../core/engine/network.ts'
+
+type Pair = NonNullable<NetworkSpec['topology']>[number]
+
+const isSamePair = ([a, b]: Pair, [c, d]: Pair): boolean =>
+  (isSameNodeId(a, c) && isSameNodeId(b, d)) || (isSameNodeId(a, d) && isSameNodeId(b, c))
+
+/** Returns the default topology: every pair of nodes except pairs of clients. */
+function allPairs(scenario: Scenario): readonly Pair[] {
+  const { nodes, clients } = expandNodeCounts(scenario)
+  return nodes.flatMap((a, i) => [...nodes.slice(i + 1), ...clients].map((b): Pair => [a.id, b.id]))
+}
+
+const getLinkedPairs = (scenario: Scenario): readonly Pair[] => scenario.network?.topology ?? allPairs(scenario)
+
+export const hasNetworkLink = (scenario: Scenario, a: string, b: string): boolean =>
+  getLinkedPairs(scenario).some((pair) => isSamePair(pair, [a, b]))
+
+/** Returns the nodes that `id` could be linked to but is not yet. */
+export const getLinkableNodes = (scenario: Scenario, id: string): readonly string[] =>
+  allPairs(scenario).flatMap(([a, b]) => {
+    if (hasNetworkLink(scenario, a, b)) return []
+    return isSameNodeId(a, id) ? [b] : isSameNodeId(b, id) ? [a] : []
+  })
+
+/** Sets the topology, or omits it if it is the default full mesh. */
+function withPairs(scenario: Scenario, pairs: readonly Pair[]): Scenario {
+  const network = omit(scenario.network ?? {}, 'topology')
+  const isFullMesh = allPairs(scenario).every((pair) => pairs.some((other) => isSamePair(pair, other)))
+  return { ...scenario, network: isFullMesh ? network : { ...network, topology: pairs } }
+}
+
+/** Links two nodes. Has no effect on two clients, or on a node and itself. */
+export function addNetworkLink(scenario: Scenario, a: string, b: string): Scenario {
+  if (!getLinkableNodes(scenario, a).some((id) => isSameNodeId(id, b))) return scenario
+  return withPairs(scenario, [...getLinkedPairs(scenario), [a, b]])
+}
+
+/** Removes a link and its settings. */
+export function removeNetworkLink(scenario: Scenario, a: string, b: string): Scenario {
+  if (!hasNetworkLink(scenario, a, b)) return scenario
+  const network = omit(scenario.network ?? {}, 'links')
+  const remaining = scenario.network?.links?.filter(({ from, to }) => !isSamePair([from, to], [a, b])) ?? []
+  return withPairs(
+    { ...scenario, network: remaining.length > 0 ? { ...network, links: remaining } : network },
+    getLinkedPairs(scenario).filter((pair) => !isSamePair(pair, [a, b])),
+  )
+}
+
+export function linkToAllNodes(scenario: Scenario, id: string): Scenario {
+  if (!scenario.network?.topology) return scenario
+  return getLinkableNodes(scenario, id).reduce((current, other) => addNetworkLink(current, id, other), scenario)
+}
+
+/** A link's own delay and loss. An omitted field uses the network's default. */
+export type LinkDelayLossOverrides = Pick<NetworkLinkSpec, 'delayMs' | 'lossPct'>
+
+const isBetween = ({ from, to }: NetworkLinkSpec, a: string, b: string): boolean => isSamePair([from, to], [a, b])
+
+/** Returns the overrides for the direction from `a` to `b`. Later entries win. */
+export function getLinkOverrides(scenario: Scenario, a: string, b: string): LinkDelayLossOverrides {
+  const links = (scenario.network?.links ?? []).filter(
+    (link) => isBetween(link, a, b) && (link.both === true || isSameNodeId(link.from, a)),
+  )
+  const delayMs = links.findLast((link) => link.delayMs !== undefined)?.delayMs
+  const lossPct = links.findLast((link) => link.lossPct !== undefined)?.lossPct
+  return { ...(delayMs && { delayMs }), ...(lossPct !== undefined && { lossPct }) }
+}
+
+export function setLinkOverrides(
+  scenario: Scenario,
+  a: string,
+  b: string,
+  overrides: LinkDelayLossOverrides,
+): Scenario {
+  const { links = [], ...network } = scenario.network ?? {}
+  const others = links.flatMap((link) => {
+    if (!isBetween(link, a, b)) return [link]
+    const rest = omit(link, 'delayMs', 'lossPct')
+    return Object.keys(rest).some((field) => !['from', 'to', 'both'].includes(field)) ? [rest] : []
+  })
+  const hasOverrides = overrides.delayMs !== undefined || overrides.lossPct !== undefined
+  const all = hasOverrides ? [...others, { from: a, to: b, both: true, ...overrides }] : others
+  return { ...scenario, network: all.length > 0 ? { ...network, links: all } : network }
+}
+
+/** A link's delay as `[min, max]`. */
+export type DelayRangeMs = readonly [number, number]
+
+interface Endpoint extends Pick<ScenarioNodeSpec, 'region'> {
+  readonly client?: boolean
+}
+
+/** Returns the delay of a link without overrides. An omitted endpoint is a server with no region. */
+export function getDefaultLinkDelay({ network = {} }: Scenario, from: Endpoint = {}, to: Endpoint = {}): DelayRangeMs {
+  const toNode = ({ client = false, region }: Endpoint) => ({ id: '', client, ...(region && { region }) })
+  const [min, max] = getLinkParams(network, toNode(from), toNode(to)).delay
+  return [microsToMs(min), microsToMs(max)]
+}
+
+export const setNetworkDefaults = (
+  scenario: Scenario,
+  values: Pick<NetworkSpec, 'delayMs' | 'clientDelayMs' | 'lossPct'>,
+): Scenario => ({
+  ...scenario,
+  // Pin the client delay, so that it does not follow a change of the delay between servers.
+  network: { ...scenario.network, clientDelayMs: getDefaultLinkDelay(scenario, { client: true }), ...values },
+})
+
+export function setRegionDelay(scenario: Scenario, a: string, b: string, delayMs: DelayRangeMs): Scenario {
+  const others = (scenario.network?.regions ?? []).filter(
+    (entry) => !((entry.a === a && entry.b === b) || (entry.a === b && entry.b === a)),
+  )
+  return { ...scenario, network: { ...scenario.network, regions: [...others, { a, b, delayMs }] } }
+}

@@ -1,0 +1,40 @@
+import { Button } from '../../ui/components/Button.tsx'
+import { Icon } from '../../ui/components/Icon.tsx'
+import { useUiStore } from '../../ui/state/ui-store.ts'
+import { downloadStandalonePage, standalonePageUrl } from '../saved-work/offline/download-standalone-page.ts'
+import { shareLinkDeployment } from './share-url.ts'
+import type { ShareLinkResult } from './useShareLink.ts'
+import { strings } from './strings.ts'
+
+interface LinkReachabilityProps {
+  /** The base name of the downloaded file. */
+  readonly title: string
+  /** Called only when the user downloads the file. */
+  readonly getLink: () => ShareLinkResult
+}
+
+/** Warns if links from this page are not public, and offers a standalone HTML file instead. */
+export function NonPublicLinkWarning({ title, getLink }: LinkReachabilityProps) {
+  const { reach } = shareLinkDeployment
+  if (reach === 'everyone') return null
+  const save = async () => {
+    const { showToast } = useUiStore.getState()
+    const result = getLink()
+    if ('problem' in result) showToast({ text: result.problem })
+    else if (!(await downloadStandalonePage(result.link, title))) showToast({ text: strings.pageNotSaved() })
+  }
+  return (
+    <div className="my-2 rounded-cell border-s-4 border-ink bg-panel px-3 py-2 text-14">
+      <p className="font-semibold">{strings[reach]()}</p>
+      {standalonePageUrl !== undefined && (
+        <>
+          <p className="mt-1">{strings.savePageHint()}</p>
+          <Button variant="outline" className="my-2" onClick={() => void save()}>
+            <Icon name="outside" size={16} /> {strings.savePage()}
+          </Button>
+        </>
+      )}
+      {reach === 'machine' && <p className="text-muted">{strings.hostedCopy()}</p>}
+    </div>
+  )
+}

@@ -1,0 +1,60 @@
+import type { ReactNode } from 'react'
+import { MAX_CONVENIENT_LINK_LENGTH } from '../../runtime/share-link/create-and-open-link.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { Icon } from '../../ui/components/Icon.tsx'
+import { copyToClipboard } from '../../ui/browser/clipboard.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
+import { NonPublicLinkWarning } from './NonPublicLinkWarning.tsx'
+import { toShareUrl } from './share-url.ts'
+import { strings } from './strings.ts'
+
+interface LinkBoxProps {
+  readonly link: string
+  /** The title of the link's target. Omit it to hide the reachability warning, for links that are only pasted. */
+  readonly title?: string
+}
+
+export function ShareLinkBox({ link, title }: LinkBoxProps) {
+  return (
+    <>
+      <CopyableTextBox label={strings.link()} text={toShareUrl(link)} labels={strings}>
+        <span className="text-13 text-muted">
+          {strings[link.length > MAX_CONVENIENT_LINK_LENGTH ? 'tooLong' : 'length']({ count: link.length })}
+        </span>
+      </CopyableTextBox>
+      {title !== undefined && <NonPublicLinkWarning title={title} getLink={() => ({ link })} />}
+    </>
+  )
+}
+
+interface CopyBoxProps {
+  readonly label: string
+  readonly text: string
+  readonly labels: Readonly<Record<'copy' | 'copied' | 'notCopied', () => string>>
+  /** Details shown next to the copy button. */
+  readonly children: ReactNode
+}
+
+export function CopyableTextBox({ label, text, labels: { copy, copied, notCopied }, children }: CopyBoxProps) {
+  const showToast = useUiStore((ui) => ui.showToast)
+  const copyText = async () => showToast({ text: (await copyToClipboard(text)) ? copied() : notCopied() })
+  return (
+    <>
+      <textarea
+        readOnly
+        aria-label={label}
+        rows={5}
+        dir="ltr"
+        value={text}
+        onFocus={({ target }) => target.select()}
+        className="w-full resize-none rounded-cell border-[1.5px] border-border bg-panel p-3 font-mono text-13 break-all"
+      />
+      <div className="mt-1 flex flex-wrap items-center justify-between gap-2">
+        {children}
+        <Button variant="filled" onClick={() => void copyText()}>
+          <Icon name="copy" size={18} /> {copy()}
+        </Button>
+      </div>
+    </>
+  )
+}

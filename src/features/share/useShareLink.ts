@@ -1,0 +1,68 @@
+import { useCallback, useEffect, useRef, useState } from 'react'
+import { ShareLinkError } from '../../runtime/share-link/error.ts'
+import { translate } from '../../lib/i18n.ts'
+import { useWorkspace } from '../../ui/state/usePlayer.ts'
+import type { Workspace } from '../../ui/state/workspace.ts'
+import { createWorkspaceLink } from './workspace-link.ts'
+import { toAudienceLecture, encodeLectureLink } from '../../runtime/share-link/lecture-link.ts'
+import type { Lecture } from '../../runtime/lecture/lecture-schema.ts'
+
+export type ShareLinkResult = { readonly link: string } | { readonly problem: string }
+
+async function tryCreateLink(workspace: Workspace): Promise<ShareLinkResult> {
+  try {
+    return { link: await createWorkspaceLink(workspace) }
+  } catch (error) {
+    if (!(error instanceof ShareLinkError)) throw error
+    return { problem: translate(error.message) }
+  }
+}
+
+/**
+ * Returns the workspace's link (`null` at first) and a function that rebuilds it during playback. Otherwise the link is
+ * rebuilt on every player change.
+ */
+function useRefreshableLink(workspace: Workspace): readonly [ShareLinkResult | null, () => void] {
+  const [result, setResult] = useState<ShareLinkResult | null>(null)
+  const latestRequest = useRef(0)
+  const update = useCallback(async () => {
+    latestRequest.current += 1
+    const request = latestRequest.current
+    const next = await tryCreateLink(workspace)
+    if (request === latestRequest.current) setResult(next)
+  }, [workspace])
+  const refresh = useCallback(() => void update(), [update])
+  useEffect(() => {
+    refresh()
+    return workspace.player.subscribe(refresh)
+  }, [workspace, refresh])
+  return [result, refresh]
+}
+
+export const useShareLink = (workspace: Workspace): ShareLinkResult | null => useRefreshableLink(workspace)[0]
+
+/** Returns anchor props that open the current moment in the full app, in a new tab and the same language. */
+export function useOpenInFullAppLinkProps() {
+  const [result, refresh] = useRefreshableLink(useWorkspace())
+  const lang = new URLSearchParams(location.search).get('lang')
+  const query = lang === null ? '' : `?${new URLSearchParams({ lang }).toString()}`
+  // If the run is too large for a link, open the app without it.
+  const link = result && 'link' in result ? result.link : ''
+  return {
+    href: `${location.pathname}${query}${link}`,
+    target: '_blank',
+    rel: 'noopener',
+    onPointerEnter: refresh,
+    onPointerDown: refresh,
+    onFocus: refresh,
+  } as const
+}
+
+export function getAudienceLinkResult(lecture: Lecture): ShareLinkResult {
+  try {
+    return { link: encodeLectureLink(toAudienceLecture(lecture)) }
+  } catch (error) {
+    if (!(error instanceof ShareLinkError)) throw error
+    return { problem: translate(error.message) }
+  }
+}

@@ -1,0 +1,45 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { loadProtocolById } from '../../content/protocol-registry.ts'
+import { clusterTestScenario } from '../../content/protocols/testing/scenario-builders.ts'
+import { encodeLinkFormatA } from '../../runtime/share-link/run-link.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
+import { openSharedLink } from '../../ui/state/workspace.ts'
+import { createWorkspaceLink } from './workspace-link.ts'
+import { verifySharedRun } from './open-link.ts'
+
+beforeEach(() => useUiStore.setState({ notice: null, toast: null }))
+afterEach(() => vi.restoreAllMocks())
+
+async function getNoticeText(link: string): Promise<string | undefined> {
+  await verifySharedRun(await openSharedLink(link))
+  await new Promise((resolve) => setTimeout(resolve, 10))
+  const { notice, toast } = useUiStore.getState()
+  return notice?.text ?? toast?.text
+}
+const createLink = (protocolVersion: number) =>
+  encodeLinkFormatA({ base: { preset: 'E3' }, edits: {}, protocolVersion, checksum: 'AAAA' })
+
+test("reports whether a link's checksum and protocol version match", async () => {
+  expect(await getNoticeText(await createWorkspaceLink(await openSharedLink(createLink(3))))).toMatch(
+    /^This is the run that was shared: \w{4}\.$/,
+  )
+  expect(await getNoticeText(createLink(3))).toMatch(/its four characters were AAAA, here they are \w{4}\.$/)
+  expect(await getNoticeText(createLink(2))).toMatch(/^This link was made with version 2 of .* the run may differ/)
+  expect(await getNoticeText(createLink(300))).toMatch(/^This link was made with version 300 of /)
+})
+
+test('shows no notice for a link with protocol version 1', async () => {
+  expect(await getNoticeText(createLink(1))).toBeUndefined()
+})
+
+test('a link whose disks name a deleted server opens with a notice, and can be shared again', async () => {
+  const scenario = clusterTestScenario(await loadProtocolById('services'), {
+    nodes: [{ id: 'shop', disk: { asks: [['db']], keeps: { greeting: 'hello' } } }],
+    clients: [{ id: 'c1', disk: ['shop', 'shop2'] }],
+  })
+  const link = encodeLinkFormatA({ base: { scenario }, edits: {}, protocolVersion: 1, checksum: 'AAAA' })
+  expect(await getNoticeText(link)).toMatch(/deleted servers: db, shop2\./)
+  expect(await getNoticeText(await createWorkspaceLink(await openSharedLink(link)))).toMatch(
+    /deleted servers: db, shop2\./,
+  )
+})

@@ -1,0 +1,75 @@
+import { ScenarioError } from '../../core/engine/scenario-errors.ts'
+import { ShareLinkError } from '../../runtime/share-link/error.ts'
+import { translate } from '../../lib/i18n.ts'
+import { FileOpenError } from '../saved-work/file-error.ts'
+import { hasStorageFailed } from '../saved-work/storage-errors.ts'
+import { hasUnsavedChanges } from '../saved-work/unsaved-changes.ts'
+import { isLectureWorkspace } from '../../ui/state/lecture-position.ts'
+import { isAbortError } from '../../ui/state/long-task.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
+import { getWorkspaceTitle } from '../../ui/state/workspace-title-and-rewind.ts'
+import type { Workspace } from '../../ui/state/workspace.ts'
+import { strings } from './strings.ts'
+
+/** Calls `replace`, asking first only if unsaved changes would be lost because storage has failed. */
+export function confirmReplaceWorkspace(current: Workspace, next: Workspace, replace: () => void): void {
+  if (!hasStorageFailed() || !hasUnsavedChanges(current)) return replace()
+  useUiStore.getState().setNotice({
+    text: strings.confirmReplace({ scenario: translate(getWorkspaceTitle(next)) }),
+    actions: [
+      { label: strings.openAnyway(), onClick: replace },
+      { label: strings.keepCurrent(), onClick: () => undefined },
+      { label: strings.saveCurrent(), onClick: () => useUiStore.getState().openDrawer('saved') },
+    ],
+  })
+}
+
+/** Shows a file, link or scenario error to the user. Ignores aborts and rethrows other errors. */
+export function reportWorkspaceOpenError(error: unknown): void {
+  if (isAbortError(error)) return
+  const { drawer, setNotice, showToast, openDrawer } = useUiStore.getState()
+  const isFile = error instanceof FileOpenError
+  if (!isFile && !(error instanceof ShareLinkError) && !(error instanceof ScenarioError)) throw error
+  const text = isFile ? error.message : translate(error.message)
+  // The lecture editor covers the notification banner, so use a toast.
+  if (drawer === 'lecture') return showToast({ text })
+  const actions = [
+    { label: strings.pasteLink(), onClick: () => openDrawer('share') },
+    { label: strings.chooseScenario(), onClick: () => openDrawer('library') },
+  ]
+  setNotice({ text, actions: isFile ? [] : actions })
+}
+
+/** Reports whether the run matches the shared one. Deferred, because the checksum needs the full run. */
+export function reportSharedRunCheck(workspace: Workspace): void {
+  setTimeout(() => {
+    const { setNotice, showToast } = useUiStore.getState()
+    const mismatch = describeMismatch(workspace) ?? describeDeletedServers(workspace)
+    if (mismatch !== undefined) setNotice({ text: mismatch, actions: [] })
+    else if (workspace.shared && !isLectureWorkspace(workspace))
+      showToast({ text: strings.sameRun({ checksum: workspace.shared.checksum }) })
+  })
+}
+
+function describeDeletedServers({ origin, player }: Workspace): string | undefined {
+  const { nodes } = player.run().plan
+  const missing = origin.deletedServers?.filter((id) => nodes.every((node) => node.id !== id)) ?? []
+  return missing.length === 0 ? undefined : strings.deletedServers({ servers: missing.join(', ') })
+}
+
+/** Returns a warning if the protocol version or checksum differs from the link's. Simulates the full run. */
+function describeMismatch({ shared, protocol, player }: Workspace): string | undefined {
+  if (!shared) return undefined
+  if (shared.protocolVersion !== protocol.version) {
+    const present = protocol.version
+    return strings.versionMismatch({
+      shared: shared.protocolVersion,
+      protocol: translate(protocol.title),
+      present,
+    })
+  }
+  const checksum = player.run().timeline.checksum()
+  return checksum === shared.checksum
+    ? undefined
+    : strings.checksumMismatch({ shared: shared.checksum, present: checksum })
+}

@@ -1,0 +1,204 @@
+import { useEffect, useId, useRef, useState } from 'react'
+import { getStopsForExport } from '../../runtime/player/lesson-stops.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { useReturnFocus } from '../../ui/hooks/useReturnFocus.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
+import { usePlayer } from '../../ui/state/usePlayer.ts'
+import {
+  clearStopFormFocusRequest,
+  removeStopDraft,
+  useStopFormFocusRequest,
+  setStopDraft,
+  setRunTitleAndStops,
+} from './store.ts'
+import {
+  validateStopDraft,
+  toStopFormErrors,
+  draftToStop,
+  type StopDraft,
+  type StopFormErrors,
+  countAnswerFields,
+} from './draft.ts'
+import { TextArea, textFieldClass, FieldError } from '../../ui/components/TextArea.tsx'
+import { type LessonStopListEntry, isSameStopTime } from './stop-order-and-anchors.ts'
+import { strings } from './strings.ts'
+import { getRunLetter } from '../../runtime/player/run-edits-and-undo.ts'
+
+interface StopFormProps {
+  readonly draft: StopDraft
+  /** The stop being edited. Omitted for a new stop. */
+  readonly listed?: LessonStopListEntry
+  readonly title: string
+  /** The toast to show after saving. */
+  readonly savedMessage: string
+}
+
+/** Edits a stop's text, question and note. Changes go to the draft immediately and to the run on save. */
+export function LessonStopForm({ draft, listed, title, savedMessage }: StopFormProps) {
+  const player = usePlayer()
+  const form = useRef<HTMLFormElement>(null)
+  const sayField = useRef<HTMLTextAreaElement>(null)
+  const askField = useRef<HTMLTextAreaElement>(null)
+  const requestedFocus = useStopFormFocusRequest(draft)
+  const [isSubmitted, setSubmitted] = useState(false)
+  const [saveErrors, setSaveErrors] = useState<StopFormErrors>({})
+  useReturnFocus()
+  useEffect(() => {
+    if (!requestedFocus) return
+    const field = requestedFocus === 'ask' ? askField : sayField
+    field.current?.focus()
+    // Centre the question so that the answer fields below it are visible.
+    if (requestedFocus === 'ask') field.current?.scrollIntoView({ block: 'center' })
+    clearStopFormFocusRequest()
+  }, [requestedFocus])
+
+  const errors: StopFormErrors = isSubmitted ? { ...validateStopDraft(draft), ...saveErrors } : {}
+  const change = (patch: Partial<StopDraft>) => {
+    setSaveErrors({})
+    setStopDraft(player, { ...draft, ...patch })
+  }
+  const save = () => {
+    setSubmitted(true)
+    if (Object.keys(validateStopDraft(draft)).length === 0) {
+      const stops = getStopsForExport(player.run().timeline)
+      const stop = draftToStop(draft)
+      const nextStops = listed ? stops.with(listed.index, stop) : [...stops, stop]
+      const saveError = setRunTitleAndStops(player, { stops: nextStops }, savedMessage)
+      if (!saveError) return removeStopDraft(player, draft)
+      setSaveErrors(toStopFormErrors(saveError))
+    }
+    // Wait for the render that marks the invalid fields.
+    requestAnimationFrame(() => form.current?.querySelector<HTMLElement>('[aria-invalid=true]')?.focus())
+  }
+  const discard = () => {
+    removeStopDraft(player, draft)
+    useUiStore.getState().showToast({ text: strings.discarded(), undo: () => setStopDraft(player, draft, 'say') })
+  }
+  return (
+    <form
+      ref={form}
+      aria-label={title}
+      noValidate
+      className="relative flex flex-col gap-3 py-2"
+      onSubmit={(event) => {
+        event.preventDefault()
+        save()
+      }}
+    >
+      {draft.places.length > 1 && <AnchorPicker draft={draft} onChange={change} />}
+      <TextArea
+        inputRef={sayField}
+        label={strings.say()}
+        error={errors.say}
+        value={draft.say}
+        onChange={(say) => change({ say })}
+      />
+      <TextArea
+        inputRef={askField}
+        label={strings.ask()}
+        hint={draft.ask === '' ? strings.askHint() : undefined}
+        error={errors.ask}
+        value={draft.ask}
+        onChange={(ask) => change({ ask })}
+      />
+      {draft.ask.trim() !== '' && (
+        <>
+          <AnswerFields draft={draft} error={errors.answers} onChange={change} />
+          <TextArea
+            label={strings.because()}
+            hint={strings.becauseHint()}
+            error={errors.because}
+            value={draft.because}
+            onChange={(because) => change({ because })}
+          />
+        </>
+      )}
+      <TextArea
+        label={strings.note()}
+        hint={strings.noteHint()}
+        error={errors.note}
+        value={draft.note}
+        onChange={(note) => change({ note })}
+      />
+      <div className="flex flex-wrap justify-end gap-2">
+        <Button onClick={discard}>{strings.discard()}</Button>
+        <Button type="submit" variant="filled">
+          {listed ? strings.save() : strings.add()}
+        </Button>
+      </div>
+    </form>
+  )
+}
+
+interface AnchorPickerProps {
+  readonly draft: StopDraft
+  readonly onChange: (change: Pick<StopDraft, 'when'>) => void
+}
+
+/** Lets the user anchor the stop to a fixed time or to an event. */
+function AnchorPicker({ draft, onChange }: AnchorPickerProps) {
+  const id = useId()
+  return (
+    <fieldset>
+      <legend className="text-14 font-semibold">{strings.when()}</legend>
+      {draft.places.map(({ when, time, event }) => (
+        <label key={JSON.stringify(when)} className="flex min-h-11 items-center gap-3 text-14">
+          <input
+            type="radio"
+            name={id}
+            className="size-5 shrink-0"
+            checked={isSameStopTime(when, draft.when)}
+            onChange={() => onChange({ when })}
+          />
+          {event === undefined ? strings.atTime({ time }) : strings.after({ event })}
+        </label>
+      ))}
+      {typeof draft.when !== 'number' && <p className="text-13 text-muted">{strings.afterHint()}</p>}
+    </fieldset>
+  )
+}
+
+interface AnswerFieldsProps {
+  readonly draft: StopDraft
+  readonly error: string | undefined
+  readonly onChange: (change: Pick<StopDraft, 'answers'> | Pick<StopDraft, 'right'>) => void
+}
+
+/** Renders two to four answer inputs, with radio buttons to mark the correct one. */
+function AnswerFields({ draft, error, onChange }: AnswerFieldsProps) {
+  const id = useId()
+  const fields = Array.from({ length: countAnswerFields(draft) }, (_, index) => draft.answers[index] ?? '')
+  return (
+    <fieldset aria-describedby={error === undefined ? undefined : `${id}-problem`} className="flex flex-col gap-2">
+      <legend className="sr-only">{strings.answers()}</legend>
+      {fields.map((answer, index) => {
+        const letter = getRunLetter(index)
+        return (
+          <div key={letter} className="flex items-center gap-2">
+            <input
+              aria-label={strings.answer({ letter })}
+              aria-invalid={error !== undefined && (index < 2 || answer !== '')}
+              placeholder={strings.answer({ letter })}
+              autoComplete="off"
+              className={`${textFieldClass} h-11 min-w-0 flex-1`}
+              value={answer}
+              onChange={(event) => onChange({ answers: fields.with(index, event.target.value) })}
+            />
+            <label className="flex min-h-11 min-w-11 items-center gap-1.5 text-14">
+              <input
+                type="radio"
+                name={`${id}-right`}
+                aria-label={strings.markCorrect({ letter })}
+                className="size-5"
+                checked={draft.right === index}
+                onChange={() => onChange({ right: index })}
+              />
+              {strings.right()}
+            </label>
+          </div>
+        )
+      })}
+      {error !== undefined && <FieldError id={`${id}-problem`} text={error} />}
+    </fieldset>
+  )
+}

@@ -1,0 +1,71 @@
+import type { LessonStop } from '../../core/engine/scenario-schema.ts'
+import type { RunMoment } from '../../core/engine/timeline.ts'
+import { getStopAnswerKey, resolveStopMoments, getStopsForExport } from '../../runtime/player/lesson-stops.ts'
+import type { Run } from '../../runtime/run.ts'
+import { toUniqueKeys } from '../../ui/components/react-keys.ts'
+import { microsToMs } from '../../core/engine/protocol.ts'
+import { formatTime } from '../../view-model/scene/format-names-and-times.ts'
+import { narrateEvent } from '../../view-model/scene/narrate-events.ts'
+
+export interface LessonStopListEntry {
+  /** A unique key derived from the stop's content, so it does not change when the stop moves. */
+  readonly key: string
+  /** The index in the scenario's `stops`. */
+  readonly index: number
+  readonly stop: LessonStop
+  /** When the run reaches the stop, or `undefined` if it never does. */
+  readonly moment?: RunMoment
+}
+
+/** Lists the stops in playback order, with unreached ones last. Simulates the run to its end. */
+export function listStopsInPlaybackOrder({ timeline }: Run): readonly LessonStopListEntry[] {
+  const stops = getStopsForExport(timeline)
+  const keys = toUniqueKeys(stops.map(getStopAnswerKey))
+  timeline.advanceTo(timeline.plan.endsAt)
+  const reached = resolveStopMoments(stops, timeline)
+  const entries = [
+    ...reached.map(({ index, moment }) => ({ index, moment })),
+    ...stops.flatMap((_, index) => (reached.some((located) => located.index === index) ? [] : [{ index }])),
+  ]
+  return entries.map((entry) => ({
+    ...entry,
+    key: keys[entry.index] as string,
+    stop: stops[entry.index] as LessonStop,
+  }))
+}
+
+/** Swaps the content of two stops. Each position keeps its time or anchor event. */
+export function swapStopContents(stops: readonly LessonStop[], a: number, b: number): readonly LessonStop[] {
+  const [first, second] = [stops[a], stops[b]]
+  if (!first || !second) return stops
+  return stops.with(a, { ...second, when: first.when }).with(b, { ...first, when: second.when })
+}
+
+/** A position for a stop: a fixed time, or right after an event, in which case it moves with that event. */
+export interface StopAnchor {
+  readonly when: LessonStop['when']
+  readonly time: string
+  /** A description of the event. */
+  readonly event?: string
+}
+
+/** Returns the possible anchors at `moment`: its time, then each note event emitted at that instant. */
+export function getStopAnchors(run: Run, moment: RunMoment): readonly [StopAnchor, ...(readonly StopAnchor[])] {
+  const { timeline, plan } = run
+  const context = { plan, trace: timeline.trace }
+  const past = timeline.trace.slice(0, timeline.traceCount(moment))
+  const time = formatTime(moment.at, plan)
+  const eventAnchors = past.flatMap((event, id): readonly StopAnchor[] => {
+    if (event.kind !== 'note' || event.at !== moment.at) return []
+    const { note } = event
+    const nth = past.filter((earlier, i) => i <= id && earlier.kind === 'note' && earlier.note === note).length
+    return [{ when: nth === 1 ? { note } : { note, nth }, time, event: narrateEvent(event, context) }]
+  })
+  return [{ when: microsToMs(moment.at), time }, ...eventAnchors]
+}
+
+/** Compares two stop times. An omitted `nth` means 1. */
+export function isSameStopTime(a: LessonStop['when'], b: LessonStop['when']): boolean {
+  if (typeof a === 'number' || typeof b === 'number') return a === b
+  return a.note === b.note && (a.nth ?? 1) === (b.nth ?? 1)
+}

@@ -1,0 +1,45 @@
+import { loadScenario } from '../../content/scenario-registry.ts'
+import { experimentFromScenario } from '../../runtime/validation/experiment-from-scenario.ts'
+import { validationStudies } from '../../runtime/validation/registry.ts'
+import type { ValidationExperiment, PaperReproductionStudy } from '../../runtime/validation/study-types.ts'
+import { loadProtocolById } from '../../content/protocol-registry.ts'
+import { getCheckAndMetricColumns } from '../../runtime/batch/run-outcome.ts'
+import { scenarioCards } from '../../content/scenario-cards.ts'
+import { formatBatchExpectationLabel } from '../batch/format-batch-stats.ts'
+import { strings } from './strings.ts'
+
+/** A row of the validation page: a study, or the expectations of a library scenario. */
+export interface ValidationPageEntry {
+  readonly id: string
+  readonly experiment: ValidationExperiment
+  readonly study?: PaperReproductionStudy
+}
+
+export const isPublishedStudy = ({ study }: ValidationPageEntry): boolean => study !== undefined && !study.isDerived
+
+export const validationStudyEntries: readonly ValidationPageEntry[] = [...validationStudies].map(([id, study]) => ({
+  id,
+  experiment: study,
+  study,
+}))
+
+/** Loads an entry for each library scenario that compares its results with a published value. */
+export async function loadScenarioValidationEntries(): Promise<readonly ValidationPageEntry[]> {
+  const ids = [...scenarioCards.values()].filter(({ hasPublished }) => hasPublished).map(({ id }) => id)
+  return (await Promise.all(ids.map(loadEntry))).flat()
+}
+
+async function loadEntry(id: string): Promise<readonly ValidationPageEntry[]> {
+  const scenario = await loadScenario(id)
+  const columns = getCheckAndMetricColumns(await loadProtocolById(scenario.protocol), scenario)
+  const experiment = experimentFromScenario(scenario, {
+    series: (expectation, statistic) => {
+      const what = formatBatchExpectationLabel(expectation, statistic, columns)
+      return statistic === 'share' ? strings.fractionOfRuns({ what }) : what
+    },
+    baseCase: strings.baseCase(),
+    axis: strings.variant(),
+    tolerance: strings.scenarioTolerance(),
+  })
+  return experiment ? [{ id, experiment }] : []
+}

@@ -1,0 +1,76 @@
+import { hasWideTolerance, type PublishedValueComparison } from '../../runtime/validation/compare-with-published.ts'
+import type {
+  ValidationExperiment,
+  PublishedValue,
+  PaperReproductionStudy,
+} from '../../runtime/validation/study-types.ts'
+import { isCensored, type CensoredNumber } from '../../runtime/batch/metric-sample.ts'
+import { formatNumber } from '../../view-model/narration/format-metrics.ts'
+import { translate } from '../../lib/i18n.ts'
+import { strings } from './strings.ts'
+
+/** Formats with four significant digits, even for small fractions that `formatNumber` would round to 0. */
+function formatSignificant(value: number): string {
+  const short = Number(value.toPrecision(4))
+  return Math.abs(value) < 10 ? String(short) : formatNumber(Math.abs(value) < 1000 ? short : Math.round(value))
+}
+
+/** Formats a value as its source prints it, without floating-point noise. */
+const formatAsPrinted = (value: number): string =>
+  Math.abs(value) < 1000 ? String(Number(value.toPrecision(10))) : formatNumber(value)
+
+export const formatMeasuredValue = (measured: CensoredNumber | null): string =>
+  measured === null
+    ? '–'
+    : isCensored(measured)
+      ? strings.atLeast({ number: formatSignificant(measured.atLeast) })
+      : formatSignificant(measured)
+
+export function formatPublishedValue({ value, bound }: PublishedValue): string {
+  const number = formatAsPrinted(value)
+  return bound === undefined ? number : bound === 'most' ? strings.atMost({ number }) : strings.atLeast({ number })
+}
+
+export const formatTolerance = (published: PublishedValue): string =>
+  hasWideTolerance(published) ? strings.weakCheck({ tolerance: formatRange(published) }) : formatRange(published)
+
+function formatRange({ tolerance, bound }: PublishedValue): string {
+  if (typeof tolerance !== 'number')
+    return strings.fromTo({ from: formatAsPrinted(tolerance[0]), to: formatAsPrinted(tolerance[1]) })
+  if (tolerance > 0) return strings.plusMinus({ number: formatAsPrinted(tolerance) })
+  return bound === undefined ? strings.exactly() : ''
+}
+
+export const formatTitleWithUnit = ({ title, unit }: { title: string; unit?: string }): string =>
+  unit ? strings.inUnit({ title: translate(title), unit: translate(unit) }) : translate(title)
+
+export const getPublishedValues = ({ points }: ValidationExperiment): readonly PublishedValue[] =>
+  points.flatMap(({ published }) => Object.values(published))
+
+type MatchResult = Pick<PublishedValueComparison, 'isMatch' | 'published'>
+
+/** Returns the results that the test suite expects, for a study that has not been run on this page. */
+export const getExpectedStudyMatches = (experiment: ValidationExperiment): readonly MatchResult[] =>
+  getPublishedValues(experiment).map((published) => ({ published, isMatch: !published.discrepancy }))
+
+export function formatStudyMatchSummary(
+  results: readonly MatchResult[],
+  study: PaperReproductionStudy | undefined,
+): string {
+  const verdict = formatCounts(results)
+  return study?.calibration === undefined ? verdict : strings.calibrated({ verdict })
+}
+
+function formatCounts(results: readonly MatchResult[]): string {
+  const all = results.length
+  const differing = results.filter(({ isMatch }) => isMatch === false)
+  const unknown = results.filter(({ isMatch }) => isMatch === null).length
+  if (differing.length > 0) {
+    const isSourceAtFault = differing.every(({ published }) => published.discrepancy?.cause === 'source')
+    return (isSourceAtFault ? strings.someNotReproducible : strings.someDiffer)({
+      count: differing.length,
+      all,
+    })
+  }
+  return unknown > 0 ? strings.someUnknown({ count: unknown, all }) : strings.allMatch({ count: all })
+}

@@ -1,0 +1,49 @@
+import { inputLimits } from '../../core/engine/input-limits.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { PublishedValueComparison } from '../../runtime/validation/compare-with-published.ts'
+import type { ValidationExperiment, StudySweepPoint } from '../../runtime/validation/study-types.ts'
+import { loadProtocolById } from '../../content/protocol-registry.ts'
+import { findRunAtPercentile } from '../../runtime/batch/metric-sample.ts'
+import { applySweepPoint } from '../../runtime/batch/apply-sweep-point.ts'
+import { createPlayer } from '../../runtime/player/player.ts'
+import { formatNumber } from '../../view-model/narration/format-metrics.ts'
+import { createTimeSlicedRun, simulateRunWithProgress } from '../../ui/state/time-slicing.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
+import type { WorkspaceOpener } from '../../ui/state/workspace.ts'
+import { strings } from './strings.ts'
+
+const countNodes = (nodes: Scenario['clients'] = 0): number => (typeof nodes === 'number' ? nodes : nodes.length)
+
+export function canStudyPointFitOnStage({ scenario }: ValidationExperiment, point: StudySweepPoint): boolean {
+  const { nodes, clients } = applySweepPoint(scenario, point)
+  return countNodes(nodes) + countNodes(clients) <= inputLimits.nodes
+}
+
+/** Opens the median run of a study's data point, or its first seed if nothing has been run yet. */
+export async function openStudyPoint(
+  opener: WorkspaceOpener,
+  { scenario }: ValidationExperiment,
+  { point, sample }: PublishedValueComparison,
+): Promise<void> {
+  const { openDrawer } = useUiStore.getState()
+  const runs = sample.entries.length
+  const seed = findRunAtPercentile(sample, 50)?.seed ?? scenario.seed
+  const base = applySweepPoint(scenario, point)
+  const title = strings.runTitle({ title: base.title, point: point.label })
+  const origin = { ...base, title, seed }
+  const text = runs > 1 ? strings.openedMedian({ runs: formatNumber(runs), seed }) : strings.opened({ seed })
+  const notice = { text, actions: [{ label: strings.back(), onClick: () => openDrawer('literature') }] }
+  openDrawer(null)
+  await opener.workspace(async () => {
+    const protocol = await loadProtocolById(origin.protocol)
+    const run = createTimeSlicedRun(origin, protocol)
+    await simulateRunWithProgress(run)
+    return {
+      origin,
+      isPreset: false,
+      protocol,
+      player: createPlayer({ run, variant: undefined, at: 0 }),
+      notice,
+    }
+  })
+}

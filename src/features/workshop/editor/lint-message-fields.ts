@@ -1,0 +1,90 @@
+import { formatList } from '../../../view-model/scene/format-names-and-times.ts'
+import { strings } from '../strings.ts'
+import {
+  getCallArguments,
+  countVariableDefinitions,
+  getSyntaxListChildren,
+  type LintFinding,
+  type SyntaxNode,
+  type ParsedProgram,
+} from './syntax-tree.ts'
+
+/** Lint rules for message fields. Reading a missing field silently gives `undefined`, which is hard to debug. */
+
+const REQUEST_FIELDS = ['id', 'op', 'key', 'value', 'client']
+
+/** Finds fields that a handler reads but that its request or message never has. */
+export function findUnsentMessageFieldReads(program: ParsedProgram): readonly LintFinding[] {
+  const { textOf } = program
+  const findUnknown = (handler: SyntaxNode | undefined, known: readonly string[]) =>
+    getReadFields(handler, program).filter((node) => !known.includes(textOf(node)) && !(textOf(node) in {}))
+  const inRequests = getCallArguments(program, 'serve').flatMap(([, handler]) =>
+    findUnknown(handler, REQUEST_FIELDS).map((node) => ({
+      node,
+      text: strings.unknownRequestField({ field: textOf(node) }),
+    })),
+  )
+  const inMessages = getCallArguments(program, 'on').flatMap(([nameNode, handler]) => {
+    const name = textOf(nameNode).slice(1, -1)
+    const sent = nameNode?.name === 'String' ? getSentFields(name, program) : undefined
+    if (!sent) return []
+    const text = (field: string) =>
+      sent.length === 0
+        ? strings.emptyMessage({ name, field })
+        : strings.unknownMessageField({ name, field, sent: formatList(sent) })
+    return findUnknown(handler, [...sent, 'type']).map((node) => ({ node, text: text(textOf(node)) }))
+  })
+  return [...inRequests, ...inMessages]
+}
+
+/** Finds `type` fields passed to `send`. The runtime overwrites them with the message name. */
+export const findOverwrittenTypeFields = (program: ParsedProgram): readonly LintFinding[] =>
+  getSendCalls(program)
+    .flatMap(([, , fields]) => (fields?.name === 'ObjectExpression' ? getSyntaxListChildren(fields) : []))
+    .filter(({ firstChild }) => program.textOf(firstChild) === 'type')
+    .map((node) => ({ node, text: strings.typeOverwritten() }))
+
+const getSendCalls = (program: ParsedProgram) =>
+  countVariableDefinitions(program, 'send') > 0 ? [] : getCallArguments(program, 'send')
+
+/** Returns the fields sent in messages called `name`, or `undefined` if none is sent or they can't be inferred. */
+function getSentFields(name: string, program: ParsedProgram): readonly string[] | undefined {
+  const { textOf } = program
+  const sends = getSendCalls(program).filter(
+    ([, nameNode]) => nameNode?.name !== 'String' || textOf(nameNode).slice(1, -1) === name,
+  )
+  const payloads = sends.flatMap(([, , fields]) => fields ?? [])
+  if (sends.length === 0 || payloads.some((fields) => fields.name !== 'ObjectExpression')) return undefined
+  const keys = payloads.flatMap(getSyntaxListChildren).map(({ firstChild }) => firstChild)
+  return keys.every((key) => key?.name === 'PropertyDefinition') ? [...new Set(keys.map(textOf))] : undefined
+}
+
+/** Returns the fields read from a handler's first parameter. Empty if the parameter is modified or shadowed. */
+function getReadFields(handler: SyntaxNode | undefined, { nodes, textOf }: ParsedProgram): readonly SyntaxNode[] {
+  const [param] = getSyntaxListChildren(handler?.getChild('ParamList'))
+  if (!handler || !param) return []
+  if (param.name === 'ObjectPattern') {
+    const plain = getSyntaxListChildren(param).filter((field) =>
+      ['Equals', 'Spread', '['].every((token) => !field.getChild(token)),
+    )
+    return plain.flatMap((field) => field.getChild('PropertyName') ?? field.getChild('VariableDefinition') ?? [])
+  }
+  const references = nodes.filter(
+    (node) => node.from >= param.to && node.to <= handler.to && textOf(node) === textOf(param),
+  )
+  if (
+    references.some(
+      (node) =>
+        node.name === 'VariableDefinition' ||
+        isAssigned(node) ||
+        (node.parent?.from === node.from && isAssigned(node.parent)),
+    )
+  )
+    return []
+  return references.flatMap(({ parent, from }) =>
+    parent?.name === 'MemberExpression' && parent.from === from ? (parent.getChild('PropertyName') ?? []) : [],
+  )
+}
+
+const isAssigned = (node: SyntaxNode | null): boolean =>
+  node?.parent?.name === 'AssignmentExpression' && node.parent.from === node.from

@@ -1,0 +1,105 @@
+import { defaultKeymap, history, historyKeymap, isolateHistory } from '@codemirror/commands'
+import { javascriptLanguage } from '@codemirror/lang-javascript'
+import { bracketMatching, indentOnInput } from '@codemirror/language'
+import { setDiagnostics } from '@codemirror/lint'
+import { EditorView, keymap, lineNumbers } from '@codemirror/view'
+import { strings } from '../strings.ts'
+import type { ProgramDiagnostic } from './lint.ts'
+import { lineHighlightExtension, setLineHighlightsEffect, type LineHighlights } from './line-highlights.ts'
+import { codeEditorTheme } from './theme.ts'
+
+/** Imperative API of the code editor. Line numbers are 1-based and clamped to the document. */
+export interface CodeEditorHandle {
+  /** Replaces the whole text as one undo step. */
+  readonly replace: (text: string) => void
+  readonly setDiagnostics: (diagnostics: readonly ProgramDiagnostic[]) => void
+  readonly highlight: (highlights: LineHighlights) => void
+  /** Scrolls a line into view without moving the cursor or the focus. */
+  readonly reveal: (line: number) => void
+  readonly goTo: (line: number) => void
+  readonly cursorLine: () => number
+  readonly hasFocus: () => boolean
+  readonly destroy: () => void
+}
+
+interface EditorCallbacks {
+  readonly onChange: (text: string) => void
+  /** Called when the user asks to seek to the next execution of a line. */
+  readonly onSeekLine: (line: number) => void
+}
+
+/** Handles typing over a selection. By default Chrome adds an inline style there, which violates the CSP. */
+const typeOverSelection = EditorView.domEventHandlers({
+  beforeinput: ({ inputType, data, cancelable }, view) => {
+    if (inputType !== 'insertText' || data === null || !cancelable || view.state.selection.main.empty) return false
+    view.dispatch(view.state.replaceSelection(data), { userEvent: 'input.type', scrollIntoView: true })
+    return true
+  },
+})
+
+/**
+ * Mounts CodeMirror in a shadow root of `host`, where it needs no `<style>` element (forbidden by the CSP). Tab is left
+ * unbound, so that it moves the focus out of the editor.
+ */
+export function mountCodeMirrorEditor(
+  host: HTMLElement,
+  text: string,
+  { onChange, onSeekLine }: EditorCallbacks,
+): CodeEditorHandle {
+  const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' })
+  const cursorLine = (): number => view.state.doc.lineAt(view.state.selection.main.head).number
+  const seekCursorLine = () => {
+    onSeekLine(cursorLine())
+    return true
+  }
+  const view = new EditorView({
+    root,
+    parent: root,
+    doc: text,
+    extensions: [
+      lineNumbers(),
+      lineHighlightExtension(onSeekLine),
+      history(),
+      javascriptLanguage,
+      indentOnInput(),
+      bracketMatching(),
+      codeEditorTheme,
+      typeOverSelection,
+      EditorView.lineWrapping,
+      keymap.of([{ key: 'Mod-Enter', run: seekCursorLine }, ...defaultKeymap, ...historyKeymap]),
+      EditorView.contentAttributes.of({ 'aria-label': strings.program(), tabindex: '0' }),
+      EditorView.updateListener.of(({ docChanged, state }) => docChanged && onChange(state.doc.toString())),
+    ],
+  })
+  /** Returns a line's range, excluding indentation. */
+  const getLineRange = (line: number) => {
+    const { doc } = view.state
+    const { to, text: lineText } = doc.line(Math.min(Math.max(line, 1), doc.lines))
+    return { from: to - lineText.trimStart().length, to }
+  }
+  const scrollEffect = (line: number) => EditorView.scrollIntoView(getLineRange(line).from, { yMargin: 48 })
+  return {
+    replace: (insert) =>
+      view.dispatch({
+        changes: { from: 0, to: view.state.doc.length, insert },
+        annotations: isolateHistory.of('full'),
+      }),
+    setDiagnostics: (diagnostics) => {
+      const ranged = diagnostics.map(({ line, text: message, severity }) => ({
+        ...getLineRange(line),
+        message,
+        severity,
+      }))
+      view.dispatch(setDiagnostics(view.state, ranged))
+    },
+    highlight: (highlights) => view.dispatch({ effects: setLineHighlightsEffect.of(highlights) }),
+    reveal: (line) => view.dispatch({ effects: scrollEffect(line) }),
+    goTo: (line) => {
+      view.dispatch({ selection: { anchor: getLineRange(line).from }, effects: scrollEffect(line) })
+      view.focus()
+    },
+    cursorLine,
+    hasFocus: () => view.hasFocus,
+    destroy: () => view.destroy(),
+  }
+}

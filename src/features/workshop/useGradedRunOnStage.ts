@@ -1,0 +1,113 @@
+import { useEffect } from 'react'
+import { flushSync } from 'react-dom'
+import type { Micros } from '../../core/engine/protocol.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import { isSameJsonValue } from '../../runtime/share-link/scenario-diff.ts'
+import type { Player } from '../../runtime/player/player.ts'
+import { useStableCallback } from '../../ui/hooks/useStableCallback.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
+import { useWorkspace } from '../../ui/state/usePlayer.ts'
+import type { Workspace } from '../../ui/state/workspace.ts'
+import { isLectureWorkspace, getLecturePosition, setLecturePosition } from '../../ui/state/lecture-position.ts'
+import { showFileOrLinkError } from '../share/open-link.ts'
+import {
+  isOwnChallengeAttempt,
+  getProgramText,
+  withProgramEditingContext,
+  type ProgramEditingContext,
+} from './editing-context.ts'
+import { countPassedRuns } from './grader-pool.ts'
+import { getFirstActivityTime, openProgramScenario, createProgramWorkspace } from './open-program.ts'
+import { showProgramOrRunPane } from './ui-state.ts'
+import type { GradingState, GradingFailure } from './useGrading.ts'
+
+/** Players whose runs carry user edits from before the program last changed. */
+const userEdited = new WeakSet<Player>()
+
+/** Players whose runs the user has selected or moved through. */
+const inspected = new WeakSet<Player>()
+
+const isUserEdited = ({ player }: Workspace): boolean => userEdited.has(player) || player.getState().canUndo
+
+/** Returns true if the run may be replaced automatically: it is not playing, inspected, edited or shared. */
+function canAutoReplace(workspace: Workspace): boolean {
+  const isShared = workspace.sharedScript !== undefined && !isLectureWorkspace(workspace)
+  const isPlaying = workspace.player.getState().status === 'playing'
+  return !isShared && !isPlaying && !inspected.has(workspace.player) && !isUserEdited(workspace)
+}
+
+function markInspectedOnSeek({ player }: Workspace): () => void {
+  const { at } = player.getState()
+  return player.onFrame((now) => void (now !== at && inspected.add(player)))
+}
+
+/** Decides which run of the program is on the stage. Switching runs adds no browser history entry. */
+export function useGradedRunOnStage(
+  context: ProgramEditingContext,
+  { failure, results }: GradingState,
+  setWorkspace: (workspace: Workspace) => void,
+) {
+  const workspace = useWorkspace()
+  const stage = useStableCallback((next: Workspace) => {
+    const position = getLecturePosition(workspace)
+    if (position) setLecturePosition(position, next)
+    useUiStore.setState(({ selection }) => ({
+      menu: null,
+      selection: selection?.kind === 'node' ? selection : null,
+    }))
+    // Every run of someone else's program stays marked as untrusted.
+    setWorkspace(
+      withProgramEditingContext(
+        { ...next, hasCustomText: workspace.hasCustomText === true && !isOwnChallengeAttempt(context) },
+        context,
+      ),
+    )
+  })
+  const stageChosen = useStableCallback((chosen: Workspace) => {
+    inspected.add(chosen.player)
+    // The program may have changed while this run was loading.
+    if (getProgramText(chosen) === getProgramText(workspace)) stage(chosen)
+  })
+  const offerFailure = useStableCallback(({ scenario, run }: GradingFailure) => {
+    if (!canAutoReplace(workspace)) return
+    const isSameScenario =
+      isSameJsonValue(scenario.script, workspace.origin.script) &&
+      isSameJsonValue(scenario.workload, workspace.origin.workload)
+    stage(
+      createProgramWorkspace(
+        scenario,
+        run,
+        isSameScenario ? Math.min(workspace.player.getState().at, run.plan.endsAt) : getFirstActivityTime(run),
+      ),
+    )
+  })
+  const stageIfAllowed = useStableCallback((next: Workspace) => {
+    // Render synchronously, or a key pressed before the next render would act on the old run.
+    if (canAutoReplace(workspace) && getProgramText(next) === getProgramText(workspace)) flushSync(() => stage(next))
+  })
+  // Once the program passes, replace the shrunk failure with a full run, which shows more.
+  const offerPassingRun = useStableCallback((scenario: Scenario) => {
+    if (canAutoReplace(workspace)) openProgramScenario(scenario).then(stageIfAllowed, showFileOrLinkError)
+  })
+  const passingRun = countPassedRuns(results) === results.length ? results[0]?.scenario : undefined
+  useEffect(() => markInspectedOnSeek(workspace), [workspace])
+  useEffect(() => failure && offerFailure(failure), [failure, offerFailure])
+  useEffect(() => passingRun && offerPassingRun(passingRun), [passingRun, offerPassingRun])
+
+  return {
+    /** Stages a rerun of the shown run with a newer program. */
+    replay: (next: Workspace) => {
+      if (isUserEdited(workspace)) userEdited.add(next.player)
+      stage(next)
+    },
+    show: (scenario: Scenario, at?: Micros) => {
+      showProgramOrRunPane('run')
+      inspected.add(workspace.player)
+      if (scenario === workspace.origin && !isUserEdited(workspace))
+        workspace.player.seek(at ?? getFirstActivityTime(workspace.player.run()))
+      else if (scenario === failure?.scenario)
+        stageChosen(createProgramWorkspace(scenario, failure.run, at ?? getFirstActivityTime(failure.run)))
+      else openProgramScenario(scenario, at).then(stageChosen, showFileOrLinkError)
+    },
+  }
+}

@@ -1,0 +1,109 @@
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { loadScenario } from '../../content/scenario-registry.ts'
+import { median, percentile } from '../../core/checkers/service-metrics.ts'
+import { loadProtocolById } from '../../content/protocol-registry.ts'
+import { runScenarioHeadless } from '../verdicts.ts'
+import {
+  VERDICT_VIOLATED,
+  VERDICT_HELD,
+  VERDICT_UNDECIDED,
+  type BatchCheckAndMetricColumns,
+  type BatchRunOutcome,
+} from './run-outcome.ts'
+import {
+  isCensored,
+  censoredLowerBound,
+  sampleMean,
+  sampleMedian,
+  samplePercentile,
+  findRunAtPercentile,
+  buildMetricSample,
+  type CensoredNumber,
+} from './metric-sample.ts'
+import { applySweepPoint } from './apply-sweep-point.ts'
+
+const columns: BatchCheckAndMetricColumns = {
+  checks: [{ id: 'safe', title: 'Safe' }],
+  measures: [{ id: 'tookMs', unit: 'ms' }],
+}
+
+const makeOutcome = (amount: CensoredNumber | null, seed: number): BatchRunOutcome => ({
+  seed,
+  checksum: '',
+  verdicts: [VERDICT_HELD],
+  measures: [amount === null ? null : censoredLowerBound(amount)],
+  ...(amount !== null && isCensored(amount) && { notYet: { 0: amount.atLeast } }),
+})
+const makeSample = (...amounts: (CensoredNumber | null)[]) =>
+  buildMetricSample(amounts.map(makeOutcome), { measure: 'tookMs' }, columns)
+
+describe('sample statistics', () => {
+  it('gives an exact median but a censored mean if one of five values is censored', () => {
+    const sample = makeSample(30, 10, { atLeast: 100 }, 20, 40)
+    expect([sampleMedian(sample), sampleMean(sample), samplePercentile(sample, 100)]).toEqual([
+      30,
+      { atLeast: 40 },
+      { atLeast: 100 },
+    ])
+    expect([
+      findRunAtPercentile(sample, 50)?.seed,
+      findRunAtPercentile(sample, 100)?.seed,
+      sample.censoredCount,
+    ]).toEqual([0, 2, 1])
+  })
+
+  it('censors the median if a censored value could lie on either side of it', () => {
+    expect(sampleMedian(makeSample({ atLeast: 5 }, 10, 20))).toEqual({ atLeast: 10 })
+  })
+
+  it('counts runs without a value separately', () => {
+    expect(makeSample(null, 7)).toMatchObject({ entries: [{ seed: 1, amount: 7 }], missingCount: 1 })
+    expect(sampleMean(makeSample(null))).toBeNull()
+  })
+
+  it('gives a check’s violation rate over all runs as its mean', () => {
+    const codes = [VERDICT_VIOLATED, VERDICT_HELD, VERDICT_UNDECIDED, VERDICT_HELD] as const
+    const outcomes = codes.map((code, seed): BatchRunOutcome => ({ ...makeOutcome(0, seed), verdicts: [code] }))
+    const sample = buildMetricSample(outcomes, { check: 'safe' }, columns)
+    expect([sampleMean(sample), sample.missingCount]).toEqual([0.25, 1])
+    expect(() => buildMetricSample(outcomes, { check: 'sound' }, columns)).toThrow('found "sound"; expected "safe"')
+  })
+
+  it('never contradicts the statistics of the uncensored values', () => {
+    const run = fc.record({ took: fc.nat(30), endsAfter: fc.nat(40) })
+    fc.assert(
+      fc.property(fc.array(run, { minLength: 1 }), fc.nat(100), (runs, percent) => {
+        const sample = makeSample(
+          ...runs.map(({ took, endsAfter }) => (took <= endsAfter ? took : { atLeast: endsAfter })),
+        )
+        const truth = runs.map(({ took }) => took).sort((a, b) => a - b)
+        const isConsistent = (estimate: CensoredNumber | null, value: number | null) =>
+          estimate !== null && value !== null && (isCensored(estimate) ? estimate.atLeast <= value : estimate === value)
+        return (
+          isConsistent(samplePercentile(sample, percent), percentile(truth, percent)) &&
+          isConsistent(sampleMedian(sample), median(truth)) &&
+          isConsistent(sampleMean(sample), truth.reduce((sum, value) => sum + value) / truth.length)
+        )
+      }),
+    )
+  })
+})
+
+describe('censored metrics', () => {
+  const getCensored = async (id: string, patch: Record<string, unknown>) => {
+    const scenario = applySweepPoint(await loadScenario(id), { patch })
+    return runScenarioHeadless(scenario, await loadProtocolById(scenario.protocol)).censored
+  }
+
+  it('censors leaderless time and election rounds if no leader is elected', async () => {
+    expect(await getCensored('F1', {})).toEqual({ leaderlessMs: 2019, electionRounds: 20 })
+    expect(await getCensored('F1', { knobs: { electionTimeoutMs: [100, 200] } })).toEqual({})
+  })
+
+  it('censors time to restore and longest wait if a client is still waiting', async () => {
+    const knobs = { writeQuorum: 3 }
+    expect(await getCensored('G2', { knobs })).toEqual({ timeToRestoreMs: 1095 })
+    expect(await getCensored('G2', { knobs, endMs: 2200 })).toMatchObject({ longestWaitMs: 495 })
+  })
+})

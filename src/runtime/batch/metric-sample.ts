@@ -1,0 +1,109 @@
+import { median, percentile } from '../../core/checkers/service-metrics.ts'
+import { formatAllowedValues, ScenarioError, formatValueForError } from '../../core/engine/scenario-errors.ts'
+import {
+  VERDICT_VIOLATED,
+  VERDICT_UNDECIDED,
+  type BatchCheckAndMetricColumns,
+  type BatchRunOutcome,
+} from './run-outcome.ts'
+
+/**
+ * Statistics over a batch of runs. A duration that is still running when its run ends is right-censored: only a lower
+ * bound is known. Each statistic is computed twice, with censored values at their lower bound and at infinity, and is
+ * exact only if both results agree.
+ */
+
+/** A metric id, or a check id. A check counts as 1 if violated and 0 otherwise, so its mean is a failure rate. */
+export type BatchMetric = { readonly measure: string } | { readonly check: string }
+
+/** An exact number, or a lower bound if the run ended before the value was known. */
+export type CensoredNumber = number | { readonly atLeast: number }
+
+export const isCensored = (amount: CensoredNumber): amount is Exclude<CensoredNumber, number> =>
+  typeof amount !== 'number'
+export const censoredLowerBound = (amount: CensoredNumber): number => (isCensored(amount) ? amount.atLeast : amount)
+
+export interface SeedMetricValue {
+  readonly seed: number
+  readonly amount: CensoredNumber
+}
+
+export interface MetricSample {
+  /** Sorted by lower bound, then exact values before censored ones, then by seed. */
+  readonly entries: readonly SeedMetricValue[]
+  /** The number of censored entries. */
+  readonly censoredCount: number
+  /** Runs with no value, which are not in `entries`. For a check: undecided runs, which are included as 0. */
+  readonly missingCount: number
+}
+
+/** Collects one metric from `outcomes` (sorted by seed). Throws `ScenarioError` for an unknown id. */
+export function buildMetricSample(
+  outcomes: readonly BatchRunOutcome[],
+  metric: BatchMetric,
+  columns: BatchCheckAndMetricColumns,
+): MetricSample {
+  const index = findColumnIndex(metric, columns)
+  const isCheck = 'check' in metric
+  const entries = outcomes
+    .flatMap((outcome): readonly SeedMetricValue[] => {
+      const amount = isCheck ? Number(outcome.verdicts[index] === VERDICT_VIOLATED) : getMetricValue(outcome, index)
+      return amount === null ? [] : [{ seed: outcome.seed, amount }]
+    })
+    .sort(
+      ({ amount: a }, { amount: b }) =>
+        censoredLowerBound(a) - censoredLowerBound(b) || Number(isCensored(a)) - Number(isCensored(b)),
+    )
+  return {
+    entries,
+    censoredCount: entries.filter(({ amount }) => isCensored(amount)).length,
+    missingCount: isCheck
+      ? outcomes.filter(({ verdicts }) => verdicts[index] === VERDICT_UNDECIDED).length
+      : outcomes.length - entries.length,
+  }
+}
+
+function findColumnIndex(metric: BatchMetric, { checks, measures }: BatchCheckAndMetricColumns): number {
+  const [path, id, known] = 'check' in metric ? ['check', metric.check, checks] : ['measure', metric.measure, measures]
+  const ids = known.map((column) => column.id)
+  if (!ids.includes(id)) throw new ScenarioError(path, formatValueForError(id), formatAllowedValues(ids))
+  return ids.indexOf(id)
+}
+
+/** Returns the metric in column `index`, or null if the run has no value for it. */
+export function getMetricValue({ measures, notYet }: BatchRunOutcome, index: number): CensoredNumber | null {
+  const atLeast = notYet?.[index]
+  return atLeast === undefined ? (measures[index] ?? null) : { atLeast }
+}
+
+/** Evaluates `statistic` on possibly censored data. `statistic` must be non-decreasing in every value. */
+function computeBounded(
+  { entries }: MetricSample,
+  statistic: (sorted: readonly number[]) => number | null,
+): CensoredNumber | null {
+  const lower = statistic(entries.map(({ amount }) => censoredLowerBound(amount)))
+  const complete = entries.flatMap(({ amount }) => (isCensored(amount) ? [] : [amount]))
+  const upper = statistic(entries.map((_, i) => complete[i] ?? Infinity))
+  return lower === null || lower === upper ? lower : { atLeast: lower }
+}
+
+export const sampleMean = (sample: MetricSample): CensoredNumber | null =>
+  computeBounded(sample, (values) =>
+    values.length === 0 ? null : values.reduce((sum, value) => sum + value, 0) / values.length,
+  )
+
+export const sampleMedian = (sample: MetricSample): CensoredNumber | null => computeBounded(sample, median)
+
+/** Returns the smallest value that at least `percent`% of values do not exceed, or null if there are none. */
+export const samplePercentile = (sample: MetricSample, percent: number): CensoredNumber | null =>
+  computeBounded(sample, (sorted) => percentile(sorted, percent))
+
+/** Returns the run at the given percentile. Ties go to the lowest seed. */
+export function findRunAtPercentile({ entries }: MetricSample, percent: number): SeedMetricValue | undefined {
+  const target = entries[percentile([...entries.keys()], percent) ?? 0]?.amount
+  if (target === undefined) return undefined
+  return entries.find(
+    ({ amount }) =>
+      censoredLowerBound(amount) === censoredLowerBound(target) && isCensored(amount) === isCensored(target),
+  )
+}

@@ -1,0 +1,56 @@
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import { VERDICT_VIOLATED, type BatchCheckAndMetricColumns, type BatchRunOutcome } from './run-outcome.ts'
+import { getMetricValue, isCensored, censoredLowerBound, type BatchMetric } from './metric-sample.ts'
+
+export const getBatchMetricId = (metric: BatchMetric): string => ('check' in metric ? metric.check : metric.measure)
+
+/** Ids of the metrics and checks worth plotting. Metrics that no run has are omitted. */
+export interface PlottableMetricIds {
+  readonly varying: readonly string[]
+  readonly constant: readonly string[]
+  readonly violated: readonly string[]
+}
+
+/** Message and response counts say little about a fault, so they are listed last. */
+const isCount = (id: string) => ['messagesSent', 'bytesSent', 'ok', 'failed', 'unknown'].includes(id)
+
+export function getPlottableMetricIds(
+  outcomes: readonly BatchRunOutcome[],
+  { checks, measures }: BatchCheckAndMetricColumns,
+): PlottableMetricIds {
+  const [varying, constant]: [string[], string[]] = [[], []]
+  for (const [index, { id }] of measures.entries()) {
+    const keyOf = (outcome: BatchRunOutcome | undefined) => {
+      const amount = outcome ? getMetricValue(outcome, index) : null
+      return amount !== null && isCensored(amount) ? `${censoredLowerBound(amount)}+` : amount
+    }
+    const first = keyOf(outcomes[0])
+    if (outcomes.some((outcome) => keyOf(outcome) !== first)) varying.push(id)
+    else if (first !== null) constant.push(id)
+  }
+  const sorted = (ids: readonly string[]) => ids.toSorted((a, b) => Number(isCount(a)) - Number(isCount(b)))
+  const violated = checks.filter((_, index) => outcomes.some(({ verdicts }) => verdicts[index] === VERDICT_VIOLATED))
+  return { varying: sorted(varying), constant: sorted(constant), violated: violated.map(({ id }) => id) }
+}
+
+/** Picks the metric to show first. Prefers the impact metric, then the cost of the fix, if they vary. */
+export function getDefaultPlotMetric(
+  { varying, constant }: PlottableMetricIds,
+  { stakes, variants }: Scenario,
+): string | undefined {
+  const price = variants?.find(({ id }) => id === 'fixed')?.price
+  const preferred = [stakes?.measure, price && 'measure' in price ? price.measure : undefined]
+  return preferred.find((id) => id !== undefined && varying.includes(id)) ?? varying[0] ?? constant[0]
+}
+
+const lowerIsWorse = new Set(['ok', 'availability', 'goodput'])
+const higherIsWorse = new Set(['failed', 'unknown', 'ackedLost', 'messagesSent', 'bytesSent'])
+
+/** Returns 100 if higher values are worse, 0 if lower values are worse, or `undefined` if unknown. */
+export function getWorstPercentile(metric: BatchMetric, { stakes }: Scenario): 0 | 100 | undefined {
+  if ('check' in metric) return 100
+  const { measure } = metric
+  if (stakes?.measure === measure) return stakes.of === undefined && stakes.atLeast === undefined ? 100 : 0
+  if (lowerIsWorse.has(measure)) return 0
+  return higherIsWorse.has(measure) || measure.endsWith('Ms') ? 100 : undefined
+}

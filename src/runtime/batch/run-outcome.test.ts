@@ -1,0 +1,99 @@
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
+import { protocol } from '../../content/protocols/raft/protocol.ts'
+import { scenario as f1 } from '../../content/scenarios/f1-raft-leader-election.ts'
+import { runScenarioHeadless } from '../verdicts.ts'
+import {
+  VERDICT_VIOLATED,
+  VERDICT_HELD,
+  mergeOutcomesBySeed,
+  getCheckAndMetricColumns,
+  runWithSeed,
+  VERDICT_UNDECIDED,
+  type BatchRunOutcome,
+} from './run-outcome.ts'
+import { computeBatchTotals } from './totals.ts'
+
+const fixed = applyScenarioVariant(f1, 'fixed')
+
+test('an outcome lists the run’s verdicts and metrics in column order', () => {
+  const run = runScenarioHeadless(fixed, protocol, 41)
+  const outcome = runWithSeed(41, fixed, protocol)
+  const { checks, measures } = getCheckAndMetricColumns(protocol)
+  expect(outcome).toMatchObject({ seed: 41, checksum: run.checksum })
+  const codes = { true: VERDICT_HELD, false: VERDICT_VIOLATED, null: VERDICT_UNDECIDED }
+  expect(checks.map(({ id }, i) => [id, outcome.verdicts[i]])).toEqual(
+    run.verdicts.map(({ check, holds }) => [check, codes[`${holds}`]]),
+  )
+  expect(Object.fromEntries(measures.map(({ id }, i) => [id, outcome.measures[i]]))).toEqual(run.measures)
+})
+
+const outcomes = fc
+  .uniqueArray(
+    fc.record({
+      seed: fc.nat(200),
+      checksum: fc.constant('ABCD'),
+      verdicts: fc.tuple(
+        fc.constantFrom(VERDICT_VIOLATED, VERDICT_HELD, VERDICT_UNDECIDED),
+        fc.constantFrom(VERDICT_VIOLATED, VERDICT_HELD, VERDICT_UNDECIDED),
+      ),
+      measures: fc.tuple(fc.option(fc.double({ noNaN: true, min: -1e6, max: 1e6 }), { nil: null })),
+    }),
+    { selector: ({ seed }) => seed },
+  )
+  .map((list): readonly BatchRunOutcome[] => list)
+
+const columns = {
+  checks: [
+    { id: 'a', title: 'A' },
+    { id: 'b', title: 'B' },
+  ],
+  measures: [{ id: 'm', unit: 'ms' }],
+}
+const ascending = (list: readonly BatchRunOutcome[]) => list.toSorted((a, b) => a.seed - b.seed)
+
+/** Outcomes split into chunks as workers send them, in a random arrival order. */
+const chunkedOutcomes = fc
+  .tuple(outcomes, fc.nat({ max: 9 }), fc.infiniteStream(fc.nat()))
+  .map(([list, size, order]) => {
+    const chunks: (readonly BatchRunOutcome[])[] = []
+    const sorted = ascending(list)
+    for (let from = 0; from < sorted.length; from += size + 1) chunks.push(sorted.slice(from, from + size + 1))
+    const keys = chunks.map((chunk) => [order.next().value ?? 0, chunk] as const)
+    return { list, arriving: keys.toSorted(([a], [b]) => a - b).map(([, chunk]) => chunk) }
+  })
+
+describe('mergeOutcomesBySeed', () => {
+  test('gives the same result for any arrival order', () => {
+    fc.assert(
+      fc.property(chunkedOutcomes, ({ list, arriving }) => {
+        const merged = arriving.reduce(mergeOutcomesBySeed, [])
+        expect(merged).toEqual(ascending(list))
+        expect(computeBatchTotals(columns, merged)).toEqual(computeBatchTotals(columns, ascending(list)))
+      }),
+    )
+  })
+
+  test('counts duplicate chunks once', () => {
+    fc.assert(
+      fc.property(chunkedOutcomes, ({ list, arriving }) => {
+        const duplicates = arriving.map((chunk) => chunk.map((outcome) => ({ ...outcome })))
+        expect([...arriving, ...duplicates].reduce(mergeOutcomesBySeed, [])).toEqual(ascending(list))
+      }),
+    )
+  })
+
+  test('keeps exactly the received outcomes when a batch is cancelled', () => {
+    fc.assert(
+      fc.property(chunkedOutcomes, fc.nat(), ({ list, arriving }, cancelledAfter) => {
+        const received = arriving.slice(0, cancelledAfter % (arriving.length + 1))
+        const merged = received.reduce(mergeOutcomesBySeed, [])
+        expect(merged).toHaveLength(received.flat().length)
+        for (const outcome of merged) expect(list).toContain(outcome)
+        const { runs, verdicts } = computeBatchTotals(columns, merged)
+        for (const { held, broke, undecided } of verdicts) expect(held + broke + undecided).toBe(runs)
+      }),
+    )
+  })
+})

@@ -1,0 +1,107 @@
+import type { RunBudget } from '../../core/engine/run-budget.ts'
+import { createCheckersAndMetrics } from '../../core/checkers/checkers-and-metrics.ts'
+import { getScenarioCheckerSuite, createCheckerSuite } from '../../core/checkers/checker-suite.ts'
+import type { Protocol } from '../../core/engine/protocol.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import { runScenarioHeadless, type HeadlessRunResult } from '../verdicts.ts'
+
+/** A checker's verdict as a small integer, because a batch keeps thousands of runs in memory. */
+export type VerdictCode = typeof VERDICT_VIOLATED | typeof VERDICT_HELD | typeof VERDICT_UNDECIDED
+export const VERDICT_VIOLATED = 0
+export const VERDICT_HELD = 1
+export const VERDICT_UNDECIDED = 2
+
+/** The compact result of one run. Verdicts and metrics are indexed as in `BatchCheckAndMetricColumns`. */
+export interface BatchRunOutcome {
+  readonly seed: number
+  readonly checksum: string
+  readonly verdicts: readonly VerdictCode[]
+  /** Metric values at the end of the run. */
+  readonly measures: readonly (number | null)[]
+  /** Lower bounds of metrics that were cut off by the end of the run (censored), by metric index. */
+  readonly notYet?: Readonly<Record<number, number>>
+}
+
+/** The checkers and metrics that all runs of a scenario share, in `BatchRunOutcome` order. */
+export interface BatchCheckAndMetricColumns {
+  readonly checks: readonly { readonly id: string; readonly title: string }[]
+  readonly measures: readonly {
+    readonly id: string
+    readonly unit: string
+    readonly title?: string | undefined
+  }[]
+}
+
+export function getCheckAndMetricColumns(
+  protocol: Protocol,
+  scenario: Pick<Scenario, 'checks'> = {},
+): BatchCheckAndMetricColumns {
+  const { checkers, metrics } = createCheckersAndMetrics(
+    getScenarioCheckerSuite(createCheckerSuite(protocol), scenario),
+  )
+  return {
+    checks: checkers.map(({ id, title }) => ({ id, title })),
+    measures: metrics.map(({ id, unit }) => ({
+      id,
+      unit,
+      title: protocol.metrics.find((metric) => metric.id === id)?.title,
+    })),
+  }
+}
+
+export function toBatchRunOutcome({
+  plan,
+  checksum,
+  verdicts,
+  measures,
+  censored: lowerBounds,
+}: HeadlessRunResult): BatchRunOutcome {
+  const ids = Object.keys(measures)
+  const censored = Object.entries(lowerBounds).map(([id, lowerBound]) => [ids.indexOf(id), lowerBound] as const)
+  return {
+    seed: plan.seed,
+    checksum,
+    verdicts: verdicts.map(({ holds }) =>
+      holds === null ? VERDICT_UNDECIDED : holds ? VERDICT_HELD : VERDICT_VIOLATED,
+    ),
+    measures: Object.values(measures),
+    ...(censored.length > 0 && { notYet: Object.fromEntries(censored) }),
+  }
+}
+
+/** Runs the scenario to its end. Throws `ScenarioError` if it is invalid or exceeds `budget`. */
+export const runWithSeed = (
+  seed: number,
+  scenario: Scenario,
+  protocol: Protocol,
+  budget?: RunBudget,
+): BatchRunOutcome => toBatchRunOutcome(runScenarioHeadless(scenario, protocol, seed, budget))
+
+/** Merges two lists sorted by seed, dropping duplicate seeds, so chunks can arrive in any order. */
+export function mergeOutcomesBySeed(
+  a: readonly BatchRunOutcome[],
+  b: readonly BatchRunOutcome[],
+): readonly BatchRunOutcome[] {
+  const merged: BatchRunOutcome[] = []
+  let [i, k] = [0, 0]
+  for (;;) {
+    const [left, right] = [a[i], b[k]]
+    const next = left && (!right || left.seed <= right.seed) ? left : right
+    if (!next) return merged
+    if (left?.seed === next.seed) i++
+    if (right?.seed === next.seed) k++
+    merged.push(next)
+  }
+}
+
+/** Returns the first run with the most violations, or `undefined` if no run has any. */
+export function findRunWithMostViolations(
+  outcomes: readonly BatchRunOutcome[],
+): { readonly outcome: BatchRunOutcome; readonly violations: number } | undefined {
+  let worst: ReturnType<typeof findRunWithMostViolations>
+  for (const outcome of outcomes) {
+    const violations = outcome.verdicts.filter((code) => code === VERDICT_VIOLATED).length
+    if (violations > (worst?.violations ?? 0)) worst = { outcome, violations }
+  }
+  return worst
+}

@@ -1,0 +1,275 @@
+import type { ProtocolKnob } from '../../core/engine/protocol.ts'
+import { isRecord, ScenarioError } from '../../core/engine/scenario-errors.ts'
+import type { Plan } from '../../core/engine/run-plan.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import { withDefaultDelays } from './jitter.ts'
+import { getMovableInterventions, moveIntervention, type MovableIntervention } from './movable-interventions.ts'
+import {
+  getNiceStepSize,
+  getSweepRangeAround,
+  roundFloatError,
+  getSweepRangeValues,
+  type SweepParameterScale,
+} from './sweep-values.ts'
+import type { SweepPoint } from './apply-sweep-point.ts'
+
+/** Protocol-independent sweep parameters. Labels are in `view-model/narration/sweep-parameter-labels.ts`. */
+
+export type SweepParameterValue = number | string | boolean
+type Range = readonly [number, number]
+
+/** The part of a range knob that a sweep varies: `whole` shifts both ends, `width` moves only the upper end. */
+type RangePart = 'whole' | 'width'
+
+type ParameterTarget =
+  | { readonly kind: 'knob'; readonly knob: ProtocolKnob; readonly part: RangePart; readonly isSetInScript: boolean }
+  | { readonly kind: 'delay'; readonly part: RangePart }
+  | { readonly kind: 'intervention'; readonly movable: MovableIntervention }
+  | { readonly kind: 'delays' | 'loss' | 'servers' }
+
+export interface SweepParameter {
+  /** The CLI name: `heartbeatMs`, `electionTimeoutMs.width`, `network.delayMs`, `script.1`, `nodes`. */
+  readonly id: string
+  readonly target: ParameterTarget
+  /** Two parameters with the same key change the same setting and cannot be swept together. */
+  readonly conflictKey: string
+  readonly current: SweepParameterValue
+  readonly domain: SweepParameterScale | readonly SweepParameterValue[]
+  /** Returns the setting that `value` produces. For a range, that is both ends. */
+  readonly settingAt: (value: SweepParameterValue) => unknown
+  /** Returns the scenario patch for `value`. Throws `ScenarioError` if the value is out of range. */
+  readonly patchAt: (value: SweepParameterValue, scenario: Scenario) => SweepPoint['patch']
+}
+
+const MICROSECOND_MS = 0.001
+const MAX_DELAY_MS = 1_000_000_000
+
+/** Lists the parameters that can be swept. `maxNodes` is the caller's node limit, including clients. */
+export const getSweepParameters = (plan: Plan, maxNodes: number): readonly SweepParameter[] => [
+  ...Object.entries(plan.protocol.knobs).flatMap(([name, knob]) => knobParameters(name, knob, plan)),
+  ...networkParameters(plan.scenario),
+  ...serverCountParameters(plan, maxNodes),
+  ...getMovableInterventions(plan.scenario.script).map((movable) => timingParameter(movable, plan.scenario)),
+]
+
+export const getSweepParameterScale = ({ domain }: SweepParameter): SweepParameterScale | undefined =>
+  'resolution' in domain ? domain : undefined
+
+/** Returns up to `steps` numbers around the current value, or all choices for a non-numeric parameter. */
+export const getDefaultSweepValues = (
+  { domain, current }: SweepParameter,
+  steps?: number,
+): readonly SweepParameterValue[] =>
+  'resolution' in domain ? getSweepRangeValues(getSweepRangeAround(Number(current), domain, steps), domain) : domain
+
+const identity = (value: SweepParameterValue) => value
+
+function knobParameters(name: string, knob: ProtocolKnob, plan: Plan): readonly SweepParameter[] {
+  const isSet = (entry: Scenario['script'][number]) => entry.do === 'set' && entry.knob === name
+  const isSetInScript = plan.scenario.script.some(isSet)
+  // Also patch the script's `set` interventions, which would otherwise override the swept value.
+  const toPatch = (value: unknown, { script }: Scenario) => ({
+    knobs: { [name]: value },
+    ...(isSetInScript && { script: script.map((entry) => (isSet(entry) ? { ...entry, value } : entry)) }),
+  })
+  const last = plan.scenario.script.findLast(isSet)
+  const current = last?.do === 'set' ? last.value : plan.config[name]
+  const targetFor = (part: RangePart): ParameterTarget => ({ kind: 'knob', knob, part, isSetInScript })
+  if (knob.kind === 'range') return rangeParameters(name, name, current as Range, knob, targetFor, toPatch)
+  const domain =
+    knob.kind === 'number'
+      ? knobScale(knob, Number(current), plan)
+      : knob.kind === 'choice'
+        ? knob.choices
+        : [false, true]
+  return [
+    {
+      id: name,
+      target: targetFor('whole'),
+      conflictKey: name,
+      current: current as SweepParameterValue,
+      domain,
+      settingAt: identity,
+      patchAt: toPatch,
+    },
+  ]
+}
+
+function knobScale(
+  { min, max, step, unit }: Extract<ProtocolKnob, { kind: 'number' }>,
+  current: number,
+  plan: Plan,
+): SweepParameterScale {
+  const resolution = step ?? MICROSECOND_MS
+  const servers = plan.nodes.filter(({ client }) => !client).length
+  // Small unitless integers usually count servers (quorum size, replicas, fanout).
+  if (step === 1 && unit === undefined && current <= servers) {
+    return {
+      min,
+      max,
+      resolution,
+      defaults: { gap: getNiceStepSize(current / 3, 1), max: Math.max(servers, current + 1, min + 2) },
+    }
+  }
+  if (current !== 0) return { min, max, resolution, defaults: defaultsAround(current, resolution) }
+  return {
+    min,
+    max,
+    resolution,
+    defaults: { gap: getNiceStepSize(unit === 'ms' ? plan.scenario.endMs / 40 : (max - min) / 10, resolution) },
+  }
+}
+
+/** Returns a default sweep range that stays above 0, because 0 often means "never". */
+const defaultsAround = (current: number, resolution: number): SweepParameterScale['defaults'] => ({
+  gap: getNiceStepSize(Math.abs(current) / 3, resolution),
+  ...(current > 0 && { min: current / 5 }),
+})
+
+function rangeParameters(
+  id: string,
+  conflictKey: string,
+  [low, high]: Range,
+  { min, max }: Pick<SweepParameterScale, 'min' | 'max'>,
+  targetFor: (part: RangePart) => ParameterTarget,
+  toPatch: (range: Range, scenario: Scenario) => SweepPoint['patch'],
+): readonly SweepParameter[] {
+  const width = roundFloatError(high - low)
+  const resolution = MICROSECOND_MS
+  const createParameter = (
+    part: RangePart,
+    current: number,
+    domain: SweepParameterScale,
+    rangeAt: (value: number) => Range,
+  ): SweepParameter => ({
+    id: part === 'whole' ? id : `${id}.width`,
+    target: targetFor(part),
+    conflictKey,
+    current,
+    domain,
+    settingAt: (value) => rangeAt(Number(value)),
+    patchAt: (value, scenario) => toPatch(rangeAt(Number(value)), scenario),
+  })
+  const whole = {
+    min,
+    max: max - width,
+    resolution,
+    defaults: low > 0 ? defaultsAround(low, resolution) : { gap: getNiceStepSize(high / 3, 1) },
+  }
+  const widths = {
+    min: 0,
+    max: max - low,
+    resolution,
+    defaults: { gap: getNiceStepSize(Math.max(width / 3, low / 5) || 1, resolution) },
+  }
+  return [
+    createParameter('whole', low, whole, (value) => [value, roundFloatError(value + width)]),
+    createParameter('width', width, widths, (value) => [low, roundFloatError(low + value)]),
+  ]
+}
+
+function networkParameters({ network }: Scenario): readonly SweepParameter[] {
+  const { delayMs, links = [], regions = [], lossPct = 0 } = withDefaultDelays(network)
+  const hasUniformDelay = delayMs && regions.length === 0 && links.every((link) => !link.delayMs)
+  const withDelay = (range: Range, scenario: Scenario) => ({
+    network: { ...withDefaultDelays(scenario.network), delayMs: range },
+  })
+  const limits = { min: 0, max: MAX_DELAY_MS }
+  return [
+    ...(hasUniformDelay
+      ? rangeParameters('network.delayMs', 'delays', delayMs, limits, (part) => ({ kind: 'delay', part }), withDelay)
+      : []),
+    {
+      id: 'network.delays',
+      target: { kind: 'delays' },
+      conflictKey: 'delays',
+      current: 1,
+      domain: { min: 0, max: 1000, resolution: MICROSECOND_MS, defaults: { gap: 0.5, min: 0.5 } },
+      settingAt: identity,
+      patchAt: (factor, scenario) => ({ network: scaleDelays(withDefaultDelays(scenario.network), Number(factor)) }),
+    },
+    {
+      id: 'network.lossPct',
+      target: { kind: 'loss' },
+      conflictKey: 'loss',
+      current: lossPct,
+      domain: {
+        min: 0,
+        max: 100,
+        resolution: MICROSECOND_MS,
+        defaults: { gap: lossPct > 0 ? getNiceStepSize(lossPct / 2, MICROSECOND_MS) : 5 },
+      },
+      settingAt: identity,
+      patchAt: (value) => ({ network: { lossPct: value } }),
+    },
+  ]
+}
+
+/** Multiplies all `…Ms` fields and quantile delays by `factor`, recursively. Rounds to microseconds. */
+function scaleDelays(value: unknown, factor: number, field = ''): unknown {
+  if (typeof value === 'number') return field.endsWith('Ms') ? Math.round(value * factor * 1000) / 1000 : value
+  if (isRecord(value)) {
+    return Object.fromEntries(Object.entries(value).map(([name, child]) => [name, scaleDelays(child, factor, name)]))
+  }
+  if (!Array.isArray(value)) return value
+  if (field !== 'quantiles') return value.map((item) => scaleDelays(item, factor, field))
+  return (value as readonly Range[]).map(([pct, ms]) => [pct, scaleDelays(ms, factor, 'delayMs')])
+}
+
+/** Returns the cluster size parameter, unless nodes are listed: an added node would have no configuration. */
+function serverCountParameters({ scenario, nodes: allNodes }: Plan, maxNodes: number): readonly SweepParameter[] {
+  const { nodes, script, workload, network } = scenario
+  if (typeof nodes !== 'number') return []
+  const referenced = Array.from(JSON.stringify([script, workload, network]).matchAll(/"n(\d+)"/g), ([, number]) =>
+    Number(number),
+  )
+  const needed = referenced.reduce((max, id) => Math.max(max, id), 2)
+  const domain = {
+    min: 1,
+    max: maxNodes - (allNodes.length - nodes),
+    resolution: 1,
+    defaults: { gap: getNiceStepSize(nodes / 3, 1), min: needed },
+  }
+  const patchAt = (value: SweepParameterValue) => ({ nodes: value })
+  return [
+    {
+      id: 'nodes',
+      target: { kind: 'servers' },
+      conflictKey: 'nodes',
+      current: nodes,
+      domain,
+      settingAt: identity,
+      patchAt,
+    },
+  ]
+}
+
+function timingParameter(movable: MovableIntervention, { endMs }: Scenario): SweepParameter {
+  const { intervention, index, ends, earliestMs, latestMs } = movable
+  const durationMs = (ends.at(-1)?.atMs ?? intervention.atMs) - intervention.atMs
+  const max = Math.min(latestMs, endMs)
+  const fail = (atMs: number, expected: string) => {
+    throw new ScenarioError(`script[${index}].atMs`, String(atMs), expected)
+  }
+  return {
+    id: `script.${index}`,
+    target: { kind: 'intervention', movable },
+    conflictKey: 'script',
+    current: intervention.atMs,
+    domain: {
+      min: earliestMs,
+      max,
+      resolution: MICROSECOND_MS,
+      // Round to one significant digit. A 1-2-5 gap would often stay in phase with the heartbeats.
+      defaults: { gap: Math.max(Number((endMs / 50).toPrecision(1)), MICROSECOND_MS), max: endMs - durationMs },
+    },
+    settingAt: identity,
+    patchAt(value, { script }) {
+      const atMs = Number(value)
+      if (atMs < earliestMs) fail(atMs, `${earliestMs} or later, when the fault that it ends begins`)
+      if (atMs > latestMs) fail(atMs, `${latestMs} or sooner, when it is ended together with other faults`)
+      if (atMs > endMs) fail(atMs, `${endMs} or sooner, when the run ends`)
+      return { script: moveIntervention(script, movable, atMs) }
+    },
+  }
+}

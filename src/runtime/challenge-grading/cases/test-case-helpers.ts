@@ -1,0 +1,105 @@
+import { getNonRolledBackOpIds } from '../../../core/checkers/reducers/server-log-history.ts'
+import { filterLogsToAckedWrites } from '../../../core/checkers/replicated-log-checkers.ts'
+import { msToMicros, type NodeId, type Protocol } from '../../../core/engine/protocol.ts'
+import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
+import { isSameList } from '../../../lib/lists.ts'
+import type { CodingChallenge } from '../../../content/challenges/challenge.ts'
+import type { GradingClientDriver } from '../test-clients.ts'
+import type { AdaptiveNemesis } from '../adaptive-nemesis.ts'
+import { HEARTBEAT_WAIT_MS, MAX_ONE_WAY_DELAY_MS, ROUND_TRIP_MS, type GradingClusterDriver } from '../test-cluster.ts'
+
+export interface GradingTestContext {
+  readonly challenge: CodingChallenge
+  readonly protocol: Protocol
+  readonly nemesis: AdaptiveNemesis
+  readonly servers: GradingClusterDriver
+  readonly clients: GradingClientDriver
+  /** Returns a fresh random number generator on each call. */
+  readonly nextRng: () => KeyedRng
+}
+
+/**
+ * A sequence of faults and requests that targets a known bug. It starts with all servers running and connected, and
+ * must leave them running. It makes no assertions and only does what a correct program must tolerate, so if it misses
+ * its target it is just another fault schedule.
+ */
+export type GradingTestCase = (context: GradingTestContext) => void
+
+/** Returns the servers, leader first. Only for challenges with five servers. */
+export const getFiveServersLeaderFirst = ({ servers }: GradingTestContext) =>
+  servers.shuffleLeaderFirst() as readonly [NodeId, NodeId, NodeId, NodeId, NodeId]
+
+/** Writes `key` through a server in `among`, retrying until it is acknowledged. Returns whether it was. */
+export const writeUntilOk = (
+  { clients, servers }: GradingTestContext,
+  key: string,
+  among?: readonly NodeId[],
+): boolean =>
+  clients.retryUntilOk(() => clients.awaitOk(clients.send(servers.pickTarget(among), clients.makeWrite(key))))
+
+export const readUntilOk = (
+  { clients, servers }: GradingTestContext,
+  key: string,
+  among?: readonly NodeId[],
+): boolean =>
+  clients.retryUntilOk(() => clients.awaitOk(clients.send(servers.pickTarget(among), clients.makeRead(key))))
+
+/** Adds `delayMs` to future messages from `from` to `others`. A delay of 0 removes the slowdown. */
+export function addOutgoingLinkDelay(
+  { nemesis }: GradingTestContext,
+  from: NodeId,
+  others: readonly NodeId[],
+  delayMs: number,
+): void {
+  for (const to of others) nemesis.inject({ do: 'slowLink', from, to, oneWay: true, delayMs })
+}
+
+export function getWritesInServerLog({ nemesis, protocol }: GradingTestContext, server: NodeId): readonly string[] {
+  const node = nemesis.states.find(({ id }) => id === server)
+  return node ? getNonRolledBackOpIds(protocol.replica(node)) : []
+}
+
+/** Gives all servers equal logs and a fresh heartbeat, so any could win an election but none is about to time out. */
+export function awaitEqualLogsAndHeartbeat(context: GradingTestContext): void {
+  const { challenge, nemesis, servers, clients } = context
+  if (challenge.knobs.clientRetries) clients.awaitAll()
+  nemesis.wait(MAX_ONE_WAY_DELAY_MS)
+  const [first = [], ...others] = servers.ids.map((id) => getWritesInServerLog(context, id))
+  // A write makes later elections slower to simulate, so write only if the logs differ or are empty.
+  if (challenge.clients > 0 && (first.length === 0 || !others.every((log) => isSameList(log, first))))
+    return syncLogsWithCurrentTermWrite(context, clients.randomKey())
+  awaitHeartbeat(context, nemesis.nowMs - ROUND_TRIP_MS)
+}
+
+/** Waits until every follower has reset its election timer after `sinceMs`, up to `HEARTBEAT_WAIT_MS`. */
+export function awaitHeartbeat({ nemesis, servers }: GradingTestContext, sinceMs: number): void {
+  const since = msToMicros(sinceMs)
+  const followers = servers.except(servers.pickTarget())
+  nemesis.waitUntil(
+    () => followers.every((id) => (servers.longestTimer(id)?.startedAt ?? 0) > since),
+    HEARTBEAT_WAIT_MS,
+  )
+}
+
+/** Like `awaitEqualLogsAndHeartbeat`, but also ensures that the logs end with a write from the current term. */
+export function syncLogsWithCurrentTermWrite(context: GradingTestContext, key: string): void {
+  const { challenge, nemesis, clients } = context
+  if (challenge.knobs.clientRetries) clients.awaitAll()
+  writeUntilOk(context, key)
+  nemesis.wait(MAX_ONE_WAY_DELAY_MS / 2)
+}
+
+/** Waits until all logs contain the same acknowledged writes, or the grace period has passed. */
+export function awaitLogConvergence({ nemesis, protocol, challenge }: GradingTestContext): void {
+  nemesis.waitUntil(() => {
+    const { nodes, operations } = nemesis.world
+    const logs = nodes
+      .filter(({ client }) => !client)
+      .map(({ state }) => getNonRolledBackOpIds(protocol.replica(state)))
+    const [first = [], ...others] = filterLogsToAckedWrites(
+      logs,
+      operations.filter(({ outcome }) => outcome === 'ok'),
+    )
+    return others.every((log) => isSameList(log, first))
+  }, challenge.gracePeriodMs + 5)
+}

@@ -1,0 +1,52 @@
+import { expect, test } from 'vitest'
+import { createRunPlan } from '../../core/engine/run-plan.ts'
+import type { LessonStop } from '../../core/engine/scenario-schema.ts'
+import { protocol } from '../../content/protocols/primary-backup/protocol.ts'
+import { scenario } from '../../content/scenarios/e3-write-concern.ts'
+import { parseLecture } from '../lecture/lecture-schema.ts'
+import { getRecordedVotes, withoutRecordedVotes, withRecordedVotes } from '../lecture/recorded-votes.ts'
+import { decodeLectureLink, encodeLectureLink, toAudienceLecture } from '../share-link/lecture-link.ts'
+import { decodeRunLink } from '../share-link/run-link.ts'
+import { createShareLink } from '../share-link/create-and-open-link.ts'
+import { createAudienceLink, decodeQuestionLink, createQuestionLink } from './question-links.ts'
+
+const customStop: LessonStop = {
+  when: 1000,
+  say: 'All is well.',
+  ask: 'Who leads?',
+  options: [{ say: 'S1', right: true }, { say: 'S2' }],
+  because: 'It wears the crown.',
+  note: 'Wait for the back row.',
+}
+
+test.each([true, false])(
+  'hides speaker notes from phones, and the answer until voting closes (preset: %s)',
+  (isPreset) => {
+    const withStop = { ...createRunPlan(scenario, protocol).scenario, stops: [customStop] }
+    const origin = isPreset ? scenario : withStop
+    const part = createAudienceLink(
+      createShareLink({ origin, isPreset, scenario: withStop, protocolVersion: 1, checksum: 'AAAA' }, protocol),
+    )
+    const [open, closed] = [createQuestionLink(part, customStop, false), createQuestionLink(part, customStop, true)]
+    expect(JSON.stringify([part, open].map(decodeRunLink))).not.toMatch(/crown|back row|"right":true/)
+    expect(JSON.stringify(decodeRunLink(closed))).not.toMatch(/back row/)
+    expect(decodeQuestionLink(open)).toMatchObject({ ask: customStop.ask, options: [{ say: 'S1' }, { say: 'S2' }] })
+    expect(decodeQuestionLink(closed)).toMatchObject({ options: customStop.options, because: customStop.because })
+    expect([decodeQuestionLink(part.slice(0, -3)), decodeQuestionLink('#Cnothing')]).toEqual([undefined, undefined])
+  },
+)
+
+test('keeps one vote result per day in a lecture link, and none in the audience copy', () => {
+  const lastYear = { day: 20_000, question: 7, counts: [3, 1] }
+  const [first, again] = [
+    [1, 1],
+    [1, 2],
+  ].map((counts) => [{ day: 20_365, question: 7, counts }])
+  const part = withRecordedVotes(withRecordedVotes({ scenario: 'E3', votes: [lastYear] }, first ?? []), again ?? [])
+  const lecture = decodeLectureLink(encodeLectureLink(parseLecture({ lecture: 1, title: 'Votes', parts: [part] })))
+  expect(getRecordedVotes(lecture.parts[0], 7).map(({ counts }) => counts)).toEqual([
+    [1, 2],
+    [3, 1],
+  ])
+  expect(toAudienceLecture(lecture)).toEqual(withoutRecordedVotes(lecture))
+})

@@ -1,0 +1,64 @@
+import { getInterventionTarget } from '../../core/checkers/learner-changes.ts'
+import { createKeyedRng, type KeyedRng } from '../../core/engine/keyed-rng.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import { scenarioWithSetting } from '../../core/engine/knob-or-rule-setting.ts'
+import type { FaultSearchTrialRunner } from './trial-runner.ts'
+import type { SettingUnderTest } from './setting-under-test.ts'
+
+/** The number of perturbed runs that must all satisfy the guarantee once the setting is reverted. */
+export const ATTRIBUTION_CONTROL_RUNS = 30
+/** The number of perturbed runs, at least two of which must violate the guarantee with the setting in place. */
+const REPRODUCTION_RUNS = 12
+
+/** A smaller `ATTRIBUTION_CONTROL_RUNS` for use during shrinking. The final result is checked in full. */
+export const CONTROL_RUNS_WHILE_SHRINKING = 5
+
+/** Returns whether the scenario violates `check`, or `undefined` if it cannot be run. */
+export function violatesCheck(runner: FaultSearchTrialRunner, scenario: Scenario, check: string): boolean | undefined {
+  const violations = runner.findViolations(scenario, { check })
+  return violations && violations.length > 0
+}
+
+/**
+ * Returns true if the violation of `check` disappears when the setting under test is reverted.
+ *
+ * One run is enough for an invariant if the setting is the only disabled rule. Otherwise the violation could be a
+ * coincidence or have another cause, so perturbed runs are checked too.
+ */
+export function isViolationCausedBySetting(
+  runner: FaultSearchTrialRunner,
+  scenario: Scenario,
+  check: string,
+  { previous }: SettingUnderTest,
+  controlRuns = ATTRIBUTION_CONTROL_RUNS,
+): boolean {
+  const reverted = scenarioWithSetting(scenario, previous)
+  if (violatesCheck(runner, reverted, check) !== false) return false
+  if (runner.isInvariant(check) && previous.rule !== undefined && !reverted.rulesOff?.length) return true
+  const violatesNearby = (run: Scenario, i: number) => violatesCheck(runner, perturb(run, createKeyedRng(i)), check)
+  for (let i = 0; i < controlRuns; i++) if (violatesNearby(reverted, i)) return false
+  if (controlRuns < ATTRIBUTION_CONTROL_RUNS) return true
+  let failures = 0
+  for (let i = 0; i < REPRODUCTION_RUNS && failures < 2; i++) if (violatesNearby(scenario, i)) failures++
+  return failures === 2
+}
+
+/** Returns a slightly perturbed scenario. Interventions on one target move together to keep their order. */
+function perturb(scenario: Scenario, rng: KeyedRng): Scenario {
+  const shift = (atMs: number, name: string, offsets: readonly number[]) => Math.max(0, atMs + rng.pick(name, offsets))
+  return {
+    ...scenario,
+    seed: rng.chance('same', 0.5) ? scenario.seed : rng.integer('seed', 1, 1_000_000),
+    script: scenario.script
+      .filter((entry) => rng.chance(`stays/${getInterventionTarget(entry)}`, 0.9))
+      .map((entry) => ({
+        ...entry,
+        atMs: shift(entry.atMs, getInterventionTarget(entry), [-30, -10, -3, -1, 0, 0, 0, 1, 3, 10, 30]),
+      })),
+    workload: (scenario.workload ?? []).map((request, i) =>
+      request.txn
+        ? request
+        : { ...request, atMs: shift(request.atMs ?? 0, `request/${i}`, [-20, -5, 0, 0, 0, 0, 5, 20]) },
+    ),
+  }
+}

@@ -1,0 +1,104 @@
+import * as v from 'valibot'
+import { inputLimits } from '../../core/engine/input-limits.ts'
+import { isRecord, ScenarioError, formatValueForError } from '../../core/engine/scenario-errors.ts'
+import { parseWithSchema } from '../../core/engine/parse-scenario.ts'
+import { goalSpecSchema } from '../../core/engine/scenario-schema.ts'
+import {
+  countSchema,
+  shortListSchema,
+  objectSchema,
+  idSchema,
+  shareLinkFragmentSchema,
+  listSchema,
+  textSchema,
+  boundedTextSchema,
+  integerRangeSchema,
+  type DeepReadonly,
+} from '../../core/engine/schema-primitives.ts'
+
+/**
+ * The lecture format: an ordered list of library scenarios and custom runs. It is stored as JSON (`{ "lecture": 1, …
+ * }`) in the browser and in files, and shared as a single link.
+ */
+
+const stopNumber = integerRangeSchema(1, 99)
+
+/** An exercise goal: its description (`say`) and the conditions that a student's run must meet (`reached`). */
+const goalSchema = objectSchema({ say: textSchema, reached: goalSpecSchema })
+
+/** The recorded result of one classroom vote: the number of students who chose each option. */
+const votesSchema = objectSchema({
+  /** The date of the vote, in days since 1 January 1970. */
+  day: countSchema,
+  /** A hash of the question and its options. */
+  question: integerRangeSchema(0, 0xffff_ffff),
+  counts: shortListSchema(countSchema),
+})
+
+export const lecturePartSchema = objectSchema({
+  /** The id of an unmodified library scenario. */
+  scenario: v.optional(idSchema),
+  variant: v.optional(idSchema),
+  /** A link fragment (from `#`) to a custom run or an edited scenario. Used instead of `scenario`. */
+  run: v.optional(shareLinkFragmentSchema),
+  /** The first and last stop to include, counted from 1 in order of occurrence. Defaults to all stops. */
+  from: v.optional(stopNumber),
+  to: v.optional(stopNumber),
+  /** The planned duration. Defaults to the scenario's own estimate. */
+  minutes: v.optional(integerRangeSchema(1, 600)),
+  /** Speaker notes, never shown to the audience. */
+  note: v.optional(boundedTextSchema(inputLimits.paragraphChars)),
+  goal: v.optional(goalSchema),
+  votes: v.optional(shortListSchema(votesSchema)),
+})
+
+const lectureSchema = objectSchema({
+  lecture: v.literal(1, '1, the version of the format'),
+  title: textSchema,
+  parts: listSchema(lecturePartSchema),
+})
+
+export type Lecture = DeepReadonly<v.InferOutput<typeof lectureSchema>>
+export type LecturePart = Lecture['parts'][number]
+export type ExerciseGoal = NonNullable<LecturePart['goal']>
+export type RecordedVotes = NonNullable<LecturePart['votes']>[number]
+
+export const MAX_LECTURE_PARTS = inputLimits.shortListItems
+
+/** Validates a lecture's structure, but not its scenario ids and links. Throws `ScenarioError`. */
+export function parseLecture(input: unknown): Lecture {
+  const parts = isRecord(input) ? input['parts'] : undefined
+  if (Array.isArray(parts) && parts.length > MAX_LECTURE_PARTS) {
+    throw new ScenarioError('parts', `${parts.length} parts`, `at most ${MAX_LECTURE_PARTS}`)
+  }
+  const lecture = parseWithSchema(lectureSchema, input, '', inputLimits.linkChars)
+  for (const [index, part] of lecture.parts.entries()) assertValidPart(part, `parts[${index}]`)
+  return lecture
+}
+
+/** Returns true if two lectures are equal, ignoring the order of their fields. */
+export const isSameLecture = (a: Lecture, b: Lecture): boolean =>
+  JSON.stringify(parseLecture(a)) === JSON.stringify(parseLecture(b))
+
+function assertValidPart({ scenario, variant, run, from = 1, to = Infinity, goal }: LecturePart, path: string): void {
+  if ((scenario === undefined) === (run === undefined)) {
+    throw new ScenarioError(path, scenario === undefined ? 'neither' : 'both', 'either scenario or run')
+  }
+  if (run !== undefined && variant !== undefined) {
+    throw new ScenarioError(`${path}.variant`, formatValueForError(variant), 'no variant: the run has its own')
+  }
+  if (from > to) throw new ScenarioError(`${path}.to`, formatValueForError(to), `${from} or more`)
+  if (goal) assertValidGoal(goal, `${path}.goal.reached.expect`)
+}
+
+/** Throws unless the goal has conditions that can be checked on one run. An empty goal would always be met. */
+function assertValidGoal({ reached: { expect } }: ExerciseGoal, path: string): void {
+  if (expect.length === 0) throw new ScenarioError(path, 'nothing', 'what must come about')
+  for (const [index, condition] of expect.entries()) {
+    const at = `${path}[${index}]`
+    if (condition.over) throw new ScenarioError(`${at}.over`, 'many runs', 'what is true of one run')
+    if ('measure' in condition && condition.min === undefined && condition.max === undefined) {
+      throw new ScenarioError(at, 'neither min nor max', 'at least one of them')
+    }
+  }
+}

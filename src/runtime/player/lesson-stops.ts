@@ -1,0 +1,138 @@
+import { getFirstEditTime, isUneditedRun } from '../../core/engine/user-script-edits.ts'
+import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
+import type { Plan } from '../../core/engine/run-plan.ts'
+import { createLessonStopMatcher, type SharedScenario } from '../../core/engine/parse-scenario.ts'
+import { memoizeWeak } from '../../lib/memoize.ts'
+import type { LessonStop } from '../../core/engine/scenario-schema.ts'
+import type { RunMoment, Timeline } from '../../core/engine/timeline.ts'
+import { isMomentAfter } from './stepping.ts'
+import type { Run } from '../run.ts'
+
+/** Returns the key under which a stop's answer is stored. The key is its text, so it survives a reload. */
+export const getStopAnswerKey = (stop: LessonStop): string => `${stop.say}\n${stop.ask ?? ''}`
+
+/**
+ * Which stops pause playback: `full` is the normal lesson, `half` only questions and the stops right after them, and
+ * `NO_STOPS` no stops. `each` pauses at every stop, for stepping through a lecture.
+ */
+export type StopPausingMode = 'each' | 'full' | 'half' | 'none'
+
+export interface StopWithMoment {
+  readonly index: number
+  readonly stop: LessonStop
+  readonly moment: RunMoment
+}
+
+const getNoteIndex = memoizeWeak((_timeline: Timeline) => ({ scannedCount: 0, steps: new Map<string, number[]>() }))
+
+/** Returns the steps at which a note has occurred so far. Scans only the trace events added since the last call. */
+function getNoteSteps(timeline: Timeline, note: string): readonly number[] {
+  const index = getNoteIndex(timeline)
+  for (; index.scannedCount < timeline.trace.length; index.scannedCount++) {
+    const event = timeline.trace[index.scannedCount]
+    if (event?.kind !== 'note') continue
+    const steps = index.steps.get(event.note)
+    if (steps) steps.push(event.step)
+    else index.steps.set(event.note, [event.step])
+  }
+  return index.steps.get(note) ?? []
+}
+
+/** Returns the moment of a stop (the end of its instant, or just after its note), or `undefined` if not reached. */
+function findStopMoment(stop: LessonStop, timeline: Timeline): RunMoment | undefined {
+  if (typeof stop.when === 'number') {
+    const at = msToMicros(stop.when)
+    return at <= timeline.frontier.at ? { ...timeline.momentAt(at), at } : undefined
+  }
+  const step = getNoteSteps(timeline, stop.when.note)[(stop.when.nth ?? 1) - 1]
+  return step === undefined ? undefined : timeline.momentOfStep(step)
+}
+
+const NO_STOPS: readonly LessonStop[] = []
+
+/** Returns the stops that a user added. Unlike the authored stops, they remain after the run is edited. */
+export const getUserAddedStops = memoizeWeak(({ scenario, authored }: Plan): readonly LessonStop[] => {
+  const isAuthored = createLessonStopMatcher(authored.stops)
+  return (scenario.stops ?? NO_STOPS).filter((stop) => !isAuthored(stop))
+})
+
+/** Returns the stops that apply to a run: all of them for the authored run, otherwise only the custom ones. */
+export const getActiveStops = (plan: Plan): readonly LessonStop[] =>
+  isUneditedRun(plan) ? (plan.scenario.stops ?? NO_STOPS) : getUserAddedStops(plan)
+
+/** Returns true if the run was edited before a stop, and the stop has not been confirmed since. */
+export const isStopOutdated = (plan: Plan, { stop, at }: { readonly stop: LessonStop; readonly at: Micros }): boolean =>
+  stop.mayBeUntrue === true || at >= getFirstEditTime(plan)
+
+/** Returns the active stops for listing, saving and sharing, with `mayBeUntrue` set on outdated ones. */
+export function getStopsForExport(timeline: Timeline): readonly LessonStop[] {
+  const { plan } = timeline
+  const stops = getActiveStops(plan)
+  const firstEditAt = getFirstEditTime(plan)
+  if (stops.length === 0 || firstEditAt === Infinity) return stops
+  timeline.advanceTo(Math.min(firstEditAt, plan.endsAt))
+  const times = new Map(resolveStopMoments(stops, timeline).map(({ index, moment }) => [index, moment.at]))
+  return stops.map((stop, index) =>
+    !stop.mayBeUntrue && isStopOutdated(plan, { stop, at: times.get(index) ?? Infinity })
+      ? { ...stop, mayBeUntrue: true }
+      : stop,
+  )
+}
+
+/** Returns the stops at which playback pauses. A run with captions normally pauses only at questions. */
+export function getPausingStops(plan: Plan, narration: StopPausingMode): readonly LessonStop[] {
+  const stops = narration === 'none' ? NO_STOPS : getActiveStops(plan)
+  if (narration === 'each') return stops
+  if (isUneditedRun(plan) && plan.scenario.beats) return stops.filter(({ ask }) => ask !== undefined)
+  if (narration === 'full') return stops
+  return stops.filter((stop, i) => stop.ask !== undefined || stops[i - 1]?.ask !== undefined)
+}
+
+/** Returns the unanswered questions. The UI hides anything that would reveal their answers. */
+export const getUnansweredQuestions = (
+  { scenario }: Plan,
+  { answers, narration }: { readonly answers: ReadonlyMap<string, unknown>; readonly narration: StopPausingMode },
+): readonly LessonStop[] =>
+  (narration === 'none' ? NO_STOPS : (scenario.stops ?? NO_STOPS)).filter(
+    (stop) => stop.ask !== undefined && stop.options && !answers.has(getStopAnswerKey(stop)),
+  )
+
+/** Returns the run's stops that have been reached so far, with their moments, in chronological order. */
+export const getReachedStops = (timeline: Timeline): readonly StopWithMoment[] =>
+  resolveStopMoments(getActiveStops(timeline.plan), timeline)
+
+/** Finds the moments of the given stops and sorts by them. Omits stops that have not been reached yet. */
+export function resolveStopMoments(stops: readonly LessonStop[], timeline: Timeline): readonly StopWithMoment[] {
+  return stops
+    .flatMap((stop, index) => {
+      const moment = findStopMoment(stop, timeline)
+      return moment ? [{ index, stop, moment }] : []
+    })
+    .toSorted((a, b) => (isMomentAfter(a.moment, b.moment) ? 1 : isMomentAfter(b.moment, a.moment) ? -1 : 0))
+}
+
+/**
+ * Returns the next or previous stop from `moment`. Stops at the same moment are visited in order, starting from the one
+ * currently shown, whose index in the scenario is `shownIndex`.
+ */
+export function findAdjacentStop(
+  stops: readonly StopWithMoment[],
+  direction: 1 | -1,
+  moment: RunMoment,
+  shownIndex: number | undefined,
+): StopWithMoment | undefined {
+  const { at, step } = moment
+  const current = stops.findIndex(
+    (located) => located.index === shownIndex && located.moment.at === at && located.moment.step === step,
+  )
+  if (current >= 0) return stops[current + direction]
+  return direction === 1
+    ? stops.find((located) => isMomentAfter(located.moment, moment))
+    : stops.findLast((located) => isMomentAfter(moment, located.moment))
+}
+
+/** Returns a run in the form that links, files, saved work and lectures store, with the stops that the UI lists. */
+export const runToSharedScenario = ({ plan, timeline }: Run): SharedScenario => ({
+  scenario: { ...plan.scenario, stops: getStopsForExport(timeline) },
+  hasStaleText: !isUneditedRun(plan),
+})

@@ -1,0 +1,95 @@
+import { assign, setup } from 'xstate'
+import {
+  answerStopQuestion,
+  extendShownRun,
+  isWaitingAtStop,
+  isPlayheadAtEnd,
+  dismissLessonStop,
+  advancePlayhead,
+  type LessonStopAnswer,
+  type PlayerSession,
+} from './session.ts'
+
+type SessionUpdate = (session: PlayerSession) => PlayerSession
+
+export type PlayerEvent =
+  | { type: 'play' | 'pause' | 'leaveStop' }
+  /** Advances the playhead by `us` simulated microseconds, which may be fractional. */
+  | { type: 'tick'; us: number }
+  /** Moves the playhead or switches the run. Pauses playback unless `isPlaying` is set. */
+  | { type: 'move'; change: SessionUpdate; isPlaying: boolean }
+  /** Changes the session without pausing playback. */
+  | { type: 'change'; change: SessionUpdate }
+  | { type: 'answer'; answer: LessonStopAnswer }
+
+/** The player's state machine. `asking` means waiting at a lesson stop. Time advances only through `tick`. */
+export const playerMachine = setup({
+  types: {
+    context: {} as PlayerSession,
+    events: {} as PlayerEvent,
+    input: {} as PlayerSession,
+  },
+  actions: {
+    skip: assign(({ context }) => dismissLessonStop(context)),
+  },
+  guards: {
+    isAsking: ({ context }) => isWaitingAtStop(context),
+    isAtEnd: ({ context }) => isPlayheadAtEnd(context),
+  },
+}).createMachine({
+  id: 'player',
+  context: ({ input }) => input,
+  initial: 'arriving',
+  on: {
+    move: [
+      {
+        guard: ({ event }) => event.isPlaying,
+        target: '.playing',
+        actions: assign(({ context, event }) => event.change(context)),
+      },
+      { target: '.arriving', actions: assign(({ context, event }) => event.change(context)) },
+    ],
+    change: { actions: assign(({ context, event }) => event.change(context)) },
+  },
+  states: {
+    arriving: {
+      always: [{ guard: 'isAsking', target: 'asking' }, { guard: 'isAtEnd', target: 'ended' }, { target: 'paused' }],
+    },
+    paused: {
+      on: { play: 'playing', leaveStop: { target: 'playing', actions: 'skip' } },
+    },
+    playing: {
+      on: {
+        tick: { actions: assign(({ context, event }) => advancePlayhead(context, event.us)) },
+        pause: 'paused',
+      },
+      always: [
+        { guard: 'isAsking', target: 'asking' },
+        { guard: 'isAtEnd', target: 'ended' },
+      ],
+    },
+    asking: {
+      on: {
+        // After a real answer, stay paused so that the learner can read the feedback.
+        answer: [
+          {
+            guard: ({ event }) => event.answer === 'skip',
+            target: 'playing',
+            actions: assign(({ context, event }) => answerStopQuestion(context, event.answer)),
+          },
+          {
+            target: 'paused',
+            actions: assign(({ context, event }) => answerStopQuestion(context, event.answer)),
+          },
+        ],
+        leaveStop: { target: 'playing', actions: 'skip' },
+        // An intervention dismisses the question, which was about the unedited run.
+        change: { target: 'arriving', actions: assign(({ context, event }) => event.change(context)) },
+        play: { target: 'playing', actions: 'skip' },
+      },
+    },
+    ended: {
+      on: { play: { target: 'playing', actions: assign(({ context }) => extendShownRun(context)) } },
+    },
+  },
+})

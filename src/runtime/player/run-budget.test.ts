@@ -1,0 +1,83 @@
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import { loadProtocolById } from '../../content/protocol-registry.ts'
+import { loadScenario } from '../../content/scenario-registry.ts'
+import { defaultRunBudget, extendStepBudget, type RunBudget } from '../../core/engine/run-budget.ts'
+import { createCooperativeScheduler } from '../../core/engine/cooperative-scheduler.ts'
+import { InputLimitExceededError } from '../../core/engine/scenario-errors.ts'
+import { inputLimits } from '../../core/engine/input-limits.ts'
+import { Simulation } from '../../core/engine/simulation.ts'
+import { Run } from '../run.ts'
+import { runScenarioHeadless } from '../verdicts.ts'
+import { createPlayer } from './player.ts'
+import { simulateAndLocateStops } from './position-sync.ts'
+
+const { variants: _variants, stops: _stops, lesson: _lesson, ...scenario } = await loadScenario('E3')
+const protocol = await loadProtocolById(scenario.protocol)
+const endless = { ...scenario, workload: [], endMs: 1_000_000_000_000 }
+const small: RunBudget = { ...defaultRunBudget, maxSteps: 1000 }
+const createEndlessRun = () => Run.create(endless, protocol, undefined, small)
+
+describe('an endless run exceeds its budget', () => {
+  test.each<[string, (run: Run) => unknown]>([
+    ['in advanceTo', ({ timeline, plan }) => timeline.advanceTo(plan.endsAt)],
+    ['in checksum', ({ timeline }) => timeline.checksum()],
+    ['in a search for its stops', simulateAndLocateStops],
+    [
+      'in a fork',
+      (run) => simulateAndLocateStops(run.intervene({ at: 0, step: 0 }, { atMs: 0, do: 'crash', node: 'n3' })),
+    ],
+    ['in a derived run', (run) => simulateAndLocateStops(run.derive({ ...endless, seed: 2 }))],
+    ['in a bare simulation', ({ plan }) => new Simulation(plan).runTo(plan.endsAt)],
+    ['in runToEnd', () => runScenarioHeadless(endless, protocol, 1, small)],
+  ])('%s', (_, simulate) => {
+    expect(() => simulate(createEndlessRun())).toThrow('more than 1000 steps')
+  })
+})
+
+test('a player keeps its position and stays usable after a jump exceeds the budget', () => {
+  const player = createPlayer({ run: createEndlessRun(), at: 5000 })
+  expect(() => player.seekToEnd()).toThrow(InputLimitExceededError)
+  expect(player.getState()).toMatchObject({ at: 5000, status: 'paused' })
+  player.seek(9000)
+  expect(player.getState().at).toBe(9000)
+})
+
+test('an intervention cannot add more nodes than the budget allows', () => {
+  const { nodes } = Run.create(scenario, protocol).plan
+  const run = Run.create(scenario, protocol, undefined, { ...defaultRunBudget, maxNodes: nodes.length })
+  expect(() => createPlayer({ run, at: 0 }).intervene({ do: 'add', node: 'n9' })).toThrow(InputLimitExceededError)
+})
+
+test('playing past the end extends the budget, up to a fixed limit', () => {
+  const budget = { ...defaultRunBudget, maxSteps: 2 * runScenarioHeadless(scenario, protocol).events }
+  let run = Run.create(scenario, protocol, undefined, budget)
+  for (let times = 0; times < 8; times++) run = run.extend()
+  run.timeline.advanceTo(run.plan.endsAt)
+  expect(run.timeline.frontier.step).toBeGreaterThan(budget.maxSteps)
+  expect(extendStepBudget(defaultRunBudget, 1e9).maxSteps).toBe(2 * inputLimits.steps)
+  expect(extendStepBudget({ ...budget, maxSteps: 900_000 }, 2).maxSteps).toBe(inputLimits.extendedSteps)
+})
+
+test('time slices of any length give the same run', () => {
+  const expected = Run.create(scenario, protocol).extend()
+  expected.timeline.advanceTo(expected.plan.endsAt)
+  fc.assert(
+    fc.property(fc.integer({ min: 0, max: 4 }), (sliceMs) => {
+      let nowMs = 0
+      const scheduler = createCooperativeScheduler({ turnFuel: 0, nowMs: () => nowMs++, afterPause() {}, retry() {} })
+      const run = Run.create(scenario, protocol, undefined, { ...defaultRunBudget, scheduler })
+      const simulate = () => {
+        simulateAndLocateStops(run)
+        simulateAndLocateStops(run.extend())
+        run.extend().timeline.checksum()
+      }
+      let interruptions = 0
+      while (!scheduler.attempt(simulate, sliceMs)) interruptions++
+      expect(interruptions).toBeGreaterThan(0)
+      expect(run.extend().timeline.trace).toEqual(expected.timeline.trace)
+      expect(run.extend().timeline.checksum()).toBe(expected.timeline.checksum())
+    }),
+    { numRuns: 5 },
+  )
+})

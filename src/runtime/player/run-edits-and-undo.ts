@@ -1,0 +1,199 @@
+import {
+  getUserScriptEdits,
+  isLifecycleIntervention,
+  getEditInterventions,
+  isUneditedRun,
+} from '../../core/engine/user-script-edits.ts'
+import { msToMicros, microsToMs, type Micros } from '../../core/engine/protocol.ts'
+import type { Run } from '../run.ts'
+import {
+  locateSideBySideRun,
+  getShownRunEntry,
+  withRunEntry,
+  type RunListEntry,
+  type UndoablePlayerState,
+  type AddedRunInfo,
+} from './run-list.ts'
+import { isMomentAfter } from './stepping.ts'
+import { simulateToTime, refreshLessonStop, seekToTime, type UndoEntry, type PlayerSession } from './session.ts'
+import { getUserAddedStops } from './lesson-stops.ts'
+
+/** Returns the letter of the run at `index`: A to Z, then AA, AB, … */
+export function getRunLetter(index: number): string {
+  const last = String.fromCharCode(65 + (index % 26))
+  return index < 26 ? last : getRunLetter(Math.floor(index / 26) - 1) + last
+}
+
+const toUndoEntry = ({ runs, shown, exactAt, moment, stop }: PlayerSession): UndoEntry => ({
+  runs,
+  shown,
+  exactAt,
+  moment,
+  stop,
+})
+
+const pushUndo = (session: PlayerSession): PlayerSession => ({
+  ...session,
+  isPreparedDemo: false,
+  past: [...session.past, toUndoEntry(session)],
+  future: [],
+})
+
+/** Shows a run that diverges at `at`: in place of the current run if `isUnseen`, otherwise as a new fork. */
+function showFork(
+  session: PlayerSession,
+  run: Run,
+  at: Micros,
+  isUnseen: boolean,
+  overrides: Partial<RunListEntry> = {},
+): PlayerSession {
+  const { runs } = session
+  const current = getShownRunEntry(session)
+  const frontier = simulateToTime(run.timeline, at)
+  const placed = { ...pushUndo(session), exactAt: at, moment: frontier }
+  const entry = { ...current, run, frontier, ...overrides }
+  if (isUnseen) return withRunEntry(placed, entry)
+  return {
+    ...placed,
+    runs: [...runs, { ...entry, id: getRunLetter(runs.length), name: '', parent: current.id, forkedAt: at }],
+    shown: runs.length,
+  }
+}
+
+/** Hides the current stop if the shown run is no longer the authored one, for which the stop was written. */
+const hideStaleStop = (session: PlayerSession): PlayerSession =>
+  isUneditedRun(getShownRunEntry(session).run.plan) ? session : { ...session, stop: null }
+
+/** Returns the time for a new intervention: the playhead, or 1 µs later so that a custom stop comes first. */
+export function getNewInterventionTime({ runs, shown, moment }: UndoablePlayerState): Micros {
+  const plan = runs[shown]?.run.plan
+  const hasStopHere = plan && getUserAddedStops(plan).some(({ when }) => when === microsToMs(moment.at))
+  return hasStopHere && moment.at < plan.endsAt ? moment.at + 1 : moment.at
+}
+
+/** Shows `run`, which has a new intervention at the playhead. An intervention in the past creates a fork. */
+export function showRunWithIntervention(session: PlayerSession, run: Run): PlayerSession {
+  const { frontier } = getShownRunEntry(session)
+  const next = hideStaleStop(
+    showFork(session, run, getNewInterventionTime(session), !isMomentAfter(frontier, session.moment)),
+  )
+  return mergesWithLastEdit(session, run) ? { ...next, past: session.past } : next
+}
+
+/** Returns true if the new intervention is undone together with the previous one, as consecutive cuts are. */
+function mergesWithLastEdit(session: PlayerSession, run: Run): boolean {
+  const last = session.past.at(-1)
+  // A replacement counts as two edits: a deletion and an addition.
+  const countEdits = ({ plan }: Run): number =>
+    getUserScriptEdits(plan).reduce(
+      // Each crash or restart is undone separately.
+      (count, edit) =>
+        count +
+        (edit.replaced ? 2 : isLifecycleIntervention(edit.intervention) ? getEditInterventions(edit).length : 1),
+      0,
+    )
+  const current = countEdits(getShownRunEntry(session).run)
+  return last !== undefined && countEdits(run) === current && countEdits(getShownRunEntry(last).run) < current
+}
+
+/** Shows `run`, whose script was edited, and keeps the playhead. Forks if the change was already shown. */
+export function applyEditedRun(session: PlayerSession, run: Run): PlayerSession {
+  const entry = getShownRunEntry(session)
+  const before = entry.run.plan.script
+  const after = run.plan.script
+  const first = Array.from({ length: Math.max(before.length, after.length) }).findIndex(
+    (_, i) => before[i] !== after[i],
+  )
+  if (first === -1) return session
+  const at = msToMicros(Math.min(before[first]?.atMs ?? Infinity, after[first]?.atMs ?? Infinity))
+  if (at > entry.frontier.at) return hideStaleStop(withRunEntry(pushUndo(session), { ...entry, run }))
+  const forked = showFork(session, run, Math.min(at, session.moment.at), false)
+  return seekToTime({ ...forked, stop: null }, session.exactAt)
+}
+
+/** Replaces the shown run with a copy that has new annotations. Hides the current stop, which may have changed. */
+export const applyAnnotatedRun = (session: PlayerSession, run: Run): PlayerSession =>
+  withRunEntry({ ...pushUndo(session), stop: null }, { ...getShownRunEntry(session), run })
+
+/** Adds and shows another run at the same playhead, such as the fix, a run with other knobs, or an imported run. */
+export function addRunToSession(session: PlayerSession, run: Run, added: AddedRunInfo = {}): PlayerSession {
+  const { title, source } = added
+  const isUnseen = title === undefined && getShownRunEntry(session).frontier.at === 0
+  const overrides = { ...added, ...(source && { variant: source.variant }) }
+  return seekToTime({ ...showFork(session, run, 0, isUnseen, overrides), stop: null }, session.exactAt)
+}
+
+/** Switches to the run at `index`, up to its frontier. If it is the compared run, the two swap roles. */
+export function selectShownRun(session: PlayerSession, index: number): PlayerSession {
+  const entry = session.runs[index]
+  if (!entry || entry.isHidden || index === session.shown) return session
+  const current = locateSideBySideRun(session, session.beside)
+  if (current?.index === index) {
+    const { moment } = current
+    return refreshLessonStop({ ...session, shown: index, moment, beside: getShownRunEntry(session).id })
+  }
+  const exactAt = Math.min(session.exactAt, entry.frontier.at)
+  const moment = simulateToTime(entry.run.timeline, Math.floor(exactAt))
+  return refreshLessonStop({ ...session, shown: index, exactAt, moment })
+}
+
+/** Compares the run at `index` with the shown run under one playhead. `null` ends the comparison. */
+export function compareWithRun(session: PlayerSession, index: number | null): PlayerSession {
+  const entry = index === null ? undefined : session.runs[index]
+  if (!entry) return { ...session, beside: null }
+  if (entry.isHidden || index === session.shown) return session
+  return refreshLessonStop({ ...session, beside: entry.id })
+}
+
+export const renameRun = (session: PlayerSession, index: number, name: string): PlayerSession =>
+  updateEntry(session, index, { name })
+
+/** Hides a run, unless it is the last visible one. If it is the shown run, switches to its parent. */
+export function hideRun(session: PlayerSession, index: number): PlayerSession {
+  const visible = session.runs.flatMap((entry, i) => (entry.isHidden || i === index ? [] : [i]))
+  const next = visible.find((i) => session.runs[i]?.id === session.runs[index]?.parent) ?? visible[0]
+  if (next === undefined || session.runs[index]?.isHidden) return session
+  const hidden = updateEntry(session, index, { isHidden: true })
+  if (index !== session.shown) return hidden
+  const beside = hidden.beside === session.runs[next]?.id ? null : hidden.beside
+  return { ...selectShownRun({ ...hidden, beside: null }, next), beside }
+}
+
+export const unhideRun = (session: PlayerSession, index: number): PlayerSession =>
+  updateEntry(session, index, { isHidden: false })
+
+function updateEntry(session: PlayerSession, index: number, change: Partial<RunListEntry>): PlayerSession {
+  const entry = session.runs[index]
+  return entry ? withRunEntry(pushUndo(session), { ...entry, ...change }, index) : session
+}
+
+/** Undoes the last edit and removes the run that it created. Undo and redo never fork. */
+export function undoEdit(session: PlayerSession): PlayerSession {
+  const last = session.past.at(-1)
+  if (!last) return session
+  const past = session.past.slice(0, -1)
+  return restoreUndoEntry(session, last, { past, future: [...session.future, toUndoEntry(session)] })
+}
+
+export function redoEdit(session: PlayerSession): PlayerSession {
+  const next = session.future.at(-1)
+  if (!next) return session
+  const future = session.future.slice(0, -1)
+  return restoreUndoEntry(session, next, { past: [...session.past, toUndoEntry(session)], future })
+}
+
+/**
+ * Restores an undo entry, and keeps its stop if that was answered. After undoing a change of annotations, shows no
+ * stop, so that an author is not asked their own question.
+ */
+function restoreUndoEntry(
+  session: PlayerSession,
+  to: UndoEntry,
+  history: Pick<PlayerSession, 'past' | 'future'>,
+): PlayerSession {
+  const restored = { ...session, ...to, ...history }
+  const [before, now] = [getShownRunEntry(session).run, getShownRunEntry(restored).run]
+  const isAnnotationChange = before !== now && before.plan.script === now.plan.script
+  if (isAnnotationChange) return { ...restored, stop: null }
+  return to.stop?.answer === undefined ? refreshLessonStop(restored) : restored
+}

@@ -1,0 +1,151 @@
+import { isSameRun } from '../../core/engine/user-script-edits.ts'
+import type { Protocol } from '../../core/engine/protocol.ts'
+import { withDeletedServerRefs } from '../../core/engine/deleted-server-references.ts'
+import { formatValueForError } from '../../core/engine/scenario-errors.ts'
+import { createRunPlan } from '../../core/engine/run-plan.ts'
+import {
+  toStandaloneScenario,
+  createLessonStopMatcher,
+  applyScenarioVariant,
+  withoutLessonStops,
+  withoutCaptions,
+  withoutLesson,
+} from '../../core/engine/parse-scenario.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { StudentNameAndExplanation, ShareLinkPayload, ShareLinkMoment } from './link-payload-codec.ts'
+import { applyScenarioEdits, diffScenarios, type ScenarioEdits } from './scenario-diff.ts'
+import { toShareLinkError, ShareLinkError, RELOAD_PAGE_HINT } from './error.ts'
+import { decodeRunLink, encodeRunLink } from './run-link.ts'
+import { applyStopDiff, diffStops } from './lesson-stop-diff.ts'
+
+/** A fingerprint stored in a link, used on opening to detect whether the run still plays the same. */
+export interface RunFingerprint {
+  readonly protocolVersion: number
+  readonly checksum: string
+}
+
+/** A run with everything needed to create a share link. */
+export interface RunToShare extends RunFingerprint {
+  /** The scenario as loaded from the registry or a file, before its variant is applied. */
+  readonly origin: Scenario
+  /** True if `origin` is a built-in scenario, so that its id is enough to identify it. */
+  readonly isPreset: boolean
+  readonly variant?: string
+  /** The scenario being run, with its variant and all user edits applied. */
+  readonly scenario: Scenario
+  /** True if the scenario's narration was written for a different run and must not be shown to the recipient. */
+  readonly hasStaleText?: boolean
+  readonly moment?: ShareLinkMoment
+}
+
+export interface RunOpenedFromLink extends Omit<RunToShare, keyof RunFingerprint | 'hasStaleText'> {
+  /** The scenario for which the annotations were written. */
+  readonly authored: Scenario
+  /** The sender's fingerprint. Absent for protocol version 1, whose checksums covered internal node state. */
+  readonly shared?: RunFingerprint
+  readonly handedIn?: StudentNameAndExplanation
+  /** True if the run differs from the authored one, so that the scenario's expectations do not apply. */
+  readonly isEdited: boolean
+}
+
+export interface ScenarioLoader {
+  readonly ids: readonly string[]
+  loadScenario(id: string): Promise<Scenario>
+  loadProtocolFor(scenario: Scenario): Promise<Protocol>
+}
+
+/** The longest link that is convenient in mail and chat. Above it, a file is offered instead. */
+export const MAX_CONVENIENT_LINK_LENGTH = 1800
+
+/** Creates a share link for a run. Throws `ShareLinkError` if the run is too large. */
+export function createShareLink(run: RunToShare, protocol: Protocol): string {
+  const { origin, isPreset, variant, moment, protocolVersion, checksum, hasStaleText = false } = run
+  const base = resolveScenario(origin, variant, protocol)
+  // Keep the built-in stops, so that the opened run can tell that they were written for a different run.
+  const keepsBaseStops = isPreset && hasStaleText && !run.scenario.stops?.length
+  const edits = diffScenarios(base, keepsBaseStops ? { ...run.scenario, stops: base.stops ?? [] } : run.scenario)
+  const common = { ...(moment && { moment }), protocolVersion, checksum }
+  if (!edits) {
+    const scenario = { ...toStandaloneScenario({ scenario: run.scenario, hasStaleText }, isPreset), expect: [] }
+    return encodeRunLink({ base: { scenario }, edits: {}, ...common })
+  }
+  const { stops, ...others } = edits
+  const retold = stops && diffStops(base.stops ?? [], stops)
+  return encodeRunLink({
+    base: isPreset ? { preset: origin.id } : { scenario: origin },
+    ...(variant !== undefined && { variant }),
+    ...(retold ? { edits: others, retold } : { edits }),
+    ...common,
+  })
+}
+
+/** Opens a URL or link fragment. Throws `ShareLinkError` if it is invalid. The caller must compare the checksum. */
+export async function openShareLink(text: string, loader: ScenarioLoader): Promise<RunOpenedFromLink> {
+  const document = decodeRunLink(text)
+  const { base, variant, moment, handedIn, protocolVersion, checksum } = document
+  const isPreset = 'preset' in base
+  if (isPreset && !loader.ids.some((id) => id.toLowerCase() === base.preset.toLowerCase())) {
+    throw new ShareLinkError(
+      `The link names a scenario that this program does not have: ${formatValueForError(base.preset)}.`,
+      RELOAD_PAGE_HINT,
+    )
+  }
+  try {
+    const loaded = isPreset ? await loader.loadScenario(base.preset) : base.scenario
+    const protocol = await loader.loadProtocolFor(loaded)
+    const origin = isPreset ? loaded : withDeletedServerRefs(loaded, protocol)
+    const original = resolveScenario(origin, variant, protocol)
+    const edits = expandEdits(document, original)
+    const { scenario } = createRunPlan(applyScenarioEdits(original, edits), protocol)
+    // Custom stops were written for the run in the link. An empty list does not count as custom stops.
+    const annotated = isSameRun(scenario, original) ? scenario : withoutLesson(scenario)
+    const annotatedFor = edits.stops?.length ? { ...withoutCaptions(annotated), endMs: original.endMs } : original
+    const builtInStops = isPreset && original.stops?.filter(createLessonStopMatcher(scenario.stops))
+    const isEdited = Object.keys(edits).some((edit) => edit !== 'stops' && edit !== 'title')
+    return {
+      origin,
+      isPreset,
+      ...(variant !== undefined && { variant }),
+      scenario: edits.stops?.length && !isSameRun(scenario, original) ? withoutCaptions(scenario) : scenario,
+      authored: { ...withoutLessonStops(annotatedFor), ...(builtInStops && { stops: builtInStops }) },
+      ...(moment && { moment }),
+      ...(handedIn && { handedIn }),
+      isEdited,
+      ...(protocolVersion > 1 && { shared: { protocolVersion, checksum } }),
+    }
+  } catch (error) {
+    throw toShareLinkError(error)
+  }
+}
+
+/**
+ * Returns true if a link contains text that is not in the built-in scenario: a whole scenario, a new title or stop, or
+ * a phrase in an intervention (such as a sentence used as a key). Other edits do not count.
+ */
+export function hasCustomText({ origin, isPreset, scenario }: RunOpenedFromLink): boolean {
+  const knownTexts = new Set(collectTexts(origin))
+  const texts = [...collectTexts([scenario.title, scenario.stops]), ...collectTexts(scenario.script).filter(isPhrase)]
+  return !isPreset || texts.some((text) => !knownTexts.has(text))
+}
+
+/** Returns true if the scenario's title and all its phrases also occur in `known`. */
+export function hasOnlyKnownScenarioText(scenario: Scenario, known: unknown): boolean {
+  const knownTexts = new Set(collectTexts(known))
+  return [scenario.title, ...collectTexts(scenario).filter(isPhrase)].every((text) => knownTexts.has(text))
+}
+
+const isPhrase = (text: string): boolean => text.length > 12 || /\s/.test(text)
+
+/** Collects all strings in a value, except stop triggers (`when`) and message types, which are not free text. */
+function collectTexts(value: unknown): readonly string[] {
+  if (typeof value === 'string') return [value]
+  if (typeof value !== 'object' || value === null) return []
+  return Object.entries(value).flatMap(([name, part]) => (name === 'when' || name === 'type' ? [] : collectTexts(part)))
+}
+
+const resolveScenario = (origin: Scenario, variant: string | undefined, protocol: Protocol): Scenario =>
+  createRunPlan(variant === undefined ? origin : applyScenarioVariant(origin, variant), protocol).scenario
+
+/** Returns a link's edits, with any stop diff expanded to the full list of stops. */
+const expandEdits = ({ edits, retold }: ShareLinkPayload, { stops = [] }: Scenario): ScenarioEdits =>
+  retold ? { ...edits, stops: applyStopDiff(stops, retold) } : edits

@@ -1,0 +1,71 @@
+import { strToU8 } from 'fflate'
+import * as v from 'valibot'
+import { isRecord } from '../../core/engine/scenario-errors.ts'
+import type { LessonStop } from '../../core/engine/scenario-schema.ts'
+import { applyJsonMergePatch } from '../../core/engine/parse-scenario.ts'
+import type { DeepReadonly } from '../../core/engine/schema-primitives.ts'
+import { isSameJsonValue, createMergePatch } from './scenario-diff.ts'
+import { crc16 } from './envelope.ts'
+
+/**
+ * The difference between a run's stops and the scenario's. Removed (`gone`) and changed stops are identified by a hash
+ * of their `when`, so that the diff survives revisions of the text.
+ */
+export const stopDiffSchema = v.strictObject({
+  gone: v.optional(v.array(v.number())),
+  /** Pairs of a stop's hash and a merge patch. */
+  changed: v.optional(v.array(v.tuple([v.number(), v.record(v.string(), v.unknown())]))),
+  /** Pairs of an index in the resulting list and a new stop. Validated later, with the whole scenario. */
+  added: v.optional(v.array(v.tuple([v.number(), v.custom<LessonStop>(isRecord)]))),
+  /** If true, the answers are stripped from the scenario's stops before the diff is applied. */
+  isForAudience: v.optional(v.literal(true)),
+})
+export type LessonStopsDiff = DeepReadonly<v.InferOutput<typeof stopDiffSchema>>
+
+const ANSWER_KEYS = ['note', 'because', 'right']
+
+/** Strips the correct answers, explanations and speaker notes from stops or a stop diff. */
+export function stripAnswersFromStops<T>(value: T): T
+export function stripAnswersFromStops(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map((item: unknown) => stripAnswersFromStops(item))
+  if (!isRecord(value)) return value
+  const entries = Object.entries(value).filter(([name]) => !ANSWER_KEYS.includes(name))
+  // Leave `when` intact: its `note` is a trace event that triggers the stop, not a speaker note.
+  return Object.fromEntries(entries.map(([name, part]) => [name, name === 'when' ? part : stripAnswersFromStops(part)]))
+}
+
+export function applyStopDiff(base: readonly LessonStop[], diff: LessonStopsDiff): readonly LessonStop[] {
+  const patches = new Map(diff.changed)
+  const stops = (diff.isForAudience ? stripAnswersFromStops(base) : base)
+    .filter((stop) => !diff.gone?.includes(hashStop(stop)))
+    .map((stop) => applyJsonMergePatch(stop, patches.get(hashStop(stop)) ?? {}) as LessonStop)
+  for (const [index, stop] of diff.added ?? []) stops.splice(index, 0, stop)
+  return stops
+}
+
+/** Returns the diff that turns `base` into `edited`, or `undefined` if a diff cannot express the change. */
+export function diffStops(base: readonly LessonStop[], edited: readonly LessonStop[]): LessonStopsDiff | undefined {
+  const isForAudience = hasNoAnswers(edited) && !hasNoAnswers(base)
+  const unmatched = isForAudience ? [...stripAnswersFromStops(base)] : [...base]
+  const pairs = edited.map((stop) => {
+    const sameTimeIndex = unmatched.findIndex(({ when }) => isSameJsonValue(when, stop.when))
+    const index = sameTimeIndex < 0 ? unmatched.findIndex(({ say }) => say === stop.say) : sameTimeIndex
+    return { stop, old: index < 0 ? undefined : unmatched.splice(index, 1)[0] }
+  })
+  const gone = unmatched.map(hashStop)
+  const changed = pairs.flatMap(({ stop, old }) =>
+    old && !isSameJsonValue(old, stop) ? [[hashStop(old), createMergePatch(old, stop)] as const] : [],
+  )
+  const added = pairs.flatMap(({ stop, old }, index) => (old ? [] : [[index, stop] as const]))
+  const diff = {
+    ...(gone.length > 0 && { gone }),
+    ...(changed.length > 0 && { changed }),
+    ...(added.length > 0 && { added }),
+    ...(isForAudience && { isForAudience }),
+  }
+  return isSameJsonValue(applyStopDiff(base, diff), edited) ? diff : undefined
+}
+
+const hasNoAnswers = (stops: readonly LessonStop[]): boolean => isSameJsonValue(stripAnswersFromStops(stops), stops)
+
+const hashStop = ({ when }: LessonStop): number => crc16(strToU8(JSON.stringify(when)))

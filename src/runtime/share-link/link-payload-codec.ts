@@ -1,0 +1,165 @@
+import type { Micros } from '../../core/engine/protocol.ts'
+import { parseScenario } from '../../core/engine/parse-scenario.ts'
+import type { Scenario, LessonStop } from '../../core/engine/scenario-schema.ts'
+import { BASE64URL_ALPHABET, isBase64url } from './base64url.ts'
+import { createLinkCodecError } from './range-coder.ts'
+import type { ScenarioEdits, InterventionScriptDiff } from './scenario-diff.ts'
+import { ShareLinkError, RELOAD_PAGE_HINT } from './error.ts'
+import type { ShareLinkFieldCoder } from './field-coder.ts'
+import { MAX_INFLATED_LINK_BYTES, deflateJson, MAX_INFLATED_PART_BYTES, inflateJson } from './deflate-json.ts'
+import type { LessonStopsDiff } from './lesson-stop-diff.ts'
+import { codeInterventions } from './intervention-codec.ts'
+
+/** The decoded content of a share link. */
+export interface ShareLinkPayload {
+  readonly base: { readonly preset: string } | { readonly scenario: Scenario }
+  readonly variant?: string
+  readonly edits: ScenarioEdits
+  /** The diff from the scenario's stops. Only in link version C. */
+  readonly retold?: LessonStopsDiff
+  /** The student's details if this link is an exercise submission. Only in link version C. */
+  readonly handedIn?: StudentNameAndExplanation
+  readonly moment?: ShareLinkMoment
+  readonly protocolVersion: number
+  /** The run's four-character checksum. */
+  readonly checksum: string
+}
+
+export const MAX_STUDENT_NAME_LENGTH = 100
+export const MAX_STUDENT_EXPLANATION_LENGTH = 1000
+
+export interface StudentNameAndExplanation {
+  readonly name: string
+  /** The student's explanation of the run. */
+  readonly why: string
+}
+
+/**
+ * The moment at which a link opens. `steps` counts only the steps at time `at`, so that it stays valid if earlier
+ * events change. Without `steps`, the link opens after all steps at that time.
+ */
+export interface ShareLinkMoment {
+  readonly at: Micros
+  readonly steps?: number
+}
+
+/** Encodes or decodes a JSON part of a link: its texts or a whole scenario. */
+export type LinkJsonCodec = (fields: ShareLinkFieldCoder, value: unknown) => unknown
+
+const HASH_BITS = 16
+const CHECKSUM_LENGTH = 4
+
+/**
+ * Encodes or decodes a link document. The order of the calls defines link format A and must not change. Throws
+ * `ShareLinkError`, or `ScenarioError` if the content is invalid.
+ */
+export function codeShareLinkPayload(
+  fields: ShareLinkFieldCoder,
+  document?: ShareLinkPayload,
+  json: LinkJsonCodec = codeDeflatedJson,
+): ShareLinkPayload {
+  const base = codeBase(fields, json, document?.base)
+  const variant = fields.optional('variant', document?.variant, (id) => fields.text('id', id))
+  const edits = codeEdits(fields, json, document?.edits)
+  const moment = fields.optional('moment', document?.moment, (value) => {
+    const at = fields.time('moment', value?.at)
+    const steps = fields.optional('steps', value?.steps, (count) => fields.uint('steps', count))
+    return { at, ...(steps !== undefined && { steps }) }
+  })
+  const protocolVersion = fields.uint('protocolVersion', document?.protocolVersion)
+  const checksum = codeChecksum(fields, document?.checksum)
+  const title = document?.edits.title
+  // The title was added to the format later, behind a flag, so that older links still open.
+  const titleEdit = fields.flag('more', title !== undefined) ? { title: fields.text('title', title) } : {}
+  if ('title' in titleEdit && fields.flag('more')) {
+    throw new ShareLinkError(
+      'The link says more than this program can read: a newer Faultline made it.',
+      RELOAD_PAGE_HINT,
+    )
+  }
+  return {
+    base,
+    ...(variant !== undefined && { variant }),
+    edits: { ...edits, ...titleEdit },
+    ...(moment && { moment }),
+    protocolVersion,
+    checksum,
+  }
+}
+
+function codeBase(
+  fields: ShareLinkFieldCoder,
+  json: LinkJsonCodec,
+  base?: ShareLinkPayload['base'],
+): ShareLinkPayload['base'] {
+  const isWhole = fields.flag('whole', base && 'scenario' in base)
+  const scenario = base && 'scenario' in base ? base.scenario : undefined
+  if (isWhole) return { scenario: parseScenario(json(fields, scenario)) }
+  return { preset: fields.text('id', base && 'preset' in base ? base.preset : undefined) }
+}
+
+function codeEdits(fields: ShareLinkFieldCoder, json: LinkJsonCodec, edits?: ScenarioEdits): ScenarioEdits {
+  const seed = fields.optional('seed', edits?.seed, (value) => fields.uint('seed', value))
+  const endMs = fields.optional('endMs', edits?.endMs, (value) => fields.ms('endMs', value))
+  const knobs = codeSettings(fields, 'knob', edits?.knobs, (value) => fields.value('knob', value))
+  const rules = codeSettings(fields, 'rule', edits?.rules, (on) => fields.flag('rule', on))
+  const script = fields.optional('edited', edits?.script, (edit) => codeScriptEdit(fields, edit))
+  const stops = fields.optional('stops', edits?.stops, (value) => json(fields, value))
+  return {
+    ...(seed !== undefined && { seed }),
+    ...(endMs !== undefined && { endMs }),
+    ...(knobs && { knobs }),
+    ...(rules && { rules }),
+    ...(script && { script }),
+    // The stops are validated later, with the whole scenario.
+    ...(stops !== undefined && { stops: stops as LessonStop[] }),
+  }
+}
+
+function codeSettings<T>(
+  fields: ShareLinkFieldCoder,
+  context: string,
+  settings: Readonly<Record<string, T>> | undefined,
+  code: (value: T | undefined) => T,
+): Record<string, T> | undefined {
+  const entries = fields.list(context, Object.entries(settings ?? {}), (entry) => {
+    const name = fields.word('setting', entry?.[0])
+    return [name, code(entry?.[1])] as const
+  })
+  return entries.length > 0 ? Object.fromEntries(entries) : undefined
+}
+
+function codeScriptEdit(fields: ShareLinkFieldCoder, edit?: InterventionScriptDiff): InterventionScriptDiff {
+  if (fields.flag('wholeScript', edit && 'whole' in edit)) {
+    return { whole: codeInterventions(fields, edit && 'whole' in edit ? edit.whole : undefined) }
+  }
+  const delta = edit && 'added' in edit ? edit : undefined
+  const removed = fields.list('removed', delta?.removed, (hash) => fields.evenSymbol(HASH_BITS, hash))
+  return { removed, added: codeInterventions(fields, delta?.added) }
+}
+
+export function codeDeflatedJson(fields: ShareLinkFieldCoder, value: unknown): unknown {
+  const { isDecoding } = fields.coder
+  const packed = isDecoding ? undefined : deflateJson(value)
+  const size = fields.uint('size', packed?.size)
+  fields.unpackedBytes += size
+  if (size > MAX_INFLATED_PART_BYTES || fields.unpackedBytes > MAX_INFLATED_LINK_BYTES)
+    throw createLinkCodecError(fields.coder, 'too much text')
+  const length = fields.uint('packedLength', packed?.bytes.length)
+  const bytes: number[] = []
+  for (let i = 0; i < length; i++) bytes.push(fields.evenSymbol(8, packed?.bytes[i]))
+  const decoded = isDecoding ? inflateJson({ size, bytes }) : value
+  if (decoded === undefined) throw createLinkCodecError(fields.coder, 'a part that cannot be unpacked')
+  return decoded
+}
+
+function codeChecksum(fields: ShareLinkFieldCoder, checksum = ''): string {
+  if (!fields.coder.isDecoding && (checksum.length !== CHECKSUM_LENGTH || !isBase64url(checksum))) {
+    throw createLinkCodecError(fields.coder, `'${checksum}' for a checksum`)
+  }
+  let text = ''
+  for (let i = 0; i < CHECKSUM_LENGTH; i++) {
+    text += BASE64URL_ALPHABET.charAt(fields.evenSymbol(6, BASE64URL_ALPHABET.indexOf(checksum.charAt(i))))
+  }
+  return text
+}

@@ -1,0 +1,84 @@
+import { expect, test } from 'vitest'
+import {
+  VERDICT_VIOLATED,
+  VERDICT_HELD,
+  VERDICT_UNDECIDED,
+  type BatchRunOutcome,
+  type VerdictCode,
+} from '../batch/run-outcome.ts'
+import type { CensoredNumber } from '../batch/metric-sample.ts'
+import { compareWithPublished, hasWideTolerance } from './compare-with-published.ts'
+import { study } from './studies/chain-latency.ts'
+import type { PublishedValue, StudyStatistic } from './study-types.ts'
+
+const columns = { checks: [], measures: [{ id: 'waitMs', unit: 'ms' }] }
+
+const makeOutcome = (amount: CensoredNumber | null, seed: number): BatchRunOutcome => ({
+  seed,
+  checksum: '',
+  verdicts: [],
+  ...(typeof amount === 'object' && amount !== null
+    ? { measures: [amount.atLeast], notYet: { 0: amount.atLeast } }
+    : { measures: [amount] }),
+})
+
+function compareValues(amounts: readonly (CensoredNumber | null)[], statistic: StudyStatistic, wait: PublishedValue) {
+  const series = { wait: { title: '', unit: '', measure: 'waitMs', statistic } }
+  const points = [{ label: '', x: 0, patch: {}, published: { wait } }]
+  const [only] = compareWithPublished({ ...study, series, points }, columns, [amounts.map(makeOutcome)])
+  return [only?.actual, only?.isMatch]
+}
+
+const ten = { value: 10, tolerance: 1 }
+
+test('matches within the tolerance on either side', () => {
+  expect([8.9, 9, 11, 11.1].map((actual) => compareValues([actual], 'mean', ten)[1])).toEqual([
+    false,
+    true,
+    true,
+    false,
+  ])
+})
+
+test.each<[PublishedValue, boolean]>([
+  [{ value: 4, tolerance: 3 }, true],
+  [{ value: 10, tolerance: [2, 12] }, true],
+  [{ value: 1.5, tolerance: 0.5 }, false],
+  [{ value: 0, tolerance: 0.08 }, false],
+  [{ value: 10, tolerance: 0, bound: 'least' }, false],
+])('hasWideTolerance(%j) is %s', (published, isWeak) => {
+  expect(hasWideTolerance(published)).toBe(isWeak)
+})
+
+test('a one-sided bound matches any value on its side', () => {
+  expect([1, 99].map((actual) => compareValues([actual], 'mean', { ...ten, bound: 'most' })[1])).toEqual([true, false])
+  expect([1, 99].map((actual) => compareValues([actual], 'mean', { ...ten, bound: 'least' })[1])).toEqual([false, true])
+})
+
+test('a censored value gives a verdict only if no larger value could change it', () => {
+  expect(compareValues([{ atLeast: 10 }], 'mean', ten)).toEqual([{ atLeast: 10 }, null])
+  expect(compareValues([{ atLeast: 12 }], 'mean', ten)[1]).toBe(false)
+  expect(compareValues([{ atLeast: 12 }], 'mean', { ...ten, bound: 'least' })[1]).toBe(true)
+  expect(compareValues([1, { atLeast: 3 }], { within: [0, 2] }, ten)[0]).toBe(0.5)
+  expect(compareValues([1, { atLeast: 3 }], { within: [0, 4] }, ten)[0]).toEqual({ atLeast: 0.5 })
+})
+
+test('gives no value or verdict without runs or if a run lacks the metric', () => {
+  expect([compareValues([], 'mean', ten), compareValues([10, null], 'mean', ten)]).toEqual([
+    [null, null],
+    [null, null],
+  ])
+})
+
+test('gives no value or verdict if a check is undecided in any run', () => {
+  const violationRate = (...verdicts: readonly VerdictCode[]) => {
+    const series = { violated: { title: '', unit: '', check: 'safe' } }
+    const points = [{ label: '', x: 0, patch: {}, published: { violated: { value: 0.5, tolerance: 0 } } }]
+    const outcomes = verdicts.map((verdict, seed) => ({ ...makeOutcome(0, seed), verdicts: [verdict] }))
+    const checks = [{ id: 'safe', title: '' }]
+    const [only] = compareWithPublished({ ...study, series, points }, { ...columns, checks }, [outcomes])
+    return [only?.actual, only?.isMatch]
+  }
+  expect(violationRate(VERDICT_VIOLATED, VERDICT_HELD)).toEqual([0.5, true])
+  expect(violationRate(VERDICT_VIOLATED, VERDICT_UNDECIDED)).toEqual([null, null])
+})

@@ -1,0 +1,94 @@
+import type { BatchCheckAndMetricColumns, BatchRunOutcome } from '../batch/run-outcome.ts'
+import {
+  isCensored,
+  censoredLowerBound,
+  sampleMean,
+  sampleMedian,
+  samplePercentile,
+  buildMetricSample,
+  type CensoredNumber,
+  type MetricSample,
+} from '../batch/metric-sample.ts'
+import type {
+  ValidationExperiment,
+  PublishedValue,
+  StudySeries,
+  StudyStatistic,
+  StudySweepPoint,
+} from './study-types.ts'
+
+/** A published value and the corresponding simulation result. */
+export interface PublishedValueComparison {
+  readonly point: StudySweepPoint
+  readonly series: StudySeries
+  readonly published: PublishedValue
+  /** The raw per-run values, in the metric's unit. */
+  readonly sample: MetricSample
+  /** The result in the source's unit. Null if there are no runs, or any run lacks a value or is undecided. */
+  readonly actual: CensoredNumber | null
+  /** Null if there is no result, or only a lower bound that is inconclusive. */
+  readonly isMatch: boolean | null
+}
+
+/** Compares each series at each point with that point's `outcomes`. Throws `ScenarioError` for an unknown metric. */
+export const compareWithPublished = (
+  study: ValidationExperiment,
+  columns: BatchCheckAndMetricColumns,
+  outcomes: readonly (readonly BatchRunOutcome[])[],
+): readonly PublishedValueComparison[] =>
+  Object.entries(study.series).flatMap(([id, series]) =>
+    study.points.flatMap((point, index) => {
+      const published = point.published[id]
+      if (!published) return []
+      const sample = buildMetricSample(outcomes[index] ?? [], series, columns)
+      const raw = sample.missingCount ? null : computeStatistic('check' in series ? 'mean' : series.statistic, sample)
+      const actual = raw === null ? null : toSourceUnit(series, raw)
+      return [
+        { point, series, published, sample, actual, isMatch: actual === null ? null : matches(actual, published) },
+      ]
+    }),
+  )
+
+/** Returns true if the result matches, or if it has a documented discrepancy and does not match. */
+export const isStudyResultExpected = ({ isMatch, published }: PublishedValueComparison): boolean =>
+  isMatch === !published.discrepancy
+
+export function getToleranceBounds({ value, tolerance, bound }: PublishedValue): readonly [number, number] {
+  if (typeof tolerance !== 'number') return tolerance
+  return [bound === 'most' ? -Infinity : value - tolerance, bound === 'least' ? Infinity : value + tolerance]
+}
+
+/** Returns true if the tolerance to each side exceeds a third of the value. One-sided bounds and 0 are never weak. */
+export function hasWideTolerance(published: PublishedValue): boolean {
+  const [min, max] = getToleranceBounds(published)
+  const { value, bound } = published
+  return bound === undefined && value !== 0 && 3 * (max - min) > 2 * Math.abs(value)
+}
+
+function matches(actual: CensoredNumber, published: PublishedValue): boolean | null {
+  const [min, max] = getToleranceBounds(published)
+  const lowerBound = censoredLowerBound(actual)
+  if (lowerBound > max) return false
+  if (!isCensored(actual)) return lowerBound >= min
+  return lowerBound >= min && max === Infinity ? true : null
+}
+
+/** Converts a value to the source's unit. Returns null if a negative scale would flip a lower bound. */
+function toSourceUnit({ scale = 1, offset = 0 }: StudySeries, raw: CensoredNumber): CensoredNumber | null {
+  const scaled = censoredLowerBound(raw) * scale + offset
+  if (!isCensored(raw)) return scaled
+  return scale > 0 ? { atLeast: scaled } : null
+}
+
+function computeStatistic(statistic: StudyStatistic, sample: MetricSample): CensoredNumber | null {
+  if (statistic === 'mean') return sampleMean(sample)
+  if (statistic === 'median') return sampleMedian(sample)
+  if (statistic === 'max') return samplePercentile(sample, 100)
+  if ('percentile' in statistic) return samplePercentile(sample, statistic.percentile)
+  const [min, max] = statistic.within
+  // A censored value may still end up in the range, unless it already exceeds it.
+  const isIncomplete = sample.entries.some(({ amount }) => isCensored(amount) && amount.atLeast <= max)
+  const within = sample.entries.filter(({ amount }) => !isCensored(amount) && amount >= min && amount <= max)
+  const fraction = within.length / sample.entries.length
+  return sample.entries.length === 0 ? null : isIncomplete ? { atLeast: fraction } : fraction
+}

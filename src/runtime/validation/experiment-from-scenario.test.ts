@@ -1,0 +1,58 @@
+import { describe, expect, test } from 'vitest'
+import { loadScenario } from '../../content/scenario-registry.ts'
+import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
+import { loadProtocolById } from '../../content/protocol-registry.ts'
+import { evaluateBatchExpectations } from '../batch/batch-expectations.ts'
+import { getCheckAndMetricColumns, runWithSeed } from '../batch/run-outcome.ts'
+import { scenarioCards } from '../../content/scenario-cards.ts'
+import { isStudyResultExpected } from './compare-with-published.ts'
+import { experimentFromScenario } from './experiment-from-scenario.ts'
+import { runStudy } from './run-study.ts'
+
+const labels = {
+  series: (...args: unknown[]) => JSON.stringify(args),
+  baseCase: 'as it is',
+  axis: '',
+  tolerance: '',
+}
+const ids = [...scenarioCards.values()].filter(({ hasPublished }) => hasPublished).map(({ id }) => id)
+
+async function loadExperiment(id: string) {
+  const scenario = await loadScenario(id)
+  const experiment = experimentFromScenario(scenario, labels)
+  if (!experiment) throw new Error(`${id} has no published values`)
+  return { scenario, experiment, protocol: await loadProtocolById(scenario.protocol) }
+}
+
+test('scenario cards flag the scenarios that have published values', async () => {
+  expect(ids).toEqual(expect.arrayContaining(['A1', 'A6', 'B1', 'D1', 'F1', 'G2']))
+  expect(experimentFromScenario(await loadScenario('E3'), labels)).toBeUndefined()
+})
+
+describe.each(ids)('%s', (id) => {
+  test('gives the same values as the batch predictions', async () => {
+    const { scenario, experiment, protocol } = await loadExperiment(id)
+    const all = [scenario, ...(scenario.variants ?? []).map((variant) => applyScenarioVariant(scenario, variant.id))]
+    const predicted = all.flatMap((candidate) => {
+      const expected = candidate.expect.filter(({ over }) => over?.published)
+      const outcomes = expected.length > 0 ? [runWithSeed(candidate.seed, candidate, protocol)] : []
+      return evaluateBatchExpectations(expected, getCheckAndMetricColumns(protocol), outcomes).map(
+        (prediction) => (prediction.actual ?? NaN) * (prediction.statistic === 'share' ? 100 : 1),
+      )
+    })
+    expect(runStudy(experiment, protocol, 1).map(({ actual }) => actual)).toEqual(predicted)
+  })
+
+  test.runIf(process.env['STUDIES'] === 'all')(
+    'matches the published values over all seeds',
+    { timeout: 600_000 },
+    async () => {
+      const { experiment, protocol } = await loadExperiment(id)
+      expect(
+        runStudy(experiment, protocol)
+          .filter((comparison) => !isStudyResultExpected(comparison))
+          .map(({ actual, published }) => [actual, published]),
+      ).toEqual([])
+    },
+  )
+})

@@ -1,0 +1,92 @@
+import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
+import type {
+  KnownPaperDiscrepancy,
+  PublishedValue,
+  PaperReproductionStudy,
+  StudySweepPoint,
+} from '../../study-types.ts'
+
+export const demersPaper = {
+  title: 'Epidemic Algorithms for Replicated Database Maintenance',
+  author:
+    'Alan Demers, Dan Greene, Carl Hauser, Wes Irish, John Larson, Scott Shenker, Howard Sturgis, Dan Swinehart and Doug Terry',
+  year: 1987,
+  url: 'https://dl.acm.org/doi/10.1145/41840.41841',
+}
+
+export const demersDataSourceNote = 'The paper, in its authors’ edition as Xerox PARC’s report CSL-89-1.'
+
+export const synchronousCyclesAssumption =
+  'All sites begin their cycles together, and what a site hears in one cycle it shares from the next. No message is lost, and there is no limit to connections.'
+
+const CYCLE_MS = 1000
+
+/** Spreads one rumour among 1,000 sites. It starts 1 ms into a cycle and messages take 1 ms, so delays are whole cycles. */
+export const createEpidemicScenario = (id: string, cycles: number, knobs: Scenario['knobs']): Scenario => ({
+  v: 1,
+  id,
+  title: 'One rumour',
+  chapter: 'Is it true?',
+  question: 'Who hears the rumour, and when?',
+  sources: [demersPaper],
+  protocol: 'epidemic',
+  knobs: { cycleMs: CYCLE_MS, ...knobs },
+  nodes: 1000,
+  clients: 0,
+  network: { delayMs: [1, 1] },
+  seed: 1,
+  endMs: (cycles + 0.5) * CYCLE_MS,
+  workload: [{ atMs: 1, node: 'n1', op: 'plant', key: 'x' }],
+  pace: CYCLE_MS,
+  script: [],
+  expect: [],
+})
+
+/** The columns of Tables 1 to 3 in the paper. */
+export const demersTableColumns = {
+  residue: { title: 'Residue: sites that never hear it', unit: '%', measure: 'residuePct', statistic: 'mean' },
+  traffic: { title: 'Traffic: updates sent by a site', unit: '', measure: 'traffic', statistic: 'mean' },
+  mean: { title: 'Delay, on average', unit: 'cycles', measure: 'meanDelayCycles', statistic: 'mean' },
+  last: {
+    title: 'Delay of the last site to hear it',
+    unit: 'cycles',
+    measure: 'lastDelayCycles',
+    statistic: 'mean',
+  },
+} as const satisfies PaperReproductionStudy['series']
+
+export const demersToleranceNote =
+  'Three standard errors of the difference, by the spread of our runs, and half of the last digit that is printed. The paper does not say how many runs it made: as many as here are assumed.'
+
+/** The known discrepancy in the average delay column of Tables 1 and 2. */
+export const demersMeanDelayDiscrepancy: KnownPaperDiscrepancy = {
+  cause: 'source',
+  why: 'The paper’s average delay is up to three cycles longer than ours. A separate program that shares no code with the simulator (200 runs per row) reproduces the paper’s residue, traffic and last delay, but not this column. It gives 9.8 to 10.1 cycles where Table 1 has 11.0 to 12.8, and 11.9 to 13.4 where Table 2 has 13.8 to 15 (k = 3 to 5). Table 1 also seems inconsistent. With k = 1, 82 % of the sites are reached, after 11.0 cycles on average. With k = 5, the first 82 % should be reached no later. Even if all other sites were reached in the last cycle (17.7), the average would be 12.2, not 12.8. The paper may define the average differently, but we found no definition that fits.',
+}
+
+type TableCell = readonly [value: number, tolerance: number, differs?: KnownPaperDiscrepancy]
+
+const toPublishedValue = ([value, tolerance, discrepancy]: TableCell): PublishedValue => ({
+  value,
+  tolerance,
+  ...(discrepancy !== undefined && { discrepancy }),
+})
+
+/** Builds a study point from a row of the paper's tables. `residue` is a percentage. */
+export const demersTableRow = (
+  k: number,
+  residue: TableCell,
+  traffic: TableCell,
+  mean: TableCell,
+  last: TableCell,
+): StudySweepPoint => ({
+  label: String(k),
+  x: k,
+  patch: { knobs: { k } },
+  published: {
+    residue: toPublishedValue(residue),
+    traffic: toPublishedValue(traffic),
+    mean: toPublishedValue(mean),
+    last: toPublishedValue(last),
+  },
+})

@@ -1,0 +1,28 @@
+import { useRef, useState, type RefObject } from 'react'
+
+interface MenuState {
+  readonly isOpen: boolean
+  readonly setOpen: (isOpen: boolean) => void
+  /** Wraps the menu button, which gets the focus when the menu closes. */
+  readonly wrapperRef: RefObject<HTMLDivElement | null>
+  readonly choose: (action: () => void) => () => void
+}
+
+const REFOCUS_TIMEOUT_MS = 400
+
+/** Manages a menu over the stage. After a choice it blurs the menu button, so that keys control the player again. */
+export function useStageDropdownState(): MenuState {
+  const [isOpen, setOpen] = useState(false)
+  const wrapperRef = useRef<HTMLDivElement>(null)
+  const choose = (action: () => void) => () => {
+    setOpen(false)
+    // The menu refocuses its button, possibly with a delay. Blur only once: a panel that closes may refocus it too.
+    const options = { signal: AbortSignal.timeout(REFOCUS_TIMEOUT_MS), once: true }
+    wrapperRef.current?.addEventListener('focusin', ({ target }) => (target as HTMLElement).blur(), options)
+    requestAnimationFrame(() => {
+      if (wrapperRef.current?.contains(document.activeElement)) (document.activeElement as HTMLElement).blur()
+      action()
+    })
+  }
+  return { isOpen, setOpen, wrapperRef, choose }
+}

@@ -1,0 +1,107 @@
+import type { Point } from '../../../view-model/scene/layout/geometry.ts'
+import type { StageElementSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
+import type { StoredItemGroup } from '../../../view-model/scene/node-storage.ts'
+import { CachedSvgElement, roundToTenth } from './cached-svg-element.ts'
+import { checkGlyph } from './glyphs.ts'
+import { textWidth, abbreviateToWidth } from './text-measure.ts'
+
+/** Returns an item's width. Uncommitted items reserve space for the check mark, so that a commit moves nothing. */
+export const getCollectionItemWidth = ({ text, state, version }: StoredItemGroup, sizes: StageElementSizes): number =>
+  versionWidth(version, sizes) +
+  textWidth(text, sizes.cell, 'mono') +
+  sizes.cell * 1.1 +
+  (state === 'sure' || state === 'open' ? checkWidth(sizes) : 0)
+
+/** Returns an item's width, at most `maxWidth`. An abbreviated item takes only the width of its shorter text. */
+export function getClampedItemWidth(items: StoredItemGroup, maxWidth: number, sizes: StageElementSizes): number {
+  const fullWidth = getCollectionItemWidth(items, sizes)
+  if (fullWidth <= maxWidth) return fullWidth
+  const { text } = items
+  const padding = fullWidth - textWidth(text, sizes.cell, 'mono')
+  const abbreviated = abbreviateToWidth(text, sizes.cell, maxWidth - padding + sizes.cell * 0.5, 'mono')
+  return abbreviated.endsWith('…') ? maxWidth : Math.min(maxWidth, padding + textWidth(abbreviated, sizes.cell, 'mono'))
+}
+
+const versionWidth = (version: string | undefined, { cell }: StageElementSizes): number =>
+  version === undefined ? 0 : textWidth(version, cell) + cell * 0.6
+
+const checkWidth = ({ cell }: StageElementSizes): number => cell * 0.85
+
+/** Draws one item of a collection, or a group of items shown as one. */
+export class CollectionItemRenderer {
+  items: StoredItemGroup | undefined
+  /** The midpoint of the left edge. */
+  at: Point = { x: 0, y: 0 }
+  width = 0
+  private readonly group: CachedSvgElement<'g'>
+  private readonly box: CachedSvgElement<'rect'>
+  private readonly text: CachedSvgElement<'text'>
+  private readonly tab: CachedSvgElement<'rect'>
+  private readonly version: CachedSvgElement<'text'>
+  private readonly check: CachedSvgElement<'path'>
+  private readonly strike: CachedSvgElement<'line'>
+
+  constructor(parent: CachedSvgElement) {
+    this.group = parent.add('g', 'cell')
+    this.box = this.group.add('rect', 'box')
+    this.text = this.group.add('text', 'value')
+    this.tab = this.group.addLazy('rect', 'tab')
+    this.version = this.group.addLazy('text', 'stamp')
+    this.strike = this.group.addLazy('line', 'strike')
+    this.check = this.group.addLazy('path', 'sign').set('d', checkGlyph)
+  }
+
+  hide(): void {
+    this.items = undefined
+    this.group.show(false)
+  }
+
+  draw(items: StoredItemGroup, at: Point, fullWidth: number, sizes: StageElementSizes): void {
+    this.items = items
+    this.at = at
+    this.width = fullWidth
+    const { cell, cellHeight } = sizes
+    const { text, state } = items
+    this.group.show(true).set('data-state', state)
+    this.moveTo(at)
+    this.box.setAll({ y: -cellHeight / 2, width: roundToTenth(fullWidth), height: cellHeight, rx: 6 })
+    const inset = state === 'sure' ? checkWidth(sizes) : 0
+    const inner = fullWidth - inset - cell * 0.6
+    // Show the item's version tag if that only abbreviates the key, but not if it truncates the value.
+    const showsVersion = !abbreviateToWidth(text, cell, inner - versionWidth(items.version, sizes), 'mono').endsWith(
+      '…',
+    )
+    const width = fullWidth - this.drawVersion(showsVersion ? items.version : undefined, fullWidth, sizes)
+    const shown = abbreviateToWidth(text, cell, inner - (fullWidth - width), 'mono')
+    this.text
+      .setAll({ x: roundToTenth((width + inset) / 2), y: roundToTenth(cell * 0.34), 'font-size': cell })
+      .setText(shown)
+    const isStruck = state === 'out' || state === 'lost'
+    this.strike.show(isStruck)
+    if (isStruck) this.strike.setAll({ x1: cell * 0.4, x2: roundToTenth(width - cell * 0.4), y1: 0, y2: 0 })
+    this.check.show(inset > 0)
+    if (inset > 0) this.check.set('transform', `translate(${roundToTenth(inset)},0) scale(${roundToTenth(cell / 13)})`)
+  }
+
+  /** Draws the item's version tag at its right end and returns the tag's width. */
+  private drawVersion(version: string | undefined, right: number, sizes: StageElementSizes): number {
+    const { cell, cellHeight } = sizes
+    const width = versionWidth(version, sizes)
+    for (const part of [this.tab, this.version]) part.show(version !== undefined)
+    if (version === undefined) return 0
+    this.tab.setAll({ x: roundToTenth(right - width), y: 2 - cellHeight / 2, rx: 4 })
+    this.tab.setAll({ width: roundToTenth(width - 2), height: cellHeight - 4 })
+    this.version
+      .setAll({ x: roundToTenth(right - width / 2 - 1), y: roundToTenth(cell * 0.34), 'font-size': cell })
+      .setText(version)
+    return width
+  }
+
+  moveTo({ x, y }: Point): void {
+    this.group.moveTo(x, y)
+  }
+
+  highlightOp(op: string | undefined): void {
+    this.group.set('data-selected', String(op !== undefined && (this.items?.ops.includes(op) ?? false)))
+  }
+}

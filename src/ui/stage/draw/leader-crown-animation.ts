@@ -1,0 +1,98 @@
+import { easeBounceOut, easeCubicInOut, easeCubicOut } from 'd3-ease'
+import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
+import { getFallenCrownPosition, type LostLeaderCrown } from '../../../view-model/scene/lost-leader-crown.ts'
+import { lerpPoint, type Point } from '../../../view-model/scene/layout/geometry.ts'
+import type { StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
+import type { NodeViewModel } from '../../../view-model/scene/node-model.ts'
+import type { CachedSvgElement } from './cached-svg-element.ts'
+import { roundToTenth } from './cached-svg-element.ts'
+import { crownGlyph } from './glyphs.ts'
+import type { SingleAnimationRunner } from './animator.ts'
+
+const FALL_MS = 780
+const FLIGHT_MS = 620
+const TILT_DEGREES = 100
+
+interface CrownInput {
+  readonly lost: LostLeaderCrown | undefined
+  readonly at: Micros
+  readonly layout: StageLayout
+}
+
+/** Animates the crown icon, which falls from a failed leader and later flies to the new leader. */
+export class LeaderCrownAnimation {
+  private readonly shape: CachedSvgElement<'path'>
+  private readonly animator: SingleAnimationRunner
+  private readonly getElement: (id: NodeId) => Element | undefined
+  private previous: CrownInput | undefined
+  /** The new leader's element, which hides its own crown until this one lands. */
+  private nextLeader: Element | undefined
+
+  constructor(
+    layer: CachedSvgElement,
+    animator: SingleAnimationRunner,
+    getElement: (id: NodeId) => Element | undefined,
+  ) {
+    this.getElement = getElement
+    this.shape = layer.addLazy('path', 'crown fallen').set('d', crownGlyph)
+    this.animator = animator
+  }
+
+  /** Animates in real time if `isLive`. Otherwise derives the progress from the playhead and the playback `speed`. */
+  draw(next: CrownInput, nodes: readonly NodeViewModel[], isLive: boolean, speed: number): void {
+    const before = this.previous
+    this.previous = next
+    const { lost, at, layout } = next
+    const isSame = before?.lost?.since === lost?.since && before?.lost?.to === lost?.to
+    if (isSame && before?.layout === layout && (isLive || before.at === at)) return
+    const rest = lost && getFallenCrownPosition(lost.from, nodes, layout)
+    const [from, to] = [lost?.from, lost?.to].map((id) => id && layout.positions.get(id))
+    if (!lost || !rest || !from || layout.sizes.crowded) return this.hide()
+    const { radius, unit } = layout.sizes
+    const above = ({ x, y }: Point): Point => ({ x, y: y - radius - 5 * unit })
+    const side = Math.sign(rest.x - from.x) || 1
+    const durationMs = lost.to === undefined ? FALL_MS : FLIGHT_MS
+    const paint = (elapsedMs: number): void => {
+      const progress = Math.min(1, Math.max(0, elapsedMs / durationMs))
+      if (lost.to === undefined) {
+        const start = above(from)
+        const x = start.x + (rest.x - start.x) * easeCubicOut(progress)
+        const y = start.y + (rest.y - start.y) * easeBounceOut(progress)
+        return this.drawAt({ x, y }, side * TILT_DEGREES * easeCubicOut(progress), unit)
+      }
+      if (!to || progress === 1) return this.hide()
+      const eased = easeCubicInOut(progress)
+      const { x, y } = lerpPoint(rest, above(to), eased)
+      this.drawAt({ x, y: y - 110 * unit * Math.sin(Math.PI * eased) }, side * TILT_DEGREES * (1 - eased), unit)
+    }
+    this.setNextLeader(lost.to)
+    // If only the layout changed, resume the animation from the playhead's position in it.
+    const fromMs = isSame ? (at - lost.since) / speed : 0
+    if (isLive && fromMs < durationMs)
+      return this.animator.run(durationMs - fromMs, (elapsedMs) => paint(fromMs + elapsedMs))
+    this.animator.stop()
+    // When paused exactly at the event, show the end of the animation.
+    paint(at === lost.since ? Infinity : (at - lost.since) / speed)
+  }
+
+  private drawAt({ x, y }: Point, degrees: number, unit: number): void {
+    this.shape
+      .show(true)
+      .set(
+        'transform',
+        `translate(${roundToTenth(x)},${roundToTenth(y)}) rotate(${roundToTenth(degrees)}) scale(${roundToTenth(unit * 1.1)})`,
+      )
+  }
+
+  private hide(): void {
+    this.animator.stop()
+    this.setNextLeader(undefined)
+    this.shape.show(false)
+  }
+
+  private setNextLeader(id: NodeId | undefined): void {
+    this.nextLeader?.removeAttribute('data-awaiting')
+    this.nextLeader = id === undefined ? undefined : this.getElement(id)
+    this.nextLeader?.setAttribute('data-awaiting', 'crown')
+  }
+}

@@ -1,0 +1,56 @@
+import type { CaptionFocusTarget } from '../../../core/engine/scenario-schema.ts'
+import type { StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
+import type { RegionLabel } from '../../../view-model/scene/layout/region-labels.ts'
+import { isOutsideSpotlight } from '../../../view-model/scene/build-stage-scene.ts'
+import { setElementStageTarget } from '../input/element-target-map.ts'
+import { CachedSvgElement, roundToTenth } from './cached-svg-element.ts'
+import { truncateToWidth } from './text-measure.ts'
+import { getStageElementAriaLabel } from './aria-labels.ts'
+
+export class RegionLabelLayer {
+  private readonly layer: CachedSvgElement
+  private readonly labels: {
+    readonly group: CachedSvgElement<'g'>
+    readonly hit: CachedSvgElement<'rect'>
+    readonly text: CachedSvgElement<'text'>
+  }[] = []
+  private regions: readonly RegionLabel[] = []
+
+  constructor(layer: CachedSvgElement) {
+    this.layer = layer
+  }
+
+  draw({ regionLabels, sizes: { small } }: StageLayout, focus?: CaptionFocusTarget): void {
+    this.regions = regionLabels
+    while (this.labels.length < regionLabels.length) {
+      const group = this.layer.add('g', 'thing region').setAll({ role: 'button', tabindex: -1 })
+      this.labels.push({ group, hit: group.add('rect', 'hit'), text: group.add('text', 'words') })
+    }
+    for (const [i, { group, hit, text }] of this.labels.entries()) {
+      const region = regionLabels[i]
+      group.show(region !== undefined)
+      if (!region) continue
+      const { name, nodes, rect } = region
+      const { left, right, top, bottom } = rect
+      setElementStageTarget(group.node, { kind: 'region', name, nodes })
+      group.setAll({
+        'aria-label': getStageElementAriaLabel(group, 'region', name),
+        'data-back': String(isOutsideSpotlight(focus, ...nodes)),
+      })
+      hit.setAll({
+        x: roundToTenth(left),
+        y: roundToTenth(top),
+        width: roundToTenth(right - left),
+        height: roundToTenth(bottom - top),
+        rx: 6,
+      })
+      text
+        .setAll({ x: roundToTenth((left + right) / 2), y: roundToTenth((top + bottom) / 2 + small * 0.34) })
+        .setText(truncateToWidth(name, small, right - left))
+    }
+  }
+
+  elements(): readonly SVGElement[] {
+    return this.labels.slice(0, this.regions.length).map(({ group }) => group.node)
+  }
+}

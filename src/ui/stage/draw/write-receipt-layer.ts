@@ -1,0 +1,192 @@
+import { line } from 'd3-shape'
+import type { Point, Rect } from '../../../view-model/scene/layout/geometry.ts'
+import type { StageElementSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
+import type { WriteReceiptCard } from '../../../view-model/scene/write-receipts.ts'
+import { placeWriteReceipts, type ReceiptRectsByClient } from '../../../view-model/scene/write-receipt-placement.ts'
+import type { OccupiedStageArea } from '../../../view-model/scene/layout/occupied-areas.ts'
+import type { StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
+import { getReceiptCardBounds } from '../../../view-model/scene/layout/write-receipt-slots.ts'
+import type { StageScene } from '../../../view-model/scene/build-stage-scene.ts'
+import { CachedSvgElement, roundToTenth } from './cached-svg-element.ts'
+import { textWidth } from './text-measure.ts'
+import { FAULT_ANIMATION_MS } from '../../../runtime/player/slow-motion.ts'
+import { easedProgress, type SingleAnimationRunner } from './animator.ts'
+import { getClientToCardPath } from './client-card-connector.ts'
+import { fitInTwoLines } from './wrap-text.ts'
+
+/** The x positions of a torn receipt's edge from top to bottom, as fractions of the card's width. */
+const TEAR_POINTS = [0.83, 0.77, 0.84, 0.78, 0.83]
+
+const formatCount = (count: number): string => `× ${count}`
+const countBadgeWidth = (count: number, small: number): number =>
+  count > 1 ? textWidth(formatCount(count), small) + small : 0
+
+/** Draws receipts: cards beside the clients that show their acknowledged writes. */
+export class WriteReceiptLayer {
+  private readonly layer: CachedSvgElement
+  /** The cached layout. Recomputed when the receipts or the layout change, and while nodes are moving. */
+  private last:
+    | (Pick<StageScene, 'receipts'> & { layout: StageLayout; isSettled: boolean; rects: ReceiptRectsByClient })
+    | undefined
+  private readonly cards = new Map<string, ReceiptCard>()
+  private readonly createAnimator: () => SingleAnimationRunner
+
+  constructor(layer: CachedSvgElement, createAnimator: () => SingleAnimationRunner) {
+    this.layer = layer
+    this.createAnimator = createAnimator
+  }
+
+  draw(
+    { receipts, nodes }: StageScene,
+    occupied: readonly OccupiedStageArea[],
+    layout: StageLayout,
+  ): readonly OccupiedStageArea[] {
+    const { sizes } = layout
+    if (receipts !== this.last?.receipts || layout !== this.last.layout || !this.last.isSettled) {
+      const models = nodes.map(({ model }) => model)
+      const isSettled = nodes.every(({ model, y }) => layout.positions.get(model.id)?.y === y)
+      this.last = { receipts, layout, isSettled, rects: placeWriteReceipts(receipts, models, occupied, layout) }
+    }
+    const { rects } = this.last
+    for (const receipt of receipts) {
+      if (this.cards.has(receipt.client)) continue
+      this.cards.set(receipt.client, new ReceiptCard(this.layer, this.createAnimator()))
+    }
+    for (const [client, card] of this.cards) {
+      const receipt = receipts.find((other) => other.client === client)
+      card.draw(receipt, rects.get(client), layout.positions.get(client), sizes)
+    }
+    return [...rects].flatMap(([nodeId, rect]) => [
+      { ...rect, kind: 'receipt', nodeId },
+      getReceiptCardBounds(rect, sizes),
+    ])
+  }
+}
+
+/** A receipt card, which tears apart when its write is lost. */
+class ReceiptCard {
+  private readonly group: CachedSvgElement<'g'>
+  private readonly connector: CachedSvgElement<'path'>
+  private readonly tornPiece: CachedSvgElement<'path'>
+  private readonly paper: CachedSvgElement<'path'>
+  private readonly requestLines: readonly CachedSvgElement<'text'>[]
+  private readonly ackLine: CachedSvgElement<'text'>
+  private readonly countBackground: CachedSvgElement<'rect'>
+  private readonly count: CachedSvgElement<'text'>
+  private readonly animator: SingleAnimationRunner
+  private wasIntact = false
+  private lastInputs: readonly unknown[] = []
+  private tearPivot = { x: 0, y: 0 }
+
+  constructor(layer: CachedSvgElement, animator: SingleAnimationRunner) {
+    // Screen readers get the same information from the caption and the inspector.
+    this.group = layer.add('g', 'receipt').set('aria-hidden', 'true')
+    this.connector = this.group.add('path', 'tether')
+    this.tornPiece = this.group.add('path', 'paper')
+    this.paper = this.group.add('path', 'paper')
+    this.requestLines = [this.group.add('text', 'what'), this.group.add('text', 'what')]
+    this.ackLine = this.group.add('text', 'said')
+    this.countBackground = this.group.addLazy('rect', 'count-ground')
+    this.count = this.group.addLazy('text', 'count')
+    this.animator = animator
+  }
+
+  draw(
+    receipt: WriteReceiptCard | undefined,
+    rect: Rect | undefined,
+    owner: Point | undefined,
+    sizes: StageElementSizes,
+  ): void {
+    const { small } = sizes
+    const inputs = [receipt, rect?.left, rect?.top, rect?.right, owner, small]
+    if (inputs.every((input, i) => input === this.lastInputs[i])) return
+    this.lastInputs = inputs
+    this.group.show(receipt !== undefined && rect !== undefined)
+    if (!receipt || !rect) {
+      this.wasIntact = false
+      return this.animator.stop()
+    }
+    const [width, height] = [rect.right - rect.left, rect.bottom - rect.top]
+    this.group.moveTo(rect.left, rect.top)
+    this.connector.set('d', owner ? getClientToCardPath(owner, rect, sizes) : '')
+    this.tearPivot = { x: width * 0.9, y: height / 2 }
+    const tear = TEAR_POINTS.map((fraction, i): [number, number] => [
+      fraction * width,
+      (height * i) / (TEAR_POINTS.length - 1),
+    ])
+    const outline = line()
+    const edge = receipt.isLost
+      ? tear
+      : ([
+          [width, 0],
+          [width, height],
+        ] as [number, number][])
+    this.paper.set('d', `${outline([[0, 0], ...edge, [0, height]])}Z`)
+    this.tornPiece.show(receipt.isLost).set('d', `${outline([[width, 0], ...tear, [width, height]])}Z`)
+    const inner = width * (receipt.isLost ? Math.min(...TEAR_POINTS) : 1) - small * 0.8
+    // A compact card has space only for the acknowledgement.
+    const isCompact = height < small * 2
+    this.drawText(isCompact ? { ...receipt, requestTexts: [], count: 1 } : receipt, inner, width, small)
+    if (!receipt.isLost) {
+      this.animator.stop()
+      this.drawTear(0, small)
+    } else if (this.wasIntact)
+      this.animator.run(FAULT_ANIMATION_MS.tear, (elapsedMs) =>
+        this.drawTear(easedProgress(elapsedMs, 0, FAULT_ANIMATION_MS.tear), small),
+      )
+    else if (!this.animator.isRunning) this.drawTear(1, small)
+    this.wasIntact = !receipt.isLost
+  }
+
+  /** Draws the text without truncating it: it wraps to a second line, or a shorter wording is used. */
+  private drawText(
+    { requestTexts, ackTexts, count }: WriteReceiptCard,
+    inner: number,
+    width: number,
+    small: number,
+  ): void {
+    // With two lines, the first is level with the count badge and must leave space for it.
+    const narrowWidth = Math.min(inner, width - countBadgeWidth(count, small) - small * 0.7)
+    const fits = (content: string, lineCount: 1 | 2) =>
+      textWidth(content, small, 'mono') <= (lineCount === 1 ? inner : narrowWidth)
+    const candidates = requestTexts.map((text) => fitInTwoLines(text, fits))
+    const lines =
+      candidates.find((candidate) => candidate !== undefined) ??
+      // Fall back to the first word: `order` for `order seats = 7`.
+      (requestTexts[0] ?? '').split(' ', 1).filter((word) => word.length > 2 && fits(word, 2))
+    const heights = [[1.2], [1.7, 2.95], [1.1, 2.2, 3.25]][lines.length] ?? []
+    const put = (text: CachedSvgElement<'text'>, row: number, content: string): void => {
+      text.setAll({ x: roundToTenth(small * 0.6), y: roundToTenth(small * (heights[row] ?? 0)), 'font-size': small })
+      text.setText(content)
+    }
+    for (const [i, text] of this.requestLines.entries()) put(text, i, lines[i] ?? '')
+    put(this.ackLine, lines.length, ackTexts.find((content) => textWidth(content, small) <= inner) ?? '')
+    this.drawCount(candidates[0] ? count : 1, width, small)
+  }
+
+  private drawCount(count: number, width: number, small: number): void {
+    this.countBackground.show(count > 1)
+    this.count.show(count > 1)
+    if (count < 2) return
+    const badgeWidth = countBadgeWidth(count, small)
+    this.countBackground.setAll({
+      x: roundToTenth(width - badgeWidth),
+      y: roundToTenth(-small * 0.9),
+      width: roundToTenth(badgeWidth),
+    })
+    this.countBackground.setAll({ height: roundToTenth(small * 1.7), rx: roundToTenth(small * 0.85) })
+    this.count
+      .setAll({ x: roundToTenth(width - badgeWidth / 2), y: roundToTenth(small * 0.3), 'font-size': small })
+      .setText(formatCount(count))
+  }
+
+  private drawTear(fraction: number, small: number): void {
+    const { x, y } = this.tearPivot
+    const [right, down] = [fraction * small * 0.85, fraction * small * 0.3]
+    this.tornPiece.set(
+      'transform',
+      `translate(${roundToTenth(right)},${roundToTenth(down)}) rotate(${roundToTenth(fraction * 6)},${roundToTenth(x)},${roundToTenth(y)})`,
+    )
+    this.group.set('data-torn', String(fraction > 0))
+  }
+}

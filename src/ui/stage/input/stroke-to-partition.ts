@@ -1,0 +1,106 @@
+import type { Plan } from '../../../core/engine/run-plan.ts'
+import type { World } from '../../../core/engine/world-snapshot-types.ts'
+import type { UntimedIntervention } from '../../../runtime/player/player.ts'
+import { simplifyStroke, splitNodesByLine } from '../../../view-model/scene/layout/drawn-partition.ts'
+import { distance, intersectSegments, type Point } from '../../../view-model/scene/layout/geometry.ts'
+import { usesRingLayout } from '../../../view-model/scene/layout/ring-layout-threshold.ts'
+import type { StageViewport } from '../../../view-model/scene/layout/stage-sizes.ts'
+import type { NodePositions } from '../../../view-model/scene/link-geometry.ts'
+import {
+  areLinked,
+  arePartitioned,
+  unorderedNodePairKey,
+  type LinkModel,
+} from '../../../view-model/scene/link-model.ts'
+import { buildLinkHeals, buildDrawnPartition, type LinkEndpoints } from './intervention-builders.ts'
+
+/** A line that the user has drawn, and the stage under it. Coordinates are stage pixels. */
+export interface DrawnCutStroke {
+  readonly points: readonly Point[]
+  readonly box: StageViewport
+  readonly positions: NodePositions
+  readonly links: readonly LinkModel[]
+  /** Whether the line partitions the cluster even if it does not cross all links between its two sides. */
+  readonly isExtended: boolean
+}
+
+interface Link {
+  readonly ends: LinkEndpoints
+  readonly lengthPx: number
+  readonly hasClient: boolean
+  readonly isVisible: boolean
+  readonly isIntact: boolean
+  readonly isCrossed: boolean
+}
+
+/** Fraction of links that a line must cross to partition a large cluster, where it is hard to aim between nodes. */
+const LARGE_PARTITION_FRACTION = 0.5
+/** Fraction of the crossed links that must be blocked for a line to heal a large cluster (allows a 25° error). */
+const LARGE_HEAL_FRACTION = 0.75
+
+/**
+ * Returns the interventions for a drawn line; none if it crosses nothing. A line across the links between two groups of servers
+ * partitions them, and a line along a partition heals it. A shorter line cuts the visible links that it crosses, or heals them if all
+ * are cut.
+ */
+export function drawnLineToInterventions(
+  stroke: DrawnCutStroke,
+  world: World,
+  plan: Plan,
+): readonly UntimedIntervention[] {
+  const isLarge = usesRingLayout(world.nodes.length)
+  const along = simplifyStroke(stroke.points, stroke.box)
+  const [side] = splitNodesByLine(along, stroke.positions, stroke.box)
+  const links = collectLinks(stroke, world, plan, isLarge)
+  const across = links.filter(({ ends: [a, b] }) => side.includes(a) !== side.includes(b))
+  const serverLinks = across.filter(({ hasClient }) => !hasClient)
+  // A large cluster has no visible client links to cut, so a client is partitioned instead.
+  const between = isLarge && serverLinks.length === 0 ? across : serverLinks
+  const crossedFraction = fractionOf(between, ({ isCrossed }) => isCrossed)
+  const isPartition =
+    between.length > 0 &&
+    (stroke.isExtended || crossedFraction === 1 || (isLarge && crossedFraction > LARGE_PARTITION_FRACTION))
+
+  const crossed = links.filter(({ isCrossed }) => isCrossed)
+  const blocked = fractionOf(isPartition ? between : crossed, ({ ends }) => arePartitioned(...ends, world))
+  if (blocked >= (isLarge ? LARGE_HEAL_FRACTION : 1))
+    return buildLinkHeals(endsOf(isPartition ? across : crossed), world)
+  if (isPartition && [...between, ...crossed].some(({ isIntact }) => isIntact))
+    return [buildDrawnPartition(side, along, world)]
+
+  const visible = crossed.filter(({ isVisible }) => isVisible)
+  const intact = visible.filter(({ isIntact }) => isIntact)
+  return intact.length > 0
+    ? endsOf(intact).map(([from, to]) => ({ do: 'cut', from, to }))
+    : buildLinkHeals(endsOf(visible), world)
+}
+
+/** Returns the visible links (in a large cluster, all links), shortest first so that healing merges adjacent sides. */
+function collectLinks(stroke: DrawnCutStroke, { nodes, sides }: World, plan: Plan, isLarge: boolean): Link[] {
+  const { points, positions } = stroke
+  const visible = new Map(stroke.links.map((link) => [link.key, link]))
+  const links = nodes.flatMap((node, i) =>
+    nodes.slice(i + 1).flatMap((other): Link[] => {
+      const ends = [node.state.id, other.state.id] as const
+      const [a, b] = ends.map((id) => positions.get(id))
+      const shown = visible.get(unorderedNodePairKey(...ends))
+      if (!a || !b || !(shown ?? (isLarge && areLinked(...ends, plan)))) return []
+      return [
+        {
+          ends,
+          lengthPx: distance(a, b),
+          hasClient: node.client || other.client,
+          isVisible: shown !== undefined,
+          isIntact: shown ? shown.state === 'whole' : !arePartitioned(...ends, { sides }),
+          isCrossed: points.some((point, k) => intersectSegments(points[k - 1] ?? point, point, a, b) !== undefined),
+        },
+      ]
+    }),
+  )
+  return links.toSorted((a, b) => a.lengthPx - b.lengthPx)
+}
+
+const endsOf = (links: readonly Link[]): readonly LinkEndpoints[] => links.map(({ ends }) => ends)
+
+const fractionOf = (links: readonly Link[], matches: (link: Link) => boolean): number =>
+  links.filter(matches).length / Math.max(1, links.length)

@@ -1,0 +1,52 @@
+import type { Plan } from '../../../core/engine/run-plan.ts'
+import { getNodeName } from '../../../view-model/scene/format-names-and-times.ts'
+import { applyUserInterventions } from '../../state/intervene.ts'
+import { getMenuActions } from '../input/get-menu-actions.ts'
+import type { StageClickTarget } from '../../state/stage-target.ts'
+import { buildInterventionFromForm, type FormValues } from '../input/actions/menu-action.ts'
+import { useUiStore } from '../../state/ui-store.ts'
+import { usePlayer, usePlayerSelector } from '../../state/usePlayer.ts'
+import { ContextMenu } from './ContextMenu.tsx'
+
+export function StageTargetMenu() {
+  const menu = useUiStore((ui) => ui.menu)
+  return menu && <OpenMenu key={JSON.stringify(menu)} {...menu} />
+}
+
+function OpenMenu({
+  target,
+  anchor,
+  action: initialEntryId,
+}: NonNullable<ReturnType<typeof useUiStore.getState>['menu']>) {
+  const player = usePlayer()
+  const close = useUiStore((ui) => ui.closeMenu)
+  const { plan } = player.run()
+  const actions = usePlayerSelector(() => getMenuActions(target, player.world(), plan))
+  const entries = actions.map((action) => ({
+    ...action,
+    onSelect: (values: FormValues) => applyUserInterventions(player, buildInterventionFromForm(action, values)),
+  }))
+  return (
+    <ContextMenu
+      anchor={anchor}
+      title={getMenuTitle(target, plan)}
+      entries={entries}
+      initialEntryId={initialEntryId}
+      onClose={close}
+    />
+  )
+}
+
+function getMenuTitle(target: StageClickTarget, plan: Plan): string {
+  const name = (id: string) => getNodeName(plan, id)
+  switch (target.kind) {
+    case 'node':
+      return name(target.id)
+    case 'link':
+      return `${name(target.from)} ↔ ${name(target.to)}`
+    case 'region':
+      return target.name
+    case 'message':
+      return `${target.messageId.type}, ${name(target.messageId.from)} → ${name(target.messageId.to)}`
+  }
+}

@@ -1,8 +1,0 @@
-import type { Player } from '../../runtime/player/player.ts'
-import { useUi } from './ui-store.ts'
-import { strings } from '../strings.ts'
-import { startAnimationLoop } from './animation-loop.ts'
-
-/** Starts the app's animation loop. Shows a notice if the run cannot continue. */
-export const tickWhilePlaying = (player: Player): (() => void) =>
-  startAnimationLoop(player, () => useUi.getState().setNotice({ text: strings.playbackFailed(), actions: [] }))

@@ -1,0 +1,13 @@
+import type { RunMoment, Timeline } from '../../core/engine/timeline.ts'
+import type { ShareLinkMoment } from '../../runtime/share-link/link-payload-codec.ts'
+import { simulateToTime } from '../../runtime/player/session.ts'
+
+/**
+ * Converts a moment to the form used in links and files: `steps` counts only within its instant, and is omitted at the
+ * instant's end. Simulates to the end of that instant if necessary.
+ */
+export function toShareLinkMoment(timeline: Timeline, { at, step }: RunMoment): ShareLinkMoment {
+  const lastStep = simulateToTime(timeline, at).step
+  const before = at === 0 ? 0 : timeline.momentAt(at - 1).step
+  return { at, ...(step < lastStep && { steps: step - before }) }
+}

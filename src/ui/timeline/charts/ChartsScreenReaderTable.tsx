@@ -1,0 +1,115 @@
+import { memo } from 'react'
+import type { Micros } from '../../../core/engine/protocol.ts'
+import type { Plan } from '../../../core/engine/run-plan.ts'
+import {
+  getLeaderlessTime,
+  getLeadershipIntervals,
+  getRoleChanges,
+  type LeadershipInterval,
+} from '../../../core/engine/role-history.ts'
+import { messageLossReasons } from '../../../core/engine/trace.ts'
+import type { Player } from '../../../runtime/player/player.ts'
+import { getAvailabilityUpTo } from '../../../view-model/scene/charts/chart-columns.ts'
+import { getCallLatency, type TimeBinnedRunStats } from '../../../view-model/scene/charts/time-bins.ts'
+import { joinWithCommas, formatList, formatTime } from '../../../view-model/scene/format-names-and-times.ts'
+import { formatLossReason } from '../../../view-model/scene/undelivered-markers.ts'
+import { formatDuration } from '../../../view-model/scene/format-duration.ts'
+import { getFurthestPlayedMoment } from '../furthest-played-moment.ts'
+import { getVisibleCharts, getChartValuesAt, formatChartPercent, type TimeSeriesChartId } from './playhead-readouts.ts'
+import { strings } from './strings.ts'
+
+interface ChartsTableProps {
+  readonly player: Player
+  readonly bins: TimeBinnedRunStats
+  readonly hasLeaders: boolean
+  /** The player's version, passed only to trigger a re-render. Does not change during playback. */
+  readonly version: number
+}
+
+const MAX_LISTED_GAPS = 8
+
+const titles = {
+  answered: strings.answeredRow,
+  latency: strings.latencyRow,
+  available: strings.availableRow,
+  leaderless: strings.leaderlessRow,
+  messages: strings.messagesRow,
+} as const
+
+/** A text alternative to the charts, for screen readers. */
+export const ChartsScreenReaderTable = memo(function ChartsScreenReaderTable({
+  player,
+  bins,
+  hasLeaders,
+}: ChartsTableProps) {
+  const { timeline, plan } = player.run()
+  const { at: now } = player.getState()
+  const frontier = getFurthestPlayedMoment(player)
+  const leadership = getLeadershipIntervals(getRoleChanges(timeline, frontier))
+  const values = getChartValuesAt(bins, leadership, now, frontier.at)
+  const summaries = summarizeCharts(bins, plan, leadership, frontier.at)
+  return (
+    // `m-0`: in right-to-left locales, the margin of `sr-only` would add one pixel of scrollable overflow.
+    <div className="sr-only m-0">
+      <table>
+        <caption>{strings.table()}</caption>
+        <thead>
+          <tr>
+            <th scope="col">{strings.chart()}</th>
+            <th scope="col">{strings.playheadColumn({ time: formatTime(now, plan) })}</th>
+            <th scope="col">{strings.totalColumn({ time: formatTime(frontier.at, plan) })}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {getVisibleCharts(plan, hasLeaders).map((id) => (
+            <tr key={id}>
+              <th scope="row">{titles[id]()}</th>
+              <td>{values[id].value}</td>
+              <td>{summaries[id]}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  )
+})
+
+function summarizeCharts(
+  bins: TimeBinnedRunStats,
+  plan: Plan,
+  leadership: readonly LeadershipInterval[],
+  frontierAt: Micros,
+): Readonly<Record<TimeSeriesChartId, string>> {
+  const { total } = bins
+  const latencies = bins.succeeded.map(getCallLatency).sort((a, b) => a - b)
+  const time = (at: Micros) => formatTime(at, plan)
+  const median = latencies[(latencies.length - 1) >> 1]
+  const availability = getAvailabilityUpTo(bins, frontierAt)
+  const gaps = leadership.filter(({ leaders }) => leaders.length === 0)
+  const gapLabels = gaps.map(({ from, to }) =>
+    to === Infinity
+      ? strings.leaderlessSince({ from: time(from) })
+      : strings.leaderlessInterval({ from: time(from), to: time(to) }),
+  )
+  return {
+    answered: strings.answeredSoFar({ ...total, open: bins.open.size }),
+    latency:
+      median === undefined
+        ? strings.noResponses()
+        : strings.latencySoFar({ median: formatDuration(median), longest: formatDuration(bins.max.latency) }),
+    available: availability === null ? strings.none() : formatChartPercent(availability),
+    leaderless:
+      gapLabels.length === 0
+        ? strings.neverLeaderless()
+        : strings.leaderlessTotal({
+            total: formatDuration(getLeaderlessTime(leadership, frontierAt)),
+            stretches: formatList(gapLabels.slice(-MAX_LISTED_GAPS)),
+          }),
+    messages: joinWithCommas([
+      strings.labeledCount({ what: strings.keyDelivered(), number: total.delivered }),
+      ...messageLossReasons.map((reason) =>
+        strings.labeledCount({ what: formatLossReason(reason), number: total[reason] }),
+      ),
+    ]),
+  }
+}

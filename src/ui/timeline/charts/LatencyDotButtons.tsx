@@ -1,0 +1,81 @@
+import { memo } from 'react'
+import type { Micros } from '../../../core/engine/protocol.ts'
+import type { Player } from '../../../runtime/player/player.ts'
+import {
+  countCallsUpTo,
+  getCallLatency,
+  type CompletedCall,
+  type TimeBinnedRunStats,
+} from '../../../view-model/scene/charts/time-bins.ts'
+import { getNodeName, formatTime } from '../../../view-model/scene/format-names-and-times.ts'
+import { formatRequest } from '../../../view-model/scene/format-requests.ts'
+import { formatDuration } from '../../../view-model/scene/format-duration.ts'
+import { useRovingFocus } from '../pane/useRovingFocus.ts'
+import { strings } from './strings.ts'
+
+interface ResponseListProps {
+  readonly player: Player
+  readonly bins: TimeBinnedRunStats
+  /** The player's version, passed only to trigger a re-render. */
+  readonly version: number
+  readonly selectedOpId: string | undefined
+  readonly scale: number
+  /** Top of the latency chart, in pixels. */
+  readonly top: number
+  readonly yOf: (latency: Micros) => number
+  readonly onPick: (call: CompletedCall) => void
+  readonly reveal: (at: Micros) => void
+}
+
+/** Number of responses rendered on each side of the tab stop, so that long runs stay cheap. */
+const WINDOW_RADIUS = 24
+
+/** Keyboard-accessible buttons over the dots of the latency chart. Not updated during playback. */
+export const LatencyDotButtons = memo(function LatencyDotButtons(props: ResponseListProps) {
+  const { player, bins, selectedOpId, scale, top, yOf, onPick, reveal } = props
+  const { plan } = player.run()
+  const { succeeded } = bins
+  const { containerRef, active, activate, onKeyDown, onBlur } = useRovingFocus<HTMLUListElement>(
+    () => [succeeded.map(({ op, at }) => ({ id: op.id, at }))],
+    (stop) => reveal(stop.at),
+  )
+  const activeIndex = succeeded.findIndex(({ op }) => op.id === (active ?? selectedOpId))
+  const tabStop = activeIndex >= 0 ? activeIndex : Math.max(0, countCallsUpTo(succeeded, player.getState().at) - 1)
+  const first = Math.max(0, tabStop - WINDOW_RADIUS)
+  return (
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- the list handles arrow keys for its buttons
+    <ul
+      ref={containerRef}
+      className="charts-answers"
+      style={{ top }}
+      aria-label={strings.responseList()}
+      onKeyDown={onKeyDown}
+      onBlur={onBlur}
+    >
+      {succeeded.slice(first, tabStop + WINDOW_RADIUS + 1).map((call, i) => {
+        const { op, client, at } = call
+        return (
+          <li key={op.id}>
+            <button
+              type="button"
+              data-stop={op.id}
+              tabIndex={first + i === tabStop ? 0 : -1}
+              aria-pressed={op.id === selectedOpId}
+              aria-label={strings.response({
+                client: getNodeName(plan, client),
+                call: formatRequest(op, plan),
+                time: formatTime(at, plan),
+                latency: formatDuration(getCallLatency(call)),
+              })}
+              style={{ left: at * scale, top: yOf(getCallLatency(call)) }}
+              onClick={() => {
+                activate(op.id)
+                onPick(call)
+              }}
+            />
+          </li>
+        )
+      })}
+    </ul>
+  )
+})

@@ -1,0 +1,57 @@
+import type { Micros } from '../../../core/engine/protocol.ts'
+import type { Plan } from '../../../core/engine/run-plan.ts'
+import { getLeaderlessTime, type LeadershipInterval } from '../../../core/engine/role-history.ts'
+import { getAvailabilityUpTo, getChartColumnAtPlayhead } from '../../../view-model/scene/charts/chart-columns.ts'
+import { countCallsUpTo, getCallLatency, type TimeBinnedRunStats } from '../../../view-model/scene/charts/time-bins.ts'
+import { formatDuration } from '../../../view-model/scene/format-duration.ts'
+import { strings } from './strings.ts'
+
+const chartIds = ['answered', 'latency', 'available', 'leaderless', 'messages'] as const
+export type TimeSeriesChartId = (typeof chartIds)[number]
+
+/** Returns the charts to show, top to bottom. Omits those that need clients or leaders if there are none. */
+export const getVisibleCharts = ({ nodes }: Plan, hasLeaders: boolean): readonly TimeSeriesChartId[] =>
+  nodes.some(({ client }) => client)
+    ? chartIds.filter((id) => hasLeaders || id !== 'leaderless')
+    : chartIds.filter((id) => id === 'messages' || (hasLeaders && id === 'leaderless'))
+
+export interface ChartPlayheadReadout {
+  readonly value: string
+  readonly isCumulative?: boolean
+  readonly undelivered?: string
+}
+
+export function getChartValuesAt(
+  bins: TimeBinnedRunStats,
+  leadership: readonly LeadershipInterval[],
+  now: Micros,
+  frontierAt: Micros,
+): Readonly<Record<TimeSeriesChartId, ChartPlayheadReadout>> {
+  const column = getChartColumnAtPlayhead(bins, now, frontierAt)
+  const lastCall = bins.succeeded[countCallsUpTo(bins.succeeded, now) - 1]
+  const available = getAvailabilityUpTo(bins, now)
+  return {
+    answered: { value: formatRate(column?.ok ?? 0) },
+    latency: { value: lastCall ? formatDuration(getCallLatency(lastCall)) : strings.none() },
+    available:
+      available === null ? { value: strings.none() } : { value: formatChartPercent(available), isCumulative: true },
+    leaderless: { value: formatDuration(getLeaderlessTime(leadership, now)), isCumulative: true },
+    messages: {
+      value: formatRate(column?.delivered ?? 0),
+      ...(column &&
+        column.undelivered > 0 && {
+          undelivered: strings.undeliveredCount({ number: formatShortCount(column.undelivered) }),
+        }),
+    },
+  }
+}
+
+/** Formats a count compactly: `0.4`, `40`, `12k`. */
+export function formatShortCount(value: number): string {
+  if (value >= 10_000) return strings.thousands({ number: Math.round(value / 1000) })
+  return String(value < 10 ? Number(value.toFixed(1)) : Math.round(value))
+}
+
+const formatRate = (perSecond: number): string => strings.perSecond({ number: formatShortCount(perSecond) })
+
+export const formatChartPercent = (fraction: number): string => strings.percent({ number: Math.round(fraction * 100) })

@@ -1,0 +1,56 @@
+import { expect, test } from 'vitest'
+import type { HistoryCall } from '../../../core/checkers/history.ts'
+import { createHistoryCall } from './testing/call-builders.ts'
+import { formatHistoryOp } from '../../../view-model/scene/format-requests.ts'
+import { getCallAriaLabel } from './call-aria-label.ts'
+
+const text = (overrides: Partial<HistoryCall>) => formatHistoryOp(createHistoryCall('1', 'p', 4, 5, overrides))
+
+test('formats each kind of call with its input and output', () => {
+  expect(text({ does: 'write', input: 2 })).toBe('x = 2')
+  expect(text({ does: 'write', input: 2, key: '' })).toBe('write 2')
+  expect(text({ does: 'read', output: 1 })).toBe('read x → 1')
+  expect(text({ does: 'read', output: null })).toBe('read x → nothing')
+  expect(text({ does: 'read', outcome: 'unknown' })).toBe('read x')
+  expect(text({ does: 'cas', input: [1, 2], output: true })).toBe('set x from 1 to 2')
+  expect(text({ does: 'cas', input: [1, 2], output: false })).toBe('set x from 1 to 2 ✗')
+  expect(text({ does: 'append', input: 'a' })).toBe('append a to x')
+  expect(text({ does: 'add', input: 3, key: '' })).toBe('add 3')
+  expect(text({ does: 'acquire', key: '', output: true })).toBe('acquire')
+  expect(
+    text({
+      does: 'txn',
+      output: [
+        ['append', 'x', 1],
+        ['r', 'y', [2, 3]],
+        ['w', 'z', 4],
+      ],
+    }),
+  ).toBe('appends x = 1, reads y = [2, 3], writes z = 4')
+})
+
+test('the accessible label describes the whole bar and separates unknown from failed', () => {
+  const details = {
+    clientName: 'Ana',
+    text: 'x = 2',
+    formatAt: (at: number) => `${at}.00 s`,
+    role: 'plain',
+    isInViolation: false,
+    isPending: false,
+    lateResponse: undefined,
+    point: undefined,
+  } as const
+  const write = createHistoryCall('2', 'p', 4, 5)
+  expect(getCallAriaLabel(write, { ...details, role: 'culprit' })).toBe(
+    'Ana: write x = 2, 4.00 s to 5.00 s, acknowledged, not in any order',
+  )
+  expect(getCallAriaLabel(write, { ...details, point: { at: 4.5, ordinal: 3 } })).toMatch(
+    /acknowledged, number 3 in the order$/,
+  )
+  expect(getCallAriaLabel(createHistoryCall('2', 'p', 4), details)).toBe('Ana: write x = 2, from 4.00 s on, no answer')
+  expect(
+    getCallAriaLabel(createHistoryCall('2', 'p', 4), { ...details, lateResponse: 'answered late, at 9.00 s' }),
+  ).toBe('Ana: write x = 2, from 4.00 s on, answered late, at 9.00 s')
+  expect(getCallAriaLabel(createHistoryCall('2', 'p', 4), { ...details, isPending: true })).toMatch(/waiting$/)
+  expect(getCallAriaLabel({ ...write, outcome: 'failed' }, details)).toMatch(/failed, no effect$/)
+})

@@ -1,0 +1,39 @@
+import type { HistoryCall } from '../../../core/checkers/history.ts'
+import { formatTimeSpan } from '../pane/FaultBands.tsx'
+import { getCallEnd, getCallStart } from './history-layout.ts'
+import type { LinearizationPoint, CallRoleInCounterexample } from './linearization-points.ts'
+import { strings } from './strings.ts'
+
+const outcomes = { ok: strings.acknowledged, failed: strings.failed, unknown: strings.noResponse } as const
+
+export function getCallAriaLabel(
+  call: HistoryCall,
+  details: {
+    readonly clientName: string
+    readonly text: string
+    readonly formatAt: (at: number) => string
+    readonly role: CallRoleInCounterexample
+    readonly isInViolation: boolean
+    readonly isPending: boolean
+    readonly lateResponse: string | undefined
+    readonly point: LinearizationPoint | undefined
+  },
+): string {
+  const { clientName, text, formatAt, role, isInViolation, isPending, lateResponse, point } = details
+  const params = { client: clientName, call: text }
+  return [
+    call.does === 'write' && call.key !== '' ? strings.writeCall(params) : strings.call(params),
+    formatTimeSpan(getCallStart(call), getCallEnd(call), formatAt),
+    isPending
+      ? strings.waiting()
+      : call.does === 'read' && call.outcome === 'ok'
+        ? strings.answered()
+        : (lateResponse ?? outcomes[call.outcome]()),
+    point && strings.linearizationOrder({ n: point.ordinal }),
+    role === 'culprit' && strings.inNoOrder(),
+    role === 'part' && strings.part(),
+    isInViolation && strings.inViolation(),
+  ]
+    .filter(Boolean)
+    .join(', ')
+}

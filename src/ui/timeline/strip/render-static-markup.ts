@@ -1,0 +1,13 @@
+import { svgToStaticMarkup, type StaticStageMarkup } from '../../stage/render-static-markup.ts'
+import type { StripChartSpec } from '../../../view-model/essay/figure-types.ts'
+import type { StageViewport } from '../../../view-model/scene/layout/stage-sizes.ts'
+import type { Run } from '../../../runtime/run.ts'
+import { drawStripChart } from './draw-strip-chart.ts'
+import { buildStripChart } from './build-strip-chart.ts'
+
+/** Renders a run's time strip as static SVG, like `renderStaticStage`. Needs a DOM but no layout. */
+export function renderStaticStripChart(run: Run, spec: StripChartSpec, box: StageViewport): StaticStageMarkup {
+  const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg')
+  drawStripChart(svg, buildStripChart(run, spec), spec, box)
+  return { ...svgToStaticMarkup(svg), unit: '1', small: '14px' }
+}

@@ -1,0 +1,91 @@
+import { loadScenario } from '../../content/scenario-registry.ts'
+import { inputLimits } from '../../core/engine/input-limits.ts'
+import { InputLimitExceededError, ScenarioError } from '../../core/engine/scenario-errors.ts'
+import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
+import { loadProtocolFor } from '../../content/protocol-registry.ts'
+import { chapters } from './chapters.ts'
+import { EssayError, toEssayErrorWithLine } from './essay-error.ts'
+import type { Essay } from './essay-ast.ts'
+import type { EssayFigure } from './figure-types.ts'
+import { validateFigure, getAllNodeIds } from './validate-figure.ts'
+import { simulateInSlices } from './run-to-end.ts'
+import { parseEssay, type EssayLinkWithLine } from './parser/parse-essay.ts'
+import { precomputeFigureCaptions, type FigureScenarioAndProtocol } from './precompute-captions.ts'
+
+/** A callback that is awaited between time slices of about one frame, to keep the page responsive. */
+export type YieldToBrowser = () => Promise<void>
+
+/**
+ * Parses an essay, validates its links and figures, and precomputes captions. Throws `EssayError` at the first error.
+ *
+ * Pass `pause` for untrusted files. Each figure is then also simulated at its boundary settings, and rejected if it
+ * takes too many steps.
+ */
+export async function compileEssay(markdown: string, pause?: YieldToBrowser): Promise<Essay> {
+  const { essay, links, getLine } = parseEssay(markdown)
+  for (const link of links) await assertLinkResolves(link)
+  const runSliced = createSliceRunner(pause)
+  const figures: EssayFigure[] = []
+  for (const figure of essay.figures) {
+    try {
+      const source = await loadFigureScenarioAndProtocol(figure)
+      const runs = validateFigure(figure, source)
+      assertKnownNodes(figure, getAllNodeIds(runs), links)
+      for (const run of pause ? runs : []) await runSliced(simulateInSlices(run))
+      figures.push(
+        figure.over === undefined
+          ? figure
+          : { ...figure, table: await runSliced(precomputeFigureCaptions(figure, source)) },
+      )
+    } catch (error) {
+      throw toEssayErrorWithLine(error, figure.name, (path) => getLine(figure, path))
+    }
+  }
+  return { ...essay, figures }
+}
+
+/** Loads a figure's scenario and protocol. Throws `ScenarioError` for an unknown scenario id. */
+export async function loadFigureScenarioAndProtocol({ scenario }: EssayFigure): Promise<FigureScenarioAndProtocol> {
+  const origin = await loadScenario(scenario)
+  return { origin, protocol: await loadProtocolFor(origin) }
+}
+
+/** Returns a runner for time-sliced simulations. All simulations of one essay share one step budget. */
+function createSliceRunner(pause: YieldToBrowser | undefined): <T>(slices: Generator<number, T>) => Promise<T> {
+  let steps = 0
+  return async (slices) => {
+    for (;;) {
+      const slice = slices.next()
+      await pause?.()
+      if (slice.done) return slice.value
+      steps += slice.value
+      if (steps > inputLimits.precomputedSteps) {
+        throw new InputLimitExceededError(
+          'runs',
+          `more than ${inputLimits.precomputedSteps} steps in the figures up to here`,
+          'shorter runs, or fewer',
+        )
+      }
+    }
+  }
+}
+
+async function assertLinkResolves({ link, line }: EssayLinkWithLine): Promise<void> {
+  if (link.is === 'essay' && !chapters.some(({ number }) => number === link.chapter)) {
+    throw new EssayError(line, `there is no chapter ${link.chapter}. The book has 1 to ${chapters.length}.`)
+  }
+  if (link.is !== 'scenario') return
+  try {
+    const scenario = await loadScenario(link.scenario)
+    if (link.variant) applyScenarioVariant(scenario, link.variant)
+  } catch (error) {
+    throw error instanceof ScenarioError ? new EssayError(line, `in a link, ${error.message}.`) : error
+  }
+}
+
+function assertKnownNodes({ name }: EssayFigure, nodes: readonly string[], links: readonly EssayLinkWithLine[]): void {
+  for (const { link, line } of links) {
+    if (link.is !== 'node' || link.figure !== name || nodes.includes(link.node)) continue
+    throw new EssayError(line, `the nearest figure, “${name}”, has no node “${link.node}”. It has ${nodes.join(', ')}.`)
+  }
+}

@@ -1,0 +1,22 @@
+import type { Intervention } from '../../core/engine/interventions.ts'
+import type { UntimedIntervention } from '../../runtime/player/player.ts'
+import type { EssayFigure } from './figure-types.ts'
+
+/** Returns the name of the figure action that contains all the given interventions, if there is one. */
+export const findMatchingFigureAction = (
+  { acts }: EssayFigure,
+  interventions: readonly Intervention[],
+): string | undefined =>
+  Object.entries(acts).find(([, action]) =>
+    interventions.every((intervention) => action.map(getEffectKey).includes(getEffectKey(intervention))),
+  )?.[0]
+
+/** Returns a comparison key that ignores time, crack position and the direction of a two-way link. */
+function getEffectKey(intervention: UntimedIntervention): string {
+  if (intervention.do === 'partition')
+    return JSON.stringify(intervention.sides.map((side) => side.toSorted().join()).toSorted())
+  const [from, to] =
+    intervention.do === 'cut' && !intervention.oneWay ? [intervention.from, intervention.to].toSorted() : []
+  const fields = Object.entries({ ...intervention, ...(from && { from, to }), atMs: 0 })
+  return JSON.stringify(fields.toSorted(([a], [b]) => (a < b ? -1 : 1)))
+}

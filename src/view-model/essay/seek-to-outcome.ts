@@ -1,0 +1,49 @@
+import type { Micros } from '../../core/engine/protocol.ts'
+import { getPlaybackAdvance } from '../../runtime/player/caption-cue-pacing.ts'
+import type { Player } from '../../runtime/player/player.ts'
+import type { EssayFigure, FigureControlValues } from './figure-types.ts'
+import { getAuthoredCaption } from './authored-caption.ts'
+
+/** Time between caption samples. All durations in this file are playback time, not simulated time. */
+const SAMPLE_INTERVAL_MS = 500
+const STABLE_MS = 4000
+const MAX_SEARCH_MS = 12_000
+/** Extra time after the caption changes, so that the stage has drawn the change too. */
+const AFTER_CHANGE_MS = 1500
+
+/** Length of the initial phase in which clients start up. Skipped only in much longer runs. */
+const WARM_UP_MS = 3000
+const MAX_WARM_UP_FRACTION = 0.1
+
+/** Seeks past the start-up phase so that the cluster is busy, unless too little time would be left to act. */
+export function skipWarmUp(player: Player): void {
+  const { plan } = player.run()
+  const from = player.getState().at
+  const durationUs = getPlaybackAdvance(plan, from, WARM_UP_MS)
+  if (durationUs <= MAX_WARM_UP_FRACTION * (plan.endsAt - from)) player.seek(Math.floor(from + durationUs))
+}
+
+/**
+ * Seeks forward until the caption (ignoring numbers) is stable, then back to just after its last change. Shows an
+ * action's outcome in print and with reduced motion.
+ */
+export function seekToFigureOutcome(figure: EssayFigure, setting: FigureControlValues, player: Player): void {
+  const run = player.run()
+  const from = player.getState().at
+  const timeAfter = (watchedMs: number): Micros => Math.floor(from + getPlaybackAdvance(run.plan, from, watchedMs))
+  const getLead = () =>
+    getAuthoredCaption(figure, setting, run, player.getState().moment)?.lead.replaceAll(/[\d,.]+/g, '')
+  let last = getLead()
+  let changedMs: number | undefined
+  for (
+    let ms = SAMPLE_INTERVAL_MS;
+    ms <= MAX_SEARCH_MS && ms - (changedMs ?? ms) < STABLE_MS;
+    ms += SAMPLE_INTERVAL_MS
+  ) {
+    player.seek(timeAfter(ms))
+    const now = getLead()
+    if (now !== last) changedMs = ms
+    last = now
+  }
+  player.seek(timeAfter((changedMs ?? 0) + AFTER_CHANGE_MS))
+}

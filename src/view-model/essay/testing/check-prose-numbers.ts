@@ -1,0 +1,132 @@
+import { loadScenario } from '../../../content/scenario-registry.ts'
+import { applyScenarioVariant } from '../../../core/engine/parse-scenario.ts'
+import { loadProtocolFor } from '../../../content/protocol-registry.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
+import { formatNumber } from '../../narration/format-metrics.ts'
+import { chapters } from '../chapters.ts'
+import { richTextToPlainText, getSectionTexts, type Essay, type RichText } from '../essay-ast.ts'
+import type { EssayFigure, FigureControlValues } from '../figure-types.ts'
+import { loadFigureScenarioAndProtocol } from '../compile-essay.ts'
+import { drainGenerator } from '../run-to-end.ts'
+import { parseEssay } from '../parser/parse-essay.ts'
+import { getNumberControlSteps } from '../figure-settings.ts'
+import { measureOverSeeds } from '../precompute-captions.ts'
+import { FigureTestDriver } from './figure-driver.ts'
+
+/**
+ * Checks the numbers in a chapter's prose against the simulator. A test builds each phrase that contains a number from
+ * simulation results. Every phrase must occur in the chapter, and every number must be covered.
+ */
+
+/** A figure under test. Calling it with a setting returns a driver. */
+interface FigureFixture {
+  (setting?: FigureControlValues): FigureTestDriver
+  /** Returns the values of a number control for which `isTrue` holds. */
+  where(number: string, isTrue: (driver: FigureTestDriver) => boolean, setting?: FigureControlValues): readonly number[]
+  /** Returns a multi-seed metric, such as `mean.ok`. */
+  overSeeds(name: string, setting?: FigureControlValues): number
+}
+
+/** Loads a figure by name. `overrides` changes it, for prose about a run that no figure shows. */
+type FixtureLoader = (name: string, overrides?: Partial<EssayFigure>) => Promise<FigureFixture>
+
+/** Returns an error message for each phrase that is missing from the chapter and each unchecked number. */
+export async function checkProseNumbers(
+  chapter: number,
+  getPhrases: (figure: FixtureLoader) => Promise<readonly string[]>,
+): Promise<readonly string[]> {
+  const { essay } = parseEssay((await chapters[chapter - 1]?.markdown()) ?? '')
+  const phrases = await getPhrases((name, overrides) => createFixture(essay, name, overrides))
+  const prose = essay.sections.flatMap(getSectionTexts)
+  const text = prose.map(richTextToPlainText).join('\n')
+  const rest = phrases
+    .toSorted((a, b) => b.length - a.length)
+    .reduce((left, phrase) => left.replaceAll(phrase, '…'), prose.map(withoutNumberControls).join('\n'))
+  return [
+    ...phrases.filter((phrase) => !containsPhrase(text, phrase)).map((phrase) => `The prose should say: ${phrase}`),
+    ...(rest.match(NUMBER) ?? []).map((words) => `Nothing accounts for: ${words}`),
+  ]
+}
+
+/** Matches a number in digits, or in words from eleven up, with some context. Skips names such as S1. */
+const NUMBER =
+  /.{0,20}(?:(?<![a-z\d])\d|\b(?:eleven|twelve|\w+teen|twenty|thirty|forty|fifty|sixty|seventy|eighty|ninety)\b).{0,20}/gi
+
+/** Whether `text` contains `phrase` with whole numbers: `costs 120` does not contain `costs 12`. */
+const containsPhrase = (text: string, phrase: string): boolean =>
+  text
+    .split(phrase)
+    .some(
+      (after, i, parts) =>
+        i > 0 && !/^[.,]?\d/.test(after) && !/\d[.,]?$/.test(/^\d/.test(phrase) ? (parts[i - 1] ?? '') : ''),
+    )
+
+/** Returns the text without number controls, which the parser has already checked. */
+const withoutNumberControls = (words: RichText): string =>
+  words
+    .map((inline) =>
+      typeof inline === 'string' ? inline : inline.is === 'number' ? '…' : withoutNumberControls(inline.words),
+    )
+    .join('')
+
+async function createFixture(
+  { figures }: Essay,
+  name: string,
+  overrides: Partial<EssayFigure> = {},
+): Promise<FigureFixture> {
+  const original = figures.find((candidate) => candidate.name === name)
+  if (!original) throw new Error(`The chapter has no figure ${name}.`)
+  const figure = { ...original, ...overrides }
+  const source = await loadFigureScenarioAndProtocol(figure)
+  const at = (setting?: FigureControlValues): FigureTestDriver => FigureTestDriver.create(figure, source, setting)
+  return Object.assign(at, {
+    where(number: string, isTrue: (driver: FigureTestDriver) => boolean, setting: FigureControlValues = {}) {
+      const control = figure.numbers[number]
+      return (control ? getNumberControlSteps(control) : []).filter((value) =>
+        isTrue(at({ ...setting, [number]: value })),
+      )
+    },
+    overSeeds: (metric: string, setting: FigureControlValues = {}) =>
+      Number(drainGenerator(measureOverSeeds(figure, source, setting))(metric)),
+  })
+}
+
+/** Runs a library scenario to its end and returns one metric. */
+export async function measureLibraryScenario(id: string, variant: string | undefined, metric: string): Promise<number> {
+  const base = await loadScenario(id)
+  const scenario = variant === undefined ? base : applyScenarioVariant(base, variant)
+  return runScenarioHeadless(scenario, await loadProtocolFor(scenario)).measures[metric] ?? Number.NaN
+}
+
+/** Returns `phrase` if `isTrue`; otherwise returns a marked phrase that fails the check. */
+export const expectedPhraseIf = (isTrue: boolean, phrase: string): string =>
+  isTrue ? phrase : `It is not so: ${phrase}`
+
+/** Marks phrases whose numbers come from the named source rather than from the simulator. */
+export const markPhrasesAsCited = (_source: string, ...phrases: readonly string[]): readonly string[] => phrases
+
+/** Formats a number as a rounded integer with thousands separators. */
+export const formatRoundedInteger = (value: number | undefined): string => formatNumber(Math.round(value ?? Number.NaN))
+
+/** Formats milliseconds as seconds, without a unit. */
+export const formatMsAsSeconds = (ms: number | undefined, digits = 1): string =>
+  String(Number(((ms ?? Number.NaN) / 1000).toFixed(digits)))
+
+const SMALL_NUMBERS =
+  'no one two three four five six seven eight nine ten eleven twelve thirteen fourteen fifteen sixteen seventeen eighteen nineteen'.split(
+    ' ',
+  )
+const TENS = 'twenty thirty forty fifty sixty seventy eighty ninety'.split(' ')
+
+/** Spells out a number below 100. */
+export function spellOutNumber(value: number | undefined): string {
+  const count = Math.round(value ?? Number.NaN)
+  return (
+    SMALL_NUMBERS[count] ??
+    `${TENS[Math.floor(count / 10) - 2]}${count % 10 === 0 ? '' : `-${SMALL_NUMBERS[count % 10]}`}`
+  )
+}
+
+/** Spells out a number below 100 with a capital first letter, for the start of a sentence. */
+export const spellOutNumberCapitalized = (value: number | undefined): string =>
+  spellOutNumber(value).replace(/^./, (first) => first.toUpperCase())

@@ -1,0 +1,80 @@
+import { findDivergedWrites } from '../../../core/checkers/write-durability.ts'
+import type { NodeId } from '../../../core/engine/protocol.ts'
+import type { OperationRecord } from '../../../core/engine/world-snapshot-types.ts'
+import { getWriteDurabilityStatus, type WriteDurabilityStatus } from '../../../lib/write-status.ts'
+import { getWritesWithStatus, type UserVisibleRunState } from './observable-state.ts'
+import type { WriteOutcome, CounterfactualClaim } from './claim-types.ts'
+import { createRunComparator } from './comparators.ts'
+
+type WritesClaim = Extract<CounterfactualClaim, { is: 'writes' }>
+
+/** Returns a claim about all writes with the given status, limited to the client `whose` if it is set. */
+export function getWritesByStatusClaim(
+  status: WriteDurabilityStatus,
+  { run, moment, world }: UserVisibleRunState,
+  whose?: NodeId,
+): WritesClaim {
+  const records = getWritesWithStatus(status, run, moment).filter(({ client }) => client === (whose ?? client))
+  const down = world.nodes.filter(({ state, client }) => !client && state.up === 'down')
+  const disks = down.map(({ state }) => ({
+    id: state.id,
+    ops: run.plan.protocol.replica(state).flatMap((copy) => (copy.state === 'undone' ? [] : [copy.op])),
+  }))
+  // Name the crashed servers as the reason only if each of the writes is on one of their disks.
+  const isOnDisk = records.every(({ op }) => disks.some(({ ops }) => ops.includes(op.id)))
+  const on = disks.filter(({ ops }) => records.some(({ op }) => ops.includes(op.id))).map(({ id }) => id)
+  return {
+    is: 'writes',
+    fate: status,
+    writes: records.map(({ client, op }) => ({ client, op })),
+    ...(whose !== undefined && { whose }),
+    ...(status === 'outOfReach' && isOnDisk && { on: on.toSorted() }),
+  }
+}
+
+/** Returns a claim about the outcome of one write, or `undefined` if it was not requested in this run. */
+export function getSingleWriteClaim(state: UserVisibleRunState, id: string): WritesClaim | undefined {
+  const record = state.world.operations.find(({ op }) => op.id === id)
+  if (!record) return undefined
+  const { client, op } = record
+  const outcome = getWriteOutcome(state, record)
+  const { on } = outcome === 'outOfReach' ? getWritesByStatusClaim(outcome, state) : {}
+  return { is: 'writes', fate: outcome, writes: [{ client, op }], ...(on && { on }) }
+}
+
+function getWriteOutcome({ writeStatuses }: UserVisibleRunState, { op, outcome }: OperationRecord): WriteOutcome {
+  if (outcome !== 'ok') return outcome === 'open' ? 'waits' : 'unacknowledged'
+  const durability = writeStatuses.get(op.id)
+  return durability?.fate === 'overwritten' ? 'replaced' : (getWriteDurabilityStatus(durability) ?? 'kept')
+}
+
+/** Compares the number of lost acknowledged writes or, if that is equal, the number that are out of reach. */
+export const compareLostWrites = createRunComparator(
+  (run, without) => {
+    const field = (['lost', 'outOfReach'] as const).find((key) => run[key].length !== without[key].length)
+    return field && { field, records: [...run[field], ...without[field]] }
+  },
+  (state, { field, records }): CounterfactualClaim => {
+    const ids = new Set(records.map(({ op }) => op.id))
+    const [only = '', ...more] = ids
+    const single = more.length === 0 ? getSingleWriteClaim(state, only) : undefined
+    if (single) return single
+    const [client, ...others] = new Set(records.map((record) => record.client))
+    const whose = others.length === 0 ? client : undefined
+    const { moment, run } = state
+    // At the end no further fault can lose a write, but diverged replicas still can.
+    const canBeLost = moment.at < run.plan.endsAt || findDivergedWrites(state.writeStatuses).some((op) => ids.has(op))
+    const riskStatuses = canBeLost ? (['outOfReach', 'atRisk'] as const) : (['outOfReach'] as const)
+    const found = [...(field === 'lost' ? (['lost'] as const) : []), ...riskStatuses]
+      .map((status) => getWritesByStatusClaim(status, state, whose))
+      .find(({ writes }) => writes.some(({ op }) => ids.has(op.id)))
+    return (
+      found ?? {
+        is: 'writes',
+        fate: field === 'lost' ? 'lost' : 'outOfReach',
+        writes: [],
+        ...(whose !== undefined && { whose }),
+      }
+    )
+  },
+)

@@ -1,0 +1,175 @@
+import {
+  isLifecycleIntervention,
+  getEditInterventions,
+  type UserScriptEdit,
+} from '../../../core/engine/user-script-edits.ts'
+import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
+import type { Intervention } from '../../../core/engine/interventions.ts'
+import type { Plan } from '../../../core/engine/run-plan.ts'
+import type { RunMoment, Timeline } from '../../../core/engine/timeline.ts'
+import { getNodeNameInSentence, formatList, formatTime } from '../../scene/format-names-and-times.ts'
+import { spellCount } from './phrases.ts'
+import {
+  describeIntervention,
+  describeInterventionGroup,
+  getKnobName,
+  formatKnobValueWithUnit,
+} from '../../scene/intervention-labels.ts'
+import type { Run } from '../../../runtime/run.ts'
+import { strings } from './describe-user-edit-strings.ts'
+import { getFaultIntervals, getPartitionIntervals, getPartitionHealTime } from '../../scene/fault-intervals.ts'
+
+/** Describes a user edit and when its effect ended. With `isFromLink`, the text avoids saying "You". */
+export function describeEditWithDuration(
+  edit: UserScriptEdit,
+  run: Run,
+  moment: RunMoment,
+  isFromLink = false,
+): string {
+  const text = isFromLink
+    ? strings.fromLink({ act: describeInterventionGroup(getEditInterventions(edit), run.plan) })
+    : describeUserEdit(edit, run.plan, moment.at)
+  const end = getEditEndTime(run, edit, moment)
+  return end === undefined ? text : strings.lastedUntil({ did: text, time: formatTime(end, run.plan) })
+}
+
+/** Describes a user edit in the second person, e.g. `You killed S1.` */
+export function describeUserEdit(
+  edit: UserScriptEdit,
+  plan: Plan,
+  at: Micros = msToMicros(edit.intervention.atMs),
+): string {
+  const { intervention, isRemoved } = edit
+  if (isRemoved) return strings.undone({ act: describeInterventionGroup(getEditInterventions(edit), plan) })
+  const nodes = getEditInterventions(edit).flatMap((other) =>
+    isLifecycleIntervention(other) ? getNodeNameInSentence(plan, other.node) : [],
+  )
+  const names = { node: formatList([...new Set(nodes)]) }
+  switch (intervention.do) {
+    case 'crash':
+      return strings.killed(names)
+    case 'restart':
+      return strings.restarted(names)
+    case 'pause':
+      return strings.paused(names)
+    case 'resume':
+      return strings.resumed(names)
+    case 'wipe':
+      return strings.wiped({ ...names, count: new Set(nodes).size })
+    case 'skew': {
+      const node = getNodeNameInSentence(plan, intervention.node)
+      const next = plan.script.find((other) => isSkewOnNode(other, intervention.node) && other.atMs > intervention.atMs)
+      return next && at < msToMicros(next.atMs)
+        ? strings.skewedUntil({ node, time: formatTime(msToMicros(next.atMs), plan) })
+        : strings.skewed({ node })
+    }
+    case 'partition':
+      return strings.partitioned()
+    case 'heal':
+      if (intervention.partitionOnly) return strings.healedPartition()
+      if (intervention.from && intervention.to && !intervention.all)
+        return describeLinkEdit(edit, plan, 'healedLink', 'healedMany')
+      return intervention.from || intervention.to || intervention.all
+        ? strings.yourAction({ act: describeIntervention(intervention, plan) })
+        : strings.healed()
+    case 'cut':
+      return intervention.oneWay || intervention.type
+        ? strings.yourAction({ act: describeIntervention(intervention, plan) })
+        : describeLinkEdit(edit, plan, 'cut', 'cutMany')
+    case 'drop':
+      // This drop waits for the next message, which may never be sent.
+      if (intervention.sentAtMs === undefined)
+        return strings.yourAction({ act: describeIntervention(intervention, plan) })
+      return strings.dropped({
+        from: getNodeNameInSentence(plan, intervention.from),
+        to: getNodeNameInSentence(plan, intervention.to),
+      })
+    case 'set': {
+      const knob = plan.protocol.knobs[intervention.knob ?? '']
+      if (!knob) return strings.yourAction({ act: describeIntervention(intervention, plan) })
+      return strings.set({ knob: getKnobName(knob), value: formatKnobValueWithUnit(knob, intervention.value) })
+    }
+    default:
+      return strings.yourAction({ act: describeIntervention(intervention, plan) })
+  }
+}
+
+/** Names the endpoints if one node is on every link. Otherwise gives the number of links. */
+function describeLinkEdit(
+  edit: UserScriptEdit,
+  plan: Plan,
+  singleKey: 'cut' | 'healedLink',
+  manyKey: 'cutMany' | 'healedMany',
+): string {
+  const ends = getEditInterventions(edit).flatMap((intervention) =>
+    'from' in intervention && intervention.from !== undefined && intervention.to !== undefined
+      ? [[intervention.from, intervention.to]]
+      : [],
+  )
+  const keys = ends.map((link) => link.toSorted().join())
+  const links = ends.filter((_, i) => keys.indexOf(keys[i] ?? '') === i)
+  const hub = links[0]?.find((end) => links.every((link) => link.includes(end)))
+  if (hub === undefined) return strings[manyKey]({ count: spellCount(links.length) })
+  const others = links.flatMap((link) => link.filter((end) => end !== hub))
+  return strings[singleKey]({
+    from: getNodeNameInSentence(plan, hub),
+    to: formatList(others.map((end) => getNodeNameInSentence(plan, end))),
+  })
+}
+
+const isSkewOnNode = (intervention: Intervention, node: string): boolean =>
+  intervention.do === 'skew' && intervention.node === node
+
+/** Returns when an edit's effect ended, or `undefined` if it is still in force or never applied. */
+function getEditEndTime({ plan, timeline }: Run, edit: UserScriptEdit, moment: RunMoment): Micros | undefined {
+  const states = timeline.worldAt(moment).script
+  const isApplied = (intervention: Intervention) => states[plan.script.indexOf(intervention)]?.state === 'applied'
+  if (edit.isRemoved || !isApplied(edit.intervention)) return undefined
+  const isCut =
+    edit.intervention.do === 'partition' || (edit.intervention.do === 'cut' && edit.intervention.type === undefined)
+  if (isCut) return getHealTime(timeline, edit, moment)
+  const end = plan.script.find(
+    (intervention) =>
+      intervention.atMs > edit.intervention.atMs &&
+      isApplied(intervention) &&
+      getEditInterventions(edit).every((other) => isUndoneBy(other, intervention)),
+  )
+  return end && msToMicros(end.atMs)
+}
+
+function getHealTime(timeline: Timeline, edit: UserScriptEdit, moment: RunMoment): Micros | undefined {
+  const partitions = getPartitionIntervals(getFaultIntervals(timeline, timeline.traceCount(moment)))
+  const own = partitions.filter(({ intervention }) => intervention && getEditInterventions(edit).includes(intervention))
+  const at = own.length === 0 ? Infinity : getPartitionHealTime(own, partitions)
+  return at <= moment.at ? at : undefined
+}
+
+function isUndoneBy(earlier: Intervention, intervention: Intervention): boolean {
+  switch (earlier.do) {
+    case 'crash':
+      return isHealAll(intervention) || targetsNode(earlier.node, intervention, ['restart', 'remove'])
+    case 'pause':
+      return isHealAll(intervention) || targetsNode(earlier.node, intervention, ['resume', 'crash', 'remove'])
+    case 'restart':
+    case 'resume':
+      return targetsNode(earlier.node, intervention, ['pause', 'crash', 'remove'])
+    case 'skew':
+      return targetsNode(earlier.node, intervention, ['skew'])
+    case 'cut': {
+      const ends = [undefined, earlier.from, earlier.to]
+      return (
+        intervention.do === 'heal' &&
+        !intervention.partitionOnly &&
+        ends.includes(intervention.from) &&
+        ends.includes(intervention.to)
+      )
+    }
+    default:
+      return false
+  }
+}
+
+const isHealAll = (intervention: Intervention): boolean => intervention.do === 'heal' && intervention.all === true
+
+const targetsNode = (node: string, intervention: Intervention, kinds: readonly Intervention['do'][]): boolean =>
+  kinds.includes(intervention.do) && 'node' in intervention && intervention.node === node

@@ -1,0 +1,66 @@
+import { expect, test } from 'vitest'
+import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
+import type { Intervention } from '../../../core/engine/interventions.ts'
+import { loadProtocolById, loadProtocolFor } from '../../../content/protocol-registry.ts'
+import { openShareLink } from '../../../runtime/share-link/create-and-open-link.ts'
+import { Run } from '../../../runtime/run.ts'
+import { describeLastEditEffect } from './find-difference.ts'
+import { runWithAdded } from '../testing/sample-runs.ts'
+
+const registry = { ids: scenarioIds, loadScenario, loadProtocolFor }
+
+/** Opens a share link, adds an intervention and returns the description of its effect at each time. */
+async function describeEffectAt(link: string, intervention: Intervention, ...seconds: readonly number[]) {
+  const { scenario } = await openShareLink(link, registry)
+  const authored = Run.create(scenario, await loadProtocolById(scenario.protocol))
+  const run = runWithAdded(authored, intervention)
+  return seconds.map((at) => describeLastEditEffect(run, run.timeline.momentAt(at * 1_000_000))?.now)
+}
+
+const crash = (node: string): Intervention => ({ atMs: 3000, do: 'crash', node })
+
+test('counts only failed visits, not failed attempts to publish an address', async () => {
+  expect(await describeEffectAt('#ABwjZpxmXMX_cnQ', crash('names'), 5.37, 13)).toMatchInlineSnapshot(`
+    [
+      "So one visit is in vain.",
+      "So 46 visits are in vain instead of 24.",
+    ]
+  `)
+  expect(await describeEffectAt('#ADH_3pxmYhMXMuJBPSlcS', crash('names'), 13)).toMatchInlineSnapshot(`
+    [
+      "So 51 visits are in vain instead of three.",
+    ]
+  `)
+})
+
+test('describes pages that never arrive as abandoned rather than late', async () => {
+  expect(await describeEffectAt('#ABu7RPbKslQw4', crash('s1'), 14)).toMatchInlineSnapshot(`
+    [
+      "So Ana gives up on ten pages instead of six.",
+    ]
+  `)
+})
+
+test('counts lieutenants blocked by a cut link as not following the commander', async () => {
+  const cut = { atMs: 1200, do: 'cut', from: 'n2', to: 'n3' } as const
+  expect(await describeEffectAt('#AB0wpppV1nF1eyQ', cut, 4)).toEqual([
+    'So two officers do not act with Eli instead of one.',
+  ])
+})
+
+test('reports that both runs have no leader after split votes', async () => {
+  expect(await describeEffectAt('#AB77JM-QxEuP8MQ', { atMs: 1000, do: 'crash', node: 'n1' }, 2)).toEqual([
+    'Nobody leads all the same: S2, S3 and S4 stand against each other.',
+  ])
+})
+
+test('reports unreachable writes next to lost ones until the run ends', async () => {
+  const kill = { atMs: 2200, do: 'crash', node: 'n2' } as const
+  const expected = 'So five acknowledged writes are lost instead of ten, but four are out of reach.'
+  expect(await describeEffectAt('#ABwBzNhE12aoQDA', kill, 3, 3.5, 5.9, 6)).toEqual([
+    'So four of Ben’s writes are out of reach because S2 is down.',
+    expected,
+    expected,
+    'So nine acknowledged writes are lost instead of ten, but two fewer of Ben’s requests succeed.',
+  ])
+})

@@ -1,0 +1,137 @@
+import { getEditInterventions, type UserScriptEdit } from '../../../core/engine/user-script-edits.ts'
+import type { NodeId } from '../../../core/engine/protocol.ts'
+import { getInterventionTraits, type Intervention } from '../../../core/engine/interventions.ts'
+import type { TraceEvent, TraceEventOf } from '../../../core/engine/trace.ts'
+import type { World } from '../../../core/engine/world-snapshot-types.ts'
+import type { Run } from '../../../runtime/run.ts'
+import type { UserVisibleRunState } from './observable-state.ts'
+import type { CounterfactualClaim, EditNoEffectReason } from './claim-types.ts'
+import { isNodeActivity } from './divergence.ts'
+
+/** Returns a claim if the edit was skipped, is pending, was redundant or skewed an unused clock. */
+export function getNoOpEditClaim(
+  { world, run }: UserVisibleRunState,
+  edit: UserScriptEdit,
+): CounterfactualClaim | undefined {
+  if (edit.isRemoved) return undefined
+  const states = getEditInterventions(edit).map((intervention) => world.script[run.plan.script.indexOf(intervention)])
+  const [state] = states
+  if (state?.state === 'unfit' && states.every((other) => other?.state === 'unfit'))
+    return { is: 'notApplied', reason: state.reason }
+  if (state?.state === 'armed') return { is: 'notApplied' }
+  if (
+    getInterventionTraits(edit.intervention.do).setsState &&
+    getEditInterventions(edit).every((intervention) => wasAlreadyInEffect(run, intervention))
+  )
+    return { is: 'already' }
+  return edit.intervention.do === 'skew' && !usesTimeOfDay(run) ? { is: 'noClock' } : undefined
+}
+
+/** Returns true if the intervention changed no setting. Compares by step, so order within one instant matters. */
+function wasAlreadyInEffect({ timeline, plan }: Run, intervention: Intervention): boolean {
+  const applied = timeline.trace.find((event) => event.kind === 'script' && plan.script[event.line] === intervention)
+  if (!applied) return false
+  const [before, after] = [applied.step - 1, applied.step].map((step) =>
+    serializeSettings(timeline.worldAt(timeline.momentOfStep(step))),
+  )
+  return before === after
+}
+
+/** Serializes all the state that an intervention can set, for comparison. */
+const serializeSettings = ({ nodes, links, sides, config }: World): string =>
+  JSON.stringify([
+    nodes.map(
+      ({ state, clock, timers: _timers, disk: _disk, deferredCount: _deferred, inbox: _inbox, ...settings }) => ({
+        ...settings,
+        up: state.up,
+        clock: [clock.offset, clock.driftPpm],
+      }),
+    ),
+    links.map((link) => ({ ...link, since: 0 })),
+    sides,
+    config,
+  ])
+
+/** The reason to report while a node fault has had no effect, by the kind of event that would trigger the fault. */
+const reasonByAwaitedEvent = {
+  persist: 'nothingToStore',
+  timer: 'noTimer',
+  anything: 'nothingToDo',
+  start: 'notCrashed',
+} as const satisfies Partial<Record<TraceEvent['kind'] | 'anything', EditNoEffectReason['is']>>
+
+/** Returns why an applied edit has not affected any node yet, if there is an obvious reason. */
+export function findNoEffectReason(
+  state: UserVisibleRunState,
+  without: UserVisibleRunState,
+  edit: UserScriptEdit,
+): EditNoEffectReason | undefined {
+  const { intervention, isRemoved } = edit
+  if (isRemoved) return undefined
+  const { target, lasting } = getInterventionTraits(intervention.do)
+  if ('node' in intervention && intervention.node !== undefined) {
+    // These reasons are about a single node.
+    if (edit.grouped) return undefined
+    const { node } = intervention
+    const isDown = state.world.nodes.some(({ state: now }) => now.id === node && now.up === 'down')
+    // After a crash, "the node is down" is the effect itself, not a reason for having none.
+    if (isDown && intervention.do !== 'crash') return { is: 'stillDown', node }
+    const awaited = lasting && 'takesEffectOn' in lasting ? lasting.takesEffectOn : null
+    const isAwaited = (event: TraceEvent) =>
+      'node' in event &&
+      event.node === node &&
+      isNodeActivity(event) &&
+      (awaited === 'anything' || event.kind === awaited)
+    return awaited && !eventsSinceEdit(state).some(isAwaited) ? { is: reasonByAwaitedEvent[awaited], node } : undefined
+  }
+  if (target !== 'link') return undefined
+  const links = getEditInterventions(edit).flatMap((part) =>
+    'from' in part && part.from !== undefined && part.to !== undefined ? [[part.from, part.to] as const] : [],
+  )
+  const isOnLink = ({ birth }: { readonly birth: { readonly from: NodeId; readonly to: NodeId } }) =>
+    links.some((link) => link.includes(birth.from) && link.includes(birth.to))
+  // Quiet means that no message was delivered on the link in the other run, and none was lost in this one.
+  const isQuiet =
+    !eventsSinceEdit(without).some((event) => event.kind === 'deliver' && isOnLink(event)) &&
+    !eventsSinceEdit(state).some((event) => event.kind === 'gone' && isOnLink(event))
+  const [link] = links
+  return isQuiet && link ? { is: 'quiet', node: link[0], to: link[1] } : undefined
+}
+
+const eventsSinceEdit = ({ run: { timeline }, moment, editAt }: UserVisibleRunState): readonly TraceEvent[] =>
+  timeline.trace.slice(timeline.traceCount(timeline.momentAt(editAt - 1)), timeline.traceCount(moment))
+
+/** For a dropped message, returns a claim about when the next message of the same type arrived. */
+export function findNextDeliveryClaim(
+  state: UserVisibleRunState,
+  { intervention }: UserScriptEdit,
+): CounterfactualClaim | undefined {
+  if (intervention.do !== 'drop') return undefined
+  const { trace, plan } = state.run.timeline
+  const events = eventsSinceEdit(state)
+  const lost = events.find((event): event is TraceEventOf<'gone'> => {
+    const cause = event.kind === 'gone' ? trace[event.cause] : undefined
+    return cause?.kind === 'script' && plan.script[cause.line] === intervention
+  })
+  const sent = trace[lost?.send ?? -1]
+  if (!lost || sent?.kind !== 'send') return undefined
+  const { from, to, type, sentAt } = lost.birth
+  const next = events.find(
+    ({ kind, ...event }) =>
+      kind === 'deliver' &&
+      'birth' in event &&
+      event.birth.from === from &&
+      event.birth.to === to &&
+      event.birth.type === type &&
+      event.birth.sentAt > sentAt,
+  )
+  const after = (next?.at ?? 0) - sent.arrivesAt
+  return after > 0 ? { is: 'resent', from, to, after } : undefined
+}
+
+/** Whether the time of day matters in this run: an operation reads it, or the scenario shows logs. */
+function usesTimeOfDay({ plan }: Run): boolean {
+  const { wallClockOps = [] } = plan.protocol
+  const requests = [...plan.workload, ...plan.script.filter((intervention) => intervention.do === 'op')]
+  return plan.scenario.logs !== undefined || requests.some(({ op }) => wallClockOps.includes(op))
+}

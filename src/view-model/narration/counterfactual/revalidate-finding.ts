@@ -1,0 +1,76 @@
+import type { RunMoment } from '../../../core/engine/timeline.ts'
+import type { Run } from '../../../runtime/run.ts'
+import { getUserVisibleRunState, type UserVisibleRunState } from './observable-state.ts'
+import { getResponseClaim } from './compare-responses.ts'
+import type { CounterfactualClaim, CounterfactualFinding } from './claim-types.ts'
+import { getStoredDataClaim } from './compare-replicas.ts'
+import { getLeaderClaim } from './compare-leadership.ts'
+import {
+  getClaimAmount,
+  getClaimHarmScore,
+  isJsonEqual,
+  getGuaranteeClaim,
+  getImpactMetricClaim,
+} from './comparators.ts'
+import { getSingleWriteClaim, getWritesByStatusClaim } from './compare-writes.ts'
+
+/** Returns the state after all steps at this instant, as `findEditEffect` does. */
+const getStateAt = (run: Run, { at }: RunMoment): UserVisibleRunState =>
+  getUserVisibleRunState(run, run.timeline.momentAt(at))
+
+/** Whether an earlier finding is still true at `moment`, so that its text does not contradict the stage. */
+export function isFindingStillTrue({ now }: CounterfactualFinding, run: Run, moment: RunMoment): boolean {
+  const state = getStateAt(run, moment)
+  return now.every((claim) => isJsonEqual(recomputeClaim(claim, state), claim))
+}
+
+/** Updates the counts in a finding to `moment`, except where that would change a claim's meaning. */
+export function refreshFindingCounts(
+  finding: CounterfactualFinding,
+  run: Run,
+  moment: RunMoment,
+): CounterfactualFinding {
+  const state = getStateAt(run, moment)
+  return {
+    ...finding,
+    now: finding.now.map((claim) => {
+      const later = recomputeClaim(claim, state)
+      const counterpart = finding.without.find((candidate) => candidate.is === claim.is)
+      const [before, after, other = Infinity] = [claim, later, counterpart].map((side) => side && getClaimAmount(side))
+      if (!later || before === undefined || after === undefined) return claim
+      const isHarm = (candidate: CounterfactualClaim) => (getClaimHarmScore(candidate, run.plan) ?? 0) > 0
+      const isSameKind = isHarm(claim) === isHarm(later) && Math.sign(before - other) === Math.sign(after - other)
+      return isSameKind && after > 1 && before > 1 ? later : claim
+    }),
+  }
+}
+
+/** Recomputes a claim for a later state. Returns `undefined` if its subject no longer exists. */
+function recomputeClaim(claim: CounterfactualClaim, state: UserVisibleRunState): CounterfactualClaim | undefined {
+  switch (claim.is) {
+    case 'impact':
+      return getImpactMetricClaim(state)
+    case 'writes': {
+      const [only, ...more] = claim.writes
+      // Keep the original `on`, because the reason may have been omitted on purpose.
+      const on = claim.on && { on: claim.on }
+      if (only && more.length === 0 && claim.whose === undefined)
+        return { ...getSingleWriteClaim(state, only.op.id), ...on } as CounterfactualClaim
+      return claim.fate === 'lost' ? getWritesByStatusClaim('lost', state, claim.whose) : claim
+    }
+    case 'guarantee':
+      return getGuaranteeClaim(state, claim.guaranteeId)
+    case 'leaders':
+      return claim.during ? claim : getLeaderClaim(state)
+    case 'response':
+      return getResponseClaim(state, claim.op.id)
+    case 'storedValues':
+      return getStoredDataClaim(state, claim)
+    case 'copies': {
+      const on = claim.writes.map(({ op }) => state.writeStatuses.get(op.id)?.liveOn ?? [])
+      return { ...claim, on: on.find((nodes) => !isJsonEqual(nodes, claim.on)) ?? claim.on }
+    }
+    default:
+      return claim
+  }
+}

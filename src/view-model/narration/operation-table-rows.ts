@@ -1,0 +1,163 @@
+import type { WriteDurability } from '../../core/checkers/write-durability.ts'
+import { findRowIdAnomalies } from '../../core/checkers/row-id-reuse.ts'
+import type { OpSemantics } from '../../core/engine/protocol.ts'
+import type { OperationRecord } from '../../core/engine/world-snapshot-types.ts'
+import type { RunMoment } from '../../core/engine/timeline.ts'
+import type { Plan } from '../../core/engine/run-plan.ts'
+import type { Run } from '../../runtime/run.ts'
+import { formatList, getNodeName } from '../scene/format-names-and-times.ts'
+import {
+  formatResponseValue,
+  isReadOnlyOp,
+  isNegativeResponse,
+  formatLateResponse,
+  formatShortRequest,
+  formatTransactionSteps,
+} from '../scene/format-requests.ts'
+import { getWriteDurabilityStatus } from '../../lib/write-status.ts'
+import { strings } from './strings.ts'
+
+/** A table row for one operation: what its client saw, and where the write is actually stored. */
+export interface OperationTableRow {
+  readonly op: string
+  readonly clientName: string
+  readonly request: string
+  readonly kind: 'write' | 'read' | 'request' | 'transaction'
+  readonly calledAt: number
+  /** The outcome as the client saw it. */
+  readonly outcome: 'waiting' | 'acknowledged' | 'answered' | 'failed' | 'unknown'
+  /** Set if the write is at risk or lost. `foreign`: a client read another client's row as its own. */
+  readonly risk?: 'atRisk' | 'lost' | 'foreign'
+  readonly outcomeText: string
+  /** Where the write is stored or, for a transaction, its steps. */
+  readonly detail: string
+  readonly lostAt?: number
+}
+
+export function getOperationTableRows(run: Run, moment: RunMoment): readonly OperationTableRow[] {
+  const durabilities = run.writeStatusesAt(moment)
+  const { plan, timeline } = run
+  const { operations, nodes } = timeline.worldAt(moment)
+  const down = new Set(nodes.filter(({ state }) => state.up === 'down').map(({ state }) => state.id))
+  const isOver = moment.at >= plan.endsAt
+  const clients = new Set(plan.nodes.filter(({ client }) => client).map(({ id }) => id))
+  const foreign = new Map(
+    findRowIdAnomalies(run.checkInputAt(moment)).crossUserReads.map(({ read, insert }) => [
+      read.op.id,
+      getNodeName(plan, insert.client),
+    ]),
+  )
+  return operations
+    .filter(({ client }) => clients.has(client))
+    .map((record) => {
+      const row = buildRow(record, durabilities.get(record.op.id), plan, { down, isOver })
+      const client = foreign.get(record.op.id)
+      return client === undefined ? row : { ...row, risk: 'foreign', outcomeText: strings.otherClientsRow({ client }) }
+    })
+}
+
+function buildRow(
+  record: OperationRecord,
+  durability: WriteDurability | undefined,
+  plan: Plan,
+  { down, isOver }: { readonly down: ReadonlySet<string>; readonly isOver: boolean },
+): OperationTableRow {
+  const semantics = plan.protocol.operations.find(({ op }) => op === record.op.op)?.semantics
+  // Whether an operation took effect is irrelevant if it is read-only.
+  const isRead = isReadOnlyOp(record.op, plan.protocol)
+  const row = {
+    op: record.op.id,
+    kind: semantics === 'txn' ? 'transaction' : isRead ? 'read' : durability ? 'write' : 'request',
+    calledAt: record.calledAt,
+    clientName: getNodeName(plan, record.client),
+    request: formatShortRequest(record.op, plan),
+    detail: durability ? describeWriteLocation(durability, semantics, down, (id) => getNodeName(plan, id)) : '',
+  } as const
+  switch (record.outcome) {
+    case 'open':
+      return { ...row, outcome: 'waiting', outcomeText: strings.waiting() }
+    case 'failed':
+      return {
+        ...row,
+        outcome: 'failed',
+        outcomeText: (semantics === 'txn' ? strings.rolledBack : strings.refused)(),
+        detail: row.detail || (semantics === 'txn' || isRead ? '' : strings.noEffect()),
+      }
+    case 'unknown': {
+      const { late } = record
+      if (!late) {
+        return {
+          ...row,
+          outcome: 'unknown',
+          outcomeText: strings.unknown(),
+          detail: row.detail || (isRead ? '' : describeUnknownOutcome(durability, isOver, row.clientName)),
+        }
+      }
+      const hadNoEffect = late.outcome === 'failed' && !isRead
+      const isGone = isOver && durability?.isGone === true
+      return {
+        ...row,
+        outcome: late.outcome === 'ok' ? 'answered' : 'failed',
+        outcomeText: formatLateResponse(record, late.at, plan),
+        detail: row.detail || (hadNoEffect ? strings.noEffect() : isGone ? strings.noLongerStored() : ''),
+      }
+    }
+    case 'ok': {
+      if (semantics === 'txn')
+        return {
+          ...row,
+          outcome: 'acknowledged',
+          outcomeText: strings.committed(),
+          detail: formatTransactionSteps(record.value),
+        }
+      if (isNegativeResponse(record, semantics))
+        return { ...row, outcome: 'failed', outcomeText: strings.refused(), detail: strings.noEffect() }
+      // An operation with no replicated write and no return value is shown as a plain OK.
+      if (!durability && record.value === undefined) {
+        return { ...row, outcome: 'acknowledged', outcomeText: strings.ok() }
+      }
+      if (!durability) return { ...row, outcome: 'answered', outcomeText: formatResponseValue(record.value) }
+      const status = getWriteDurabilityStatus(durability)
+      if (status === 'lost') {
+        const { discardedAt } = durability
+        const since = discardedAt !== undefined && { lostAt: discardedAt }
+        return { ...row, outcome: 'acknowledged', risk: 'lost', outcomeText: strings.thenLost(), ...since }
+      }
+      if (status === 'atRisk' || status === 'outOfReach')
+        return { ...row, outcome: 'acknowledged', risk: 'atRisk', outcomeText: strings[status]() }
+      return { ...row, outcome: 'acknowledged', outcomeText: strings.ok() }
+    }
+  }
+}
+
+/** Describes a timed-out operation. Whether a write took effect is revealed only when the run is over. */
+function describeUnknownOutcome(durability: WriteDurability | undefined, isOver: boolean, who: string): string {
+  if (!durability || !isOver) return strings.unknownHint({ who })
+  return durability.isGone ? strings.noLongerStored() : strings.noEffect()
+}
+
+function describeWriteLocation(
+  { copies, targetCopies, liveOn, inactiveOn, fate }: WriteDurability,
+  semantics: OpSemantics | undefined,
+  down: ReadonlySet<string>,
+  name: (id: string) => string,
+): string {
+  if (fate === 'overwritten' && copies === 0) return (semantics === 'add' ? strings.removed : strings.overwritten)()
+  const downNodes = inactiveOn.filter((id) => down.has(id))
+  const disks = { count: downNodes.length, nodes: formatList(downNodes.map(name)) }
+  if (copies > 0) {
+    const isNamed = copies === 1 && (targetCopies === 1 || fate !== 'none')
+    const isOnly = isNamed && targetCopies > 1 && downNodes.length === 0
+    const node = name(liveOn[0] ?? '')
+    const running = isOnly
+      ? strings.onOnly({ node })
+      : isNamed
+        ? strings.on({ node })
+        : strings.onSome({ copies, of: targetCopies })
+    const where = downNodes.length > 0 ? strings.andOnDisks({ ...disks, running }) : running
+    return fate === 'overwritten' ? strings.replacedButStored({ where }) : where
+  }
+  if (downNodes.length > 0) return strings.onDisks(disks)
+  if (inactiveOn.length > 0) return strings.discardedOn({ nodes: formatList(inactiveOn.map(name)) })
+  return fate === 'none' ? '' : strings.onNone()
+}

@@ -1,0 +1,109 @@
+import type { Plan } from '../../core/engine/run-plan.ts'
+import { describeIntervention, getKnobName, formatKnobValue } from '../scene/intervention-labels.ts'
+import type { SweepParameter } from '../../runtime/batch/sweep-parameters.ts'
+import type { SweepParameterSetting } from '../../runtime/batch/sweep-grid.ts'
+import { isCensored, censoredLowerBound, type CensoredNumber } from '../../runtime/batch/metric-sample.ts'
+import { defineStrings, translate } from '../../lib/i18n.ts'
+import { formatNumber } from './format-metrics.ts'
+import { capitalize } from '../scene/format-names-and-times.ts'
+
+const strings = defineStrings('dials', {
+  width: '{range}: its width',
+  delay: 'Network delay',
+  delays: 'All delays, as a multiple',
+  loss: 'Messages lost',
+  servers: 'Servers',
+  interventionTime: 'Time of “{line}”',
+  withUnit: '{name}, {unit}',
+  setting: '{name} = {value}',
+  valueWithUnit: '{value} {unit}',
+  lowerEndNote: 'The numbers are its lower end; it stays as wide.',
+  widthNote: 'The numbers are its width; the lower end stays.',
+  overridesScript: 'The script sets this too: here it holds from the beginning to the end.',
+  endsMove: '“{line}” moves along, so the fault lasts as long each time.',
+  endStays: 'What ends it stays at {number} ms, as it ends other faults too.',
+  atLeast: '≥ {number}',
+  notYet: 'not yet (at least {number})',
+})
+
+/** Returns the name of the setting that a parameter changes. Both parameters of a range share it. */
+function getSettingName({ target }: SweepParameter, plan: Plan): string {
+  if (target.kind === 'knob') return capitalize(getKnobName(target.knob))
+  return target.kind === 'intervention'
+    ? strings.interventionTime({ line: describeIntervention(target.movable.intervention, plan) })
+    : strings[target.kind]()
+}
+
+const isWidth = ({ target }: Pick<SweepParameter, 'target'>): boolean => 'part' in target && target.part === 'width'
+
+/** Returns a parameter's name for use in a list, e.g. `Election timeout: its width`. */
+export function getSweepParameterName(parameter: SweepParameter, plan: Plan): string {
+  const name = getSettingName(parameter, plan)
+  return isWidth(parameter) ? strings.width({ range: name }) : name
+}
+
+const units = { delay: 'ms', intervention: 'ms', loss: '%', delays: undefined, servers: undefined }
+
+function getUnit({ target }: SweepParameter): string | undefined {
+  const unit = target.kind === 'knob' ? target.knob.unit : units[target.kind]
+  return unit && translate(unit)
+}
+
+/** Returns a parameter's chart axis label, e.g. `Election timeout, ms`. */
+export function getParameterAxisLabel(parameter: SweepParameter, plan: Plan): string {
+  const [name, unit] = [getSettingName(parameter, plan), getUnit(parameter)]
+  return unit === undefined ? name : strings.withUnit({ name, unit })
+}
+
+/** Formats a parameter value, e.g. `150–175` or `on`. A zero-width range is shown as one number. */
+export function formatSweepParameterValue({ parameter, value }: SweepParameterSetting): string {
+  const set = parameter.settingAt(value)
+  return translate(formatKnobValue(Array.isArray(set) && set[0] === set[1] ? set[0] : set))
+}
+
+function withUnit(value: string, parameter: SweepParameter): string {
+  const unit = getUnit(parameter)
+  return unit === undefined ? value : strings.valueWithUnit({ value, unit })
+}
+
+/** Formats a parameter's value in the scenario, with its unit. A width parameter shows only the width. */
+export const formatCurrentParameterValue = (parameter: SweepParameter): string =>
+  withUnit(
+    isWidth(parameter) ? String(parameter.current) : formatSweepParameterValue({ parameter, value: parameter.current }),
+    parameter,
+  )
+
+/** Describes a parameter and its value, e.g. `Election timeout = 150–175 ms`. */
+export const describeParameterSetting = (setting: SweepParameterSetting, plan: Plan): string =>
+  strings.setting({
+    name: getSettingName(setting.parameter, plan),
+    value: withUnit(formatSweepParameterValue(setting), setting.parameter),
+  })
+
+/** Returns sentences that explain the side effects of changing a parameter. */
+export function getSweepParameterNotes({ target, current, settingAt }: SweepParameter, plan: Plan): readonly string[] {
+  if (target.kind === 'intervention') {
+    const {
+      ends: [end],
+      latestMs,
+    } = target.movable
+    return [
+      ...(end ? [strings.endsMove({ line: describeIntervention(end, plan) })] : []),
+      ...(latestMs < Infinity ? [strings.endStays({ number: formatNumber(latestMs) })] : []),
+    ]
+  }
+  const range = settingAt(current)
+  const isWide = Array.isArray(range) && range[0] !== range[1]
+  return [
+    ...(isWidth({ target }) ? [strings.widthNote()] : isWide ? [strings.lowerEndNote()] : []),
+    ...(target.kind === 'knob' && target.isSetInScript ? [strings.overridesScript()] : []),
+  ]
+}
+
+/** Formats a possibly censored number for a table: `168.4` or `≥ 2,019`. */
+export const formatCensoredNumber = (amount: CensoredNumber): string =>
+  isCensored(amount) ? strings.atLeast({ number: formatNumber(amount.atLeast) }) : formatNumber(amount)
+
+/** Formats a possibly censored number for a sentence: `168.4` or `not yet (at least 2,019)`. */
+export const describeCensoredNumber = (amount: CensoredNumber): string =>
+  isCensored(amount) ? strings.notYet({ number: formatNumber(censoredLowerBound(amount)) }) : formatNumber(amount)

@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest'
+import { momentAtMs, runDefaultScenario } from './testing/sample-runs.ts'
+import { getRunVerdictSummary } from './verdict-summary.ts'
+
+test('lists a lost write before other violations, with its explanation and time', () => {
+  const run = runDefaultScenario()
+  const { violated } = getRunVerdictSummary(run, momentAtMs(run, 12_000))
+  expect(violated.map(({ check }) => check).slice(0, 2)).toEqual(['acked-writes-survive', 'one-writer-at-once'])
+  expect(violated[0]).toMatchObject({ since: 9_300_000, evidence: { operations: ['c1@3900'] } })
+  expect(violated[0]?.why).toMatch(/^Ana's write of 2 to x was acknowledged at 4.3 s and is lost/)
+})
+
+test('reports no violation that happens after the given moment', () => {
+  const run = runDefaultScenario()
+  const { violated, holding, undecided, vacuous } = getRunVerdictSummary(run, momentAtMs(run, 4000))
+  expect(violated).toEqual([])
+  // No client has read anything yet.
+  expect(vacuous.map(({ check }) => check)).toContain('linearizable')
+  expect(undecided.map(({ check }) => check)).toContain('acked-writes-survive')
+  expect(holding.map(({ check }) => check)).toContain('one-writer-at-once')
+})

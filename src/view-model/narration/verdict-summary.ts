@@ -1,0 +1,50 @@
+import type { Verdict } from '../../core/checkers/verdict.ts'
+import type { Micros } from '../../core/engine/protocol.ts'
+import { memoizeWeak } from '../../lib/memoize.ts'
+import type { RunMoment } from '../../core/engine/timeline.ts'
+import type { Run } from '../../runtime/run.ts'
+import { humanizeIdsAndTimes } from '../scene/narrate-events.ts'
+import { verdictsAt } from '../../runtime/verdicts.ts'
+import { translate } from '../../lib/i18n.ts'
+
+/** A verdict with translated, readable text. `since` is the time at which it became true, if known. */
+export interface DisplayVerdict extends Verdict {
+  readonly since?: Micros
+}
+
+/** The verdicts of a run at one moment, grouped by result. */
+export interface RunVerdictSummary {
+  /** Violated guarantees, most severe first. */
+  readonly violated: readonly DisplayVerdict[]
+  readonly undecided: readonly DisplayVerdict[]
+  readonly holding: readonly DisplayVerdict[]
+  /** Vacuous verdicts: nothing has happened yet that could violate the guarantee. */
+  readonly vacuous: readonly DisplayVerdict[]
+}
+
+export function getRunVerdictSummary(run: Run, moment: RunMoment): RunVerdictSummary {
+  return computeRunStatus(run.checkInputAt(moment), run, moment)
+}
+
+/** Memoized by check input, because several views request the status of the same moment. */
+const computeRunStatus = memoizeWeak((_input: object, run: Run, moment: RunMoment): RunVerdictSummary => {
+  const { plan } = run
+  const verdicts = verdictsAt(run, moment).map((verdict): DisplayVerdict => {
+    const { at: since } = verdict
+    return {
+      ...verdict,
+      title: translate(verdict.title),
+      why: translate(humanizeIdsAndTimes(verdict.why, plan)),
+      ...(since !== undefined && { since }),
+    }
+  })
+  const invariants = new Set(plan.protocol.invariants.map(({ id }) => id))
+  const severityRank = ({ check }: DisplayVerdict) =>
+    invariants.has(check) ? 0 : check === 'acked-writes-survive' ? 1 : 2
+  return {
+    violated: verdicts.filter(({ holds }) => holds === false).toSorted((a, b) => severityRank(a) - severityRank(b)),
+    undecided: verdicts.filter(({ holds, isVacuous }) => holds === null && !isVacuous),
+    holding: verdicts.filter(({ holds }) => holds === true),
+    vacuous: verdicts.filter(({ isVacuous }) => isVacuous),
+  }
+})

@@ -1,0 +1,283 @@
+import type { Micros, NodeId } from '../../core/engine/protocol.ts'
+import type { NodeGroupVisual } from '../../core/engine/protocol-visuals.ts'
+import type { Plan } from '../../core/engine/run-plan.ts'
+import type { CaptionFocusTarget } from '../../core/engine/scenario-schema.ts'
+import type { MessageId, TraceEvent } from '../../core/engine/trace.ts'
+import type { World } from '../../core/engine/world-snapshot-types.ts'
+import { getNodeName, formatTime, type NodeNameLookup } from './format-names-and-times.ts'
+import type { Point } from './layout/geometry.ts'
+import type { StageLayout } from './layout/stage-layout.ts'
+import { findPartitionLabelSlot } from './layout/partition-label.ts'
+import { estimatePacketHalfSize } from './layout/stage-sizes.ts'
+import type { TextLabelSlot } from './layout/label-slots.ts'
+import {
+  buildLinkModels,
+  unorderedNodePairKey,
+  getEffectivePartition,
+  withoutLinkFaults,
+  type LinkModel,
+} from './link-model.ts'
+import {
+  buildUndeliveredMarkers,
+  type UndeliveredMarker,
+  getUndeliveredEvents,
+  type UndeliveredEvent,
+} from './undelivered-markers.ts'
+import { getCachedNodeVisuals } from './protocol-view-cache.ts'
+import {
+  formatNodeClock,
+  describeClockSkew,
+  getCountdownAt,
+  buildNodeModels,
+  getTimerFractionLeft,
+  toHiddenStateNodeModel,
+  type CountdownModel,
+  type NodeViewModel,
+} from './node-model.ts'
+import {
+  isNearReceiver,
+  buildPacketModels,
+  getPacketProgress,
+  getReducedMotionPacketProgress,
+  type PacketModel,
+} from './packet-model.ts'
+import type { AckedWriteRiskByOp } from './node-storage.ts'
+import { buildWriteReceipts, type WriteReceiptCard } from './write-receipts.ts'
+import { getLastContactedServers } from './last-contacted-servers.ts'
+import { getNodesWithHiddenState } from './scenario-hidden-nodes.ts'
+import { buildNodeGroupLines, type NodeGroupLineModel } from './node-group-lines.ts'
+import {
+  getPacketPosition,
+  easePacketProgress,
+  getBoxExtentAlongLink,
+  getLinkPath,
+  type NodePositions,
+  type LinkPath,
+} from './link-geometry.ts'
+import { strings } from './strings.ts'
+
+export interface SceneNode extends Point {
+  readonly model: NodeViewModel
+  /** The remaining fraction of the node's next timer, from 1 to 0. */
+  readonly timerFractionLeft: number | undefined
+  readonly countdown: CountdownModel | undefined
+  readonly clock: string
+  /** True if the node is dimmed because the focus is elsewhere. */
+  readonly isDimmed: boolean
+  readonly isStoreDimmed: boolean
+}
+
+/** The elements to highlight on the stage. `stores` also highlights the stored items of every server. */
+export type StageSpotlight = CaptionFocusTarget & { readonly stores?: boolean }
+
+export interface ScenePacket extends Point {
+  readonly model: PacketModel
+  readonly path: LinkPath
+  readonly isDimmed: boolean
+}
+
+/** Everything drawn on the stage at one moment, as plain data. */
+export interface StageScene {
+  readonly nodes: readonly SceneNode[]
+  readonly links: readonly LinkModel[]
+  readonly groups: readonly NodeGroupLineModel[]
+  readonly packets: readonly ScenePacket[]
+  readonly markers: readonly UndeliveredMarker[]
+  readonly receipts: readonly WriteReceiptCard[]
+  /** `cut at 2.00 s`, or an empty string if there is no partition. */
+  readonly partitionLabel: string
+  /** Position of `partitionLabel`, or `undefined` if there is no space. */
+  readonly partitionLabelSlot: TextLabelSlot | undefined
+}
+
+export interface StageSceneInput {
+  readonly world: World
+  /** The playhead time, at or after `world.at`. */
+  readonly at: Micros
+  readonly plan: Plan
+  readonly trace: readonly TraceEvent[]
+  /** Number of trace events that have happened so far. */
+  readonly eventCount: number
+  readonly risks: AckedWriteRiskByOp
+  /** Nodes whose state must not be revealed yet. */
+  readonly hidden?: ReadonlySet<NodeId> | undefined
+  /** The elements to highlight. All others are dimmed. */
+  readonly focus?: StageSpotlight | undefined
+  readonly layout: StageLayout
+  readonly positions: NodePositions
+  /** False if the user prefers reduced motion. Messages then jump between fixed positions. */
+  readonly motion: boolean
+}
+
+/** Lifetime of an undelivered marker, in real seconds at 1× speed. */
+const MARKER_SECONDS = 1.8
+
+export function buildStageScene(input: StageSceneInput): StageScene {
+  const { world, at, plan, layout, positions } = input
+  const stepData = getStepData(input)
+  const paths = new Map<string, LinkPath | undefined>()
+  const getPath = (from: NodeId, to: NodeId): LinkPath | undefined => {
+    const key = `${from}>${to}`
+    if (!paths.has(key)) paths.set(key, getLinkPath(from, to, positions, layout, stepData.getRadii(layout)))
+    return paths.get(key)
+  }
+  const { since } = getEffectivePartition(world, plan)
+  return {
+    nodes: stepData.nodes.flatMap((model): SceneNode[] => {
+      const position = positions.get(model.id)
+      if (!position) return []
+      return [
+        {
+          model,
+          x: position.x,
+          y: position.y,
+          timerFractionLeft: getTimerFractionLeft(model, at, world.at),
+          countdown: getCountdownAt(model, at, world.at),
+          clock: (plan.scenario.stage?.clocks ? describeClockSkew : formatNodeClock)(model, at, plan),
+          isDimmed: isOutsideSpotlight(input.focus, model.id),
+          isStoreDimmed: isOutsideSpotlight(input.focus, model.id) && !input.focus?.stores,
+        },
+      ]
+    }),
+    links: stepData.links,
+    groups: buildNodeGroupLines(stepData.groups, positions, layout.sizes, stepData.isUp),
+    receipts: stepData.receipts,
+    packets: getScenePackets(stepData.packets, input, getPath),
+    markers: buildUndeliveredMarkers(
+      stepData.undelivered,
+      at,
+      markerLifetimeUs(plan),
+      plan.protocol,
+      stepData.nameOf,
+      getPath,
+    ),
+    partitionLabel: since === undefined ? '' : strings.cutAt({ time: formatTime(since, plan) }),
+    partitionLabelSlot: findPartitionLabelSlot(layout, stepData.clients),
+  }
+}
+
+function getScenePackets(
+  models: readonly PacketModel[],
+  { at, focus, layout, motion }: StageSceneInput,
+  getPath: (from: NodeId, to: NodeId) => LinkPath | undefined,
+): readonly ScenePacket[] {
+  const queues = new Map<string, number>()
+  const getQueuedProgress = (model: PacketModel, progress: number): number => {
+    const queueKey = `${model.messageId.from}>${model.messageId.to}:${isNearReceiver(progress)}`
+    const queueIndex = queues.get(queueKey) ?? 0
+    queues.set(queueKey, queueIndex + 1)
+    return getReducedMotionPacketProgress(progress, queueIndex)
+  }
+  return models.flatMap((model) => {
+    const { from, to } = model.messageId
+    const path = getPath(from, to)
+    if (!path) return []
+    const pillHalfSize = estimatePacketHalfSize(model.text, model.routine || model.isRepeated, layout.sizes)
+    // A packet that is wider than its path is drawn as a dot and travels the whole path.
+    const half =
+      getBoxExtentAlongLink(path, pillHalfSize) * 2 > path.length
+        ? estimatePacketHalfSize('', true, layout.sizes)
+        : pillHalfSize
+    const progress = getPacketProgress(model, at)
+    const position = getPacketPosition(
+      path,
+      motion ? easePacketProgress(progress) : getQueuedProgress(model, progress),
+      model.isBlocked,
+      half,
+    )
+    return { model, path, ...position, isDimmed: isOutsideSpotlight(focus, from, to) }
+  })
+}
+
+/** Returns true if there is a focus and it does not include all of the given nodes. */
+export const isOutsideSpotlight = (focus: CaptionFocusTarget | undefined, ...ids: readonly NodeId[]): boolean =>
+  focus !== undefined && !ids.every((id) => focus.nodes?.includes(id))
+
+const markerLifetimeUs = ({ pace }: Plan): Micros => MARKER_SECONDS * pace * 1000
+
+/** The parts of a scene that change only with a simulation step, not with every frame. */
+interface StepData {
+  readonly nodes: readonly NodeViewModel[]
+  readonly links: readonly LinkModel[]
+  readonly groups: readonly NodeGroupVisual[]
+  readonly clients: ReadonlySet<NodeId>
+  readonly isUp: (id: NodeId) => boolean
+  readonly packets: readonly PacketModel[]
+  readonly undelivered: readonly UndeliveredEvent[]
+  readonly receipts: readonly WriteReceiptCard[]
+  readonly nameOf: NodeNameLookup
+  readonly risks: AckedWriteRiskByOp
+  readonly hidden: StageSceneInput['hidden']
+  getRadii(layout: StageLayout): (id: NodeId) => number
+}
+
+const stepDataCache = new WeakMap<World, StepData>()
+
+function getStepData({ world, plan, trace, eventCount, risks, hidden }: StageSceneInput): StepData {
+  const cached = stepDataCache.get(world)
+  if (cached && cached.risks === risks && cached.hidden === hidden) return cached
+  const names = new Map(world.nodes.map(({ state }) => [state.id, getNodeName(plan, state.id)]))
+  const nameOf: NodeNameLookup = (id) => names.get(id) ?? id
+  const clients = new Set(world.nodes.filter((view) => view.client).map((view) => view.state.id))
+  const isVisible = ({ from, to }: Pick<MessageId, 'from' | 'to'>) => !hidden?.has(from) && !hidden?.has(to)
+  const isCovered = hidden !== undefined && hidden === getNodesWithHiddenState(plan)
+  const groups = getNodeGroups(world, plan, hidden)
+  const getLastContacted = (client: NodeId) => getLastContactedServers(client, trace, eventCount, plan)
+  const links = buildLinkModels(
+    world,
+    plan,
+    nameOf,
+    getLastContacted,
+    groups.some(({ nodeIds }) => nodeIds.length > 1),
+  ).map((link) => (isVisible({ from: link.a, to: link.b }) ? link : withoutLinkFaults(link)))
+  // Hide the markers of blocked messages once their link is healed.
+  const intact = new Set(links.flatMap(({ a, b, state }) => (state === 'whole' ? [unorderedNodePairKey(a, b)] : [])))
+  const isHealed = ({ why, birth }: UndeliveredEvent) =>
+    why === 'blocked' && intact.has(unorderedNodePairKey(birth.from, birth.to))
+  const downNodes = new Set(
+    world.nodes.flatMap(({ state }) => (state.up === 'down' && !hidden?.has(state.id) ? state.id : [])),
+  )
+  const stepData: StepData = {
+    nodes: buildNodeModels(world, plan.protocol, nameOf, risks, plan.scenario.stage).map((model) =>
+      hidden?.has(model.id) ? toHiddenStateNodeModel(model, isCovered ? strings.covered() : strings.silent()) : model,
+    ),
+    links,
+    groups,
+    clients,
+    isUp: (id) => !downNodes.has(id),
+    // Show messages sent to a hidden node, but do not reveal whether they will be blocked.
+    packets: buildPacketModels(world, plan, nameOf).flatMap((model) => {
+      if (isVisible(model.messageId)) return model
+      if (!hidden?.has(model.messageId.from)) return { ...model, isBlocked: false }
+      return isCovered && !model.isBlocked ? model : []
+    }),
+    undelivered: getUndeliveredEvents(trace, eventCount, world.at - markerLifetimeUs(plan)).filter(
+      (event) => !isHealed(event) && isVisible(event.birth),
+    ),
+    receipts: buildWriteReceipts(world.operations, risks, trace, plan),
+    nameOf,
+    risks,
+    hidden,
+    getRadii:
+      ({ sizes }) =>
+      (id) =>
+        clients.has(id) ? sizes.client : sizes.radius,
+  }
+  stepDataCache.set(world, stepData)
+  return stepData
+}
+
+/** Returns each node group once, as reported by the first running node that is not hidden. */
+function getNodeGroups(
+  { nodes }: World,
+  { protocol }: Plan,
+  hidden: StageSceneInput['hidden'],
+): readonly NodeGroupVisual[] {
+  const groups = new Map<string, NodeGroupVisual>()
+  for (const { state } of nodes) {
+    if (state.up !== 'up' || hidden?.has(state.id)) continue
+    for (const visual of getCachedNodeVisuals(protocol, state))
+      if (visual.is === 'tie' && !groups.has(visual.key)) groups.set(visual.key, visual)
+  }
+  return [...groups.values()]
+}

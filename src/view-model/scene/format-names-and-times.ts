@@ -1,0 +1,81 @@
+import { microsToMs, type Micros, type NodeId } from '../../core/engine/protocol.ts'
+import type { Plan } from '../../core/engine/run-plan.ts'
+import { translate } from '../../lib/i18n.ts'
+import { strings } from './strings.ts'
+
+export type NodeNameLookup = (id: NodeId) => string
+
+/** Returns a node's display name, such as `S1` or `Ana`. An unknown id is returned unchanged. */
+export function getNodeName(plan: Plan, id: string): string {
+  const planned = plan.nodes.find((node) => node.id === id)
+  if (planned) return planned.name
+  const isAdded = plan.script.some((intervention) => intervention.do === 'add' && intervention.node === id)
+  return isAdded ? id.toUpperCase() : id
+}
+
+/** Node names that are common nouns and so need an article in a sentence. */
+const COMMON_NOUNS = /^(Backup|Bank|Database|Keeper|Master|Monitor|Primary|Spare|Storage)$/
+
+/** Returns a node's name for use in the middle of a sentence: `S1`, `Ana`, `the bank`. */
+export function getNodeNameInSentence(plan: Plan, id: string): string {
+  const name = getNodeName(plan, id)
+  return COMMON_NOUNS.test(name) ? strings.withArticle({ name: name.toLowerCase() }) : name
+}
+
+/** Joins texts with the localized comma: `S1, S2, S3`. */
+export const joinWithCommas = (texts: readonly string[]): string =>
+  texts.length === 0 ? '' : texts.reduce((before, next) => strings.comma({ before, next }))
+
+const MAX_LISTED_NAMES = 9
+const TRUNCATED_LIST_LENGTH = 3
+
+/** Formats names as `S1, S2 and S3`. A long list is shortened to `S1, S2, S3 and 9 more`. */
+export function formatList(names: readonly string[]): string {
+  if (names.length > MAX_LISTED_NAMES) {
+    return strings.andMore({
+      before: joinWithCommas(names.slice(0, TRUNCATED_LIST_LENGTH)),
+      count: names.length - TRUNCATED_LIST_LENGTH,
+    })
+  }
+  const last = names.at(-1)
+  if (last === undefined || names.length < 2) return names.join('')
+  return strings.and({ before: joinWithCommas(names.slice(0, -1)), last })
+}
+
+/** The parts of a plan that determine how times are formatted. */
+export type TimeFormatContext = Pick<Plan, 'pace' | 'protocol'>
+
+/**
+ * Formats a simulation time in seconds, or in whole days if the protocol's second stands for a day. Seconds have two
+ * decimals, or three if playback is slower than 100 ms per second. `tickSpacing`, the distance between the ticks of an
+ * axis, overrides the precision.
+ */
+export function formatTime(at: Micros, { pace, protocol }: TimeFormatContext, tickSpacing?: Micros): string {
+  const seconds = microsToMs(at) / 1000
+  const isDay = protocol.timeUnit === 'day'
+  const defaultDigits = isDay ? 0 : pace < 100 ? 3 : 2
+  const digits =
+    tickSpacing === undefined ? defaultDigits : Math.max(0, Math.ceil(-Math.log10(tickSpacing / 1_000_000)))
+  if (!isDay) return strings.seconds({ number: seconds.toFixed(digits) })
+  return strings.day({ number: digits === 0 ? Math.floor(seconds) : seconds.toFixed(digits) })
+}
+
+interface ViolationTimes {
+  readonly at?: Micros
+  readonly violatedAt?: Micros
+}
+
+/** Formats the time at which a guarantee was violated, or "the end" if only the final state violates it. */
+export const formatViolationTime = ({ at = 0, violatedAt = at }: ViolationTimes, plan: Plan): string =>
+  violatedAt >= plan.endsAt ? strings.theEnd() : formatTime(violatedAt, plan)
+
+/** Splits a camelCase name of a timer, event or state into lower-case words: `stepDown` → `step down`. */
+export const camelCaseToWords = (name: string): string =>
+  translate(
+    name.replaceAll(/([a-z])([A-Z])/g, (_, before: string, after: string) => `${before} ${after.toLowerCase()}`),
+  )
+
+/** Formats the name of a partition side as `Side 1`. Uses numbers because nodes are often named by letters. */
+export const formatPartitionSideName = (index: number): string => strings.side({ number: index + 1 })
+
+export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)

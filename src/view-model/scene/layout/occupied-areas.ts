@@ -1,0 +1,44 @@
+import type { NodeId } from '../../../core/engine/protocol.ts'
+import { getStageBounds } from './node-extents.ts'
+import { distanceToRect, isRectWithin, rectsOverlap, rectAround, type Point, type Rect } from './geometry.ts'
+import type { StageViewport } from './stage-sizes.ts'
+
+/**
+ * An area of the stage that is already taken. Elements are placed in priority order, and each avoids the earlier ones:
+ * nodes and their storage, node labels, receipts, link labels, the conflict icon, a callout, undelivered markers,
+ * messages.
+ */
+export interface OccupiedStageArea extends Rect {
+  /** `disc`: only the inscribed circle is taken. `lost`: the cell of a write that a server has discarded. */
+  readonly kind?: 'disc' | 'client' | 'receipt' | 'lost'
+  readonly nodeId?: NodeId
+}
+
+/** Returns the width of `text` in pixels at font size `px`. */
+export type MeasureText = (text: string, px: number) => number
+
+export const getRectCenter = ({ left, right, top, bottom }: Rect): Point => ({
+  x: (left + right) / 2,
+  y: (top + bottom) / 2,
+})
+
+export const circularOccupiedArea = (center: Point, radius: number): OccupiedStageArea => ({
+  ...rectAround(center, radius, radius),
+  kind: 'disc',
+})
+
+export const translateOccupiedArea = (area: OccupiedStageArea, { x, y }: Point): OccupiedStageArea => ({
+  ...area,
+  left: area.left + x,
+  right: area.right + x,
+  top: area.top + y,
+  bottom: area.bottom + y,
+})
+
+export const overlapsOccupiedArea = (rect: Rect, area: OccupiedStageArea): boolean =>
+  rectsOverlap(rect, area) &&
+  (area.kind !== 'disc' || distanceToRect(rect, getRectCenter(area)) < (area.right - area.left) / 2)
+
+/** Returns true if `rect` is inside the stage and overlaps no occupied area. */
+export const isRectFree = (rect: Rect, occupied: readonly OccupiedStageArea[], box: StageViewport): boolean =>
+  isRectWithin(rect, getStageBounds(box)) && !occupied.some((area) => overlapsOccupiedArea(rect, area))

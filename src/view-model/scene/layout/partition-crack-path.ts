@@ -1,0 +1,61 @@
+import { intersectSegments, segmentTouchesRect, type Point, type Rect } from './geometry.ts'
+import type { SeparatingLine } from './separating-line.ts'
+
+/** The points of the jagged line that shows a partition on the stage. */
+export type PartitionCrackPath = readonly Point[]
+
+export const touchesPartitionCrack = (rect: Rect, cracks: readonly PartitionCrackPath[]): boolean =>
+  cracks.some((crack) => crack.slice(1).some((to, i) => segmentTouchesRect(rect, crack[i] ?? to, to)))
+
+/** Sideways offset of each tooth of the zigzag crack, as a fraction of its amplitude. Irregular, but fixed. */
+const TOOTH_OFFSETS = [0.9, -0.55, 0.75, -0.95, 0.5, -0.7, 1, -0.6, 0.8, -1, 0.65, -0.8, 0.95, -0.5, 0.7, -0.9]
+
+/** Returns the maximum distance of a partition's zigzag line from its center line, in pixels. */
+export const getCrackAmplitude = (unit: number): number => 17 * Math.max(unit, 0.7)
+
+/**
+ * Builds a crack along a line, between the positions `from` and `to` on that line. The teeth depend only on position,
+ * so two pieces of the same crack fit together.
+ */
+export function buildPartitionCrackPath(
+  { normal, offset }: SeparatingLine,
+  from: number,
+  to: number,
+  unit: number,
+): PartitionCrackPath {
+  const toothWidth = Math.max(40 * unit, 26)
+  const amplitude = getCrackAmplitude(unit)
+  const shift = (position: number): number => {
+    const [before, after] = [Math.floor(position), Math.ceil(position)]
+    return (
+      getCrackZigzagOffset(before) + (getCrackZigzagOffset(after) - getCrackZigzagOffset(before)) * (position - before)
+    )
+  }
+  const positions = [from / toothWidth]
+  for (let i = Math.floor(from / toothWidth) + 1; i < to / toothWidth; i++) positions.push(i)
+  positions.push(to / toothWidth)
+  return positions.map((position) => {
+    const across = offset + shift(position) * amplitude
+    const along = position * toothWidth
+    return { x: normal.x * across - normal.y * along, y: normal.y * across + normal.x * along }
+  })
+}
+
+export const getCrackZigzagOffset = (position: number): number =>
+  TOOTH_OFFSETS[((position % TOOTH_OFFSETS.length) + TOOTH_OFFSETS.length) % TOOTH_OFFSETS.length] ?? 0
+
+/** Returns the position of a point along a separating line. */
+export const projectOntoLine = ({ normal }: SeparatingLine, { x, y }: Point): number => y * normal.x - x * normal.y
+
+/** Returns the fraction along a → b at which it first crosses a crack, or `undefined` if it crosses none. */
+export function findCrackCrossing(a: Point, b: Point, cracks: readonly PartitionCrackPath[]): number | undefined {
+  let first: number | undefined
+  for (const crack of cracks) {
+    for (let i = 1; i < crack.length; i++) {
+      const [c, d] = [crack[i - 1], crack[i]]
+      const fraction = c && d && intersectSegments(a, b, c, d)
+      if (fraction !== undefined && (first === undefined || fraction < first)) first = fraction
+    }
+  }
+  return first
+}

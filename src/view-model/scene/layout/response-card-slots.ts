@@ -1,0 +1,60 @@
+import type { NodeId } from '../../../core/engine/protocol.ts'
+import { touchesPartitionCrack } from './partition-crack-path.ts'
+import { getNodeRect } from './node-extents.ts'
+import { distance, segmentTouchesRect, type Point, type Rect } from './geometry.ts'
+import { isRectFree, getRectCenter, type OccupiedStageArea } from './occupied-areas.ts'
+import type { StageLayout } from './stage-layout.ts'
+import { getCardSpotsAroundClient } from './write-receipt-slots.ts'
+import type { PlacedNode } from './node-slots.ts'
+
+/** One format of a response card: its width `x` and height `y` in pixels, and its cost in units of covered links. */
+export interface ResponseCardSize extends Point {
+  readonly cost: number
+}
+
+/**
+ * Placement costs, where covering one link costs 1: per rank, for crossing a crack, and for being nearer to another
+ * client.
+ */
+const COST = { rank: 0.06, crack: 2, ambiguous: 3 }
+const PADDING = 3
+
+/**
+ * Chooses one of `cards` and a free slot for it beside `client`. Prefers slots that cover few links and are nearer to
+ * this client than to others. Returns `undefined` if no card fits.
+ */
+export function findResponseCardSlot<Shape extends ResponseCardSize>(
+  client: NodeId,
+  cards: readonly Shape[],
+  nodes: readonly PlacedNode[],
+  {
+    occupied,
+    links,
+  }: { readonly occupied: readonly OccupiedStageArea[]; readonly links: readonly (readonly [Point, Point])[] },
+  { box, sizes, cracks }: Pick<StageLayout, 'box' | 'sizes' | 'cracks'>,
+): { readonly card: Shape; readonly slot: Rect } | undefined {
+  const node = nodes.find(({ id }) => id === client)
+  if (!node) return undefined
+  const others = nodes.filter((other) => other.client && other !== node)
+  const taken = [...occupied, ...others.map((other) => getNodeRect(other, sizes))]
+  const costOf = (slot: Rect): number => {
+    const y = getRectCenter(slot).y
+    const ends = [slot.left, slot.right].map((x) => ({ x, y }))
+    const isAmbiguous = others.some((other) => ends.some((end) => distance(other, end) < distance(node, end)))
+    const covered = links.filter(([from, to]) => segmentTouchesRect(slot, from, to)).length
+    return covered + (isAmbiguous ? COST.ambiguous : 0) + (touchesPartitionCrack(slot, cracks) ? COST.crack : 0)
+  }
+  let best: { readonly card: Shape; readonly slot: Rect; readonly cost: number } | undefined
+  for (const card of cards) {
+    for (const [rank, slot] of getCardSpotsAroundClient(node, card.x, card.y, sizes).entries()) {
+      const baseCost = card.cost + rank * COST.rank
+      if (best && best.cost <= baseCost) break
+      const { left, top, right, bottom } = slot
+      const padded = { left: left - PADDING, top: top - PADDING, right: right + PADDING, bottom: bottom + PADDING }
+      if (!isRectFree(padded, taken, box)) continue
+      const cost = baseCost + costOf(slot)
+      if (!best || cost < best.cost) best = { card, slot, cost }
+    }
+  }
+  return best
+}

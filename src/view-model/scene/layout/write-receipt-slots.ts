@@ -1,0 +1,134 @@
+import { getNodeRect, getStageBounds } from './node-extents.ts'
+import { isRectWithin, rectsOverlap, rectAround, segmentTouchesRect, type Point, type Rect } from './geometry.ts'
+import type { StageViewport, StageElementSizes } from './stage-sizes.ts'
+
+interface NodePoint extends Point {
+  readonly client: boolean
+}
+
+/** The dimensions of a receipt, in multiples of the small font size. */
+interface ReceiptSize {
+  readonly width: number
+  readonly height: number
+  /** Extra space that the receipt covers when it is torn and shows a count. */
+  readonly overhang: { readonly above: number; readonly beside: number; readonly below: number }
+  /** The distance within which a passing message covers the receipt, and the placement cost per such link. */
+  readonly occlusion: Point & { readonly cost: number }
+}
+
+/** Returns the size of a two-line receipt, such as `x = 52–61` above `OK, said S1`. */
+const receiptSize = (width: number): ReceiptSize => ({
+  width,
+  height: 3.6,
+  overhang: { above: 0.9, beside: 1.1, below: 0.9 },
+  occlusion: { x: 0, y: 0, cost: 1 },
+})
+export const RECEIPT_CARD_SIZES: readonly ReceiptSize[] = [9.6, 7.8].map(receiptSize)
+/** A receipt for very short texts such as `seat 1`. The layout reserves no slot for it. */
+export const NARROW_RECEIPT_CARD_SIZE = receiptSize(6.6)
+/** The smallest receipt, which shows only `OK`. */
+export const MINI_RECEIPT_CARD_SIZE: ReceiptSize = {
+  width: 3.1,
+  height: 1.7,
+  overhang: { above: 0, beside: 1, below: 0.5 },
+  occlusion: { x: 3, y: 1, cost: 4 },
+}
+
+/** Placement cost if a torn receipt card would extend past the stage or overlap something. */
+const CLIPPED_COST = 20
+
+/** Placement cost per rank in the candidate order, in units of one link crossing the receipt. */
+const RANK_COST = 0.4
+
+/** Offsets of the off-center candidates, as fractions of the receipt's size. */
+const SLIDE_OFFSETS = [0.2, -0.2, 0.4, -0.4, 0.6, -0.6]
+
+/** Returns candidate positions around a client for a card of the given pixel size, best first. */
+export function getCardSpotsAroundClient(
+  node: NodePoint,
+  width: number,
+  height: number,
+  sizes: StageElementSizes,
+): readonly Rect[] {
+  const body = getNodeRect(node, sizes)
+  const gap = 14 * sizes.unit
+  const centeredTop = node.y - height / 2
+  const corners = [
+    [body.right + gap, centeredTop],
+    [body.left - gap - width, centeredTop],
+    [body.right + gap, centeredTop + height * 0.85],
+    [body.left - gap - width, centeredTop + height * 0.85],
+    [body.right + gap, centeredTop - height * 0.7],
+    [body.left - gap - width, centeredTop - height * 0.7],
+    [node.x - width / 2, body.top - gap - height],
+    [node.x - width / 2, body.bottom + gap * 0.5],
+    ...SLIDE_OFFSETS.flatMap((fraction): readonly [number, number][] => [
+      [body.right + gap, centeredTop + height * fraction],
+      [body.left - gap - width, centeredTop + height * fraction],
+      [node.x - width / 2 + width * fraction, body.top - gap - height],
+      [node.x - width / 2 + width * fraction, body.bottom + gap * 0.5],
+    ]),
+  ] as const
+  return corners.map(([left, top]) => ({ left, top, right: left + width, bottom: top + height }))
+}
+
+/** Finds a free slot for a receipt near its client, preferring slots that few of the client's links cross. */
+export function findReceiptSlot(
+  node: NodePoint,
+  size: ReceiptSize,
+  nodes: readonly NodePoint[],
+  taken: readonly Rect[],
+  box: StageViewport,
+  sizes: StageElementSizes,
+): Rect | undefined {
+  const [width, height] = [size.width * sizes.small, size.height * sizes.small]
+  const [x, y] = [width / 2 + size.occlusion.x * sizes.small, height / 2 + size.occlusion.y * sizes.small]
+  const countCrossingLinks = ({ left, top }: Rect): number => {
+    const area = rectAround({ x: left + width / 2, y: top + height / 2 }, x, y)
+    return nodes.filter((other) => !other.client && segmentTouchesRect(area, node, other)).length
+  }
+  return getCardSpotsAroundClient(node, width, height, sizes)
+    .map((rect, rank) => {
+      const extent = withOverhang(rect, size, sizes)
+      const isClipped = !isRectWithin(extent, getStageBounds(box)) || taken.some((other) => rectsOverlap(extent, other))
+      return {
+        rect,
+        cost: rank * RANK_COST + countCrossingLinks(rect) * size.occlusion.cost + (isClipped ? CLIPPED_COST : 0),
+      }
+    })
+    .filter(({ rect }) => isRectWithin(rect, getStageBounds(box)) && !taken.some((other) => rectsOverlap(rect, other)))
+    .toSorted((a, b) => a.cost - b.cost)[0]?.rect
+}
+
+const withOverhang = (
+  { left, top, right, bottom }: Rect,
+  { overhang }: ReceiptSize,
+  { small }: StageElementSizes,
+): Rect => ({
+  left,
+  top: top - overhang.above * small,
+  right: right + overhang.beside * small,
+  bottom: bottom + overhang.below * small,
+})
+
+/** Returns the area that a receipt in `slot` can cover when it is torn and shows a count. */
+export const getReceiptCardBounds = (slot: Rect, sizes: StageElementSizes): Rect =>
+  withOverhang(
+    slot,
+    (slot.bottom - slot.top > 2 * sizes.small && RECEIPT_CARD_SIZES[0]) || MINI_RECEIPT_CARD_SIZE,
+    sizes,
+  )
+
+const SEARCH_ANGLES = 16
+const SEARCH_RINGS = 8
+
+/** Finds the nearest free slot for a mini receipt. Falls back to the client's top right corner. */
+export function findMiniReceiptSlot(node: NodePoint, isFree: (slot: Rect) => boolean, sizes: StageElementSizes): Rect {
+  const [x, y] = [(MINI_RECEIPT_CARD_SIZE.width * sizes.small) / 2, (MINI_RECEIPT_CARD_SIZE.height * sizes.small) / 2]
+  const slots = Array.from({ length: SEARCH_ANGLES * SEARCH_RINGS }, (_, i) => {
+    const radius = sizes.client + y + Math.floor(i / SEARCH_ANGLES) * y
+    const angle = (2 * Math.PI * i) / SEARCH_ANGLES
+    return rectAround({ x: node.x + radius * Math.cos(angle), y: node.y - radius * Math.sin(angle) }, x, y)
+  })
+  return slots.find(isFree) ?? rectAround({ x: node.x + sizes.client, y: node.y - sizes.client }, x, y)
+}

@@ -1,0 +1,71 @@
+import type { Micros, NodeId } from '../../core/engine/protocol.ts'
+import { getRoleChanges } from '../../core/engine/role-history.ts'
+import type { RunMoment, Timeline } from '../../core/engine/timeline.ts'
+import { isRectWithin, rectsOverlap, rectAround, type Point } from './layout/geometry.ts'
+import { getNodeRect, getStageBounds } from './layout/node-extents.ts'
+import { toPlacedNodes, type StageLayout } from './layout/stage-layout.ts'
+import { getNodeSlotRects } from './layout/node-slots.ts'
+import type { NodeViewModel } from './node-model.ts'
+
+/** The state of the crown icon after a cluster has lost its only leader. */
+export interface LostLeaderCrown {
+  /** The previous leader. The crown lies beside it while there is no leader. */
+  readonly from: NodeId
+  /** The newly elected leader, to which the crown flies. */
+  readonly to?: NodeId
+  /** The time at which the fall or the flight started. */
+  readonly since: Micros
+}
+
+/** Returns the crown's state at `moment`, or `undefined` if no leader was lost or another leader remained. */
+export function getLostLeaderCrownAt(timeline: Timeline, moment: RunMoment): LostLeaderCrown | undefined {
+  const leaders = new Set<NodeId>()
+  let lost: LostLeaderCrown | undefined
+  for (const { node, up, kind, at } of getRoleChanges(timeline, moment)) {
+    const isLeader = up === 'up' && kind === 'leader'
+    if (isLeader === leaders.has(node)) continue
+    if (isLeader) {
+      lost = lost && leaders.size === 0 ? { from: lost.from, to: node, since: at } : undefined
+      leaders.add(node)
+    } else {
+      leaders.delete(node)
+      lost = leaders.size === 0 ? { from: node, since: at } : undefined
+    }
+  }
+  return lost
+}
+
+/** Sufficient distance between the crown and a link, as the sine of half the angle between them. */
+const LINK_CLEARANCE = 0.35
+
+/** Returns where a fallen crown lies: preferably left or right of the disc, clear of other elements and links. */
+export function getFallenCrownPosition(
+  id: NodeId,
+  nodes: readonly NodeViewModel[],
+  layout: StageLayout,
+): Point | undefined {
+  const { positions, slots, sizes, box } = layout
+  const { radius, unit } = sizes
+  const position = positions.get(id)
+  if (!position) return undefined
+  const placed = toPlacedNodes(nodes, positions)
+  const taken = [
+    ...placed.filter((node) => node.id !== id).map((node) => getNodeRect(node, sizes)),
+    ...nodes.flatMap((node) => getNodeSlotRects(slots.get(node.id), sizes)),
+  ]
+  const offset = radius + 32 * unit
+  const candidates = [Math.PI, 0, 0.8 * Math.PI, 0.2 * Math.PI, 1.2 * Math.PI, 1.8 * Math.PI].map((angle) => ({
+    x: position.x + offset * Math.cos(angle),
+    y: position.y + offset * Math.sin(angle),
+  }))
+  const clearance = (candidate: Point): number => {
+    const rect = rectAround(candidate, 22 * unit, 22 * unit)
+    if (!isRectWithin(rect, getStageBounds(box)) || taken.some((other) => rectsOverlap(rect, other))) return 0
+    const angleTo = (point: Point) => Math.atan2(point.y - position.y, point.x - position.x)
+    const gaps = placed
+      .filter((node) => node.id !== id)
+      .map((node) => Math.abs(Math.sin((angleTo(node) - angleTo(candidate)) / 2)))
+    return Math.min(LINK_CLEARANCE, ...gaps)
+  }
+  return candidates.toSorted((a, b) => clearance(b) - clearance(a))[0]
+}

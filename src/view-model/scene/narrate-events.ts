@@ -1,0 +1,354 @@
+import { msToMicros, type Message, type NodeId } from '../../core/engine/protocol.ts'
+import type { Intervention, InterventionOf } from '../../core/engine/interventions.ts'
+import type { Plan } from '../../core/engine/run-plan.ts'
+import { engineTraceNotes, type TraceEvent, type TraceEventOf } from '../../core/engine/trace.ts'
+import { isLifecycleIntervention } from '../../core/engine/user-script-edits.ts'
+import { translate } from '../../lib/i18n.ts'
+import { replaceIdsWithNames } from './protocol-view-cache.ts'
+import {
+  joinWithCommas,
+  formatList,
+  getNodeName,
+  camelCaseToWords,
+  formatTime,
+  capitalize,
+} from './format-names-and-times.ts'
+import {
+  formatResponseValue,
+  isReadOnlyOp,
+  isNegativeResponse,
+  formatQuotedRequest,
+  formatRequest,
+  formatTransactionSteps,
+  formatOpValue,
+} from './format-requests.ts'
+import { isFaultMaskedByDowntime, isFaultActiveAt, getFaultIntervals, getDownOrPausedAt } from './fault-intervals.ts'
+import { narrateIntervention, narrateFaultOnInactiveNode } from './intervention-sentences.ts'
+import { strings } from './narrate-events-strings.ts'
+import { describeIntervention } from './intervention-labels.ts'
+import { formatDuration } from './format-duration.ts'
+import { strings as sceneStrings } from './strings.ts'
+
+// This module is pure, so that the CLI can use it too.
+
+/** The plan and trace of the run that an event belongs to. */
+export interface NarrationContext {
+  readonly plan: Plan
+  readonly trace: readonly TraceEvent[]
+}
+
+export const toSentence = (text: string) => {
+  const first = capitalize(text)
+  return /[.!?…]$/.test(first) ? first : strings.sentence({ text: first })
+}
+
+export const withNodeIdsAsNames = (text: string, plan: Plan): string =>
+  replaceIdsWithNames(text, (id) => getNodeName(plan, id))
+
+/** Converts times in a checker's message to the protocol's unit: `since 59013 ms` → `since day 59`. */
+export function convertTimesInText(text: string, plan: Plan): string {
+  const { protocol } = plan
+  if (protocol.timeUnit === undefined) return text
+  return text.replaceAll(
+    /(\b(?:at|[Ss]ince|up to) )?(?<![\d.])(\d+(?:\.\d+)?) ms\b/g,
+    (_, before?: string, ms?: string) => {
+      const time = msToMicros(Number(ms))
+      return before ? before + formatTime(time, plan) : formatDuration(time, protocol)
+    },
+  )
+}
+
+const OP_ID = /(?<![\w-])([A-Za-z][\w-]*)@(\d+(?:\.\d+)?)(?:\.\d+)?\b/g
+
+/** Replaces operation ids such as `c1@1005` with the client id, plus the time if that client occurs twice. */
+function replaceOpIds(text: string): string {
+  const ids = new Set(text.match(OP_ID))
+  const clients = [...ids].map((id) => id.split('@')[0])
+  return text.replaceAll(OP_ID, (_, client: string, ms: string) =>
+    clients.indexOf(client) === clients.lastIndexOf(client) ? client : `${client} (${ms} ms)`,
+  )
+}
+
+/** Rewrites a checker's `Ana's charge of 100 to ana` with the protocol's template: `Ana's “pay 100 from ana”`. */
+function applyOpTemplates(text: string, { protocol }: Plan): string {
+  return protocol.operations.reduce((result, { op, template }) => {
+    if (template === undefined) return result
+    const pattern = new RegExp(`('s) ${op} of (\\S+) to ([\\w-]+)`, 'g')
+    return result.replaceAll(pattern, (_, possessive: string, value: string, key: string) => {
+      const request = translate(template).replace('{value}', value).replace('{key}', key)
+      return `${possessive} “${request}”`
+    })
+  }, text)
+}
+
+/** Makes a checker's message or a note readable: replaces ids with names, and rounds times. */
+export function humanizeIdsAndTimes(text: string, plan: Plan): string {
+  return withNodeIdsAsNames(replaceOpIds(convertTimesInText(applyOpTemplates(text, plan), plan)), plan).replaceAll(
+    /(?<![\d.])(\d+(?:\.\d+)?) ms\b/g,
+    (_, ms: string) => formatMs(Number(ms)),
+  )
+}
+
+const formatMs = (ms: number) =>
+  ms >= 1000
+    ? sceneStrings.seconds({ number: Number((ms / 1000).toFixed(2)) })
+    : sceneStrings.milliseconds({ number: Number(ms.toFixed(1)) })
+
+/** Fills in `{node}` and the note's values. A missing value leaves its placeholder visible, to expose the bug. */
+function fillNoteTemplate(template: string, event: TraceEventOf<'note'>): string {
+  return template.replaceAll(/\{(\w+)\}/g, (placeholder, key: string) => {
+    const value = key === 'node' ? event.node : event.values[key]
+    return value === undefined ? placeholder : formatOpValue(value)
+  })
+}
+
+/** Returns the sentence for a note, from the engine's strings or else from the protocol's template. */
+function narrateNote(event: TraceEventOf<'note'>, plan: Plan): string {
+  const engineNote = engineTraceNotes.find((note) => note === event.note)
+  if (engineNote) return strings[engineNote]({ node: getNodeName(plan, event.node) })
+  const template = plan.protocol.noteTemplates[event.note]
+  const text = toSentence(humanizeIdsAndTimes(fillNoteTemplate(translate(template ?? event.note), event), plan))
+  const isTimed = template !== undefined && template.includes('Ms}') && !/\bclock\b/.test(template)
+  return isTimed && hasDrifted(event, plan) ? strings.byOwnClock({ text, node: getNodeName(plan, event.node) }) : text
+}
+
+/** Returns true if the node's clock may have drifted by now. A selector such as `@leader` may match any node. */
+const hasDrifted = ({ node, at }: TraceEventOf<'note'>, { nodes, script }: Plan): boolean =>
+  nodes.some(({ id, driftPpm }) => id === node && driftPpm !== 0) ||
+  script.some(
+    (intervention) =>
+      intervention.do === 'drift' &&
+      intervention.driftPpm !== 0 &&
+      msToMicros(intervention.atMs) <= at &&
+      (intervention.node === node || intervention.node.startsWith('@')),
+  )
+
+/** Returns a message's label, or its type if the label is empty, with node ids replaced by names. */
+export const formatMessageText = (message: Message, plan: Plan): string =>
+  withNodeIdsAsNames(translate(plan.protocol.label(message).text || message.type), plan)
+
+/** Formats the last segment of a state path: `candidate.dryRun` → `dry run`. */
+const formatStateName = (path: string): string => camelCaseToWords(path.slice(path.lastIndexOf('.') + 1))
+
+/** Returns a sentence that describes a trace event, with display names instead of ids. */
+export function narrateEvent(event: TraceEvent, context: NarrationContext): string {
+  const { plan, trace } = context
+  const name = (id: string) => getNodeName(plan, id)
+  const labelOf = (message: Message) => formatMessageText(message, plan)
+  switch (event.kind) {
+    case 'start': {
+      const node = name(event.node)
+      return event.again ? strings.restarts({ node }) : strings.starts({ node })
+    }
+    case 'send':
+    case 'deliver': {
+      const { from, to } = event.birth
+      const values = { from: name(from), to: name(to), message: labelOf(event.message) }
+      return event.kind === 'send' ? strings.sends(values) : strings.receives(values)
+    }
+    case 'gone':
+      return narrateUndelivered(event, labelOf(event.message), name)
+    case 'timer': {
+      const values = { node: name(event.node), timer: camelCaseToWords(event.name) }
+      return event.forced ? strings.timerForced(values) : strings.timerFires(values)
+    }
+    case 'call': {
+      const values = { node: name(event.node), request: formatRequest(event.op, plan) }
+      return event.operator ? strings.operatorRequest(values) : strings.clientRequest(values)
+    }
+    case 'return':
+      return narrateResponse(event, plan, trace)
+    case 'note':
+      return narrateNote(event, plan)
+    case 'state':
+      return strings.stateChange({
+        node: name(event.node),
+        from: formatStateName(event.from),
+        to: formatStateName(event.to),
+      })
+    case 'persist':
+      return strings.persists({ node: name(event.node) })
+    case 'script': {
+      const intervention = plan.script[event.line]
+      if (!intervention) return strings.unknownIntervention({ number: event.line })
+      if (event.applied) return narrateScriptEvent(intervention, event, context)
+      const reason = translate(humanizeIdsAndTimes(event.reason ?? '', plan))
+      return toSentence(strings.didNotApply({ act: describeIntervention(intervention, plan), reason }))
+    }
+  }
+}
+
+/**
+ * Like `narrateEvent`, for places that show a single event. Includes the preceding interventions of the same kind and
+ * time, so that three simultaneous crashes do not read as one.
+ */
+export function narrateSimultaneousEvents(event: TraceEvent, context: NarrationContext): string {
+  const { plan, trace } = context
+  const text = narrateEvent(event, context)
+  const intervention = event.kind === 'script' && event.applied ? plan.script[event.line] : undefined
+  if (!intervention || intervention.do === 'op' || intervention.do === 'set' || intervention.do === 'partition')
+    return text
+  const group: TraceEventOf<'script'>[] = []
+  for (let id = event.id; trace[id]?.at === event.at; id--) {
+    const other = trace[id]
+    if (other?.kind === 'script' && other.applied && plan.script[other.line]?.do === intervention.do)
+      group.unshift(other)
+  }
+  if (!isLifecycleIntervention(intervention))
+    return group.length > 1 ? strings.withOthers({ text, count: group.length - 1 }) : text
+  const names = [...new Set(group.flatMap(({ nodes }) => nodes))].map((id) => getNodeName(plan, id))
+  return names.length > 1 ? strings[`${intervention.do}Together`]({ nodes: formatList(names) }) : text
+}
+
+/** Returns the sentence for an applied intervention. Names come from the event, which has `@leader` resolved. */
+function narrateScriptEvent(
+  intervention: Intervention,
+  event: TraceEventOf<'script'>,
+  context: NarrationContext,
+): string {
+  const { plan, trace } = context
+  const names = event.nodes.map((id) => getNodeName(plan, id))
+  const [node = '', other = ''] = names
+  switch (intervention.do) {
+    case 'crash':
+      return strings.crashes({ node })
+    case 'restart':
+      return strings.isRestarted({ node })
+    case 'wipe': {
+      const starts = trace.some(({ kind, cause }) => kind === 'start' && cause === event.id)
+      return strings[starts ? 'isWiped' : 'isWipedDown']({ node })
+    }
+    case 'pause':
+      return strings.isPaused({ node })
+    case 'resume':
+      return strings.resumes({ node })
+    case 'partition': {
+      const groups = intervention.sides
+        .map((members, i) => {
+          const first = intervention.sides.slice(0, i).flat().length
+          return formatList(names.slice(first, first + members.length))
+        })
+        .filter((side) => side !== '')
+      if (groups.length < 2) return strings.emptyPartition()
+      const next = groups.length === 2 ? strings.onTheOther : strings.onAnother
+      const sides = groups.map((side, i) => (i === 0 ? strings.onOneSide : next)({ side }))
+      const text = strings.partition({ sides: joinWithCommas(sides) })
+      const unaffected = getNodesOnNoSide(event, context).map((id) => getNodeName(plan, id))
+      return unaffected.length > 0 ? strings.notPartitioned({ text, nodes: formatList(unaffected) }) : text
+    }
+    case 'cut': {
+      if (intervention.type !== undefined) return narrateIntervention(intervention, names, plan)
+      const values = { from: node, to: other }
+      return intervention.oneWay ? strings.cutOneWay(values) : strings.cut(values)
+    }
+    case 'heal':
+      return narrateHeal(intervention, event, context)
+    default: {
+      const inactiveState = getDownOrPausedAt(getFaultIntervals(context, trace.length), event.nodes[0], event.id)
+      const text =
+        inactiveState && isFaultMaskedByDowntime(intervention.do, inactiveState)
+          ? narrateFaultOnInactiveNode(intervention, names, inactiveState, plan)
+          : narrateIntervention(intervention, names, plan)
+      return humanizeIdsAndTimes(text, plan)
+    }
+  }
+}
+
+/** Returns the sentence for a `heal`. If it names nodes, it heals only their links and never a partition. */
+function narrateHeal(
+  intervention: InterventionOf<'heal'>,
+  event: TraceEventOf<'script'>,
+  context: NarrationContext,
+): string {
+  if (intervention.partitionOnly) return strings.healedPartition()
+  const [node, other] = event.nodes.map((id) => getNodeName(context.plan, id))
+  const describeLinks = (from: string) =>
+    other === undefined ? strings.healedLinks({ node: from }) : strings.healedLink({ from, to: other })
+  const base = node === undefined ? strings.healed() : describeLinks(node)
+  const isSplit = getFaultIntervals(context, context.trace.length).some(
+    (fault) => fault.kind === 'partition' && isFaultActiveAt(fault, event.id),
+  )
+  const text = node !== undefined && isSplit ? strings.staysPartitioned({ text: base }) : base
+  return intervention.all ? strings.allUp({ text }) : text
+}
+
+/** Returns the nodes that exist at the time of a partition but are on none of its sides. */
+function getNodesOnNoSide({ id, nodes }: TraceEventOf<'script'>, { plan, trace }: NarrationContext): readonly NodeId[] {
+  const present = new Set(plan.nodes.map((node) => node.id))
+  for (const event of trace) {
+    if (event.id >= id) break
+    if (event.kind !== 'script' || !event.applied) continue
+    const action = plan.script[event.line]?.do
+    if (action === 'add') for (const node of event.nodes) present.add(node)
+    if (action === 'remove') for (const node of event.nodes) present.delete(node)
+  }
+  return [...present].filter((node) => !nodes.includes(node))
+}
+
+function narrateUndelivered(event: TraceEventOf<'gone'>, message: string, name: (id: string) => string): string {
+  const { from, to } = event.birth
+  return strings[event.why]({ message, from: name(from), to: name(to) })
+}
+
+/** Returns the sentence for a response. An unknown outcome must never be described as a failure. */
+function narrateResponse(event: TraceEventOf<'return'>, plan: Plan, trace: readonly TraceEvent[]): string {
+  const client = getNodeName(plan, event.node)
+  const call = findCall(event, trace)
+  const chosen = event.key === undefined ? {} : { key: event.key }
+  const request = call ? formatQuotedRequest({ ...call.op, ...chosen }, plan) : event.op
+  const semantics = plan.protocol.operations.find(({ op }) => op === call?.op.op)?.semantics
+  // A response is not late if the client never waited for it.
+  if (event.late && !(call && returnsImmediately(call, trace))) return strings.lateResponse({ client, request })
+  switch (event.outcome) {
+    case 'ok': {
+      const value = formatResponseValue(event.value)
+      if (semantics === 'txn') return strings.committed({ client, steps: formatTransactionSteps(event.value) })
+      if (semantics === 'read') return strings.reads({ client, key: call?.op.key ?? '', value })
+      if (isNegativeResponse(event, semantics)) return strings.rejected({ client, request })
+      if (semantics === undefined && event.value !== undefined) return strings.response({ client, request, value })
+      return strings.done({ client, request })
+    }
+    case 'failed':
+      if (semantics === 'txn') return strings.rolledBack({ client })
+      return semantics === 'read' ? strings.readFailed({ client, request }) : strings.failed({ client, request })
+    case 'unknown':
+      return strings[call && isReadOnlyOp(call.op, plan.protocol) ? 'noResponse' : 'unknown']({
+        client,
+        request,
+      })
+  }
+}
+
+function findCall(event: TraceEventOf<'return'>, trace: readonly TraceEvent[]): TraceEventOf<'call'> | undefined {
+  for (let id = event.id; id >= 0; id--) {
+    const candidate = trace[id]
+    if (candidate?.kind === 'call' && candidate.op.id === event.op) return candidate
+  }
+  return undefined
+}
+
+function returnsImmediately({ id, at, op }: TraceEventOf<'call'>, trace: readonly TraceEvent[]): boolean {
+  for (let next = id + 1; trace[next]?.at === at; next++) {
+    const event = trace[next]
+    if (event?.kind === 'return' && event.op === op.id) return true
+  }
+  return false
+}
+
+/** Returns true if an event is significant enough for a caption. */
+export function isCaptionWorthy(event: TraceEvent): boolean {
+  switch (event.kind) {
+    case 'note':
+      return event.tier !== 'routine'
+    case 'return':
+    case 'script':
+      return true
+    case 'start':
+      return event.again
+    case 'call':
+      // A scripted operator command already has a caption from its `script` event.
+      return event.operator && event.cause < 0
+    default:
+      return false
+  }
+}

@@ -1,0 +1,296 @@
+import type {
+  HeadlineNumberVisual,
+  CollectionVisual,
+  CollectionItemStatus,
+  CollectionItem,
+  ProtocolVisual,
+} from '../../core/engine/protocol-visuals.ts'
+import { translate } from '../../lib/i18n.ts'
+import type { Rect } from './layout/geometry.ts'
+import { isPortrait, type StageViewport, type StageElementSizes } from './layout/stage-sizes.ts'
+import { itemStateStrings } from './strings.ts'
+import { groupItemsIntoRanges, type StoredItemGroup } from './node-storage.ts'
+import { arc } from 'd3-shape'
+import { LINE_HEIGHT } from './layout/label-slots.ts'
+
+/** Fraction of the stage's width reserved for a protocol's overlay. */
+const OVERLAY_WIDTH_FRACTION = 0.46
+/** Fraction of the height reserved instead on a portrait stage, where the overlay is below the nodes. */
+const OVERLAY_HEIGHT_FRACTION = 0.41
+
+/** Splits the stage into an area for the nodes and an area for the overlay. */
+export const splitStageForOverlay = (box: StageViewport): { readonly nodes: StageViewport; readonly overlay: Rect } => {
+  const whole = { left: MARGIN, right: box.width - MARGIN, top: MARGIN, bottom: box.height - MARGIN }
+  if (isPortrait(box)) {
+    const nodes = { ...box, height: box.height * (1 - OVERLAY_HEIGHT_FRACTION) }
+    return { nodes, overlay: { ...whole, top: nodes.height + MARGIN } }
+  }
+  const nodes = { ...box, width: box.width * (1 - OVERLAY_WIDTH_FRACTION) }
+  return { nodes, overlay: { ...whole, left: nodes.width + 2 * MARGIN } }
+}
+
+const MARGIN = 10
+
+/** Returns true if the overlay is too narrow for secondary labels and for rows below a ring, as on a phone. */
+const isNarrow = ({ left, right }: Rect, { small }: StageElementSizes): boolean => right - left < small * 18
+
+/** A text in the overlay, wrapped to `width`. */
+export interface OverlayText {
+  readonly text: string
+  readonly x: number
+  /** The vertical center of the first line. */
+  readonly y: number
+  readonly anchor: 'start' | 'middle' | 'end'
+  readonly size: number
+  readonly width: number
+  readonly as: 'figure' | 'says' | 'name'
+}
+
+/** The SVG shape of an item, relative to the origin of its collection. */
+interface Shape {
+  readonly d: string
+  readonly state: CollectionItemStatus
+  readonly text: string
+  /** Position of `text`, or `undefined` if it does not fit. */
+  readonly at: readonly [number, number] | undefined
+}
+
+/** A collection that is drawn in the overlay instead of on a node. */
+export interface OverlayCollectionModel {
+  readonly key: string
+  /** Description for screen readers. */
+  readonly description: string
+  readonly x: number
+  readonly y: number
+  readonly shapes: readonly Shape[]
+  /** The cells of a row, wrapped into lines. */
+  readonly lines: readonly (readonly StoredItemGroup[])[]
+  readonly texts: readonly OverlayText[]
+}
+
+export interface ProtocolOverlayModel {
+  /** Description of the key figure for screen readers. */
+  readonly description: string
+  readonly texts: readonly OverlayText[]
+  readonly collections: readonly OverlayCollectionModel[]
+}
+
+const createCollection = (collection: CollectionVisual, x: number, y: number): OverlayCollectionModel => ({
+  key: collection.key,
+  description: describeCollection(collection),
+  x,
+  y,
+  shapes: [],
+  lines: [],
+  texts: [],
+})
+
+/** Describes a collection for screen readers, listing identical items once. */
+const describeCollection = ({ name, text, items }: CollectionVisual): string => {
+  const labels = items.map((item) => itemStateStrings[item.state ?? 'plain']({ text: translate(item.text) }))
+  return [translate(name), [...new Set(labels)].join('; '), translate(text ?? '')]
+    .filter((part) => part !== '')
+    .join(': ')
+}
+
+const layOutKeyFigure = (
+  { text, description }: HeadlineNumberVisual,
+  position: Pick<OverlayText, 'x' | 'y' | 'width'>,
+  anchor: OverlayText['anchor'],
+  { small }: StageElementSizes,
+): readonly OverlayText[] => [
+  { ...position, anchor, text: translate(text), size: small * 2, as: 'figure' },
+  { ...position, y: position.y + small * 1.9, anchor, text: translate(description), size: small, as: 'says' },
+]
+
+const MAX_UNCROWDED_ITEMS = 20
+/** On a crowded track, shorter bars are omitted: drawing them 1 px wide would exaggerate them 50 times or more. */
+const MIN_BAR_PX = 0.02
+
+/** Lays out tracks one below the other on a common scale, under the key figure. */
+function layOutTracks(
+  tracks: readonly CollectionVisual[],
+  figure: HeadlineNumberVisual | undefined,
+  area: Rect,
+  sizes: StageElementSizes,
+): Omit<ProtocolOverlayModel, 'description'> {
+  const { left, right, top, bottom } = area
+  const { small } = sizes
+  const textOf = ({ text }: CollectionVisual): string => (isNarrow(area, sizes) ? '' : translate(text ?? ''))
+  const head = figure ? small * 7 : 0
+  const step = Math.min((bottom - top - head) / Math.max(1, tracks.length), small * 3)
+  const widest = (texts: readonly string[]) => Math.max(0, ...texts.map(({ length }) => length)) * small * 0.56
+  const [name, text] = [widest(tracks.map((track) => track.name)), widest(tracks.map(textOf))]
+  const from = left + name + small * 0.8
+  const trackWidth = right - from - (text > 0 ? text + small * 0.8 : 0)
+  const barHeight = Math.min(small, step * 0.6)
+  const first = (top + bottom - head - step * tracks.length) / 2
+  const textStyle = { anchor: 'start', size: small, width: Infinity } as const
+  return {
+    texts: figure
+      ? layOutKeyFigure(figure, { x: left, y: first + small * 1.4, width: right - left }, 'start', sizes)
+      : [],
+    collections: tracks.map((track, i) => {
+      const y = first + head + step * (i + 0.5)
+      const isCrowded = track.items.length > MAX_UNCROWDED_ITEMS
+      return {
+        ...createCollection(track, from, y),
+        shapes: [
+          { d: barPath(0, trackWidth, barHeight * 0.4), state: 'empty', text: '', at: undefined },
+          ...track.items
+            .filter(({ span: [start, end] = [0, 1] }) => !isCrowded || (end - start) * trackWidth > MIN_BAR_PX)
+            .map(({ span: [start, end] = [0, 1], state = 'plain', text: label }): Shape => ({
+              // Keep bars visible, but thinner on a crowded track so that they do not merge.
+              d: barPath(start * trackWidth, Math.max(isCrowded ? 1 : 3, (end - start) * trackWidth), barHeight),
+              state,
+              text: label,
+              at: undefined,
+            })),
+        ],
+        texts: [
+          { ...textStyle, text: translate(track.name), x: left - from, y: 0, as: 'name' },
+          { ...textStyle, text: textOf(track), x: trackWidth + small * 0.8, y: 0, as: 'says' },
+        ],
+      }
+    }),
+  }
+}
+
+const barPath = (x: number, width: number, height: number): string =>
+  `M${Math.round(x * 10) / 10},${-height / 2}h${Math.round(width * 10) / 10}v${height}h${-Math.round(width * 10) / 10}Z`
+
+/** Outer and inner radius of the first and second ring, as fractions of the full radius. */
+const BANDS = [
+  [1, 0.8],
+  [0.76, 0.62],
+] as const
+/** Lines reserved for rows below a ring, so that the ring never changes size. */
+const RESERVED_LINES = 3
+/** A ring with up to this many arcs has gaps between them. */
+const MAX_PADDED_ARCS = 40
+const PAD_ANGLE = 0.012
+
+/** Lays out rings around the key figure, with rows below them. */
+function layOutRings(
+  collections: readonly CollectionVisual[],
+  figure: HeadlineNumberVisual | undefined,
+  area: Rect,
+  sizes: StageElementSizes,
+): Omit<ProtocolOverlayModel, 'description'> {
+  const rings = collections.filter(({ as }) => as === 'ring')
+  const rows = collections.filter(({ as }) => as === 'row')
+  const { left, right, top, bottom } = area
+  const { small, cellHeight } = sizes
+  const isSmall = isNarrow(area, sizes)
+  const line = cellHeight + 6
+  const wrappedRows = (isSmall ? [] : rows).map((row) => ({
+    row,
+    lines: wrapItems(row.items, right - left, sizes),
+  }))
+  const radius = Math.min(right - left, bottom - top - (isSmall ? 0 : RESERVED_LINES * line)) / 2
+  const [x, y] = [(left + right) / 2, isSmall ? (top + bottom) / 2 : top + radius]
+  const inner = radius * (BANDS[rings.length - 1]?.[1] ?? 0.6)
+  const width = inner * 1.7
+  // Show the ring names below the key figure only if all of them fit.
+  const first = 1.9 + LINE_HEIGHT * estimateLineCount(figure?.description ?? '', width, small) + 0.4
+  const hasNames =
+    !isSmall &&
+    rings.every(({ name }) => estimateLineCount(name, width, small) === 1) &&
+    (first + LINE_HEIGHT * rings.length - 1.9) * small < inner * 0.85
+  let nextY = y + radius + line / 2
+  return {
+    texts: [
+      ...(figure ? layOutKeyFigure(figure, { x, y: y - small * 1.9, width }, 'middle', sizes) : []),
+      ...(hasNames ? rings : []).map(({ name }, i): OverlayText => ({
+        text: translate(name),
+        x,
+        y: y + small * (first - 1.9 + i * LINE_HEIGHT),
+        anchor: 'middle',
+        size: small,
+        width,
+        as: 'says',
+      })),
+    ],
+    collections: [
+      ...rings.map((ring, depth) => ({
+        ...createCollection(ring, x, y),
+        shapes: buildArcs(ring.items, radius, depth, small),
+      })),
+      ...wrappedRows.map(({ row, lines }) => {
+        const at = nextY
+        nextY += lines.length * line
+        return { ...createCollection(row, x, at), lines }
+      }),
+    ],
+  }
+}
+
+function buildArcs(items: readonly CollectionItem[], radius: number, depth: number, small: number): readonly Shape[] {
+  const [outer, inner] = BANDS[depth] ?? BANDS[1]
+  const draw = arc().padAngle(items.length > 1 && items.length <= MAX_PADDED_ARCS ? PAD_ANGLE : 0)
+  return items.map(({ text, span: [from, to] = [0, 1], state = 'plain' }) => {
+    const shape = {
+      innerRadius: inner * radius,
+      outerRadius: outer * radius,
+      startAngle: from * 2 * Math.PI,
+      endAngle: to * 2 * Math.PI,
+    }
+    const length = (to - from) * Math.PI * (inner + outer) * radius
+    const hasSpace = length > (text.length + 1) * small * 0.62 && (outer - inner) * radius > small * 1.2
+    return { d: draw(shape) ?? '', state, text, at: hasSpace ? draw.centroid(shape) : undefined }
+  })
+}
+
+const estimateLineCount = (text: string, width: number, small: number): number =>
+  Math.ceil((translate(text).length * small * 0.55) / width)
+
+function wrapItems(
+  items: readonly CollectionItem[],
+  width: number,
+  { cell, gap }: StageElementSizes,
+): readonly (readonly StoredItemGroup[])[] {
+  const lines: StoredItemGroup[][] = []
+  let remaining = 0
+  for (const group of groupItemsIntoRanges(items, new Map())) {
+    const cellWidth = group.text.length * cell * 0.62 + cell * 2 + gap
+    if (cellWidth > remaining) {
+      lines.push([])
+      remaining = width
+    }
+    lines.at(-1)?.push(group)
+    remaining -= cellWidth
+  }
+  return lines
+}
+
+/** Lays out a protocol's overlay: its key figure and the collections that belong to no node. */
+export function layOutProtocolOverlay(
+  visuals: readonly ProtocolVisual[],
+  area: Rect,
+  sizes: StageElementSizes,
+): ProtocolOverlayModel {
+  const collections = visuals.filter((visual) => visual.is === 'place')
+  const figure = visuals.find((visual) => visual.is === 'figure')
+  const description = figure ? `${translate(figure.text)} ${translate(figure.description)}` : ''
+  const layOut = collections.some(({ as }) => as === 'ring') ? layOutRings : layOutTracks
+  const { left, right, top, bottom } = area
+  if (!figure || right - left < (bottom - top) * WIDE_ASPECT_RATIO)
+    return { description, ...layOut(collections, figure, area, sizes) }
+  const edge = right - (right - left) * FIGURE_WIDTH_FRACTION
+  const { collections: collectionModels, texts } = layOut(
+    collections,
+    undefined,
+    { ...area, right: edge - sizes.small },
+    sizes,
+  )
+  const beside = { x: edge, y: (top + bottom) / 2 - sizes.small * 1.5, width: right - edge }
+  return {
+    description,
+    collections: collectionModels,
+    texts: [...texts, ...layOutKeyFigure(figure, beside, 'start', sizes)],
+  }
+}
+
+/** In an area at least this many times wider than tall, the key figure goes beside the collections. */
+const WIDE_ASPECT_RATIO = 2
+const FIGURE_WIDTH_FRACTION = 0.42

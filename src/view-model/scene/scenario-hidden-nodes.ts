@@ -1,0 +1,35 @@
+import type { NodeId } from '../../core/engine/protocol.ts'
+import type { Plan } from '../../core/engine/run-plan.ts'
+import { memoizeWeak } from '../../lib/memoize.ts'
+import type { StageDisplayOptions } from '../../core/engine/scenario-schema.ts'
+import type { World } from '../../core/engine/world-snapshot-types.ts'
+import { getCachedProtocolView } from './protocol-view-cache.ts'
+import { formatRole } from './node-model.ts'
+
+const filterWorld = memoizeWeak((world: World, plan: Plan): World => {
+  const omitted = new Set(plan.scenario.stage?.without)
+  const nodes = world.nodes.filter(
+    ({ state, client }) =>
+      !omitted.has(state.id) && (client || !omitted.has(formatRole(getCachedProtocolView(plan.protocol, state)))),
+  )
+  const covered = getNodesWithHiddenState(plan)
+  if (!covered) return { ...world, nodes }
+  // Hide the partition too: a crack would reveal which nodes are cut off.
+  const links = world.links.filter(({ from, to }) => !covered.has(from) && !covered.has(to))
+  return { ...world, nodes, links, sides: [] }
+})
+
+/** Returns the world without the nodes in `stage.without`, and without link faults that reveal covered nodes. */
+export const getWorldWithoutHiddenNodes = (world: World, plan: Plan): World =>
+  plan.scenario.stage?.without || getNodesWithHiddenState(plan) ? filterWorld(world, plan) : world
+
+/** Returns true if the conflict line may be drawn. It is hidden if the scenario covers nodes, as it reveals their state. */
+export const showsConflictLine = (plan: Plan): boolean =>
+  plan.scenario.stage?.thread !== false && !getNodesWithHiddenState(plan)
+
+const toCoveredSet = memoizeWeak((options: StageDisplayOptions): ReadonlySet<NodeId> => new Set(options.covered))
+
+/** Returns the nodes whose state the scenario hides (always the same set object), or `undefined` if there are none. */
+export function getNodesWithHiddenState({ scenario: { stage } }: Plan): ReadonlySet<NodeId> | undefined {
+  return stage?.covered?.length ? toCoveredSet(stage) : undefined
+}

@@ -1,0 +1,55 @@
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import { protocol as raft } from '../../../content/protocols/raft/protocol.ts'
+import { raftScenario, simulateToEnd, buildFullDiagram } from './testing/diagram-fixtures.ts'
+
+const ms = 1000
+const clocksOf = (patch: Partial<Scenario>) =>
+  buildFullDiagram(simulateToEnd({ ...raftScenario, ...patch }, raft)).clocks
+
+describe('ClockSkewHistory', () => {
+  test('has no ticks for a correct clock', () => {
+    expect(clocksOf({}).ticks('n1', 0, 1000 * ms, 100 * ms)).toEqual([])
+  })
+
+  test("shifts ticks by the clock's offset", () => {
+    const clocks = clocksOf({ nodes: [{ id: 'n1', clock: { offsetMs: 5000 } }, { id: 'n2' }, { id: 'n3' }] })
+    expect(clocks.offsetAt('n1', 300 * ms)).toBe(5000 * ms)
+    expect(clocks.ticks('n1', 0, 250 * ms, 100 * ms)).toEqual(
+      [0, 100, 200].map((at) => ({ at: at * ms, wall: (5000 + at) * ms })),
+    )
+  })
+
+  test('spaces ticks closer for a fast clock', () => {
+    const clocks = clocksOf({ script: [{ atMs: 100, do: 'drift', node: 'n1', driftPpm: 250_000 }] })
+    expect(clocks.ticks('n1', 100 * ms, 400 * ms, 100 * ms).map(({ at }) => at / ms)).toEqual([100, 180, 260, 340])
+    expect(clocks.offsetAt('n1', 500 * ms)).toBe(100 * ms)
+  })
+
+  test('repeats ticks for a clock that is set back', () => {
+    const clocks = clocksOf({ script: [{ atMs: 500, do: 'skew', node: 'n1', offsetMs: -200 }] })
+    const walls = clocks.ticks('n1', 0, 1000 * ms, 100 * ms).map(({ wall }) => wall / ms)
+    expect(walls).toEqual([0, 100, 200, 300, 400, 300, 400, 500, 600, 700])
+  })
+
+  test('places each tick where the clock shows its time, for any offset and drift', () => {
+    const settings = fc.record({
+      offsetMs: fc.integer({ min: -500, max: 500 }),
+      driftPpm: fc.integer({ min: -300_000, max: 300_000 }),
+    })
+    fc.assert(
+      fc.property(settings, ({ offsetMs, driftPpm }) => {
+        const clocks = clocksOf({
+          endMs: 10,
+          nodes: [{ id: 'n1', clock: { offsetMs, driftPpm } }, { id: 'n2' }, { id: 'n3' }],
+        })
+        for (const { at, wall } of clocks.ticks('n1', 0, 1000 * ms, 100 * ms)) {
+          // Clock readings are rounded to whole microseconds.
+          expect(Math.abs(at + clocks.offsetAt('n1', at) - wall)).toBeLessThanOrEqual(1)
+        }
+      }),
+      { numRuns: 40 },
+    )
+  })
+})

@@ -1,0 +1,78 @@
+import {
+  createNodeClock,
+  readWallClock,
+  monotonicToTrueTime,
+  withClockDrift,
+  withClockOffset,
+  type NodeClock,
+} from '../../../core/engine/node-clock.ts'
+import { msToMicros, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
+import type { Plan } from '../../../core/engine/run-plan.ts'
+import type { TraceEvent } from '../../../core/engine/trace.ts'
+
+/** A node's clock settings from time `at` onward. */
+interface ClockChange {
+  readonly at: Micros
+  readonly clock: NodeClock
+}
+
+/** Tracks each node's clock offset and drift over a run. */
+export class ClockSkewHistory {
+  private readonly plan: Plan
+  private readonly changes = new Map<NodeId, ClockChange[]>()
+
+  constructor(plan: Plan) {
+    this.plan = plan
+    for (const { id, offset, driftPpm } of plan.nodes) {
+      this.changes.set(id, [{ at: 0, clock: createNodeClock(offset, driftPpm) }])
+    }
+  }
+
+  add(event: TraceEvent): void {
+    const intervention = event.kind === 'script' && event.applied ? this.plan.script[event.line] : undefined
+    const [node] = event.kind === 'script' ? event.nodes : []
+    if (!intervention || node === undefined) return
+    const changes = this.changes.get(node) ?? []
+    const { clock } = changes.at(-1) ?? { clock: createNodeClock(0, 0) }
+    const { at } = event
+    if (intervention.do === 'skew')
+      changes.push({ at, clock: withClockOffset(clock, at, msToMicros(intervention.offsetMs)) })
+    if (intervention.do === 'drift') changes.push({ at, clock: withClockDrift(clock, at, intervention.driftPpm) })
+    if (intervention.do === 'add') changes.push({ at, clock: createNodeClock(0, 0) })
+    this.changes.set(node, changes)
+  }
+
+  /** Returns how far the node's clock is ahead of simulation time at `at`. */
+  offsetAt(node: NodeId, at: Micros): Micros {
+    const change = this.changes.get(node)?.findLast((candidate) => candidate.at <= at)
+    return change ? readWallClock(change.clock, at) - at : 0
+  }
+
+  /**
+   * Returns the simulation times at which the node's clock shows a multiple of `interval`, or none if the clock is
+   * always correct. A clock that is set back repeats ticks, and one that is set forward skips some.
+   */
+  ticks(node: NodeId, from: Micros, to: Micros, interval: Micros): readonly Tick[] {
+    const changes = this.changes.get(node) ?? []
+    if (changes.every(({ clock }) => clock.offset === 0 && clock.driftPpm === 0)) return []
+    return changes.flatMap(({ at, clock }, i) => {
+      const [begin, end] = [Math.max(from, at), Math.min(to, changes[i + 1]?.at ?? Infinity)]
+      return begin < end ? getTicks(clock, begin, end, interval) : []
+    })
+  }
+}
+
+/** A clock tick: the node's clock shows `wall` at simulation time `at`. */
+interface Tick {
+  readonly at: Micros
+  readonly wall: Micros
+}
+
+function getTicks(clock: NodeClock, from: Micros, to: Micros, interval: Micros): readonly Tick[] {
+  const ticks: Tick[] = []
+  for (let wall = Math.ceil(readWallClock(clock, from) / interval) * interval; ; wall += interval) {
+    const at = monotonicToTrueTime(clock, wall - clock.offset)
+    if (at >= to) return ticks
+    if (at >= from) ticks.push({ at, wall })
+  }
+}

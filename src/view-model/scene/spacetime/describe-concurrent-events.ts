@@ -1,0 +1,45 @@
+import { formatList, getNodeName } from '../format-names-and-times.ts'
+import { formatRequest } from '../format-requests.ts'
+import type { SpaceTimeDiagramModel } from './diagram-model.ts'
+import type { CausalCone } from './causal-cone.ts'
+import { strings } from './strings.ts'
+
+const MAX_NAMED_EVENTS = 3
+
+/** Summarizes the events concurrent with the selected one: `Concurrent with S3’s election and 12 more.` */
+export function describeConcurrentEvents(diagram: SpaceTimeDiagramModel, cone: CausalCone): string {
+  const isConcurrent = (id: number) => id >= 0 && cone.relationOf(id) === 'concurrent'
+  const marks = diagram.marksBetween(0, Infinity).filter(({ event }) => isConcurrent(event.id))
+  const named = nameNotableEvents(diagram, isConcurrent)
+  const listed = named.slice(0, MAX_NAMED_EVENTS)
+  const rest = marks.length - listed.length
+  if (marks.length === 0) return strings.nothing()
+  if (listed.length === 0) return strings.others({ count: marks.length })
+  return strings.named({ names: formatList(rest > 0 ? [...listed, strings.more({ count: rest })] : listed) })
+}
+
+/** Returns names for the concurrent elections, client requests, candidacies and crashes. */
+function nameNotableEvents(
+  { roleChanges, trace, plan }: SpaceTimeDiagramModel,
+  isConcurrent: (id: number) => boolean,
+): readonly string[] {
+  const elections: string[] = []
+  const others: string[] = []
+  const kinds = new Map<string, string>()
+  for (const { node, up, kind: roleKind, event } of roleChanges) {
+    const kind = up === 'down' ? 'down' : roleKind
+    const isNew = kinds.get(node) !== kind
+    kinds.set(node, kind)
+    if (!isNew || !isConcurrent(event)) continue
+    const values = { node: getNodeName(plan, node) }
+    if (kind === 'leader') elections.push(strings.election(values))
+    if (kind === 'candidate') others.push(strings.candidacy(values))
+    if (kind === 'down') others.push(strings.crash(values))
+  }
+  const calls = trace.flatMap((event) =>
+    event.kind === 'call' && isConcurrent(event.id)
+      ? [strings.call({ client: getNodeName(plan, event.node), request: formatRequest(event.op, plan) })]
+      : [],
+  )
+  return [...new Set([...elections, ...calls, ...others])]
+}

@@ -1,0 +1,58 @@
+import { describe, expect, test } from 'vitest'
+import { applyScenarioVariant } from '../../../core/engine/parse-scenario.ts'
+import { protocol as primaryBackup } from '../../../content/protocols/primary-backup/protocol.ts'
+import { protocol as raft } from '../../../content/protocols/raft/protocol.ts'
+import { scenario as e3 } from '../../../content/scenarios/e3-write-concern.ts'
+import { buildNodeModels } from '../node-model.ts'
+import { getLaneStateAt, getLaneRoleSpans } from './lane-role-spans.ts'
+import { raftScenario, simulateToEnd, buildFullDiagram } from './testing/diagram-fixtures.ts'
+
+/** The app's default scenario: leader S1 is cut off at 3.05 s, S2 is elected, and Ana's x = 2 is lost. */
+const opening = () => simulateToEnd(applyScenarioVariant(e3, 'opening'), primaryBackup)
+
+describe('lanes of the default scenario', () => {
+  const timeline = opening()
+  const diagram = buildFullDiagram(timeline)
+  const spans = getLaneRoleSpans(diagram.roleChanges)
+
+  test('shows S1 as primary, then as stale primary, then as replica', () => {
+    const names = (spans.get('n1') ?? []).map(({ state }) => `${state.label}${state.stale ? ', stale' : ''}`)
+    expect(names).toEqual(['PRIMARY E1', 'PRIMARY E1, stale', 'replica E2'])
+  })
+
+  test("agrees with the stage's node models at every moment", () => {
+    const { plan } = timeline
+    for (let ms = 0; ms <= 12_000; ms += 100) {
+      const world = timeline.worldAt(timeline.momentAt(ms * 1000))
+      for (const { id, kind, stale, up } of buildNodeModels(world, plan.protocol, (node) => node, new Map())) {
+        expect(getLaneStateAt(spans.get(id), ms * 1000), `${id} at ${ms} ms`).toMatchObject({ kind, stale, up })
+      }
+    }
+  })
+
+  test('orders servers before clients', () => {
+    expect(diagram.lanes).toEqual(['n1', 'n2', 'n3', 'c1', 'c2'])
+  })
+})
+
+test('shows a crash, a pause and the recovery from each on the lane', () => {
+  const { roleChanges } = buildFullDiagram(
+    simulateToEnd(
+      {
+        ...raftScenario,
+        script: [
+          { atMs: 20, do: 'timeout', node: 'n1', timer: 'election' },
+          { atMs: 100, do: 'pause', node: 'n2' },
+          { atMs: 200, do: 'resume', node: 'n2' },
+          { atMs: 300, do: 'crash', node: 'n3' },
+          { atMs: 400, do: 'restart', node: 'n3' },
+        ],
+      },
+      raft,
+    ),
+  )
+  const spans = getLaneRoleSpans(roleChanges)
+  const upAt = (node: string, ms: number) => getLaneStateAt(spans.get(node), ms * 1000)?.up
+  expect([90, 150, 250].map((ms) => upAt('n2', ms))).toEqual(['up', 'paused', 'up'])
+  expect([250, 350, 450].map((ms) => upAt('n3', ms))).toEqual(['up', 'down', 'up'])
+})

@@ -1,0 +1,45 @@
+import type { Micros, NodeId, NodeState, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
+import { memoizeWeak } from '../../../lib/memoize.ts'
+import { iterateLeadersOverTime, startTimesToIntervals, type RoleChange } from '../../../core/engine/role-history.ts'
+import { getHighestEpochLeader } from '../../../core/engine/latest-leader.ts'
+
+/** A node's role and status, as shown on its lane. */
+export interface LaneRoleAndStatus {
+  readonly kind: NodeRoleDisplay['kind']
+  readonly up: NodeState['up']
+  readonly label: string
+  /** True for a leader that does not know that a leader with a higher epoch exists. */
+  readonly stale: boolean
+}
+
+/** A time span during which a node's lane state does not change. */
+export interface LaneRoleSpan {
+  readonly from: Micros
+  /** `Infinity` if the span has not ended. */
+  readonly to: Micros
+  readonly state: LaneRoleAndStatus
+}
+
+/** Returns the spans of each node's lane, oldest first. */
+export const getLaneRoleSpans = memoizeWeak(
+  (changes: readonly RoleChange[]): ReadonlyMap<NodeId, readonly LaneRoleSpan[]> => {
+    const startsByNode = new Map<NodeId, Omit<LaneRoleSpan, 'to'>[]>()
+    for (const [change, leaders] of iterateLeadersOverTime(changes)) {
+      const highest = getHighestEpochLeader(leaders.values())?.epoch ?? 0
+      // Update all leaders, because a new leader can make another one stale.
+      for (const { node, kind, up, label, epoch = highest } of new Set([change, ...leaders.values()])) {
+        const stale = leaders.has(node) && epoch < highest
+        const starts = startsByNode.get(node) ?? []
+        startsByNode.set(node, starts)
+        starts.push({ from: change.at, state: { kind, up, label, stale } })
+      }
+    }
+    return new Map([...startsByNode].map(([node, starts]) => [node, startTimesToIntervals(starts, isSameState)]))
+  },
+)
+
+const isSameState = ({ state: a }: Pick<LaneRoleSpan, 'state'>, { state: b }: Pick<LaneRoleSpan, 'state'>): boolean =>
+  a.kind === b.kind && a.up === b.up && a.label === b.label && a.stale === b.stale
+
+export const getLaneStateAt = (spans: readonly LaneRoleSpan[] | undefined, at: Micros): LaneRoleAndStatus | undefined =>
+  spans?.findLast(({ from }) => from <= at)?.state

@@ -1,0 +1,84 @@
+import type { NodeId, Op } from '../../core/engine/protocol.ts'
+import type { Plan } from '../../core/engine/run-plan.ts'
+import type { TraceEvent } from '../../core/engine/trace.ts'
+import type { OperationRecord } from '../../core/engine/world-snapshot-types.ts'
+import { fillTemplate } from '../../lib/i18n.ts'
+import { joinWithCommas, formatList, getNodeName } from './format-names-and-times.ts'
+import { formatResponseValue, formatShortRequest, formatOpValue } from './format-requests.ts'
+import { groupItemsIntoRanges, type AckedWriteRiskByOp } from './node-storage.ts'
+import { strings } from './strings.ts'
+
+/** A card beside a client that lists its acknowledged writes that are at risk or lost. */
+export interface WriteReceiptCard {
+  readonly client: NodeId
+  /** Alternative texts for the writes, preferred first: `x = 52–61`, then `10 entries`. */
+  readonly requestTexts: readonly string[]
+  /** Alternative texts for the acknowledgement, preferred first: "OK, said S1", then "OK". */
+  readonly ackTexts: readonly string[]
+  readonly count: number
+  /** True if the writes are lost, not just at risk. The receipt is then drawn torn. */
+  readonly isLost: boolean
+}
+
+/** Builds at most one receipt per client. Lost writes take priority over writes at risk. */
+export function buildWriteReceipts(
+  operations: readonly OperationRecord[],
+  risks: AckedWriteRiskByOp,
+  trace: readonly TraceEvent[],
+  plan: Plan,
+): readonly WriteReceiptCard[] {
+  if (risks.size === 0) return []
+  return plan.nodes.flatMap(({ id, client }): readonly WriteReceiptCard[] => {
+    const atRisk = client ? operations.filter((record) => record.client === id && risks.has(record.op.id)) : []
+    const lost = atRisk.filter(({ op }) => risks.get(op.id) === 'lost')
+    const shown = lost.length > 0 ? lost : atRisk
+    if (shown.length === 0) return []
+    const items = shown.map((record) => ({
+      text: formatCustomResponse(record, plan) ?? formatShortRequest(record.op, plan),
+    }))
+    const texts = [...new Set(items.map(({ text }) => text))]
+    const [firstText = '', ...others] = texts
+    const summary =
+      others.length === 0
+        ? firstText
+        : joinWithCommas(groupItemsIntoRanges(items, new Map(), true).map(({ text }) => text))
+    const countText = strings.entries({ count: shown.length })
+    const servers = new Set(shown.flatMap((record) => findRespondingNode(record, trace)))
+    return [
+      {
+        client: id,
+        requestTexts: shown.length > 1 && summary !== countText ? [summary, countText] : [summary],
+        ackTexts: [
+          ...(servers.size > 0
+            ? [strings.acknowledgedBy({ server: formatList([...servers].map((server) => getNodeName(plan, server))) })]
+            : []),
+          strings.ok(),
+        ],
+        // `10 entries` already includes the count.
+        count: summary === countText ? 1 : shown.length,
+        isLost: lost.length > 0,
+      },
+    ]
+  })
+}
+
+/** Returns the scenario's `stage.answers` template for an operation. An empty string selects the default text. */
+export function getResponseTemplate({ op }: Op, { scenario }: Plan): string | undefined {
+  const answers = scenario.stage?.answers
+  return answers && Object.hasOwn(answers, op) ? answers[op] : undefined
+}
+
+/** Formats a response with the scenario's template. Returns `undefined` if there is none. */
+export function formatCustomResponse({ op, value }: OperationRecord, plan: Plan): string | undefined {
+  const template = getResponseTemplate(op, plan)
+  return template
+    ? fillTemplate(template, { key: op.key ?? '', value: formatOpValue(op.value), answer: formatResponseValue(value) })
+    : undefined
+}
+
+/** Returns the node whose message completed the operation, as a list of zero or one ids. */
+export function findRespondingNode({ returnId }: OperationRecord, trace: readonly TraceEvent[]): readonly NodeId[] {
+  let event = returnId === undefined ? undefined : trace[returnId]
+  while (event && event.kind !== 'deliver') event = trace[event.cause]
+  return event ? [event.birth.from] : []
+}
