@@ -1,6 +1,7 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { defineNodeRole } from '../../../core/protocol-kit/define-node-role.ts'
-import { invariants, metrics } from './invariants.ts'
+import { invariants } from './invariants.ts'
+import { metrics } from './metrics.ts'
 import * as coordinator from './rules/coordinator.ts'
 import * as guards from './rules/phase-guards.ts'
 import * as replicaRules from './rules/replica-and-repair.ts'

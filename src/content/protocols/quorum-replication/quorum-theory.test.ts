@@ -5,7 +5,7 @@ import { Simulation } from '../../../core/engine/simulation.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { clusterTestScenario, workloadReadOp, workloadWriteOp } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
-import { staleReads } from './invariants.ts'
+import { staleReads } from './metrics.ts'
 import { runQuorumScenario } from './testing/harness.ts'
 
 /** Compares the simulation with quorum theory and with published results. */

@@ -9,7 +9,6 @@ import { startAnimationLoop } from '../../../ui/state/animation-loop.ts'
 import { strings } from '../strings.ts'
 import { FigureController, type FigureControllerOptions } from './FigureController.ts'
 import { ShareLinkError } from '../../../runtime/share-link/error.ts'
-import { createLinkWithoutChecksum } from '../../share/workspace-link.ts'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 
 export interface FigureViewOptions extends Pick<
@@ -172,6 +171,7 @@ function attachLabLink(
   { labUrl, origin, signal }: { labUrl: string; origin: Scenario; signal: AbortSignal },
 ): void {
   const updateHref = async (): Promise<void> => {
+    const { createLinkWithoutChecksum } = await import('../../share/workspace-link.ts')
     await controller.ensureLoaded()
     const player = controller.current?.player
     if (!player) return
