@@ -1,9 +1,9 @@
-import { openChapterFile } from './custom-chapter-storage.ts'
-
 /** Opens a file that is dropped or picked on a book page as a custom chapter. */
 export function listenForChapterFileDrops(labUrl: string): void {
   const openFile = async (file: File | undefined) => {
-    const problem = file && (await openChapterFile(file, labUrl))
+    if (!file) return
+    const { openChapterFile } = await import('./custom-chapter-storage.ts')
+    const problem = await openChapterFile(file, labUrl)
     if (problem !== undefined) alert(problem)
   }
   for (const type of ['dragover', 'drop'] as const) {
