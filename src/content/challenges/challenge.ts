@@ -4,7 +4,7 @@ import type { NetworkLinkSpec } from '../../core/engine/scenario-schema.ts'
 
 /**
  * One programming challenge. Its folder, `challenges/<number>-<topic>/`, holds `challenge.ts` (which exports
- * `challenge: ChallengeData`) and `starter.js`. Only these two are bundled. Tests read the rest: `solution.js`,
+ * `challenge: ChallengeDefinition`) and `starter.js`. Only these two are bundled. Tests read the rest: `solution.js`,
  * `right-<approach>.js`, `mutants.ts` and `wrong-<bug>.js`. In the texts, backticks mark code.
  */
 export interface ChallengeDefinition {

@@ -180,7 +180,7 @@ describe('targeting the nth message sent from `atMs` on with a selector', () => 
     const [, second, third] = run.events('script')
     expect(second).toMatchObject({ at: 50_000, applied: false, reason: 'nobody leads' })
     expect(third).toMatchObject({ at: 60_000, applied: false })
-    // Each skipped selector takes its own step, so that a `Moment` can refer to it.
+    // Each skipped selector takes its own step, so that a `RunMoment` can refer to it.
     const { timeline } = run
     expect(timeline.momentOfStep(second?.step ?? 0).at).toBe(50_000)
     expect(timeline.traceCount(timeline.momentOfStep(second?.step ?? 0))).toBe((second?.id ?? 0) + 1)

@@ -147,7 +147,7 @@ export class Simulation {
   }
 
   /**
-   * Handles one event or intervention. Returns false if nothing is due up to `until`. Throws `Interrupted`, or a
+   * Handles one event or intervention. Returns false if nothing is due up to `until`. Throws `SimulationInterrupted`, or a
    * `InputLimitExceededError` once the budget is used up. Neither changes the state.
    */
   step(until: Micros = Infinity): boolean {

@@ -13,7 +13,7 @@ export const PROGRAM_PROTOCOL_ID = 'program'
 /** The current version of the program API. Links record it, so that old links keep working. */
 const PROGRAM_API_VERSION = 1
 
-/** Returns the scenario fields that embed a program: `{ ...scenario, ...toProgramFields(text) }`. */
+/** Returns the scenario fields that embed a program: `{ ...scenario, ...toScenarioProgramFields(text) }`. */
 export const toScenarioProgramFields = (text: string) =>
   ({ protocol: PROGRAM_PROTOCOL_ID, program: { v: PROGRAM_API_VERSION, text } }) as const
 

@@ -81,7 +81,7 @@ export function countVotesByOption({ votes }: LecturerInbox, question: number, o
 export const countParticipants = ({ connected, votes }: LecturerInbox, question: number): number =>
   new Set([...connected, ...(votes.get(question)?.keys() ?? [])]).size
 
-/** Returns a hash that acknowledges a vote or link. It reveals nothing to anyone who lacks the phone's id. */
+/** Returns a hash that acknowledges a vote or link. Recognizing it requires the phone's id. */
 export const createResponseReceiptHash = (phone: string, payload: string): number => hashToUint32(`${phone} ${payload}`)
 
 export const createVoteReceipt = (phone: string, question: number, choice: number): number =>

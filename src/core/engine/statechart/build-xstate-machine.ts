@@ -43,7 +43,7 @@ export function buildXStateMachine(
 const mapValues = <T, U>(record: Named<T>, transform: (value: T) => U) =>
   Object.fromEntries(Object.entries(record).map(([name, value]) => [name, transform(value)]))
 
-/** Wraps a handler as an XState action. `Stepper` calls the attached `handler` directly, for speed. */
+/** Wraps a handler as an XState action. `CompiledStatechart` calls the attached `handler` directly, for speed. */
 const toXStateAction = (handler: StatechartAction) =>
   Object.assign(
     enqueueActions(({ context, event, enqueue }) => {
