@@ -175,7 +175,7 @@ describe('locates the error in valid JSON that is not a valid scenario', () => {
 
 describe('JSON syntax errors', () => {
   test.each([
-    ['nothing', '', [1, '', 'empty text']],
+    ['empty text', '', [1, '', 'this is the end of the text; expected a value.']],
     ['a comment', '{\n  // why\n  "v": 1\n}', [2, '//', expect.stringMatching(/^a comment/)]],
     ['a block comment', '{ "v": 1 /* why\n */ }', [1, '/*', expect.stringMatching(/^a comment/)]],
     ['a trailing comma in an object', '{\n  "v": 1,\n}', [2, ',', expect.stringMatching(/^a comma after the last/)]],

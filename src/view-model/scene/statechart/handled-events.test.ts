@@ -48,8 +48,8 @@ test('E3: reports the deciding vote, then the eventless transition to primary', 
     (event) => event.kind === 'state' && event.node === 'n2' && event.to === 'primary',
   )
   expect(at((elected?.at ?? 0) / 1000, 'n2').change).toMatchObject({
-    transitions: ['vote [is vote granted]', '[has majority]'],
-    guards: expect.arrayContaining(['isVoteGranted: yes', 'hasMajority: yes']),
+    transitions: ['vote [is vote granted]', '[has vote majority]'],
+    guards: expect.arrayContaining(['isVoteGranted: yes', 'hasVoteMajority: yes']),
   })
 })
 

@@ -114,7 +114,7 @@ test('labels an arrow with its event and guard, or with the first event and a co
     const drawn = arrows.find(({ arrow }) => arrow.from === `raft.${from}` && arrow.to === `raft.${to}`)
     return drawn && getArrowLabelLines(drawn.arrow, 100)
   }
-  expect(labelOf('follower', 'preCandidate')).toEqual(['election timeout', '[pre vote is on]'])
+  expect(labelOf('follower', 'preCandidate')).toEqual(['election timeout', '[is pre vote enabled]'])
   expect(labelOf('candidate', 'leader')).toEqual(['[has majority]'])
   expect(labelOf('leader', 'follower')).toEqual(['heartbeat timeout', '+ 4 more'])
 })
