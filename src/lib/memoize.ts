@@ -11,3 +11,9 @@ export function memoizeWeak<Key extends object, Args extends readonly unknown[],
     return result
   }
 }
+
+/** Returns a function that calls `compute` on first use, and returns the same result afterwards. */
+export function lazy<Result>(compute: () => Result): () => Result {
+  let cached: { readonly result: Result } | undefined
+  return () => (cached ??= { result: compute() }).result
+}

@@ -52,7 +52,7 @@ export function buildImportedHistory(
   const sorted = drafts.toSorted((a, b) => a.raw.start - b.raw.start)
   const processes = assignProcesses(sorted)
   const nameKey = createHistoryKeyNamer(
-    drafts.flatMap(({ does, input, output }) => (does === 'txn' ? [input, output].flatMap(getTxnKeys) : [])),
+    drafts.filter(({ does }) => does === 'txn').flatMap(({ input, output }) => [input, output].flatMap(getTxnKeys)),
   )
   const calls = sorted.map((draft, i) => buildCall(draft, processes[i] ?? '', { model, isTimed, nameKey }))
   const history = {

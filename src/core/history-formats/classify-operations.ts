@@ -23,7 +23,8 @@ export function classifyOps(rawOps: readonly RawHistoryOp[]): readonly Classifie
     rawOps.some(({ input }) => looksLikeTxn(input)) &&
     rawOps.every(({ input }) => input === null || (Array.isArray(input) && input.every(isStep)))
   const nameKey = createHistoryKeyNamer(rawOps.map(({ key }) => key))
-  return rawOps.flatMap(expandDrain).map((op) => {
+  const expanded = rawOps.some(({ f }) => f === 'drain') ? rawOps.flatMap(expandDrain) : rawOps
+  return expanded.map((op) => {
     const does = areTransactions ? 'txn' : getKind(op)
     if (op.f === 'delete' && op.input !== null && !areTransactions) {
       const found = `found a delete with the value ${toCanonicalEdn(op.input)}`

@@ -41,6 +41,14 @@ const patterns = {
 /** Clojure's output for an object with no EDN representation, e.g. `#<Socket unconnected>`. */
 const unreadable = /#<[^]*?>(?=[\s,)\]}]|$)/y
 
+/** Adds an offset to an atom. A spread would be several times slower. */
+function locateAtom(atom: EdnAtom, at: number): EdnForm {
+  if (atom.kind === 'atom') return { at, kind: atom.kind, value: atom.value }
+  return atom.kind === 'invalid'
+    ? { at, kind: atom.kind, expected: atom.expected }
+    : { at, kind: atom.kind, name: atom.name }
+}
+
 export class EdnReader {
   offset: number
   private readonly source: NamedSourceText
@@ -95,15 +103,15 @@ export class EdnReader {
       case '#':
         return this.readDispatch(at, depth)
       case '"':
-        return { at, ...this.readString() }
+        return locateAtom(this.readString(), at)
       case '\\':
-        return { at, ...this.readCharacter() }
+        return locateAtom(this.readCharacter(), at)
       case ')':
       case ']':
       case '}':
         throw historyErrorAt(this.source, at, `found an unmatched '${first}'`, 'a form')
     }
-    return { at, ...parseEdnAtom(this.consume(this.patterns.atom), this.notation) }
+    return locateAtom(parseEdnAtom(this.consume(this.patterns.atom), this.notation), at)
   }
 
   private readItems(open: OpenBracket, depth: number): readonly EdnForm[] {
@@ -117,10 +125,9 @@ export class EdnReader {
     const items = this.readItems(open, depth)
     const unpaired = items.length % 2 === 1 ? items.at(-1) : undefined
     if (unpaired) throw unexpectedTextError(this.source, unpaired.at, 'a value for this key')
-    return items.flatMap((key, i) => {
-      const value = i % 2 === 0 ? items[i + 1] : undefined
-      return value ? [[key, value] as const] : []
-    })
+    const entries: (readonly [EdnForm, EdnForm])[] = []
+    for (let i = 0; i < items.length; i += 2) entries.push([items[i] as EdnForm, items[i + 1] as EdnForm])
+    return entries
   }
 
   private readDispatch(at: number, depth: number): EdnForm {
@@ -185,10 +192,10 @@ export class EdnReader {
   }
 
   private consume(pattern: RegExp): string {
-    pattern.lastIndex = this.offset
-    const text = pattern.exec(this.source.text)?.[0] ?? ''
-    this.offset += text.length
-    return text
+    const { text } = this.source
+    const start = (pattern.lastIndex = this.offset)
+    if (pattern.test(text)) this.offset = pattern.lastIndex
+    return text.slice(start, this.offset)
   }
 
   private unexpectedEnd(expected: string) {

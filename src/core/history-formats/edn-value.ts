@@ -10,17 +10,6 @@ import type { NamedSourceText } from './source-text.ts'
  */
 export function ednFormToValue(form: EdnForm | undefined, source: NamedSourceText): Value {
   if (form === undefined) return null
-  const textOf = (part: EdnForm): string => toCanonicalEdn(ednFormToValue(part, source))
-  const distinct = (parts: readonly EdnForm[]): readonly string[] => {
-    const texts = new Set<string>()
-    for (const part of parts) {
-      const text = textOf(part)
-      if (texts.has(text))
-        throw historyErrorAt(source, part.at, `found ${text} a second time`, 'no duplicates in a map or set')
-      texts.add(text)
-    }
-    return [...texts]
-  }
   switch (form.kind) {
     case 'atom':
       return form.value
@@ -31,18 +20,34 @@ export function ednFormToValue(form: EdnForm | undefined, source: NamedSourceTex
     case 'list':
       return form.items.map((item) => ednFormToValue(item, source))
     case 'set':
-      return ednLiteral(`#{${distinct(form.items).toSorted().join(' ')}}`)
+      return ednLiteral(`#{${toDistinctTexts(form.items, source).toSorted().join(' ')}}`)
     case 'map': {
-      const keys = distinct(form.entries.map(([key]) => key))
-      return ednMapLiteral(form.entries.map(([, value], i) => `${keys[i]} ${textOf(value)}`))
+      const keys = toDistinctTexts(
+        form.entries.map(([key]) => key),
+        source,
+      )
+      return ednMapLiteral(form.entries.map(([, value], i) => `${keys[i]} ${toText(value, source)}`))
     }
     case 'tagged': {
-      const text = textOf(form.form)
+      const text = toText(form.form, source)
       return ednLiteral(`#${form.tag}${form.tag === '' ? '' : ' '}${form.tag === 'uuid' ? text.toLowerCase() : text}`)
     }
     case 'invalid':
       throw unexpectedTextError(source, form.at, form.expected)
   }
+}
+
+const toText = (form: EdnForm, source: NamedSourceText): string => toCanonicalEdn(ednFormToValue(form, source))
+
+function toDistinctTexts(forms: readonly EdnForm[], source: NamedSourceText): readonly string[] {
+  const texts = new Set<string>()
+  for (const form of forms) {
+    const text = toText(form, source)
+    if (texts.has(text))
+      throw historyErrorAt(source, form.at, `found ${text} a second time`, 'no duplicates in a map or set')
+    texts.add(text)
+  }
+  return [...texts]
 }
 
 /** Builds a canonical EDN map from entries such as `:a 1`, given in any order. */
@@ -59,24 +64,28 @@ export const getEdnName = (value: unknown): string | undefined =>
   typeof value === 'string' ? (getEdnLiteralText(value)?.replace(/^:/, '') ?? value) : undefined
 
 export function getEdnSetMembers(value: Value): readonly Value[] | undefined {
-  const { form, source } = parseLiteral(value, '#{')
-  return form?.kind === 'set' ? form.items.map((item) => ednFormToValue(item, source)) : undefined
+  const literal = parseLiteral(value, '#{')
+  if (literal?.form?.kind !== 'set') return undefined
+  return literal.form.items.map((item) => ednFormToValue(item, literal.source))
 }
 
 export const isListOrSet = (value: Value): boolean =>
   Array.isArray(value) || getEdnLiteralText(value)?.startsWith('#{') === true
 
 export function getEdnMapEntries(value: Value): readonly (readonly [key: Value, value: Value])[] | undefined {
-  const { form, source } = parseLiteral(value, '{')
-  if (form?.kind !== 'map') return undefined
+  const literal = parseLiteral(value, '{')
+  if (literal?.form?.kind !== 'map') return undefined
+  const { form, source } = literal
   return form.entries.map(([key, item]) => [ednFormToValue(key, source), ednFormToValue(item, source)])
 }
 
 function parseLiteral(value: Value, prefix: string) {
-  const source = { name: 'a value', text: getEdnLiteralText(value) ?? '', firstLine: 1 }
-  return { form: source.text.startsWith(prefix) ? new EdnReader(source).next() : undefined, source }
+  const text = getEdnLiteralText(value)
+  if (!text?.startsWith(prefix)) return undefined
+  const source = { name: 'a value', text, firstLine: 1 }
+  return { form: new EdnReader(source).next(), source }
 }
 
-export const isSameEdnValue = (a: Value, b: Value): boolean => toCanonicalEdn(a) === toCanonicalEdn(b)
+export const isSameEdnValue = (a: Value, b: Value): boolean => a === b || toCanonicalEdn(a) === toCanonicalEdn(b)
 
 export const asListOrEmpty = (value: Value | undefined): readonly Value[] => (Array.isArray(value) ? value : [])

@@ -57,7 +57,7 @@ export const historyModelTraits: Readonly<Record<HistoryModelName, ModelTraits>>
 
 export function inferModelFromOps(drafts: readonly ClassifiedHistoryOp[]): HistoryModelName {
   const kinds = new Set(drafts.map(({ does }) => does))
-  const readValues = drafts.flatMap(({ does, output }) => (does === 'read' && output !== null ? [output] : []))
+  const readValues = drafts.filter(({ does, output }) => does === 'read' && output !== null).map(({ output }) => output)
   if (kinds.has('txn'))
     return inferTxnModel(drafts.flatMap(({ input, output }) => [...asListOrEmpty(input), ...asListOrEmpty(output)]))
   if (kinds.has('echo')) return 'echo'
@@ -73,7 +73,7 @@ export function inferModelFromOps(drafts: readonly ClassifiedHistoryOp[]): Histo
     return isCounter ? (subtracts ? 'pn-counter' : 'g-counter') : 'g-set'
   }
   if (kinds.has('cas')) return 'cas-register'
-  const inputs = drafts.flatMap(({ does, input }) => (does === 'read' ? [] : [input]))
+  const inputs = drafts.filter(({ does }) => does !== 'read').map(({ input }) => input)
   const areStrings = [...readValues, ...inputs].every((value) => value === null || isStringNotEdnLiteral(value))
   if (kinds.has('append')) return areStrings ? 'kv' : 'list'
   // Jepsen's comments test writes elements one at a time and reads them all at once.

@@ -1,7 +1,8 @@
 import { toCanonicalEdn } from '../checkers/edn-value-encoding.ts'
+import type { CallTimeSpan } from '../checkers/history.ts'
 import type { OpOutcome, Value } from '../engine/protocol.ts'
 import { interpretOkCompletions } from './ok-completion-values.ts'
-import { getEdnName, isSameEdnValue } from './edn-value.ts'
+import { asListOrEmpty, getEdnName, isSameEdnValue } from './edn-value.ts'
 import {
   completionMismatchError,
   type ClassifiedHistoryOp,
@@ -18,6 +19,8 @@ import { assertSameTxnSteps, looksLikeTxn } from './txn-steps.ts'
 
 const outcomes = { ok: 'ok', fail: 'failed', info: 'unknown' } as const satisfies Record<string, OpOutcome>
 
+type Origin = NonNullable<RawHistoryOp['origin']>
+
 /** Pairs invocations with their completions. An invocation that never completes has an unknown outcome. */
 export class JepsenEventPairer {
   private readonly open = new Map<string, JepsenEvent>()
@@ -30,9 +33,9 @@ export class JepsenEventPairer {
   private hasInvocations = false
   /** Completions without an invocation. Some files contain only these. */
   private readonly orphans: JepsenEvent[] = []
-  private readonly origin: NonNullable<RawHistoryOp['origin']>
+  private readonly origin: Origin
 
-  constructor(origin: NonNullable<RawHistoryOp['origin']>) {
+  constructor(origin: Origin) {
     this.origin = origin
   }
 
@@ -42,7 +45,7 @@ export class JepsenEventPairer {
     if (event.type === 'invoke' && !isNemesisEvent(event)) return this.addInvocation(event)
     const invocation = this.takeInvocation(event)
     if (invocation) {
-      const op = buildOp(invocation, event)
+      const op = buildOp(this.origin, invocation, event)
       this.ops.push(op)
       if (event.type === 'info' && isAltered(invocation, event)) this.altered.push(op)
     } else if (isNemesisEvent(event) || isAnonymousFault(event)) this.nemesis.add(event)
@@ -56,10 +59,10 @@ export class JepsenEventPairer {
   } {
     const [orphan] = this.orphans
     if (orphan && this.hasInvocations) throw orphanError(orphan)
-    const pending = [...this.open.values(), ...this.anonymous].map((invocation) => buildOp(invocation))
-    const unpaired = inferInvocations(this.orphans)
+    const pending = [...this.open.values(), ...this.anonymous].map((invocation) => buildOp(this.origin, invocation))
+    const unpaired = inferInvocations(this.origin, this.orphans)
     const all = [...this.ops, ...pending, ...unpaired]
-    const keyed = splitJepsenKeyValuePairs(wrapSingleSteps(all).map((op) => ({ ...op, origin: this.origin })))
+    const keyed = splitJepsenKeyValuePairs(wrapSingleSteps(all))
     const { drafts, notes } = interpretOkCompletions(classifyOps(keyed.ops))
     return {
       drafts,
@@ -130,12 +133,16 @@ const formatFunction = ({ f }: JepsenEvent) => (f === undefined ? 'operation' : 
 const isAltered = ({ value: invoked }: JepsenEvent, { value }: JepsenEvent): boolean =>
   value !== null && typeof value === typeof invoked && !looksLikeTxn(value) && !matchesInvocation(value, invoked)
 
+const kafkaFunctions = new Set(['assign', 'subscribe', 'poll'])
+
+function startsWithKafkaStep(value: Value): boolean {
+  const step = getEdnName(asListOrEmpty(asListOrEmpty(value)[0])[0])
+  return step === 'send' || step === 'poll'
+}
+
 function rejectKafka(event: JepsenEvent): void {
   const { f = '', value, source, at } = event
-  const first: unknown = Array.isArray(value) ? value[0] : undefined
-  const step = Array.isArray(first) ? getEdnName(first[0]) : undefined
-  const isKafka =
-    ['assign', 'subscribe', 'poll'].includes(f) || (['send', 'txn'].includes(f) && (step === 'send' || step === 'poll'))
+  const isKafka = kafkaFunctions.has(f) || ((f === 'send' || f === 'txn') && startsWithKafkaStep(value))
   if (!isKafka || isNemesisEvent(event)) return
   const found = `found :${f} from Maelstrom’s kafka workload, which is not supported`
   throw historyErrorAt(
@@ -177,39 +184,41 @@ function matchesInvocation(completed: Value, invoked: Value): boolean {
 }
 
 /** Builds operations from completions without invocations. Each starts right after its process's previous one. */
-function inferInvocations(completions: readonly JepsenEvent[]): readonly RawHistoryOp[] {
+function inferInvocations(origin: Origin, completions: readonly JepsenEvent[]): readonly RawHistoryOp[] {
   const lastCompleted = new Map<string, number>()
   return completions.map((completion) => {
     const { process, position } = completion
     const before = process === undefined ? undefined : lastCompleted.get(process)
     if (process !== undefined) lastCompleted.set(process, position)
-    return { ...buildOp(completion, completion), start: before === undefined ? -position : before + 0.5 }
+    return { ...buildOp(origin, completion, completion), start: before === undefined ? -position : before + 0.5 }
   })
 }
 
-function buildOp(invocation: JepsenEvent, completion?: JepsenEvent): RawHistoryOp {
+const createSpan = (unit: CallTimeSpan['unit'], start: number, end: number | undefined): CallTimeSpan =>
+  end === undefined ? { unit, start } : { unit, start, end }
+
+function buildOp(origin: Origin, invocation: JepsenEvent, completion?: JepsenEvent): RawHistoryOp {
   const { source, at, process, f, key, value, position, line, unit, time } = invocation
   const outcome = completion && completion.type !== 'invoke' ? outcomes[completion.type] : 'unknown'
   const definite = outcome === 'unknown' ? undefined : completion
   const op: RawHistoryOp = {
     source,
     at,
-    ...(completion && { completion: { source: completion.source, at: completion.at } }),
-    ...((invocation.isFinal ?? completion?.isFinal) && { isFinal: true }),
+    completion,
+    origin,
+    isFinal: invocation.isFinal ?? completion?.isFinal,
     // Without a `:process`, each operation is treated as a separate client.
     process: process ?? callerName(position),
     number: position,
-    ...(f !== undefined && { f }),
+    f,
     key: key ?? completion?.key ?? null,
     input: value,
     output: outcome === 'ok' && completion ? completion.value : null,
     outcome,
     start: position,
     end: definite?.position ?? Infinity,
-    location: { unit, start: line, ...(definite && { end: definite.line }) },
-    ...(time !== undefined && {
-      time: { unit: 'us', start: time, ...(definite?.time !== undefined && { end: definite.time }) },
-    }),
+    location: createSpan(unit, line, definite?.line),
+    time: time === undefined ? undefined : createSpan('us', time, definite?.time),
   }
   if (completion && completion.key !== null && !isSameEdnValue(completion.key, op.key))
     throw completionMismatchError(op, `the key ${toCanonicalEdn(completion.key)}`, `the key ${toCanonicalEdn(op.key)}`)

@@ -3,7 +3,10 @@ import type { NamedSourceText } from './source-text.ts'
 
 const types = ['invoke', 'ok', 'fail', 'info'] as const
 
-/** One event of a Jepsen history: an invocation, a completion or a nemesis action. */
+/**
+ * One event of a Jepsen history: an invocation, a completion or a nemesis action. No field is optional, because objects
+ * of one shape are much faster to create and read.
+ */
 export interface JepsenEvent {
   readonly source: NamedSourceText
   readonly at: number
@@ -13,15 +16,15 @@ export interface JepsenEvent {
   readonly line: number
   readonly unit: 'line' | 'event'
   /** The unrounded timestamp. */
-  readonly time?: Micros
+  readonly time: Micros | undefined
   /** A client number or a name such as `nemesis`. Histories for Elle may omit it. */
-  readonly process?: string
+  readonly process: string | undefined
   readonly type: (typeof types)[number]
-  readonly f?: string
+  readonly f: string | undefined
   readonly key: Value
   readonly value: Value
   /** Marks a read that was issued after all faults had ended (Maelstrom's `:final?`). */
-  readonly isFinal?: true
+  readonly isFinal: true | undefined
 }
 
 export const isJepsenEventType = (name: string): name is JepsenEvent['type'] =>

@@ -1,4 +1,5 @@
 import { groupBy } from '../../lib/lists.ts'
+import { lazy } from '../../lib/memoize.ts'
 import { toCanonicalEdn } from '../checkers/edn-value-encoding.ts'
 import type { Value } from '../engine/protocol.ts'
 import { getEdnMapEntries, getEdnName, isSameEdnValue, asListOrEmpty } from './edn-value.ts'
@@ -10,7 +11,7 @@ import { looksLikeTxn } from './txn-steps.ts'
 /** Returns a function that names keys: `:x` and `"x"` become `x`, unless two keys would then collide. */
 export function createHistoryKeyNamer(keys: readonly Value[]): (key: Value) => string {
   const shortName = (key: Value): string => (key === null ? '' : (getEdnName(key) ?? toCanonicalEdn(key)))
-  const distinct = new Map(keys.map((key) => [toCanonicalEdn(key), key]))
+  const distinct = new Map([...new Set(keys)].map((key) => [toCanonicalEdn(key), key]))
   const byName = groupBy(distinct.values(), shortName)
   return (key) => {
     const name = shortName(key)
@@ -82,7 +83,7 @@ function splitInput(op: RawHistoryOp): Keyed | undefined {
 }
 
 /** Returns whether the operation's value includes a key, or `undefined` if unclear. `writtenKeys` are in EDN. */
-function hasKeyInValue(op: RawHistoryOp, writtenKeys: ReadonlySet<string>): boolean | undefined {
+function hasKeyInValue(op: RawHistoryOp, writtenKeys: () => ReadonlySet<string>): boolean | undefined {
   const kind = kindOf(op)
   const keyed = splitInput(op)
   if (kind === 'echo' || kind === 'generate' || kind === 'broadcast') return false
@@ -94,12 +95,27 @@ function hasKeyInValue(op: RawHistoryOp, writtenKeys: ReadonlySet<string>): bool
   if (takesNoArgument(op)) {
     if (splitKey(op.input, false)) return keyed.value === null
     // Some clients copy a read's result into its invocation, and a lock may be called with a token.
-    const isCopy = isSameEdnValue(op.input, op.output) && !writtenKeys.has(toCanonicalEdn(keyed.key))
+    const isCopy = isSameEdnValue(op.input, op.output) && !writtenKeys().has(toCanonicalEdn(keyed.key))
     return kind === 'read' && op.outcome === 'ok' && !isCopy ? true : undefined
   }
   if (kind !== 'cas') return undefined
   if (!Array.isArray(keyed.value) || keyed.value.length !== 2) return false
   return keyed.isNamed || !Array.isArray(keyed.key) || undefined
+}
+
+/** Returns true if some operation's value includes a key, and no operation contradicts that. */
+function haveKeysInValues(ops: readonly RawHistoryOp[]): boolean {
+  const writtenKeys = lazy(() => {
+    const writes = ops.flatMap((op) => (takesNoArgument(op) ? [] : (splitInput(op) ?? [])))
+    return new Set(writes.map(({ key }) => toCanonicalEdn(key)))
+  })
+  let isConfirmed = false
+  for (const op of ops) {
+    const hasKey = hasKeyInValue(op, writtenKeys)
+    if (hasKey === false) return false
+    isConfirmed ||= hasKey === true
+  }
+  return isConfirmed
 }
 
 /**
@@ -113,22 +129,19 @@ export function splitJepsenKeyValuePairs(rawOps: readonly RawHistoryOp[]): {
 } {
   // An operation with a key field may repeat that key in its value.
   const candidates = rawOps.filter((op) => op.key === null || isSameEdnValue(splitInput(op)?.key ?? null, op.key))
-  const writes = candidates.flatMap((op) => (takesNoArgument(op) ? [] : (splitInput(op) ?? [])))
-  const writtenKeys = new Set(writes.map(({ key }) => toCanonicalEdn(key)))
-  const evidence = candidates.map((op) => hasKeyInValue(op, writtenKeys))
-  const isKeyed = evidence.includes(true) && !evidence.includes(false)
+  const isKeyed = haveKeysInValues(candidates)
   const keyed = new Set(isKeyed ? candidates : [])
   const bareReads = readsWithoutKeyInResult([...keyed])
   const ops = rawOps.map((op) => normalizeCas(keyed.has(op) ? extractKey(op, bareReads.has(op)) : op))
-  const pairs = candidates.filter((op) => !takesNoArgument(op) && kindOf(op) !== 'cas' && kindOf(op) !== 'echo')
-  const isAmbiguous =
-    !isKeyed && pairs.every(({ input }) => splitKey(input, false) && (Array.isArray(input) || parseParts(input)))
+  const isUpdate = (op: RawHistoryOp) => !takesNoArgument(op) && kindOf(op) !== 'cas' && kindOf(op) !== 'echo'
+  const isPair = ({ input }: RawHistoryOp) => splitKey(input, false) && (Array.isArray(input) || parseParts(input))
+  const isAmbiguous = !isKeyed && candidates.every((op) => !isUpdate(op) || isPair(op))
   return {
     ops: qualifyStepKeys(ops),
     notes: [
       ...buildImportNote([...keyed], 'Each :value is interpreted as a [key value] pair'),
       ...buildImportNote(
-        isAmbiguous ? pairs : [],
+        isAmbiguous ? candidates.filter(isUpdate) : [],
         'Each :value is read as one value, not as a key and a value. For keys, invoke each read with [key nil] or add a :key field',
       ),
     ],
@@ -167,8 +180,12 @@ function extractKey(op: RawHistoryOp, isResultBare: boolean): RawHistoryOp {
   return { ...op, key: (invoked ?? completed)?.key ?? null, input: invoked?.value ?? null, output }
 }
 
-const normalizeCas = (op: RawHistoryOp): RawHistoryOp =>
-  kindOf(op) === 'cas' ? { ...op, input: toCasPair(op.input), output: toCasPair(op.output) } : op
+function normalizeCas(op: RawHistoryOp): RawHistoryOp {
+  if (kindOf(op) !== 'cas') return op
+  const input = toCasPair(op.input)
+  const output = toCasPair(op.output)
+  return input === op.input && output === op.output ? op : { ...op, input, output }
+}
 
 /** Prefixes a transaction's keys with its `jepsen.independent` key, because each such key has separate data. */
 function qualifyStepKeys(rawOps: readonly RawHistoryOp[]): readonly RawHistoryOp[] {

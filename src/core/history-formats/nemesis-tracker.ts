@@ -23,7 +23,7 @@ export class NemesisTracker {
   private readonly latest = new Map<string, Band>()
 
   add({ f = 'fault', value, line, time }: JepsenEvent): void {
-    const position = { line, ...(time !== undefined && { time }) }
+    const position = { line, time }
     const detail = /^[{#]/.test(getEdnLiteralText(value) ?? '') ? '' : (getEdnName(value) ?? '')
     const ended = this.latest.get(getStartAction(f))
     const current = this.latest.get(f)

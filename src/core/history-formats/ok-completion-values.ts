@@ -23,14 +23,14 @@ export function interpretOkCompletions(ops: readonly ClassifiedHistoryOp[]): {
   const drafts = ops.map((draft): ClassifiedHistoryOp => {
     const { raw, does, input, output } = draft
     if (raw.outcome !== 'ok' || does === 'txn') return draft
-    if (does === 'echo') return { ...draft, output: getEchoPayload(output) }
+    if (does === 'echo') return withValues(draft, input, getEchoPayload(output))
     if (does === 'read' || does === 'dequeue' || does === 'generate') {
       if (input !== null && !isSameEdnValue(input, output)) ignoredArguments.push(raw)
       return draft
     }
     const isLock = does === 'acquire' || does === 'release'
     if (output === false && (does === 'cas' || isLock)) return draft
-    const done = { ...draft, output: does === 'cas' ? true : null }
+    const done = withValues(draft, input, does === 'cas' ? true : null)
     if (isLock && input !== null) ignoredArguments.push(raw)
     if (isSameEdnValue(raw.input, output)) return done
     const lacksInput = input === null && raw.f !== 'delete' && !isLock
@@ -42,7 +42,7 @@ export function interpretOkCompletions(ops: readonly ClassifiedHistoryOp[]): {
     }
     if (lacksInput) {
       adopted.push(raw)
-      return { ...done, input: output }
+      return withValues(draft, output, done.output)
     }
     if (!isLock && !isIncrementOrDecrement(raw.f) && raw.f !== 'delete')
       throw completionMismatchError(raw, toCanonicalEdn(output), toCanonicalEdn(input))
@@ -65,6 +65,15 @@ export function interpretOkCompletions(ops: readonly ClassifiedHistoryOp[]): {
     ],
   }
 }
+
+const withValues = ({ raw, id, does, key }: ClassifiedHistoryOp, input: Value, output: Value): ClassifiedHistoryOp => ({
+  raw,
+  id,
+  does,
+  key,
+  input,
+  output,
+})
 
 /** Unwraps an echo result. Maelstrom records the whole response body: `{:type "echo_ok", :echo "hi"}`. */
 function getEchoPayload(response: Value): Value {

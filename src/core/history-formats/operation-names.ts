@@ -47,6 +47,7 @@ export const standardOpNames: readonly string[] = [...opKinds.keys()]
 
 /** Returns an operation's standard name (`compare-and-set` is `cas`), or `undefined` if unknown. */
 export function normalizeOpName(name: string): string | undefined {
+  if (opKinds.has(name)) return name
   const key = name.toLowerCase().replaceAll(/[-_ ]/g, '')
   return opKinds.has(key) ? key : synonyms.get(key)
 }
@@ -54,4 +55,5 @@ export function normalizeOpName(name: string): string | undefined {
 export const getOpKindByName = (standard: string): OpKind | undefined => opKinds.get(standard)
 
 /** Returns true if the operation name `f` is an increment or decrement (by its value, or by 1 if it has none). */
-export const isIncrementOrDecrement = (f: string | undefined): boolean => /^(?:inc|dec)(?:rement)?$/.test(f ?? '')
+export const isIncrementOrDecrement = (f: string | undefined): boolean =>
+  f !== undefined && f !== 'add' && opKinds.get(f) === 'add'

@@ -12,15 +12,15 @@ export interface RawHistoryOp {
   readonly source: NamedSourceText
   readonly at: number | JsonPath
   /** The position of the completion, if it is a separate event. */
-  readonly completion?: Pick<RawHistoryOp, 'source' | 'at'>
+  readonly completion?: Pick<RawHistoryOp, 'source' | 'at'> | undefined
   /** The Jepsen format that the operation was read from, if any: log lines, or EDN or JSON maps. */
   readonly origin?: 'log' | 'maps'
-  readonly isFinal?: true
+  readonly isFinal?: true | undefined
   readonly id?: string
   /** The operation's position in the history, used as its id if it has none. */
   readonly number: number
   readonly process: string
-  readonly f?: string
+  readonly f?: string | undefined
   /** The key, or `null` if the history has only one object. */
   readonly key: Value
   readonly input: Value
@@ -32,7 +32,7 @@ export interface RawHistoryOp {
   /** The operation's line numbers, or its event numbers if lines do not identify it. */
   readonly location: CallTimeSpan
   /** The unrounded timestamps, if the file has them. */
-  readonly time?: CallTimeSpan
+  readonly time?: CallTimeSpan | undefined
 }
 
 /** A parsed operation whose kind, key and id are known, but which is not yet checked against a data type. */

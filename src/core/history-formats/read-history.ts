@@ -1,3 +1,4 @@
+import { groupBy } from '../../lib/lists.ts'
 import type { HistoryImportOptions } from './build-imported-history.ts'
 import { historyErrorAt, HistoryParseError } from './history-parse-error.ts'
 import { readJepsenMaps, startsWithJepsenOp } from './read-jepsen-maps.ts'
@@ -55,11 +56,12 @@ function readParts(files: readonly TextFile[], options: HistoryImportOptions) {
     text: text.replace(/^\uFEFF/, ''),
     firstLine: 1,
   }))
+  const byFileName = groupBy(sources, getFileName)
   const failures: (SkippedHistoryFile & { readonly error: HistoryParseError })[] = []
   const parts = groupFiles(sources).flatMap((group) => {
     const [source] = group as [NamedSourceText]
     const file = sources.indexOf(source)
-    const isUnique = sources.filter((other) => getFileName(other) === getFileName(source)).length === 1
+    const isUnique = byFileName.get(getFileName(source))?.length === 1
     const result = attempt(() =>
       (group.length > 1
         ? [readPorcupineHistory(group, group.map(getFileName).join(' + '))]

@@ -1,3 +1,4 @@
+import type { Value } from '../engine/protocol.ts'
 import { EdnReader } from './edn-reader.ts'
 import {
   jepsenEventTypesText,
@@ -8,6 +9,7 @@ import {
 } from './jepsen-event.ts'
 import { historyErrorAt, unexpectedTextError } from './history-parse-error.ts'
 import { parseJepsenValue, parseJepsenOpName, parseJepsenProcess } from './read-jepsen-maps.ts'
+import { normalizeOpName } from './operation-names.ts'
 import { JepsenEventPairer } from './jepsen-event-pairer.ts'
 import { quoteSourceAtOffset, splitSourceLines, type NamedSourceText } from './source-text.ts'
 
@@ -28,7 +30,7 @@ export function readJepsenLog(
   let first: NamedSourceText | undefined
   for (const line of splitSourceLines(source)) {
     const at = locateOp(line, hasPrefix)
-    if (at !== undefined) pairer.add(parseEvent(line, at))
+    if (at !== undefined) pairer.add(parseSimpleJepsenLogEvent(line, at) ?? parseJepsenLogEvent(line, at))
     else if (line.text.trim() !== '') {
       count++
       first ??= line
@@ -86,7 +88,25 @@ function locateOp(line: NamedSourceText, hasPrefix: boolean): number | undefined
   throw historyErrorAt(line, text.search(/\S/), found, 'a process (a number, a keyword or a quoted string)')
 }
 
-function parseEvent(line: NamedSourceText, at: number): JepsenEvent {
+/** Matches a client's event, and captures its value if that is nil, an integer or a pair of integers. */
+const simpleEvent =
+  /(0|[1-9]\d{0,8})\s+:(invoke|ok|fail|info)\s+:([a-z]+)\s+(?:(?:(nil|\d{1,9})|\[(\d{1,9}) (\d{1,9})\])\r?$)?/y
+
+/** Parses the most common kinds of line faster than `parseJepsenLogEvent`. Returns `undefined` for any other line. */
+export function parseSimpleJepsenLogEvent(line: NamedSourceText, at: number): JepsenEvent | undefined {
+  simpleEvent.lastIndex = at
+  const match = simpleEvent.exec(line.text)
+  if (!match) return undefined
+  const { 1: process, 2: name, 3: f = '', 4: scalar, 5: first, 6: second } = match
+  const type = name as JepsenEvent['type']
+  const hasValue = (type === 'invoke' || type === 'ok') && scalar !== 'nil'
+  if (hasValue && scalar === undefined && first === undefined) return undefined
+  const value = hasValue ? (scalar === undefined ? [Number(first), Number(second)] : Number(scalar)) : null
+  return createEvent(line, at, process, type, normalizeOpName(f) ?? f, null, value)
+}
+
+/** Parses the event that starts at offset `at`. Throws `HistoryParseError`. */
+export function parseJepsenLogEvent(line: NamedSourceText, at: number): JepsenEvent {
   const reader = new EdnReader(line, at)
   const process = parseJepsenProcess(reader.next(), line)
   const typeForm = reader.next()
@@ -96,29 +116,44 @@ function parseEvent(line: NamedSourceText, at: number): JepsenEvent {
   const form = reader.next()
   if (!form) throw historyErrorAt(line, line.text.length, 'found no function', 'a function such as :read')
   const f = parseJepsenOpName(form, line, process)
-  const common = {
-    source: line,
-    at,
-    position: line.firstLine,
-    line: line.firstLine,
-    unit: 'line' as const,
-    key: null,
-    ...(process !== undefined && { process }),
-    type: name,
-    ...(f !== undefined && { f }),
-  }
   if (isNemesisEvent({ process, type: name })) {
     const text = line.text.slice(reader.offset).trim()
-    return { ...common, value: text === 'nil' ? null : text }
+    return createEvent(line, at, process, name, f, null, text === 'nil' ? null : text)
   }
   // After `:fail` and `:info`, the value is an error or a copy of the invocation's value.
-  if (name !== 'invoke' && name !== 'ok') return { ...common, value: null }
-  const content = parseJepsenValue(reader.next(), { source: line, process, type: name })
+  if (name !== 'invoke' && name !== 'ok') return createEvent(line, at, process, name, f, null, null)
+  const { key, value } = parseJepsenValue(reader.next(), { source: line, process, type: name })
   // Jepsen prints an error after a tab. Any other trailing text would be part of the value.
   const rest = line.text.slice(reader.offset)
   if (/^ +[^\s;]/.test(rest) && (name === 'invoke' || /^ \S/.test(rest))) {
     const found = `found ${quoteSourceAtOffset(rest.trimStart(), 0)} after the value`
     throw historyErrorAt(line, reader.offset, found, 'a single value, such as [key value]')
   }
-  return { ...common, ...content }
+  return createEvent(line, at, process, name, f, key, value)
+}
+
+function createEvent(
+  source: NamedSourceText,
+  at: number,
+  process: string | undefined,
+  type: JepsenEvent['type'],
+  f: string | undefined,
+  key: Value,
+  value: Value,
+): JepsenEvent {
+  const line = source.firstLine
+  return {
+    source,
+    at,
+    position: line,
+    line,
+    unit: 'line',
+    time: undefined,
+    process,
+    type,
+    f,
+    key,
+    value,
+    isFinal: undefined,
+  }
 }

@@ -86,9 +86,8 @@ export function startsWithJepsenOp(source: NamedSourceText): boolean {
 
 function parseEvent(
   fields: ReadonlyMap<string, EdnForm>,
-  where: Pick<JepsenEvent, 'source' | 'at' | 'position' | 'line'>,
+  { source, at, position, line }: Pick<JepsenEvent, 'source' | 'at' | 'position' | 'line'>,
 ): JepsenEvent {
-  const { source, at } = where
   const typeForm = fields.get('type')
   if (!typeForm) throw historyErrorAt(source, at, 'found an operation without :type', example)
   const type = getEdnFormName(typeForm) ?? ''
@@ -105,15 +104,18 @@ function parseEvent(
   const { key, value } = parseJepsenValue(valueForm, { source, process, type })
   const final = fields.get('final?') ?? fields.get('final')
   return {
-    ...where,
+    source,
+    at,
+    position,
+    line,
     unit: 'line',
-    ...(time !== undefined && { time }),
-    ...(process !== undefined && { process }),
+    time,
+    process,
     type,
-    ...(f !== undefined && { f }),
+    f,
     key: (keyForm ? ednFormToValue(keyForm, source) : null) ?? key,
     value,
-    ...(final?.kind === 'atom' && final.value === true && { isFinal: true }),
+    isFinal: (final?.kind === 'atom' && final.value === true) || undefined,
   }
 }
 

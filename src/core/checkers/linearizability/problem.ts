@@ -41,16 +41,19 @@ export function createLinearizabilityProblem(
   history: readonly HistoryCall[],
 ): LinearizabilityProblem {
   const calls = history.filter(isRelevant).sort((a, b) => a.start - b.start)
-  return { model, initial, calls, keysWithNullWrites: new Set(calls.flatMap(getNullWriteKeys)) }
+  return { model, initial, calls, keysWithNullWrites: findKeysWithNullWrites(calls) }
 }
 
-function getNullWriteKeys(call: HistoryCall): readonly string[] {
-  if (call.does === 'write') return call.input === null ? [''] : []
-  if (call.does === 'cas') return getCasArgs(call)[1] === null ? [''] : []
-  if (call.does !== 'txn') return []
-  return getMultiRegisterOps({ ...call, outcome: 'unknown' })
-    .filter(({ value }) => value === null)
-    .map(({ key }) => key)
+function findKeysWithNullWrites(calls: readonly HistoryCall[]): ReadonlySet<string> {
+  const keys = new Set<string>()
+  for (const call of calls) {
+    if (call.does === 'txn') {
+      for (const { key, value } of getMultiRegisterOps({ ...call, outcome: 'unknown' }))
+        if (value === null) keys.add(key)
+    } else if (call.does === 'cas' ? getCasArgs(call)[1] === null : call.does === 'write' && call.input === null)
+      keys.add('')
+  }
+  return keys
 }
 
 const isRelevant = ({ outcome, does }: HistoryCall): boolean =>
@@ -71,8 +74,7 @@ export function whyLinearizabilityUncheckable({ model, initial, calls }: Lineari
 export const isQueueModel = (model: HistoryModelName): boolean => model === 'fifo-queue' || model === 'unordered-queue'
 
 export function getCasArgs({ input }: HistoryCall): readonly [expected: Value, next: Value] {
-  const [expected = null, next = null] = Array.isArray(input) ? (input as readonly Value[]) : [input]
-  return [expected, next]
+  return Array.isArray(input) ? [input[0] ?? null, input[1] ?? null] : [input, null]
 }
 
 /** Returns true if a compare-and-set, acquire or release call completed but was rejected. */
