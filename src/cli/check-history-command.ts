@@ -1,14 +1,20 @@
 import { historyModelNames } from '../core/checkers/history.ts'
-import { checkHistory } from '../core/checkers/check-history.ts'
+import { decideHistory, type HistoryVerdict } from '../core/checkers/check-history.ts'
+import {
+  describeCheckVerdict,
+  explainCheckVerdict,
+  isUnexplainedViolation,
+} from '../core/checkers/linearizability/result.ts'
 import type { HistoryImportOptions } from '../core/history-formats/build-imported-history.ts'
 import { parseHistoryInitialValue } from '../core/history-formats/json-edn-conversion.ts'
 import type { ImportedHistory } from '../core/history-formats/raw-history.ts'
 import { readHistoriesFromPaths } from './read-history-files.ts'
 import { buildVerdictEvidenceJson, buildHistoryCheckJson, type CheckedHistory } from './history-check-json-output.ts'
 import {
-  formatHistoryCheckList,
-  formatHistoryCheckSummary,
-  formatHistoryCheckDetails,
+  formatHistoryExplanation,
+  formatHistoryVerdictLine,
+  printHistoryCheckList,
+  summarizeHistoryCheck,
   type HistoryCheckSummary,
 } from './history-check-text-output.ts'
 import {
@@ -47,6 +53,9 @@ and the isolation levels that they rule out.
 Exit status: 0 all histories pass, 1 at least one has a violation, 3 at least one is undecided and none has a violation, 2 invalid input.
 If one of several histories cannot be read, the status is 2 unless another history has a violation.`
 
+/** A history stays in memory until it is explained. Beyond this many calls, histories are explained at once. */
+const MAX_DEFERRED_CALLS = 200_000
+
 export async function runCheckHistoryCommand(args: readonly string[]): Promise<ExitStatus> {
   const { values, positionals } = parseCliArgs(usage, args, {
     model: { type: 'string' },
@@ -63,20 +72,24 @@ export async function runCheckHistoryCommand(args: readonly string[]): Promise<E
     ...(values.model !== undefined && parseModelOption(values.model)),
     ...(values.initial !== undefined && { initial: parseHistoryInitialValue(values.initial) }),
   }
+  const { json, all } = values
   const rows: HistoryCheckSummary[] = []
-  let only: CheckedHistory | undefined
+  const jsonLines: string[] = []
+  let only: CheckedHistory<HistoryVerdict> | undefined
+  let deferredCalls = 0
   const { histories, skipped } = readHistoriesFromPaths(positionals, hints)
   for (const imported of histories) {
-    const checked = checkAndTime(imported)
-    const lines = values.json ? [JSON.stringify(buildHistoryCheckJson(checked))] : formatHistoryCheckSummary(checked)
-    rows.push({ holds: checked.verdict.holds, expected: imported.expected, lines })
-    only = rows.length === 1 ? checked : undefined
+    const decided = decideAndTime(imported, json)
+    if (json) jsonLines.push(JSON.stringify(buildHistoryCheckJson(decided)))
+    const isDeferred = !json && isUnexplainedViolation(decided.verdict) && deferredCalls < MAX_DEFERRED_CALLS
+    if (isDeferred) deferredCalls += imported.history.calls.length
+    rows.push(summarizeHistoryCheck(decided, isDeferred))
+    only = rows.length === 1 ? decided : undefined
   }
-  // Print only at the end, so that a parse error later in a file produces no partial output.
-  const { json, all } = values
-  if (!json) printEscapedLines(only ? formatHistoryCheckDetails(only, all) : formatHistoryCheckList(rows, all))
-  else if (!only) printEscapedLines(rows.flatMap(({ lines }) => lines))
-  else printEscapedLines([JSON.stringify({ ...buildHistoryCheckJson(only), ...buildVerdictEvidenceJson(only) })])
+  // Print only after reading everything, so that a parse error later in a file produces no partial output.
+  if (only) printSingleHistory(only, json, all)
+  else if (json) printEscapedLines(jsonLines)
+  else printHistoryCheckList(rows, all)
   const skips = skipped.map(({ why }) => `Skipped: ${why}.`)
   // Use stderr, because stdout must have exactly one JSON line per history.
   if (values.json) for (const line of skips) printError(line)
@@ -92,11 +105,26 @@ function parseModelOption(input: string): HistoryImportOptions {
   return model ? { model } : (workloadAliases[name] ?? {})
 }
 
-function checkAndTime(imported: ImportedHistory): CheckedHistory {
+/** Decides a history. With `withReason`, the time includes the sentence that describes a violation. */
+function decideAndTime(imported: ImportedHistory, withReason: boolean): CheckedHistory<HistoryVerdict> {
   const startMs = performance.now()
-  const verdict = checkHistory(imported.history, {
+  const verdict = decideHistory(imported.history, {
     isInitialAssumed: imported.assumed.initial === true,
     isModelAssumed: imported.assumed.model !== undefined,
   })
+  if (withReason) describeCheckVerdict(verdict)
   return { imported, verdict, ms: performance.now() - startMs }
+}
+
+/** Prints the full report. As text, the verdict is printed before the explanation is computed. */
+function printSingleHistory(decided: CheckedHistory<HistoryVerdict>, json: boolean, showAll: boolean): void {
+  if (!json) printEscapedLines([formatHistoryVerdictLine(decided)])
+  const startMs = performance.now()
+  const verdict = explainCheckVerdict(decided.verdict)
+  const checked = { ...decided, verdict, ms: decided.ms + performance.now() - startMs }
+  printEscapedLines(
+    json
+      ? [JSON.stringify({ ...buildHistoryCheckJson(checked), ...buildVerdictEvidenceJson(checked) })]
+      : formatHistoryExplanation(checked, showAll),
+  )
 }

@@ -9,6 +9,7 @@ import {
   titleWithSkipReason,
 } from '../testing/test-data.ts'
 import { buildSequentialEdnHistory } from '../core/history-formats/testing/history-helpers.ts'
+import * as counterexample from '../core/checkers/linearizability/explain/counterexample.ts'
 import { runCheckHistoryCommand } from './check-history-command.ts'
 import { runSimCommand } from './sim-command.ts'
 import { createTestTempFolder, getTestCommandError } from '../testing/cli-helpers.ts'
@@ -122,6 +123,19 @@ describe('text output', () => {
     await check(tempFile(stale))
     expect(out).toMatch(/^✗ mine\.edn: not linearizable\n.+\.\nregister, 2 operations, .+ ms\n/)
     expect(out).toContain('→  line 4 – 5  process 1  read → nothing')
+  })
+
+  test('prints a verdict before it searches for the explanation', async () => {
+    const search = counterexample.findMinimalCounterexample
+    vi.spyOn(counterexample, 'findMinimalCounterexample').mockImplementation((...args) => {
+      out += 'searching\n'
+      return search(...args)
+    })
+    const inversion = historyFixturePath('cas-stale.log')
+    await check(inversion)
+    expect(out).toMatch(/^✗ cas-stale\.log: not linearizable\nsearching\n/)
+    await check(tempFile(fresh), inversion)
+    expect(out).toMatch(/^✓ .+\n✗ cas-stale\.log .+\nsearching\n/)
   })
 
   test('truncates a long order to its last rows', async () => {

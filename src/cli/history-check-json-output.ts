@@ -2,24 +2,24 @@ import { getIndirectlyRuledOutLevels } from '../core/checkers/isolation/levels.t
 import type { HistoryInitialValue } from '../core/checkers/history.ts'
 import { getEdnLiteralText } from '../core/checkers/edn-value-encoding.ts'
 import type { Value } from '../core/engine/protocol.ts'
-import type { HistoryCheckResult } from '../core/checkers/check-history.ts'
+import type { HistoryCheckResult, HistoryVerdict } from '../core/checkers/check-history.ts'
+import { describeCheckVerdict } from '../core/checkers/linearizability/result.ts'
 import type { ImportedHistory } from '../core/history-formats/raw-history.ts'
 
-export interface CheckedHistory {
+export interface CheckedHistory<Verdict = HistoryCheckResult> {
   readonly imported: ImportedHistory
-  readonly verdict: HistoryCheckResult
+  readonly verdict: Verdict
   readonly ms: number
 }
 
 /** Builds the `check --json` output for one history. Other programs read it, so its keys must not change. */
-export function buildHistoryCheckJson({ imported, verdict, ms }: CheckedHistory) {
-  const { holds, why } = verdict
+export function buildHistoryCheckJson({ imported, verdict, ms }: CheckedHistory<HistoryVerdict | HistoryCheckResult>) {
   const { history, assumed } = imported
   return {
     id: imported.id,
-    holds,
+    holds: verdict.holds,
     ms: Math.round(ms * 1000) / 1000,
-    why,
+    why: describeCheckVerdict(verdict),
     model: history.model,
     initial: history.initial === 'any' ? 'any' : toJson(history.initial.value),
     // Lists which of `model` and `initial` were assumed rather than specified.

@@ -1,8 +1,8 @@
 import type { HistoryCall, HistoryInitialValue } from '../core/checkers/history.ts'
 import { groupAnomaliesByType } from '../core/checkers/isolation/anomalies.ts'
 import type { IsolationResult } from '../core/checkers/isolation/result.ts'
-import type { HistoryCheckResult } from '../core/checkers/check-history.ts'
-import type { LinearizabilityViolation } from '../core/checkers/linearizability/result.ts'
+import type { HistoryVerdict, HistoryCheckResult } from '../core/checkers/check-history.ts'
+import { describeCheckVerdict, type LinearizabilityViolation } from '../core/checkers/linearizability/result.ts'
 import { formatImportedCall } from '../core/checkers/imported-history-labels.ts'
 import { toJsonWithEdn } from '../core/checkers/edn-value-encoding.ts'
 import type { MaelstromCheckResult } from '../core/checkers/maelstrom/result.ts'
@@ -13,26 +13,35 @@ import type { ImportedHistory } from '../core/history-formats/raw-history.ts'
 import type { CheckedHistory } from './history-check-json-output.ts'
 import { formatNumber } from '../view-model/narration/format-metrics.ts'
 import { formatVerdictMark, formatCountWithNoun, formatTableSection } from './text-formatting.ts'
+import { printEscapedLines } from './args-and-output.ts'
 import { truncate } from '../lib/truncate.ts'
 
 export interface HistoryCheckSummary {
   readonly holds: boolean | null
   readonly expected: ImportedHistory['expected']
-  readonly lines: readonly string[]
+  readonly headline: string
+  /** The lines below the headline, or the history if its explanation is deferred until the headline is printed. */
+  readonly details: readonly string[] | CheckedHistory<HistoryVerdict>
 }
 
-export function formatHistoryCheckSummary({ imported, verdict, ms }: CheckedHistory): readonly string[] {
-  const { id, history, expected, leftOut, notes } = imported
-  const { holds } = verdict
-  const details = `${history.model}, ${formatCountWithNoun(history.calls.length, 'operation')}, ${formatNumber(ms)} ms`
+export function summarizeHistoryCheck(
+  checked: CheckedHistory<HistoryVerdict>,
+  isDeferred: boolean,
+): HistoryCheckSummary {
+  const { id, history, expected } = checked.imported
+  const { holds } = checked.verdict
+  const size = `${history.model}, ${formatCountWithNoun(history.calls.length, 'operation')}, ${formatNumber(checked.ms)} ms`
   const mismatch = matchesExpected({ holds, expected }) === false ? ` (expected: ${expected})` : ''
-  const more = [
-    ...(holds === true && !('rule' in verdict) ? [] : [formatReason(verdict)]),
+  const headline = `${formatVerdictMark(holds)} ${id}  ${size}${mismatch}`
+  return { holds, expected, headline, details: isDeferred ? checked : formatSummaryDetails(checked) }
+}
+
+const formatSummaryDetails = ({ imported: { leftOut, notes }, verdict }: CheckedHistory<HistoryVerdict>) =>
+  [
+    ...(verdict.holds === true && !('rule' in verdict) ? [] : [formatReason(verdict)]),
     ...(leftOut ? [formatIgnoredLines(leftOut)] : []),
     ...noteLines(notes),
-  ]
-  return [`${formatVerdictMark(holds)} ${id}  ${details}${mismatch}`, ...more.map((line) => `    ${line}`)]
-}
+  ].map((line) => `    ${line}`)
 
 function formatTotals(rows: readonly HistoryCheckSummary[]): string {
   const count = (wanted: boolean | null) => rows.filter(({ holds }) => holds === wanted).length
@@ -44,35 +53,50 @@ function formatTotals(rows: readonly HistoryCheckSummary[]): string {
   ].join('; ')
 }
 
-const matchesExpected = ({ holds, expected }: Omit<HistoryCheckSummary, 'lines'>): boolean | undefined =>
+const matchesExpected = ({ holds, expected }: Pick<HistoryCheckSummary, 'holds' | 'expected'>): boolean | undefined =>
   expected === undefined || expected === 'unknown' || holds === null ? undefined : holds === (expected === 'ok')
 
 /** With more histories than this, only failed, undecided and unexpected results are listed. */
 const MAX_LISTED_HISTORIES = 100
 const MAX_LISTED_FAILURES = 20
 
-/** Formats the results of several histories with totals. Long lists are cut to the worst results. */
-export function formatHistoryCheckList(rows: readonly HistoryCheckSummary[], showAll: boolean): readonly string[] {
+/**
+ * Prints the results of several histories with totals. Long lists are cut to the worst results. Each verdict is printed
+ * before its deferred explanation is computed.
+ */
+export function printHistoryCheckList(rows: readonly HistoryCheckSummary[], showAll: boolean): void {
   const total = formatTotals(rows)
-  if (showAll || rows.length <= MAX_LISTED_HISTORIES) return [...rows.flatMap(({ lines }) => lines), '', total]
+  if (showAll || rows.length <= MAX_LISTED_HISTORIES) return printRows([], rows, total)
   const isUnexpected = (row: HistoryCheckSummary): boolean => matchesExpected(row) === false
   const notable = rows.filter((row) => row.holds !== true || isUnexpected(row))
   const worst = notable
     .toSorted((a, b) => Number(isUnexpected(b)) - Number(isUnexpected(a)))
     .slice(0, MAX_LISTED_FAILURES)
-  return [
-    total,
-    ...(worst.length > 0 ? ['', ...worst.flatMap(({ lines }) => lines)] : []),
-    '',
+  printRows(
+    worst.length > 0 ? [total, ''] : [total],
+    worst,
     `Use --all to list all ${formatNumber(rows.length)} histories.`,
-  ]
+  )
 }
 
-/** Formats the full report for a single history. `showAll` disables truncation. */
-export function formatHistoryCheckDetails({ imported, verdict, ms }: CheckedHistory, showAll: boolean): string[] {
-  const { id, history } = imported
+function printRows(header: readonly string[], rows: readonly HistoryCheckSummary[], footer: string): void {
+  const lines = [...header]
+  for (const { headline, details } of rows) {
+    lines.push(headline)
+    if ('verdict' in details) printEscapedLines(lines.splice(0))
+    lines.push(...('verdict' in details ? formatSummaryDetails(details) : details))
+  }
+  printEscapedLines([...lines, '', footer])
+}
+
+/** Formats the first line of the report for a single history. */
+export const formatHistoryVerdictLine = ({ imported, verdict }: CheckedHistory<HistoryVerdict>): string =>
+  `${formatVerdictMark(verdict.holds)} ${imported.id}: ${formatHeadline(verdict)}`
+
+/** Formats the rest of the report for a single history. `showAll` disables truncation. */
+export function formatHistoryExplanation({ imported, verdict, ms }: CheckedHistory, showAll: boolean): string[] {
+  const { history } = imported
   return [
-    `${formatVerdictMark(verdict.holds)} ${id}: ${formatHeadline(verdict)}`,
     formatReason(verdict),
     `${history.model}, ${formatCountWithNoun(history.calls.length, 'operation')}, ${formatNumber(ms)} ms`,
     ...('rule' in verdict ? [verdict.rule] : []),
@@ -88,10 +112,11 @@ export function formatHistoryCheckDetails({ imported, verdict, ms }: CheckedHist
 const noteLines = (notes: readonly string[] = []): readonly string[] => notes.map((note) => `Note: ${note}`)
 
 /** Returns the verdict's explanation, with the CLI flag under which the history would pass, if any. */
-function formatReason(verdict: HistoryCheckResult): string {
+function formatReason(verdict: HistoryVerdict | HistoryCheckResult): string {
   const { holdsIf, holdsAs } = { holdsIf: undefined, holdsAs: undefined, ...verdict }
   const flag = holdsIf ? `--initial ${formatInitial(holdsIf)}` : holdsAs && `--model ${holdsAs}`
-  return flag === undefined ? verdict.why : verdict.why.replace(/\.$/, ` (${flag}).`)
+  const why = describeCheckVerdict(verdict)
+  return flag === undefined ? why : why.replace(/\.$/, ` (${flag}).`)
 }
 
 const formatInitial = (initial: HistoryInitialValue): string =>
@@ -116,7 +141,7 @@ function formatAssumptions({ history: { model, initial }, assumed }: ImportedHis
 const formatIgnoredLines = ({ count, line, text }: SkippedHistoryLines): string =>
   `Ignored (not used by the check): ${count === 1 ? '' : `${formatNumber(count)} lines, starting with `}line ${line}: ${truncate(text, 80)}`
 
-function formatHeadline(verdict: HistoryCheckResult): string {
+function formatHeadline(verdict: HistoryVerdict): string {
   if (verdict.holds === null) return 'undecided'
   if ('rule' in verdict) return verdict.holds ? 'valid under Maelstrom’s rule' : 'invalid under Maelstrom’s rule'
   if ('anomalies' in verdict) {

@@ -1,12 +1,19 @@
+import { lazy } from '../../lib/memoize.ts'
 import type { Value } from '../engine/protocol.ts'
 import type { HistoryCall, OperationHistory } from './history.ts'
 import { describeIncrementCaveat, describeInitialValueCaveats } from './isolation/result-caveats.ts'
 import { checkIsolation } from './isolation/check-isolation.ts'
 import type { IsolationResult } from './isolation/result.ts'
 import { labelHistoryKeysAndValues, unquoteHistoryValue } from './imported-history-labels.ts'
-import { checkLinearizability } from './linearizability/check-linearizability.ts'
+import { decideLinearizability } from './linearizability/check-linearizability.ts'
 import { explainByMisrecordedFailure, FAIL_VS_INFO_ADVICE } from './linearizability/blame-failed-write.ts'
-import type { LinearizabilityResult, LinearizabilityViolation } from './linearizability/result.ts'
+import {
+  appendToViolation,
+  explainCheckVerdict,
+  type LinearizabilityResult,
+  type LinearizabilityVerdict,
+  type UnexplainedViolation,
+} from './linearizability/result.ts'
 import { recheckGuessedInitialValue } from './linearizability/guessed-initial-value.ts'
 import { checkMaelstromWorkload } from './maelstrom/check.ts'
 import type { MaelstromCheckResult } from './maelstrom/result.ts'
@@ -14,6 +21,9 @@ import { describeCompletionTime } from './operation-strings.ts'
 import { countWithNoun } from './strings.ts'
 
 export type HistoryCheckResult = LinearizabilityResult | IsolationResult | MaelstromCheckResult
+
+/** A final verdict. A violation of linearizability is not explained yet; see `explainCheckVerdict`. */
+export type HistoryVerdict = LinearizabilityVerdict | IsolationResult | MaelstromCheckResult
 
 interface Options {
   /** True if the keys' initial value was guessed, because the history file does not state it. */
@@ -24,8 +34,12 @@ interface Options {
   readonly onProgress?: (fraction: number) => void
 }
 
+/** Decides a history and explains the verdict. */
+export const checkHistory = (history: OperationHistory, options?: Options): HistoryCheckResult =>
+  explainCheckVerdict(decideHistory(history, options))
+
 /** Checks a history of client operations for consistency. Undecided if no response could show a violation. */
-export function checkHistory(history: OperationHistory, options: Options = {}): HistoryCheckResult {
+export function decideHistory(history: OperationHistory, options: Options = {}): HistoryVerdict {
   const { labelled, keyOf } = labelHistoryKeysAndValues(withEmptyStrings(history))
   const unlabelKey = <T extends { readonly key?: string }>(part: T): T =>
     part.key === undefined ? part : { ...part, key: keyOf(part.key) }
@@ -74,8 +88,8 @@ function checkTransactions(history: OperationHistory, options: Options): Isolati
   return { ...isolation, why }
 }
 
-function checkObjects(history: OperationHistory, options: Options): LinearizabilityResult {
-  const result = checkLinearizability(history, options)
+function checkObjects(history: OperationHistory, options: Options): LinearizabilityVerdict {
+  const result = decideLinearizability(history, options)
   if (result.holds === false) return reviewViolation(history, result, options)
   if (result.holds === null || history.calls.some(revealsState)) return result
   const whyVacuous = whyHistoryIsVacuous(history)
@@ -86,25 +100,27 @@ function checkObjects(history: OperationHistory, options: Options): Linearizabil
 /** Rechecks a violation that may be due to a guessed model or initial value, or a timeout logged as a failure. */
 function reviewViolation(
   history: OperationHistory,
-  result: LinearizabilityViolation,
+  result: UnexplainedViolation,
   options: Options,
-): LinearizabilityResult {
+): LinearizabilityVerdict {
   const { isInitialAssumed = false, isModelAssumed = false } = options
   // A queue need not be FIFO: Knossos has a model for each kind.
   if (isModelAssumed && history.model === 'fifo-queue') {
     const unordered = checkObjects({ ...history, model: 'unordered-queue' }, options)
     if (!unordered.holds) return unordered
-    const why = `${result.why} The history is linearizable if the queue does not have to be FIFO.`
+    const why = `${result.describe()} The history is linearizable if the queue does not have to be FIFO.`
     return { holds: null, why, holdsAs: 'unordered-queue' }
   }
-  const blame = explainByMisrecordedFailure(history, result)
-  const refuted = { ...result, why: blame ?? result.why }
+  const blame = lazy(() => explainByMisrecordedFailure(history, result))
+  const refuted = { ...result, describe: () => blame() ?? result.describe() }
   const reviewed = isInitialAssumed ? recheckGuessedInitialValue(history, refuted) : refuted
-  if (reviewed.holds !== false) return blame ? { ...reviewed, why: `${blame} ${reviewed.why}` } : reviewed
+  if (reviewed.holds !== false) return blame() ? { ...reviewed, why: `${blame()} ${reviewed.why}` } : reviewed
   const model = isModelAssumed ? eventualModels[history.model] : undefined
   if (!model || !checkMaelstromWorkload({ ...history, model })?.holds) return reviewed
-  const why = `${reviewed.why} The history is valid under Maelstrom’s weaker rule for ${model}.`
-  return { ...reviewed, why, holdsAs: model }
+  return {
+    ...appendToViolation(reviewed, `The history is valid under Maelstrom’s weaker rule for ${model}.`),
+    holdsAs: model,
+  }
 }
 
 /** Maps a data type to the eventually consistent Maelstrom workload that has the same operations. */

@@ -35,6 +35,15 @@ describe('a file with several histories', () => {
     expect(() => check(session, 1, { model: 'register' })).toThrow(/line 2, column \d+.*acquire/)
   })
 
+  test('reports a violation while it is being explained, but only if the verdict is final', () => {
+    const { session } = openSession('two.jsonl', file)
+    const reported: unknown[] = []
+    session.check(0, {}, (progress) => reported.push(progress))
+    expect(reported).toEqual([])
+    session.check(0, { initial: { value: null } }, (progress) => reported.push(progress))
+    expect(reported).toEqual(['violated'])
+  })
+
   test('has no excerpt for a call, because its events share one line', () => {
     expect(openSession('two.jsonl', file).session.excerpt(0, '0')).toBeUndefined()
   })

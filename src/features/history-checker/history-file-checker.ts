@@ -1,5 +1,10 @@
 import type { HistoryCall, HistoryInitialValue, HistoryModelName } from '../../core/checkers/history.ts'
-import { checkHistory, type HistoryCheckResult } from '../../core/checkers/check-history.ts'
+import { decideHistory, type HistoryCheckResult, type HistoryVerdict } from '../../core/checkers/check-history.ts'
+import {
+  describeCheckVerdict,
+  explainCheckVerdict,
+  isUnexplainedViolation,
+} from '../../core/checkers/linearizability/result.ts'
 import { formatImportedCall } from '../../core/checkers/imported-history-labels.ts'
 import type { InferredHistorySettings } from '../../core/history-formats/build-imported-history.ts'
 import type { SkippedHistoryLines } from '../../core/history-formats/jepsen-event.ts'
@@ -38,6 +43,9 @@ export interface HistoryFileExcerpt {
 
 export type HistoryVerdictSummary = Pick<HistoryCheckResult, 'holds' | 'why'>
 
+/** The progress of the search from 0 to 1, or `violated` while a history that is not linearizable is being explained. */
+export type HistoryCheckProgress = number | 'violated'
+
 /** How long to work before reporting progress or returning partial results. */
 const TIME_SLICE_MS = 40
 /** Calls are sent to the page in chunks, because one large message would briefly block the main thread. */
@@ -50,7 +58,7 @@ export class HistoryFileChecker {
   /** The lines of each file, split on first use. */
   private readonly lines: string[][] = []
   /** Cached results of checks without overrides, by history index. */
-  private readonly results: HistoryCheckResult[] = []
+  private readonly results: HistoryVerdict[] = []
   private currentCalls: readonly HistoryCall[] = []
   private skippedFiles: readonly SkippedHistoryFile[] = []
 
@@ -77,8 +85,10 @@ export class HistoryFileChecker {
   }
 
   /** Checks the history at `index`. Throws `HistoryParseError` if the overrides do not fit its operations. */
-  check(index: number, overrides: HistoryModelOverrides, reportProgress?: (fraction: number) => void) {
-    const { history, result, notes } = this.runCheck(index, overrides, reportProgress)
+  check(index: number, overrides: HistoryModelOverrides, reportProgress?: (progress: HistoryCheckProgress) => void) {
+    const { history, result: verdict, notes } = this.runCheck(index, overrides, reportProgress)
+    if (isUnexplainedViolation(verdict)) reportProgress?.('violated')
+    const result: HistoryCheckResult = explainCheckVerdict(verdict)
     const { calls, ...rest } = history
     this.currentCalls = calls
     const sinceLine = 'culprit' in result ? this.excerpt(index, result.culprit)?.marked[1] : undefined
@@ -95,8 +105,8 @@ export class HistoryFileChecker {
     const verdicts: HistoryVerdictSummary[] = []
     const startedAt = performance.now()
     for (let index = from; index < this.histories.length; index++) {
-      const { holds, why } = this.runCheck(index, {}).result
-      verdicts.push({ holds, why })
+      const { result } = this.runCheck(index, {})
+      verdicts.push({ holds: result.holds, why: describeCheckVerdict(result) })
       if (performance.now() - startedAt > TIME_SLICE_MS) break
     }
     return verdicts
@@ -123,7 +133,7 @@ export class HistoryFileChecker {
     let reportedAt = performance.now()
     const result =
       cached ??
-      checkHistory(history, {
+      decideHistory(history, {
         isInitialAssumed: overrides.initial === undefined && assumed.initial === true,
         isModelAssumed: overrides.model === undefined && assumed.model !== undefined,
         onProgress(fraction) {

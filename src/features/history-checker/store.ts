@@ -9,6 +9,7 @@ import { runLongTask, isAbortError } from '../../ui/state/long-task.ts'
 import { createWorkerClient, type WorkerClient } from '../../ui/browser/worker-client.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import type {
+  HistoryCheckProgress,
   HistoryModelOverrides,
   ImportedHistoryMetadata,
   HistoryFileChecker,
@@ -128,9 +129,11 @@ export async function checkAndShowHistory(index: number, overrides: HistoryModel
   const id = requestId
   const text = strings.checking({ count: entry.calls, model: overrides.model ?? entry.model })
   try {
-    const checked = await runLongTask(text, async (_, reportProgress) => {
+    const checked = await runLongTask(text, async (_, reportProgress, setText) => {
       const { guard, api } = ensureWorker(opened)
-      const { history, ...rest } = await guard(api.check(index, overrides, proxy(reportProgress)))
+      const report = (progress: HistoryCheckProgress) =>
+        progress === 'violated' ? setText(strings.explaining()) : reportProgress(progress)
+      const { history, ...rest } = await guard(api.check(index, overrides, proxy(report)))
       const calls: HistoryCall[] = []
       let chunk: readonly HistoryCall[]
       do {

@@ -95,6 +95,7 @@ export const strings = defineStrings('check', {
     one: 'Checking {count} operation against the {model} model…',
     other: 'Checking {count} operations against the {model} model…',
   },
+  explaining: 'Not linearizable. Looking for an explanation…',
 
   // Verdict
   undecidedHeadline: 'Undecided',

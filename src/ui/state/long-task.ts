@@ -10,11 +10,12 @@ export interface LongTaskContext {
 
 /**
  * Runs `work` with a progress indicator and a Cancel button. Rejects with an `AbortError` as soon as the user cancels
- * or another long task starts. Main-thread work should stop when `signal` aborts.
+ * or another long task starts. Main-thread work should stop when `signal` aborts. `setText` announces a last phase
+ * whose progress is unknown.
  */
 export async function runLongTask<Result>(
   text: string,
-  work: (signal: AbortSignal, report: ProgressCallback) => Promise<Result>,
+  work: (signal: AbortSignal, report: ProgressCallback, setText: (text: string) => void) => Promise<Result>,
 ): Promise<Result> {
   const controller = new AbortController()
   const { signal } = controller
@@ -25,7 +26,11 @@ export async function runLongTask<Result>(
   try {
     return await Promise.race([
       // A worker may report progress after the task has ended.
-      work(signal, (progress) => isCurrent() && useUiStore.setState({ longTask: { text, progress, cancel } })),
+      work(
+        signal,
+        (progress) => isCurrent() && useUiStore.setState({ longTask: { text, progress, cancel } }),
+        (next) => isCurrent() && useUiStore.setState({ longTask: { text: next, cancel } }),
+      ),
       new Promise<never>((_, reject) => {
         signal.addEventListener('abort', () => reject(signal.reason as Error))
       }),

@@ -2,7 +2,7 @@ import type { Value } from '../../engine/protocol.ts'
 import type { HistoryCall, OperationHistory } from '../history.ts'
 import { toJsonWithEdn } from '../edn-value-encoding.ts'
 import { describeCallResponse, describeCallWithoutKey, describeCompletionTime } from '../operation-strings.ts'
-import { checkObjectLinearizability } from './check-linearizability.ts'
+import { decideObjectLinearizability } from './check-linearizability.ts'
 import {
   getCasArgs,
   valueAsList,
@@ -11,7 +11,7 @@ import {
   isRejectedCasOrLockCall,
   withoutCallResponse,
 } from './problem.ts'
-import type { LinearizabilityViolation } from './result.ts'
+import type { UnexplainedViolation } from './result.ts'
 
 export const FAIL_VS_INFO_ADVICE =
   'Use :fail only for an operation that definitely had no effect. Record a timeout as :info.'
@@ -27,7 +27,7 @@ const LIMIT = 20_000
  */
 export function explainByMisrecordedFailure(
   { model, initial, calls }: OperationHistory,
-  violation: LinearizabilityViolation,
+  violation: UnexplainedViolation,
 ): string | undefined {
   const culprit = calls.find(({ id }) => id === violation.culprit)
   if (!culprit) return undefined
@@ -51,13 +51,13 @@ export function explainByMisrecordedFailure(
     .slice(-MAX_SUSPECTS)
     .findLast((failed) => {
       const revised = prefix.map((call) => (call === failed ? withoutCallResponse(call) : call))
-      return checkObjectLinearizability(model, initial, revised, { limit: LIMIT }).holds === true
+      return decideObjectLinearizability(model, initial, revised, { limit: LIMIT }).holds === true
     })
   if (!suspect) return undefined
   const recorded = `${describeCallWithoutKey(suspect)} is recorded as failed ${describeCompletionTime(suspect)}`
   return isOnlySource
     ? `${describeCallResponse(culprit)}, but ${recorded}. ${FAIL_VS_INFO_ADVICE}`
-    : `${violation.why} Note that ${recorded}. It would explain this response if it had taken effect. ${FAIL_VS_INFO_ADVICE}`
+    : `${violation.describe()} Note that ${recorded}. It would explain this response if it had taken effect. ${FAIL_VS_INFO_ADVICE}`
 }
 
 function getValuesRead(call: HistoryCall): readonly Value[] {

@@ -3,7 +3,12 @@ import type { HistoryCall, OperationHistory, HistoryInitialValue, HistoryModelNa
 import { buildNonLinearizableReport } from './explain/violation-report.ts'
 import { findFirstViolatingResponse, createWingGongChecker, createFastLinearizableCheck } from './prefix-checkers.ts'
 import { whyLinearizabilityUncheckable, createLinearizabilityProblem, type LinearizabilityProblem } from './problem.ts'
-import { linearizableResult, type LinearizabilityResult, type LinearizabilityViolation } from './result.ts'
+import {
+  explainCheckVerdict,
+  linearizableResult,
+  type LinearizabilityResult,
+  type LinearizabilityVerdict,
+} from './result.ts'
 
 export interface LinearizabilityOptions {
   /** The maximum number of search states to visit per key before the check gives up. */
@@ -14,13 +19,13 @@ export interface LinearizabilityOptions {
 const LIMIT = 500_000
 
 /**
- * Checks whether a history is linearizable (Herlihy & Wing, TOPLAS 1990) and reports the earliest violation.
+ * Decides whether a history is linearizable (Herlihy & Wing, TOPLAS 1990) and finds the earliest violation.
  * Linearizability is a local property, so keys are checked separately, except in a multi-register.
  */
-export function checkLinearizability(
+export function decideLinearizability(
   history: OperationHistory,
   options: LinearizabilityOptions = {},
-): LinearizabilityResult {
+): LinearizabilityVerdict {
   const { model, initial, calls } = history
   const objects = model === 'multi-register' ? [calls] : [...groupCallsByKey(calls).values()]
   let done = 0
@@ -34,20 +39,30 @@ export function checkLinearizability(
   return combineResults(results)
 }
 
-export const checkObjectLinearizability = (
+/** Decides whether a history is linearizable, and explains a violation. */
+export const checkLinearizability = (
+  history: OperationHistory,
+  options?: LinearizabilityOptions,
+): LinearizabilityResult => explainCheckVerdict(decideLinearizability(history, options))
+
+export const decideObjectLinearizability = (
   model: HistoryModelName,
   initial: HistoryInitialValue,
   calls: readonly HistoryCall[],
   options: LinearizabilityOptions = {},
-): LinearizabilityResult => combineResults([checkObject(createLinearizabilityProblem(model, initial, calls), options)])
+): LinearizabilityVerdict => combineResults([checkObject(createLinearizabilityProblem(model, initial, calls), options)])
+
+export const checkObjectLinearizability = (
+  ...args: Parameters<typeof decideObjectLinearizability>
+): LinearizabilityResult => explainCheckVerdict(decideObjectLinearizability(...args))
 
 /** Returns the earliest violation, or else the first inconclusive result, or undefined if all results hold. */
-export function findFirstNonLinearizable(
-  results: readonly LinearizabilityResult[],
+export function findFirstNonLinearizable<Result extends LinearizabilityResult | LinearizabilityVerdict>(
+  results: readonly Result[],
   calls: readonly HistoryCall[],
-): LinearizabilityResult | undefined {
+): Result | undefined {
   const ends = new Map(calls.map(({ id, end }) => [id, end]))
-  const endOf = ({ culprit }: LinearizabilityViolation) => ends.get(culprit) ?? Infinity
+  const endOf = (result: Result) => (result.holds === false ? ends.get(result.culprit) : undefined) ?? Infinity
   const violations = results.filter((result) => result.holds === false)
   return violations.toSorted((a, b) => endOf(a) - endOf(b))[0] ?? results.find(({ holds }) => holds === null)
 }
@@ -91,7 +106,7 @@ function checkObject(
   }
 }
 
-function combineResults(results: readonly ObjectResult[]): LinearizabilityResult {
+function combineResults(results: readonly ObjectResult[]): LinearizabilityVerdict {
   const violations = results.filter((result) => result.holds === false)
   const earliest = violations.toSorted((a, b) => a.culprit.end - b.culprit.end)[0]
   if (earliest) return buildNonLinearizableReport(earliest.problem, earliest.culprit, earliest.conflict)

@@ -2,9 +2,13 @@ import type { Value } from '../../engine/protocol.ts'
 import { groupCallsByKey, type HistoryCall, type OperationHistory, type HistoryInitialValue } from '../history.ts'
 import { toJsonWithEdn, ednLiteral } from '../edn-value-encoding.ts'
 import { abbreviateValue } from '../operation-strings.ts'
-import { findFirstNonLinearizable, checkObjectLinearizability, checkLinearizability } from './check-linearizability.ts'
+import {
+  findFirstNonLinearizable,
+  decideObjectLinearizability,
+  decideLinearizability,
+} from './check-linearizability.ts'
 import { getCasArgs, isQueueModel, isReadCall, isRejectedCasOrLockCall } from './problem.ts'
-import type { LinearizabilityResult, LinearizabilityViolation } from './result.ts'
+import { appendToViolation, type LinearizabilityVerdict, type UnexplainedViolation } from './result.ts'
 
 /**
  * Rechecks a violation that was found with a guessed initial value. For a register, the violation stands only if no
@@ -13,27 +17,27 @@ import type { LinearizabilityResult, LinearizabilityViolation } from './result.t
  */
 export function recheckGuessedInitialValue(
   history: OperationHistory,
-  violation: LinearizabilityViolation,
-): LinearizabilityResult {
+  violation: UnexplainedViolation,
+): LinearizabilityVerdict {
   const isRegister = history.calls.every(({ does }) => does === 'read' || does === 'write' || does === 'cas')
   return isRegister && ['register', 'cas-register', 'kv'].includes(history.model)
     ? recheckRegisters(history, violation)
     : recheckCollection(history, violation)
 }
 
-function recheckRegisters(history: OperationHistory, violation: LinearizabilityViolation): LinearizabilityResult {
+function recheckRegisters(history: OperationHistory, violation: UnexplainedViolation): LinearizabilityVerdict {
   const { model, initial, calls } = history
   const initialValues = new Map<string, Value>()
-  const recheck = (key: string, keyCalls: readonly HistoryCall[]): LinearizabilityResult => {
-    const guessed = key === violation.key ? violation : checkObjectLinearizability(model, initial, keyCalls)
+  const recheck = (key: string, keyCalls: readonly HistoryCall[]): LinearizabilityVerdict => {
+    const guessed = key === violation.key ? violation : decideObjectLinearizability(model, initial, keyCalls)
     const { value, result } = findBestInitial(history, keyCalls, guessed)
     if (value === undefined) return result
     initialValues.set(key, value)
     if (result.holds !== false) return result
-    return {
-      ...result,
-      why: `${result.why} This assumes the initial value ${abbreviateValue(value)}. No other initial value explains more of the history.`,
-    }
+    return appendToViolation(
+      result,
+      `This assumes the initial value ${abbreviateValue(value)}. No other initial value explains more of the history.`,
+    )
   }
   const objects = groupCallsByKey(calls)
   const first = recheck(violation.key, objects.get(violation.key) ?? [])
@@ -51,10 +55,10 @@ const OTHER = ednLiteral('another value')
 function findBestInitial(
   { model }: OperationHistory,
   calls: readonly HistoryCall[],
-  guessed: LinearizabilityResult,
-): { readonly value?: Value; readonly result: LinearizabilityResult } {
-  const explicit = model === 'kv' ? calls : calls.map(withExplicitNull)
-  const failsAt = (result: LinearizabilityResult): number =>
+  guessed: LinearizabilityVerdict,
+): { readonly value?: Value; readonly result: LinearizabilityVerdict } {
+  const makeExplicit = (call: HistoryCall) => (model === 'kv' ? call : withExplicitNull(call))
+  const failsAt = (result: LinearizabilityVerdict): number =>
     result.holds === false ? (calls.find(({ id }) => id === result.culprit)?.end ?? Infinity) : Infinity
   // Only a call that starts before the first change has completed can observe the initial value.
   const changedAt = calls.reduce(
@@ -64,12 +68,12 @@ function findBestInitial(
   )
   let best: ReturnType<typeof findBestInitial> = { result: guessed }
   const tried = new Set([toJsonWithEdn(EXPLICIT_NULL)])
-  for (const call of explicit) {
+  for (const call of calls) {
     if (best.result.holds !== false || call.start > Math.min(changedAt, failsAt(best.result))) break
-    const value = observedBy(call)
+    const value = observedBy(makeExplicit(call))
     if (value === undefined || tried.has(toJsonWithEdn(value))) continue
     tried.add(toJsonWithEdn(value))
-    const result = checkObjectLinearizability(model, { value }, explicit)
+    const result = decideObjectLinearizability(model, { value }, calls.map(makeExplicit))
     if (failsAt(result) > failsAt(best.result)) best = { value, result }
   }
   return best
@@ -91,12 +95,12 @@ function withExplicitNull(call: HistoryCall): HistoryCall {
 function createInconclusiveResult(
   history: OperationHistory,
   initialValues: ReadonlyMap<string, Value>,
-): LinearizabilityResult {
+): LinearizabilityVerdict {
   const values = [...new Set(initialValues.values())]
   const holdsIf = [
     ...(values.length === 1 && values[0] !== OTHER ? values : []).map((value): HistoryInitialValue => ({ value })),
     'any' as const,
-  ].find((initial) => checkLinearizability({ ...history, initial }).holds)
+  ].find((initial) => decideLinearizability({ ...history, initial }).holds)
   const [[key, value] = ['', null]] = initialValues
   const others = initialValues.size - 1
   const more =
@@ -115,19 +119,20 @@ const LIMIT = 20_000
 
 function recheckCollection(
   { model, initial, calls }: OperationHistory,
-  violation: LinearizabilityViolation,
-): LinearizabilityResult {
+  violation: UnexplainedViolation,
+): LinearizabilityVerdict {
   if (initial === 'any') return violation
   const end = calls.find(({ id }) => id === violation.culprit)?.end ?? Infinity
   const keyCalls = calls.filter(({ key }) => key === violation.key)
   const check = (first: HistoryInitialValue, all: readonly HistoryCall[]) =>
-    checkObjectLinearizability(model, first, all, { limit: LIMIT })
-  const isIndependent = (other: LinearizabilityResult): boolean =>
+    decideObjectLinearizability(model, first, all, { limit: LIMIT })
+  const isIndependent = (other: LinearizabilityVerdict): boolean =>
     other.holds === false && keyCalls.some((call) => call.id === other.culprit && call.end <= end)
-  const assuming = (state: string): LinearizabilityViolation => ({
-    ...violation,
-    why: `${violation.why} This assumes that ${violation.key || `the ${model === 'kv' ? 'string' : isQueueModel(model) ? 'queue' : model}`} started ${state}, which the file does not state.`,
-  })
+  const assuming = (state: string): UnexplainedViolation =>
+    appendToViolation(
+      violation,
+      `This assumes that ${violation.key || `the ${model === 'kv' ? 'string' : isQueueModel(model) ? 'queue' : model}`} started ${state}, which the file does not state.`,
+    )
   if (model === 'mutex') {
     const [first] = keyCalls as [HistoryCall]
     const start = first.start - 2

@@ -37,6 +37,39 @@ export interface LinearizabilityViolation {
   readonly holdsAs?: HistoryModelName
 }
 
+/** A violation whose explanation is computed on demand, because that can take much longer than the verdict. */
+export interface UnexplainedViolation extends Pick<LinearizabilityViolation, 'holds' | 'key' | 'culprit' | 'holdsAs'> {
+  /** Returns the sentence that becomes `why`. */
+  readonly describe: () => string
+  readonly findEvidence: () => Pick<LinearizabilityViolation, 'part' | 'order' | 'places'>
+}
+
+export type LinearizabilityVerdict = Linearizable | UnexplainedViolation | Inconclusive
+
+type Explained = { readonly why: string }
+
+export const isUnexplainedViolation = (verdict: Explained | UnexplainedViolation): verdict is UnexplainedViolation =>
+  'describe' in verdict
+
+/** Returns the `why` of a verdict, which is usually much cheaper than the whole explanation. */
+export const describeCheckVerdict = (verdict: Explained | UnexplainedViolation): string =>
+  isUnexplainedViolation(verdict) ? verdict.describe() : verdict.why
+
+/** Computes the explanation of a violation. Returns any other verdict unchanged. */
+export function explainCheckVerdict<Result extends Explained>(
+  verdict: Result | UnexplainedViolation,
+): Result | LinearizabilityViolation {
+  if (!isUnexplainedViolation(verdict)) return verdict
+  const { holds, key, culprit, holdsAs, describe, findEvidence } = verdict
+  return { holds, why: describe(), key, culprit, ...findEvidence(), ...(holdsAs && { holdsAs }) }
+}
+
+/** Adds a sentence to the description of a violation. */
+export const appendToViolation = (violation: UnexplainedViolation, sentence: string): UnexplainedViolation => ({
+  ...violation,
+  describe: () => `${violation.describe()} ${sentence}`,
+})
+
 export interface RejectedLinearizationPoint {
   /** The checker tried to place the violating call after the call with this id. Null means before all calls. */
   readonly after: string | null
@@ -57,6 +90,7 @@ export interface NonLinearizableContext {
   /** The history up to the first response that violates linearizability. */
   readonly prefix: LinearizabilityProblem
   readonly culprit: HistoryCall
-  readonly counterexample: readonly HistoryCall[]
-  readonly positions: readonly RejectedLinearizationPoint[]
+  /** Slow on first use, so an explanation calls this only if it needs the result. */
+  readonly getCounterexample: () => readonly HistoryCall[]
+  readonly getPositions: () => readonly RejectedLinearizationPoint[]
 }

@@ -99,10 +99,10 @@ const isWrittenAfter = (problem: LinearizabilityProblem, piece: Value, { end }: 
   findWriters(problem, piece).every(({ start }) => end < start)
 
 function explainIncompatibleRead(
-  { prefix, culprit, counterexample }: NonLinearizableContext,
+  { prefix, culprit, getCounterexample }: NonLinearizableContext,
   seen: readonly Value[],
 ): string | null {
-  const others = counterexample.filter((call) => call !== culprit && isReadCall(call))
+  const others = getCounterexample().filter((call) => call !== culprit && isReadCall(call))
   for (const other of others) {
     const otherSeen = splitIntoPieces(prefix, other.output)
     if (otherSeen === null) continue

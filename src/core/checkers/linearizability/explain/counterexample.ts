@@ -72,7 +72,7 @@ function createSubsetTest(problem: LinearizabilityProblem): (subset: readonly Hi
     const others = groups.filter(({ calls }) => calls.some((call) => !included.has(call))).map(({ pending }) => pending)
     const model = createSequentialModel({ ...problem, calls: [...subset, ...others] })
     const freeOps = new Set(others.map((call) => model.pendingOp(call)).filter((op) => op !== UNOBSERVABLE_OP_ID))
-    const input = { ...buildLinearizationInput(subset, model, Infinity), freeOps: [...freeOps] }
+    const input = buildLinearizationInput(subset, model, Infinity, [...freeOps])
     const result = findLinearization(input, { limit: SEARCH_LIMIT })
     budget -= result.visited + subset.length
     return result.holds === false

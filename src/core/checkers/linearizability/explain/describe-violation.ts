@@ -29,9 +29,9 @@ const explainers: Partial<Record<HistoryModelName, (context: NonLinearizableCont
   'unordered-queue': explainQueueViolation,
 }
 
-function explainGeneric({ culprit, counterexample, positions }: NonLinearizableContext): string {
-  const others = counterexample.filter((call) => call !== culprit)
-  const last = positions.at(-1)
+function explainGeneric({ culprit, getCounterexample, getPositions }: NonLinearizableContext): string {
+  const others = getCounterexample().filter((call) => call !== culprit)
+  const last = getPositions().at(-1)
   const tried = last === undefined ? '' : `; if it is placed last in the longest valid order, ${last.why}`
   if (others.length === 0) return `no other operation could have produced that result${tried}`
   const all = others.length <= 4 ? joinWithAnd(others.map(describeCallWithoutKey)) : `${others.length} other operations`

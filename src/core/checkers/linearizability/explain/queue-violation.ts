@@ -62,7 +62,7 @@ export function explainQueueViolation({
   full,
   prefix,
   culprit,
-  counterexample,
+  getCounterexample,
 }: NonLinearizableContext): string | null {
   if (culprit.does !== 'dequeue' || prefix.initial === 'any') return null
   const seen = culprit.output
@@ -75,13 +75,13 @@ export function explainQueueViolation({
       ? `${abbreviateValue(seen)} had not been enqueued yet: ${describeCallWithoutKey(later)} started ${describeInvocationTime(later)}`
       : `no client ever enqueued ${abbreviateValue(seen)}${formatCallKeySuffix(culprit)}`
   }
-  const other = counterexample.find(
+  const other = getCounterexample().find(
     (call) => call !== culprit && call.does === 'dequeue' && isSameJson(call.output, seen),
   )
   if (other && enqueues.length + Number(isInitial) === 1)
     return `${describeCallWithoutKey(other)} had returned the same element ${describeCompletionTime(other)}, and it was enqueued only once`
   const [enqueue] = enqueues
-  const before = counterexample.find(
+  const before = getCounterexample().find(
     ({ does, input, end }) => does === 'enqueue' && !isSameJson(input, seen) && enqueue && end < enqueue.start,
   )
   if (prefix.model !== 'fifo-queue' || !before || !enqueue) return null

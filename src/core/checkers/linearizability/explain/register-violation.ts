@@ -51,8 +51,8 @@ function explainStaleRead({ prefix: { calls }, writers, culprit, seen }: Observa
 }
 
 /** Explains a new-old inversion: an earlier read had already returned a newer value. */
-function explainReadInversion({ counterexample, writers, culprit, seen }: Observation): string | null {
-  const others = counterexample.filter(
+function explainReadInversion({ getCounterexample, writers, culprit, seen }: Observation): string | null {
+  const others = getCounterexample().filter(
     (call) => isReadCall(call) && call.end < culprit.start && !isSameJson(call.output, seen),
   )
   const newer = lastToEnd(others.filter(({ start }) => writers.every(({ end }) => end < start)))
@@ -61,7 +61,9 @@ function explainReadInversion({ counterexample, writers, culprit, seen }: Observ
   if (writers.length > 1) return null
   for (const between of others) {
     const before = lastToEnd(
-      counterexample.filter((call) => isReadCall(call) && isSameJson(call.output, seen) && call.end < between.start),
+      getCounterexample().filter(
+        (call) => isReadCall(call) && isSameJson(call.output, seen) && call.end < between.start,
+      ),
     )
     if (before !== undefined)
       return `${describeCallWithoutKey(before)} had returned ${abbreviateValue(seen)}, then ${describeCallWithoutKey(between)} had returned the newer value ${abbreviateValue(between.output)}, and no client ${describeWriteAction(seen)} again`
@@ -86,10 +88,10 @@ function explainConsumedByCas({ prefix: { calls }, culprit, seen }: Observation,
 
 function explainDisagreeingReads({
   prefix: { calls },
-  counterexample,
+  getCounterexample,
   culprit,
 }: NonLinearizableContext): string | null {
-  const other = counterexample.find(
+  const other = getCounterexample().find(
     (read) =>
       isReadCall(read) &&
       !isSameJson(read.output, culprit.output) &&

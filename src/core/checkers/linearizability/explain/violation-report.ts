@@ -1,7 +1,8 @@
+import { lazy } from '../../../../lib/memoize.ts'
 import type { HistoryCall } from '../../history.ts'
 import { createWingGongChecker, createFastLinearizableCheck } from '../prefix-checkers.ts'
 import { isReadCall, type LinearizabilityProblem, withoutCallResponse } from '../problem.ts'
-import type { LinearizabilityViolation, RejectedLinearizationPoint } from '../result.ts'
+import type { RejectedLinearizationPoint, UnexplainedViolation } from '../result.ts'
 import { findMinimalCounterexample } from './counterexample.ts'
 import { describeLinearizabilityViolation } from './describe-violation.ts'
 import type { Value } from '../../../engine/protocol.ts'
@@ -11,28 +12,36 @@ import { describeCallWithoutKey, describeInvocationTime } from '../../operation-
 /** The maximum number of states to visit when searching for the longest partial linearization. */
 const LIMIT = 100_000
 
-/** Explains a linearizability violation. `culprit` has the impossible response; `hint` lists conflicting calls. */
+/** Reports a violation that can be explained later. `culprit` has the impossible response; `hint` lists conflicting calls. */
 export function buildNonLinearizableReport(
   full: LinearizabilityProblem,
   culprit: HistoryCall,
   hint: readonly HistoryCall[] | null,
-): LinearizabilityViolation {
-  const prefix = getPrefix(full, culprit.end)
-  const counterexample = findMinimalCounterexample(
-    prefix,
-    culprit,
-    hint && prefix.calls.filter(({ id }) => hint.some((call) => call.id === id)),
+): UnexplainedViolation {
+  const prefix = lazy(() => getPrefix(full, culprit.end))
+  const getCounterexample = lazy(() =>
+    findMinimalCounterexample(
+      prefix(),
+      culprit,
+      hint && prefix().calls.filter(({ id }) => hint.some((call) => call.id === id)),
+    ),
   )
-  const order = findLongestOrder({ ...prefix, calls: prefix.calls.filter((call) => call !== culprit) })
-  const positions = explainPositions(prefix, order, culprit)
+  const getOrder = lazy(() =>
+    findLongestOrder({ ...prefix(), calls: prefix().calls.filter((call) => call !== culprit) }),
+  )
+  const getPositions = lazy(() => explainPositions(prefix(), getOrder(), culprit))
   return {
     holds: false,
-    why: describeLinearizabilityViolation({ full, prefix, culprit, counterexample, positions }),
     key: culprit.key,
     culprit: culprit.id,
-    part: counterexample.map(({ id }) => id),
-    order: order.map(({ id }) => id),
-    places: positions,
+    describe: lazy(() =>
+      describeLinearizabilityViolation({ full, prefix: prefix(), culprit, getCounterexample, getPositions }),
+    ),
+    findEvidence: () => ({
+      part: getCounterexample().map(({ id }) => id),
+      order: getOrder().map(({ id }) => id),
+      places: getPositions(),
+    }),
   }
 }
 

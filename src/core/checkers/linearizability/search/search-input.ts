@@ -30,13 +30,15 @@ export function buildLinearizationInput(
   calls: readonly HistoryCall[],
   model: SequentialModel,
   until: number,
+  freeOps: readonly number[] = [],
 ): LinearizationSearchInput {
-  const completed: { readonly index: number; readonly call: HistoryCall }[] = []
+  const completed: number[] = []
   const pending = new Map<number, { op: number; calls: number[]; starts: number[] }>()
-  for (const [index, call] of calls.entries()) {
+  for (let index = 0; index < calls.length; index++) {
+    const call = calls[index] as HistoryCall
     if (call.start > until) break
     if (call.end <= until && call.end !== Infinity) {
-      completed.push({ index, call })
+      completed.push(index)
       continue
     }
     const op = model.pendingOp(call)
@@ -46,15 +48,23 @@ export function buildLinearizationInput(
     group.calls.push(index)
     group.starts.push(call.start)
   }
-  return {
-    model,
-    completed: {
-      calls: Int32Array.from(completed, ({ index }) => index),
-      ops: Int32Array.from(completed, ({ call }) => model.completedOp(call)),
-      starts: Float64Array.from(completed, ({ call }) => call.start),
-      ends: Float64Array.from(completed, ({ call }) => call.end),
-    },
-    pending: [...pending.values()],
-    freeOps: [],
+  return { model, completed: indexCompletedCalls(calls, completed, model), pending: [...pending.values()], freeOps }
+}
+
+function indexCompletedCalls(
+  calls: readonly HistoryCall[],
+  indexes: readonly number[],
+  model: SequentialModel,
+): CompletedCalls {
+  const { length } = indexes
+  const ops = new Int32Array(length)
+  const starts = new Float64Array(length)
+  const ends = new Float64Array(length)
+  for (let i = 0; i < length; i++) {
+    const call = calls[indexes[i] as number] as HistoryCall
+    ops[i] = model.completedOp(call)
+    starts[i] = call.start
+    ends[i] = call.end
   }
+  return { calls: new Int32Array(indexes), ops, starts, ends }
 }

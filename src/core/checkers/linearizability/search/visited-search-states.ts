@@ -6,9 +6,9 @@
  */
 export class VisitedLinearizationStates {
   /** The visited search states, packed as: parent, move, pending counts id, state, top, gap count, gaps. */
-  #store = new Int32Array(1 << 14)
+  #store = new Int32Array(1 << 9)
   #end = 0
-  #table = new Int32Array(1 << 11).fill(-1)
+  #table = new Int32Array(1 << 7).fill(-1)
   #count = 0
   #comparisons = 0
   readonly #isAtMost: (a: number, b: number) => boolean
@@ -30,14 +30,34 @@ export class VisitedLinearizationStates {
     return this.#end
   }
 
-  parent = (ref: number): number => this.#store[ref] as number
+  parent(ref: number): number {
+    return this.#store[ref] as number
+  }
+
   /** Returns the search step that led to the stored state `ref`, encoded as in `find-linearization.ts`. */
-  move = (ref: number): number => this.#store[ref + 1] as number
-  pending = (ref: number): number => this.#store[ref + 2] as number
-  state = (ref: number): number => this.#store[ref + 3] as number
-  top = (ref: number): number => this.#store[ref + 4] as number
-  gapCount = (ref: number): number => this.#store[ref + 5] as number
-  gap = (ref: number, i: number): number => this.#store[ref + 6 + i] as number
+  move(ref: number): number {
+    return this.#store[ref + 1] as number
+  }
+
+  pending(ref: number): number {
+    return this.#store[ref + 2] as number
+  }
+
+  state(ref: number): number {
+    return this.#store[ref + 3] as number
+  }
+
+  top(ref: number): number {
+    return this.#store[ref + 4] as number
+  }
+
+  gapCount(ref: number): number {
+    return this.#store[ref + 5] as number
+  }
+
+  gap(ref: number, i: number): number {
+    return this.#store[ref + 6 + i] as number
+  }
 
   /** Stores a search state and returns its offset, or -1 if it was already visited. `gaps` must be ascending. */
   add(
@@ -104,7 +124,7 @@ export class VisitedLinearizationStates {
 
   #reserve(length: number): void {
     if (length <= this.#store.length) return
-    const larger = new Int32Array(this.#store.length * 2)
+    const larger = new Int32Array(Math.max(length, this.#store.length * 2))
     larger.set(this.#store)
     this.#store = larger
   }
