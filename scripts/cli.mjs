@@ -7,7 +7,8 @@ import { version } from './version.mjs'
 
 const [, , name = '', ...args] = process.argv
 
-if (args.includes('--version')) {
+// The arguments after `--` belong to the program that `run` starts.
+if (args.slice(0, args.includes('--') ? args.indexOf('--') : undefined).includes('--version')) {
   console.log(`Faultline ${version}`)
   process.exit()
 }

@@ -34,13 +34,13 @@ const summarizeNodes = ({ nodes }: WorldSnapshot, protocol: Protocol) =>
     }),
   )
 
-function countOutcomes(operations: readonly OperationRecord[]) {
+export function countOutcomes(operations: readonly OperationRecord[]) {
   const counts = { ok: 0, failed: 0, unknown: 0, open: 0 }
   for (const { outcome } of operations) counts[outcome]++
   return counts
 }
 
-const toVerdictJson = ({ check, holds, at, why, evidence, isNotGuaranteed }: Verdict) => ({
+export const toVerdictJson = ({ check, holds, at, why, evidence, isNotGuaranteed }: Verdict) => ({
   check,
   holds,
   ...(at !== undefined && { atMs: microsToMs(at) }),

@@ -1,6 +1,7 @@
 import type { Protocol } from '../core/engine/protocol.ts'
 import { ScenarioError, formatValueForError } from '../core/engine/scenario-errors.ts'
 import { PROGRAM_PROTOCOL_ID } from '../core/engine/user-program.ts'
+import { RECORDED_PROTOCOL_ID } from '../core/engine/tape.ts'
 import type { Scenario } from '../core/engine/scenario-schema.ts'
 
 /** Discovers the protocols by folder. Separate from the scenario registry, which workers do not need. */
@@ -28,14 +29,16 @@ export async function loadProtocolById(id: string): Promise<Protocol> {
 }
 
 /**
- * Loads a scenario's protocol: a built-in one, or one compiled from the scenario's program. The interpreter is loaded
- * lazily, and the same program text yields the same object. Throws a `ProgramLoadError` if the program does not parse, and
+ * Loads a scenario's protocol: a built-in one, a recording's, or one compiled from the scenario's program. The
+ * interpreter is loaded lazily, and the same program text yields the same object. Throws a `ProgramLoadError` if the program does not parse, and
  * a `ScenarioError` for other invalid input.
  */
-export async function loadProtocolFor({
-  protocol,
-  program,
-}: Pick<Scenario, 'protocol' | 'program'>): Promise<Protocol> {
+export async function loadProtocolFor(
+  scenario: Pick<Scenario, 'protocol' | 'program' | 'recording'>,
+): Promise<Protocol> {
+  const { protocol, program, recording } = scenario
+  if (recording !== undefined || protocol === RECORDED_PROTOCOL_ID)
+    return (await import('../core/recording/recording-file.ts')).loadRecording(scenario)
   const isProgram = protocol.toLowerCase() === PROGRAM_PROTOCOL_ID
   if (program === undefined) {
     if (isProgram) throw new ScenarioError('program', 'nothing', 'an object { v, text }')

@@ -76,7 +76,7 @@ export function createCheckerReducers(
     metrics,
     // Memoized, as several checkers need it. Empty if writes are unreadable, so they are not shown as lost.
     durability: memoizeWeak((input) =>
-      whyServerDataUnreadable(input, 'writes') === undefined ? durability(input) : new Map(),
+      !protocol.tape && whyServerDataUnreadable(input, 'writes') === undefined ? durability(input) : new Map(),
     ),
   }
 }

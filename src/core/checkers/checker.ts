@@ -57,6 +57,11 @@ export interface Checker {
   readonly appliesTo?: (input: CheckerInput) => boolean
 }
 
+/** A protocol that selects and wraps the checkers that its operations imply. */
+export interface ProtocolWithOwnCheckers extends Protocol {
+  readonly adaptCheckers: (checkers: readonly Checker[]) => readonly Checker[]
+}
+
 /** A verdict without the checker's id and title. `evidence` is optional. */
 export type CheckerFinding = Omit<Verdict, 'check' | 'title' | 'evidence'> & Partial<Pick<Verdict, 'evidence'>>
 

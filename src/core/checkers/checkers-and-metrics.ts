@@ -5,7 +5,7 @@ import { getDataCheckabilityReducer } from '../engine/program-data-checkability.
 import { getLeaderlessTime, getLeadershipIntervals } from '../engine/role-history.ts'
 import { wasResponseAwaited } from '../engine/world-snapshot-types.ts'
 import { createAckedWritesChecker } from './acked-writes-survive.ts'
-import type { Checker, CheckerInput } from './checker.ts'
+import type { Checker, CheckerInput, ProtocolWithOwnCheckers } from './checker.ts'
 import { getRequestedCheckers } from './optional-checkers.ts'
 import { createRunOpHistoryGetter, createHistoryChecker } from './history-checker.ts'
 import {
@@ -174,9 +174,10 @@ export function createCheckersAndMetrics(suite: CheckerReducers): CheckersAndMet
   const isolation = installed ? createIsolationCheckers(memoizeWeak(createRunIsolationCheck(protocol, installed))) : []
   const isReplicated = storesData && protocol.replicates !== false
   const hasWriters = storesData && protocol.acceptsWrites !== undefined
+  const { adaptCheckers = (checkers) => checkers } = protocol as Partial<ProtocolWithOwnCheckers>
   return {
     linearizability,
-    checkers: [
+    checkers: adaptCheckers([
       ...(protocolAssignsRowIds(protocol) ? [uniqueRowIdsChecker] : []),
       ...invariants.map(createInvariantChecker),
       ...checkersIf(hasPlainOps, vacuousIfNoAckedWrites, ackedWrites),
@@ -200,7 +201,7 @@ export function createCheckersAndMetrics(suite: CheckerReducers): CheckersAndMet
         ({ id, title }) => createNoDataPlaceholderChecker(id, title),
       ),
       ...getRequestedCheckers(suite),
-    ].map((checker) => reportModelDepartures(skipCheckerIfUnreadable(checker))),
+    ]).map((checker) => reportModelDepartures(skipCheckerIfUnreadable(checker))),
     metrics: [
       ...forAwaitedOps(
         countOutcome('ok'),
@@ -211,7 +212,7 @@ export function createCheckersAndMetrics(suite: CheckerReducers): CheckersAndMet
       ),
       ...forAwaitedOps({ id: 'longestWaitMs', unit: 'ms', read: longestRequestWaitMs }).map(withCensoring),
       ...includeIf<RunMetric>(
-        storesData,
+        storesData && !protocol.tape,
         {
           id: 'ackedLost',
           unit: 'writes',

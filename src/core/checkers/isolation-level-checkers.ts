@@ -25,6 +25,8 @@ export function createRunIsolationCheck(
   installed: RunStepReducer<InstalledVersionsByKey>,
 ): (input: CheckerInput) => IsolationResult {
   return ({ operations, stateOf }) => {
+    // A recording does not show the servers' data, so the version order is inferred from the reads.
+    if (protocol.tape) return checkIsolation(runToOperationHistory(operations, protocol))
     const { initial: first, versions: later } = stateOf(installed)
     const initialValues = new Map([...first].map(([key, { value }]) => [key, value]))
     // If a key had the same value twice, values do not identify versions, so its order is inferred from the reads.

@@ -58,7 +58,7 @@ const deferToEnd = (checker: Checker): Checker => ({
   },
 })
 
-const DEFAULT_GRACE_PERIOD_MS = 3000
+export const DEFAULT_GRACE_PERIOD_MS = 3000
 const DEFAULT_OPERATIONS: CheckerOperationNames = { change: 'write', read: 'read' }
 
 const withManualStart = ({ nodes, script }: CheckerInput['plan']): CheckerInput['plan'] => ({

@@ -17,7 +17,7 @@ export function runToOperationHistory(
   const checked = operations.filter((record) => kindOf(record) !== undefined)
   const calls = requestsToDisplayCalls(checked, protocol)
   const model = inferHistoryModel(calls, protocol)
-  return { model, initial: { value: model === 'list' || model === 'set' ? [] : null }, calls, faults }
+  return { model, initial: { value: ['list', 'set', 'list-append'].includes(model) ? [] : null }, calls, faults }
 }
 
 /** Converts all of a run's requests to history calls for display. Those that checkers ignore become reads. */
@@ -117,7 +117,7 @@ export function inferHistoryModel(
   const isModelFor = (...kinds: readonly OpSemantics[]): boolean =>
     kinds.some((kind) => used.has(kind)) ||
     (kinds.some((kind) => supported.has(kind)) && !supported.has('write') && !supported.has('cas'))
-  if (isModelFor('txn')) return 'rw-register'
+  if (isModelFor('txn')) return operations.find(({ txnModel }) => txnModel)?.txnModel ?? 'rw-register'
   if (isModelFor('acquire', 'release')) return 'mutex'
   if (isModelFor('add')) return 'set'
   if (isModelFor('append')) return 'list'

@@ -42,7 +42,9 @@ export function buildWorldSnapshot(sim: SimulationState, at: Micros): WorldSnaps
     messagesSent: sim.messagesSent,
     bytesSent: sim.bytesSent,
     sentByType: new Map(sim.sentByType),
-    ...(isIdle(sim) && script.every(({ state }) => state !== 'future') && { idleSince: sim.lastStepAt }),
+    ...(!sim.plan.protocol.tape &&
+      isIdle(sim) &&
+      script.every(({ state }) => state !== 'future') && { idleSince: sim.lastStepAt }),
     ...(sim.isManual && { isManual: true }),
     config: sim.config,
     script,

@@ -12,6 +12,7 @@ import { createTimerEventRandom, startNodeTimer, stopNodeTimer } from './timers.
 import { applyPendingMessageFaults } from './message-faults.ts'
 import { withClockAdjustment } from './node-clock.ts'
 import { drawRandomForMessage } from './network.ts'
+import type { Tape, TapeOutput } from './tape.ts'
 import type { StatechartEffect } from './statechart/build-xstate-machine.ts'
 
 /** Steps a node's state machine with one event and executes the effects. `cause` is the event's trace id. */
@@ -180,6 +181,7 @@ export function deliverMessage(
     sim.trace.push({ id, at: sim.at, step: sim.steps, cause, kind: 'deliver', node: birth.to, birth, message, send })
   }
   const from = sim.nodeAt(envelope.from).planned.id
+  if (sim.plan.protocol.tape) node.lastDelivery = { traceId: id, from, message, earlier: node.lastDelivery }
   const event = createMessageEvent(sim, node, () => drawRandomForMessage(envelope.key, envelope.copy), from, message)
   dispatchEvent(sim, node, event, envelope.key.flow.typeHash, id, envelope)
 }
@@ -197,4 +199,16 @@ export function dispatchTimer(
   sim.trace?.push({ id, at, step, cause, kind: 'timer', node: node.planned.id, name: timer.name, forced })
   const event = createMachineEvent(sim, node, createTimerEventRandom(timer), timer.eventType)
   dispatchEvent(sim, node, event, timer.eventHash, id)
+}
+
+/** Passes the next output of the tape to the statechart of its node, as the event `output`. */
+export function dispatchTapeOutput(sim: SimulationState, tape: Tape): void {
+  const output = tape.outputs[sim.tapeIndex++] as TapeOutput
+  const node = sim.findNode(output.node)
+  if (node?.state.up !== 'up') return
+  const event = Object.assign(
+    createMachineEvent(sim, node, () => 0, 'output'),
+    { output },
+  )
+  dispatchEvent(sim, node, event, hashEventType('output'), tape.findCause(output, node.lastDelivery))
 }

@@ -40,6 +40,7 @@ export function createNodeRuntime(sim: SimulationState, planned: RunPlanNode): N
     busyUntil: 0,
     deferred: [],
     bootCount: 0,
+    lastDelivery: null,
     pendingOps: [],
     openOpIndex: -1,
     generation: 0,
@@ -63,6 +64,7 @@ export function bootInitialNode(sim: SimulationState, node: NodeRuntime): void {
 export function dispatchNodeStartEvent(sim: SimulationState, node: NodeRuntime, cause: number): void {
   const again = node.bootCount > 0
   node.bootCount++
+  node.lastDelivery = null
   const id = sim.traceCount++
   const { at } = sim
   sim.trace?.push({ id, at, step: sim.steps, cause, kind: 'start', node: node.planned.id, again })

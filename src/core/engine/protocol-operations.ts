@@ -9,6 +9,8 @@ export interface ProtocolOperationSpec extends SettingDependent {
   readonly takes: readonly ('key' | 'value')[]
   /** How checkers interpret the operation. If omitted, it is excluded from the client history. */
   readonly semantics?: OpSemantics
+  /** Set if the steps of a `txn` append to lists. By default they write registers. */
+  readonly txnModel?: 'list-append'
   /** The data type acted on, if a key can name several (set x, register x). Omit for the type that `read` uses. */
   readonly of?: string
   /** The operation removes a value that was added under the same key, so that value does not count as lost. */

@@ -13,6 +13,7 @@ import type {
 import type { RoundSchedule, SystemAssumptions, TypicalCluster } from './system-model.ts'
 import type { ProtocolOperationSpec } from './protocol-operations.ts'
 import type { ByzantineCapabilities } from './byzantine-types.ts'
+import type { Tape } from './tape.ts'
 import type { ProtocolVisual } from './protocol-visuals.ts'
 import type { Config, Message, Micros, NodeId, NodeState, SendMessageParams } from './protocol-base-types.ts'
 
@@ -271,6 +272,8 @@ export interface Protocol {
   readonly title: string
   /** The user program that defines the protocol. Undefined for built-in protocols. */
   readonly source?: ProgramSource
+  /** The recorded output of real processes, which replaces the servers' decisions. Undefined for simulated protocols. */
+  readonly tape?: Tape
   /** If set, one virtual second represents one day, and times are displayed in days. */
   readonly timeUnit?: 'day'
   /** The operations that depend on the wall clock. If omitted, clock skew has no effect on the protocol. */

@@ -300,6 +300,8 @@ export const scenarioSchema = objectSchema({
       text: boundedTextSchema(untrustedInputLimits.programChars),
     }),
   ),
+  /** The output of real processes. `protocol` must then be `recorded`. `core/recording` validates it. */
+  recording: v.optional(uncheckedRecordSchema),
   /** The file of the custom challenge that this run belongs to. `findChallengeForScenario` validates it. */
   challenge: v.optional(uncheckedRecordSchema),
   knobs: v.optional(uncheckedRecordSchema),

@@ -18,6 +18,7 @@ import type { MessageRandomKey } from './network.ts'
 import type { RunPlan, RunPlanNode } from './run-plan.ts'
 import type { RandomKeyPrefixHash } from './random.ts'
 import type { CompiledStatechart } from './compile-statechart.ts'
+import type { PastDelivery } from './tape.ts'
 import type { MessageLossReason, TraceEvent } from './trace.ts'
 import type { InterventionStatus, MessageWaitReason, OperationRecord } from './world-snapshot-types.ts'
 
@@ -45,6 +46,8 @@ export class CheckpointedSimState {
   duplicateCounts: ReadonlyMap<MessageRandomKey, number> = new Map()
   /** The messages that a `replay` can deliver. Only runs of programs keep them, because their length is limited. */
   pastMessages: PastMessage | null = null
+  /** The number of outputs of the protocol's tape that have been played. */
+  tapeIndex = 0
   statuses = new Map<Intervention, InterventionStatus>()
   partition: NetworkPartition | null = null
   /** The two 32-bit halves of the running checksum of all events. */
@@ -282,6 +285,8 @@ export interface NodeRuntime {
   deferred: ScheduledEvent[]
   removed: boolean
   bootCount: number
+  /** The latest message that the node received since it started. Kept only if the protocol has a tape. */
+  lastDelivery: PastDelivery | null
   /** Client state: queued operations, index of the open one (or -1), and number of `unknown` outcomes. */
   pendingOps: Op[]
   openOpIndex: number

@@ -17,7 +17,7 @@ import {
 } from './simulation-state.ts'
 import { createStepLimitError, getStepLimit } from './run-budget.ts'
 import { InputLimitExceededError } from './scenario-errors.ts'
-import { deliverMessage, dispatchTimer } from './dispatch.ts'
+import { deliverMessage, dispatchTapeOutput, dispatchTimer } from './dispatch.ts'
 import type { Intervention } from './interventions.ts'
 import { crashOnTamperedMessage } from './crash-node.ts'
 import * as lifecycle from './node-lifecycle.ts'
@@ -30,6 +30,7 @@ import { listReplayableMessages, type ReplayableMessage } from './replay-message
 import { issueWorkloadRequest, startNextClientOp, runOperatorCommand, scheduleWorkload } from './submit-operations.ts'
 import { computeSimulationChecksum } from './run-checksum.ts'
 import { requeueNodeEvent, getExpiredTimer } from './timers.ts'
+import type { Tape } from './tape.ts'
 import type { TraceEvent } from './trace.ts'
 import type { OperationRecord, WorldSnapshot } from './world-snapshot-types.ts'
 import { buildWorldSnapshot } from './build-world-snapshot.ts'
@@ -76,6 +77,7 @@ const copyProgress = (from: CheckpointedSimState): CheckpointedSimState => ({
   armedSelectors: from.armedSelectors,
   duplicateCounts: from.duplicateCounts,
   pastMessages: from.pastMessages,
+  tapeIndex: from.tapeIndex,
   wasTampered: from.wasTampered,
   isManual: from.isManual,
   operations: from.operations.slice(),
@@ -94,6 +96,7 @@ export class Simulation {
   private readonly sim: SimulationState
   private readonly stepLimit: number
   private readonly fuelUsage: Readonly<ProgramFuelUsage> | undefined
+  private readonly tape: Tape | undefined
   private scriptIndex = 0
   /** The script index of the next message fault to activate. An active fault waits for a matching message. */
   private armedUpTo = 0
@@ -101,9 +104,11 @@ export class Simulation {
   private readonly skipReasons = new Map<Intervention, string>()
   private stepsAtInstantStart = 0
 
-  /** Throws an `InputLimitExceededError` if the plan has more nodes or requests than its budget allows. */
+  /** Throws a `ScenarioError` if the plan has more nodes or requests than its budget allows, or edits a recording. */
   constructor(plan: RunPlan, options: SimulationOptions = {}, snapshot?: SimulationSnapshot) {
     this.plan = plan
+    this.tape = plan.protocol.tape
+    this.tape?.assertRecorded(plan)
     this.stepLimit = getStepLimit(plan, plan.budget)
     this.fuelUsage = plan.protocol.source?.fuelUsage
     this.sim = new SimulationState(plan, options.reducers ?? [], options.trace ?? null, snapshot?.events)
@@ -148,7 +153,11 @@ export class Simulation {
 
   /** The time of the next event or intervention, or Infinity if there is none. */
   get nextAt(): Micros {
-    return Math.min(this.sim.eventQueue.next?.at ?? Infinity, this.nextInterventionAt)
+    return Math.min(this.sim.eventQueue.next?.at ?? Infinity, this.nextInterventionAt, this.nextOutputAt)
+  }
+
+  private get nextOutputAt(): Micros {
+    return this.tape?.outputs[this.sim.tapeIndex]?.at ?? Infinity
   }
 
   private get nextInterventionAt(): Micros {
@@ -166,7 +175,8 @@ export class Simulation {
    * `InputLimitExceededError` once the budget is used up. Neither changes the state.
    */
   step(until: Micros = Infinity): boolean {
-    const { fuelUsage } = this
+    const { fuelUsage, tape } = this
+    if (tape) return this.takeRecordedStep(tape, Math.min(until, this.plan.endsAt))
     if (!fuelUsage) return this.takeStep(until)
     const { scheduler } = this.plan.budget
     scheduler.beforeProgramStep()
@@ -175,6 +185,19 @@ export class Simulation {
     scheduler.chargeFuel(fuelUsage.computed - before)
     if (hasStepped) this.plan.protocol.source?.afterStep?.()
     return hasStepped
+  }
+
+  /** Takes a step of a recording. The outputs of an instant come before its other events. */
+  private takeRecordedStep(tape: Tape, until: Micros): boolean {
+    const { sim, nextOutputAt: at } = this
+    if (this.takeStep(Math.min(until, at - 1))) return true
+    if (at > until) return false
+    if (sim.steps > this.stepLimit) throw createStepLimitError(this.plan, this.stepLimit)
+    this.beginInstant(at)
+    sim.steps++
+    sim.lastStepAt = at
+    dispatchTapeOutput(sim, tape)
+    return true
   }
 
   private takeStep(until: Micros): boolean {
@@ -207,7 +230,7 @@ export class Simulation {
   /** Runs every step up to and including `until`, then advances the time to `until`. */
   runTo(until: Micros): void {
     while (this.step(until));
-    this.sim.at = Math.max(this.sim.at, until)
+    this.sim.at = Math.max(this.sim.at, this.tape ? Math.min(until, this.plan.endsAt) : until)
   }
 
   /** Returns the current state, with clocks read at `at`, which may be later than the last event. */

@@ -1,0 +1,117 @@
+import { spawn, spawnSync, type ChildProcess } from 'node:child_process'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import type { RecordedLine } from '../../core/recording/maelstrom-lines.ts'
+
+export const MAX_LINE_CHARS = 4 * 1024 * 1024
+
+/** How long to wait for the last output of a process that has exited, if its children keep the pipes open. */
+const DRAIN_MS = 200
+
+const isWindows = process.platform === 'win32'
+
+export interface NodeProcessListener {
+  onLine(stream: RecordedLine['stream'], text: string): void
+  /** `problem` completes a sentence whose subject is the node. */
+  onFailure(problem: string): void
+}
+
+/** Returns the descendants of a process on Linux. They include those that have left its process group. */
+function listDescendants(root: number): readonly number[] {
+  const parents = (existsSync('/proc/self/stat') ? readdirSync('/proc') : []).filter(Number).flatMap((pid) => {
+    try {
+      const stat = readFileSync(`/proc/${pid}/stat`, 'latin1')
+      return { pid: Number(pid), parent: Number(stat.slice(stat.lastIndexOf(')')).split(' ')[2]) }
+    } catch {
+      return []
+    }
+  })
+  const found = [root]
+  for (const ancestor of found) found.push(...parents.flatMap(({ pid, parent }) => (parent === ancestor ? pid : [])))
+  return found.slice(1)
+}
+
+/** A program that runs as one node, without a shell. Signals also reach the processes that it starts. */
+export class NodeProcess {
+  private readonly child: ChildProcess
+  private readonly watchdog: ChildProcess | undefined
+  private isKilled = false
+  private unsent = ''
+
+  constructor([file = '', ...args]: readonly string[], listener: NodeProcessListener) {
+    const child = spawn(file, args, { detached: !isWindows })
+    this.child = child
+    const fail = (problem: string) => this.isKilled || listener.onFailure(problem)
+    for (const stream of ['stdout', 'stderr'] as const) {
+      let rest = ''
+      const emit = (text: string) => {
+        if (text.length > MAX_LINE_CHARS)
+          fail(
+            `wrote more than ${MAX_LINE_CHARS} characters to ${stream} without a newline. End each line with a newline.`,
+          )
+        else if (!this.isKilled) listener.onLine(stream, text.endsWith('\r') ? text.slice(0, -1) : text)
+      }
+      child[stream]?.setEncoding('utf8').on('data', (chunk: string) => {
+        const lines = chunk.split('\n')
+        lines[0] = rest + (lines[0] ?? '')
+        rest = lines.pop() ?? ''
+        for (const line of lines) emit(line)
+        if (rest.length > MAX_LINE_CHARS) emit(rest)
+      })
+      child[stream]?.on('end', () => stream === 'stderr' && rest && emit(rest))
+    }
+    // Writing fails after the process has exited, which is reported below.
+    child.stdin?.on('error', () => {})
+    child.on('error', ({ code, message }: NodeJS.ErrnoException) => {
+      const reasons: Record<string, string> = {
+        ENOENT: 'the file or its interpreter does not exist. Check the path, such as ./my-node',
+        EACCES: 'it is not executable. Use chmod +x, or put the interpreter first, as in python3 node.py',
+      }
+      fail(`could not start '${file}': ${reasons[code ?? ''] ?? message}.`)
+    })
+    child.on('exit', (code, signal) => {
+      const how = signal ? `was ended by ${signal}` : `exited with status ${code}`
+      const report = () => fail(`${how}. A node must keep running and reading stdin.`)
+      child.on('close', report)
+      setTimeout(report, DRAIN_MS).unref()
+    })
+    if (isWindows || child.pid === undefined) return
+    // The runner cannot handle SIGKILL. The watchdog's stdin closes even then.
+    const script = 'read line; kill -s KILL -- "-$0"'
+    this.watchdog = spawn('/bin/sh', ['-c', script, `${child.pid}`], {
+      detached: true,
+      stdio: ['pipe', 'ignore', 'ignore'],
+    })
+    this.watchdog.on('error', () => {})
+  }
+
+  /** Queues a line for stdin. `flush` writes all queued lines with one system call. */
+  send(line: string): void {
+    this.unsent += `${line}\n`
+  }
+
+  flush(): void {
+    if (this.unsent) this.child.stdin?.write(this.unsent)
+    this.unsent = ''
+  }
+
+  signal(name: 'SIGSTOP' | 'SIGCONT' | 'SIGKILL'): void {
+    const { pid } = this.child
+    if (pid === undefined || this.isKilled) return
+    if (isWindows) return void spawnSync('taskkill', ['/pid', `${pid}`, '/t', '/f'])
+    for (const target of [-pid, ...listDescendants(pid)]) {
+      try {
+        process.kill(target, name)
+      } catch {
+        // The process has already ended.
+      }
+    }
+  }
+
+  /** Kills the process, also if it is stopped. The listener is not called again. */
+  kill(): void {
+    this.signal('SIGKILL')
+    this.isKilled = true
+    this.watchdog?.kill('SIGKILL')
+    for (const pipe of this.child.stdio) pipe?.destroy()
+  }
+}

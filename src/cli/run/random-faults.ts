@@ -1,0 +1,80 @@
+import { getHighestEpochLeader } from '../../core/engine/highest-epoch-leader.ts'
+import type { Intervention } from '../../core/engine/interventions.ts'
+import { createSequentialRng } from '../../core/engine/keyed-rng.ts'
+import type { NodeId } from '../../core/engine/protocol.ts'
+import type { Simulation } from '../../core/engine/simulation.ts'
+import type { TraceEvent } from '../../core/engine/trace.ts'
+import { groupBy } from '../../lib/lists.ts'
+
+export const randomFaultKinds = ['partition', 'kill', 'pause'] as const
+export type RandomFaultKind = (typeof randomFaultKinds)[number]
+
+export interface PlannedFault {
+  readonly atMs: number
+  /** Returns the fault and its repair, at `atMs` or later. */
+  choose(leader: NodeId | undefined): readonly Intervention[]
+}
+
+const RECENT_US = 1_500_000
+
+/** Returns the server that reports being the leader, or else the one that recently sent the most to other servers. */
+export function findLikelyLeader(
+  { plan, nodeStates, at }: Simulation,
+  trace: readonly TraceEvent[],
+): NodeId | undefined {
+  const servers = nodeStates.filter(({ role, up }) => role === 'server' && up === 'up')
+  const views = servers.map((node) => ({ id: node.id, ...plan.protocol.view(node) }))
+  const reported = getHighestEpochLeader(views.filter(({ kind }) => kind === 'leader'))
+  const isServer = (id: NodeId) => servers.some((node) => node.id === id)
+  const senders = trace
+    .slice(trace.findLastIndex((event) => event.at < at - RECENT_US) + 1)
+    .flatMap((event) => (event.kind === 'send' && isServer(event.node) && isServer(event.birth.to) ? event.node : []))
+  return reported?.id ?? [...groupBy(senders, (id) => id).values()].toSorted((a, b) => b.length - a.length)[0]?.[0]
+}
+
+interface FaultSchedule {
+  readonly kinds: readonly RandomFaultKind[]
+  readonly servers: readonly NodeId[]
+  readonly seed: number
+  readonly faultMs: number
+  /** The time by which all faults have ended. */
+  readonly untilMs: number
+}
+
+/**
+ * Plans one fault at a time, with half as long a break before each. The kinds take turns. The first two faults of each
+ * kind hit the leader, and every third hits the next server in turn. Partitions alternate between cutting off the largest
+ * minority and a single server.
+ */
+export function planRandomFaults({ kinds, servers, seed, faultMs, untilMs }: FaultSchedule): readonly PlannedFault[] {
+  const rng = createSequentialRng(seed, 'faults')
+  const [kindOrder, serverOrder] = [rng.shuffle(kinds), rng.shuffle(servers)]
+  const breakMs = Math.min(faultMs / 2, untilMs / 3)
+  const count = kinds.length === 0 ? 0 : Math.ceil((untilMs - breakMs) / (faultMs + breakMs))
+  return Array.from({ length: count }, (_, i) => {
+    const atMs = Math.ceil(breakMs + i * (faultMs + breakMs))
+    const [kind, round] = [kindOrder[i % kinds.length], Math.floor(i / kinds.length)]
+    const choose = (leader: NodeId | undefined): readonly Intervention[] => {
+      const node = (round % 3 === 2 ? undefined : leader) ?? serverOrder[i % servers.length] ?? ''
+      const endMs = Math.max(atMs, Math.min(atMs + faultMs, untilMs))
+      if (kind === 'kill')
+        return [
+          { atMs, do: 'crash', node },
+          { atMs: endMs, do: 'restart', node },
+        ]
+      if (kind === 'pause')
+        return [
+          { atMs, do: 'pause', node },
+          { atMs: endMs, do: 'resume', node },
+        ]
+      const others = rng.shuffle(servers.filter((id) => id !== node))
+      const companions = round % 2 === 0 ? others.splice(0, Math.ceil(servers.length / 2) - 2) : []
+      const sides = [[node, ...companions], others].map((side) => servers.filter((id) => side.includes(id)))
+      return [
+        { atMs, do: 'partition', sides },
+        { atMs: endMs, do: 'heal' },
+      ]
+    }
+    return { atMs, choose }
+  })
+}

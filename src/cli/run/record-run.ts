@@ -1,0 +1,300 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import { toNodeSpecs } from '../../core/engine/display-names.ts'
+import type { Intervention } from '../../core/engine/interventions.ts'
+import { microsToMs, msToMicros, type Micros, type NodeId } from '../../core/engine/protocol.ts'
+import { defaultRunBudget, getStepLimit, unlimitedRunBudget } from '../../core/engine/run-budget.ts'
+import { createRunPlan, planWithInterventions, type RunPlan } from '../../core/engine/run-plan.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import { Simulation } from '../../core/engine/simulation.ts'
+import type { TraceEvent } from '../../core/engine/trace.ts'
+import {
+  InvalidLineError,
+  ORIGINAL_LINE,
+  parseRecordedLine,
+  type MaelstromBody,
+  type RecordedLine,
+} from '../../core/recording/maelstrom-lines.ts'
+import { createRecordedProtocol } from '../../core/recording/protocol.ts'
+import { RecordedTape } from '../../core/recording/recorded-tape.ts'
+import { encodeTape, sealRecording, tapeLimits } from '../../core/recording/recording-file.ts'
+import type { MaelstromWorkloadName } from '../../core/recording/workloads.ts'
+import { truncate } from '../../lib/truncate.ts'
+import { MaelstromNode, SETUP_CLIENT_ID } from './maelstrom-node.ts'
+import { findLikelyLeader, type PlannedFault } from './random-faults.ts'
+import { createService, serviceIds } from './services.ts'
+
+export interface RecordRunOptions {
+  /** The nodes, clients, requests, script and network, with the protocol `recorded`. Services are added on first use. */
+  readonly scenario: Scenario
+  readonly workload: MaelstromWorkloadName
+  /** A description of the program for readers of the recording. It must not contain a local path. */
+  readonly source: string
+  readonly command: readonly string[]
+  /** Faults in time order, whose targets are chosen during the run. They are added to the script. */
+  readonly faults?: readonly PlannedFault[]
+  /** The neighbors of each server, if the nodes must get a `topology` request. */
+  readonly topology?: Readonly<Record<NodeId, readonly NodeId[]>>
+  readonly initTimeoutMs?: number
+  /** Ends the run early. */
+  readonly signal?: AbortSignal
+}
+
+export interface RecordedRun {
+  /** The sealed recording. It ends early after a failure or an abort. */
+  readonly scenario: Scenario
+  /** The plan of the same run, whose tape is already in memory. */
+  readonly plan: RunPlan
+  /** The trace and the checksum of the live simulation. */
+  readonly trace: readonly TraceEvent[]
+  readonly checksum: string
+  /** The error that ended the run. It names the node. */
+  readonly failure?: { readonly node: NodeId; readonly message: string }
+}
+
+/** The most time that passes in one tick. If the runner is held up for longer, clients must not time out. */
+const MAX_TICK_US = 50_000
+
+/**
+ * Runs real processes in real time, with the simulator as their network, clients and fault injector. No process is left
+ * when it returns. Throws a `ScenarioError` if the scenario is invalid.
+ */
+export async function recordRun(options: RecordRunOptions): Promise<RecordedRun> {
+  const recorder = new Recorder(options)
+  const killAll = () => recorder.killAll()
+  process.on('exit', killAll)
+  try {
+    await recorder.run()
+  } finally {
+    killAll()
+    process.off('exit', killAll)
+  }
+  return recorder.finish()
+}
+
+class Recorder {
+  private readonly options: RecordRunOptions
+  private readonly tape = new RecordedTape()
+  private readonly servers: readonly NodeId[]
+  private readonly faults: PlannedFault[]
+  private readonly nodes = new Map<NodeId, MaelstromNode>()
+  private readonly services = new Map<NodeId, ReturnType<typeof createService>>()
+  private readonly responses: Omit<RecordedLine, 'at'>[] = []
+  private readonly bytesByNode = new Map<NodeId, number>()
+  private tapeBytes = 0
+  private trace: TraceEvent[] = []
+  private handledEvents = 0
+  private simulation: Simulation
+  private failure: RecordedRun['failure']
+  private wake = () => {}
+
+  constructor(options: RecordRunOptions) {
+    const { scenario, workload, faults = [] } = options
+    const protocol = createRecordedProtocol(workload, this.tape, scenario)
+    this.options = options
+    this.faults = [...faults]
+    this.servers = toNodeSpecs('n', scenario.nodes).map(({ id }) => id)
+    this.simulation = new Simulation(createRunPlan(scenario, protocol, undefined, unlimitedRunBudget), {
+      trace: this.trace,
+    })
+  }
+
+  private get isStopped(): boolean {
+    return this.failure !== undefined || this.options.signal?.aborted === true
+  }
+
+  async run(): Promise<void> {
+    for (const id of this.servers) this.startNode(id)
+    // The clock starts when all programs are running, however long they take to load.
+    while (!this.isStopped && [...this.nodes.values()].some((node) => !node.needsNetwork)) {
+      await sleep(2)
+      this.recordLines()
+    }
+    let lastTickMs = performance.now()
+    while (!this.isStopped) {
+      const { at, plan } = this.simulation
+      const elapsed = msToMicros(performance.now() - lastTickMs)
+      lastTickMs += microsToMs(elapsed)
+      this.advanceTo(Math.min(at + Math.max(1, Math.min(elapsed, MAX_TICK_US)), plan.endsAt))
+      if (this.simulation.at === plan.endsAt) return this.failIfNeverReady()
+      this.recordLines()
+      await this.waitForEvent()
+    }
+  }
+
+  killAll(): void {
+    for (const node of this.nodes.values()) node.kill()
+  }
+
+  finish(): RecordedRun {
+    const { workload, source } = this.options
+    const end = this.playLastLines()
+    const endMs = microsToMs(end)
+    const { scenario: planned, protocol } = this.simulation.plan
+    const isPast = ({ atMs = 0 }) => atMs <= endMs
+    const scenario = sealRecording({
+      ...planned,
+      endMs,
+      workload: (planned.workload ?? []).filter(isPast),
+      script: planned.script.filter(isPast),
+      recording: { source, workload, tape: encodeTape(this.tape.lines.filter(({ at }) => at <= end)) },
+    })
+    const plan = createRunPlan(scenario, protocol, undefined, unlimitedRunBudget)
+    const { trace, failure } = this
+    return { scenario, plan, trace, checksum: this.simulation.checksum(), ...(failure && { failure }) }
+  }
+
+  /** Returns the end of the recording. After a failure such as a flood, that is the last time that the page can reach. */
+  private playLastLines(): Micros {
+    const { simulation, tape } = this
+    simulation.runTo(Math.max(1, simulation.at, tape.lines.at(-1)?.at ?? 0))
+    if (!this.failure) return simulation.at
+    const stepLimit = getStepLimit({ ...simulation.plan, workload: [] }, defaultRunBudget)
+    const tooLate = this.trace.find(({ step }) => step >= stepLimit)?.at ?? Infinity
+    return Math.max(1, Math.min(simulation.at, tooLate - 1))
+  }
+
+  private waitForEvent(): Promise<void> {
+    const { nextAt, at } = this.simulation
+    const waitMs = microsToMs(Math.min(nextAt - at, MAX_TICK_US / 2))
+    return new Promise((resolve) => {
+      const timer = setTimeout(resolve, Math.ceil(waitMs))
+      // Lines wait for the timer if it is about to fire, so that a busy run handles them in batches.
+      this.wake = () => {
+        this.wake = () => {}
+        if (waitMs <= 1) return
+        clearTimeout(timer)
+        setImmediate(resolve)
+      }
+    })
+  }
+
+  private advanceTo(now: Micros): void {
+    while (this.faults[0] && msToMicros(this.faults[0].atMs) <= now) {
+      const fault = this.faults.shift() as PlannedFault
+      this.addToScript(fault.choose(findLikelyLeader(this.simulation, this.trace)))
+    }
+    this.simulation.runTo(now)
+    let hasIntervened = false
+    for (const event of this.trace.slice(this.handledEvents)) {
+      hasIntervened ||= event.kind === 'script'
+      if (event.kind === 'deliver') this.deliver(event.birth.from, event.node, event.message as MaelstromBody)
+      else if (event.kind === 'start' && event.again && this.servers.includes(event.node)) this.startNode(event.node)
+    }
+    this.handledEvents = this.trace.length
+    for (const node of this.nodes.values()) node.flush()
+    for (const { id, up } of hasIntervened ? this.simulation.nodeStates : []) {
+      if (up === 'down') this.killNode(id)
+      else this.nodes.get(id)?.setPaused(up === 'paused')
+    }
+  }
+
+  private deliver(from: NodeId, to: NodeId, message: MaelstromBody): void {
+    const [node, service] = [this.nodes.get(to), this.services.get(to)]
+    if (!node && !service) return
+    const line = message[ORIGINAL_LINE] ?? JSON.stringify({ src: from, dest: to, body: message })
+    node?.deliver(line, this.services.has(from))
+    if (service) this.responses.push({ node: to, stream: 'stdout', text: service(line) })
+  }
+
+  /** Appends the new lines to the tape, just after the current time. A paused node's lines wait until it resumes. */
+  private recordLines(): void {
+    const at = this.simulation.at + 1
+    for (const response of this.responses.splice(0)) this.recordLine({ at, ...response })
+    for (const [id, node] of this.nodes) {
+      if (node.isPaused) continue
+      for (const { stream, text } of node.unrecorded.splice(0)) this.recordLine({ at, node: id, stream, text })
+      if (node.failure) this.fail(id, node.failure)
+    }
+  }
+
+  private recordLine(line: RecordedLine): void {
+    if (this.failure) return
+    const { node: id, stream, text } = line
+    try {
+      const output = parseRecordedLine(line)
+      const node = this.nodes.get(id)
+      if (output?.send?.to === SETUP_CLIENT_ID) return node?.handleSetupResponse(output.send.message, text)
+      if (node && output?.send) node.needsNetwork = true
+      if (this.reserveTapeSpace(line)) this.tape.append(line, this.findOrAddNode, output)
+    } catch (error) {
+      if (!(error instanceof InvalidLineError)) throw error
+      this.fail(id, `wrote a line to ${stream} that ${error.message}. The line is: ${truncate(text, 200) || '(empty)'}`)
+    }
+  }
+
+  private reserveTapeSpace({ node, text }: RecordedLine): boolean {
+    const bytes = Buffer.byteLength(text) + node.length + 16
+    this.bytesByNode.set(node, (this.bytesByNode.get(node) ?? 0) + bytes)
+    this.tapeBytes += bytes
+    if (this.tapeBytes <= tapeLimits.bytes && this.tape.lines.length < tapeLimits.lines) return true
+    const [[largest] = [node]] = [...this.bytesByNode].toSorted((a, b) => b[1] - a[1])
+    const limits = `${tapeLimits.bytes / 1024 / 1024} MiB or ${tapeLimits.lines} lines`
+    this.fail(
+      largest,
+      `wrote the most output, and together the nodes exceeded ${limits}. Write less, or reduce --seconds or --rate.`,
+    )
+    return false
+  }
+
+  /** Returns true if a node exists. A service joins on first use, so that a recording shows only those that were used. */
+  private readonly findOrAddNode = (id: NodeId): boolean => {
+    const { plan, at } = this.simulation
+    if (plan.nodes.some((node) => node.id === id)) return true
+    if (!serviceIds.includes(id)) return false
+    const service = {
+      id,
+      name: id,
+      role: 'service',
+      at: [0.5, 0.5 + 0.12 * [0, 1, -1, 2][this.services.size]!] as const,
+    }
+    const scenario = { ...plan.scenario, nodes: [...toNodeSpecs('n', plan.scenario.nodes), service] }
+    this.services.set(id, createService(id, plan.seed))
+    // The past is simulated again with the service in it, which changes nothing for the other nodes.
+    this.trace = []
+    this.simulation = new Simulation(createRunPlan(scenario, plan.protocol, undefined, plan.budget), {
+      trace: this.trace,
+    })
+    this.simulation.runTo(at)
+    this.handledEvents = this.trace.length
+    return true
+  }
+
+  /** Adds interventions that are later than the current time. */
+  private addToScript(interventions: readonly Intervention[]): void {
+    const { simulation, trace } = this
+    const plan = planWithInterventions(simulation.plan, [...simulation.plan.script, ...interventions])
+    this.simulation = new Simulation(plan, { trace }, simulation.snapshot())
+  }
+
+  private startNode(id: NodeId): void {
+    const { command, topology, initTimeoutMs = 10_000 } = this.options
+    const init = { type: 'init', node_id: id, node_ids: this.servers }
+    const setupRequests = topology ? [init, { type: 'topology', topology }] : [init]
+    const [now, onOutput] = [() => this.simulation.at, () => this.wake()]
+    this.killNode(id)
+    this.nodes.set(id, new MaelstromNode({ id, command, setupRequests, initTimeoutMs, now, onOutput }))
+  }
+
+  private killNode(id: NodeId): void {
+    const node = this.nodes.get(id)
+    if (node?.failure) this.fail(id, node.failure)
+    node?.kill()
+    this.nodes.delete(id)
+  }
+
+  /** A run can be shorter than the timeout for `init`. A node that was restarted may still be loading. */
+  private failIfNeverReady(): void {
+    for (const [id, { unansweredSetup }] of this.nodes) {
+      const wasRestarted = this.trace.some((event) => event.kind === 'start' && event.again && event.node === id)
+      if (unansweredSetup && !wasRestarted)
+        this.fail(
+          id,
+          `did not answer ${unansweredSetup} before the run ended. It must write ${unansweredSetup}_ok to stdout.`,
+        )
+    }
+  }
+
+  private fail(node: NodeId, problem: string): void {
+    this.failure ??= { node, message: `${node} ${problem}` }
+  }
+}

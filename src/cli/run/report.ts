@@ -1,0 +1,112 @@
+import { untrustedInputLimits } from '../../core/engine/input-limits.ts'
+import { microsToMs } from '../../core/engine/protocol.ts'
+import { defaultRunBudget, getStepLimit } from '../../core/engine/run-budget.ts'
+import type { OperationRecord } from '../../core/engine/world-snapshot-types.ts'
+import { getRequiredCheckId } from '../../core/recording/checkers.ts'
+import { maelstromWorkloads, type MaelstromWorkloadName } from '../../core/recording/workloads.ts'
+import { groupBy } from '../../lib/lists.ts'
+import { truncate } from '../../lib/truncate.ts'
+import { runScenarioHeadless } from '../../runtime/verdicts.ts'
+import { formatNumber } from '../../view-model/narration/format-metrics.ts'
+import { narrateEvent } from '../../view-model/scene/narrate-events.ts'
+import { countOutcomes, toVerdictJson } from '../sim-json-output.ts'
+import { formatCountWithNoun, formatTableSection, formatVerdictMark } from '../text-formatting.ts'
+import type { RecordedRun } from './record-run.ts'
+
+/** Returns why the page would refuse a recording and what to reduce, or undefined if it is within the limits. */
+export function describeExceededPageLimit({ plan, trace }: RecordedRun, fileBytes: number): string | undefined {
+  const stepLimit = getStepLimit({ ...plan, workload: [] }, defaultRunBudget)
+  const steps = trace.findLast(({ at }) => at <= plan.endsAt)?.step ?? 0
+  const sizes = [
+    [steps, stepLimit, 'steps (about two per message)', '--seconds, --rate or --nodes, or send fewer messages'],
+    [plan.workload.length, untrustedInputLimits.requests, 'requests', '--seconds or --rate'],
+    [fileBytes, untrustedInputLimits.workFileBytes, 'bytes', '--seconds or --rate, or write less'],
+  ] as const
+  const [size, limit = 0, unit, remedy] = sizes.find(([found, max]) => found > max) ?? []
+  if (size === undefined) return undefined
+  return `The page cannot open this recording: it has ${formatNumber(size)} ${unit}, and the limit is ${formatNumber(limit)}. Reduce ${remedy}.`
+}
+
+function describeInvalidResponses({ plan, trace }: RecordedRun): readonly string[] {
+  const notes = trace.filter((event) => event.kind === 'note' && event.note === 'invalidResponse')
+  if (!notes[0]) return []
+  const first = narrateEvent(notes[0], { plan, trace })
+  return [
+    `${formatCountWithNoun(notes.length, 'response was', 'responses were')} invalid, so the outcome of the request is unknown. The first: ${first}`,
+  ]
+}
+
+/** Checks a recorded run. Other programs read the result as `run --json`, so its keys must not change. */
+export function buildRunReport(run: RecordedRun, workload: MaelstromWorkloadName) {
+  const { plan } = run
+  const { verdicts, world, checksum } = runScenarioHeadless(run.scenario, plan.protocol, plan.seed, plan.budget)
+  const required = verdicts.find(({ check }) => check === getRequiredCheckId(maelstromWorkloads[workload], plan.config))
+  const violated = verdicts.find(({ holds, isNotGuaranteed }) => holds === false && !isNotGuaranteed)
+  const { holds = null, why = '' } = (required?.holds === false ? required : (violated ?? required)) ?? {}
+  const byName = [...groupBy(world.operations, ({ op }: OperationRecord) => op.op)]
+  return {
+    holds,
+    why,
+    workload,
+    seed: plan.seed,
+    endMs: microsToMs(plan.endsAt),
+    checksum,
+    messages: world.messagesSent,
+    operations: Object.fromEntries(byName.map(([name, records]) => [name, countOutcomes(records)])),
+    verdicts: verdicts.map(toVerdictJson),
+    warnings: describeInvalidResponses(run),
+  }
+}
+
+export function formatRunReport(
+  { plan, trace }: RecordedRun,
+  report: ReturnType<typeof buildRunReport>,
+): readonly string[] {
+  const { seed, endMs, messages, checksum, holds, why } = report
+  return [
+    plan.scenario.title,
+    `seed ${seed}, ${formatNumber(endMs)} ms, ${formatCountWithNoun(messages, 'message')}, checksum ${checksum}`,
+    ...formatTableSection(
+      'Faults',
+      trace.flatMap((event) =>
+        event.kind === 'script'
+          ? [[`${formatNumber(microsToMs(event.at))} ms`, narrateEvent(event, { plan, trace })]]
+          : [],
+      ),
+    ),
+    ...formatTableSection(
+      'Requests',
+      Object.entries(report.operations).map(([name, { ok, failed, unknown, open }]) => [
+        name,
+        `${ok} ok, ${failed} failed, ${unknown + open} unknown`,
+      ]),
+    ),
+    ...formatTableSection(
+      'Verdicts',
+      report.verdicts.map((verdict) => [
+        verdict.isNotGuaranteed ? '–' : formatVerdictMark(verdict.holds),
+        verdict.check,
+        verdict.why,
+      ]),
+    ),
+    '',
+    `${holds === null ? 'Undecided' : holds ? 'Holds' : 'Violated'}: ${why}`,
+  ]
+}
+
+const QUOTED_LOG_LINES = 10
+
+/** Formats the error that ended a run, with the end of the node's stderr. */
+export function formatRunFailure(
+  { plan }: RecordedRun,
+  { node, message }: NonNullable<RecordedRun['failure']>,
+): readonly string[] {
+  const logs = (plan.protocol.tape?.logs ?? []).filter((line) => line.node === node).slice(-QUOTED_LOG_LINES)
+  return [
+    message,
+    ...formatTableSection(
+      `The last lines of ${node}’s stderr`,
+      logs.map(({ text }) => [truncate(text, 200)]),
+    ),
+  ]
+}

@@ -1,0 +1,194 @@
+import { accessSync, constants, existsSync, statSync, writeFileSync } from 'node:fs'
+import { constants as osConstants } from 'node:os'
+import { dirname } from 'node:path'
+import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
+import { untrustedInputLimits } from '../../core/engine/input-limits.ts'
+import { recordedIsolationLevels } from '../../core/recording/definitions.ts'
+import { maelstromWorkloadNames } from '../../core/recording/workloads.ts'
+import {
+  CliUsageError,
+  parseCliArgs,
+  parseCliEnumOption,
+  parseCliIntegerOption,
+  printError,
+  printEscapedLines,
+  type ExitStatus,
+} from '../args-and-output.ts'
+import { readJsonFile } from '../load-scenario-argument.ts'
+import { extractScript, planRecording, type RecordingSettings } from './plan-recording.ts'
+import { randomFaultKinds } from './random-faults.ts'
+import { recordRun, type RecordedRun, type RecordRunOptions } from './record-run.ts'
+import { buildRunReport, describeExceededPageLimit, formatRunFailure, formatRunReport } from './report.ts'
+
+const usage = `Runs a program that speaks Maelstrom’s protocol as a cluster, injects faults, checks the responses, and writes a
+recording that the page can play. The program is not sandboxed. See docs/real-programs.md.
+
+  npm run -s run -- --workload NAME [options] -- <program> [arguments]
+
+  --workload NAME      ${maelstromWorkloadNames.join(', ')}
+  --nodes N            The number of servers, named n0, n1, … Default: 3.
+  --clients N          The number of clients. Each uses one server. Default: one per server.
+  --seconds S          How long the clients send requests. Default: 10, or 30 with --faults.
+  --rate N             Requests per second, from all clients together. Default: 20.
+  --latency MS         The mean delay between servers. Default: 10.
+  --timeout MS         How long a client waits for a response. Default: 1000.
+  --faults KINDS       Random faults: ${randomFaultKinds.join(', ')}, or several separated by commas.
+  --fault-seconds S    How long each random fault lasts. Default: 6.
+  --script SCENARIO    Takes the faults from a scenario (file or id), or from a JSON list of interventions.
+  --recovery S         The time without faults and updates before the final reads of a set or counter. Default: 10.
+  --isolation LEVEL    The level that transactions must satisfy. Default: strict-serializable.
+                       ${recordedIsolationLevels.join(', ')}
+  --lenient            Ignores lin-kv requests that return error 20 or 22, as Maelstrom does.
+  --init-timeout S     How long a node may take to answer init. Default: 10.
+  --seed N             Determines the requests, the delays and the times of the faults. Default: 1.
+  --out FILE           The recording. Default: run.json.
+  --json               Prints one line of JSON.
+
+Exit status: 0 the check holds, 1 it is violated, 3 it is undecided, 2 invalid input or a program that fails to run.`
+
+const text = { type: 'string' } as const
+const flag = { type: 'boolean', default: false } as const
+const cliOptions = {
+  workload: text,
+  nodes: text,
+  clients: text,
+  seconds: text,
+  rate: text,
+  latency: text,
+  timeout: text,
+  faults: text,
+  'fault-seconds': text,
+  script: text,
+  recovery: text,
+  isolation: text,
+  lenient: flag,
+  'init-timeout': text,
+  seed: text,
+  out: text,
+  json: flag,
+}
+type CliValues = ReturnType<typeof parseCliArgs<typeof cliOptions>>['values']
+
+/** Leaves room for the four services on the page. */
+const MAX_SERVERS_OR_CLIENTS = 60
+
+function parseSecondsAsMs(option: string, input: string): number {
+  const ms = /^\d*\.?\d+$/.test(input) ? Math.round(Number(input) * 1000) : 0
+  if (ms >= 10 && ms <= 3_600_000) return ms
+  throw new CliUsageError(`--${option}: found '${input}'; expected a number of seconds from 0.01 to 3600`)
+}
+
+async function loadScript(name: string | undefined): Promise<ReturnType<typeof extractScript>> {
+  if (name === undefined) return { script: [] }
+  if (scenarioIds.includes(name) && !existsSync(name)) return extractScript(await loadScenario(name))
+  return extractScript(readJsonFile(name, 'a scenario or a script', untrustedInputLimits.workFileBytes))
+}
+
+async function parseSettings(values: CliValues, command: readonly string[]): Promise<RecordingSettings> {
+  if (values.workload === undefined || !command[0])
+    throw new CliUsageError(`Pass --workload and a program.\n\n${usage}`)
+  const workload = parseCliEnumOption('workload', values.workload, maelstromWorkloadNames)
+  const { script, nodes: scriptNodes = 3 } = await loadScript(values.script)
+  const faultKinds = [...new Set(values.faults?.split(','))].map((kind) =>
+    parseCliEnumOption('faults', kind, randomFaultKinds),
+  )
+  const nodes = parseCliIntegerOption('nodes', values.nodes ?? `${scriptNodes}`, 1, MAX_SERVERS_OR_CLIENTS)
+  const durationMs = parseSecondsAsMs('seconds', values.seconds ?? (values.faults ? '30' : '10'))
+  const requestsPerSecond = parseCliIntegerOption('rate', values.rate ?? '20', 1, 10_000)
+  const maxRequests = untrustedInputLimits.listItems - MAX_SERVERS_OR_CLIENTS
+  const pauses = faultKinds.includes('pause') || script.some((entry) => entry.do === 'pause')
+  const conflicts = [
+    values.faults && values.script && 'Pass either --faults or --script, not both.',
+    nodes < 2 && faultKinds.includes('partition') && '--faults partition needs at least 2 nodes. Raise --nodes.',
+    pauses && process.platform === 'win32' && 'Windows cannot pause a process. Use another fault, or use WSL.',
+    values.isolation && !workload.startsWith('txn-') && '--isolation applies only to the txn workloads. Remove it.',
+    values.lenient && workload !== 'lin-kv' && '--lenient applies only to the lin-kv workload. Remove it.',
+    (requestsPerSecond * durationMs) / 1000 > maxRequests &&
+      `A run can have at most ${maxRequests} requests. Reduce --rate or --seconds.`,
+  ]
+  const conflict = conflicts.find(Boolean)
+  if (conflict) throw new CliUsageError(conflict)
+  return {
+    workload,
+    command,
+    nodes,
+    clients: parseCliIntegerOption('clients', values.clients ?? `${nodes}`, nodes, MAX_SERVERS_OR_CLIENTS),
+    seed: parseCliIntegerOption('seed', values.seed ?? '1', 0, Number.MAX_SAFE_INTEGER),
+    durationMs,
+    requestsPerSecond,
+    latencyMs: parseCliIntegerOption('latency', values.latency ?? '10', 0, 10_000),
+    faultKinds,
+    faultMs: parseSecondsAsMs('fault-seconds', values['fault-seconds'] ?? '6'),
+    script,
+    recoveryMs: parseSecondsAsMs('recovery', values.recovery ?? '10'),
+    knobs: {
+      clientTimeoutMs: parseCliIntegerOption('timeout', values.timeout ?? '1000', 1, 60_000),
+      ...(values.lenient && { lenient: true }),
+      ...(values.isolation !== undefined && {
+        isolation: parseCliEnumOption('isolation', values.isolation, recordedIsolationLevels),
+      }),
+    },
+  }
+}
+
+/** Fails before the run and not after it. */
+function assertWritable(file: string): void {
+  try {
+    const stats = statSync(file, { throwIfNoEntry: false })
+    accessSync(stats ? file : dirname(file), constants.W_OK)
+    if (file && !stats?.isDirectory()) return
+  } catch {
+    // Reported below.
+  }
+  throw new CliUsageError(`--out: cannot write '${file}'. Pass a file in a folder that exists and is writable.`)
+}
+
+const stopSignals = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT'] as const
+
+/** Records until the run ends or a signal arrives. npm's shell does not pass signals on, so its exit counts as one. */
+async function recordUntilSignal(options: RecordRunOptions): Promise<[RecordedRun, NodeJS.Signals | undefined]> {
+  const controller = new AbortController()
+  const stop = (name: NodeJS.Signals) => controller.abort(name)
+  const parent = process.ppid
+  const watch = setInterval(() => process.ppid !== parent && stop('SIGTERM'), 100)
+  for (const name of stopSignals) process.on(name, stop)
+  try {
+    return [await recordRun({ ...options, signal: controller.signal }), controller.signal.reason]
+  } finally {
+    clearInterval(watch)
+    for (const name of stopSignals) process.off(name, stop)
+  }
+}
+
+export async function runProgramCommand(args: readonly string[]): Promise<ExitStatus> {
+  const { values, positionals } = parseCliArgs(usage, args, cliOptions)
+  if (values.help) {
+    console.log(usage)
+    return 0
+  }
+  const settings = await parseSettings(values, positionals)
+  const initTimeoutMs = parseSecondsAsMs('init-timeout', values['init-timeout'] ?? '10')
+  const { out = 'run.json' } = values
+  assertWritable(out)
+  const options = { ...planRecording(settings), initTimeoutMs }
+  if (process.stderr.isTTY) printError(`Running for ${Math.round(options.scenario.endMs / 1000)} s…`)
+  const [run, signal] = await recordUntilSignal(options)
+  const file = `${JSON.stringify(run.scenario)}\n`
+  writeFileSync(out, file)
+  const exceeded = describeExceededPageLimit(run, Buffer.byteLength(file))
+  if (run.failure || signal) {
+    const lines = run.failure ? formatRunFailure(run, run.failure) : [`The run was stopped by ${signal}.`]
+    for (const line of [...lines, '', `The recording up to ${run.scenario.endMs} ms is in ${out}.`]) printError(line)
+    if (exceeded) printError(exceeded)
+    if (signal) process.exit(128 + osConstants.signals[signal])
+    return 2
+  }
+  const report = buildRunReport(run, settings.workload)
+  const warnings = [...report.warnings, ...(exceeded ? [exceeded] : [])]
+  const saved = `The recording is in ${out}.${exceeded ? '' : ' Drop it on the page to play it.'}`
+  printEscapedLines(
+    values.json ? [JSON.stringify({ ...report, warnings, recording: out })] : [...formatRunReport(run, report), saved],
+  )
+  for (const warning of warnings) printError(`Warning: ${warning}`)
+  return report.holds === null ? 3 : report.holds ? 0 : 1
+}

@@ -1,0 +1,100 @@
+import { untrustedInputLimits } from '../engine/input-limits.ts'
+import type { Message, Micros, NodeId } from '../engine/protocol.ts'
+import { isRecord } from '../engine/scenario-errors.ts'
+import type { TapeOutput } from '../engine/tape.ts'
+
+/** Parses what a process writes: messages of Maelstrom's protocol on stdout, and role reports on stderr. */
+
+export interface RecordedLine {
+  readonly at: Micros
+  readonly node: NodeId
+  readonly stream: 'stdout' | 'stderr'
+  readonly text: string
+}
+
+/** The key of the line that a message came from. The receiver gets that line unchanged, including its `src`. */
+export const ORIGINAL_LINE = Symbol('original line')
+
+export interface MaelstromBody extends Message {
+  readonly [field: string]: unknown
+  readonly [ORIGINAL_LINE]?: string
+}
+
+export interface ReportedRole {
+  readonly role?: string
+  readonly term?: number
+}
+
+export interface RecordedOutput extends TapeOutput {
+  readonly send?: { readonly to: NodeId; readonly message: MaelstromBody; readonly bytes: number }
+  readonly report?: ReportedRole
+}
+
+/** The message completes the sentence "The line …". */
+export class InvalidLineError extends Error {}
+
+const ROLE_PREFIX = 'faultline:'
+const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g
+
+/** Replaces each number in valid JSON text. */
+export const replaceJsonNumbers = (json: string, replace: (token: string) => string): string =>
+  json.replaceAll(STRING_OR_NUMBER, (token) => (token.startsWith('"') ? token : replace(token)))
+
+const quoteIfUnsafe = (token: string): string =>
+  /^-?\d+$/.test(token) && !Number.isSafeInteger(Number(token)) ? `"${token}"` : token
+
+/** Returns undefined for invalid JSON. Integers beyond 2⁵³ become strings, because `JSON.parse` would round them. */
+function parseJson(text: string): unknown {
+  try {
+    const value: unknown = JSON.parse(text)
+    return /\d{16}/.test(text) ? JSON.parse(replaceJsonNumbers(text, quoteIfUnsafe)) : value
+  } catch {
+    return undefined
+  }
+}
+
+const isDeeperThan = (value: unknown, levels: number): boolean =>
+  typeof value === 'object' &&
+  value !== null &&
+  (levels === 0 || Object.values(value).some((child) => isDeeperThan(child, levels - 1)))
+
+function parseMessage(text: string): NonNullable<RecordedOutput['send']> {
+  const parsed = parseJson(text)
+  if (!isRecord(parsed)) {
+    throw new InvalidLineError(
+      /^\s*\{.*\}\s*\{/.test(text)
+        ? 'has several messages. Write each message and its newline in one call, and use a lock if there are threads'
+        : 'is not a JSON object. Write only messages to stdout, one per line, and write logs to stderr',
+    )
+  }
+  const { src, dest, body } = parsed
+  if (typeof src !== 'string' || typeof dest !== 'string' || !isRecord(body))
+    throw new InvalidLineError('is not a message. A message has the strings "src" and "dest", and the object "body"')
+  // Only the messages for clients must have a type.
+  const { type = 'message' } = body
+  const { lineChars, depth } = untrustedInputLimits
+  if (typeof type !== 'string' || type.length > lineChars)
+    throw new InvalidLineError(`has an invalid "type". Use a string of at most ${lineChars} characters`)
+  if (isDeeperThan(body, depth)) throw new InvalidLineError(`has more than ${depth} levels of nesting. Use fewer`)
+  return { to: dest, message: Object.assign(body, { type, [ORIGINAL_LINE]: text }), bytes: text.length }
+}
+
+function parseRoleReport(text: string): ReportedRole {
+  const parsed = parseJson(text)
+  const { role, term, ...others } = isRecord(parsed) ? parsed : { invalid: true }
+  const isRole = role === undefined || (typeof role === 'string' && /^[\w -]{1,16}$/.test(role))
+  const isTerm = term === undefined || (typeof term === 'number' && Number.isSafeInteger(term) && term >= 0)
+  if (isRole && isTerm && Object.keys(others).length === 0)
+    return { ...(role !== undefined && { role: role.toLowerCase() }), ...(term !== undefined && { term }) }
+  throw new InvalidLineError(
+    `is not a role report. Write it as ${ROLE_PREFIX} {"role":"leader","term":3}, with a role of at most 16 letters`,
+  )
+}
+
+/** Returns the event for a line, or undefined for an ordinary log line. Throws an `InvalidLineError`. */
+export function parseRecordedLine({ at, node, stream, text }: RecordedLine): RecordedOutput | undefined {
+  if (stream === 'stdout') return { at, node, send: parseMessage(text) }
+  return text.startsWith(ROLE_PREFIX)
+    ? { at, node, report: parseRoleReport(text.slice(ROLE_PREFIX.length)) }
+    : undefined
+}

@@ -1,0 +1,95 @@
+import type { ProtocolWithOwnCheckers } from '../checkers/checker.ts'
+import { DEFAULT_GRACE_PERIOD_MS } from '../checkers/optional-checkers.ts'
+import { msToMicros, type MessageLabel, type NodeRoleDisplay, type NodeState } from '../engine/protocol.ts'
+import type { Scenario } from '../engine/scenario-schema.ts'
+import { RECORDED_PROTOCOL_ID, type Tape } from '../engine/tape.ts'
+import { defineNodeKind } from '../protocol-kit/define-node-kind.ts'
+import { adaptCheckersToRecording } from './checkers.ts'
+import { createMaelstromClientKind } from './client.ts'
+import { recordedSpec } from './definitions.ts'
+import type { MaelstromBody, RecordedOutput, ReportedRole } from './maelstrom-lines.ts'
+import { maelstromWorkloads, type MaelstromWorkload, type MaelstromWorkloadName } from './workloads.ts'
+
+/** The protocol of a recording. Its servers decide nothing: they repeat what the real processes wrote. */
+
+interface ServerEvent {
+  readonly type: string
+  readonly output?: RecordedOutput
+}
+
+const reports =
+  (role: string) =>
+  (_server: ReportedRole, { output }: ServerEvent) =>
+    output?.report?.role === role
+
+const serverRules = {
+  reportsFollower: reports('follower'),
+  reportsCandidate: reports('candidate'),
+  reportsLeader: reports('leader'),
+  reportsRole: (_server: ReportedRole, { output }: ServerEvent) => output?.report?.role !== undefined,
+  repeatOutput(_server: ReportedRole, { output }: ServerEvent) {
+    const { send, report = {} } = output ?? {}
+    return send ? { effects: [recordedSpec.send(send.to, send.message, send.bytes)] } : output ? { patch: report } : {}
+  },
+}
+
+const serverKind = defineNodeKind(recordedSpec, serverRules, {
+  start: (): ReportedRole => ({}),
+  chart: {
+    id: RECORDED_PROTOCOL_ID,
+    initial: 'running',
+    on: {
+      '*': [
+        { guard: 'reportsFollower', target: '.follower', actions: 'repeatOutput' },
+        { guard: 'reportsCandidate', target: '.candidate', actions: 'repeatOutput' },
+        { guard: 'reportsLeader', target: '.leader', actions: 'repeatOutput' },
+        { guard: 'reportsRole', target: '.running', actions: 'repeatOutput' },
+        { actions: 'repeatOutput' },
+      ],
+    },
+    states: { running: {}, follower: {}, candidate: {}, leader: {} },
+  },
+})
+
+function view({ role: nodeKind, context }: NodeState): NodeRoleDisplay {
+  if (nodeKind === 'client') return { kind: 'client', label: '' }
+  const { role = nodeKind === 'service' ? 'service' : '', term } = context as ReportedRole
+  const kind = role === 'leader' || role === 'candidate' || role === 'follower' ? role : 'other'
+  return { kind, label: role, ...(term !== undefined && { epoch: term, detail: `term ${term}` }) }
+}
+
+function label({ type, value, message, element, delta, code }: MaelstromBody): MessageLabel {
+  const number = [value, message, element, delta, code].find((field) => typeof field === 'number')
+  return { text: number === undefined ? type : `${type} ${number}`, routine: false }
+}
+
+export function createRecordedProtocol(
+  workloadName: MaelstromWorkloadName,
+  tape: Tape,
+  { checks }: Pick<Scenario, 'checks'>,
+): ProtocolWithOwnCheckers {
+  const workload: MaelstromWorkload = maelstromWorkloads[workloadName]
+  const { settings, timers, sentences } = recordedSpec.definitions
+  const gracePeriod = msToMicros(checks?.patienceMs ?? DEFAULT_GRACE_PERIOD_MS)
+  return {
+    id: RECORDED_PROTOCOL_ID,
+    version: 1,
+    title: 'Recording of real processes',
+    tape,
+    roles: { server: serverKind, service: serverKind, client: createMaelstromClientKind(workload) },
+    knobs: settings,
+    rules: [],
+    timers,
+    noteTemplates: sentences,
+    operations: workload.operations,
+    optionalChecks: workload.optionalCheck ? [workload.optionalCheck] : [],
+    adaptCheckers: (checkers) => adaptCheckersToRecording(checkers, gracePeriod),
+    tolerates: [],
+    invariants: [],
+    metrics: [],
+    replicates: false,
+    replica: () => [],
+    view,
+    label,
+  }
+}

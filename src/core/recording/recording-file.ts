@@ -1,0 +1,129 @@
+import { sha256 } from '@noble/hashes/sha2.js'
+import { bytesToHex } from '@noble/hashes/utils.js'
+import { deflateSync, Inflate, strFromU8, strToU8 } from 'fflate'
+import * as v from 'valibot'
+import { canonicalJson } from '../../lib/is-same-json-value.ts'
+import { memoizeWeak } from '../../lib/memoize.ts'
+import { toNodeSpecs } from '../engine/display-names.ts'
+import { untrustedInputLimits } from '../engine/input-limits.ts'
+import { parseScenario, parseWithSchema } from '../engine/parse-scenario.ts'
+import { msToMicros, type Protocol } from '../engine/protocol.ts'
+import { createRunPlan } from '../engine/run-plan.ts'
+import { formatAllowedValues, InputLimitExceededError, ScenarioError } from '../engine/scenario-errors.ts'
+import type { Scenario } from '../engine/scenario-schema.ts'
+import { boundedListSchema, objectSchema, textSchema } from '../engine/schema-primitives.ts'
+import { RecordingEditError } from '../engine/tape.ts'
+import { InvalidLineError, type RecordedLine } from './maelstrom-lines.ts'
+import { createRecordedProtocol } from './protocol.ts'
+import { RecordedTape } from './recorded-tape.ts'
+import { maelstromWorkloadNames } from './workloads.ts'
+
+/** Writes and reads the field `recording` of a scenario. `docs/real-programs.md` describes the format. */
+
+const recordingSchema = objectSchema({
+  source: textSchema,
+  workload: v.picklist(maelstromWorkloadNames, formatAllowedValues(maelstromWorkloadNames)),
+  tape: boundedListSchema(v.string('text')),
+  sha256: textSchema,
+})
+export type Recording = v.InferOutput<typeof recordingSchema>
+
+/** The limits of a tape after decompression. */
+export const tapeLimits = { bytes: untrustedInputLimits.logFileBytes, lines: untrustedInputLimits.values } as const
+
+/** The Base64 text of this many bytes is the longest string that a scenario may contain. */
+const PIECE_BYTES = (untrustedInputLimits.paragraphChars / 4) * 3
+
+/** Every runtime has these globals, but the types of `src/core` omit them. */
+const base64 = globalThis as unknown as Record<'atob' | 'btoa', (text: string) => string>
+
+export function encodeTape(lines: readonly RecordedLine[]): string[] {
+  const rows = lines.map(
+    ({ at, node, stream, text }, i) =>
+      `${at - (lines[i - 1]?.at ?? 0)} ${node} ${stream === 'stdout' ? 1 : 2} ${text}\n`,
+  )
+  const bytes = deflateSync(strToU8(rows.join('')))
+  return Array.from({ length: Math.ceil(bytes.length / PIECE_BYTES) }, (_, i) =>
+    base64.btoa(strFromU8(bytes.subarray(i * PIECE_BYTES, (i + 1) * PIECE_BYTES), true)),
+  )
+}
+
+/** Decompresses piece by piece, so that a small file cannot use unlimited memory. */
+function inflateTape(pieces: readonly string[]): string {
+  const chunks: Uint8Array[] = []
+  let size = 0
+  const inflate = new Inflate((chunk) => {
+    size += chunk.length
+    chunks.push(chunk)
+  })
+  for (const [i, piece] of pieces.entries()) {
+    try {
+      inflate.push(strToU8(base64.atob(piece), true), i === pieces.length - 1)
+    } catch {
+      throw new ScenarioError(`recording.tape[${i}]`, 'invalid data', 'DEFLATE data in Base64')
+    }
+    if (size > tapeLimits.bytes)
+      throw new InputLimitExceededError('recording.tape', `more than ${tapeLimits.bytes} bytes of output`, 'fewer')
+  }
+  const bytes = new Uint8Array(size)
+  chunks.reduce((offset, chunk) => (bytes.set(chunk, offset), offset + chunk.length), 0)
+  return strFromU8(bytes)
+}
+
+function decodeTape(pieces: readonly string[], scenario: Scenario, tape: RecordedTape): void {
+  const servers = new Set(toNodeSpecs('n', scenario.nodes).map(({ id }) => id))
+  const nodes = new Set([...servers, ...toNodeSpecs('c', scenario.clients ?? 1).map(({ id }) => id)])
+  const rows = inflateTape(pieces).split('\n', tapeLimits.lines + 2)
+  if (rows.at(-1) === '') rows.pop()
+  if (rows.length > tapeLimits.lines)
+    throw new InputLimitExceededError('recording.tape', `more than ${tapeLimits.lines} lines`, 'fewer')
+  let at = 0
+  for (const [i, row] of rows.entries()) {
+    const [prefix = '', delay, node = '', fd] = /^(\d{1,15}) (\S+) ([12]) /.exec(row) ?? []
+    at += Number(delay)
+    try {
+      if (!servers.has(node) || at === 0 || at > msToMicros(scenario.endMs))
+        throw new InvalidLineError('has no valid time, server and stream')
+      const line = { at, node, stream: fd === '1' ? 'stdout' : 'stderr', text: row.slice(prefix.length) } as const
+      tape.append(line, (id) => nodes.has(id))
+    } catch (error) {
+      if (!(error instanceof InvalidLineError)) throw error
+      throw new ScenarioError('recording.tape', `that line ${i + 1} ${error.message}`, 'a valid recording')
+    }
+  }
+}
+
+/** Returns the SHA-256 digest of a whole scenario, except for the field that stores the digest. */
+const computeDigest = memoizeWeak((scenario: Pick<Scenario, 'recording'>): string =>
+  bytesToHex(sha256(strToU8(canonicalJson({ ...scenario, recording: { ...scenario.recording, sha256: undefined } })))),
+)
+
+/**
+ * Returns the scenario in normal form, with the digest of its `recording`. Call it again after changing a recording's
+ * text, such as its captions. A change to anything that affects the run makes the recording untrue.
+ */
+export function sealRecording(scenario: Scenario): Scenario {
+  const recording = parseWithSchema(recordingSchema, { ...scenario.recording, sha256: '' }, 'recording')
+  const protocol = createRecordedProtocol(recording.workload, new RecordedTape(), scenario)
+  const normalized = createRunPlan({ ...scenario, recording }, protocol).scenario
+  return { ...normalized, recording: { ...recording, sha256: computeDigest(normalized) } }
+}
+
+let lastLoaded: { readonly digest: string; readonly protocol: Protocol } | undefined
+
+/** Returns the protocol that plays a scenario's recording. Throws a `ScenarioError` if it is invalid or was changed. */
+export function loadRecording(input: Pick<Scenario, 'recording'>): Protocol {
+  const { workload, tape: pieces, sha256: digest } = parseWithSchema(recordingSchema, input.recording, 'recording')
+  const scenario = parseScenario(input)
+  if (computeDigest(scenario) !== digest) {
+    const expected = 'the file exactly as it was recorded. Use the original file, or record the run again'
+    throw new ScenarioError('recording', 'a file that was changed or cut short after it was recorded', expected)
+  }
+  if (lastLoaded?.digest === digest) return lastLoaded.protocol
+  const tape = new RecordedTape((plan) => {
+    if (computeDigest(plan.scenario) !== digest) throw new RecordingEditError()
+  })
+  decodeTape(pieces, scenario, tape)
+  lastLoaded = { digest, protocol: createRecordedProtocol(workload, tape, scenario) }
+  return lastLoaded.protocol
+}

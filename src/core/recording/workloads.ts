@@ -1,0 +1,124 @@
+import { canonicalJson } from '../../lib/is-same-json-value.ts'
+import type { OptionalCheckSpec } from '../engine/optional-check-types.ts'
+import type { Op, Value } from '../engine/protocol.ts'
+import type { ProtocolOperationSpec } from '../engine/protocol-operations.ts'
+import type { MaelstromBody } from './maelstrom-lines.ts'
+
+/** The requests and responses of Maelstrom's workloads (`doc/workloads.md` in github.com/jepsen-io/maelstrom). */
+
+export interface MaelstromOperation extends ProtocolOperationSpec {
+  toRequest(op: Op): MaelstromBody
+  /** The field of the response that has the result. `parse` returns undefined if the field is not as `expected`. */
+  readonly result?: {
+    readonly field: string
+    readonly expected: string
+    parse(json: unknown, op: Op): Value | undefined
+  }
+}
+
+export interface MaelstromWorkload {
+  readonly operations: readonly MaelstromOperation[]
+  /** The checker, unless the semantics of the operations imply it. */
+  readonly optionalCheck?: OptionalCheckSpec
+}
+
+/** Converts JSON to a `Value`, which has no objects. An object becomes its JSON text. */
+const toValue = (json: unknown): Value =>
+  Array.isArray(json) ? json.map(toValue) : typeof json === 'object' && json ? canonicalJson(json) : (json as Value)
+
+const anyValue = (field: string) => ({ field, expected: 'a value', parse: toValue })
+const integer = {
+  field: 'value',
+  expected: 'an integer',
+  parse: (json: unknown) => (Number.isInteger(json) ? (json as number) : undefined),
+}
+/** Maelstrom accepts null as an empty list, and Go encodes an empty slice in that way. */
+const list = (field: string) => ({
+  field,
+  expected: 'a list',
+  parse: (json: unknown) => (json === null || Array.isArray(json) ? toValue(json ?? []) : undefined),
+})
+
+const operation = (
+  op: string,
+  takes: MaelstromOperation['takes'],
+  toFields: (op: Op) => object,
+  more: Partial<MaelstromOperation> = {},
+): MaelstromOperation => ({
+  op,
+  label: op,
+  by: 'client',
+  takes,
+  toRequest: (request) => ({ type: op, ...toFields(request) }),
+  ...more,
+})
+
+const noFields = () => ({})
+const update = (op: string, toFields: (op: Op) => object) =>
+  operation(op, ['value'], toFields, { template: `${op} {value}` })
+const readAll = (result: NonNullable<MaelstromOperation['result']>) =>
+  operation('read', [], noFields, { changes: false, result })
+
+/** Maelstrom's keys are integers, and programs rely on that. */
+const toKey = ({ key = '0' }: Op) => ({ key: /^\d{1,15}$/.test(key) ? Number(key) : key })
+const toList = (value: unknown): readonly Value[] => (Array.isArray(value) ? value : [])
+
+const growOnlySet = (change: string, field: string, resultField: string): MaelstromWorkload => ({
+  operations: [update(change, ({ value }) => ({ [field]: value })), readAll(list(resultField))],
+  optionalCheck: { check: 'all-know-in-the-end', requests: { change, read: 'read' } },
+})
+
+const counter = (...more: MaelstromOperation[]): MaelstromWorkload => ({
+  operations: [update('add', ({ value }) => ({ delta: value })), ...more, readAll(integer)],
+  optionalCheck: { check: 'counts-add-up', requests: { change: 'add', undo: 'subtract', read: 'read' } },
+})
+
+function transactions(isListAppend: boolean): MaelstromWorkload {
+  const parse = (json: unknown, op: Op): Value | undefined => {
+    const [requested, steps] = [toList(op.value), toList(toValue(json))]
+    const isCompleted = (step: Value, i: number): boolean => {
+      const [kind, key, value] = toList(step)
+      if (kind !== 'r') return canonicalJson(step) === canonicalJson(requested[i])
+      const isResult = isListAppend ? value === null || Array.isArray(value) : value !== undefined
+      return isResult && canonicalJson([kind, key, null]) === canonicalJson(requested[i])
+    }
+    return steps.length === requested.length && steps.every(isCompleted) ? steps : undefined
+  }
+  const result = { field: 'txn', expected: 'the steps of the request, with the results of the reads', parse }
+  const more = { semantics: 'txn', result, ...(isListAppend && { txnModel: 'list-append' as const }) } as const
+  return { operations: [operation('txn', ['value'], ({ value }) => ({ txn: value }), more)] }
+}
+
+export const maelstromWorkloads = {
+  echo: {
+    operations: [
+      operation('echo', ['value'], ({ value }) => ({ echo: value }), { changes: false, result: anyValue('echo') }),
+    ],
+    optionalCheck: { check: 'answers-say-what-was-asked' },
+  },
+  'unique-ids': {
+    operations: [operation('generate', [], noFields, { changes: false, result: anyValue('id') })],
+    optionalCheck: { check: 'answers-differ', requests: { change: 'generate', read: 'read' } },
+  },
+  broadcast: growOnlySet('broadcast', 'message', 'messages'),
+  'g-set': growOnlySet('add', 'element', 'value'),
+  'g-counter': counter(),
+  'pn-counter': counter(update('subtract', ({ value }) => ({ type: 'add', delta: -Number(value) }))),
+  'lin-kv': {
+    operations: [
+      operation('read', ['key'], toKey, { semantics: 'read', result: anyValue('value') }),
+      operation('write', ['key', 'value'], (op) => ({ ...toKey(op), value: op.value }), { semantics: 'write' }),
+      operation(
+        'cas',
+        ['key', 'value'],
+        (op) => ({ ...toKey(op), from: toList(op.value)[0], to: toList(op.value)[1] }),
+        { semantics: 'cas' },
+      ),
+    ],
+  },
+  'txn-rw-register': transactions(false),
+  'txn-list-append': transactions(true),
+} as const satisfies Readonly<Record<string, MaelstromWorkload>>
+
+export type MaelstromWorkloadName = keyof typeof maelstromWorkloads
+export const maelstromWorkloadNames = Object.keys(maelstromWorkloads) as readonly MaelstromWorkloadName[]
