@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, test, type Page } from '@playwright/test'
 import { root } from '../scripts/process.mjs'
 import type { FigureGesture, FigureLayout } from '../src/practice/figure/figure.ts'
-import { getAnswerList, getAnswerText } from '../src/practice/questions/grading.ts'
+import { getListAnswer, getSingleValueAnswer } from '../src/practice/questions/grading.ts'
 import { questionCatalog } from '../src/practice/questions/question-catalog.ts'
 import { generateQuestion, type QuestionAnswer, type QuestionType } from '../src/practice/questions/question-type.ts'
 import { heading, laptop, notice, openApp, phone } from './pages/app-shell.ts'
@@ -88,11 +88,11 @@ for (const { id } of questionCatalog) {
       if (value === undefined || (await control.count()) === 0) continue
       typed[field] = value
       if ((await control.count()) > 1) {
-        for (const option of [getAnswerText(key, field) || getAnswerList(key, field)].flat())
+        for (const option of [getSingleValueAnswer(key, field) || getListAnswer(key, field)].flat())
           await control.and(page.locator(`[value="${option}"]`)).press('Space')
       } else if (await control.evaluate((element) => element.matches('select')))
-        await control.selectOption(getAnswerText(key, field))
-      else await control.pressSequentially(getAnswerText(key, field))
+        await control.selectOption(getSingleValueAnswer(key, field))
+      else await control.pressSequentially(getSingleValueAnswer(key, field))
     }
     for (const gesture of findRightGestures(type, given, typed, 'narrow')) {
       const arrow = gesture.type === 'nudge' && ['Up', 'Left', '', 'Right', 'Down'][2 + gesture.dx + 2 * gesture.dy]

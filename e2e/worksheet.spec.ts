@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, test, type Page } from '@playwright/test'
 import { root } from '../scripts/process.mjs'
-import { decodeCaseFragment } from '../src/features/worksheet/case-link.ts'
+import { decodeWorksheetFragment } from '../src/features/worksheet/case-link.ts'
 import { heading, notice, openApp, phone, press, waitUntilReady } from './pages/app-shell.ts'
 import { findAxeViolations } from './pages/layout-checks.ts'
 import { playToEnd } from './pages/playback.ts'
@@ -30,7 +30,7 @@ test('the text, the figure and the link stay in step', async ({ page }) => {
   await expect(answers(page)).toHaveText('Correct line 4 to see the answers.')
   await press(page, 'Control+z')
   const text = await caseText(page).inputValue()
-  await expect.poll(() => decodeCaseFragment(new URL(page.url()).hash.slice(1))).toBe(text)
+  await expect.poll(() => decodeWorksheetFragment(new URL(page.url()).hash.slice(1))).toBe(text)
   expect(text).toMatch(/# first[^]*a -> b/)
 })
 

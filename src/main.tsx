@@ -8,7 +8,7 @@ import {
   loadTabAutosaveSlot,
   loadThemeAndLecturePosition,
 } from './features/saved-work/tab-reload-state.ts'
-import { readEmbeddedLink } from './features/saved-work/offline/startup-link-meta-tag.ts'
+import { readStartupLinkMetaTag } from './features/saved-work/offline/startup-link-meta-tag.ts'
 import { verifySharedRun, showFileOrLinkError } from './features/share/link-trust-and-errors.ts'
 import { isUnknownRunPath, openWorkspaceFromUrl } from './app/open-from-url.ts'
 import { isTraceLink } from './features/trace-viewer/trace-store.ts'
@@ -81,7 +81,7 @@ async function openFromUrl(): Promise<Workspace> {
 function repairUrl(): void {
   const { href, hash, search } = location
   // After the user has opened another page of a saved file, a reload must stay there.
-  const embedded = new URLSearchParams(search).has('page') ? undefined : readEmbeddedLink()
+  const embedded = new URLSearchParams(search).has('page') ? undefined : readStartupLinkMetaTag()
   const repaired = `${href}${embedded ?? ''}`.replace(/%23(?=(?:part=\d+%23)?(?:[A-Z][\w-]{8,}|v\d+\/[\w-]+)$)/, '#')
   if (hash === '' && repaired !== href) history.replaceState(null, '', repaired)
 }

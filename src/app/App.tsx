@@ -6,7 +6,7 @@ import { isSimulatorPath } from '../ui/browser/page-url.ts'
 import { SiteLayout, SiteNav } from '../ui/components/SiteLayout.tsx'
 import { strings as headerStrings } from '../ui/header-strings.ts'
 import { useNavigation } from '../ui/state/navigation.ts'
-import { useLecturerOrStudentStore } from '../features/classroom/room-config.ts'
+import { useClassroomRoleStore } from '../features/classroom/room-config.ts'
 import { showDiagnosticLog, useDiagnosticLogOrder } from '../features/diagnostic-log/view-state.ts'
 import { lazyComponent } from '../ui/components/lazy-component.tsx'
 import { ErrorBoundary } from '../ui/components/error-boundary/ErrorBoundary.tsx'
@@ -35,7 +35,7 @@ import './docked-panel.css'
 
 // Components that the first paint does not need are loaded lazily.
 const Inspector = lazyComponent(() => import('../features/inspector/Inspector.tsx'), 'Inspector')
-const LogsInStateTab = lazyComponent(() => import('../features/state-table/StateTables.tsx'), 'LogsInStateTab')
+const PhoneGraphLogHider = lazyComponent(() => import('../features/state-table/StateTables.tsx'), 'PhoneGraphLogHider')
 const StateTables = lazyComponent(() => import('../features/state-table/StateTables.tsx'), 'StateTables')
 const MessageCard = lazyComponent(() => import('../features/state-table/MessageCard.tsx'), 'MessageCard')
 const MainDiagram = lazyComponent(() => import('../ui/timeline/views/MainDiagram.tsx'), 'MainDiagram')
@@ -93,7 +93,7 @@ export function App({ initial }: { initial: Workspace }) {
   const drawer = useUiStore((ui) => ui.drawer)
   const isSimulator = useNavigation(({ path }) => isSimulatorPath(path))
   const isOnboarding = useUiStore((ui) => ui.onboardingStep !== null) && isSimulator
-  const isStudent = useLecturerOrStudentStore(({ role }) => role === 'phone')
+  const isStudent = useClassroomRoleStore(({ role }) => role === 'phone')
   const slide = useTextSlide(workspace)
   useApplyTheme()
   const opener = useMemo(() => createWorkspaceOpener(workspace, setWorkspace), [workspace])
@@ -142,7 +142,7 @@ function Simulator({ setWorkspace }: { setWorkspace: (workspace: Workspace) => v
   const isInspectorOpen = useUiStore((ui) => ui.isInspectorOpen)
   const hasPanel = useUiStore((ui) => ui.isInspectorOpen || ui.theme !== 'projector')
   const onboardingStep = useUiStore((ui) => ui.onboardingStep)
-  const role = useLecturerOrStudentStore((state) => state.role)
+  const role = useClassroomRoleStore((state) => state.role)
   const isOnboarding = onboardingStep !== null
   const hasTools = onboardingStep === 'tools' || !isOnboarding
   const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
@@ -192,7 +192,7 @@ function Simulator({ setWorkspace }: { setWorkspace: (workspace: Workspace) => v
           {isComparing ? <CompareView /> : <StageOrLogs />}
           {!isComparing && workspace.origin.stage?.diagram && <MainDiagram />}
           {hasTable && <StateTables isBesideGraph />}
-          {isDocked && <LogsInStateTab />}
+          {isDocked && <PhoneGraphLogHider />}
           {!isOnboarding && !isComparing && !showsLogs && <MessageCard />}
           {onboardingStep === 'stage' ? <DrawPartitionHint /> : <FixBanner />}
         </div>

@@ -18,7 +18,7 @@ import { startGoalAttempt } from '../features/lesson/goal-attempt.ts'
 import { getNextScenario } from '../features/lesson/curriculum.ts'
 import { useScenarioFix } from '../features/lesson/compare-fix.tsx'
 import { ScenarioCitations } from '../features/lesson/ScenarioCitations.tsx'
-import { getGoalTask } from '../features/lesson/goal-task.ts'
+import { getExerciseOrScenarioGoal } from '../features/lesson/goal-task.ts'
 import { useOpenInSandbox } from '../features/sandbox/useOpenInSandbox.ts'
 import { strings } from '../features/lesson/strings.ts'
 import '../features/lesson/lesson.css'
@@ -46,7 +46,7 @@ export function LessonNextSteps({ onBack }: { onBack: () => void }) {
   const nextPart = isInLecture && lecture.parts[partIndex + 1]
   const next = opener && !isInLecture ? getNextScenario(origin.id) : undefined
   const sandbox = useOpenInSandbox()
-  const goal = getGoalTask(workspace)?.say
+  const goal = getExerciseOrScenarioGoal(workspace)?.say
   const [showsSources, setShowsSources] = useState(false)
   const id = useId()
   return (

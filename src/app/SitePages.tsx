@@ -13,9 +13,9 @@ import { lazyComponent } from '../ui/components/lazy-component.tsx'
 
 const TeachPage = lazyComponent(() => import('./LecturerPageRoute.tsx'), 'LecturerPageRoute')
 const GradingPage = lazyComponent(() => import('./GradingPageRoute.tsx'), 'GradingPageRoute')
-const CheckerPage = lazyComponent<'CheckerPage', { title: string; description: string }>(
-  () => import('../features/history-checker/CheckerPage.tsx'),
-  'CheckerPage',
+const HistoryCheckerPage = lazyComponent<'HistoryCheckerPage', { title: string; description: string }>(
+  () => import('../features/history-checker/HistoryCheckerPage.tsx'),
+  'HistoryCheckerPage',
 )
 const ValidationPage = lazyComponent(() => import('../features/validation/ValidationPage.tsx'), 'ValidationPage')
 const PracticePage = lazyComponent<'PracticePage', { title: string; description: string }>(
@@ -26,9 +26,9 @@ const QuestionPage = lazyComponent<'QuestionPage', { entry: QuestionCatalogEntry
   () => import('../features/practice/QuestionPage.tsx'),
   'QuestionPage',
 )
-const SheetsPage = lazyComponent<'SheetsPage', { title: string; description: string }>(
-  () => import('../features/practice/SheetsPage.tsx'),
-  'SheetsPage',
+const QuestionSheetsPage = lazyComponent<'QuestionSheetsPage', { title: string; description: string }>(
+  () => import('../features/practice/QuestionSheetsPage.tsx'),
+  'QuestionSheetsPage',
 )
 const AssignmentPage = lazyComponent<'AssignmentPage', { title: string; description: string }>(
   () => import('../features/practice/assignment/AssignmentPage.tsx'),
@@ -55,7 +55,7 @@ export const SitePages = () => (
     <Route path="/algorithms/" component={AlgorithmsPage} />
     <Route path="/challenges/" component={ChallengesPage} />
     <Route path="/check/">
-      <CheckerPage {...getTopLevelPage('check')} />
+      <HistoryCheckerPage {...getTopLevelPage('check')} />
     </Route>
     <Route path="/practice/">
       <PracticePage {...getTopLevelPage('practice')} />
@@ -66,7 +66,7 @@ export const SitePages = () => (
       </Route>
     ))}
     <Route path="/practice/sheets/">
-      <SheetsPage {...getTopLevelPage('practice/sheets')} />
+      <QuestionSheetsPage {...getTopLevelPage('practice/sheets')} />
     </Route>
     <Route path="/practice/assignment/">
       <AssignmentPage {...getTopLevelPage('practice/assignment')} />

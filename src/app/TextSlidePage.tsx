@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { useLecturerOrStudentStore } from '../features/classroom/room-config.ts'
+import { useClassroomRoleStore } from '../features/classroom/room-config.ts'
 import { getTextSlideTitle } from '../features/lecture/part-info.ts'
 import { MainLectureMenu } from '../features/lecture/playback/LectureMenu.tsx'
 import { createWorkspaceSwitcher, stepToAdjacentSlide } from '../features/lecture/playback/navigate.ts'
@@ -27,7 +27,7 @@ export function TextSlidePage({ slide }: { slide: TextSlide }) {
   const workspace = useWorkspace()
   const opener = useWorkspaceOpener()
   const { lecture, part } = useLecturePosition()
-  const isLecturer = useLecturerOrStudentStore(({ role }) => role === 'lecturer')
+  const isLecturer = useClassroomRoleStore(({ role }) => role === 'lecturer')
   const variant = useUiStore(({ theme }) => (theme === 'projector' ? 'bare' : 'outline'))
   const title = getTextSlideTitle(slide)
   useEffect(() => {

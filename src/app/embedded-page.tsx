@@ -38,7 +38,7 @@ import { readPagePath } from '../ui/browser/page-url.ts'
 import { Icon } from '../ui/components/Icon.tsx'
 import { useOpenInFullAppLinkProps } from '../features/share/useShareLink.ts'
 import { strings } from '../features/share/embed/strings.ts'
-import { handClickerToHost, stepWithinRun } from '../features/share/embed/clicker.ts'
+import { forwardClickerToParentPage, stepToAdjacentLessonStop } from '../features/share/embed/presentation-clicker.ts'
 import type { TextSlide } from '../runtime/lecture/text-slide.ts'
 import { lazyComponent } from '../ui/components/lazy-component.tsx'
 import { getTextSlide } from '../ui/state/lecture-position.ts'
@@ -81,7 +81,7 @@ function EmbeddedApp({ initial, params }: { initial: Workspace; params: EmbedPar
     const host = getEmbedHost(window, params.origin)
     const navigate = (direction: 1 | -1) => {
       if (!host) player.stepStop(direction)
-      else if (slide || !stepWithinRun(player, direction)) handClickerToHost(host.origin, direction)
+      else if (slide || !stepToAdjacentLessonStop(player, direction)) forwardClickerToParentPage(host.origin, direction)
     }
     return installKeyBindings(player, navigate, slide !== undefined)
   }, [player, params, slide])

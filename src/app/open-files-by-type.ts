@@ -48,10 +48,11 @@ export async function openFiles(files: readonly File[], opener: WorkspaceOpener)
 
 /** Returns true for an LMS's files. An archive, a table or a program next to a history or a trace does not count. */
 async function areForGrading(files: readonly File[]): Promise<boolean> {
-  const { isArchiveOrTable, isAssignmentFile, isSubmissionFile } = await import('../features/gradebook/picked-files.ts')
+  const { isZipOrSpreadsheet, isAssignmentFile, isSubmissionFile } =
+    await import('../features/gradebook/picked-files.ts')
   if ((await Promise.all(files.map(isSubmissionFile))).includes(true)) return true
   const isOneOfSeveralPrograms = ({ name }: File) => files.length > 1 && /\.[cm]?js$/i.test(name)
-  const others = files.filter((file) => !isArchiveOrTable(file) && !isOneOfSeveralPrograms(file))
+  const others = files.filter((file) => !isZipOrSpreadsheet(file) && !isOneOfSeveralPrograms(file))
   if (others.length === files.length) return false
   if ((await Promise.all(others.map(isAssignmentFile))).includes(true)) return true
   const { isShivizLogFile } = await import('../features/trace-viewer/open-trace.ts')

@@ -9,7 +9,7 @@ import { formatShiVizLog } from '../view-model/scene/shiviz-export.ts'
 import { getBatchChecksAndMetrics, toBatchRunOutcome } from '../runtime/batch/run-outcome.ts'
 import { computeBatchTotals } from '../runtime/batch/totals.ts'
 import { Run } from '../runtime/run.ts'
-import { runScenarioHeadless, getExportedHistory, getCostOfFix, type HeadlessRunResult } from '../runtime/verdicts.ts'
+import { runScenarioHeadless, getHistoryForExport, getCostOfFix, type HeadlessRunResult } from '../runtime/verdicts.ts'
 import { runFaultSearchCommand, disableSafetyRules } from './fault-search-command.ts'
 import {
   printError,
@@ -236,6 +236,6 @@ type HistoryFormat = (typeof HISTORY_FORMATS)[number]
 function exportHistory(run: Run, format: HistoryFormat): string {
   const { plan, timeline } = run
   if (format === 'shiviz') return formatShiVizLog({ plan, trace: timeline.trace })
-  const history = getExportedHistory(run, getFaultBands(run, timeline.frontier))
+  const history = getHistoryForExport(run, getFaultBands(run, timeline.frontier))
   return format === 'edn' ? writeEdnHistory(history) : writeJsonHistory(history, plan.scenario.id)
 }

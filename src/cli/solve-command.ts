@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { buffer } from 'node:stream/consumers'
-import type { CaseAnswerSection } from '../practice/cases/case-kind.ts'
-import { caseKindIds, caseKindTitles } from '../practice/cases/kind-ids.ts'
-import { loadCase } from '../practice/cases/kind-registry.ts'
-import { CaseError } from '../practice/cases/notation.ts'
+import type { WorksheetAnswerSection } from '../practice/cases/case-kind.ts'
+import { worksheetKindIds, worksheetKindTitles } from '../practice/cases/kind-ids.ts'
+import { loadWorksheetCase } from '../practice/cases/kind-registry.ts'
+import { NotationError } from '../practice/cases/notation.ts'
 import { figureToSvg } from '../practice/figure/to-svg.ts'
 import { figureToTikz } from '../practice/figure/to-tikz.ts'
 import {
@@ -27,7 +27,7 @@ Usage: npm run -s solve -- <file> [options]
   --answers  add the answers to the figure
   --clock    the timestamps of a space-time figure: lamport (default) or vector
 
-Kinds of case: ${caseKindIds.join(', ')}
+Kinds of case: ${worksheetKindIds.join(', ')}
 Exit status: 0 solved, 2 bad input, 3 a search gave up`
 
 const flag = { type: 'boolean', default: false } as const
@@ -55,7 +55,7 @@ async function readCaseFile(file: string): Promise<string> {
   }
 }
 
-function formatSection({ title, answers, table = [] }: CaseAnswerSection): string[] {
+function formatSection({ title, answers, table = [] }: WorksheetAnswerSection): string[] {
   const widths = (table[0] ?? []).map((_, column) =>
     table.reduce((max, row) => Math.max(max, row[column]?.length ?? 0), 0),
   )
@@ -83,11 +83,11 @@ async function solveFile(args: readonly string[]): Promise<ExitStatus> {
   const view = { clock: parseCliEnumOption('clock', values.clock, ['lamport', 'vector']) }
 
   const text = await readCaseFile(file)
-  const loaded = await loadCase(text).catch((error: unknown) => {
-    if (error instanceof CaseError) return error
+  const loaded = await loadWorksheetCase(text).catch((error: unknown) => {
+    if (error instanceof NotationError) return error
     throw error
   })
-  if (loaded instanceof CaseError) {
+  if (loaded instanceof NotationError) {
     const { line, code, message, remedy } = loaded
     printError(`${file}:${line}: ${message} ${remedy}`)
     if (values.json) printEscapedText(JSON.stringify({ error: { line, code, message, remedy } }))
@@ -102,7 +102,7 @@ async function solveFile(args: readonly string[]): Promise<ExitStatus> {
   }
   const solution = kind.solve(parsed)
   if (values.json) printEscapedText(JSON.stringify({ kind: id, ...solution.fields }))
-  else printEscapedLines([caseKindTitles[id], ...kind.explain(parsed, solution, view).flatMap(formatSection)])
+  else printEscapedLines([worksheetKindTitles[id], ...kind.explain(parsed, solution, view).flatMap(formatSection)])
   return solution.hasGivenUp ? 3 : 0
 }
 

@@ -1,5 +1,5 @@
 import {
-  getToleranceBounds,
+  getPublishedValueBounds,
   isStudyResultExpected,
   hasWideTolerance,
   type PublishedValueComparison,
@@ -70,7 +70,7 @@ const formatComparison = ({ series, point, actual, isMatch, published }: Publish
   point.label,
   actual === null ? '–' : `${isCensored(actual) ? 'at least ' : ''}${roundForDisplay(censoredLowerBound(actual))}`,
   `${published.value} ${series.unit}`,
-  getToleranceBounds(published).map(roundForDisplay).join(' to '),
+  getPublishedValueBounds(published).map(roundForDisplay).join(' to '),
   published.discrepancy?.why ?? (hasWideTolerance(published) ? 'weak check' : ''),
 ]
 

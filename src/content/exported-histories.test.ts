@@ -3,7 +3,7 @@ import { applyScenarioVariant } from '../core/engine/parse-scenario.ts'
 import { checkHistoryText } from '../core/history-formats/testing/history-helpers.ts'
 import { writeJsonHistory } from '../core/history-formats/write-json.ts'
 import { Run } from '../runtime/run.ts'
-import { getExportedHistory, verdictsAt } from '../runtime/verdicts.ts'
+import { getHistoryForExport, verdictsAt } from '../runtime/verdicts.ts'
 import { loadProtocolFor } from './protocol-registry.ts'
 import { loadScenario, scenarioIds } from './scenario-registry.ts'
 
@@ -20,6 +20,6 @@ test.each(cases)('%s: exporting a history with initial data introduces no anomal
   run.timeline.advanceTo(run.plan.endsAt)
   const verdicts = verdictsAt(run, run.timeline.frontier).filter(({ check }) => /linearizable|serializable/.test(check))
   const isCorrect = verdicts.length > 0 && verdicts.every(({ holds }) => holds === true)
-  const exported = isCorrect ? checkHistoryText(writeJsonHistory(getExportedHistory(run, []), scenario.id)) : undefined
+  const exported = isCorrect ? checkHistoryText(writeJsonHistory(getHistoryForExport(run, []), scenario.id)) : undefined
   expect(exported?.holds, exported?.why).not.toBe(false)
 })

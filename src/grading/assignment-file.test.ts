@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { codingChallenges } from '../content/challenges/registry.ts'
 import { parseCustomChallenge } from '../runtime/challenge-grading/custom-challenge.ts'
 import { encodeLectureLink } from '../runtime/share-link/lecture-link.ts'
-import { formatAssignmentFile, readAssignments } from './assignment-file.ts'
+import { formatAssignmentFile, parseGradingAssignments } from './assignment-file.ts'
 import type { GradingAssignment } from './assignment.ts'
 
 const part = { scenario: 'E2', goal: { say: 'Win.', reached: { expect: [{ measure: 'ok', min: 1 }] } } }
@@ -16,16 +16,16 @@ test.each<GradingAssignment>([
     challenge,
   })),
 ])('reads the file that it writes for $title', async (assignment) => {
-  expect(await readAssignments(formatAssignmentFile(assignment), 'a.json')).toEqual([assignment])
+  expect(await parseGradingAssignments(formatAssignmentFile(assignment), 'a.json')).toEqual([assignment])
 })
 
 test('reads the exercises of a lecture link with their part numbers', async () => {
   const link = encodeLectureLink({ lecture: 1, title: 'Week 3', parts: [part, { scenario: 'E1' }, part] })
-  const assignments = await readAssignments(`https://example.org/${link}\n`, 'link.txt')
+  const assignments = await parseGradingAssignments(`https://example.org/${link}\n`, 'link.txt')
   expect(assignments.map(({ title }) => title)).toEqual(['Week 3, part 1', 'Week 3, part 3'])
 })
 
 test.each(['', '{', '[]', '{"builtInChallenge":"x"}', '{"lecture":1,"title":"T","parts":[{"scenario":"E1"}]}'])(
   'names the file if it has no assignment: %s',
-  (text) => expect(readAssignments(text, 'a.json')).rejects.toThrow('a.json'),
+  (text) => expect(parseGradingAssignments(text, 'a.json')).rejects.toThrow('a.json'),
 )

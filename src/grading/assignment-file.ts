@@ -17,7 +17,7 @@ import { decodePracticeLink } from './practice/practice-link.ts'
  * Reads the assignments in a lecture (one for each part with a goal), a challenge file or a practice assignment. The
  * text is JSON or contains a link. The list is never empty. Rejects with an error that says what is wrong.
  */
-export async function readAssignments(text: string, fileName: string): Promise<GradingAssignment[]> {
+export async function parseGradingAssignments(text: string, fileName: string): Promise<GradingAssignment[]> {
   const link = /^\s*\{/.test(text) ? undefined : findShareLinks(text)[0]?.link
   if (link?.startsWith('#D')) {
     const payload = decodePracticeLink(link)
@@ -57,7 +57,7 @@ async function listExercises(lecture: Lecture, fileName: string): Promise<Gradin
   return exercises
 }
 
-/** Formats an assignment as a file that `readAssignments` accepts. */
+/** Formats an assignment as a file that `parseGradingAssignments` accepts. */
 export function formatAssignmentFile(assignment: GradingAssignment): string {
   switch (assignment.kind) {
     case 'goal':

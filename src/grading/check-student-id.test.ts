@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { checkStudentId } from './check-student-id.ts'
+import { checkVariantStudentId } from './check-student-id.ts'
 import type { SubmissionResult } from './submission.ts'
 
 const result: SubmissionResult = { status: 'graded', score: 1, summary: '', requirements: [], flags: [] }
@@ -14,6 +14,6 @@ test.each<[string, string[], string | undefined, number | null]>([
   ['ana@x.example', ['7001'], 'unverified-student-id', 1],
   ['ana@x.example', [], 'unverified-student-id', 1],
 ])('compares the typed id “%s” with %j', (typed, known, flag, score) => {
-  const checked = checkStudentId(result, typed, known)
+  const checked = checkVariantStudentId(result, typed, known)
   expect([checked.flags[0]?.kind, checked.score]).toEqual([flag, score])
 })

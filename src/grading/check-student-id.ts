@@ -13,7 +13,7 @@ const strings = defineStrings('student-id', {
  * `result`. An answer for another id earns no points: it is `not-graded`, because only a person can tell a typo from a
  * classmate's id. If the LMS has no comparable id, the result keeps its score and is flagged.
  */
-export function checkStudentId(
+export function checkVariantStudentId(
   result: SubmissionResult,
   typedId: string,
   studentIds: readonly string[],

@@ -1,4 +1,3 @@
-/** One file or text field of a submission. */
 export interface SubmittedText {
   /** The file name, or the heading of the table column. */
   readonly name: string
@@ -64,7 +63,7 @@ export interface SubmissionResult {
 export interface GradingOptions {
   /** Selects the test runs of a challenge. Students see seed 0, so any other seed gives hidden tests. */
   readonly seed: number
-  /** The number of events for the bug search of a challenge. Defaults to `DEFAULT_SEARCH_EVENTS`. */
+  /** The number of events for the bug search of a challenge. Defaults to `DEFAULT_BUG_SEARCH_EVENTS`. */
   readonly searchEvents?: number
   /** The number of test runs of a challenge. Defaults to `GRADING_RUN_COUNT`. */
   readonly runs?: number

@@ -112,7 +112,7 @@ function filterRelevant({ checkers, metrics, ...rest }: CheckersAndMetrics, inpu
  * Returns the clients' history as far as the run has been simulated, for export. If the servers started with data, the
  * initial value is `'any'`, because a history can state only one initial value for all keys.
  */
-export function getExportedHistory(run: Run, faults: OperationHistory['faults']): OperationHistory {
+export function getHistoryForExport(run: Run, faults: OperationHistory['faults']): OperationHistory {
   const input = run.checkInputAt(run.timeline.frontier)
   const history = runToOperationHistory(input.operations, input.protocol, faults)
   return input.stateOf(run.suite.initialData).length > 0 ? { ...history, initial: 'any' } : history

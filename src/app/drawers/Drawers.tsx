@@ -2,7 +2,7 @@ import { lazyComponent } from '../../ui/components/lazy-component.tsx'
 import { CloseDialogContext } from '../../ui/components/error-boundary/ErrorBoundary.tsx'
 import { useUiStore, type DrawerId } from '../../ui/state/ui-store.ts'
 import { startTalkTimer } from '../../features/presentation/speaker/talk-timer.ts'
-import { useLecturerOrStudentStore } from '../../features/classroom/room-config.ts'
+import { useClassroomRoleStore } from '../../features/classroom/room-config.ts'
 import type { ExerciseSubmitFormProps } from '../../features/lecture/exercise/ExerciseSubmitForm.tsx'
 
 const FaultsPanel = lazyComponent(() => import('../../ui/stage/menu/FaultsPanel.tsx'), 'FaultsPanel')
@@ -37,7 +37,7 @@ const ScenarioJsonDialog = lazyComponent(
 const HelpPanel = lazyComponent(() => import('../../features/shortcuts/HelpPanel.tsx'), 'HelpPanel')
 
 function SubmitDrawer() {
-  const isInRoom = useLecturerOrStudentStore(({ role }) => role === 'phone')
+  const isInRoom = useClassroomRoleStore(({ role }) => role === 'phone')
   return <ExerciseSubmitForm SubmitToRoom={isInRoom ? SubmitToRoom : undefined} />
 }
 

@@ -22,7 +22,7 @@ const RunSwitcher = lazyComponent(() => import('../../features/lesson/counterfac
 const loadSandboxControls = () => import('../../features/sandbox/SandboxControls.tsx')
 const SandboxControls = lazyComponent(loadSandboxControls, 'SandboxControls')
 const SandboxSubtitle = lazyComponent(loadSandboxControls, 'SandboxSubtitle')
-const RulesOffBadge = lazyComponent(loadSandboxControls, 'RulesOffBadge')
+const DisabledRulesBadge = lazyComponent(loadSandboxControls, 'DisabledRulesBadge')
 
 /** The simulator's title and actions. On a phone it replaces the site header, and links back to the run's section. */
 export function TitleBar({ title }: { title: string }) {
@@ -41,7 +41,7 @@ export function TitleBar({ title }: { title: string }) {
       grandparent={parentPage?.href.startsWith('/algorithms/') ? getAlgorithmIndexPage() : undefined}
     >
       <ThirdPartyTextWarning />
-      {isSandbox ? <RulesOffBadge /> : <RunSwitcher />}
+      {isSandbox ? <DisabledRulesBadge /> : <RunSwitcher />}
       {isInLecture && <MainLectureMenu className="laptop:flex-1 max-laptop:shrink-0 max-laptop:[fieldset~&]:shrink" />}
       {/* The buttons have minimum widths, so that they do not shift when the web font loads. */}
       <nav aria-label={strings.runActions()} className="ms-auto flex shrink-0 items-center laptop:gap-1">

@@ -9,7 +9,7 @@ import { toggleManualDelivery } from '../../ui/stage/tools/ManualDeliverySwitch.
 import { useIsDeliveryManual } from '../../ui/state/useIsDeliveryManual.ts'
 import { strings as actionStrings } from '../../view-model/scene/intervention-label-strings.ts'
 import { usePlayer } from '../../ui/state/usePlayer.ts'
-import { mqttBrokerConfig, useLecturerOrStudentStore } from '../../features/classroom/room-config.ts'
+import { mqttBrokerConfig, useClassroomRoleStore } from '../../features/classroom/room-config.ts'
 import { toggleDiagnosticLog, useDiagnosticLogOrder } from '../../features/diagnostic-log/view-state.ts'
 import { strings } from '../../ui/header-strings.ts'
 
@@ -28,7 +28,7 @@ const drawers: readonly { readonly id: DrawerId; readonly title: () => string; r
 export function ToolsMenu({ button, onClose }: ToolsMenuProps) {
   const isWide = useMediaQuery('(min-width: 1000px)')
   const player = usePlayer()
-  const role = useLecturerOrStudentStore((state) => state.role)
+  const role = useClassroomRoleStore((state) => state.role)
   const isManual = useIsDeliveryManual()
   const hasLogs = useDiagnosticLogOrder() !== null
   const { openDrawer, setTheme, theme } = useUiStore()
@@ -58,7 +58,7 @@ export function ToolsMenu({ button, onClose }: ToolsMenuProps) {
           <Item title={strings.liveVoting()} onAction={() => openDrawer('room')} />
         )}
         {mqttBrokerConfig && role === null && (
-          <Item title={strings.join()} onAction={() => useLecturerOrStudentStore.setState({ role: 'phone' })} />
+          <Item title={strings.join()} onAction={() => useClassroomRoleStore.setState({ role: 'phone' })} />
         )}
         {theme === 'projector' && <Item title={strings.stops()} onAction={() => openDrawer('stops')} />}
         {!isWide && <Item title={strings.details()} onAction={() => openInspector('evidence')} />}

@@ -1,5 +1,5 @@
-import { getCaseEditor, parseEditableCase } from '../../practice/cases/editor-registry.ts'
-import { caseKindIds } from '../../practice/cases/kind-ids.ts'
+import { getWorksheetEditor, parseWorksheetCase } from '../../practice/cases/editor-registry.ts'
+import { worksheetKindIds } from '../../practice/cases/kind-ids.ts'
 import { questionCatalog } from '../../practice/questions/question-catalog.ts'
 import { loadLatestQuestionType } from '../../practice/questions/question-registry.ts'
 import { generateQuestion } from '../../practice/questions/question-type.ts'
@@ -23,10 +23,10 @@ export async function* benchQuestionGeneration(): AsyncGenerator<BenchResult> {
 
 /** Parses, solves and explains each example once, without a warm-up, as the worksheet does. */
 export function* benchCaseSolvers(): Generator<BenchResult> {
-  for (const id of caseKindIds) {
-    const times = getCaseEditor(id).examples.map(({ text }) =>
+  for (const id of worksheetKindIds) {
+    const times = getWorksheetEditor(id).examples.map(({ text }) =>
       measureMs(() => {
-        const { kind, parsed } = parseEditableCase(text)
+        const { kind, parsed } = parseWorksheetCase(text)
         kind.explain(parsed, kind.solve(parsed), {})
       }),
     )

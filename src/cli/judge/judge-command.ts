@@ -1,10 +1,10 @@
 import { availableParallelism } from 'node:os'
 import { codingChallenges } from '../../content/challenges/registry.ts'
 import type { GradingAssignment } from '../../grading/assignment.ts'
-import { DEFAULT_POINTS } from '../../grading/lms/gradebook.ts'
+import { DEFAULT_MAX_POINTS } from '../../grading/lms/gradebook.ts'
 import type { GradingOptions, SubmissionResult } from '../../grading/submission.ts'
 import { GRADING_RUN_COUNT } from '../../runtime/challenge-grading/grade.ts'
-import { DEFAULT_SEARCH_EVENTS } from '../../runtime/challenge-grading/search/bug-search.ts'
+import { DEFAULT_BUG_SEARCH_EVENTS } from '../../runtime/challenge-grading/search/bug-search.ts'
 import {
   CliUsageError,
   parseCliArgs,
@@ -40,13 +40,13 @@ a challenge or a practice assignment. Submissions are files, links, folders, and
   --student-id ID     The student's id, for submissions that have none. Can be repeated.
   --seed N            Select other test runs of a challenge. Students see seed 0, the default.
   --runs N            Run the test cases of a challenge N times. Default: ${GRADING_RUN_COUNT}.
-  --search-events N   The budget of the bug search. 0 turns it off. Default: ${DEFAULT_SEARCH_EVENTS}.
+  --search-events N   The budget of the bug search. 0 turns it off. Default: ${DEFAULT_BUG_SEARCH_EVENTS}.
 
   --brief             Print one line per submission, without a counterexample.
   --json              Print the results as JSON. The same as --format json.
   --format gradescope Grade all files as one submission, and print Gradescope's results.json.
   --metadata FILE     Take the student's ids from Gradescope's submission_metadata.json.
-  --points N          The points for a full score. Default: the table's maximum, or ${DEFAULT_POINTS}.
+  --points N          The points for a full score. Default: the table's maximum, or ${DEFAULT_MAX_POINTS}.
   --site URL          The address of Faultline, for links. Default: FAULTLINE_URL.
   --out FILE          Write the table that the LMS imports. With --format gradescope, write results.json.
   --grade-column NAME The table's column for the grades, if it has several.
@@ -130,7 +130,7 @@ async function parseSetup(name: string, flags: Flags, grade: GradeJobs): Promise
     options: {
       seed: parseInteger(flags, 'seed', 0, 4_294_967_295) ?? 0,
       runs: parseInteger(flags, 'runs', 1, 100_000) ?? GRADING_RUN_COUNT,
-      searchEvents: parseInteger(flags, 'search-events', 0, 1_000_000_000) ?? DEFAULT_SEARCH_EVENTS,
+      searchEvents: parseInteger(flags, 'search-events', 0, 1_000_000_000) ?? DEFAULT_BUG_SEARCH_EVENTS,
     },
     studentIds: [
       ...(flags['student-id'] ?? []),
@@ -202,7 +202,7 @@ async function gradeForGradescope(setup: GradingSetup, paths: readonly string[],
     isHidden: hasHiddenSeed || assignment.kind === 'practice',
     visible,
     problems,
-    maxPoints: output.points ?? DEFAULT_POINTS,
+    maxPoints: output.points ?? DEFAULT_MAX_POINTS,
     siteUrl: output.siteUrl,
   })
 }

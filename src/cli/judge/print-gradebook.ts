@@ -2,13 +2,13 @@ import { writeFileSync } from 'node:fs'
 import {
   buildGradebook,
   formatLmsTable,
-  formatReport,
+  formatGradebookReport,
   type Gradebook,
   type GradebookOptions,
   type GradebookRow,
 } from '../../grading/lms/gradebook.ts'
 import type { ClassSubmissions } from '../../grading/lms/read-class-files.ts'
-import { markLabels } from '../../grading/lms/strings.ts'
+import { gradebookMarkLabels } from '../../grading/lms/strings.ts'
 import type { RequirementResult, SubmissionResult } from '../../grading/submission.ts'
 import { CliUsageError, printError, printEscapedLines, printEscapedText, type ExitStatus } from '../args-and-output.ts'
 import { formatVerdictMark } from '../text-formatting.ts'
@@ -58,7 +58,7 @@ export function printGradebook(
   else printEscapedLines(rows.flatMap((row) => formatRow(row, gradebook, options.isBrief)))
   if (options.out !== undefined || table.fileName !== undefined) for (const notice of notices) printError(notice)
   if (options.out !== undefined) writeOutputFile(options.out, formatLmsTable(gradebook) ?? '')
-  if (options.report !== undefined) writeOutputFile(options.report, formatReport(gradebook))
+  if (options.report !== undefined) writeOutputFile(options.report, formatGradebookReport(gradebook))
   const statuses = new Set(rows.map(({ result }) => getExitStatus(result)))
   return ([2, 1, 3] as const).find((status) => statuses.has(status)) ?? 0
 }
@@ -84,7 +84,7 @@ function formatRow(row: GradebookRow, { maxPoints, options }: Gradebook, isBrief
   const status = getExitStatus(result)
   const marks = row.marks.filter(({ kind }) => kind !== result?.status)
   const outcome = points === null ? 'not graded' : `${points} of ${maxPoints} points`
-  const tags = [outcome, ...marks.map(({ kind }) => markLabels[kind]())].join('; ')
+  const tags = [outcome, ...marks.map(({ kind }) => gradebookMarkLabels[kind]())].join('; ')
   const label = [name, id && `(${id})`].filter(Boolean).join(' ')
   const line = `${formatVerdictMark(status === 3 ? null : status === 0)} ${label}: ${result?.summary} [${tags}]`
   if (isBrief || !result) return [line]

@@ -3,11 +3,11 @@ import { join, relative } from 'node:path'
 import { codingChallenges } from '../../content/challenges/registry.ts'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import { untrustedInputLimits } from '../../core/engine/input-limits.ts'
-import { readAssignments } from '../../grading/assignment-file.ts'
+import { parseGradingAssignments } from '../../grading/assignment-file.ts'
 import type { GradingAssignment } from '../../grading/assignment.ts'
-import { ClassFileError } from '../../grading/lms/collect-files.ts'
+import { LmsFileError } from '../../grading/lms/collect-files.ts'
 import { MAX_ARCHIVE_BYTES } from '../../grading/lms/file-names.ts'
-import { readClassFiles, type ClassRow, type ClassSubmissions } from '../../grading/lms/read-class-files.ts'
+import { readClassSubmissions, type SubmissionRow, type ClassSubmissions } from '../../grading/lms/read-class-files.ts'
 import { readStudentFiles, withoutSystemFiles, type StudentFiles } from '../../grading/lms/student-files.ts'
 import { createUngradedResult } from '../../grading/submission.ts'
 import { CliUsageError, formatDidYouMean } from '../args-and-output.ts'
@@ -42,7 +42,7 @@ async function listAssignments(name: string): Promise<readonly GradingAssignment
   }
   const bytes = isLink(name) ? Buffer.from(name) : readFile(name, untrustedInputLimits.workFileBytes)
   if (typeof bytes === 'string') throw new CliUsageError(bytes)
-  return readAssignments(bytes.toString(), isLink(name) ? 'the link' : name).catch((error: Error) => {
+  return parseGradingAssignments(bytes.toString(), isLink(name) ? 'the link' : name).catch((error: Error) => {
     throw new CliUsageError(error.message)
   })
 }
@@ -98,7 +98,7 @@ export function readClass(paths: readonly string[]): ClassSubmissions {
     problems.set(placeholder, content)
     return { name, bytes: Buffer.from(placeholder) }
   })
-  const withProblems = (row: ClassRow): ClassRow => {
+  const withProblems = (row: SubmissionRow): SubmissionRow => {
     const texts = row.submission.texts.filter(({ text }) => !problems.has(text))
     const found = row.submission.texts.flatMap(({ text }) => problems.get(text) ?? [])
     if (found.length === 0) return row
@@ -106,11 +106,11 @@ export function readClass(paths: readonly string[]): ClassSubmissions {
     return { ...row, submission: { ...row.submission, texts }, problems: [...row.problems, ...found], result }
   }
   try {
-    const submissions = readClassFiles(classFiles)
+    const submissions = readClassSubmissions(classFiles)
     if (submissions.rows.length === 0) throw new CliUsageError(`There are no submissions in ${paths.join(', ')}.`)
     return { ...submissions, rows: submissions.rows.map(withProblems) }
   } catch (error) {
-    throw error instanceof ClassFileError ? new CliUsageError(error.message) : error
+    throw error instanceof LmsFileError ? new CliUsageError(error.message) : error
   }
 }
 

@@ -16,7 +16,7 @@ import { PredictedVsMeasuredTable } from './PredictedVsMeasuredTable.tsx'
 import './batch.css'
 import { openBatchRun } from './open-run.ts'
 import { MetricPicker, useSelectedMetric } from './MetricPicker.tsx'
-import { BatchForm } from './BatchForm.tsx'
+import { BatchRunForm } from './BatchRunForm.tsx'
 import { setBatchFormOptions, useBatchStore, type BatchState, type BatchSeries } from './store.ts'
 import { SweepResults } from './SweepResults.tsx'
 import { strings } from './strings.ts'
@@ -30,9 +30,9 @@ export function BatchPanel() {
   return (
     <SideDrawer title={strings.title()} onClose={() => openDrawer(null)}>
       <div className="many">
-        <BatchForm isRunning={batch?.status === 'running'}>
+        <BatchRunForm isRunning={batch?.status === 'running'}>
           {!batch && <p className="mb-3 text-14 text-muted">{strings.about()}</p>}
-        </BatchForm>
+        </BatchRunForm>
         {batch && <Progress batch={batch} />}
         {batch && (batch.sweep || batch.series.some(({ outcomes }) => outcomes.length > 0)) && (
           <Results batch={batch} />

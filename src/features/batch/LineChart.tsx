@@ -5,7 +5,7 @@ import './line-chart.css'
 import {
   buildLineChartLayout,
   getDefinedAdjacentPairs,
-  CHART_CENSORED_VALUE_STRIP,
+  CHART_CENSORED_STRIP_PCT,
   getToleranceRange,
 } from './chart-layout.ts'
 import type { LineChartLayout, LineChartSeries, ChartPointIndex, SweepChartTick } from './chart-layout.ts'
@@ -76,7 +76,7 @@ const toStyle = (left: number, top: number): CSSProperties => ({ left: `${left}%
 function YLabels({ layout: { yAxis, hasCensored, top } }: { layout: LineChartLayout }) {
   const labels = [
     ...yAxis.ticks.map((value) => [formatNumber(value), top(value)] as const),
-    ...(hasCensored ? [[strings.censored(), CHART_CENSORED_VALUE_STRIP.middle] as const] : []),
+    ...(hasCensored ? [[strings.censored(), CHART_CENSORED_STRIP_PCT.middle] as const] : []),
   ]
   return (
     <div className="curve-levels" aria-hidden="true">
@@ -93,7 +93,7 @@ function Grid({ layout: { yAxis, hasCensored, top } }: { layout: LineChartLayout
   return (
     <>
       <path className="curve-level" d={yAxis.ticks.map((value) => `M0,${top(value)}H100`).join('')} />
-      {hasCensored && <path className="curve-lane" d={`M0,${2 * CHART_CENSORED_VALUE_STRIP.middle}H100`} />}
+      {hasCensored && <path className="curve-lane" d={`M0,${2 * CHART_CENSORED_STRIP_PCT.middle}H100`} />}
     </>
   )
 }

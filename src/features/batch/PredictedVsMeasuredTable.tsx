@@ -67,7 +67,6 @@ export function PredictedVsMeasuredTable({
   )
 }
 
-/** A ✓ or ≠ icon that shows whether the measured result matches the prediction. */
 function ResultIcon({ isMet }: { isMet: boolean }) {
   return (
     <span className={isMet ? 'text-committed' : 'text-lost'}>

@@ -12,7 +12,7 @@ import {
 } from '../../view-model/narration/sweep-parameter-labels.ts'
 import { NumberInput } from '../../ui/components/knobs/ProtocolKnobs.tsx'
 import type { SweepParameterChoice } from './store.ts'
-import { getCachedSweepParameters, MAX_SWEEP_STEPS, type SelectedSweepAxis } from './sweep-spec.ts'
+import { getCachedSweepParameters, MAX_SWEEP_VALUES_PER_AXIS, type SelectedSweepAxis } from './sweep-spec.ts'
 import { strings } from './strings.ts'
 
 interface ParameterPickerProps {
@@ -91,7 +91,7 @@ function AxisPicker({ index, plan, parameters, axis, onChoose }: AxisPickerProps
           <RangeFields
             axis={axis}
             name={getSweepParameterName(axis.parameter, plan)}
-            maxSteps={MAX_SWEEP_STEPS[index]}
+            maxSteps={MAX_SWEEP_VALUES_PER_AXIS[index]}
             onChange={(range) => onChoose({ id: axis.parameter.id, range })}
           />
           <p className="mt-1 text-13 text-muted">

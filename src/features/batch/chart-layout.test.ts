@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { getChartXFractions, buildYAxis } from './chart-axes.ts'
-import { buildLineChartLayout, getDefinedAdjacentPairs, CHART_CENSORED_VALUE_STRIP } from './chart-layout.ts'
+import { buildLineChartLayout, getDefinedAdjacentPairs, CHART_CENSORED_STRIP_PCT } from './chart-layout.ts'
 
 test('spaces x ticks by value, or evenly if they would be crowded', () => {
   expect(getChartXFractions([0, 10, 30])).toEqual([1 / 6, (2 / 3 + 0.5) / 3, 5 / 6])
@@ -29,7 +29,7 @@ test('draws censored values above the axis without stretching it, and no line ov
   const ticks = [0, 1].map((x) => ({ x, label: '' }))
   const points = [{ atLeast: 2019 }, 150].map((amount) => ({ amount, description: '' }))
   const { yAxis, top } = buildLineChartLayout(ticks, [{ title: '', points }])
-  const { middle, axisTop } = CHART_CENSORED_VALUE_STRIP
+  const { middle, axisTop } = CHART_CENSORED_STRIP_PCT
   expect([yAxis.ticks.at(-1), top({ atLeast: 2019 }), top(150)]).toEqual([150, middle, axisTop])
   expect(getDefinedAdjacentPairs([1, undefined, 3, 4])).toEqual([[3, 4]])
 })

@@ -2,7 +2,6 @@ import { isCensored, type CensoredNumber } from '../../runtime/batch/metric-samp
 import type { SweepPoint } from '../../runtime/batch/apply-sweep-point.ts'
 import { getChartXFractions, buildYAxis, type BatchChartYAxis } from './chart-axes.ts'
 
-/** A tick on the x axis of a parameter sweep's chart. */
 export type SweepChartTick = Pick<SweepPoint, 'label' | 'x'>
 
 export interface LineChartPoint {
@@ -39,7 +38,7 @@ export interface LineChartLayout {
 }
 
 /** The chart's top strip for unfinished measurements. Its middle and the y axis's top are in % from the top edge. */
-export const CHART_CENSORED_VALUE_STRIP = { middle: 5, axisTop: 17 }
+export const CHART_CENSORED_STRIP_PCT = { middle: 5, axisTop: 17 }
 const MARGIN = 4
 /** Horizontal offset between lines, so that lines with equal values do not hide each other. */
 const LINE_OFFSET = 1.8
@@ -52,7 +51,7 @@ export function buildLineChartLayout(
   const numbers = amounts.filter((amount) => typeof amount === 'number')
   const yAxis = buildYAxis(numbers.length > 0 ? numbers : [0])
   const hasCensored = numbers.length < amounts.length
-  const height = 100 - MARGIN - (hasCensored ? CHART_CENSORED_VALUE_STRIP.axisTop : MARGIN)
+  const height = 100 - MARGIN - (hasCensored ? CHART_CENSORED_STRIP_PCT.axisTop : MARGIN)
   const columns = getChartXFractions(ticks.map(({ x }) => x)).map((fraction) => 100 * fraction)
   const offset = Math.min(LINE_OFFSET, 50 / (ticks.length * lines.length))
   return {
@@ -61,7 +60,7 @@ export function buildLineChartLayout(
     columns,
     left: ({ line, step }) => (columns[step] ?? 0) + (line - (lines.length - 1) / 2) * offset,
     top: (amount) =>
-      isCensored(amount) ? CHART_CENSORED_VALUE_STRIP.middle : 100 - MARGIN - height * yAxis.fractionOf(amount),
+      isCensored(amount) ? CHART_CENSORED_STRIP_PCT.middle : 100 - MARGIN - height * yAxis.fractionOf(amount),
   }
 }
 

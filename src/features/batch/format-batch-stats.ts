@@ -9,7 +9,6 @@ import { translate } from '../../lib/i18n.ts'
 import { getMetricLabel, formatNumber } from '../../view-model/narration/format-metrics.ts'
 import { strings } from './strings.ts'
 
-/** Returns the `count` and formatted `number` placeholders for a plural string. */
 export const pluralCountParams = (count: number) => ({ count, number: formatNumber(count) })
 
 /** Formats a guarantee's results over many runs: `violated in 37 of 1,000, undecided in 2 of 1,000`. */

@@ -5,7 +5,7 @@ import {
   canIncludeFixInSweep,
   countFaultsTiedToSendTime,
   getScenarioWithFix,
-  getCurrentScenario,
+  getScenarioForBatch,
   planBatchSeries,
 } from './plan-batch-series.ts'
 import { getCachedSweepParameters, buildSweepSpec } from './sweep-spec.ts'
@@ -36,7 +36,7 @@ test("applies the user's faults to the fix, and offers no fix for the fixed vari
   workspace.player.intervene({ do: 'crash', node: 'n2' })
   const [base, fixed] = planBatchSeries(workspace, { ...options, withFix: true })
   expect(fixed?.scenario.script).toEqual(base?.scenario.script)
-  expect(fixed?.scenario.script).toEqual(getCurrentScenario(workspace).script)
+  expect(fixed?.scenario.script).toEqual(getScenarioForBatch(workspace).script)
   expect(fixed?.scenario.knobs).not.toEqual(base?.scenario.knobs)
   expect(getScenarioWithFix(await openPresetScenario('E3', 'fixed'))).toBeUndefined()
 })

@@ -14,14 +14,14 @@ import { getCachedSweepParameters, buildSweepSpec, getSelectedSweepAxes } from '
 import { strings } from './strings.ts'
 
 /** Returns the shown scenario. Every run of a batch has an end, so a sandbox stops at the end of its timeline. */
-export const getCurrentScenario = ({ player }: Workspace): Scenario => toBatchScenario(player.run().plan.scenario)
+export const getScenarioForBatch = ({ player }: Workspace): Scenario => toBatchScenario(player.run().plan.scenario)
 
 const toBatchScenario = memoizeWeak((scenario: Scenario) =>
   withScheduleForOtherSeeds(scenario.sandbox ? omit(scenario, 'sandbox') : scenario),
 )
 
-/** Returns the plan whose parameters a sweep can vary. It has no manual schedule that a batch would leave out. */
-export const getBatchPlan = memoizeWeak((plan: RunPlan): RunPlan => {
+/** Returns the plan that a batch runs. It omits a manual delivery schedule that fits only one seed. */
+export const getSweepableRunPlan = memoizeWeak((plan: RunPlan): RunPlan => {
   const scenario = withScheduleForOtherSeeds(plan.scenario)
   return scenario === plan.scenario ? plan : createRunPlan(scenario, plan.protocol)
 })
@@ -34,7 +34,7 @@ export const getScenarioWithFix = (workspace: Workspace): Scenario | undefined =
 export function startBatchOfCurrentScenario(workspace: Workspace): void {
   const { options } = useBatchStore.getState()
   const firstSeed = workspace.player.getState().runs[0]?.run.plan.seed ?? 0
-  const plan = withOptionalSweepJitter(getBatchPlan(workspace.player.run().plan), options.addJitter)
+  const plan = withOptionalSweepJitter(getSweepableRunPlan(workspace.player.run().plan), options.addJitter)
   const axes = getSelectedSweepAxes(plan, getChosenSweepParameters(workspace, options))
   const series = planBatchSeries(workspace, {
     ...options,
@@ -78,7 +78,7 @@ export function planBatchSeries(
   workspace: Workspace,
   { withFix, addJitter }: Pick<BatchFormOptions, 'withFix' | 'addJitter'>,
 ): readonly BatchSeries[] {
-  const needsJitter = addJitter && hasConstantNetworkDelay(getCurrentScenario(workspace))
+  const needsJitter = addJitter && hasConstantNetworkDelay(getScenarioForBatch(workspace))
   const createSeries = (kind: 'current' | 'fixed', scenario: Scenario): BatchSeries => ({
     title: strings[kind](),
     inlineTitle: strings[`${kind}Inline`](),
@@ -90,7 +90,7 @@ export function planBatchSeries(
   })
   const fix = withFix ? getScenarioWithFix(workspace) : undefined
   return [
-    createSeries('current', getCurrentScenario(workspace)),
+    createSeries('current', getScenarioForBatch(workspace)),
     ...(fix ? [createSeries('fixed', withScheduleForOtherSeeds(fix))] : []),
   ]
 }

@@ -3,13 +3,13 @@ import {
   VERDICT_VIOLATED,
   VERDICT_HELD,
   VERDICT_UNDECIDED,
-  type BatchVerdictInteger,
+  type BatchVerdictCode,
 } from '../../runtime/batch/run-outcome.ts'
 import { buildMetricSample } from '../../runtime/batch/metric-sample.ts'
 import { wilsonInterval, summarizeSample } from '../../runtime/batch/sample-summary-stats.ts'
 import { sweepStatsToChartPoint } from './sweep-point-stats.ts'
 
-function pointFor(...results: readonly BatchVerdictInteger[]) {
+function pointFor(...results: readonly BatchVerdictCode[]) {
   const outcomes = results.map((result, seed) => ({ seed, checksum: '', verdicts: [result], measures: [] }))
   const sample = buildMetricSample(outcomes, { check: 'safe' }, { checks: [{ id: 'safe', title: '' }], measures: [] })
   return sweepStatsToChartPoint(

@@ -31,7 +31,7 @@ export const getCachedSweepParameters = memoizeWeak((plan: RunPlan) =>
 )
 
 /** The maximum number of values for a sweep's first parameter (x axis) and its second (one line each). */
-export const MAX_SWEEP_STEPS = [25, 5] as const
+export const MAX_SWEEP_VALUES_PER_AXIS = [25, 5] as const
 
 /** Returns the default number of values for a sweep axis. Touch screens get fewer, wider columns. */
 const getDefaultSteps = (index: number): number =>

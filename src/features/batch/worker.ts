@@ -5,7 +5,7 @@ import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import {
   deriveStudentVariant,
   sampleStudentVariants,
-  type VariableExercise,
+  type ExerciseTemplate,
 } from '../../runtime/exercise-grading/student-variant.ts'
 import { runWithSeed, type BatchRunOutcome } from '../../runtime/batch/run-outcome.ts'
 import { extendedRunBudget } from '../../core/engine/run-budget.ts'
@@ -65,10 +65,10 @@ async function runSlice(batch: BatchRequest, from: number, stride: number): Prom
   return { next, outcomes, failures }
 }
 
-const deriveVariant = async (exercise: VariableExercise, studentId: string) =>
+const deriveVariant = async (exercise: ExerciseTemplate, studentId: string) =>
   deriveStudentVariant(exercise, studentId, await loadProtocolFor(exercise.authored))
 
-const sampleVariants = async (exercise: VariableExercise, studentIds: readonly string[]) =>
+const sampleVariants = async (exercise: ExerciseTemplate, studentIds: readonly string[]) =>
   sampleStudentVariants(exercise, studentIds, await loadProtocolFor(exercise.authored))
 
 const api = { runSlice, deriveVariant, sampleVariants }

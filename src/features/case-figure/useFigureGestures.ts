@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState, type KeyboardEvent, type MouseEvent, type PointerEvent } from 'react'
-import type { FigureGesture, FigurePoint, FigureTarget } from '../../practice/figure/figure.ts'
+import type { FigureGesture, FigurePoint, FigureClickTarget } from '../../practice/figure/figure.ts'
 
 export type FigureDrag = Extract<FigureGesture, { type: 'drag' }>
 
@@ -59,7 +59,7 @@ export function useFigureGestures(onGesture: (gesture: FigureGesture) => void) {
     setDrag(undefined)
   }
 
-  function handleKey(event: KeyboardEvent, { id, isDraggable }: FigureTarget) {
+  function handleKey(event: KeyboardEvent, { id, isDraggable }: FigureClickTarget) {
     const { key, currentTarget } = event
     const arrow = arrowKeys[key]
     if (event.ctrlKey || event.metaKey || event.altKey) return
@@ -89,7 +89,7 @@ export function useFigureGestures(onGesture: (gesture: FigureGesture) => void) {
     onPointerCancel: endPress,
   }
 
-  const getTargetProps = (target: FigureTarget) => ({
+  const getTargetProps = (target: FigureClickTarget) => ({
     role: 'button',
     tabIndex: 0,
     'aria-label': target.label,

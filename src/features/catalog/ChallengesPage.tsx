@@ -4,7 +4,7 @@ import { codingChallenges } from '../../content/challenges/registry.ts'
 import { translate } from '../../lib/i18n.ts'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { PageHeading } from '../../ui/components/PageHeading.tsx'
-import { findEarlierProgram } from '../challenge-editor/initial-program.ts'
+import { findPreviousChallengeProgram } from '../challenge-editor/initial-program.ts'
 import { sortProgramsByRecency, useStoredPrograms } from '../challenge-editor/program-storage.ts'
 import { findChallengeToResume } from '../challenge-editor/resume-challenge.ts'
 import { OpenChallengeFileButton } from './OpenChallengeFileButton.tsx'
@@ -72,7 +72,7 @@ function ResumeCard() {
   if (!challenge) return null
   const { id, path, number, title, summary, starter } = challenge
   const program = programs.get(id)
-  const text = program?.text ?? findEarlierProgram(challenge, programs)?.text ?? starter
+  const text = program?.text ?? findPreviousChallengeProgram(challenge, programs)?.text ?? starter
   return (
     <section className="rounded-card border border-line p-4 laptop:col-start-2 laptop:mt-6 laptop:p-5">
       <h2 className="text-20 leading-tight font-bold laptop:text-24">

@@ -12,7 +12,7 @@ import { getScenarioPath, loadScenario } from '../../content/scenario-registry.t
 import { loadProtocolTitles } from '../../content/protocol-registry.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { ScenarioCitations } from '../lesson/ScenarioCitations.tsx'
-import { getFaultNames } from '../../view-model/narration/fault-names.ts'
+import { getFaultDisplayNames } from '../../view-model/narration/fault-names.ts'
 import { courseTopics } from './university-course-topics.ts'
 import { getScenarioTitle } from './course-plans.ts'
 
@@ -109,7 +109,7 @@ function Details({ card }: { card: ScenarioCard }) {
         <DetailRow title={strings.prerequisites()}>{needs.map(getScenarioTitle).join(', ')}</DetailRow>
       )}
       <DetailRow title={strings.terms()}>{terms.map(translate).join(', ')}</DetailRow>
-      <DetailRow title={strings.faults()}>{getFaultNames(card.acts).join(', ')}</DetailRow>
+      <DetailRow title={strings.faults()}>{getFaultDisplayNames(card.acts).join(', ')}</DetailRow>
       <DetailRow title={strings.protocol()}>{translate(use(loadProtocolTitles()).get(card.protocol) ?? '')}</DetailRow>
       {cardTopics.length > 0 && (
         <DetailRow title={strings.topics()}>

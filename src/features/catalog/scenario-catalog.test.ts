@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { scenarioIds } from '../../content/scenario-registry.ts'
 import { scenarioCards } from '../../content/scenario-cards.ts'
 import { curriculumChapters, getNextScenario, getNarrationModeForProgress } from '../lesson/curriculum.ts'
-import { getFaultNames } from '../../view-model/narration/fault-names.ts'
+import { getFaultDisplayNames } from '../../view-model/narration/fault-names.ts'
 import { courseSchedules } from './course-plans.ts'
 import { courseTopics } from './university-course-topics.ts'
 
@@ -14,7 +14,7 @@ test.each(scenarioIds)('%s has valid library metadata', (id) => {
   expect(topics.filter((topic) => !(topic in courseTopics))).toEqual([])
   expect(needs.filter((need) => need === id || !scenarioIds.includes(need))).toEqual([])
   // Some scenarios have no faults, only operations (`op`) or the moves of manual delivery.
-  expect(getFaultNames(card.acts).length > 0).toBe(
+  expect(getFaultDisplayNames(card.acts).length > 0).toBe(
     card.acts.some((kind) => !['op', 'manual', 'release'].includes(kind)),
   )
 })

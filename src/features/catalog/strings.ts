@@ -29,7 +29,6 @@ export const strings = defineStrings('library', {
   openEditor: 'Open the editor',
   notIncluded: 'Not included: {names} and {count} more',
   essayTitle: '{chapter}: chapter text',
-  chapterTitle: 'Chapter {number}: {title}',
   challengeTitle: 'Challenge {number}: {title}',
   practiceQuestions: 'Practice:',
   questionsTitle: 'Practice: {title}',

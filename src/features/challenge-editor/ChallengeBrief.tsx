@@ -5,7 +5,7 @@ import type { CodingChallenge } from '../../content/challenges/challenge.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { translate } from '../../lib/i18n.ts'
-import { findEarlierProgram, getPreviousChallenge } from './initial-program.ts'
+import { findPreviousChallengeProgram, getPreviousChallenge } from './initial-program.ts'
 import { useStoredPrograms } from './program-storage.ts'
 import { strings } from './strings.ts'
 
@@ -83,7 +83,7 @@ export function ChallengeBrief({ challenge }: { challenge: CodingChallenge }) {
 }
 
 function PreviousChallengeNote({ challenge }: { challenge: CodingChallenge }) {
-  const number = useStoredPrograms(({ programs }) => findEarlierProgram(challenge, programs)?.number)
+  const number = useStoredPrograms(({ programs }) => findPreviousChallengeProgram(challenge, programs)?.number)
   const previous = getPreviousChallenge(challenge)
   if (!previous) return null
   return (

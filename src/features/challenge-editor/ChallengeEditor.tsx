@@ -24,7 +24,8 @@ import { getStoredProgram, useStoredPrograms } from './program-storage.ts'
 import { showChallengeEditorPanel, showProgramOrRunPane, useChallengeEditorUi } from './ui-state.ts'
 import { ProgramStepSummary } from './ProgramStepSummary.tsx'
 import { ChallengeEditorPanels, ProgramEditorToolbar, NotOwnAttemptNotice } from './ProgramEditorToolbar.tsx'
-import { hasPassedSoFar, useGradingPrefetch, useGrading, type GradingState } from './useGrading.ts'
+import { hasProgramPassedSoFar, useGradingPrefetch, useChallengeGrading } from './useChallengeGrading.ts'
+import type { ChallengeGradingState } from './useChallengeGrading.ts'
 import { useRerunOnProgramEdit, useDebouncedText, type ProgramRerunProblem } from './useRerunOnProgramEdit.ts'
 import { useGradedRunOnStage } from './useGradedRunOnStage.ts'
 import { GradingVerdict } from './GradingVerdict.tsx'
@@ -79,7 +80,7 @@ function ProgramEditorPane({
   const text = useStoredPrograms(({ programs }) => programs.get(context.key)?.text ?? context.initialText)
   const [debounced, played] = [useDebouncedText(text), getProgramText(workspace)]
   const isStale = text !== played
-  const grading = useGrading(challenge, played, isStale)
+  const grading = useChallengeGrading(challenge, played, isStale)
   useGradingPrefetch(challenge, text, played)
   const { replay, show } = useGradedRunOnStage(context, grading, setWorkspace)
   const problem = useRerunOnProgramEdit(workspace, debounced, replay)
@@ -115,10 +116,10 @@ function ProgramEditorPane({
 }
 
 /** Stores the last version of the program that ran, and the last one that passed its challenge with no known bug. */
-function useRecordProgress(context: ProgramEditingContext, grading: GradingState): void {
+function useRecordProgress(context: ProgramEditingContext, grading: ChallengeGradingState): void {
   const workspace = useWorkspace()
   const { results, hasSearchFailure = false } = grading
-  const [hasPassed, hasFailed] = [hasPassedSoFar(grading), results.some((run) => run && run.holds !== true)]
+  const [hasPassed, hasFailed] = [hasProgramPassedSoFar(grading), results.some((run) => run && run.holds !== true)]
   const record = useStableCallback(
     (current: Workspace, isSolution: boolean, isNoSolution: boolean, isRefuted: boolean) => {
       const [stored, played] = [getStoredProgram(context.key), getProgramText(current)]

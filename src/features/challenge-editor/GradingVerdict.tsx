@@ -11,13 +11,14 @@ import { useUiStore } from '../../ui/state/ui-store.ts'
 import { useWorkspaceOpener, usePlayerSelector, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { translate } from '../../lib/i18n.ts'
 import { openChallengeEditor } from './open-challenge-editor.ts'
-import { countPassedRuns, formatGradingSummary, countUndecidedGradedRuns, type GradingResults } from './grader-pool.ts'
+import { countPassedRuns, formatGradingSummary, countUndecidedGradedRuns } from './grader-pool.ts'
+import type { ChallengeRunResults } from './grader-pool.ts'
 import { BugSearchStatus } from './BugSearchStatus.tsx'
 import { GoToCodeLineButton } from './GoToCodeLineButton.tsx'
 import { findLineForFailureStep } from './program-line-events.ts'
 import { ShownRunVerdict } from './ShownRunVerdict.tsx'
 import { showChallengeEditorPanel } from './ui-state.ts'
-import type { GradingState, GradingFailure } from './useGrading.ts'
+import type { ChallengeGradingState, GradingFailure } from './useChallengeGrading.ts'
 import { strings } from './strings.ts'
 
 /** Shows a run of the student's program, seeking to `at` (by default, to its first message or fault). */
@@ -25,7 +26,7 @@ type ShowRun = (scenario: Scenario, at?: Micros) => void
 
 interface GradingVerdictProps {
   readonly challenge: CodingChallenge
-  readonly grading: GradingState
+  readonly grading: ChallengeGradingState
   readonly isStale: boolean
   readonly onShow: ShowRun
 }
@@ -67,17 +68,17 @@ export function GradingVerdict({ challenge, grading, isStale, onShow }: GradingV
   )
 }
 
-const hasViolation = ({ results, hasSearchFailure = false }: GradingState): boolean =>
+const hasViolation = ({ results, hasSearchFailure = false }: ChallengeGradingState): boolean =>
   hasSearchFailure || results.some((graded) => graded?.violation)
 
-function getOverallStatus(grading: GradingState): VerdictSectionProps['status'] {
+function getOverallStatus(grading: ChallengeGradingState): VerdictSectionProps['status'] {
   const { results } = grading
   if (hasViolation(grading)) return 'broken'
   if (countUndecidedGradedRuns(results) > 0) return 'undecided'
   return countPassedRuns(results) === GRADING_RUN_COUNT ? 'held' : 'open'
 }
 
-function getHeadline(grading: GradingState): string {
+function getHeadline(grading: ChallengeGradingState): string {
   const { results, failure, error } = grading
   if (failure) return translate(failure.headline)
   if (hasViolation(grading)) return error === undefined ? strings.shrinking() : strings.violated()
@@ -139,7 +140,7 @@ function moveDotFocus(event: KeyboardEvent<HTMLElement>): void {
   dots.at((dots.findIndex((dot) => dot === event.target) + step) % dots.length)?.focus()
 }
 
-function RunDots({ results, onShow }: { results: GradingResults; onShow: ShowRun }) {
+function RunDots({ results, onShow }: { results: ChallengeRunResults; onShow: ShowRun }) {
   const { origin } = useWorkspace()
   const numbered = results.map((graded, index) => ({ graded, number: index + 1 }))
   // Roving focus: one tab stop, and the arrow keys move between dots.

@@ -12,7 +12,7 @@ import {
   type ProgramEditingProps,
 } from './editing-context.ts'
 import { openChallenge } from './open-program.ts'
-import { ApiReference } from './ApiReference.tsx'
+import { ProgramApiReference } from './ProgramApiReference.tsx'
 import { useStoredPrograms } from './program-storage.ts'
 import { showChallengeEditorPanel, useChallengeEditorUi } from './ui-state.ts'
 import { strings } from './strings.ts'
@@ -86,7 +86,7 @@ export function ChallengeEditorPanels({ context, text }: ProgramEditingProps) {
   const panel = useChallengeEditorUi((ui) => ui.panel)
   const hasDrawer = useUiStore((ui) => ui.drawer !== null)
   if (hasDrawer) return null
-  if (panel === 'reference') return <ApiReference onClose={() => showChallengeEditorPanel(null)} />
+  if (panel === 'reference') return <ProgramApiReference onClose={() => showChallengeEditorPanel(null)} />
   if (panel === 'submit') return <SubmitProgramPanel context={context} text={text} />
   return panel === 'programs' && <StoredProgramsPanel context={context} text={text} />
 }

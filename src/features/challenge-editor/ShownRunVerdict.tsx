@@ -6,7 +6,7 @@ import type { GradedRun } from '../../runtime/challenge-grading/grade.ts'
 import { usePlayerState, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { translate } from '../../lib/i18n.ts'
 import { runGraderJob } from './grader-pool.ts'
-import type { GradingState } from './useGrading.ts'
+import type { ChallengeGradingState } from './useChallengeGrading.ts'
 import { strings } from './strings.ts'
 
 /** Shows whether the displayed run passed. Skips the minimal failing run, which has its own report. */
@@ -15,7 +15,7 @@ export function ShownRunVerdict({
   grading: { results, failure },
 }: {
   challenge: CodingChallenge
-  grading: GradingState
+  grading: ChallengeGradingState
 }) {
   const { origin, player, sharedScript } = useWorkspace()
   const { canUndo } = usePlayerState()
@@ -51,7 +51,7 @@ function useGradedRun(challenge: CodingChallenge, plan: RunPlan | undefined): Gr
     if (!plan) return undefined
     const abort = new AbortController()
     runGraderJob(
-      (grader) => grader.gradeScenario(challenge, { ...plan.scenario, script: plan.script }),
+      (grader) => grader.gradeChallengeScenario(challenge, { ...plan.scenario, script: plan.script }),
       abort.signal,
     ).then(
       (graded) => setState({ plan, graded }),

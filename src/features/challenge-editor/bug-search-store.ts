@@ -3,9 +3,9 @@ import { create } from 'zustand'
 import type { CodingChallenge } from '../../content/challenges/challenge.ts'
 import type { GradedRun } from '../../runtime/challenge-grading/grade.ts'
 import {
-  DEFAULT_SEARCH_EVENTS,
+  DEFAULT_BUG_SEARCH_EVENTS,
   startBugSearch,
-  type BugSearch,
+  type BugSearchState,
 } from '../../runtime/challenge-grading/search/bug-search.ts'
 import { runGraderJob } from './grader-pool.ts'
 
@@ -13,14 +13,18 @@ import { runGraderJob } from './grader-pool.ts'
 const SLICE_EVENTS = 1000
 
 interface BugSearchProgress {
-  readonly search: BugSearch
+  readonly search: BugSearchState
   /** The event counts at which the current round of the search started and at which it ends. */
   readonly fromEvents: number
   readonly untilEvents: number
   readonly error?: string
 }
 
-const NOT_STARTED: BugSearchProgress = { search: startBugSearch(0), fromEvents: 0, untilEvents: DEFAULT_SEARCH_EVENTS }
+const NOT_STARTED: BugSearchProgress = {
+  search: startBugSearch(0),
+  fromEvents: 0,
+  untilEvents: DEFAULT_BUG_SEARCH_EVENTS,
+}
 
 /** The searches of this tab by challenge and program, so that no part of a search is repeated. */
 const useSearches = create<Readonly<Record<string, BugSearchProgress>>>()(() => ({}))
@@ -38,11 +42,11 @@ export const useBugSearchProgress = (key: string): BugSearchProgress =>
 export const isBugSearchRunning = ({ search, untilEvents, error }: BugSearchProgress): boolean =>
   !search.failure && error === undefined && search.events < untilEvents
 
-/** Stops a running search, or continues a stopped one for another round. */
+/** Stops a running bug search, or continues a stopped one with a further budget of events. */
 export function toggleBugSearch(key: string): void {
   const progress = getProgress(key)
   const { search } = progress
-  const more = isBugSearchRunning(progress) ? 0 : DEFAULT_SEARCH_EVENTS
+  const more = isBugSearchRunning(progress) ? 0 : DEFAULT_BUG_SEARCH_EVENTS
   setProgress(key, { search, fromEvents: search.events, untilEvents: search.events + more })
 }
 

@@ -7,7 +7,7 @@ import type { Player } from '../../runtime/player/player.ts'
 import { findChallengeForScenario, buildChallengeScenario } from '../../runtime/challenge-grading/base-scenario.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { isLectureWorkspace } from '../../ui/state/lecture-position.ts'
-import { findEarlierProgram } from './initial-program.ts'
+import { findPreviousChallengeProgram } from './initial-program.ts'
 import { isStarterProgram } from './is-starter-program.ts'
 import { challengeUrlParam } from './url-param.ts'
 import {
@@ -37,7 +37,8 @@ export const isOwnChallengeAttempt = ({ key, challenge }: ProgramEditingContext)
 export const createChallengeEditingContext = (challenge: CodingChallenge): ProgramEditingContext => ({
   key: challenge.id,
   challenge,
-  initialText: findEarlierProgram(challenge, useStoredPrograms.getState().programs)?.text ?? challenge.starter,
+  initialText:
+    findPreviousChallengeProgram(challenge, useStoredPrograms.getState().programs)?.text ?? challenge.starter,
 })
 
 /** Returns the version of a custom challenge that is stored with the user's program for it. */
@@ -52,7 +53,8 @@ export const differsFromStoredChallenge = (challenge: CodingChallenge): boolean 
   !isSameJsonValue(getStoredCustomChallenge(challenge.id) ?? challenge, challenge)
 
 /** Returns true if the scenario has no workload and no script, which is how lectures and links store a challenge. */
-export const isBareScenario = ({ script, workload = [] }: Scenario): boolean => script.length + workload.length === 0
+export const hasNoWorkloadOrScript = ({ script, workload = [] }: Scenario): boolean =>
+  script.length + workload.length === 0
 
 const contexts = new WeakMap<Player, ProgramEditingContext>()
 
@@ -92,7 +94,7 @@ function inferContext(workspace: Workspace): ProgramEditingContext {
   if (!canBeOwn) return { key: createProgramStorageKey(), challenge, initialText: text }
   const own = createChallengeEditingContext(challenge)
   // In a lecture, and in the link to a custom challenge, the starter program opens the user's own attempt.
-  const isAssignment = isLectureWorkspace(workspace) || (challenge.isCustom && isBareScenario(workspace.origin))
+  const isAssignment = isLectureWorkspace(workspace) || (challenge.isCustom && hasNoWorkloadOrScript(workspace.origin))
   const isOwn =
     (text === own.initialText && !getStoredProgram(own.key)) || (isStarterProgram(challenge, text) && isAssignment)
   return isOwn ? own : { key: createProgramStorageKey(), challenge, initialText: text }

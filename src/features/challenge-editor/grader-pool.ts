@@ -3,7 +3,7 @@ import type { CodingChallenge } from '../../content/challenges/challenge.ts'
 import { GRADING_RUN_COUNT, type GradedRun } from '../../runtime/challenge-grading/grade.ts'
 import { createWorkerClient, getWorkerCount, type WorkerClient } from '../../ui/browser/worker-client.ts'
 import { strings } from './strings.ts'
-import type { GraderApi } from './worker.ts'
+import type { GraderWorkerApi } from './worker.ts'
 
 const MAX_WORKERS = 4
 
@@ -11,7 +11,7 @@ const MAX_WORKERS = 4
 const GRACE_MS = 500
 
 /** Idle workers, reused because their interpreter is already loaded and JIT-compiled. */
-let idle: WorkerClient<GraderApi>[] = []
+let idle: WorkerClient<GraderWorkerApi>[] = []
 
 /** Terminates the idle workers now, and the busy ones when their jobs finish. */
 export function terminateGraderWorkers(): void {
@@ -49,13 +49,14 @@ async function raceWithAbort<Result>(promise: Promise<Result>, signal: AbortSign
   }
 }
 
-type Job<Result> = (grader: Remote<GraderApi>) => Promise<Result>
+type Job<Result> = (grader: Remote<GraderWorkerApi>) => Promise<Result>
 
 async function runInWorker<Result>(job: Job<Result>, signal?: AbortSignal): Promise<Result> {
   signal?.throwIfAborted()
   const pool = idle
   const grader =
-    pool.pop() ?? createWorkerClient<GraderApi>(new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' }))
+    pool.pop() ??
+    createWorkerClient<GraderWorkerApi>(new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' }))
   try {
     const result = await grader.guard(raceWithAbort(job(grader.api), signal, GRACE_MS))
     if (pool === idle) idle.push(grader)
@@ -101,19 +102,19 @@ async function gradeOneRun(
 }
 
 /** Results of a challenge's runs, in order. `undefined` means not graded yet. */
-export type GradingResults = readonly (GradedRun | undefined)[]
+export type ChallengeRunResults = readonly (GradedRun | undefined)[]
 
-export const EMPTY_GRADING_RESULTS: GradingResults = Array.from({ length: GRADING_RUN_COUNT })
+export const EMPTY_CHALLENGE_RUN_RESULTS: ChallengeRunResults = Array.from({ length: GRADING_RUN_COUNT })
 
 /** Grades all runs of a challenge in parallel. Awaits `onProgress` after each run. */
 export async function gradeAllRuns(
   challenge: CodingChallenge,
   text: string,
   signal: AbortSignal,
-  onProgress?: (results: GradingResults) => Promise<void>,
-): Promise<GradingResults> {
-  let results = EMPTY_GRADING_RESULTS
-  const indices = EMPTY_GRADING_RESULTS.keys()
+  onProgress?: (results: ChallengeRunResults) => Promise<void>,
+): Promise<ChallengeRunResults> {
+  let results = EMPTY_CHALLENGE_RUN_RESULTS
+  const indices = EMPTY_CHALLENGE_RUN_RESULTS.keys()
   const drain = async () => {
     for (const index of indices) {
       const graded = await gradeOneRun(challenge, text, index + 1, signal)
@@ -125,12 +126,13 @@ export async function gradeAllRuns(
   return results
 }
 
-export const countUndecidedGradedRuns = (results: GradingResults): number =>
+export const countUndecidedGradedRuns = (results: ChallengeRunResults): number =>
   results.filter((run) => run?.holds === null).length
 
-export const countPassedRuns = (results: GradingResults): number => results.filter((run) => run?.holds === true).length
+export const countPassedRuns = (results: ChallengeRunResults): number =>
+  results.filter((run) => run?.holds === true).length
 
-export function formatGradingSummary(results: GradingResults): string {
+export function formatGradingSummary(results: ChallengeRunResults): string {
   const summary = strings.tally({ held: countPassedRuns(results), count: results.filter(Boolean).length })
   const count = countUndecidedGradedRuns(results)
   return count === 0 ? summary : strings.tallyUndecided({ tally: summary, count })

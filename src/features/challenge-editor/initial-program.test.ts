@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { CodingChallenge } from '../../content/challenges/challenge.ts'
 import { codingChallenges } from '../../content/challenges/registry.ts'
-import { findEarlierProgram } from './initial-program.ts'
+import { findPreviousChallengeProgram } from './initial-program.ts'
 
 const getChallenge = (number: number) => codingChallenges[number - 1] as CodingChallenge
 const stored = (number: number, played: string, solution?: string) => {
@@ -21,5 +21,5 @@ test.each([
   ['nothing if there is no earlier program', 5, [stored(3, 'ran')], undefined],
   ['nothing if it builds on no other challenge', 6, [stored(5, 'ran', 'passed')], undefined],
 ])('a challenge starts from %s', (_, number, programs, expected) => {
-  expect(findEarlierProgram(getChallenge(number), new Map(programs))).toEqual(expected)
+  expect(findPreviousChallengeProgram(getChallenge(number), new Map(programs))).toEqual(expected)
 })

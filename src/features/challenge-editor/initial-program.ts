@@ -8,7 +8,7 @@ export const getPreviousChallenge = ({ extendsPrevious, number }: CodingChalleng
   extendsPrevious ? codingChallenges[number - 2] : undefined
 
 /** Returns the user's program for the challenge that this one builds on: its solution, else its last version that ran. */
-export function findEarlierProgram(
+export function findPreviousChallengeProgram(
   challenge: CodingChallenge,
   programs: ReadonlyMap<string, StoredProgram>,
 ): { readonly number: number; readonly text: string } | undefined {
@@ -17,6 +17,6 @@ export function findEarlierProgram(
   const stored = programs.get(previous.id)
   const text = stored?.solution ?? stored?.played
   return text === undefined || isStarterProgram(previous, text)
-    ? findEarlierProgram(previous, programs)
+    ? findPreviousChallengeProgram(previous, programs)
     : { number: previous.number, text }
 }

@@ -11,7 +11,7 @@ import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { createPlayer } from '../../runtime/player/player.ts'
 import type { Run } from '../../runtime/run.ts'
 import { findChallengeForScenario, buildChallengeScenario } from '../../runtime/challenge-grading/base-scenario.ts'
-import { getRequiredOps } from '../../runtime/challenge-grading/custom-challenge.ts'
+import { getRequiredChallengeOps } from '../../runtime/challenge-grading/custom-challenge.ts'
 import { runLongTask } from '../../ui/state/long-task.ts'
 import { createTimeSlicedRun, runTimeSliced } from '../../ui/state/time-slicing.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
@@ -21,7 +21,7 @@ import {
   createChallengeEditingContext,
   attachProgramEditingContext,
   getStoredCustomChallenge,
-  isBareScenario,
+  hasNoWorkloadOrScript,
   updateStoredProgram,
 } from './editing-context.ts'
 import { runGraderJob } from './grader-pool.ts'
@@ -35,7 +35,7 @@ import { strings } from './strings.ts'
 /** Simulates a program's scenario and seeks to `at`, by default just before its first message or fault. */
 export async function openProgramScenario(scenario: Scenario, at?: Micros, signal?: AbortSignal): Promise<Workspace> {
   const protocol = await loadProtocolFor(scenario)
-  assertOpsServed(scenario, protocol)
+  assertProgramHandlesOps(scenario, protocol)
   const workspace = await (signal
     ? simulateInBackground(scenario, protocol, signal)
     : createUserScenarioWorkspace(scenario, protocol))
@@ -73,10 +73,10 @@ function getRequestedOps(scenario: Scenario): readonly string[] {
   const { workload = [], script } = scenario
   const ops = [...workload, ...script].flatMap((entry) => ('op' in entry ? entry.op : []))
   const { requests = 'nothing' } = findChallengeForScenario(scenario) ?? {}
-  return [...ops, ...getRequiredOps(requests)]
+  return [...ops, ...getRequiredChallengeOps(requests)]
 }
 
-export function assertOpsServed(scenario: Scenario, { source }: Protocol): void {
+export function assertProgramHandlesOps(scenario: Scenario, { source }: Protocol): void {
   const op = source && getRequestedOps(scenario).find((name) => source.handlers[`serve ${name}`] === undefined)
   if (!source || op === undefined) return
   throw new ProgramLoadError({ line: source.text.trimEnd().split('\n').length, text: strings.unservedOp({ op }) })
@@ -100,7 +100,7 @@ export async function replayWithProgram({ player }: Workspace, text: string, sig
   const { plan } = player.run()
   const scenario = withScenarioProgram({ ...plan.scenario, script: plan.script }, text)
   const challenge = findChallengeForScenario(scenario)
-  if (challenge && isBareScenario(scenario)) return openFirstRun(challenge, text, signal)
+  if (challenge && hasNoWorkloadOrScript(scenario)) return openFirstRun(challenge, text, signal)
   try {
     const workspace = await openProgramScenario(scenario, player.getState().at, signal)
     if (player.getState().status === 'playing') workspace.player.play()
@@ -150,7 +150,7 @@ async function openStoredProgram({
 }: StoredProgram): Promise<Workspace> {
   const scenario = withScenarioProgram(parseScenario(storedScenario), initialText)
   const challenge = findChallengeForScenario(scenario)
-  const workspace = await (challenge && isBareScenario(scenario)
+  const workspace = await (challenge && hasNoWorkloadOrScript(scenario)
     ? openFirstRun(challenge, initialText)
     : openProgramScenario(scenario))
   return attachProgramEditingContext({ ...workspace, shareLinkHasCustomText }, { key, challenge, initialText })

@@ -75,7 +75,6 @@ export function getLastStepLineEvents(
   return lineEvents.slice(lineEvents.findLastIndex(({ event }) => event.step !== step) + 1)
 }
 
-/** Counts, for each line, the steps in which it was executed. */
 export function countLineExecutions(lineEvents: readonly TraceEventWithCodeLine[]): ReadonlyMap<number, number> {
   const [counts, lastStep] = [new Map<number, number>(), new Map<number, number>()]
   for (const { line, event } of lineEvents) {

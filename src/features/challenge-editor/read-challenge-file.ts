@@ -7,7 +7,7 @@ import { buildChallengeScenario } from '../../runtime/challenge-grading/base-sce
 import { parseChallengeFile } from '../../runtime/challenge-grading/challenge-file.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { FileOpenError } from '../saved-work/file-open-error.ts'
-import { assertOpsServed, openChallenge } from './open-program.ts'
+import { assertProgramHandlesOps, openChallenge } from './open-program.ts'
 import { strings } from './strings.ts'
 
 /** Parses a challenge file and checks that its starter can run. Throws `FileOpenError`. */
@@ -15,7 +15,7 @@ export async function readChallengeFile(content: string, file: string): Promise<
   try {
     const challenge = parseChallengeFile(content, file)
     const scenario = buildChallengeScenario(challenge, challenge.starter)
-    assertOpsServed(scenario, await loadProtocolFor(scenario))
+    assertProgramHandlesOps(scenario, await loadProtocolFor(scenario))
     return challenge
   } catch (error) {
     if (error instanceof ProgramLoadError)

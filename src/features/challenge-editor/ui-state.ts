@@ -2,7 +2,7 @@ import { create } from 'zustand'
 import type { MessageId } from '../../core/engine/trace.ts'
 import type { CodeEditorHandle } from './editor/mount-codemirror.ts'
 
-interface WorkshopUiState {
+interface ChallengeEditorUiState {
   /** The side that is shown on screens too narrow for both. */
   readonly side: 'program' | 'run'
   readonly panel: 'reference' | 'programs' | 'submit' | null
@@ -10,21 +10,21 @@ interface WorkshopUiState {
   readonly editor: CodeEditorHandle | null
 }
 
-export const useChallengeEditorUi = create<WorkshopUiState>()(() => ({
+export const useChallengeEditorUi = create<ChallengeEditorUiState>()(() => ({
   side: 'program',
   panel: null,
   hoveredMessage: null,
   editor: null,
 }))
 
-export function showProgramOrRunPane(side: WorkshopUiState['side']): void {
+export function showProgramOrRunPane(side: ChallengeEditorUiState['side']): void {
   useChallengeEditorUi.setState({ side })
   // On phones the page may be scrolled down to the verdict, which is below the stage.
   if (side === 'run')
     requestAnimationFrame(() => document.querySelector('.page-stage')?.scrollIntoView({ block: 'nearest' }))
 }
 
-export const showChallengeEditorPanel = (panel: WorkshopUiState['panel']): void =>
+export const showChallengeEditorPanel = (panel: ChallengeEditorUiState['panel']): void =>
   useChallengeEditorUi.setState({ panel })
 
 export function goToEditorLine(line: number): void {

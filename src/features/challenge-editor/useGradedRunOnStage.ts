@@ -10,7 +10,7 @@ import type { Workspace } from '../../ui/state/workspace.ts'
 import { isLectureWorkspace, getLecturePosition, setLecturePosition } from '../../ui/state/lecture-position.ts'
 import { showFileOrLinkError } from '../share/link-trust-and-errors.ts'
 import {
-  isBareScenario,
+  hasNoWorkloadOrScript,
   isOwnChallengeAttempt,
   getProgramText,
   attachProgramEditingContext,
@@ -18,7 +18,7 @@ import {
 } from './editing-context.ts'
 import { getFirstActivityTime, openProgramScenario, createProgramWorkspace } from './open-program.ts'
 import { showProgramOrRunPane } from './ui-state.ts'
-import { hasPassedSoFar, type GradingState, type GradingFailure } from './useGrading.ts'
+import { hasProgramPassedSoFar, type ChallengeGradingState, type GradingFailure } from './useChallengeGrading.ts'
 import { isSameJsonValue } from '../../lib/is-same-json-value.ts'
 
 /** Players whose run includes faults that the user added before the last change to the program. */
@@ -32,7 +32,7 @@ const isUserEdited = ({ player }: Workspace): boolean => userEdited.has(player) 
 /** Returns true unless the displayed run is playing, came from a share link, or was explored or edited by the user. */
 function canAutoReplace(workspace: Workspace): boolean {
   const isShared =
-    workspace.sharedScript !== undefined && !isLectureWorkspace(workspace) && !isBareScenario(workspace.origin)
+    workspace.sharedScript !== undefined && !isLectureWorkspace(workspace) && !hasNoWorkloadOrScript(workspace.origin)
   const isPlaying = workspace.player.getState().status === 'playing'
   return !isShared && !isPlaying && !inspected.has(workspace.player) && !isUserEdited(workspace)
 }
@@ -45,7 +45,7 @@ function markInspectedOnSeek({ player }: Workspace): () => void {
 /** Chooses which run of the student's program to display, such as the failing one. Adds no history entry. */
 export function useGradedRunOnStage(
   context: ProgramEditingContext,
-  grading: GradingState,
+  grading: ChallengeGradingState,
   setWorkspace: (workspace: Workspace) => void,
 ) {
   const workspace = useWorkspace()
@@ -88,7 +88,7 @@ export function useGradedRunOnStage(
   })
   const stageIfAllowed = useStableCallback((next: Workspace) => {
     // The bug search may have found a failure while this run was loading.
-    if (!hasPassedSoFar(grading)) return
+    if (!hasProgramPassedSoFar(grading)) return
     // Render synchronously, or a key pressed before the next render would act on the old run.
     if (canAutoReplace(workspace) && getProgramText(next) === getProgramText(workspace)) flushSync(() => stage(next))
   })
@@ -96,7 +96,7 @@ export function useGradedRunOnStage(
   const offerPassingRun = useStableCallback((scenario: Scenario) => {
     if (canAutoReplace(workspace)) openProgramScenario(scenario).then(stageIfAllowed, showFileOrLinkError)
   })
-  const passingRun = hasPassedSoFar(grading) ? results[0]?.scenario : undefined
+  const passingRun = hasProgramPassedSoFar(grading) ? results[0]?.scenario : undefined
   useEffect(() => markInspectedOnSeek(workspace), [workspace])
   useEffect(() => failure && offerFailure(failure), [failure, offerFailure])
   useEffect(() => passingRun && offerPassingRun(passingRun), [passingRun, offerPassingRun])

@@ -3,8 +3,8 @@ import { toScenarioProgramFields, ProgramLoadError } from '../../core/engine/use
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import type { CodingChallenge } from '../../content/challenges/challenge.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
-import { gradeScenario, generateAndGradeRun, type GradedRun } from '../../runtime/challenge-grading/grade.ts'
-import { continueBugSearch, type BugSearch } from '../../runtime/challenge-grading/search/bug-search.ts'
+import { gradeChallengeScenario, generateAndGradeRun, type GradedRun } from '../../runtime/challenge-grading/grade.ts'
+import { continueBugSearch, type BugSearchState } from '../../runtime/challenge-grading/search/bug-search.ts'
 import { buildMinimalFailureReport } from '../../view-model/narration/challenges/failure-report.ts'
 
 /** Web Worker that grades programs. It never yields, so the only way to cancel is to terminate it. */
@@ -18,13 +18,13 @@ const graderApi = {
       if (error instanceof ProgramLoadError) return undefined
       throw error
     }),
-  gradeScenario: async (challenge: CodingChallenge, scenario: Scenario) =>
-    gradeScenario(challenge, await loadProtocolFor(scenario), scenario),
-  search: async (challenge: CodingChallenge, text: string, search: BugSearch, untilEvents: number) =>
+  gradeChallengeScenario: async (challenge: CodingChallenge, scenario: Scenario) =>
+    gradeChallengeScenario(challenge, await loadProtocolFor(scenario), scenario),
+  search: async (challenge: CodingChallenge, text: string, search: BugSearchState, untilEvents: number) =>
     continueBugSearch(challenge, await loadProtocolFor(toScenarioProgramFields(text)), search, untilEvents),
   shrink: async (challenge: CodingChallenge, graded: GradedRun) =>
     buildMinimalFailureReport(challenge, await loadProtocolFor(graded.scenario), graded),
 }
-export type GraderApi = typeof graderApi
+export type GraderWorkerApi = typeof graderApi
 
 expose(graderApi)

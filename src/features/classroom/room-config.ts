@@ -22,7 +22,7 @@ interface RoleState {
   readonly role: 'lecturer' | 'phone' | null
 }
 
-export const useLecturerOrStudentStore = create<RoleState>()(() => {
+export const useClassroomRoleStore = create<RoleState>()(() => {
   if (globalThis.location && roomCodeUrlParam.read() !== null) return { role: 'phone' }
   return { role: lecturerRoomStorage.read() === null ? null : 'lecturer' }
 })

@@ -84,8 +84,8 @@ function CounterexampleCard({ found, request }: { found: FaultSearchCounterexamp
   const open = (failing: Scenario, withFix: boolean) =>
     void opener.workspace(async () => {
       const workspace = await createUserScenarioWorkspace(failing, protocol)
-      const { getSandboxPage } = await import('../share/sandbox-page.ts')
-      const parentPage = (await getSandboxPage(current)) ?? current.parentPage
+      const { getSandboxUrlPath } = await import('../share/sandbox-page.ts')
+      const parentPage = (await getSandboxUrlPath(current)) ?? current.parentPage
       const actions = parentPage ? [{ label: strings.backToSandbox(), onClick: () => navigate(parentPage.href) }] : []
       const showViolation = () => useUiStore.getState().setNotice({ text: `${violation.text} ${why}`, actions })
       if (withFix) addFixRun(workspace)

@@ -1,7 +1,7 @@
 import { codingChallenges } from '../../content/challenges/registry.ts'
 import { formatAssignmentFile, listLectureExercises } from '../../grading/assignment-file.ts'
 import type { GradingAssignment } from '../../grading/assignment.ts'
-import { fitsGuess } from '../../grading/lms/guess-assignment.ts'
+import { matchesAssignmentGuess } from '../../grading/lms/guess-assignment.ts'
 import { translate } from '../../lib/i18n.ts'
 import { isSameJsonValue } from '../../lib/is-same-json-value.ts'
 import { truncate } from '../../lib/truncate.ts'
@@ -9,7 +9,7 @@ import type { Lecture } from '../../runtime/lecture/lecture-schema.ts'
 import { downloadText, toSafeFileName } from '../../ui/browser/download.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { textFieldClass } from '../../ui/components/TextArea.tsx'
-import { updateSession, useGradebook } from './gradebook-store.ts'
+import { updateGradingSession, useGradebook } from './gradebook-store.ts'
 import { strings } from './strings.ts'
 
 const challenges = codingChallenges.map((challenge): GradingAssignment => ({
@@ -46,7 +46,7 @@ export function AssignmentPicker({ lectures }: { lectures: readonly Lecture[] })
   ] as const
   const all = groups.flatMap(([, items]) => items)
 
-  const fits = (item: GradingAssignment): boolean => fitsGuess(item, guess)
+  const fits = (item: GradingAssignment): boolean => matchesAssignmentGuess(item, guess)
   const own = all.filter(fits)
   const offers =
     assignment && fits(assignment) ? [] : own.length > 0 ? own.slice(0, 4) : guess.assignment ? [guess.assignment] : []
@@ -60,7 +60,7 @@ export function AssignmentPicker({ lectures }: { lectures: readonly Lecture[] })
         aria-label={strings.assignment()}
         className={`${textFieldClass} h-11`}
         value={all.findIndex((item) => isSameJsonValue(item, assignment))}
-        onChange={({ target }) => updateSession({ assignment: all[Number(target.value)] })}
+        onChange={({ target }) => updateGradingSession({ assignment: all[Number(target.value)] })}
       >
         <option value={-1}>{strings.chooseAssignment()}</option>
         {groups.map(
@@ -99,7 +99,7 @@ export function AssignmentPicker({ lectures }: { lectures: readonly Lecture[] })
               key={all.indexOf(offer)}
               variant="filled"
               className="py-1 text-start"
-              onClick={() => updateSession({ assignment: offer })}
+              onClick={() => updateGradingSession({ assignment: offer })}
             >
               {strings.gradeAs({
                 title: (offers.length === 1 && translate(offer.title)) || formatAssignmentLabel(offer),

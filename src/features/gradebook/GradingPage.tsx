@@ -12,8 +12,14 @@ import { Checkbox, Select } from '../../ui/components/Select.tsx'
 import { textFieldClass } from '../../ui/components/TextArea.tsx'
 import { shareLinkDeployment } from '../share/share-url.ts'
 import { AssignmentPicker, formatAssignmentLabel } from './AssignmentPicker.tsx'
-import { ClassFiles } from './ClassFiles.tsx'
-import { deleteSession, startSession, switchSession, updateSession, useGradebook } from './gradebook-store.ts'
+import { GradebookFilePicker } from './GradebookFilePicker.tsx'
+import {
+  deleteGradingSession,
+  startGradingSession,
+  switchGradingSession,
+  updateGradingSession,
+  useGradebook,
+} from './gradebook-store.ts'
 import { GradebookTable } from './GradebookTable.tsx'
 import { strings } from './strings.ts'
 
@@ -37,7 +43,7 @@ export function GradingPage({ heading, lectures }: GradingPageProps) {
       </div>
       <div className="grid grid-cols-1 gap-x-10 gap-y-5 laptop:grid-cols-2">
         <AssignmentPicker lectures={lectures} />
-        <ClassFiles />
+        <GradebookFilePicker />
       </div>
       {assignment && submissions && <Results key={id} assignment={assignment} submissions={submissions} />}
       <OtherSessions />
@@ -60,12 +66,12 @@ function SessionActions() {
   if (!isStored) return null
   return (
     <div className="mb-4 flex flex-wrap gap-2 text-14">
-      <Button variant="outline" onClick={() => void startSession()}>
+      <Button variant="outline" onClick={() => void startGradingSession()}>
         <Icon name="plus" size={18} /> {strings.newSession()}
       </Button>
       <Button
         variant={isConfirming ? 'filled' : 'outline'}
-        onClick={() => (isConfirming ? void deleteSession() : setConfirming(true))}
+        onClick={() => (isConfirming ? void deleteGradingSession() : setConfirming(true))}
         onBlur={() => setConfirming(false)}
       >
         <Icon name="trash" size={18} /> {isConfirming ? strings.confirmDelete() : strings.deleteSession()}
@@ -86,7 +92,7 @@ function OtherSessions() {
             <button
               type="button"
               className="site-link text-start"
-              onClick={() => void switchSession(session).then(() => scrollTo(0, 0))}
+              onClick={() => void switchGradingSession(session).then(() => scrollTo(0, 0))}
             >
               {session.assignment ? formatAssignmentLabel(session.assignment) : strings.noAssignment()}
             </button>
@@ -155,7 +161,7 @@ function Settings({ gradebook, seed }: { gradebook: Gradebook; seed: number | un
         value={maxPoints}
         min={0.01}
         step="any"
-        onChange={(points) => updateSession({ points })}
+        onChange={(points) => updateGradingSession({ points })}
       />
       {table.format !== 'moodle-worksheet' && titles.length > 0 && (
         <Select
@@ -170,11 +176,11 @@ function Settings({ gradebook, seed }: { gradebook: Gradebook; seed: number | un
             })),
           ]}
           value={gradeColumn?.title ?? ''}
-          onChange={(title) => updateSession({ gradeColumn: title })}
+          onChange={(title) => updateGradingSession({ gradeColumn: title })}
         />
       )}
       {hasEarlierGrades && (
-        <Checkbox checked={options.overwrite ?? false} onChange={(overwrite) => updateSession({ overwrite })}>
+        <Checkbox checked={options.overwrite ?? false} onChange={(overwrite) => updateGradingSession({ overwrite })}>
           {strings.overwrite()}
         </Checkbox>
       )}
@@ -185,7 +191,7 @@ function Settings({ gradebook, seed }: { gradebook: Gradebook; seed: number | un
             value={seed}
             min={0}
             step="1"
-            onChange={(next) => updateSession({ seed: next ?? 0 })}
+            onChange={(next) => updateGradingSession({ seed: next ?? 0 })}
           />
           <p className="text-14 text-muted">{strings.seedHint()}</p>
         </div>

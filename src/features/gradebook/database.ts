@@ -13,7 +13,7 @@ export interface GradingSession extends Pick<GradebookOptions, 'points' | 'grade
   readonly seed: number
 }
 
-export interface SessionFile {
+export interface GradingSessionFile {
   /** A file name or a relative path. It is empty for pasted text. */
   readonly name: string
   readonly blob: Blob
@@ -39,24 +39,24 @@ async function withDatabase<Result>(operation: (db: IDBPDatabase) => Promise<Res
 const put = (store: StoreName, key: IDBValidKey, value: unknown) => withDatabase((db) => db.put(store, value, key))
 const resultsOf = (id: string) => IDBKeyRange.bound([id], [id, []])
 
-export const storeSession = (session: GradingSession) => put('sessions', session.id, session)
-export const storeFiles = (id: string, files: readonly SessionFile[]) => put('files', id, files)
-export const storeResult = (id: string, key: string, result: SubmissionResult) =>
+export const storeGradingSession = (session: GradingSession) => put('sessions', session.id, session)
+export const storeGradingFiles = (id: string, files: readonly GradingSessionFile[]) => put('files', id, files)
+export const storeSubmissionResult = (id: string, key: string, result: SubmissionResult) =>
   put('results', [id, key], [key, result])
 
 /** Returns the stored sessions, the most recently used first. */
-export async function loadSessions(): Promise<readonly GradingSession[]> {
+export async function loadGradingSessions(): Promise<readonly GradingSession[]> {
   const sessions = await withDatabase((db) => db.getAll('sessions') as Promise<GradingSession[]>)
   return sessions?.toSorted((a, b) => b.savedAt - a.savedAt) ?? []
 }
 
-export const loadFilesAndResults = (id: string) =>
+export const loadGradingFilesAndResults = (id: string) =>
   withDatabase(async (db) => ({
-    files: ((await db.get('files', id)) ?? []) as readonly SessionFile[],
+    files: ((await db.get('files', id)) ?? []) as readonly GradingSessionFile[],
     results: new Map((await db.getAll('results', resultsOf(id))) as [string, SubmissionResult][]),
   }))
 
-export const deleteStoredSession = (id: string) =>
+export const deleteStoredGradingSession = (id: string) =>
   withDatabase((db) =>
     Promise.all([db.delete('files', id), db.delete('results', resultsOf(id)), db.delete('sessions', id)]),
   )

@@ -1,27 +1,29 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import type { GradingAssignment } from '../../grading/assignment.ts'
-import type { ClassRow } from '../../grading/lms/read-class-files.ts'
+import type { SubmissionRow } from '../../grading/lms/read-class-files.ts'
 import { createUngradedResult, type StudentSubmission, type SubmissionResult } from '../../grading/submission.ts'
 import { createWorkerClient, getWorkerCount, type WorkerClient } from '../../ui/browser/worker-client.ts'
 import { strings } from './strings.ts'
-import type { GradebookApi } from './worker.ts'
+import type { GradebookWorkerApi } from './worker.ts'
 
 const MAX_WORKERS = 8
 /** The graders limit their own work, so only a worker that the browser has killed takes this long. */
 const TIMEOUT_MS = 15 * 60_000
 
 const startWorker = () =>
-  createWorkerClient<GradebookApi>(new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' }))
+  createWorkerClient<GradebookWorkerApi>(new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' }))
 
 /** Reads the files in a worker, because unpacking a large archive would block the page. */
-export async function readInWorker(...files: Parameters<GradebookApi['read']>): ReturnType<GradebookApi['read']> {
+export async function readSubmissionsInWorker(
+  ...files: Parameters<GradebookWorkerApi['read']>
+): ReturnType<GradebookWorkerApi['read']> {
   const { api, guard, terminate } = startWorker()
   return guard(api.read(...files)).finally(terminate)
 }
 
 /** Grades one submission in a new worker. `signal` stops the worker, and the promise then rejects. */
-export function gradeInWorker(
+export function gradeSubmissionInWorker(
   assignment: GradingAssignment,
   submission: StudentSubmission,
   signal: AbortSignal,
@@ -46,12 +48,16 @@ const hash = (value: unknown): string => bytesToHex(sha256(utf8ToBytes(JSON.stri
 interface GradingJobs {
   readonly assignment: GradingAssignment
   readonly seed: number
-  readonly rows: readonly ClassRow[]
+  readonly rows: readonly SubmissionRow[]
   /** For each row, a hash of everything that its result depends on. */
   readonly keys: readonly string[]
 }
 
-export function listGradingJobs(assignment: GradingAssignment, seed: number, rows: readonly ClassRow[]): GradingJobs {
+export function listGradingJobs(
+  assignment: GradingAssignment,
+  seed: number,
+  rows: readonly SubmissionRow[],
+): GradingJobs {
   const prefix = hash([import.meta.env.FAULTLINE_VERSION, assignment, seed])
   // A challenge has no per-student variants, so equal files of different students are graded once.
   const keys = rows.map(
@@ -64,7 +70,7 @@ export function listGradingJobs(assignment: GradingAssignment, seed: number, row
  * Grades the rows whose key is not in `known`, on all cores. `isFinal` is false if the worker failed, so that the
  * result should not be stored. Returns a function that stops the grading.
  */
-export function gradeInWorkers(
+export function gradeClassInWebWorkers(
   { assignment, seed, rows, keys }: GradingJobs,
   known: ReadonlyMap<string, SubmissionResult>,
   onResult: (key: string, result: SubmissionResult, isFinal: boolean) => void,
@@ -78,7 +84,7 @@ export function gradeInWorkers(
   const stopped = new AbortController()
 
   async function drain(): Promise<void> {
-    let worker: WorkerClient<GradebookApi> | undefined
+    let worker: WorkerClient<GradebookWorkerApi> | undefined
     for (const [key, submission] of queue) {
       let result: SubmissionResult | undefined
       try {

@@ -6,23 +6,22 @@ import type { SubmissionResult } from '../../grading/submission.ts'
 import { translate } from '../../lib/i18n.ts'
 import { isSameJsonValue } from '../../lib/is-same-json-value.ts'
 import {
-  deleteStoredSession,
-  loadFilesAndResults,
-  loadSessions,
-  storeFiles,
-  storeResult,
-  storeSession,
+  deleteStoredGradingSession,
+  loadGradingFilesAndResults,
+  loadGradingSessions,
+  storeGradingFiles,
+  storeSubmissionResult,
+  storeGradingSession,
   type GradingSession,
-  type SessionFile,
+  type GradingSessionFile,
 } from './database.ts'
-import { gradeInWorkers, listGradingJobs, readInWorker } from './grade-in-workers.ts'
-import { sortPickedFiles } from './picked-files.ts'
+import { gradeClassInWebWorkers, listGradingJobs, readSubmissionsInWorker } from './grade-in-workers.ts'
+import { partitionGradebookFiles } from './picked-files.ts'
 
 interface GradebookState {
   readonly session: GradingSession
-  /** The other stored sessions. */
   readonly others: readonly GradingSession[]
-  readonly files: readonly SessionFile[]
+  readonly files: readonly GradingSessionFile[]
   readonly submissions: ClassSubmissions | undefined
   readonly guess: AssignmentGuess
   /** The exercises of a dropped lecture file. */
@@ -63,9 +62,9 @@ function setStateAndGrade(change: Partial<GradebookState>): void {
   setState({ ...change, keys: jobs?.keys ?? [] })
   stopGrading =
     jobs &&
-    gradeInWorkers(jobs, results, (key, result, isFinal) => {
+    gradeClassInWebWorkers(jobs, results, (key, result, isFinal) => {
       setState((state) => ({ results: new Map(state.results).set(key, result) }))
-      if (isFinal) void storeResult(session.id, key, result)
+      if (isFinal) void storeSubmissionResult(session.id, key, result)
     })
 }
 
@@ -79,40 +78,40 @@ async function runAction(action: () => Promise<void>): Promise<void> {
   setState({ isBusy: false })
 }
 
-const read = async (files: readonly SessionFile[]) =>
-  files.length === 0 ? noFiles : { files, ...(await readInWorker(files)) }
+const read = async (files: readonly GradingSessionFile[]) =>
+  files.length === 0 ? noFiles : { files, ...(await readSubmissionsInWorker(files)) }
 
 /** Shows a session, and resumes its grading. */
 async function show(session: GradingSession): Promise<void> {
-  const { files = [], results = new Map() } = (await loadFilesAndResults(session.id)) ?? {}
-  const others = (await loadSessions()).filter(({ id }) => id !== session.id)
+  const { files = [], results = new Map() } = (await loadGradingFilesAndResults(session.id)) ?? {}
+  const others = (await loadGradingSessions()).filter(({ id }) => id !== session.id)
   setStateAndGrade({ ...noFiles, session, others, files, results })
   setStateAndGrade(await read(files))
 }
 
 /** Actions run one at a time, after the last session has been restored. */
-let queue = runAction(async () => show((await loadSessions())[0] ?? createSession()))
+let queue = runAction(async () => show((await loadGradingSessions())[0] ?? createSession()))
 const enqueue = (action: () => Promise<void>): Promise<void> => (queue = queue.then(() => runAction(action)))
 
-export function updateSession(change: Partial<GradingSession>): void {
+export function updateGradingSession(change: Partial<GradingSession>): void {
   const session = { ...getState().session, ...change, savedAt: Date.now() }
   if ('assignment' in change || 'seed' in change) setStateAndGrade({ session })
   else setState({ session })
-  void storeSession(session)
+  void storeGradingSession(session)
 }
 
-export const switchSession = (session: GradingSession): Promise<void> =>
+export const switchGradingSession = (session: GradingSession): Promise<void> =>
   enqueue(async () => {
     await show(session)
-    updateSession({})
+    updateGradingSession({})
   })
 
-export const startSession = (): Promise<void> => enqueue(() => show(createSession()))
+export const startGradingSession = (): Promise<void> => enqueue(() => show(createSession()))
 
-export const deleteSession = (): Promise<void> =>
+export const deleteGradingSession = (): Promise<void> =>
   enqueue(async () => {
     stopGrading?.()
-    await deleteStoredSession(getState().session.id)
+    await deleteStoredGradingSession(getState().session.id)
     await show(createSession())
   })
 
@@ -123,8 +122,8 @@ const getIdentity = (assignment: GradingAssignment) => [
   assignment.kind === 'goal' && [assignment.part.scenario ?? '', assignment.part.run ?? ''],
 ]
 
-/** Continues the session for an assignment. If there is none, uses the files that still need one, or starts a session. */
-export const selectAssignment = (assignment: GradingAssignment): Promise<void> =>
+/** Assigns the current files to `assignment` if they have none. Otherwise opens or starts that assignment's session. */
+export const selectGradingAssignment = (assignment: GradingAssignment): Promise<void> =>
   enqueue(async () => {
     const { session, others, files } = getState()
     const isWaiting = !session.assignment && files.length > 0
@@ -132,22 +131,22 @@ export const selectAssignment = (assignment: GradingAssignment): Promise<void> =
       (other) => other.assignment && isSameJsonValue(getIdentity(other.assignment), getIdentity(assignment)),
     )
     if (!isWaiting && existing !== session) await show(existing ?? createSession())
-    updateSession({ assignment })
+    updateGradingSession({ assignment })
   })
 
 /** Replaces the session's files. If they cannot be read, throws and changes nothing. */
-async function setFiles(files: readonly SessionFile[]): Promise<void> {
+async function setFiles(files: readonly GradingSessionFile[]): Promise<void> {
   const content = await read(files)
-  updateSession({})
-  await storeFiles(getState().session.id, files)
+  updateGradingSession({})
+  await storeGradingFiles(getState().session.id, files)
   setStateAndGrade(content)
 }
 
 const HOUR_MS = 3_600_000
-const isTable = ({ name }: SessionFile): boolean => /\.[ct]sv$/i.test(name)
+const isTable = ({ name }: GradingSessionFile): boolean => /\.[ct]sv$/i.test(name)
 
 /** Returns true if the session has no files, was just given a table that lacks work, or submissions that lack a table. */
-function completesSession(added: readonly SessionFile[]): boolean {
+function completesSession(added: readonly GradingSessionFile[]): boolean {
   const { session, files, submissions } = getState()
   const rows = submissions?.rows ?? []
   const lacksWork = rows.some(({ result }) => result?.status === 'not-graded') || rows.every(({ result }) => result)
@@ -155,21 +154,21 @@ function completesSession(added: readonly SessionFile[]): boolean {
   return files.every((file) => isWaiting && added.every((other) => isTable(other) !== isTable(file)))
 }
 
-/** Adds submissions, tables and assignment files. With `isNewClass`, they join earlier files only to complete them. */
-export const addFiles = (picked: readonly File[], isNewClass = false): Promise<void> =>
+/** Adds submissions, tables and assignment files. `isNewClass` starts a new session unless they complete this one. */
+export const addGradebookFiles = (picked: readonly File[], isNewClass = false): Promise<void> =>
   enqueue(async () => {
-    const { assignments, files } = await sortPickedFiles(picked)
+    const { assignments, files } = await partitionGradebookFiles(picked)
     if (isNewClass && !completesSession(files)) await show(createSession())
     if (assignments.length > 0) {
       setState({ dropped: assignments })
-      updateSession({ assignment: assignments.length === 1 ? assignments[0] : undefined })
+      updateGradingSession({ assignment: assignments.length === 1 ? assignments[0] : undefined })
     }
     // A table or an archive that is added twice is listed once.
-    const isReplaced = (old: SessionFile) =>
+    const isReplaced = (old: GradingSessionFile) =>
       /\.(?:zip|[ct]sv)$/i.test(old.name) &&
       files.some(({ name, blob }) => name === old.name && blob.size === old.blob.size)
     if (files.length > 0) await setFiles([...getState().files.filter((file) => !isReplaced(file)), ...files])
   })
 
-export const removeFiles = (removed: readonly SessionFile[]): Promise<void> =>
+export const removeGradebookFiles = (removed: readonly GradingSessionFile[]): Promise<void> =>
   enqueue(() => setFiles(getState().files.filter((file) => !removed.includes(file))))

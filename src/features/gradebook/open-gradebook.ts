@@ -5,18 +5,17 @@ const GRADING_PATH = '/teach/grading/'
 
 export const isGradebookShown = (): boolean => useNavigation.getState().path === GRADING_PATH
 
-/** Stores the assignment and shows the grading page. */
 export async function openGradebook(assignment: GradingAssignment): Promise<void> {
-  const { selectAssignment } = await import('./gradebook-store.ts')
-  await selectAssignment(assignment)
+  const { selectGradingAssignment } = await import('./gradebook-store.ts')
+  await selectGradingAssignment(assignment)
   navigate(GRADING_PATH)
 }
 
-/** Shows the grading page with these files. Files that are dropped on another page are a new class's. */
+/** Shows the grading page with these files. Files that are dropped on another page start a new grading session. */
 export async function openGradebookFiles(files: readonly File[]): Promise<void> {
   const isShown = isGradebookShown()
-  const { addFiles } = await import('./gradebook-store.ts')
-  const adding = addFiles(files, !isShown)
+  const { addGradebookFiles } = await import('./gradebook-store.ts')
+  const adding = addGradebookFiles(files, !isShown)
   if (!isShown) navigate(GRADING_PATH)
   await adding
 }

@@ -1,7 +1,7 @@
 import { expose } from 'comlink'
 import { gradeSubmission, type GradingAssignment } from '../../grading/assignment.ts'
 import { guessAssignment } from '../../grading/lms/guess-assignment.ts'
-import { readClassFiles } from '../../grading/lms/read-class-files.ts'
+import { readClassSubmissions } from '../../grading/lms/read-class-files.ts'
 import type { GradingOptions, StudentSubmission } from '../../grading/submission.ts'
 import { isSameJsonValue } from '../../lib/is-same-json-value.ts'
 
@@ -11,7 +11,7 @@ let lastAssignment: GradingAssignment | undefined
 const gradebookApi = {
   async read(files: readonly { name: string; blob: Blob }[]) {
     const loading = files.map(async ({ name, blob }) => ({ name, bytes: new Uint8Array(await blob.arrayBuffer()) }))
-    const submissions = readClassFiles(await Promise.all(loading))
+    const submissions = readClassSubmissions(await Promise.all(loading))
     return { submissions, guess: await guessAssignment(submissions.rows) }
   },
   grade(assignment: GradingAssignment, submission: StudentSubmission, options: GradingOptions) {
@@ -19,6 +19,6 @@ const gradebookApi = {
     return gradeSubmission(lastAssignment, submission, options)
   },
 }
-export type GradebookApi = typeof gradebookApi
+export type GradebookWorkerApi = typeof gradebookApi
 
 expose(gradebookApi)

@@ -7,7 +7,7 @@ import { Button } from '../../ui/components/Button.tsx'
 import { assignProcessesToChartRows } from './process-chart-rows.ts'
 import type { DisplayedHistoryCheck } from './store.ts'
 import { strings } from './strings.ts'
-import { isIsolationResult, isLinearizabilityResult, createHistoryTimeFormatter } from './format-check-results.ts'
+import { isIsolationCheckResult, isLinearizabilityResult, createHistoryTimeFormatter } from './format-check-results.ts'
 
 interface CallsChartProps {
   readonly checked: DisplayedHistoryCheck
@@ -100,7 +100,7 @@ function getTimeRange(history: OperationHistory) {
 
 /** Returns the ids of operations to highlight: those in an anomaly with `id`, or those that break a rule. */
 const getInvolvedCalls = (result: HistoryCheckResult, id: string | undefined): readonly string[] =>
-  isIsolationResult(result) && id !== undefined
+  isIsolationCheckResult(result) && id !== undefined
     ? result.anomalies
         .map(({ transactions }) => transactions)
         .filter((ids) => ids.includes(id))

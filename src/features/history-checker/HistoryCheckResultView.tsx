@@ -13,7 +13,7 @@ import {
   describeGuessedHistoryModel,
   formatHistoryVerdictHeadline,
   formatRegisterInitialValue,
-  isIsolationResult,
+  isIsolationCheckResult,
   translateCheckerExplanation,
   formatHistoryProcessName,
   formatCallTimeSpan,
@@ -66,7 +66,7 @@ export function HistoryCheckResultView({ checked, entry, showId }: HistoryResult
           className="min-h-0 shrink-0 overflow-y-auto border-line bg-panel p-5 outline-offset-[-3px] max-laptop:border-t laptop:w-[clamp(320px,30vw,440px)] laptop:border-s"
         >
           <OverridesForm index={index} entry={entry} overrides={overrides} />
-          {isIsolationResult(result) ? (
+          {isIsolationCheckResult(result) ? (
             <AnomalyList isolation={result} {...selection} />
           ) : 'rule' in result ? (
             <MaelstromViolationView result={result} {...selection} />
@@ -80,7 +80,7 @@ export function HistoryCheckResultView({ checked, entry, showId }: HistoryResult
 }
 
 const getFirstViolatingCall = (result: HistoryCheckResult): string | undefined => {
-  if (isIsolationResult(result)) return result.anomalies[0]?.transactions[0]
+  if (isIsolationCheckResult(result)) return result.anomalies[0]?.transactions[0]
   if ('rule' in result) return result.operations[0]
   return result.holds === false ? result.culprit : undefined
 }

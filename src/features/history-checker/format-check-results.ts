@@ -10,10 +10,10 @@ import type { ImportedHistoryMetadata } from './history-file-checker.ts'
 import type { DisplayedHistoryCheck } from './store.ts'
 import { strings } from './strings.ts'
 
-export const isIsolationResult = (result: HistoryCheckResult): result is IsolationResult => 'anomalies' in result
+export const isIsolationCheckResult = (result: HistoryCheckResult): result is IsolationResult => 'anomalies' in result
 
 export const isLinearizabilityResult = (result: HistoryCheckResult): result is LinearizabilityResult =>
-  !isIsolationResult(result) && !('rule' in result)
+  !isIsolationCheckResult(result) && !('rule' in result)
 
 const unitOf = ({ history }: DisplayedHistoryCheck) => history.calls[0]?.when.unit ?? 'event'
 
@@ -42,7 +42,7 @@ export function formatHistoryVerdictHeadline(
 ): string {
   const { result, sinceLine } = checked
   if (result.holds === null) return strings.undecidedHeadline()
-  if (isIsolationResult(result)) return result.holds ? strings.noAnomaly() : formatAnomalies(result.anomalies)
+  if (isIsolationCheckResult(result)) return result.holds ? strings.noAnomaly() : formatAnomalies(result.anomalies)
   if ('rule' in result) return result.holds ? strings.isValid() : strings.isInvalid()
   if (result.holds) return strings.isLinearizable()
   const culprit = calls.get(result.culprit)

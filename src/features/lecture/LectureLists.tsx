@@ -9,7 +9,7 @@ import type { UniversityCourse } from '../catalog/university-course-topics.ts'
 import { ExternalCitationLink } from '../lesson/ScenarioCitations.tsx'
 import { openLectureInEditor } from './editor/editor-store.ts'
 import { LecturePartThumbnail } from './LecturePartThumbnail.tsx'
-import { formatLectureSize } from './lecture-size.ts'
+import { formatLectureLength } from './lecture-size.ts'
 import { useLecturePartInfo } from './part-info.ts'
 
 /* oxlint-disable react/no-array-index-key -- a lecture may have the same part twice */
@@ -24,7 +24,7 @@ interface LectureProps {
 const getTitle = ({ title }: Lecture) => title || strings.untitled()
 
 const LectureSize = ({ lecture: { parts } }: { lecture: Lecture }) => (
-  <p className="text-14 text-muted">{formatLectureSize(parts)}</p>
+  <p className="text-14 text-muted">{formatLectureLength(parts)}</p>
 )
 
 function LectureActions({ lecture, id, onPresent, isPrimary = false }: LectureProps & { isPrimary?: boolean }) {

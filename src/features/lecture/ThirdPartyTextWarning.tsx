@@ -2,7 +2,7 @@ import { useLecturePosition } from '../../ui/state/lecture-position.ts'
 import { lazyComponent } from '../../ui/components/lazy-component.tsx'
 import { useWorkspace } from '../../ui/state/usePlayer.ts'
 
-const ExternalContentLabel = lazyComponent(() => import('./ExternalContentLabel.tsx'), 'ExternalContentLabel')
+const SharedLinkContentLabel = lazyComponent(() => import('./SharedLinkContentLabel.tsx'), 'SharedLinkContentLabel')
 
 /** Warns that the run's text came from a shared link. With `isAlone`, also warns if the lecture did. */
 export function ThirdPartyTextWarning({ isAlone = false }: { isAlone?: boolean }) {
@@ -10,7 +10,7 @@ export function ThirdPartyTextWarning({ isAlone = false }: { isAlone?: boolean }
   const isInLecture = useLecturePosition(({ lecture }) => lecture !== null)
   return (
     (shareLinkHasCustomText === true || origin.challenge !== undefined || isInLecture) && (
-      <ExternalContentLabel {...(!isAlone && { only: 'run' })} />
+      <SharedLinkContentLabel {...(!isAlone && { only: 'run' })} />
     )
   )
 }

@@ -15,7 +15,7 @@ import {
 import { openInspector } from '../../ui/state/inspector-actions.ts'
 import { switchToRun } from './counterfactual/run-without-edits.ts'
 import { updateLessonState, useIsInExercise, useIsLearnerGoalShown } from './store.ts'
-import { getGoalTask, needsStudentId, type GoalWithScenario } from './goal-task.ts'
+import { getExerciseOrScenarioGoal, needsStudentId, type GoalWithScenario } from './goal-task.ts'
 import { strings } from './strings.ts'
 import { isFaultKind } from '../../core/engine/interventions.ts'
 import { getGoalMaxSettingChanges } from '../../core/checkers/evaluate-learner-goal.ts'
@@ -24,17 +24,17 @@ import { countLearnerChanges } from '../../core/checkers/learner-changes.ts'
 import { CaptionBox } from './caption/CaptionBox.tsx'
 
 /** Returns the text of the learner's goal, or `undefined` if the goal is not being shown. */
-export function useGoalText(): string | undefined {
-  const task = getGoalTask(useWorkspace())
+export function useLearnerGoalText(): string | undefined {
+  const task = getExerciseOrScenarioGoal(useWorkspace())
   const isGoalOpen = useIsLearnerGoalShown()
   return isGoalOpen && task ? translate(task.say) : undefined
 }
 
 /** Shows in one line how the learner's attempt at the goal is going, with buttons such as Hint. */
 export function GoalStatus() {
-  const task = getGoalTask(useWorkspace())
+  const task = getExerciseOrScenarioGoal(useWorkspace())
   const isInExercise = useIsInExercise()
-  if (useGoalText() === undefined) return null
+  if (useLearnerGoalText() === undefined) return null
   return isInExercise && needsStudentId(task) ? <StudentIdPrompt /> : <GoalControls />
 }
 
@@ -56,8 +56,10 @@ function StudentIdPrompt() {
 
 export function GoalInspectorSection() {
   const workspace = useWorkspace()
-  const goal = useGoalText()
-  const statusText = usePlayerSelector(() => describeStatus(getGoalAttemptStatus(workspace), getGoalTask(workspace)))
+  const goal = useLearnerGoalText()
+  const statusText = usePlayerSelector(() =>
+    describeStatus(getGoalAttemptStatus(workspace), getExerciseOrScenarioGoal(workspace)),
+  )
   return (
     goal && (
       <TitledSection title={strings.yourTurn()}>
@@ -73,7 +75,7 @@ const hasReached = (status: GoalAttemptStatus): boolean => status.kind === 'atte
 function GoalControls() {
   const workspace = useWorkspace()
   const { origin, isPreset } = workspace
-  const task = getGoalTask(workspace)
+  const task = getExerciseOrScenarioGoal(workspace)
   const { hint, solution, isExercise = false } = task ?? {}
   const { narration, shown, at, canUndo } = usePlayerState()
   const ownRun = findEditedGoalAttempt(workspace)
@@ -189,7 +191,7 @@ export function GoalHint() {
     <CaptionBox
       tone="plain"
       heading={strings.hint()}
-      text={translate(getGoalTask(workspace)?.hint ?? '')}
+      text={translate(getExerciseOrScenarioGoal(workspace)?.hint ?? '')}
       action={
         <Button variant="outline" onClick={() => updateLessonState(workspace, { isHintOpen: false })}>
           {strings.goBack()}

@@ -8,7 +8,7 @@ import type { RunListEntry } from '../../runtime/player/run-list.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { strings as runStrings } from './counterfactual/strings.ts'
 import { updateLessonState } from './store.ts'
-import { getGoalTask, isGoalAttemptRun, type GoalWithScenario } from './goal-task.ts'
+import { getExerciseOrScenarioGoal, isGoalAttemptRun, type GoalWithScenario } from './goal-task.ts'
 import { strings } from './strings.ts'
 import { explainMissedGoal } from '../../view-model/narration/goal/explain-missed-goal.ts'
 
@@ -28,7 +28,7 @@ export function getGoalAttemptStatus(workspace: Workspace): GoalAttemptStatus {
   const { player, origin } = workspace
   const { runs, shown, moment } = player.getState()
   const entry = runs[shown]
-  const task = getGoalTask(workspace)
+  const task = getExerciseOrScenarioGoal(workspace)
   if (!entry || !task) return { kind: 'none' }
   if (entry.kind === 'solution') return { kind: 'solution' }
   if (!isAttempt(entry, origin, task)) return { kind: 'none' }
@@ -54,7 +54,7 @@ function isAttempt(
 
 /** Opens a run for the learner's attempt at the goal, or for its solution, without the lesson's pauses. */
 function openGoalRun(workspace: Workspace, kind: 'attempt' | 'solution', script: Scenario['script'] | undefined): void {
-  const task = getGoalTask(workspace)
+  const task = getExerciseOrScenarioGoal(workspace)
   if (!task) return
   const { player, origin, isPreset } = workspace
   const { authored, variant } = task
@@ -70,7 +70,7 @@ export const startGoalAttempt = (workspace: Workspace): void => openGoalRun(work
 /** Returns the index of the run in which the learner changed something to reach the goal, or -1. Prefers the shown run. */
 export function findEditedGoalAttempt(workspace: Workspace): number {
   const { runs, shown } = workspace.player.getState()
-  const task = getGoalTask(workspace)
+  const task = getExerciseOrScenarioGoal(workspace)
   const matches = (entry: RunListEntry | undefined) =>
     entry !== undefined &&
     task !== undefined &&
@@ -94,6 +94,6 @@ export function resumeGoalAttempt(workspace: Workspace): void {
 }
 
 export function showGoalSolutionRun(workspace: Workspace): void {
-  openGoalRun(workspace, 'solution', getGoalTask(workspace)?.solution)
+  openGoalRun(workspace, 'solution', getExerciseOrScenarioGoal(workspace)?.solution)
   workspace.player.play()
 }

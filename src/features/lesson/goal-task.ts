@@ -58,7 +58,7 @@ export const isGoalAttemptRun = (entry: RunListEntry | undefined): boolean =>
   entry?.kind === 'attempt' && entry.title !== runStrings.authoredRun()
 
 /** Returns the lecturer's exercise if one is set, otherwise the scenario's own goal. */
-export function getGoalTask({ player, origin }: Workspace): GoalWithScenario | undefined {
+export function getExerciseOrScenarioGoal({ player, origin }: Workspace): GoalWithScenario | undefined {
   const { goal: say, reached, hint, solution } = origin.lesson ?? {}
   const exercise = exercises.get(player)
   if (exercise || say === undefined || !reached) return exercise

@@ -8,7 +8,7 @@ import { usePlayerState, useWorkspace } from '../../ui/state/usePlayer.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { getNarrationModeForProgress } from './curriculum.ts'
 import { hasEditedLessonStops } from './has-edited-lesson-stops.ts'
-import { getGoalTask, isGoalAttemptRun } from './goal-task.ts'
+import { getExerciseOrScenarioGoal, isGoalAttemptRun } from './goal-task.ts'
 
 interface LessonState {
   /** The workspace that the other fields apply to. They reset when the workspace changes. */
@@ -63,7 +63,7 @@ export function useIsGoalHintOpen(): boolean {
 /** Returns true while a student works on a lecturer's exercise. The goal then cannot be dismissed. */
 export function useIsInExercise(): boolean {
   const isPresenting = useUiStore(({ theme }) => theme === 'projector')
-  return getGoalTask(useWorkspace())?.isExercise === true && !isPresenting
+  return getExerciseOrScenarioGoal(useWorkspace())?.isExercise === true && !isPresenting
 }
 
 /**
@@ -75,7 +75,7 @@ export function useIsLearnerGoalShown(): boolean {
   const state = useLessonStore()
   const { narration, runs, shown } = usePlayerState()
   const isInExercise = useIsInExercise()
-  if (getGoalTask(workspace)?.isExercise) return isInExercise || isGoalAttemptRun(runs[shown])
+  if (getExerciseOrScenarioGoal(workspace)?.isExercise) return isInExercise || isGoalAttemptRun(runs[shown])
   const chosen = state.workspace === workspace ? state.isGoalOpen : undefined
   return chosen ?? narration === 'none'
 }

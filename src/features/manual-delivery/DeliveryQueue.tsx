@@ -25,11 +25,11 @@ const pointAt = (pointedId?: string) => schedulerChoiceStore.setState({ pointedI
 const listChoiceButtons = (list: Element | null) => [...(list?.querySelectorAll<HTMLElement>('.delivery-pick') ?? [])]
 
 async function restartWithManualDelivery(player: Player): Promise<void> {
-  const [{ changeRunSetup }, { getCurrentSetup }] = await Promise.all([
+  const [{ changeRunSetup }, { getCurrentRunSetup }] = await Promise.all([
     import('../setup/change-setup.ts'),
     import('../sandbox/sandbox-settings.ts'),
   ])
-  const setup = getCurrentSetup(player.run().plan, player.world())
+  const setup = getCurrentRunSetup(player.run().plan, player.world())
   changeRunSetup(player, () => ({ ...setup, network: { ...setup.network, manual: true } }))
   player.play()
 }

@@ -17,7 +17,7 @@ function toggleQueueTab(): void {
   if (theme === 'projector') useUiStore.setState({ isStateTableOpen: opens ? false : undefined })
 }
 
-/** Handles the keys of manual delivery. Above the graph, shows the protocol's status and a way to the hidden queue. */
+/** Handles the keys of manual delivery. Shows the protocol's status, and a button that opens a hidden queue. */
 export function ManualDeliveryBar() {
   const player = usePlayer()
   const choices = useSchedulerChoices()

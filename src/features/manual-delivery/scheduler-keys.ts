@@ -25,7 +25,7 @@ function acceptsSchedulerKeys(event: KeyboardEvent): boolean {
   return (letterKeys || focused.closest('.delivery-queue') !== null) && !document.querySelector('.answer')
 }
 
-/** Makes a move when its key is pressed. A key that is shown on a choice overrides the page's shortcut. */
+/** Applies a manual delivery choice when its key is pressed. Such a key overrides the page's shortcut. */
 export function listenForSchedulerKeys(player: Player): () => void {
   const onKey = (event: KeyboardEvent): void => {
     // Some layouts need Shift for the digits.

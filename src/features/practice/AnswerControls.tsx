@@ -1,5 +1,5 @@
 import { translate } from '../../lib/i18n.ts'
-import { getAnswerList, getAnswerText, toggleAnswerOption } from '../../practice/questions/grading.ts'
+import { getListAnswer, getSingleValueAnswer, toggleAnswerOption } from '../../practice/questions/grading.ts'
 import type { AnswerField, QuestionAnswer } from '../../practice/questions/question-type.ts'
 import { strings } from './strings.ts'
 
@@ -15,7 +15,7 @@ export function AnswerInput({ field, answer, onChange }: AnswerControlProps) {
   const props = {
     name: field.id,
     'aria-label': translate(field.label),
-    value: getAnswerText(answer, field.id),
+    value: getSingleValueAnswer(answer, field.id),
     onChange: ({ target }: { target: { value: string } }) => onChange?.({ ...answer, [field.id]: target.value }),
   }
   if ('options' in field)
@@ -43,7 +43,7 @@ export function AnswerControl({ field, answer, onChange }: AnswerControlProps) {
       </label>
     )
   const isChoice = field.type === 'choice'
-  const chosen = isChoice ? [getAnswerText(answer, field.id)] : getAnswerList(answer, field.id)
+  const chosen = isChoice ? [getSingleValueAnswer(answer, field.id)] : getListAnswer(answer, field.id)
   return (
     <fieldset disabled={!onChange} className="answer-options">
       <legend>{translate(field.label)}</legend>

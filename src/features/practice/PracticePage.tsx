@@ -1,12 +1,16 @@
 import { Link } from 'wouter'
 import { translate } from '../../lib/i18n.ts'
-import { caseKindIds, caseKindTitles } from '../../practice/cases/kind-ids.ts'
-import { findDueTraps, findRecurringMisconceptions, pickReviewQuestion } from '../../practice/progress/mastery.ts'
+import { worksheetKindIds, worksheetKindTitles } from '../../practice/cases/kind-ids.ts'
+import {
+  findTrapsDueForReview,
+  findRecurringMisconceptions,
+  pickReviewQuestion,
+} from '../../practice/progress/mastery.ts'
 import { questionCatalog } from '../../practice/questions/question-catalog.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { PageHeading } from '../../ui/components/PageHeading.tsx'
 import { useUiStore } from '../../ui/state/ui-store.ts'
-import { clearAttemptLog, getLocalDay, recordAttempts } from './attempt-store.ts'
+import { clearAttemptLog, getLocalDay, recordQuestionAttempts } from './attempt-store.ts'
 import { createUnseededRandom, openReviewQuestion } from './question-store.ts'
 import { QuestionTypeList } from './QuestionTypeList.tsx'
 import { RelatedScenarioLink } from './RelatedScenarioLink.tsx'
@@ -18,11 +22,11 @@ const topics = [...new Set(questionCatalog.map(({ topic }) => topic))]
 
 export function PracticePage({ title, description }: { title: string; description: string }) {
   const { log, types, isLoading } = usePracticeProgress()
-  const dueCount = findDueTraps(log, types, getLocalDay()).length
+  const dueCount = findTrapsDueForReview(log, types, getLocalDay()).length
   const recurring = findRecurringMisconceptions(log, types)
   const reset = () => {
     clearAttemptLog()
-    useUiStore.getState().showToast({ text: strings.progressWasReset(), undo: () => void recordAttempts(log) })
+    useUiStore.getState().showToast({ text: strings.progressWasReset(), undo: () => void recordQuestionAttempts(log) })
   }
   return (
     <div className="site-content">
@@ -36,9 +40,9 @@ export function PracticePage({ title, description }: { title: string; descriptio
           </h2>
           <p className="pb-3 text-15 text-muted">{strings.worksheetHint()}</p>
           <p className="-mx-4 -my-1 flex gap-2 overflow-x-auto px-4 py-1 tablet:flex-wrap">
-            {caseKindIds.map((id) => (
+            {worksheetKindIds.map((id) => (
               <Link key={id} href={`/practice/worksheet/#${id}`} className="site-chip">
-                {translate(caseKindTitles[id])}
+                {translate(worksheetKindTitles[id])}
               </Link>
             ))}
           </p>

@@ -1,10 +1,10 @@
 import { useLayoutEffect } from 'react'
 import { Link } from 'wouter'
 import { translate } from '../../lib/i18n.ts'
-import { getRequiredStreak, pickNextQuestion } from '../../practice/progress/mastery.ts'
+import { getMasteryStreakLength, pickNextQuestion } from '../../practice/progress/mastery.ts'
 import {
   formatQuestionFragment,
-  getQuestionPage,
+  getQuestionUrlPath,
   MAX_QUESTION_SEED,
   parseQuestionFragment,
 } from '../../practice/questions/question-address.ts'
@@ -41,7 +41,7 @@ export function QuestionPage({ entry }: { entry: QuestionCatalogEntry }) {
   return (
     <div className="flex flex-1">
       {address && loaded ? (
-        <QuestionView key={getQuestionPage(address)} {...{ address, loaded }} />
+        <QuestionView key={getQuestionUrlPath(address)} {...{ address, loaded }} />
       ) : (
         <div className="site-content">
           <PageHeading title={translate(entry.title)} description={translate(entry.summary)} />
@@ -59,7 +59,7 @@ export function QuestionPage({ entry }: { entry: QuestionCatalogEntry }) {
       )}
       <nav aria-label={strings.types()} className="question-sidebar">
         <QuestionTypeList topic={entry.topic} currentId={entry.id} />
-        <p className="pt-3 pb-2 text-14 text-muted">{strings.masteryRule({ count: getRequiredStreak(entry) })}</p>
+        <p className="pt-3 pb-2 text-14 text-muted">{strings.masteryRule({ count: getMasteryStreakLength(entry) })}</p>
         <RelatedScenarioLink id={entry.scenario} />
         <Link href="/practice/" className="site-link text-14">
           {strings.allTypes()}

@@ -1,17 +1,17 @@
 import { useCallback, type KeyboardEvent, type ReactNode, type Ref } from 'react'
 import { translate } from '../../lib/i18n.ts'
-import { getFieldValues } from '../../practice/assignments/answer-text.ts'
+import { getAnswerFieldValues } from '../../practice/assignments/answer-text.ts'
 import type { FigureLayout } from '../../practice/figure/figure.ts'
 import type { QuestionAnswer, QuestionFeedback, QuestionType } from '../../practice/questions/question-type.ts'
-import { CaseFigure } from '../case-figure/CaseFigure.tsx'
+import { InteractiveFigure } from '../case-figure/InteractiveFigure.tsx'
 import { AnswerControl, AnswerInput } from './AnswerControls.tsx'
 import { strings } from './strings.ts'
 
-export function findMissingPart(type: QuestionType, given: unknown, answer: QuestionAnswer): string | undefined {
+export function describeUnansweredPart(type: QuestionType, given: unknown, answer: QuestionAnswer): string | undefined {
   if (type.findMissingPart) return type.findMissingPart(given, answer)
   const empty = type
     .getFields(given)
-    .find((field) => field.type !== 'set' && getFieldValues(field, answer).join('').trim() === '')
+    .find((field) => field.type !== 'set' && getAnswerFieldValues(field, answer).join('').trim() === '')
   return empty && strings.missingField({ label: translate(empty.label) })
 }
 
@@ -25,12 +25,12 @@ export function focusEmptyInputOnEnter(event: KeyboardEvent<HTMLFormElement>): v
   next.focus()
 }
 
-export const getVerdict = ({ score }: QuestionFeedback) =>
+export const getCorrectness = ({ score }: QuestionFeedback) =>
   score === 1 ? 'correct' : score > 0 ? 'partlyCorrect' : 'wrong'
 
-export const FeedbackText = ({ feedback }: { readonly feedback: QuestionFeedback }) => (
+export const QuestionFeedbackText = ({ feedback }: { readonly feedback: QuestionFeedback }) => (
   <>
-    <strong>{strings[getVerdict(feedback)]()}</strong>
+    <strong>{strings[getCorrectness(feedback)]()}</strong>
     {[...new Set(feedback.notes)].map((note, at) => (
       <span key={note} className={at === 0 && feedback.misconceptions.length ? 'font-bold' : ''}>
         {translate(note)}{' '}
@@ -40,7 +40,7 @@ export const FeedbackText = ({ feedback }: { readonly feedback: QuestionFeedback
 )
 
 /** Returns the fields that need a control of their own, because the figure does not set them. */
-export function getControlFields(type: QuestionType, given: unknown) {
+export function getFieldsOutsideFigure(type: QuestionType, given: unknown) {
   const { shapes } = type.draw(given, {}, { layout: 'wide', isChecked: false })
   return type
     .getFields(given)
@@ -71,7 +71,7 @@ export function QuestionContent(props: QuestionContentProps) {
   )
   const { situation, question, instruction } = type.getPrompt(given)
   const fields = type.getFields(given)
-  const controlFields = getControlFields(type, given)
+  const controlFields = getFieldsOutsideFigure(type, given)
   return (
     <>
       <div className="question-prompt">
@@ -80,7 +80,7 @@ export function QuestionContent(props: QuestionContentProps) {
         <p className="text-muted">{translate(instruction)}</p>
       </div>
       {children}
-      <CaseFigure
+      <InteractiveFigure
         label={strings.figure()}
         draw={draw}
         onGesture={

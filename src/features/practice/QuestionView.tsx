@@ -2,8 +2,8 @@ import { useMemo, useRef, useState, type MouseEvent, type SyntheticEvent } from 
 import { flushSync } from 'react-dom'
 import { Link } from 'wouter'
 import { translate } from '../../lib/i18n.ts'
-import { findDueTraps, pickNextQuestion, pickReviewQuestion } from '../../practice/progress/mastery.ts'
-import { getQuestionPage, type QuestionAddress } from '../../practice/questions/question-address.ts'
+import { findTrapsDueForReview, pickNextQuestion, pickReviewQuestion } from '../../practice/progress/mastery.ts'
+import { getQuestionUrlPath, type QuestionAddress } from '../../practice/questions/question-address.ts'
 import type { LoadedQuestionType } from '../../practice/questions/question-registry.ts'
 import { generateQuestion, type QuestionAnswer } from '../../practice/questions/question-type.ts'
 import { Button } from '../../ui/components/Button.tsx'
@@ -13,15 +13,20 @@ import { strings as headerStrings } from '../../ui/header-strings.ts'
 import { navigate } from '../../ui/state/navigation.ts'
 import { copyPageLink } from '../case-figure/page-link.ts'
 import { useOpenPracticeRun } from '../case-figure/useOpenPracticeRun.ts'
-import { getWorksheetPage } from '../worksheet/case-link.ts'
-import { getLocalDay, recordAttempts } from './attempt-store.ts'
-import { createUnseededRandom, openReviewQuestion, updateQuestionWork, useQuestionWork } from './question-store.ts'
+import { getWorksheetUrlPath } from '../worksheet/case-link.ts'
+import { getLocalDay, recordQuestionAttempts } from './attempt-store.ts'
 import {
-  FeedbackText,
-  findMissingPart,
+  createUnseededRandom,
+  openReviewQuestion,
+  updateQuestionAnswerState,
+  useQuestionAnswerState,
+} from './question-store.ts'
+import {
+  QuestionFeedbackText,
+  describeUnansweredPart,
   focusEmptyInputOnEnter,
-  getControlFields,
-  getVerdict,
+  getFieldsOutsideFigure,
+  getCorrectness,
   QuestionContent,
 } from './QuestionParts.tsx'
 import { strings } from './strings.ts'
@@ -42,7 +47,7 @@ function ignoreRepeatedClick(event: MouseEvent): void {
 export function QuestionView({ address, loaded }: QuestionViewProps) {
   const { entry, type } = loaded
   const given = useMemo(() => generateQuestion(type, address.seed), [type, address.seed])
-  const { answer, isChecked = false, isRepeat, isReview } = useQuestionWork(address)
+  const { answer, isChecked = false, isRepeat, isReview } = useQuestionAnswerState(address)
   const [missingPart, setMissingPart] = useState<string>()
   const controls = useRef<HTMLDivElement>(null)
   const footer = useRef<HTMLDivElement>(null)
@@ -51,22 +56,22 @@ export function QuestionView({ address, loaded }: QuestionViewProps) {
 
   const changeAnswer = (next: QuestionAnswer) => {
     setMissingPart(undefined)
-    updateQuestionWork(address, { answer: next })
+    updateQuestionAnswerState(address, { answer: next })
   }
   const onChange = isChecked ? undefined : changeAnswer
   const check = (event: SyntheticEvent) => {
     event.preventDefault()
-    const missing = findMissingPart(type, given, answer)
+    const missing = describeUnansweredPart(type, given, answer)
     flushSync(() => setMissingPart(missing))
     // On a phone, the controls can be below the screen.
-    if (getControlFields(type, given).some(({ id }) => !(id in answer)))
+    if (getFieldsOutsideFigure(type, given).some(({ id }) => !(id in answer)))
       controls.current?.scrollIntoView({ block: 'nearest' })
     if (isChecked || missing !== undefined) return
     const { score, misconceptions } = type.grade(given, answer)
-    const isFirst = recordAttempts([
+    const isFirst = recordQuestionAttempts([
       { ...address, score, misconception: misconceptions[0] ?? null, day: getLocalDay() },
     ])
-    flushSync(() => updateQuestionWork(address, { isChecked: true, isRepeat: !isFirst }))
+    flushSync(() => updateQuestionAnswerState(address, { isChecked: true, isRepeat: !isFirst }))
     footer.current?.focus({ preventScroll: true })
     footer.current?.scrollIntoView({ block: 'nearest' })
   }
@@ -84,16 +89,16 @@ export function QuestionView({ address, loaded }: QuestionViewProps) {
             <span className="max-tablet:sr-only">{headerStrings.practice()}</span>
           </Link>
           <PageHeading title={isReview ? strings.reviewTitle({ title }) : title} />
-          <Button className="-me-3" onClick={() => void copyPageLink(getQuestionPage(address))}>
+          <Button className="-me-3" onClick={() => void copyPageLink(getQuestionUrlPath(address))}>
             <Icon name="copy" size={16} /> <span className="max-tablet:sr-only">{strings.copyLink()}</span>
           </Button>
         </div>
         <QuestionContent {...{ type, given, answer, isChecked, onChange }} controlsRef={controls} />
       </div>
-      <div ref={footer} tabIndex={-1} className="question-footer" data-verdict={feedback && getVerdict(feedback)}>
+      <div ref={footer} tabIndex={-1} className="question-footer" data-verdict={feedback && getCorrectness(feedback)}>
         <output className="question-feedback">
           {missingPart !== undefined && <b>{translate(missingPart)}</b>}
-          {feedback && <FeedbackText feedback={feedback} />}
+          {feedback && <QuestionFeedbackText feedback={feedback} />}
           {isRepeat && <span className="text-14">{strings.repeated()}</span>}
         </output>
         <div className="question-actions" onClickCapture={ignoreRepeatedClick}>
@@ -111,7 +116,7 @@ export function QuestionView({ address, loaded }: QuestionViewProps) {
 }
 
 function CheckedActions({ address, loaded, given }: QuestionViewProps & { readonly given: unknown }) {
-  const { answer, isReview } = useQuestionWork(address)
+  const { answer, isReview } = useQuestionAnswerState(address)
   const { log, types } = usePracticeProgress()
   const openRun = useOpenPracticeRun()
   const caseText = loaded.type.toCaseText?.(given)
@@ -119,7 +124,7 @@ function CheckedActions({ address, loaded, given }: QuestionViewProps & { readon
     const [today, random] = [getLocalDay(), createUnseededRandom()]
     if (isReview) return openReviewQuestion(pickReviewQuestion(log, types, today, random))
     const latest = types.find(({ entry }) => entry === loaded.entry) ?? loaded
-    navigate(getQuestionPage(pickNextQuestion(log, latest, today, random)))
+    navigate(getQuestionUrlPath(pickNextQuestion(log, latest, today, random)))
   }
   return (
     <>
@@ -131,10 +136,12 @@ function CheckedActions({ address, loaded, given }: QuestionViewProps & { readon
         <Icon name="play" size={16} /> {strings.watch()}
       </Button>
       <Button variant="filled" onClick={openNext}>
-        {isReview && findDueTraps(log, types, getLocalDay()).length === 0 ? strings.finishReview() : strings.next()}
+        {isReview && findTrapsDueForReview(log, types, getLocalDay()).length === 0
+          ? strings.finishReview()
+          : strings.next()}
       </Button>
       {caseText !== undefined && (
-        <Link href={getWorksheetPage(caseText)} className="site-link basis-full justify-center text-14">
+        <Link href={getWorksheetUrlPath(caseText)} className="site-link basis-full justify-center text-14">
           {strings.openInWorksheet()}
         </Link>
       )}

@@ -1,27 +1,24 @@
 import { translate } from '../../lib/i18n.ts'
-import {
-  generateAssignedQuestions,
-  type AssignedQuestion,
-  type Assignment,
-} from '../../practice/assignments/assignment.ts'
+import { generateAssignedQuestions } from '../../practice/assignments/question-sheets.ts'
+import type { AssignedQuestion, QuestionSheetSpec } from '../../practice/assignments/question-sheets.ts'
 import { formatMoodleBank, formatMoodleQuestion } from '../../practice/assignments/moodle-xml.ts'
 import type { QuestionCatalogEntry } from '../../practice/questions/question-catalog.ts'
 import { loadLatestQuestionType } from '../../practice/questions/question-registry.ts'
 import { downloadText, toSafeFileName } from '../../ui/browser/download.ts'
 import { runLongTask } from '../../ui/state/long-task.ts'
 import { runTimeSliced } from '../../ui/state/time-slicing.ts'
-import { createKeyQuestion, createSheetQuestion, createStudentSection, printSections } from './printout.ts'
+import { createAnswerKeyEntry, createPrintedQuestion, createStudentSheet, printSections } from './printout.ts'
 import { strings } from './strings.ts'
 
-export interface AssignmentRequest extends Omit<Assignment, 'types'> {
+export interface QuestionSheetRequest extends Omit<QuestionSheetSpec, 'types'> {
   readonly entries: readonly QuestionCatalogEntry[]
 }
 
-export const countRequestedQuestions = ({ entries, questionsPerType, students }: AssignmentRequest): number =>
+export const countRequestedQuestions = ({ entries, questionsPerType, students }: QuestionSheetRequest): number =>
   entries.length * questionsPerType * students.length
 
 /** Generates the questions in time slices, with a progress bar. Rejects with an `AbortError` if the user cancels. */
-const forEachQuestion = (request: AssignmentRequest, visit: (question: AssignedQuestion) => void): Promise<void> =>
+const forEachQuestion = (request: QuestionSheetRequest, visit: (question: AssignedQuestion) => void): Promise<void> =>
   runLongTask(strings.generating(), async (signal, report) => {
     const types = await Promise.all(request.entries.map(loadLatestQuestionType))
     const questions = generateAssignedQuestions({ ...request, types })
@@ -38,17 +35,19 @@ const forEachQuestion = (request: AssignmentRequest, visit: (question: AssignedQ
     )
   })
 
-export async function printAssignment(request: AssignmentRequest, kind: 'sheets' | 'key'): Promise<void> {
+export async function printAssignment(request: QuestionSheetRequest, kind: 'sheets' | 'key'): Promise<void> {
   const title = kind === 'key' ? strings.answerKey({ assignment: request.name }) : request.name
-  const sections = request.students.map((student) => createStudentSection(title, student))
+  const sections = request.students.map((student) => createStudentSheet(title, student))
   await forEachQuestion(request, (question) => {
     const section = sections[question.student]
-    section?.append((kind === 'key' ? createKeyQuestion : createSheetQuestion)(question, section.childElementCount))
+    section?.append(
+      (kind === 'key' ? createAnswerKeyEntry : createPrintedQuestion)(question, section.childElementCount),
+    )
   })
   printSections(sections, kind)
 }
 
-export async function downloadMoodleBank(request: AssignmentRequest): Promise<void> {
+export async function downloadMoodleBank(request: QuestionSheetRequest): Promise<void> {
   const questions: { title: string; xml: string }[] = []
   await forEachQuestion(request, (question) =>
     questions.push({ title: translate(question.entry.title), xml: formatMoodleQuestion(question) }),

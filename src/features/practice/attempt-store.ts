@@ -14,7 +14,9 @@ const storage = webStorageItem('localStorage', KEY)
 const readStoredLog = () => readAttemptLog(tryParseJson(storage.read()))
 
 /** The student's attempts. Without `localStorage`, they last until the page is closed. */
-export const useAttemptLog = create<{ readonly log: readonly QuestionAttempt[] }>()(() => ({ log: readStoredLog() }))
+export const useAttemptLog = create<{ readonly log: readonly QuestionAttempt[] }>()(() => ({
+  log: readStoredLog(),
+}))
 
 globalThis.addEventListener?.('storage', ({ key }) => {
   if (key === KEY || key === null) useAttemptLog.setState({ log: readStoredLog() })
@@ -29,7 +31,7 @@ function writeLog(log: readonly QuestionAttempt[]): void {
 export const getLocalDay = (): number => Math.floor((Date.now() - new Date().getTimezoneOffset() * 60_000) / DAY_MS)
 
 /** Adds attempts, and keeps those that another tab has stored meanwhile. Returns false if all were repeats. */
-export function recordAttempts(attempts: readonly QuestionAttempt[]): boolean {
+export function recordQuestionAttempts(attempts: readonly QuestionAttempt[]): boolean {
   const before = mergeAttemptLogs(readStoredLog(), useAttemptLog.getState().log)
   const after = mergeAttemptLogs(before, attempts)
   writeLog(after)

@@ -1,9 +1,9 @@
 /** Builds the printed sheets and keys without React, so that a large class takes many short steps. */
 import { translate } from '../../lib/i18n.ts'
-import { formatQuestionAnswer, getAllQuestionKeys } from '../../practice/assignments/answer-text.ts'
-import type { AssignedQuestion } from '../../practice/assignments/assignment.ts'
+import { formatQuestionAnswer, getAllCorrectAnswers } from '../../practice/assignments/answer-text.ts'
+import type { AssignedQuestion } from '../../practice/assignments/question-sheets.ts'
 import { figureToSvg } from '../../practice/figure/to-svg.ts'
-import { getQuestionPage } from '../../practice/questions/question-address.ts'
+import { getQuestionUrlPath } from '../../practice/questions/question-address.ts'
 import type { AnswerField } from '../../practice/questions/question-type.ts'
 import { toSharedPageUrl } from '../case-figure/page-link.ts'
 import { strings } from './strings.ts'
@@ -41,7 +41,7 @@ function createAnswerSpace(field: AnswerField): HTMLElement {
 }
 
 /** Returns a question as it appears on a student's sheet, which contains no link and no seed. */
-export function createSheetQuestion({ entry, type, given }: AssignedQuestion, number: number): HTMLElement {
+export function createPrintedQuestion({ entry, type, given }: AssignedQuestion, number: number): HTMLElement {
   const { situation, question } = type.getPrompt(given)
   const figure = type.draw(given, {}, { layout: 'print', isChecked: false })
   // An image element for each figure would be much slower.
@@ -60,12 +60,12 @@ export function createSheetQuestion({ entry, type, given }: AssignedQuestion, nu
   )
 }
 
-export function createKeyQuestion({ entry, type, given, address }: AssignedQuestion, number: number): HTMLElement {
+export function createAnswerKeyEntry({ entry, type, given, address }: AssignedQuestion, number: number): HTMLElement {
   const fields = type.getFields(given)
   const [key = '', ...others] = new Set(
-    getAllQuestionKeys(type, given).map((answer) => translate(formatQuestionAnswer(fields, answer))),
+    getAllCorrectAnswers(type, given).map((answer) => translate(formatQuestionAnswer(fields, answer))),
   )
-  const href = toSharedPageUrl(getQuestionPage(address))
+  const href = toSharedPageUrl(getQuestionUrlPath(address))
   return createElement(
     'article',
     '',
@@ -76,7 +76,7 @@ export function createKeyQuestion({ entry, type, given, address }: AssignedQuest
   )
 }
 
-export function createStudentSection(title: string, student: string): HTMLElement {
+export function createStudentSheet(title: string, student: string): HTMLElement {
   const name = createElement(
     'span',
     '',

@@ -1,28 +1,28 @@
 import { create } from 'zustand'
-import { getQuestionPage, MAX_QUESTION_SEED, type QuestionAddress } from '../../practice/questions/question-address.ts'
+import { getQuestionUrlPath, MAX_QUESTION_SEED } from '../../practice/questions/question-address.ts'
+import type { QuestionAddress } from '../../practice/questions/question-address.ts'
 import { createSequentialRng, type SequentialRng } from '../../core/engine/keyed-rng.ts'
 import type { QuestionAnswer } from '../../practice/questions/question-type.ts'
 import { navigate } from '../../ui/state/navigation.ts'
 
-interface QuestionWork {
+interface QuestionAnswerState {
   readonly answer: QuestionAnswer
   readonly isChecked?: boolean
   /** The log already had an attempt at this question when it was checked. */
   readonly isRepeat?: boolean
-  /** The question is part of a mixed review. */
   readonly isReview?: boolean
 }
 
-const untouched: QuestionWork = { answer: {} }
+const untouched: QuestionAnswerState = { answer: {} }
 
 /** The work on each question, by its page. It outlives the page, which unmounts while a run or the worksheet is open. */
-const useWorkByPage = create<Readonly<Record<string, QuestionWork>>>()(() => ({}))
+const useWorkByPage = create<Readonly<Record<string, QuestionAnswerState>>>()(() => ({}))
 
-export const useQuestionWork = (address: QuestionAddress): QuestionWork =>
-  useWorkByPage((work) => work[getQuestionPage(address)] ?? untouched)
+export const useQuestionAnswerState = (address: QuestionAddress): QuestionAnswerState =>
+  useWorkByPage((work) => work[getQuestionUrlPath(address)] ?? untouched)
 
-export function updateQuestionWork(address: QuestionAddress, change: Partial<QuestionWork>): void {
-  const page = getQuestionPage(address)
+export function updateQuestionAnswerState(address: QuestionAddress, change: Partial<QuestionAnswerState>): void {
+  const page = getQuestionUrlPath(address)
   useWorkByPage.setState((work) => ({ [page]: { ...(work[page] ?? untouched), ...change } }))
 }
 
@@ -31,6 +31,6 @@ export const createUnseededRandom = (): SequentialRng =>
 
 /** Opens a question of the mixed review, or the Practice page if none is left. */
 export function openReviewQuestion(address: QuestionAddress | undefined): void {
-  if (address) updateQuestionWork(address, { isReview: true })
-  navigate(address ? getQuestionPage(address) : '/practice/')
+  if (address) updateQuestionAnswerState(address, { isReview: true })
+  navigate(address ? getQuestionUrlPath(address) : '/practice/')
 }

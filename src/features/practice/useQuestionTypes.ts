@@ -50,7 +50,7 @@ export function useQuestionTypes(wanted: readonly { entry: QuestionCatalogEntry;
   return { types, isLoading: missing !== '' }
 }
 
-/** Returns the log, and the latest version of each type in it. The other types have no progress, so they do not load. */
+/** Returns the attempt log, and loads the latest version of only the question types that occur in it. */
 export function usePracticeProgress() {
   const { log } = useAttemptLog()
   const attempted = questionCatalog.filter(({ id }) => log.some(({ type }) => type === id))

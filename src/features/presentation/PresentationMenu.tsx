@@ -7,7 +7,13 @@ import { useTextSlide } from '../../ui/state/lecture-position.ts'
 import { useWorkspace } from '../../ui/state/usePlayer.ts'
 import { navigate } from '../../ui/state/navigation.ts'
 import { useUiStore, type DrawerId } from '../../ui/state/ui-store.ts'
-import { toggleAlgorithmPanel, toggleBlackout, toggleDrawing, toggleSpotlight, openSpeakerWindow } from './shortcuts.ts'
+import {
+  toggleAlgorithmPanel,
+  toggleBlackout,
+  toggleDrawingMode,
+  toggleSpotlight,
+  openSpeakerWindow,
+} from './shortcuts.ts'
 import { strings } from './strings.ts'
 import '../../ui/components/stage-menu.css'
 
@@ -28,7 +34,7 @@ const presentationEntries: readonly MenuEntry[] = [
   { title: strings.algorithm, needsRun: true, key: 'Shift + A', action: toggleAlgorithmPanel },
   { title: strings.blackout, key: 'B', action: toggleBlackout },
   { title: strings.spotlight, needsRun: true, key: 'O', action: toggleSpotlight },
-  { title: strings.draw, key: 'Shift + D', action: toggleDrawing },
+  { title: strings.draw, key: 'Shift + D', action: toggleDrawingMode },
   // Only the style sheet reads this attribute, so it needs no state.
   { title: strings.colours, action: () => document.documentElement.toggleAttribute('data-dim') },
   { title: strings.speakerWindow, key: 'Shift + S', action: openSpeakerWindow },

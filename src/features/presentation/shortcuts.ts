@@ -5,7 +5,7 @@ import { strings } from './strings.ts'
 export const toggleBlackout = (): void =>
   presentationStore.setState(({ isBlackedOut }) => ({ isBlackedOut: !isBlackedOut }))
 
-export const toggleDrawing = (): void => presentationStore.setState(({ isDrawing }) => ({ isDrawing: !isDrawing }))
+export const toggleDrawingMode = (): void => presentationStore.setState(({ isDrawing }) => ({ isDrawing: !isDrawing }))
 
 export const toggleSpotlight = (): void =>
   presentationStore.setState(({ isSpotlightOn }) => ({ isSpotlightOn: !isSpotlightOn }))
@@ -32,7 +32,7 @@ export const presentationKeyBindings: Readonly<Record<string, () => void>> = {
   'Shift+a': toggleAlgorithmPanel,
   b: toggleBlackout,
   o: toggleSpotlight,
-  'Shift+d': toggleDrawing,
+  'Shift+d': toggleDrawingMode,
   ...lessonStopNumberKeyBindings,
 }
 

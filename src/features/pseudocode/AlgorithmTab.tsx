@@ -19,8 +19,8 @@ import type { PseudocodeLineOutcome } from '../../view-model/scene/pseudocode/ev
 import { isLineSwitchedOff, type PseudocodeLine } from '../../view-model/scene/pseudocode/parse-pseudocode.ts'
 import { getPseudocodeOutline } from '../../view-model/scene/pseudocode/pseudocode-outline.ts'
 import {
-  getCoveredSafetyRules,
-  getFiringNodeAndTime,
+  getSpoilerSafetyRules,
+  formatFiringNodeAndTime,
   getPseudocodeFilterNode,
   runToPseudocodeLine,
   seekToPseudocodeFiring,
@@ -72,7 +72,7 @@ function Algorithm({ pseudocode }: { pseudocode: Pseudocode }) {
   const { plan } = player.run()
   const { config, covered } = usePlayerSelector(() => ({
     config: player.world().config,
-    covered: getCoveredSafetyRules(player),
+    covered: getSpoilerSafetyRules(player),
   }))
   const node = useUiStore(getPseudocodeFilterNode)
   const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
@@ -218,7 +218,7 @@ function Unreached({ message, previous }: UnreachedPseudocodeLine) {
       <p role="alert">{message}</p>
       {previous && (
         <Button variant="outline" className="mt-2" onClick={() => seekToPseudocodeFiring(player, previous)}>
-          {strings.goBack(getFiringNodeAndTime(previous, plan))}
+          {strings.goBack(formatFiringNodeAndTime(previous, plan))}
         </Button>
       )}
     </div>

@@ -9,9 +9,9 @@ import type {
   PseudocodeHandler,
   PseudocodeOutlineSection,
 } from '../../view-model/scene/pseudocode/pseudocode-outline.ts'
-import { createPseudocodeHighlightSelector, type PseudocodeHandlerRun, type PseudocodeHighlight } from './highlight.ts'
+import { createPseudocodeHighlightSelector, type PseudocodeHandlerPath, type PseudocodeHighlight } from './highlight.ts'
 import { strings } from './strings.ts'
-import { useSteadyScroll } from './useSteadyScroll.ts'
+import { useStablePseudocodeScroll } from './useStablePseudocodeScroll.ts'
 
 interface PseudocodeListingProps {
   readonly pseudocode: Pseudocode
@@ -43,7 +43,7 @@ export function PseudocodeListing({
   }))
   const box = useRef<HTMLElement>(null)
   // At the start, the system model and the first rules matter more than the servers' start-up.
-  useSteadyScroll(box, hasStarted && followsHighlight ? highlight.step : undefined, isPlaying)
+  useStablePseudocodeScroll(box, hasStarted && followsHighlight ? highlight.step : undefined, isPlaying)
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- handles the keys of the lines in it
     <section ref={box} aria-label={strings.pseudocode()} className="pseudocode" onKeyDown={moveFocusBetweenLines}>
@@ -112,7 +112,7 @@ function Section({ section: { title, isExtension, handlers }, highlight, isPromi
 
 interface HandlerProps extends Pick<PseudocodeListingProps, 'renderLine'> {
   readonly handler: PseudocodeHandler
-  readonly run: PseudocodeHandlerRun | undefined
+  readonly run: PseudocodeHandlerPath | undefined
   readonly isLit: boolean
 }
 

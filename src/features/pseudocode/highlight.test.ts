@@ -14,7 +14,7 @@ import { formatTime, getNodeName } from '../../view-model/scene/format-names-and
 import { getPseudocodeLines } from '../../view-model/scene/pseudocode/parse-pseudocode.ts'
 import {
   createPseudocodeHighlightSelector,
-  getCoveredSafetyRules,
+  getSpoilerSafetyRules,
   getPseudocodeFilterNode,
   getPseudocodeHighlight,
   runToPseudocodeLine,
@@ -108,13 +108,13 @@ test.each(['delete a conflicting entry', 'skip a retried command'])(
     const player = open(lesson)
     expect(runTo(player, line)).toBeUndefined()
     expect(player.getState().status).toBe('asking')
-    expect(getCoveredSafetyRules(player)).toEqual(['majority-to-commit'])
+    expect(getSpoilerSafetyRules(player)).toEqual(['majority-to-commit'])
     expect(getOverallGuaranteeStatus(player)).toBeUndefined()
     while (player.getState().status === 'asking') {
       player.answer(0)
       player.seekToEnd()
     }
-    expect(getCoveredSafetyRules(player)).toEqual([])
+    expect(getSpoilerSafetyRules(player)).toEqual([])
     expect(getOverallGuaranteeStatus(player)).toBe('violated')
   },
 )

@@ -17,8 +17,7 @@ import { getPseudocodeTracker } from '../../view-model/scene/pseudocode/pseudoco
 import { getNodesWithHiddenState, getWorldWithoutHiddenNodes } from '../../view-model/scene/scenario-hidden-nodes.ts'
 import { strings } from './strings.ts'
 
-/** One step's path through one handler. */
-export interface PseudocodeHandlerRun {
+export interface PseudocodeHandlerPath {
   readonly step: number
   /** The node and the time, such as `S2 at 0.12 s`. */
   readonly label: string
@@ -32,7 +31,7 @@ export interface PseudocodeHighlight {
   /** The step whose handlers are lit. */
   readonly step: number | undefined
   /** The latest run of each handler, by the index of its first line. Earlier steps stay readable in this way. */
-  readonly runs: Readonly<Record<number, PseudocodeHandlerRun>>
+  readonly runs: Readonly<Record<number, PseudocodeHandlerPath>>
 }
 
 const RECENT_FIRINGS = 64
@@ -79,10 +78,10 @@ export function createPseudocodeHighlightSelector(pseudocode: Pseudocode, node: 
 
 const getHandlerRuns = memoizeWeak((firing: PseudocodeFiring, plan: RunPlan): PseudocodeHighlight['runs'] => {
   const { step, from, lines } = firing
-  const names = getFiringNodeAndTime(firing, plan)
+  const names = formatFiringNodeAndTime(firing, plan)
   const label =
     from === undefined ? strings.ranAt(names) : strings.ranAtFrom({ ...names, from: getNodeName(plan, from) })
-  const runs: Record<number, PseudocodeHandlerRun> = {}
+  const runs: Record<number, PseudocodeHandlerPath> = {}
   for (const [line, { result, values }] of lines) {
     const { index } = getPseudocodeHandlerLine(line)
     const { outcomes, isRoutine = true } = runs[index] ?? {}
@@ -97,7 +96,7 @@ const getHandlerRuns = memoizeWeak((firing: PseudocodeFiring, plan: RunPlan): Ps
   return runs
 })
 
-export const getFiringNodeAndTime = ({ node, at }: PseudocodeFiring, plan: RunPlan) => ({
+export const formatFiringNodeAndTime = ({ node, at }: PseudocodeFiring, plan: RunPlan) => ({
   node: getNodeName(plan, node),
   time: formatTime(at, plan),
 })
@@ -120,7 +119,7 @@ function createNodeFilter(player: Player, selected: NodeId | undefined): (firing
 }
 
 /** Returns the safety rules whose lines would reveal the answer to a question: those that the scenario switches off. */
-export const getCoveredSafetyRules = (player: Player): readonly string[] =>
+export const getSpoilerSafetyRules = (player: Player): readonly string[] =>
   hasQuestionAhead(player) ? (player.run().plan.authored.rulesOff ?? []) : []
 
 /** The result of searching for a line that does not run again. */
@@ -162,7 +161,7 @@ export function runToPseudocodeLine(
   return { message, previous: tracker.findRecent(moment.step - 1, 1, matches)[0] }
 }
 
-/** Pauses right after a firing. Extends the timeline of a sandbox if the firing is beyond its end. */
+/** Pauses right after a handler has run. Extends the timeline of a sandbox if the firing is beyond its end. */
 export function seekToPseudocodeFiring(player: Player, { at, step }: PseudocodeFiring): void {
   let session = player.session()
   const { plan } = player.run()

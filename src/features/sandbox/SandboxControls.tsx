@@ -42,7 +42,7 @@ export function SandboxSubtitle() {
   )
 }
 
-export function RulesOffBadge() {
+export function DisabledRulesBadge() {
   const count = usePlayerSelector((player) => {
     const { config } = player.world()
     return getApplicableSafetyRules(player.run().plan.protocol, config).filter(({ id }) => !config.rules[id]).length

@@ -3,11 +3,11 @@ import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { loadAlgorithmSandbox, sandboxSlugs } from '../../content/sandbox-registry.ts'
 import { loadScenario } from '../../content/scenario-registry.ts'
 import { createRunPlan } from '../../core/engine/run-plan.ts'
-import { CUSTOM_SANDBOX } from '../setup/edits/new-scenario.ts'
+import { CUSTOM_SANDBOX_ID } from '../setup/edits/new-scenario.ts'
 import { loadSandboxesOfProtocol, loadSandboxRequests } from './load-sandbox-requests.ts'
 
 test.each(sandboxSlugs)('a custom sandbox with the settings of %s has the same requests', async (slug) => {
-  const scenario = { ...(await loadScenario(slug)), sandbox: CUSTOM_SANDBOX }
+  const scenario = { ...(await loadScenario(slug)), sandbox: CUSTOM_SANDBOX_ID }
   const protocol = await loadProtocolFor(scenario)
   expect((await loadSandboxesOfProtocol(protocol)).map((sandbox) => sandbox.slug)).toContain(slug)
   const requests = await loadSandboxRequests(createRunPlan(scenario, protocol))

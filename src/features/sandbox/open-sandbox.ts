@@ -9,7 +9,7 @@ import { setCollapsibleOpen } from '../../ui/components/Collapsible.tsx'
 import { openInspector } from '../../ui/state/inspector-actions.ts'
 import { createTimeSlicedRun } from '../../ui/state/time-slicing.ts'
 import { openPresetScenario, type Workspace } from '../../ui/state/workspace.ts'
-import { applySandboxSettings, getCurrentSetup } from './sandbox-settings.ts'
+import { applySandboxSettings, getCurrentRunSetup } from './sandbox-settings.ts'
 import { preloadAlgorithmSandbox } from './useAlgorithmSandbox.ts'
 
 /** Opens an algorithm's default sandbox, running. */
@@ -51,13 +51,13 @@ export const resetSandbox = async (player: Player): Promise<Workspace> => openSa
 /** Opens the shown sandbox from the start, with its current cluster, settings and rules. */
 export async function restartSandbox(player: Player): Promise<Workspace> {
   const origin = await loadBuiltInSandbox(player)
-  return openSandbox(origin, { ...getCurrentSetup(player.run().plan, player.world()), endMs: origin.endMs })
+  return openSandbox(origin, { ...getCurrentRunSetup(player.run().plan, player.world()), endMs: origin.endMs })
 }
 
 /** Opens the built-in sandbox `id` with the settings and rules that the user has changed in the shown one. */
 export async function switchSandboxCluster(player: Player, id: string): Promise<Workspace> {
   const [before, next] = await Promise.all([loadBuiltInSandbox(player), loadScenario(id)])
-  return openSandbox(next, applySandboxSettings(next, before, getCurrentSetup(player.run().plan, player.world())))
+  return openSandbox(next, applySandboxSettings(next, before, getCurrentRunSetup(player.run().plan, player.world())))
 }
 
 /** Opens the cluster of the shown scenario, which must be built in, in the sandbox of the algorithm `slug`. */

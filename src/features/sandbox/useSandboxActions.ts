@@ -39,8 +39,8 @@ export function useSandboxActions(
   const countServers = (size: number) => toNodeSpecs('n', setup(size).nodes).length
   const resize = (size: number) =>
     open(async () => {
-      const { getSandboxPage } = await import('../share/sandbox-page.ts')
-      const previous = await getSandboxPage(workspace)
+      const { getSandboxUrlPath } = await import('../share/sandbox-page.ts')
+      const previous = await getSandboxUrlPath(workspace)
       const next = await switchSandboxCluster(player, getSandboxScenarioId(slug, size, topology))
       const { plan } = next.player.run()
       const canChangeLive = supportsMembershipChanges(plan) && !plan.scenario.network?.topology

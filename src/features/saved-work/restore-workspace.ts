@@ -26,7 +26,7 @@ import {
   type SavedOriginScenario,
   type SavedRun,
   type WorkspaceFile,
-  getSavedAnswers,
+  getSavedLessonAnswers,
   parseWorkspaceFile,
 } from './workspace-file.ts'
 import { markWorkspaceSaved } from './unsaved-changes.ts'
@@ -81,7 +81,7 @@ export async function restoreWorkspace(file: WorkspaceFile, name: string, isOwn 
   })
   const { run, variant } = entries[shown] as RunListEntry
   const atUs = Math.min(moment.at, getReachableEnd(run))
-  const answers = getSavedAnswers(file)
+  const answers = getSavedLessonAnswers(file)
   const player = createPlayer({ run, variant, at: atUs, steps: moment.steps, runs: entries, answers, movedNodes })
   return { origin, isPreset, protocol, player }
 }

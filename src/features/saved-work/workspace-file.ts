@@ -180,5 +180,5 @@ export const withLearnerAnswers = (file: WorkspaceFile, { player }: Workspace): 
   answers: [...player.session().answers].map(([stop, given]) => ({ stop, given })),
 })
 
-export const getSavedAnswers = ({ answers = [] }: WorkspaceFile): ReadonlyMap<string, LessonStopAnswer> =>
+export const getSavedLessonAnswers = ({ answers = [] }: WorkspaceFile): ReadonlyMap<string, LessonStopAnswer> =>
   new Map(answers.map(({ stop, given }) => [stop, given]))

@@ -7,7 +7,7 @@ import { translate } from '../../lib/i18n.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { isEndlessRun } from '../../core/engine/extend-run.ts'
-import { toNodeChoice, useRunSetup } from './useRunSetup.ts'
+import { toNodeOption, useRunSetup } from './useRunSetup.ts'
 import { omit } from '../../lib/omit.ts'
 import {
   setWorkloadOperation,
@@ -56,7 +56,7 @@ export function WorkloadRequestEditor({ spec, index }: RequestEditorProps) {
         <SelectFieldRow
           label={isClientOp ? strings.sender() : strings.node()}
           value={(isClientOp ? spec.client : spec.node) ?? ''}
-          choices={senders.map(toNodeChoice)}
+          choices={senders.map(toNodeOption)}
           onChange={(id) => set({ ...spec, ...(isClientOp ? { client: id } : { node: id }) })}
         />
         <SelectFieldRow
@@ -94,7 +94,7 @@ export function WorkloadRequestEditor({ spec, index }: RequestEditorProps) {
           <SelectFieldRow
             label={strings.to()}
             value={spec.to ?? ''}
-            choices={[{ value: '', label: strings.defaultRecipient() }, ...recipients.map(toNodeChoice)]}
+            choices={[{ value: '', label: strings.defaultRecipient() }, ...recipients.map(toNodeOption)]}
             onChange={(to) => set(to === '' ? omit(spec, 'to') : { ...spec, to })}
           />
         )}

@@ -7,7 +7,7 @@ import { restoreWorkspace } from '../saved-work/restore-workspace.ts'
 import { serializeWorkspace } from '../saved-work/serialize.ts'
 import { createWorkspaceLink } from '../share/workspace-link.ts'
 import { changeRunSetup, createSetupWorkspace, getScenarioWithProtocol } from './change-setup.ts'
-import { CUSTOM_SANDBOX } from './edits/new-scenario.ts'
+import { CUSTOM_SANDBOX_ID } from './edits/new-scenario.ts'
 import { addNodeToScenario } from './edits/nodes.ts'
 
 const addServer = ({ player }: Workspace) => changeRunSetup(player, (scenario) => addNodeToScenario(scenario, 'n'))
@@ -53,7 +53,7 @@ test('an invalid change leaves the run as it is', async () => {
 test('a sandbox with another protocol is still a sandbox, but no longer has the algorithm’s name', async () => {
   const workspace = await openPresetScenario('raft')
   const { origin } = await createSetupWorkspace(await getScenarioWithProtocol(workspace, 'primary-backup'), workspace)
-  expect(origin).toMatchObject({ sandbox: CUSTOM_SANDBOX, title: 'My cluster', protocol: 'primary-backup' })
+  expect(origin).toMatchObject({ sandbox: CUSTOM_SANDBOX_ID, title: 'My cluster', protocol: 'primary-backup' })
 })
 
 test('a link keeps a crash while sending, a text setting and the link guarantees', async () => {

@@ -15,7 +15,7 @@ import { useUiStore } from '../../ui/state/ui-store.ts'
 import { getShownRunSource, type Workspace, type WorkspaceOpener } from '../../ui/state/workspace.ts'
 import { hasUnsavedChanges, markWorkspaceSaved } from '../saved-work/unsaved-changes.ts'
 import {
-  CUSTOM_SANDBOX,
+  CUSTOM_SANDBOX_ID,
   createStarterScenario,
   switchScenarioProtocol,
   toCustomScenario,
@@ -79,7 +79,10 @@ export async function createSetupWorkspace(input: Scenario, previous: Workspace)
     input.sandbox !== undefined &&
     input.sandbox === before.scenario.sandbox &&
     (protocol.id !== before.protocol.id || getFixedChoiceKnobNames(protocol).some(isChanged))
-  const scenario = withDeletedServersListed(isOtherAlgorithm ? { ...input, sandbox: CUSTOM_SANDBOX } : input, protocol)
+  const scenario = withDeletedServersListed(
+    isOtherAlgorithm ? { ...input, sandbox: CUSTOM_SANDBOX_ID } : input,
+    protocol,
+  )
   const workspace = await createUserScenarioWorkspace(scenario, protocol)
   markWorkspaceSaved(workspace)
   if (isSameCluster(workspace.player.run().plan, before))
@@ -122,7 +125,6 @@ export async function getScenarioWithProtocol({ player }: Workspace, id: string)
   return addWorkloadOp(lacksClient ? addNodeToScenario(switched, 'c') : switched, protocol)
 }
 
-/** Returns a new scenario for the shown algorithm. */
 export function getNewClusterScenario({ player }: Workspace): Scenario {
   const { protocol, config } = player.run().plan
   const knobs = Object.fromEntries(getFixedChoiceKnobNames(protocol).map((name) => [name, config[name]]))

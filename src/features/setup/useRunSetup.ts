@@ -28,4 +28,4 @@ export function useSelectedSetupNode({ nodes }: RunPlan): RunPlanNode | undefine
 
 export const selectSetupNode = (id: string): void => useUiStore.getState().select({ kind: 'node', id })
 
-export const toNodeChoice = ({ id, name }: RunPlanNode) => ({ value: id, label: name })
+export const toNodeOption = ({ id, name }: RunPlanNode) => ({ value: id, label: name })

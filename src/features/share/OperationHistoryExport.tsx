@@ -1,7 +1,7 @@
 import { writeEdnHistory } from '../../core/history-formats/write-edn.ts'
 import { writeJsonHistory } from '../../core/history-formats/write-json.ts'
 import type { Run } from '../../runtime/run.ts'
-import { getExportedHistory } from '../../runtime/verdicts.ts'
+import { getHistoryForExport } from '../../runtime/verdicts.ts'
 import { getFaultBands } from '../../view-model/scene/fault-intervals.ts'
 import { formatShiVizLog } from '../../view-model/scene/shiviz-export.ts'
 import { Button } from '../../ui/components/Button.tsx'
@@ -43,7 +43,7 @@ const formats: readonly Format[] = [
   },
 ]
 
-const historyAtEnd = (run: Run) => getExportedHistory(run, getFaultBands(run, run.timeline.frontier))
+const historyAtEnd = (run: Run) => getHistoryForExport(run, getFaultBands(run, run.timeline.frontier))
 
 export function OperationHistoryExport() {
   const { player } = useWorkspace()

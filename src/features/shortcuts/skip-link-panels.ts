@@ -6,7 +6,6 @@ import { strings as tabStrings } from '../inspector/strings.ts'
 import { showProgramOrRunPane } from '../challenge-editor/ui-state.ts'
 import { strings } from './strings.ts'
 
-/** A part of the simulator that has a skip link and a shortcut. */
 export interface SkipLinkTarget {
   /** The key that, with Shift, moves the focus to this panel. */
   readonly letter: string

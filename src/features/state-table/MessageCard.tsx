@@ -8,16 +8,16 @@ import { applyUserInterventions } from '../../ui/state/intervene.ts'
 import { usePlayer, usePlayerSelector } from '../../ui/state/usePlayer.ts'
 import { messageIdToKey } from '../../view-model/scene/packet-model.ts'
 import { getMessageDetails } from './message-details.ts'
-import { messageStrings as strings } from './strings.ts'
+import { messageCardStrings as strings } from './strings.ts'
 import { useStateTableDefinition } from './useStateTableDefinition.ts'
-import { READING_HOLD_MS, watchPointedMessage, type PointedMessage } from './watch-pointed-message.ts'
+import { MESSAGE_HOVER_PAUSE_MS, watchPointedMessage, type HoveredOrSelectedMessage } from './watch-pointed-message.ts'
 import { messageWaitLabels } from '../../view-model/scene/strings.ts'
 import './message-card.css'
 
 /** Shows the fields of the message that the user points at, with buttons to hold or drop it. */
 export function MessageCard() {
   const player = usePlayer()
-  const [pointed, setPointed] = useState<PointedMessage>()
+  const [pointed, setPointed] = useState<HoveredOrSelectedMessage>()
   useEffect(() => {
     const stage = document.querySelector('.page-stage')
     return stage ? watchPointedMessage(stage, player, setPointed) : undefined
@@ -25,7 +25,7 @@ export function MessageCard() {
   return pointed && <OpenCard key={messageIdToKey(pointed.messageId)} {...pointed} />
 }
 
-function OpenCard({ messageId, isLow }: PointedMessage) {
+function OpenCard({ messageId, isLow }: HoveredOrSelectedMessage) {
   const player = usePlayer()
   const loaded = useStateTableDefinition()
   const hasActed = useRef(false)
@@ -52,7 +52,7 @@ function OpenCard({ messageId, isLow }: PointedMessage) {
       aria-label={strings.card()}
       className="message-card"
       data-low={isLow || undefined}
-      onPointerMove={() => status === 'inFlight' && !hasActed.current && player.holdPlayback(READING_HOLD_MS)}
+      onPointerMove={() => status === 'inFlight' && !hasActed.current && player.holdPlayback(MESSAGE_HOVER_PAUSE_MS)}
       onPointerLeave={() => player.holdPlayback(0)}
     >
       <header>

@@ -7,11 +7,11 @@ import { usePlayerSelector } from '../../ui/state/usePlayer.ts'
 import {
   buildStateGraphs,
   layOutStateGraph,
-  STATE_GRAPH_TAG_HEIGHT,
-  STATE_GRAPH_VERTEX_HEIGHT,
+  STATE_GRAPH_TAG_HEIGHT_PX,
+  STATE_GRAPH_VERTEX_HEIGHT_PX,
   type StateGraphModel,
 } from './state-graph-model.ts'
-import { StateLegend } from './StateTableView.tsx'
+import { StateTableLegend } from './StateTableView.tsx'
 import './state-graph.css'
 
 const strings = defineStrings('stateGraph', {
@@ -82,7 +82,7 @@ function StateGraphView({ graph }: { graph: StateGraphModel }) {
           <Vertex key={vertex.id} {...vertex} />
         ))}
       </svg>
-      <StateLegend legend={graph.legend} />
+      <StateTableLegend legend={graph.legend} />
       {graph.footnote && <p className="state-footnote">{graph.footnote}</p>}
     </div>
   )
@@ -90,7 +90,7 @@ function StateGraphView({ graph }: { graph: StateGraphModel }) {
 
 function Vertex(props: ReturnType<typeof layOutStateGraph>['vertices'][number]) {
   const { text, detail, description, status, tags = [], x, y, width, isInCycle, isFaulty } = props
-  const height = STATE_GRAPH_VERTEX_HEIGHT
+  const height = STATE_GRAPH_VERTEX_HEIGHT_PX
   return (
     <g
       data-cycle={isInCycle || undefined}
@@ -105,7 +105,7 @@ function Vertex(props: ReturnType<typeof layOutStateGraph>['vertices'][number]) 
         {detail && <tspan className="state-graph-detail"> {detail}</tspan>}
       </text>
       {tags.map((tag, index) => (
-        <text key={tag} y={height / 2 + STATE_GRAPH_TAG_HEIGHT * (index + 0.6)} className="state-graph-detail">
+        <text key={tag} y={height / 2 + STATE_GRAPH_TAG_HEIGHT_PX * (index + 0.6)} className="state-graph-detail">
           {tag}
         </text>
       ))}

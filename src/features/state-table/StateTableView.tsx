@@ -5,8 +5,8 @@ import { useUiStore } from '../../ui/state/ui-store.ts'
 import { usePlayerState } from '../../ui/state/usePlayer.ts'
 import { withNewestSeriesColumns, type StateTableModel, type StateTableRowModel } from './state-table-model.ts'
 import { strings } from './strings.ts'
-import { useChangeMarks, useMarkedValue } from './useChangeMarks.ts'
-import { useNewestColumns } from './useNewestColumns.ts'
+import { useChangedCellHighlights, useHighlightOnChange } from './useChangedCellHighlights.ts'
+import { useScrollToNewestColumns } from './useScrollToNewestColumns.ts'
 
 /** With more rows than this, a table scrolls. */
 const MAX_ROWS_OF_SHORT_TABLE = 20
@@ -19,7 +19,7 @@ export function StateTableView({ table, selected }: { table: StateTableModel; se
   const titleId = useId()
   const scroller = useRef<HTMLElement>(null)
   const fixedCount = table.columns.findIndex(({ isSeries }) => isSeries) + 1
-  const neededColumns = useNewestColumns(scroller, fixedCount)
+  const neededColumns = useScrollToNewestColumns(scroller, fixedCount)
   // During playback, leave out the columns that are scrolled out of view.
   const seriesLimit = usePlayerState().status === 'playing' ? neededColumns : Infinity
   const { title, columns, rows, legend, footnote } = withNewestSeriesColumns(table, seriesLimit)
@@ -29,7 +29,7 @@ export function StateTableView({ table, selected }: { table: StateTableModel; se
     columns.length === 1 && rows.some(({ cells }) => cells.some((cell) => (cell?.text.length ?? 0) > MAX_VALUE_CHARS))
   const width = fixedCount === 0 ? (hasSentence ? '100%' : `min(100%, ${6 + columns.length * 8}em)`) : undefined
   const [rowLimit, setRowLimit] = useState(ROW_BATCH)
-  useChangeMarks(scroller, `${rowLimit} ${seriesLimit}`)
+  useChangedCellHighlights(scroller, `${rowLimit} ${seriesLimit}`)
   const onScroll = ({ currentTarget: { scrollTop, scrollHeight, clientHeight } }: UIEvent) => {
     if (scrollTop > 0 && scrollHeight - scrollTop < 1.5 * clientHeight && rowLimit < rows.length)
       setRowLimit(rowLimit + ROW_BATCH)
@@ -64,7 +64,7 @@ export function StateTableView({ table, selected }: { table: StateTableModel; se
           </tbody>
         </table>
       </figure>
-      <StateLegend legend={legend} />
+      <StateTableLegend legend={legend} />
       {footnote && <p className="state-footnote">{withNbspAroundOperators(footnote)}</p>}
     </div>
   )
@@ -136,7 +136,7 @@ const Row = memo(
 )
 
 const CellValue = memo(function CellValue({ text, detail, status, description }: StateTableCell) {
-  const ref = useMarkedValue([text, detail, status].join())
+  const ref = useHighlightOnChange([text, detail, status].join())
   return (
     <span
       ref={ref}
@@ -150,7 +150,7 @@ const CellValue = memo(function CellValue({ text, detail, status, description }:
   )
 })
 
-export const StateLegend = ({ legend }: Pick<StateTableModel, 'legend'>) =>
+export const StateTableLegend = ({ legend }: Pick<StateTableModel, 'legend'>) =>
   legend.length > 0 && (
     <ul className="state-legend">
       {legend.map(([status, meaning]) => (

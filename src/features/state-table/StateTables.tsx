@@ -20,7 +20,6 @@ const MAX_SERVERS_WITH_CELLS = 6
 /** The limit if a diagram, such as a hash ring, takes half of the stage. */
 const MAX_SERVERS_WITH_CELLS_BESIDE_DIAGRAM = 5
 
-/** Shows the protocol's state tables at the playhead. */
 export function StateTables({ isBesideGraph = false }: { isBesideGraph?: boolean }) {
   const loaded = useStateTableDefinition()
   return (
@@ -31,8 +30,8 @@ export function StateTables({ isBesideGraph = false }: { isBesideGraph?: boolean
   )
 }
 
-/** Takes the logs off a crowded graph on a phone, where the table that shows them is a tab that may be closed. */
-export function LogsInStateTab() {
+/** Hides the logs on a crowded graph on a phone, even while the tab with the state table is closed. Renders nothing. */
+export function PhoneGraphLogHider() {
   const loaded = useStateTableDefinition()
   return loaded && <UnshownTables key={loaded.id} definition={loaded.definition} />
 }

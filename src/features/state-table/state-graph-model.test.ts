@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import type { StateGraph } from '../../core/engine/state-table-types.ts'
 import { groupBy } from '../../lib/lists.ts'
 import { momentAtMs, runDefaultScenarioForTest } from '../../view-model/narration/testing/sample-runs.ts'
-import { buildStateGraphs, layOutStateGraph, STATE_GRAPH_VERTEX_HEIGHT } from './state-graph-model.ts'
+import { buildStateGraphs, layOutStateGraph, STATE_GRAPH_VERTEX_HEIGHT_PX } from './state-graph-model.ts'
 
 const graph: StateGraph = {
   title: 'Wait-for graph',
@@ -36,7 +36,9 @@ test.each([1, 2, 3, 4, 5, 7, 9, 13, 16])('%i vertices do not overlap', (count) =
   const labels = Array.from({ length: count }, (_, i) => `S${i + 1}`)
   const { vertices } = layOutStateGraph({ vertices: toVertices(labels), edges: [] })
   const overlapping = vertices.filter((a) =>
-    vertices.some((b) => a !== b && Math.abs(a.x - b.x) < a.width && Math.abs(a.y - b.y) < STATE_GRAPH_VERTEX_HEIGHT),
+    vertices.some(
+      (b) => a !== b && Math.abs(a.x - b.x) < a.width && Math.abs(a.y - b.y) < STATE_GRAPH_VERTEX_HEIGHT_PX,
+    ),
   )
   expect(overlapping).toEqual([])
 })

@@ -42,8 +42,8 @@ export function buildStateGraphs({ definition, world, plan, spoilers, selected }
 }
 
 const MIN_WIDTH = 340
-export const STATE_GRAPH_VERTEX_HEIGHT = 24
-export const STATE_GRAPH_TAG_HEIGHT = 13
+export const STATE_GRAPH_VERTEX_HEIGHT_PX = 24
+export const STATE_GRAPH_TAG_HEIGHT_PX = 13
 const TREE_GAP = { x: 14, y: 4 }
 const CHARACTER_WIDTH = 8
 const SMALL_CHARACTER_WIDTH = 6.2
@@ -74,7 +74,7 @@ const getBorderPoint = (vertex: Point & { readonly width: number }, direction: P
   move(
     vertex,
     direction,
-    1 + Math.min(vertex.width / Math.abs(direction.x), STATE_GRAPH_VERTEX_HEIGHT / Math.abs(direction.y)) / 2,
+    1 + Math.min(vertex.width / Math.abs(direction.x), STATE_GRAPH_VERTEX_HEIGHT_PX / Math.abs(direction.y)) / 2,
   )
 
 type Graph = Pick<StateGraphModel, 'layout' | 'vertices' | 'edges'>
@@ -111,7 +111,7 @@ function placeAsTree({ vertices, edges }: Graph): readonly (StateGraphVertex & P
     const tags = vertex.tags ?? []
     const tagWidths = tags.map((tag) => SMALL_CHARACTER_WIDTH * tag.length - TREE_GAP.x / 2)
     widths[column] = Math.max(widths[column] ?? 0, getVertexWidth(vertex), ...tagWidths)
-    heights[row] = Math.max(heights[row] ?? 0, STATE_GRAPH_VERTEX_HEIGHT + STATE_GRAPH_TAG_HEIGHT * tags.length)
+    heights[row] = Math.max(heights[row] ?? 0, STATE_GRAPH_VERTEX_HEIGHT_PX + STATE_GRAPH_TAG_HEIGHT_PX * tags.length)
   }
   const getOffset = (sizes: readonly number[], count: number, gap: number) =>
     sizes.slice(0, count).reduce((sum, size) => sum + size + gap, 0)
@@ -156,9 +156,10 @@ export function layOutStateGraph(graph: Graph) {
       labelAt: move(middle, left, 0.6 * bend),
     }
   })
-  const margin = isTree ? STATE_GRAPH_VERTEX_HEIGHT / 2 + 2 : STATE_GRAPH_VERTEX_HEIGHT
+  const margin = isTree ? STATE_GRAPH_VERTEX_HEIGHT_PX / 2 + 2 : STATE_GRAPH_VERTEX_HEIGHT_PX
   const top = Math.min(0, ...vertices.map(({ y }) => y)) - margin
-  const bottom = Math.max(0, ...vertices.map(({ y, tags = [] }) => y + STATE_GRAPH_TAG_HEIGHT * tags.length)) + margin
+  const bottom =
+    Math.max(0, ...vertices.map(({ y, tags = [] }) => y + STATE_GRAPH_TAG_HEIGHT_PX * tags.length)) + margin
   const width = Math.max(MIN_WIDTH, ...vertices.map((vertex) => vertex.x + vertex.width / 2))
   return { vertices, edges, top, width, height: bottom - top }
 }

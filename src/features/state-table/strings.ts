@@ -11,7 +11,7 @@ export const strings = defineStrings('stateTable', {
   empty: 'No state to show yet.',
 })
 
-export const messageStrings = defineStrings('messageCard', {
+export const messageCardStrings = defineStrings('messageCard', {
   card: 'Message',
   route: '{from} to {to}, {status}',
   inFlight: 'in flight',

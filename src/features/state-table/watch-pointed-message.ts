@@ -8,13 +8,13 @@ import { isSameMessageId } from '../../view-model/scene/packet-model.ts'
 /** The pointer must stay on a message this long, so that crossing one on the way to the card changes nothing. */
 const DWELL_MS = 200
 /** Playback waits this long after the pointer has moved on a message or its card. */
-export const READING_HOLD_MS = 3000
+export const MESSAGE_HOVER_PAUSE_MS = 3000
 /** Covers a long press, which selects the message. */
 const PRESS_HOLD_MS = 700
 /** The card closes this long after the user has left it and its message. */
 const LINGER_MS = 4000
 
-export interface PointedMessage {
+export interface HoveredOrSelectedMessage {
   readonly messageId: MessageId
   /** Whether the message is in the lower half of the graph, so that the card must not go there. */
   readonly isLow: boolean
@@ -29,7 +29,7 @@ const getMessageAt = (element: EventTarget | null): MessageId | undefined => {
 export function watchPointedMessage(
   stage: Element,
   player: Player,
-  onChange: (pointed: PointedMessage | undefined) => void,
+  onChange: (pointed: HoveredOrSelectedMessage | undefined) => void,
 ): () => void {
   let shown: MessageId | undefined
   let hovered: MessageId | undefined
@@ -78,10 +78,10 @@ export function watchPointedMessage(
     hovered = id
     if (!isSame) clearTimeout(dwellTimer)
     if (!id || (isSame && !isShown(id))) return
-    player.holdPlayback(isShown(id) ? READING_HOLD_MS : DWELL_MS)
+    player.holdPlayback(isShown(id) ? MESSAGE_HOVER_PAUSE_MS : DWELL_MS)
     if (isShown(id)) return
     dwellTimer = window.setTimeout(() => {
-      player.holdPlayback(READING_HOLD_MS)
+      player.holdPlayback(MESSAGE_HOVER_PAUSE_MS)
       show(id, clientY)
     }, DWELL_MS)
   })
@@ -101,7 +101,7 @@ export function watchPointedMessage(
     if (tool && !before.tool) close()
     else if (selection !== before.selection && selection?.kind === 'message') {
       const isClick = !menu && pressY !== undefined
-      if (isClick && player.getState().status === 'playing') player.holdPlayback(READING_HOLD_MS)
+      if (isClick && player.getState().status === 'playing') player.holdPlayback(MESSAGE_HOVER_PAUSE_MS)
       show(selection.messageId, menu?.anchor.y ?? pressY)
     }
   })

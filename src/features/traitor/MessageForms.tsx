@@ -12,10 +12,10 @@ import { formatTime, getNodeName, getProtocolIdentifierLabel } from '../../view-
 import { replaceNodeIdsWithNames } from '../../view-model/scene/protocol-view-cache.ts'
 import { strings } from './strings.ts'
 import {
-  findSendRefusal,
-  fitPartsToForm,
-  groupIntoSends,
-  type ComposedSend,
+  explainInvalidTraitorSend,
+  fitValuesToMessageForm,
+  groupIntoTraitorSends,
+  type TraitorSendAction,
   type TraitorModel,
 } from './traitor-model.ts'
 
@@ -36,7 +36,7 @@ export function TraitorTurnForm({ traitor }: { traitor: TraitorModel }) {
     const form = traitor.forms.find((other) => other.type === type)
     const edit = edits[index]
     return form
-      ? { index, to, type, form, ...edit, original: parts, parts: fitPartsToForm(form, edit?.parts ?? parts) }
+      ? { index, to, type, form, ...edit, original: parts, parts: fitValuesToMessageForm(form, edit?.parts ?? parts) }
       : []
   })
   const turnAt = traitor.turn[0]?.at ?? 0
@@ -49,7 +49,7 @@ export function TraitorTurnForm({ traitor }: { traitor: TraitorModel }) {
   return (
     <SendForm
       traitor={traitor}
-      sends={groupIntoSends(traitor.node.id, chosen)}
+      sends={groupIntoTraitorSends(traitor.node.id, chosen)}
       label={strings.sendAndPlay()}
       onSent={play}
       secondary={
@@ -117,12 +117,12 @@ export function TraitorMessageComposer({ traitor }: { traitor: TraitorModel }) {
   const { forms, node } = traitor
   const form = forms.find((other) => other.type === type) ?? forms[0]
   if (!form) return <p className="text-14 text-muted">{strings.nothingKnown({ node: withNames(node.id) })}</p>
-  const parts = fitPartsToForm(form, values)
+  const parts = fitValuesToMessageForm(form, values)
   const recipients = form.recipients.filter((id) => !skipped.includes(id))
   return (
     <SendForm
       traitor={traitor}
-      sends={groupIntoSends(
+      sends={groupIntoTraitorSends(
         node.id,
         recipients.map((to) => ({ to, type: form.type, parts })),
       )}
@@ -158,7 +158,7 @@ export function TraitorMessageComposer({ traitor }: { traitor: TraitorModel }) {
 
 interface SendFormProps {
   readonly traitor: TraitorModel
-  readonly sends: readonly ComposedSend[]
+  readonly sends: readonly TraitorSendAction[]
   readonly label: string
   readonly onSent?: () => void
   readonly secondary?: ReactNode
@@ -169,7 +169,7 @@ interface SendFormProps {
 function SendForm({ traitor, sends, label, onSent, secondary, children }: SendFormProps) {
   const player = usePlayer()
   const { withNames } = useNames()
-  const refusal = sends.map((send) => findSendRefusal(traitor, send)).find((reason) => reason !== undefined)
+  const refusal = sends.map((send) => explainInvalidTraitorSend(traitor, send)).find((reason) => reason !== undefined)
   return (
     <form
       className="flex flex-col gap-2"

@@ -9,7 +9,12 @@ import { Run } from '../../runtime/run.ts'
 import { verdictsAt } from '../../runtime/verdicts.ts'
 import { getStageCaption } from '../../view-model/narration/caption.ts'
 import { buildStateTableModels } from '../state-table/state-table-model.ts'
-import { findSendRefusal, fitPartsToForm, getTraitorModels, groupIntoSends } from './traitor-model.ts'
+import {
+  explainInvalidTraitorSend,
+  fitValuesToMessageForm,
+  getTraitorModels,
+  groupIntoTraitorSends,
+} from './traitor-model.ts'
 
 async function openSandbox(slug: string): Promise<Player> {
   const scenario = await loadScenario(slug)
@@ -28,11 +33,11 @@ test('playback waits at a traitor’s turn, and its messages can be sent unchang
   if (!traitor) throw new Error('no traitor')
   expect([player.getState().status, traitor.turn[0]?.at]).toEqual(['paused', player.getState().at])
 
-  const sends = groupIntoSends(
+  const sends = groupIntoTraitorSends(
     'n1',
     traitor.turn.map(({ to, message, parts }) => ({ to, type: message.type, parts })),
   )
-  expect(sends.map((send) => findSendRefusal(traitor, send)).filter(Boolean)).toEqual([])
+  expect(sends.map((send) => explainInvalidTraitorSend(traitor, send)).filter(Boolean)).toEqual([])
   player.intervene(...sends)
   expect(player.world().inFlight.map(({ message }) => message)).toEqual(traitor.turn.map(({ message }) => message))
   expect([getTraitors(player)[0]?.turn, player.getState().runs.length]).toEqual([[], 1])
@@ -54,7 +59,7 @@ describe.each(sandboxSlugs)('a server that lies at random in the sandbox %s', (s
       const [run, world, { moment }] = [player.run(), player.world(), player.getState()]
       buildStateTableModels({ definition, world, plan: run.plan, spoilers: new Set(), selected: undefined })
       expect(getStageCaption(run, moment).text).not.toMatch(/undefined|NaN|\[object/)
-      for (const form of getTraitors(player).flatMap(({ forms }) => forms)) fitPartsToForm(form, {})
+      for (const form of getTraitors(player).flatMap(({ forms }) => forms)) fitValuesToMessageForm(form, {})
     }
     const isTolerated = getSystemAssumptions(protocol, config, servers.length).tolerates.includes('byzantine')
     const unexplained = verdictsAt(player.run(), player.getState().moment).filter(

@@ -16,7 +16,7 @@ import { getRoundAt } from '../../core/engine/round-schedule.ts'
 import type { WorldSnapshot } from '../../core/engine/world-snapshot-types.ts'
 import { groupBy } from '../../lib/lists.ts'
 
-export type ComposedSend = Omit<InterventionOf<'send'>, 'atMs'>
+export type TraitorSendAction = Omit<InterventionOf<'send'>, 'atMs'>
 
 export interface TraitorModel extends ByzantineServerState {
   readonly node: NodeState
@@ -44,7 +44,7 @@ export function getTraitorModels(protocol: Protocol, world: WorldSnapshot, at: M
 }
 
 /** Returns a value for each field of the form: the given one if the field accepts it, or else the field's default. */
-export const fitPartsToForm = ({ fields }: ByzantineMessageForm, parts: MessageParts): MessageParts =>
+export const fitValuesToMessageForm = ({ fields }: ByzantineMessageForm, parts: MessageParts): MessageParts =>
   Object.fromEntries(
     fields.map(({ name, choices, isOpen }) => {
       const given = parts[name]
@@ -54,7 +54,10 @@ export const fitPartsToForm = ({ fields }: ByzantineMessageForm, parts: MessageP
   )
 
 /** Returns why the traitor cannot send a message, or undefined if it can. */
-export function findSendRefusal({ forms, withheld }: TraitorModel, send: ComposedSend): string | undefined {
+export function explainInvalidTraitorSend(
+  { forms, withheld }: TraitorModel,
+  send: TraitorSendAction,
+): string | undefined {
   const form = forms.find(({ type }) => type === send.type)
   return send.recipients
     .map((to) => {
@@ -65,10 +68,10 @@ export function findSendRefusal({ forms, withheld }: TraitorModel, send: Compose
 }
 
 /** Returns one `send` for each distinct message, addressed to all of its recipients. */
-export const groupIntoSends = (
+export const groupIntoTraitorSends = (
   node: NodeId,
   messages: readonly { readonly to: NodeId; readonly type: string; readonly parts: MessageParts }[],
-): readonly ComposedSend[] =>
+): readonly TraitorSendAction[] =>
   [...groupBy(messages, ({ type, parts }) => JSON.stringify([type, parts])).values()].flatMap(([first, ...others]) =>
     first
       ? { do: 'send', node, type: first.type, parts: first.parts, recipients: [first, ...others].map(({ to }) => to) }

@@ -1,13 +1,13 @@
 import { translate } from '../../lib/i18n.ts'
-import type { CaseAnswer, CaseAnswerSection } from '../../practice/cases/case-kind.ts'
+import type { WorksheetAnswer, WorksheetAnswerSection } from '../../practice/cases/case-kind.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { toUniqueKeys } from '../../ui/components/react-keys.ts'
 import { strings } from './strings.ts'
-import type { CaseSolver } from './useCaseSolver.ts'
+import type { WorksheetSolver } from './useWorksheetSolver.ts'
 
 /** Says why there are no answers yet, or why some are undecided. */
-export function SolverStatus({ solver: { status, solution, cancel, retry } }: { solver: CaseSolver }) {
+export function SolverStatus({ solver: { status, solution, cancel, retry } }: { solver: WorksheetSolver }) {
   const isSolving = status === 'solving'
   return (
     <output className="worksheet-status" data-solving={isSolving || undefined}>
@@ -24,7 +24,7 @@ export function SolverStatus({ solver: { status, solution, cancel, retry } }: { 
   )
 }
 
-export function CaseAnswerSections({ sections }: { sections: readonly CaseAnswerSection[] }) {
+export function WorksheetAnswerSections({ sections }: { sections: readonly WorksheetAnswerSection[] }) {
   const keys = toUniqueKeys(sections.map(({ title }) => title))
   return (
     <div className="worksheet-sections">
@@ -50,7 +50,7 @@ const verdictStyles = {
   undecided: ['slow', 'text-muted'],
 } as const
 
-export function AnswerWithReason({ statement, verdict, reason }: CaseAnswer) {
+export function AnswerWithReason({ statement, verdict, reason }: WorksheetAnswer) {
   const [icon, color = ''] = verdict ? verdictStyles[verdict] : []
   return (
     <p className="text-15 wrap-anywhere">

@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import type { CaseSolution, CaseViewState } from '../../practice/cases/case-kind.ts'
-import type { EditableCase } from '../../practice/cases/editor-registry.ts'
+import type { WorksheetSolution, WorksheetViewState } from '../../practice/cases/case-kind.ts'
+import type { EditableWorksheetCase } from '../../practice/cases/editor-registry.ts'
 import { figureToSvg } from '../../practice/figure/to-svg.ts'
 import { figureToTikz } from '../../practice/figure/to-tikz.ts'
 import { copyToClipboard } from '../../ui/browser/clipboard.ts'
@@ -9,12 +9,12 @@ import { Button } from '../../ui/components/Button.tsx'
 import { FullPageDialog } from '../../ui/components/FullPageDialog.tsx'
 import { RadioGroup } from '../../ui/components/Select.tsx'
 import { strings } from './strings.ts'
-import { keepClock } from './worksheet-store.ts'
+import { resetViewExceptClock } from './worksheet-store.ts'
 
 interface FigureExportDialogProps {
-  readonly valid: EditableCase
-  readonly solution: CaseSolution | undefined
-  readonly view: CaseViewState
+  readonly valid: EditableWorksheetCase
+  readonly solution: WorksheetSolution | undefined
+  readonly view: WorksheetViewState
   readonly onClose: () => void
 }
 
@@ -26,7 +26,10 @@ export function FigureExportDialog({ valid: { id, kind, parsed }, solution, view
   const [status, setStatus] = useState('')
   const hasAnswers = content === 'answers'
   const isReady = !hasAnswers || solution !== undefined
-  const figure = kind.draw(parsed, hasAnswers ? solution : undefined, { layout: 'print', view: keepClock(view) })
+  const figure = kind.draw(parsed, hasAnswers ? solution : undefined, {
+    layout: 'print',
+    view: resetViewExceptClock(view),
+  })
   const svg = figureToSvg(figure)
   const save = (text: string, extension: string, type: string) =>
     downloadText(toSafeFileName(hasAnswers ? `${id} answers` : id, extension), `${text}\n`, type)

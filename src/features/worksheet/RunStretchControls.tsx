@@ -3,24 +3,24 @@ import type { Player } from '../../runtime/player/player.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { getFurthestPlayedMoment } from '../../ui/timeline/furthest-played-moment.ts'
 import { formatTime } from '../../view-model/scene/format-names-and-times.ts'
-import { getDefaultStretch, MAX_STRETCH_LENGTH, printRunStretch, readRunActions } from './run-stretch.ts'
-import type { RunActions, RunStretch } from './run-stretch.ts'
+import { getDefaultRunStretch, MAX_RUN_STRETCH_EVENTS, printRunStretch, getRunDiagramEvents } from './run-stretch.ts'
+import type { RunDiagramEvents, RunStretch } from './run-stretch.ts'
 import { strings } from './strings.ts'
-import { setCaseText, useWorksheet } from './worksheet-store.ts'
+import { setWorksheetText, useWorksheet } from './worksheet-store.ts'
 
-const useStretch = create<{ run: RunActions; stretch: RunStretch; text: string } | undefined>()(() => undefined)
+const useStretch = create<{ run: RunDiagramEvents; stretch: RunStretch; text: string } | undefined>()(() => undefined)
 
-function showStretch(run: RunActions, stretch: RunStretch, cause: 'open' | 'slider'): void {
+function showStretch(run: RunDiagramEvents, stretch: RunStretch, cause: 'open' | 'slider'): void {
   const text = printRunStretch(run, stretch)
   useStretch.setState({ run, stretch, text })
-  setCaseText(text, cause)
+  setWorksheetText(text, cause)
 }
 
 /** Opens the messages around the playhead as a space-time case. It reveals nothing that has not been played yet. */
-export function openRunStretch(player: Player): void {
+export function openRunStretchInWorksheet(player: Player): void {
   const { timeline, plan } = player.run()
-  const run = readRunActions(plan, timeline.trace.slice(0, timeline.traceCount(getFurthestPlayedMoment(player))))
-  if (run.actions.length > 0) showStretch(run, getDefaultStretch(run, player.getState().at), 'open')
+  const run = getRunDiagramEvents(plan, timeline.trace.slice(0, timeline.traceCount(getFurthestPlayedMoment(player))))
+  if (run.actions.length > 0) showStretch(run, getDefaultRunStretch(run, player.getState().at), 'open')
   else useUiStore.getState().setNotice({ text: strings.emptyRun(), actions: [] })
 }
 
@@ -33,7 +33,7 @@ export function RunStretchControls() {
   const time = formatTime(run.actions[stretch.first]?.at ?? 0, run.plan)
   const sliders = [
     ['first', strings.stretchStart({ time }), time, 0, run.actions.length - 1],
-    ['length', strings.stretchLength(), undefined, 1, Math.min(MAX_STRETCH_LENGTH, run.actions.length)],
+    ['length', strings.stretchLength(), undefined, 1, Math.min(MAX_RUN_STRETCH_EVENTS, run.actions.length)],
   ] as const
   return (
     <fieldset aria-label={strings.stretch()} className="grid gap-x-8 text-14 font-semibold tablet:grid-cols-2">

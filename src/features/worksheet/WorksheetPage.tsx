@@ -1,17 +1,17 @@
 import { useEffect, useId, useState } from 'react'
 import { translate } from '../../lib/i18n.ts'
-import { caseKindIds, caseKindTitles, type CaseKindId } from '../../practice/cases/kind-ids.ts'
+import { worksheetKindIds, worksheetKindTitles, type WorksheetKindId } from '../../practice/cases/kind-ids.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { PageHeading } from '../../ui/components/PageHeading.tsx'
 import { strings as headerStrings } from '../../ui/header-strings.ts'
-import { CaseActions } from './CaseActions.tsx'
-import { CaseBoard } from './CaseBoard.tsx'
-import { CaseTextPanel, openExample } from './CaseTextPanel.tsx'
+import { WorksheetButtons } from './WorksheetButtons.tsx'
+import { WorksheetBoard } from './WorksheetBoard.tsx'
+import { WorksheetTextPanel, openWorksheetExample } from './WorksheetTextPanel.tsx'
 import { FigureExportDialog } from './FigureExportDialog.tsx'
 import { strings } from './strings.ts'
-import { useCaseInUrl } from './useCaseInUrl.ts'
-import { useCaseSolver } from './useCaseSolver.ts'
-import { getFirstExampleText, redoCaseEdit, undoCaseEdit, useWorksheet } from './worksheet-store.ts'
+import { useWorksheetInUrl } from './useWorksheetInUrl.ts'
+import { useWorksheetSolver } from './useWorksheetSolver.ts'
+import { getFirstExampleText, redoWorksheetEdit, undoWorksheetEdit, useWorksheet } from './worksheet-store.ts'
 import './worksheet.css'
 
 /** Replaces the textarea's own undo, which knows nothing of the changes that gestures make. */
@@ -19,8 +19,8 @@ function listenForUndoKeys(): () => void {
   const onKey = (event: KeyboardEvent) => {
     const key = event.key.toLowerCase()
     if (!(event.ctrlKey || event.metaKey) || event.altKey || document.querySelector(':modal')) return
-    if (key === 'z' && !event.shiftKey) undoCaseEdit()
-    else if (key === 'z' || (key === 'y' && event.ctrlKey)) redoCaseEdit()
+    if (key === 'z' && !event.shiftKey) undoWorksheetEdit()
+    else if (key === 'z' || (key === 'y' && event.ctrlKey)) redoWorksheetEdit()
     else return
     event.preventDefault()
   }
@@ -29,10 +29,10 @@ function listenForUndoKeys(): () => void {
 }
 
 export function WorksheetPage() {
-  useCaseInUrl()
+  useWorksheetInUrl()
   useEffect(listenForUndoKeys, [])
   const { valid, error, view, kindId } = useWorksheet()
-  const solver = useCaseSolver(valid?.text)
+  const solver = useWorksheetSolver(valid?.text)
   const [isExporting, setExporting] = useState(false)
   // A laptop always shows the text. On a smaller screen, an error opens it.
   const [isTextOpen, setTextOpen] = useState(false)
@@ -48,15 +48,15 @@ export function WorksheetPage() {
           aria-label={strings.kind()}
           className="worksheet-kind"
           value={kindId}
-          onChange={({ target }) => openExample(getFirstExampleText(target.value as CaseKindId))}
+          onChange={({ target }) => openWorksheetExample(getFirstExampleText(target.value as WorksheetKindId))}
         >
-          {caseKindIds.map((id) => (
+          {worksheetKindIds.map((id) => (
             <option key={id} value={id}>
-              {translate(caseKindTitles[id])}
+              {translate(worksheetKindTitles[id])}
             </option>
           ))}
         </select>
-        <CaseActions solution={solver.solution} className="max-laptop:hidden" />
+        <WorksheetButtons solution={solver.solution} className="max-laptop:hidden" />
         <button
           type="button"
           className="site-chip laptop:hidden"
@@ -72,10 +72,10 @@ export function WorksheetPage() {
       </div>
       <div id={textPanelId} className={`worksheet-text ${isTextOpen ? '' : 'max-laptop:hidden'}`}>
         <div>
-          <CaseTextPanel kindId={kindId} />
+          <WorksheetTextPanel kindId={kindId} />
         </div>
       </div>
-      {valid && <CaseBoard valid={valid} solver={solver} />}
+      {valid && <WorksheetBoard valid={valid} solver={solver} />}
       {!valid && error && <p className="worksheet-board text-muted">{strings.noFigure({ line: error.line })}</p>}
       {isExporting && valid && (
         <FigureExportDialog {...{ valid, view }} solution={solver.solution} onClose={() => setExporting(false)} />

@@ -1,28 +1,28 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { decodeCaseFragment, encodeCaseFragment, MAX_CASE_CHARS } from './case-link.ts'
+import { decodeWorksheetFragment, encodeWorksheetFragment, MAX_WORKSHEET_CHARS } from './case-link.ts'
 
 const text = 'quorum\nN=5 R=2 W=3 # e₁ → e₂'
 
 test('a link holds any text', () => {
   fc.assert(
-    fc.property(fc.string({ unit: 'binary' }), (any) => decodeCaseFragment(encodeCaseFragment(any)) === any),
+    fc.property(fc.string({ unit: 'binary' }), (any) => decodeWorksheetFragment(encodeWorksheetFragment(any)) === any),
     { numRuns: 300 },
   )
-  const longest = '\u0001'.repeat(MAX_CASE_CHARS)
-  expect(decodeCaseFragment(encodeCaseFragment(longest))).toBe(longest)
+  const longest = '\u0001'.repeat(MAX_WORKSHEET_CHARS)
+  expect(decodeWorksheetFragment(encodeWorksheetFragment(longest))).toBe(longest)
 })
 
 test('a published link keeps opening', () => {
-  expect(decodeCaseFragment('v1/AJnmYACUDGpxfVJobk-dna6oQZGukEG5rrKCskPqoqVHhUdskEKNJCQA')).toBe(text)
+  expect(decodeWorksheetFragment('v1/AJnmYACUDGpxfVJobk-dna6oQZGukEG5rrKCskPqoqVHhUdskEKNJCQA')).toBe(text)
 })
 
 test('a link that is truncated, changed or too long is rejected', () => {
-  const fragment = encodeCaseFragment(text)
+  const fragment = encodeWorksheetFragment(text)
   for (let i = 0; i < fragment.length; i++) {
-    expect(decodeCaseFragment(fragment.slice(0, i))).toBeUndefined()
+    expect(decodeWorksheetFragment(fragment.slice(0, i))).toBeUndefined()
     const changed = `${fragment.slice(0, i)}${fragment[i] === 'x' ? 'y' : 'x'}${fragment.slice(i + 1)}`
-    expect(decodeCaseFragment(changed)).toBeUndefined()
+    expect(decodeWorksheetFragment(changed)).toBeUndefined()
   }
-  expect(decodeCaseFragment(encodeCaseFragment('a'.repeat(MAX_CASE_CHARS + 1)))).toBeUndefined()
+  expect(decodeWorksheetFragment(encodeWorksheetFragment('a'.repeat(MAX_WORKSHEET_CHARS + 1)))).toBeUndefined()
 })

@@ -3,28 +3,27 @@ import { unwrapShareLinkBody, wrapShareLinkBody } from '../../runtime/share-link
 import { ShareLinkError } from '../../runtime/share-link/error.ts'
 
 /** The longest case that the page draws and puts in a link. Its JSON is always shorter than 2¹⁶ bytes. */
-export const MAX_CASE_CHARS = 4000
+export const MAX_WORKSHEET_CHARS = 4000
 
 const PREFIX = 'v1/'
 
 /** Returns `v1/` and a share link's envelope around the size of the text's JSON (two bytes) and the deflated JSON. */
-export function encodeCaseFragment(text: string): string {
+export function encodeWorksheetFragment(text: string): string {
   const { size, bytes } = deflateJson(text)
   return `${PREFIX}${wrapShareLinkBody('A', Uint8Array.from([size >> 8, size & 255, ...bytes])).slice(1)}`
 }
 
 /** Returns the text of the case, or `undefined` if the fragment is damaged or the text is too long. */
-export function decodeCaseFragment(fragment: string): string | undefined {
+export function decodeWorksheetFragment(fragment: string): string | undefined {
   if (!fragment.startsWith(`${PREFIX}A`)) return undefined
   try {
     const [high = 0, low = 0, ...bytes] = unwrapShareLinkBody(`#${fragment.slice(PREFIX.length)}`).body
     const text = inflateJson({ size: (high << 8) | low, bytes })
-    return typeof text === 'string' && text.length <= MAX_CASE_CHARS ? text : undefined
+    return typeof text === 'string' && text.length <= MAX_WORKSHEET_CHARS ? text : undefined
   } catch (error) {
     if (error instanceof ShareLinkError) return undefined
     throw error
   }
 }
 
-/** Returns the page that opens a case in the worksheet. */
-export const getWorksheetPage = (text: string): string => `/practice/worksheet/#${encodeCaseFragment(text)}`
+export const getWorksheetUrlPath = (text: string): string => `/practice/worksheet/#${encodeWorksheetFragment(text)}`

@@ -1,22 +1,22 @@
 import { describe, expect, test } from 'vitest'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
-import { loadCase } from '../../practice/cases/kind-registry.ts'
+import { loadWorksheetCase } from '../../practice/cases/kind-registry.ts'
 import { buildTestTimeline } from '../../view-model/scene/spacetime/testing/diagram-fixtures.ts'
-import { MAX_CASE_CHARS } from './case-link.ts'
-import { getDefaultStretch, MAX_STRETCH_LENGTH, printRunStretch, readRunActions } from './run-stretch.ts'
+import { MAX_WORKSHEET_CHARS } from './case-link.ts'
+import { getDefaultRunStretch, MAX_RUN_STRETCH_EVENTS, printRunStretch, getRunDiagramEvents } from './run-stretch.ts'
 
 async function readActions(id: string) {
   const scenario = await loadScenario(id)
   const { plan, trace } = buildTestTimeline(scenario, await loadProtocolFor(scenario))
-  return readRunActions(plan, trace)
+  return getRunDiagramEvents(plan, trace)
 }
 
 describe('a stretch of a run', () => {
   test('has the messages around the playhead, marks lost ones and omits heartbeats', async () => {
     const run = await readActions('E3')
     const firstLoss = run.actions.find(({ sends }) => sends.some(({ id }) => run.ends.get(id)?.kind === 'gone'))
-    expect(printRunStretch(run, getDefaultStretch(run, firstLoss?.at ?? 0))).toMatchInlineSnapshot(`
+    expect(printRunStretch(run, getDefaultRunStretch(run, firstLoss?.at ?? 0))).toMatchInlineSnapshot(`
       "space-time
       # Write concern
       # From 5.00 s, without routine messages
@@ -38,9 +38,9 @@ describe('a stretch of a run', () => {
   test.each(process.env['SEEDS'] ? scenarioIds : ['E3', 'D7'])('of %s is always a valid case', async (id) => {
     const run = await readActions(id)
     for (let first = 0; first < run.actions.length; first += Math.ceil(run.actions.length / 5)) {
-      const text = printRunStretch(run, { first, length: MAX_STRETCH_LENGTH })
-      expect(text.length).toBeLessThan(MAX_CASE_CHARS)
-      await expect(loadCase(text)).resolves.toMatchObject({ id: 'space-time' })
+      const text = printRunStretch(run, { first, length: MAX_RUN_STRETCH_EVENTS })
+      expect(text.length).toBeLessThan(MAX_WORKSHEET_CHARS)
+      await expect(loadWorksheetCase(text)).resolves.toMatchObject({ id: 'space-time' })
     }
   })
 
@@ -48,8 +48,8 @@ describe('a stretch of a run', () => {
     const run = await readActions('E3')
     const names = ['cut', '7 #', 'a: b', 'a->b']
     const nodes = run.plan.nodes.map((node, index) => ({ ...node, name: names[index] ?? '' }))
-    const text = printRunStretch({ ...run, plan: { ...run.plan, nodes } }, { first: 0, length: MAX_STRETCH_LENGTH })
+    const text = printRunStretch({ ...run, plan: { ...run.plan, nodes } }, { first: 0, length: MAX_RUN_STRETCH_EVENTS })
     expect(text.match(/^\w+(?=:)/gm)).toEqual(['cut_', 'P7', 'ab', 'ab2'])
-    await expect(loadCase(text)).resolves.toBeDefined()
+    await expect(loadWorksheetCase(text)).resolves.toBeDefined()
   })
 })

@@ -8,7 +8,7 @@ import { formatMessageLabel, getMessageLabel } from '../../view-model/scene/prot
 type Send = TraceEventOf<'send'>
 
 /** A node sends one message to one or more nodes, or has a local event that its protocol names. */
-interface RunAction {
+interface RunDiagramEvent {
   readonly id: number
   readonly at: Micros
   readonly step: number
@@ -16,9 +16,9 @@ interface RunAction {
   readonly sends: Send[]
 }
 
-export interface RunActions {
+export interface RunDiagramEvents {
   readonly plan: RunPlan
-  readonly actions: readonly RunAction[]
+  readonly actions: readonly RunDiagramEvent[]
   /** The end of each message that is no longer in flight, by the trace id of its send. */
   readonly ends: ReadonlyMap<number, TraceEventOf<'deliver' | 'gone'>>
   /** The names that the protocol gives to events, by step. */
@@ -31,14 +31,14 @@ export interface RunStretch {
   readonly length: number
 }
 
-export const MAX_STRETCH_LENGTH = 24
-/** These limits and the limits on names and comments keep the text below `MAX_CASE_CHARS`. */
+export const MAX_RUN_STRETCH_EVENTS = 24
+/** These limits and the limits on names and comments keep the text below `MAX_WORKSHEET_CHARS`. */
 const MAX_MESSAGES = 40
 const DEFAULT_MESSAGES = 9
 
 /** Finds the actions in a trace. Leaves out routine messages, such as heartbeats, and the network's duplicates. */
-export function readRunActions(plan: RunPlan, trace: readonly TraceEvent[]): RunActions {
-  const actions: RunAction[] = []
+export function getRunDiagramEvents(plan: RunPlan, trace: readonly TraceEvent[]): RunDiagramEvents {
+  const actions: RunDiagramEvent[] = []
   const ends = new Map<number, TraceEventOf<'deliver' | 'gone'>>()
   const eventNames = new Map<number, string>()
   const getLabel = ({ message }: Send) => getMessageLabel(plan.protocol, message)
@@ -63,8 +63,8 @@ export function readRunActions(plan: RunPlan, trace: readonly TraceEvent[]): Run
   return { plan, actions, ends, eventNames }
 }
 
-/** Returns an exam-sized stretch around a time. */
-export function getDefaultStretch({ actions }: RunActions, at: Micros): RunStretch {
+/** Returns a stretch around `at` that is about as long as a diagram in an exam. */
+export function getDefaultRunStretch({ actions }: RunDiagramEvents, at: Micros): RunStretch {
   let first = actions.findLastIndex((action) => action.at <= at) + 1
   let end = first
   const countMessages = () => actions.slice(first, end).reduce((sum, { sends }) => sum + (sends.length || 1), 0)
@@ -110,13 +110,13 @@ interface Point {
   readonly id: number
   readonly step: number
   readonly node: NodeId
-  readonly action: RunAction
+  readonly action: RunDiagramEvent
   readonly isReceive: boolean
 }
 
-function takeActions({ actions }: RunActions, { first, length }: RunStretch): RunAction[] {
+function takeActions({ actions }: RunDiagramEvents, { first, length }: RunStretch): RunDiagramEvent[] {
   let room = MAX_MESSAGES
-  return actions.slice(first, first + Math.min(length, MAX_STRETCH_LENGTH)).flatMap((action) => {
+  return actions.slice(first, first + Math.min(length, MAX_RUN_STRETCH_EVENTS)).flatMap((action) => {
     if (room <= 0) return []
     const sends = action.sends.slice(0, room)
     room -= sends.length || 1
@@ -125,12 +125,12 @@ function takeActions({ actions }: RunActions, { first, length }: RunStretch): Ru
 }
 
 /** Prints a stretch as a space-time case. Each message is followed to its receiver, even after the last send. */
-export function printRunStretch(run: RunActions, stretch: RunStretch): string {
+export function printRunStretch(run: RunDiagramEvents, stretch: RunStretch): string {
   const { plan, ends } = run
   const actions = takeActions(run, stretch)
   const getName = (node: NodeId) => getNodeName(plan, node)
   const getLabel = ({ message }: Send) => formatMessageLabel(plan.protocol, message, getName)
-  const getDeliveries = ({ sends }: RunAction) =>
+  const getDeliveries = ({ sends }: RunDiagramEvent) =>
     sends.flatMap(({ id }) => ends.get(id) ?? []).filter(({ kind }) => kind === 'deliver')
   const points = actions
     .flatMap((action): Point[] => [
@@ -164,7 +164,7 @@ export function printRunStretch(run: RunActions, stretch: RunStretch): string {
     items.push({ node, text: names.get(id) ?? '' })
   }
 
-  const describe = (action: RunAction): string[] => {
+  const describe = (action: RunDiagramEvent): string[] => {
     const [send] = action.sends
     if (!send) return []
     const arrows = getDeliveries(action).map(({ id }) => `${names.get(action.id)} -> ${names.get(id)}`)

@@ -1,9 +1,9 @@
 import { expose } from 'comlink'
-import { loadCase } from '../../practice/cases/kind-registry.ts'
+import { loadWorksheetCase } from '../../practice/cases/kind-registry.ts'
 
 expose({
   async solve(text: string) {
-    const { kind, parsed } = await loadCase(text)
+    const { kind, parsed } = await loadWorksheetCase(text)
     return kind.solve(parsed)
   },
 })

@@ -1,23 +1,24 @@
 import { create } from 'zustand'
-import type { CaseAction, CaseViewState } from '../../practice/cases/case-kind.ts'
-import { getCaseEditor, parseEditableCase, type EditableCase } from '../../practice/cases/editor-registry.ts'
-import { readCaseKindId, type CaseKindId } from '../../practice/cases/kind-ids.ts'
-import { CaseError, splitCaseText } from '../../practice/cases/notation.ts'
+import type { WorksheetAction, WorksheetViewState } from '../../practice/cases/case-kind.ts'
+import { getWorksheetEditor, parseWorksheetCase } from '../../practice/cases/editor-registry.ts'
+import type { EditableWorksheetCase } from '../../practice/cases/editor-registry.ts'
+import { readWorksheetKindId, type WorksheetKindId } from '../../practice/cases/kind-ids.ts'
+import { NotationError, splitNotationLines } from '../../practice/cases/notation.ts'
 import type { FigureLayout } from '../../practice/figure/figure.ts'
-import { MAX_CASE_CHARS } from './case-link.ts'
+import { MAX_WORKSHEET_CHARS } from './case-link.ts'
 import { strings } from './strings.ts'
 
 /** The cause of a change. `open` is a link, an example or a run. */
-type ChangeCause = 'open' | 'typing' | 'slider' | 'history' | CaseAction['type']
+type ChangeCause = 'open' | 'typing' | 'slider' | 'history' | WorksheetAction['type']
 
 interface WorksheetState {
   readonly text: string
   /** The kind that the text names, or last named. */
-  readonly kindId: CaseKindId
+  readonly kindId: WorksheetKindId
   /** The case of the latest text that had no error. */
-  readonly valid: EditableCase | undefined
-  readonly error: CaseError | undefined
-  readonly view: CaseViewState
+  readonly valid: EditableWorksheetCase | undefined
+  readonly error: NotationError | undefined
+  readonly view: WorksheetViewState
   /** The kind's response to the last action, such as the reason for a refusal. */
   readonly message: string | undefined
   readonly showsAnswers: boolean
@@ -31,7 +32,7 @@ const MAX_UNDO_STEPS = 500
 /** Keystrokes and slider movements that follow each other within this time are one undo step. */
 const UNDO_GROUP_MS = 1000
 
-export const getFirstExampleText = (id: CaseKindId): string => getCaseEditor(id).examples[0]?.text ?? id
+export const getFirstExampleText = (id: WorksheetKindId): string => getWorksheetEditor(id).examples[0]?.text ?? id
 
 const INITIAL_CASE_TEXT = getFirstExampleText('space-time')
 
@@ -39,7 +40,7 @@ const INITIAL_CASE_TEXT = getFirstExampleText('space-time')
 export const useWorksheet = create<WorksheetState>()(() => ({
   text: INITIAL_CASE_TEXT,
   kindId: 'space-time',
-  valid: parseEditableCase(INITIAL_CASE_TEXT),
+  valid: parseWorksheetCase(INITIAL_CASE_TEXT),
   error: undefined,
   view: {},
   message: undefined,
@@ -50,15 +51,15 @@ export const useWorksheet = create<WorksheetState>()(() => ({
   changedAt: 0,
 }))
 
-function parseOrExplain(text: string): EditableCase | CaseError {
-  if (text.length > MAX_CASE_CHARS) {
-    const line = text.slice(0, MAX_CASE_CHARS).split('\n').length
-    return new CaseError(line, 'range', strings.tooLong({ count: MAX_CASE_CHARS }), strings.tooLongRemedy())
+function parseOrExplain(text: string): EditableWorksheetCase | NotationError {
+  if (text.length > MAX_WORKSHEET_CHARS) {
+    const line = text.slice(0, MAX_WORKSHEET_CHARS).split('\n').length
+    return new NotationError(line, 'range', strings.tooLong({ count: MAX_WORKSHEET_CHARS }), strings.tooLongRemedy())
   }
   try {
-    return parseEditableCase(text)
+    return parseWorksheetCase(text)
   } catch (error) {
-    if (error instanceof CaseError) return error
+    if (error instanceof NotationError) return error
     throw error
   }
 }
@@ -67,16 +68,18 @@ function parseOrExplain(text: string): EditableCase | CaseError {
 function readText(state: WorksheetState, text: string, cause: ChangeCause): Partial<WorksheetState> {
   const result = parseOrExplain(text)
   const isOtherCase = cause === 'open' || cause === 'slider'
-  const [valid, error] = result instanceof CaseError ? [isOtherCase ? undefined : state.valid, result] : [result]
-  const view = isOtherCase || cause === 'history' || valid?.id !== state.valid?.id ? keepClock(state.view) : state.view
-  const hasKind = text.length <= MAX_CASE_CHARS && error?.code !== 'kind'
-  const kindId = hasKind ? readCaseKindId(splitCaseText(text).kindLine) : state.kindId
+  const [valid, error] = result instanceof NotationError ? [isOtherCase ? undefined : state.valid, result] : [result]
+  const view =
+    isOtherCase || cause === 'history' || valid?.id !== state.valid?.id ? resetViewExceptClock(state.view) : state.view
+  const hasKind = text.length <= MAX_WORKSHEET_CHARS && error?.code !== 'kind'
+  const kindId = hasKind ? readWorksheetKindId(splitNotationLines(text).kindLine) : state.kindId
   return { text, kindId, valid, error, view, message: undefined, cause, changedAt: Date.now() }
 }
 
-export const keepClock = ({ clock }: CaseViewState): CaseViewState => (clock === undefined ? {} : { clock })
+export const resetViewExceptClock = ({ clock }: WorksheetViewState): WorksheetViewState =>
+  clock === undefined ? {} : { clock }
 
-export const setCaseText = (text: string, cause: ChangeCause): void =>
+export const setWorksheetText = (text: string, cause: ChangeCause): void =>
   useWorksheet.setState((state) => {
     if (text === state.text) return state
     const isContinuous = cause === 'typing' || cause === 'slider'
@@ -86,14 +89,14 @@ export const setCaseText = (text: string, cause: ChangeCause): void =>
     return { ...readText(state, text, cause), past, future: [] }
   })
 
-export const undoCaseEdit = (): void =>
+export const undoWorksheetEdit = (): void =>
   useWorksheet.setState((state) => {
     const text = state.past.at(-1)
     if (text === undefined) return state
     return { ...readText(state, text, 'history'), past: state.past.slice(0, -1), future: [...state.future, state.text] }
   })
 
-export const redoCaseEdit = (): void =>
+export const redoWorksheetEdit = (): void =>
   useWorksheet.setState((state) => {
     const text = state.future.at(-1)
     if (text === undefined) return state
@@ -101,10 +104,10 @@ export const redoCaseEdit = (): void =>
   })
 
 /** Applies a gesture or a toolbar control. Does nothing while the text has an error. */
-export function applyCaseAction(action: CaseAction, layout: FigureLayout): void {
+export function applyWorksheetAction(action: WorksheetAction, layout: FigureLayout): void {
   const { valid, error, view } = useWorksheet.getState()
   if (!valid || error) return
   const edit = valid.editor.applyAction(valid.text, valid.parsed, action, { layout, view })
-  if (edit.text !== undefined) setCaseText(edit.text, action.type)
+  if (edit.text !== undefined) setWorksheetText(edit.text, action.type)
   useWorksheet.setState({ view: edit.view ?? view, message: edit.message, cause: action.type })
 }

@@ -13,22 +13,22 @@ import {
 } from '../../view-model/narration/challenges/failure-report.ts'
 import { strings } from './strings.ts'
 import type { ChallengeRun } from './test-case-groups.ts'
-import type { WorkMeter } from './work-meter.ts'
+import type { ProgramWorkMeter } from './work-meter.ts'
 
-/** The work limit for shrinking one counterexample, in the units of `WorkMeter`. */
+/** The work limit for shrinking one counterexample, in the units of `ProgramWorkMeter`. */
 const SHRINK_WORK_LIMIT = 1e10
 /** The work limit for simulating one run again, to describe it or to create its link. */
 const RERUN_WORK_LIMIT = 2e9
 
-export interface RunFeedback {
+export interface FailedRunFeedback {
   /** The problem in one sentence. */
   readonly headline: string
   readonly text: string
   readonly link?: string
 }
 
-/** Returns a link to a run of the metered program. The link is absent if the run is too large for one. */
-export function createProgramLink(meter: WorkMeter, scenario: Scenario): { readonly link?: string } {
+/** Returns a link to a run of the program in `meter`. The link is absent if the run is too large for one. */
+export function createProgramLink(meter: ProgramWorkMeter, scenario: Scenario): { readonly link?: string } {
   const create = (protocol: Protocol) => {
     const { timeline, plan } = Run.create(scenario, protocol)
     const fingerprint = { protocolVersion: protocol.version, checksum: timeline.checksum() }
@@ -44,7 +44,7 @@ export function createProgramLink(meter: WorkMeter, scenario: Scenario): { reado
 }
 
 /** Explains a failing run. With `shrinks`, the text lists the steps of the shortest counterexample found. */
-export function explainFailure(meter: WorkMeter, run: ChallengeRun, shrinks: boolean): RunFeedback {
+export function explainFailingRun(meter: ProgramWorkMeter, run: ChallengeRun, shrinks: boolean): FailedRunFeedback {
   const { protocol } = meter
   const attempt = (limit: number, build: () => ProgramFailureReport | undefined) =>
     meter.attempt(limit, () => ignoreScenarioError(build))
@@ -59,8 +59,7 @@ export function explainFailure(meter: WorkMeter, run: ChallengeRun, shrinks: boo
   return { headline, text: lines.join('\n'), ...createProgramLink(meter, report?.scenario ?? run.scenario) }
 }
 
-/** Explains the first undecided run among `runs`. */
-export function explainUndecided({ protocol }: WorkMeter, runs: readonly ChallengeRun[]): RunFeedback {
+export function explainUndecidedRun({ protocol }: ProgramWorkMeter, runs: readonly ChallengeRun[]): FailedRunFeedback {
   const text = describeUndecidedChecks(runs, protocol).join(' ')
   return { headline: text, text }
 }

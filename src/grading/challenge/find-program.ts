@@ -14,7 +14,7 @@ import { getProgramFingerprint, getProgramTokens } from './program-fingerprint.t
 import { strings } from './strings.ts'
 
 /** A part of a submission that should contain a program. `problem` says why it cannot be graded. */
-export interface ProgramCandidate {
+export interface SubmittedProgramCandidate {
   readonly name: string
   readonly text?: string
   readonly fingerprint?: string
@@ -34,23 +34,23 @@ const CODE_FENCE = /^```\w*\r?\n([^]*?)^```/m
  * Returns the programs in a submission, best first: programs that load, then those that differ from the starter, then
  * `.js` files, then the last one submitted. Empty files are left out, and equal programs are listed once.
  */
-export async function findPrograms(
+export async function findSubmittedPrograms(
   challenge: CodingChallenge,
   texts: readonly SubmittedText[],
-): Promise<readonly ProgramCandidate[]> {
-  const found: ProgramCandidate[] = []
+): Promise<readonly SubmittedProgramCandidate[]> {
+  const found: SubmittedProgramCandidate[] = []
   for (const candidate of texts.flatMap((text) => readCandidates(challenge, text)).slice(-MAX_CANDIDATES))
     found.unshift(await load(candidate))
   const starter = getProgramFingerprint(challenge.starter)
-  const rank = ({ protocol, fingerprint, name }: ProgramCandidate) =>
+  const rank = ({ protocol, fingerprint, name }: SubmittedProgramCandidate) =>
     (protocol ? 8 : 0) + (fingerprint === starter ? 0 : 4) + (fingerprint ? 2 : 0) + (isProgramFile(name) ? 1 : 0)
-  const getKey = ({ fingerprint, problem }: ProgramCandidate) => fingerprint ?? problem
+  const getKey = ({ fingerprint, problem }: SubmittedProgramCandidate) => fingerprint ?? problem
   return found
     .toSorted((a, b) => rank(b) - rank(a))
     .filter((candidate, i, all) => all.findIndex((other) => getKey(other) === getKey(candidate)) === i)
 }
 
-function readCandidates(challenge: CodingChallenge, submitted: SubmittedText): readonly ProgramCandidate[] {
+function readCandidates(challenge: CodingChallenge, submitted: SubmittedText): readonly SubmittedProgramCandidate[] {
   const { name } = submitted
   const text = submitted.text.replace(/^\uFEFF/, '')
   if (text.trim() === '') return []
@@ -70,7 +70,7 @@ function readCandidates(challenge: CodingChallenge, submitted: SubmittedText): r
   ]
 }
 
-function readLink(challenge: CodingChallenge, name: string, link: string): ProgramCandidate {
+function readLink(challenge: CodingChallenge, name: string, link: string): SubmittedProgramCandidate {
   try {
     const { base, handedIn } = decodeRunLink(link)
     return { ...readScenario(challenge, name, 'scenario' in base ? base.scenario : {}), handedIn }
@@ -81,7 +81,7 @@ function readLink(challenge: CodingChallenge, name: string, link: string): Progr
 }
 
 /** Takes only the program from a scenario. The runs come from the challenge. */
-function readScenario(challenge: CodingChallenge, name: string, scenario: unknown): ProgramCandidate {
+function readScenario(challenge: CodingChallenge, name: string, scenario: unknown): SubmittedProgramCandidate {
   const { id, title, program } = isRecord(scenario) ? scenario : {}
   const text = isRecord(program) ? program['text'] : undefined
   if (typeof text !== 'string') return { name, problem: strings.noProgramIn({ name }) }
@@ -90,7 +90,7 @@ function readScenario(challenge: CodingChallenge, name: string, scenario: unknow
     : { name, text }
 }
 
-async function load(candidate: ProgramCandidate): Promise<ProgramCandidate> {
+async function load(candidate: SubmittedProgramCandidate): Promise<SubmittedProgramCandidate> {
   const { name, text } = candidate
   if (text === undefined) return candidate
   const limit = untrustedInputLimits.programChars

@@ -10,13 +10,13 @@ import type { Protocol } from '../../core/engine/protocol.ts'
 import { sandboxLimits } from '../../core/sandbox/limits.ts'
 import { buildChallengeScenario } from '../../runtime/challenge-grading/base-scenario.ts'
 import { parseCustomChallenge } from '../../runtime/challenge-grading/custom-challenge.ts'
-import { gradeScenario } from '../../runtime/challenge-grading/grade.ts'
+import { gradeChallengeScenario } from '../../runtime/challenge-grading/grade.ts'
 import { openShareLink } from '../../runtime/share-link/create-and-open-link.ts'
 import { scenarioLoader } from '../goal/load-exercise.ts'
 import type { GradingOptions } from '../submission.ts'
 import { gradeChallengeSubmission } from './grade-challenge.ts'
 import { getProgramFingerprint, getProgramTokens } from './program-fingerprint.ts'
-import { WorkMeter } from './work-meter.ts'
+import { ProgramWorkMeter } from './work-meter.ts'
 
 const getChallenge = (number: number) => codingChallenges[number - 1] as CodingChallenge
 const readSolution = (folder: string) =>
@@ -64,7 +64,7 @@ describe('partial credit', () => {
     const { feedback, link = '' } = requirements.find(({ id }) => id === 'combined') ?? {}
     expect(feedback).toContain('Shortest counterexample')
     const { scenario } = await openShareLink(link, scenarioLoader)
-    expect(gradeScenario(register, await loadProtocolFor(scenario), scenario).holds).toBe(false)
+    expect(gradeChallengeScenario(register, await loadProtocolFor(scenario), scenario).holds).toBe(false)
   })
 
   test('a solution gets 1 with any seed, and is flagged if it is the published one', async () => {
@@ -105,7 +105,7 @@ describe('the work limit', () => {
 
   test('exempts an infinite loop from the fuel per event, but not from the total', () => {
     const fuelUsage = { total: 0 }
-    const meter = new WorkMeter({ source: { fuelUsage } } as Protocol)
+    const meter = new ProgramWorkMeter({ source: { fuelUsage } } as Protocol)
     const runEvents = (count: number, fuel: number) =>
       meter.attempt(1e9, () => {
         for (let i = 0; i < count; i++) {

@@ -2,7 +2,7 @@ import type { CodingChallenge } from '../../content/challenges/challenge.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
 import { buildChallengeScenario } from '../../runtime/challenge-grading/base-scenario.ts'
 import { GRADING_RUN_COUNT } from '../../runtime/challenge-grading/grade.ts'
-import { canSearchForBugs, DEFAULT_SEARCH_EVENTS } from '../../runtime/challenge-grading/search/bug-search.ts'
+import { canSearchForBugs, DEFAULT_BUG_SEARCH_EVENTS } from '../../runtime/challenge-grading/search/bug-search.ts'
 import {
   createUngradedResult,
   type GradingOptions,
@@ -11,14 +11,14 @@ import {
   type SubmissionResult,
 } from '../submission.ts'
 import { createProgramLink } from './feedback.ts'
-import { findPrograms } from './find-program.ts'
+import { findSubmittedPrograms } from './find-program.ts'
 import { getProgramFingerprint } from './program-fingerprint.ts'
 import { scoreRequirements } from './score-requirements.ts'
-import { shippedSolutions } from './shipped-solutions.ts'
+import { publishedSolutionFingerprints } from './published-solution-fingerprints.ts'
 import { strings } from './strings.ts'
 import { testProgram } from './test-program.ts'
 import { getTestWeights } from './weights.ts'
-import { WorkMeter } from './work-meter.ts'
+import { ProgramWorkMeter } from './work-meter.ts'
 
 export interface ChallengeAssignment {
   readonly kind: 'challenge'
@@ -32,7 +32,7 @@ export async function gradeChallengeSubmission(
   { texts }: StudentSubmission,
   options: GradingOptions,
 ): Promise<SubmissionResult> {
-  const [program, ...others] = await findPrograms(challenge, texts)
+  const [program, ...others] = await findSubmittedPrograms(challenge, texts)
   if (!program) return createUngradedResult('missing', strings.noProgram())
   const { name, protocol, problem = '', fingerprint, handedIn } = program
   const isStarter = fingerprint === getProgramFingerprint(challenge.starter)
@@ -40,7 +40,7 @@ export async function gradeChallengeSubmission(
     ? await gradeProgram(challenge, protocol, options, isStarter)
     : createUngradedResult('unreadable', problem)
   const choice = others.length > 0 && strings.severalPrograms({ name, others: others.map((o) => o.name).join(', ') })
-  const file = fingerprint === undefined || isStarter ? undefined : shippedSolutions.get(fingerprint)
+  const file = fingerprint === undefined || isStarter ? undefined : publishedSolutionFingerprints.get(fingerprint)
   const flags: readonly SubmissionFlag[] = [
     ...(choice ? [{ kind: 'several-answers', text: choice } as const] : []),
     ...(file ? [{ kind: 'shipped-solution', text: strings.shippedSolution({ file }) } as const] : []),
@@ -58,11 +58,11 @@ export async function gradeChallengeSubmission(
 async function gradeProgram(
   challenge: CodingChallenge,
   protocol: Protocol,
-  { seed, runs = GRADING_RUN_COUNT, searchEvents = DEFAULT_SEARCH_EVENTS, counterexamples = 3 }: GradingOptions,
+  { seed, runs = GRADING_RUN_COUNT, searchEvents = DEFAULT_BUG_SEARCH_EVENTS, counterexamples = 3 }: GradingOptions,
   isStarter: boolean,
 ): Promise<SubmissionResult> {
   const plan = { challenge, seed, runs, searchEvents: canSearchForBugs(challenge) ? searchEvents : 0 }
-  const meter = new WorkMeter(protocol)
+  const meter = new ProgramWorkMeter(protocol)
   const results = testProgram(plan, meter)
   if (!results) return createUngradedResult('not-graded', strings.tooSlow())
   const weights = await getTestWeights(challenge, plan.searchEvents > 0)

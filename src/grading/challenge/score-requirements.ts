@@ -1,17 +1,17 @@
 import { formatNumber } from '../../view-model/narration/format-metrics.ts'
 import type { RequirementResult } from '../submission.ts'
-import { explainFailure, explainUndecided, type RunFeedback } from './feedback.ts'
+import { explainFailingRun, explainUndecidedRun, type FailedRunFeedback } from './feedback.ts'
 import { requirementTitles, strings } from './strings.ts'
 import {
   getTestCasesInGroup,
-  isAboutEndOfRun,
+  isLivenessGuarantee,
   testCaseGroups,
   type ChallengeRun,
   type TestCaseGroup,
 } from './test-case-groups.ts'
 import type { ProgramTestPlan, ProgramTestResults } from './test-program.ts'
 import type { ScoredTest } from './weights.ts'
-import type { WorkMeter } from './work-meter.ts'
+import type { ProgramWorkMeter } from './work-meter.ts'
 
 /** A requirement's result. `summary` is its outcome in one or two sentences. */
 type Outcome = Omit<RequirementResult, 'id' | 'title' | 'weight'> & { readonly summary: string }
@@ -23,7 +23,7 @@ export function scoreRequirements(
   { challenge, searchEvents }: ProgramTestPlan,
   { withoutFaults, combined, failures, search }: ProgramTestResults,
   weights: ReadonlyMap<ScoredTest, number>,
-  meter: WorkMeter,
+  meter: ProgramWorkMeter,
   counterexamples: number,
 ): { readonly requirements: readonly RequirementResult[]; readonly summary: string } {
   const getWeight = (tests: readonly ScoredTest[]) => tests.reduce((sum, id) => sum + (weights.get(id) ?? 0), 0)
@@ -33,9 +33,9 @@ export function scoreRequirements(
   function explain(score: number | null, lead: string, runs: readonly ChallengeRun[]): Outcome {
     const failed = runs.find(({ violation }) => violation)
     if (!failed && runs.every(({ holds }) => holds)) return toOutcome(score, lead)
-    const { headline, text, link }: RunFeedback = failed
-      ? explainFailure(meter, failed, explained++ < counterexamples)
-      : explainUndecided(meter, runs)
+    const { headline, text, link }: FailedRunFeedback = failed
+      ? explainFailingRun(meter, failed, explained++ < counterexamples)
+      : explainUndecidedRun(meter, runs)
     const evidence = { ...(link && { link }), ...(failed && ({ hasViolation: true } as const)) }
     return { score, summary: `${lead} ${headline}`, feedback: `${lead} ${text}`, ...evidence }
   }
@@ -67,11 +67,11 @@ export function scoreRequirements(
     const lead = all.score === 1 ? strings.testCasesPassed(counts) : strings.testCasesPassedSeparately(counts)
     const undecided = runs.filter(({ holds }) => holds === null)
     const isMixed = undecided.length > 0 && undecided.length < runs.length
-    return explain(score, isMixed ? `${lead} ${explainUndecided(meter, undecided).text}` : lead, runs)
+    return explain(score, isMixed ? `${lead} ${explainUndecidedRun(meter, undecided).text}` : lead, runs)
   }
 
   const { holds } = withoutFaults
-  const scope = challenge.guarantees.some(isAboutEndOfRun) ? ` ${strings.endCheckedLater()}` : ''
+  const scope = challenge.guarantees.some(isLivenessGuarantee) ? ` ${strings.endCheckedLater()}` : ''
   const basicLead =
     holds === null ? strings.basicsUndecided() : holds ? strings.basicsPassed() + scope : strings.basicsFailed()
   const basics = explain(holds === null ? null : Number(holds), basicLead, [withoutFaults])

@@ -1,6 +1,6 @@
 import { defineStrings } from '../../lib/i18n.ts'
 
-/** The titles name tests, because a program that passes the test cases with crashes may still not tolerate crashes. */
+/** Each title names a test and not a property, because passing the crash tests does not prove crash tolerance. */
 export const requirementTitles = defineStrings('challenge-requirements', {
   'no-faults': 'Run without faults',
   concurrency: 'Test cases with concurrent requests',

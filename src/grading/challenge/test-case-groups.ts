@@ -1,6 +1,6 @@
 import type { ChallengeFaultPatternId, CodingChallenge } from '../../content/challenges/challenge.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
-import { runTestCases, type GradedRun } from '../../runtime/challenge-grading/grade.ts'
+import { runGradingTestCases, type GradedRun } from '../../runtime/challenge-grading/grade.ts'
 
 /** The requirements that consist of test cases, in the order in which they are listed. */
 export const testCaseGroups = [
@@ -65,7 +65,7 @@ export interface ChallengeRun extends GradedRun {
   readonly challenge: CodingChallenge
 }
 
-export const isAboutEndOfRun = (id: CodingChallenge['guarantees'][number]): boolean =>
+export const isLivenessGuarantee = (id: CodingChallenge['guarantees'][number]): boolean =>
   id === 'falls-silent' || id === 'copies-catch-up'
 
 /**
@@ -78,7 +78,7 @@ function toIsolatedChallenge(challenge: CodingChallenge): CodingChallenge {
   return {
     ...challenge,
     finalCase: groupsByTestCase[finalCase] ? faultFree : finalCase,
-    guarantees: guarantees.filter((id) => !isAboutEndOfRun(id)),
+    guarantees: guarantees.filter((id) => !isLivenessGuarantee(id)),
   }
 }
 
@@ -95,7 +95,7 @@ export function runWithoutFaults(original: CodingChallenge, protocol: Protocol, 
     links: links.delayMs ? { delayMs: links.delayMs } : {},
   }
   // The second pass reads the values that the first one wrote.
-  return { ...runTestCases(challenge, protocol, seed, [finalCase, finalCase]), challenge }
+  return { ...runGradingTestCases(challenge, protocol, seed, [finalCase, finalCase]), challenge }
 }
 
 const RUNS_PER_TEST_CASE = 3
@@ -112,7 +112,7 @@ export function findFailureOfTestCase(
   const order = id === original.finalCase || challenge.finalCase === 'busy' ? [id] : [id, challenge.finalCase]
   let undecided: ChallengeRun | undefined
   for (let i = 0; i < RUNS_PER_TEST_CASE; i++) {
-    const run = { ...runTestCases(challenge, protocol, firstSeed + i, order), challenge }
+    const run = { ...runGradingTestCases(challenge, protocol, firstSeed + i, order), challenge }
     if (run.holds === false) return run
     if (run.holds === null) undecided ??= run
   }

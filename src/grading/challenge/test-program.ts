@@ -1,7 +1,8 @@
 import type { ChallengeFaultPatternId, CodingChallenge } from '../../content/challenges/challenge.ts'
 import { createKeyedRng } from '../../core/engine/keyed-rng.ts'
 import { generateAndGradeRun } from '../../runtime/challenge-grading/grade.ts'
-import { continueBugSearch, startBugSearch, type BugSearch } from '../../runtime/challenge-grading/search/bug-search.ts'
+import { continueBugSearch, startBugSearch } from '../../runtime/challenge-grading/search/bug-search.ts'
+import type { BugSearchState } from '../../runtime/challenge-grading/search/bug-search.ts'
 import {
   findFailureOfTestCase,
   getTestCasesInGroup,
@@ -9,9 +10,9 @@ import {
   testCaseGroups,
   type ChallengeRun,
 } from './test-case-groups.ts'
-import type { WorkMeter } from './work-meter.ts'
+import type { ProgramWorkMeter } from './work-meter.ts'
 
-/** The work limits, in the units of `WorkMeter`. A heavy Raft needs less than a fifth of each. */
+/** The work limits, in the units of `ProgramWorkMeter`. A heavy Raft needs less than a fifth of each. */
 const workLimits = { minimum: 2e9, perRun: 7e8, perSearchEvent: 150_000 }
 
 /** The search continues in parts of this many events, so that its progress is known if it reaches the work limit. */
@@ -32,11 +33,11 @@ export interface ProgramTestResults {
   /** The failing or undecided run of each test case that did not pass. */
   readonly failures: ReadonlyMap<ChallengeFaultPatternId, ChallengeRun>
   /** Absent if the search was not started. */
-  readonly search?: BugSearch & { readonly isComplete: boolean }
+  readonly search?: BugSearchState & { readonly isComplete: boolean }
 }
 
 /** Runs the test cases and, if they pass, the search. Returns undefined if the test cases exceed the work limit. */
-export function testProgram(plan: ProgramTestPlan, meter: WorkMeter): ProgramTestResults | undefined {
+export function testProgram(plan: ProgramTestPlan, meter: ProgramWorkMeter): ProgramTestResults | undefined {
   const { challenge, seed, runs, searchEvents } = plan
   const { protocol } = meter
   const firstRun = seed === 0 ? 1 : createKeyedRng(seed).integer('first run', 1_000_000, 2_000_000_000)
@@ -66,7 +67,7 @@ export function testProgram(plan: ProgramTestPlan, meter: WorkMeter): ProgramTes
   return { ...results, search: { ...search, isComplete: isComplete ?? false } }
 }
 
-const runTestCasesSeparately = (challenge: CodingChallenge, { protocol }: WorkMeter, firstRun: number) =>
+const runTestCasesSeparately = (challenge: CodingChallenge, { protocol }: ProgramWorkMeter, firstRun: number) =>
   new Map(
     testCaseGroups
       .flatMap((group) => getTestCasesInGroup(challenge, group))

@@ -2,7 +2,7 @@ import type { ChallengeFaultPatternId, CodingChallenge } from '../../content/cha
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { ProgramLoadError, toScenarioProgramFields } from '../../core/engine/user-program.ts'
 import { findFailureOfTestCase, getTestCasesInGroup, runWithoutFaults, testCaseGroups } from './test-case-groups.ts'
-import { WorkMeter } from './work-meter.ts'
+import { ProgramWorkMeter } from './work-meter.ts'
 
 /** The parts of a challenge that earn points: the run without faults, each test case, all of them, and the search. */
 export type ScoredTest = 'no-faults' | ChallengeFaultPatternId | 'combined' | 'search'
@@ -24,7 +24,7 @@ async function findTestsThatStarterPasses(challenge: CodingChallenge): Promise<r
   const { newTestCases } = challenge
   if (newTestCases) return ['no-faults', ...getTestCases(challenge).filter((id) => !newTestCases.includes(id))]
   try {
-    const meter = new WorkMeter(await loadProtocolFor(toScenarioProgramFields(challenge.starter)))
+    const meter = new ProgramWorkMeter(await loadProtocolFor(toScenarioProgramFields(challenge.starter)))
     const passes = (id: ChallengeFaultPatternId) => !findFailureOfTestCase(challenge, meter.protocol, id, 1)
     const run = (): readonly ScoredTest[] =>
       runWithoutFaults(challenge, meter.protocol, 1).holds

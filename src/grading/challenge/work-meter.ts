@@ -15,7 +15,7 @@ class WorkLimitError extends Error {}
  * Limits the work spent on one program. Work is the sandbox's fuel plus a fixed amount per event. Cached results count
  * in full, so a program reaches the limit at the same event on every machine.
  */
-export class WorkMeter {
+export class ProgramWorkMeter {
   /** The program, with a limit. It must be run only inside `attempt`. */
   readonly protocol: Protocol
   #lastTotalFuel = 0

@@ -5,12 +5,12 @@ import { isSameJsonValue } from '../../lib/is-same-json-value.ts'
 import { truncate } from '../../lib/truncate.ts'
 import { findChangedLockedFields } from '../../runtime/exercise-grading/evaluate-goal-attempt.ts'
 import { toExerciseSolution } from '../../runtime/exercise-grading/grade.ts'
-import { transformSolution } from '../../runtime/exercise-grading/run-transform.ts'
+import { transformSolutionForVariant } from '../../runtime/exercise-grading/variant-transform.ts'
 import { deriveStudentVariant } from '../../runtime/exercise-grading/student-variant.ts'
 import type { LecturePart } from '../../runtime/lecture/lecture-schema.ts'
 import { describeExerciseSolution } from '../../view-model/narration/goal/describe-solution.ts'
 import { formatList, formatTime } from '../../view-model/scene/format-names-and-times.ts'
-import { checkStudentId } from '../check-student-id.ts'
+import { checkVariantStudentId } from '../check-student-id.ts'
 import {
   createUngradedResult,
   type StudentSubmission,
@@ -19,14 +19,13 @@ import {
 } from '../submission.ts'
 import { getAnswerFingerprint, isNearlySameAnswer } from './compare-answers.ts'
 import { loadGoalExercise, type GoalExercise } from './load-exercise.ts'
-import { readAnswers, type SubmittedAnswer, type SubmittedRun } from './read-answers.ts'
+import { parseSubmittedRuns, type SubmittedRunOrProblem, type SubmittedRun } from './parse-submitted-runs.ts'
 import { listUnmetRequirements, scoreSolution } from './score-solution.ts'
 import { strings } from './strings.ts'
 
 export interface GoalAssignment {
   readonly kind: 'goal'
   readonly title: string
-  /** A lecture part that has a `goal`. */
   readonly part: LecturePart
   /** The part's position in its lecture, from 1, if it was read from a lecture file or link. */
   readonly partNumber?: number
@@ -48,7 +47,7 @@ export async function gradeGoalSubmission(
   { texts, studentIds }: StudentSubmission,
 ): Promise<SubmissionResult> {
   const exercise = await loadGoalExercise(part)
-  const answers = await readAnswers(texts, exercise)
+  const answers = await parseSubmittedRuns(texts, exercise)
   const runs = answers.filter((answer) => 'scenario' in answer)
   const grade = (run: SubmittedRun) =>
     part.goal?.perStudent ? gradeVariantRun(run, exercise, studentIds) : gradeRun(run, exercise)
@@ -67,7 +66,7 @@ export async function gradeGoalSubmission(
   return { ...createUngradedResult('unreadable', last.problem), ...getTypedFields(last) }
 }
 
-const getTypedFields = ({ link, handedIn }: SubmittedAnswer) => ({
+const getTypedFields = ({ link, handedIn }: SubmittedRunOrProblem) => ({
   ...(link !== undefined && { link }),
   ...(handedIn?.name && { typedName: handedIn.name }),
   ...(handedIn?.why && { explanation: handedIn.why }),
@@ -76,7 +75,7 @@ const getTypedFields = ({ link, handedIn }: SubmittedAnswer) => ({
 /** Grades a run of the variant for the id in its link. A shared run or a file has no id, so the LMS's ids are tried. */
 function gradeVariantRun(run: SubmittedRun, exercise: GoalExercise, studentIds: readonly string[]): SubmissionResult {
   const typedId = run.handedIn?.id
-  if (typedId) return checkStudentId(gradeRun(run, getVariant(exercise, typedId)), typedId, studentIds)
+  if (typedId) return checkVariantStudentId(gradeRun(run, getVariant(exercise, typedId)), typedId, studentIds)
   for (const id of studentIds.slice(0, MAX_TRIED_IDS)) {
     const variant = getVariant(exercise, id)
     const { authored } = variant
@@ -92,7 +91,7 @@ function getVariant(exercise: GoalExercise, studentId: string): GoalExercise {
   return {
     ...variant,
     protocol,
-    shippedSolution: shippedSolution && transformSolution(shippedSolution, variant.transform),
+    shippedSolution: shippedSolution && transformSolutionForVariant(shippedSolution, variant.transform),
   }
 }
 

@@ -5,11 +5,11 @@ import type { Protocol } from '../../core/engine/protocol.ts'
 import { createRunPlan } from '../../core/engine/run-plan.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { toExerciseSolution, type ExerciseSolution } from '../../runtime/exercise-grading/grade.ts'
-import type { VariableExercise } from '../../runtime/exercise-grading/student-variant.ts'
+import type { ExerciseTemplate } from '../../runtime/exercise-grading/student-variant.ts'
 import type { ExerciseGoal, LecturePart } from '../../runtime/lecture/lecture-schema.ts'
 import { openShareLink, type ScenarioLoader } from '../../runtime/share-link/create-and-open-link.ts'
 
-export interface GoalExercise extends VariableExercise {
+export interface GoalExercise extends ExerciseTemplate {
   readonly protocol: Protocol
   /** The lesson's own solution, which any student can reveal. */
   readonly shippedSolution: ExerciseSolution | undefined
@@ -28,13 +28,13 @@ export async function loadGoalExercise(part: LecturePart): Promise<GoalExercise>
   const { origin, scenario } = await loadRun(part)
   const protocol = await loadProtocolFor(scenario)
   const authored = createRunPlan(scenario, protocol).scenario
-  const exercise = { ...toVariableExercise(part.goal, authored, origin), protocol }
+  const exercise = { ...toExerciseTemplate(part.goal, authored, origin), protocol }
   cached = { key, exercise }
   return exercise
 }
 
 /** Combines a goal with its run. The hint and the default solution come from the lesson of the scenario `origin`. */
-export function toVariableExercise(
+export function toExerciseTemplate(
   { say, reached, perStudent }: ExerciseGoal,
   authored: Scenario,
   { lesson }: Scenario,

@@ -56,7 +56,7 @@ function describeCondition(
   return min === max ? strings.exactly({ metric, min }) : strings.between({ metric, min, max })
 }
 
-/** Lists the requirements of an exercise, each with the score 0 and `why` as its feedback. */
+/** Lists all requirements of an exercise, each with the score 0 and `why` as its feedback. */
 export function listUnmetRequirements(exercise: GoalExercise, why: string): readonly RequirementResult[] {
   const { faultsMax = 0 } = exercise.goal
   const scored = getScoredConditions(exercise).map(({ title }) => title)

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { gradeExerciseSolution, toExerciseSolution } from '../../runtime/exercise-grading/grade.ts'
-import { mayNameInstant, mayNameServerByNumber } from '../../runtime/exercise-grading/run-transform.ts'
+import { mayMentionTime, mayMentionServerByNumber } from '../../runtime/exercise-grading/variant-transform.ts'
 import {
   deriveStudentVariant,
   sampleStudentVariants,
@@ -107,7 +107,7 @@ test.each([
   ['Ben saved 2 ms after Ana.', false],
   ['Add a second crash.', false],
 ])('recognizes whether “%s” may name a point in time', (text, expected) => {
-  expect(mayNameInstant(text)).toBe(expected)
+  expect(mayMentionTime(text)).toBe(expected)
 })
 
 test.each([
@@ -116,7 +116,7 @@ test.each([
   ['Crash the first replica.', true],
   ['Crash two servers, but not S1.', false],
 ])('recognizes whether “%s” may refer to a server by its number', (text, expected) => {
-  expect(mayNameServerByNumber(text)).toBe(expected)
+  expect(mayMentionServerByNumber(text)).toBe(expected)
 })
 
 describe.runIf(isSoak)('every goal', async () => {

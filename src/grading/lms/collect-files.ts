@@ -2,8 +2,9 @@
 import { groupBy } from '../../lib/lists.ts'
 import { findShareLinks } from '../../runtime/share-link/find-links.ts'
 import { parseCsv } from './csv.ts'
-import { findPathOwner, isZipName, MAX_ARCHIVE_BYTES, MAX_TABLE_BYTES, MEGABYTE, type PathOwner } from './file-names.ts'
-import { recognizeTable, type RecognizedTable } from './lms-table.ts'
+import { findStudentInLmsPath, isZipName, MAX_ARCHIVE_BYTES, MAX_LMS_TABLE_BYTES, MEGABYTE } from './file-names.ts'
+import type { StudentInLmsPath } from './file-names.ts'
+import { recognizeLmsTable, type ParsedLmsTable } from './lms-table.ts'
 import { strings } from './strings.ts'
 import { readStudentFiles, withoutSystemFiles, type StudentFiles } from './student-files.ts'
 import { decodeText } from './text.ts'
@@ -14,44 +15,44 @@ const MAX_STUDENTS = 5000
 const MAX_CLASS_TEXT_CHARS = 300 * MEGABYTE
 
 /** An archive or a table cannot be used. The message names the file and the remedy. */
-export class ClassFileError extends Error {}
+export class LmsFileError extends Error {}
 
-export interface ClassFile {
+export interface UploadedLmsFile {
   /** A file name or a relative path. It is empty for pasted text. */
   readonly name: string
   readonly bytes: Uint8Array
 }
 
 /** The files of one student, or one loose file or link. */
-export interface StudentWork extends StudentFiles {
-  readonly owner?: PathOwner | undefined
+export interface CollectedStudentFiles extends StudentFiles {
+  readonly owner?: StudentInLmsPath | undefined
   readonly name: string
   readonly notes: readonly string[]
 }
 
-function readTable(file: LazyFile): RecognizedTable | undefined {
+function readTable(file: LazyFile): ParsedLmsTable | undefined {
   const name = file.path || strings.pastedText()
-  if (/\.(?:xlsx?|ods|numbers)$/i.test(name)) throw new ClassFileError(strings.spreadsheet({ name }))
+  if (/\.(?:xlsx?|ods|numbers)$/i.test(name)) throw new LmsFileError(strings.spreadsheet({ name }))
   const mustBeTable = /\.[ct]sv$/i.test(name)
   if (!mustBeTable && !/^$|\.txt$/i.test(file.path)) return undefined
-  const bytes = file.read(MAX_TABLE_BYTES)
+  const bytes = file.read(MAX_LMS_TABLE_BYTES)
   const text = typeof bytes === 'string' ? undefined : decodeText(bytes)
   if (typeof bytes === 'string' || text === undefined) {
     if (!mustBeTable) return undefined
-    const megabytes = MAX_TABLE_BYTES / MEGABYTE
-    throw new ClassFileError(
+    const megabytes = MAX_LMS_TABLE_BYTES / MEGABYTE
+    throw new LmsFileError(
       bytes === 'tooLarge' ? strings.tableTooLarge({ name, megabytes }) : strings.spreadsheet({ name }),
     )
   }
   const csv = parseCsv(text, (bytes[0] ?? 0) >= 0xef)
-  const recognized = recognizeTable(csv, name)
+  const recognized = recognizeLmsTable(csv, name)
   const isTable = mustBeTable || (recognized !== undefined && recognized.table.format !== 'roster')
   if (csv.malformedRecord !== undefined) {
-    if (isTable) throw new ClassFileError(strings.tableMalformed({ name, row: csv.malformedRecord + 1 }))
+    if (isTable) throw new LmsFileError(strings.tableMalformed({ name, row: csv.malformedRecord + 1 }))
     return undefined
   }
   if (!recognized && mustBeTable && findShareLinks(text).length === 0)
-    throw new ClassFileError(strings.notRoster({ name }))
+    throw new LmsFileError(strings.notRoster({ name }))
   return isTable || recognized?.students.every((student) => student.id !== '') ? recognized : undefined
 }
 
@@ -60,20 +61,20 @@ function openArchive(file: LazyFile): LazyFile[] {
   const bytes = file.read(MAX_ARCHIVE_BYTES)
   const entries = typeof bytes === 'string' ? bytes : listZip(bytes, MAX_ARCHIVE_ENTRIES)
   if (entries === 'tooLarge')
-    throw new ClassFileError(
+    throw new LmsFileError(
       strings.archiveTooLarge({ name, megabytes: MAX_ARCHIVE_BYTES / MEGABYTE, count: MAX_ARCHIVE_ENTRIES }),
     )
-  if (typeof entries === 'string') throw new ClassFileError(strings.archiveDamaged({ name }))
+  if (typeof entries === 'string') throw new LmsFileError(strings.archiveDamaged({ name }))
   const files = withoutSystemFiles(entries)
-  if (files.length === 0) throw new ClassFileError(strings.archiveEmpty({ name }))
-  if (files.every((entry) => entry.isEncrypted)) throw new ClassFileError(strings.archiveEncrypted({ name }))
+  if (files.length === 0) throw new LmsFileError(strings.archiveEmpty({ name }))
+  if (files.every((entry) => entry.isEncrypted)) throw new LmsFileError(strings.archiveEncrypted({ name }))
   return files
 }
 
-type OwnedFile = LazyFile & { readonly owner: PathOwner }
+type OwnedFile = LazyFile & { readonly owner: StudentInLmsPath }
 
 /** Keeps the last upload of each file. Canvas renames a second `raft.js` to `raft-1.js`. */
-function readOwnedFiles(files: readonly OwnedFile[]): StudentWork {
+function readOwnedFiles(files: readonly OwnedFile[]): CollectedStudentFiles {
   const versions = groupBy(files, ({ owner }) =>
     owner.lms === 'canvas' ? owner.fileName.replace(/-\d+(?=\.\w+$)/, '') : owner.fileName,
   )
@@ -91,7 +92,7 @@ function readOwnedFiles(files: readonly OwnedFile[]): StudentWork {
 }
 
 /** Returns one entry for a file, or one for each link if the file is a list of links. */
-function readLooseFile(file: LazyFile, prefix: string): StudentWork[] {
+function readLooseFile(file: LazyFile, prefix: string): CollectedStudentFiles[] {
   const name = prefix + file.path || strings.pastedText()
   const files = readStudentFiles([{ ...file, path: name.slice(name.lastIndexOf('/') + 1) }])
   const isList = prefix === '' && !/\.(?:[cm]?js|json|zip)$/i.test(name)
@@ -112,22 +113,23 @@ function groupByFolder(files: readonly LazyFile[]): Map<string, LazyFile[]> {
   return groupBy(files, ({ path }) => path.split('/', (differing < 0 ? folders.length : differing) + 1).join('/'))
 }
 
-/** @throws ClassFileError */
-export function collectFiles(files: readonly ClassFile[]): { tables: RecognizedTable[]; works: StudentWork[] } {
-  const tables: RecognizedTable[] = []
-  const works: StudentWork[] = []
+/** Groups the uploaded files by student. Throws `LmsFileError`. */
+export function collectFilesByStudent(files: readonly UploadedLmsFile[]): {
+  tables: ParsedLmsTable[]
+  works: CollectedStudentFiles[]
+} {
+  const tables: ParsedLmsTable[] = []
+  const works: CollectedStudentFiles[] = []
   let textChars = 0
 
-  function add(work: StudentWork): void {
+  function add(work: CollectedStudentFiles): void {
     textChars += work.texts.reduce((sum, { text }) => sum + text.length, 0)
     if (works.push(work) > MAX_STUDENTS || textChars > MAX_CLASS_TEXT_CHARS)
-      throw new ClassFileError(
-        strings.classTooLarge({ count: MAX_STUDENTS, megabytes: MAX_CLASS_TEXT_CHARS / MEGABYTE }),
-      )
+      throw new LmsFileError(strings.classTooLarge({ count: MAX_STUDENTS, megabytes: MAX_CLASS_TEXT_CHARS / MEGABYTE }))
   }
 
   function collect(source: readonly LazyFile[], archiveName?: string): void {
-    const all = source.map((file) => ({ ...file, owner: findPathOwner(file.path) }))
+    const all = source.map((file) => ({ ...file, owner: findStudentInLmsPath(file.path) }))
     const owned = groupBy(
       all.filter((file): file is OwnedFile => file.owner !== undefined),
       ({ owner }) => `${owner.lms} ${owner.id || owner.name}`,
@@ -152,7 +154,7 @@ export function collectFiles(files: readonly ClassFile[]): { tables: RecognizedT
   }
 
   function collectLoose(file: LazyFile, prefix: string): void {
-    let table: RecognizedTable | undefined
+    let table: ParsedLmsTable | undefined
     try {
       table = readTable(file)
     } catch (error) {

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { DEFAULT_DIALECT, formatCsv, neutralizeFormula, parseCsv } from './csv.ts'
+import { DEFAULT_CSV_DIALECT, formatCsv, neutralizeFormula, parseCsv } from './csv.ts'
 
 /** Parses CSV leniently, as a spreadsheet does: a cell is an optional quoted part followed by raw text. */
 function openInSpreadsheet(csv: string, separator: string): string[][] {
@@ -34,7 +34,7 @@ describe('CSV export of untrusted text', () => {
       fc.property(table, fc.constantFrom(',', ';'), fc.constantFrom(',', ';', '\t'), (rows, writeSep, readSep) => {
         const records = [...rows.map((row) => row.map(neutralizeFormula)), ['']]
         const cells = openInSpreadsheet(
-          formatCsv(records, { ...DEFAULT_DIALECT, delimiter: writeSep }).slice(1),
+          formatCsv(records, { ...DEFAULT_CSV_DIALECT, delimiter: writeSep }).slice(1),
           readSep,
         ).flat()
         expect(cells.filter(isFormula)).toEqual([])

@@ -9,7 +9,7 @@ export interface CsvDialect {
   readonly hasByteOrderMark: boolean
 }
 
-export const DEFAULT_DIALECT: CsvDialect = { delimiter: ',', newline: '\r\n', hasByteOrderMark: true }
+export const DEFAULT_CSV_DIALECT: CsvDialect = { delimiter: ',', newline: '\r\n', hasByteOrderMark: true }
 
 export interface ParsedCsv {
   readonly records: readonly (readonly string[])[]

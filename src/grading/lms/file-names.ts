@@ -1,16 +1,15 @@
 export const MEGABYTE = 1_000_000
 export const MAX_ARCHIVE_BYTES = 500 * MEGABYTE
-export const MAX_TABLE_BYTES = 20 * MEGABYTE
+export const MAX_LMS_TABLE_BYTES = 20 * MEGABYTE
 
 export const isZipName = (path: string): boolean => /\.zip$/i.test(path)
 
 /** The LMS that a file's path comes from, and the student that it names. */
-export interface PathOwner {
+export interface StudentInLmsPath {
   readonly lms: 'moodle' | 'canvas'
   readonly id: string
   readonly name: string
   readonly isLate: boolean
-  /** The name that the student gave the file. */
   readonly fileName: string
   /** Canvas numbers uploads in ascending order. */
   readonly uploadId?: number
@@ -23,7 +22,7 @@ const CANVAS_NAME =
   /^(?:([^\p{Lu}\s.]*?)_)??(?:(LATE|late)_)?((?<=_)\d+|anon_[\dA-Za-z]+)_(?:(\d+)_(.+)|((?:text|link)\.html))$/su
 
 /** Finds the student in a path. The leftmost match wins, because the student chooses the rest of the path. */
-export function findPathOwner(path: string): PathOwner | undefined {
+export function findStudentInLmsPath(path: string): StudentInLmsPath | undefined {
   if (path.length > 2000) return undefined
   const baseName = path.slice(path.lastIndexOf('/') + 1)
   const [, name = '', late, id, uploadId, upload, page] = CANVAS_NAME.exec(baseName) ?? []

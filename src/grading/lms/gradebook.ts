@@ -3,13 +3,13 @@ import { groupBy } from '../../lib/lists.ts'
 import { normalizeStudentId } from '../../lib/student-id.ts'
 import { truncate } from '../../lib/truncate.ts'
 import { createUngradedResult, type SubmissionFlag, type SubmissionResult } from '../submission.ts'
-import { DEFAULT_DIALECT, formatCsv, neutralizeFormula } from './csv.ts'
+import { DEFAULT_CSV_DIALECT, formatCsv, neutralizeFormula } from './csv.ts'
 import { parseDecimal, type GradeColumn, type LmsTable } from './lms-table.ts'
-import type { ClassRow, ClassSubmissions } from './read-class-files.ts'
-import { markLabels, strings } from './strings.ts'
-import { escapeHtml, toNameKey } from './text.ts'
+import type { SubmissionRow, ClassSubmissions } from './read-class-files.ts'
+import { gradebookMarkLabels, strings } from './strings.ts'
+import { normalizeStudentName } from './text.ts'
 
-export type MarkKind =
+export type GradebookMarkKind =
   | Exclude<SubmissionResult['status'], 'graded'>
   | SubmissionFlag['kind']
   | 'late'
@@ -23,14 +23,14 @@ export type MarkKind =
 
 /** An observation for the lecturer. Its text may name other students. */
 interface Mark {
-  readonly kind: MarkKind
+  readonly kind: GradebookMarkKind
   readonly text: string
 }
 
 export interface GradebookOptions {
   /** The assignment's title. It selects the grade column, or names a new one. */
   readonly title: string
-  /** Defaults to the table's maximum, or else to `DEFAULT_POINTS`. */
+  /** Defaults to the table's maximum, or else to `DEFAULT_MAX_POINTS`. */
   readonly points?: number | undefined
   /** The header of the column for the grades. If the table has no such column, it is added. */
   readonly gradeColumn?: string | undefined
@@ -40,7 +40,7 @@ export interface GradebookOptions {
   readonly siteUrl?: string | undefined
 }
 
-export interface GradebookRow extends Omit<ClassRow, 'result'> {
+export interface GradebookRow extends Omit<SubmissionRow, 'result'> {
   /** Undefined while the submission is being graded. */
   readonly result: SubmissionResult | undefined
   /** Null if the submission is not graded. */
@@ -64,7 +64,7 @@ export interface Gradebook {
   readonly notices: readonly string[]
 }
 
-export const DEFAULT_POINTS = 100
+export const DEFAULT_MAX_POINTS = 100
 const MAX_FEEDBACK_CHARS = 2500
 /** Excel cuts off a cell at 32,767 characters. */
 const MAX_LINK_CHARS = 8000
@@ -80,8 +80,9 @@ function chooseGradeColumn(table: LmsTable, { title, gradeColumn }: GradebookOpt
   const named = (name: string): GradeColumn[] =>
     columns.filter(
       (column) =>
-        toNameKey(column.title.replace(/ \([^()]*\)$/, '')) === toNameKey(name) ||
-        toNameKey(column.title.replace(/^[^:]*: /, '').replace(/ \([^()]*\)$/, '')) === toNameKey(name),
+        normalizeStudentName(column.title.replace(/ \([^()]*\)$/, '')) === normalizeStudentName(name) ||
+        normalizeStudentName(column.title.replace(/^[^:]*: /, '').replace(/ \([^()]*\)$/, '')) ===
+          normalizeStudentName(name),
     )
   const only = (list: readonly GradeColumn[]): GradeColumn | undefined => (list.length === 1 ? list[0] : undefined)
   if (gradeColumn !== undefined)
@@ -90,17 +91,17 @@ function chooseGradeColumn(table: LmsTable, { title, gradeColumn }: GradebookOpt
   return only(columns) ?? only(named(title))
 }
 
-function resolveResult(row: ClassRow, result: SubmissionResult | undefined): SubmissionResult | undefined {
+function resolveResult(row: SubmissionRow, result: SubmissionResult | undefined): SubmissionResult | undefined {
   // The answer may be in the file that could not be read.
   if (!row.result && result?.status === 'missing' && row.problems.length > 0)
     return createUngradedResult('unreadable', row.problems.join(' '))
   return row.result ?? result
 }
 
-export const toPoints = (share: number, maxPoints: number): number => Math.round(share * maxPoints * 100) / 100
+export const fractionToPoints = (share: number, maxPoints: number): number => Math.round(share * maxPoints * 100) / 100
 
-const formatLabel = ({ name, id }: ClassRow): string => name || id
-function listNames(rows: readonly ClassRow[], except?: ClassRow): string {
+const formatLabel = ({ name, id }: SubmissionRow): string => name || id
+function listNames(rows: readonly SubmissionRow[], except?: SubmissionRow): string {
   const listed = rows.slice(0, 5).filter((row) => row !== except)
   const count = rows.length - listed.length - (except ? 1 : 0)
   const names = listed.map(formatLabel).join(', ')
@@ -109,7 +110,7 @@ function listNames(rows: readonly ClassRow[], except?: ClassRow): string {
 
 /** Writes the feedback for a student. `hidden` are the names and ids that must not appear in it. */
 function formatFeedback(
-  row: ClassRow,
+  row: SubmissionRow,
   result: SubmissionResult,
   hidden: readonly string[],
   maxPoints: number,
@@ -122,8 +123,8 @@ function formatFeedback(
     )
   const summary = clean(result.summary)
   const requirements = result.requirements.flatMap(({ title, score, weight, feedback, link }) => {
-    const points = score === null ? '?' : toPoints(score * weight, maxPoints)
-    const heading = strings.requirement({ title, points, max: toPoints(weight, maxPoints) })
+    const points = score === null ? '?' : fractionToPoints(score * weight, maxPoints)
+    const heading = strings.requirement({ title, points, max: fractionToPoints(weight, maxPoints) })
     const isLinked =
       siteUrl !== undefined &&
       link !== undefined &&
@@ -150,17 +151,17 @@ export function buildGradebook(
   const { table } = submissions
   const gradeColumn = chooseGradeColumn(table, options)
   const tableMax = gradeColumn?.maxPoints || undefined
-  const maxPoints = options.points ?? tableMax ?? DEFAULT_POINTS
+  const maxPoints = options.points ?? tableMax ?? DEFAULT_MAX_POINTS
   const graded = submissions.rows.map((row, index) => ({ ...row, result: resolveResult(row, results[index]) }))
   const byFingerprint = groupBy(graded, ({ result }) => result?.fingerprint)
-  const byTypedName = groupBy(graded, ({ result }) => toNameKey(result?.typedName ?? ''))
-  const byName = groupBy(graded, ({ name }) => toNameKey(name))
+  const byTypedName = groupBy(graded, ({ result }) => normalizeStudentName(result?.typedName ?? ''))
+  const byName = groupBy(graded, ({ name }) => normalizeStudentName(name))
 
   const rows = graded.map((row): GradebookRow => {
     const { result } = row
-    const points = typeof result?.score === 'number' ? toPoints(result.score, maxPoints) : null
+    const points = typeof result?.score === 'number' ? fractionToPoints(result.score, maxPoints) : null
     const marks: Mark[] = []
-    const mark = (kind: MarkKind, text: string): number => marks.push({ kind, text })
+    const mark = (kind: GradebookMarkKind, text: string): number => marks.push({ kind, text })
     if (result && result.status !== 'graded') mark(result.status, result.summary)
     if (result?.status === 'not-graded' && row.submission.texts.length === 0) mark('missing', result.summary)
     if (row.isDraft) mark('draft', strings.draft())
@@ -169,12 +170,12 @@ export function buildGradebook(
     if (row.problems.length > 0 && result?.status !== 'unreadable') mark('skipped-file', row.problems.join(' '))
     const twins = result?.fingerprint === undefined ? [] : (byFingerprint.get(result.fingerprint) ?? [])
     if (twins.length > 1) mark('identical', strings.identical({ names: listNames(twins, row) }))
-    const typedName = toNameKey(result?.typedName ?? '') === '' ? undefined : result?.typedName
-    const namesakes = typedName === undefined ? undefined : byName.get(toNameKey(typedName))
+    const typedName = normalizeStudentName(result?.typedName ?? '') === '' ? undefined : result?.typedName
+    const namesakes = typedName === undefined ? undefined : byName.get(normalizeStudentName(typedName))
     const isOtherName = namesakes !== undefined && !namesakes.includes(row)
     if (isOtherName) mark('other-name', strings.otherName({ name: listNames(namesakes) }))
     // Without an LMS, the typed name is all that identifies a student.
-    if (row.id === '' && typedName !== undefined && (byTypedName.get(toNameKey(typedName))?.length ?? 0) > 1)
+    if (row.id === '' && typedName !== undefined && (byTypedName.get(normalizeStudentName(typedName))?.length ?? 0) > 1)
       mark('same-name', strings.sameTypedName({ name: typedName }))
     marks.push(...(result?.flags ?? []))
 
@@ -213,6 +214,9 @@ export function buildGradebook(
 
 const usesDecimalComma = ({ records }: LmsTable): boolean =>
   records.some((cells) => cells.some((cell) => /^\d+,\d{1,2}$/.test(cell)))
+
+const escapeHtml = (text: string): string =>
+  text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;')
 
 /** Formats feedback as HTML, which is how Moodle stores it. */
 const toHtml = (feedback: string, siteUrl: string | undefined): string =>
@@ -263,7 +267,7 @@ export function formatLmsTable({ table, options, maxPoints, gradeColumn, rows }:
 }
 
 /** Returns a table for the lecturer with every row, mark and explanation. It is not for the LMS or for students. */
-export function formatReport({ table, options, maxPoints, rows }: Gradebook): string {
+export function formatGradebookReport({ table, options, maxPoints, rows }: Gradebook): string {
   const separator = usesDecimalComma(table) ? ',' : '.'
   const formatPoints = (points: number | null): string => String(points ?? '').replace('.', separator)
   const columns: readonly (readonly [string, (row: GradebookRow) => string | undefined])[] = [
@@ -271,7 +275,7 @@ export function formatReport({ table, options, maxPoints, rows }: Gradebook): st
     [strings.nameColumn(), (row) => row.name],
     [strings.pointsColumn(), (row) => formatPoints(row.points)],
     [strings.maxPointsColumn(), () => formatPoints(maxPoints)],
-    [strings.marksColumn(), (row) => row.marks.map(({ kind }) => markLabels[kind]()).join(', ')],
+    [strings.marksColumn(), (row) => row.marks.map(({ kind }) => gradebookMarkLabels[kind]()).join(', ')],
     [strings.feedbackColumn(), (row) => row.feedback],
     [strings.notesColumn(), (row) => [...new Set(row.marks.map(({ text }) => text)), ...row.notes].join('\n')],
     [strings.typedNameColumn(), (row) => row.result?.typedName],
@@ -281,7 +285,7 @@ export function formatReport({ table, options, maxPoints, rows }: Gradebook): st
   ]
   const records = rows.map((row) => columns.map(([, read]) => neutralizeFormula(read(row) ?? '')))
   return formatCsv([columns.map(([title]) => title), ...records, ['']], {
-    ...DEFAULT_DIALECT,
+    ...DEFAULT_CSV_DIALECT,
     delimiter: table.dialect.delimiter,
   })
 }

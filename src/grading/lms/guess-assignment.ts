@@ -7,7 +7,7 @@ import { decodeRunLink } from '../../runtime/share-link/run-link.ts'
 import type { GradingAssignment } from '../assignment.ts'
 import type { GoalAssignment } from '../goal/grade-goal.ts'
 import { decodePracticeLink } from '../practice/practice-link.ts'
-import type { ClassRow } from './read-class-files.ts'
+import type { SubmissionRow } from './read-class-files.ts'
 
 const SAMPLE_SIZE = 25
 
@@ -42,7 +42,7 @@ export interface AssignmentGuess {
 }
 
 /** Finds the assignment that a majority of the submitted links are for. The lecturer must confirm it. */
-export async function guessAssignment(rows: readonly ClassRow[]): Promise<AssignmentGuess> {
+export async function guessAssignment(rows: readonly SubmissionRow[]): Promise<AssignmentGuess> {
   const links = rows.flatMap(({ submission }) => submission.texts.flatMap(({ text }) => findShareLinks(text)).slice(-1))
   const settled = await Promise.allSettled(links.slice(0, SAMPLE_SIZE).map(({ link }) => readAssignment(link)))
   const guesses = settled.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []))
@@ -56,7 +56,7 @@ const findMajority = <Value>(values: readonly Value[]): Value | undefined =>
   [...groupBy(values, (value) => JSON.stringify(value)).values()].find(({ length }) => length > values.length / 2)?.[0]
 
 /** Returns true if the submitted links can be answers to `assignment`. */
-export function fitsGuess(assignment: GradingAssignment, guess: AssignmentGuess): boolean {
+export function matchesAssignmentGuess(assignment: GradingAssignment, guess: AssignmentGuess): boolean {
   if (guess.scenarioId === undefined || assignment.kind !== 'goal')
     return assignment.kind === guess.assignment?.kind && assignment.title === guess.assignment.title
   const hasVariants = assignment.part.goal?.perStudent !== undefined

@@ -19,13 +19,12 @@ export interface LmsTable {
   /** All cells, starting with the header. */
   readonly records: readonly (readonly string[])[]
   readonly dialect: CsvDialect
-  /** The columns that can take the grade. */
   readonly gradeColumns: readonly GradeColumn[]
   /** The index of Canvas's "Points Possible" record. */
   readonly pointsRecord?: number | undefined
 }
 
-export interface TableStudent {
+export interface LmsTableStudent {
   /** An index into `LmsTable.records`. */
   readonly record: number
   readonly id: string
@@ -41,9 +40,9 @@ export interface TableStudent {
   readonly hasSubmitted?: boolean | undefined
 }
 
-export interface RecognizedTable {
+export interface ParsedLmsTable {
   readonly table: LmsTable
-  readonly students: readonly TableStudent[]
+  readonly students: readonly LmsTableStudent[]
   /** True if a column holds the students' answers. */
   readonly hasTextColumn: boolean
 }
@@ -88,7 +87,7 @@ function inspect({ records }: ParsedCsv) {
   return { header, rows, where, titled, emails, readTexts }
 }
 type Columns = ReturnType<typeof inspect>
-type Recognized = Omit<RecognizedTable, 'table'> & Pick<LmsTable, 'format' | 'gradeColumns' | 'pointsRecord'>
+type Recognized = Omit<ParsedLmsTable, 'table'> & Pick<LmsTable, 'format' | 'gradeColumns' | 'pointsRecord'>
 
 const hasLinks = (cells: readonly string[]): boolean => cells.some((cell) => findShareLinks(cell).length > 0)
 const isBlankOrNumber = (cell: string): boolean => cell === '' || cell === '-' || parseDecimal(cell) !== undefined
@@ -224,7 +223,7 @@ function recognizeRoster({ header, rows, where, titled, emails, readTexts }: Col
 }
 
 /** Returns undefined if the table does not list students. */
-export function recognizeTable(csv: ParsedCsv, fileName: string): RecognizedTable | undefined {
+export function recognizeLmsTable(csv: ParsedCsv, fileName: string): ParsedLmsTable | undefined {
   if ((csv.records[0]?.length ?? 0) > 2000) return undefined
   const columns = inspect(csv)
   const recognized = recognizeCanvas(columns) ?? recognizeWorksheet(columns) ?? recognizeRoster(columns)

@@ -2,26 +2,26 @@ import * as fc from 'fast-check'
 import { strToU8 } from 'fflate'
 import { describe, expect, test } from 'vitest'
 import { createUngradedResult, type SubmissionResult } from '../submission.ts'
-import { ClassFileError, type ClassFile } from './collect-files.ts'
+import { LmsFileError, type UploadedLmsFile } from './collect-files.ts'
 import { buildGradebook, formatLmsTable, type GradebookOptions } from './gradebook.ts'
-import { readClassFiles } from './read-class-files.ts'
-import { createLyingZip, createZip } from './testing/generate-class.ts'
+import { readClassSubmissions } from './read-class-files.ts'
+import { createZipWithFalseSize, createZip } from './testing/generate-class.ts'
 
 const LINK = '#CNrcBGPs02DXndeZ_IY21lpmeYxwq2lw'
-const file = (name: string, text: string): ClassFile => ({ name, bytes: strToU8(text) })
-const zip = (files: Record<string, string>, name = 'all.zip'): ClassFile => ({
+const file = (name: string, text: string): UploadedLmsFile => ({ name, bytes: strToU8(text) })
+const zip = (files: Record<string, string>, name = 'all.zip'): UploadedLmsFile => ({
   name,
   bytes: createZip(Object.fromEntries(Object.entries(files).map(([path, text]) => [path, strToU8(text)]))),
 })
-const readTexts = (...files: ClassFile[]) =>
-  readClassFiles(files).rows.map(({ id, name, submission }) => [
+const readTexts = (...files: UploadedLmsFile[]) =>
+  readClassSubmissions(files).rows.map(({ id, name, submission }) => [
     id || name,
     ...submission.texts.map(({ text }) => text),
   ])
 
 const good: SubmissionResult = { status: 'graded', score: 0.75, summary: 'Good.', requirements: [], flags: [] }
-function grade(files: ClassFile[], options: Partial<GradebookOptions> = {}, result = good) {
-  const submissions = readClassFiles(files)
+function grade(files: UploadedLmsFile[], options: Partial<GradebookOptions> = {}, result = good) {
+  const submissions = readClassSubmissions(files)
   const gradebook = buildGradebook(
     submissions,
     submissions.rows.map(() => result),
@@ -218,11 +218,11 @@ describe('invalid input', () => {
     [file('w.csv', 'a,b\n1,2'), /does not list any students/],
     [{ name: 'w.csv', bytes: new Uint8Array(20_000_001) }, /too large/],
   ])('rejects file %# with one error', (input, message) => {
-    expect(() => readClassFiles([input])).toThrow(message)
+    expect(() => readClassSubmissions([input])).toThrow(message)
   })
 
   test('a file whose declared size is wrong affects only its student', () => {
-    const bytes = createZip({ 'a_1_1_a.zip': createLyingZip(), 'b_2_2_a.js': strToU8('b') })
+    const bytes = createZip({ 'a_1_1_a.zip': createZipWithFalseSize(), 'b_2_2_a.js': strToU8('b') })
     expect(grade([{ name: 'all.zip', bytes }]).marks).toEqual(['unreadable', ''])
   })
 
@@ -235,7 +235,7 @@ describe('invalid input', () => {
           )
           expect(texts.filter((text) => text !== 'b' && text !== 'a'.repeat(50))).toEqual([])
         } catch (error) {
-          if (!(error instanceof ClassFileError)) throw error
+          if (!(error instanceof LmsFileError)) throw error
         }
       }),
       { numRuns: 500 },
@@ -248,7 +248,7 @@ describe('invalid input', () => {
       .map((parts) => parts.join(''))
     fc.assert(
       fc.property(fc.array(text, { minLength: 1, maxLength: 5 }), (texts) => {
-        const { rows } = readClassFiles([worksheet(...texts.map((cell) => [cell] as const))])
+        const { rows } = readClassSubmissions([worksheet(...texts.map((cell) => [cell] as const))])
         expect(rows.map(({ id }) => id)).toEqual(texts.map((_, index) => `Participant ${index + 1}`))
       }),
     )

@@ -1,13 +1,13 @@
 import { groupBy } from '../../lib/lists.ts'
 import { normalizeStudentId } from '../../lib/student-id.ts'
 import { createUngradedResult, type StudentSubmission, type SubmissionResult } from '../submission.ts'
-import { collectFiles, type ClassFile, type StudentWork } from './collect-files.ts'
-import { DEFAULT_DIALECT, neutralizeFormula } from './csv.ts'
-import type { LmsTable, RecognizedTable, TableStudent } from './lms-table.ts'
+import { collectFilesByStudent, type UploadedLmsFile, type CollectedStudentFiles } from './collect-files.ts'
+import { DEFAULT_CSV_DIALECT, neutralizeFormula } from './csv.ts'
+import type { LmsTable, ParsedLmsTable, LmsTableStudent } from './lms-table.ts'
 import { strings } from './strings.ts'
-import { toNameKey } from './text.ts'
+import { normalizeStudentName } from './text.ts'
 
-export interface ClassRow {
+export interface SubmissionRow {
   /** The LMS's id, such as "Participant 7001". Empty for a loose file or link. */
   readonly id: string
   /** The student's name, or the path of a loose file. */
@@ -28,16 +28,18 @@ export interface ClassRow {
 export interface ClassSubmissions {
   /** The LMS's table, or a generated one if the files have none. */
   readonly table: LmsTable
-  readonly rows: readonly ClassRow[]
+  readonly rows: readonly SubmissionRow[]
   /** Sentences for the lecturer about the files as a whole. */
   readonly notices: readonly string[]
 }
 
 /** Generates the table that the LMS of the submissions can import. The grade column is added when it is written. */
-function generateTable(works: readonly StudentWork[]): RecognizedTable & { readonly listed: readonly StudentWork[] } {
+function generateTable(
+  works: readonly CollectedStudentFiles[],
+): ParsedLmsTable & { readonly listed: readonly CollectedStudentFiles[] } {
   const lms = works.find((work) => work.owner)?.owner?.lms
   const listed = works.filter((work) => work.owner?.lms === lms)
-  const toId = ({ owner }: StudentWork): string =>
+  const toId = ({ owner }: CollectedStudentFiles): string =>
     lms === 'moodle' && owner?.id ? `Participant ${owner.id}` : (owner?.id ?? '')
   const layouts = {
     moodle: {
@@ -61,7 +63,7 @@ function generateTable(works: readonly StudentWork[]): RecognizedTable & { reado
   const { head, toRecord, ...layout } = layouts[lms ?? 'none']
   const records = [...head, ...listed.map((work) => toRecord(toId(work), neutralizeFormula(work.name))), ['']]
   return {
-    table: { ...layout, fileName: undefined, records, dialect: DEFAULT_DIALECT },
+    table: { ...layout, fileName: undefined, records, dialect: DEFAULT_CSV_DIALECT },
     students: listed.map((work, index) => ({
       record: head.length + index,
       id: toId(work),
@@ -75,15 +77,15 @@ function generateTable(works: readonly StudentWork[]): RecognizedTable & { reado
 }
 
 interface Match {
-  readonly students: readonly TableStudent[]
+  readonly students: readonly LmsTableStudent[]
   readonly by: 'id' | 'group' | 'name'
 }
 
 /** Returns a function that finds the students to whom a submission may belong. */
-function createMatcher({ table, students }: RecognizedTable): (work: StudentWork) => Match {
+function createMatcher({ table, students }: ParsedLmsTable): (work: CollectedStudentFiles) => Match {
   const byFileId = groupBy(students, (student) => student.fileId)
-  const byName = groupBy(students, (student) => toNameKey(student.name))
-  const byGroup = groupBy(students, (student) => toNameKey(student.group ?? ''))
+  const byName = groupBy(students, (student) => normalizeStudentName(student.name))
+  const byGroup = groupBy(students, (student) => normalizeStudentName(student.group ?? ''))
   const byStudentId = new Map(
     students.flatMap((student) => student.studentIds.map((id) => [normalizeStudentId(id), student] as const)),
   )
@@ -91,31 +93,31 @@ function createMatcher({ table, students }: RecognizedTable): (work: StudentWork
   return ({ owner, name }) => {
     if (owner && owner.lms === tableLms) {
       // The number in the name of a group's folder is the group's id, which may equal a student's.
-      const members = name === '' ? undefined : byGroup.get(toNameKey(name))
+      const members = name === '' ? undefined : byGroup.get(normalizeStudentName(name))
       return members ? { students: members, by: 'group' } : { students: byFileId.get(owner.id) ?? [], by: 'id' }
     }
     const stem = name.slice(name.lastIndexOf('/') + 1).replace(/\.(?:[cm]?js|json|txt|zip|html?)$/i, '')
     const student = [stem, ...name.split('/')].map((part) => byStudentId.get(normalizeStudentId(part))).find(Boolean)
     if (student) return { students: [student], by: 'id' }
-    return { students: (stem !== '' && byName.get(toNameKey(stem))) || [], by: 'name' }
+    return { students: (stem !== '' && byName.get(normalizeStudentName(stem))) || [], by: 'name' }
   }
 }
 
 /** Keeps the last download of each student's work, so that a newer archive replaces an older one. */
-const keepLatest = (works: readonly StudentWork[]): StudentWork[] =>
+const keepLatest = (works: readonly CollectedStudentFiles[]): CollectedStudentFiles[] =>
   [...groupBy(works, (work) => (work.owner ? `${work.owner.lms} ${work.owner.id || work.name}` : work)).values()].map(
     (all) => {
-      const last = all.at(-1) as StudentWork
+      const last = all.at(-1) as CollectedStudentFiles
       const differs = all.some((work) => JSON.stringify(work.texts) !== JSON.stringify(last.texts))
       return differs ? { ...last, notes: [...last.notes, strings.olderArchive()] } : last
     },
   )
 
 function createRow(
-  student: Omit<TableStudent, 'record'> & { record?: number },
-  works: readonly StudentWork[],
+  student: Omit<LmsTableStudent, 'record'> & { record?: number },
+  works: readonly CollectedStudentFiles[],
   whyAbsent?: string,
-): ClassRow {
+): SubmissionRow {
   const all = [...student.texts, ...works.flatMap((work) => work.texts)]
   // Moodle exports the online text both in the worksheet and in the archive.
   const texts = all.filter(({ text }, index) => all.findIndex((other) => other.text === text) === index)
@@ -143,10 +145,10 @@ function createRow(
   }
 }
 
-const toUnmatchedRow = (work: StudentWork): ClassRow =>
+const toUnmatchedRow = (work: CollectedStudentFiles): SubmissionRow =>
   createRow({ id: work.owner?.id ?? '', name: work.name, studentIds: [], texts: [] }, [work])
 
-function listWithoutTable(works: readonly StudentWork[]): ClassSubmissions {
+function listWithoutTable(works: readonly CollectedStudentFiles[]): ClassSubmissions {
   const { table, students, listed } = generateTable(works)
   const notice = { 'moodle-worksheet': strings.moodleZipAlone, canvas: strings.canvasZipAlone, roster: undefined }[
     table.format
@@ -157,7 +159,7 @@ function listWithoutTable(works: readonly StudentWork[]): ClassSubmissions {
 }
 
 /** Lists each link as the submission of one unnamed student. */
-export function listLinksAsClass(links: readonly string[]): ClassSubmissions {
+export function linksToClassSubmissions(links: readonly string[]): ClassSubmissions {
   const works = links.map((text) => ({ name: '', texts: [{ name: strings.link(), text }], problems: [], notes: [] }))
   return listWithoutTable(works)
 }
@@ -165,25 +167,26 @@ export function listLinksAsClass(links: readonly string[]): ClassSubmissions {
 /**
  * Reads an LMS's tables and archives, unpacked folders, loose files and texts with links, in any mix. Returns one row
  * for each student in the table, followed by the submissions that match no student.
- * @throws ClassFileError if an archive or a table cannot be used. A student's file never causes an error.
+ * @throws LmsFileError if an archive or a table cannot be used. A student's file never causes an error.
  */
-export function readClassFiles(files: readonly ClassFile[]): ClassSubmissions {
-  const { tables, works: allWorks } = collectFiles(files)
+export function readClassSubmissions(files: readonly UploadedLmsFile[]): ClassSubmissions {
+  const { tables, works: allWorks } = collectFilesByStudent(files)
   const works = keepLatest(allWorks)
   const given = tables.findLast(({ table }) => table.format !== 'roster') ?? tables.at(-1)
   if (!given) return listWithoutTable(works)
 
   const match = createMatcher(given)
-  const worksByStudent = new Map(given.students.map((student) => [student, [] as StudentWork[]]))
-  const namesakes = new Set<TableStudent>()
-  const unmatched: StudentWork[] = []
+  const worksByStudent = new Map(given.students.map((student) => [student, [] as CollectedStudentFiles[]]))
+  const namesakes = new Set<LmsTableStudent>()
+  const unmatched: CollectedStudentFiles[] = []
   const sameName = groupBy(
     works.filter((work) => work.owner),
-    (work) => toNameKey(work.name),
+    (work) => normalizeStudentName(work.name),
   )
   for (const work of works) {
     const { students, by } = match(work)
-    const isAmbiguous = by === 'name' && (students.length > 1 || (sameName.get(toNameKey(work.name))?.length ?? 0) > 1)
+    const isAmbiguous =
+      by === 'name' && (students.length > 1 || (sameName.get(normalizeStudentName(work.name))?.length ?? 0) > 1)
     if (isAmbiguous || students.length === 0) unmatched.push(work)
     const notes =
       by === 'id'
@@ -196,7 +199,7 @@ export function readClassFiles(files: readonly ClassFile[]): ClassSubmissions {
   }
 
   const lacksSubmissions = !given.hasTextColumn && unmatched.length === works.length
-  const explainAbsence = (student: TableStudent): string | undefined => {
+  const explainAbsence = (student: LmsTableStudent): string | undefined => {
     if (namesakes.has(student)) return strings.sameName()
     return (student.hasSubmitted ?? lacksSubmissions) ? strings.submissionNotAdded() : undefined
   }

@@ -4,10 +4,10 @@ import { decodeRunLink } from '../../runtime/share-link/run-link.ts'
 import { gradeSubmission, type GradingAssignment } from '../assignment.ts'
 import type { StudentSubmission, SubmissionResult } from '../submission.ts'
 import { parseCsv } from './csv.ts'
-import { buildGradebook, formatLmsTable, formatReport } from './gradebook.ts'
-import { fitsGuess, guessAssignment } from './guess-assignment.ts'
-import { readClassFiles } from './read-class-files.ts'
-import { generateClass } from './testing/generate-class.ts'
+import { buildGradebook, formatLmsTable, formatGradebookReport } from './gradebook.ts'
+import { matchesAssignmentGuess, guessAssignment } from './guess-assignment.ts'
+import { readClassSubmissions } from './read-class-files.ts'
+import { generateClassSubmissions } from './testing/generate-class.ts'
 
 const toRecords = (csv = '') => parseCsv(csv.replace('\uFEFF', ''), false).records
 const decoded = new Map<string, Pick<ReturnType<typeof decodeRunLink>, 'edits' | 'handedIn'>>()
@@ -29,8 +29,8 @@ async function grade(assignment: GradingAssignment, submission: StudentSubmissio
 test.each(['moodle', 'moodle-flat', 'canvas'] as const)(
   '180 students in the %s layout come back as 180 rows',
   async (lms) => {
-    const { assignment, table, zip, students } = await generateClass(lms, 180, 2)
-    const submissions = readClassFiles([zip, table])
+    const { assignment, table, zip, students } = await generateClassSubmissions(lms, 180, 2)
+    const submissions = readClassSubmissions([zip, table])
     const results = submissions.rows.map(({ submission }) => grade(assignment, submission))
     const gradebook = buildGradebook(submissions, await Promise.all(results), { title: assignment.title })
     expect(gradebook.rows.map(({ id }) => id)).toEqual(students.map(({ id }) => id))
@@ -55,13 +55,13 @@ test.each(['moodle', 'moodle-flat', 'canvas'] as const)(
     )
     expect(after.map((cells) => cells[feedbackAt]).join()).not.toContain('<b>')
     expect(
-      toRecords(formatReport(gradebook))
+      toRecords(formatGradebookReport(gradebook))
         .flat()
         .filter((cell) => cell.startsWith('=')),
     ).toEqual([])
 
     expect(
-      readClassFiles([zip])
+      readClassSubmissions([zip])
         .rows.map(({ id }) => id)
         .toSorted(),
     ).toEqual(students.filter(({ kind }) => kind !== 'missing').map(({ id }) => id))
@@ -70,6 +70,6 @@ test.each(['moodle', 'moodle-flat', 'canvas'] as const)(
     // With variants, every one of these answers would score 0.
     const { part } = assignment
     const withVariants = { ...assignment, part: { ...part, goal: part.goal && { ...part.goal, perStudent: {} } } }
-    expect([assignment, withVariants].map((other) => fitsGuess(other, guess))).toEqual([true, false])
+    expect([assignment, withVariants].map((other) => matchesAssignmentGuess(other, guess))).toEqual([true, false])
   },
 )

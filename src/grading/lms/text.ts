@@ -66,11 +66,8 @@ export function htmlToText(html: string): string {
   return [visible, ...hidden].join('\n').trim()
 }
 
-export const escapeHtml = (text: string): string =>
-  text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;')
-
 /** Returns a key that is equal for "Lee, Ana" and "ana lee". An LMS removes punctuation from file names. */
-export const toNameKey = (name: string): string =>
+export const normalizeStudentName = (name: string): string =>
   name
     .normalize('NFKC')
     .toLowerCase()

@@ -1,5 +1,5 @@
 import { normalizeStudentId } from '../../lib/student-id.ts'
-import { generateAssignedQuestions, type AssignedQuestion } from '../../practice/assignments/assignment.ts'
+import { generateAssignedQuestions, type AssignedQuestion } from '../../practice/assignments/question-sheets.ts'
 import { questionCatalog } from '../../practice/questions/question-catalog.ts'
 import { loadQuestionType, type LoadedQuestionType } from '../../practice/questions/question-registry.ts'
 import type { PracticeAssignment } from './practice-assignment.ts'
@@ -9,7 +9,7 @@ import { strings } from './strings.ts'
 const ONLINE_SECRET = 'online\n'
 
 /** Loads the pinned versions of the question types. Rejects if this version of Faultline lacks one. */
-export const loadPracticeTypes = ({ types }: PracticeAssignment): Promise<LoadedQuestionType[]> =>
+export const loadAssignmentQuestionTypes = ({ types }: PracticeAssignment): Promise<LoadedQuestionType[]> =>
   Promise.all(
     types.map(async ({ id, version }) => {
       const [entry, type] = [questionCatalog.find((other) => other.id === id), await loadQuestionType(id, version)]

@@ -1,4 +1,4 @@
-import { getFieldValues } from '../../practice/assignments/answer-text.ts'
+import { getAnswerFieldValues } from '../../practice/assignments/answer-text.ts'
 import type {
   AnswerField,
   QuestionAnswer,
@@ -8,11 +8,12 @@ import type {
 import { strings } from './strings.ts'
 
 /** Returns true if selecting nothing is a possible answer. The student must then choose it, as an empty list. */
-export const canAnswerNone = (fields: readonly AnswerField[]): boolean => fields.every(({ type }) => type === 'set')
+export const allowsEmptySelection = (fields: readonly AnswerField[]): boolean =>
+  fields.every(({ type }) => type === 'set')
 
 export const isQuestionAnswered = (fields: readonly AnswerField[], answer: QuestionAnswer): boolean =>
   fields.some((field) =>
-    canAnswerNone(fields) ? field.id in answer : getFieldValues(field, answer).join('').trim() !== '',
+    allowsEmptySelection(fields) ? field.id in answer : getAnswerFieldValues(field, answer).join('').trim() !== '',
   )
 
 /** Returns true if the question's controls can produce the value of each field. */

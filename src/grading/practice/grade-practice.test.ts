@@ -1,13 +1,13 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { generateAssignedQuestions } from '../../practice/assignments/assignment.ts'
+import { generateAssignedQuestions } from '../../practice/assignments/question-sheets.ts'
 import { questionCatalog } from '../../practice/questions/question-catalog.ts'
 import { createSequentialRng } from '../../core/engine/keyed-rng.ts'
 import type { QuestionAnswer } from '../../practice/questions/question-type.ts'
 import { encodeJsonLink } from '../../runtime/share-link/json-link.ts'
 import { gradeSubmission } from '../assignment.ts'
 import { formatPracticeAssignmentFile, parsePracticeAssignmentFile } from './assignment-file.ts'
-import { derivePracticeQuestions, loadPracticeTypes } from './derive-questions.ts'
+import { derivePracticeQuestions, loadAssignmentQuestionTypes } from './derive-questions.ts'
 import { gradePracticeAnswer, isValidAnswer } from './grade-answer.ts'
 import type { PracticeAssignment } from './practice-assignment.ts'
 import { decodePracticeLink, encodePracticeLink } from './practice-link.ts'
@@ -23,7 +23,7 @@ const createAssignment = (ids: readonly string[], questionsPerType = 1): Practic
   questionsPerType,
 })
 const derive = async (assignment: PracticeAssignment, id: string) =>
-  derivePracticeQuestions(assignment, await loadPracticeTypes(assignment), id)
+  derivePracticeQuestions(assignment, await loadAssignmentQuestionTypes(assignment), id)
 const getKeys = async (assignment: PracticeAssignment, id: string) =>
   (await derive(assignment, id)).map(({ type, given }) => type.getKey(given))
 const handIn = (assignment: PracticeAssignment, studentId: string, answers: readonly QuestionAnswer[]) =>
@@ -122,7 +122,7 @@ describe('a submission', async () => {
   })
 
   test('has other questions than the printed sheet for the same name', async () => {
-    const types = await loadPracticeTypes(assignment)
+    const types = await loadAssignmentQuestionTypes(assignment)
     const sheet = { name: assignment.title, secret: '', types, questionsPerType: 1, students: [ana] }
     expect([...generateAssignedQuestions(sheet)].map(({ type, given }) => type.getKey(given))).not.toEqual(keys)
   })

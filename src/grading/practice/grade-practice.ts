@@ -1,18 +1,18 @@
 import { translate } from '../../lib/i18n.ts'
 import { normalizeStudentId } from '../../lib/student-id.ts'
 import { formatQuestionAnswer } from '../../practice/assignments/answer-text.ts'
-import type { AssignedQuestion } from '../../practice/assignments/assignment.ts'
+import type { AssignedQuestion } from '../../practice/assignments/question-sheets.ts'
 import type { QuestionAnswer } from '../../practice/questions/question-type.ts'
 import { ShareLinkError } from '../../runtime/share-link/error.ts'
 import { findShareLinks } from '../../runtime/share-link/find-links.ts'
-import { checkStudentId } from '../check-student-id.ts'
+import { checkVariantStudentId } from '../check-student-id.ts'
 import {
   createUngradedResult,
   type StudentSubmission,
   type SubmissionFlag,
   type SubmissionResult,
 } from '../submission.ts'
-import { derivePracticeQuestions, getPracticeAssignmentKey, loadPracticeTypes } from './derive-questions.ts'
+import { derivePracticeQuestions, getPracticeAssignmentKey, loadAssignmentQuestionTypes } from './derive-questions.ts'
 import { gradePracticeAnswer, isQuestionAnswered, isValidAnswer } from './grade-answer.ts'
 import type { PracticeAssignment } from './practice-assignment.ts'
 import { decodePracticeLink, encodePracticeLink, type PracticeSubmission } from './practice-link.ts'
@@ -66,7 +66,7 @@ export async function gradePracticeSubmission(
   if (!chosen) return createUngradedResult('unreadable', problem ?? strings.noLink())
 
   const { studentId, answers } = chosen
-  const questions = derivePracticeQuestions(assignment, await loadPracticeTypes(assignment), studentId)
+  const questions = derivePracticeQuestions(assignment, await loadAssignmentQuestionTypes(assignment), studentId)
   const graded = questions.map((question, i) => gradeQuestion(question, answers[i] ?? {}, i + 1))
   const scores = graded.map(({ requirement }) => requirement.score)
   const count = scores.length
@@ -90,5 +90,5 @@ export async function gradePracticeSubmission(
     answer: graded.map(({ answer }) => answer).join('\n'),
     link: encodePracticeLink(chosen),
   }
-  return checkStudentId(result, studentId, studentIds)
+  return checkVariantStudentId(result, studentId, studentIds)
 }

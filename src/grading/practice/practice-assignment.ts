@@ -13,16 +13,16 @@ export interface PracticeAssignment {
   readonly questionsPerType: number
 }
 
-export const practiceLimits = { questions: 60, textChars: 100 } as const
+export const practiceAssignmentLimits = { questions: 60, textChars: 100 } as const
 
 export const countPracticeQuestions = (assignment: Pick<PracticeAssignment, 'types' | 'questionsPerType'>): number =>
   assignment.types.length * assignment.questionsPerType
 
-const expectedText = () => strings.expectedText({ max: practiceLimits.textChars })
+const expectedText = () => strings.expectedText({ max: practiceAssignmentLimits.textChars })
 const text = v.pipe(
   v.string(expectedText),
   v.regex(/\S/, expectedText),
-  v.maxLength(practiceLimits.textChars, expectedText),
+  v.maxLength(practiceAssignmentLimits.textChars, expectedText),
 )
 const { expectedCount, expectedTypes } = strings
 const count = v.pipe(v.number(expectedCount), v.safeInteger(expectedCount), v.minValue(1, expectedCount))
@@ -47,8 +47,8 @@ export const practiceAssignmentSchema = v.pipe(
   ),
   v.forward(
     v.check(
-      (fields) => countPracticeQuestions(fields) <= practiceLimits.questions,
-      () => strings.expectedFewer({ max: practiceLimits.questions }),
+      (fields) => countPracticeQuestions(fields) <= practiceAssignmentLimits.questions,
+      () => strings.expectedFewer({ max: practiceAssignmentLimits.questions }),
     ),
     ['questionsPerType'],
   ),

@@ -7,7 +7,7 @@ import { decodeJsonLinkBody, encodeJsonLink } from '../../runtime/share-link/jso
 import {
   countPracticeQuestions,
   practiceAssignmentSchema,
-  practiceLimits,
+  practiceAssignmentLimits,
   type PracticeAssignment,
 } from './practice-assignment.ts'
 import { strings } from './strings.ts'
@@ -29,7 +29,7 @@ type PracticeLinkPayload =
 
 const MAX_ANSWER_ITEMS = 64
 
-const shortText = v.pipe(v.string(), v.maxLength(practiceLimits.textChars))
+const shortText = v.pipe(v.string(), v.maxLength(practiceAssignmentLimits.textChars))
 const answerSchema = v.pipe(
   v.record(shortText, v.union([shortText, v.pipe(v.array(shortText), v.maxLength(MAX_ANSWER_ITEMS))])),
   v.maxEntries(MAX_ANSWER_ITEMS),

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { questionCatalog, type QuestionCatalogEntry } from '../questions/question-catalog.ts'
 import { loadLatestQuestionType } from '../questions/question-registry.ts'
 import type { AnswerField, QuestionAnswer, QuestionType } from '../questions/question-type.ts'
-import { generateAssignedQuestions, type AssignedQuestion } from './assignment.ts'
+import { generateAssignedQuestions, type AssignedQuestion } from './question-sheets.ts'
 import { formatMoodleBank, formatMoodleQuestion } from './moodle-xml.ts'
 
 const questionsPerType = Math.ceil(Number(process.env['SEEDS'] ?? 60) / 30)

@@ -4,8 +4,8 @@ import { escapeXmlText, figureToSvg } from '../figure/to-svg.ts'
 import { parseAnswerNumbers } from '../questions/grading.ts'
 import { formatQuestionFragment } from '../questions/question-address.ts'
 import type { AnswerField, QuestionAnswer } from '../questions/question-type.ts'
-import { formatQuestionAnswer, getAllQuestionKeys, getFieldValues } from './answer-text.ts'
-import type { AssignedQuestion } from './assignment.ts'
+import { formatQuestionAnswer, getAllCorrectAnswers, getAnswerFieldValues } from './answer-text.ts'
+import type { AssignedQuestion } from './question-sheets.ts'
 
 /** A value of one field: a right one, or a misconception's with its diagnosis. */
 interface FieldResponse {
@@ -77,15 +77,15 @@ function getFieldResponses(
   field: AnswerField,
   mistakes: readonly QuestionAnswer[],
 ): FieldResponse[] {
-  const keys = getAllQuestionKeys(type, given)
-  const right = keys.map((key) => ({ values: getFieldValues(field, key), isRight: true }))
+  const keys = getAllCorrectAnswers(type, given)
+  const right = keys.map((key) => ({ values: getAnswerFieldValues(field, key), isRight: true }))
   const wrong = mistakes.flatMap((mistake) => {
     // Moodle shows a field's feedback whatever the other fields contain, so the diagnosis must fit this field alone.
     const { misconceptions, notes } = type.grade(given, { ...keys[0], [field.id]: mistake[field.id] ?? [] })
     const title = type.misconceptions[misconceptions[0] ?? '']?.title
     // Each option of a set has its own feedback, which cannot describe the whole answer.
     const feedback = title && (field.type === 'set' ? `Common mistake: ${title}.` : notes[0])
-    return feedback ? { values: getFieldValues(field, mistake), isRight: false, feedback } : []
+    return feedback ? { values: getAnswerFieldValues(field, mistake), isRight: false, feedback } : []
   })
   return [...groupBy([...right, ...wrong], ({ values }) => JSON.stringify(values)).values()].flatMap((same) =>
     same.slice(0, 1),

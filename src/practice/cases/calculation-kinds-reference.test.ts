@@ -4,23 +4,27 @@ import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { runTestScenario } from '../../core/engine/testing/test-run.ts'
 import { findFigureDefects } from '../figure/find-figure-defects.ts'
 import { createSequentialRng, type SequentialRng } from '../../core/engine/keyed-rng.ts'
-import type { CaseAction, CaseEditor, CaseViewState } from './case-kind.ts'
+import type { WorksheetAction, WorksheetEditor, WorksheetViewState } from './case-kind.ts'
 import { caseEditor as chordEditor } from './chord/editor.ts'
 import { caseEditor as clockSyncEditor } from './clock-sync/editor.ts'
-import { loadCase } from './kind-registry.ts'
+import { loadWorksheetCase } from './kind-registry.ts'
 import { caseEditor as quorumEditor } from './quorum/editor.ts'
 
 const seeds = Array.from({ length: Number(process.env['SEEDS'] ?? 60) }, (_, seed) => seed)
 const range = (length: number) => Array.from({ length }, (_, i) => i)
-const editors: Record<string, CaseEditor> = { chord: chordEditor, quorum: quorumEditor, 'clock-sync': clockSyncEditor }
+const editors: Record<string, WorksheetEditor> = {
+  chord: chordEditor,
+  quorum: quorumEditor,
+  'clock-sync': clockSyncEditor,
+}
 
 async function solve(text: string) {
-  const { kind, parsed } = await loadCase(text)
+  const { kind, parsed } = await loadWorksheetCase(text)
   return kind.solve(parsed).fields
 }
 
 async function play(text: string) {
-  const { id, kind, parsed } = await loadCase(text)
+  const { id, kind, parsed } = await loadWorksheetCase(text)
   const scenario = editors[id]?.toScenario?.(parsed, kind.solve(parsed), {}) as Scenario
   return runTestScenario(scenario, await loadProtocolById(scenario.protocol))
 }
@@ -65,7 +69,7 @@ describe('chord', () => {
   it('draws clustered rings legibly, and runs them along the same paths', async () => {
     for (const seed of seeds.slice(0, seeds.length / 6)) {
       const { text, fields } = createCase(createSequentialRng(seed, 'chord'))
-      const { kind, parsed } = await loadCase(text)
+      const { kind, parsed } = await loadWorksheetCase(text)
       expect(findFigureDefects(kind.draw(parsed, kind.solve(parsed), { layout: 'print', view: {} })), text).toEqual([])
       const hops = fields.lookups.flatMap(({ from, owner, path }) => (from === owner ? [] : path.slice(1)))
       const visited = (await play(text)).events('deliver').filter(({ message }) => message.type === 'find')
@@ -209,7 +213,7 @@ it.each([
   ['clock-sync\nexchange 0 5', 'syntax', 2],
   ['clock-sync\nberkeley A=1 A=2', 'duplicate', 2],
 ])('rejects %j with %s on line %i', async (text, code, line) => {
-  await expect(loadCase(text)).rejects.toMatchObject({ code, line })
+  await expect(loadWorksheetCase(text)).rejects.toMatchObject({ code, line })
 })
 
 it.each(Object.entries(editors))(
@@ -218,16 +222,16 @@ it.each(Object.entries(editors))(
     for (const seed of seeds.slice(0, seeds.length / 6)) {
       const random = createSequentialRng(seed, 'actions')
       let text = random.pick(editor.examples).text.replaceAll('\n', ' # note\n')
-      let view: CaseViewState = {}
+      let view: WorksheetViewState = {}
       const comments = text.match(/# note/g)
       for (let step = 0; step < 15; step++) {
-        const { kind, parsed } = await loadCase(text)
+        const { kind, parsed } = await loadWorksheetCase(text)
         const display = { layout: random.pick(['wide', 'narrow'] as const), view }
         const { shapes } = kind.draw(parsed, undefined, display)
         const target = random.pick(shapes.flatMap((shape) => (shape.type !== 'input' && shape.target?.id) || []))
         const to = [random.integer(0, 260), random.integer(0, 260)] as const
         const { id, options } = random.pick(editor.getControls(parsed, view))
-        const action = random.pick<CaseAction>([
+        const action = random.pick<WorksheetAction>([
           { type: 'tap', target, at: to },
           { type: 'drag', target, from: [130, 130], to },
           { type: 'nudge', target, dx: -1, dy: 0 },

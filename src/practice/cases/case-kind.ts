@@ -1,17 +1,17 @@
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import type { Figure, FigureGesture, FigureLayout } from '../figure/figure.ts'
-import type { CaseSource } from './notation.ts'
+import type { NotationSource } from './notation.ts'
 
-/** The exact size of a set, and its first `COUNTED_LIST_LIMIT` members in lexicographic order. */
-export interface CountedList<T> {
+/** The exact size of a set, and its first `MAX_LISTED_SOLUTIONS` members in lexicographic order. */
+export interface ListWithTotal<T> {
   readonly count: number
   readonly list: readonly T[]
 }
 
-export const COUNTED_LIST_LIMIT = 100
+export const MAX_LISTED_SOLUTIONS = 100
 
-/** The result of solving a case. It is plain data, so that a worker can return it. */
-export interface CaseSolution<Fields extends object = object, Evidence = unknown> {
+/** The result of solving a worksheet case. It is plain data, so that a worker can return it. */
+export interface WorksheetSolution<Fields extends object = object, Evidence = unknown> {
   /** The fields of `solve --json`, without `kind`. An undecided field is `null`. */
   readonly fields: Fields
   /** Witnesses and other data that only the explanations, the figure and the run need. */
@@ -20,73 +20,72 @@ export interface CaseSolution<Fields extends object = object, Evidence = unknown
   readonly hasGivenUp: boolean
 }
 
-/** The state of the page that is not part of the case: the values of the controls, and `selected`, a target's id. */
-export type CaseViewState = Readonly<Record<string, string>>
+/** The worksheet's state outside the case's text: each control's value, and the selected shape's id in `selected`. */
+export type WorksheetViewState = Readonly<Record<string, string>>
 
-/** One answer with its reason. */
-export interface CaseAnswer {
+export interface WorksheetAnswer {
   /** For example "Not linearizable". It must make sense without the section's title. */
   readonly statement: string
   readonly verdict?: 'yes' | 'no' | 'undecided'
   readonly reason?: string
 }
 
-export interface CaseAnswerSection {
+export interface WorksheetAnswerSection {
   readonly title: string
-  readonly answers: readonly CaseAnswer[]
+  readonly answers: readonly WorksheetAnswer[]
   /** The first row is the header. */
   readonly table?: readonly (readonly string[])[]
 }
 
-/** A button in the toolbar, or a choice if it has `options`. */
-export interface CaseControl {
+/** A control in the worksheet's toolbar: a button, or a choice among `options`. */
+export interface WorksheetControl {
   readonly id: string
   readonly label: string
   readonly options?: readonly { readonly value: string; readonly label: string }[]
   readonly value?: string
 }
 
-export type CaseAction = FigureGesture | { readonly type: 'control'; readonly id: string; readonly value?: string }
+export type WorksheetAction = FigureGesture | { readonly type: 'control'; readonly id: string; readonly value?: string }
 
-/** The effect of an action. An absent field stays as it is. */
-export interface CaseEdit {
+/** The change that a user action makes to the worksheet. An absent field is unchanged. */
+export interface WorksheetEdit {
   readonly text?: string
-  readonly view?: CaseViewState
+  readonly view?: WorksheetViewState
   /** Says why the action was refused, or what to do next. */
   readonly message?: string
 }
 
-export interface CaseDisplay {
+export interface WorksheetDisplay {
   readonly layout: FigureLayout
-  readonly view: CaseViewState
+  readonly view: WorksheetViewState
 }
 
 /**
  * A kind of case: its notation, solver and figure. The worksheet, the `solve` command and the practice questions all
  * use it. `Case` is plain data. Every function except `solve` is fast enough for the main thread.
  */
-export interface CaseKind<Case = unknown, Solution extends CaseSolution = CaseSolution> {
-  /** Throws `CaseError`. */
-  parse(source: CaseSource): Case
+export interface WorksheetCaseKind<Case = unknown, Solution extends WorksheetSolution = WorksheetSolution> {
+  /** Throws `NotationError`. */
+  parse(source: NotationSource): Case
   /** Returns a complete text, with the kind's line, that parses to an equivalent case. */
   print(parsed: Case): string
   solve(parsed: Case): Solution
   /** Returns every answer with its reason. A section about the selected target comes first. */
-  explain(parsed: Case, solution: Solution, view: CaseViewState): readonly CaseAnswerSection[]
+  explain(parsed: Case, solution: Solution, view: WorksheetViewState): readonly WorksheetAnswerSection[]
   /** Without a solution, the figure contains no answer. A solution adds shapes and moves none. */
-  draw(parsed: Case, solution: Solution | undefined, display: CaseDisplay): Figure
+  draw(parsed: Case, solution: Solution | undefined, display: WorksheetDisplay): Figure
 }
 
-/** The parts of a kind that only the worksheet page needs. */
-export interface CaseEditor<Case = unknown, Solution extends CaseSolution = CaseSolution> {
+/** The interactive parts of a kind of case, which only the worksheet page loads. */
+export interface WorksheetEditor<Case = unknown, Solution extends WorksheetSolution = WorksheetSolution> {
   /** The first example opens when the user picks the kind. */
   readonly examples: readonly { readonly title: string; readonly text: string }[]
   readonly notationHelp: readonly (readonly [example: string, meaning: string])[]
   /** Short instructions, such as "Select a point on a line to add an event". */
   readonly gestureHints: readonly string[]
-  getControls(parsed: Case, view: CaseViewState): readonly CaseControl[]
+  getControls(parsed: Case, view: WorksheetViewState): readonly WorksheetControl[]
   /** Rewrites only the lines of `text` whose meaning the action changes. The new text always parses. */
-  applyAction(text: string, parsed: Case, action: CaseAction, display: CaseDisplay): CaseEdit
+  applyAction(text: string, parsed: Case, action: WorksheetAction, display: WorksheetDisplay): WorksheetEdit
   /** Returns a run that starts from exactly this case, or a sentence that says why there is none. */
-  toScenario?(parsed: Case, solution: Solution, view: CaseViewState): Scenario | string
+  toScenario?(parsed: Case, solution: Solution, view: WorksheetViewState): Scenario | string
 }

@@ -1,23 +1,24 @@
-import type { CaseEditor, CaseKind } from './case-kind.ts'
-import { readCaseKindId, type CaseKindId } from './kind-ids.ts'
-import type { LoadedCase } from './kind-registry.ts'
-import { splitCaseText } from './notation.ts'
+import type { WorksheetEditor, WorksheetCaseKind } from './case-kind.ts'
+import { readWorksheetKindId, type WorksheetKindId } from './kind-ids.ts'
+import type { LoadedWorksheetCase } from './kind-registry.ts'
+import { splitNotationLines } from './notation.ts'
 
 // The worksheet loads all kinds at once, so that it can parse each keystroke synchronously.
-const kinds = import.meta.glob<CaseKind>('./*/kind.ts', { import: 'caseKind', eager: true })
-const editors = import.meta.glob<CaseEditor>('./*/editor.ts', { import: 'caseEditor', eager: true })
+const kinds = import.meta.glob<WorksheetCaseKind>('./*/kind.ts', { import: 'caseKind', eager: true })
+const editors = import.meta.glob<WorksheetEditor>('./*/editor.ts', { import: 'caseEditor', eager: true })
 
-export interface EditableCase extends LoadedCase {
+export interface EditableWorksheetCase extends LoadedWorksheetCase {
   readonly text: string
-  readonly editor: CaseEditor
+  readonly editor: WorksheetEditor
 }
 
-export const getCaseEditor = (id: CaseKindId): CaseEditor => editors[`./${id}/editor.ts`] as CaseEditor
+export const getWorksheetEditor = (id: WorksheetKindId): WorksheetEditor =>
+  editors[`./${id}/editor.ts`] as WorksheetEditor
 
-/** Parses a case of any kind. Throws `CaseError`. */
-export function parseEditableCase(text: string): EditableCase {
-  const source = splitCaseText(text)
-  const id = readCaseKindId(source.kindLine)
-  const kind = kinds[`./${id}/kind.ts`] as CaseKind
-  return { id, kind, text, editor: getCaseEditor(id), parsed: kind.parse(source) }
+/** Parses a case of any kind. Throws `NotationError`. */
+export function parseWorksheetCase(text: string): EditableWorksheetCase {
+  const source = splitNotationLines(text)
+  const id = readWorksheetKindId(source.kindLine)
+  const kind = kinds[`./${id}/kind.ts`] as WorksheetCaseKind
+  return { id, kind, text, editor: getWorksheetEditor(id), parsed: kind.parse(source) }
 }

@@ -1,6 +1,6 @@
-import { CaseError, type CaseLine } from './notation.ts'
+import { NotationError, type NotationLine } from './notation.ts'
 
-export const caseKindTitles = {
+export const worksheetKindTitles = {
   'space-time': 'Space-time diagram',
   history: 'Client history',
   schedule: 'Transaction schedule',
@@ -11,16 +11,21 @@ export const caseKindTitles = {
   'clock-sync': 'Clock synchronization',
 } as const
 
-export type CaseKindId = keyof typeof caseKindTitles
+export type WorksheetKindId = keyof typeof worksheetKindTitles
 
-export const caseKindIds = Object.keys(caseKindTitles) as readonly CaseKindId[]
+export const worksheetKindIds = Object.keys(worksheetKindTitles) as readonly WorksheetKindId[]
 
 const simplify = (name: string): string => name.toLowerCase().replaceAll(/[\s:‐–—-]/g, '')
 
-/** Throws `CaseError`. */
-export function readCaseKindId({ number, text }: CaseLine): CaseKindId {
-  const id = caseKindIds.find((candidate) => simplify(candidate) === simplify(text))
+/** Throws `NotationError`. */
+export function readWorksheetKindId({ number, text }: NotationLine): WorksheetKindId {
+  const id = worksheetKindIds.find((candidate) => simplify(candidate) === simplify(text))
   if (id) return id
   const message = text === '' ? 'The case is empty.' : 'The first line does not name a kind of case.'
-  throw new CaseError(number, 'kind', message, `Start with a line that has only one of: ${caseKindIds.join(', ')}.`)
+  throw new NotationError(
+    number,
+    'kind',
+    message,
+    `Start with a line that has only one of: ${worksheetKindIds.join(', ')}.`,
+  )
 }

@@ -1,19 +1,19 @@
-import type { CaseKind } from './case-kind.ts'
-import { readCaseKindId, type CaseKindId } from './kind-ids.ts'
-import { splitCaseText } from './notation.ts'
+import type { WorksheetCaseKind } from './case-kind.ts'
+import { readWorksheetKindId, type WorksheetKindId } from './kind-ids.ts'
+import { splitNotationLines } from './notation.ts'
 
-const kinds = import.meta.glob<CaseKind>('./*/kind.ts', { import: 'caseKind' })
+const kinds = import.meta.glob<WorksheetCaseKind>('./*/kind.ts', { import: 'caseKind' })
 
-export interface LoadedCase {
-  readonly id: CaseKindId
-  readonly kind: CaseKind
+export interface LoadedWorksheetCase {
+  readonly id: WorksheetKindId
+  readonly kind: WorksheetCaseKind
   readonly parsed: unknown
 }
 
-/** Loads the kind that the text names, and parses the text. Rejects with `CaseError`. */
-export async function loadCase(text: string): Promise<LoadedCase> {
-  const source = splitCaseText(text)
-  const id = readCaseKindId(source.kindLine)
-  const kind = await (kinds[`./${id}/kind.ts`] as () => Promise<CaseKind>)()
+/** Loads the kind that the text names, and parses the text. Rejects with `NotationError`. */
+export async function loadWorksheetCase(text: string): Promise<LoadedWorksheetCase> {
+  const source = splitNotationLines(text)
+  const id = readWorksheetKindId(source.kindLine)
+  const kind = await (kinds[`./${id}/kind.ts`] as () => Promise<WorksheetCaseKind>)()
   return { id, kind, parsed: kind.parse(source) }
 }

@@ -6,21 +6,21 @@ import { runScenarioHeadless } from '../../runtime/verdicts.ts'
 import { PAGE_WIDTH_PT } from '../figure/figure.ts'
 import { findFigureDefects } from '../figure/find-figure-defects.ts'
 import { figureToTikz } from '../figure/to-tikz.ts'
-import type { CaseEditor } from './case-kind.ts'
-import { caseKindIds } from './kind-ids.ts'
-import { loadCase } from './kind-registry.ts'
-import { CaseError } from './notation.ts'
+import type { WorksheetEditor } from './case-kind.ts'
+import { worksheetKindIds } from './kind-ids.ts'
+import { loadWorksheetCase } from './kind-registry.ts'
+import { NotationError } from './notation.ts'
 
 const readExample = (name: string): string => readFileSync(new URL(`examples/${name}`, import.meta.url), 'utf8')
 
 const editors = await Promise.all(
-  caseKindIds
+  worksheetKindIds
     .filter((id) => existsSync(new URL(`${id}/editor.ts`, import.meta.url)))
-    .map(async (id) => [id, (await import(`./${id}/editor.ts`)).caseEditor as CaseEditor] as const),
+    .map(async (id) => [id, (await import(`./${id}/editor.ts`)).caseEditor as WorksheetEditor] as const),
 )
 
 async function solveText(text: string) {
-  const { id, kind, parsed } = await loadCase(text)
+  const { id, kind, parsed } = await loadWorksheetCase(text)
   return { kind: id, ...kind.solve(parsed).fields }
 }
 
@@ -43,12 +43,12 @@ describe.each(editors)('%s', (id, editor) => {
   })
 
   it.each(texts)('prints a text with the same answers: %j', async (text) => {
-    const { kind, parsed } = await loadCase(text)
+    const { kind, parsed } = await loadWorksheetCase(text)
     expect(await solveText(kind.print(parsed))).toEqual(await solveText(text))
   })
 
   it.each(texts)('draws legible figures, and the answers move nothing: %j', async (text) => {
-    const { kind, parsed } = await loadCase(text)
+    const { kind, parsed } = await loadWorksheetCase(text)
     const solution = structuredClone(kind.solve(parsed))
     for (const layout of ['print', 'wide', 'narrow'] as const) {
       for (const clock of ['lamport', 'vector']) {
@@ -69,7 +69,7 @@ describe.each(editors)('%s', (id, editor) => {
   })
 
   it.each(texts)('opens as a valid run, or says why not: %j', async (text) => {
-    const { kind, parsed } = await loadCase(text)
+    const { kind, parsed } = await loadWorksheetCase(text)
     const scenario = editor.toScenario?.(parsed, kind.solve(parsed), {}) ?? 'This kind has no run.'
     if (typeof scenario === 'string') return
     const protocol = await loadProtocolById(scenario.protocol)
@@ -88,8 +88,8 @@ describe.each(editors)('%s', (id, editor) => {
           const parts = original.split(/(\W)/)
           for (const [index, token] of edits) parts[2 + (index % (parts.length - 2))] = token
           const text = parts.join('')
-          const loaded = await loadCase(text).catch((error: unknown) => {
-            if (!(error instanceof CaseError && error.remedy && error.line <= text.split('\n').length)) throw error
+          const loaded = await loadWorksheetCase(text).catch((error: unknown) => {
+            if (!(error instanceof NotationError && error.remedy && error.line <= text.split('\n').length)) throw error
           })
           if (!loaded) return
           const { kind, parsed } = loaded

@@ -1,15 +1,15 @@
 /** The parts of the worksheet's notation that all kinds of case share. `docs/worksheet.md` specifies it. */
 
-export type CaseErrorCode = 'kind' | 'syntax' | 'unknown-name' | 'duplicate' | 'range' | 'missing' | 'cycle'
+export type NotationErrorCode = 'kind' | 'syntax' | 'unknown-name' | 'duplicate' | 'range' | 'missing' | 'cycle'
 
 /** An error in the text of a case. `line` counts from 1. The message and the remedy are complete sentences. */
-export class CaseError extends Error {
-  override readonly name = 'CaseError'
+export class NotationError extends Error {
+  override readonly name = 'NotationError'
   readonly line: number
-  readonly code: CaseErrorCode
+  readonly code: NotationErrorCode
   readonly remedy: string
 
-  constructor(line: number, code: CaseErrorCode, message: string, remedy: string) {
+  constructor(line: number, code: NotationErrorCode, message: string, remedy: string) {
     super(message)
     this.line = line
     this.code = code
@@ -18,22 +18,22 @@ export class CaseError extends Error {
 }
 
 /** A line that is not blank: normalized, trimmed and without its comment. `number` counts from 1. */
-export interface CaseLine {
+export interface NotationLine {
   readonly number: number
   readonly text: string
 }
 
 /** The text of a case, split into the line that names its kind and the lines after it. */
-export interface CaseSource {
-  readonly kindLine: CaseLine
-  readonly lines: readonly CaseLine[]
+export interface NotationSource {
+  readonly kindLine: NotationLine
+  readonly lines: readonly NotationLine[]
 }
 
 /** The source of a regular expression that matches a name. It needs the `u` flag. */
-export const CASE_NAME_PATTERN = String.raw`\p{L}[\p{L}\p{M}\p{N}_']*`
+export const NOTATION_NAME_PATTERN = String.raw`\p{L}[\p{L}\p{M}\p{N}_']*`
 
 const LINE_BREAK = /\r\n|\r|\n/
-const ROW = new RegExp(String.raw`^(${CASE_NAME_PATTERN})\s*:(.*)$`, 'us')
+const ROW = new RegExp(String.raw`^(${NOTATION_NAME_PATTERN})\s*:(.*)$`, 'us')
 const SETTING = /^([a-z][a-z-]*)(?:\s*:|(?=[\s[(=])|$)(.*)$/is
 
 const normalize = (line: string): string =>
@@ -46,7 +46,7 @@ const normalize = (line: string): string =>
     .trim()
 
 /** Splits a case into lines. For an empty text, the kind's line is line 1 and is empty. */
-export function splitCaseText(text: string): CaseSource {
+export function splitNotationLines(text: string): NotationSource {
   const [kindLine = { number: 1, text: '' }, ...lines] = text
     .split(LINE_BREAK)
     .map((line, index) => ({ number: index + 1, text: normalize(line) }))
@@ -54,16 +54,16 @@ export function splitCaseText(text: string): CaseSource {
   return { kindLine, lines }
 }
 
-export type CaseStatement<Keyword> =
+export type NotationStatement<Keyword> =
   | { readonly type: 'setting'; readonly keyword: Keyword; readonly rest: string }
   | { readonly type: 'row'; readonly name: string; readonly rest: string }
   | { readonly type: 'other' }
 
 /** Classifies a line as a setting (`cut a b`), a row (`P1: a b`) or neither. `keywords` are in lower case. */
-export function readCaseStatement<Keyword extends string>(
-  { text }: CaseLine,
+export function parseNotationLine<Keyword extends string>(
+  { text }: NotationLine,
   keywords: readonly Keyword[],
-): CaseStatement<Keyword> {
+): NotationStatement<Keyword> {
   const [, word, setting = ''] = SETTING.exec(text) ?? []
   const keyword = keywords.find((candidate) => candidate === word?.toLowerCase())
   if (keyword) return { type: 'setting', keyword, rest: setting.trim() }
@@ -72,12 +72,12 @@ export function readCaseStatement<Keyword extends string>(
 }
 
 /** Removes the brackets around a list, and a comma or semicolon after them. */
-export const unwrapCaseList = (list: string): string =>
+export const stripListBrackets = (list: string): string =>
   list.trim().replace(/^(?:\[(.*)\]|\((.*)\)|\{(.*)\})(?:\s*[,;])?$/s, '$1$2$3')
 
 /** Splits a list at spaces, commas and semicolons. Brackets around the list and spaces around `=` are ignored. */
-export const splitCaseItems = (list: string): string[] =>
-  unwrapCaseList(list)
+export const splitListItems = (list: string): string[] =>
+  stripListBrackets(list)
     .replaceAll(/\s+/g, ' ')
     .replaceAll(/ ?= ?/g, '=')
     .split(/[ ,;]/)
@@ -87,15 +87,15 @@ export const splitCaseItems = (list: string): string[] =>
  * Reads an integer. Throws a `syntax` error if the item is not an integer, and a `range` error if it is out of range.
  * `subject` starts a sentence, as in "A term".
  */
-export function readCaseInteger(
-  line: CaseLine,
+export function parseIntegerInRange(
+  line: NotationLine,
   item: string,
   subject: string,
   min = Number.MIN_SAFE_INTEGER,
   max = Number.MAX_SAFE_INTEGER,
 ): number {
   if (!/^[+-]?\d+$/.test(item))
-    throw new CaseError(
+    throw new NotationError(
       line.number,
       'syntax',
       `${subject} must be a whole number.`,
@@ -105,14 +105,14 @@ export function readCaseInteger(
   const value = Number(item) + 0
   if (value >= min && value <= max) return value
   const remedy = value < min ? `Use at least ${min}.` : `Use at most ${max}.`
-  throw new CaseError(line.number, 'range', `${subject} cannot be ${item}.`, remedy)
+  throw new NotationError(line.number, 'range', `${subject} cannot be ${item}.`, remedy)
 }
 
 /**
  * Rewrites some lines of a case and appends others, and keeps all comments. `replaced` maps a line number to its new
  * content. An empty content removes the line, unless the line has a comment.
  */
-export function editCaseLines(
+export function editNotationLines(
   text: string,
   replaced: ReadonlyMap<number, string>,
   appended: readonly string[] = [],

@@ -1,7 +1,7 @@
-import { COUNTED_LIST_LIMIT, type CountedList } from './case-kind.ts'
+import { MAX_LISTED_SOLUTIONS, type ListWithTotal } from './case-kind.ts'
 
 /** A search for the orders in which operations or transactions can run. Items are indexes, and sets are bit masks. */
-export interface OrderProblem {
+export interface OrderSearchProblem {
   /** In ascending order. */
   readonly items: readonly number[]
   /** For each index, all items that must not come after it. */
@@ -13,12 +13,12 @@ export interface OrderProblem {
   apply(state: readonly number[], item: number): readonly number[] | undefined
 }
 
-/** Several searches can share a budget. */
+/** The remaining work that order searches may do. Several searches can share one budget. */
 export interface OrderSearchBudget {
   stepsLeft: number
 }
 
-export interface FoundOrders extends CountedList<readonly number[]> {
+export interface OrderSearchResult extends ListWithTotal<readonly number[]> {
   /** A longest beginning of an order. It shows where an unsuccessful search gets stuck. */
   readonly longestPrefix: readonly number[]
 }
@@ -35,11 +35,11 @@ export const toBitMask = (items: readonly number[]): bigint =>
  * Finds the first order, or counts all orders, by dynamic programming over the set of placed items and the state.
  * Returns `undefined` if the budget runs out or the count is too large to be exact.
  */
-export function searchOrders(
-  problem: OrderProblem,
+export function searchValidOrders(
+  problem: OrderSearchProblem,
   goal: 'first' | 'all',
   budget: OrderSearchBudget,
-): FoundOrders | undefined {
+): OrderSearchResult | undefined {
   const required = toBitMask(problem.items) & ~(problem.optional ?? 0n)
   const moves = problem.items.map((item) => {
     const [bit, before] = [toBitMask([item]), problem.predecessors[item] ?? 0n]
@@ -49,7 +49,7 @@ export function searchOrders(
   const counts = new Map<string, number>()
   const list: number[][] = []
   const path: number[] = []
-  const limit = goal === 'first' ? 1 : COUNTED_LIST_LIMIT
+  const limit = goal === 'first' ? 1 : MAX_LISTED_SOLUTIONS
   let longestPrefix: number[] = []
 
   function count(placed: bigint, state: readonly number[]): number {

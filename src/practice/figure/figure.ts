@@ -15,7 +15,7 @@ export const MIN_FONT_SIZE_PT = 9
 export type FigureTone = 'muted' | 'selected' | 'past' | 'future' | 'concurrent' | 'right' | 'wrong'
 
 /** Makes a shape interactive on the screen. Exports ignore it. */
-export interface FigureTarget {
+export interface FigureClickTarget {
   /** Unique in the figure, and stable across edits, so that the focus stays on the shape. */
   readonly id: string
   /** The accessible name, such as "Event b on P1". */
@@ -27,7 +27,7 @@ export interface FigureTarget {
 interface ShapeStyle {
   readonly tone?: FigureTone
   readonly isBold?: boolean
-  readonly target?: FigureTarget
+  readonly target?: FigureClickTarget
 }
 
 interface OutlineStyle extends ShapeStyle {
@@ -73,7 +73,7 @@ export interface TextShape extends ShapeStyle {
 }
 
 /** The place of a question's answer field. It is an input on the screen, and an empty box in an export. */
-export interface InputShape {
+export interface AnswerInputShape {
   readonly type: 'input'
   readonly field: string
   readonly center: FigurePoint
@@ -82,7 +82,7 @@ export interface InputShape {
   readonly tone?: FigureTone
 }
 
-export type FigureShape = LineShape | CircleShape | RectShape | TextShape | InputShape
+export type FigureShape = LineShape | CircleShape | RectShape | TextShape | AnswerInputShape
 
 export interface Figure {
   readonly width: number
@@ -110,7 +110,7 @@ export type FigureGesture =
   | { readonly type: 'nudge'; readonly target: string; readonly dx: -1 | 0 | 1; readonly dy: -1 | 0 | 1 }
   | { readonly type: 'delete'; readonly target: string }
 
-/** Estimates the width of a label from above, without measuring a font. */
+/** Returns an upper bound on the width of a label, without measuring a font. */
 export const estimateTextWidthPt = (text: string, size = MIN_FONT_SIZE_PT): number =>
   size *
   Array.from(text).reduce(

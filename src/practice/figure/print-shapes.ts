@@ -17,7 +17,7 @@ export const getStrokeWidthPt = ({ isBold }: { readonly isBold?: boolean }): num
 export const formatLengthPt = (length: number): string => String(Math.round(length * 100) / 100)
 
 /** Returns the y of a label's baseline. Renderers disagree on how to centre text vertically, but not on baselines. */
-export const getBaselinePt = (centerY: number, size: number): number => centerY + 0.34 * size
+export const getTextBaselinePt = (centerY: number, size: number): number => centerY + 0.34 * size
 
 /** Splits an arrow into its head and a line that ends inside the head. */
 function splitArrow(line: LineShape): PrintShape[] {

@@ -1,5 +1,5 @@
 import { MIN_FONT_SIZE_PT, type CircleShape, type Figure, type FigurePoint } from './figure.ts'
-import { formatLengthPt as format, getBaselinePt, getPrintShapes, getStrokeWidthPt } from './print-shapes.ts'
+import { formatLengthPt as format, getTextBaselinePt, getPrintShapes, getStrokeWidthPt } from './print-shapes.ts'
 
 const fills = { paper: '#fff', ink: '#000', none: 'none', invisible: 'none' }
 
@@ -30,7 +30,7 @@ export function figureToSvg(figure: Figure): string {
       case 'text': {
         const { at, size = MIN_FONT_SIZE_PT, anchor = 'middle' } = shape
         const style = `fill="${shape.isInverted ? '#fff' : '#000'}"${shape.isBold ? ' font-weight="bold"' : ''}`
-        return `<text x="${format(at[0])}" y="${format(getBaselinePt(at[1], size))}" font-size="${size}" text-anchor="${anchor}" ${style}>${escapeXmlText(shape.text)}</text>`
+        return `<text x="${format(at[0])}" y="${format(getTextBaselinePt(at[1], size))}" font-size="${size}" text-anchor="${anchor}" ${style}>${escapeXmlText(shape.text)}</text>`
       }
     }
   })

@@ -1,5 +1,5 @@
 import { MIN_FONT_SIZE_PT, type CircleShape, type Figure, type FigurePoint } from './figure.ts'
-import { formatLengthPt as format, getBaselinePt, getPrintShapes, getStrokeWidthPt } from './print-shapes.ts'
+import { formatLengthPt as format, getTextBaselinePt, getPrintShapes, getStrokeWidthPt } from './print-shapes.ts'
 
 /** LaTeX's special characters, and the symbols that figures use. None of the replacements needs a package. */
 const latexByChar: Readonly<Record<string, string>> = {
@@ -53,7 +53,7 @@ export function figureToTikz(figure: Figure): string {
         const { at, size = MIN_FONT_SIZE_PT, anchor = 'middle' } = shape
         const font = `\\sffamily\\fontsize{${size}}{${size}}\\selectfont${shape.isBold ? '\\bfseries' : ''}`
         const text = Array.from(shape.text, (char) => latexByChar[char] ?? char).join('')
-        return `\\node[anchor=${anchors[anchor]}${shape.isInverted ? ', white' : ''}, font=${font}] at ${formatPoint([at[0], getBaselinePt(at[1], size)])} {${text}};`
+        return `\\node[anchor=${anchors[anchor]}${shape.isInverted ? ', white' : ''}, font=${font}] at ${formatPoint([at[0], getTextBaselinePt(at[1], size)])} {${text}};`
       }
     }
   })

@@ -1,4 +1,4 @@
-import { getQuestionPage, MAX_QUESTION_SEED, type QuestionAddress } from '../questions/question-address.ts'
+import { getQuestionUrlPath, MAX_QUESTION_SEED, type QuestionAddress } from '../questions/question-address.ts'
 
 /** A student's first answer to a question. All progress is derived from a log of these. */
 export interface QuestionAttempt extends QuestionAddress {
@@ -12,7 +12,7 @@ export interface QuestionAttempt extends QuestionAddress {
 export function mergeAttemptLogs(...logs: readonly (readonly QuestionAttempt[])[]): QuestionAttempt[] {
   const first = new Map<string, QuestionAttempt>()
   for (const attempt of logs.flat().toSorted((a, b) => a.day - b.day))
-    if (!first.has(getQuestionPage(attempt))) first.set(getQuestionPage(attempt), attempt)
+    if (!first.has(getQuestionUrlPath(attempt))) first.set(getQuestionUrlPath(attempt), attempt)
   return [...first.values()]
 }
 

@@ -3,7 +3,7 @@ import type { QuestionAddress } from '../questions/question-address.ts'
 import type { QuestionCatalogEntry } from '../questions/question-catalog.ts'
 import type { SequentialRng } from '../../core/engine/keyed-rng.ts'
 import type { LoadedQuestionType } from '../questions/question-registry.ts'
-import { getQuestionTrap } from '../questions/question-type.ts'
+import { getQuestionTrapForSeed } from '../questions/question-type.ts'
 import type { QuestionAttempt } from './attempt-log.ts'
 
 type Log = readonly QuestionAttempt[]
@@ -25,7 +25,7 @@ interface TrapProgress {
   readonly dueDay: number
 }
 
-export const getRequiredStreak = ({ isEasyToGuess }: QuestionCatalogEntry): number => (isEasyToGuess ? 3 : 2)
+export const getMasteryStreakLength = ({ isEasyToGuess }: QuestionCatalogEntry): number => (isEasyToGuess ? 3 : 2)
 
 /** Versions can have different traps, so each has its own progress. */
 const getAttempts = (log: Log, { entry, version }: LoadedQuestionType): Log =>
@@ -33,8 +33,8 @@ const getAttempts = (log: Log, { entry, version }: LoadedQuestionType): Log =>
 
 function getTrapProgress(log: Log, loaded: LoadedQuestionType): TrapProgress[] {
   const { traps } = loaded.type
-  const required = getRequiredStreak(loaded.entry)
-  const attemptsByTrap = groupBy(getAttempts(log, loaded), ({ seed }) => getQuestionTrap(traps, seed))
+  const required = getMasteryStreakLength(loaded.entry)
+  const attemptsByTrap = groupBy(getAttempts(log, loaded), ({ seed }) => getQuestionTrapForSeed(traps, seed))
   return [...new Set(traps)].map((trap) => {
     let [streak, reviews, dueDay] = [0, 0, Infinity]
     for (const { score, day } of attemptsByTrap.get(trap) ?? []) {
@@ -53,10 +53,10 @@ function getTrapProgress(log: Log, loaded: LoadedQuestionType): TrapProgress[] {
 /** Returns a fraction from 0 to 1, which is 1 if every trap is mastered. */
 export function getQuestionTypeMastery(log: Log, loaded: LoadedQuestionType): number {
   const traps = getTrapProgress(log, loaded)
-  return traps.reduce((sum, { streak }) => sum + streak, 0) / (traps.length * getRequiredStreak(loaded.entry))
+  return traps.reduce((sum, { streak }) => sum + streak, 0) / (traps.length * getMasteryStreakLength(loaded.entry))
 }
 
-export const findDueTraps = (log: Log, types: readonly LoadedQuestionType[], today: number) =>
+export const findTrapsDueForReview = (log: Log, types: readonly LoadedQuestionType[], today: number) =>
   types.flatMap((loaded) =>
     getTrapProgress(log, loaded).flatMap(({ trap, dueDay }) => (dueDay <= today ? { loaded, trap } : [])),
   )
@@ -84,7 +84,7 @@ function pickUnseenQuestion(
   const seen = new Set(getAttempts(log, loaded).map(({ seed }) => seed))
   for (;;) {
     const seed = random.integer(0, MAX_NEW_SEED)
-    if (!seen.has(seed) && getQuestionTrap(loaded.type.traps, seed) === trap)
+    if (!seen.has(seed) && getQuestionTrapForSeed(loaded.type.traps, seed) === trap)
       return { type: loaded.entry.id, version: loaded.version, seed }
   }
 }
@@ -97,7 +97,7 @@ export function pickNextQuestion(
   random: SequentialRng,
 ): QuestionAddress {
   const all = getTrapProgress(log, loaded)
-  const open = all.filter(({ streak, dueDay }) => streak < getRequiredStreak(loaded.entry) || dueDay <= today)
+  const open = all.filter(({ streak, dueDay }) => streak < getMasteryStreakLength(loaded.entry) || dueDay <= today)
   const { trap } = random.pick(open.length > 0 && random.chance(OPEN_TRAP_PROBABILITY) ? open : all)
   return pickUnseenQuestion(log, loaded, trap, random)
 }
@@ -109,7 +109,7 @@ export function pickReviewQuestion(
   today: number,
   random: SequentialRng,
 ): QuestionAddress | undefined {
-  const due = random.shuffle(findDueTraps(log, types, today))
+  const due = random.shuffle(findTrapsDueForReview(log, types, today))
   const next = due.find(({ loaded }) => loaded.entry.id !== log.at(-1)?.type) ?? due[0]
   return next && pickUnseenQuestion(log, next.loaded, next.trap, random)
 }

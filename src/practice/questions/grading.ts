@@ -2,13 +2,13 @@ import type { FigureGesture } from '../figure/figure.ts'
 import type { AnswerField, QuestionAnswer, QuestionFeedback, QuestionType } from './question-type.ts'
 
 /** Returns the value of a `number`, `vector` or `choice` field, or an empty string. */
-export function getAnswerText(answer: QuestionAnswer, field: string): string {
+export function getSingleValueAnswer(answer: QuestionAnswer, field: string): string {
   const value = answer[field]
   return typeof value === 'string' ? value : ''
 }
 
 /** Returns the value of a `set` or `sequence` field, or an empty list. */
-export function getAnswerList(answer: QuestionAnswer, field: string): readonly string[] {
+export function getListAnswer(answer: QuestionAnswer, field: string): readonly string[] {
   const value = answer[field]
   return typeof value === 'object' ? value : []
 }
@@ -25,7 +25,7 @@ export const parseAnswerNumbers = (text: string): number[] =>
 
 /** Adds an option to a `set` field, or removes it. */
 export function toggleAnswerOption(answer: QuestionAnswer, field: string, option: string): QuestionAnswer {
-  const chosen = getAnswerList(answer, field)
+  const chosen = getListAnswer(answer, field)
   return {
     ...answer,
     [field]: chosen.includes(option) ? chosen.filter((other) => other !== option) : [...chosen, option],
@@ -41,10 +41,10 @@ export const createOptionToggle =
 /** Compares one field of two answers. Numbers are compared by value, and sets without their order. */
 export function isSameFieldValue({ id, type }: AnswerField, a: QuestionAnswer, b: QuestionAnswer): boolean {
   const [first, second] = [a, b].map((answer) => {
-    if (type === 'choice') return getAnswerText(answer, id)
-    if (type === 'set') return JSON.stringify(getAnswerList(answer, id).toSorted())
-    if (type === 'sequence') return JSON.stringify(getAnswerList(answer, id))
-    return parseAnswerNumbers(getAnswerText(answer, id)).join()
+    if (type === 'choice') return getSingleValueAnswer(answer, id)
+    if (type === 'set') return JSON.stringify(getListAnswer(answer, id).toSorted())
+    if (type === 'sequence') return JSON.stringify(getListAnswer(answer, id))
+    return parseAnswerNumbers(getSingleValueAnswer(answer, id)).join()
   })
   return first === second
 }

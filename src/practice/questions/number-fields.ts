@@ -1,6 +1,6 @@
 import type { Figure, FigureLayout, FigureShape } from '../figure/figure.ts'
 import { drawFigureLabel } from '../figure/labels.ts'
-import { getAnswerText, isSameAnswer, isSameFieldValue } from './grading.ts'
+import { getSingleValueAnswer, isSameAnswer, isSameFieldValue } from './grading.ts'
 import type { AnswerField, QuestionAnswer, QuestionFeedback, QuestionType } from './question-type.ts'
 
 /** Helpers of the questions that ask for a few numbers. */
@@ -53,7 +53,7 @@ export function appendNumberInputs(
   const inputs = fields.flatMap((field, i): FigureShape[] => {
     const x = width / 2 + (i - (fields.length - 1) / 2) * INPUT_PITCH_PT
     const isRight = key && isSameFieldValue(field, answer, key)
-    const mark = key && (isRight ? '✓' : `Answer: ${getAnswerText(key, field.id).replace('-', '−')}`)
+    const mark = key && (isRight ? '✓' : `Answer: ${getSingleValueAnswer(key, field.id).replace('-', '−')}`)
     return [
       drawFigureLabel([x, top + 11], field.label),
       {

@@ -1,6 +1,6 @@
 import { getQuestionTypePath } from './question-catalog.ts'
 
-/** Names one question forever. */
+/** The permanent identifier of a generated question. */
 export interface QuestionAddress {
   readonly type: string
   readonly version: number
@@ -12,7 +12,7 @@ export const MAX_QUESTION_SEED = 0xff_ff_ff_ff
 export const formatQuestionFragment = ({ version, seed }: QuestionAddress): string => `v${version}/${seed}`
 
 /** Returns a question's page, such as `/practice/lamport/#v1/42`. */
-export const getQuestionPage = (address: QuestionAddress): string =>
+export const getQuestionUrlPath = (address: QuestionAddress): string =>
   `${getQuestionTypePath(address.type)}#${formatQuestionFragment(address)}`
 
 /** Returns `undefined` if the fragment is malformed or its seed is out of range. The version may not exist. */

@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { algorithmCatalog } from '../../content/algorithms.ts'
 import { scenarioIds } from '../../content/scenario-registry.ts'
-import { getQuestionPage, parseQuestionFragment } from './question-address.ts'
+import { getQuestionUrlPath, parseQuestionFragment } from './question-address.ts'
 import { questionCatalog } from './question-catalog.ts'
 
 test('the catalog lists exactly the types that have a file', () => {
@@ -20,7 +20,7 @@ test('the catalog names only existing algorithms and scenarios', () => {
 
 test('a link names a type, a version and a seed', () => {
   const address = { type: 'lamport', version: 1, seed: 4_294_967_295 }
-  expect(getQuestionPage(address)).toBe('/practice/lamport/#v1/4294967295')
+  expect(getQuestionUrlPath(address)).toBe('/practice/lamport/#v1/4294967295')
   expect(parseQuestionFragment('lamport', 'v1/4294967295')).toEqual(address)
   for (const fragment of ['', 'v1', 'v1/', 'v1/-1', 'v1/1.5', 'v1/1e3', 'v1/4294967296', '1/2', 'v1/2/3'])
     expect(parseQuestionFragment('lamport', fragment), fragment).toBeUndefined()

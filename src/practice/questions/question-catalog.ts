@@ -6,7 +6,6 @@ export interface QuestionCatalogEntry {
   readonly title: string
   readonly summary: string
   readonly topic: string
-  /** The number of the course's chapter. */
   readonly chapter: number
   /** The slugs of the algorithms whose pages link to the questions. */
   readonly algorithms: readonly string[]

@@ -81,13 +81,13 @@ export interface QuestionType<Given = unknown> {
 
 const MAX_ATTEMPTS = 20_000
 
-/** Returns the trap of a seed without generating the question. */
-export const getQuestionTrap = (traps: readonly string[], seed: number): string =>
+/** Returns the trap (the kind of instance) that a seed selects, without generating the question. */
+export const getQuestionTrapForSeed = (traps: readonly string[], seed: number): string =>
   createSequentialRng(seed, 'trap').pick(traps)
 
 /** Generates the question of a seed, which is an integer from 0 to 2³² − 1. */
 export function generateQuestion<Given>(type: QuestionType<Given>, seed: number): Given {
-  const trap = getQuestionTrap(type.traps, seed)
+  const trap = getQuestionTrapForSeed(type.traps, seed)
   const random = createSequentialRng(seed, 'instance')
   for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
     const given = type.generate(random, trap)

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { loadProtocolById } from '../../content/protocol-registry.ts'
 import { hashId } from '../../core/engine/random.ts'
 import { runScenarioHeadless } from '../../runtime/verdicts.ts'
-import { loadCase } from '../cases/kind-registry.ts'
+import { loadWorksheetCase } from '../cases/kind-registry.ts'
 import { PAGE_WIDTH_PT } from '../figure/figure.ts'
 import { findFigureDefects } from '../figure/find-figure-defects.ts'
 import { loadQuestionType } from './question-registry.ts'
@@ -91,7 +91,7 @@ describe.each(types)('%s', (name, type) => {
 
   it('opens in the worksheet and in the simulator', async () => {
     for (const given of getQuestions().slice(0, seedCount / 6)) {
-      if (type.toCaseText) await loadCase(type.toCaseText(given))
+      if (type.toCaseText) await loadWorksheetCase(type.toCaseText(given))
       const scenario = type.toScenario(given, getWrongAnswers(given)[0]?.answer ?? {})
       const protocol = await loadProtocolById(scenario.protocol)
       expect(() => runScenarioHeadless(scenario, protocol)).not.toThrow()

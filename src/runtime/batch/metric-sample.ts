@@ -41,7 +41,9 @@ export function buildMetricSample(
   const isCheck = 'check' in metric
   const entries = outcomes
     .flatMap((outcome): readonly SeedMetricValue[] => {
-      const amount = isCheck ? Number(outcome.verdicts[index] === VERDICT_VIOLATED) : getMetricValue(outcome, index)
+      const amount = isCheck
+        ? Number(outcome.verdicts[index] === VERDICT_VIOLATED)
+        : getOutcomeMetricValue(outcome, index)
       return amount === null ? [] : [{ seed: outcome.seed, amount }]
     })
     .sort(
@@ -64,7 +66,7 @@ function findColumnIndex(metric: BatchMetricOrCheckRef, { checks, measures }: Ba
   return ids.indexOf(id)
 }
 
-export function getMetricValue({ measures, notYet }: BatchRunOutcome, index: number): CensoredNumber | null {
+export function getOutcomeMetricValue({ measures, notYet }: BatchRunOutcome, index: number): CensoredNumber | null {
   const atLeast = notYet?.[index]
   return atLeast === undefined ? (measures[index] ?? null) : { atLeast }
 }

@@ -18,13 +18,13 @@ export const hasExtraDelayDistributions = (network: NetworkSpec = {}): boolean =
 
 /** Returns true if any delay is constant. Networks with `extraDelays` distributions count as varying. */
 export function hasConstantNetworkDelay({ network }: Scenario): boolean {
-  const { delayMs, clientDelayMs, links = [], regions = [] } = withDefaultDelays(network)
+  const { delayMs, clientDelayMs, links = [], regions = [] } = withDefaultNetworkDelays(network)
   if (hasExtraDelayDistributions(network)) return false
   return [delayMs, clientDelayMs, ...[...links, ...regions].map((entry) => entry.delayMs)].some(isFixed)
 }
 
 export function withNetworkDelayJitter(scenario: Scenario): Scenario {
-  const { delayMs, clientDelayMs, links, regions, ...network } = withDefaultDelays(scenario.network)
+  const { delayMs, clientDelayMs, links, regions, ...network } = withDefaultNetworkDelays(scenario.network)
   return {
     ...scenario,
     network: {
@@ -39,5 +39,5 @@ export function withNetworkDelayJitter(scenario: Scenario): Scenario {
   }
 }
 
-export const withDefaultDelays = (network: NetworkSpec = {}): NetworkSpec =>
+export const withDefaultNetworkDelays = (network: NetworkSpec = {}): NetworkSpec =>
   network.delayMs ? network : { clientDelayMs: CLIENT_DELAY_MS, ...network, delayMs: SERVER_DELAY_MS }

@@ -1,6 +1,6 @@
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { VERDICT_VIOLATED, type BatchChecksAndMetrics, type BatchRunOutcome } from './run-outcome.ts'
-import { getMetricValue, isCensored, censoredLowerBound, type BatchMetricOrCheckRef } from './metric-sample.ts'
+import { getOutcomeMetricValue, isCensored, censoredLowerBound, type BatchMetricOrCheckRef } from './metric-sample.ts'
 
 export const getBatchMetricId = (metric: BatchMetricOrCheckRef): string =>
   'check' in metric ? metric.check : metric.measure
@@ -21,9 +21,10 @@ export function getPlottableMetricIds(
 ): PlottableMetricIds {
   const [varying, constant]: [string[], string[]] = [[], []]
   for (const [index, { id }] of measures.entries()) {
-    if (outcomes.every((run) => run.inapplicable?.includes(index) || getMetricValue(run, index) === null)) continue
+    if (outcomes.every((run) => run.inapplicable?.includes(index) || getOutcomeMetricValue(run, index) === null))
+      continue
     const keyOf = (outcome: BatchRunOutcome | undefined) => {
-      const amount = outcome ? getMetricValue(outcome, index) : null
+      const amount = outcome ? getOutcomeMetricValue(outcome, index) : null
       return amount !== null && isCensored(amount) ? `${censoredLowerBound(amount)}+` : amount
     }
     const first = keyOf(outcomes[0])

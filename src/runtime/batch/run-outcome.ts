@@ -6,7 +6,7 @@ import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { runScenarioHeadless, type HeadlessRunResult } from '../verdicts.ts'
 
 /** A checker's verdict as a small integer, because a batch keeps thousands of runs in memory. */
-export type BatchVerdictInteger = typeof VERDICT_VIOLATED | typeof VERDICT_HELD | typeof VERDICT_UNDECIDED
+export type BatchVerdictCode = typeof VERDICT_VIOLATED | typeof VERDICT_HELD | typeof VERDICT_UNDECIDED
 export const VERDICT_VIOLATED = 0
 export const VERDICT_HELD = 1
 export const VERDICT_UNDECIDED = 2
@@ -15,7 +15,7 @@ export const VERDICT_UNDECIDED = 2
 export interface BatchRunOutcome {
   readonly seed: number
   readonly checksum: string
-  readonly verdicts: readonly BatchVerdictInteger[]
+  readonly verdicts: readonly BatchVerdictCode[]
   /** Metric values at the end of the run. */
   readonly measures: readonly (number | null)[]
   /** For each metric that was still being measured when the run ended, its value so far. Keyed by metric index. */

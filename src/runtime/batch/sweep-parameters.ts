@@ -2,7 +2,7 @@ import { getOfferedKnobChoices, type ProtocolKnob } from '../../core/engine/prot
 import { isRecord, ScenarioError } from '../../core/engine/scenario-errors.ts'
 import type { RunPlan } from '../../core/engine/run-plan.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
-import { withDefaultDelays } from './network-delay-jitter.ts'
+import { withDefaultNetworkDelays } from './network-delay-jitter.ts'
 import { getSweepableInterventions, moveIntervention, type SweepableIntervention } from './sweepable-interventions.ts'
 import {
   getNiceStepSize,
@@ -142,10 +142,10 @@ function rangeParameters(
 }
 
 function networkParameters({ network }: Scenario): readonly SweepParameter[] {
-  const { delayMs, links = [], regions = [], lossPct = 0 } = withDefaultDelays(network)
+  const { delayMs, links = [], regions = [], lossPct = 0 } = withDefaultNetworkDelays(network)
   const hasUniformDelay = delayMs && regions.length === 0 && links.every((link) => !link.delayMs)
   const withDelay = (range: Range, scenario: Scenario) => ({
-    network: { ...withDefaultDelays(scenario.network), delayMs: range },
+    network: { ...withDefaultNetworkDelays(scenario.network), delayMs: range },
   })
   const lossGap = lossPct > 0 ? getNiceStepSize(lossPct / 2, MICROSECOND_MS) : 5
   const limits = { min: 0, max: MAX_DELAY_MS }
@@ -160,7 +160,9 @@ function networkParameters({ network }: Scenario): readonly SweepParameter[] {
       current: 1,
       domain: { min: 0, max: 1000, resolution: MICROSECOND_MS, defaults: { gap: 0.5, min: 0.5 } },
       settingAt: identity,
-      patchAt: (factor, scenario) => ({ network: scaleDelays(withDefaultDelays(scenario.network), Number(factor)) }),
+      patchAt: (factor, scenario) => ({
+        network: scaleDelays(withDefaultNetworkDelays(scenario.network), Number(factor)),
+      }),
     },
     {
       id: 'network.lossPct',

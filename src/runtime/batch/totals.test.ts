@@ -4,12 +4,12 @@ import {
   VERDICT_VIOLATED,
   VERDICT_HELD,
   VERDICT_UNDECIDED,
-  type BatchVerdictInteger,
+  type BatchVerdictCode,
   findRunWithMostViolations,
 } from './run-outcome.ts'
 import { computeMetricStats, computeBatchTotals, getSortedMetricValues } from './totals.ts'
 
-function makeOutcome(seed: number, verdicts: BatchVerdictInteger[], ...measures: (number | null)[]) {
+function makeOutcome(seed: number, verdicts: BatchVerdictCode[], ...measures: (number | null)[]) {
   return { seed, checksum: 'ABCD', verdicts, measures }
 }
 const columns = {

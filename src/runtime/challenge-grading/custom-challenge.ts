@@ -130,7 +130,7 @@ const fileSchema = objectSchema({
 })
 
 /** Returns the requests that a program must handle in a challenge. */
-export const getRequiredOps = (requests: CodingChallenge['requests']): readonly string[] =>
+export const getRequiredChallengeOps = (requests: CodingChallenge['requests']): readonly string[] =>
   requests === 'nothing' ? [] : requests === 'echo' || requests === 'generate' ? [requests] : [requests, 'read']
 
 /** Adds the defaults that depend on other fields. */
@@ -143,7 +143,7 @@ function withDefaults(file: v.InferOutput<typeof fileSchema>) {
     starter = [
       hasElections ? "state = { role: 'follower' }" : 'state = {}',
       hasElections ? 'disk = { term: 0 }' : 'disk = {}',
-      ...getRequiredOps(requestIds[requests]).flatMap((op) => ['', `serve('${op}', (request) => {})`]),
+      ...getRequiredChallengeOps(requestIds[requests]).flatMap((op) => ['', `serve('${op}', (request) => {})`]),
     ],
   } = file
   return { ...file, clients, checks, quorum, starter }

@@ -12,7 +12,7 @@ import { AdaptiveNemesis, MessageFloodError } from './adaptive-nemesis.ts'
 import { getGradingCheckerSuite, checkChallengeGuarantees } from './checkers.ts'
 import { GradingClusterDriver } from './grading-cluster-driver.ts'
 import { buildChallengeScenario } from './base-scenario.ts'
-import { getRequiredOps } from './custom-challenge.ts'
+import { getRequiredChallengeOps } from './custom-challenge.ts'
 import type { GradingTestContext } from './cases/test-case-helpers.ts'
 import { testCasesById } from './cases/registry.ts'
 
@@ -47,11 +47,11 @@ function toGradedRun(run: Omit<GradedRun, 'holds' | 'violation'>): GradedRun {
 export function generateAndGradeRun(challenge: CodingChallenge, protocol: Protocol, run: number): GradedRun {
   const rng = createKeyedRng(run, 'order/')
   const order = challenge.testCases.toSorted((a, b) => rng.fraction(a) - rng.fraction(b))
-  return runTestCases(challenge, protocol, run, [...order, challenge.finalCase])
+  return runGradingTestCases(challenge, protocol, run, [...order, challenge.finalCase])
 }
 
 /** Runs the given test cases in order, stopping at the first violation. */
-export function runTestCases(
+export function runGradingTestCases(
   challenge: CodingChallenge,
   protocol: Protocol,
   seed: number,
@@ -115,7 +115,7 @@ export function gradeGeneratedRun(context: GradingTestContext, generate: () => v
 }
 
 /** Checks any scenario, such as a hand-edited run, against the challenge's guarantees. Throws `ScenarioError`. */
-export function gradeScenario(challenge: CodingChallenge, protocol: Protocol, scenario: Scenario): GradedRun {
+export function gradeChallengeScenario(challenge: CodingChallenge, protocol: Protocol, scenario: Scenario): GradedRun {
   const unserved = checkRequestsServed(protocol, challenge)
   if (unserved) return toGradedRun({ scenario, verdicts: [unserved], testCases: [], steps: 0 })
   const { reducers } = getGradingCheckerSuite(protocol)
@@ -133,7 +133,7 @@ export function finishAndGradeRun(challenge: CodingChallenge, scenario: Scenario
 
 /** Returns a failing verdict if the program has no handler for an operation that the challenge needs. */
 function checkRequestsServed({ operations }: Protocol, { requests }: CodingChallenge): Verdict | undefined {
-  const missing = getRequiredOps(requests).find((op) => !operations.some((operation) => operation.op === op))
+  const missing = getRequiredChallengeOps(requests).find((op) => !operations.some((operation) => operation.op === op))
   if (missing === undefined) return undefined
   const why = `The program has no handler for “${missing}” requests. Add serve('${missing}', …).`
   return {

@@ -16,7 +16,7 @@ import type { AdaptiveNemesis } from './adaptive-nemesis.ts'
 
 /** Upper bound on a message's delay in challenges with elections. */
 export const MAX_GRADING_DELAY_MS = 18
-export const ROUND_TRIP_MS = 35
+export const GRADING_ROUND_TRIP_MS = 35
 
 /** Long enough for a typical heartbeat to arrive. */
 export const GRADER_HEARTBEAT_WAIT_MS = 120
@@ -111,12 +111,12 @@ export class GradingClusterDriver {
       // A stale leader must first learn of a higher term, from a server that cannot win in the meantime.
       this.partition([node, witness], ...this.except(node, witness).map((id) => [id]))
       this.forceTimeout(witness)
-      this.nemesis.waitUntil(() => this.leader([node]) !== node, ROUND_TRIP_MS)
+      this.nemesis.waitUntil(() => this.leader([node]) !== node, GRADING_ROUND_TRIP_MS)
     }
     this.partition(group)
     for (let tries = 0; tries < 2 && !isLeader(); tries++) {
       this.forceTimeout(node)
-      this.nemesis.waitUntil(isLeader, ROUND_TRIP_MS)
+      this.nemesis.waitUntil(isLeader, GRADING_ROUND_TRIP_MS)
     }
     return isLeader()
   }
@@ -142,7 +142,12 @@ export class GradingClusterDriver {
     if (nemesis.waitUntil(isSettled, 1) || !this.hasElections) return
     for (let tries = 0; tries < (forceTimeouts ? 6 : 0); tries++) {
       if (this.leader() === undefined) this.forceTimeout(this.nextRng().pick('ring', this.ids))
-      if (nemesis.waitUntil(isSettled, this.leader() === undefined ? ROUND_TRIP_MS + 15 : GRADER_HEARTBEAT_WAIT_MS))
+      if (
+        nemesis.waitUntil(
+          isSettled,
+          this.leader() === undefined ? GRADING_ROUND_TRIP_MS + 15 : GRADER_HEARTBEAT_WAIT_MS,
+        )
+      )
         return
     }
     nemesis.waitUntil(isSettled, this.challenge.gracePeriodMs + microsToMs(MIN_LEADER_TENURE) + 1)

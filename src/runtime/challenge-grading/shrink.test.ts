@@ -3,8 +3,8 @@ import { toScenarioProgramFields } from '../../core/engine/user-program.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { buildChallengeScenario } from './base-scenario.ts'
 import { parseCustomChallenge } from './custom-challenge.ts'
-import { gradeScenario } from './grade.ts'
-import { shrinkFailure } from './shrink.ts'
+import { gradeChallengeScenario } from './grade.ts'
+import { shrinkFailingRun } from './shrink.ts'
 
 const readsLocally = `state = { data: {} }
 serve('write', (request) => {
@@ -18,7 +18,7 @@ serve('read', (request) => reply(request, state.data[request.key]))`
 test('shrinking does not turn a delay into a cut link in a challenge without partitions', async () => {
   const challenge = parseCustomChallenge({ challenge: 1, title: 'T', task: 'T', requests: 'write', faults: ['delay'] })
   const protocol = await loadProtocolFor(toScenarioProgramFields(readsLocally))
-  const failure = gradeScenario(challenge, protocol, {
+  const failure = gradeChallengeScenario(challenge, protocol, {
     ...buildChallengeScenario(challenge, readsLocally),
     script: [
       { atMs: 10, do: 'slowLink', from: 'n1', to: 'n2', delayMs: 300 },
@@ -26,7 +26,7 @@ test('shrinking does not turn a delay into a cut link in a challenge without par
       { atMs: 200, do: 'op', client: 'c1', to: 'n2', op: 'read', key: 'tea' },
     ],
   })
-  const { scenario, isMinimal } = shrinkFailure(challenge, protocol, failure)
+  const { scenario, isMinimal } = shrinkFailingRun(challenge, protocol, failure)
   expect(scenario.script.map((line) => line.do).filter((kind) => kind !== 'op')).toEqual(['slowLink'])
   expect(isMinimal).toBe(true)
 })

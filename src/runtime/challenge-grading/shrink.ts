@@ -11,7 +11,7 @@ import type { CodingChallenge } from '../../content/challenges/challenge.ts'
 import { ddmin } from '../fault-search/ddmin.ts'
 import { shrinkScenario } from '../fault-search/shrink.ts'
 import { getGradingCheckerSuite } from './checkers.ts'
-import { finishAndGradeRun, runTestCases, type GradedRun } from './grade.ts'
+import { finishAndGradeRun, runGradingTestCases, type GradedRun } from './grade.ts'
 
 /** The limit on optional simplifications, such as round times. It counts steps, so all machines get one result. */
 const MAX_SIMPLIFY_STEPS = 20_000
@@ -29,7 +29,7 @@ const ISOLATION_SEEDS = 3
  * Simplifies a failing run for as long as it violates the same guarantee. The result is 1-minimal unless shrinking
  * reaches its limit. Returns other runs unchanged.
  */
-export function shrinkFailure(challenge: CodingChallenge, protocol: Protocol, run: GradedRun): GradedRun {
+export function shrinkFailingRun(challenge: CodingChallenge, protocol: Protocol, run: GradedRun): GradedRun {
   if (!run.violation || run.steps === 0) return run
   const shrinker = new Shrinker(challenge, protocol, run)
   const reproduces = (candidate: Scenario) => shrinker.accept(candidate)
@@ -205,7 +205,7 @@ function isolateTestCase(
       ? [[last], ...testCases.slice(0, -1).map((id) => [id, last])]
       : Array.from({ length: ISOLATION_SEEDS }, () => [last])
   for (const [i, order] of orders.entries()) {
-    const run = runTestCases(challenge, protocol, scenario.seed + i, order)
+    const run = runGradingTestCases(challenge, protocol, scenario.seed + i, order)
     if (failsSameCheck(run)) return run
   }
   return undefined

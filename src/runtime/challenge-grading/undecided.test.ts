@@ -6,7 +6,7 @@ import { toScenarioProgramFields } from '../../core/engine/user-program.ts'
 import type { CodingChallenge, ChallengeFaultPatternId } from '../../content/challenges/challenge.ts'
 import { codingChallenges } from '../../content/challenges/registry.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
-import { generateAndGradeRun, runTestCases } from './grade.ts'
+import { generateAndGradeRun, runGradingTestCases } from './grade.ts'
 
 const read = (path: string) => readFileSync(join(import.meta.dirname, path), 'utf8')
 const loadProgram = (text: string) => loadProtocolFor(toScenarioProgramFields(text))
@@ -30,7 +30,7 @@ const applyEdits = (text: string, edits: readonly SourceEdit[]): string =>
 /** Grades one short run made of `testCases` and the challenge's final test case. */
 async function grade(number: number, text: string, testCases: readonly ChallengeFaultPatternId[] = ['busy']) {
   const challenge = challengeAt(number)
-  return runTestCases(challenge, await loadProgram(text), 1, [...testCases, challenge.finalCase])
+  return runGradingTestCases(challenge, await loadProgram(text), 1, [...testCases, challenge.finalCase])
 }
 
 const LOG_CHECK = 'sure-entries-agree'

@@ -12,16 +12,16 @@ import { metricsAt, verdictsAt } from '../verdicts.ts'
 import { evaluateGoalAttempt } from './evaluate-goal-attempt.ts'
 import { toExerciseSolution, type ExerciseSolution, type ExerciseSpec } from './grade.ts'
 import {
-  findNamedServers,
-  mayNameInstant,
-  mayNameServerByNumber,
-  pickRenaming,
+  findMentionedServers,
+  mayMentionTime,
+  mayMentionServerByNumber,
+  pickServerRenaming,
   renameServers,
-  transformScenario,
-  transformScript,
-  transformSolution,
-  type RunTransform,
-} from './run-transform.ts'
+  transformScenarioForVariant,
+  transformScriptForVariant,
+  transformSolutionForVariant,
+  type VariantTransform,
+} from './variant-transform.ts'
 
 /**
  * Derives a student's own variant of a goal exercise from their id. The student's browser and the grader both run this
@@ -29,19 +29,19 @@ import {
  */
 
 /** An exercise with the texts that a student reads, and a solution that proves it solvable. */
-export interface VariableExercise extends ExerciseSpec {
+export interface ExerciseTemplate extends ExerciseSpec {
   readonly say: string
   readonly hint: string | undefined
   readonly solution: ExerciseSolution | undefined
 }
 
-export interface StudentVariant extends VariableExercise {
-  readonly transform: RunTransform
+export interface StudentVariant extends ExerciseTemplate {
+  readonly transform: VariantTransform
   /** The reason why the student gets the original run. Absent for a real variant. */
   readonly problem?: 'noSolution' | 'fixedByText' | 'noCandidate'
 }
 
-const IDENTITY: RunTransform = { renamed: [], shiftMs: 0 }
+const IDENTITY: VariantTransform = { renamed: [], shiftMs: 0 }
 
 const ALL_CHANGES = { maxMoved: Infinity, isShifted: true }
 /** The kinds of candidate, in the order in which they are tried. Some runs allow only a shift, or only a swap. */
@@ -60,7 +60,7 @@ const [MIN_CANDIDATES, MAX_CANDIDATES, MAX_TOTAL_STEPS] = [6, 36, 150_000]
 const MAX_VALID_CANDIDATES = 4
 
 export function deriveStudentVariant(
-  exercise: VariableExercise,
+  exercise: ExerciseTemplate,
   studentId: string,
   protocol: Protocol,
 ): StudentVariant {
@@ -75,7 +75,7 @@ export function deriveStudentVariant(
   for (let index = 0; index < candidateCount && valid.length < MAX_VALID_CANDIDATES; index++) {
     const { maxMoved, isShifted } = CANDIDATE_KINDS[index % CANDIDATE_KINDS.length] ?? ALL_CHANGES
     const transform = {
-      renamed: pickRenaming(exercise.authored, rng.scope(index), mayRename ? maxMoved : 0),
+      renamed: pickServerRenaming(exercise.authored, rng.scope(index), mayRename ? maxMoved : 0),
       shiftMs: mayShift && isShifted ? pickShiftMs(exercise.authored.endMs, rng.scope(index)) : 0,
     }
     if (tried.has(JSON.stringify(transform))) continue
@@ -99,12 +99,12 @@ function pickShiftMs(endMs: number, rng: KeyedRng): number {
   return stepMs * rng.integer('shift', 1, Math.max(1, Math.floor(endMs / stepMs)))
 }
 
-function applyTransform(exercise: VariableExercise, transform: RunTransform, protocol: Protocol): StudentVariant {
+function applyTransform(exercise: ExerciseTemplate, transform: VariantTransform, protocol: Protocol): StudentVariant {
   const { goal, say, hint, authored, solution } = exercise
   return {
     ...renameServers({ goal, say, hint }, transform),
-    authored: createRunPlan(transformScenario(authored, transform), protocol).scenario,
-    solution: solution && transformSolution(solution, transform),
+    authored: createRunPlan(transformScenarioForVariant(authored, transform), protocol).scenario,
+    solution: solution && transformSolutionForVariant(solution, transform),
     transform,
   }
 }
@@ -137,19 +137,19 @@ function replay({ authored, goal }: ExerciseSpec, solution: ExerciseSolution, pr
 }
 
 /** Returns what a variant must have in common with the original, or undefined if the solution does not solve it. */
-const analyzeOriginal = memoizeWeak((exercise: VariableExercise, protocol: Protocol) => {
+const analyzeOriginal = memoizeWeak((exercise: ExerciseTemplate, protocol: Protocol) => {
   const { authored, goal, say, solution } = exercise
   const solved = solution && ignoreScenarioError(() => replay(exercise, solution, protocol))
   const untouched = replay(exercise, toExerciseSolution(authored), protocol)
   if (!solution || !solved?.isReached || untouched.isReached) return undefined
   const feedback = goal.expect.flatMap((condition) => [condition.missed, 'nothing' in condition && condition.nothing])
   const text = [authored.title, say, ...feedback].filter(Boolean).join('\n')
-  const [mayShift, mayRename] = [!mayNameInstant(text), !mayNameServerByNumber(text)]
+  const [mayShift, mayRename] = [!mayMentionTime(text), !mayMentionServerByNumber(text)]
   // A hint does not restrict the variants. If it could become untrue, no student gets it.
   const isHintUnsafe = (hint: string) =>
-    (mayShift && mayNameInstant(hint)) || (mayRename && mayNameServerByNumber(hint))
+    (mayShift && mayMentionTime(hint)) || (mayRename && mayMentionServerByNumber(hint))
   const hint = exercise.hint === undefined || isHintUnsafe(exercise.hint) ? undefined : exercise.hint
-  const servers = findNamedServers(`${text}\n${hint ?? ''}`, authored)
+  const servers = findMentionedServers(`${text}\n${hint ?? ''}`, authored)
   const affordable = Math.floor(MAX_TOTAL_STEPS / (untouched.steps + solved.steps))
   return {
     mayShift,
@@ -186,13 +186,13 @@ function isFaithful(
 
 /** Returns true if the changes that solve the variant `source` also solve `target`, with the same names and times. */
 function isSolvedByCopy(
-  { authored, solution }: VariableExercise,
+  { authored, solution }: ExerciseTemplate,
   source: StudentVariant,
   target: StudentVariant,
   protocol: Protocol,
 ): boolean {
   if (!solution || !source.solution || !target.solution) return false
-  const removed = transformScript(subtractInterventions(authored.script, solution.script), target.transform)
+  const removed = transformScriptForVariant(subtractInterventions(authored.script, solution.script), target.transform)
   // A setting is easy to copy, because it is the same in every variant and is usually made at the start.
   const added = [
     ...subtractInterventions(target.solution.script, target.authored.script).filter((entry) => entry.do === 'set'),
@@ -217,7 +217,7 @@ interface VariantSampleReport {
 
 /** Derives the variants of some students, and tests how well they resist copying. */
 export function sampleStudentVariants(
-  exercise: VariableExercise,
+  exercise: ExerciseTemplate,
   studentIds: readonly string[],
   protocol: Protocol,
 ): VariantSampleReport {

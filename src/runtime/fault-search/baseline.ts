@@ -1,11 +1,10 @@
 import { toNodeSpecs } from '../../core/engine/display-names.ts'
 import { microsToMs, type NodeId, type Protocol } from '../../core/engine/protocol.ts'
 import type { OpSemantics } from '../../core/engine/op-semantics.ts'
-import { getRandomFaultStrategies } from '../../core/engine/random-faults.ts'
+import { getRandomFaultStrategies, type FaultTargets } from '../../core/engine/random-faults.ts'
 import { appliesWithSettings } from '../../core/engine/protocol-settings.ts'
 import { getSystemAssumptions, planConfig } from '../../core/engine/run-plan.ts'
 import type { SystemAssumptions, TypicalCluster } from '../../core/engine/system-model.ts'
-import type { FaultTargets } from '../../core/engine/random-faults.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
 

@@ -30,7 +30,7 @@ const TWO_YEARS_MS = 730_000
 const [MIN_RUN_MS, MAX_RUN_MS] = [3000, 20_000]
 
 /** Returns the values of the choices that are fixed for a run. They select the algorithm, so a search keeps them. */
-export const getFixedChoices = ({ knobs }: Protocol, scenario: Scenario): Readonly<Record<string, unknown>> =>
+export const getFixedChoiceKnobValues = ({ knobs }: Protocol, scenario: Scenario): Readonly<Record<string, unknown>> =>
   Object.fromEntries(
     Object.entries(knobs)
       .filter(([, { kind, isFixed }]) => kind === 'choice' && isFixed)
@@ -47,7 +47,7 @@ export function randomBaseScenario(protocol: Protocol, template: Scenario, rng: 
       )
       .map(([name, knob]) => [name, randomKnobValue(knob, knob.default, rng.scope(name))]),
   )
-  const knobs = { ...changed, ...getFixedChoices(protocol, template) }
+  const knobs = { ...changed, ...getFixedChoiceKnobValues(protocol, template) }
   const config = planConfig({ knobs }, protocol)
   const typical = protocol.typicalCluster?.(config)
   const nodes = rng.pick('nodes', typical?.sizes ?? [3, 3, 3, 3, 2, 4, 5])
@@ -83,7 +83,6 @@ function randomNetwork(model: SystemAssumptions, rng: KeyedRng): Pick<Scenario, 
 /** Unitless integers below this are treated as counts (replicas, retries), where a difference of 1 matters. */
 const MAX_COUNT_KNOB = 20
 
-/** Returns a random valid value for `knob` near `current`. */
 export function randomKnobValue(knob: ProtocolKnob, current: unknown, rng: KeyedRng): unknown {
   if (knob.kind === 'choice') return rng.pick('choice', knob.choices)
   if (knob.kind === 'text') return current

@@ -4,8 +4,7 @@ import { createKeyedRng, type KeyedRng } from '../../core/engine/keyed-rng.ts'
 import type { Intervention } from '../../core/engine/interventions.ts'
 import { fitFaultsToModel } from '../../core/engine/random-faults.ts'
 import { isJsonEqual } from '../../core/engine/user-script-edits.ts'
-import { sortInterventionsByTime } from '../../core/engine/run-plan.ts'
-import { planConfig } from '../../core/engine/run-plan.ts'
+import { sortInterventionsByTime, planConfig } from '../../core/engine/run-plan.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { scenarioWithSetting } from '../../core/engine/knob-or-rule-setting.ts'
 import { SIM_STEPS_PER_CPU_SECOND, type FaultSearchTrialRunner } from './trial-runner.ts'
@@ -20,7 +19,7 @@ import {
   randomRequests,
   randomRequestsWithReadBack,
 } from './workload-generator.ts'
-import { getFixedChoices, randomBaseScenario, type LibraryScenarioOrVariant } from './config-generator.ts'
+import { getFixedChoiceKnobValues, randomBaseScenario, type LibraryScenarioOrVariant } from './config-generator.ts'
 
 /** Generates random runs in rounds. A round picks a configuration, runs it once, then reruns it with random faults. */
 
@@ -72,7 +71,7 @@ export function* generateFaultSearchRounds(
   if (!underTest) return yield* roundsUntil(Infinity, () => own)
 
   const sameAlgorithm = libraryRuns.filter(({ scenario }) =>
-    isJsonEqual(getFixedChoices(protocol, scenario), getFixedChoices(protocol, original)),
+    isJsonEqual(getFixedChoiceKnobValues(protocol, scenario), getFixedChoiceKnobValues(protocol, original)),
   )
   const libraryConfigs = sameAlgorithm.map(({ id, scenario }): BaseConfig => ({
     origin: { is: 'library', id },

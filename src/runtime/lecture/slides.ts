@@ -14,7 +14,7 @@ import {
 } from '../player/session.ts'
 import type { Run } from '../run.ts'
 
-/** One step of a lecture part, reached by pressing "next". */
+/** One position in a lecture part at which pressing "next" pauses. */
 export type Slide = {
   /** True if the slide shows the run with the fix, side by side with the authored run. */
   readonly isFixed: boolean

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { VERDICT_VIOLATED, VERDICT_HELD, VERDICT_UNDECIDED, type BatchVerdictInteger } from '../batch/run-outcome.ts'
+import { VERDICT_VIOLATED, VERDICT_HELD, VERDICT_UNDECIDED, type BatchVerdictCode } from '../batch/run-outcome.ts'
 import type { CensoredNumber } from '../batch/metric-sample.ts'
 import { compareWithPublished, hasWideTolerance } from './compare-with-published.ts'
 import { study } from './studies/chain-latency.ts'
@@ -50,7 +50,7 @@ test('gives no value or verdict without runs or if a run lacks the metric', () =
 })
 
 test('gives no value or verdict if a check is undecided in any run', () => {
-  const violationRate = (...verdicts: readonly BatchVerdictInteger[]) => {
+  const violationRate = (...verdicts: readonly BatchVerdictCode[]) => {
     const series = { violated: { title: '', unit: '', check: 'safe' } }
     const points = [{ label: '', x: 0, patch: {}, published: { violated: { value: 0.5, tolerance: 0 } } }]
     const outcomes = verdicts.map((verdict, seed) => ({ ...fakeOutcomeWithMetric(0, seed), verdicts: [verdict] }))

@@ -51,20 +51,20 @@ export const compareWithPublished = (
 export const isStudyResultExpected = ({ isMatch, published }: PublishedValueComparison): boolean =>
   isMatch === !published.discrepancy
 
-export function getToleranceBounds({ value, tolerance, bound }: PublishedValue): readonly [number, number] {
+export function getPublishedValueBounds({ value, tolerance, bound }: PublishedValue): readonly [number, number] {
   if (typeof tolerance !== 'number') return tolerance
   return [bound === 'most' ? -Infinity : value - tolerance, bound === 'least' ? Infinity : value + tolerance]
 }
 
 /** Returns true if the tolerance to each side exceeds a third of the value. False for one-sided bounds and for 0. */
 export function hasWideTolerance(published: PublishedValue): boolean {
-  const [min, max] = getToleranceBounds(published)
+  const [min, max] = getPublishedValueBounds(published)
   const { value, bound } = published
   return bound === undefined && value !== 0 && 3 * (max - min) > 2 * Math.abs(value)
 }
 
 function matches(actual: CensoredNumber, published: PublishedValue): boolean | null {
-  const [min, max] = getToleranceBounds(published)
+  const [min, max] = getPublishedValueBounds(published)
   const lowerBound = censoredLowerBound(actual)
   if (lowerBound > max) return false
   if (!isCensored(actual)) return lowerBound >= min

@@ -1,7 +1,7 @@
 import { getUserEditsUpTo, getEditInterventions } from '../../core/engine/user-script-edits.ts'
 import type { RunMoment } from '../../core/engine/timeline.ts'
 import type { Run } from '../../runtime/run.ts'
-import type { EssayFigure, CaptionRule, FigureCaption, FigureControlValues } from './figure-types.ts'
+import type { EssayFigure, FigureCaptionRule, FigureCaption, FigureControlValues } from './figure-types.ts'
 import { getFigureCaptionMoment } from './run-to-end.ts'
 import { createFigureMetricReader, type FigureMetricReader, type FigureRunAtMoment } from './figure-metrics.ts'
 import { matchesCaptionRule, fillCaptionTemplate } from './caption-rules.ts'
@@ -35,7 +35,7 @@ export const getPrecomputedCaption = (figure: EssayFigure, setting: FigureContro
 export function findCaptionRule(
   { figure, run, moment }: FigureRunAtMoment,
   readMetric: FigureMetricReader,
-): CaptionRule | undefined {
+): FigureCaptionRule | undefined {
   const isAction = (entry: Intervention) => findMatchingFigureAction(figure, [entry]) !== undefined
   const edits = getUserEditsUpTo(run.plan, moment.at)
   const usesOnlyFigureActions = edits.every((edit) => !edit.isRemoved && getEditInterventions(edit).every(isAction))

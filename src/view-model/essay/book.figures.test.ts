@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { essayChapters } from './chapters.ts'
-import type { EssayFigure, CaptionRule } from './figure-types.ts'
+import type { EssayFigure, FigureCaptionRule } from './figure-types.ts'
 import { loadFigureScenarioAndProtocol, compileEssay } from './compile-essay.ts'
 import { parseEssay } from './parser/parse-essay.ts'
 import { createFigureMetricReader } from './figure-metrics.ts'
@@ -59,7 +59,7 @@ describe.each(essayChapters)('$name', async ({ markdown }) => {
     '$name always has an authored caption and uses each caption at least once',
     { timeout: 120_000 },
     async (figure) => {
-      const usedRules = new Set<CaptionRule | undefined>()
+      const usedRules = new Set<FigureCaptionRule | undefined>()
       const uncaptioned: string[] = []
       for (const { snapshot } of exploreFigure(figure, await loadFigureScenarioAndProtocol(figure))) {
         const rule = findCaptionRule(snapshot, createFigureMetricReader(snapshot))

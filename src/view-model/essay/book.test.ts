@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { essayChapters } from './chapters.ts'
-import { extractEssayCardSummary } from './cover.ts'
-import { getNonTextInlineNodes, getSectionTexts } from './essay-ast.ts'
+import { extractEssayCardSummary } from './extract-summary-and-headings.ts'
+import { getNonTextInlineNodes, getEssaySectionTexts } from './essay-ast.ts'
 import { parseEssay } from './parser/parse-essay.ts'
 
 /** These tests check the structure of each chapter. `book.figures.test.ts` runs the figures. */
@@ -36,7 +36,7 @@ describe.each(essayChapters)('$name', async ({ number, markdown }) => {
 
   test('has a link in the prose for every control and action of its figures', () => {
     const offered = essay.sections
-      .flatMap(getSectionTexts)
+      .flatMap(getEssaySectionTexts)
       .flatMap(getNonTextInlineNodes)
       .flatMap((inline) => {
         if (inline.is === 'act') return `${inline.figure} ${inline.act}`

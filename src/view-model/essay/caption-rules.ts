@@ -1,37 +1,38 @@
 import { msToMicros } from '../../core/engine/protocol.ts'
 import { formatDuration } from '../scene/format-duration.ts'
-import { spellCount } from '../narration/counterfactual/phrases.ts'
+import { spellOutSmallCount } from '../narration/counterfactual/phrases.ts'
 import { formatNumber } from '../narration/format-metrics.ts'
-import type { CaptionCondition, CaptionRule, FigureCaption } from './figure-types.ts'
+import type { FigureCaptionCondition, FigureCaptionRule, FigureCaption } from './figure-types.ts'
 import type { FigureMetricValue, FigureMetricReader } from './figure-metrics.ts'
 import { capitalize } from '../scene/format-names-and-times.ts'
 
 /** Matches a caption's placeholders: `{ok}`, `{waitMs:time}` (a duration) and `{ok|One page is|# pages are}`. */
 const PLACEHOLDER = /\{([\w.-]+)(?::(time)|\|([^|{}]*)\|([^|{}]*))?\}/g
 
-const getPlaceholders = ({ say }: CaptionRule): readonly string[] =>
+const getPlaceholders = ({ say }: FigureCaptionRule): readonly string[] =>
   Array.from(say.matchAll(PLACEHOLDER), ([, name = '']) => name)
 
-export const getMetricsUsedInCaption = (rule: CaptionRule): readonly string[] => [
+export const getMetricsUsedInCaption = (rule: FigureCaptionRule): readonly string[] => [
   ...rule.if.map(({ measure }) => measure),
   ...getPlaceholders(rule),
 ]
 
 /** Whether every brace in the caption template is part of a placeholder. */
-export const isValidCaptionTemplate = ({ say }: CaptionRule): boolean => !/[{}]/.test(say.replaceAll(PLACEHOLDER, ''))
+export const isValidCaptionTemplate = ({ say }: FigureCaptionRule): boolean =>
+  !/[{}]/.test(say.replaceAll(PLACEHOLDER, ''))
 
 /** Whether a caption rule applies: its conditions are met and every placeholder has a value. */
-export const matchesCaptionRule = (rule: CaptionRule, readMetric: FigureMetricReader): boolean =>
+export const matchesCaptionRule = (rule: FigureCaptionRule, readMetric: FigureMetricReader): boolean =>
   rule.if.every((condition) => isMet(condition, readMetric(condition.measure))) &&
   getPlaceholders(rule).every((name) => readMetric(name) !== null)
 
-function isMet({ min, max, is }: CaptionCondition, value: FigureMetricValue): boolean {
+function isMet({ min, max, is }: FigureCaptionCondition, value: FigureMetricValue): boolean {
   if (value === null || (is !== undefined && value !== is)) return false
   if (min === undefined && max === undefined) return true
   return typeof value === 'number' && value >= (min ?? -Infinity) && value <= (max ?? Infinity)
 }
 
-export function fillCaptionTemplate({ say }: CaptionRule, readMetric: FigureMetricReader): FigureCaption {
+export function fillCaptionTemplate({ say }: FigureCaptionRule, readMetric: FigureMetricReader): FigureCaption {
   const text = say.replaceAll(
     PLACEHOLDER,
     (_, name: string, time: string | undefined, one: string | undefined, many = '', offset: number = 0) => {
@@ -41,7 +42,7 @@ export function fillCaptionTemplate({ say }: CaptionRule, readMetric: FigureMetr
       const count = Math.round(value)
       if (one === undefined) return formatDigits(count)
       const startsSentence = /(?:^|[.?!](?:\*\*)? )(?:\*\*)?$/.test(say.slice(0, offset))
-      const number = count > 0 && count <= MAX_SPELLED_COUNT ? spellCount(count) : formatDigits(count)
+      const number = count > 0 && count <= MAX_SPELLED_COUNT ? spellOutSmallCount(count) : formatDigits(count)
       const words = String(count === 1 ? one : many).replaceAll('#', number)
       return startsSentence ? capitalize(words) : words
     },

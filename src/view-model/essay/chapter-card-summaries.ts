@@ -1,4 +1,4 @@
-import type { EssayCardSummary } from './cover.ts'
+import type { EssayCardSummary } from './extract-summary-and-headings.ts'
 import { toSortedChapterList, type ChapterNumberAndName } from './chapter-order.ts'
 
 /** The title, opening question and reading time of each book chapter, extracted by `scripts/config/book.js`. */

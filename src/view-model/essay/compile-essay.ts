@@ -7,7 +7,7 @@ import { essayChapters } from './chapters.ts'
 import { EssayError, toEssayErrorWithLine } from './essay-error.ts'
 import type { Essay } from './essay-ast.ts'
 import type { EssayFigure } from './figure-types.ts'
-import { validateFigure, getNodeIdsAcrossRuns } from './validate-figure.ts'
+import { validateEssayFigure, getNodeIdsAcrossRuns } from './validate-figure.ts'
 import { simulateInSlices } from './run-to-end.ts'
 import { parseEssay, type EssayLinkWithLine } from './parser/parse-essay.ts'
 import { precomputeFigureCaptions, type FigureScenarioAndProtocol } from './precompute-captions.ts'
@@ -28,7 +28,7 @@ export async function compileEssay(markdown: string, pause?: YieldToBrowser): Pr
   for (const figure of essay.figures) {
     try {
       const source = await loadFigureScenarioAndProtocol(figure)
-      const runs = validateFigure(figure, source)
+      const runs = validateEssayFigure(figure, source)
       assertKnownNodes(figure, getNodeIdsAcrossRuns(runs), links)
       for (const run of pause ? runs : []) await runSliced(simulateInSlices(run))
       if (figure.over === undefined) figures.push(figure)

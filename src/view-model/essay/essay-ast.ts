@@ -1,4 +1,4 @@
-import type { EssayCardSummary } from './cover.ts'
+import type { EssayCardSummary } from './extract-summary-and-headings.ts'
 import type { EssayFigure } from './figure-types.ts'
 
 /**
@@ -57,7 +57,7 @@ export const richTextToPlainText = (words: RichText): string =>
   words.map((inline) => (typeof inline === 'string' ? inline : richTextToPlainText(inline.words))).join('')
 
 /** Returns the text of each paragraph, quote and list item in a section, in order. */
-export const getSectionTexts = ({ blocks }: EssaySection): readonly RichText[] =>
+export const getEssaySectionTexts = ({ blocks }: EssaySection): readonly RichText[] =>
   blocks.flatMap((block) => (block.is === 'list' ? block.items : 'words' in block ? [block.words] : []))
 
 /** Returns all inline elements (everything except plain strings), at any depth. */

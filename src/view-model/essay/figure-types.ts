@@ -21,8 +21,8 @@ export interface EssayFigure extends Omit<FigureBlock, 'acts'> {
 
 export type FigureNumberControl = EssayFigure['numbers'][string]
 export type StripChartSpec = NonNullable<EssayFigure['strip']>
-export type CaptionRule = EssayFigure['says'][number]
-export type CaptionCondition = CaptionRule['if'][number]
+export type FigureCaptionRule = EssayFigure['says'][number]
+export type FigureCaptionCondition = FigureCaptionRule['if'][number]
 
 /** The values of a figure's number and choice controls, by name. Omitted controls have their default. */
 export type FigureControlValues = Readonly<Record<string, number | string>>

@@ -24,7 +24,10 @@ function getBoundarySettings(figure: EssayFigure): readonly FigureControlValues[
  * Checks a figure against its scenario. Throws `ScenarioError` for an invalid path, value, action, node id or metric.
  * Returns runs that are not simulated yet: one with the default control values, then one for each extreme value.
  */
-export function validateFigure(figure: EssayFigure, { origin, protocol }: FigureScenarioAndProtocol): readonly Run[] {
+export function validateEssayFigure(
+  figure: EssayFigure,
+  { origin, protocol }: FigureScenarioAndProtocol,
+): readonly Run[] {
   const runs = getBoundarySettings(figure).map((setting) => {
     const scenario = buildFigureScenario(figure, origin, setting)
     const run = Run.create(scenario, protocol)

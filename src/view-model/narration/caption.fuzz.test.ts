@@ -5,7 +5,7 @@ import { ReplayedRunTestOracle } from './counterfactual/testing/run-oracle.ts'
 import { lintSentence } from './counterfactual/testing/verify-wording.ts'
 import { Run } from '../../runtime/run.ts'
 import type { Micros } from '../../core/engine/protocol.ts'
-import { spellCount } from './counterfactual/phrases.ts'
+import { spellOutSmallCount } from './counterfactual/phrases.ts'
 import { formatTime } from '../scene/format-names-and-times.ts'
 import { getRunVerdictSummary } from './verdict-summary.ts'
 import { getStageCaption, type StageCaption } from './caption.ts'
@@ -17,7 +17,7 @@ function checkLostCount({ text }: StageCaption, run: ReplayedRunTestOracle, at: 
   const lost = run.lostAt(at).length
   const [, many] = /got an OK for (\w+) writes that are now lost\.$/.exec(text) ?? []
   const claimed = /got an OK for .*, but the write is lost\.$/.test(text) ? 'one' : many
-  return claimed !== undefined && claimed !== spellCount(lost) ? [`${lost} are lost`] : []
+  return claimed !== undefined && claimed !== spellOutSmallCount(lost) ? [`${lost} are lost`] : []
 }
 
 function findProblems(run: Run, oracle: ReplayedRunTestOracle, at: Micros): readonly string[] {

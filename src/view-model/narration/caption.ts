@@ -13,7 +13,7 @@ import {
   getWritesWithStatus,
   getImpactMetricAt,
 } from './counterfactual/user-visible-run-state.ts'
-import { spellCount, describeImpactMetric } from './counterfactual/phrases.ts'
+import { spellOutSmallCount, describeImpactMetric } from './counterfactual/phrases.ts'
 import { formatVerdictTitle, getViolatedProperties, type TranslatedVerdict } from './verdict-summary.ts'
 import { translate } from '../../lib/i18n.ts'
 import { strings } from './strings.ts'
@@ -127,7 +127,7 @@ function describeLostWrites(run: Run, moment: RunMoment): string | undefined {
   const clients = formatList(names)
   return more.length === 0
     ? strings.lost({ client: clients, write: formatQuotedRequest(first.op, plan) })
-    : strings.lostMany({ count: names.length, clients, number: spellCount(lost.length) })
+    : strings.lostMany({ count: names.length, clients, number: spellOutSmallCount(lost.length) })
 }
 
 /** Describes the event that caused the first lost write. Uses the protocol's note about that event, if there is one. */

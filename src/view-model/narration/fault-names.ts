@@ -25,5 +25,5 @@ const strings = defineStrings('faults-met', {
 } satisfies Record<FaultKind, string>)
 
 /** Returns the display names of the faults in `kinds`, such as "disk wipe" for `wipe`. Skips non-faults. */
-export const getFaultNames = (kinds: readonly string[]): readonly string[] =>
+export const getFaultDisplayNames = (kinds: readonly string[]): readonly string[] =>
   kinds.filter(isFaultKind).map((kind) => strings[kind]())

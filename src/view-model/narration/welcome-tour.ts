@@ -10,7 +10,7 @@ import type { UntimedIntervention } from '../../runtime/player/player.ts'
 import type { Run } from '../../runtime/run.ts'
 import { defineStrings } from '../../lib/i18n.ts'
 import { getWritesWithStatus, getLeadershipsUpTo } from './counterfactual/user-visible-run-state.ts'
-import { spellCount } from './counterfactual/phrases.ts'
+import { spellOutSmallCount } from './counterfactual/phrases.ts'
 
 const strings = defineStrings('welcome tour', {
   invite: 'Three servers store Ana’s data.\nCan you make them lose it?',
@@ -199,4 +199,4 @@ function describeLoss(run: Run, moment: RunMoment, count: number): WelcomeTourMe
   return message('splitBrain', [lost, strings.splitBrain()], [overlap, why], count)
 }
 
-const countValues = (count: number) => ({ count, number: spellCount(count) })
+const countValues = (count: number) => ({ count, number: spellOutSmallCount(count) })

@@ -5,7 +5,7 @@ import { formatQuotedRequest } from '../scene/format-requests.ts'
 import type { Run } from '../../runtime/run.ts'
 import { getStageCaption } from './caption.ts'
 import { findEditEffect } from './counterfactual/find-difference.ts'
-import { spellCount, describeClientWrite } from './counterfactual/phrases.ts'
+import { spellOutSmallCount, describeClientWrite } from './counterfactual/phrases.ts'
 import { describeCounterfactualFinding } from './counterfactual/describe-finding.ts'
 import { applyRandomEdits, pickNarrationTestScenario } from './counterfactual/testing/randomly-edited-runs.ts'
 import { describeAppliedEdits } from './counterfactual/testing/verify-edited-run.ts'
@@ -50,7 +50,7 @@ function findMismatches(text: string, run: Run, moment: RunMoment): readonly str
   const counted = [...text.matchAll(COUNTED_WRITES)].flatMap(({ 0: phrase, groups = {} }) => {
     const { number = '', who, fate = '' } = groups
     const { length } = rowsWithStatus(fate, who)
-    const isCorrect = /^no(ne)?$/i.test(number) ? length === 0 : number.toLowerCase() === spellCount(length)
+    const isCorrect = /^no(ne)?$/i.test(number) ? length === 0 : number.toLowerCase() === spellOutSmallCount(length)
     return isCorrect ? [] : [`“${phrase}”: the list has ${length}`]
   })
   const named = [...text.matchAll(SINGLE_WRITE)].flatMap(({ 0: phrase, groups = {} }) => {

@@ -2,11 +2,11 @@ import { algorithmCatalog } from '../../../content/algorithms.ts'
 import { scenarioCards, type ScenarioCard } from '../../../content/scenario-cards.ts'
 import { getScenarioPath } from '../../../content/scenario-registry.ts'
 import { translate } from '../../../lib/i18n.ts'
-import type { CaseKindId } from '../../../practice/cases/kind-ids.ts'
+import type { WorksheetKindId } from '../../../practice/cases/kind-ids.ts'
 import { getChapterPath, getEssayPath } from '../../../ui/browser/page-url.ts'
 import { strings as headerStrings } from '../../../ui/header-strings.ts'
 import { getChapterHeadings } from '../../../view-model/essay/chapter-headings.ts'
-import { getFaultNames } from '../../../view-model/narration/fault-names.ts'
+import { getFaultDisplayNames } from '../../../view-model/narration/fault-names.ts'
 import { getGlossarySynonyms } from '../../lesson/glossary/find-terms.ts'
 import { courseChapters, getAlgorithmPath, getSitePages, type SitePage } from '../site-pages.ts'
 import { courseTopics } from '../university-course-topics.ts'
@@ -41,7 +41,7 @@ function describeScenario(card: ScenarioCard): Partial<SiteSearchEntry> {
   return {
     id,
     subtitle: translate(subtitle),
-    terms: [...terms.map(translate), ...getFaultNames(acts)],
+    terms: [...terms.map(translate), ...getFaultDisplayNames(acts)],
     text: {
       synonyms: [id, ...terms.map(translate).flatMap(getGlossarySynonyms), ...acts].join(' '),
       context: `${translate(card.chapter)} ${card.protocol}`,
@@ -102,7 +102,7 @@ const simulatorTools = [
   [headerStrings.help, strings.helpHelp, 'keyboard shortcuts'],
 ] as const
 
-const worksheetKinds: Readonly<Record<CaseKindId, readonly [title: () => string, help: () => string]>> = {
+const worksheetKinds: Readonly<Record<WorksheetKindId, readonly [title: () => string, help: () => string]>> = {
   'space-time': [strings.spaceTime, strings.spaceTimeCase],
   history: [strings.history, strings.historyCase],
   schedule: [strings.schedule, strings.scheduleCase],

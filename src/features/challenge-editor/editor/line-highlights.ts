@@ -3,19 +3,19 @@ import { Decoration, EditorView, gutter, GutterMarker } from '@codemirror/view'
 import { strings } from '../strings.ts'
 
 /** The program lines that a run highlights in the editor. Line numbers are 1-based. */
-export interface LineHighlights {
+export interface CodeLineHighlights {
   /** Lines executed at the playhead. */
   readonly lines: readonly number[]
   /** Execution count of each line, up to the playhead. */
   readonly counts: ReadonlyMap<number, number>
 }
 
-export const NO_LINE_HIGHLIGHTS: LineHighlights = { lines: [], counts: new Map() }
+export const NO_LINE_HIGHLIGHTS: CodeLineHighlights = { lines: [], counts: new Map() }
 
-export const setLineHighlightsEffect = StateEffect.define<LineHighlights>()
+export const setLineHighlightsEffect = StateEffect.define<CodeLineHighlights>()
 
 /** The editor's highlighted lines. Any edit clears them, as their numbers apply only to the text that ran. */
-const highlights = StateField.define<LineHighlights>({
+const highlights = StateField.define<CodeLineHighlights>({
   create: () => NO_LINE_HIGHLIGHTS,
   update: (previous, { effects, docChanged }) =>
     effects.find((effect) => effect.is(setLineHighlightsEffect))?.value ?? (docChanged ? NO_LINE_HIGHLIGHTS : previous),

@@ -5,7 +5,7 @@ import { setDiagnostics } from '@codemirror/lint'
 import { EditorView, keymap, lineNumbers } from '@codemirror/view'
 import { strings } from '../strings.ts'
 import type { ProgramDiagnostic } from './lint.ts'
-import { lineHighlightExtension, setLineHighlightsEffect, type LineHighlights } from './line-highlights.ts'
+import { lineHighlightExtension, setLineHighlightsEffect, type CodeLineHighlights } from './line-highlights.ts'
 import { codeEditorTheme } from './theme.ts'
 
 /** Imperative API of the code editor. Line numbers are 1-based and clamped to the document. */
@@ -13,7 +13,7 @@ export interface CodeEditorHandle {
   /** Replaces the whole text as one undo step. */
   readonly replace: (text: string) => void
   readonly setDiagnostics: (diagnostics: readonly ProgramDiagnostic[]) => void
-  readonly highlight: (highlights: LineHighlights) => void
+  readonly highlight: (highlights: CodeLineHighlights) => void
   /** Scrolls a line into view without moving the cursor or the focus. */
   readonly reveal: (line: number) => void
   readonly goTo: (line: number) => void

@@ -5,7 +5,7 @@ import { Icon } from '../../../ui/components/Icon.tsx'
 import { FullPageDialog } from '../../../ui/components/FullPageDialog.tsx'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { ToastBar } from '../../../ui/notifications/ToastBar.tsx'
-import { GradedLinks } from '../../gradebook/GradedLinks.tsx'
+import { SubmittedLinksGradebook } from '../../gradebook/SubmittedLinksGradebook.tsx'
 import { describeAssignment, getRoomAssignment } from './room-exercises.ts'
 import { resetStudentResponses, useLecturerRoomStore } from './room-store.ts'
 import { strings } from './strings.ts'
@@ -50,11 +50,11 @@ function ExerciseGrades({ id, assignment }: { id: number; assignment: GradingAss
       {links.length === 0 ? (
         <p className="mt-2 text-muted">{strings.noSubmissions()}</p>
       ) : (
-        <GradedLinks assignment={assignment} links={links}>
+        <SubmittedLinksGradebook assignment={assignment} links={links}>
           <Button variant="link" className="text-14" onClick={() => (isConfirming ? clear() : setConfirming(true))}>
             {strings.clearList()}
           </Button>
-        </GradedLinks>
+        </SubmittedLinksGradebook>
       )}
     </section>
   )

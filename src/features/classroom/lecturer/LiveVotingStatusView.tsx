@@ -11,9 +11,9 @@ import { ShowOfHandsInputs } from './ShowOfHandsInputs.tsx'
 import { getPreviousClassVotes } from './recorded-votes.ts'
 import { describeAssignment, getRoomAssignment } from './room-exercises.ts'
 import {
-  endSentExercise,
+  endRoomExercise,
   getCurrentRoomExercise,
-  getReachedExercisePart,
+  getReachedLectureExercise,
   getCurrentPollQuestion,
   broadcastRunToStudents,
 } from './broadcast-workspace.ts'
@@ -85,7 +85,7 @@ export function LiveVotingStatusView() {
   }
   const openQuestion = isOpen ? asked : undefined
   const exercise = lecturer && !openQuestion ? getCurrentRoomExercise(workspace) : undefined
-  const isTooLarge = lecturer && !exercise && getReachedExercisePart(workspace) !== undefined
+  const isTooLarge = lecturer && !exercise && getReachedLectureExercise(workspace) !== undefined
   if (!openQuestion && !exercise && !isTooLarge && !(lecturer && isCodeVisible)) return null
   const assignment = exercise && getRoomAssignment(exercise)
   // Until playback starts, the caption already shows the goal.
@@ -108,7 +108,7 @@ export function LiveVotingStatusView() {
         </Button>
       )}
       {sent && (
-        <Button variant="outline" className="text-14" onClick={endSentExercise}>
+        <Button variant="outline" className="text-14" onClick={endRoomExercise}>
           {strings.endExercise()}
         </Button>
       )}

@@ -27,8 +27,8 @@ const listBuiltInAssignments = (): readonly GradingAssignment[] => [
 ]
 
 async function readAssignment(text: string, name: string): Promise<GradingAssignment> {
-  const { readAssignments } = await import('../../../grading/assignment-file.ts')
-  const [assignment, other] = await readAssignments(text, name)
+  const { parseGradingAssignments } = await import('../../../grading/assignment-file.ts')
+  const [assignment, other] = await parseGradingAssignments(text, name)
   if (!assignment || other) throw new Error(strings.severalExercises())
   return assignment
 }

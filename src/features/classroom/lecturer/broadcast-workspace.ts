@@ -13,7 +13,12 @@ import { createLinkWithoutChecksum } from '../../share/workspace-link.ts'
 import { toShareLinkMoment } from '../../../ui/state/share-link-moment.ts'
 import { sumVotes } from '../PollResultsBarChart.tsx'
 import { isAtExerciseSlide } from '../../lecture/playback/track-slide.ts'
-import { findPartChallenge, getRoomExerciseLink, partToRoomExercise, tryCreateRoomLink } from './room-exercises.ts'
+import {
+  findLecturePartChallenge,
+  getRoomExerciseLink,
+  lecturePartToRoomExercise,
+  tryCreateRoomLink,
+} from './room-exercises.ts'
 import type { AskedPollQuestion, RoomExercise } from './room-storage.ts'
 import { updateAskedQuestion, getVoteCounts, useLecturerRoomStore } from './room-store.ts'
 
@@ -37,15 +42,15 @@ export function getCurrentPollQuestion(
 }
 
 /** Returns the lecture's current part if its goal has been reached or it is a challenge. */
-export function getReachedExercisePart(workspace: Workspace): LecturePart | undefined {
+export function getReachedLectureExercise(workspace: Workspace): LecturePart | undefined {
   const { lecture, part: index = 0 } = getLecturePosition(workspace) ?? {}
   const part = lecture?.parts[index]
-  return part && (part.goal ? isAtExerciseSlide(workspace) : findPartChallenge(part)) ? part : undefined
+  return part && (part.goal ? isAtExerciseSlide(workspace) : findLecturePartChallenge(part)) ? part : undefined
 }
 
 function getLectureExercise(workspace: Workspace): RoomExercise | undefined {
-  const part = getReachedExercisePart(workspace)
-  return part && partToRoomExercise(part)
+  const part = getReachedLectureExercise(workspace)
+  return part && lecturePartToRoomExercise(part)
 }
 
 /** Returns the exercise that was sent from the panel, or else the one that the lecture has reached. */
@@ -72,7 +77,7 @@ export function sendExerciseToPhones(workspace: Workspace, exercise: RoomExercis
   useLecturerRoomStore.setState({ sent: { id: exercise.id, interruptedId: getLectureTaskId(workspace) } })
 }
 
-export const endSentExercise = (): void => useLecturerRoomStore.setState({ sent: undefined })
+export const endRoomExercise = (): void => useLecturerRoomStore.setState({ sent: undefined })
 
 const partLinks = new WeakMap<Run, string | undefined>()
 
@@ -130,7 +135,7 @@ function recordAsked(workspace: Workspace): void {
   const exercise = lecturer && getLectureExercise(workspace)
   if (exercise) recordExercise(exercise)
   const taskId = getLectureTaskId(workspace)
-  if (sent && taskId !== undefined && taskId !== sent.interruptedId) endSentExercise()
+  if (sent && taskId !== undefined && taskId !== sent.interruptedId) endRoomExercise()
 }
 
 /** Broadcast interval during playback, for phones that join late or fall behind. */

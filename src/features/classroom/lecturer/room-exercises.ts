@@ -32,7 +32,7 @@ export function tryCreateRoomLink(createLink: () => string): string | undefined 
 }
 
 /** Returns the challenge that a part sets. A run with requests or faults is a demonstration, not an assignment. */
-export const findPartChallenge = memoizeWeak(({ run }: LecturePart) =>
+export const findLecturePartChallenge = memoizeWeak(({ run }: LecturePart) =>
   tryLink(() => {
     const base = run === undefined ? undefined : decodeRunLink(run).base
     if (!base || !('scenario' in base)) return undefined
@@ -49,17 +49,19 @@ export const getRoomExerciseLink = (exercise: RoomExercise): string | undefined 
   'part' in exercise ? getPartLink(exercise.part) : exercise.practiceLink
 
 /** Returns `undefined` if the part is too large for a message. */
-export const partToRoomExercise = memoizeWeak((part: LecturePart): RoomExercise | undefined => {
+export const lecturePartToRoomExercise = memoizeWeak((part: LecturePart): RoomExercise | undefined => {
   const link = getPartLink(part)
   return link === undefined ? undefined : { id: hashToUint32(link), part }
 })
 
 /** Returns `undefined` if the assignment is too large for a message. */
 export async function assignmentToRoomExercise(assignment: GradingAssignment): Promise<RoomExercise | undefined> {
-  if (assignment.kind === 'goal') return partToRoomExercise(assignment.part)
+  if (assignment.kind === 'goal') return lecturePartToRoomExercise(assignment.part)
   if (assignment.kind === 'challenge') {
     const { createChallengeLink } = await import('../../challenge-editor/challenge-link.ts')
-    return partToRoomExercise({ run: await createChallengeLink(assignment.challenge, assignment.challenge.starter) })
+    return lecturePartToRoomExercise({
+      run: await createChallengeLink(assignment.challenge, assignment.challenge.starter),
+    })
   }
   const practiceLink = tryCreateRoomLink(() => encodePracticeLink({ kind: 'assignment', assignment }))
   return practiceLink === undefined ? undefined : { id: hashToUint32(practiceLink), practiceLink }
@@ -73,7 +75,7 @@ export const getRoomAssignment = memoizeWeak((exercise: RoomExercise): GradingAs
   }
   const { part } = exercise
   if (part.goal) return { kind: 'goal', title: truncate(translate(part.goal.say), 40), part }
-  const challenge = findPartChallenge(part)
+  const challenge = findLecturePartChallenge(part)
   return challenge && { kind: 'challenge', title: challenge.title, challenge }
 })
 

@@ -10,7 +10,7 @@ import {
   type LecturerSessionState,
 } from '../../../runtime/classroom/lecturer-state-machine.ts'
 import { generateBase64urlSecret, type MqttBrokerLogin } from '../broker-connection.ts'
-import { mqttBrokerConfig, lecturerRoomStorage, useLecturerOrStudentStore } from '../room-config.ts'
+import { mqttBrokerConfig, lecturerRoomStorage, useClassroomRoleStore } from '../room-config.ts'
 import { hostVotingRoom, type VotingRoomHost, type RoomHostError } from './room-host.ts'
 import {
   restoreStudentResponses,
@@ -130,7 +130,7 @@ function save(): void {
 
 useLecturerRoomStore.subscribe(({ lecturer, isCountingHands }) => {
   saveTimer ??= setTimeout(save, SAVE_DELAY_MS)
-  if (lecturer || isCountingHands) useLecturerOrStudentStore.setState({ role: 'lecturer' })
+  if (lecturer || isCountingHands) useClassroomRoleStore.setState({ role: 'lecturer' })
 })
 addEventListener('pagehide', save)
 if (restored?.room && mqttBrokerConfig) openVotingRoom(loadBrokerLogin(mqttBrokerConfig.url), restored.room)

@@ -18,7 +18,7 @@ import { strings as roomStrings } from '../strings.ts'
 import { StudentPollBallot, StudentPollResultView } from './StudentPollBallot.tsx'
 import { JoinRoomForm } from './JoinRoomForm.tsx'
 import { findRoomExercise, openRoomExercise } from './open-exercise.ts'
-import type { RoomPracticeProps } from './RoomPractice.tsx'
+import type { RoomPracticeQuestionsProps } from './RoomPracticeQuestions.tsx'
 import {
   joinRoom,
   leaveRoom,
@@ -28,9 +28,9 @@ import {
 } from './phone-store.ts'
 import { strings } from './strings.ts'
 
-const RoomPractice = lazyComponent<'RoomPractice', RoomPracticeProps>(
-  () => import('./RoomPractice.tsx'),
-  'RoomPractice',
+const RoomPracticeQuestions = lazyComponent<'RoomPracticeQuestions', RoomPracticeQuestionsProps>(
+  () => import('./RoomPracticeQuestions.tsx'),
+  'RoomPracticeQuestions',
 )
 
 const MarkdownText = lazyComponent<'MarkdownText', { text: string; keepsLineBreaks: boolean }>(
@@ -60,7 +60,7 @@ export function StudentRoomPage() {
         </Button>
       </header>
       {isPracticing ? (
-        <RoomPractice key={practice.id} phone={phone} exercise={practice} />
+        <RoomPracticeQuestions key={practice.id} phone={phone} exercise={practice} />
       ) : (
         <div className="mx-auto flex w-full max-w-160 flex-1 flex-col gap-4 p-4">
           {phone && isInOtherTab ? (

@@ -6,7 +6,7 @@ import { useStableCallback } from '../../../ui/hooks/useStableCallback.ts'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { useWorkspaceOpener, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { useFollowLecturer } from './follow-lecturer.ts'
-import { findRoomExercise, openRoomExercise, useKeepExerciseWork } from './open-exercise.ts'
+import { findRoomExercise, openRoomExercise, usePersistExerciseWork } from './open-exercise.ts'
 import { StudentRoomPage } from './StudentRoomPage.tsx'
 import { startStudentRoomSession, useStudentPhoneStore, useStudentViewStore } from './phone-store.ts'
 import { strings } from './strings.ts'
@@ -18,7 +18,7 @@ export function StudentVotingView() {
   const isInFront = useStudentViewStore((view) => view.isInFront)
   useEffect(startStudentRoomSession, [])
   useFollowLecturer()
-  useKeepExerciseWork()
+  usePersistExerciseWork()
   useAutoNavigate(phone)
   const canShowSimulator = phone && phone.status !== 'noLecturer' && !isInOtherTab
   return isInFront || !canShowSimulator ? <StudentRoomPage /> : <RoomStatusBar phone={phone} />

@@ -7,7 +7,11 @@ import { useStudentPhoneStore } from './phone-store.ts'
 import { strings } from './strings.ts'
 
 /** Says whether the last submission for an exercise has arrived. `link` is the student's current work. */
-export function describeSubmission(phone: StudentPhoneState, exerciseId: number, link: string): string | undefined {
+export function describeSubmissionStatus(
+  phone: StudentPhoneState,
+  exerciseId: number,
+  link: string,
+): string | undefined {
   const last = phone.session.handIns.find(({ exercise }) => exercise === exerciseId)
   if (!last) return undefined
   if (isSubmissionReceived(phone, last)) return last.link === link ? strings.received() : strings.receivedEarlier()
@@ -31,7 +35,7 @@ export function SubmitToRoom({ link }: { link: string }) {
           {last ? strings.resubmit() : strings.submit()}
         </Button>
       )}
-      <output className="text-14 font-semibold">{describeSubmission(phone, exercise.id, link)}</output>
+      <output className="text-14 font-semibold">{describeSubmissionStatus(phone, exercise.id, link)}</output>
       {!last && <p className="text-14 text-muted">{isOver ? strings.roomClosed() : strings.nameIsOptional()}</p>}
     </div>
   )

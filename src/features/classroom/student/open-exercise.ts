@@ -19,7 +19,6 @@ import { strings } from './strings.ts'
 
 const getLectureLink = memoizeWeak(encodeLectureLink)
 
-/** Returns the room's exercise that a workspace shows, if any. */
 export function findRoomExercise(workspace: Workspace): BroadcastExercise | undefined {
   const lecture = getLecturePosition(workspace)?.lecture
   if (!lecture) return undefined
@@ -36,7 +35,7 @@ function readStoredWork(): Record<string, unknown> {
   return isRecord(stored) && stored['room'] === useStudentViewStore.getState().room ? stored : {}
 }
 
-export function useKeepExerciseWork(): void {
+export function usePersistExerciseWork(): void {
   const workspace = useWorkspace()
   useEffect(() => {
     const exercise = findRoomExercise(workspace)

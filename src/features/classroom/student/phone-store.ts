@@ -5,7 +5,7 @@ import type { LecturerBroadcastContent } from '../../../runtime/classroom/messag
 import { createStudentPhoneState, type StudentPhoneState } from '../../../runtime/classroom/student-state-machine.ts'
 import { webStorageItem } from '../../../ui/browser/web-storage.ts'
 import { generateBase64urlSecret } from '../broker-connection.ts'
-import { mqttBrokerConfig, roomCodeUrlParam, useLecturerOrStudentStore } from '../room-config.ts'
+import { mqttBrokerConfig, roomCodeUrlParam, useClassroomRoleStore } from '../room-config.ts'
 import { createStudentRoomClient, type StudentRoomClient } from './room-client.ts'
 
 interface PhoneStore {
@@ -84,7 +84,7 @@ export function leaveRoom(): void {
   useStudentPhoneStore.setState(notJoined)
   useStudentViewStore.setState(initialView)
   roomCodeUrlParam.write(null)
-  useLecturerOrStudentStore.setState({ role: null })
+  useClassroomRoleStore.setState({ role: null })
 }
 
 /** Joins the room in the URL and reconnects after sleep or network changes. Returns a cleanup function. */

@@ -7,13 +7,13 @@ import { EssayPageContext } from './essay-page-context.ts'
 import { getEssayLinkUrl, longestString } from './EssayProse.tsx'
 
 /** Sizes at which a figure's still images are rendered, in px. The images scale with the page. */
-export const figureStillSizes = {
+export const figureStillSizesPx = {
   narrow: { width: 390, height: 330 },
   wide: { width: 720, height: 490 },
 } as const
 
 /** Static images and a caption of a figure's most important moment, for print and for use without JavaScript. */
-export interface FigureKeyMomentStills extends Readonly<Record<keyof typeof figureStillSizes, StaticStageMarkup>> {
+export interface FigureKeyMomentStills extends Readonly<Record<keyof typeof figureStillSizesPx, StaticStageMarkup>> {
   readonly caption: FigureCaption
 }
 
@@ -77,11 +77,11 @@ function StillImage({
   keyMoment,
 }: {
   name: string
-  size: keyof typeof figureStillSizes
+  size: keyof typeof figureStillSizesPx
   keyMoment: FigureKeyMomentStills
 }) {
   const { markup, unit, small } = keyMoment[size]
-  const { width, height } = figureStillSizes[size]
+  const { width, height } = figureStillSizesPx[size]
   // Prefix the SVG pattern ids, which must be unique in the page.
   const scopedMarkup = markup.replaceAll(/ id="|url\(#/g, `$&${name}-${size}-`)
   return (

@@ -1,5 +1,5 @@
 import { createContext } from 'react'
-import type { EssayCardSummary } from '../../../view-model/essay/cover.ts'
+import type { EssayCardSummary } from '../../../view-model/essay/extract-summary-and-headings.ts'
 import type { EssayFigure } from '../../../view-model/essay/figure-types.ts'
 import type { ChapterNumberAndName } from '../../../view-model/essay/chapter-order.ts'
 

@@ -1,6 +1,6 @@
 import {
   getNonTextInlineNodes,
-  getSectionTexts,
+  getEssaySectionTexts,
   type EssayBlock,
   type Essay,
   type RichText,
@@ -56,6 +56,6 @@ function createSegment(heading: string | undefined, blocks: readonly EssayBlock[
 }
 
 const refersToFigure = (block: EssayBlock, figure: string): boolean =>
-  getSectionTexts({ blocks: [block] })
+  getEssaySectionTexts({ blocks: [block] })
     .flatMap(getNonTextInlineNodes)
     .some((element) => 'figure' in element && element.figure === figure)

@@ -1,5 +1,5 @@
 import { getFigureScenario, type FigureHydrationData } from '../figure-hydration-data.ts'
-import { FigureView, type FigureViewOptions } from './FigureView.ts'
+import { EssayFigureView, type EssayFigureViewOptions } from './EssayFigureView.ts'
 import { attachInlineFigureControl } from './prose-controls.ts'
 import type { FigureCaption } from '../../../view-model/essay/figure-types.ts'
 import '../essay.css'
@@ -14,19 +14,19 @@ const ANNOUNCE_DEBOUNCE_MS = 700
 export function hydrateFigures(
   article: HTMLElement,
   data: FigureHydrationData,
-  options: Pick<FigureViewOptions, 'labUrl' | 'loadProtocol'>,
+  options: Pick<EssayFigureViewOptions, 'labUrl' | 'loadProtocol'>,
 ): () => void {
   const abort = new AbortController()
   const { signal } = abort
   const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)')
   const announce = createCaptionAnnouncer(article, signal)
-  const refreshers = new Map<FigureView, readonly (() => void)[]>()
-  let activeView: FigureView | undefined
-  const onInteract = (view: FigureView) => {
+  const refreshers = new Map<EssayFigureView, readonly (() => void)[]>()
+  let activeView: EssayFigureView | undefined
+  const onInteract = (view: EssayFigureView) => {
     activeView = view
     announce(view.caption, true)
   }
-  const onChange = (view: FigureView) => {
+  const onChange = (view: EssayFigureView) => {
     for (const refresh of refreshers.get(view) ?? []) refresh()
     if (view === activeView && isInViewport(view.element)) announce(view.caption, false)
   }
@@ -35,7 +35,7 @@ export function hydrateFigures(
   for (const figure of data.figures) {
     const figureElement = article.querySelector<HTMLElement>(`[data-name="${figure.name}"]`)
     if (!figureElement) continue
-    const view = new FigureView(figureElement, figure, { ...viewOptions, origin: getFigureScenario(data, figure) })
+    const view = new EssayFigureView(figureElement, figure, { ...viewOptions, origin: getFigureScenario(data, figure) })
     const onUse = () => {
       onInteract(view)
       if (!isInViewport(figureElement) || isCaptionBelowFold(figureElement))
@@ -68,7 +68,7 @@ export function hydrateFigures(
 }
 
 /** Simulates the figures one by one while the introduction is read, so that scrolling stays smooth. */
-async function preloadFigures(views: readonly FigureView[], signal: AbortSignal): Promise<void> {
+async function preloadFigures(views: readonly EssayFigureView[], signal: AbortSignal): Promise<void> {
   for (const { controller } of views) {
     await new Promise((resolve) => {
       setTimeout(resolve, PRELOAD_INTERVAL_MS)
@@ -79,7 +79,7 @@ async function preloadFigures(views: readonly FigureView[], signal: AbortSignal)
 }
 
 /** Loads a figure when it is within one screen of the viewport, and plays it while it is visible. */
-function observeVisibility({ element, controller }: FigureView, signal: AbortSignal): void {
+function observeVisibility({ element, controller }: EssayFigureView, signal: AbortSignal): void {
   const near = new IntersectionObserver(
     (entries) => {
       if (!entries.some(({ isIntersecting }) => isIntersecting)) return

@@ -1,7 +1,7 @@
 import type { FigureNumberControl } from '../../../view-model/essay/figure-types.ts'
 import { formatFigureControlValue, getNumberControlValues } from '../../../view-model/essay/figure-control-values.ts'
 import { strings } from '../strings.ts'
-import type { InlineFigureControl } from './FigureView.ts'
+import type { InlineFigureControl } from './EssayFigureView.ts'
 
 /** The drag distance that takes a slider through its whole range: about one thumb swipe. */
 const RANGE_PX = 200

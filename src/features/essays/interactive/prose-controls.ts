@@ -1,4 +1,4 @@
-import type { InlineFigureControl } from './FigureView.ts'
+import type { InlineFigureControl } from './EssayFigureView.ts'
 import { attachNumberSlider } from './number-slider.ts'
 
 const TAP_HIGHLIGHT_MS = 1800

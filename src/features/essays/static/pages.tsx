@@ -1,6 +1,6 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { essayChapters, type EssayChapter } from '../../../view-model/essay/chapters.ts'
-import { extractEssayCardSummary } from '../../../view-model/essay/cover.ts'
+import { extractEssayCardSummary } from '../../../view-model/essay/extract-summary-and-headings.ts'
 import { EssayError } from '../../../view-model/essay/essay-error.ts'
 import { compileEssay } from '../../../view-model/essay/compile-essay.ts'
 import { getEssayPath } from '../../../ui/browser/page-url.ts'

@@ -1,6 +1,6 @@
 import { renderStaticStage } from '../../../ui/stage/render-static-stage.ts'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
-import { getNonTextInlineNodes, getSectionTexts, type Essay } from '../../../view-model/essay/essay-ast.ts'
+import { getNonTextInlineNodes, getEssaySectionTexts, type Essay } from '../../../view-model/essay/essay-ast.ts'
 import type { EssayFigure } from '../../../view-model/essay/figure-types.ts'
 import { getFigureStartTime, buildFigureScenario } from '../../../view-model/essay/figure-scenario.ts'
 import { getFigureCaption } from '../../../view-model/essay/figure-caption.ts'
@@ -10,7 +10,7 @@ import type { StageViewport } from '../../../view-model/scene/layout/stage-sizes
 import { createPlayer } from '../../../runtime/player/player.ts'
 import { Run } from '../../../runtime/run.ts'
 import { renderStaticStripChart } from '../../../ui/timeline/strip/render-static-strip-chart.ts'
-import { figureStillSizes, type FigureKeyMomentStills } from '../components/StaticEssayFigure.tsx'
+import { figureStillSizesPx, type FigureKeyMomentStills } from '../components/StaticEssayFigure.tsx'
 
 /** Renders the static images and caption that stand in for a figure before it loads. Needs a DOM. */
 export async function renderFigureStills(
@@ -24,7 +24,7 @@ export async function renderFigureStills(
     at: getFigureStartTime(figure, scenario),
   })
   if (figure.runs === 'live') {
-    const elements = sections.flatMap(getSectionTexts).flatMap(getNonTextInlineNodes)
+    const elements = sections.flatMap(getEssaySectionTexts).flatMap(getNonTextInlineNodes)
     const [first] = elements.flatMap((element) =>
       element.is === 'act' && element.figure === figure.name ? [element.act] : [],
     )
@@ -41,7 +41,7 @@ export async function renderFigureStills(
       : renderStaticStage(run, at, { ...size, scale: 1 })
   return {
     caption: getFigureCaption(figure, {}, run, moment),
-    narrow: await still(figureStillSizes.narrow),
-    wide: await still(figureStillSizes.wide),
+    narrow: await still(figureStillSizesPx.narrow),
+    wide: await still(figureStillSizesPx.wide),
   }
 }

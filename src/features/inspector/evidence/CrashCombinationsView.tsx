@@ -1,7 +1,7 @@
 import { msToMicros } from '../../../core/engine/protocol.ts'
 import { formatList, getNodeName } from '../../../view-model/scene/format-names-and-times.ts'
 import { isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
-import { spellCount } from '../../../view-model/narration/counterfactual/phrases.ts'
+import { spellOutSmallCount } from '../../../view-model/narration/counterfactual/phrases.ts'
 import {
   buildCrashInterventions,
   getServerCrashCombinations,
@@ -26,8 +26,8 @@ export function CrashCombinationsView() {
   const { servers, combinations, crashes } = failures
   const title = strings.allCombinations({
     count: combinations.length,
-    dead: spellCount(crashes.length),
-    of: spellCount(servers.length),
+    dead: spellOutSmallCount(crashes.length),
+    of: spellOutSmallCount(servers.length),
   })
   const getLabel = ({ crashed, isFatal }: ServerCrashCombination) =>
     strings[isFatal ? 'fatalCombination' : 'harmlessCombination']({

@@ -6,7 +6,7 @@ import { Button } from '../../../ui/components/Button.tsx'
 import { strings as headerStrings } from '../../../ui/header-strings.ts'
 import { openScenarioJsonEditor, useScenarioDrafts } from '../../setup/drafts.ts'
 import { usePlayer, usePlayerState, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
-import { LessonInfo } from '../../lesson/LessonInfo.tsx'
+import { LessonInfoSection } from '../../lesson/LessonInfoSection.tsx'
 import { Collapsible } from '../../../ui/components/Collapsible.tsx'
 import { strings } from './strings.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
@@ -21,22 +21,25 @@ import { NumberInput } from '../../../ui/components/knobs/ProtocolKnobs.tsx'
 import { SettingsAndRulesPanel } from '../settings/SettingsAndRulesPanel.tsx'
 
 const LessonStopsPanel = lazyComponent(() => import('../../presentation/LessonStopsPanel.tsx'), 'LessonStopsPanel')
-const ClusterSection = lazyComponent(() => import('../../setup/ClusterSection.tsx'), 'ClusterSection')
-const NetworkSection = lazyComponent(() => import('../../setup/NetworkSection.tsx'), 'NetworkSection')
-const RequestsSection = lazyComponent(() => import('../../setup/RequestsSection.tsx'), 'RequestsSection')
-const SimulationSection = lazyComponent(() => import('../../setup/SimulationSection.tsx'), 'SimulationSection')
-const DraftList = lazyComponent(() => import('../../setup/DraftList.tsx'), 'DraftList')
+const ClusterSetupSection = lazyComponent(() => import('../../setup/ClusterSetupSection.tsx'), 'ClusterSetupSection')
+const NetworkSetupSection = lazyComponent(() => import('../../setup/NetworkSetupSection.tsx'), 'NetworkSetupSection')
+const WorkloadSetupSection = lazyComponent(() => import('../../setup/WorkloadSetupSection.tsx'), 'WorkloadSetupSection')
+const SimulationSetupSection = lazyComponent(
+  () => import('../../setup/SimulationSetupSection.tsx'),
+  'SimulationSetupSection',
+)
+const ScenarioDraftList = lazyComponent(() => import('../../setup/ScenarioDraftList.tsx'), 'ScenarioDraftList')
 
 const sections = [
   ['faults', strings.script, <ScriptPanel key="faults" />],
   ['settings', strings.settings, <SettingsAndRulesPanel key="settings" part="settings" />],
-  ['cluster', strings.cluster, <ClusterSection key="cluster" />],
-  ['network', strings.network, <NetworkSection key="network" />],
-  ['requests', strings.requests, <RequestsSection key="requests" />],
+  ['cluster', strings.cluster, <ClusterSetupSection key="cluster" />],
+  ['network', strings.network, <NetworkSetupSection key="network" />],
+  ['requests', strings.requests, <WorkloadSetupSection key="requests" />],
   ['rules', strings.rules, <SettingsAndRulesPanel key="rules" part="rules" />],
-  ['simulation', strings.simulation, <SimulationSection key="simulation" />],
+  ['simulation', strings.simulation, <SimulationSetupSection key="simulation" />],
   ['stops', strings.stops, <LessonStopsPanel key="stops" />],
-  ['lesson', strings.lesson, <LessonInfo key="lesson" />],
+  ['lesson', strings.lesson, <LessonInfoSection key="lesson" />],
 ] as const
 
 /** The inspector tab in which every part of a run can be changed. A section's code loads when it is opened. */
@@ -50,7 +53,7 @@ export function RunSetupTab() {
       </div>
       {draftCount > 0 && (
         <Collapsible id="drafts" title={strings.drafts({ count: draftCount })}>
-          <DraftList />
+          <ScenarioDraftList />
         </Collapsible>
       )}
       {sections.map(([id, title, content]) => (

@@ -18,7 +18,7 @@ import {
 import { commitLessonStopEdits, useExpandedLecturePart } from './expanded-part-editing.ts'
 import { strings } from './strings.ts'
 import { strings as shareStrings } from '../../share/strings.ts'
-import { formatLectureSize } from '../lecture-size.ts'
+import { formatLectureLength } from '../lecture-size.ts'
 import { useLectureStore } from '../lecture-store.ts'
 import { isExternalLecture } from '../external-lecture.ts'
 import { ShareLinkError } from '../../../runtime/share-link/error.ts'
@@ -127,7 +127,7 @@ function LectureHeader() {
       />
       {items.length > 0 && (
         <p className="mt-2 text-14 text-muted">
-          {formatLectureSize(items.map(({ part }) => part))}
+          {formatLectureLength(items.map(({ part }) => part))}
           {isSaved && storageError === undefined && (
             // The delay keeps the "saved" text from flickering on every keystroke.
             <span className={isFlushed ? 'transition-[visibility] delay-300 duration-0' : 'invisible'}>

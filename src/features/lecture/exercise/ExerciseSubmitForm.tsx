@@ -12,11 +12,11 @@ import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
 import { textFieldClass, TextArea } from '../../../ui/components/TextArea.tsx'
 import { ShareLinkBox } from '../../share/ShareLinkBox.tsx'
 import { useShareLink } from '../../share/useShareLink.ts'
-import { getGoalTask, needsStudentId, type GoalWithScenario } from '../../lesson/goal-task.ts'
+import { getExerciseOrScenarioGoal, needsStudentId, type GoalWithScenario } from '../../lesson/goal-task.ts'
 import { SideDrawer } from '../../../ui/components/SideDrawer.tsx'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { useWorkspace } from '../../../ui/state/usePlayer.ts'
-import { gradeInWorker } from '../../gradebook/grade-in-workers.ts'
+import { gradeSubmissionInWorker } from '../../gradebook/grade-in-workers.ts'
 import { StudentIdForm } from './StudentIdForm.tsx'
 import { strings } from './strings.ts'
 
@@ -24,7 +24,10 @@ const SaveProgramButton = lazyComponent(
   () => import('../../challenge-editor/SaveProgramButton.tsx'),
   'SaveProgramButton',
 )
-const UnrunEditWarning = lazyComponent(() => import('../../challenge-editor/UnrunEditWarning.tsx'), 'UnrunEditWarning')
+const OutdatedProgramWarning = lazyComponent(
+  () => import('../../challenge-editor/OutdatedProgramWarning.tsx'),
+  'OutdatedProgramWarning',
+)
 
 /** The student's name and explanation, retained when the form is closed or the tab is reloaded. */
 const useSubmissionDraft = create(
@@ -40,7 +43,7 @@ export interface ExerciseSubmitFormProps {
 }
 
 export function ExerciseSubmitForm(props: ExerciseSubmitFormProps) {
-  const task = getGoalTask(useWorkspace())
+  const task = getExerciseOrScenarioGoal(useWorkspace())
   const [isChangingId, setChangingId] = useState(false)
   if (isChangingId || needsStudentId(task)) return <StudentIdForm />
   return <SolutionForm {...props} onChangeId={() => setChangingId(true)} />
@@ -49,7 +52,7 @@ export function ExerciseSubmitForm(props: ExerciseSubmitFormProps) {
 function SolutionForm({ SubmitToRoom, onChangeId }: ExerciseSubmitFormProps & { onChangeId: () => void }) {
   const openDrawer = useUiStore((ui) => ui.openDrawer)
   const workspace = useWorkspace()
-  const task = getGoalTask(workspace)
+  const task = getExerciseOrScenarioGoal(workspace)
   const linkResult = useShareLink(workspace)
   const { name, why } = useSubmissionDraft()
   const id = useId()
@@ -64,7 +67,7 @@ function SolutionForm({ SubmitToRoom, onChangeId }: ExerciseSubmitFormProps & { 
     <SideDrawer title={strings.submit()} onClose={() => openDrawer(null)}>
       {task && <p className="font-semibold">{translate(task.say)}</p>}
       {task && linkResult && 'link' in linkResult && <GradePreview task={task} link={linkResult.link} />}
-      {workspace.origin.program && <UnrunEditWarning />}
+      {workspace.origin.program && <OutdatedProgramWarning />}
       {task?.studentId !== undefined && (
         <p className="mt-2 text-14 wrap-anywhere">
           {strings.variantFor({ id: task.studentId })}{' '}
@@ -118,7 +121,7 @@ function GradePreview({ task: { part, studentId: id }, link }: { task: GoalWithS
     const abort = new AbortController()
     const runGrading = async () => {
       const texts = [{ name: '', text: createSubmissionLink(link, { name: '', why: '', id }) }]
-      const { score, summary } = await gradeInWorker(
+      const { score, summary } = await gradeSubmissionInWorker(
         { kind: 'goal', title: '', part },
         { studentIds: [], texts },
         abort.signal,

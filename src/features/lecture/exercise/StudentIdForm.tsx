@@ -7,7 +7,7 @@ import { textFieldClass } from '../../../ui/components/TextArea.tsx'
 import { getLecturePosition, setLecturePosition } from '../../../ui/state/lecture-position.ts'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { useWorkspace, useWorkspaceOpener } from '../../../ui/state/usePlayer.ts'
-import { getGoalTask, needsStudentId } from '../../lesson/goal-task.ts'
+import { getExerciseOrScenarioGoal, needsStudentId } from '../../lesson/goal-task.ts'
 import { openStudentVariant, storedStudentId } from './open-student-variant.ts'
 import { strings } from './strings.ts'
 
@@ -16,7 +16,7 @@ const close = () => useUiStore.getState().openDrawer(null)
 /** Asks for the student's id, and opens their variant of the lecture's current exercise. */
 export function StudentIdForm() {
   const current = useWorkspace()
-  const [task, position] = [getGoalTask(current), getLecturePosition(current)]
+  const [task, position] = [getExerciseOrScenarioGoal(current), getLecturePosition(current)]
   const part = task?.part
   const label = part?.goal?.perStudent?.studentIdLabel
   const opener = useWorkspaceOpener()

@@ -8,7 +8,7 @@ import { findEditedGoalAttempt } from '../../lesson/goal-attempt.ts'
 import { strings } from './strings.ts'
 import './exercise-layout.css'
 
-/** The primary button of an exercise. It is in the title bar, which no panel covers. It also turns on the layout. */
+/** Opens the hand-in form from the title bar, which no panel covers. Also sets `data-exercise` for the page layout. */
 export function HandInButton() {
   const workspace = useWorkspace()
   const kind = useExerciseKind()

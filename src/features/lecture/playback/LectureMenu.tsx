@@ -6,7 +6,7 @@ import type { Workspace } from '../../../ui/state/workspace.ts'
 import { useStageDropdownState } from '../../../ui/hooks/useStageDropdownState.ts'
 import { useWorkspaceOpener, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { translate } from '../../../lib/i18n.ts'
-import { ExternalContentLabel } from '../ExternalContentLabel.tsx'
+import { SharedLinkContentLabel } from '../SharedLinkContentLabel.tsx'
 import { getLecturePartMinutes, useLecturePartTitle } from '../part-info.ts'
 import { isLectureWorkspace, leaveLecture, useLecturePosition } from '../../../ui/state/lecture-position.ts'
 import { returnToLecture, goToLecturePart, createWorkspaceSwitcher, type ShowWorkspaceCallback } from './navigate.ts'
@@ -41,7 +41,7 @@ export const MainLectureMenu = ({ className = '', showsPartTitle = false }: Main
         showsPartTitle={showsPartTitle}
       />
       <span className="lecture-title max-laptop:hidden">
-        <ExternalContentLabel only="lecture" />
+        <SharedLinkContentLabel only="lecture" />
       </span>
     </div>
     <HandInButton />

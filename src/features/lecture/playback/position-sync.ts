@@ -17,7 +17,7 @@ import { areBrokenAndFixedRuns } from '../../../ui/state/runs-with-fix-applied.t
 import { lecturePositionSchema, type StoredLecturePosition } from './position-schema.ts'
 import { returnToSlide } from './navigate.ts'
 import { findEditedGoalAttempt } from '../../lesson/goal-attempt.ts'
-import { assignExerciseToWorkspace, getGoalTask } from '../../lesson/goal-task.ts'
+import { assignExerciseToWorkspace, getExerciseOrScenarioGoal } from '../../lesson/goal-task.ts'
 import { saveThemeAndLecturePosition } from '../../saved-work/tab-reload-state.ts'
 
 /** Reattaches a lecture's prepared run and exercise to a restored workspace, as they are not serialized. */
@@ -91,7 +91,7 @@ export async function restoreLecturePosition(workspace: Workspace, stored: unkno
   if (output.isAside || output.scene === undefined) return
   const { shown } = workspace.player.getState()
   // A student's attempt can be equal to the run with the fix.
-  if (getGoalTask(workspace)?.isExercise && findEditedGoalAttempt(workspace) === shown) return
+  if (getExerciseOrScenarioGoal(workspace)?.isExercise && findEditedGoalAttempt(workspace) === shown) return
   const isAuthoredShown = shown === indexOfAuthoredRun(workspace)
   if (isAuthoredShown || areBrokenAndFixedRuns(resolveAuthoredRun(workspace), workspace.player.run(), workspace))
     returnToSlide(workspace)

@@ -3,7 +3,7 @@ import { getReachedLessonStops } from '../../../runtime/player/lesson-stops.ts'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
 import { areBrokenAndFixedRuns } from '../../../ui/state/runs-with-fix-applied.ts'
-import { getGoalTask, isGoalAttemptRun } from '../../lesson/goal-task.ts'
+import { getExerciseOrScenarioGoal, isGoalAttemptRun } from '../../lesson/goal-task.ts'
 import { getLecturePartSlides } from '../open-part.ts'
 import {
   activateLecturePosition,
@@ -61,7 +61,7 @@ export const isAtExerciseSlide = (workspace: Workspace): boolean =>
 /** Returns the slide index at the playhead (fractional between slides), or `undefined` for an unrelated run. */
 export function getShownSlidePosition(workspace: Workspace): number | undefined {
   const { at, moment, stop, status, runs, shown, beside } = workspace.player.getState()
-  if (!beside && isGoalAttemptRun(runs[shown]) && getGoalTask(workspace)?.isExercise) {
+  if (!beside && isGoalAttemptRun(runs[shown]) && getExerciseOrScenarioGoal(workspace)?.isExercise) {
     const exercise = getCurrentSlides(workspace).findIndex(({ kind }) => kind === 'exercise')
     if (exercise >= 0) return exercise
   }

@@ -3,8 +3,8 @@ import { usesManualDelivery } from '../../../core/engine/scheduler-moves.ts'
 import { getUserEditsUpTo } from '../../../core/engine/user-script-edits.ts'
 import { EditEffectCaption } from '../counterfactual/EditEffectCaption.tsx'
 import { BigPlayButton } from '../../../ui/timeline/transport/BigPlayButton.tsx'
-import { GoalStatus, useGoalText, GoalHint } from '../GoalStatus.tsx'
-import { getGoalTask } from '../goal-task.ts'
+import { GoalStatus, useLearnerGoalText, GoalHint } from '../GoalStatus.tsx'
+import { getExerciseOrScenarioGoal } from '../goal-task.ts'
 import { useIsGoalHintOpen } from '../store.ts'
 import { strings } from '../strings.ts'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
@@ -37,8 +37,8 @@ function NarrationCaption() {
     (shown) => shown.tone === 'broken' || shown.heading === '',
   )
   useScrollToCaption(undefined)
-  const goal = useGoalText()
-  const startsAt = getGoalTask(useWorkspace())?.startsAt ?? 0
+  const goal = useLearnerGoalText()
+  const startsAt = getExerciseOrScenarioGoal(useWorkspace())?.startsAt ?? 0
   const hasStarted = usePlayerState().at > startsAt
   // In a presentation, the button must match what the next clicker press does.
   const isPresenting = useUiStore((ui) => ui.theme === 'projector')

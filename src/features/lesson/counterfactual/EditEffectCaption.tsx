@@ -21,7 +21,7 @@ import { BigPlayButton } from '../../../ui/timeline/transport/BigPlayButton.tsx'
 import { CaptionBox } from '../caption/CaptionBox.tsx'
 import { MIN_CAPTION_MS, useMinDurationCaption } from '../caption/useMinDurationCaption.ts'
 import { getGoalAttemptStatus } from '../goal-attempt.ts'
-import { GoalStatus, useGoalText } from '../GoalStatus.tsx'
+import { GoalStatus, useLearnerGoalText } from '../GoalStatus.tsx'
 import { askAdHocQuestion, useAdHocQuestionFeedback } from '../ad-hoc-question.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { Button } from '../../../ui/components/Button.tsx'
@@ -65,7 +65,7 @@ export function EditEffectCaption() {
   const answerText = useAdHocQuestionFeedback()
   const workspace = useWorkspace()
   const isShared = lastEdit !== undefined && workspace.sharedScript?.includes(lastEdit.intervention) === true
-  const hasGoal = useGoalText() !== undefined
+  const hasGoal = useLearnerGoalText() !== undefined
   const isGoalReached = usePlayerSelector(() => {
     const status = hasGoal && getGoalAttemptStatus(workspace)
     return status && status.kind === 'attempt' && status.state === 'reached'

@@ -4,7 +4,7 @@ import { getPracticeAssignmentKey } from '../../../grading/practice/derive-quest
 import { gradePracticeAnswer, isValidAnswer } from '../../../grading/practice/grade-answer.ts'
 import {
   countPracticeQuestions,
-  practiceLimits,
+  practiceAssignmentLimits,
   type PracticeAssignment,
 } from '../../../grading/practice/practice-assignment.ts'
 import { translate } from '../../../lib/i18n.ts'
@@ -21,9 +21,9 @@ import { textFieldClass } from '../../../ui/components/TextArea.tsx'
 import { navigate } from '../../../ui/state/navigation.ts'
 import { toSharedPageUrl } from '../../case-figure/page-link.ts'
 import { usePageFragment } from '../../case-figure/usePageFragment.ts'
-import { FeedbackText, getVerdict, QuestionContent } from '../QuestionParts.tsx'
-import { AssignmentQuestions, StudentAnswers, WithQuestionTypes } from './AssignmentQuestions.tsx'
-import { getAssignmentPage, LinkField } from './LinkField.tsx'
+import { QuestionFeedbackText, getCorrectness, QuestionContent } from '../QuestionParts.tsx'
+import { AssignmentQuestions, StudentAnswerForm, QuestionTypesLoader } from './AssignmentQuestions.tsx'
+import { getAssignmentUrlPath, CopyableLinkField } from './CopyableLinkField.tsx'
 import { strings as practiceStrings } from '../strings.ts'
 import { strings } from './strings.ts'
 import { tryDecodePracticeLink } from './useAssignmentDraft.ts'
@@ -45,27 +45,27 @@ export function AssignmentPage({ title, description }: { title: string; descript
         <SingleFieldForm
           label={strings.assignmentLink()}
           submitLabel={strings.open()}
-          urlPlaceholder={toSharedPageUrl(getAssignmentPage('#D…'))}
-          onSubmit={(text) => navigate(findPracticeLinkPage(text) ?? getAssignmentPage('#-'))}
+          urlPlaceholder={toSharedPageUrl(getAssignmentUrlPath('#D…'))}
+          onSubmit={(text) => navigate(findPracticeLinkPage(text) ?? getAssignmentUrlPath('#-'))}
         />
       </div>
     )
   return (
     <div key={fragment} className="mx-auto flex w-full max-w-5xl flex-1 flex-col">
-      {link.kind === 'assignment' && <StudentWork assignment={link.assignment} />}
+      {link.kind === 'assignment' && <StudentAssignmentView assignment={link.assignment} />}
       {link.kind === 'submission' && (
         <>
           <header className="assignment-header">
             <PageHeading title={link.assignment.title} />
             <p>{strings.handedInBy({ id: link.studentId })}</p>
           </header>
-          <StudentAnswers {...link} />
+          <StudentAnswerForm {...link} />
         </>
       )}
       {link.kind === 'solution' && (
-        <WithQuestionTypes wanted={[{ id: link.address.type, version: link.address.version }]}>
+        <QuestionTypesLoader wanted={[{ id: link.address.type, version: link.address.version }]}>
           {([loaded]) => loaded && <Solution loaded={loaded} seed={link.address.seed} answer={link.answer} />}
-        </WithQuestionTypes>
+        </QuestionTypesLoader>
       )}
     </div>
   )
@@ -77,7 +77,7 @@ interface StudentWorkProps {
   readonly send?: (link: string) => boolean
 }
 
-export function StudentWork({ assignment, send }: StudentWorkProps) {
+export function StudentAssignmentView({ assignment, send }: StudentWorkProps) {
   const { title, studentIdLabel } = assignment
   const storedId = webStorageItem('localStorage', `faultline.practice-id.${getPracticeAssignmentKey(assignment)}`)
   const [studentId, setStudentId] = useState(() => storedId.read() ?? '')
@@ -102,7 +102,7 @@ export function StudentWork({ assignment, send }: StudentWorkProps) {
             type={studentIdLabel === practiceStrings.defaultStudentIdLabel() ? 'email' : 'text'}
             autoCapitalize="none"
             spellCheck={false}
-            maxLength={practiceLimits.textChars}
+            maxLength={practiceAssignmentLimits.textChars}
             aria-describedby="student-id-hint"
             className={`${textFieldClass} mt-1 h-11 font-normal`}
             value={studentId}
@@ -117,19 +117,19 @@ export function StudentWork({ assignment, send }: StudentWorkProps) {
       </form>
     )
   if (link !== undefined) {
-    const url = toSharedPageUrl(getAssignmentPage(link))
+    const url = toSharedPageUrl(getAssignmentUrlPath(link))
     return (
       <div className="site-content grid max-w-xl! gap-3 wrap-anywhere">
         <PageHeading title={strings.submitTitle()} description={`${title} · ${studentId}`} />
         <p>{strings.submitHint()}</p>
-        <LinkField label={strings.submissionLink()} link={link}>
+        <CopyableLinkField label={strings.submissionLink()} link={link}>
           <Button
             variant="outline"
             onClick={() => downloadText(toSafeFileName(`${title} answers`, 'txt'), `${url}\n`, 'text/plain')}
           >
             {strings.downloadFile()}
           </Button>
-        </LinkField>
+        </CopyableLinkField>
         <p className="text-14 text-muted">{strings.changeHint()}</p>
         <Button variant="link" className="justify-self-start" onClick={() => setLink(undefined)}>
           {strings.backToQuestions()}
@@ -172,9 +172,9 @@ function Solution(props: { loaded: LoadedQuestionType; seed: number; answer: Que
       <div className="question-body">
         <QuestionContent {...{ type, given, answer }} isChecked />
       </div>
-      <div className="question-footer" data-verdict={getVerdict(feedback)}>
+      <div className="question-footer" data-verdict={getCorrectness(feedback)}>
         <div className="question-feedback">
-          <FeedbackText feedback={feedback} />
+          <QuestionFeedbackText feedback={feedback} />
         </div>
         <Link href={getQuestionTypePath(entry.id)} className="site-link">
           {strings.practiceMore()}

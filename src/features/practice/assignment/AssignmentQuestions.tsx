@@ -1,17 +1,17 @@
 import { useMemo, useRef, useState, type MouseEvent, type ReactNode } from 'react'
 import { flushSync } from 'react-dom'
 import { derivePracticeQuestions } from '../../../grading/practice/derive-questions.ts'
-import { canAnswerNone, isQuestionAnswered, isValidAnswer } from '../../../grading/practice/grade-answer.ts'
+import { allowsEmptySelection, isQuestionAnswered, isValidAnswer } from '../../../grading/practice/grade-answer.ts'
 import type { PracticeAssignment } from '../../../grading/practice/practice-assignment.ts'
 import { translate } from '../../../lib/i18n.ts'
-import type { AssignedQuestion } from '../../../practice/assignments/assignment.ts'
-import { getAnswerList } from '../../../practice/questions/grading.ts'
+import type { AssignedQuestion } from '../../../practice/assignments/question-sheets.ts'
+import { getListAnswer } from '../../../practice/questions/grading.ts'
 import { questionCatalog } from '../../../practice/questions/question-catalog.ts'
 import type { LoadedQuestionType } from '../../../practice/questions/question-registry.ts'
 import type { QuestionAnswer } from '../../../practice/questions/question-type.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
-import { findMissingPart, focusEmptyInputOnEnter, QuestionContent } from '../QuestionParts.tsx'
+import { describeUnansweredPart, focusEmptyInputOnEnter, QuestionContent } from '../QuestionParts.tsx'
 import { strings as practiceStrings } from '../strings.ts'
 import { useQuestionTypes } from '../useQuestionTypes.ts'
 import { strings } from './strings.ts'
@@ -38,7 +38,7 @@ export const AssignmentQuestions = (props: AssignmentQuestionsProps) => (
 function Draft({ assignment, studentId, onHandIn }: AssignmentQuestionsProps) {
   const { answers, setAnswer, createLink } = useAssignmentDraft(assignment, studentId)
   return (
-    <StudentAnswers
+    <StudentAnswerForm
       {...{ assignment, studentId, answers }}
       onChange={setAnswer}
       onHandIn={() => onHandIn(createLink())}
@@ -47,7 +47,7 @@ function Draft({ assignment, studentId, onHandIn }: AssignmentQuestionsProps) {
 }
 
 /** Loads versions of question types, and shows an error if one does not exist. */
-export function WithQuestionTypes(props: {
+export function QuestionTypesLoader(props: {
   readonly wanted: PracticeAssignment['types']
   readonly children: (types: readonly LoadedQuestionType[]) => ReactNode
 }) {
@@ -76,15 +76,17 @@ interface StudentAnswersProps extends StudentProps {
 }
 
 /** Shows one question at a time. The caller must remount it for another assignment or student. */
-export const StudentAnswers = (props: StudentAnswersProps) => (
-  <WithQuestionTypes wanted={props.assignment.types}>
+export const StudentAnswerForm = (props: StudentAnswersProps) => (
+  <QuestionTypesLoader wanted={props.assignment.types}>
     {(types) => <QuestionPager {...props} types={types} />}
-  </WithQuestionTypes>
+  </QuestionTypesLoader>
 )
 
 function isComplete({ type, given }: AssignedQuestion, answer: QuestionAnswer = {}): boolean {
   const fields = type.getFields(given)
-  return isValidAnswer(fields, answer) && isQuestionAnswered(fields, answer) && !findMissingPart(type, given, answer)
+  return (
+    isValidAnswer(fields, answer) && isQuestionAnswered(fields, answer) && !describeUnansweredPart(type, given, answer)
+  )
 }
 
 function QuestionPager(props: StudentAnswersProps & { readonly types: readonly LoadedQuestionType[] }) {
@@ -152,12 +154,12 @@ function QuestionPager(props: StudentAnswersProps & { readonly types: readonly L
           {strings.question({ number: index + 1, count, title: translate(entry.title) })}
         </h2>
         <QuestionContent key={index} {...{ type, given, answer }} onChange={onChange && changeAnswer}>
-          {canAnswerNone(fields) && (
+          {allowsEmptySelection(fields) && (
             <fieldset className="answer-options" disabled={!onChange}>
               <label className="site-chip">
                 <input
                   type="checkbox"
-                  checked={isAnswered && fields.every(({ id }) => getAnswerList(answer, id).length === 0)}
+                  checked={isAnswered && fields.every(({ id }) => getListAnswer(answer, id).length === 0)}
                   onChange={({ target }) =>
                     changeAnswer(target.checked ? Object.fromEntries(fields.map(({ id }) => [id, []])) : {})
                   }

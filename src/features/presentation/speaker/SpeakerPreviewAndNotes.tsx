@@ -21,7 +21,10 @@ import type { LessonStop } from '../../../core/engine/scenario-schema.ts'
 import type { LessonStopAnswer } from '../../../runtime/player/session.ts'
 import { Icon } from '../../../ui/components/Icon.tsx'
 
-const CompareSides = lazyComponent(() => import('../../runs/compare/CompareSides.tsx'), 'CompareSides')
+const SideBySideRunPanes = lazyComponent(
+  () => import('../../runs/compare/SideBySideRunPanes.tsx'),
+  'SideBySideRunPanes',
+)
 
 /** Shows the lecturer the current simulation or slide, a preview of what follows, and the speaker notes. */
 export const SpeakerPreviewAndNotes = ({ slide }: { slide: TextSlide | undefined }) => (
@@ -91,7 +94,7 @@ function RunPreviews() {
           {stop ? strings.currentStop({ number: current + 1, count }) : strings.now()}
         </h2>
         <div inert className="speaker-stage">
-          {beside ? <CompareSides /> : <Stage player={player} />}
+          {beside ? <SideBySideRunPanes /> : <Stage player={player} />}
         </div>
         <div className="speaker-text">{stop ? <StopCard stop={stop.stop} answer={stop.answer} /> : <Caption />}</div>
       </section>

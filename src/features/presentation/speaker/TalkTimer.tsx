@@ -9,7 +9,7 @@ import {
   formatTalkTime,
   getTalkElapsedMs,
   getTalkRemainingMs,
-  maxTalkMinutes,
+  MAX_TALK_MINUTES,
 } from './talk-timer.ts'
 import { strings } from './strings.ts'
 
@@ -50,7 +50,7 @@ export function TalkTimer({ lectureId }: { lectureId: string }) {
           <input
             type="number"
             min={1}
-            max={maxTalkMinutes}
+            max={MAX_TALK_MINUTES}
             value={talk.targetMinutes}
             onChange={({ target }) => {
               const targetMinutes = target.valueAsNumber

@@ -22,12 +22,12 @@ export interface TalkTimerState {
   readonly targetMinutes: number
 }
 
-export const maxTalkMinutes = 600
+export const MAX_TALK_MINUTES = 600
 
 const talkSchema = v.strictObject({
   lecture: v.string(),
   beganAtMs: v.pipe(v.number(), v.finite()),
-  targetMinutes: integerRangeSchema(1, maxTalkMinutes),
+  targetMinutes: integerRangeSchema(1, MAX_TALK_MINUTES),
 })
 
 /** Returns the stored timer if it is for `lecture`, else a new timer with the same length (default 45 min). */

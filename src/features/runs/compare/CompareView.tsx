@@ -1,13 +1,13 @@
 import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
 import { usePlayerState, usePlayer, useWorkspace, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { useComparedRuns, stopComparing, getComparedRuns, getComparedRunIndexes, getRunLabel } from './compared-runs.ts'
-import { CompareSides } from './CompareSides.tsx'
+import { SideBySideRunPanes } from './SideBySideRunPanes.tsx'
 import type { CSSProperties } from 'react'
 import type { RunListEntry } from '../../../runtime/player/run-list.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
-import { type FixCostView, useFixCost } from './fix-cost.ts'
+import { type FixCostSummary, useFixCost } from './fix-cost.ts'
 import { areBrokenAndFixedRuns } from '../../../ui/state/runs-with-fix-applied.ts'
 import { strings } from './strings.ts'
 import { formatTime } from '../../../view-model/scene/format-names-and-times.ts'
@@ -27,7 +27,7 @@ export function CompareView() {
   if (!pair) return null
   return (
     <div className="compare">
-      <CompareSides />
+      <SideBySideRunPanes />
       {stop ? <LessonCaption stop={stop} status={status} /> : <CompareFooter pair={pair} />}
     </div>
   )
@@ -75,7 +75,7 @@ function tryToBreak(player: Player, entry: RunListEntry): void {
   player.seekToStart()
 }
 
-function CostBars({ bars }: { bars: NonNullable<FixCostView['bars']> }) {
+function CostBars({ bars }: { bars: NonNullable<FixCostSummary['bars']> }) {
   const max = Math.max(...bars.map(({ value }) => value))
   return (
     <div aria-hidden="true" className="compare-bars">

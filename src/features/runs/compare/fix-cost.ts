@@ -13,7 +13,7 @@ import { simulateRunTimeSliced } from '../../../ui/state/time-slicing.ts'
 import { InputLimitExceededError } from '../../../core/engine/scenario-errors.ts'
 
 /** The cost of a scenario's fix, such as higher latency or lower availability. */
-export interface FixCostView {
+export interface FixCostSummary {
   readonly text: string
   /** The two numbers quoted in `text`: without the fix and with it. */
   readonly bars?: readonly [CostBar, CostBar]
@@ -33,7 +33,7 @@ export function computeFixCost(
   broken: Run,
   fixed: Run,
   { origin }: Pick<Workspace, 'origin'>,
-): FixCostView | undefined {
+): FixCostSummary | undefined {
   const fix = origin.variants?.find(({ id }) => id === 'fixed')
   const { protocol } = broken.plan
   const [before, after] = [broken, fixed].map(getFinalMetrics)
@@ -73,7 +73,7 @@ function getFinalMetrics(run: Run) {
 const withUnit = (number: string, unit: string): string => (unit === 'ms' ? strings.ms({ number }) : number)
 
 /** Returns chart bars for both `numbers`, or `undefined` unless `text` quotes both of them, possibly rounded. */
-function getBarsFromText(text: string, numbers: readonly [number, number], unit: string): FixCostView['bars'] {
+function getBarsFromText(text: string, numbers: readonly [number, number], unit: string): FixCostSummary['bars'] {
   const quoted = text.match(/(?<!\w)\d+(?:\.\d+)?/g) ?? []
   for (const scale of unit === 'ms' ? [1, 1000] : [1]) {
     const [first, second] = numbers.map((value) => {
@@ -90,7 +90,7 @@ function getBarsFromText(text: string, numbers: readonly [number, number], unit:
 const withScaledUnit = (number: string, unit: string, scale: number): string =>
   scale === 1 ? withUnit(number, unit) : strings.s({ number })
 
-const cache = new WeakMap<Run, FixCostView | undefined>()
+const cache = new WeakMap<Run, FixCostSummary | undefined>()
 
 /** The delay before the fix's cost is computed, so that the two compared runs render first. */
 const DELAY_MS = 100
@@ -99,7 +99,7 @@ const DELAY_MS = 100
  * Returns what a fix costs, such as added latency. `pair` is the run without and with the fix. Returns `undefined`
  * while computing, and during a pause point.
  */
-export function useFixCost(pair: readonly [RunListEntry, RunListEntry] | undefined): FixCostView | undefined {
+export function useFixCost(pair: readonly [RunListEntry, RunListEntry] | undefined): FixCostSummary | undefined {
   const workspace = useWorkspace()
   const { stop } = usePlayerState()
   const [, rerender] = useReducer((count: number) => count + 1, 0)

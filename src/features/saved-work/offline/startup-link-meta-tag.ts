@@ -5,5 +5,5 @@ const META_NAME = 'faultline-link'
 export const addStartupLinkMetaTag = (html: string, link: string): string =>
   html.replace('<head>', () => `<head><meta name="${META_NAME}" content="${link}">`)
 
-export const readEmbeddedLink = (): string | undefined =>
+export const readStartupLinkMetaTag = (): string | undefined =>
   document.querySelector<HTMLMetaElement>(`meta[name="${META_NAME}"]`)?.content

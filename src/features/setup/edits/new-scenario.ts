@@ -10,7 +10,7 @@ import { toNodeSpecs } from '../../../core/engine/display-names.ts'
 import { createKeyedRng } from '../../../core/engine/keyed-rng.ts'
 
 /** The `sandbox` field of an endless run that belongs to no algorithm's page. */
-export const CUSTOM_SANDBOX = 'custom'
+export const CUSTOM_SANDBOX_ID = 'custom'
 
 const CUSTOM_ID = 'own'
 
@@ -80,7 +80,7 @@ export function switchScenarioProtocol(scenario: Scenario, protocol: Protocol): 
   return {
     ...omit(starter, 'pace'),
     ...(id === CUSTOM_ID && { title }),
-    ...(sandbox !== undefined && { sandbox: CUSTOM_SANDBOX }),
+    ...(sandbox !== undefined && { sandbox: CUSTOM_SANDBOX_ID }),
     ...(pace !== undefined && { pace }),
     seed,
     endMs,

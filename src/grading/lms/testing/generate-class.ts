@@ -5,8 +5,8 @@ import { loadScenario } from '../../../content/scenario-registry.ts'
 import { createShareLink } from '../../../runtime/share-link/create-and-open-link.ts'
 import { createSubmissionLink } from '../../../runtime/share-link/run-link.ts'
 import type { GoalAssignment } from '../../goal/grade-goal.ts'
-import type { ClassFile } from '../collect-files.ts'
-import { DEFAULT_DIALECT, formatCsv } from '../csv.ts'
+import type { UploadedLmsFile } from '../collect-files.ts'
+import { DEFAULT_CSV_DIALECT, formatCsv } from '../csv.ts'
 
 /** The students take these cases in turn. `copied` hands in the link of the student before it. */
 const CASES = ['right', 'copied', 'wrong', 'late', 'missing', 'nested', 'hostile', 'file', 'wrong'] as const
@@ -24,16 +24,16 @@ interface GeneratedStudent {
 interface GeneratedClass {
   readonly assignment: GoalAssignment
   /** Moodle's grading worksheet or Canvas's gradebook, with a maximum of 10 points. */
-  readonly table: ClassFile
-  readonly zip: ClassFile
+  readonly table: UploadedLmsFile
+  readonly zip: UploadedLmsFile
   readonly students: readonly GeneratedStudent[]
 }
 
-/** A fixed time keeps the archives independent of the clock. */
+/** Creates a ZIP archive. Its files have a fixed modification time, so the bytes are reproducible. */
 export const createZip = (files: Zippable): Uint8Array => zipSync(files, { mtime: '2027-02-01T12:00:00', level: 1 })
 
 /** Returns an archive with one file of 2 MB, whose headers claim that it has 100 bytes. */
-export function createLyingZip(): Uint8Array {
+export function createZipWithFalseSize(): Uint8Array {
   const bytes = createZip({ 'answer.txt': new Uint8Array(2_000_000).fill(32) })
   const view = new DataView(bytes.buffer, bytes.byteOffset)
   for (const at of [22, view.getUint32(bytes.length - 6, true) + 24]) view.setUint32(at, 100, true)
@@ -41,7 +41,7 @@ export function createLyingZip(): Uint8Array {
 }
 
 const listHostileFiles = (link: string): readonly (readonly [string, Uint8Array])[] => [
-  ['bomb.zip', createLyingZip()],
+  ['bomb.zip', createZipWithFalseSize()],
   ['huge.txt', new Uint8Array(1_000_001).fill(35)],
   ['photo.png', Uint8Array.of(137, 80, 78, 71, 0, 0, 0, 13)],
   ['damaged.zip', strToU8('PK not an archive')],
@@ -54,8 +54,8 @@ const listHostileFiles = (link: string): readonly (readonly [string, Uint8Array]
 /** Encoding a link is slow, and every layout needs the same ones. */
 const links = new Map<string, string>()
 
-/** The answers have up to `crashTimes` different times for the crash. */
-export async function generateClass(
+/** Generates a class's submissions. They use up to `crashTimes` different times for the crash. */
+export async function generateClassSubmissions(
   lms: 'moodle' | 'moodle-flat' | 'canvas',
   size = 180,
   crashTimes = size,
@@ -134,7 +134,7 @@ export async function generateClass(
   })
   return {
     assignment: { kind: 'goal', title: 'Homework', part: { scenario: 'E2', goal: { say: goal, reached } } },
-    table: { name: 'grades.csv', bytes: strToU8(formatCsv([...records, ['']], DEFAULT_DIALECT)) },
+    table: { name: 'grades.csv', bytes: strToU8(formatCsv([...records, ['']], DEFAULT_CSV_DIALECT)) },
     zip: { name: 'submissions.zip', bytes: createZip(entries) },
     students,
   }

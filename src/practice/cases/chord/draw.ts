@@ -1,9 +1,9 @@
 import { estimateTextWidthPt, PAGE_WIDTH_PT } from '../../figure/figure.ts'
 import type { CircleShape, Figure, FigureLayout, FigurePoint, FigureShape, LineShape } from '../../figure/figure.ts'
 import { drawFigureLabel, drawRuledTable } from '../../figure/labels.ts'
-import type { CaseDisplay } from '../case-kind.ts'
+import type { WorksheetDisplay } from '../case-kind.ts'
 import { CHORD_KEY_HEIGHT_PT, layOutChordRing, type ChordRingGeometry } from './geometry.ts'
-import { findChordTarget, type WrittenChordCase } from './notation.ts'
+import { findSelectedChordPart, type ParsedChordCase } from './notation.ts'
 import { getChordFingerTable, getChordRingSize, type ChordCase, type ChordSolution } from './ring.ts'
 
 const MAX_TICKS = 64
@@ -126,10 +126,10 @@ export function drawChordFigure(
   }
 }
 
-export function drawChordCase(ring: WrittenChordCase, solution: ChordSolution | undefined, display: CaseDisplay) {
+export function drawChordCase(ring: ParsedChordCase, solution: ChordSolution | undefined, display: WorksheetDisplay) {
   const { layout, view } = display
   const isEditable = layout !== 'print'
-  const selected = findChordTarget(ring, isEditable ? view['selected'] : undefined)
+  const selected = findSelectedChordPart(ring, isEditable ? view['selected'] : undefined)
   const positions = new Map(ring.nodeOrder.map((node, index) => [node, index]))
   const getStyle = (id: string, label: string): MarkStyle => {
     if (!isEditable) return {}

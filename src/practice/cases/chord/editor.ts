@@ -1,9 +1,9 @@
 import type { FigureGesture, FigureLayout } from '../../figure/figure.ts'
-import type { CaseControl, CaseEdit, CaseEditor } from '../case-kind.ts'
-import { editCaseLines, splitCaseText } from '../notation.ts'
+import type { WorksheetControl, WorksheetEdit, WorksheetEditor } from '../case-kind.ts'
+import { editNotationLines, splitNotationLines } from '../notation.ts'
 import { layOutChordRing } from './geometry.ts'
-import { findChordTarget, groupChordLines, MAX_CHORD_BITS, printChordLookup } from './notation.ts'
-import type { WrittenChordCase } from './notation.ts'
+import { findSelectedChordPart, groupChordLines, MAX_CHORD_BITS, printChordLookup } from './notation.ts'
+import type { ParsedChordCase } from './notation.ts'
 import { findChordSuccessor, getChordRingSize, type ChordCaseLookup, type ChordSolution } from './ring.ts'
 import { toChordScenario } from './scenario.ts'
 
@@ -12,15 +12,15 @@ const MAX_RUN_LOOKUPS = 50
 /** The longest setting or caption of a scenario. */
 const MAX_RUN_TEXT_LENGTH = 300
 
-const getSettings = (text: string) => groupChordLines(splitCaseText(text).lines)
+const getSettings = (text: string) => groupChordLines(splitNotationLines(text).lines)
 
 function replaceLookup(text: string, index: number, lookup?: ChordCaseLookup): string {
   const number = getSettings(text).lookup[index]?.line.number ?? 0
-  return editCaseLines(text, new Map([[number, lookup ? printChordLookup(lookup) : '']]))
+  return editNotationLines(text, new Map([[number, lookup ? printChordLookup(lookup) : '']]))
 }
 
 /** Gives a node another id, or removes it. The lookups that start there follow it, or start at its successor. */
-function replaceNode(text: string, ring: WrittenChordCase, node: number, id?: number): string {
+function replaceNode(text: string, ring: ParsedChordCase, node: number, id?: number): string {
   const settings = getSettings(text)
   const replaced = new Map<number, string>()
   for (const { line, items } of settings.nodes) {
@@ -33,10 +33,10 @@ function replaceNode(text: string, ring: WrittenChordCase, node: number, id?: nu
     const lookup = { key, from: id ?? findChordSuccessor(ring, node) }
     replaced.set(settings.lookup[i]?.line.number ?? 0, printChordLookup(lookup))
   })
-  return editCaseLines(text, replaced)
+  return editNotationLines(text, replaced)
 }
 
-function findMiddleOfLargestGap({ bits, nodes }: WrittenChordCase): number {
+function findMiddleOfLargestGap({ bits, nodes }: ParsedChordCase): number {
   const size = getChordRingSize(bits)
   const { node, gap } = nodes
     .map((id, i) => ({ node: id, gap: (nodes[i + 1] ?? (nodes[0] ?? 0) + size) - id }))
@@ -44,21 +44,26 @@ function findMiddleOfLargestGap({ bits, nodes }: WrittenChordCase): number {
   return (node + Math.floor(gap / 2)) % size
 }
 
-function addNode(text: string, ring: WrittenChordCase, id = findMiddleOfLargestGap(ring)): CaseEdit {
+function addNode(text: string, ring: ParsedChordCase, id = findMiddleOfLargestGap(ring)): WorksheetEdit {
   if (ring.nodes.includes(id)) return { message: `There is already a node with ID ${id}.` }
   const { line, items = [] } = getSettings(text).nodes.at(-1) ?? {}
   const nodes = [...items.map(Number), id].toSorted((a, b) => a - b)
   return {
-    text: editCaseLines(text, new Map([[line?.number ?? 0, `nodes ${nodes.join(' ')}`]])),
+    text: editNotationLines(text, new Map([[line?.number ?? 0, `nodes ${nodes.join(' ')}`]])),
     view: { selected: `node ${ring.nodes.length - items.length + nodes.indexOf(id)}` },
   }
 }
 
-function applyGesture(text: string, ring: WrittenChordCase, gesture: FigureGesture, layout: FigureLayout): CaseEdit {
+function applyGesture(
+  text: string,
+  ring: ParsedChordCase,
+  gesture: FigureGesture,
+  layout: FigureLayout,
+): WorksheetEdit {
   const { getIdAt } = layOutChordRing(ring, layout)
   if (gesture.target === 'ring')
     return gesture.type === 'tap' ? addNode(text, ring, gesture.at && getIdAt(gesture.at)) : {}
-  const { index, node, lookup } = findChordTarget(ring, gesture.target)
+  const { index, node, lookup } = findSelectedChordPart(ring, gesture.target)
   const current = node ?? lookup?.key
   if (current === undefined) return {}
   const view = { selected: gesture.target }
@@ -75,14 +80,14 @@ function applyGesture(text: string, ring: WrittenChordCase, gesture: FigureGestu
   return { text: replaceNode(text, ring, current, id), view }
 }
 
-const toChoice = (id: string, label: string, values: readonly number[], value: number): CaseControl => ({
+const toChoice = (id: string, label: string, values: readonly number[], value: number): WorksheetControl => ({
   id,
   label,
   options: values.map((option) => ({ value: String(option), label: String(option) })),
   value: String(value),
 })
 
-export const caseEditor: CaseEditor<WrittenChordCase, ChordSolution> = {
+export const caseEditor: WorksheetEditor<ParsedChordCase, ChordSolution> = {
   examples: [
     {
       title: 'The ring of the Chord paper',
@@ -102,7 +107,7 @@ export const caseEditor: CaseEditor<WrittenChordCase, ChordSolution> = {
     'Drag a node or a key around the ring, or use the arrow keys',
   ],
   getControls(ring, view) {
-    const { lookup } = findChordTarget(ring, view['selected'])
+    const { lookup } = findSelectedChordPart(ring, view['selected'])
     const maxId = ring.lookups.reduce((max, { key }) => Math.max(max, key), ring.nodes.at(-1) ?? 0)
     const bits = Array.from({ length: MAX_CHORD_BITS }, (_, i) => i + 1).filter((n) => getChordRingSize(n) > maxId)
     return [
@@ -114,21 +119,21 @@ export const caseEditor: CaseEditor<WrittenChordCase, ChordSolution> = {
   },
   applyAction(text, ring, action, { layout, view }) {
     if (action.type !== 'control') return applyGesture(text, ring, action, layout)
-    const { index, node: from = ring.nodes[0] ?? 0, lookup } = findChordTarget(ring, view['selected'])
+    const { index, node: from = ring.nodes[0] ?? 0, lookup } = findSelectedChordPart(ring, view['selected'])
     if (action.id === 'add-node') return addNode(text, ring)
     if (action.id === 'add-lookup') {
       const added = printChordLookup({ key: findMiddleOfLargestGap(ring), from })
-      return { text: editCaseLines(text, new Map(), [added]), view: { selected: `key ${ring.lookups.length}` } }
+      return { text: editNotationLines(text, new Map(), [added]), view: { selected: `key ${ring.lookups.length}` } }
     }
     if (action.id === 'bits')
       return {
-        text: editCaseLines(text, new Map([[getSettings(text).bits[0]?.line.number ?? 0, `bits ${action.value}`]])),
+        text: editNotationLines(text, new Map([[getSettings(text).bits[0]?.line.number ?? 0, `bits ${action.value}`]])),
       }
     return lookup ? { text: replaceLookup(text, index, { ...lookup, from: Number(action.value) }) } : {}
   },
   toScenario(ring, _solution, view) {
     if (ring.lookups.length === 0) return 'There is no lookup to run. Add one first.'
-    const { lookup } = findChordTarget(ring, view['selected'])
+    const { lookup } = findSelectedChordPart(ring, view['selected'])
     const lookups = lookup ? [lookup] : ring.lookups
     const tooLarge = 'This case has too many nodes or lookups for a run.'
     if (ring.nodes.length > MAX_RUN_NODES || lookups.length > MAX_RUN_LOOKUPS) return tooLarge

@@ -63,7 +63,6 @@ export function layOutChordRing({ bits, nodes, lookups }: ChordCase, layout: Fig
     keyPoints: new Map(keys.map(({ index }, i) => [index, getPoint(keyTurns[i] ?? 0, keyRadius)])),
     getTurn,
     getPoint,
-    /** Returns the id that is drawn in the direction of a point. */
     getIdAt: ([x, y]: FigurePoint): number =>
       Math.round(interpolate(Math.atan2(x - half, half - y) / (2 * Math.PI), nodeTurns, 1, nodes, size)) % size,
   }

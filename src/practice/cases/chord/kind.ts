@@ -1,13 +1,13 @@
-import type { CaseAnswer, CaseAnswerSection, CaseKind } from '../case-kind.ts'
+import type { WorksheetAnswer, WorksheetAnswerSection, WorksheetCaseKind } from '../case-kind.ts'
 import { drawChordCase } from './draw.ts'
-import { findChordTarget, parseChordCase, printChordCase, type WrittenChordCase } from './notation.ts'
+import { findSelectedChordPart, parseChordCase, printChordCase, type ParsedChordCase } from './notation.ts'
 import { explainChordHop, getChordFingerTable, getChordRingSize, solveChordCase } from './ring.ts'
 import type { ChordCase, ChordSolution } from './ring.ts'
 
-function explainLookup(ring: ChordCase, lookup: ChordSolution['fields']['lookups'][number]): CaseAnswerSection {
+function explainLookup(ring: ChordCase, lookup: ChordSolution['fields']['lookups'][number]): WorksheetAnswerSection {
   const { key, from, owner, path } = lookup
   const hops = path.length - 1
-  const roundTrip: CaseAnswer = {
+  const roundTrip: WorksheetAnswer = {
     statement: `The lookup returns to node ${from}, where it started`,
     reason: `Node ${from} owns key ${key}. In the Chord paper, a node does not check that, so the lookup goes around the ring.`,
   }
@@ -33,7 +33,7 @@ function explainLookup(ring: ChordCase, lookup: ChordSolution['fields']['lookups
   }
 }
 
-function explainNode(ring: ChordCase, node: number): CaseAnswerSection {
+function explainNode(ring: ChordCase, node: number): WorksheetAnswerSection {
   const predecessor = ring.nodes.at(ring.nodes.indexOf(node) - 1)
   const answer =
     predecessor === node
@@ -45,13 +45,13 @@ function explainNode(ring: ChordCase, node: number): CaseAnswerSection {
   return { title: `Node ${node}`, table: getChordFingerTable(ring, node), answers: [answer] }
 }
 
-export const caseKind: CaseKind<WrittenChordCase, ChordSolution> = {
+export const caseKind: WorksheetCaseKind<ParsedChordCase, ChordSolution> = {
   parse: parseChordCase,
   print: printChordCase,
   solve: solveChordCase,
   draw: drawChordCase,
   explain(ring, { fields }, view) {
-    const selected = findChordTarget(ring, view['selected'])
+    const selected = findSelectedChordPart(ring, view['selected'])
     const lookups = fields.lookups.map((lookup) => explainLookup(ring, lookup))
     return [
       ...(selected.node === undefined ? [] : [explainNode(ring, selected.node)]),

@@ -1,46 +1,51 @@
-import { CaseError, readCaseInteger, type CaseLine, type CaseSource } from '../notation.ts'
-import { groupCaseSettings, readSingleCaseSetting } from '../settings.ts'
+import { NotationError, parseIntegerInRange, type NotationLine, type NotationSource } from '../notation.ts'
+import { groupLinesByKeyword, readSingleValueSetting } from '../notation-settings.ts'
 import { getChordRingSize, type ChordCase, type ChordCaseLookup } from './ring.ts'
 
 export const MAX_CHORD_BITS = 32
 
-/** `nodeOrder` has the nodes as written. A node keeps its position there when it moves, so target ids use it. */
-export interface WrittenChordCase extends ChordCase {
+/** `nodeOrder` lists the nodes in the text's order. Shape ids use that index, because dragging a node keeps it. */
+export interface ParsedChordCase extends ChordCase {
   readonly nodeOrder: readonly number[]
 }
 
-export const groupChordLines = (lines: readonly CaseLine[]) =>
-  groupCaseSettings(lines, ['bits', 'nodes', 'lookup'], 'nodes 1 4 9')
+export const groupChordLines = (lines: readonly NotationLine[]) =>
+  groupLinesByKeyword(lines, ['bits', 'nodes', 'lookup'], 'nodes 1 4 9')
 
-export function parseChordCase({ kindLine, lines }: CaseSource): WrittenChordCase {
+export function parseChordCase({ kindLine, lines }: NotationSource): ParsedChordCase {
   const settings = groupChordLines(lines)
-  const setting = readSingleCaseSetting(settings.bits, 'bits')
+  const setting = readSingleValueSetting(settings.bits, 'bits')
   if (!setting)
-    throw new CaseError(kindLine.number, 'missing', 'The number of bits is missing.', "Add a line such as 'bits 4'.")
-  const bits = readCaseInteger(setting.line, setting.item, 'The number of bits', 1, MAX_CHORD_BITS)
+    throw new NotationError(
+      kindLine.number,
+      'missing',
+      'The number of bits is missing.',
+      "Add a line such as 'bits 4'.",
+    )
+  const bits = parseIntegerInRange(setting.line, setting.item, 'The number of bits', 1, MAX_CHORD_BITS)
   const maxId = getChordRingSize(bits) - 1
 
   const nodes = new Set<number>()
   for (const { line, items } of settings.nodes) {
     for (const item of items) {
-      const node = readCaseInteger(line, item, 'A node', 0, maxId)
+      const node = parseIntegerInRange(line, item, 'A node', 0, maxId)
       if (nodes.has(node))
-        throw new CaseError(line.number, 'duplicate', `Node ${node} is given twice.`, 'Remove one of the two.')
+        throw new NotationError(line.number, 'duplicate', `Node ${node} is given twice.`, 'Remove one of the two.')
       nodes.add(node)
     }
   }
   if (nodes.size === 0)
-    throw new CaseError(kindLine.number, 'missing', 'The ring has no nodes.', "Add a line such as 'nodes 0 1'.")
+    throw new NotationError(kindLine.number, 'missing', 'The ring has no nodes.', "Add a line such as 'nodes 0 1'.")
 
   const lookups = settings.lookup.map(({ line, items }) => {
     const [keyItem = '', word = '', fromItem = ''] = items
     if (items.length !== 3 || word.toLowerCase() !== 'from')
-      throw new CaseError(line.number, 'syntax', 'This lookup cannot be read.', "Write it as 'lookup 13 from 1'.")
-    const key = readCaseInteger(line, keyItem, 'A key', 0, maxId)
-    const from = readCaseInteger(line, fromItem, 'The start node', -Infinity, Infinity)
+      throw new NotationError(line.number, 'syntax', 'This lookup cannot be read.', "Write it as 'lookup 13 from 1'.")
+    const key = parseIntegerInRange(line, keyItem, 'A key', 0, maxId)
+    const from = parseIntegerInRange(line, fromItem, 'The start node', -Infinity, Infinity)
     if (nodes.has(from)) return { key, from }
     const remedy = "Add it to the 'nodes' line, or start at another node."
-    throw new CaseError(line.number, 'unknown-name', `There is no node ${fromItem}.`, remedy)
+    throw new NotationError(line.number, 'unknown-name', `There is no node ${fromItem}.`, remedy)
   })
   return { bits, nodes: [...nodes].toSorted((a, b) => a - b), nodeOrder: [...nodes], lookups }
 }
@@ -51,7 +56,7 @@ export const printChordCase = ({ bits, nodes, lookups }: ChordCase): string =>
   ['chord', `bits ${bits}`, `nodes ${nodes.join(' ')}`, ...lookups.map(printChordLookup), ''].join('\n')
 
 /** Returns the node or the lookup that a target id names: `node 0` or `key 0`. */
-export function findChordTarget({ nodeOrder, lookups }: WrittenChordCase, target = '') {
+export function findSelectedChordPart({ nodeOrder, lookups }: ParsedChordCase, target = '') {
   const [type, position] = target.split(' ')
   const index = Number(position)
   return {

@@ -1,5 +1,5 @@
 import { binarySearchPartitionPoint } from '../../../lib/lists.ts'
-import type { CaseSolution } from '../case-kind.ts'
+import type { WorksheetSolution } from '../case-kind.ts'
 
 export interface ChordCaseLookup {
   readonly key: number
@@ -16,7 +16,7 @@ export interface ChordCase extends ChordCaseRing {
   readonly lookups: readonly ChordCaseLookup[]
 }
 
-export type ChordSolution = CaseSolution<
+export type ChordSolution = WorksheetSolution<
   {
     readonly nodes: readonly number[]
     readonly fingers: Readonly<Record<string, readonly number[]>>

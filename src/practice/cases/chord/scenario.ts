@@ -1,5 +1,5 @@
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
-import { createShortRun } from '../short-run.ts'
+import { createPracticeScenario } from '../practice-scenario.ts'
 import { explainChordHop, findChordPath, getChordRingSize, type ChordCase } from './ring.ts'
 
 const HOP_MS = 100
@@ -26,7 +26,7 @@ export function toChordScenario(ring: ChordCase): Scenario {
       beats: captions.map((say, i) => ({ atMs: atMs + (i + 1) * HOP_MS, say })),
     }
   })
-  return createShortRun({
+  return createPracticeScenario({
     title: 'Chord lookup',
     protocol: 'chord',
     knobs: {

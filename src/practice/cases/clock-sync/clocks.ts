@@ -1,7 +1,7 @@
-import type { CaseSolution } from '../case-kind.ts'
-import { getTimeMagnitude, toExactTime, toRoundedNumber } from './exact-time.ts'
+import type { WorksheetSolution } from '../case-kind.ts'
+import { absExactTime, toExactTime, exactTimeToNumber } from './exact-time.ts'
 
-/** All times are as written. */
+/** A clock synchronization problem. Times are strings, exactly as the user typed them. */
 export interface ClockSyncCase {
   /** Each has four times, or three in Cristian's algorithm. */
   readonly exchanges: readonly (readonly string[])[]
@@ -11,7 +11,7 @@ export interface ClockSyncCase {
   readonly tolerance: string | null
 }
 
-export type ClockSyncSolution = CaseSolution<
+export type ClockSyncSolution = WorksheetSolution<
   {
     readonly exchanges: readonly { delay: number; offset: number; error: number; bounds: number[]; setTo: number }[]
     readonly best: number | null
@@ -20,7 +20,7 @@ export type ClockSyncSolution = CaseSolution<
   null
 >
 
-export const getExchangeTimeNames = (times: readonly string[]): readonly string[] =>
+export const getNtpTimestampNames = (times: readonly string[]): readonly string[] =>
   times.length === 3 ? ['t1', 'ts', 't4'] : ['t1', 't2', 't3', 't4']
 
 /** Returns whether the case has a time with hours and minutes. Its unit is then the second. */
@@ -37,13 +37,13 @@ export function measureClockExchange(times: readonly string[], minDelay: string)
   return { t1, t2, t3, t4, delay, offset, error, bounds: [offset - error, offset + error], setTo: t4 + offset }
 }
 
-/** The case must have readings. */
+/** Runs the Berkeley algorithm on the case's clock readings, of which there must be at least one. */
 export function averageBerkeleyClocks({ readings, tolerance }: ClockSyncCase) {
   const coordinator = toExactTime(readings[0]?.time ?? '0')
   const clocks = readings.map(({ name, time }) => {
     const reading = toExactTime(time)
     const offset = reading - coordinator
-    return { name, reading, offset, isIgnored: tolerance !== null && getTimeMagnitude(offset) > toExactTime(tolerance) }
+    return { name, reading, offset, isIgnored: tolerance !== null && absExactTime(offset) > toExactTime(tolerance) }
   })
   const used = clocks.filter(({ isIgnored }) => !isIgnored)
   const average = used.reduce((sum, { reading }) => sum + reading, 0n) / BigInt(used.length)
@@ -53,9 +53,9 @@ export function averageBerkeleyClocks({ readings, tolerance }: ClockSyncCase) {
 function solveBerkeley(parsed: ClockSyncCase) {
   const { average, clocks } = averageBerkeleyClocks(parsed)
   return {
-    average: toRoundedNumber(average),
+    average: exactTimeToNumber(average),
     ignored: clocks.flatMap(({ name, isIgnored }) => (isIgnored ? name : [])),
-    adjust: Object.fromEntries(clocks.map(({ name, adjustment }) => [name, toRoundedNumber(adjustment)])),
+    adjust: Object.fromEntries(clocks.map(({ name, adjustment }) => [name, exactTimeToNumber(adjustment)])),
   }
 }
 
@@ -65,11 +65,11 @@ export function solveClockSyncCase(parsed: ClockSyncCase): ClockSyncSolution {
   return {
     fields: {
       exchanges: measured.map(({ delay, offset, error, bounds, setTo }) => ({
-        delay: toRoundedNumber(delay),
-        offset: toRoundedNumber(offset),
-        error: toRoundedNumber(error),
-        bounds: bounds.map(toRoundedNumber),
-        setTo: toRoundedNumber(setTo),
+        delay: exactTimeToNumber(delay),
+        offset: exactTimeToNumber(offset),
+        error: exactTimeToNumber(error),
+        bounds: bounds.map(exactTimeToNumber),
+        setTo: exactTimeToNumber(setTo),
       })),
       best: measured.length > 0 ? best + 1 : null,
       berkeley: parsed.readings.length > 0 ? solveBerkeley(parsed) : null,

@@ -1,9 +1,9 @@
 import { PAGE_WIDTH_PT, type Figure, type FigureLayout, type FigureShape } from '../../figure/figure.ts'
 import { drawFigureLabel, drawRuledTable, measureWidestLabelPt, type FigureLabelStyle } from '../../figure/labels.ts'
-import type { CaseDisplay } from '../case-kind.ts'
-import { averageBerkeleyClocks, getExchangeTimeNames, isMeasuredInSeconds, measureClockExchange } from './clocks.ts'
+import type { WorksheetDisplay } from '../case-kind.ts'
+import { averageBerkeleyClocks, getNtpTimestampNames, isMeasuredInSeconds, measureClockExchange } from './clocks.ts'
 import type { ClockSyncCase, ClockSyncSolution } from './clocks.ts'
-import { formatExactTime, formatSignedTime, writeTimeLike } from './exact-time.ts'
+import { formatExactTime, formatSignedTime, formatTimeLike } from './exact-time.ts'
 
 const LINE_START_PT = 40
 const MIN_WIDTH_PT = 256
@@ -18,7 +18,7 @@ export function drawClockExchange(
   top: number,
   getStyle: (position: number, label: string) => FigureLabelStyle = () => ({}),
 ): Figure {
-  const labels = getExchangeTimeNames(times).map((name, i) => `${name} = ${times[i]?.replace('-', '−')}`)
+  const labels = getNtpTimestampNames(times).map((name, i) => `${name} = ${times[i]?.replace('-', '−')}`)
   const width = Math.max(MIN_WIDTH_PT, LINE_START_PT + 2 * measureWidestLabelPt(labels) + 30)
   const [serverY, clientY, middle] = [top + 22, top + 68, (LINE_START_PT + width) / 2]
   const half = times.length === 3 ? 0 : 14
@@ -65,7 +65,7 @@ export function drawClockExchange(
 export function drawClockSyncCase(
   parsed: ClockSyncCase,
   solution: ClockSyncSolution | undefined,
-  { layout, view }: CaseDisplay,
+  { layout, view }: WorksheetDisplay,
 ): Figure {
   const { exchanges, minDelay, readings, tolerance } = parsed
   const unit = isMeasuredInSeconds(parsed) ? ' s' : ''
@@ -131,7 +131,7 @@ export function drawClockSyncCase(
     parts.push(table.shapes)
     width = Math.max(width, table.right + 2)
     if (solution)
-      addLines([`Average: ${writeTimeLike(coordinator.time, average, 6).replace('-', '−')}`], 2, table.bottom + 6, {
+      addLines([`Average: ${formatTimeLike(coordinator.time, average, 6).replace('-', '−')}`], 2, table.bottom + 6, {
         tone: 'right',
       })
     bottom = table.bottom + LINE_HEIGHT_PT + 8

@@ -1,16 +1,16 @@
-import type { CaseEdit, CaseEditor } from '../case-kind.ts'
-import { editCaseLines, splitCaseText } from '../notation.ts'
-import { refuseInvalidEdit } from '../ordering-cases.ts'
+import type { WorksheetEdit, WorksheetEditor } from '../case-kind.ts'
+import { editNotationLines, splitNotationLines } from '../notation.ts'
+import { refuseInvalidEdit } from '../history-and-schedule-helpers.ts'
 import type { ClockSyncCase, ClockSyncSolution } from './clocks.ts'
-import { stepWrittenTime } from './exact-time.ts'
+import { stepLastTimeDigit } from './exact-time.ts'
 import {
-  findClockSyncTarget,
+  findSelectedClockTime,
   groupClockSyncLines,
   parseClockSyncCase,
   printClockExchange,
   printClockReadings,
 } from './notation.ts'
-import { findClockRunObstacle, toBerkeleyScenario, toClockExchangeScenario } from './scenario.ts'
+import { explainUnrunnableClockSync, toBerkeleyScenario, toClockExchangeScenario } from './scenario.ts'
 
 const DRAG_PT_PER_STEP = 3
 
@@ -21,32 +21,34 @@ function setLine(
   index: number,
   content: string,
   selected: string,
-): CaseEdit {
-  const number = groupClockSyncLines(splitCaseText(text).lines)[keyword][index]?.line.number
+): WorksheetEdit {
+  const number = groupClockSyncLines(splitNotationLines(text).lines)[keyword][index]?.line.number
   const edited =
-    number === undefined ? editCaseLines(text, new Map(), [content]) : editCaseLines(text, new Map([[number, content]]))
+    number === undefined
+      ? editNotationLines(text, new Map(), [content])
+      : editNotationLines(text, new Map([[number, content]]))
   return refuseInvalidEdit(parseClockSyncCase, edited, { selected })
 }
 
-function stepTime(text: string, parsed: ClockSyncCase, target: string, steps: number): CaseEdit {
-  const { index, position, times, reading } = findClockSyncTarget(parsed, target)
+function stepTime(text: string, parsed: ClockSyncCase, target: string, steps: number): WorksheetEdit {
+  const { index, position, times, reading } = findSelectedClockTime(parsed, target)
   if (times) {
-    const stepped = times.with(position, stepWrittenTime(times[position] ?? '0', steps))
+    const stepped = times.with(position, stepLastTimeDigit(times[position] ?? '0', steps))
     return setLine(text, 'exchange', index, printClockExchange(stepped), target)
   }
   if (!reading) return {}
-  const readings = parsed.readings.with(index, { ...reading, time: stepWrittenTime(reading.time, steps) })
+  const readings = parsed.readings.with(index, { ...reading, time: stepLastTimeDigit(reading.time, steps) })
   return setLine(text, 'berkeley', 0, printClockReadings(readings), target)
 }
 
-function addClock(text: string, { readings }: ClockSyncCase): CaseEdit {
+function addClock(text: string, { readings }: ClockSyncCase): WorksheetEdit {
   const candidates = [...Array.from('ABCDEFGH'), ...readings.map((_, i) => `A${i + 1}`)]
   const name = candidates.find((candidate) => readings.every((reading) => reading.name !== candidate)) ?? 'A'
   const added = [...readings, { name, time: readings[0]?.time ?? '100' }]
   return setLine(text, 'berkeley', 0, printClockReadings(added), `clock ${readings.length}`)
 }
 
-export const caseEditor: CaseEditor<ClockSyncCase, ClockSyncSolution> = {
+export const caseEditor: WorksheetEditor<ClockSyncCase, ClockSyncSolution> = {
   examples: [
     { title: 'NTP: offset and delay', text: 'clock-sync\nexchange 1000 1540 1550 1090\n' },
     {
@@ -74,7 +76,7 @@ export const caseEditor: CaseEditor<ClockSyncCase, ClockSyncSolution> = {
     'Delete removes the exchange or the clock of the selected time',
   ],
   getControls(parsed, view) {
-    const { times, reading } = findClockSyncTarget(parsed, view['selected'])
+    const { times, reading } = findSelectedClockTime(parsed, view['selected'])
     const steps = [
       { id: 'decrease', label: 'Decrease time' },
       { id: 'increase', label: 'Increase time' },
@@ -99,16 +101,16 @@ export const caseEditor: CaseEditor<ClockSyncCase, ClockSyncSolution> = {
     if (action.type === 'nudge') return stepTime(text, parsed, target, action.dx - action.dy)
     if (action.type === 'drag')
       return stepTime(text, parsed, target, Math.round((action.to[0] - action.from[0]) / DRAG_PT_PER_STEP))
-    const { index, times, reading } = findClockSyncTarget(parsed, target)
+    const { index, times, reading } = findSelectedClockTime(parsed, target)
     if (times) return setLine(text, 'exchange', index, '', '')
     return reading ? setLine(text, 'berkeley', 0, printClockReadings(parsed.readings.toSpliced(index, 1)), '') : {}
   },
   /** Runs the selected exchange or Berkeley round, or else the best exchange. */
   toScenario(parsed, { fields }, view) {
-    const { times, reading } = findClockSyncTarget(parsed, view['selected'])
+    const { times, reading } = findSelectedClockTime(parsed, view['selected'])
     const exchange = reading ? undefined : (times ?? parsed.exchanges[(fields.best ?? 0) - 1])
     return (
-      findClockRunObstacle(parsed, exchange) ??
+      explainUnrunnableClockSync(parsed, exchange) ??
       (exchange ? toClockExchangeScenario(parsed, exchange) : toBerkeleyScenario(parsed))
     )
   },

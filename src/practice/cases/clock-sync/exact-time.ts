@@ -1,4 +1,4 @@
-import { CaseError, type CaseLine } from '../notation.ts'
+import { NotationError, type NotationLine } from '../notation.ts'
 
 /** A time is kept as written, and computed as a multiple of 10⁻⁴⁰, so that sums and halves are exact. */
 
@@ -6,25 +6,30 @@ const MAX_DIGITS = 30
 const SCALE_DIGITS = 40
 const TIME = /^([+-]?)(?:(\d+):(\d\d)(?::(\d\d)(?:\.(\d+))?)?|(?=\.?\d)(\d*)(?:\.(\d*))?)$/
 
-/** Returns the exact time that is 10^−`decimals` units long. */
+/** Returns 10^−`decimals` time units as an exact (fixed-point) time. */
 export const getDecimalUnit = (decimals: number): bigint => 10n ** BigInt(SCALE_DIGITS - decimals)
 
 const ONE = getDecimalUnit(0)
 
 /** Returns the item if it is a time, and throws otherwise. */
-export function readCaseTime(line: CaseLine, item: string): string {
+export function validateClockTimeText(line: NotationLine, item: string): string {
   const match = TIME.exec(item)
   if (!match)
-    throw new CaseError(line.number, 'syntax', `'${item}' is not a time.`, 'Write it as 12.5, 3:25 or 3:25:07.5.')
+    throw new NotationError(line.number, 'syntax', `'${item}' is not a time.`, 'Write it as 12.5, 3:25 or 3:25:07.5.')
   if (match.slice(1).some((digits?: string) => (digits ?? '').length > MAX_DIGITS))
-    throw new CaseError(
+    throw new NotationError(
       line.number,
       'range',
       'A time has too many digits.',
       `Use at most ${MAX_DIGITS} on each side of the point.`,
     )
   if (Number(match[3]) > 59 || Number(match[4]) > 59)
-    throw new CaseError(line.number, 'range', `'${item}' has too many minutes or seconds.`, 'Use at most 59 of each.')
+    throw new NotationError(
+      line.number,
+      'range',
+      `'${item}' has too many minutes or seconds.`,
+      'Use at most 59 of each.',
+    )
   return item
 }
 
@@ -36,25 +41,25 @@ export function toExactTime(time: string): bigint {
   return sign === '-' ? -exact : exact
 }
 
-export const getTimeMagnitude = (time: bigint): bigint => (time < 0n ? -time : time)
+export const absExactTime = (time: bigint): bigint => (time < 0n ? -time : time)
 
 /** Rounds to `decimals` places, and a half away from zero. The result has no trailing zeros. */
 function toDecimalText(time: bigint, decimals: number): string {
   const unit = getDecimalUnit(decimals)
-  const rounded = (getTimeMagnitude(time) + unit / 2n) / unit
+  const rounded = (absExactTime(time) + unit / 2n) / unit
   const digits = String(rounded).padStart(decimals + 1, '0')
   const text = `${digits.slice(0, -decimals)}.${digits.slice(-decimals)}`.replace(/\.?0*$/, '')
   return time < 0n && rounded > 0n ? `-${text}` : text
 }
 
-export const toRoundedNumber = (time: bigint): number => Number(toDecimalText(time, 6))
+export const exactTimeToNumber = (time: bigint): number => Number(toDecimalText(time, 6))
 
 export const formatExactTime = (time: bigint): string => toDecimalText(time, 6).replace('-', '−')
 
 export const formatSignedTime = (time: bigint): string => formatExactTime(time).replace(/^(?!−|0$)/, '+')
 
 /** Writes a time in the notation of `model`: as a number, or with hours and minutes. */
-export function writeTimeLike(model: string, time: bigint, decimals = MAX_DIGITS): string {
+export function formatTimeLike(model: string, time: bigint, decimals = MAX_DIGITS): string {
   const text = toDecimalText(time, decimals)
   if (!model.includes(':')) return text
   const [whole = '', fraction] = text.replace('-', '').split('.')
@@ -66,9 +71,9 @@ export function writeTimeLike(model: string, time: bigint, decimals = MAX_DIGITS
 }
 
 /** Adds `steps` units of the last digit. */
-export function stepWrittenTime(time: string, steps: number): string {
+export function stepLastTimeDigit(time: string, steps: number): string {
   const decimals = time.split('.')[1]?.length ?? 0
   const unit = time.split(':').length === 2 ? 60n * ONE : getDecimalUnit(decimals)
-  const [whole = '', fraction = ''] = writeTimeLike(time, toExactTime(time) + BigInt(steps) * unit).split('.')
+  const [whole = '', fraction = ''] = formatTimeLike(time, toExactTime(time) + BigInt(steps) * unit).split('.')
   return decimals > 0 ? `${whole}.${fraction.padEnd(decimals, '0')}` : whole
 }

@@ -1,21 +1,15 @@
-import type { CaseAnswer, CaseAnswerSection, CaseViewState } from '../case-kind.ts'
+import type { WorksheetAnswer, WorksheetAnswerSection, WorksheetViewState } from '../case-kind.ts'
 import { averageBerkeleyClocks, isMeasuredInSeconds, measureClockExchange } from './clocks.ts'
 import type { ClockSyncCase, ClockSyncSolution } from './clocks.ts'
-import {
-  formatExactTime as format,
-  formatSignedTime,
-  getTimeMagnitude,
-  toExactTime,
-  writeTimeLike,
-} from './exact-time.ts'
-import { findClockSyncTarget } from './notation.ts'
+import { formatExactTime as format, formatSignedTime, absExactTime, toExactTime, formatTimeLike } from './exact-time.ts'
+import { findSelectedClockTime } from './notation.ts'
 
 const formatOperand = (time: bigint): string => (time < 0n ? `(${format(time)})` : format(time))
 const subtract = (a: bigint, b: bigint): string => `(${format(a)} − ${formatOperand(b)})`
-const formatLike = (model: string, time: bigint): string => writeTimeLike(model, time, 6).replace('-', '−')
+const formatLike = (model: string, time: bigint): string => formatTimeLike(model, time, 6).replace('-', '−')
 
 /** Explains the delay, the offset, the error and the new time, in that order. `unit` follows each duration. */
-export function explainClockExchange(times: readonly string[], minDelay: string, unit: string): CaseAnswer[] {
+export function explainClockExchange(times: readonly string[], minDelay: string, unit: string): WorksheetAnswer[] {
   const { t1, t2, t3, t4, delay, offset, error, bounds, setTo } = measureClockExchange(times, minDelay)
   const isCristian = times.length === 3
   const minimum = toExactTime(minDelay)
@@ -42,7 +36,7 @@ export function explainClockExchange(times: readonly string[], minDelay: string,
   ]
 }
 
-function explainBerkeley(parsed: ClockSyncCase, unit: string): CaseAnswerSection {
+function explainBerkeley(parsed: ClockSyncCase, unit: string): WorksheetAnswerSection {
   const { average, clocks } = averageBerkeleyClocks(parsed)
   const used = clocks.flatMap(({ reading, isIgnored }) => (isIgnored ? [] : formatOperand(reading)))
   return {
@@ -60,7 +54,7 @@ function explainBerkeley(parsed: ClockSyncCase, unit: string): CaseAnswerSection
         .filter(({ isIgnored }) => isIgnored)
         .map(({ name, offset }) => ({
           statement: `${name} is left out of the average`,
-          reason: `It differs from the coordinator’s clock by ${format(getTimeMagnitude(offset))}${unit}, which is more than the tolerance of ${format(toExactTime(parsed.tolerance ?? '0'))}${unit}. It is still adjusted.`,
+          reason: `It differs from the coordinator’s clock by ${format(absExactTime(offset))}${unit}, which is more than the tolerance of ${format(toExactTime(parsed.tolerance ?? '0'))}${unit}. It is still adjusted.`,
         })),
       {
         statement: `The average is ${formatLike(parsed.readings[0]?.time ?? '', average)}`,
@@ -73,10 +67,10 @@ function explainBerkeley(parsed: ClockSyncCase, unit: string): CaseAnswerSection
 export function explainClockSyncCase(
   parsed: ClockSyncCase,
   { fields }: ClockSyncSolution,
-  view: CaseViewState,
-): CaseAnswerSection[] {
+  view: WorksheetViewState,
+): WorksheetAnswerSection[] {
   const unit = isMeasuredInSeconds(parsed) ? ' s' : ''
-  const sections: CaseAnswerSection[] = parsed.exchanges.map((times, i) => ({
+  const sections: WorksheetAnswerSection[] = parsed.exchanges.map((times, i) => ({
     title: `Exchange ${i + 1} (${times.length === 3 ? 'Cristian’s algorithm' : 'NTP'})`,
     answers: explainClockExchange(times, parsed.minDelay, unit),
   }))
@@ -85,6 +79,6 @@ export function explainClockSyncCase(
     sections.push({ title: 'Best exchange', answers: [{ statement: `Exchange ${fields.best} is the best`, reason }] })
   }
   if (fields.berkeley) sections.push(explainBerkeley(parsed, unit))
-  const { index, times, reading } = findClockSyncTarget(parsed, view['selected'])
+  const { index, times, reading } = findSelectedClockTime(parsed, view['selected'])
   return [...(times || reading ? sections.splice(times ? index : -1, 1) : []), ...sections]
 }

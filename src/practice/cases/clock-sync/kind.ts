@@ -1,10 +1,10 @@
-import type { CaseKind } from '../case-kind.ts'
+import type { WorksheetCaseKind } from '../case-kind.ts'
 import { solveClockSyncCase, type ClockSyncCase, type ClockSyncSolution } from './clocks.ts'
 import { drawClockSyncCase } from './draw.ts'
 import { explainClockSyncCase } from './explain.ts'
 import { parseClockSyncCase, printClockSyncCase } from './notation.ts'
 
-export const caseKind: CaseKind<ClockSyncCase, ClockSyncSolution> = {
+export const caseKind: WorksheetCaseKind<ClockSyncCase, ClockSyncSolution> = {
   parse: parseClockSyncCase,
   print: printClockSyncCase,
   solve: solveClockSyncCase,

@@ -1,7 +1,7 @@
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
-import { createShortRun } from '../short-run.ts'
+import { createPracticeScenario } from '../practice-scenario.ts'
 import { averageBerkeleyClocks, isMeasuredInSeconds, measureClockExchange, type ClockSyncCase } from './clocks.ts'
-import { getDecimalUnit, getTimeMagnitude, toExactTime, toRoundedNumber } from './exact-time.ts'
+import { getDecimalUnit, absExactTime, toExactTime, exactTimeToNumber } from './exact-time.ts'
 
 /** A run counts whole microseconds. It reads a case's times as milliseconds, unless they are written as `h:mm`. */
 
@@ -18,14 +18,14 @@ const BACKWARD_JUMP_NOTE =
 const getScale = (parsed: ClockSyncCase): bigint => (isMeasuredInSeconds(parsed) ? 1000n : 1n)
 
 /** Says why a run cannot have these exact times, if so. */
-export function findClockRunObstacle(
+export function explainUnrunnableClockSync(
   parsed: ClockSyncCase,
   exchange: readonly string[] | undefined,
 ): string | undefined {
   const doFit = (times: readonly bigint[], maxMs: number) =>
     times
-      .map((time) => getTimeMagnitude(time) * getScale(parsed))
-      .every((time) => time % MICROSECOND === 0n && toRoundedNumber(time) <= maxMs)
+      .map((time) => absExactTime(time) * getScale(parsed))
+      .every((time) => time % MICROSECOND === 0n && exactTimeToNumber(time) <= maxMs)
   const precision = 'A run reads the times as milliseconds, with at most three decimals.'
   if (exchange) {
     const { t1, t2, t3, t4, delay } = measureClockExchange(exchange, parsed.minDelay)
@@ -45,9 +45,9 @@ export function findClockRunObstacle(
     : `${precision} The tolerance and the differences between the clocks can be at most one day.`
 }
 
-/** Both messages take equally long, which is one of the possibilities that the four times allow. */
+/** Returns a run of the exchange. The four timestamps do not fix the one-way delays, so it makes them equal. */
 export function toClockExchangeScenario(parsed: ClockSyncCase, times: readonly string[]): Scenario {
-  const toMs = (time: bigint) => toRoundedNumber(time * getScale(parsed))
+  const toMs = (time: bigint) => exactTimeToNumber(time * getScale(parsed))
   const format = (time: bigint) => String(toMs(time)).replace('-', '−')
   const { t1, t2, t3, t4, delay, offset, error } = measureClockExchange(times, parsed.minDelay)
   const step = MICROSECOND / getScale(parsed)
@@ -56,7 +56,7 @@ export function toClockExchangeScenario(parsed: ClockSyncCase, times: readonly s
   const isCristian = times.length === 3
   const jump = offset <= -step ? BACKWARD_JUMP_NOTE : ''
   const lengthMs = Math.ceil(1.5 * totalMs) + 1
-  return createShortRun({
+  return createPracticeScenario({
     title: isCristian ? 'Cristian’s algorithm' : 'NTP: offset and delay',
     protocol: 'clock-sync',
     knobs: {
@@ -88,11 +88,11 @@ export function toClockExchangeScenario(parsed: ClockSyncCase, times: readonly s
 }
 
 export function toBerkeleyScenario(parsed: ClockSyncCase): Scenario {
-  const toMs = (time: bigint) => toRoundedNumber(time * getScale(parsed))
+  const toMs = (time: bigint) => exactTimeToNumber(time * getScale(parsed))
   const { clocks } = averageBerkeleyClocks(parsed)
   const jump = clocks.some(({ adjustment }) => adjustment * getScale(parsed) <= -MICROSECOND) ? BACKWARD_JUMP_NOTE : ''
   const toleranceMs = parsed.tolerance === null ? MAX_TOLERANCE_MS : toMs(toExactTime(parsed.tolerance))
-  return createShortRun({
+  return createPracticeScenario({
     title: 'The Berkeley algorithm',
     protocol: 'clock-sync',
     knobs: { algorithm: 'berkeley', toleranceFrom: 'coordinator', toleranceMs },

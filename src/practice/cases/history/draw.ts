@@ -2,21 +2,26 @@ import {
   estimateTextWidthPt,
   type Figure,
   type FigureShape,
-  type FigureTarget,
+  type FigureClickTarget,
   type FigureTone,
   type RectShape,
 } from '../../figure/figure.ts'
-import type { CaseDisplay } from '../case-kind.ts'
-import { drawVerdictLines, findLargest, toOperationTargetIds, VERDICT_LINE_HEIGHT_PT } from '../ordering-cases.ts'
-import { HISTORY_BAR_PT, layOutHistory, type HistoryLayout } from './layout.ts'
+import type { WorksheetDisplay } from '../case-kind.ts'
+import {
+  drawVerdictLines,
+  maxAtLeast,
+  numberRepeatedLabels,
+  VERDICT_LINE_HEIGHT_PT,
+} from '../history-and-schedule-helpers.ts'
+import { HISTORY_BAR_THICKNESS_PT, layOutHistory, type HistoryLayout } from './layout.ts'
 import { formatHistoryCall, formatHistoryTime, type HistoryCase } from './notation.ts'
 import type { HistorySolution } from './solve.ts'
 
 const TARGET_PT = 30
 const MAX_GUIDED_OPERATIONS = 40
 
-export const getHistoryTargetIds = ({ clients, operations }: HistoryCase): string[] =>
-  toOperationTargetIds(
+export const getHistoryBarIds = ({ clients, operations }: HistoryCase): string[] =>
+  numberRepeatedLabels(
     operations.map((operation) => `${clients[operation.client]?.name} ${formatHistoryCall(operation)}`),
   )
 
@@ -35,7 +40,7 @@ export function toHistoryRect(
 export const toHistoryTarget = (
   layout: HistoryLayout,
   span: { from: number; to: number; across: number },
-  target: FigureTarget,
+  target: FigureClickTarget,
 ): RectShape => ({ ...toHistoryRect(layout, span, TARGET_PT, TARGET_PT), fill: 'invisible', target })
 
 /** Draws a dashed line across the rows. It has gaps where it would cross a label. */
@@ -85,7 +90,7 @@ export function drawHistoryOperations(
     const style = tone && { tone, isBold: true }
     const isPending = history.operations[index]?.end === Infinity
     const mark: FigureShape = history.isTimed
-      ? { ...toHistoryRect(layout, bar, HISTORY_BAR_PT, 3), ...(isPending && { isDashed: true }) }
+      ? { ...toHistoryRect(layout, bar, HISTORY_BAR_THICKNESS_PT, 3), ...(isPending && { isDashed: true }) }
       : { type: 'circle', center: toPoint(bar.from, bar.across), radius: 5 }
     return [
       { ...mark, ...style },
@@ -104,7 +109,7 @@ export function drawHistoryOperations(
 }
 
 /** Draws a point with the operation's place in an order. */
-export const drawHistoryRank = (
+export const drawOrderNumberBadge = (
   layout: HistoryLayout,
   along: number,
   across: number,
@@ -115,7 +120,7 @@ export const drawHistoryRank = (
   { type: 'text', at: layout.toPoint(along, across), text: String(rank), isInverted: true },
 ]
 
-/** Returns ascending positions, one in each of the spans, as far apart as one of `gaps` allows. */
+/** Returns ascending positions, one in each span. Their minimum distance is the first of `gaps` that fits. */
 export function spreadLinearizationPoints(
   spans: readonly { from: number; to: number }[],
   gaps: readonly number[],
@@ -131,7 +136,7 @@ export function spreadLinearizationPoints(
 }
 
 function drawTargets(history: HistoryCase, layout: HistoryLayout, selected: string | undefined): FigureShape[] {
-  const ids = getHistoryTargetIds(history)
+  const ids = getHistoryBarIds(history)
   const rows = layout.rows.flatMap(({ across, label: { text, at } }): FigureShape[] => {
     const id = `client:${text}`
     const name = layout.isVertical
@@ -173,16 +178,20 @@ function getNotes({ initial, isTimed }: HistoryCase, { isToScale }: HistoryLayou
   ]
 }
 
-export function drawHistory(history: HistoryCase, solution: HistorySolution | undefined, display: CaseDisplay): Figure {
+export function drawHistory(
+  history: HistoryCase,
+  solution: HistorySolution | undefined,
+  display: WorksheetDisplay,
+): Figure {
   const layout = layOutHistory(history, display.layout)
   const isScreen = display.layout !== 'print'
   const selected = isScreen ? display.view['selected']?.replace(/^(start|end):/, '') : undefined
-  const selectedIndex = getHistoryTargetIds(history).indexOf(selected ?? '')
+  const selectedIndex = getHistoryBarIds(history).indexOf(selected ?? '')
   const getTone = (index: number) =>
     index === solution?.evidence.culprit ? 'wrong' : index === selectedIndex ? 'selected' : undefined
   const ordered = (solution?.evidence.linearization?.list[0] ?? []).flatMap((index) => layout.bars[index] ?? [])
   const points = spreadLinearizationPoints(ordered, [24, 16, 12, 8, 4, 2, 0]).flatMap((along, i) =>
-    drawHistoryRank(layout, along, ordered[i]?.across ?? 0, i + 1),
+    drawOrderNumberBadge(layout, along, ordered[i]?.across ?? 0, i + 1),
   )
   const notes = getNotes(history, layout)
   const verdictsTop = layout.height + notes.length * VERDICT_LINE_HEIGHT_PT + 4
@@ -196,7 +205,7 @@ export function drawHistory(history: HistoryCase, solution: HistorySolution | un
       ]
     : []
   return {
-    width: findLargest([layout.width, ...notes.map((note) => estimateTextWidthPt(note) + 8)], 170),
+    width: maxAtLeast([layout.width, ...notes.map((note) => estimateTextWidthPt(note) + 8)], 170),
     height: verdictsTop + verdicts.length * VERDICT_LINE_HEIGHT_PT + 2,
     shapes: [
       ...drawHistoryTimeGuides(layout),

@@ -1,8 +1,15 @@
 import type { FigureGesture, FigurePoint } from '../../figure/figure.ts'
-import type { CaseAction, CaseControl, CaseDisplay, CaseEdit, CaseEditor, CaseViewState } from '../case-kind.ts'
-import { editCaseLines } from '../notation.ts'
-import { findLargest, refuseInvalidEdit } from '../ordering-cases.ts'
-import { getHistoryTargetIds } from './draw.ts'
+import type {
+  WorksheetAction,
+  WorksheetControl,
+  WorksheetDisplay,
+  WorksheetEdit,
+  WorksheetEditor,
+  WorksheetViewState,
+} from '../case-kind.ts'
+import { editNotationLines } from '../notation.ts'
+import { maxAtLeast, refuseInvalidEdit } from '../history-and-schedule-helpers.ts'
+import { getHistoryBarIds } from './draw.ts'
 import { layOutHistory, type HistoryLayout } from './layout.ts'
 import {
   formatHistoryRows,
@@ -20,7 +27,7 @@ const END_GRIP_PT = 6
 type Change = { readonly history: HistoryCase; readonly selected?: HistoryOperation } | string | undefined
 
 const findOperation = (history: HistoryCase, target = ''): HistoryOperation | undefined =>
-  history.operations[getHistoryTargetIds(history).indexOf(target.replace(/^(start|end):/, ''))]
+  history.operations[getHistoryBarIds(history).indexOf(target.replace(/^(start|end):/, ''))]
 
 const findClient = ({ clients }: HistoryCase, target = ''): number =>
   clients.findIndex(({ name }) => target === `client:${name}` || target === `line:${name}`)
@@ -31,7 +38,7 @@ const getRow = ({ operations }: HistoryCase, client: number) => operations.filte
 function getTimeStep({ operations }: HistoryCase): number {
   const times = operations.flatMap(({ start, end }) => [start, end]).filter(Number.isFinite)
   const fits = (step: number) => times.every((time) => Math.abs(time / step - Math.round(time / step)) < 1e-6)
-  const largest = findLargest(times, 10)
+  const largest = maxAtLeast(times, 10)
   return [1000, 100, 10, 1, 0.1, 0.01].find((step) => step * 10 <= largest && fits(step)) ?? 0.001
 }
 
@@ -92,7 +99,7 @@ function toggleTimes(history: HistoryCase): Change {
   return { history: { ...history, operations, isTimed: !history.isTimed } }
 }
 
-function applyControl(history: HistoryCase, id: string, value: string | undefined, view: CaseViewState): Change {
+function applyControl(history: HistoryCase, id: string, value: string | undefined, view: WorksheetViewState): Change {
   const selected = findOperation(history, view['selected'])
   const client = selected?.client ?? Math.max(0, findClient(history, view['selected']))
   if (id === 'add-client') return addClient(history)
@@ -160,7 +167,7 @@ function applyMove(
   return move(history, operation, getShift(from), nearest)
 }
 
-function applyGesture(history: HistoryCase, gesture: FigureGesture, display: CaseDisplay): Change {
+function applyGesture(history: HistoryCase, gesture: FigureGesture, display: WorksheetDisplay): Change {
   const layout = layOutHistory(history, display.layout)
   const [operation, client] = [findOperation(history, gesture.target), findClient(history, gesture.target)]
   if (gesture.type === 'tap') {
@@ -177,7 +184,12 @@ function applyGesture(history: HistoryCase, gesture: FigureGesture, display: Cas
   return { history: { ...history, clients: history.clients.toSpliced(client, 1), operations } }
 }
 
-function applyAction(text: string, history: HistoryCase, action: CaseAction, display: CaseDisplay): CaseEdit {
+function applyAction(
+  text: string,
+  history: HistoryCase,
+  action: WorksheetAction,
+  display: WorksheetDisplay,
+): WorksheetEdit {
   const { view } = display
   if (action.type === 'tap' && !action.target.startsWith('line:'))
     return { view: { ...view, selected: view['selected'] === action.target ? '' : action.target } }
@@ -194,14 +206,14 @@ function applyAction(text: string, history: HistoryCase, action: CaseAction, dis
   )
   const added = after.get(0)
   const index = change.selected ? change.history.operations.indexOf(change.selected) : -1
-  const selected = getHistoryTargetIds(change.history)[index] ?? ''
-  return refuseInvalidEdit(parseHistory, editCaseLines(text, new Map(replaced), added ? [added] : []), {
+  const selected = getHistoryBarIds(change.history)[index] ?? ''
+  return refuseInvalidEdit(parseHistory, editNotationLines(text, new Map(replaced), added ? [added] : []), {
     ...view,
     selected,
   })
 }
 
-function getControls(history: HistoryCase, view: CaseViewState): readonly CaseControl[] {
+function getControls(history: HistoryCase, view: WorksheetViewState): readonly WorksheetControl[] {
   const selected = findOperation(history, view['selected'])
   const buttons = [
     { id: 'add-write', label: 'Add write' },
@@ -237,7 +249,7 @@ function getControls(history: HistoryCase, view: CaseViewState): readonly CaseCo
 
 const toExample = (title: string, ...lines: string[]) => ({ title, text: ['history', ...lines, ''].join('\n') })
 
-export const caseEditor: CaseEditor<HistoryCase, HistorySolution> = {
+export const caseEditor: WorksheetEditor<HistoryCase, HistorySolution> = {
   examples: [
     toExample('A new value, then the old one', 'A: W(x)8 [0,10]', 'B: R(x)8 [1,3]', 'C: R(x)0 [5,7]'),
     toExample('Concurrent writes', 'A: W(x)1 [0,8] R(x)1 [9,12]', 'B: W(x)2 [2,5]', 'C: R(x)0 [1,3] R(x)2 [6,10]'),

@@ -1,29 +1,33 @@
-import type { CaseAnswer, CaseAnswerSection, CaseViewState, CountedList } from '../case-kind.ts'
-import type { FoundOrders } from '../order-search.ts'
-import { toPropertyAnswer } from '../ordering-cases.ts'
-import { getHistoryTargetIds } from './draw.ts'
+import type { WorksheetAnswer, WorksheetAnswerSection, WorksheetViewState, ListWithTotal } from '../case-kind.ts'
+import type { OrderSearchResult } from '../order-search.ts'
+import { toVerdictAnswer } from '../history-and-schedule-helpers.ts'
+import { getHistoryBarIds } from './draw.ts'
 import { formatHistoryCall, type HistoryCase } from './notation.ts'
-import { refuteHistoryOrder, type RefutationRules } from './refutation.ts'
+import { proveNoLegalOrder, type HistoryOrderRules } from './prove-no-legal-order.ts'
 import {
   MAX_SEARCHED_HISTORY_OPERATIONS,
-  precedesInRow,
-  resolveHistoryOperations,
+  precedesInProgramOrder,
+  replaceNilWithInitialValues,
   sortHistoryByEnd,
-  type ClientHistoryView,
+  type PerClientOrderResult,
   type HistorySolution,
-  type ResolvedHistoryOperation,
+  type NilFreeHistoryOperation,
 } from './solve.ts'
 
-type Operations = readonly ResolvedHistoryOperation[]
+type Operations = readonly NilFreeHistoryOperation[]
 
 const formatOrder = (operations: Operations, order: readonly number[] = []): string =>
   order.map((index) => operations[index]?.name).join(', ')
 
-function explainNoOrder(operations: Operations, rules: RefutationRules, found: FoundOrders | undefined): string {
+function explainNoOrder(
+  operations: Operations,
+  rules: HistoryOrderRules,
+  found: OrderSearchResult | undefined,
+): string {
   const prefix = formatOrder(operations, found?.longestPrefix)
   const stuck = 'every operation that may come next has a result that contradicts the value of its key'
   return (
-    refuteHistoryOrder(operations, rules) ??
+    proveNoLegalOrder(operations, rules) ??
     (prefix === ''
       ? `No order can even begin: ${stuck}.`
       : `A search of all allowed orders gets furthest with ${prefix}. Then ${stuck}.`)
@@ -31,7 +35,7 @@ function explainNoOrder(operations: Operations, rules: RefutationRules, found: F
 }
 
 export function explainLinearizability(history: HistoryCase, { evidence }: HistorySolution): string {
-  const operations = resolveHistoryOperations(history)
+  const operations = replaceNilWithInitialValues(history)
   const { linearization, culprit } = evidence
   if (linearization?.count)
     return `The order ${formatOrder(operations, linearization.list[0])} is legal: every result matches the latest value of its key. It keeps each client’s order, and an operation that ends before another starts comes first.`
@@ -42,14 +46,14 @@ export function explainLinearizability(history: HistoryCase, { evidence }: Histo
 }
 
 export function explainSequentialConsistency(history: HistoryCase, { evidence }: HistorySolution): string {
-  const operations = resolveHistoryOperations(history)
+  const operations = replaceNilWithInitialValues(history)
   const { sequentialOrder: found } = evidence
   return found?.count
     ? `The order ${formatOrder(operations, found.list[0])} keeps each client’s order, and every result matches the latest value of its key.${history.isTimed ? ' The order does not have to follow real time.' : ''}`
     : explainNoOrder(operations, { readers: operations }, found)
 }
 
-function explainOrders(noun: string, orders: CountedList<readonly string[]> | null): CaseAnswer[] {
+function explainOrders(noun: string, orders: ListWithTotal<readonly string[]> | null): WorksheetAnswer[] {
   if (!orders)
     return [{ statement: `The ${noun}s were not counted`, verdict: 'undecided', reason: 'The search gave up.' }]
   const { count, list } = orders
@@ -58,7 +62,7 @@ function explainOrders(noun: string, orders: CountedList<readonly string[]> | nu
   return [{ statement: `${count} ${noun}${count === 1 ? '' : 's'}`, reason }]
 }
 
-function explainCulprit({ culprit, linearizable }: HistorySolution['fields']): CaseAnswer[] {
+function explainCulprit({ culprit, linearizable }: HistorySolution['fields']): WorksheetAnswer[] {
   if (linearizable !== false) return []
   if (culprit === null)
     return [{ statement: 'The first violation was not found', verdict: 'undecided', reason: 'The search gave up.' }]
@@ -66,7 +70,7 @@ function explainCulprit({ culprit, linearizable }: HistorySolution['fields']): C
   return [{ statement: `The first violation is ${culprit}`, reason }]
 }
 
-function explainViews(history: HistoryCase, { fields, evidence }: HistorySolution): CaseAnswer[] {
+function explainViews(history: HistoryCase, { fields, evidence }: HistorySolution): WorksheetAnswer[] {
   if (history.operations.some(({ action }) => action === 'cas' || action === 'failed-cas'))
     return [
       {
@@ -74,10 +78,10 @@ function explainViews(history: HistoryCase, { fields, evidence }: HistorySolutio
         reason: 'They are defined for reads and writes, and this history has a compare-and-set.',
       },
     ]
-  const operations = resolveHistoryOperations(history)
+  const operations = replaceNilWithInitialValues(history)
   const getName = (client: number) => history.clients[client]?.name
   const getOwn = (client: number) => operations.filter((operation) => operation.client === client)
-  const listViews = (views: readonly ClientHistoryView[] | undefined, kept: string) => {
+  const listViews = (views: readonly PerClientOrderResult[] | undefined, kept: string) => {
     const orders = views?.map(
       ({ client, found }) => `${getName(client)} sees ${formatOrder(operations, found.list[0])}.`,
     )
@@ -100,24 +104,25 @@ function explainViews(history: HistoryCase, { fields, evidence }: HistorySolutio
     if (fields.causal) return listViews(evidence.causalViews, kept)
     if (!fields.pram) return 'Causal consistency requires PRAM consistency, which this history violates.'
     for (const { client } of evidence.pramViews ?? []) {
-      const proof = refuteHistoryOrder(operations, { readers: getOwn(client), keepsReadsFrom: true })
+      const proof = proveNoLegalOrder(operations, { readers: getOwn(client), keepsReadsFrom: true })
       if (proof) return `${lacksView(client, kept)} ${proof}`
     }
     return `For every choice of the write behind each read, either ${kept} has a cycle, or some client has no legal order that keeps it.`
   }
 
   return [
-    toPropertyAnswer('causally consistent', fields.causal, explainCausal),
-    toPropertyAnswer('PRAM (FIFO) consistent', fields.pram, explainPram),
+    toVerdictAnswer('causally consistent', fields.causal, explainCausal),
+    toVerdictAnswer('PRAM (FIFO) consistent', fields.pram, explainPram),
   ]
 }
 
-function explainOperation(history: HistoryCase, index: number): CaseAnswerSection[] {
-  const operations = index < 0 ? [] : resolveHistoryOperations(history)
+function explainOperation(history: HistoryCase, index: number): WorksheetAnswerSection[] {
+  const operations = index < 0 ? [] : replaceNilWithInitialValues(history)
   const selected = operations[index]
   if (!selected) return []
-  const precedes = (a: ResolvedHistoryOperation, b: ResolvedHistoryOperation) => precedesInRow(a, b) || a.end < b.start
-  const list = (statement: string, test: (other: ResolvedHistoryOperation) => boolean): CaseAnswer => {
+  const precedes = (a: NilFreeHistoryOperation, b: NilFreeHistoryOperation) =>
+    precedesInProgramOrder(a, b) || a.end < b.start
+  const list = (statement: string, test: (other: NilFreeHistoryOperation) => boolean): WorksheetAnswer => {
     const names = operations.filter((other) => other !== selected && test(other)).map(({ name }) => name)
     return { statement: `${statement}: ${names.join(', ') || 'none'}` }
   }
@@ -135,16 +140,16 @@ function explainOperation(history: HistoryCase, index: number): CaseAnswerSectio
 export function explainHistory(
   history: HistoryCase,
   solution: HistorySolution,
-  view: CaseViewState,
-): readonly CaseAnswerSection[] {
+  view: WorksheetViewState,
+): readonly WorksheetAnswerSection[] {
   const { fields } = solution
   if (fields.operations.length > MAX_SEARCHED_HISTORY_OPERATIONS) {
     const reason = `The search gave up, because the history has more than ${MAX_SEARCHED_HISTORY_OPERATIONS} operations.`
     return [{ title: 'Consistency', answers: [{ statement: 'Undecided', verdict: 'undecided', reason }] }]
   }
-  const linearizability: CaseAnswer[] = history.isTimed
+  const linearizability: WorksheetAnswer[] = history.isTimed
     ? [
-        toPropertyAnswer('linearizable', fields.linearizable, () => explainLinearizability(history, solution)),
+        toVerdictAnswer('linearizable', fields.linearizable, () => explainLinearizability(history, solution)),
         ...explainCulprit(fields),
         ...(fields.linearizable ? explainOrders('linearization', fields.linearizations) : []),
       ]
@@ -155,13 +160,13 @@ export function explainHistory(
         },
       ]
   const sequential = [
-    toPropertyAnswer('sequentially consistent', fields.sequential, () =>
+    toVerdictAnswer('sequentially consistent', fields.sequential, () =>
       explainSequentialConsistency(history, solution),
     ),
     ...(fields.sequential ? explainOrders('legal sequential order', fields.sequentialOrders) : []),
   ]
   return [
-    ...explainOperation(history, getHistoryTargetIds(history).indexOf(view['selected'] ?? '')),
+    ...explainOperation(history, getHistoryBarIds(history).indexOf(view['selected'] ?? '')),
     { title: 'Linearizability', answers: linearizability },
     { title: 'Sequential consistency', answers: sequential },
     { title: 'Causal and PRAM consistency', answers: explainViews(history, solution) },

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { createSequentialRng, type SequentialRng } from '../../../core/engine/keyed-rng.ts'
-import { splitCaseText } from '../notation.ts'
+import { splitNotationLines } from '../notation.ts'
 import { caseKind } from './kind.ts'
 
 interface Call {
@@ -134,7 +134,7 @@ function solveByDefinition(calls: readonly Call[]) {
 it('agrees with a brute-force reference on random histories', () => {
   for (let seed = 0; seed < Number(process.env['SEEDS'] ?? 60); seed++) {
     const calls = generateCalls(createSequentialRng(seed, 'history'))
-    const history = caseKind.parse(splitCaseText(toText(calls)))
+    const history = caseKind.parse(splitNotationLines(toText(calls)))
     const solution = caseKind.solve(history)
     expect(solution.fields, toText(calls)).toEqual(solveByDefinition(calls))
     expect(JSON.stringify(caseKind.explain(history, solution, {})), toText(calls)).not.toMatch(/undefined|gave up/)

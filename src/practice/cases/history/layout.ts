@@ -7,7 +7,7 @@ import {
   type FigurePoint,
   type TextShape,
 } from '../../figure/figure.ts'
-import { findLargest } from '../ordering-cases.ts'
+import { maxAtLeast } from '../history-and-schedule-helpers.ts'
 import { formatHistoryCall, getHistoryOperationNames, type HistoryCase } from './notation.ts'
 
 /**
@@ -15,7 +15,7 @@ import { formatHistoryCall, getHistoryOperationNames, type HistoryCase } from '.
  * the same code draws time to the right and, on a phone, downwards.
  */
 
-export const HISTORY_BAR_PT = 16
+export const HISTORY_BAR_THICKNESS_PT = 16
 const LINE_PT = 12
 /** The space between the ends of the time axis and the first and last time. */
 const AXIS_MARGIN_PT = 16
@@ -100,7 +100,7 @@ export function layOutHistory(history: HistoryCase, layout: FigureLayout): Histo
   const span = (knots.at(-1) ?? 1) - (knots[0] ?? first)
 
   const measure = (texts: readonly string[], size?: number) =>
-    findLargest(
+    maxAtLeast(
       texts.map((text) => estimateTextWidthPt(text, size)),
       0,
     )
@@ -145,9 +145,9 @@ export function layOutHistory(history: HistoryCase, layout: FigureLayout): Histo
     for (const [client, items] of spans.entries()) {
       const across = left + 15
       let labelEnd = 0
-      addRow(client, across, [across - HISTORY_BAR_PT / 2, 11], 'start')
+      addRow(client, across, [across - HISTORY_BAR_THICKNESS_PT / 2, 11], 'start')
       for (const { from, to, call, name } of items) {
-        const [x, y] = [across + HISTORY_BAR_PT / 2 + 3, Math.max((from + to - LINE_PT) / 2, labelEnd)]
+        const [x, y] = [across + HISTORY_BAR_THICKNESS_PT / 2 + 3, Math.max((from + to - LINE_PT) / 2, labelEnd)]
         labelEnd = y + 2 * LINE_PT
         bars.push({
           from,
@@ -178,16 +178,16 @@ export function layOutHistory(history: HistoryCase, layout: FigureLayout): Histo
         width,
       )
     const [above, below] = [stack('call'), stack('name')]
-    const across = top + above.height + HISTORY_BAR_PT / 2 + 1
+    const across = top + above.height + HISTORY_BAR_THICKNESS_PT / 2 + 1
     addRow(client, across, [axisStart - 8, across], 'end')
     for (const [i, { from, to }] of items.entries()) {
       const toLabel = ({ placed }: typeof above, side: number) => {
         const { x, line, text } = placed[i] as (typeof placed)[number]
-        return toText(text, [x, across + side * (HISTORY_BAR_PT / 2 + 1 + (line + 0.5) * LINE_PT)])
+        return toText(text, [x, across + side * (HISTORY_BAR_THICKNESS_PT / 2 + 1 + (line + 0.5) * LINE_PT)])
       }
       bars.push({ from, to, across, call: toLabel(above, -1), name: toLabel(below, 1) })
     }
-    top = across + HISTORY_BAR_PT / 2 + 1 + below.height + 8
+    top = across + HISTORY_BAR_THICKNESS_PT / 2 + 1 + below.height + 8
   }
   const stacked = stackLabels(
     shownTimes.map((time) => ({ along: toAlong(time), text: String(time) })),

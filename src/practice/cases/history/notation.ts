@@ -1,12 +1,12 @@
 import { groupBy } from '../../../lib/lists.ts'
 import {
-  CASE_NAME_PATTERN,
-  CaseError,
-  readCaseStatement,
-  splitCaseItems,
-  unwrapCaseList,
-  type CaseLine,
-  type CaseSource,
+  NOTATION_NAME_PATTERN,
+  NotationError,
+  parseNotationLine,
+  splitListItems,
+  stripListBrackets,
+  type NotationLine,
+  type NotationSource,
 } from '../notation.ts'
 
 /** Stands for the initial value of a key. */
@@ -40,7 +40,7 @@ const WORD = String.raw`[\p{L}\p{M}\p{N}_']`
 const VALUE = String.raw`(?:${WORD}+|[+-]\d+|⊥)(?!${WORD})`
 const TIME = String.raw`[+-]?\d+(?:\.\d+)?(?:e[+-]?\d+)?|inf(?:inity)?|∞`
 const OPERATION = new RegExp(
-  String.raw`(?:(${CASE_NAME_PATTERN}) ?= ?)?(read|write|cas|r|w)(?:_?\d+)? ?\(([^()]*)\)` +
+  String.raw`(?:(${NOTATION_NAME_PATTERN}) ?= ?)?(read|write|cas|r|w)(?:_?\d+)? ?\(([^()]*)\)` +
     String.raw`(?: ?(?:(?:=|:|->) ?)?(${VALUE})(?! ?[(=]))?` +
     String.raw`(?: ?\[ ?(${TIME})(?: ?[,;] ?| )(${TIME}) ?\])?[ ,;]*`,
   'iuy',
@@ -50,10 +50,15 @@ const IS_VALUE = new RegExp(`^${VALUE}$`, 'u')
 
 const readValue = (text: string): string => (/^(nil|null|⊥)$/i.test(text) ? NIL_VALUE : text)
 
-function readTime(line: CaseLine, text: string): number {
+function readTime(line: NotationLine, text: string): number {
   if (/^[i∞]/i.test(text)) return Infinity
   if (Math.abs(Number(text)) <= Number.MAX_SAFE_INTEGER) return Number(text) + 0
-  throw new CaseError(line.number, 'range', `The time ${text} is too large.`, 'Use smaller times in the same order.')
+  throw new NotationError(
+    line.number,
+    'range',
+    `The time ${text} is too large.`,
+    'Use smaller times in the same order.',
+  )
 }
 
 function readCall(word: string, items: readonly string[]): Omit<HistoryOperation, 'client' | 'start' | 'end'> | null {
@@ -67,8 +72,8 @@ function readCall(word: string, items: readonly string[]): Omit<HistoryOperation
 }
 
 /** An operation without times gets NaN. */
-function readRow(line: CaseLine, rest: string, client: number): HistoryOperation[] {
-  const text = unwrapCaseList(rest)
+function readRow(line: NotationLine, rest: string, client: number): HistoryOperation[] {
+  const text = stripListBrackets(rest)
     .replaceAll(/\s+/g, ' ')
     .replace(/^[ ,;]+/, '')
   const operations: HistoryOperation[] = []
@@ -77,7 +82,7 @@ function readRow(line: CaseLine, rest: string, client: number): HistoryOperation
     const [, customName, word = '', inside = '', result, from, to] = OPERATION.exec(text) ?? []
     const call = readCall(word, [...(inside.match(/[^ ,;=]+/g) ?? []), ...(result === undefined ? [] : [result])])
     if (!call)
-      throw new CaseError(
+      throw new NotationError(
         line.number,
         'syntax',
         `'${text.slice(at, at + 30).split(' ')[0]}' is not an operation.`,
@@ -91,10 +96,10 @@ function readRow(line: CaseLine, rest: string, client: number): HistoryOperation
   return operations
 }
 
-function checkTimes(line: CaseLine, operation: HistoryOperation, previous: HistoryOperation | undefined): void {
+function checkTimes(line: NotationLine, operation: HistoryOperation, previous: HistoryOperation | undefined): void {
   const { action, start, end } = operation
   const reject = (problem: string, remedy: string) => {
-    throw new CaseError(line.number, 'range', `${formatHistoryCall(operation)} ${problem}.`, remedy)
+    throw new NotationError(line.number, 'range', `${formatHistoryCall(operation)} ${problem}.`, remedy)
   }
   if (start === Infinity) reject('cannot start at inf', 'Give its start as a number.')
   if (end < start) reject('would end before it starts', 'Put the start first, as in [0,10].')
@@ -107,32 +112,32 @@ function checkTimes(line: CaseLine, operation: HistoryOperation, previous: Histo
     )
 }
 
-function readInitial(line: CaseLine, rest: string, initial: Map<string, string>): void {
+function readInitial(line: NotationLine, rest: string, initial: Map<string, string>): void {
   const remedy = 'Write initial 0 for all keys, or initial y=5 for one key.'
-  const items = splitCaseItems(rest.replace(/^=/, ''))
-  if (items.length === 0) throw new CaseError(line.number, 'missing', 'The initial value is missing.', remedy)
+  const items = splitListItems(rest.replace(/^=/, ''))
+  if (items.length === 0) throw new NotationError(line.number, 'missing', 'The initial value is missing.', remedy)
   for (const item of items) {
     const [, key, value = ''] = /^(?:([^=]*)=)?(.*)$/s.exec(item) ?? []
     if (!IS_VALUE.test(value) || (key !== undefined && !IS_KEY.test(key)))
-      throw new CaseError(line.number, 'syntax', `'${item}' is not an initial value.`, remedy)
+      throw new NotationError(line.number, 'syntax', `'${item}' is not an initial value.`, remedy)
     if (initial.has(key ?? '')) {
       const message = `The initial value of ${key ?? 'all keys'} is given twice.`
-      throw new CaseError(line.number, 'duplicate', message, 'Remove one of the two values.')
+      throw new NotationError(line.number, 'duplicate', message, 'Remove one of the two values.')
     }
     initial.set(key ?? '', readValue(value))
   }
 }
 
-export function parseHistory({ kindLine, lines }: CaseSource): HistoryCase {
+export function parseHistory({ kindLine, lines }: NotationSource): HistoryCase {
   const rows = new Map<string, number>()
   const initial = new Map<string, string>()
   const names = new Set<string>()
   const operations: HistoryOperation[] = []
   for (const line of lines) {
-    const statement = readCaseStatement(line, ['initial'])
+    const statement = parseNotationLine(line, ['initial'])
     if (statement.type === 'other') {
       const remedy = 'Start it with a client’s name and a colon, as in A: W(x)8.'
-      throw new CaseError(line.number, 'syntax', 'This line is not a row or a setting.', remedy)
+      throw new NotationError(line.number, 'syntax', 'This line is not a row or a setting.', remedy)
     }
     if (statement.type === 'setting') {
       readInitial(line, statement.rest, initial)
@@ -140,24 +145,24 @@ export function parseHistory({ kindLine, lines }: CaseSource): HistoryCase {
     }
     if (rows.has(statement.name)) {
       const remedy = 'Put all operations of a client on one line.'
-      throw new CaseError(line.number, 'duplicate', `${statement.name} already has a row.`, remedy)
+      throw new NotationError(line.number, 'duplicate', `${statement.name} already has a row.`, remedy)
     }
     for (const operation of readRow(line, statement.rest, rows.size)) {
       const { customName: name } = operation
       if (name !== undefined && names.has(name))
-        throw new CaseError(line.number, 'duplicate', `Two operations are named ${name}.`, 'Rename one of them.')
+        throw new NotationError(line.number, 'duplicate', `Two operations are named ${name}.`, 'Rename one of them.')
       if (name !== undefined) names.add(name)
       operations.push(operation)
     }
     rows.set(statement.name, line.number)
   }
   if (operations.length === 0)
-    throw new CaseError(kindLine.number, 'missing', 'A history needs an operation.', 'Add a row such as A: W(x)8.')
+    throw new NotationError(kindLine.number, 'missing', 'A history needs an operation.', 'Add a row such as A: W(x)8.')
   const clients = [...rows].map(([name, line]) => ({ name, line }))
   const isTimed = operations.some(({ start }) => !Number.isNaN(start))
   const untimed = operations.find(({ start }) => Number.isNaN(start))
   if (isTimed && untimed)
-    throw new CaseError(
+    throw new NotationError(
       clients[untimed.client]?.line ?? kindLine.number,
       'missing',
       `${formatHistoryCall(untimed)} has no times, but other operations do.`,
@@ -179,7 +184,6 @@ export function formatHistoryCall({ action, key, value, expected }: HistoryOpera
 
 export const formatHistoryTime = (time: number): string => (time === Infinity ? 'inf' : String(time))
 
-/** Returns the line of each client. */
 export function formatHistoryRows({ clients, operations, isTimed }: HistoryCase): string[] {
   const rows = groupBy(operations, ({ client }) => client)
   const format = (operation: HistoryOperation) =>

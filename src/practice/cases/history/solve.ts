@@ -1,10 +1,10 @@
-import type { CaseSolution, CountedList } from '../case-kind.ts'
+import type { WorksheetSolution, ListWithTotal } from '../case-kind.ts'
 import {
   createOrderSearchBudget,
-  searchOrders,
+  searchValidOrders,
   toBitMask,
-  type FoundOrders,
-  type OrderProblem,
+  type OrderSearchResult,
+  type OrderSearchProblem,
   type OrderSearchBudget,
 } from '../order-search.ts'
 import {
@@ -24,31 +24,31 @@ interface HistoryFields {
   readonly sequential: boolean | null
   readonly causal: boolean | null
   readonly pram: boolean | null
-  readonly linearizations: CountedList<readonly string[]> | null
-  readonly sequentialOrders: CountedList<readonly string[]> | null
+  readonly linearizations: ListWithTotal<readonly string[]> | null
+  readonly sequentialOrders: ListWithTotal<readonly string[]> | null
   readonly culprit: string | null
 }
 
 /** The result of the search for one client's view: an order of its operations and all writes. */
-export interface ClientHistoryView {
+export interface PerClientOrderResult {
   readonly client: number
-  readonly found: FoundOrders
+  readonly found: OrderSearchResult
 }
 
 /** Operations are given by their index. A search that gave up or does not apply is `undefined`. */
 interface HistoryEvidence {
-  readonly linearization?: FoundOrders | undefined
-  readonly sequentialOrder?: FoundOrders | undefined
+  readonly linearization?: OrderSearchResult | undefined
+  readonly sequentialOrder?: OrderSearchResult | undefined
   readonly culprit?: number | undefined
   /** The views are searched only if the history is not known to be sequentially consistent. */
-  readonly pramViews?: readonly ClientHistoryView[] | undefined
-  readonly causalViews?: readonly ClientHistoryView[] | undefined
+  readonly pramViews?: readonly PerClientOrderResult[] | undefined
+  readonly causalViews?: readonly PerClientOrderResult[] | undefined
 }
 
-export type HistorySolution = CaseSolution<HistoryFields, HistoryEvidence>
+export type HistorySolution = WorksheetSolution<HistoryFields, HistoryEvidence>
 
 /** An operation with `nil` replaced by the initial value. */
-export interface ResolvedHistoryOperation extends HistoryOperation {
+export interface NilFreeHistoryOperation extends HistoryOperation {
   readonly index: number
   readonly name: string
   readonly initial: string
@@ -57,9 +57,9 @@ export interface ResolvedHistoryOperation extends HistoryOperation {
   readonly stores: string | undefined
 }
 
-type Operations = readonly ResolvedHistoryOperation[]
+type Operations = readonly NilFreeHistoryOperation[]
 
-export function resolveHistoryOperations(history: HistoryCase): Operations {
+export function replaceNilWithInitialValues(history: HistoryCase): Operations {
   const names = getHistoryOperationNames(history)
   return history.operations.map((operation, index) => {
     const { action, key } = operation
@@ -74,21 +74,21 @@ export function resolveHistoryOperations(history: HistoryCase): Operations {
 
 const toIndexes = (operations: Operations): number[] => operations.map(({ index }) => index)
 
-export const precedesInRow = (a: ResolvedHistoryOperation, b: ResolvedHistoryOperation): boolean =>
+export const precedesInProgramOrder = (a: NilFreeHistoryOperation, b: NilFreeHistoryOperation): boolean =>
   a.client === b.client && a.index < b.index
 
 export const sortHistoryByEnd = (operations: Operations): Operations =>
   operations.toSorted((a, b) => (a.end === b.end ? 0 : a.end - b.end))
 
 /** Returns the other operations that store the value that `reader` needs. */
-export const findPossibleWriters = (operations: Operations, reader: ResolvedHistoryOperation): Operations =>
+export const findPossibleWriters = (operations: Operations, reader: NilFreeHistoryOperation): Operations =>
   operations.filter(
     (other) =>
       other !== reader && other.key === reader.key && other.stores !== undefined && other.stores === reader.needs,
   )
 
 /** Describes the legal orders that keep each row's order, and real time if asked. */
-function createLegalOrderProblem(operations: Operations, keepsRealTime: boolean): OrderProblem {
+function createLegalOrderProblem(operations: Operations, keepsRealTime: boolean): OrderSearchProblem {
   const keys = [...new Set(operations.map(({ key }) => key))]
   // Values that no operation compares with all get the code -1, so that the search has fewer states.
   const encode = (key: string, value: string | undefined) =>
@@ -104,7 +104,9 @@ function createLegalOrderProblem(operations: Operations, keepsRealTime: boolean)
   return {
     items: toIndexes(operations),
     predecessors: operations.map((b) =>
-      toBitMask(toIndexes(operations.filter((a) => precedesInRow(a, b) || (keepsRealTime && a.end < b.start)))),
+      toBitMask(
+        toIndexes(operations.filter((a) => precedesInProgramOrder(a, b) || (keepsRealTime && a.end < b.start))),
+      ),
     ),
     start: keys.map((key) => encode(key, operations.find((operation) => operation.key === key)?.initial)),
     apply(state, item) {
@@ -115,27 +117,31 @@ function createLegalOrderProblem(operations: Operations, keepsRealTime: boolean)
   }
 }
 
-function findCulprit(operations: Operations, problem: OrderProblem, budget: OrderSearchBudget): number | undefined {
+function findCulprit(
+  operations: Operations,
+  problem: OrderSearchProblem,
+  budget: OrderSearchBudget,
+): number | undefined {
   const sorted = sortHistoryByEnd(operations)
   for (const [rank, { index, end }] of sorted.entries()) {
     const optional = toIndexes(
       sorted.slice(rank + 1).filter((other) => other.stores !== undefined && other.start <= end),
     )
     const items = [...toIndexes(sorted.slice(0, rank + 1)), ...optional].toSorted((a, b) => a - b)
-    const found = searchOrders({ ...problem, items, optional: toBitMask(optional) }, 'first', budget)
+    const found = searchValidOrders({ ...problem, items, optional: toBitMask(optional) }, 'first', budget)
     if (!found?.count) return found && index
   }
   return undefined
 }
 
-const areAllFound = (views: readonly ClientHistoryView[]): boolean => views.every(({ found }) => found.count > 0)
+const areAllFound = (views: readonly PerClientOrderResult[]): boolean => views.every(({ found }) => found.count > 0)
 
 /** Searches the view of each client that reads, and stops after the first client that has none. */
-function searchViews(operations: Operations, problem: OrderProblem, budget: OrderSearchBudget) {
-  const views: ClientHistoryView[] = []
+function searchViews(operations: Operations, problem: OrderSearchProblem, budget: OrderSearchBudget) {
+  const views: PerClientOrderResult[] = []
   for (const client of new Set(operations.filter(({ action }) => action === 'read').map((read) => read.client))) {
     const items = toIndexes(operations.filter((other) => other.client === client || other.action === 'write'))
-    const found = searchOrders({ ...problem, items }, 'first', budget)
+    const found = searchValidOrders({ ...problem, items }, 'first', budget)
     if (!found) return undefined
     views.push({ client, found })
     if (found.count === 0) break
@@ -147,13 +153,13 @@ function searchViews(operations: Operations, problem: OrderProblem, budget: Orde
  * Tries the choices of a source for each read. More edges never help, so a choice is dropped as soon as a client has no
  * view, and a source that adds no edge is the only one tried. Returns `null` if no choice works.
  */
-function searchCausalViews(operations: Operations, problem: OrderProblem, budget: OrderSearchBudget) {
+function searchCausalViews(operations: Operations, problem: OrderSearchProblem, budget: OrderSearchBudget) {
   const reads = operations
     .filter(({ action, value, initial }) => action === 'read' && value !== initial)
     .map((read) => ({ read: read.index, sources: toIndexes(findPossibleWriters(operations, read)) }))
     .toSorted((a, b) => a.sources.length - b.sources.length)
 
-  function choose(next: number, predecessors: readonly bigint[]): readonly ClientHistoryView[] | null | undefined {
+  function choose(next: number, predecessors: readonly bigint[]): readonly PerClientOrderResult[] | null | undefined {
     const getPast = (item: number) => (predecessors[item] ?? 0n) | toBitMask([item])
     const isInPast = (item: number, of: number) => (getPast(of) & toBitMask([item])) !== 0n
     const choice = reads[next]
@@ -173,13 +179,13 @@ function searchCausalViews(operations: Operations, problem: OrderProblem, budget
   return choose(0, problem.predecessors)
 }
 
-/** Solves only the fields about a single order of all operations. */
+/** Finds the legal total orders: the linearizations with `keepsRealTime`, otherwise the sequential orders. */
 export function solveHistoryOrders(history: HistoryCase, keepsRealTime: boolean) {
-  const operations = resolveHistoryOperations(history)
+  const operations = replaceNilWithInitialValues(history)
   const problem = createLegalOrderProblem(operations, keepsRealTime)
   const budget = createOrderSearchBudget(operations.length <= ALWAYS_DECIDED_OPERATIONS)
-  const first = searchOrders(problem, 'first', budget)
-  const all = first?.count ? searchOrders(problem, 'all', budget) : first
+  const first = searchValidOrders(problem, 'first', budget)
+  const all = first?.count ? searchValidOrders(problem, 'all', budget) : first
   const toNames = (order: readonly number[]) => order.map((index) => operations[index]?.name ?? '')
   return { operations, problem, first, orders: all ? { count: all.count, list: all.list.map(toNames) } : null }
 }

@@ -1,5 +1,5 @@
 import { getMajoritySize } from '../majorities.ts'
-import { CaseError } from '../notation.ts'
+import { NotationError } from '../notation.ts'
 
 /** A proposal number as it is written: an integer or `round.id`. */
 export type ProposalNumber = string
@@ -33,7 +33,7 @@ function splitNumber(n: ProposalNumber): readonly [bigint, bigint] {
 }
 
 /** Returns a key that is equal for equal numbers, such as `3` and `3.0`. */
-export const getProposalKey = (n: ProposalNumber): string => splitNumber(n).join()
+export const normalizeProposalNumber = (n: ProposalNumber): string => splitNumber(n).join()
 
 export function compareProposalNumbers(a: ProposalNumber, b: ProposalNumber): number {
   const [[roundA, idA], [roundB, idB]] = [splitNumber(a), splitNumber(b)]
@@ -46,7 +46,7 @@ export const wouldPromise = ({ promised }: PaxosAcceptor, n: ProposalNumber): bo
   promised === null || compareProposalNumbers(n, promised) > 0
 
 /** Returns the first acceptor with the highest-numbered accepted proposal, if any has accepted one. */
-export const findHighestAcceptor = (acceptors: readonly PaxosAcceptor[]): PaxosAcceptor | undefined =>
+export const findAcceptorWithHighestProposal = (acceptors: readonly PaxosAcceptor[]): PaxosAcceptor | undefined =>
   acceptors.reduce<PaxosAcceptor | undefined>(
     (best, next) =>
       next.accepted && (!best?.accepted || compareProposalNumbers(next.accepted[0], best.accepted[0]) > 0)
@@ -55,7 +55,7 @@ export const findHighestAcceptor = (acceptors: readonly PaxosAcceptor[]): PaxosA
     undefined,
   )
 
-/** The acceptors in a result are in their state before the step. */
+/** The replies to one Prepare or Accept. Its acceptors are in their state before that request. */
 export interface PaxosStepResult {
   readonly request: PaxosRequest
   readonly value: string | null
@@ -74,15 +74,20 @@ interface ProposalRecord {
 function pickValue({ n, value, line }: PaxosRequest, promises: readonly PaxosAcceptor[], majority: number): string {
   if (promises.length < majority) {
     const message = `Proposal ${n} has ${promises.length} of the ${majority} promises that it needs.`
-    throw new CaseError(line, 'missing', message, `Add an earlier 'prepare ${n}' step in which a majority promises.`)
+    throw new NotationError(
+      line,
+      'missing',
+      message,
+      `Add an earlier 'prepare ${n}' step in which a majority promises.`,
+    )
   }
-  const picked = findHighestAcceptor(promises)?.accepted?.[1] ?? value
+  const picked = findAcceptorWithHighestProposal(promises)?.accepted?.[1] ?? value
   if (picked !== null) return picked
   const message = `No promise for proposal ${n} reports a value.`
-  throw new CaseError(line, 'missing', message, `Add the proposer’s own value, as in 'accept ${n} red'.`)
+  throw new NotationError(line, 'missing', message, `Add the proposer’s own value, as in 'accept ${n} red'.`)
 }
 
-/** Applies the steps to the acceptors. Throws `CaseError` if an `accept` step has no value to send. */
+/** Applies the steps to the acceptors. Throws `NotationError` if an `accept` step has no value to send. */
 export function applyPaxosSteps({ acceptors: initial, steps }: Omit<PaxosCase, 'questions'>) {
   const majority = getMajoritySize(initial.length)
   const acceptors = new Map(initial.map((acceptor) => [acceptor.name, acceptor]))
@@ -92,7 +97,7 @@ export function applyPaxosSteps({ acceptors: initial, steps }: Omit<PaxosCase, '
   const getChosen = () => [...new Set(Array.from(choices, ({ proposal }) => proposal[1]))]
 
   function record(proposal: NumberedProposal, by: readonly PaxosAcceptor[]): void {
-    const key = getProposalKey(proposal[0])
+    const key = normalizeProposalNumber(proposal[0])
     const entry = proposals.get(key) ?? { proposal, acceptedBy: new Set() }
     proposals.set(key, entry)
     for (const { name } of by) entry.acceptedBy.add(name)
@@ -102,7 +107,7 @@ export function applyPaxosSteps({ acceptors: initial, steps }: Omit<PaxosCase, '
   for (const acceptor of initial) if (acceptor.accepted) record(acceptor.accepted, [acceptor])
   const results = steps.map((request): PaxosStepResult => {
     const { phase, n, to } = request
-    const key = getProposalKey(n)
+    const key = normalizeProposalNumber(n)
     const earlier = promisesByKey.get(key) ?? []
     const known = proposals.get(key)?.proposal[1]
     const value = phase === 'prepare' ? null : (known ?? pickValue(request, earlier, majority))

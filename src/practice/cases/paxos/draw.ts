@@ -2,9 +2,9 @@ import { groupBy } from '../../../lib/lists.ts'
 import { estimateTextWidthPt, PAGE_WIDTH_PT, PHONE_WIDTH_PT } from '../../figure/figure.ts'
 import type { Figure, FigureLayout, FigurePoint, FigureShape, RectShape } from '../../figure/figure.ts'
 import { drawParagraphs, type FigureParagraph } from '../../figure/paragraphs.ts'
-import type { CaseDisplay } from '../case-kind.ts'
+import type { WorksheetDisplay } from '../case-kind.ts'
 import { formatNumberedProposal, type PaxosAcceptor, type PaxosCase, type PaxosRequest } from './acceptors.ts'
-import { formatSentRequest, summarizePaxosReplies } from './explain.ts'
+import { formatPrepareOrAccept, summarizePaxosReplies } from './explain.ts'
 import type { PaxosSolution } from './solve.ts'
 
 const MARGIN = 4
@@ -16,7 +16,7 @@ const COLUMNS = ['acceptor', 'promised', 'accepted'] as const
 
 export type LabelledBoxStyle = Pick<RectShape, 'tone' | 'isBold' | 'isDashed' | 'target'>
 
-export const getTableRowHeight = (layout: FigureLayout): number => SIZES[layout].height
+export const getBoxTableRowHeight = (layout: FigureLayout): number => SIZES[layout].height
 
 export function drawLabelledBox(
   [x, y]: FigurePoint,
@@ -71,7 +71,7 @@ export function drawBoxTable(
   return { shapes, right, bottom: getTop(rows.length) }
 }
 
-export const toAcceptorCells = ({ name, promised, accepted }: PaxosAcceptor): string[] => [
+export const toAcceptorTableRow = ({ name, promised, accepted }: PaxosAcceptor): string[] => [
   name,
   promised ?? 'none',
   accepted ? formatNumberedProposal(accepted) : 'none',
@@ -89,7 +89,7 @@ function getAnswerParagraphs({
   evidence: { results },
 }: PaxosSolution): FigureParagraph[] {
   const steps = results.map((result, position) => ({
-    text: `${position + 1}. ${formatSentRequest(result)}: ${summarizePaxosReplies(result)}.`,
+    text: `${position + 1}. ${formatPrepareOrAccept(result)}: ${summarizePaxosReplies(result)}.`,
   }))
   const questions = proposals.flatMap(({ n, byQuorum }) => {
     if (!byQuorum) return { text: `Proposal ${n} has too many quorums to list.` }
@@ -159,7 +159,7 @@ function drawEditableRequests(
 export function drawPaxosCase(
   parsed: PaxosCase,
   solution: PaxosSolution | undefined,
-  { layout, view }: CaseDisplay,
+  { layout, view }: WorksheetDisplay,
 ): Figure {
   const { acceptors, steps, questions } = parsed
   const isScreen = layout !== 'print'
@@ -170,7 +170,7 @@ export function drawPaxosCase(
       ? { target: { id, label, isPressed, isDraggable }, ...(isPressed && { tone: 'selected', isBold: true }) }
       : {}
   }
-  const rows = acceptors.map(toAcceptorCells)
+  const rows = acceptors.map(toAcceptorTableRow)
   const table = drawBoxTable(COLUMNS, rows, [MARGIN, MARGIN], layout, (row, column) => {
     const [name, text] = [rows[row]?.[0], rows[row]?.[column]]
     return toTarget(
@@ -193,7 +193,7 @@ export function drawPaxosCase(
       const drawFinal = (at: FigurePoint) =>
         drawBoxTable(
           ['after the steps', ...COLUMNS.slice(1)],
-          solution.evidence.final.map(toAcceptorCells),
+          solution.evidence.final.map(toAcceptorTableRow),
           at,
           layout,
           () => ({}),

@@ -1,11 +1,17 @@
-import type { CaseAction, CaseControl, CaseEdit, CaseEditor, CaseViewState } from '../case-kind.ts'
-import { explainUnfitServers } from '../named-servers.ts'
-import { CaseError, editCaseLines, splitCaseText } from '../notation.ts'
-import { applyPaxosSteps, compareProposalNumbers, getProposalKey } from './acceptors.ts'
+import type {
+  WorksheetAction,
+  WorksheetControl,
+  WorksheetEdit,
+  WorksheetEditor,
+  WorksheetViewState,
+} from '../case-kind.ts'
+import { explainUnrunnableServers } from '../runnable-servers.ts'
+import { NotationError, editNotationLines, splitNotationLines } from '../notation.ts'
+import { applyPaxosSteps, compareProposalNumbers, normalizeProposalNumber } from './acceptors.ts'
 import type { NumberedProposal, PaxosAcceptor, PaxosCase, PaxosRequest, ProposalNumber } from './acceptors.ts'
 import { parsePaxosCase, printPaxosAcceptor, printPaxosRequest, readPaxosStatement, splitPaxosWords } from './parse.ts'
-import { createProposalScenario } from './scenario.ts'
-import { getValuesByQuorum, type PaxosSolution } from './solve.ts'
+import { createPaxosProposalScenario } from './scenario.ts'
+import { getProposedValuesByQuorum, type PaxosSolution } from './solve.ts'
 
 const DEFAULT_VALUE = 'red'
 const MAX_ACCEPTORS_WITH_QUORUM_CHOICE = 7
@@ -34,19 +40,19 @@ function tryEdit(
   text: string,
   replaced: Iterable<readonly [number, string]>,
   appended: readonly string[] = [],
-): CaseEdit {
-  const edited = editCaseLines(text, new Map(replaced), appended)
+): WorksheetEdit {
+  const edited = editNotationLines(text, new Map(replaced), appended)
   try {
-    parsePaxosCase(splitCaseText(edited))
+    parsePaxosCase(splitNotationLines(edited))
     return { text: edited }
   } catch (error) {
-    if (!(error instanceof CaseError)) throw error
+    if (!(error instanceof NotationError)) throw error
     return { message: `This change would cause an error: ${error.message}` }
   }
 }
 
-function setAcceptors(text: string, changed: readonly PaxosAcceptor[]): CaseEdit {
-  const { lines } = splitCaseText(text)
+function setAcceptors(text: string, changed: readonly PaxosAcceptor[]): WorksheetEdit {
+  const { lines } = splitNotationLines(text)
   const replaced = new Map<number, string>()
   const appended = changed.flatMap((acceptor) => {
     const row = lines.find((line) => {
@@ -65,14 +71,14 @@ const withAccepted = ({ name, promised }: PaxosAcceptor, accepted: NumberedPropo
   accepted,
 })
 
-function removeAcceptor(text: string, { steps }: PaxosCase, name: string): CaseEdit {
+function removeAcceptor(text: string, { steps }: PaxosCase, name: string): WorksheetEdit {
   const without = (names: readonly string[]) => names.filter((other) => other !== name)
   const replaced = new Map(
     steps
       .filter(({ to }) => to.includes(name))
       .map((step) => [step.line, printPaxosRequest({ ...step, to: without(step.to) })]),
   )
-  for (const line of splitCaseText(text).lines) {
+  for (const line of splitNotationLines(text).lines) {
     const statement = readPaxosStatement(line)
     if (statement.type === 'row' && statement.name === name) replaced.set(line.number, '')
     const names =
@@ -83,7 +89,7 @@ function removeAcceptor(text: string, { steps }: PaxosCase, name: string): CaseE
   return tryEdit(text, replaced)
 }
 
-const setRequest = (text: string, request: PaxosRequest): CaseEdit =>
+const setRequest = (text: string, request: PaxosRequest): WorksheetEdit =>
   tryEdit(text, [[request.line, printPaxosRequest(request)]])
 
 function getLineToAdd(parsed: PaxosCase, kind: string): string {
@@ -97,33 +103,35 @@ function getLineToAdd(parsed: PaxosCase, kind: string): string {
   return `${names.find((name) => !to.includes(name))}:`
 }
 
-function changeNumber(text: string, parsed: PaxosCase, target: string, change: number): CaseEdit {
+function changeNumber(text: string, parsed: PaxosCase, target: string, change: number): WorksheetEdit {
   const { part, acceptor, request } = findPart(parsed, target)
   const n = changeRound(request?.n ?? (part === 'promised' ? acceptor?.promised : acceptor?.accepted?.[0]), change)
   if (request) return isBelowOne(n) ? {} : setRequest(text, { ...request, n })
   if (!acceptor) return {}
   if (isBelowOne(n)) return removePart(text, parsed, target)
   if (part === 'promised') return setAcceptors(text, [{ ...acceptor, promised: n }])
-  const known = parsed.acceptors.find(({ accepted }) => accepted && getProposalKey(accepted[0]) === getProposalKey(n))
+  const known = parsed.acceptors.find(
+    ({ accepted }) => accepted && normalizeProposalNumber(accepted[0]) === normalizeProposalNumber(n),
+  )
   return setAcceptors(text, [withAccepted(acceptor, [n, (known ?? acceptor).accepted?.[1] ?? DEFAULT_VALUE])])
 }
 
 /** Changes a proposer's own value, or the value of an accepted proposal in every row that has its number. */
-function changeValue(text: string, parsed: PaxosCase, target: string, value: string): CaseEdit {
+function changeValue(text: string, parsed: PaxosCase, target: string, value: string): WorksheetEdit {
   const { acceptor, request } = findPart(parsed, target)
   if (request) return setRequest(text, { ...request, value: value === '' ? null : value })
-  const key = acceptor?.accepted && getProposalKey(acceptor.accepted[0])
+  const key = acceptor?.accepted && normalizeProposalNumber(acceptor.accepted[0])
   return setAcceptors(
     text,
     parsed.acceptors.flatMap((other) =>
-      other.accepted && getProposalKey(other.accepted[0]) === key
+      other.accepted && normalizeProposalNumber(other.accepted[0]) === key
         ? withAccepted(other, [other.accepted[0], value])
         : [],
     ),
   )
 }
 
-function removePart(text: string, parsed: PaxosCase, target: string): CaseEdit {
+function removePart(text: string, parsed: PaxosCase, target: string): WorksheetEdit {
   const { part, acceptor, request } = findPart(parsed, target)
   if (part === 'request' && request) return tryEdit(text, [[request.line, '']])
   if (!acceptor || part === 'recipient') return {}
@@ -131,7 +139,13 @@ function removePart(text: string, parsed: PaxosCase, target: string): CaseEdit {
   return setAcceptors(text, [{ ...acceptor, accepted: null, ...(part === 'promised' && { promised: null }) }])
 }
 
-function swapSteps(text: string, { steps }: PaxosCase, from: number, to: number, view: CaseViewState): CaseEdit {
+function swapSteps(
+  text: string,
+  { steps }: PaxosCase,
+  from: number,
+  to: number,
+  view: WorksheetViewState,
+): WorksheetEdit {
   const [a, b] = [steps[from], steps[to]]
   if (!a || !b || a === b) return {}
   const edit = tryEdit(text, [
@@ -141,7 +155,12 @@ function swapSteps(text: string, { steps }: PaxosCase, from: number, to: number,
   return edit.text === undefined ? edit : { ...edit, view: { ...view, selected: `request ${to}` } }
 }
 
-function applyPaxosAction(text: string, parsed: PaxosCase, action: CaseAction, view: CaseViewState): CaseEdit {
+function applyPaxosAction(
+  text: string,
+  parsed: PaxosCase,
+  action: WorksheetAction,
+  view: WorksheetViewState,
+): WorksheetEdit {
   const target = action.type === 'control' ? (view['selected'] ?? '') : action.target
   const { part, position, acceptor, request } = findPart(parsed, target)
   switch (action.type) {
@@ -175,17 +194,17 @@ function applyPaxosAction(text: string, parsed: PaxosCase, action: CaseAction, v
 }
 
 /** Returns the selected question or else the first, the quorums that would promise, and the one for the run. */
-function getRunChoice(parsed: PaxosCase, final: readonly PaxosAcceptor[], view: CaseViewState) {
+function getRunChoice(parsed: PaxosCase, final: readonly PaxosAcceptor[], view: WorksheetViewState) {
   const { request } = findPart(parsed, view['selected'])
   const question = request?.phase === 'propose' ? request : parsed.questions[0]
-  const quorums = Object.entries(question ? getValuesByQuorum(final, question) : {}).filter(
+  const quorums = Object.entries(question ? getProposedValuesByQuorum(final, question) : {}).filter(
     ([, value]) => value !== null,
   )
   return { question, quorums, chosen: quorums.find(([quorum]) => quorum === view['quorum']) ?? quorums[0] }
 }
 
-function getPaxosControls(parsed: PaxosCase, view: CaseViewState): CaseControl[] {
-  const controls: CaseControl[] = [
+function getPaxosControls(parsed: PaxosCase, view: WorksheetViewState): WorksheetControl[] {
+  const controls: WorksheetControl[] = [
     { id: 'add-acceptor', label: 'Add acceptor' },
     { id: 'add-prepare', label: 'Add Prepare' },
     { id: 'add-accept', label: 'Add Accept' },
@@ -219,7 +238,7 @@ function canRunNumbers(numbers: readonly ProposalNumber[]): boolean {
   return sorted.every((n, at) => String(Number(n)) === n && Number(n) > Number(sorted[at - 1] ?? 0) && Number(n) < 1e12)
 }
 
-export const caseEditor: CaseEditor<PaxosCase, PaxosSolution> = {
+export const caseEditor: WorksheetEditor<PaxosCase, PaxosSolution> = {
   examples: [
     {
       title: 'Which value must be proposed?',
@@ -252,7 +271,7 @@ export const caseEditor: CaseEditor<PaxosCase, PaxosSolution> = {
   getControls: getPaxosControls,
   applyAction: (text, parsed, action, { view }) => applyPaxosAction(text, parsed, action, view),
   toScenario(parsed, { evidence: { final }, hasGivenUp }, view) {
-    const unfit = explainUnfitServers(final.map(({ name }) => name))
+    const unfit = explainUnrunnableServers(final.map(({ name }) => name))
     if (unfit !== undefined || hasGivenUp) return unfit ?? 'This case has too many quorums for a run.'
     const { question, chosen } = getRunChoice(parsed, final, view)
     if (!question)
@@ -263,6 +282,6 @@ export const caseEditor: CaseEditor<PaxosCase, PaxosSolution> = {
     const value = question.value ?? chosen[1] ?? ''
     if ([value, chosen[1] ?? ''].some(({ length }) => length > MAX_RUN_VALUE_LENGTH))
       return `In a run, a value has at most ${MAX_RUN_VALUE_LENGTH} characters.`
-    return createProposalScenario(final, chosen[0].split(' '), question.n, value)
+    return createPaxosProposalScenario(final, chosen[0].split(' '), question.n, value)
   },
 }

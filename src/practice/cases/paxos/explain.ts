@@ -1,6 +1,7 @@
 import { joinWithAnd } from '../../../core/checkers/strings.ts'
-import { COUNTED_LIST_LIMIT, type CaseAnswer, type CaseAnswerSection, type CaseViewState } from '../case-kind.ts'
-import { findHighestAcceptor, formatNumberedProposal, wouldPromise } from './acceptors.ts'
+import { MAX_LISTED_SOLUTIONS } from '../case-kind.ts'
+import type { WorksheetAnswer, WorksheetAnswerSection, WorksheetViewState } from '../case-kind.ts'
+import { findAcceptorWithHighestProposal, formatNumberedProposal, wouldPromise } from './acceptors.ts'
 import type { PaxosAcceptor, PaxosCase, PaxosRequest, PaxosStepResult } from './acceptors.ts'
 import type { PaxosSolution } from './solve.ts'
 
@@ -8,7 +9,7 @@ const listAcceptors = (acceptors: readonly PaxosAcceptor[]): string => joinWithA
 
 /** Says how a proposer picks its value from the promises of these acceptors. */
 export function explainProposedValue(promises: readonly PaxosAcceptor[], ownValue: string | null): string {
-  const highest = findHighestAcceptor(promises)
+  const highest = findAcceptorWithHighestProposal(promises)
   const source = `${promises.length === 1 ? 'promise' : 'promises'} of ${listAcceptors(promises)}`
   if (!highest?.accepted)
     return `There is no accepted proposal in the ${source}, so the proposer uses its own value, ${ownValue}.`
@@ -26,10 +27,10 @@ export function summarizePaxosReplies({ request: { phase }, ok, refused }: Paxos
   )
 }
 
-export const formatSentRequest = ({ request: { n }, value }: PaxosStepResult): string =>
+export const formatPrepareOrAccept = ({ request: { n }, value }: PaxosStepResult): string =>
   value === null ? `Prepare(${n})` : `Accept(${n}, ${value})`
 
-function explainStep(result: PaxosStepResult, position: number, results: readonly PaxosStepResult[]): CaseAnswer {
+function explainStep(result: PaxosStepResult, position: number, results: readonly PaxosStepResult[]): WorksheetAnswer {
   const { request, value, promises, ok, refused } = result
   const { n } = request
   const describePromise = ({ name, promised }: PaxosAcceptor, isOk: boolean) => {
@@ -55,17 +56,20 @@ function explainStep(result: PaxosStepResult, position: number, results: readonl
     ...refused.map((acceptor) => `${describePromise(acceptor, false)}, so it refuses.`),
     ...(isNewChoice ? [`A majority has now accepted proposal ${n}, so ${value} is chosen.`] : []),
   ]
-  const statement = `Step ${position + 1}, ${formatSentRequest(result)}: ${summarizePaxosReplies(result)}`
+  const statement = `Step ${position + 1}, ${formatPrepareOrAccept(result)}: ${summarizePaxosReplies(result)}`
   return { statement, reason: sentences.join(' ') || 'Nothing changes.' }
 }
 
-function explainChoice({ fields: { majority }, evidence: { choices, chosen, final } }: PaxosSolution): CaseAnswer[] {
+function explainChoice({
+  fields: { majority },
+  evidence: { choices, chosen, final },
+}: PaxosSolution): WorksheetAnswer[] {
   const share = `${majority} of ${final.length}`
   if (choices.length === 0) {
     const reason = `A value is chosen when a majority (${share}) has accepted it under the same number, and no number here has that many. A row shows only an acceptor’s latest accepted proposal, not earlier ones.`
     return [{ statement: 'The case shows no chosen value', reason }]
   }
-  const answers = chosen.map((value): CaseAnswer => {
+  const answers = chosen.map((value): WorksheetAnswer => {
     const facts = choices
       .filter(({ proposal }) => proposal[1] === value)
       .map(({ proposal, acceptedBy }) => `${joinWithAnd(acceptedBy)} accepted ${formatNumberedProposal(proposal)}.`)
@@ -83,7 +87,7 @@ function explainQuestion(
   { n, value: own }: PaxosRequest,
   position: number,
   { fields, evidence: { final } }: PaxosSolution,
-): CaseAnswerSection {
+): WorksheetAnswerSection {
   const title = `Proposal ${n}`
   const { byQuorum, values } = fields.proposals[position] ?? {}
   if (!byQuorum || !values)
@@ -98,7 +102,7 @@ function explainQuestion(
       ],
     }
   const quorums = Object.entries(byQuorum)
-  const answers = values.map((value): CaseAnswer => {
+  const answers = values.map((value): WorksheetAnswer => {
     const matching = quorums.filter(([, other]) => other === value)
     const members = matching[0]?.[0].split(' ') ?? []
     const example = explainProposedValue(
@@ -127,7 +131,7 @@ function explainQuestion(
     const reason = 'In every quorum that promises, the highest-numbered accepted proposal has another value.'
     answers.push({ statement: `Proposal ${n} cannot have the proposer’s own value, ${own}`, verdict: 'no', reason })
   }
-  const rows = quorums.slice(0, COUNTED_LIST_LIMIT).map(([quorum, value]) => [quorum, value ?? '(refused)'])
+  const rows = quorums.slice(0, MAX_LISTED_SOLUTIONS).map(([quorum, value]) => [quorum, value ?? '(refused)'])
   return {
     title,
     answers,
@@ -135,7 +139,11 @@ function explainQuestion(
   }
 }
 
-export function explainPaxosCase(parsed: PaxosCase, solution: PaxosSolution, view: CaseViewState): CaseAnswerSection[] {
+export function explainPaxosCase(
+  parsed: PaxosCase,
+  solution: PaxosSolution,
+  view: WorksheetViewState,
+): WorksheetAnswerSection[] {
   const { results, final } = solution.evidence
   const steps = results.map(explainStep)
   const selected = steps.filter((_, position) => view['selected'] === `request ${position}`)

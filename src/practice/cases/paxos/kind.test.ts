@@ -2,12 +2,12 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { protocol } from '../../../content/protocols/paxos/protocol.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
-import type { CaseAction } from '../case-kind.ts'
-import { splitCaseText } from '../notation.ts'
+import type { WorksheetAction } from '../case-kind.ts'
+import { splitNotationLines } from '../notation.ts'
 import { caseEditor } from './editor.ts'
 import { caseKind } from './kind.ts'
 
-const parse = (text: string) => caseKind.parse(splitCaseText(text))
+const parse = (text: string) => caseKind.parse(splitNotationLines(text))
 
 it.each([
   ['propose 1 red', 1, 'missing'],
@@ -81,7 +81,7 @@ it('keeps the text valid and the comments through any edits', () => {
       to: fc.constant([0, 0]),
     }),
     fc.record({ type: fc.constant('control'), id: ids, value: fc.constant('blue') }),
-  ) as fc.Arbitrary<CaseAction>
+  ) as fc.Arbitrary<WorksheetAction>
   fc.assert(
     fc.property(fc.array(actions, { maxLength: 12 }), (list) => {
       const state = {

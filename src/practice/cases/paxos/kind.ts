@@ -1,11 +1,11 @@
-import type { CaseKind } from '../case-kind.ts'
+import type { WorksheetCaseKind } from '../case-kind.ts'
 import type { PaxosCase } from './acceptors.ts'
 import { drawPaxosCase } from './draw.ts'
 import { explainPaxosCase } from './explain.ts'
 import { parsePaxosCase, printPaxosCase } from './parse.ts'
 import { solvePaxosCase, type PaxosSolution } from './solve.ts'
 
-export const caseKind: CaseKind<PaxosCase, PaxosSolution> = {
+export const caseKind: WorksheetCaseKind<PaxosCase, PaxosSolution> = {
   parse: parsePaxosCase,
   print: printPaxosCase,
   solve: solvePaxosCase,

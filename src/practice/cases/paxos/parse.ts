@@ -1,15 +1,16 @@
 import { getMajoritySize } from '../majorities.ts'
-import { CASE_NAME_PATTERN, CaseError, readCaseStatement, type CaseLine, type CaseSource } from '../notation.ts'
+import { NOTATION_NAME_PATTERN, NotationError, parseNotationLine } from '../notation.ts'
+import type { NotationLine, NotationSource } from '../notation.ts'
 import {
   applyPaxosSteps,
   compareProposalNumbers,
   formatNumberedProposal,
-  getProposalKey,
+  normalizeProposalNumber,
   wouldPromise,
 } from './acceptors.ts'
 import type { NumberedProposal, PaxosAcceptor, PaxosCase, PaxosRequest, ProposalNumber } from './acceptors.ts'
 
-const NAME = new RegExp(`^${CASE_NAME_PATTERN}$`, 'u')
+const NAME = new RegExp(`^${NOTATION_NAME_PATTERN}$`, 'u')
 const EXAMPLES = {
   row: 'A: promised 5, accepted (2, red)',
   acceptors: 'acceptors A B C',
@@ -18,21 +19,21 @@ const EXAMPLES = {
   propose: 'propose 7 green',
 }
 
-export const readPaxosStatement = (line: CaseLine) =>
-  readCaseStatement(line, ['acceptors', 'prepare', 'accept', 'propose'])
+export const readPaxosStatement = (line: NotationLine) =>
+  parseNotationLine(line, ['acceptors', 'prepare', 'accept', 'propose'])
 
 export const splitPaxosWords = (text: string): string[] => text.split(/[\s,;:=()[\]{}⟨⟩]/).filter((word) => word !== '')
 
-function failSyntax({ number }: CaseLine, message: string, form: keyof typeof EXAMPLES): never {
-  throw new CaseError(number, 'syntax', message, `Write it like '${EXAMPLES[form]}'.`)
+function failSyntax({ number }: NotationLine, message: string, form: keyof typeof EXAMPLES): never {
+  throw new NotationError(number, 'syntax', message, `Write it like '${EXAMPLES[form]}'.`)
 }
 
-const readNumber = (line: CaseLine, word: string | undefined, form: keyof typeof EXAMPLES): ProposalNumber =>
+const readNumber = (line: NotationLine, word: string | undefined, form: keyof typeof EXAMPLES): ProposalNumber =>
   word !== undefined && /^(?:-?\d+|\d+\.\d+)$/.test(word)
     ? word
     : failSyntax(line, 'A proposal number must be an integer, or a round and an id such as 3.1.', form)
 
-function readAcceptor(line: CaseLine, name: string, text: string): PaxosAcceptor {
+function readAcceptor(line: NotationLine, name: string, text: string): PaxosAcceptor {
   const words = splitPaxosWords(text)
   const isNone = (word?: string) => word?.toLowerCase() === 'none'
   const seen = new Set<string>()
@@ -44,7 +45,7 @@ function readAcceptor(line: CaseLine, name: string, text: string): PaxosAcceptor
     if (part !== 'promised' && part !== 'accepted')
       failSyntax(line, `'${words[at - 1]}' is not part of an acceptor’s state.`, 'row')
     if (seen.has(part))
-      throw new CaseError(line.number, 'duplicate', `${name} has '${part}' twice.`, 'Keep only the latest one.')
+      throw new NotationError(line.number, 'duplicate', `${name} has '${part}' twice.`, 'Keep only the latest one.')
     seen.add(part)
     if (isNone(words[at])) continue
     const n = readNumber(line, words[at++], 'row')
@@ -53,12 +54,12 @@ function readAcceptor(line: CaseLine, name: string, text: string): PaxosAcceptor
   }
   if (accepted && promised !== null && compareProposalNumbers(accepted[0], promised) > 0) {
     const message = `${name} has accepted proposal ${accepted[0]}, but has promised only ${promised}.`
-    throw new CaseError(line.number, 'range', message, `Raise the promised number to at least ${accepted[0]}.`)
+    throw new NotationError(line.number, 'range', message, `Raise the promised number to at least ${accepted[0]}.`)
   }
   return { name, promised: promised ?? accepted?.[0] ?? null, accepted }
 }
 
-function readRequest(line: CaseLine, phase: PaxosRequest['phase'], text: string): PaxosRequest {
+function readRequest(line: NotationLine, phase: PaxosRequest['phase'], text: string): PaxosRequest {
   const [head = '', recipients, ...more] = text.split('->')
   const [number, value = null, ...extra] = splitPaxosWords(head)
   const n = readNumber(line, number, phase)
@@ -67,7 +68,7 @@ function readRequest(line: CaseLine, phase: PaxosRequest['phase'], text: string)
   return { phase, n, value, to: splitPaxosWords(recipients ?? ''), line: line.number }
 }
 
-export function parsePaxosCase({ kindLine, lines }: CaseSource): PaxosCase {
+export function parsePaxosCase({ kindLine, lines }: NotationSource): PaxosCase {
   const declared = new Map<string, PaxosAcceptor | undefined>()
   const values = new Map<string, string>()
   const requests: PaxosRequest[] = []
@@ -77,20 +78,20 @@ export function parsePaxosCase({ kindLine, lines }: CaseSource): PaxosCase {
     if (statement.type === 'row') {
       const { name, rest } = statement
       if (declared.get(name))
-        throw new CaseError(line.number, 'duplicate', `${name} has two rows.`, 'Put its whole state on one line.')
+        throw new NotationError(line.number, 'duplicate', `${name} has two rows.`, 'Put its whole state on one line.')
       const acceptor = readAcceptor(line, name, rest)
       declared.set(name, acceptor)
       if (!acceptor.accepted) continue
       const [n, value] = acceptor.accepted
-      const other = values.get(getProposalKey(n)) ?? value
+      const other = values.get(normalizeProposalNumber(n)) ?? value
       if (other !== value)
-        throw new CaseError(
+        throw new NotationError(
           line.number,
           'duplicate',
           `Proposal ${n} has two values, ${other} and ${value}.`,
           'Give each proposal its own number.',
         )
-      values.set(getProposalKey(n), value)
+      values.set(normalizeProposalNumber(n), value)
     } else if (statement.keyword === 'acceptors') {
       for (const name of splitPaxosWords(statement.rest)) {
         if (!NAME.test(name)) failSyntax(line, `'${name}' is not a name.`, 'acceptors')
@@ -99,7 +100,7 @@ export function parsePaxosCase({ kindLine, lines }: CaseSource): PaxosCase {
     } else requests.push(readRequest(line, statement.keyword, statement.rest))
   }
   if (declared.size === 0)
-    throw new CaseError(
+    throw new NotationError(
       kindLine.number,
       'missing',
       'There is no acceptor.',
@@ -111,7 +112,7 @@ export function parsePaxosCase({ kindLine, lines }: CaseSource): PaxosCase {
     .map((step) => {
       const unknown = step.to.find((name) => !declared.has(name))
       if (unknown !== undefined)
-        throw new CaseError(
+        throw new NotationError(
           step.line,
           'unknown-name',
           `There is no acceptor ${unknown}.`,
@@ -128,7 +129,7 @@ export function parsePaxosCase({ kindLine, lines }: CaseSource): PaxosCase {
       final.filter((acceptor) => !acceptor.accepted && wouldPromise(acceptor, n)).length >=
         getMajoritySize(final.length)
     )
-      throw new CaseError(
+      throw new NotationError(
         line,
         'missing',
         'A majority has accepted nothing, so the proposer needs its own value.',

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { createSequentialRng } from '../../../core/engine/keyed-rng.ts'
-import { CaseError, splitCaseText } from '../notation.ts'
+import { NotationError, splitNotationLines } from '../notation.ts'
 import { caseKind } from './kind.ts'
 
 /** In ascending order, so that the reference compares positions. */
@@ -119,9 +119,9 @@ function solveByDefinition({ names, rowValues, rows, steps, question }: Case) {
 
 function solveText(text: string) {
   try {
-    return caseKind.solve(caseKind.parse(splitCaseText(text))).fields
+    return caseKind.solve(caseKind.parse(splitNotationLines(text))).fields
   } catch (error) {
-    if (error instanceof CaseError) return error.code
+    if (error instanceof NotationError) return error.code
     throw error
   }
 }

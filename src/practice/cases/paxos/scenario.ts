@@ -1,33 +1,34 @@
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
-import { toRunServerId } from '../named-servers.ts'
-import { createShortRun } from '../short-run.ts'
-import { findHighestAcceptor, formatNumberedProposal, type PaxosAcceptor, type ProposalNumber } from './acceptors.ts'
+import { serverIndexToNodeId } from '../runnable-servers.ts'
+import { createPracticeScenario } from '../practice-scenario.ts'
+import { findAcceptorWithHighestProposal, formatNumberedProposal } from './acceptors.ts'
+import type { PaxosAcceptor, ProposalNumber } from './acceptors.ts'
 
 /**
  * Runs one proposal from the acceptors' state. The first member of the quorum is the proposer, and its Prepare reaches
  * only the other members. All of them must be able to promise, and all numbers must keep their order as decimals.
  */
-export function createProposalScenario(
+export function createPaxosProposalScenario(
   acceptors: readonly PaxosAcceptor[],
   quorum: readonly string[],
   n: ProposalNumber,
   value: string,
 ): Scenario {
   const proposer = acceptors.findIndex(({ name }) => name === quorum[0])
-  const from = toRunServerId(proposer)
-  const highest = findHighestAcceptor(acceptors.filter(({ name }) => quorum.includes(name)))?.accepted
+  const from = serverIndexToNodeId(proposer)
+  const highest = findAcceptorWithHighestProposal(acceptors.filter(({ name }) => quorum.includes(name)))?.accepted
   // The other servers get series of numbers above all that are in use, and apart from the proposer's series.
   const inUse = Math.max(...acceptors.map(({ promised }) => Number(promised)))
   const start =
     Math.floor(Number(n)) +
     acceptors.length * Math.max(0, Math.ceil((inUse - Math.floor(Number(n))) / acceptors.length))
-  return createShortRun({
+  return createPracticeScenario({
     protocol: 'paxos',
     title: `Paxos: the value of proposal ${n}`,
     question: 'Which value does the proposer send in its Accept?',
     clients: 1,
     nodes: acceptors.map(({ name, promised, accepted }, position) => ({
-      id: toRunServerId(position),
+      id: serverIndexToNodeId(position),
       name,
       disk: {
         promised: Number(promised),
@@ -43,7 +44,7 @@ export function createProposalScenario(
     script: acceptors.flatMap(({ name }, position) =>
       quorum.includes(name)
         ? []
-        : [{ atMs: 0, do: 'drop', from, to: toRunServerId(position), type: 'prepare' } as const],
+        : [{ atMs: 0, do: 'drop', from, to: serverIndexToNodeId(position), type: 'prepare' } as const],
     ),
     beats: [
       {

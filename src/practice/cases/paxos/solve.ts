@@ -1,4 +1,4 @@
-import type { CaseSolution } from '../case-kind.ts'
+import type { WorksheetSolution } from '../case-kind.ts'
 import { getMajoritySize, iterateSubsets } from '../majorities.ts'
 import { applyPaxosSteps, compareProposalNumbers, wouldPromise } from './acceptors.ts'
 import type { PaxosAcceptor, PaxosCase, PaxosOutcome, PaxosRequest } from './acceptors.ts'
@@ -19,7 +19,7 @@ function compareCodePoints(a: string, b: string): number {
 }
 
 /** Maps each quorum to the value that a proposer must send after its promises, or to `null` if a member refuses. */
-export function getValuesByQuorum(
+export function getProposedValuesByQuorum(
   acceptors: readonly PaxosAcceptor[],
   { n, value }: Pick<PaxosRequest, 'n' | 'value'>,
 ): Record<string, string | null> {
@@ -55,7 +55,7 @@ function getFields({ acceptors, questions }: PaxosCase, { results, final, propos
     chosen,
     chosenBy: choices.map(({ proposal: [n] }) => n),
     proposals: questions.map((question) => {
-      const byQuorum = isTooLarge ? null : getValuesByQuorum(final, question)
+      const byQuorum = isTooLarge ? null : getProposedValuesByQuorum(final, question)
       const values =
         byQuorum && [...new Set(Object.values(byQuorum))].filter((value) => value !== null).toSorted(compareCodePoints)
       return { n: question.n, byQuorum, values }
@@ -63,7 +63,7 @@ function getFields({ acceptors, questions }: PaxosCase, { results, final, propos
   }
 }
 
-export type PaxosSolution = CaseSolution<ReturnType<typeof getFields>, PaxosOutcome>
+export type PaxosSolution = WorksheetSolution<ReturnType<typeof getFields>, PaxosOutcome>
 
 export function solvePaxosCase(parsed: PaxosCase): PaxosSolution {
   const evidence = applyPaxosSteps(parsed)

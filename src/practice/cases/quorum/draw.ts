@@ -1,6 +1,6 @@
 import type { CircleShape, Figure, FigureLayout, FigureShape, FigureTone } from '../../figure/figure.ts'
 import { drawFigureLabel } from '../../figure/labels.ts'
-import type { CaseDisplay } from '../case-kind.ts'
+import type { WorksheetDisplay } from '../case-kind.ts'
 import { formatQuorumSizes, quorumSettingNames, type QuorumCase, type QuorumSolution } from './quorums.ts'
 
 const SIZES = {
@@ -91,7 +91,7 @@ const drawSteppers = (quorums: QuorumCase, width: number): FigureShape[] =>
 export function drawQuorumCase(
   quorums: QuorumCase,
   solution: QuorumSolution | undefined,
-  { layout }: CaseDisplay,
+  { layout }: WorksheetDisplay,
 ): Figure {
   const { n, r, w } = quorums
   const brackets: ReplicaBracket[] = [

@@ -1,5 +1,5 @@
-import type { CaseEditor } from '../case-kind.ts'
-import { editCaseLines, splitCaseText } from '../notation.ts'
+import type { WorksheetEditor } from '../case-kind.ts'
+import { editNotationLines, splitNotationLines } from '../notation.ts'
 import { MAX_QUORUM_REPLICAS, quorumSettingNames, readQuorumLine } from './quorums.ts'
 import type { QuorumCase, QuorumSolution } from './quorums.ts'
 import { toQuorumScenario } from './scenario.ts'
@@ -8,15 +8,15 @@ import { toQuorumScenario } from './scenario.ts'
 const MAX_RUN_QUORUM = 7
 
 function rewriteQuorums(text: string, quorums: QuorumCase): string {
-  const replaced = splitCaseText(text).lines.flatMap((line) => {
+  const replaced = splitNotationLines(text).lines.flatMap((line) => {
     const settings = readQuorumLine(line)
     if (settings.every(({ name, value }) => quorums[name] === value)) return []
     return [[line.number, settings.map(({ name }) => `${name.toUpperCase()}=${quorums[name]}`).join(' ')] as const]
   })
-  return editCaseLines(text, new Map(replaced))
+  return editNotationLines(text, new Map(replaced))
 }
 
-export const caseEditor: CaseEditor<QuorumCase, QuorumSolution> = {
+export const caseEditor: WorksheetEditor<QuorumCase, QuorumSolution> = {
   examples: [
     { title: 'R + W = N is not enough', text: 'quorum\nN=5 R=2 W=3\n' },
     { title: 'Overlap without a read majority', text: 'quorum\nN=7 R=3 W=5\n' },

@@ -1,10 +1,10 @@
-import type { CaseAnswer, CaseKind } from '../case-kind.ts'
+import type { WorksheetAnswer, WorksheetCaseKind } from '../case-kind.ts'
 import { drawQuorumCase } from './draw.ts'
 import { formatReplicaCount, formatReplicaRange, parseQuorumCase, printQuorumCase, solveQuorumCase } from './quorums.ts'
 import type { QuorumCase, QuorumSolution } from './quorums.ts'
 
 /** Says whether a write quorum always overlaps another quorum of the given size. */
-function explainOverlap({ n, w }: QuorumCase, subject: string, sum: string, size: number): CaseAnswer {
+function explainOverlap({ n, w }: QuorumCase, subject: string, sum: string, size: number): WorksheetAnswer {
   const overlap = size + w - n
   return overlap > 0
     ? {
@@ -19,7 +19,7 @@ function explainOverlap({ n, w }: QuorumCase, subject: string, sum: string, size
       }
 }
 
-export const caseKind: CaseKind<QuorumCase, QuorumSolution> = {
+export const caseKind: WorksheetCaseKind<QuorumCase, QuorumSolution> = {
   parse: parseQuorumCase,
   print: printQuorumCase,
   solve: solveQuorumCase,

@@ -1,12 +1,13 @@
-import type { CaseSolution } from '../case-kind.ts'
-import { CaseError, readCaseInteger, splitCaseItems, type CaseLine, type CaseSource } from '../notation.ts'
+import type { WorksheetSolution } from '../case-kind.ts'
+import { NotationError, parseIntegerInRange, splitListItems } from '../notation.ts'
+import type { NotationLine, NotationSource } from '../notation.ts'
 
 export const MAX_QUORUM_REPLICAS = 50
 export const quorumSettingNames = ['n', 'r', 'w'] as const
 
 export type QuorumCase = Readonly<Record<(typeof quorumSettingNames)[number], number>>
 
-export type QuorumSolution = CaseSolution<
+export type QuorumSolution = WorksheetSolution<
   {
     readonly readsOverlapWrites: boolean
     readonly writesOverlap: boolean
@@ -20,27 +21,28 @@ export type QuorumSolution = CaseSolution<
 >
 
 /** Reads a line such as `N=5, R: 2 W 3`. */
-export function readQuorumLine(line: CaseLine) {
-  const items = splitCaseItems(line.text.replaceAll(/([nrw])\s*[=:]/gi, '$1 '))
+export function readQuorumLine(line: NotationLine) {
+  const items = splitListItems(line.text.replaceAll(/([nrw])\s*[=:]/gi, '$1 '))
   return Array.from({ length: Math.max(1, Math.ceil(items.length / 2)) }, (_, i) => {
     const name = quorumSettingNames.find((candidate) => candidate === items[2 * i]?.toLowerCase())
     const item = items[2 * i + 1]
     if (name && item !== undefined)
-      return { name, line, value: readCaseInteger(line, item, name.toUpperCase(), 1, MAX_QUORUM_REPLICAS) }
-    throw new CaseError(line.number, 'syntax', 'This line cannot be read.', "Write it as 'N=5 R=2 W=3'.")
+      return { name, line, value: parseIntegerInRange(line, item, name.toUpperCase(), 1, MAX_QUORUM_REPLICAS) }
+    throw new NotationError(line.number, 'syntax', 'This line cannot be read.', "Write it as 'N=5 R=2 W=3'.")
   })
 }
 
-export function parseQuorumCase({ kindLine, lines }: CaseSource): QuorumCase {
+export function parseQuorumCase({ kindLine, lines }: NotationSource): QuorumCase {
   const settings = lines.flatMap(readQuorumLine)
   const read = (name: keyof QuorumCase, max: number): number => {
     const [first, second] = settings.filter((setting) => setting.name === name)
     const label = name.toUpperCase()
-    if (!first) throw new CaseError(kindLine.number, 'missing', `${label} is missing.`, `Add it, as in '${label}=3'.`)
+    if (!first)
+      throw new NotationError(kindLine.number, 'missing', `${label} is missing.`, `Add it, as in '${label}=3'.`)
     if (second)
-      throw new CaseError(second.line.number, 'duplicate', `${label} is given twice.`, 'Remove one of the two.')
+      throw new NotationError(second.line.number, 'duplicate', `${label} is given twice.`, 'Remove one of the two.')
     if (first.value <= max) return first.value
-    throw new CaseError(first.line.number, 'range', `${label} cannot be larger than N.`, `Use at most ${max}.`)
+    throw new NotationError(first.line.number, 'range', `${label} cannot be larger than N.`, `Use at most ${max}.`)
   }
   const n = read('n', MAX_QUORUM_REPLICAS)
   return { n, r: read('r', n), w: read('w', n) }

@@ -1,16 +1,16 @@
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
-import { createShortRun } from '../short-run.ts'
+import { createPracticeScenario } from '../practice-scenario.ts'
 import { formatQuorumSizes, formatReplicaRange, type QuorumCase } from './quorums.ts'
 
 /** The state of the write before the last read. Unless it is complete, an earlier read has returned its value. */
 export type QuorumWriteState = 'complete' | 'in-progress' | 'written-back'
 
 /** Returns the fewest replicas that can have the new value before the last read. */
-export const countFewestNewReplicas = ({ w }: QuorumCase, state: QuorumWriteState): number =>
+export const countMinUpdatedReplicas = ({ w }: QuorumCase, state: QuorumWriteState): number =>
   state === 'in-progress' ? 1 : w
 
-/** Returns the settings with which Ana and Ben contact the replicas directly. */
-export const getDirectQuorumKnobs = ({ r, w }: QuorumCase) => ({
+/** Returns the settings with which clients contact the replicas directly, without a coordinator. */
+export const getClientCoordinatedQuorumKnobs = ({ r, w }: QuorumCase) => ({
   readQuorum: r,
   writeQuorum: w,
   coordination: 'client',
@@ -22,17 +22,17 @@ export const getDirectQuorumKnobs = ({ r, w }: QuorumCase) => ({
 /** Returns the worst case: the new value reaches only the first replicas, and the last read only the last ones. */
 export function toQuorumScenario(quorums: QuorumCase, state: QuorumWriteState = 'complete'): Scenario {
   const { n, r, w } = quorums
-  const holders = countFewestNewReplicas(quorums, state)
+  const holders = countMinUpdatedReplicas(quorums, state)
   const isComplete = state === 'complete'
   const lastReadMs = isComplete ? 70 : 120
   const drop = (atMs: number, from: string, type: string, first: number, last: number) =>
     Array.from({ length: last - first + 1 }, (_, i) => ({ atMs, do: 'drop', from, to: `n${first + i}`, type }) as const)
   const isStale = holders + r <= n
   const ifEarlierRead = <T>(items: readonly T[]) => (isComplete ? [] : items)
-  return createShortRun({
+  return createPracticeScenario({
     title: `Quorums: ${formatQuorumSizes(quorums)}`,
     protocol: 'quorum',
-    knobs: { ...getDirectQuorumKnobs(quorums), repair: state === 'written-back' ? 'before-answer' : 'none' },
+    knobs: { ...getClientCoordinatedQuorumKnobs(quorums), repair: state === 'written-back' ? 'before-answer' : 'none' },
     nodes: n,
     clients: 2,
     network: { clientDelayMs: [10, 10] },

@@ -1,7 +1,7 @@
 import { estimateTextWidthPt, PAGE_WIDTH_PT, PHONE_WIDTH_PT } from '../../figure/figure.ts'
 import type { Figure, FigureLayout, FigureShape, RectShape } from '../../figure/figure.ts'
 import { drawParagraphs, type FigureParagraph } from '../../figure/paragraphs.ts'
-import type { CaseDisplay } from '../case-kind.ts'
+import type { WorksheetDisplay } from '../case-kind.ts'
 import { hasLogPrefix, LOG_HOLE } from './logs.ts'
 import type { RaftCase, RaftCaseServer } from './parse.ts'
 import type { RaftSolution } from './solve.ts'
@@ -16,7 +16,7 @@ const SIZES = {
 
 type BoxStyle = Pick<RectShape, 'tone' | 'isBold' | 'isDashed' | 'target'>
 
-export function layOutLogGrid({ servers }: RaftCase, layout: FigureLayout) {
+export function layOutRaftLogGrid({ servers }: RaftCase, layout: FigureLayout) {
   const { cell: minCell, height, gap, font } = SIZES[layout]
   const getWidest = (texts: readonly string[]) =>
     texts.reduce((max, text) => Math.max(max, estimateTextWidthPt(text, font)), 0)
@@ -40,10 +40,10 @@ export function layOutLogGrid({ servers }: RaftCase, layout: FigureLayout) {
   }
 }
 
-export type LogGrid = ReturnType<typeof layOutLogGrid>
+export type RaftLogGrid = ReturnType<typeof layOutRaftLogGrid>
 
 function drawBox(
-  grid: LogGrid,
+  grid: RaftLogGrid,
   x: number,
   row: number,
   width: number,
@@ -58,9 +58,9 @@ function drawBox(
   return hasOutline ? [{ type: 'rect', topLeft: [x, top], width, height, ...style }, label] : [label]
 }
 
-export function drawLogGrid(
+export function drawRaftLogGrid(
   { servers }: RaftCase,
-  grid: LogGrid,
+  grid: RaftLogGrid,
   getNameStyle: (server: RaftCaseServer) => BoxStyle,
   getEntryStyle: (server: RaftCaseServer, index: number) => BoxStyle,
 ): FigureShape[] {
@@ -99,7 +99,7 @@ export function drawLogGrid(
 /** Writes a note to the right of each server's log, or lists the notes from `top` down if they do not fit there. */
 export function drawServerNotes(
   { servers }: RaftCase,
-  grid: LogGrid,
+  grid: RaftLogGrid,
   notes: readonly FigureParagraph[],
   left: number,
   top: number,
@@ -146,9 +146,9 @@ function getVerdicts({ fields: { violation, possible, safe, voters } }: RaftSolu
 export function drawRaftCase(
   parsed: RaftCase,
   solution: RaftSolution | undefined,
-  { layout, view }: CaseDisplay,
+  { layout, view }: WorksheetDisplay,
 ): Figure {
-  const grid = layOutLogGrid(parsed, layout)
+  const grid = layOutRaftLogGrid(parsed, layout)
   const isScreen = layout !== 'print'
   const { safe, voters, electable } = solution?.fields ?? {}
   const toTarget = (id: string, label: string, isDraggable: boolean): BoxStyle => {
@@ -157,7 +157,7 @@ export function drawRaftCase(
       ? { target: { id, label, isPressed, isDraggable }, ...(isPressed && { tone: 'selected', isBold: true }) }
       : {}
   }
-  const shapes = drawLogGrid(
+  const shapes = drawRaftLogGrid(
     parsed,
     grid,
     ({ name, isDown = false }) => ({

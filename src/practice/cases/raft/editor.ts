@@ -1,44 +1,49 @@
-import type { CaseAction, CaseEdit, CaseEditor, CaseViewState } from '../case-kind.ts'
-import { explainUnfitServers } from '../named-servers.ts'
-import { CaseError, editCaseLines, splitCaseItems, splitCaseText } from '../notation.ts'
+import type { WorksheetAction, WorksheetEdit, WorksheetEditor, WorksheetViewState } from '../case-kind.ts'
+import { explainUnrunnableServers } from '../runnable-servers.ts'
+import { NotationError, editNotationLines, splitListItems, splitNotationLines } from '../notation.ts'
 import { findSelectedRaftPart } from './draw.ts'
 import { findMostUpToDateLog, getLastLogTerm, hasLogPrefix, type TermLog } from './logs.ts'
 import { parseRaftCase, printRaftRow, readRaftStatement, type RaftCase, type RaftCaseServer } from './parse.ts'
-import { createElectionScenario, createOverwriteScenario } from './scenarios.ts'
+import { createRaftElectionScenario, createEntryOverwriteScenario } from './scenarios.ts'
 import { getElectableServers, type RaftSolution } from './solve.ts'
 
 /** Replaces a server, or removes it if `changed` is absent. Keeps the `down` and `term` lines consistent with that. */
-function editServer(text: string, parsed: RaftCase, server: RaftCaseServer, changed?: RaftCaseServer): CaseEdit {
+function editServer(text: string, parsed: RaftCase, server: RaftCaseServer, changed?: RaftCaseServer): WorksheetEdit {
   const replaced = new Map<number, string>()
   const highest = Math.max(0, ...(changed?.log ?? []))
-  for (const line of splitCaseText(text).lines) {
+  for (const line of splitNotationLines(text).lines) {
     const statement = readRaftStatement(line)
     if (statement.type === 'row' && statement.name === server.name && changed?.log !== server.log)
       replaced.set(line.number, changed ? printRaftRow(changed) : '')
     if (statement.type !== 'setting') continue
     if (statement.keyword === 'term' && highest > (parsed.term ?? 0)) replaced.set(line.number, `term ${highest}`)
-    const names = splitCaseItems(statement.rest)
+    const names = splitListItems(statement.rest)
     const others = names.filter((name) => name !== server.name)
     if (others.length < names.length && !changed?.isDown)
       replaced.set(line.number, others.length > 0 ? `down ${others.join(' ')}` : '')
   }
-  const edited = editCaseLines(text, replaced, changed?.isDown && !server.isDown ? [`down ${server.name}`] : [])
+  const edited = editNotationLines(text, replaced, changed?.isDown && !server.isDown ? [`down ${server.name}`] : [])
   try {
-    parseRaftCase(splitCaseText(edited))
+    parseRaftCase(splitNotationLines(edited))
     return { text: edited }
   } catch (error) {
-    if (!(error instanceof CaseError)) throw error
+    if (!(error instanceof NotationError)) throw error
     return { message: changed ? error.message : 'A cluster needs at least one server.' }
   }
 }
 
-function addServer(text: string, { servers }: RaftCase): CaseEdit {
+function addServer(text: string, { servers }: RaftCase): WorksheetEdit {
   let number = servers.length + 1
   while (servers.some(({ name }) => name === `S${number}`)) number++
-  return { text: editCaseLines(text, new Map(), [`S${number}:`]) }
+  return { text: editNotationLines(text, new Map(), [`S${number}:`]) }
 }
 
-function applyRaftAction(text: string, parsed: RaftCase, action: CaseAction, view: CaseViewState): CaseEdit {
+function applyRaftAction(
+  text: string,
+  parsed: RaftCase,
+  action: WorksheetAction,
+  view: WorksheetViewState,
+): WorksheetEdit {
   if (action.type === 'control' && action.id === 'add-server') return addServer(text, parsed)
   const target = action.type === 'control' ? view['selected'] : action.target
   const { server, index } = findSelectedRaftPart(parsed, target) ?? {}
@@ -46,7 +51,7 @@ function applyRaftAction(text: string, parsed: RaftCase, action: CaseAction, vie
   const { name, log } = server
   const select = (selected: string) => ({ view: { ...view, selected } })
   const setLog = (changed: TermLog, owner = server) => editServer(text, parsed, owner, { ...owner, log: changed })
-  const changeTerm = (change: number): CaseEdit => {
+  const changeTerm = (change: number): WorksheetEdit => {
     if (index === undefined || change === 0) return {}
     const term = (log[index - 1] ?? 0) + change
     return term < 1 ? { message: 'Terms start at 1.' } : { ...setLog(log.with(index - 1, term)), ...select(target) }
@@ -83,7 +88,7 @@ function applyRaftAction(text: string, parsed: RaftCase, action: CaseAction, vie
   }
 }
 
-export const caseEditor: CaseEditor<RaftCase, RaftSolution> = {
+export const caseEditor: WorksheetEditor<RaftCase, RaftSolution> = {
   examples: [
     { title: 'Who can win, and what is safe?', text: 'raft\nS1: 1 1 2\nS2: 1 1 1 1\nS3: 1 1\n' },
     { title: 'On a majority, but not safe (Figure 8)', text: 'raft\nS1: 1 2 4\nS2: 1 2\nS3: 1 2\nS4: 1\nS5: 1 3\n' },
@@ -122,17 +127,17 @@ export const caseEditor: CaseEditor<RaftCase, RaftSolution> = {
   toScenario(parsed, { fields, evidence: { history, overwrite } }, view) {
     if (fields.possible === false) return 'Raft cannot reach these logs, so no run starts from them.'
     const { servers } = parsed
-    const unfit = explainUnfitServers(servers.map(({ name }) => name))
+    const unfit = explainUnrunnableServers(servers.map(({ name }) => name))
     if (unfit) return unfit
     // The logs may be reachable only with terms that left no entries.
     const term = parsed.term ?? (history?.isPossible ? history.execution.at(-1)?.term : undefined)
     const start = term === undefined ? parsed : { servers, term }
     const selected = findSelectedRaftPart(parsed, view['selected'])?.server
     if (!selected && overwrite && !servers.some(({ isDown }) => isDown))
-      return createOverwriteScenario(start, overwrite)
+      return createEntryOverwriteScenario(start, overwrite)
     const candidate = selected ?? getElectableServers(parsed)[0] ?? servers.find(({ isDown }) => !isDown)
     if (!candidate || candidate.isDown)
       return 'A server that is down cannot start an election. Select a server that is up.'
-    return createElectionScenario(start, candidate)
+    return createRaftElectionScenario(start, candidate)
   },
 }

@@ -1,13 +1,13 @@
 import { joinWithAnd } from '../../../core/checkers/strings.ts'
 import { groupBy } from '../../../lib/lists.ts'
-import type { CaseAnswer, CaseAnswerSection, CaseViewState } from '../case-kind.ts'
+import type { WorksheetAnswer, WorksheetAnswerSection, WorksheetViewState } from '../case-kind.ts'
 import { getMajoritySize } from '../majorities.ts'
 import { findSelectedRaftPart } from './draw.ts'
 import { compareLogRecency, formatTermLog, getLastLogTerm, hasLogPrefix, isValidTermLog, LOG_HOLE } from './logs.ts'
-import type { LogDefect, TermLog } from './logs.ts'
+import type { RaftLogDefect, TermLog } from './logs.ts'
 import { getRaftTermLimit, type RaftCase, type RaftCaseServer } from './parse.ts'
 import { getRaftVoters, type EntryOverwrite, type RaftSolution } from './solve.ts'
-import type { LeaderTerm } from './term-space.ts'
+import type { LeaderTerm } from './state-space.ts'
 
 const listServers = (servers: readonly RaftCaseServer[]): string => joinWithAnd(servers.map(({ name }) => name))
 const listPositions = ({ servers }: RaftCase, positions: readonly number[]): string =>
@@ -17,10 +17,10 @@ const countVotes = (count: number): string => `${count} ${count === 1 ? 'vote' :
 const getHolders = ({ servers }: RaftCase, prefix: TermLog) => servers.filter(({ log }) => hasLogPrefix(log, prefix))
 const describeLog = (log: TermLog): string => (log.length === 0 ? 'an empty log' : `the log [${formatTermLog(log)}]`)
 
-export const describeLastEntry = (prefix: TermLog): string =>
+export const describeLastLogEntry = (prefix: TermLog): string =>
   `the term ${getLastLogTerm(prefix)} entry at index ${prefix.length}`
 
-export function explainCandidacy(parsed: RaftCase, candidate: RaftCaseServer): CaseAnswer {
+export function explainCandidacy(parsed: RaftCase, candidate: RaftCaseServer): WorksheetAnswer {
   const { name, log, isDown } = candidate
   if (isDown)
     return {
@@ -72,7 +72,7 @@ const describeCopies = (parsed: RaftCase, { copies }: LeaderTerm): string =>
     ),
   )
 
-export function explainOverwrite(parsed: RaftCase, { prefix, elections }: EntryOverwrite): string {
+export function explainEntryOverwrite(parsed: RaftCase, { prefix, elections }: EntryOverwrite): string {
   const holders = getHolders(parsed, prefix)
   const steps = elections.map((election, position) => {
     const win = `${position === 0 ? 'Suppose that' : 'Then'} ${describeWin(parsed, election)}`
@@ -83,15 +83,16 @@ export function explainOverwrite(parsed: RaftCase, { prefix, elections }: EntryO
     )
     return `${win}, replicates its log ${describeCopies(parsed, election)}, and crashes. Now ${joinWithAnd(results)}.`
   })
-  return [`${listServers(holders)} ${pickForm(holders, 'has', 'have')} ${describeLastEntry(prefix)}.`, ...steps].join(
-    ' ',
-  )
+  return [
+    `${listServers(holders)} ${pickForm(holders, 'has', 'have')} ${describeLastLogEntry(prefix)}.`,
+    ...steps,
+  ].join(' ')
 }
 
 export function explainSafePrefix(parsed: RaftCase, safe: TermLog): string {
   if (safe.length === 0) return 'No entry is in the log of every possible future leader.'
   const holders = getHolders(parsed, safe)
-  const entry = describeLastEntry(safe)
+  const entry = describeLastLogEntry(safe)
   if (holders.length === parsed.servers.length)
     return `Every server has ${entry} and all entries before it, so every future leader has them too.`
   const rivals = parsed.servers.filter(
@@ -103,7 +104,7 @@ export function explainSafePrefix(parsed: RaftCase, safe: TermLog): string {
     : `${start} ${listServers(rivals)} ${pickForm(rivals, 'lacks', 'lack')} the entry, but too many other logs are more up to date, and no sequence of elections and partial replications changes that.`
 }
 
-function explainDefect({ servers }: RaftCase, { rule, entries }: LogDefect): string {
+function explainDefect({ servers }: RaftCase, { rule, entries }: RaftLogDefect): string {
   const [a, b, c] = entries.map(([server, at]) => ({
     name: servers[server]?.name,
     index: at + 1,
@@ -121,7 +122,10 @@ function explainDefect({ servers }: RaftCase, { rule, entries }: LogDefect): str
   }
 }
 
-function explainPossibility(parsed: RaftCase, { fields, evidence: { defect, history } }: RaftSolution): CaseAnswer[] {
+function explainPossibility(
+  parsed: RaftCase,
+  { fields, evidence: { defect, history } }: RaftSolution,
+): WorksheetAnswer[] {
   const impossible = { statement: 'These logs cannot occur together', verdict: 'no' } as const
   if (defect) return [{ ...impossible, reason: explainDefect(parsed, defect) }]
   if (!history) {
@@ -157,7 +161,7 @@ function explainPossibility(parsed: RaftCase, { fields, evidence: { defect, hist
   ]
 }
 
-function explainValidity({ servers }: RaftCase): CaseAnswer[] {
+function explainValidity({ servers }: RaftCase): WorksheetAnswer[] {
   const invalid = servers.filter(({ log }) => !isValidTermLog(log))
   if (invalid.length === 0)
     return [
@@ -189,7 +193,7 @@ function explainOtherVersions({ servers }: RaftCase, { prefix }: EntryOverwrite)
   )
 }
 
-function explainEntries(parsed: RaftCase, onMajority: TermLog, { fields, evidence }: RaftSolution): CaseAnswer[] {
+function explainEntries(parsed: RaftCase, onMajority: TermLog, { fields, evidence }: RaftSolution): WorksheetAnswer[] {
   const { safe, majority } = fields
   const { overwrite } = evidence
   const holders = getHolders(parsed, onMajority)
@@ -219,7 +223,7 @@ function explainEntries(parsed: RaftCase, onMajority: TermLog, { fields, evidenc
           {
             statement: `Index ${overwrite.prefix.length} can still be overwritten`,
             verdict: 'no',
-            reason: [explainOverwrite(parsed, overwrite), ...explainOtherVersions(parsed, overwrite)].join(' '),
+            reason: [explainEntryOverwrite(parsed, overwrite), ...explainOtherVersions(parsed, overwrite)].join(' '),
           } as const,
         ]
       : []),
@@ -229,15 +233,15 @@ function explainEntries(parsed: RaftCase, onMajority: TermLog, { fields, evidenc
 function explainSelection(
   parsed: RaftCase,
   { fields: { safe } }: RaftSolution,
-  view: CaseViewState,
-): CaseAnswerSection[] {
+  view: WorksheetViewState,
+): WorksheetAnswerSection[] {
   const { server, index } = findSelectedRaftPart(parsed, view['selected']) ?? {}
   if (!server) return []
   if (index === undefined) return [{ title: server.name, answers: [explainCandidacy(parsed, server)] }]
   if (!safe) return []
   const prefix = server.log.slice(0, index)
   const isSafe = hasLogPrefix(safe, prefix)
-  const answer: CaseAnswer = {
+  const answer: WorksheetAnswer = {
     statement: `${server.name}’s entry at index ${index} is ${isSafe ? 'safe' : 'not safe'}`,
     verdict: isSafe ? 'yes' : 'no',
     reason: `It is stored on ${listServers(getHolders(parsed, prefix))}. ${isSafe ? 'Every possible future leader has it.' : 'A server without it can become the leader.'}`,
@@ -245,7 +249,11 @@ function explainSelection(
   return [{ title: 'Selected entry', answers: [answer] }]
 }
 
-export function explainRaftCase(parsed: RaftCase, solution: RaftSolution, view: CaseViewState): CaseAnswerSection[] {
+export function explainRaftCase(
+  parsed: RaftCase,
+  solution: RaftSolution,
+  view: WorksheetViewState,
+): WorksheetAnswerSection[] {
   const { onMajority } = solution.fields
   const logs = { title: 'Logs', answers: [...explainPossibility(parsed, solution), ...explainValidity(parsed)] }
   if (!onMajority) return [logs]

@@ -1,7 +1,7 @@
 import { getMajoritySize } from '../majorities.ts'
 import { compareLogRecency, findMostUpToDateLog, hasLogPrefix, type TermLog } from './logs.ts'
-import { createTermSpace, runLimitedSearch } from './term-space.ts'
-import type { ClusterLogSets, LeaderTerm, PackedElection, PackedLog } from './term-space.ts'
+import { createRaftStateSpace, runLimitedSearch } from './state-space.ts'
+import type { PossibleLogsByServer, LeaderTerm, SearchedRaftElection, RaftLogAsString } from './state-space.ts'
 
 /**
  * Returns true if too many logs stay more up to date than every log without the prefix. A leader can make such a log
@@ -26,10 +26,10 @@ export function findOverwritingElections(
 ): readonly LeaderTerm[] | null | undefined {
   if (logs.every((log) => hasLogPrefix(log, prefix)) || isProtected(logs, prefix)) return null
   return runLimitedSearch(() => {
-    const { pack, toSet, iterateElections, replicate, toExecution } = createTermSpace(logs)
+    const { pack, toSet, iterateElections, replicate, toExecution } = createRaftStateSpace(logs)
     const [wanted, initial] = [pack(prefix), logs.map(pack)]
-    type Step = { term: number; election: PackedElection; end: PackedLog }
-    const queue = new Map<string, [ClusterLogSets, Step[]]>([['', [initial.map((log) => toSet([log])), []]]])
+    type Step = { term: number; election: SearchedRaftElection; end: RaftLogAsString }
+    const queue = new Map<string, [PossibleLogsByServer, Step[]]>([['', [initial.map((log) => toSet([log])), []]]])
     for (const [state, path] of queue.values()) {
       for (const [leader, set] of state.entries()) {
         for (const log of set.logs) {

@@ -1,11 +1,11 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import type { CaseAction } from '../case-kind.ts'
-import { splitCaseText } from '../notation.ts'
+import type { WorksheetAction } from '../case-kind.ts'
+import { splitNotationLines } from '../notation.ts'
 import { caseEditor } from './editor.ts'
 import { caseKind } from './kind.ts'
 
-const parse = (text: string) => caseKind.parse(splitCaseText(text))
+const parse = (text: string) => caseKind.parse(splitNotationLines(text))
 const toText = (logs: string, settings = '') =>
   `raft\n${logs
     .split('/')
@@ -80,7 +80,7 @@ it('keeps the text valid and the comments through any edits', () => {
       type: fc.constant('control'),
       id: fc.constantFrom('add-server', 'toggle-down', 'raise-term', 'lower-term'),
     }),
-  ) as fc.Arbitrary<CaseAction>
+  ) as fc.Arbitrary<WorksheetAction>
   fc.assert(
     fc.property(fc.array(actions, { maxLength: 12 }), (list) => {
       const state = { text: 'raft\nS1: 1 # a\nS2: 1 2 # b\nS3:\ndown S1 S2 # c\nterm 2 # d\n', view: {} }

@@ -1,10 +1,10 @@
-import type { CaseKind } from '../case-kind.ts'
+import type { WorksheetCaseKind } from '../case-kind.ts'
 import { drawRaftCase } from './draw.ts'
 import { explainRaftCase } from './explain.ts'
 import { parseRaftCase, printRaftCase, type RaftCase } from './parse.ts'
 import { solveRaftCase, type RaftSolution } from './solve.ts'
 
-export const caseKind: CaseKind<RaftCase, RaftSolution> = {
+export const caseKind: WorksheetCaseKind<RaftCase, RaftSolution> = {
   parse: parseRaftCase,
   print: printRaftCase,
   solve: solveRaftCase,

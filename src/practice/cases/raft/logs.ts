@@ -38,8 +38,8 @@ export const formatTermLog = (log: TermLog): string => log.map((term) => (term =
 /** An entry, by the positions of its server and of itself. Both count from 0. */
 type LogEntryPosition = readonly [server: number, position: number]
 
-/** A broken rule that shows without a search. With `two-starts`, one term starts at different indexes. */
-export interface LogDefect {
+/** A reason why logs are impossible that needs no search. `two-starts`: a term starts at two different indexes. */
+export interface RaftLogDefect {
   readonly rule: 'hole' | 'decreasing-terms' | 'log-matching' | 'two-starts'
   readonly entries: readonly LogEntryPosition[]
 }
@@ -48,7 +48,7 @@ const findDecrease = (log: TermLog): number => log.findIndex((term, at) => term 
 
 export const isValidTermLog = (log: TermLog): boolean => !log.includes(LOG_HOLE) && findDecrease(log) < 0
 
-export function findLogDefect(logs: readonly TermLog[]): LogDefect | undefined {
+export function findRaftLogDefect(logs: readonly TermLog[]): RaftLogDefect | undefined {
   for (const [server, log] of logs.entries()) {
     if (log.includes(LOG_HOLE)) return { rule: 'hole', entries: [[server, log.indexOf(LOG_HOLE)]] }
   }
@@ -65,7 +65,7 @@ export function findLogDefect(logs: readonly TermLog[]): LogDefect | undefined {
   }
   const holders = new Map<string, number>()
   const starts = new Map<number, LogEntryPosition>()
-  let twoStarts: LogDefect | undefined
+  let twoStarts: RaftLogDefect | undefined
   for (const [server, log] of logs.entries()) {
     for (const [at, term] of log.entries()) {
       const holder = holders.get(`${at} ${term}`) ?? server

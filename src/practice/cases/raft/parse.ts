@@ -1,10 +1,10 @@
 import {
-  CaseError,
-  readCaseInteger,
-  readCaseStatement,
-  splitCaseItems,
-  type CaseLine,
-  type CaseSource,
+  NotationError,
+  parseIntegerInRange,
+  parseNotationLine,
+  splitListItems,
+  type NotationLine,
+  type NotationSource,
 } from '../notation.ts'
 import { formatTermLog, LOG_HOLE, type TermLog } from './logs.ts'
 
@@ -25,25 +25,25 @@ const MAX_LOG_LENGTH = 20
 const MAX_SERVERS = 500
 const MAX_TERM = 1e15
 
-export const readRaftStatement = (line: CaseLine) => readCaseStatement(line, ['down', 'term'])
+export const readRaftStatement = (line: NotationLine) => parseNotationLine(line, ['down', 'term'])
 
 export const getHighestEntryTerm = ({ servers }: RaftCase): number =>
   servers.reduce((highest, { log }) => Math.max(highest, ...log), 0)
 
-/** The default leaves room for two leaders that added no entries but copied older ones. */
+/** Returns the highest term to consider. The default allows two more leaders that only replicated older entries. */
 export const getRaftTermLimit = (parsed: RaftCase): number => parsed.term ?? getHighestEntryTerm(parsed) + 2
 
-function readLog(line: CaseLine, list: string): TermLog {
-  const items = splitCaseItems(list).map((item) =>
-    item === '_' ? LOG_HOLE : readCaseInteger(line, item, 'The term of an entry', 1, MAX_TERM),
+function readLog(line: NotationLine, list: string): TermLog {
+  const items = splitListItems(list).map((item) =>
+    item === '_' ? LOG_HOLE : parseIntegerInRange(line, item, 'The term of an entry', 1, MAX_TERM),
   )
   const log = items.slice(0, items.findLastIndex((term) => term !== LOG_HOLE) + 1)
   if (log.length <= MAX_LOG_LENGTH) return log
   const message = `A log can have at most ${MAX_LOG_LENGTH} entries.`
-  throw new CaseError(line.number, 'range', message, 'Leave out the first entries if all logs have them.')
+  throw new NotationError(line.number, 'range', message, 'Leave out the first entries if all logs have them.')
 }
 
-export function parseRaftCase({ kindLine, lines }: CaseSource): RaftCase {
+export function parseRaftCase({ kindLine, lines }: NotationSource): RaftCase {
   const logs = new Map<string, TermLog>()
   const down = new Map<string, number>()
   let limit: { line: number; term: number } | undefined
@@ -51,7 +51,7 @@ export function parseRaftCase({ kindLine, lines }: CaseSource): RaftCase {
     const { number } = line
     const statement = readRaftStatement(line)
     if (statement.type === 'other')
-      throw new CaseError(
+      throw new NotationError(
         number,
         'syntax',
         'This line is not a log or a setting.',
@@ -59,37 +59,37 @@ export function parseRaftCase({ kindLine, lines }: CaseSource): RaftCase {
       )
     if (statement.type === 'row') {
       if (logs.has(statement.name))
-        throw new CaseError(
+        throw new NotationError(
           number,
           'duplicate',
           `${statement.name} has two logs.`,
           'Put its whole log on one line, or rename the server.',
         )
       if (logs.size === MAX_SERVERS)
-        throw new CaseError(number, 'range', 'The cluster is too large.', `Use at most ${MAX_SERVERS} servers.`)
+        throw new NotationError(number, 'range', 'The cluster is too large.', `Use at most ${MAX_SERVERS} servers.`)
       logs.set(statement.name, readLog(line, statement.rest))
     } else if (statement.keyword === 'down') {
-      for (const name of splitCaseItems(statement.rest)) down.set(name, down.get(name) ?? number)
+      for (const name of splitListItems(statement.rest)) down.set(name, down.get(name) ?? number)
     } else {
       if (limit)
-        throw new CaseError(number, 'duplicate', 'The highest term is set twice.', 'Remove one of the two lines.')
-      const [item, ...more] = splitCaseItems(statement.rest.replace(/^=/, ''))
+        throw new NotationError(number, 'duplicate', 'The highest term is set twice.', 'Remove one of the two lines.')
+      const [item, ...more] = splitListItems(statement.rest.replace(/^=/, ''))
       if (item === undefined || more.length > 0)
-        throw new CaseError(number, 'syntax', "'term' takes one number.", "Write it like 'term 4'.")
-      limit = { line: number, term: readCaseInteger(line, item, 'The highest term', 0, MAX_TERM) }
+        throw new NotationError(number, 'syntax', "'term' takes one number.", "Write it like 'term 4'.")
+      limit = { line: number, term: parseIntegerInRange(line, item, 'The highest term', 0, MAX_TERM) }
     }
   }
   if (logs.size === 0)
-    throw new CaseError(kindLine.number, 'missing', 'There is no server.', "Add a line such as 'S1: 1 1 2'.")
+    throw new NotationError(kindLine.number, 'missing', 'There is no server.', "Add a line such as 'S1: 1 1 2'.")
   for (const [name, line] of down) {
     if (!logs.has(name))
-      throw new CaseError(line, 'unknown-name', `There is no server ${name}.`, 'Add its log, or correct the name.')
+      throw new NotationError(line, 'unknown-name', `There is no server ${name}.`, 'Add its log, or correct the name.')
   }
   const servers = Array.from(logs, ([name, log]) => ({ name, log, isDown: down.has(name) }))
   if (!limit) return { servers }
   const highest = getHighestEntryTerm({ servers })
   if (limit.term < highest)
-    throw new CaseError(limit.line, 'range', `A log has an entry of term ${highest}.`, `Use at least ${highest}.`)
+    throw new NotationError(limit.line, 'range', `A log has an entry of term ${highest}.`, `Use at least ${highest}.`)
   return { servers, term: limit.term }
 }
 

@@ -1,25 +1,25 @@
 import { expect, it } from 'vitest'
 import { createSequentialRng, type SequentialRng } from '../../../core/engine/keyed-rng.ts'
 import { solveRaftCase } from './solve.ts'
-import type { LeaderTerm } from './term-space.ts'
+import type { LeaderTerm } from './state-space.ts'
 import {
   bruteForceSafePrefix,
   canWinRaftElection,
   grantsRaftVote,
-  listReachableClusters,
+  listReachableLogStates,
   receiveLeaderEntries,
-  toClusterKey,
-  type ConcreteLogs,
+  toSortedLogsKey,
+  type RaftLogsByServer,
 } from './testing/brute-force-raft.ts'
 
 const seeds = Array.from({ length: Number(process.env['SEEDS'] ?? 60) }, (_, seed) => seed)
 const isThorough = seeds.length >= 1000
 
-const solve = (logs: ConcreteLogs, term: number, down = -1) =>
+const solve = (logs: RaftLogsByServer, term: number, down = -1) =>
   solveRaftCase({ servers: logs.map((log, at) => ({ name: `S${at}`, log, isDown: at === down })), term })
 
 /** Returns paths in a random tree with one branch per term, so that most cases satisfy Log Matching. */
-function generateLogs(random: SequentialRng, servers: number, terms: number, maxLength: number): ConcreteLogs {
+function generateLogs(random: SequentialRng, servers: number, terms: number, maxLength: number): RaftLogsByServer {
   const paths: number[][] = [[]]
   for (let term = 1; term <= terms; term++) {
     let path = random.pick(paths)
@@ -30,7 +30,7 @@ function generateLogs(random: SequentialRng, servers: number, terms: number, max
 }
 
 /** Checks that each term of a witness is legal, and returns the final logs. */
-function replay(start: ConcreteLogs, execution: readonly LeaderTerm[]): ConcreteLogs {
+function replay(start: RaftLogsByServer, execution: readonly LeaderTerm[]): RaftLogsByServer {
   const logs = [...start]
   execution.forEach(({ term, leader, voters, log, added, copies }, at) => {
     const own = logs[leader] ?? []
@@ -56,7 +56,7 @@ it.each(
 )(
   'finds a legal execution whenever %i servers can reach the logs in %i terms',
   (servers, termLimit, maxLength) => {
-    const reachable = listReachableClusters(servers, termLimit, maxLength)
+    const reachable = listReachableLogStates(servers, termLimit, maxLength)
     const verdicts = seeds.map((seed) => {
       const logs = generateLogs(createSequentialRng(seed, 'history'), servers, termLimit, maxLength)
       const {
@@ -74,7 +74,7 @@ it.each(
           ).map((log) => `[${String(log)}]`),
         ) === String(logs.map((log) => `[${String(log)}]`))
       expect(execution?.at(-1)?.term ?? 0).toBeLessThanOrEqual(termLimit)
-      expect(fields.possible, JSON.stringify(logs)).toBe(isLegal || reachable.has(toClusterKey(logs)))
+      expect(fields.possible, JSON.stringify(logs)).toBe(isLegal || reachable.has(toSortedLogsKey(logs)))
       return fields.possible
     })
     expect(new Set(verdicts)).toEqual(new Set([true, false]))

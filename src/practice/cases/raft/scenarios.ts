@@ -1,9 +1,9 @@
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { getMajoritySize } from '../majorities.ts'
-import { toRunServerId } from '../named-servers.ts'
-import { createShortRun } from '../short-run.ts'
-import { describeLastEntry } from './explain.ts'
+import { serverIndexToNodeId } from '../runnable-servers.ts'
+import { createPracticeScenario } from '../practice-scenario.ts'
+import { describeLastLogEntry } from './explain.ts'
 import { getCommonPrefixLength } from './logs.ts'
 import { getHighestEntryTerm, type RaftCase, type RaftCaseServer } from './parse.ts'
 import { getRaftVoters, type EntryOverwrite } from './solve.ts'
@@ -17,7 +17,7 @@ const createLogScenario = (parsed: RaftCase) =>
   ({
     protocol: 'raft',
     nodes: parsed.servers.map(({ name, log }, position) => ({
-      id: toRunServerId(position),
+      id: serverIndexToNodeId(position),
       name,
       // The stage draws only entries with a command, so each entry writes its term.
       disk: {
@@ -33,14 +33,14 @@ const createLogScenario = (parsed: RaftCase) =>
 const startElection = (atMs: number, server: number): Intervention => ({
   atMs,
   do: 'timeout',
-  node: toRunServerId(server),
+  node: serverIndexToNodeId(server),
   timer: 'election',
 })
 
 /** The time for the votes, and for the leader to step back through its whole log and replicate it. */
 const getTermDurationMs = (logLength: number): number => (logLength + 3) * ROUND_TRIP_MS
 
-export function createElectionScenario(parsed: RaftCase, candidate: RaftCaseServer): Scenario {
+export function createRaftElectionScenario(parsed: RaftCase, candidate: RaftCaseServer): Scenario {
   const { servers } = parsed
   const { name, log } = candidate
   const [votes, majority] = [getRaftVoters(parsed, candidate).length, getMajoritySize(servers.length)]
@@ -48,14 +48,14 @@ export function createElectionScenario(parsed: RaftCase, candidate: RaftCaseServ
     votes >= majority
       ? 'It becomes the leader, appends a no-op entry and replicates its log.'
       : 'It does not become the leader.'
-  return createShortRun({
+  return createPracticeScenario({
     ...createLogScenario(parsed),
     title: `Raft: ${name} starts an election`,
     question: `Can ${name} become the leader?`,
     endMs: START_MS + getTermDurationMs(votes >= majority ? log.length : 0),
     script: [
       ...servers.flatMap(({ isDown }, server): Intervention[] =>
-        isDown ? [{ atMs: 0, do: 'crash', node: toRunServerId(server) }] : [],
+        isDown ? [{ atMs: 0, do: 'crash', node: serverIndexToNodeId(server) }] : [],
       ),
       startElection(START_MS, servers.indexOf(candidate)),
     ],
@@ -76,15 +76,15 @@ export function createElectionScenario(parsed: RaftCase, candidate: RaftCaseServ
  * Plays the elections of an overwrite. Before the last one, each leader appends no no-op and sends one entry per
  * message, and its link to a follower is cut when the follower has the planned prefix.
  */
-export function createOverwriteScenario(parsed: RaftCase, { prefix, elections }: EntryOverwrite): Scenario {
+export function createEntryOverwriteScenario(parsed: RaftCase, { prefix, elections }: EntryOverwrite): Scenario {
   const base = createLogScenario(parsed)
-  const entry = describeLastEntry(prefix)
+  const entry = describeLastLogEntry(prefix)
   const script: Intervention[] = []
   const beats: { atMs: number; say: string }[] = []
   let atMs = START_MS
   let name = ''
   for (const [position, { leader, log, copies }] of elections.entries()) {
-    const from = toRunServerId(leader)
+    const from = serverIndexToNodeId(leader)
     name = parsed.servers[leader]?.name ?? ''
     if (position === elections.length - 1) {
       if (position > 0)
@@ -111,7 +111,7 @@ export function createOverwriteScenario(parsed: RaftCase, { prefix, elections }:
       const copy = copies.find((candidate) => candidate.server === server)
       // After the votes, the leader steps back to the common prefix and then sends the entries, with a round trip for each.
       const roundTrips = copy ? log.length + copy.length - 2 * getCommonPrefixLength(log, copy.before) : 0
-      const to = toRunServerId(server)
+      const to = serverIndexToNodeId(server)
       return { atMs: atMs + roundTrips * ROUND_TRIP_MS + 1.5 * DELAY_MS, do: 'cut', from, to, oneWay: true } as const
     })
     const crashMs = Math.max(atMs + ROUND_TRIP_MS, ...cuts.map((cut) => cut.atMs)) + DELAY_MS
@@ -119,7 +119,7 @@ export function createOverwriteScenario(parsed: RaftCase, { prefix, elections }:
     script.push({ atMs: crashMs + ROUND_TRIP_MS, do: 'heal', all: true })
     atMs = crashMs + ROUND_TRIP_MS + DELAY_MS
   }
-  return createShortRun({
+  return createPracticeScenario({
     ...base,
     ...(elections.length > 1 && { knobs: { ...base.knobs, maxEntriesPerMessage: 1 }, rulesOff: ['noop-on-election'] }),
     title: `Raft: ${name} overwrites ${entry}`,

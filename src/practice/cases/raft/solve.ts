@@ -1,12 +1,12 @@
 import { groupBy } from '../../../lib/lists.ts'
-import type { CaseSolution } from '../case-kind.ts'
+import type { WorksheetSolution } from '../case-kind.ts'
 import { getMajoritySize } from '../majorities.ts'
-import { findRaftHistory, type RaftHistory } from './find-history.ts'
+import { findExecutionForRaftLogs, type RaftExecutionSearchResult } from './find-execution.ts'
 import { findOverwritingElections, findSafeLogPrefix } from './find-safe-prefix.ts'
-import { compareLogRecency, findLogDefect, findSharedLogPrefix, hasLogPrefix, isValidTermLog } from './logs.ts'
-import type { LogDefect, TermLog } from './logs.ts'
+import { compareLogRecency, findRaftLogDefect, findSharedLogPrefix, hasLogPrefix, isValidTermLog } from './logs.ts'
+import type { RaftLogDefect, TermLog } from './logs.ts'
 import { getRaftTermLimit, type RaftCase, type RaftCaseServer } from './parse.ts'
-import type { LeaderTerm } from './term-space.ts'
+import type { LeaderTerm } from './state-space.ts'
 
 interface RaftFields {
   readonly majority: number
@@ -26,12 +26,12 @@ export interface EntryOverwrite {
 }
 
 interface RaftEvidence {
-  readonly defect?: LogDefect | undefined
-  readonly history?: RaftHistory | undefined
+  readonly defect?: RaftLogDefect | undefined
+  readonly history?: RaftExecutionSearchResult | undefined
   readonly overwrite?: EntryOverwrite | undefined
 }
 
-export type RaftSolution = CaseSolution<RaftFields, RaftEvidence>
+export type RaftSolution = WorksheetSolution<RaftFields, RaftEvidence>
 
 /** Returns the servers that would vote for a candidate in a new term, including the candidate. */
 export const getRaftVoters = ({ servers }: RaftCase, candidate: RaftCaseServer): readonly RaftCaseServer[] =>
@@ -42,8 +42,8 @@ export const getElectableServers = (parsed: RaftCase): readonly RaftCaseServer[]
     (server) => !server.isDown && getRaftVoters(parsed, server).length >= getMajoritySize(parsed.servers.length),
   )
 
-/** Shows how the first entry after the safe prefix can be lost. Of several such entries, it takes the most frequent. */
-export function findFirstOverwrite(logs: readonly TermLog[], safe: TermLog): EntryOverwrite | undefined {
+/** Finds how the first entry after the safe prefix can be lost. Of several such entries, uses the most common. */
+export function findFirstEntryOverwrite(logs: readonly TermLog[], safe: TermLog): EntryOverwrite | undefined {
   const longer = logs.filter((log) => log.length > safe.length && hasLogPrefix(log, safe))
   const [holders] = [...groupBy(longer, (log) => log[safe.length]).values()].toSorted((a, b) => b.length - a.length)
   const prefix = holders?.[0]?.slice(0, safe.length + 1)
@@ -56,13 +56,13 @@ export function solveRaftCase(parsed: RaftCase): RaftSolution {
   const logs = servers.map(({ log }) => log)
   const majority = getMajoritySize(servers.length)
   const validLog = Object.fromEntries(servers.map(({ name, log }) => [name, isValidTermLog(log)]))
-  const defect = findLogDefect(logs)
+  const defect = findRaftLogDefect(logs)
   if (defect && defect.rule !== 'two-starts') {
     const absent = { voters: null, electable: null, onMajority: null, safe: null }
     const fields = { majority, validLog, possible: false, violation: defect.rule, ...absent }
     return { fields, evidence: { defect }, hasGivenUp: false }
   }
-  const history = defect ? undefined : findRaftHistory(logs, getRaftTermLimit(parsed))
+  const history = defect ? undefined : findExecutionForRaftLogs(logs, getRaftTermLimit(parsed))
   const possible = defect ? false : (history?.isPossible ?? null)
   const safe = findSafeLogPrefix(logs) ?? null
   const toNames = (list: readonly RaftCaseServer[]) => list.map(({ name }) => name)
@@ -78,7 +78,7 @@ export function solveRaftCase(parsed: RaftCase): RaftSolution {
       onMajority: findSharedLogPrefix(logs, majority),
       safe,
     },
-    evidence: { defect, history, overwrite: safe ? findFirstOverwrite(logs, safe) : undefined },
+    evidence: { defect, history, overwrite: safe ? findFirstEntryOverwrite(logs, safe) : undefined },
     hasGivenUp: possible === null || safe === null,
   }
 }

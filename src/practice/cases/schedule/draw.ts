@@ -6,11 +6,16 @@ import {
   type FigureLayout,
   type FigurePoint,
   type FigureShape,
-  type FigureTarget,
+  type FigureClickTarget,
   type FigureTone,
 } from '../../figure/figure.ts'
-import type { CaseDisplay } from '../case-kind.ts'
-import { drawVerdictLines, findLargest, toOperationTargetIds, VERDICT_LINE_HEIGHT_PT } from '../ordering-cases.ts'
+import type { WorksheetDisplay } from '../case-kind.ts'
+import {
+  drawVerdictLines,
+  maxAtLeast,
+  numberRepeatedLabels,
+  VERDICT_LINE_HEIGHT_PT,
+} from '../history-and-schedule-helpers.ts'
 import {
   formatScheduleOperation,
   formatScheduleOperationWithValue,
@@ -19,25 +24,25 @@ import {
   type ScheduleCase,
   type ScheduleOperation,
 } from './notation.ts'
-import type { ScheduleEvidence, ScheduleSolution } from './solve.ts'
+import type { TxnScheduleAnalysis, ScheduleSolution } from './solve.ts'
 import { areOperationsInConflict } from './steps.ts'
 
 /** The width of the precedence graph and the verdicts. */
 const ANSWERS_WIDTH_PT = 226
 const HEADER_PT = 30
 
-export const getScheduleTargetIds = (operations: readonly ScheduleOperation[]): string[] =>
-  toOperationTargetIds(operations.map(formatScheduleOperation))
+export const getScheduleOperationIds = (operations: readonly ScheduleOperation[]): string[] =>
+  numberRepeatedLabels(operations.map(formatScheduleOperation))
 
 /** `labels` has the text of each operation. */
-export function layOutSchedule(
+export function layOutTxnSchedule(
   operations: readonly ScheduleOperation[],
   layout: FigureLayout,
   labels: readonly string[] = operations.map(formatScheduleOperationWithValue),
 ) {
   const txns = getScheduleTxns(operations)
   const measure = (texts: readonly string[], size: number) =>
-    findLargest(
+    maxAtLeast(
       texts.map((text) => estimateTextWidthPt(text, size)),
       0,
     )
@@ -64,7 +69,7 @@ export function layOutSchedule(
   }
 }
 
-type ScheduleLayout = ReturnType<typeof layOutSchedule>
+type ScheduleLayout = ReturnType<typeof layOutTxnSchedule>
 
 const toBox = ([x, y]: FigurePoint, width: number, height: number) =>
   ({ type: 'rect', topLeft: [x - width / 2, y - height / 2], width, height }) as const
@@ -73,7 +78,7 @@ const toBox = ([x, y]: FigurePoint, width: number, height: number) =>
 export function drawScheduleColumns(
   operations: readonly ScheduleOperation[],
   { labels, columns, boxWidth, rowHeight, left, height, toY }: ScheduleLayout,
-  getStyle: (index: number) => { tone?: FigureTone | undefined; target?: FigureTarget | undefined },
+  getStyle: (index: number) => { tone?: FigureTone | undefined; target?: FigureClickTarget | undefined },
 ): FigureShape[] {
   const headers = [...columns].flatMap(([txn, x]): FigureShape[] => [
     { type: 'text', at: [x, HEADER_PT / 2], text: formatTxnName(txn), size: 10, isBold: true },
@@ -101,10 +106,10 @@ export function drawScheduleColumns(
   return [...headers, ...rows]
 }
 
-function drawPrecedenceGraph({ steps, edges, cycle }: ScheduleEvidence, left: number, top: number) {
+function drawPrecedenceGraph({ steps, edges, cycle }: TxnScheduleAnalysis, left: number, top: number) {
   const aborted = new Set(steps.filter(({ action }) => action === 'a').map(({ txn }) => txn))
   const txns = getScheduleTxns(steps).filter((txn) => !aborted.has(txn))
-  const nodeRadius = findLargest(
+  const nodeRadius = maxAtLeast(
     txns.map((txn) => estimateTextWidthPt(formatTxnName(txn)) / 2 + 3),
     12,
   )
@@ -138,7 +143,7 @@ function drawPrecedenceGraph({ steps, edges, cycle }: ScheduleEvidence, left: nu
       { type: 'text', at: getCenter(txn), text: formatTxnName(txn) },
     ]),
   ]
-  const bottom = findLargest(
+  const bottom = maxAtLeast(
     txns.map((txn) => getCenter(txn)[1] + nodeRadius),
     top + 14,
   )
@@ -172,15 +177,15 @@ function drawColumnTargets({ columns, pitch, height }: ScheduleLayout, selected:
   })
 }
 
-export function drawSchedule(
+export function drawTxnSchedule(
   schedule: ScheduleCase,
   solution: ScheduleSolution | undefined,
-  display: CaseDisplay,
+  display: WorksheetDisplay,
 ): Figure {
   const { operations, timestamps } = schedule
-  const layout = layOutSchedule(operations, display.layout)
+  const layout = layOutTxnSchedule(operations, display.layout)
   const isScreen = display.layout !== 'print'
-  const ids = getScheduleTargetIds(operations)
+  const ids = getScheduleOperationIds(operations)
   const selectedIndex = isScreen ? ids.indexOf(display.view['selected'] ?? '') : -1
   const selected = operations[selectedIndex]
   const table = drawScheduleColumns(operations, layout, (i) => {
@@ -197,7 +202,7 @@ export function drawSchedule(
   })
   const noteWidths = notes.map((note) => (note.type === 'text' ? estimateTextWidthPt(note.text) + 8 : 0))
   const [width, height] = [
-    findLargest(noteWidths, layout.width),
+    maxAtLeast(noteWidths, layout.width),
     layout.height + 6 + notes.length * VERDICT_LINE_HEIGHT_PT,
   ]
   const shapes = [...(isScreen ? drawColumnTargets(layout, display.view['selected']) : []), ...table, ...notes]

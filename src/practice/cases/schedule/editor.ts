@@ -1,18 +1,25 @@
 import { groupBy } from '../../../lib/lists.ts'
 import type { FigureGesture } from '../../figure/figure.ts'
-import type { CaseAction, CaseControl, CaseDisplay, CaseEdit, CaseEditor, CaseViewState } from '../case-kind.ts'
-import { editCaseLines } from '../notation.ts'
-import { findLargest, refuseInvalidEdit } from '../ordering-cases.ts'
-import { getScheduleTargetIds, layOutSchedule } from './draw.ts'
+import type {
+  WorksheetAction,
+  WorksheetControl,
+  WorksheetDisplay,
+  WorksheetEdit,
+  WorksheetEditor,
+  WorksheetViewState,
+} from '../case-kind.ts'
+import { editNotationLines } from '../notation.ts'
+import { maxAtLeast, refuseInvalidEdit } from '../history-and-schedule-helpers.ts'
+import { getScheduleOperationIds, layOutTxnSchedule } from './draw.ts'
 import {
   formatScheduleOperationWithValue,
   formatScheduleTimestamps,
   getScheduleTxns,
-  parseSchedule,
+  parseTxnSchedule,
   type ScheduleCase,
   type ScheduleOperation,
 } from './notation.ts'
-import { findScheduleRunObstacle, toDatabaseScenario, toLockingScenario } from './scenario.ts'
+import { explainUnrunnableSchedule, scheduleToIsolationScenario, scheduleToLockingScenario } from './scenario.ts'
 import type { ScheduleSolution } from './solve.ts'
 
 type Operations = readonly ScheduleOperation[]
@@ -35,7 +42,7 @@ const RUN_MODES = [
   { value: 'serializable', label: 'Serializable snapshot isolation' },
 ]
 
-const getRunMode = (view: CaseViewState): string =>
+const getRunMode = (view: WorksheetViewState): string =>
   RUN_MODES.find(({ value }) => value === view['run'])?.value ?? 'locking'
 
 const getFirstItem = (operations: Operations): string => operations.find(({ item }) => item !== '')?.item ?? 'x'
@@ -59,7 +66,7 @@ function addRead(operations: Operations, txn: number, index: number): Change {
 }
 
 function applyControl(operations: Operations, id: string, value: string | undefined, index: number): Change {
-  if (id === 'add-txn') return addRead(operations, findLargest(getScheduleTxns(operations), 0) + 1, operations.length)
+  if (id === 'add-txn') return addRead(operations, maxAtLeast(getScheduleTxns(operations), 0) + 1, operations.length)
   const selected = operations[index]
   if (!selected || !value) return undefined
   const action = id === 'action' ? ACTIONS.find((option) => option.value === value)?.value : selected.action
@@ -71,10 +78,10 @@ function applyControl(operations: Operations, id: string, value: string | undefi
   }
 }
 
-function applyGesture(operations: Operations, gesture: FigureGesture, display: CaseDisplay): Change {
-  const layout = layOutSchedule(operations, display.layout)
+function applyGesture(operations: Operations, gesture: FigureGesture, display: WorksheetDisplay): Change {
+  const layout = layOutTxnSchedule(operations, display.layout)
   const txns = getScheduleTxns(operations)
-  const index = getScheduleTargetIds(operations).indexOf(gesture.target)
+  const index = getScheduleOperationIds(operations).indexOf(gesture.target)
   if (gesture.type === 'delete')
     return { operations: operations.filter(({ txn }, i) => i !== index && gesture.target !== `txn:${txn}`) }
   if (gesture.type === 'tap') {
@@ -108,7 +115,7 @@ function updateTimestamps({ timestamps }: ScheduleCase, operations: Operations):
   const last = timestamps.at(-1)
   if (!last) return []
   const txns = getScheduleTxns(operations)
-  const highest = findLargest(
+  const highest = maxAtLeast(
     timestamps.map(({ value }) => value),
     last.value,
   )
@@ -119,12 +126,17 @@ function updateTimestamps({ timestamps }: ScheduleCase, operations: Operations):
   ]
 }
 
-function applyAction(text: string, schedule: ScheduleCase, action: CaseAction, display: CaseDisplay): CaseEdit {
+function applyAction(
+  text: string,
+  schedule: ScheduleCase,
+  action: WorksheetAction,
+  display: WorksheetDisplay,
+): WorksheetEdit {
   const { view } = display
   if (action.type === 'control' && action.id === 'run') return { view: { ...view, run: action.value ?? '' } }
   if (action.type === 'tap' && !action.target.startsWith('line:'))
     return { view: { ...view, selected: view['selected'] === action.target ? '' : action.target } }
-  const selectedIndex = getScheduleTargetIds(schedule.operations).indexOf(view['selected'] ?? '')
+  const selectedIndex = getScheduleOperationIds(schedule.operations).indexOf(view['selected'] ?? '')
   const change =
     action.type === 'control'
       ? applyControl(schedule.operations, action.id, action.value, selectedIndex)
@@ -135,12 +147,12 @@ function applyAction(text: string, schedule: ScheduleCase, action: CaseAction, d
   const replaced = [...formatLines(schedule)].flatMap(([line, content]) =>
     after.get(line) === content ? [] : [[line, after.get(line) ?? ''] as const],
   )
-  const nextView = { ...view, selected: getScheduleTargetIds(operations)[selected] ?? '' }
-  return refuseInvalidEdit(parseSchedule, editCaseLines(text, new Map(replaced)), nextView)
+  const nextView = { ...view, selected: getScheduleOperationIds(operations)[selected] ?? '' }
+  return refuseInvalidEdit(parseTxnSchedule, editNotationLines(text, new Map(replaced)), nextView)
 }
 
-function getControls({ operations }: ScheduleCase, view: CaseViewState): readonly CaseControl[] {
-  const selected = operations[getScheduleTargetIds(operations).indexOf(view['selected'] ?? '')]
+function getControls({ operations }: ScheduleCase, view: WorksheetViewState): readonly WorksheetControl[] {
+  const selected = operations[getScheduleOperationIds(operations).indexOf(view['selected'] ?? '')]
   const items = new Set([...operations.map(({ item }) => item).filter((item) => item !== ''), 'x', 'y', 'z'])
   const options = [...items].map((value) => ({ value, label: value }))
   return [
@@ -153,7 +165,7 @@ function getControls({ operations }: ScheduleCase, view: CaseViewState): readonl
 
 const toExample = (title: string, lines: string) => ({ title, text: `schedule\n${lines}\n` })
 
-export const caseEditor: CaseEditor<ScheduleCase, ScheduleSolution> = {
+export const caseEditor: WorksheetEditor<ScheduleCase, ScheduleSolution> = {
   examples: [
     toExample('Read skew', 'r1(x) w2(x) w2(y) c2 r1(y) c1'),
     toExample('Lost update and deadlock', 'r1(x) r2(x) w1(x) w2(x)'),
@@ -177,8 +189,8 @@ export const caseEditor: CaseEditor<ScheduleCase, ScheduleSolution> = {
   toScenario({ operations }, _solution, view) {
     const mode = getRunMode(view)
     return (
-      findScheduleRunObstacle(operations) ??
-      (mode === 'locking' ? toLockingScenario(operations) : toDatabaseScenario(operations, mode))
+      explainUnrunnableSchedule(operations) ??
+      (mode === 'locking' ? scheduleToLockingScenario(operations) : scheduleToIsolationScenario(operations, mode))
     )
   },
 }

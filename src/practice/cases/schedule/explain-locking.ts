@@ -1,21 +1,21 @@
-import type { CaseAnswer } from '../case-kind.ts'
-import type { HeldLock, LockingVariant, LockPlacement, LockWait } from './locking.ts'
+import type { WorksheetAnswer } from '../case-kind.ts'
+import type { ConflictWithHeldLock, TwoPhaseLockingVariant, LockPlacementResult, LockWait } from './locking.ts'
 import { formatScheduleOperation, formatTxnName } from './notation.ts'
-import { describeScheduleConflict, describeScheduleStep, formatTxnPath } from './sentences.ts'
-import type { ScheduleEvidence } from './solve.ts'
+import { describeScheduleConflict, describeScheduleStep, formatTxnPath } from './describe-operations.ts'
+import type { TxnScheduleAnalysis } from './solve.ts'
 
-const VARIANT_NAMES: Readonly<Record<LockingVariant, string>> = {
+const VARIANT_NAMES: Readonly<Record<TwoPhaseLockingVariant, string>> = {
   basic: 'basic 2PL (no lock is acquired after an unlock)',
   strict: 'strict 2PL (exclusive locks are held until commit or abort)',
   rigorous: 'rigorous 2PL (all locks are held until commit or abort; some courses call this strict)',
 }
 
-function describeHeldLock({ first, heldUntil }: HeldLock): string {
+function describeHeldLock({ first, heldUntil }: ConflictWithHeldLock): string {
   const until = heldUntil ? `until ${describeScheduleStep(heldUntil)}` : 'to the end, because it is still active'
   return `${formatTxnName(first.txn)} locks ${first.item} for ${describeScheduleStep(first)}${heldUntil === first ? '' : ` and must hold the lock ${until}`}`
 }
 
-function explainPlacement(placement: LockPlacement): string {
+function explainPlacement(placement: LockPlacementResult): string {
   if (placement.type === 'possible')
     return `With sl for a shared lock, xl for an exclusive lock and u for an unlock: ${placement.steps.join(' ')}.`
   if (placement.type === 'cycle')
@@ -40,7 +40,7 @@ function describeWait({ from, to, first, second, isHeld, isUpgrade }: LockWait):
   return `${formatTxnName(from)} waits to ${request} for ${formatScheduleOperation(second)}, because ${formatTxnName(to)} ${obstacle}.`
 }
 
-function explainLockManager({ steps, lockManager }: ScheduleEvidence): CaseAnswer {
+function explainLockManager({ steps, lockManager }: TxnScheduleAnalysis): WorksheetAnswer {
   const { executed, firstWait, deadlock } = lockManager
   const model =
     'Suppose that each operation requests its lock when it arrives, and all locks are held until commit or abort.'
@@ -61,8 +61,8 @@ function explainLockManager({ steps, lockManager }: ScheduleEvidence): CaseAnswe
   }
 }
 
-export const explainTwoPhaseLocking = (evidence: ScheduleEvidence): CaseAnswer[] => [
-  ...(['basic', 'strict', 'rigorous'] as const).map((variant): CaseAnswer => {
+export const explainTwoPhaseLocking = (evidence: TxnScheduleAnalysis): WorksheetAnswer[] => [
+  ...(['basic', 'strict', 'rigorous'] as const).map((variant): WorksheetAnswer => {
     const placement = evidence.locks[variant]
     const isPossible = placement.type === 'possible'
     return {

@@ -1,23 +1,23 @@
-import type { CaseAnswer, CaseAnswerSection, CaseViewState } from '../case-kind.ts'
-import { toPropertyAnswer } from '../ordering-cases.ts'
-import { getScheduleTargetIds } from './draw.ts'
+import type { WorksheetAnswer, WorksheetAnswerSection, WorksheetViewState } from '../case-kind.ts'
+import { toVerdictAnswer } from '../history-and-schedule-helpers.ts'
+import { getScheduleOperationIds } from './draw.ts'
 import { explainTwoPhaseLocking } from './explain-locking.ts'
 import { formatScheduleOperation, formatTxnName, type ScheduleCase } from './notation.ts'
-import { describeScheduleConflict, describeScheduleStep, formatTxnOrder, formatTxnPath } from './sentences.ts'
-import { SOLVED_SCHEDULE_LIMITS, type ScheduleEvidence, type ScheduleSolution } from './solve.ts'
+import { describeScheduleConflict, describeScheduleStep, formatTxnOrder, formatTxnPath } from './describe-operations.ts'
+import { SCHEDULE_SOLVER_LIMITS, type TxnScheduleAnalysis, type ScheduleSolution } from './solve.ts'
 import {
   areOperationsInConflict,
   findReadsFrom,
   getTxnEnds,
   hasImpliedCommits,
   withoutAbortedTxns,
-  type ScheduleStep,
+  type TxnScheduleStep,
 } from './steps.ts'
 
-const describeSource = (write: ScheduleStep | undefined): string =>
+const describeSource = (write: TxnScheduleStep | undefined): string =>
   write ? describeScheduleStep(write) : 'the initial value'
 
-function explainViewEquivalence({ steps, viewOrders, cycle }: ScheduleEvidence): string {
+function explainViewEquivalence({ steps, viewOrders, cycle }: TxnScheduleAnalysis): string {
   if (cycle.length === 0) return 'Every conflict-serializable schedule is also view-serializable.'
   const kept = withoutAbortedTxns(steps)
   const writes = kept.filter(({ action }) => action === 'w')
@@ -36,17 +36,17 @@ function explainViewEquivalence({ steps, viewOrders, cycle }: ScheduleEvidence):
   return `In the schedule${kept.length < steps.length ? ' without the aborted transactions' : ''}, ${facts.join('; ')}. ${conclusion}`
 }
 
-function explainSerializability({ fields }: ScheduleSolution, evidence: ScheduleEvidence): CaseAnswerSection {
+function explainSerializability({ fields }: ScheduleSolution, evidence: TxnScheduleAnalysis): WorksheetAnswerSection {
   const { steps, edges, cycle, order } = evidence
   const aborted = steps.filter(({ action }) => action === 'a').map(({ txn }) => txn)
   const omission = aborted.length > 0 ? ` Aborted transactions are left out: ${formatTxnOrder(aborted)}.` : ''
-  const conflict = toPropertyAnswer('conflict-serializable', fields.conflictSerializable, () =>
+  const conflict = toVerdictAnswer('conflict-serializable', fields.conflictSerializable, () =>
     cycle.length > 0
       ? `${cycle.map(describeScheduleConflict).join(' ')} The precedence graph has the cycle ${formatTxnPath(cycle)}.${omission}`
       : `The precedence graph has no ${edges.length > 0 ? 'cycle' : 'edges'}${order.length > 0 ? `, so the schedule is conflict-equivalent to the serial order ${formatTxnOrder(order)}` : ''}.${omission}`,
   )
   const { count = 0, list = [] } = fields.serialOrders ?? {}
-  const orders: CaseAnswer = fields.serialOrders
+  const orders: WorksheetAnswer = fields.serialOrders
     ? {
         statement: `${count} conflict-equivalent serial order${count === 1 ? '' : 's'}`,
         reason: `${count > list.length ? `The first ${list.length} are: ` : ''}${list.map((names) => names.join(', ')).join('; ')}.`,
@@ -62,13 +62,13 @@ function explainSerializability({ fields }: ScheduleSolution, evidence: Schedule
     answers: [
       conflict,
       ...(order.length > 0 ? [orders] : []),
-      toPropertyAnswer('view-serializable', fields.viewSerializable, () => explainViewEquivalence(evidence)),
+      toVerdictAnswer('view-serializable', fields.viewSerializable, () => explainViewEquivalence(evidence)),
     ],
     ...(rows.length > 0 && { table: [['Edge', 'Earlier operation', 'Conflicting operation'], ...rows] }),
   }
 }
 
-function explainRecovery(schedule: ScheduleCase, evidence: ScheduleEvidence): CaseAnswerSection {
+function explainRecovery(schedule: ScheduleCase, evidence: TxnScheduleAnalysis): WorksheetAnswerSection {
   const { steps, foreignReads, unrecoverableRead, dirtyRead, earlyAccess } = evidence
   const ends = getTxnEnds(steps)
   type Read = (typeof foreignReads)[number]
@@ -99,7 +99,7 @@ function explainRecovery(schedule: ScheduleCase, evidence: ScheduleEvidence): Ca
       ? `${describeScheduleStep(earlyAccess.second)} comes after ${describeScheduleStep(earlyAccess.first)}, before ${formatTxnName(earlyAccess.from)} has committed or aborted.`
       : 'After each write, no other transaction reads or writes that item until the writer has committed or aborted.'
   const active = [...new Set(steps.map(({ txn }) => txn))].filter((txn) => !ends.has(txn))
-  const assumptions: CaseAnswer[] = hasImpliedCommits(schedule.operations)
+  const assumptions: WorksheetAnswer[] = hasImpliedCommits(schedule.operations)
     ? [
         {
           statement: 'Each transaction commits right after its last operation',
@@ -113,14 +113,14 @@ function explainRecovery(schedule: ScheduleCase, evidence: ScheduleEvidence): Ca
     title: 'Recovery',
     answers: [
       ...assumptions,
-      toPropertyAnswer('recoverable', !unrecoverableRead, explainRecoverable),
-      toPropertyAnswer('cascadeless', !dirtyRead, explainCascadeless),
-      toPropertyAnswer('strict', !earlyAccess, explainStrict),
+      toVerdictAnswer('recoverable', !unrecoverableRead, explainRecoverable),
+      toVerdictAnswer('cascadeless', !dirtyRead, explainCascadeless),
+      toVerdictAnswer('strict', !earlyAccess, explainStrict),
     ],
   }
 }
 
-function explainTimestampOrdering({ timestampOrdering }: ScheduleEvidence): CaseAnswer[] {
+function explainTimestampOrdering({ timestampOrdering }: TxnScheduleAnalysis): WorksheetAnswer[] {
   const { timestamps, basic, thomas } = timestampOrdering
   const listed = [...timestamps].map(([txn, value]) => `${formatTxnName(txn)} = ${value}`).join(', ')
   const explainLate = ({ from, to, first, second }: NonNullable<typeof basic>) =>
@@ -130,12 +130,12 @@ function explainTimestampOrdering({ timestampOrdering }: ScheduleEvidence): Case
     ? `The only late operations are writes that follow a younger transaction’s write, such as ${describeScheduleStep(basic.second)}. They are ignored instead of rejected.`
     : 'No write is late, so the rule changes nothing.'
   return [
-    toPropertyAnswer('allowed by basic timestamp ordering', !basic, () => (basic ? explainLate(basic) : inOrder)),
-    toPropertyAnswer('allowed with the Thomas write rule', !thomas, () => (thomas ? explainLate(thomas) : skipping)),
+    toVerdictAnswer('allowed by basic timestamp ordering', !basic, () => (basic ? explainLate(basic) : inOrder)),
+    toVerdictAnswer('allowed with the Thomas write rule', !thomas, () => (thomas ? explainLate(thomas) : skipping)),
   ]
 }
 
-function explainSnapshotIsolation({ failedCommits, differentReads }: ScheduleEvidence): CaseAnswer {
+function explainSnapshotIsolation({ failedCommits, differentReads }: TxnScheduleAnalysis): WorksheetAnswer {
   const problems = [
     ...differentReads.map(
       ({ read, write, seen }) =>
@@ -149,14 +149,14 @@ function explainSnapshotIsolation({ failedCommits, differentReads }: ScheduleEvi
   const outcome =
     problems.join(' ') ||
     'Every read then sees the same write as in the schedule, and no two concurrent transactions commit writes of the same item.'
-  return toPropertyAnswer(
+  return toVerdictAnswer(
     'allowed by snapshot isolation',
     problems.length === 0,
     () => `A transaction sees only its own writes and those committed before its first operation. ${outcome}`,
   )
 }
 
-function explainOperation({ steps }: ScheduleEvidence, position: number): CaseAnswerSection[] {
+function explainOperation({ steps }: TxnScheduleAnalysis, position: number): WorksheetAnswerSection[] {
   const step = steps.find((other) => other.position === position)
   if (!step || step.item === '') return []
   const conflicting = steps.filter((other) => areOperationsInConflict(other, step)).map(describeScheduleStep)
@@ -172,18 +172,18 @@ function explainOperation({ steps }: ScheduleEvidence, position: number): CaseAn
   return [{ title: describeScheduleStep(step), answers }]
 }
 
-export function explainSchedule(
+export function explainTxnSchedule(
   schedule: ScheduleCase,
   solution: ScheduleSolution,
-  view: CaseViewState,
-): readonly CaseAnswerSection[] {
+  view: WorksheetViewState,
+): readonly WorksheetAnswerSection[] {
   const { evidence } = solution
   if (!evidence) {
-    const reason = `The solver gave up, because the schedule has more than ${SOLVED_SCHEDULE_LIMITS.operations} operations or ${SOLVED_SCHEDULE_LIMITS.txns} transactions.`
+    const reason = `The solver gave up, because the schedule has more than ${SCHEDULE_SOLVER_LIMITS.operations} operations or ${SCHEDULE_SOLVER_LIMITS.txns} transactions.`
     return [{ title: 'Serializability', answers: [{ statement: 'Undecided', verdict: 'undecided', reason }] }]
   }
   return [
-    ...explainOperation(evidence, getScheduleTargetIds(schedule.operations).indexOf(view['selected'] ?? '') + 1),
+    ...explainOperation(evidence, getScheduleOperationIds(schedule.operations).indexOf(view['selected'] ?? '') + 1),
     explainSerializability(solution, evidence),
     explainRecovery(schedule, evidence),
     { title: 'Two-phase locking (2PL)', answers: explainTwoPhaseLocking(evidence) },

@@ -1,13 +1,13 @@
-import type { CaseKind } from '../case-kind.ts'
-import { drawSchedule } from './draw.ts'
-import { explainSchedule } from './explain.ts'
-import { parseSchedule, printSchedule, type ScheduleCase } from './notation.ts'
-import { solveSchedule, type ScheduleSolution } from './solve.ts'
+import type { WorksheetCaseKind } from '../case-kind.ts'
+import { drawTxnSchedule } from './draw.ts'
+import { explainTxnSchedule } from './explain.ts'
+import { parseTxnSchedule, printTxnSchedule, type ScheduleCase } from './notation.ts'
+import { solveTxnSchedule, type ScheduleSolution } from './solve.ts'
 
-export const caseKind: CaseKind<ScheduleCase, ScheduleSolution> = {
-  parse: parseSchedule,
-  print: printSchedule,
-  solve: solveSchedule,
-  explain: explainSchedule,
-  draw: drawSchedule,
+export const caseKind: WorksheetCaseKind<ScheduleCase, ScheduleSolution> = {
+  parse: parseTxnSchedule,
+  print: printTxnSchedule,
+  solve: solveTxnSchedule,
+  explain: explainTxnSchedule,
+  draw: drawTxnSchedule,
 }

@@ -4,56 +4,57 @@ import {
   areOperationsInConflict,
   findScheduleConflicts,
   getTxnEnds,
-  sortTxnsByEdges,
+  sortTxnsTopologically,
   toPrecedenceEdges,
   type ScheduleConflict,
-  type ScheduleStep,
-  type ScheduleSteps,
+  type TxnScheduleStep,
+  type TxnScheduleSteps,
 } from './steps.ts'
 
-export type LockingVariant = 'basic' | 'strict' | 'rigorous'
+export type TwoPhaseLockingVariant = 'basic' | 'strict' | 'rigorous'
 
 /** A conflict whose first transaction cannot release its lock before the step `heldUntil`, or ever if that is absent. */
-export interface HeldLock extends ScheduleConflict {
-  readonly heldUntil: ScheduleStep | undefined
+export interface ConflictWithHeldLock extends ScheduleConflict {
+  readonly heldUntil: TxnScheduleStep | undefined
 }
 
-export type LockPlacement =
+export type LockPlacementResult =
   /** The schedule with lock steps: `sl1(x)` and `xl1(x)` lock x, and `u1(x)` unlocks it. */
   | { readonly type: 'possible'; readonly steps: readonly string[] }
-  | { readonly type: 'still-held'; readonly held: HeldLock }
+  | { readonly type: 'still-held'; readonly held: ConflictWithHeldLock }
   | { readonly type: 'cycle'; readonly cycle: readonly ScheduleConflict[] }
   /** The transaction `held.to` gets a lock too late to release another one, along the conflicts of `chain`. */
-  | { readonly type: 'too-late'; readonly held: HeldLock; readonly chain: readonly ScheduleConflict[] }
+  | { readonly type: 'too-late'; readonly held: ConflictWithHeldLock; readonly chain: readonly ScheduleConflict[] }
 
 /**
  * Decides whether two-phase locking allows the schedule. For every conflict, the first transaction must release its
  * lock before the second operation and before the second transaction's lock point, at which it has all its locks.
  * So each lock point is placed as late as possible.
  */
-export function placeTwoPhaseLocks(steps: ScheduleSteps, variant: LockingVariant): LockPlacement {
+export function placeTwoPhaseLocks(steps: TxnScheduleSteps, variant: TwoPhaseLockingVariant): LockPlacementResult {
   const ends = getTxnEnds(steps)
-  const toLockId = ({ txn, item }: ScheduleStep) => `${txn} ${item}`
+  const toLockId = ({ txn, item }: TxnScheduleStep) => `${txn} ${item}`
   const accesses = groupBy(
     steps.filter(({ item }) => item !== ''),
     toLockId,
   )
   const locks = new Map(
     [...accesses].map(([id, group]) => {
-      const [first, write] = [group[0] as ScheduleStep, group.find(({ action }) => action === 'w')]
+      const [first, write] = [group[0] as TxnScheduleStep, group.find(({ action }) => action === 'w')]
       const isKept = variant === 'rigorous' || (variant === 'strict' && write)
       return [id, { first, strongest: write ?? first, heldUntil: isKept ? ends.get(first.txn) : group.at(-1) }]
     }),
   )
-  const conflicts = findScheduleConflicts(steps).map((conflict): HeldLock => ({
+  const conflicts = findScheduleConflicts(steps).map((conflict): ConflictWithHeldLock => ({
     ...conflict,
     heldUntil: locks.get(toLockId(conflict.first))?.heldUntil,
   }))
-  const isHeldAt = ({ heldUntil }: Pick<HeldLock, 'heldUntil'>, time: number) => (heldUntil?.time ?? Infinity) >= time
+  const isHeldAt = ({ heldUntil }: Pick<ConflictWithHeldLock, 'heldUntil'>, time: number) =>
+    (heldUntil?.time ?? Infinity) >= time
   const stillHeld = conflicts.find((conflict) => isHeldAt(conflict, conflict.second.time))
   if (stillHeld) return { type: 'still-held', held: stillHeld }
   const edges = toPrecedenceEdges(conflicts)
-  const { order, cycle } = sortTxnsByEdges(getScheduleTxns(steps), edges)
+  const { order, cycle } = sortTxnsTopologically(getScheduleTxns(steps), edges)
   if (cycle.length > 0) return { type: 'cycle', cycle }
 
   const locksByTxn = groupBy(locks.values(), ({ first }) => first.txn)
@@ -77,7 +78,7 @@ export function placeTwoPhaseLocks(steps: ScheduleSteps, variant: LockingVariant
 
   const result: string[] = []
   const modes = new Map<string, string>()
-  function acquire(access: ScheduleStep): void {
+  function acquire(access: TxnScheduleStep): void {
     const [id, mode] = [toLockId(access), access.action === 'w' ? 'xl' : 'sl']
     if (modes.has(id) && (mode === 'sl' || modes.get(id) !== 'sl')) return
     modes.set(id, mode)
@@ -112,16 +113,16 @@ export interface LockWait extends ScheduleConflict {
  * Submits the steps in order to a lock manager that holds all locks until their transaction ends. Requests wait in
  * order of arrival, except that upgrades go first. Stops at the first deadlock.
  */
-export function runLockManager(steps: ScheduleSteps): {
-  readonly executed: ScheduleSteps
+export function runLockManager(steps: TxnScheduleSteps): {
+  readonly executed: TxnScheduleSteps
   readonly firstWait: LockWait | undefined
   readonly deadlock: readonly LockWait[]
 } {
-  const executed: ScheduleStep[] = []
-  let [held, queue, pending]: [ScheduleStep[], ScheduleStep[], ScheduleStep[]] = [[], [], []]
+  const executed: TxnScheduleStep[] = []
+  let [held, queue, pending]: [TxnScheduleStep[], TxnScheduleStep[], TxnScheduleStep[]] = [[], [], []]
   let firstWait: LockWait | undefined
-  const getOwnLocks = ({ txn, item }: ScheduleStep) => held.filter((lock) => lock.txn === txn && lock.item === item)
-  const getWaits = (second: ScheduleStep): LockWait[] =>
+  const getOwnLocks = ({ txn, item }: TxnScheduleStep) => held.filter((lock) => lock.txn === txn && lock.item === item)
+  const getWaits = (second: TxnScheduleStep): LockWait[] =>
     [...held.toReversed(), ...queue.slice(0, queue.indexOf(second))]
       .filter((first) => areOperationsInConflict(first, second))
       .map((first) => {
@@ -129,15 +130,15 @@ export function runLockManager(steps: ScheduleSteps): {
         return { from: second.txn, to: first.txn, first, second, isHeld, isUpgrade }
       })
 
-  function execute(step: ScheduleStep): void {
+  function execute(step: TxnScheduleStep): void {
     const isEnd = step.item === ''
-    const isKept = (other: ScheduleStep) => (isEnd ? other.txn !== step.txn : other !== step)
+    const isKept = (other: TxnScheduleStep) => (isEnd ? other.txn !== step.txn : other !== step)
     executed.push(step)
     ;[pending, queue] = [pending.filter(isKept), queue.filter(isKept)]
     if (isEnd) held = held.filter(isKept)
     else if (needsLock(step)) held.push(step)
   }
-  const needsLock = (step: ScheduleStep) =>
+  const needsLock = (step: TxnScheduleStep) =>
     step.item !== '' && !getOwnLocks(step).some(({ action }) => action === 'w' || step.action === 'r')
 
   function advance(): boolean {
@@ -160,7 +161,7 @@ export function runLockManager(steps: ScheduleSteps): {
     else pending.push(step)
     while (advance()) continue
     if (!firstWait && queue[0]) [firstWait] = getWaits(queue[0])
-    const { cycle } = sortTxnsByEdges(getScheduleTxns([...held, ...queue]), queue.flatMap(getWaits))
+    const { cycle } = sortTxnsTopologically(getScheduleTxns([...held, ...queue]), queue.flatMap(getWaits))
     if (cycle.length > 0) return { executed, firstWait, deadlock: cycle }
   }
   return { executed, firstWait, deadlock: [] }

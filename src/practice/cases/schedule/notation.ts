@@ -1,16 +1,15 @@
 import {
-  CaseError,
-  readCaseInteger,
-  readCaseStatement,
-  splitCaseItems,
-  unwrapCaseList,
-  type CaseLine,
-  type CaseSource,
+  NotationError,
+  parseIntegerInRange,
+  parseNotationLine,
+  splitListItems,
+  stripListBrackets,
+  type NotationLine,
+  type NotationSource,
 } from '../notation.ts'
 
 export interface ScheduleOperation {
   readonly action: 'r' | 'w' | 'c' | 'a'
-  /** The number of the transaction. */
   readonly txn: number
   /** Empty for a commit or an abort. */
   readonly item: string
@@ -40,8 +39,8 @@ export const formatScheduleOperationWithValue = (operation: ScheduleOperation): 
 export const getScheduleTxns = (operations: readonly ScheduleOperation[]): number[] =>
   [...new Set(operations.map(({ txn }) => txn))].toSorted((a, b) => a - b)
 
-function readOperations(line: CaseLine): ScheduleOperation[] {
-  const text = unwrapCaseList(line.text)
+function readOperations(line: NotationLine): ScheduleOperation[] {
+  const text = stripListBrackets(line.text)
     .replaceAll(/\s+/g, ' ')
     .replace(/^[ ,;]+/, '')
   const operations: ScheduleOperation[] = []
@@ -49,7 +48,7 @@ function readOperations(line: CaseLine): ScheduleOperation[] {
     OPERATION.lastIndex = at
     const [action, number = '', item = '', value] = (OPERATION.exec(text) ?? []).slice(1).filter(Boolean)
     if (action === undefined)
-      throw new CaseError(
+      throw new NotationError(
         line.number,
         'syntax',
         `'${text.slice(at, at + 30).split(' ')[0]}' is not an operation.`,
@@ -57,7 +56,7 @@ function readOperations(line: CaseLine): ScheduleOperation[] {
       )
     operations.push({
       action: action.toLowerCase() as ScheduleOperation['action'],
-      txn: readCaseInteger(line, number, 'The number of a transaction'),
+      txn: parseIntegerInRange(line, number, 'The number of a transaction'),
       item,
       ...(value?.trim() && { value: value.trim() }),
       line: line.number,
@@ -66,23 +65,23 @@ function readOperations(line: CaseLine): ScheduleOperation[] {
   return operations
 }
 
-function readTimestamps(settings: readonly (readonly [CaseLine, string])[], txns: readonly number[]) {
+function readTimestamps(settings: readonly (readonly [NotationLine, string])[], txns: readonly number[]) {
   const byName = new Map(txns.map((txn) => [formatTxnName(txn), txn]))
   const timestamps = new Map<number, ScheduleCase['timestamps'][number]>()
   const values = new Set<number>()
   for (const [line, rest] of settings)
-    for (const item of splitCaseItems(rest)) {
+    for (const item of splitListItems(rest)) {
       const [, name, text = ''] = /^([^=]+)=(.*)$/s.exec(item) ?? []
       if (name === undefined)
-        throw new CaseError(line.number, 'syntax', `'${item}' is not a timestamp.`, 'Write timestamps T1=20 T2=10.')
-      const [txn, value] = [byName.get(name), readCaseInteger(line, text, 'A timestamp')]
+        throw new NotationError(line.number, 'syntax', `'${item}' is not a timestamp.`, 'Write timestamps T1=20 T2=10.')
+      const [txn, value] = [byName.get(name), parseIntegerInRange(line, text, 'A timestamp')]
       if (txn === undefined) {
         const remedy = 'Use the name of a transaction in the schedule, such as T1 for r1(x).'
-        throw new CaseError(line.number, 'unknown-name', `There is no transaction ${name}.`, remedy)
+        throw new NotationError(line.number, 'unknown-name', `There is no transaction ${name}.`, remedy)
       }
       if (timestamps.has(txn) || values.has(value)) {
         const message = timestamps.has(txn) ? `${name} has two timestamps.` : `The timestamp ${value} is used twice.`
-        throw new CaseError(line.number, 'duplicate', message, 'Give each transaction one timestamp of its own.')
+        throw new NotationError(line.number, 'duplicate', message, 'Give each transaction one timestamp of its own.')
       }
       timestamps.set(txn, { txn, value, line: line.number })
       values.add(value)
@@ -91,26 +90,31 @@ function readTimestamps(settings: readonly (readonly [CaseLine, string])[], txns
   const lacking = txns.find((txn) => !timestamps.has(txn))
   if (first && lacking !== undefined) {
     const remedy = 'Give every transaction a timestamp, or remove the line.'
-    throw new CaseError(first.number, 'missing', `${formatTxnName(lacking)} has no timestamp.`, remedy)
+    throw new NotationError(first.number, 'missing', `${formatTxnName(lacking)} has no timestamp.`, remedy)
   }
   return [...timestamps.values()]
 }
 
-export function parseSchedule({ kindLine, lines }: CaseSource): ScheduleCase {
-  const settings: (readonly [CaseLine, string])[] = []
+export function parseTxnSchedule({ kindLine, lines }: NotationSource): ScheduleCase {
+  const settings: (readonly [NotationLine, string])[] = []
   const operations = lines.flatMap((line) => {
-    const statement = readCaseStatement(line, ['timestamps'])
+    const statement = parseNotationLine(line, ['timestamps'])
     if (statement.type !== 'setting') return readOperations(line)
     settings.push([line, statement.rest])
     return []
   })
   if (operations.length === 0)
-    throw new CaseError(kindLine.number, 'missing', 'A schedule needs an operation.', 'Add a line such as r1(x) w2(x).')
+    throw new NotationError(
+      kindLine.number,
+      'missing',
+      'A schedule needs an operation.',
+      'Add a line such as r1(x) w2(x).',
+    )
   const ends = new Map<number, ScheduleOperation>()
   for (const operation of operations) {
     const end = ends.get(operation.txn)
     if (end)
-      throw new CaseError(
+      throw new NotationError(
         operation.line,
         'range',
         `${formatScheduleOperation(operation)} cannot come after ${formatScheduleOperation(end)}, which ends its transaction.`,
@@ -124,7 +128,7 @@ export function parseSchedule({ kindLine, lines }: CaseSource): ScheduleCase {
 export const formatScheduleTimestamps = (timestamps: ScheduleCase['timestamps']): string =>
   `timestamps ${timestamps.map(({ txn, value }) => `${formatTxnName(txn)}=${value}`).join(' ')}`
 
-export const printSchedule = ({ operations, timestamps }: ScheduleCase): string =>
+export const printTxnSchedule = ({ operations, timestamps }: ScheduleCase): string =>
   [
     'schedule',
     operations.map(formatScheduleOperationWithValue).join(' '),

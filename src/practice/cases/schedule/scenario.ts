@@ -1,6 +1,6 @@
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { formatScheduleOperation, formatTxnName, getScheduleTxns, type ScheduleOperation } from './notation.ts'
-import { getTxnEnds, toScheduleSteps, type ScheduleSteps } from './steps.ts'
+import { getTxnEnds, toTxnScheduleSteps, type TxnScheduleSteps } from './steps.ts'
 
 const SCHEDULE_STEP_MS = 200
 /** The limit of the locking protocol's schedule setting. */
@@ -10,8 +10,8 @@ const MAX_RUN_TXNS = 8
 const STATEMENTS = { r: 'read', w: 'write', c: 'commit', a: 'abort' } as const
 
 /** Returns the steps, with a commit at the end for each transaction that is still active. */
-function toCompleteSteps(operations: readonly ScheduleOperation[]): ScheduleSteps {
-  const steps = toScheduleSteps(operations)
+function toCompleteSteps(operations: readonly ScheduleOperation[]): TxnScheduleSteps {
+  const steps = toTxnScheduleSteps(operations)
   const ends = getTxnEnds(steps)
   const commits = getScheduleTxns(operations)
     .filter((txn) => !ends.has(txn))
@@ -20,7 +20,7 @@ function toCompleteSteps(operations: readonly ScheduleOperation[]): ScheduleStep
 }
 
 /** Returns a sentence if the simulator cannot run the schedule. */
-export function findScheduleRunObstacle(operations: readonly ScheduleOperation[]): string | undefined {
+export function explainUnrunnableSchedule(operations: readonly ScheduleOperation[]): string | undefined {
   const txns = getScheduleTxns(operations)
   if (operations.length > MAX_RUN_STEPS || txns.length > MAX_RUN_TXNS)
     return `A run can have at most ${MAX_RUN_TXNS} transactions and ${MAX_RUN_STEPS} operations.`
@@ -31,7 +31,7 @@ export function findScheduleRunObstacle(operations: readonly ScheduleOperation[]
   return unfit && `A run cannot have an item named ${unfit.item}. Use a short name such as x.`
 }
 
-function toBaseScenario(steps: ScheduleSteps, title: string, caption: string) {
+function toBaseScenario(steps: TxnScheduleSteps, title: string, caption: string) {
   const written = steps.map(formatScheduleOperation).join(' ')
   return {
     v: 1,
@@ -49,11 +49,11 @@ function toBaseScenario(steps: ScheduleSteps, title: string, caption: string) {
   } as const
 }
 
-const describeAddedCommits = (operations: readonly ScheduleOperation[], steps: ScheduleSteps): string =>
-  steps.length > toScheduleSteps(operations).length ? ' Active transactions try to commit at the end.' : ''
+const describeAddedCommits = (operations: readonly ScheduleOperation[], steps: TxnScheduleSteps): string =>
+  steps.length > toTxnScheduleSteps(operations).length ? ' Active transactions try to commit at the end.' : ''
 
 /** Submits the schedule to one site, which uses two-phase locking and holds all locks until a transaction ends. */
-export function toLockingScenario(operations: readonly ScheduleOperation[]): Scenario {
+export function scheduleToLockingScenario(operations: readonly ScheduleOperation[]): Scenario {
   const steps = toCompleteSteps(operations)
   const caption = `The operations arrive in the order of your schedule, but one that cannot get its lock has to wait. All locks are held until commit or abort, and nothing resolves a deadlock.${describeAddedCommits(operations, steps)}`
   return {
@@ -67,13 +67,13 @@ export function toLockingScenario(operations: readonly ScheduleOperation[]): Sce
 }
 
 /** Returns the time at which the database runs the operation with this index, if no operation waits. */
-export const getDatabaseStepMs = (index: number): number => (index + 1) * SCHEDULE_STEP_MS + 40
+export const getScheduleOperationTimeMs = (index: number): number => (index + 1) * SCHEDULE_STEP_MS + 40
 
 /**
  * Submits the schedule to a database, with one client for each transaction. A write without a numeric value writes its
  * position, and an item that is not in `initial` starts at 0.
  */
-export function toDatabaseScenario(
+export function scheduleToIsolationScenario(
   operations: readonly ScheduleOperation[],
   level: string,
   initial: Readonly<Record<string, number>> = {},

@@ -2,9 +2,9 @@ import { expect, it } from 'vitest'
 import { loadProtocolById } from '../../../content/protocol-registry.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { createSequentialRng } from '../../../core/engine/keyed-rng.ts'
-import { splitCaseText } from '../notation.ts'
+import { splitNotationLines } from '../notation.ts'
 import { caseKind } from './kind.ts'
-import { toLockingScenario } from './scenario.ts'
+import { scheduleToLockingScenario } from './scenario.ts'
 
 interface Step {
   readonly type: 'r' | 'w' | 'c' | 'a'
@@ -183,7 +183,7 @@ function areLocksValid(printed: readonly string[]): boolean {
 it('agrees with a brute-force reference on random schedules', () => {
   for (let seed = 0; seed < seedCount; seed++) {
     const { steps, byAge, text } = generate(seed)
-    const schedule = caseKind.parse(splitCaseText(text))
+    const schedule = caseKind.parse(splitNotationLines(text))
     const solution = caseKind.solve(schedule)
     expect(solution.fields, text).toEqual(solveByDefinition(steps, byAge))
     const placements = Object.values(solution.evidence?.locks ?? {})
@@ -200,8 +200,8 @@ it('predicts a deadlock exactly if the locking protocol has one', async () => {
   for (let seed = 0; seed < seedCount / 4; seed++) {
     const { steps, text } = generate(seed)
     if (steps.some(({ item }) => item === '')) continue
-    const schedule = caseKind.parse(splitCaseText(text))
-    const { verdicts } = runScenarioHeadless(toLockingScenario(schedule.operations), protocol)
+    const schedule = caseKind.parse(splitNotationLines(text))
+    const { verdicts } = runScenarioHeadless(scheduleToLockingScenario(schedule.operations), protocol)
     const isStuck = verdicts.find(({ check }) => check === 'every-transaction-ends')?.holds === false
     expect(caseKind.solve(schedule).evidence?.lockManager.deadlock.length !== 0, text).toBe(isStuck)
   }

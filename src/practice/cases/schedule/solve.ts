@@ -1,23 +1,23 @@
 import { groupBy } from '../../../lib/lists.ts'
-import type { CaseSolution, CountedList } from '../case-kind.ts'
-import { createOrderSearchBudget, searchOrders, toBitMask } from '../order-search.ts'
-import { placeTwoPhaseLocks, runLockManager, type LockingVariant } from './locking.ts'
+import type { WorksheetSolution, ListWithTotal } from '../case-kind.ts'
+import { createOrderSearchBudget, searchValidOrders, toBitMask } from '../order-search.ts'
+import { placeTwoPhaseLocks, runLockManager, type TwoPhaseLockingVariant } from './locking.ts'
 import { formatTxnName, getScheduleTxns, type ScheduleCase } from './notation.ts'
 import {
   findReadsFrom,
   findScheduleConflicts,
   getTxnEnds,
-  sortTxnsByEdges,
+  sortTxnsTopologically,
   toPrecedenceEdges,
-  toScheduleSteps,
+  toTxnScheduleSteps,
   withoutAbortedTxns,
   type ScheduleConflict,
-  type ScheduleStep,
-  type ScheduleSteps,
+  type TxnScheduleStep,
+  type TxnScheduleSteps,
 } from './steps.ts'
 
 const ALWAYS_DECIDED_TXNS = 6
-export const SOLVED_SCHEDULE_LIMITS = { operations: 300, txns: 40 }
+export const SCHEDULE_SOLVER_LIMITS = { operations: 300, txns: 40 }
 
 interface TimestampOrderingResult {
   readonly allowed: boolean
@@ -28,12 +28,12 @@ interface ScheduleFields {
   readonly transactions: readonly string[]
   readonly edges: readonly (readonly string[])[] | null
   readonly conflictSerializable: boolean | null
-  readonly serialOrders: CountedList<readonly string[]> | null
+  readonly serialOrders: ListWithTotal<readonly string[]> | null
   readonly viewSerializable: boolean | null
   readonly recoverable: boolean | null
   readonly cascadeless: boolean | null
   readonly strict: boolean | null
-  readonly twoPhaseLocking: Readonly<Record<LockingVariant, boolean>> | null
+  readonly twoPhaseLocking: Readonly<Record<TwoPhaseLockingVariant, boolean>> | null
   readonly timestampOrdering: Readonly<Record<'basic' | 'thomas', TimestampOrderingResult>> | null
   readonly snapshotIsolation: {
     readonly allowed: boolean
@@ -42,14 +42,14 @@ interface ScheduleFields {
   } | null
 }
 
-export type ScheduleEvidence = ReturnType<typeof analyzeSchedule>
+export type TxnScheduleAnalysis = ReturnType<typeof analyzeSchedule>
 
 /** A schedule that is too large has no evidence. */
-export type ScheduleSolution = CaseSolution<ScheduleFields, ScheduleEvidence | undefined>
+export type ScheduleSolution = WorksheetSolution<ScheduleFields, TxnScheduleAnalysis | undefined>
 
 /** Searches the serial orders of a schedule without aborts. The orders are lists of transaction numbers. */
 function searchSerialOrders(
-  steps: ScheduleSteps,
+  steps: TxnScheduleSteps,
   edges: readonly ScheduleConflict[],
   equivalence: 'conflict' | 'view',
 ) {
@@ -66,7 +66,7 @@ function searchSerialOrders(
   ]
   const beforeFinalWrites = writes.flatMap((group) => group.map(({ txn }) => ({ from: txn, to: group.at(-1)?.txn })))
   const constraints = (isView ? beforeFinalWrites : edges).filter(({ from, to }) => from !== to)
-  const found = searchOrders(
+  const found = searchValidOrders(
     {
       items: [...txns.keys()],
       predecessors: txns.map((txn) =>
@@ -90,7 +90,7 @@ function searchSerialOrders(
   return found && { count: found.count, list: found.list.map((order) => order.map((index) => txns[index] ?? 0)) }
 }
 
-function findRecoveryViolations(steps: ScheduleSteps, conflicts: readonly ScheduleConflict[]) {
+function findRecoveryViolations(steps: TxnScheduleSteps, conflicts: readonly ScheduleConflict[]) {
   const ends = getTxnEnds(steps)
   const getCommitTime = (txn: number) => (ends.get(txn)?.action === 'c' ? (ends.get(txn)?.time ?? 0) : Infinity)
   const foreignReads = findReadsFrom(steps).flatMap(({ read, write }) =>
@@ -121,12 +121,12 @@ function runTimestampOrdering(schedule: ScheduleCase, conflicts: readonly Schedu
   }
 }
 
-function runSnapshotIsolation(steps: ScheduleSteps) {
+function runSnapshotIsolation(steps: TxnScheduleSteps) {
   const getStart = (txn: number) => steps.findIndex((step) => step.txn === txn)
   const getWrites = (txn: number) => steps.filter((step) => step.txn === txn && step.action === 'w')
   /** The writes of the successful commits, in commit order. */
-  const committed: { write: ScheduleStep; at: number }[] = []
-  const failedCommits: { txn: number; winner: ScheduleStep }[] = []
+  const committed: { write: TxnScheduleStep; at: number }[] = []
+  const failedCommits: { txn: number; winner: TxnScheduleStep }[] = []
   for (const { txn, time } of steps.filter(({ action }) => action === 'c')) {
     const [start, writes] = [getStart(txn), getWrites(txn)]
     const lost = committed.find(({ write, at }) => at > start && writes.some(({ item }) => item === write.item))
@@ -145,11 +145,11 @@ function runSnapshotIsolation(steps: ScheduleSteps) {
 }
 
 function analyzeSchedule(schedule: ScheduleCase) {
-  const steps = toScheduleSteps(schedule.operations)
+  const steps = toTxnScheduleSteps(schedule.operations)
   const kept = withoutAbortedTxns(steps)
   const conflicts = findScheduleConflicts(steps)
   const edges = toPrecedenceEdges(findScheduleConflicts(kept))
-  const { order, cycle } = sortTxnsByEdges(getScheduleTxns(kept), edges)
+  const { order, cycle } = sortTxnsTopologically(getScheduleTxns(kept), edges)
   const isAcyclic = cycle.length === 0
   return {
     steps,
@@ -170,12 +170,12 @@ function analyzeSchedule(schedule: ScheduleCase) {
   }
 }
 
-export function solveSchedule(schedule: ScheduleCase): ScheduleSolution {
+export function solveTxnSchedule(schedule: ScheduleCase): ScheduleSolution {
   const txns = getScheduleTxns(schedule.operations)
   const isTooLarge =
-    schedule.operations.length > SOLVED_SCHEDULE_LIMITS.operations || txns.length > SOLVED_SCHEDULE_LIMITS.txns
+    schedule.operations.length > SCHEDULE_SOLVER_LIMITS.operations || txns.length > SCHEDULE_SOLVER_LIMITS.txns
   const evidence = isTooLarge ? undefined : analyzeSchedule(schedule)
-  const decide = <T>(getField: (known: ScheduleEvidence) => T | undefined): T | null =>
+  const decide = <T>(getField: (known: TxnScheduleAnalysis) => T | undefined): T | null =>
     (evidence && getField(evidence)) ?? null
   const toResult = (late: ScheduleConflict | undefined) => ({ allowed: !late, rejected: late?.second.position ?? null })
   const fields: ScheduleFields = {

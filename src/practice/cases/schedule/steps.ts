@@ -3,19 +3,19 @@ import { findShortestPath } from '../order-search.ts'
 import type { ScheduleOperation } from './notation.ts'
 
 /** An operation of the schedule, or a commit that the schedule implies. */
-export interface ScheduleStep extends ScheduleOperation {
+export interface TxnScheduleStep extends ScheduleOperation {
   /** The index among all steps. */
   readonly time: number
   /** Counts the operations as written, from 1. An implied commit has none. */
   readonly position?: number
 }
 
-export type ScheduleSteps = readonly ScheduleStep[]
+export type TxnScheduleSteps = readonly TxnScheduleStep[]
 
 export const hasImpliedCommits = (operations: readonly ScheduleOperation[]): boolean =>
   operations.every(({ item }) => item !== '')
 
-export function toScheduleSteps(operations: readonly ScheduleOperation[]): ScheduleSteps {
+export function toTxnScheduleSteps(operations: readonly ScheduleOperation[]): TxnScheduleSteps {
   const lastIndexes = new Map(hasImpliedCommits(operations) ? operations.map(({ txn }, i) => [txn, i]) : [])
   return operations
     .flatMap((operation, i) => [
@@ -28,18 +28,20 @@ export function toScheduleSteps(operations: readonly ScheduleOperation[]): Sched
 }
 
 /** Maps each transaction to its commit or abort. */
-export const getTxnEnds = (steps: ScheduleSteps): ReadonlyMap<number, ScheduleStep> =>
+export const getTxnEnds = (steps: TxnScheduleSteps): ReadonlyMap<number, TxnScheduleStep> =>
   new Map(steps.filter(({ item }) => item === '').map((step) => [step.txn, step]))
 
-export function withoutAbortedTxns(steps: ScheduleSteps): ScheduleSteps {
+export function withoutAbortedTxns(steps: TxnScheduleSteps): TxnScheduleSteps {
   const ends = getTxnEnds(steps)
   return steps.filter(({ txn }) => ends.get(txn)?.action !== 'a')
 }
 
 /** Pairs each read with the write that it reads from. A read of the initial value has no write. */
-export function findReadsFrom(steps: ScheduleSteps): { read: ScheduleStep; write: ScheduleStep | undefined }[] {
+export function findReadsFrom(
+  steps: TxnScheduleSteps,
+): { read: TxnScheduleStep; write: TxnScheduleStep | undefined }[] {
   const ends = getTxnEnds(steps)
-  const isVisible = (write: ScheduleStep, { item, time }: ScheduleStep) => {
+  const isVisible = (write: TxnScheduleStep, { item, time }: TxnScheduleStep) => {
     if (write.action !== 'w' || write.item !== item || write.time > time) return false
     const end = ends.get(write.txn)
     return end?.action !== 'a' || end.time > time
@@ -53,15 +55,15 @@ export function findReadsFrom(steps: ScheduleSteps): { read: ScheduleStep; write
 export interface ScheduleConflict {
   readonly from: number
   readonly to: number
-  readonly first: ScheduleStep
-  readonly second: ScheduleStep
+  readonly first: TxnScheduleStep
+  readonly second: TxnScheduleStep
 }
 
 export const areOperationsInConflict = (a: ScheduleOperation, b: ScheduleOperation): boolean =>
   a.txn !== b.txn && a.item === b.item && (a.action === 'w' || b.action === 'w')
 
 /** Returns all conflicts, sorted by their second operation and then by their first. */
-export const findScheduleConflicts = (steps: ScheduleSteps): ScheduleConflict[] =>
+export const findScheduleConflicts = (steps: TxnScheduleSteps): ScheduleConflict[] =>
   steps.flatMap((second, i) =>
     steps
       .slice(0, i)
@@ -76,7 +78,7 @@ export const toPrecedenceEdges = (conflicts: readonly ScheduleConflict[]): Sched
     .toSorted((a, b) => a.from - b.from || a.to - b.to)
 
 /** Sorts the transactions topologically. If that is impossible, returns the edges of a cycle instead. */
-export function sortTxnsByEdges<Edge extends { readonly from: number; readonly to: number }>(
+export function sortTxnsTopologically<Edge extends { readonly from: number; readonly to: number }>(
   txns: readonly number[],
   edges: readonly Edge[],
 ): { readonly order: readonly number[]; readonly cycle: readonly Edge[] } {

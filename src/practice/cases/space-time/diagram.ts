@@ -2,7 +2,7 @@ import { memoizeWeak } from '../../../lib/memoize.ts'
 
 /** A space-time diagram as it is written, and the graph of its events. Each `line` is a line number in the text. */
 
-export interface WrittenEvent {
+export interface ParsedDiagramEvent {
   readonly name: string
   /** The number of empty columns before the event. */
   readonly gap: number
@@ -10,15 +10,15 @@ export interface WrittenEvent {
   readonly inline?: { readonly verb: 'send' | 'recv'; readonly message: string }
 }
 
-export interface WrittenProcess {
+export interface ParsedDiagramProcess {
   readonly name: string
   readonly line: number
-  readonly events: readonly WrittenEvent[]
+  readonly events: readonly ParsedDiagramEvent[]
   /** The number of events before each checkpoint, in ascending order. */
   readonly checkpoints: readonly number[]
 }
 
-export interface WrittenMessage {
+export interface ParsedDiagramMessage {
   readonly from: string
   readonly to: string
   readonly line: number
@@ -27,32 +27,32 @@ export interface WrittenMessage {
   readonly isInline?: true
 }
 
-export interface WrittenCut {
+export interface ParsedDiagramCut {
   readonly line: number
   readonly events: readonly string[]
   /** The cut is written as `cut 2 1`. */
   readonly isNumeric?: true
 }
 
-interface WrittenSetting {
+interface ParsedDiagramSetting {
   readonly line: number
   readonly keyword: 'start' | 'step' | 'balance'
   /** An item without a process applies to all processes. */
   readonly items: readonly { readonly process?: string; readonly value: number }[]
 }
 
-export const TICK_RULES = ['all', 'no-receives', 'sends'] as const
+export const LOGICAL_CLOCK_TICK_RULES = ['all', 'no-receives', 'sends'] as const
 
 export interface SpaceTimeCase {
-  readonly processes: readonly WrittenProcess[]
+  readonly processes: readonly ParsedDiagramProcess[]
   /** In file order. */
-  readonly messages: readonly WrittenMessage[]
-  readonly cuts: readonly WrittenCut[]
-  readonly settings: readonly WrittenSetting[]
-  readonly ticks: { readonly line: number; readonly rule: (typeof TICK_RULES)[number] } | undefined
+  readonly messages: readonly ParsedDiagramMessage[]
+  readonly cuts: readonly ParsedDiagramCut[]
+  readonly settings: readonly ParsedDiagramSetting[]
+  readonly ticks: { readonly line: number; readonly rule: (typeof LOGICAL_CLOCK_TICK_RULES)[number] } | undefined
 }
 
-export interface DiagramEvent extends WrittenEvent {
+export interface DiagramEvent extends ParsedDiagramEvent {
   readonly process: number
   readonly processName: string
   /** The number of earlier events of the same process. */
@@ -138,10 +138,9 @@ export function findCausalPath(diagram: SpaceTimeCase, from: string, to: string)
   return path.length > 0 ? path.toReversed() : undefined
 }
 
-/** Returns the value of a setting for each process. */
-export function getProcessSetting(
+export function getSettingPerProcess(
   { processes, settings }: SpaceTimeCase,
-  keyword: WrittenSetting['keyword'],
+  keyword: ParsedDiagramSetting['keyword'],
 ): number[] {
   const values = new Map<string | undefined, number>()
   for (const { process, value } of settings.flatMap((setting) => (setting.keyword === keyword ? setting.items : []))) {
@@ -152,7 +151,7 @@ export function getProcessSetting(
 }
 
 /** Returns how many events of each process a cut contains. */
-export function getCutCounts({ processes }: SpaceTimeCase, cut: WrittenCut): number[] {
+export function countCutEventsPerProcess({ processes }: SpaceTimeCase, cut: ParsedDiagramCut): number[] {
   const names = new Set(cut.events)
   return processes.map(({ events }) => events.findLastIndex(({ name }) => names.has(name)) + 1)
 }

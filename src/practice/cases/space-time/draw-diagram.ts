@@ -1,5 +1,12 @@
 import { estimateTextWidthPt } from '../../figure/figure.ts'
-import type { Figure, FigureLayout, FigurePoint, FigureShape, FigureTarget, FigureTone } from '../../figure/figure.ts'
+import type {
+  Figure,
+  FigureLayout,
+  FigurePoint,
+  FigureShape,
+  FigureClickTarget,
+  FigureTone,
+} from '../../figure/figure.ts'
 import {
   getEventGraph,
   isMarkerMessage,
@@ -12,12 +19,12 @@ import { LABEL_HEIGHT_PT, PROCESS_NAME_SIZE_PT, type DiagramGrid } from './grid.
 import { createLabelPlacer, type DiagramLabel } from './label-placer.ts'
 
 /** The column at which the process lines begin. */
-export const START_COLUMN = 0.3
+export const DIAGRAM_START_COLUMN = 0.3
 
 interface MarkStyle {
   readonly tone?: FigureTone | undefined
   readonly isBold?: boolean | undefined
-  readonly target?: FigureTarget | undefined
+  readonly target?: FigureClickTarget | undefined
   /** Replaces the name of the event or message. An empty name is not drawn. */
   readonly name?: string | undefined
   /** A further label, such as a timestamp. Notes are placed last, so they move nothing. */
@@ -68,7 +75,7 @@ export const getProcessLineBox = (
 })
 
 export function getProcessNameBox(grid: DiagramGrid, name: string, process: number): CenteredBox {
-  const [x, y] = grid.place(START_COLUMN, process)
+  const [x, y] = grid.place(DIAGRAM_START_COLUMN, process)
   const w = estimateTextWidthPt(name, PROCESS_NAME_SIZE_PT) / 2
   return { center: grid.isTimeDownwards ? [x, y - 12] : [x - w - 5, y], half: [w, LABEL_HEIGHT_PT / 2 + 1] }
 }
@@ -84,7 +91,7 @@ export function drawSpaceTimeDiagram(
   const placer = createLabelPlacer(grid)
 
   const processShapes = diagram.processes.flatMap(({ name, checkpoints }, process): FigureShape[] => {
-    const points = [grid.place(START_COLUMN, process), grid.place(grid.endColumn, process)]
+    const points = [grid.place(DIAGRAM_START_COLUMN, process), grid.place(grid.endColumn, process)]
     const nameBox = getProcessNameBox(grid, name, process)
     const bars = checkpoints.map((count) =>
       getProcessLineBox(grid, grid.place((rows[process]?.[count - 1]?.column ?? 0) + 0.5, process), 1.5, 6),

@@ -1,38 +1,38 @@
 import { hashId } from '../../../core/engine/random.ts'
 import type { Figure, FigureShape, FigureTone } from '../../figure/figure.ts'
-import type { CaseDisplay, CaseViewState } from '../case-kind.ts'
-import { formatDiagramMessage, formatVectorTimestamp, getCutCounts, getEventGraph } from './diagram.ts'
+import type { WorksheetDisplay, WorksheetViewState } from '../case-kind.ts'
+import { formatDiagramMessage, formatVectorTimestamp, countCutEventsPerProcess, getEventGraph } from './diagram.ts'
 import type { DiagramEvent, SpaceTimeCase } from './diagram.ts'
 import {
   drawSpaceTimeDiagram,
   getProcessLineBox,
   getProcessNameBox,
-  START_COLUMN,
+  DIAGRAM_START_COLUMN,
   toRectShape,
 } from './draw-diagram.ts'
 import type { DiagramCutLine } from './draw-diagram.ts'
 import { growBox, routeArrow, type EventOutline } from './geometry.ts'
 import { createDiagramGrid, getCutColumns, type DiagramGrid } from './grid.ts'
 import { printSpaceTimeCase } from './print.ts'
-import { getDiagramSelection, getEventTargetId, getMessageTargetId } from './selection.ts'
-import { findCutCrossings, type SpaceTimeSolution } from './solve.ts'
+import { getDiagramSelection, getEventShapeId, getMessageShapeId } from './selection.ts'
+import { findOrphanAndInTransitMessages, type SpaceTimeSolution } from './solve.ts'
 
 const RELATIONS = ['past', 'future', 'concurrent'] as const
 
 /** Returns the columns of a cut's handles. The view remembers where the user left them between two events. */
-export function getCutHandleColumns(diagram: SpaceTimeCase, grid: DiagramGrid, view: CaseViewState, cut: number) {
+export function getCutHandleColumns(diagram: SpaceTimeCase, grid: DiagramGrid, view: WorksheetViewState, cut: number) {
   const written = diagram.cuts[cut]
   const preferred = view[`handles ${cut}`]?.split(' ').map(Number)
-  return written ? getCutColumns(diagram, grid, getCutCounts(diagram, written), preferred) : []
+  return written ? getCutColumns(diagram, grid, countCutEventsPerProcess(diagram, written), preferred) : []
 }
 
-/** Identifies the diagram in which a cycle was refused, so that the cycle disappears when the text changes. */
-export const getRefusalKey = (diagram: SpaceTimeCase): string => String(hashId(printSpaceTimeCase(diagram)))
+/** Identifies the diagram in which an edit was rejected as cyclic, so that the error disappears after a change. */
+export const hashSpaceTimeCase = (diagram: SpaceTimeCase): string => String(hashId(printSpaceTimeCase(diagram)))
 
 /** The view's `cycle` is the refusal key, followed by `column,process` for each event of the cycle. */
-function drawRefusedCycle(diagram: SpaceTimeCase, grid: DiagramGrid, view: CaseViewState): FigureShape[] {
+function drawRefusedCycle(diagram: SpaceTimeCase, grid: DiagramGrid, view: WorksheetViewState): FigureShape[] {
   const [key, ...places] = view['cycle']?.split(' ') ?? []
-  if (!key || key !== getRefusalKey(diagram)) return []
+  if (!key || key !== hashSpaceTimeCase(diagram)) return []
   const radius = grid.eventRadius + 2
   const stops = places.map((text) => {
     const [column = 0, process = 0] = text.split(',').map(Number)
@@ -55,10 +55,10 @@ function drawRefusedCycle(diagram: SpaceTimeCase, grid: DiagramGrid, view: CaseV
   })
 }
 
-function drawProcessTargets(diagram: SpaceTimeCase, grid: DiagramGrid, view: CaseViewState): FigureShape[] {
+function drawProcessTargets(diagram: SpaceTimeCase, grid: DiagramGrid, view: WorksheetViewState): FigureShape[] {
   return diagram.processes.flatMap(({ name }, process): FigureShape[] => {
-    const center = grid.place((START_COLUMN + grid.endColumn) / 2, process)
-    const along = ((grid.endColumn - START_COLUMN) * grid.columnStep) / 2
+    const center = grid.place((DIAGRAM_START_COLUMN + grid.endColumn) / 2, process)
+    const along = ((grid.endColumn - DIAGRAM_START_COLUMN) * grid.columnStep) / 2
     const line = getProcessLineBox(grid, center, along, grid.isTimeDownwards ? 15 : 11)
     const nameBox = growBox(getProcessNameBox(grid, name, process), 3)
     const isPressed = view['selected'] === `process ${process}`
@@ -82,7 +82,7 @@ function drawProcessTargets(diagram: SpaceTimeCase, grid: DiagramGrid, view: Cas
 function drawCutHandles(
   diagram: SpaceTimeCase,
   grid: DiagramGrid,
-  view: CaseViewState,
+  view: WorksheetViewState,
   cuts: readonly DiagramCutLine[],
 ) {
   const { rows } = getEventGraph(diagram)
@@ -111,7 +111,7 @@ function drawCutHandles(
 }
 
 /** Returns a line through the recorded states of the snapshot, or else through the checkpoints of the recovery line. */
-export function getRecordedStateLine(
+export function getSnapshotOrRecoveryLine(
   diagram: SpaceTimeCase,
   grid: DiagramGrid,
   { snapshot, recovery }: SpaceTimeSolution['fields'],
@@ -126,7 +126,7 @@ export function getRecordedStateLine(
 export function drawSpaceTimeCase(
   diagram: SpaceTimeCase,
   solution: SpaceTimeSolution | undefined,
-  { layout, view }: CaseDisplay,
+  { layout, view }: WorksheetDisplay,
 ): Figure {
   const isEditable = layout !== 'print'
   const grid = createDiagramGrid(diagram, layout, { isEditable })
@@ -150,8 +150,8 @@ export function drawSpaceTimeCase(
     tone: fields && (fields.cuts[i]?.consistent ? 'right' : 'wrong'),
     name: diagram.cuts.length > 1 ? `C${i + 1}` : undefined,
   }))
-  const answerLine = isEditable && cuts.length === 0 && fields && getRecordedStateLine(diagram, grid, fields)
-  const crossings = fields?.cuts.map(({ counts }) => findCutCrossings(diagram, counts)) ?? []
+  const answerLine = isEditable && cuts.length === 0 && fields && getSnapshotOrRecoveryLine(diagram, grid, fields)
+  const crossings = fields?.cuts.map(({ counts }) => findOrphanAndInTransitMessages(diagram, counts)) ?? []
 
   const stretches = getEventGraph(diagram).events.flatMap((event): FigureShape[] => {
     const { previous } = event
@@ -178,7 +178,7 @@ export function drawSpaceTimeCase(
         isBold: event === compared || steps.has(event),
         note: fields && view['clock'] !== 'none' ? { text, ...(tone && { tone }) } : undefined,
         target: {
-          id: getEventTargetId(event),
+          id: getEventShapeId(event),
           label: `Event ${name} on ${processName}`,
           isPressed: event === selected,
           isDraggable: true,
@@ -198,7 +198,7 @@ export function drawSpaceTimeCase(
         tone,
         isBold: isPressed || isOnPath || (isOrphan && !selected),
         note: crossing ? { text: crossing, tone: crossingTone } : undefined,
-        target: { id: getMessageTargetId(message), label: `Message ${formatDiagramMessage(message)}`, isPressed },
+        target: { id: getMessageShapeId(message), label: `Message ${formatDiagramMessage(message)}`, isPressed },
       }
     },
   })

@@ -1,18 +1,18 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { FigureGesture } from '../../figure/figure.ts'
-import type { CaseAction, CaseViewState } from '../case-kind.ts'
-import { splitCaseText } from '../notation.ts'
+import type { WorksheetAction, WorksheetViewState } from '../case-kind.ts'
+import { splitNotationLines } from '../notation.ts'
 import { caseEditor } from './editor.ts'
 import { createDiagramGrid } from './grid.ts'
 import { caseKind } from './kind.ts'
 
-const parse = (text: string) => caseKind.parse(splitCaseText(text))
+const parse = (text: string) => caseKind.parse(splitNotationLines(text))
 
 describe.each(['wide', 'narrow'] as const)('gestures in the %s layout', (layout) => {
   const text = 'space-time\nP: a   b  c # first\nQ: d . e\n\na->e\ncut 2 1 # a cut\n'
   const grid = createDiagramGrid(parse(text), layout, { isEditable: true })
-  const apply = (action: CaseAction, view: CaseViewState = {}) =>
+  const apply = (action: WorksheetAction, view: WorksheetViewState = {}) =>
     caseEditor.applyAction(text, parse(text), action, { layout, view })
   const drag = (target: string, from: [number, number], to: [number, number]): FigureGesture => ({
     type: 'drag',
@@ -20,12 +20,12 @@ describe.each(['wide', 'narrow'] as const)('gestures in the %s layout', (layout)
     from: grid.place(...from),
     to: grid.place(...to),
   })
-  const changedLines = (action: CaseAction) =>
+  const changedLines = (action: WorksheetAction) =>
     apply(action)
       .text?.split('\n')
       .filter((line) => !text.split('\n').includes(line))
 
-  it.each<[CaseAction, string[]]>([
+  it.each<[WorksheetAction, string[]]>([
     [{ type: 'tap', target: 'line 1', at: grid.place(5.1, 1) }, ['Q: d . e . f']],
     [{ type: 'tap', target: 'line 0', at: grid.place(0.5, 0) }, ['P: f a b c # first', 'cut 3 1 # a cut']],
     [drag('event d', [1, 1], [2.1, 0]), ['d -> b']],
@@ -64,7 +64,7 @@ describe.each(['wide', 'narrow'] as const)('gestures in the %s layout', (layout)
         fc.constantFrom(text, ...caseEditor.examples.map((example) => example.text)),
         steps,
         (start, actions) => {
-          const state = { text: start.replaceAll('\n', ' #!\n'), view: {} as CaseViewState }
+          const state = { text: start.replaceAll('\n', ' #!\n'), view: {} as WorksheetViewState }
           for (const [pick, type, x, y] of actions) {
             const [parsed, display] = [parse(state.text), { layout, view: state.view }]
             const { width, height, shapes } = caseKind.draw(parsed, caseKind.solve(parsed), display)
@@ -72,7 +72,7 @@ describe.each(['wide', 'narrow'] as const)('gestures in the %s layout', (layout)
             const controls = caseEditor.getControls(parsed, state.view)
             const { id = '', options } = controls[pick % controls.length] ?? {}
             const [target = '', to] = [targets[pick % targets.length], [x * width, y * height] as const]
-            const choices: CaseAction[] = [
+            const choices: WorksheetAction[] = [
               { type: 'tap', target, at: to },
               { type: 'nudge', target, dx: x < 0.5 ? -1 : 1, dy: 0 },
               { type: 'delete', target },

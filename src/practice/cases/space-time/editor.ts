@@ -1,4 +1,4 @@
-import type { CaseControl, CaseEditor, CaseViewState } from '../case-kind.ts'
+import type { WorksheetControl, WorksheetEditor, WorksheetViewState } from '../case-kind.ts'
 import { formatEventPath, type SpaceTimeCase } from './diagram.ts'
 import { applySpaceTimeAction } from './gestures.ts'
 import { toSpaceTimeScenario } from './scenario.ts'
@@ -44,9 +44,9 @@ g -> d marker
 balance 100
 `
 
-function getControls(diagram: SpaceTimeCase, view: CaseViewState): CaseControl[] {
+function getControls(diagram: SpaceTimeCase, view: WorksheetViewState): WorksheetControl[] {
   const { event, compared } = getDiagramSelection(diagram, view)
-  const controls: CaseControl[] = [
+  const controls: WorksheetControl[] = [
     {
       id: 'clock',
       label: 'Timestamps',
@@ -78,7 +78,7 @@ function getControls(diagram: SpaceTimeCase, view: CaseViewState): CaseControl[]
   return controls
 }
 
-export const caseEditor: CaseEditor<SpaceTimeCase, SpaceTimeSolution> = {
+export const caseEditor: WorksheetEditor<SpaceTimeCase, SpaceTimeSolution> = {
   examples: [
     { title: 'Logical clocks', text: CLOCKS_EXAMPLE },
     { title: 'An inconsistent cut', text: `${CLOCKS_EXAMPLE}\ncut b h j\n` },

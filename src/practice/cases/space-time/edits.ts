@@ -1,10 +1,10 @@
-import { editCaseLines } from '../notation.ts'
+import { editNotationLines } from '../notation.ts'
 import {
   getEventGraph,
   type DiagramEvent,
   type SpaceTimeCase,
-  type WrittenEvent,
-  type WrittenProcess,
+  type ParsedDiagramEvent,
+  type ParsedDiagramProcess,
 } from './diagram.ts'
 import { printSpaceTimeLines } from './print.ts'
 
@@ -26,13 +26,13 @@ export const createDiagramDraft = (diagram: SpaceTimeCase): DiagramDraft => ({
   columns: new Map(getEventGraph(diagram).events.map(({ name, column }) => [name, column])),
 })
 
-export const getLineAfter = (statements: readonly { readonly line: number }[]): number =>
+export const getLineNumberAfter = (statements: readonly { readonly line: number }[]): number =>
   statements.reduce((last, { line }) => Math.max(last, line), 0) + 0.5
 
 export const updateDiagramProcess = (
   diagram: SpaceTimeCase,
   process: number,
-  getChange: (row: WrittenProcess) => Partial<WrittenProcess>,
+  getChange: (row: ParsedDiagramProcess) => Partial<ParsedDiagramProcess>,
 ): SpaceTimeCase => ({
   ...diagram,
   processes: diagram.processes.map((row, i) => (i === process ? { ...row, ...getChange(row) } : row)),
@@ -40,7 +40,7 @@ export const updateDiagramProcess = (
 
 function insertEvent(
   { diagram, columns }: DiagramDraft,
-  event: WrittenEvent,
+  event: ParsedDiagramEvent,
   { process, column }: DiagramSpot,
 ): DiagramDraft {
   return {
@@ -59,7 +59,7 @@ const takeOutEvent = (diagram: SpaceTimeCase, { process, index }: DiagramEvent):
   }))
 
 /** Returns the event at a spot, and adds one with the first free name of a, …, z, a1, … if there is none. */
-export function ensureEventAt(draft: DiagramDraft, spot: DiagramSpot): readonly [DiagramDraft, string] {
+export function findOrAddDiagramEvent(draft: DiagramDraft, spot: DiagramSpot): readonly [DiagramDraft, string] {
   if (spot.name !== undefined) return [draft, spot.name]
   for (let i = 0; ; i++) {
     const name = `${String.fromCodePoint(97 + (i % 26))}${Math.floor(i / 26) || ''}`
@@ -68,9 +68,9 @@ export function ensureEventAt(draft: DiagramDraft, spot: DiagramSpot): readonly 
 }
 
 export function addDiagramMessage(draft: DiagramDraft, start: DiagramSpot, end: DiagramSpot): DiagramDraft {
-  const [withSend, from] = ensureEventAt(draft, start)
-  const [{ diagram, columns }, to] = ensureEventAt(withSend, end)
-  const line = getLineAfter([...diagram.processes, ...diagram.messages])
+  const [withSend, from] = findOrAddDiagramEvent(draft, start)
+  const [{ diagram, columns }, to] = findOrAddDiagramEvent(withSend, end)
+  const line = getLineNumberAfter([...diagram.processes, ...diagram.messages])
   return { diagram: { ...diagram, messages: [...diagram.messages, { from, to, line }] }, columns }
 }
 
@@ -103,7 +103,7 @@ export function removeDiagramEvent(diagram: SpaceTimeCase, name: string): SpaceT
   }
 }
 
-export function removeDiagramProcess(diagram: SpaceTimeCase, { name, events }: WrittenProcess): SpaceTimeCase {
+export function removeDiagramProcess(diagram: SpaceTimeCase, { name, events }: ParsedDiagramProcess): SpaceTimeCase {
   const rest = events.map((event) => event.name).reduce(removeDiagramEvent, diagram)
   return {
     ...rest,
@@ -121,7 +121,7 @@ export function addDiagramProcess(diagram: SpaceTimeCase): SpaceTimeCase {
   let name = /^[A-Y]$/.test(last) ? String.fromCodePoint(last.charCodeAt(0) + 1) : last
   for (let number = names.length + Number(!names.includes(`${prefix}0`)); names.includes(name); number++)
     name = `${prefix}${number}`
-  const process = { name, line: getLineAfter(diagram.processes), events: [], checkpoints: [] }
+  const process = { name, line: getLineNumberAfter(diagram.processes), events: [], checkpoints: [] }
   return { ...diagram, processes: [...diagram.processes, process] }
 }
 
@@ -151,6 +151,6 @@ export function rewriteDiagramText(text: string, before: SpaceTimeCase, draft: D
   )
   const added = [...lines].find(([line]) => !old.has(line))
   if (changed.length === 0 && !added) return text
-  const edited = editCaseLines(text, new Map(changed))
+  const edited = editNotationLines(text, new Map(changed))
   return added ? edited.split('\n').toSpliced(Math.floor(added[0]), 0, added[1]).join('\n') : edited
 }

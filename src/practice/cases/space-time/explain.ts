@@ -1,5 +1,5 @@
 import { joinWithAnd } from '../../../core/checkers/strings.ts'
-import type { CaseAnswer, CaseAnswerSection, CaseViewState } from '../case-kind.ts'
+import type { WorksheetAnswer, WorksheetAnswerSection, WorksheetViewState } from '../case-kind.ts'
 import {
   advancesClock,
   findCausalPath,
@@ -7,15 +7,15 @@ import {
   formatEventPath,
   formatVectorTimestamp,
   getEventGraph,
-  getProcessSetting,
+  getSettingPerProcess,
   getTransferAmount,
   isInsideCut,
   isMarkerMessage,
 } from './diagram.ts'
 import type { DiagramEvent, DiagramMessage, SpaceTimeCase } from './diagram.ts'
 import { getDiagramSelection } from './selection.ts'
-import { countAllCuts, findCutCrossings, findOppositeReceiver, sumTransfers } from './solve.ts'
-import type { SpaceTimeFields, SpaceTimeSolution } from './solve.ts'
+import { countAllCuts, findOrphanAndInTransitMessages, findOutOfOrderReceiver, sumMoneyTransfers } from './solve.ts'
+import type { SpaceTimeAnswers, SpaceTimeSolution } from './solve.ts'
 
 const MAX_LISTED_NAMES = 40
 const MAX_LISTED_REASONS = 6
@@ -30,20 +30,21 @@ const joinReasons = (reasons: readonly string[]): string =>
 const toVerdict = (holds: boolean) => (holds ? 'yes' : 'no')
 
 /** Shows how an event gets its timestamp, as in `max(1, 2) + 1 = 3`. */
-function formatCalculation(diagram: SpaceTimeCase, fields: SpaceTimeFields, event: DiagramEvent, isVector: boolean) {
+function formatCalculation(diagram: SpaceTimeCase, fields: SpaceTimeAnswers, event: DiagramEvent, isVector: boolean) {
   const timeOf = ({ name }: DiagramEvent) =>
     isVector ? formatVectorTimestamp(fields.vector[name]) : `${fields.lamport[name]}`
   const unit = (value: number) =>
     formatVectorTimestamp(fields.processes.map((_, p) => (p === event.process ? value : 0)))
-  const start = () => (isVector ? unit(0) : `${getProcessSetting(diagram, 'start')[event.process]}`)
+  const start = () => (isVector ? unit(0) : `${getSettingPerProcess(diagram, 'start')[event.process]}`)
   const own = event.previous ? timeOf(event.previous) : start()
   const sent = event.incoming && timeOf(event.incoming.send)
-  const step = advancesClock(diagram, event) && (isVector ? unit(1) : getProcessSetting(diagram, 'step')[event.process])
+  const step =
+    advancesClock(diagram, event) && (isVector ? unit(1) : getSettingPerProcess(diagram, 'step')[event.process])
   const formula = `${sent ? `max(${own}, ${sent})` : own}${step ? ` + ${step}` : ''}`
   return { own, sent, result: timeOf(event), text: sent || step ? `${formula} = ${timeOf(event)}` : own }
 }
 
-function explainTimestamp(diagram: SpaceTimeCase, fields: SpaceTimeFields, event: DiagramEvent, isVector: boolean) {
+function explainTimestamp(diagram: SpaceTimeCase, fields: SpaceTimeAnswers, event: DiagramEvent, isVector: boolean) {
   const { own, sent, result, text } = formatCalculation(diagram, fields, event, isVector)
   const clock = `${event.processName}’s clock is ${own} ${event.previous ? `after ${event.previous.name}` : 'at the start'}`
   const message = sent ? `, and the message from ${event.incoming?.send.name} carries ${sent}` : ''
@@ -54,7 +55,11 @@ function explainTimestamp(diagram: SpaceTimeCase, fields: SpaceTimeFields, event
   }
 }
 
-function explainSelection(diagram: SpaceTimeCase, fields: SpaceTimeFields, view: CaseViewState): CaseAnswerSection[] {
+function explainSelection(
+  diagram: SpaceTimeCase,
+  fields: SpaceTimeAnswers,
+  view: WorksheetViewState,
+): WorksheetAnswerSection[] {
   const { event, compared, path, message } = getDiagramSelection(diagram, view)
   if (message) {
     const { send, receive } = message
@@ -64,7 +69,7 @@ function explainSelection(diagram: SpaceTimeCase, fields: SpaceTimeFields, view:
   }
   if (!event) return []
   const { name } = event
-  const answers: CaseAnswer[] = []
+  const answers: WorksheetAnswer[] = []
   if (path)
     answers.push({
       statement: `${path[0]?.name} happened before ${path.at(-1)?.name}`,
@@ -98,7 +103,7 @@ const describeFrontier = (diagram: SpaceTimeCase, counts: readonly number[]): st
 
 /** Says why a cut is consistent or not, and which messages are in transit. */
 export function explainCutCrossings(diagram: SpaceTimeCase, counts: readonly number[]): string {
-  const { orphans, inTransit } = findCutCrossings(diagram, counts)
+  const { orphans, inTransit } = findOrphanAndInTransitMessages(diagram, counts)
   const reasons = orphans.map(
     (orphan) =>
       `The cut contains the receive ${orphan.receive?.name} but not its send ${orphan.send.name}, so ${formatDiagramMessage(orphan)} is an orphan message.`,
@@ -107,8 +112,8 @@ export function explainCutCrossings(diagram: SpaceTimeCase, counts: readonly num
   return `${joinReasons(reasons) || 'The cut contains no receive without its send.'} ${transit}`
 }
 
-function explainCuts(diagram: SpaceTimeCase, { cuts, consistentCuts }: SpaceTimeFields): CaseAnswerSection {
-  const answers = cuts.map(({ counts, consistent }, i): CaseAnswer => ({
+function explainCuts(diagram: SpaceTimeCase, { cuts, consistentCuts }: SpaceTimeAnswers): WorksheetAnswerSection {
+  const answers = cuts.map(({ counts, consistent }, i): WorksheetAnswer => ({
     statement: `${cuts.length > 1 ? `Cut C${i + 1}` : 'The cut'} is ${consistent ? 'consistent' : 'inconsistent'}`,
     verdict: toVerdict(consistent),
     reason: explainCutCrossings(diagram, counts),
@@ -127,7 +132,7 @@ function explainCuts(diagram: SpaceTimeCase, { cuts, consistentCuts }: SpaceTime
   return { title: 'Cuts', answers }
 }
 
-function explainRecovery(diagram: SpaceTimeCase, { fields, evidence }: SpaceTimeSolution): CaseAnswerSection[] {
+function explainRecovery(diagram: SpaceTimeCase, { fields, evidence }: SpaceTimeSolution): WorksheetAnswerSection[] {
   if (!fields.recovery) return []
   const { latest, line } = fields.recovery
   const steps = evidence.rollbacks.flatMap(({ receive, count }) => {
@@ -135,7 +140,7 @@ function explainRecovery(diagram: SpaceTimeCase, { fields, evidence }: SpaceTime
     if (!event?.incoming) return []
     return `${formatDiagramMessage(event.incoming)} is an orphan, so ${event.processName} rolls back to its checkpoint ${describePosition(diagram, event.process, count)}.`
   })
-  const answers: CaseAnswer[] = [
+  const answers: WorksheetAnswer[] = [
     {
       statement: `The latest checkpoints are ${latest.consistent ? 'consistent' : 'inconsistent'}`,
       verdict: toVerdict(latest.consistent),
@@ -143,7 +148,7 @@ function explainRecovery(diagram: SpaceTimeCase, { fields, evidence }: SpaceTime
     },
     {
       statement: `Recovery line: ${describeFrontier(diagram, line.counts)}`,
-      reason: `${joinReasons(steps) || 'No process rolls back beyond its latest checkpoint.'} In transit on the recovery line: ${listMessages(findCutCrossings(diagram, line.counts).inTransit)}.`,
+      reason: `${joinReasons(steps) || 'No process rolls back beyond its latest checkpoint.'} In transit on the recovery line: ${listMessages(findOrphanAndInTransitMessages(diagram, line.counts).inTransit)}.`,
     },
   ]
   return [{ title: 'Checkpoints', answers }]
@@ -168,14 +173,14 @@ export function explainChannelRecording(
   return `${subject} after it records its state, and ${marker ? `before the marker from ${sender} (${marker.name})` : `no marker from ${sender} arrives`}, so it records the message.`
 }
 
-function explainSnapshot(diagram: SpaceTimeCase, { snapshot, processes }: SpaceTimeFields): CaseAnswerSection[] {
+function explainSnapshot(diagram: SpaceTimeCase, { snapshot, processes }: SpaceTimeAnswers): WorksheetAnswerSection[] {
   if (!snapshot) return []
   const { counts, channels, balances, total } = snapshot
   const { rows, byName } = getEventGraph(diagram)
-  const initial = getProcessSetting(diagram, 'balance')
-  const answers = rows.map((row, p): CaseAnswer => {
+  const initial = getSettingPerProcess(diagram, 'balance')
+  const answers = rows.map((row, p): WorksheetAnswer => {
     const [name = '', count = 0] = [processes[p], counts[p]]
-    const { received, sent } = sumTransfers(row.slice(0, count))
+    const { received, sent } = sumMoneyTransfers(row.slice(0, count))
     const first = row[count]?.name
     const why = first
       ? `${first} is its first event that sends or receives a marker.`
@@ -215,7 +220,7 @@ function explainSnapshot(diagram: SpaceTimeCase, { snapshot, processes }: SpaceT
   return [{ title: 'Chandy–Lamport snapshot', answers }]
 }
 
-function explainEvents(diagram: SpaceTimeCase, fields: SpaceTimeFields): CaseAnswerSection[] {
+function explainEvents(diagram: SpaceTimeCase, fields: SpaceTimeAnswers): WorksheetAnswerSection[] {
   const { events } = getEventGraph(diagram)
   if (events.length === 0) return []
   const order = {
@@ -254,9 +259,9 @@ const DELIVERY_ORDERS = [
   ['total', 'Total', 'No two processes receive the same two messages in opposite orders.'],
 ] as const
 
-function explainDelivery(diagram: SpaceTimeCase, { delivery }: SpaceTimeFields): CaseAnswerSection {
+function explainDelivery(diagram: SpaceTimeCase, { delivery }: SpaceTimeAnswers): WorksheetAnswerSection {
   const { byName } = getEventGraph(diagram)
-  const answers = DELIVERY_ORDERS.map(([order, title, holds]): CaseAnswer => {
+  const answers = DELIVERY_ORDERS.map(([order, title, holds]): WorksheetAnswer => {
     const violations = delivery.violations[order]
     const reasons = violations.slice(0, MAX_LISTED_REASONS).flatMap((pair) => {
       const [first, second] = pair.map((name) => byName.get(name)?.incoming)
@@ -264,7 +269,7 @@ function explainDelivery(diagram: SpaceTimeCase, { delivery }: SpaceTimeFields):
       const objection = {
         fifo: `although ${first.send.processName} sent them in the opposite order`,
         causal: `although the path ${formatEventPath(findCausalPath(diagram, second.send.name, first.send.name) ?? [])} orders their sends the other way`,
-        total: `but ${findOppositeReceiver(first.send, second.send)} receives them in the opposite order`,
+        total: `but ${findOutOfOrderReceiver(first.send, second.send)} receives them in the opposite order`,
       }[order]
       const [one, other] = [first, second].map((message) =>
         message.send.inline?.verb === 'send' ? message.send.inline.message : formatDiagramMessage(message),
@@ -284,8 +289,8 @@ function explainDelivery(diagram: SpaceTimeCase, { delivery }: SpaceTimeFields):
 export function explainSpaceTimeCase(
   diagram: SpaceTimeCase,
   solution: SpaceTimeSolution,
-  view: CaseViewState,
-): CaseAnswerSection[] {
+  view: WorksheetViewState,
+): WorksheetAnswerSection[] {
   const { fields } = solution
   const cuts = explainCuts(diagram, fields)
   return [

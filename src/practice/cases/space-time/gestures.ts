@@ -1,21 +1,21 @@
 import type { FigureGesture, FigurePoint } from '../../figure/figure.ts'
-import type { CaseAction, CaseDisplay, CaseEdit } from '../case-kind.ts'
-import { CaseError } from '../notation.ts'
+import type { WorksheetAction, WorksheetDisplay, WorksheetEdit } from '../case-kind.ts'
+import { NotationError } from '../notation.ts'
 import {
-  getCutCounts,
+  countCutEventsPerProcess,
   getCutFrontier,
   getEventGraph,
-  TICK_RULES,
+  LOGICAL_CLOCK_TICK_RULES,
   type DiagramEvent,
   type SpaceTimeCase,
 } from './diagram.ts'
-import { getCutHandleColumns, getRefusalKey } from './draw.ts'
+import { getCutHandleColumns, hashSpaceTimeCase } from './draw.ts'
 import {
   addDiagramMessage,
   addDiagramProcess,
   createDiagramDraft,
-  ensureEventAt,
-  getLineAfter,
+  findOrAddDiagramEvent,
+  getLineNumberAfter,
   moveDiagramEvent,
   removeDiagramEvent,
   removeDiagramProcess,
@@ -24,19 +24,19 @@ import {
 } from './edits.ts'
 import type { DiagramDraft, DiagramSpot } from './edits.ts'
 import { createDiagramGrid } from './grid.ts'
-import { CausalCycleError, checkSpaceTimeCase } from './parse.ts'
+import { CausalCycleError, validateSpaceTimeCase } from './parse.ts'
 import { printSpaceTimeLines } from './print.ts'
 import { getDiagramSelection } from './selection.ts'
 
 const NO_SELECTION = { selected: '', compared: '' }
 
-function createEditContext(text: string, diagram: SpaceTimeCase, display: CaseDisplay) {
-  const view = { ...display.view, cycle: '' } as CaseDisplay['view']
+function createEditContext(text: string, diagram: SpaceTimeCase, display: WorksheetDisplay) {
+  const view = { ...display.view, cycle: '' } as WorksheetDisplay['view']
   const grid = createDiagramGrid(diagram, display.layout, { isEditable: true })
   const graph = getEventGraph(diagram)
   const draft = createDiagramDraft(diagram)
 
-  function refuse(error: CaseError, { diagram: refused, columns }: DiagramDraft): CaseEdit {
+  function refuse(error: NotationError, { diagram: refused, columns }: DiagramDraft): WorksheetEdit {
     if (!(error instanceof CausalCycleError)) return { view, message: `${error.message} ${error.remedy}` }
     const places = error.cycle.map((name) => `${columns.get(name)},${getEventGraph(refused).byName.get(name)?.process}`)
     const last = error.cycle.length - 1
@@ -44,16 +44,16 @@ function createEditContext(text: string, diagram: SpaceTimeCase, display: CaseDi
       graph.byName.has(name) ? name : i === last ? 'the send' : 'the receive',
     )
     return {
-      view: { ...view, ...NO_SELECTION, cycle: [getRefusalKey(diagram), ...places].join(' ') },
+      view: { ...view, ...NO_SELECTION, cycle: [hashSpaceTimeCase(diagram), ...places].join(' ') },
       message: `This would create a cycle: ${[...names, names[0]].join(' → ')}. An event cannot happen before itself.`,
     }
   }
 
-  function commit(next: DiagramDraft, viewChange: CaseDisplay['view'] = {}): CaseEdit {
+  function commit(next: DiagramDraft, viewChange: WorksheetDisplay['view'] = {}): WorksheetEdit {
     try {
-      checkSpaceTimeCase(next.diagram)
+      validateSpaceTimeCase(next.diagram)
     } catch (error) {
-      if (error instanceof CaseError) return refuse(error, next)
+      if (error instanceof NotationError) return refuse(error, next)
       throw error
     }
     return { text: rewriteDiagramText(text, diagram, next), view: { ...view, ...viewChange } }
@@ -67,7 +67,8 @@ function createEditContext(text: string, diagram: SpaceTimeCase, display: CaseDi
     graph,
     draft,
     commit,
-    replace: (next: SpaceTimeCase, viewChange?: CaseDisplay['view']) => commit({ ...draft, diagram: next }, viewChange),
+    replace: (next: SpaceTimeCase, viewChange?: WorksheetDisplay['view']) =>
+      commit({ ...draft, diagram: next }, viewChange),
     /** Returns the nearest place on a process line. `offset` is the distance from it, as a share of the spacing. */
     locate: (point: FigurePoint) => {
       const { column, process } = grid.locate(point)
@@ -80,7 +81,7 @@ function createEditContext(text: string, diagram: SpaceTimeCase, display: CaseDi
 
 type EditContext = ReturnType<typeof createEditContext>
 
-function moveEvent({ text, draft, commit }: EditContext, event: DiagramEvent, column: number): CaseEdit {
+function moveEvent({ text, draft, commit }: EditContext, event: DiagramEvent, column: number): WorksheetEdit {
   const edit = commit(moveDiagramEvent(draft, event, column))
   const send = event.incoming?.send
   const isBlocked = edit.text === text && send && Math.round(column) <= send.column
@@ -88,7 +89,7 @@ function moveEvent({ text, draft, commit }: EditContext, event: DiagramEvent, co
 }
 
 /** Moves an event by one column, or swaps it with a neighbour that is in the way. */
-function nudgeEvent(context: EditContext, event: DiagramEvent, by: number): CaseEdit {
+function nudgeEvent(context: EditContext, event: DiagramEvent, by: number): WorksheetEdit {
   const neighbour = context.graph.rows[event.process]?.[event.index + by]
   const column = event.column + by
   if (!neighbour || (neighbour.column !== column && event.incoming?.send.column !== column))
@@ -99,7 +100,7 @@ function nudgeEvent(context: EditContext, event: DiagramEvent, by: number): Case
   return edit.text === undefined ? context.commit(moved) : edit
 }
 
-function dragFromSpot(context: EditContext, start: DiagramSpot, to: FigurePoint): CaseEdit {
+function dragFromSpot(context: EditContext, start: DiagramSpot, to: FigurePoint): WorksheetEdit {
   const { graph, view, draft, commit, locate } = context
   const end = locate(to)
   const event = graph.byName.get(start.name ?? '')
@@ -110,12 +111,12 @@ function dragFromSpot(context: EditContext, start: DiagramSpot, to: FigurePoint)
   return commit(addDiagramMessage(draft, start, receive ?? end))
 }
 
-function applyCutGesture(context: EditContext, gesture: FigureGesture, index: number, process: number): CaseEdit {
+function applyCutGesture(context: EditContext, gesture: FigureGesture, index: number, process: number): WorksheetEdit {
   const { diagram, view, grid, graph, replace, locate } = context
   const [cut, row] = [diagram.cuts[index], graph.rows[process]]
   if (!cut || !row || gesture.type === 'tap') return {}
   if (gesture.type === 'delete') return replace({ ...diagram, cuts: diagram.cuts.toSpliced(index, 1) }, NO_SELECTION)
-  const counts = getCutCounts(diagram, cut)
+  const counts = countCutEventsPerProcess(diagram, cut)
   const count = counts[process] ?? 0
   const getNudgedColumn = (by: number) => (row[by > 0 ? count : count - 1]?.column ?? by * Infinity) + by / 2
   const column = gesture.type === 'drag' ? locate(gesture.to).column : getNudgedColumn(gesture.dx || gesture.dy)
@@ -126,7 +127,7 @@ function applyCutGesture(context: EditContext, gesture: FigureGesture, index: nu
   return replace({ ...diagram, cuts }, { ...NO_SELECTION, [`handles ${index}`]: handles.join(' ') })
 }
 
-function applyGesture(context: EditContext, gesture: FigureGesture): CaseEdit {
+function applyGesture(context: EditContext, gesture: FigureGesture): WorksheetEdit {
   const { diagram, view, graph, draft, commit, replace, locate } = context
   const [part, first = '', second = ''] = gesture.target.split(' ')
   if (part === 'line') {
@@ -137,7 +138,7 @@ function applyGesture(context: EditContext, gesture: FigureGesture): CaseEdit {
       return dragFromSpot(context, { process, column: locate(gesture.from).column }, gesture.to)
     if (gesture.type !== 'tap') return {}
     const column = gesture.at ? locate(gesture.at).column : (row.at(-1)?.column ?? 0) + 1
-    return commit(ensureEventAt(draft, { process, column })[0])
+    return commit(findOrAddDiagramEvent(draft, { process, column })[0])
   }
   if (gesture.type === 'tap') {
     const selection = { selected: gesture.target, compared: view['selected'] ?? '' }
@@ -160,14 +161,14 @@ function applyGesture(context: EditContext, gesture: FigureGesture): CaseEdit {
   return replace(removeDiagramProcess(diagram, process), NO_SELECTION)
 }
 
-function applyControl(context: EditContext, id: string, value = ''): CaseEdit {
+function applyControl(context: EditContext, id: string, value = ''): WorksheetEdit {
   const { diagram, view, graph, draft, commit, replace } = context
   const { event, compared } = getDiagramSelection(diagram, view)
-  const endLine = getLineAfter([...printSpaceTimeLines(diagram).keys()].map((line) => ({ line })))
+  const endLine = getLineNumberAfter([...printSpaceTimeLines(diagram).keys()].map((line) => ({ line })))
   if (id === 'clock') return { view: { ...view, clock: value } }
   if (id === 'process') return replace(addDiagramProcess(diagram))
   if (id === 'ticks') {
-    const rule = TICK_RULES.find((candidate) => candidate === value && candidate !== 'all')
+    const rule = LOGICAL_CLOCK_TICK_RULES.find((candidate) => candidate === value && candidate !== 'all')
     return replace({ ...diagram, ticks: rule && { rule, line: diagram.ticks?.line ?? endLine } })
   }
   if (id === 'cut') {
@@ -191,9 +192,9 @@ function applyControl(context: EditContext, id: string, value = ''): CaseEdit {
 export function applySpaceTimeAction(
   text: string,
   diagram: SpaceTimeCase,
-  action: CaseAction,
-  display: CaseDisplay,
-): CaseEdit {
+  action: WorksheetAction,
+  display: WorksheetDisplay,
+): WorksheetEdit {
   const context = createEditContext(text, diagram, display)
   return action.type === 'control' ? applyControl(context, action.id, action.value) : applyGesture(context, action)
 }

@@ -12,7 +12,6 @@ export interface DiagramGrid {
   readonly isTimeDownwards: boolean
   readonly eventRadius: number
   readonly columnStep: number
-  /** The column at which the process lines end. */
   readonly endColumn: number
   /** The number of labels that fit above each other on one side of an event. */
   readonly labelTiers: number

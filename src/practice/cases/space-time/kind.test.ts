@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { PAGE_WIDTH_PT } from '../../figure/figure.ts'
 import { findFigureDefects } from '../../figure/find-figure-defects.ts'
-import { splitCaseText } from '../notation.ts'
+import { splitNotationLines } from '../notation.ts'
 import { caseKind } from './kind.ts'
 
-const parse = (lines: string) => caseKind.parse(splitCaseText(`space-time\n${lines.replaceAll(' / ', '\n')}`))
+const parse = (lines: string) => caseKind.parse(splitNotationLines(`space-time\n${lines.replaceAll(' / ', '\n')}`))
 const solve = (lines: string) => caseKind.solve(parse(lines))
 const explain = (lines: string, view = {}) =>
   caseKind

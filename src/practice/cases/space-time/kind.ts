@@ -1,4 +1,4 @@
-import type { CaseKind } from '../case-kind.ts'
+import type { WorksheetCaseKind } from '../case-kind.ts'
 import type { SpaceTimeCase } from './diagram.ts'
 import { drawSpaceTimeCase } from './draw.ts'
 import { explainSpaceTimeCase } from './explain.ts'
@@ -6,7 +6,7 @@ import { parseSpaceTimeCase } from './parse.ts'
 import { printSpaceTimeCase } from './print.ts'
 import { solveSpaceTimeCase, type SpaceTimeSolution } from './solve.ts'
 
-export const caseKind: CaseKind<SpaceTimeCase, SpaceTimeSolution> = {
+export const caseKind: WorksheetCaseKind<SpaceTimeCase, SpaceTimeSolution> = {
   parse: parseSpaceTimeCase,
   print: printSpaceTimeCase,
   solve: solveSpaceTimeCase,

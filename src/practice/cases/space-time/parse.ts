@@ -1,15 +1,21 @@
 import { binarySearchPartitionPoint } from '../../../lib/lists.ts'
 import {
-  CASE_NAME_PATTERN,
-  CaseError,
-  readCaseInteger,
-  readCaseStatement,
-  splitCaseItems,
-  unwrapCaseList,
+  NOTATION_NAME_PATTERN,
+  NotationError,
+  parseIntegerInRange,
+  parseNotationLine,
+  splitListItems,
+  stripListBrackets,
 } from '../notation.ts'
-import type { CaseLine, CaseSource } from '../notation.ts'
-import { findCausalPath, formatEventPath, getCutFrontier, getEventGraph, TICK_RULES } from './diagram.ts'
-import type { SpaceTimeCase, WrittenCut, WrittenEvent, WrittenMessage, WrittenProcess } from './diagram.ts'
+import type { NotationLine, NotationSource } from '../notation.ts'
+import { findCausalPath, formatEventPath, getCutFrontier, getEventGraph, LOGICAL_CLOCK_TICK_RULES } from './diagram.ts'
+import type {
+  SpaceTimeCase,
+  ParsedDiagramCut,
+  ParsedDiagramEvent,
+  ParsedDiagramMessage,
+  ParsedDiagramProcess,
+} from './diagram.ts'
 
 /** The size of the answer grows with the square of these numbers. */
 const MAX_EVENTS = 5000
@@ -18,8 +24,8 @@ const MAX_PROCESSES = 1000
 const MAX_ADDEND = 1e12
 
 const KEYWORDS = ['cut', 'ticks', 'start', 'step', 'balance'] as const
-const EVENT_REFERENCE = String.raw`${CASE_NAME_PATTERN}(?:\.${CASE_NAME_PATTERN})?`
-const NAME = new RegExp(`^${CASE_NAME_PATTERN}$`, 'u')
+const EVENT_REFERENCE = String.raw`${NOTATION_NAME_PATTERN}(?:\.${NOTATION_NAME_PATTERN})?`
+const NAME = new RegExp(`^${NOTATION_NAME_PATTERN}$`, 'u')
 const REFERENCE = new RegExp(`^${EVENT_REFERENCE}$`, 'u')
 const ARROW = new RegExp(
   String.raw`^(${EVENT_REFERENCE}) ?-> ?(${EVENT_REFERENCE})(?: ([\p{L}\p{M}\p{N}_'.-]+))?$`,
@@ -29,11 +35,11 @@ const SEND = /^(?:send|broadcast)$/i
 const RECEIVE = /^(?:recv|receive|deliver)$/i
 const CALL = /\b(send|broadcast|recv|receive|deliver)\s*\(([^()]*)\)/gi
 
-export class CausalCycleError extends CaseError {
+export class CausalCycleError extends NotationError {
   /** The events of the cycle. The last one sends a message to the first. */
   readonly cycle: readonly string[]
 
-  constructor(diagram: SpaceTimeCase, { from, to, line }: WrittenMessage) {
+  constructor(diagram: SpaceTimeCase, { from, to, line }: ParsedDiagramMessage) {
     const path = findCausalPath(diagram, to, from) ?? []
     const message = `${to} would happen before itself: ${formatEventPath(path)} → ${to}.`
     super(line, 'cycle', message, 'A message cannot arrive before it is sent. Reverse the arrow, or receive it later.')
@@ -41,13 +47,13 @@ export class CausalCycleError extends CaseError {
   }
 }
 
-const syntaxError = ({ number }: CaseLine, message: string, remedy: string) =>
-  new CaseError(number, 'syntax', message, remedy)
+const syntaxError = ({ number }: NotationLine, message: string, remedy: string) =>
+  new NotationError(number, 'syntax', message, remedy)
 
-function readProcess(line: CaseLine, name: string, list: string): WrittenProcess {
-  const events: WrittenEvent[] = []
+function readProcess(line: NotationLine, name: string, list: string): ParsedDiagramProcess {
+  const events: ParsedDiagramEvent[] = []
   const checkpoints = new Set<number>()
-  const items = splitCaseItems(list.replaceAll(CALL, '$1 $2 ').replaceAll(/[.|]/g, ' $& ')).values()
+  const items = splitListItems(list.replaceAll(CALL, '$1 $2 ').replaceAll(/[.|]/g, ' $& ')).values()
   let gap = 0
   for (const item of items) {
     if (item === '.') gap++
@@ -67,26 +73,30 @@ function readProcess(line: CaseLine, name: string, list: string): WrittenProcess
   return { name, line: line.number, events, checkpoints: [...checkpoints] }
 }
 
-function readArrows(line: CaseLine): WrittenMessage[] {
-  const parts = unwrapCaseList(line.text).split(/[,;]/)
+function readArrows(line: NotationLine): ParsedDiagramMessage[] {
+  const parts = stripListBrackets(line.text).split(/[,;]/)
   return parts.flatMap((part) => {
     const text = part.replaceAll(/\s+/g, ' ').trim()
     if (text === '') return []
     const [, from, to, label] = ARROW.exec(text) ?? []
     if (from === undefined || to === undefined)
       throw syntaxError(line, `'${text}' is not a message.`, 'Write a send event and a receive event, as in b -> d.')
-    if (label && /^[\d.-]+$/.test(label)) readCaseInteger(line, label, 'A transfer', 0, MAX_ADDEND)
+    if (label && /^[\d.-]+$/.test(label)) parseIntegerInRange(line, label, 'A transfer', 0, MAX_ADDEND)
     return { from, to, line: line.number, ...(label && { label }) }
   })
 }
 
-function readCut(line: CaseLine, items: readonly string[], processes: readonly WrittenProcess[]): WrittenCut {
+function readCut(
+  line: NotationLine,
+  items: readonly string[],
+  processes: readonly ParsedDiagramProcess[],
+): ParsedDiagramCut {
   if (items.every((item) => REFERENCE.test(item))) return { line: line.number, events: items }
   if (!items.every((item) => /^[+-]?\d+$/.test(item)))
     throw syntaxError(line, 'A cut lists either events or whole numbers.', 'Write cut b d, or cut 2 1.')
   if (items.length !== processes.length) {
     const message = `The cut needs one number for each process: ${processes.length}, not ${items.length}.`
-    throw new CaseError(
+    throw new NotationError(
       line.number,
       'range',
       message,
@@ -94,17 +104,17 @@ function readCut(line: CaseLine, items: readonly string[], processes: readonly W
     )
   }
   const counts = processes.map(({ name, events }, i) =>
-    readCaseInteger(line, items[i] ?? '', `The number of events of ${name} in the cut`, 0, events.length),
+    parseIntegerInRange(line, items[i] ?? '', `The number of events of ${name} in the cut`, 0, events.length),
   )
   return { line: line.number, events: getCutFrontier(processes, counts), isNumeric: true }
 }
 
-function readSettingItem(line: CaseLine, keyword: 'start' | 'step' | 'balance', item: string) {
+function readSettingItem(line: NotationLine, keyword: 'start' | 'step' | 'balance', item: string) {
   const [, process, number = ''] = /^(?:([^=]*)=)?(.*)$/s.exec(item) ?? []
   if (process !== undefined && !NAME.test(process))
     throw syntaxError(line, `'${item}' does not start with a process.`, `Write ${keyword} 2, or ${keyword} P1=2.`)
   const max = keyword === 'start' ? 1000 * MAX_ADDEND : MAX_ADDEND
-  const value = readCaseInteger(line, number, `The ${keyword}`, keyword === 'step' ? 1 : -max, max)
+  const value = parseIntegerInRange(line, number, `The ${keyword}`, keyword === 'step' ? 1 : -max, max)
   return { value, ...(process && { process }) }
 }
 
@@ -113,18 +123,18 @@ function checkNames({ processes, messages, cuts, settings }: SpaceTimeCase): voi
   const eventLines = new Map<string, number>()
   for (const { name, line, events } of processes) {
     if (processNames.has(name))
-      throw new CaseError(line, 'duplicate', `${name} has two lines.`, 'Put all its events on one line.')
+      throw new NotationError(line, 'duplicate', `${name} has two lines.`, 'Put all its events on one line.')
     processNames.add(name)
     for (const { name: event, inline } of events) {
       const written = inline ? `'${inline.verb} ${inline.message}'` : `Event ${event}`
       const first = eventLines.get(event)
       if (first)
-        throw new CaseError(line, 'duplicate', `${written} is already on line ${first}.`, 'Rename one of them.')
+        throw new NotationError(line, 'duplicate', `${written} is already on line ${first}.`, 'Rename one of them.')
       eventLines.set(event, line)
     }
     if (eventLines.size > MAX_EVENTS || processNames.size > MAX_PROCESSES) {
       const remedy = `Use at most ${MAX_EVENTS} events and ${MAX_PROCESSES} processes.`
-      throw new CaseError(line, 'range', 'The diagram is too large.', remedy)
+      throw new NotationError(line, 'range', 'The diagram is too large.', remedy)
     }
   }
   for (const { line, events } of [...messages.map((m) => ({ line: m.line, events: [m.from, m.to] })), ...cuts]) {
@@ -134,19 +144,19 @@ function checkNames({ processes, messages, cuts, settings }: SpaceTimeCase): voi
     const [message, remedy] = unsent
       ? [`No process sends ${unsent}.`, `Add 'send ${unsent}' to a process, or correct the name.`]
       : [`There is no event ${unknown}.`, 'Add it to the line of its process, or correct the name.']
-    throw new CaseError(line, 'unknown-name', message, remedy)
+    throw new NotationError(line, 'unknown-name', message, remedy)
   }
   for (const { line, items } of settings)
     for (const { process } of items)
       if (process !== undefined && !processNames.has(process))
-        throw new CaseError(line, 'unknown-name', `There is no process ${process}.`, 'Add it, or correct the name.')
+        throw new NotationError(line, 'unknown-name', `There is no process ${process}.`, 'Add it, or correct the name.')
 }
 
 const hasCycle = (diagram: SpaceTimeCase): boolean =>
   getEventGraph(diagram).causalOrder.length < getEventGraph(diagram).events.length
 
-/** Throws a `CaseError` if the diagram refers to a missing name, or is not a possible execution. */
-export function checkSpaceTimeCase(diagram: SpaceTimeCase): void {
+/** Throws a `NotationError` if the diagram refers to a missing name, or is not a possible execution. */
+export function validateSpaceTimeCase(diagram: SpaceTimeCase): void {
   checkNames(diagram)
   const { byName } = getEventGraph(diagram)
   const senders = new Map<string, string>()
@@ -155,11 +165,11 @@ export function checkSpaceTimeCase(diagram: SpaceTimeCase): void {
     const receiver = byName.get(to)?.processName
     if (senders.has(to)) {
       const message = `${to} already receives a message from ${senders.get(to)}.`
-      throw new CaseError(line, 'duplicate', message, 'Receive the second message in another event.')
+      throw new NotationError(line, 'duplicate', message, 'Receive the second message in another event.')
     }
     if (routes.has(`${from} ${receiver}`)) {
       const message = `${from} already sends a message to ${receiver}.`
-      throw new CaseError(line, 'duplicate', message, 'Send the second message from another event.')
+      throw new NotationError(line, 'duplicate', message, 'Send the second message from another event.')
     }
     senders.set(to, from)
     routes.add(`${from} ${receiver}`)
@@ -167,17 +177,17 @@ export function checkSpaceTimeCase(diagram: SpaceTimeCase): void {
   if (!hasCycle(diagram)) return
   const upTo = (count: number) => ({ ...diagram, messages: diagram.messages.slice(0, count) })
   const index = binarySearchPartitionPoint([...diagram.messages.keys()], (i) => !hasCycle(upTo(i + 1)))
-  throw new CausalCycleError(upTo(index), diagram.messages[index] as WrittenMessage)
+  throw new CausalCycleError(upTo(index), diagram.messages[index] as ParsedDiagramMessage)
 }
 
-export function parseSpaceTimeCase({ kindLine, lines }: CaseSource): SpaceTimeCase {
-  const processes: WrittenProcess[] = []
-  const messages: WrittenMessage[][] = []
-  const cutLines: (readonly [CaseLine, string[]])[] = []
+export function parseSpaceTimeCase({ kindLine, lines }: NotationSource): SpaceTimeCase {
+  const processes: ParsedDiagramProcess[] = []
+  const messages: ParsedDiagramMessage[][] = []
+  const cutLines: (readonly [NotationLine, string[]])[] = []
   const settings: SpaceTimeCase['settings'][number][] = []
   let ticks: SpaceTimeCase['ticks']
   for (const line of lines) {
-    const statement = readCaseStatement(line, KEYWORDS)
+    const statement = parseNotationLine(line, KEYWORDS)
     // An event may have the name of a keyword, as in `start -> b`.
     if (line.text.includes('->')) messages.push(readArrows(line))
     else if (statement.type === 'other')
@@ -198,11 +208,11 @@ export function parseSpaceTimeCase({ kindLine, lines }: CaseSource): SpaceTimeCa
       )
     } else {
       const { keyword } = statement
-      const items = splitCaseItems(statement.rest)
+      const items = splitListItems(statement.rest)
       if (keyword === 'cut') cutLines.push([line, items])
       else if (keyword === 'ticks') {
-        if (ticks) throw new CaseError(line.number, 'duplicate', 'ticks is set twice.', 'Remove one of the lines.')
-        const rule = TICK_RULES.find((candidate) => candidate === items.join(' ').toLowerCase())
+        if (ticks) throw new NotationError(line.number, 'duplicate', 'ticks is set twice.', 'Remove one of the lines.')
+        const rule = LOGICAL_CLOCK_TICK_RULES.find((candidate) => candidate === items.join(' ').toLowerCase())
         if (!rule)
           throw syntaxError(line, 'ticks needs one rule.', 'Write ticks all, ticks no-receives or ticks sends.')
         ticks = { line: line.number, rule }
@@ -213,9 +223,9 @@ export function parseSpaceTimeCase({ kindLine, lines }: CaseSource): SpaceTimeCa
     }
   }
   if (processes.length === 0)
-    throw new CaseError(kindLine.number, 'missing', 'There is no process.', 'Add a line such as P1: a b c.')
+    throw new NotationError(kindLine.number, 'missing', 'There is no process.', 'Add a line such as P1: a b c.')
   const cuts = cutLines.map(([line, items]) => readCut(line, items, processes))
   const diagram = { processes, messages: messages.flat(), cuts, settings, ticks }
-  checkSpaceTimeCase(diagram)
+  validateSpaceTimeCase(diagram)
   return diagram
 }

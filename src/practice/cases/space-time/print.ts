@@ -1,7 +1,7 @@
 import { groupBy } from '../../../lib/lists.ts'
-import { getCutCounts, type SpaceTimeCase, type WrittenProcess } from './diagram.ts'
+import { countCutEventsPerProcess, type SpaceTimeCase, type ParsedDiagramProcess } from './diagram.ts'
 
-function printProcess({ name, events, checkpoints }: WrittenProcess): string {
+function printProcess({ name, events, checkpoints }: ParsedDiagramProcess): string {
   const checkpointAt = (count: number) => (checkpoints.includes(count) ? ' |' : '')
   const items = events.map(({ name: event, gap, inline }, i) => {
     const text = inline ? `${inline.verb} ${inline.message}${i + 1 < events.length ? ',' : ''}` : event
@@ -17,7 +17,7 @@ export function printSpaceTimeLines(diagram: SpaceTimeCase): Map<number, string>
   for (const [line, group] of groupBy(arrows, (arrow) => arrow.line))
     lines.set(line, group.map(({ from, to, label }) => `${from} -> ${to}${label ? ` ${label}` : ''}`).join(', '))
   for (const cut of diagram.cuts)
-    lines.set(cut.line, ['cut', ...(cut.isNumeric ? getCutCounts(diagram, cut) : cut.events)].join(' '))
+    lines.set(cut.line, ['cut', ...(cut.isNumeric ? countCutEventsPerProcess(diagram, cut) : cut.events)].join(' '))
   for (const { line, keyword, items } of diagram.settings)
     lines.set(
       line,

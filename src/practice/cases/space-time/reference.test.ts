@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { splitCaseText } from '../notation.ts'
+import { splitNotationLines } from '../notation.ts'
 import { caseKind } from './kind.ts'
 
 /** Executes random steps, and derives every field from the definitions in `docs/worksheet.md` by brute force. */
@@ -157,10 +157,10 @@ it('agrees with a brute-force reference on every field', () => {
   fc.assert(
     fc.property(executions, (execution) => {
       const { text, fields } = solveByDefinition(execution)
-      const parsed = caseKind.parse(splitCaseText(text))
+      const parsed = caseKind.parse(splitNotationLines(text))
       const solution = caseKind.solve(parsed)
       expect(solution.fields, text).toEqual(fields)
-      expect(caseKind.solve(caseKind.parse(splitCaseText(caseKind.print(parsed)))).fields).toEqual(fields)
+      expect(caseKind.solve(caseKind.parse(splitNotationLines(caseKind.print(parsed)))).fields).toEqual(fields)
       expect(JSON.stringify(caseKind.explain(parsed, solution, {}))).not.toMatch(/undefined|NaN/)
     }),
     { numRuns: Number(process.env['SEEDS'] ?? 60), seed: 60 },

@@ -4,12 +4,12 @@ import type { BankNodeState } from '../../../content/protocols/chandy-lamport/de
 import type { ProcessState } from '../../../content/protocols/logical-clocks/definitions.ts'
 import { parseScenario } from '../../../core/engine/parse-scenario.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
-import { splitCaseText } from '../notation.ts'
+import { splitNotationLines } from '../notation.ts'
 import { caseKind } from './kind.ts'
 import { toSpaceTimeScenario } from './scenario.ts'
 
 async function run(lines: string) {
-  const parsed = caseKind.parse(splitCaseText(`space-time\n${lines.replaceAll(' / ', '\n')}`))
+  const parsed = caseKind.parse(splitNotationLines(`space-time\n${lines.replaceAll(' / ', '\n')}`))
   const solution = caseKind.solve(parsed)
   const scenario = toSpaceTimeScenario(parsed, solution, { clock: 'lamport' })
   if (typeof scenario === 'string') throw new Error(scenario)

@@ -1,15 +1,15 @@
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
-import type { CaseViewState } from '../case-kind.ts'
+import type { WorksheetViewState } from '../case-kind.ts'
 import {
-  getCutCounts,
+  countCutEventsPerProcess,
   getCutFrontier,
   getEventGraph,
-  getProcessSetting,
+  getSettingPerProcess,
   getTransferAmount,
   isMarkerMessage,
 } from './diagram.ts'
 import type { DiagramEvent, DiagramMessage, SpaceTimeCase } from './diagram.ts'
-import { sumTransfers, type SpaceTimeSolution } from './solve.ts'
+import { sumMoneyTransfers, type SpaceTimeSolution } from './solve.ts'
 
 const COLUMN_MS = 100
 const MAX_RUN_EVENTS = 100
@@ -32,7 +32,7 @@ export const getProcessNodeId = ({ process }: Pick<DiagramEvent, 'process'>): st
 const getNodes = ({ processes }: SpaceTimeCase) =>
   processes.map(({ name }, process) => ({ id: getProcessNodeId({ process }), name }))
 
-/** The processes are staggered, so that no two events are simultaneous. */
+/** Returns an event's time in the run. Each process has its own offset, so no two events are simultaneous. */
 export const getEventTimeMs = ({ column, process }: DiagramEvent): number => column * COLUMN_MS + 5 * process
 
 /** Returns the parts of a scenario that make each message arrive at its receive event's time. */
@@ -63,7 +63,7 @@ export function scheduleDiagramMessages(diagram: SpaceTimeCase, getType: (messag
 /** Returns true if the `money` protocol produces exactly these events: transfers, and one complete snapshot. */
 function isCompleteSnapshot(diagram: SpaceTimeCase, { fields: { snapshot, delivery } }: SpaceTimeSolution): boolean {
   const { rows } = getEventGraph(diagram)
-  const balances = getProcessSetting(diagram, 'balance')
+  const balances = getSettingPerProcess(diagram, 'balance')
   const [balance = 0] = balances
   if (!snapshot || !delivery.fifo || balance > 1e6 || balances.some((other) => other !== balance)) return false
   const recordings = rows.map((row, process) => row[snapshot.counts[process] ?? 0])
@@ -78,7 +78,7 @@ function isCompleteSnapshot(diagram: SpaceTimeCase, { fields: { snapshot, delive
   return (
     recordings.every((event) => event !== undefined) &&
     recordings.filter((event) => !event.incoming).length === 1 &&
-    rows.every((row) => row.every(isPossible) && sumTransfers(row).sent <= balance)
+    rows.every((row) => row.every(isPossible) && sumMoneyTransfers(row).sent <= balance)
   )
 }
 
@@ -104,7 +104,7 @@ export function toSnapshotScenario(diagram: SpaceTimeCase): Scenario {
     title: 'Chandy–Lamport snapshot',
     question: 'Which balances and which messages does the snapshot record?',
     protocol: 'money',
-    knobs: { startsWith: getProcessSetting(diagram, 'balance')[0], clientTimeoutMs: 60_000 },
+    knobs: { startsWith: getSettingPerProcess(diagram, 'balance')[0], clientTimeoutMs: 60_000 },
     clients: 2,
     workload: workload.toSorted((a, b) => a.atMs - b.atMs),
     beats: [
@@ -148,7 +148,7 @@ export function toLogicalClocksScenario(
   const lastMs = (Math.max(0, ...depths.values()) + checkpoints + 1) * COLUMN_MS
 
   // The stage cannot start with a cut that leaves out all events of a process.
-  const counts = diagram.cuts[0] && getCutCounts(diagram, diagram.cuts[0])
+  const counts = diagram.cuts[0] && countCutEventsPerProcess(diagram, diagram.cuts[0])
   const cut =
     counts?.every((count, p) => count > 0 || rows[p]?.length === 0) && getCutFrontier(diagram.processes, counts)
   const say = [
@@ -182,7 +182,7 @@ export function toLogicalClocksScenario(
 export function toSpaceTimeScenario(
   diagram: SpaceTimeCase,
   solution: SpaceTimeSolution,
-  view: CaseViewState,
+  view: WorksheetViewState,
 ): Scenario | string {
   const { events, messages } = getEventGraph(diagram)
   const names = diagram.processes.map(({ name }) => name.toLowerCase())
@@ -197,7 +197,7 @@ export function toSpaceTimeScenario(
   if (clock !== 'none' && diagram.ticks?.rule === 'sends')
     return 'In the simulator, local events always tick. Choose another rule, or no clocks.'
   const isDefault = (keyword: 'start' | 'step', value: number) =>
-    getProcessSetting(diagram, keyword).every((n) => n === value)
+    getSettingPerProcess(diagram, keyword).every((n) => n === value)
   if (clock === 'lamport' && !(isDefault('start', 0) && isDefault('step', 1)))
     return 'In the simulator, Lamport clocks start at 0 and advance by 1. Remove the start and step lines.'
   const caption = 'The processes execute the events of your diagram.'

@@ -1,9 +1,9 @@
-import { COUNTED_LIST_LIMIT, type CaseSolution, type CountedList } from '../case-kind.ts'
+import { MAX_LISTED_SOLUTIONS, type WorksheetSolution, type ListWithTotal } from '../case-kind.ts'
 import {
   advancesClock,
-  getCutCounts,
+  countCutEventsPerProcess,
   getEventGraph,
-  getProcessSetting,
+  getSettingPerProcess,
   getTransferAmount,
   isInsideCut,
   isMarkerMessage,
@@ -34,7 +34,7 @@ interface RecordedSnapshot {
   readonly total: number | null
 }
 
-export interface SpaceTimeFields {
+export interface SpaceTimeAnswers {
   readonly processes: readonly string[]
   readonly events: readonly string[]
   readonly messages: readonly MessagePair[]
@@ -44,7 +44,7 @@ export interface SpaceTimeFields {
   readonly past: ByEvent<readonly string[]>
   readonly future: ByEvent<readonly string[]>
   readonly concurrent: ByEvent<readonly string[]>
-  readonly consistentCuts: CountedList<readonly number[]> | null
+  readonly consistentCuts: ListWithTotal<readonly number[]> | null
   readonly cuts: readonly CutVerdict[]
   readonly recovery: { readonly latest: CutVerdict; readonly line: CutVerdict } | null
   readonly snapshot: RecordedSnapshot | null
@@ -59,7 +59,7 @@ interface Rollback {
   readonly count: number
 }
 
-export type SpaceTimeSolution = CaseSolution<SpaceTimeFields, { readonly rollbacks: readonly Rollback[] }>
+export type SpaceTimeSolution = WorksheetSolution<SpaceTimeAnswers, { readonly rollbacks: readonly Rollback[] }>
 
 const toPair = ({ send, receive }: DiagramMessage): MessagePair => [send.name, receive?.name ?? null]
 
@@ -75,7 +75,7 @@ function computeVectors(diagram: SpaceTimeCase, isCounted: (event: DiagramEvent)
 }
 
 function computeLamportTimestamps(diagram: SpaceTimeCase): ReadonlyMap<DiagramEvent | undefined, number> {
-  const [starts, steps] = [getProcessSetting(diagram, 'start'), getProcessSetting(diagram, 'step')]
+  const [starts, steps] = [getSettingPerProcess(diagram, 'start'), getSettingPerProcess(diagram, 'step')]
   const times = new Map<DiagramEvent | undefined, number>()
   for (const event of getEventGraph(diagram).causalOrder) {
     const own = times.get(event.previous) ?? starts[event.process] ?? 0
@@ -86,7 +86,7 @@ function computeLamportTimestamps(diagram: SpaceTimeCase): ReadonlyMap<DiagramEv
 }
 
 /** Returns the messages that cross a cut. */
-export function findCutCrossings(diagram: SpaceTimeCase, counts: readonly number[]) {
+export function findOrphanAndInTransitMessages(diagram: SpaceTimeCase, counts: readonly number[]) {
   const { messages } = getEventGraph(diagram)
   return {
     orphans: messages.filter(({ send, receive }) => isInsideCut(counts, receive) && !isInsideCut(counts, send)),
@@ -95,7 +95,7 @@ export function findCutCrossings(diagram: SpaceTimeCase, counts: readonly number
 }
 
 function judgeCut(diagram: SpaceTimeCase, counts: readonly number[]): CutVerdict {
-  const { orphans, inTransit } = findCutCrossings(diagram, counts)
+  const { orphans, inTransit } = findOrphanAndInTransitMessages(diagram, counts)
   return { counts, consistent: orphans.length === 0, orphans: orphans.map(toPair), inTransit: inTransit.map(toPair) }
 }
 
@@ -103,7 +103,7 @@ export const countAllCuts = ({ processes }: SpaceTimeCase): bigint =>
   processes.reduce((product, { events }) => product * BigInt(events.length + 1), 1n)
 
 /** `histories` gives, for each event, how many events of each process a consistent cut with that event must contain. */
-function countConsistentCuts(diagram: SpaceTimeCase, histories: Vectors): SpaceTimeFields['consistentCuts'] {
+function countConsistentCuts(diagram: SpaceTimeCase, histories: Vectors): SpaceTimeAnswers['consistentCuts'] {
   const lanes = getEventGraph(diagram).rows.flatMap((row, process) =>
     row.length > 0 ? { process, needs: [[], ...row.map((event) => histories.get(event) ?? [])] } : [],
   )
@@ -114,7 +114,7 @@ function countConsistentCuts(diagram: SpaceTimeCase, histories: Vectors): SpaceT
   const extend = (depth: number): void => {
     const lane = lanes[depth]
     if (!lane) {
-      if (++count <= COUNTED_LIST_LIMIT) list.push([...counts])
+      if (++count <= MAX_LISTED_SOLUTIONS) list.push([...counts])
       return
     }
     const earlier = lanes.slice(0, depth)
@@ -138,7 +138,7 @@ function findRecoveryLine(diagram: SpaceTimeCase) {
   if (processes.every(({ checkpoints }) => checkpoints.length === 0)) return { recovery: null, rollbacks }
   const latest = processes.map(({ checkpoints }) => checkpoints.at(-1) ?? 0)
   for (let counts = latest; ;) {
-    const orphan = findCutCrossings(diagram, counts).orphans[0]?.receive
+    const orphan = findOrphanAndInTransitMessages(diagram, counts).orphans[0]?.receive
     if (!orphan) return { recovery: { latest: judgeCut(diagram, latest), line: judgeCut(diagram, counts) }, rollbacks }
     const count = processes[orphan.process]?.checkpoints.findLast((n) => n <= orphan.index) ?? 0
     rollbacks.push({ receive: orphan.name, count })
@@ -170,8 +170,8 @@ function recordSnapshot(diagram: SpaceTimeCase): RecordedSnapshot | null {
   }
   if (!diagram.settings.some(({ keyword }) => keyword === 'balance'))
     return { counts, channels, balances: null, total: null }
-  const balances = getProcessSetting(diagram, 'balance').map((initial, process) => {
-    const { received, sent } = sumTransfers(rows[process]?.slice(0, counts[process]) ?? [])
+  const balances = getSettingPerProcess(diagram, 'balance').map((initial, process) => {
+    const { received, sent } = sumMoneyTransfers(rows[process]?.slice(0, counts[process]) ?? [])
     return [names[process] ?? '', initial + received - sent] as const
   })
   return {
@@ -182,7 +182,7 @@ function recordSnapshot(diagram: SpaceTimeCase): RecordedSnapshot | null {
   }
 }
 
-export function sumTransfers(events: readonly DiagramEvent[]): { received: number; sent: number } {
+export function sumMoneyTransfers(events: readonly DiagramEvent[]): { received: number; sent: number } {
   const sum = (messages: readonly DiagramMessage[]) =>
     messages.reduce((n, message) => n + getTransferAmount(message), 0)
   return {
@@ -192,7 +192,7 @@ export function sumTransfers(events: readonly DiagramEvent[]): { received: numbe
 }
 
 /** Returns the name of a process that receives the message of `second` before that of `first`. */
-export const findOppositeReceiver = (first: DiagramEvent, second: DiagramEvent): string | undefined =>
+export const findOutOfOrderReceiver = (first: DiagramEvent, second: DiagramEvent): string | undefined =>
   first.outgoing.find(({ receive: late }) =>
     second.outgoing.some(({ receive: early }) => early && early.process === late?.process && early.index < late.index),
   )?.receive?.processName
@@ -204,7 +204,7 @@ function checkDelivery(diagram: SpaceTimeCase, happensBefore: (a: DiagramEvent, 
     for (const [i, first] of receives.entries())
       for (const second of receives.slice(i + 1)) {
         const pair = [first.name, second.name] as const
-        if (findOppositeReceiver(first.send, second.send)) violations.total.push(pair)
+        if (findOutOfOrderReceiver(first.send, second.send)) violations.total.push(pair)
         if (!happensBefore(second.send, first.send)) continue
         violations.causal.push(pair)
         if (first.send.process === second.send.process) violations.fifo.push(pair)
@@ -227,7 +227,7 @@ export function solveSpaceTimeCase(diagram: SpaceTimeCase): SpaceTimeSolution {
     byEvent((event) => events.filter((other) => holds(other, event)).map(({ name }) => name))
   const consistentCuts = countConsistentCuts(diagram, histories)
   const { recovery, rollbacks } = findRecoveryLine(diagram)
-  const fields: SpaceTimeFields = {
+  const fields: SpaceTimeAnswers = {
     processes: diagram.processes.map(({ name }) => name),
     events: events.map(({ name }) => name),
     messages: messages.map(toPair),
@@ -238,7 +238,7 @@ export function solveSpaceTimeCase(diagram: SpaceTimeCase): SpaceTimeSolution {
     future: relate((a, b) => happensBefore(b, a)),
     concurrent: relate((a, b) => a !== b && !happensBefore(a, b) && !happensBefore(b, a)),
     consistentCuts,
-    cuts: diagram.cuts.map((cut) => judgeCut(diagram, getCutCounts(diagram, cut))),
+    cuts: diagram.cuts.map((cut) => judgeCut(diagram, countCutEventsPerProcess(diagram, cut))),
     recovery,
     snapshot: recordSnapshot(diagram),
     delivery: checkDelivery(diagram, happensBefore),

@@ -1,4 +1,4 @@
-import { drawLabelledBox, getTableRowHeight, type LabelledBoxStyle } from '../../cases/paxos/draw.ts'
+import { drawLabelledBox, getBoxTableRowHeight, type LabelledBoxStyle } from '../../cases/paxos/draw.ts'
 import type { FigureLayout, FigureShape } from '../../figure/figure.ts'
 
 const LEFT = 4
@@ -18,7 +18,7 @@ export function drawChoiceButtons(
   if (layout === 'print') return { shapes: [], bottom: table.bottom }
   const pitch = (table.right - LEFT + GAP) / options.length
   const top = table.bottom + 12
-  const bottom = top + getTableRowHeight(layout)
+  const bottom = top + getBoxTableRowHeight(layout)
   const shapes = options.flatMap(({ value, label }, at): FigureShape[] => {
     const isPressed = value === chosen
     const x = LEFT + at * pitch

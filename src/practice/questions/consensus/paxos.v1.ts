@@ -2,15 +2,15 @@ import { joinWithAnd } from '../../../core/checkers/strings.ts'
 import { iterateSubsets } from '../../cases/majorities.ts'
 import {
   applyPaxosSteps,
-  findHighestAcceptor,
+  findAcceptorWithHighestProposal,
   type PaxosAcceptor,
   type PaxosRequest,
 } from '../../cases/paxos/acceptors.ts'
-import { drawBoxTable, toAcceptorCells } from '../../cases/paxos/draw.ts'
+import { drawBoxTable, toAcceptorTableRow } from '../../cases/paxos/draw.ts'
 import { explainProposedValue } from '../../cases/paxos/explain.ts'
 import { printPaxosCase } from '../../cases/paxos/parse.ts'
-import { createProposalScenario } from '../../cases/paxos/scenario.ts'
-import { getAnswerText, gradeAllOrNothing } from '../grading.ts'
+import { createPaxosProposalScenario } from '../../cases/paxos/scenario.ts'
+import { getSingleValueAnswer, gradeAllOrNothing } from '../grading.ts'
 import type { QuestionType } from '../question-type.ts'
 import { drawChoiceButtons } from './choice-buttons.ts'
 
@@ -30,9 +30,9 @@ const OPTIONS = VALUES.map((value) => ({ value, label: value }))
 
 const getPromises = ({ acceptors, quorum }: PaxosRound) => acceptors.filter(({ name }) => quorum.includes(name))
 const getRightValue = (given: PaxosRound): string =>
-  findHighestAcceptor(getPromises(given))?.accepted?.[1] ?? given.value
+  findAcceptorWithHighestProposal(getPromises(given))?.accepted?.[1] ?? given.value
 const getHighestValue = ({ acceptors, value }: PaxosRound): string =>
-  findHighestAcceptor(acceptors)?.accepted?.[1] ?? value
+  findAcceptorWithHighestProposal(acceptors)?.accepted?.[1] ?? value
 
 function getMostFrequentValue(given: PaxosRound): string {
   const values = getPromises(given).flatMap(({ accepted }) => accepted?.[1] ?? [])
@@ -105,20 +105,20 @@ export const questionType: QuestionType<PaxosRound> = {
     gradeAllOrNothing(questionType, given, answer, DIAGNOSES, [explainProposedValue(getPromises(given), given.value)]),
   draw(given, answer, { layout, isChecked }) {
     const { acceptors, quorum } = given
-    const source = isChecked ? findHighestAcceptor(getPromises(given)) : undefined
+    const source = isChecked ? findAcceptorWithHighestProposal(getPromises(given)) : undefined
     const rows = acceptors.map((acceptor) => [
-      ...toAcceptorCells(acceptor),
+      ...toAcceptorTableRow(acceptor),
       quorum.includes(acceptor.name) ? 'yes' : 'no',
     ])
     const table = drawBoxTable(['acceptor', 'promised', 'accepted', 'replies'], rows, [4, 4], layout, (row, column) =>
       acceptors[row] === source && column === 2 ? { tone: 'right', isBold: true } : {},
     )
     const key = isChecked ? getRightValue(given) : undefined
-    const buttons = drawChoiceButtons(OPTIONS, getAnswerText(answer, FIELD), key, table, layout)
+    const buttons = drawChoiceButtons(OPTIONS, getSingleValueAnswer(answer, FIELD), key, table, layout)
     return { width: table.right + 4, height: buttons.bottom + 4, shapes: [...table.shapes, ...buttons.shapes] }
   },
   applyGesture: (_given, answer, gesture) => (gesture.type === 'tap' ? { [FIELD]: gesture.target } : answer),
   toCaseText: ({ acceptors, n, value }) =>
     printPaxosCase({ acceptors, steps: [], questions: [{ phase: 'propose', n, value, to: [], line: 0 }] }),
-  toScenario: ({ acceptors, quorum, n, value }) => createProposalScenario(acceptors, quorum, n, value),
+  toScenario: ({ acceptors, quorum, n, value }) => createPaxosProposalScenario(acceptors, quorum, n, value),
 }

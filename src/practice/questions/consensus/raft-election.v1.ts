@@ -1,14 +1,14 @@
 import { joinWithAnd } from '../../../core/checkers/strings.ts'
-import { drawLogGrid, drawServerNotes, layOutLogGrid } from '../../cases/raft/draw.ts'
+import { drawRaftLogGrid, drawServerNotes, layOutRaftLogGrid } from '../../cases/raft/draw.ts'
 import { explainCandidacy } from '../../cases/raft/explain.ts'
 import { compareLogRecency, getLastLogTerm, type TermLog } from '../../cases/raft/logs.ts'
 import { printRaftCase, type RaftCase, type RaftCaseServer } from '../../cases/raft/parse.ts'
-import { createElectionScenario } from '../../cases/raft/scenarios.ts'
+import { createRaftElectionScenario } from '../../cases/raft/scenarios.ts'
 import { getElectableServers, getRaftVoters } from '../../cases/raft/solve.ts'
 import type { FigureShape } from '../../figure/figure.ts'
-import { createOptionToggle, getAnswerList, gradeAllOrNothing, isSameAnswer } from '../grading.ts'
+import { createOptionToggle, getListAnswer, gradeAllOrNothing, isSameAnswer } from '../grading.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
-import { generateReachableLogs, RAFT_QUESTION_SITUATION, toFiveServerCase } from './random-raft-logs.ts'
+import { generateReachableRaftLogs, RAFT_QUESTION_INTRO, logsToRaftCase } from './random-raft-logs.ts'
 
 const FIELD = 'electable'
 
@@ -27,7 +27,7 @@ const electBy =
 function getMisjudgedServers(given: RaftCase, answer: QuestionAnswer): readonly RaftCaseServer[] {
   const electable = getElectableServers(given)
   return given.servers.filter(
-    (server) => electable.includes(server) !== getAnswerList(answer, FIELD).includes(server.name),
+    (server) => electable.includes(server) !== getListAnswer(answer, FIELD).includes(server.name),
   )
 }
 
@@ -62,8 +62,8 @@ export const questionType: QuestionType<RaftCase> = {
     },
   },
   generate(random, trap) {
-    const logs = generateReachableLogs(random)
-    const given = toFiveServerCase(logs)
+    const logs = generateReachableRaftLogs(random)
+    const given = logsToRaftCase(logs)
     if (!given || new Set(logs.map(getLastLogTerm)).size < 3 || getElectableServers(given).length === 5)
       return undefined
     // The trap's answer must be wrong, and no earlier misconception may give the same answer.
@@ -74,7 +74,7 @@ export const questionType: QuestionType<RaftCase> = {
     return first?.[0] === trap && getMisjudgedServers(given, trapped).length > 0 ? given : undefined
   },
   getPrompt: () => ({
-    situation: `${RAFT_QUESTION_SITUATION} Any one of them may start an election in a new term. No other server competes, and no message is lost.`,
+    situation: `${RAFT_QUESTION_INTRO} Any one of them may start an election in a new term. No other server competes, and no message is lost.`,
     question: 'Which servers can win the next election?',
     instruction: 'Select every server that can win.',
   }),
@@ -101,10 +101,10 @@ export const questionType: QuestionType<RaftCase> = {
     ])
   },
   draw(given, answer, { layout, isChecked }) {
-    const grid = layOutLogGrid(given, layout)
+    const grid = layOutRaftLogGrid(given, layout)
     const right = grid.getX(grid.columns) + 3
     const misjudged = getMisjudgedServers(given, answer)
-    const isChosen = ({ name }: RaftCaseServer) => getAnswerList(answer, FIELD).includes(name)
+    const isChosen = ({ name }: RaftCaseServer) => getListAnswer(answer, FIELD).includes(name)
     const rows = given.servers.flatMap((server, row): FigureShape[] => {
       const box = {
         type: 'rect',
@@ -131,7 +131,7 @@ export const questionType: QuestionType<RaftCase> = {
       return { text, isBold: misjudged.includes(server), tone: misjudged.includes(server) ? 'wrong' : 'right' } as const
     })
     const notes = drawServerNotes(given, grid, verdicts, right + 8, grid.bottom + 8)
-    const logs = drawLogGrid(
+    const logs = drawRaftLogGrid(
       given,
       grid,
       (server) => ({ isBold: isChosen(server) }),
@@ -146,5 +146,5 @@ export const questionType: QuestionType<RaftCase> = {
   applyGesture: createOptionToggle(FIELD),
   toCaseText: printRaftCase,
   toScenario: (given, answer) =>
-    createElectionScenario(given, getMisjudgedServers(given, answer)[0] ?? getWeakestWinner(given)),
+    createRaftElectionScenario(given, getMisjudgedServers(given, answer)[0] ?? getWeakestWinner(given)),
 }

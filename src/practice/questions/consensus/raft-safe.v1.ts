@@ -1,5 +1,5 @@
-import { drawLogGrid, layOutLogGrid, type LogGrid } from '../../cases/raft/draw.ts'
-import { explainOverwrite, explainSafePrefix } from '../../cases/raft/explain.ts'
+import { drawRaftLogGrid, layOutRaftLogGrid, type RaftLogGrid } from '../../cases/raft/draw.ts'
+import { explainEntryOverwrite, explainSafePrefix } from '../../cases/raft/explain.ts'
 import { findSafeLogPrefix } from '../../cases/raft/find-safe-prefix.ts'
 import {
   compareLogRecency,
@@ -10,13 +10,13 @@ import {
   type TermLog,
 } from '../../cases/raft/logs.ts'
 import { printRaftCase, type RaftCase } from '../../cases/raft/parse.ts'
-import { createElectionScenario, createOverwriteScenario } from '../../cases/raft/scenarios.ts'
-import { findFirstOverwrite, getElectableServers } from '../../cases/raft/solve.ts'
+import { createRaftElectionScenario, createEntryOverwriteScenario } from '../../cases/raft/scenarios.ts'
+import { findFirstEntryOverwrite, getElectableServers } from '../../cases/raft/solve.ts'
 import { estimateTextWidthPt, type FigureShape, type RectShape } from '../../figure/figure.ts'
-import { getAnswerText, gradeAllOrNothing, parseAnswerNumbers } from '../grading.ts'
+import { getSingleValueAnswer, gradeAllOrNothing, parseAnswerNumbers } from '../grading.ts'
 import type { SequentialRng } from '../../../core/engine/keyed-rng.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
-import { generateReachableLogs, RAFT_QUESTION_SITUATION, repeatTerm, toFiveServerCase } from './random-raft-logs.ts'
+import { generateReachableRaftLogs, RAFT_QUESTION_INTRO, repeatTerm, logsToRaftCase } from './random-raft-logs.ts'
 
 const FIELD = 'index'
 const HANDLE = 'line'
@@ -34,7 +34,7 @@ function countSharedByElectable(given: RaftCase): number {
 }
 
 function readIndex(answer: QuestionAnswer): number | undefined {
-  const [index] = parseAnswerNumbers(getAnswerText(answer, FIELD))
+  const [index] = parseAnswerNumbers(getSingleValueAnswer(answer, FIELD))
   return index !== undefined && Number.isInteger(index) && index >= 0 ? index : undefined
 }
 
@@ -59,7 +59,7 @@ function generateTwoElectionLogs(random: SequentialRng): TermLog[] {
 }
 
 function drawIndexLine(
-  grid: LogGrid,
+  grid: RaftLogGrid,
   index: number,
   text: string,
   row: number,
@@ -116,8 +116,8 @@ export const questionType: QuestionType<RaftCase> = {
     },
   },
   generate(random, trap) {
-    const logs = trap === 'two-elections' ? generateTwoElectionLogs(random) : generateReachableLogs(random)
-    const given = toFiveServerCase(logs)
+    const logs = trap === 'two-elections' ? generateTwoElectionLogs(random) : generateReachableRaftLogs(random)
+    const given = logsToRaftCase(logs)
     if (!given || new Set(logs.map(getLastLogTerm)).size < 3) return undefined
     const [onMajority, afterOneElection] = [countShared(given, 3), countSharedByElectable(given)]
     if ((trap === 'figure-8') !== afterOneElection < onMajority) return undefined
@@ -129,7 +129,7 @@ export const questionType: QuestionType<RaftCase> = {
     return trap !== 'majority-suffices' || isBetween ? given : undefined
   },
   getPrompt: () => ({
-    situation: `${RAFT_QUESTION_SITUATION} An entry is safe if every possible future leader has it. Any number of elections may follow, and a leader may crash after it has replicated only a part of its log. No disk is lost.`,
+    situation: `${RAFT_QUESTION_INTRO} An entry is safe if every possible future leader has it. Any number of elections may follow, and a leader may crash after it has replicated only a part of its log. No disk is lost.`,
     question: 'Up to which index are the entries safe?',
     instruction: 'Select the last safe column, or drag the line to just after it.',
   }),
@@ -137,10 +137,12 @@ export const questionType: QuestionType<RaftCase> = {
   getKey: (given) => toAnswer(getSafePrefix(given).length),
   grade(given, answer) {
     const safe = getSafePrefix(given)
-    const overwrite = findFirstOverwrite(getLogs(given), safe)
+    const overwrite = findFirstEntryOverwrite(getLogs(given), safe)
     const feedback = gradeAllOrNothing(questionType, given, answer, DIAGNOSES, [
       `The entries up to index ${safe.length} are safe. ${explainSafePrefix(given, safe)}`,
-      ...(overwrite ? [`Index ${overwrite.prefix.length} is not safe. ${explainOverwrite(given, overwrite)}`] : []),
+      ...(overwrite
+        ? [`Index ${overwrite.prefix.length} is not safe. ${explainEntryOverwrite(given, overwrite)}`]
+        : []),
     ])
     // Where two elections are needed, counting copies and looking one election ahead can give the same answer.
     if (feedback.misconceptions[0] !== 'on-a-majority' || readIndex(answer) !== countSharedByElectable(given))
@@ -154,12 +156,12 @@ export const questionType: QuestionType<RaftCase> = {
     }
   },
   draw(given, answer, { layout, isChecked }) {
-    const grid = layOutLogGrid(given, layout)
+    const grid = layOutRaftLogGrid(given, layout)
     const { columns, cell, bottom, getX } = grid
     const answered = readIndex(answer)
     const index = Math.min(answered ?? 0, columns)
     const safe = isChecked ? getSafePrefix(given).length : 0
-    const shapes = drawLogGrid(
+    const shapes = drawRaftLogGrid(
       given,
       grid,
       () => ({}),
@@ -194,7 +196,7 @@ export const questionType: QuestionType<RaftCase> = {
     return { width: getX(columns) + 10, height: bottom + 8 + rows * (grid.height + 4), shapes }
   },
   applyGesture(given, answer, gesture, layout) {
-    const { columns, cell } = layOutLogGrid(given, layout)
+    const { columns, cell } = layOutRaftLogGrid(given, layout)
     const move = (steps: number) => toAnswer(Math.max(0, Math.min(columns, (readIndex(answer) ?? 0) + steps)))
     if (gesture.type === 'drag') return move(Math.round((gesture.to[0] - gesture.from[0]) / cell))
     if (gesture.type === 'nudge') return move(gesture.dx)
@@ -204,13 +206,13 @@ export const questionType: QuestionType<RaftCase> = {
   toCaseText: printRaftCase,
   toScenario(given, answer) {
     const safe = getSafePrefix(given)
-    const overwrite = findFirstOverwrite(getLogs(given), safe)
+    const overwrite = findFirstEntryOverwrite(getLogs(given), safe)
     const index = readIndex(answer) ?? safe.length
-    if (overwrite && index >= safe.length) return createOverwriteScenario(given, overwrite)
+    if (overwrite && index >= safe.length) return createEntryOverwriteScenario(given, overwrite)
     // No run can show that an entry is safe. This one shows that the best log without it loses, or that the worst log has it.
     const lacking = given.servers.filter(({ log }) => !hasLogPrefix(log, safe.slice(0, index + 1)))
     const byRecency = given.servers.toSorted((a, b) => compareLogRecency(a.log, b.log))
     const candidate = byRecency.findLast((server) => lacking.includes(server)) ?? byRecency[0]
-    return createElectionScenario(given, candidate as (typeof byRecency)[number])
+    return createRaftElectionScenario(given, candidate as (typeof byRecency)[number])
   },
 }

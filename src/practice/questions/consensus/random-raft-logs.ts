@@ -5,18 +5,18 @@ import type { SequentialRng } from '../../../core/engine/keyed-rng.ts'
 const SERVERS = [0, 1, 2, 3, 4]
 const MAX_LOG_LENGTH = 7
 
-export const RAFT_QUESTION_SITUATION =
+export const RAFT_QUESTION_INTRO =
   'A Raft cluster has five servers, which have just restarted with these logs. Each box is an entry and shows its term.'
 
-export const toFiveServerCase = (logs: readonly TermLog[]): RaftCase | undefined =>
+export const logsToRaftCase = (logs: readonly TermLog[]): RaftCase | undefined =>
   logs.every(({ length }) => length <= MAX_LOG_LENGTH)
     ? { servers: logs.map((log, at) => ({ name: `S${at + 1}`, log })) }
     : undefined
 
 export const repeatTerm = (term: number, count: number): TermLog => Array.from({ length: count }, () => term)
 
-/** Plays a few terms in which each leader reaches only some followers. Published questions depend on every draw. */
-export function generateReachableLogs(random: SequentialRng): TermLog[] {
+/** Simulates terms in which each leader reaches only some followers. Links depend on the order of the RNG calls. */
+export function generateReachableRaftLogs(random: SequentialRng): TermLog[] {
   const start = repeatTerm(1, random.integer(1, 3))
   const logs = SERVERS.map(() => start)
   const lastTerm = random.integer(3, 5)

@@ -6,7 +6,7 @@ import { protocol as raftProtocol } from '../../../content/protocols/raft/protoc
 import { protocol as commitProtocol } from '../../../content/protocols/two-phase-commit/protocol.ts'
 import { chunkedListSlice } from '../../../core/engine/chunked-list.ts'
 import { runTestScenario, type TestRun } from '../../../core/engine/testing/test-run.ts'
-import { findRaftHistory } from '../../cases/raft/find-history.ts'
+import { findExecutionForRaftLogs } from '../../cases/raft/find-execution.ts'
 import { getRaftTermLimit } from '../../cases/raft/parse.ts'
 import { bruteForceSafePrefix, canWinRaftElection } from '../../cases/raft/testing/brute-force-raft.ts'
 import { generateQuestion, type QuestionType } from '../question-type.ts'
@@ -31,7 +31,7 @@ it(
       const logs = given.servers.map(({ log }) => log)
       const winners = given.servers.filter(({ log }) => canWinRaftElection(logs, log)).map(({ name }) => name)
       expect(raftElection.getKey(given)).toEqual({ electable: winners })
-      expect(findRaftHistory(logs, getRaftTermLimit(given))?.isPossible).toBe(true)
+      expect(findExecutionForRaftLogs(logs, getRaftTermLimit(given))?.isPossible).toBe(true)
       const name = `S${(seed % 5) + 1}`
       const wrong = winners.includes(name) ? winners.filter((other) => other !== name) : [...winners, name]
       const run = runTestScenario(raftElection.toScenario(given, { electable: wrong }), raftProtocol)
@@ -48,7 +48,7 @@ it(
       const logs = given.servers.map(({ log }) => log)
       const safe = bruteForceSafePrefix(logs, 0)
       expect(raftSafe.getKey(given)).toEqual({ index: String(safe.length) })
-      expect(findRaftHistory(logs, getRaftTermLimit(given))?.isPossible).toBe(true)
+      expect(findExecutionForRaftLogs(logs, getRaftTermLimit(given))?.isPossible).toBe(true)
       const scenario = raftSafe.toScenario(given, { index: String(safe.length + 1) })
       const lostTerm = Number(/term (\d+)/.exec(scenario.title ?? '')?.[1])
       expect(logs.map((log) => log[safe.length])).toContain(lostTerm)

@@ -1,11 +1,11 @@
 import { joinWithAnd } from '../../../core/checkers/strings.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
-import { toRunServerId } from '../../cases/named-servers.ts'
+import { serverIndexToNodeId } from '../../cases/runnable-servers.ts'
 import { drawBoxTable, type LabelledBoxStyle } from '../../cases/paxos/draw.ts'
-import { createShortRun } from '../../cases/short-run.ts'
+import { createPracticeScenario } from '../../cases/practice-scenario.ts'
 import type { SequentialRng } from '../../../core/engine/keyed-rng.ts'
-import { getAnswerList, getAnswerText, toggleAnswerOption } from '../grading.ts'
+import { getListAnswer, getSingleValueAnswer, toggleAnswerOption } from '../grading.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
 import { drawChoiceButtons } from './choice-buttons.ts'
 
@@ -112,8 +112,8 @@ const COORDINATOR_CRASH_MS = 700
 
 function createTerminationScenario(given: InterruptedCommit): Scenario {
   const { participants, asker, decision } = given
-  const coordinator = toRunServerId(0)
-  const banks = participants.map((participant, at) => ({ ...participant, id: toRunServerId(at + 1) }))
+  const coordinator = serverIndexToNodeId(0)
+  const banks = participants.map((participant, at) => ({ ...participant, id: serverIndexToNodeId(at + 1) }))
   const drop = (from: string, to: string, type: string): Intervention => ({ atMs: 0, do: 'drop', from, to, type })
   const losses = banks.flatMap(({ id, vote, hasDecision }) => [
     ...(vote === 'none' ? [drop(coordinator, id, 'prepare')] : vote === 'lost' ? [drop(id, coordinator, 'vote')] : []),
@@ -123,7 +123,7 @@ function createTerminationScenario(given: InterruptedCommit): Scenario {
   const refuser = banks.find(({ vote }) => vote === 'no')
   const key = [...new Set([refuser?.id ?? [], banks.map(({ id }) => id)].flat())].join('>')
   const action = getAction(given)
-  return createShortRun({
+  return createPracticeScenario({
     title: `Two-phase commit: ${asker} asks the other participants`,
     question: `Can ${asker} decide without the coordinator?`,
     protocol: 'two-phase-commit',
@@ -199,7 +199,7 @@ export const questionType: QuestionType<InterruptedCommit> = {
   ],
   getKey: (given) => toAnswer(given, getAction(given)),
   grade(given, answer) {
-    const [action, explanation] = [getAnswerText(answer, 'action'), explainAction(given)]
+    const [action, explanation] = [getSingleValueAnswer(answer, 'action'), explainAction(given)]
     if (action !== getAction(given)) {
       // Two misconceptions can give the same action, so the feedback answers both.
       const misconceptions = Object.entries(questionType.misconceptions).flatMap(([id, misconception]) =>
@@ -207,7 +207,7 @@ export const questionType: QuestionType<InterruptedCommit> = {
       )
       return { score: 0, misconceptions, notes: [...misconceptions.flatMap((id) => DIAGNOSES[id] ?? []), explanation] }
     }
-    if (getAnswerList(answer, 'informants').toSorted().join() === toNames(getInformants(given)).join())
+    if (getListAnswer(answer, 'informants').toSorted().join() === toNames(getInformants(given)).join())
       return { score: 1, misconceptions: [], notes: [explanation] }
     const hint =
       'The action is right, but the participants are not. A participant can tell the outcome only if it is up. It must also have received the decision, have voted no, or not have voted yet.'
@@ -216,7 +216,7 @@ export const questionType: QuestionType<InterruptedCommit> = {
   draw(given, answer, { layout, isChecked }) {
     const { participants, asker, decision } = given
     const informants = getInformants(given)
-    const isChosen = (name: string) => getAnswerList(answer, 'informants').includes(name)
+    const isChosen = (name: string) => getListAnswer(answer, 'informants').includes(name)
     const rows = participants.map((participant) => {
       const { name, vote, hasDecision, isDown } = participant
       const mark = !isChecked ? '' : informants.includes(participant) ? ' tells' : ''
@@ -252,7 +252,7 @@ export const questionType: QuestionType<InterruptedCommit> = {
     )
     const buttons = drawChoiceButtons(
       ACTIONS,
-      getAnswerText(answer, 'action'),
+      getSingleValueAnswer(answer, 'action'),
       isChecked ? getAction(given) : undefined,
       table,
       layout,

@@ -1,17 +1,17 @@
-import { drawScheduleColumns, layOutSchedule } from '../../cases/schedule/draw.ts'
-import { formatTxnName, printSchedule, type ScheduleOperation } from '../../cases/schedule/notation.ts'
-import { getDatabaseStepMs, toDatabaseScenario } from '../../cases/schedule/scenario.ts'
-import { formatTxnOrder } from '../../cases/schedule/sentences.ts'
+import { drawScheduleColumns, layOutTxnSchedule } from '../../cases/schedule/draw.ts'
+import { formatTxnName, printTxnSchedule, type ScheduleOperation } from '../../cases/schedule/notation.ts'
+import { getScheduleOperationTimeMs, scheduleToIsolationScenario } from '../../cases/schedule/scenario.ts'
+import { formatTxnOrder } from '../../cases/schedule/describe-operations.ts'
 import {
   findReadsFrom,
   findScheduleConflicts,
   getTxnEnds,
-  sortTxnsByEdges,
-  toScheduleSteps,
+  sortTxnsTopologically,
+  toTxnScheduleSteps,
   withoutAbortedTxns,
-  type ScheduleStep,
+  type TxnScheduleStep,
 } from '../../cases/schedule/steps.ts'
-import { getAnswerList, getAnswerText, isSameAnswer, toggleAnswerOption } from '../grading.ts'
+import { getListAnswer, getSingleValueAnswer, isSameAnswer, toggleAnswerOption } from '../grading.ts'
 import type { SequentialRng } from '../../../core/engine/keyed-rng.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
 
@@ -34,12 +34,11 @@ type AnomalyId = keyof typeof ANOMALY_LABELS
 
 interface Finding {
   readonly anomaly: AnomalyId
-  /** The reads that show the anomaly. */
-  readonly reads: readonly ScheduleStep[]
+  readonly reads: readonly TxnScheduleStep[]
   /** Another right choice of reads. */
-  readonly otherReads?: readonly ScheduleStep[]
+  readonly otherReads?: readonly TxnScheduleStep[]
   /** The step after which the finding is visible. */
-  readonly last: ScheduleStep
+  readonly last: TxnScheduleStep
   readonly reason: string
 }
 
@@ -59,7 +58,7 @@ function generateSchedule(random: SequentialRng, trap: string): AnomalyQuestion 
     ])
     .map((program) => program.split(' '))
   const turns = random.shuffle(programs.flatMap((words, i) => words.map(() => i)))
-  const steps = toScheduleSteps(
+  const steps = toTxnScheduleSteps(
     turns.map((i) => {
       const [action, item] = programs[i]?.shift() ?? ''
       const name = item ? (items[item === 'x' ? 0 : 1] ?? '') : ''
@@ -76,14 +75,14 @@ function generateSchedule(random: SequentialRng, trap: string): AnomalyQuestion 
   return { initial, operations }
 }
 
-const toName = ({ txn }: ScheduleStep) => formatTxnName(txn)
-const toFact = (step: ScheduleStep) => `${step.item} = ${step.value} (step ${step.position})`
+const toName = ({ txn }: TxnScheduleStep) => formatTxnName(txn)
+const toFact = (step: TxnScheduleStep) => `${step.item} = ${step.value} (step ${step.position})`
 
 /** Returns `undefined` unless the schedule has exactly one finding, with one clear choice of reads. */
 function findAnomaly({ operations }: AnomalyQuestion): Finding | undefined {
-  const steps = toScheduleSteps(operations)
+  const steps = toTxnScheduleSteps(operations)
   const [ends, conflicts] = [getTxnEnds(steps), findScheduleConflicts(steps)]
-  const isUncommitted = (write: ScheduleStep, at: ScheduleStep) => at.time < (ends.get(write.txn)?.time ?? 0)
+  const isUncommitted = (write: TxnScheduleStep, at: TxnScheduleStep) => at.time < (ends.get(write.txn)?.time ?? 0)
   const overwrites = conflicts.filter(({ first, second }) => first.action === 'w' && second.action === 'w')
   // A database would make the second writer wait.
   if (overwrites.some(({ first, second }) => isUncommitted(first, second))) return undefined
@@ -100,7 +99,7 @@ function findAnomaly({ operations }: AnomalyQuestion): Finding | undefined {
     const reason = `${toName(read)} reads ${toFact(read)}, which ${toName(write)} has written but not committed. ${toName(write)} then aborts, so ${toName(read)} has used a value that was never committed.`
     return { anomaly: 'dirty-read', reads: [read], last: abort, reason }
   }
-  const { order, cycle } = sortTxnsByEdges([1, 2], findScheduleConflicts(withoutAbortedTxns(steps)))
+  const { order, cycle } = sortTxnsTopologically([1, 2], findScheduleConflicts(withoutAbortedTxns(steps)))
   const last = steps.at(-1)
   if (!old || !last) return undefined
   const before = `${toName(old.read)} reads ${toFact(old.read)}`
@@ -140,7 +139,7 @@ function findAnomaly({ operations }: AnomalyQuestion): Finding | undefined {
 
 const getFinding = (question: AnomalyQuestion) => findAnomaly(question) as Finding
 
-const toAnswer = (anomaly: AnomalyId, reads: readonly ScheduleStep[]): QuestionAnswer => ({
+const toAnswer = (anomaly: AnomalyId, reads: readonly TxnScheduleStep[]): QuestionAnswer => ({
   anomaly,
   reads: reads.map(({ position }) => String(position)),
 })
@@ -251,15 +250,15 @@ export const questionType: QuestionType<AnomalyQuestion> = {
   getKey: (question) => getKeys(question)[0],
   getOtherKeys: (question) => getKeys(question).slice(1),
   findMissingPart(_, answer) {
-    const anomaly = getAnswerText(answer, 'anomaly')
+    const anomaly = getSingleValueAnswer(answer, 'anomaly')
     if (anomaly === '') return 'Choose an anomaly, or that there is none.'
-    return anomaly !== 'none' && getAnswerList(answer, 'reads').length === 0
+    return anomaly !== 'none' && getListAnswer(answer, 'reads').length === 0
       ? 'Mark the reads that the anomaly involves.'
       : undefined
   },
   grade(question, answer) {
     const { anomaly, reads, reason } = getFinding(question)
-    const named = getAnswerText(answer, 'anomaly')
+    const named = getSingleValueAnswer(answer, 'anomaly')
     const explanation = `${ANOMALY_LABELS[anomaly]}. ${reason}`
     if (named !== anomaly) {
       const confusion = CONFUSIONS.find(({ getNames }) => getNames(question)[anomaly] === named)
@@ -274,10 +273,10 @@ export const questionType: QuestionType<AnomalyQuestion> = {
   },
   draw(question, answer, { layout: figureLayout, isChecked }) {
     const { operations } = question
-    const marked = getAnswerList(answer, 'reads')
-    const keys = isChecked ? getKeys(question).map((key) => getAnswerList(key, 'reads')) : []
+    const marked = getListAnswer(answer, 'reads')
+    const keys = isChecked ? getKeys(question).map((key) => getListAnswer(key, 'reads')) : []
     const right = keys.findLast((reads) => reads.every((read) => marked.includes(read))) ?? keys[0] ?? []
-    const layout = layOutSchedule(
+    const layout = layOutTxnSchedule(
       operations,
       figureLayout === 'wide' ? 'narrow' : figureLayout,
       operations.map(toLabel),
@@ -304,19 +303,19 @@ export const questionType: QuestionType<AnomalyQuestion> = {
     type === 'tap' && getReadOptions(question).some(({ value }) => value === target)
       ? toggleAnswerOption(answer, 'reads', target)
       : answer,
-  toCaseText: ({ operations }) => printSchedule({ operations, timestamps: [] }),
+  toCaseText: ({ operations }) => printTxnSchedule({ operations, timestamps: [] }),
   toScenario(question) {
     const { anomaly, last, reason } = getFinding(question)
     const level = anomaly === 'dirty-read' ? 'read uncommitted' : 'read committed'
     return {
-      ...toDatabaseScenario(question.operations, level, question.initial),
+      ...scheduleToIsolationScenario(question.operations, level, question.initial),
       title: `${ANOMALY_LABELS[anomaly]} at the isolation level ${level}`,
       beats: [
         {
           atMs: 0,
           say: 'Ana runs T1 and Ben runs T2, step by step as in the question. Watch the values that they read.',
         },
-        { atMs: getDatabaseStepMs(last.time), say: reason },
+        { atMs: getScheduleOperationTimeMs(last.time), say: reason },
       ],
     }
   },

@@ -4,7 +4,7 @@ import { runScenarioWithChecks } from '../../../content/protocols/testing/run-sc
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { layOutHistory } from '../../cases/history/layout.ts'
 import { getHistoryOperationNames, type HistoryCase } from '../../cases/history/notation.ts'
-import { getAnswerList } from '../grading.ts'
+import { getListAnswer } from '../grading.ts'
 import { generateQuestion, type QuestionAnswer } from '../question-type.ts'
 import { questionType as anomaly } from './anomaly.v1.ts'
 import { questionType as linearizable } from './linearizable.v1.ts'
@@ -48,7 +48,7 @@ async function showsHistory(history: HistoryCase, scenario: Scenario): Promise<b
 }
 
 const describeKeys = (keys: readonly QuestionAnswer[], field: string) =>
-  keys.map((key) => `${String(key[field])} ${getAnswerList(key, 'order').join()}`)
+  keys.map((key) => `${String(key[field])} ${getListAnswer(key, 'order').join()}`)
 
 describe('linearizable', () => {
   it('accepts exactly the orders that a brute-force search finds', () => {
@@ -65,7 +65,7 @@ describe('linearizable', () => {
     for (const seed of seeds) {
       const history = generateQuestion(linearizable, seed)
       const { toAlong, toPoint } = layOutHistory(history, layout)
-      const names = getAnswerList(linearizable.getKey(history), 'order')
+      const names = getListAnswer(linearizable.getKey(history), 'order')
       let time = 0
       const drags = names.map((target) => {
         const { start = 0 } = history.operations[getHistoryOperationNames(history).indexOf(target)] ?? {}

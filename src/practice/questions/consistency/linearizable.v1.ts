@@ -2,24 +2,24 @@ import { isSameList } from '../../../lib/lists.ts'
 import { explainLinearizability } from '../../cases/history/explain.ts'
 import { printHistory, type HistoryCase } from '../../cases/history/notation.ts'
 import { solveHistory } from '../../cases/history/solve.ts'
-import { getAnswerText } from '../grading.ts'
+import { getSingleValueAnswer } from '../grading.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
 import {
   drawLinearizationPoints,
-  getAnsweredPointOrder,
-  getAnsweredPoints,
+  getAnsweredLinearization,
+  getAnsweredLinearizationPoints,
   moveLinearizationPoint,
 } from './linearization-points.ts'
 import {
   findCallOrReturnOrder,
-  findOrderErrors,
+  findMisorderedOperations,
   generateRegisterHistory,
   getOperationOrderField,
   listValidOrders,
-  REGISTER_SITUATION,
+  REGISTER_QUESTION_INTRO,
   sortOperationNames,
 } from './register-history.ts'
-import { placeOrderInTime, toSingleServerScenario, toStaleReplicasScenario } from './register-scenario.ts'
+import { assignLinearizationPoints, toSingleServerScenario, toStaleReplicasScenario } from './register-scenario.ts'
 
 /** A printed key lists every linearization. */
 const MAX_LINEARIZATIONS = 4
@@ -41,7 +41,7 @@ function hasTrap(history: HistoryCase, trap: string): boolean {
   if (trap === 'stale-read' || trap === 'reads-disagree')
     return orders.length === 0 && countStaleReads(history) === (trap === 'stale-read' ? 1 : 0)
   if (orders.length === 0 || orders.length > MAX_LINEARIZATIONS) return false
-  if (findOrderErrors(history, getAnsweredPointOrder(history, {}), true).length === 0) return false
+  if (findMisorderedOperations(history, getAnsweredLinearization(history, {}), true).length === 0) return false
   const [first = '', second = ''] = sortOperationNames(history, ({ action, start }) =>
     action === 'write' ? start : 99,
   )
@@ -68,10 +68,10 @@ function diagnose(
   answer: QuestionAnswer,
   isLinearizable: boolean,
 ): keyof typeof DIAGNOSES | undefined {
-  const verdict = getAnswerText(answer, 'verdict')
+  const verdict = getSingleValueAnswer(answer, 'verdict')
   if (!isLinearizable && verdict !== 'yes') return undefined
   if (!isLinearizable) return countStaleReads(history) === 0 ? 'checks-reads-one-by-one' : 'allows-stale-read'
-  const order = getAnsweredPointOrder(history, answer)
+  const order = getAnsweredLinearization(history, answer)
   const isByTime = (side: 'start' | 'end') =>
     isSameList(
       order,
@@ -96,12 +96,12 @@ export const questionType: QuestionType<HistoryCase> = {
       answer: (history) =>
         countStaleReads(history) > 0
           ? NOT_LINEARIZABLE
-          : toAnswer(listValidOrders(history, true)[0] ?? getAnsweredPointOrder(history, {})),
+          : toAnswer(listValidOrders(history, true)[0] ?? getAnsweredLinearization(history, {})),
     },
     'allows-stale-read': {
       title: 'Lets a read return a value that was already overwritten',
       answer: (history) =>
-        countStaleReads(history) > 0 ? toAnswer(getAnsweredPointOrder(history, {})) : getKey(history),
+        countStaleReads(history) > 0 ? toAnswer(getAnsweredLinearization(history, {})) : getKey(history),
     },
   },
   generate(random, trap) {
@@ -109,7 +109,7 @@ export const questionType: QuestionType<HistoryCase> = {
     return history && hasTrap(history, trap) ? history : undefined
   },
   getPrompt: () => ({
-    situation: REGISTER_SITUATION,
+    situation: REGISTER_QUESTION_INTRO,
     question: 'Is this history linearizable? If so, give a valid order.',
     instruction:
       'Drag each point to the moment at which its operation takes effect, or answer that this is impossible.',
@@ -129,12 +129,12 @@ export const questionType: QuestionType<HistoryCase> = {
   getKey,
   getOtherKeys: (history) => listValidOrders(history, true).slice(1).map(toAnswer),
   findMissingPart: (_, answer) =>
-    getAnswerText(answer, 'verdict') === '' ? 'Choose whether the history is linearizable.' : undefined,
+    getSingleValueAnswer(answer, 'verdict') === '' ? 'Choose whether the history is linearizable.' : undefined,
   grade(history, answer) {
     const solution = solveHistory(history)
     const isLinearizable = solution.fields.linearizable === true
-    const [verdict, order] = [getAnswerText(answer, 'verdict'), getAnsweredPointOrder(history, answer)]
-    const errors = verdict === 'yes' ? findOrderErrors(history, order, true) : []
+    const [verdict, order] = [getSingleValueAnswer(answer, 'verdict'), getAnsweredLinearization(history, answer)]
+    const errors = verdict === 'yes' ? findMisorderedOperations(history, order, true) : []
     if (verdict === 'yes' && errors.length === 0) {
       const note = `In the order ${order.join(', ')}, every operation takes effect between its call and its return, and every read returns the latest value.`
       return { score: 1, misconceptions: [], notes: [note] }
@@ -151,10 +151,11 @@ export const questionType: QuestionType<HistoryCase> = {
   applyGesture: moveLinearizationPoint,
   toCaseText: printHistory,
   toScenario(history, answer) {
-    const own = getAnswerText(answer, 'verdict') === 'yes' ? getAnsweredPoints(history, answer) : undefined
-    const isValid = findOrderErrors(history, getAnsweredPointOrder(history, answer), true).length === 0
+    const own =
+      getSingleValueAnswer(answer, 'verdict') === 'yes' ? getAnsweredLinearizationPoints(history, answer) : undefined
+    const isValid = findMisorderedOperations(history, getAnsweredLinearization(history, answer), true).length === 0
     if (own) return toSingleServerScenario(history, own, isValid)
-    const points = placeOrderInTime(history, listValidOrders(history, true)[0] ?? [])
+    const points = assignLinearizationPoints(history, listValidOrders(history, true)[0] ?? [])
     return points ? toSingleServerScenario(history, points, true) : toStaleReplicasScenario(history)
   },
 }

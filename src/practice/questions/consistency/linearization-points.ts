@@ -2,7 +2,7 @@ import { isSameList } from '../../../lib/lists.ts'
 import {
   drawHistoryGuide,
   drawHistoryOperations,
-  drawHistoryRank,
+  drawOrderNumberBadge,
   drawHistoryTimeGuides,
   toHistoryRect,
   toHistoryTarget,
@@ -17,10 +17,15 @@ import {
   type FigureLayout,
   type FigureShape,
 } from '../../figure/figure.ts'
-import { getAnswerList, getAnswerText } from '../grading.ts'
+import { getListAnswer, getSingleValueAnswer } from '../grading.ts'
 import type { QuestionAnswer } from '../question-type.ts'
-import { drawValidOrder, findOrderErrors, sortOperationNames, VALID_ORDER_HEIGHT_PT } from './register-history.ts'
-import { placeOrderInTime } from './register-scenario.ts'
+import {
+  drawValidOrder,
+  findMisorderedOperations,
+  sortOperationNames,
+  VALID_ORDER_TEXT_HEIGHT_PT,
+} from './register-history.ts'
+import { assignLinearizationPoints } from './register-scenario.ts'
 
 /** The draggable linearization points. An answer has their `order`, and on a screen also their times, in `points`. */
 
@@ -50,18 +55,23 @@ function getStartingPoints(history: HistoryCase): number[] {
 }
 
 /** Returns the student's order, which is that of the starting points until a point is moved. */
-export function getAnsweredPointOrder(history: HistoryCase, answer: QuestionAnswer): readonly string[] {
+export function getAnsweredLinearization(history: HistoryCase, answer: QuestionAnswer): readonly string[] {
   return answer['order'] === undefined
     ? sortByPoints(history, getStartingPoints(history))
-    : getAnswerList(answer, 'order')
+    : getListAnswer(answer, 'order')
 }
 
-/** Returns `undefined` if no points have the student's order. */
-export function getAnsweredPoints(history: HistoryCase, answer: QuestionAnswer): readonly number[] | undefined {
+/** Returns linearization points in the student's order, or `undefined` if real time forbids that order. */
+export function getAnsweredLinearizationPoints(
+  history: HistoryCase,
+  answer: QuestionAnswer,
+): readonly number[] | undefined {
   if (answer['order'] === undefined) return getStartingPoints(history)
-  const [order, points] = [getAnswerList(answer, 'order'), getAnswerList(answer, 'points').map(Number)]
+  const [order, points] = [getListAnswer(answer, 'order'), getListAnswer(answer, 'points').map(Number)]
   const areInside = history.operations.every(({ start, end }, i) => start < (points[i] ?? 0) && (points[i] ?? 0) < end)
-  return areInside && isSameList(sortByPoints(history, points), order) ? points : placeOrderInTime(history, order)
+  return areInside && isSameList(sortByPoints(history, points), order)
+    ? points
+    : assignLinearizationPoints(history, order)
 }
 
 export function moveLinearizationPoint(
@@ -71,7 +81,7 @@ export function moveLinearizationPoint(
   figureLayout: FigureLayout,
 ): QuestionAnswer {
   const layout = layOutHistory(history, figureLayout)
-  const points = getAnsweredPoints(history, answer) ?? getStartingPoints(history)
+  const points = getAnsweredLinearizationPoints(history, answer) ?? getStartingPoints(history)
   const index = getHistoryOperationNames(history).indexOf(gesture.target)
   const current = points[index]
   if (current === undefined) return answer
@@ -119,11 +129,11 @@ export function drawLinearizationPoints(
   const layout = layOutHistory(history, figureLayout)
   const solution = isChecked ? solveHistory(history) : undefined
   const validOrder = solution?.fields.linearizations?.list[0]
-  const showsOwn = isChecked ? getAnswerText(answer, 'verdict') === 'yes' : figureLayout !== 'print'
-  const own = showsOwn ? getAnsweredPoints(history, answer) : undefined
-  const points = own ?? (validOrder && placeOrderInTime(history, validOrder))
+  const showsOwn = isChecked ? getSingleValueAnswer(answer, 'verdict') === 'yes' : figureLayout !== 'print'
+  const own = showsOwn ? getAnsweredLinearizationPoints(history, answer) : undefined
+  const points = own ?? (validOrder && assignLinearizationPoints(history, validOrder))
   const order = points ? sortByPoints(history, points) : []
-  const wrong = isChecked && own ? findOrderErrors(history, order, true).map(({ index }) => index) : []
+  const wrong = isChecked && own ? findMisorderedOperations(history, order, true).map(({ index }) => index) : []
   const isWrong = (index: number) => (own ? wrong.includes(index) : index === solution?.evidence.culprit)
 
   const stripAcross = (layout.isVertical ? layout.width : layout.height) + STRIP_PT / 2 + 2
@@ -136,7 +146,7 @@ export function drawLinearizationPoints(
     const tone = isChecked ? (isWrong(i) ? 'wrong' : wrong.length === 0 ? 'right' : undefined) : undefined
     const label = `Linearization point of ${bar.name.text}, ${bar.call.text}: time ${time}, number ${rank} in the order`
     return [
-      ...drawHistoryRank(layout, layout.toAlong(time), bar.across, rank, tone),
+      ...drawOrderNumberBadge(layout, layout.toAlong(time), bar.across, rank, tone),
       ...(isChecked ? [] : [toHistoryTarget(layout, bar, { id: bar.name.text, label, isDraggable: true })]),
     ]
   })
@@ -145,7 +155,7 @@ export function drawLinearizationPoints(
   return {
     width: layout.isVertical ? stripAcross + STRIP_PT / 2 + 2 : layout.width,
     height:
-      figureLayout === 'print' && !points ? layout.height : height + (hint.length > 0 ? VALID_ORDER_HEIGHT_PT : 0),
+      figureLayout === 'print' && !points ? layout.height : height + (hint.length > 0 ? VALID_ORDER_TEXT_HEIGHT_PT : 0),
     shapes: [
       ...(points ? guides : drawHistoryTimeGuides(layout)),
       ...drawHistoryOperations(history, layout, (index) => (isWrong(index) ? 'wrong' : undefined)),

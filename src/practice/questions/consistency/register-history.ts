@@ -13,7 +13,7 @@ import type { AnswerField } from '../question-type.ts'
 
 const CLIENTS = ['Ana', 'Ben', 'Chi']
 
-export const REGISTER_SITUATION =
+export const REGISTER_QUESTION_INTRO =
   'Ana, Ben and Chi share a register x, which starts empty (nil). W(x)1 writes 1, and R(x)1 is a read that returns 1. Each bar runs from the call of an operation to its return. Ana.1 is Ana’s first operation.'
 
 /** Returns two writes and three or four reads. No two times are equal, and no read returns a value from its future. */
@@ -53,7 +53,7 @@ export const sortOperationNames = (
     .map(({ name }) => name)
 
 /** Returns the named operations with their indexes, or `undefined` unless the order names every operation once. */
-export function resolveOperationOrder(history: HistoryCase, order: readonly string[]) {
+export function resolveOperationNames(history: HistoryCase, order: readonly string[]) {
   const names = getHistoryOperationNames(history)
   if (order.length !== names.length || !names.every((name) => order.includes(name))) return undefined
   return order.map((name) => {
@@ -63,12 +63,12 @@ export function resolveOperationOrder(history: HistoryCase, order: readonly stri
 }
 
 /** Lists the operations that make an order invalid. */
-export function findOrderErrors(
+export function findMisorderedOperations(
   history: HistoryCase,
   order: readonly string[],
   keepsRealTime: boolean,
 ): { readonly index: number; readonly sentence: string; readonly isMisordered?: boolean }[] {
-  const operations = resolveOperationOrder(history, order)
+  const operations = resolveOperationNames(history, order)
   if (!operations) return [{ index: -1, sentence: 'The order must contain every operation exactly once.' }]
   return operations.flatMap(({ index, name, client, action, value, start }, i) => {
     const earlier = operations
@@ -91,7 +91,7 @@ export function findOrderErrors(
 export const findCallOrReturnOrder = (history: HistoryCase): readonly string[] | undefined =>
   (['start', 'end'] as const)
     .map((side) => sortOperationNames(history, (operation) => operation[side]))
-    .find((order) => findOrderErrors(history, order, true).length === 0)
+    .find((order) => findMisorderedOperations(history, order, true).length === 0)
 
 export const getOperationOrderField = (history: HistoryCase): AnswerField => ({
   id: 'order',
@@ -101,7 +101,7 @@ export const getOperationOrderField = (history: HistoryCase): AnswerField => ({
   options: getHistoryOperationNames(history).map((name) => ({ value: name, label: name })),
 })
 
-export const VALID_ORDER_HEIGHT_PT = 30
+export const VALID_ORDER_TEXT_HEIGHT_PT = 30
 
 export const drawValidOrder = (order: readonly string[], top: number): FigureShape[] =>
   ['A valid order:', order.join(', ')].map((text, i) => ({

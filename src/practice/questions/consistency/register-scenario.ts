@@ -1,15 +1,15 @@
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { spreadLinearizationPoints } from '../../cases/history/draw.ts'
 import { NIL_VALUE, type HistoryCase, type HistoryOperation } from '../../cases/history/notation.ts'
-import { createShortRun } from '../../cases/short-run.ts'
-import { resolveOperationOrder } from './register-history.ts'
+import { createPracticeScenario } from '../../cases/practice-scenario.ts'
+import { resolveOperationNames } from './register-history.ts'
 
 const TIME_UNIT_MS = 1000
 const DELAY_MS = 100
 
 /** Returns a linearization point for each operation, or `undefined` if the order contradicts real time. */
-export function placeOrderInTime(history: HistoryCase, order: readonly string[]): number[] | undefined {
-  const operations = resolveOperationOrder(history, order) ?? []
+export function assignLinearizationPoints(history: HistoryCase, order: readonly string[]): number[] | undefined {
+  const operations = resolveOperationNames(history, order) ?? []
   const spans = operations.map(({ start, end }) => ({ from: start, to: end }))
   const points = spreadLinearizationPoints(spans, [1, 0.5, 0.25])
   if (points.length === 0) return undefined
@@ -38,7 +38,7 @@ function toRegisterScenario(
       { from: server, to: client, delayMs: returnMs - arrivalMs - DELAY_MS },
     ].map((link) => ({ atMs: startMs - 1, do: 'slowLink' as const, oneWay: true, ...link })),
   )
-  return createShortRun({
+  return createPracticeScenario({
     title,
     question: 'Which value does each read return?',
     protocol: 'quorum',

@@ -1,6 +1,6 @@
 import {
   drawHistoryOperations,
-  drawHistoryRank,
+  drawOrderNumberBadge,
   drawHistoryTimeGuides,
   toHistoryTarget,
 } from '../../cases/history/draw.ts'
@@ -8,20 +8,20 @@ import { explainLinearizability, explainSequentialConsistency } from '../../case
 import { layOutHistory } from '../../cases/history/layout.ts'
 import { getHistoryOperationNames, NIL_VALUE, printHistory, type HistoryCase } from '../../cases/history/notation.ts'
 import { solveHistory } from '../../cases/history/solve.ts'
-import { getAnswerList, getAnswerText, toggleAnswerOption } from '../grading.ts'
+import { getListAnswer, getSingleValueAnswer, toggleAnswerOption } from '../grading.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
 import {
   drawValidOrder,
   findCallOrReturnOrder,
-  findOrderErrors,
+  findMisorderedOperations,
   generateRegisterHistory,
   getOperationOrderField,
   listValidOrders,
-  REGISTER_SITUATION,
+  REGISTER_QUESTION_INTRO,
   sortOperationNames,
-  VALID_ORDER_HEIGHT_PT,
+  VALID_ORDER_TEXT_HEIGHT_PT,
 } from './register-history.ts'
-import { placeOrderInTime, toSingleServerScenario, toStaleReplicasScenario } from './register-scenario.ts'
+import { assignLinearizationPoints, toSingleServerScenario, toStaleReplicasScenario } from './register-scenario.ts'
 
 /** A printed key lists every valid order. */
 const MAX_ORDERS = 4
@@ -93,8 +93,10 @@ function answerWithConfusion(history: HistoryCase, { is, takenFor }: (typeof CON
 }
 
 function findAnswerErrors(history: HistoryCase, answer: QuestionAnswer) {
-  const level = getAnswerText(answer, 'level')
-  return level === 'neither' ? [] : findOrderErrors(history, getAnswerList(answer, 'order'), level === 'linearizable')
+  const level = getSingleValueAnswer(answer, 'level')
+  return level === 'neither'
+    ? []
+    : findMisorderedOperations(history, getListAnswer(answer, 'order'), level === 'linearizable')
 }
 
 export const questionType: QuestionType<HistoryCase> = {
@@ -112,7 +114,7 @@ export const questionType: QuestionType<HistoryCase> = {
     return level === trap && orders.length <= MAX_ORDERS ? history : undefined
   },
   getPrompt: () => ({
-    situation: `${REGISTER_SITUATION} The order for a linearizable history must respect real time.`,
+    situation: `${REGISTER_QUESTION_INTRO} The order for a linearizable history must respect real time.`,
     question:
       'Is this history linearizable, only sequentially consistent, or neither? Give a valid order if there is one.',
     instruction: 'Select the operations one by one in your order. Select an operation again to remove it.',
@@ -136,14 +138,14 @@ export const questionType: QuestionType<HistoryCase> = {
     return orders.slice(1).map((order) => ({ level, order }))
   },
   findMissingPart(history, answer) {
-    const level = getAnswerText(answer, 'level')
+    const level = getSingleValueAnswer(answer, 'level')
     if (level === '') return 'Choose one of the three answers.'
-    const isComplete = level === 'neither' || getAnswerList(answer, 'order').length === history.operations.length
+    const isComplete = level === 'neither' || getListAnswer(answer, 'order').length === history.operations.length
     return isComplete ? undefined : 'Put all operations in order.'
   },
   grade(history, answer) {
     const solution = solveHistory(history)
-    const [{ level }, answered] = [classify(history), getAnswerText(answer, 'level')]
+    const [{ level }, answered] = [classify(history), getSingleValueAnswer(answer, 'level')]
     const errors = findAnswerErrors(history, answer)
     // An order that is wrong only because a read returns another value has not ignored an ordering rule.
     const isOnlyIllegal = errors.length > 0 && !errors.some(({ isMisordered }) => isMisordered)
@@ -173,8 +175,8 @@ export const questionType: QuestionType<HistoryCase> = {
   draw(history, answer, { layout: figureLayout, isChecked }) {
     const layout = layOutHistory(history, figureLayout)
     const validOrder = isChecked ? classify(history).orders[0] : undefined
-    const showsOwn = !isChecked || getAnswerText(answer, 'level') !== 'neither'
-    const order = showsOwn ? getAnswerList(answer, 'order') : (validOrder ?? [])
+    const showsOwn = !isChecked || getSingleValueAnswer(answer, 'level') !== 'neither'
+    const order = showsOwn ? getListAnswer(answer, 'order') : (validOrder ?? [])
     const wrong = isChecked ? findAnswerErrors(history, answer).map(({ index }) => index) : []
     const isRight = isChecked && wrong.length === 0 && (!showsOwn || questionType.grade(history, answer).score === 1)
     const getTone = (index: number) => (wrong.includes(index) ? 'wrong' : undefined)
@@ -184,7 +186,7 @@ export const questionType: QuestionType<HistoryCase> = {
       const label = `${id}: ${bar.call.text} from ${start} to ${end}${rank > 0 ? `, number ${rank} in your order` : ''}`
       return [
         ...(rank > 0
-          ? drawHistoryRank(layout, (bar.from + bar.to) / 2, bar.across, rank, isRight ? 'right' : getTone(i))
+          ? drawOrderNumberBadge(layout, (bar.from + bar.to) / 2, bar.across, rank, isRight ? 'right' : getTone(i))
           : []),
         ...(isChecked ? [] : [toHistoryTarget(layout, bar, { id, label, isPressed: rank > 0 })]),
       ]
@@ -192,7 +194,7 @@ export const questionType: QuestionType<HistoryCase> = {
     const hint = validOrder && !isRight ? drawValidOrder(validOrder, layout.height) : []
     return {
       width: layout.width,
-      height: layout.height + (hint.length > 0 ? VALID_ORDER_HEIGHT_PT : 0),
+      height: layout.height + (hint.length > 0 ? VALID_ORDER_TEXT_HEIGHT_PT : 0),
       shapes: [...drawHistoryTimeGuides(layout), ...drawHistoryOperations(history, layout, getTone), ...ranks, ...hint],
     }
   },
@@ -203,11 +205,11 @@ export const questionType: QuestionType<HistoryCase> = {
   toCaseText: printHistory,
   toScenario(history, answer) {
     const own =
-      getAnswerText(answer, 'level') === 'linearizable'
-        ? placeOrderInTime(history, getAnswerList(answer, 'order'))
+      getSingleValueAnswer(answer, 'level') === 'linearizable'
+        ? assignLinearizationPoints(history, getListAnswer(answer, 'order'))
         : undefined
     if (own) return toSingleServerScenario(history, own, findAnswerErrors(history, answer).length === 0)
-    const points = placeOrderInTime(history, listValidOrders(history, true)[0] ?? [])
+    const points = assignLinearizationPoints(history, listValidOrders(history, true)[0] ?? [])
     return points ? toSingleServerScenario(history, points, true) : toStaleReplicasScenario(history)
   },
 }

@@ -1,5 +1,5 @@
 import { joinWithAnd } from '../../../core/checkers/strings.ts'
-import { createShortRun } from '../../cases/short-run.ts'
+import { createPracticeScenario } from '../../cases/practice-scenario.ts'
 import type { Figure, FigurePoint, FigureShape } from '../../figure/figure.ts'
 import { drawFigureLabel } from '../../figure/labels.ts'
 import { appendNumberInputs, gradeEachField, toNumberAnswer } from '../number-fields.ts'
@@ -239,7 +239,7 @@ export const questionType: QuestionType<Election> = {
     const { algorithm, ids, initiators, crashed } = given
     const toNode = (id: number) => `n${ids.indexOf(id) + 1}`
     const endMs = isBully(given) ? 75 : 30 * ids.length + 15
-    return createShortRun({
+    return createPracticeScenario({
       title: isBully(given) ? 'The bully algorithm' : 'The Chang–Roberts algorithm',
       protocol: 'election',
       knobs: { algorithm, ids: ids.join(', '), ...(isBully(given) && { answerTimeoutMs: 25 }) },

@@ -1,5 +1,5 @@
 import { joinWithAnd } from '../../../core/checkers/strings.ts'
-import { createShortRun } from '../../cases/short-run.ts'
+import { createPracticeScenario } from '../../cases/practice-scenario.ts'
 import type { Figure, FigureLayout, FigureShape } from '../../figure/figure.ts'
 import { drawFigureLabel, measureWidestLabelPt } from '../../figure/labels.ts'
 import { appendNumberInputs, gradeEachField, toNumberAnswer } from '../number-fields.ts'
@@ -271,7 +271,7 @@ export const questionType: QuestionType<Contention> = {
     const votingSets = getNodes(given)
       .map((node) => getVotingSet(given, node).join(' '))
       .join('; ')
-    return createShortRun({
+    return createPracticeScenario({
       title: algorithms[algorithm].name,
       protocol: 'mutex',
       knobs: { algorithm, ...(algorithm === 'maekawa' && { votingSets }) },

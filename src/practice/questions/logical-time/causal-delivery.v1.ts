@@ -3,11 +3,11 @@ import { formatVectorTimestamp, type DiagramEvent } from '../../cases/space-time
 import { drawSpaceTimeDiagram } from '../../cases/space-time/draw-diagram.ts'
 import { createDiagramGrid } from '../../cases/space-time/grid.ts'
 import { getEventTimeMs, getProcessNodeId, scheduleDiagramMessages } from '../../cases/space-time/scenario.ts'
-import { createOptionToggle, getAnswerList, gradeAllOrNothing } from '../grading.ts'
+import { createOptionToggle, getListAnswer, gradeAllOrNothing } from '../grading.ts'
 import type { SequentialRng } from '../../../core/engine/keyed-rng.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
 import { readDiagramQuestion, type DiagramQuestion } from './diagram-question.ts'
-import { EMPTY_SKETCH, extendSketch, printSketch, type DiagramSketch } from './diagram-sketch.ts'
+import { EMPTY_DIAGRAM_SKETCH, extendDiagramSketch, printDiagramSketch, type DiagramSketch } from './diagram-sketch.ts'
 
 /** P1 and P2 broadcast, and each receives the other's messages in order. Only P3 needs its hold-back queue. */
 const RECEIVER = 2
@@ -67,13 +67,13 @@ const answerBy =
   (given: DiagramQuestion): QuestionAnswer => ({ order: getOrder(given, rule) })
 
 function sketchBroadcasts(random: SequentialRng): DiagramSketch | undefined {
-  let sketch: DiagramSketch | undefined = EMPTY_SKETCH
+  let sketch: DiagramSketch | undefined = EMPTY_DIAGRAM_SKETCH
   let column = 0
   for (const name of random.shuffle(MESSAGES)) {
     column += column === 0 ? 1 : random.pick([1, 2, 2, 3])
     const process = random.integer(0, 1)
     const from = { process, column, text: `send ${name}` }
-    sketch = extendSketch(sketch, LAST_COLUMN, () => {
+    sketch = extendDiagramSketch(sketch, LAST_COLUMN, () => {
       const peer = { process: 1 - process, column: from.column + random.integer(1, 3), text: `recv ${name}` }
       const far = { process: RECEIVER, column: from.column + random.pick([1, 1, 2, 4, 5, 6, 7]), text: `recv ${name}` }
       return {
@@ -144,7 +144,7 @@ export const questionType: QuestionType<DiagramQuestion> = {
     const columns = sketch?.events.flatMap(({ process, column }) => (process === RECEIVER ? column : [])) ?? []
     if (!sketch || columns.every((column, i) => column > (columns[i - 1] ?? 0))) return undefined
     if (trap !== 'overtakes-same-sender' && !overtakesOtherSender(sketch)) return undefined
-    const given = { text: `${printSketch(sketch)}ticks sends\n` }
+    const given = { text: `${printDiagramSketch(sketch)}ticks sends\n` }
     const [key, arrival, fifo, othersOnly] = [isDeliverable, () => true, isNextFromSender, hasOtherCauses].map((rule) =>
       getOrder(given, rule).join(),
     )
@@ -175,11 +175,11 @@ export const questionType: QuestionType<DiagramQuestion> = {
   ],
   getKey: answerBy(isDeliverable),
   findMissingPart: (_, answer) =>
-    getAnswerList(answer, 'order').length < MESSAGES.length ? 'Select all four arrivals at P3.' : undefined,
+    getListAnswer(answer, 'order').length < MESSAGES.length ? 'Select all four arrivals at P3.' : undefined,
   grade: (given, answer) => gradeAllOrNothing(questionType, given, answer, DIAGNOSES, explainArrivals(given)),
   draw(given, answer, { layout, isChecked }) {
     const { diagram, fields } = readDiagramQuestion(given)
-    const [chosen, key] = [getAnswerList(answer, 'order'), getOrder(given, isDeliverable)]
+    const [chosen, key] = [getListAnswer(answer, 'order'), getOrder(given, isDeliverable)]
     return drawSpaceTimeDiagram(diagram, createDiagramGrid(diagram, layout, {}), layout, {
       styleMessage: ({ receive }) => ({ name: '', tone: receive?.process === RECEIVER ? undefined : 'muted' }),
       styleEvent(event) {

@@ -3,10 +3,10 @@ import { formatEventPath, type DiagramEvent } from '../../cases/space-time/diagr
 import { drawSpaceTimeDiagram } from '../../cases/space-time/draw-diagram.ts'
 import { createDiagramGrid } from '../../cases/space-time/grid.ts'
 import { toLogicalClocksScenario } from '../../cases/space-time/scenario.ts'
-import { findPathEitherWay } from '../../cases/space-time/selection.ts'
-import { createOptionToggle, getAnswerList, gradeAllOrNothing } from '../grading.ts'
+import { findCausalPathEitherWay } from '../../cases/space-time/selection.ts'
+import { createOptionToggle, getListAnswer, gradeAllOrNothing } from '../grading.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
-import { getOptionTone, readDiagramQuestion, type DiagramQuestion } from './diagram-question.ts'
+import { getAnswerOptionTone, readDiagramQuestion, type DiagramQuestion } from './diagram-question.ts'
 import { generateMessageDiagram } from './diagram-sketch.ts'
 
 interface ConcurrencyQuestion extends DiagramQuestion {
@@ -44,7 +44,7 @@ const answerWith =
 /** Returns the events that were chosen although they are not concurrent, and those that were missed. */
 function findErrors(given: ConcurrencyQuestion, answer: QuestionAnswer) {
   const { others, concurrent } = classifyEvents(given, given.event)
-  const isChosen = ({ name }: DiagramEvent) => getAnswerList(answer, 'events').includes(name)
+  const isChosen = ({ name }: DiagramEvent) => getListAnswer(answer, 'events').includes(name)
   return {
     extra: others.filter((event) => isChosen(event) && !concurrent.includes(event)),
     missed: concurrent.filter((event) => !isChosen(event)),
@@ -52,7 +52,7 @@ function findErrors(given: ConcurrencyQuestion, answer: QuestionAnswer) {
 }
 
 function explainOrder(given: ConcurrencyQuestion, { name }: DiagramEvent): string {
-  const path = findPathEitherWay(readDiagramQuestion(given).diagram, name, given.event) ?? []
+  const path = findCausalPathEitherWay(readDiagramQuestion(given).diagram, name, given.event) ?? []
   return `Event ${path[0]?.name} happened before ${path.at(-1)?.name}: ${formatEventPath(path)}.`
 }
 
@@ -113,9 +113,9 @@ export const questionType: QuestionType<ConcurrencyQuestion> = {
     return drawSpaceTimeDiagram(diagram, createDiagramGrid(diagram, layout, {}), layout, {
       styleEvent({ name, processName }) {
         if (name === given.event) return { isSolid: true }
-        const isPressed = getAnswerList(answer, 'events').includes(name)
+        const isPressed = getListAnswer(answer, 'events').includes(name)
         const relation = (['past', 'future'] as const).find((key) => fields[key][given.event]?.includes(name))
-        const tone = getOptionTone(isPressed, !relation, isChecked)
+        const tone = getAnswerOptionTone(isPressed, !relation, isChecked)
         if (!isChecked)
           return {
             tone,

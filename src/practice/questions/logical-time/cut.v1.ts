@@ -3,7 +3,7 @@ import { getCutFrontier, isInsideCut } from '../../cases/space-time/diagram.ts'
 import { explainCutCrossings } from '../../cases/space-time/explain.ts'
 import { createDiagramGrid, getCutColumns } from '../../cases/space-time/grid.ts'
 import { toLogicalClocksScenario } from '../../cases/space-time/scenario.ts'
-import { findCutCrossings } from '../../cases/space-time/solve.ts'
+import { findOrphanAndInTransitMessages } from '../../cases/space-time/solve.ts'
 import { createOptionToggle, gradeAllOrNothing } from '../grading.ts'
 import type { QuestionType } from '../question-type.ts'
 import {
@@ -29,7 +29,7 @@ const DIAGNOSES = {
 function readCut(given: DiagramQuestion) {
   const question = readDiagramQuestion(given)
   const counts = question.fields.cuts[0]?.counts ?? []
-  return { ...question, counts, ...findCutCrossings(question.diagram, counts) }
+  return { ...question, counts, ...findOrphanAndInTransitMessages(question.diagram, counts) }
 }
 
 export const questionType: QuestionType<DiagramQuestion> = {
@@ -50,7 +50,7 @@ export const questionType: QuestionType<DiagramQuestion> = {
     const { diagram, rows, events } = readDiagramQuestion({ text })
     for (let attempt = 0; attempt < CUTS_PER_DIAGRAM; attempt++) {
       const counts = rows.map(({ length }) => random.integer(1, length))
-      const { orphans, inTransit } = findCutCrossings(diagram, counts)
+      const { orphans, inTransit } = findOrphanAndInTransitMessages(diagram, counts)
       const inside = events.filter((event) => isInsideCut(counts, event))
       const isSlanted = events.some(
         (event) => !inside.includes(event) && inside.some(({ column }) => column > event.column),

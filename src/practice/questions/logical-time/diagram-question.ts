@@ -1,12 +1,12 @@
 import { memoizeWeak } from '../../../lib/memoize.ts'
-import { splitCaseText } from '../../cases/notation.ts'
+import { splitNotationLines } from '../../cases/notation.ts'
 import { formatDiagramMessage, getEventGraph, type DiagramMessage } from '../../cases/space-time/diagram.ts'
 import { drawSpaceTimeDiagram, type DiagramCutLine } from '../../cases/space-time/draw-diagram.ts'
 import type { DiagramGrid } from '../../cases/space-time/grid.ts'
 import { parseSpaceTimeCase } from '../../cases/space-time/parse.ts'
 import { solveSpaceTimeCase } from '../../cases/space-time/solve.ts'
 import type { Figure, FigureLayout, FigureTone } from '../../figure/figure.ts'
-import { getAnswerList } from '../grading.ts'
+import { getListAnswer } from '../grading.ts'
 import type { AnswerField, QuestionAnswer } from '../question-type.ts'
 
 /** A question about a space-time diagram, which is given in the worksheet's notation. */
@@ -15,13 +15,13 @@ export interface DiagramQuestion {
 }
 
 export const readDiagramQuestion = memoizeWeak(({ text }: DiagramQuestion) => {
-  const diagram = parseSpaceTimeCase(splitCaseText(text))
+  const diagram = parseSpaceTimeCase(splitNotationLines(text))
   const graph = getEventGraph(diagram)
   const inTimeOrder = graph.events.toSorted((a, b) => a.column - b.column)
   return { diagram, ...graph, inTimeOrder, fields: solveSpaceTimeCase(diagram).fields }
 })
 
-export function getOptionTone(isChosen: boolean, isInKey: boolean, isChecked: boolean): FigureTone | undefined {
+export function getAnswerOptionTone(isChosen: boolean, isInKey: boolean, isChecked: boolean): FigureTone | undefined {
   if (!isChecked) return isChosen ? 'selected' : undefined
   return isChosen !== isInKey ? 'wrong' : isInKey ? 'right' : undefined
 }
@@ -61,8 +61,8 @@ export function drawMessageSetQuestion(
   { grid, options, key, cuts, getVerdict }: MessageSetFigure,
 ): Figure {
   const styleOption = (message: DiagramMessage, part: string, label: string) => {
-    const isPressed = getAnswerList(answer, 'messages').includes(getMessageOption(message))
-    const tone = getOptionTone(isPressed, key.includes(message), isChecked)
+    const isPressed = getListAnswer(answer, 'messages').includes(getMessageOption(message))
+    const tone = getAnswerOptionTone(isPressed, key.includes(message), isChecked)
     const target = isChecked ? undefined : { id: `${part} ${getMessageOption(message)}`, label, isPressed }
     return { tone, target, isPressed }
   }

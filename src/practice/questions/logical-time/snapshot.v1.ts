@@ -1,10 +1,10 @@
 import { joinWithAnd } from '../../../core/checkers/strings.ts'
 import { getTransferAmount, isInsideCut, isMarkerMessage, type DiagramEvent } from '../../cases/space-time/diagram.ts'
-import { getRecordedStateLine } from '../../cases/space-time/draw.ts'
+import { getSnapshotOrRecoveryLine } from '../../cases/space-time/draw.ts'
 import { explainChannelRecording } from '../../cases/space-time/explain.ts'
 import { createDiagramGrid } from '../../cases/space-time/grid.ts'
 import { getEventTimeMs, toSnapshotScenario } from '../../cases/space-time/scenario.ts'
-import { createOptionToggle, getAnswerList, gradeAllOrNothing } from '../grading.ts'
+import { createOptionToggle, getListAnswer, gradeAllOrNothing } from '../grading.ts'
 import type { SequentialRng } from '../../../core/engine/keyed-rng.ts'
 import type { QuestionType } from '../question-type.ts'
 import {
@@ -14,8 +14,14 @@ import {
   toMessageSetAnswer,
 } from './diagram-question.ts'
 import type { DiagramQuestion } from './diagram-question.ts'
-import { extendSketch, getOtherProcesses, printSketch, proposeMessage, SKETCH_PROCESSES } from './diagram-sketch.ts'
-import type { DiagramSketch, SketchEvent } from './diagram-sketch.ts'
+import {
+  extendDiagramSketch,
+  getOtherProcesses,
+  printDiagramSketch,
+  sketchRandomMessage,
+  DIAGRAM_SKETCH_PROCESSES,
+} from './diagram-sketch.ts'
+import type { DiagramSketch, DiagramSketchEvent } from './diagram-sketch.ts'
 
 const TRAPS = ['one-recorded', 'two-recorded']
 const LAST_COLUMN = 10
@@ -23,14 +29,14 @@ const BALANCE = 100
 
 /** Each process sends its markers when its first marker arrives. */
 function sketchMarkers(random: SequentialRng): DiagramSketch | undefined {
-  const start = { process: random.pick(SKETCH_PROCESSES), column: random.integer(2, 3) }
+  const start = { process: random.pick(DIAGRAM_SKETCH_PROCESSES), column: random.integer(2, 3) }
   let sketch: DiagramSketch | undefined = { events: [start], arrows: [] }
   const senders: number[] = []
-  while (sketch && senders.length < SKETCH_PROCESSES.length) {
-    const waiting: SketchEvent[] = sketch.events.filter(({ process }) => !senders.includes(process))
+  while (sketch && senders.length < DIAGRAM_SKETCH_PROCESSES.length) {
+    const waiting: DiagramSketchEvent[] = sketch.events.filter(({ process }) => !senders.includes(process))
     const from = waiting.reduce((first, event) => (event.column < first.column ? event : first))
     senders.push(from.process)
-    sketch = extendSketch(sketch, LAST_COLUMN, () => {
+    sketch = extendDiagramSketch(sketch, LAST_COLUMN, () => {
       const events = getOtherProcesses(from.process).map((process) => ({
         process,
         column: from.column + random.integer(1, 4),
@@ -78,13 +84,13 @@ export const questionType: QuestionType<DiagramQuestion> = {
     // No transfer starts or ends at the instant at which the snapshot starts.
     const startColumn = sketch?.events[0]?.column
     const proposeTransfer = (amount: number): DiagramSketch => {
-      const proposal = proposeMessage(random, LAST_COLUMN, String(amount))
+      const proposal = sketchRandomMessage(random, LAST_COLUMN, String(amount))
       return proposal.events.some(({ column }) => column === startColumn) ? proposeTransfer(amount) : proposal
     }
     for (const amount of random.shuffle([5, 10, 15, 20, 25, 30]).slice(0, 4))
-      sketch = extendSketch(sketch, LAST_COLUMN, () => proposeTransfer(amount))
+      sketch = extendDiagramSketch(sketch, LAST_COLUMN, () => proposeTransfer(amount))
     if (!sketch) return undefined
-    const given = { text: `${printSketch(sketch)}balance ${BALANCE}\n` }
+    const given = { text: `${printDiagramSketch(sketch)}balance ${BALANCE}\n` }
     const { recorded, inFlightAtStart, late } = readSnapshot(given)
     const answers = [[], recorded, inFlightAtStart, late].map((messages) =>
       JSON.stringify(toMessageSetAnswer(messages)),
@@ -109,7 +115,7 @@ export const questionType: QuestionType<DiagramQuestion> = {
       'never-stops-recording':
         'You chose every transfer that arrives after its receiver recorded its state. A process stops recording a channel when a marker arrives on that channel.',
     }
-    const chosen = getAnswerList(answer, 'messages')
+    const chosen = getListAnswer(answer, 'messages')
     const reasons = transfers.flatMap((message) => {
       const { receive } = message
       const needsReason = receive && (recorded.includes(message) || chosen.includes(receive.name))
@@ -122,7 +128,7 @@ export const questionType: QuestionType<DiagramQuestion> = {
   draw(given, answer, display) {
     const { diagram, fields, transfers, recorded } = readSnapshot(given)
     const grid = createDiagramGrid(diagram, display.layout, {})
-    const line = display.isChecked && getRecordedStateLine(diagram, grid, fields)
+    const line = display.isChecked && getSnapshotOrRecoveryLine(diagram, grid, fields)
     return drawMessageSetQuestion(given, answer, display, {
       grid,
       options: transfers,
@@ -136,7 +142,7 @@ export const questionType: QuestionType<DiagramQuestion> = {
   toCaseText: ({ text }) => text,
   toScenario(given, answer) {
     const { diagram, transfers, recorded } = readSnapshot(given)
-    const chosen = getAnswerList(answer, 'messages')
+    const chosen = getListAnswer(answer, 'messages')
     const watched =
       transfers.find((message) => recorded.includes(message) !== chosen.includes(message.receive?.name ?? '')) ??
       recorded[0]

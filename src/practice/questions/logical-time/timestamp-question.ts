@@ -5,7 +5,7 @@ import { drawSpaceTimeDiagram, toRectShape } from '../../cases/space-time/draw-d
 import { createDiagramGrid } from '../../cases/space-time/grid.ts'
 import { toLogicalClocksScenario } from '../../cases/space-time/scenario.ts'
 import type { FigurePoint, FigureShape } from '../../figure/figure.ts'
-import { getAnswerText, parseAnswerNumbers } from '../grading.ts'
+import { getSingleValueAnswer, parseAnswerNumbers } from '../grading.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
 import { readDiagramQuestion, type DiagramQuestion } from './diagram-question.ts'
 import { generateMessageDiagram } from './diagram-sketch.ts'
@@ -35,7 +35,7 @@ export const mergeTimestamps = (own: Timestamp, sent: Timestamp): Timestamp =>
 
 const receiveCorrectly: ReceiveRule = (own, sent, entry) => incrementTimestamp(mergeTimestamps(own, sent), entry)
 
-/** Each timestamp is checked against the student's own earlier ones, so one slip costs one mark. */
+/** Each timestamp is checked against the student's own earlier ones, so one mistake is penalized only once. */
 export function createTimestampQuestionType(spec: TimestampQuestionSpec): QuestionType<DiagramQuestion> {
   const { clock, wrongRules } = spec
   const isVector = clock === 'vector'
@@ -64,7 +64,7 @@ export function createTimestampQuestionType(spec: TimestampQuestionSpec): Questi
   }
 
   function readTime(answer: QuestionAnswer, { name }: DiagramEvent): Timestamp | undefined {
-    const text = getAnswerText(answer, name).trim()
+    const text = getSingleValueAnswer(answer, name).trim()
     // A phone's number pad may have no comma, so "210" also means (2,1,0).
     const time = parseAnswerNumbers(isVector && /^\d{3}$/.test(text) ? text.replaceAll('', ' ') : text)
     return time.length === zero.length && time.every(Number.isFinite) ? time : undefined

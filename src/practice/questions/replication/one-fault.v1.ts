@@ -1,9 +1,9 @@
 import { capitalize, joinWithAnd } from '../../../core/checkers/strings.ts'
-import { getDirectQuorumKnobs } from '../../cases/quorum/scenario.ts'
-import { createShortRun } from '../../cases/short-run.ts'
+import { getClientCoordinatedQuorumKnobs } from '../../cases/quorum/scenario.ts'
+import { createPracticeScenario } from '../../cases/practice-scenario.ts'
 import type { FigureLayout, FigureShape } from '../../figure/figure.ts'
 import { drawFigureLabel } from '../../figure/labels.ts'
-import { getAnswerText } from '../grading.ts'
+import { getSingleValueAnswer } from '../grading.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
 
 /** The one-way delays in ms between each replica and the two clients. */
@@ -39,7 +39,7 @@ type Message = (typeof messages)[number]
 const formatReplicas = (list: readonly number[]): string => joinWithAnd(list.map((i) => `S${i + 1}`))
 const sortByDelay = (delays: readonly number[]): number[] =>
   replicas.toSorted((a, b) => (delays[a] ?? 0) - (delays[b] ?? 0))
-const findMessage = (answer: QuestionAnswer) => messages.find(({ id }) => id === getAnswerText(answer, 'drop'))
+const findMessage = (answer: QuestionAnswer) => messages.find(({ id }) => id === getSingleValueAnswer(answer, 'drop'))
 const toDrop = (type: Message['type'], replica = 0): QuestionAnswer => ({ drop: `${type} S${replica + 1}` })
 
 function playRace({ writer, reader }: Race, lost?: Message) {
@@ -208,10 +208,10 @@ export const questionType: QuestionType<Race> = {
     const links = [race.writer, race.reader].flatMap((delays, c) =>
       delays.map((ms, i) => ({ from: `c${c + 1}`, to: `n${i + 1}`, both: true, delayMs: [ms, ms] as const })),
     )
-    return createShortRun({
+    return createPracticeScenario({
       title: 'Quorums with one lost message',
       protocol: 'quorum',
-      knobs: getDirectQuorumKnobs(QUORUMS),
+      knobs: getClientCoordinatedQuorumKnobs(QUORUMS),
       nodes: QUORUMS.n,
       clients: 2,
       network: { links },

@@ -1,9 +1,9 @@
 import { drawReplicaRows } from '../../cases/quorum/draw.ts'
 import { formatQuorumSizes, formatReplicaCount, printQuorumCase, solveQuorumCase } from '../../cases/quorum/quorums.ts'
 import type { QuorumCase } from '../../cases/quorum/quorums.ts'
-import { countFewestNewReplicas, toQuorumScenario, type QuorumWriteState } from '../../cases/quorum/scenario.ts'
+import { countMinUpdatedReplicas, toQuorumScenario, type QuorumWriteState } from '../../cases/quorum/scenario.ts'
 import { drawFigureLabel } from '../../figure/labels.ts'
-import { getAnswerText } from '../grading.ts'
+import { getSingleValueAnswer } from '../grading.ts'
 import { appendNumberInputs, gradeEachField } from '../number-fields.ts'
 import type { AnswerField, QuestionAnswer, QuestionType } from '../question-type.ts'
 
@@ -19,7 +19,7 @@ const smallestRField: AnswerField = {
 
 const VERDICT_HEIGHT_PT = 14
 
-const countHolders = (given: QuorumRead): number => countFewestNewReplicas(given, given.state)
+const countHolders = (given: QuorumRead): number => countMinUpdatedReplicas(given, given.state)
 
 /** Answers the question for a number of replicas with the new value. */
 function toAnswer(
@@ -127,7 +127,7 @@ export const questionType: QuestionType<QuorumRead> = {
   },
   draw(given, answer, { layout, isChecked }) {
     const { n, r } = given
-    const chosen = Math.min(n, Number(getAnswerText(answer, 'holders')) || 0)
+    const chosen = Math.min(n, Number(getSingleValueAnswer(answer, 'holders')) || 0)
     const holders = isChecked ? countHolders(given) : chosen
     const tone = isChecked ? 'right' : 'selected'
     const brackets = [

@@ -10,7 +10,7 @@ import {
 } from '../../cases/chord/ring.ts'
 import type { ChordCase, ChordCaseLookup, ChordCaseRing } from '../../cases/chord/ring.ts'
 import { toChordScenario } from '../../cases/chord/scenario.ts'
-import { getAnswerList, gradeAllOrNothing } from '../grading.ts'
+import { getListAnswer, gradeAllOrNothing } from '../grading.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
 
 type Lookup = ChordCaseRing & ChordCaseLookup
@@ -25,7 +25,7 @@ const getHops = (given: Lookup): number[] => findChordPath(given, given).slice(1
 const toAnswer = (hops: readonly number[]): QuestionAnswer => ({ path: hops.map(String) })
 
 const readHops = ({ nodes }: Lookup, answer: QuestionAnswer): number[] =>
-  getAnswerList(answer, 'path')
+  getListAnswer(answer, 'path')
     .map(Number)
     .filter((node) => nodes.includes(node))
 

@@ -1,7 +1,6 @@
 import { censoredLowerBound, isCensored, type CensoredNumber } from '../metric-sample.ts'
 import type { BatchRunOutcome } from '../run-outcome.ts'
 
-/** Returns the outcome of a run that has one metric and no checks. */
 export const fakeOutcomeWithMetric = (amount: CensoredNumber | null, seed: number): BatchRunOutcome => ({
   seed,
   checksum: '',

@@ -1,6 +1,6 @@
 import { MIN_LEADER_TENURE } from '../../../core/checkers/leader-liveness.ts'
 import { microsToMs, type NodeId } from '../../../core/engine/protocol.ts'
-import { GRADER_HEARTBEAT_WAIT_MS, MAX_GRADING_DELAY_MS, ROUND_TRIP_MS } from '../grading-cluster-driver.ts'
+import { GRADER_HEARTBEAT_WAIT_MS, MAX_GRADING_DELAY_MS, GRADING_ROUND_TRIP_MS } from '../grading-cluster-driver.ts'
 import {
   getFiveServersLeaderFirst,
   syncLogsAndAwaitHeartbeat,
@@ -21,12 +21,12 @@ export const rivalCandidatesTestCase: GradingTestCase = (context) => {
   const [voter, a, b, ...rest] = servers.shuffleLeaderFirst()
   servers.partition([a, voter, ...rest.slice(0, 1)])
   servers.forceTimeout(a)
-  nemesis.wait(ROUND_TRIP_MS + GRADER_HEARTBEAT_WAIT_MS)
+  nemesis.wait(GRADING_ROUND_TRIP_MS + GRADER_HEARTBEAT_WAIT_MS)
   const crashing = challenge.faults.includes('crash') ? [a, voter] : []
   servers.partition([b, ...(crashing.length > 0 ? crashing : [voter]), ...rest.slice(1)])
   servers.crashAndRestart(crashing)
   servers.forceTimeout(b)
-  nemesis.wait(ROUND_TRIP_MS)
+  nemesis.wait(GRADING_ROUND_TRIP_MS)
 }
 
 /** Starts two elections at once. Neither candidate may win with the other's vote or with a duplicated vote. */
@@ -41,7 +41,7 @@ export const simultaneousCandidatesTestCase: GradingTestCase = (context) => {
   }
   servers.forceTimeout(a)
   servers.forceTimeout(b)
-  nemesis.wait(ROUND_TRIP_MS)
+  nemesis.wait(GRADING_ROUND_TRIP_MS)
 }
 
 /**
@@ -52,12 +52,12 @@ export const lateVoteRequestTestCase: GradingTestCase = (context) => {
   const { nemesis, servers } = context
   syncLogsAndAwaitHeartbeat(context)
   const [loserVoter, winner, loser, voter, next] = getFiveServersLeaderFirst(context)
-  const heldMs = 2 * ROUND_TRIP_MS + MAX_GRADING_DELAY_MS
+  const heldMs = 2 * GRADING_ROUND_TRIP_MS + MAX_GRADING_DELAY_MS
   for (const to of [winner, next]) nemesis.inject({ do: 'cut', from: loser, to })
   nemesis.inject({ do: 'cut', from: winner, to: loserVoter }, { do: 'hold', from: loser, to: voter, forMs: heldMs })
   servers.forceTimeout(winner)
   servers.forceTimeout(loser)
-  nemesis.wait(ROUND_TRIP_MS + 5)
+  nemesis.wait(GRADING_ROUND_TRIP_MS + 5)
   nemesis.inject({ do: 'drop', from: next, to: voter })
   servers.forceTimeout(next)
   nemesis.wait(heldMs)
@@ -72,7 +72,7 @@ export const staleLeaderHeartbeatTestCase: GradingTestCase = (context) => {
   servers.partition([old, voter])
   nemesis.wait(GRADER_HEARTBEAT_WAIT_MS)
   servers.forceTimeout(voter)
-  nemesis.wait(ROUND_TRIP_MS)
+  nemesis.wait(GRADING_ROUND_TRIP_MS)
 }
 
 const VOTE_DELAY_MS = 120
@@ -89,7 +89,7 @@ export const lateVotesTestCase: GradingTestCase = (context) => {
   for (const to of rest.slice(1)) nemesis.inject({ do: 'drop', from: a, to }, { do: 'cut', from: b, to })
   setExtraOutgoingDelay(context, leader, [a], VOTE_DELAY_MS)
   servers.forceTimeout(a)
-  nemesis.wait(ROUND_TRIP_MS)
+  nemesis.wait(GRADING_ROUND_TRIP_MS)
   for (const to of [leader, ...rest.slice(0, 1)]) nemesis.inject({ do: 'cut', from: a, to, oneWay: true })
   servers.forceTimeout(a)
   servers.forceTimeout(b)

@@ -4,7 +4,7 @@ import {
   type OperationRecordGetter,
   type GradingClientRequest,
 } from '../grading-client-driver.ts'
-import { GRADER_HEARTBEAT_WAIT_MS, MAX_GRADING_DELAY_MS, ROUND_TRIP_MS } from '../grading-cluster-driver.ts'
+import { GRADER_HEARTBEAT_WAIT_MS, MAX_GRADING_DELAY_MS, GRADING_ROUND_TRIP_MS } from '../grading-cluster-driver.ts'
 import {
   runUntilHeartbeatArrives,
   getFiveServersLeaderFirst,
@@ -55,7 +55,7 @@ export const deposedLeaderTestCase: GradingTestCase = (context) => {
   }
   servers.electLeader(next, [a, b])
   writeUntilOk(context, key, [next, a, b])
-  clients.awaitOk(clients.send(old, clients.makeRead(key)), ROUND_TRIP_MS)
+  clients.awaitOk(clients.send(old, clients.makeRead(key)), GRADING_ROUND_TRIP_MS)
   servers.partition([old, follower, a])
   nemesis.wait(GRADER_HEARTBEAT_WAIT_MS)
   if (servers.forceElection(old, [a, follower])) readUntilOk(context, key, [old, follower, a])
@@ -85,7 +85,7 @@ export const staleLogTailTestCase: GradingTestCase = (context) => {
   strandWrites(context, [old, follower], key)
   nemesis.wait(MAX_GRADING_DELAY_MS)
   servers.electLeader(next, [a, b, follower])
-  nemesis.wait(ROUND_TRIP_MS)
+  nemesis.wait(GRADING_ROUND_TRIP_MS)
   servers.partition([next, a, follower])
   writeUntilOk(context, key, [next, a, follower])
   if (servers.forceElection(old, [follower, b])) readUntilOk(context, key, [old, follower, b])
@@ -120,9 +120,9 @@ export const reelectedLeaderTestCase: GradingTestCase = (context) => {
   const isElected = servers.forceElection(old, [next, a, follower])
   nemesis.inject({ do: 'release', ...ackLink })
   if (!isElected) return
-  nemesis.wait(ROUND_TRIP_MS)
+  nemesis.wait(GRADING_ROUND_TRIP_MS)
   servers.partition([old, follower, next])
-  clients.awaitOk(clients.send(old, clients.makeWrite(key)), ROUND_TRIP_MS + 10)
+  clients.awaitOk(clients.send(old, clients.makeWrite(key)), GRADING_ROUND_TRIP_MS + 10)
   nemesis.inject({ do: 'heal' })
   readUntilOk(context, key, [servers.electLeader(a, [b, follower])])
 }
@@ -145,7 +145,7 @@ export const lateAppendAckTestCase: GradingTestCase = (context) => {
   clients.send(leader, clients.makeRead(key))
   nemesis.wait(MAX_GRADING_DELAY_MS)
   for (const to of servers.except(leader)) nemesis.inject({ do: 'cut', from: leader, to, oneWay: true })
-  clients.awaitOk(clients.send(leader, clients.makeWrite(key)), ACK_DELAY_MS + ROUND_TRIP_MS)
+  clients.awaitOk(clients.send(leader, clients.makeWrite(key)), ACK_DELAY_MS + GRADING_ROUND_TRIP_MS)
   readUntilOk(context, key, [servers.electLeader(a, [b, c])])
 }
 
@@ -170,7 +170,7 @@ export const raftFigure8TestCase: GradingTestCase = (context) => {
   servers.electLeader(s1, [a, b, s2])
   replicateThenCut(context, early, s1, [a, b])
   clients.send(s1, clients.makeWrite(otherKey))
-  clients.awaitOk(early, GRADER_HEARTBEAT_WAIT_MS + ROUND_TRIP_MS)
+  clients.awaitOk(early, GRADER_HEARTBEAT_WAIT_MS + GRADING_ROUND_TRIP_MS)
   // (d) S5 is elected because its last entry has a later term, and overwrites the old write.
   servers.electLeader(rival, [a, b])
   readUntilOk(context, key, [rival, a, b])
@@ -199,12 +199,12 @@ export const retryAfterFailoverTestCase: GradingTestCase = (context) => {
   const key = clients.randomKey()
   const [leader, next, ...others] = servers.shuffleLeaderFirst()
   const first = sendAndDropResponse(context, clients.makeWrite(key))
-  nemesis.wait(2 * ROUND_TRIP_MS)
+  nemesis.wait(2 * GRADING_ROUND_TRIP_MS)
   servers.crashAndRestart(servers.ids, challenge.knobs.clientTimeoutMs - 3 * GRADER_HEARTBEAT_WAIT_MS)
   servers.forceElection(next, [leader, ...others])
   servers.stabilize()
   // Wait for the retry first, because a new write could make the leader answer old requests too.
-  clients.awaitOk(first, 2 * GRADER_HEARTBEAT_WAIT_MS + 2 * ROUND_TRIP_MS)
+  clients.awaitOk(first, 2 * GRADER_HEARTBEAT_WAIT_MS + 2 * GRADING_ROUND_TRIP_MS)
   writeUntilOk(context, key)
   readUntilOk(context, key)
 }
@@ -221,7 +221,7 @@ export const lateDuplicateRequestTestCase: GradingTestCase = (context) => {
   const [leader, a, b] = getFiveServersLeaderFirst(context)
   const [client, repeated] = [clients.pickIdleClient(), clients.makeWrite(key)]
   const link = { from: client, to: leader }
-  const dueMs = nemesis.nextMs + DUPLICATE_DELAY_MS + ROUND_TRIP_MS
+  const dueMs = nemesis.nextMs + DUPLICATE_DELAY_MS + GRADING_ROUND_TRIP_MS
   nemesis.inject({ do: 'duplicate', ...link }, { do: 'hold', ...link, forMs: DUPLICATE_DELAY_MS })
   clients.awaitOk(clients.send(leader, repeated, client))
   clients.retryUntilOk(() => clients.awaitOk(clients.send(servers.pickTarget(), repeated, client)))

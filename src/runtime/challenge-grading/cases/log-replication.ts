@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import { GRADING_WORKLOAD_KEYS } from '../grading-client-driver.ts'
-import { GRADER_HEARTBEAT_WAIT_MS, MAX_GRADING_DELAY_MS, ROUND_TRIP_MS } from '../grading-cluster-driver.ts'
+import { GRADER_HEARTBEAT_WAIT_MS, MAX_GRADING_DELAY_MS, GRADING_ROUND_TRIP_MS } from '../grading-cluster-driver.ts'
 import {
   awaitLogConvergence,
   syncLogsAndAwaitHeartbeat,
@@ -39,7 +39,7 @@ function cutLeaderWithAcksInFlight(context: GradingTestContext, leader: NodeId, 
   }
   clients.send(leader, clients.makeWrite(key))
   clients.send(leader, clients.makeRead(key))
-  nemesis.wait(ROUND_TRIP_MS)
+  nemesis.wait(GRADING_ROUND_TRIP_MS)
   for (const to of followers) nemesis.inject({ do: 'cut', from: leader, to, oneWay: true })
 }
 

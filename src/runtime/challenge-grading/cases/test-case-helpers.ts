@@ -9,7 +9,7 @@ import type { AdaptiveNemesis } from '../adaptive-nemesis.ts'
 import {
   GRADER_HEARTBEAT_WAIT_MS,
   MAX_GRADING_DELAY_MS,
-  ROUND_TRIP_MS,
+  GRADING_ROUND_TRIP_MS,
   type GradingClusterDriver,
 } from '../grading-cluster-driver.ts'
 
@@ -81,7 +81,7 @@ export function syncLogsAndAwaitHeartbeat(context: GradingTestContext): void {
   // A write makes later elections slower to simulate, so write only if the logs differ or are empty.
   if (challenge.clients > 0 && (first.length === 0 || !others.every((log) => isSameList(log, first))))
     return syncLogsWithCurrentTermWrite(context, clients.randomKey())
-  runUntilHeartbeatArrives(context, nemesis.nowMs - ROUND_TRIP_MS)
+  runUntilHeartbeatArrives(context, nemesis.nowMs - GRADING_ROUND_TRIP_MS)
 }
 
 /** Waits until every follower has reset its election timer after `sinceMs`, up to `GRADER_HEARTBEAT_WAIT_MS`. */

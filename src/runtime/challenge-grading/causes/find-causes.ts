@@ -9,16 +9,16 @@ import {
   CounterfactualRunner,
   findResponseStep,
   getServerIds,
-  getVariables,
+  getProgramVariables,
   type ProgramVariables,
   type RecordedRun,
-  type ServerStep,
-  type StepOverride,
+  type RecordedServerStep,
+  type ServerStepOverride,
 } from './recorded-run.ts'
 
 /** Finds the steps that explain a violation. Nothing here knows the names of a program's messages or variables. */
 
-export type FailureCause = { readonly step: ServerStep } & (
+export type FailureCause = { readonly step: RecordedServerStep } & (
   | { readonly kind: 'lostWrite'; readonly write: OperationRecord; readonly replacement: OperationRecord | undefined }
   | { readonly kind: 'storedTwice'; readonly write: OperationRecord }
   /** A variable that a restart changed. A rerun that keeps the variable has no violation. */
@@ -43,11 +43,11 @@ type Delivery = TraceEventOf<'deliver'>
 interface FailureAnalysis {
   readonly causes: readonly FailureCause[]
   /** The elections, except those without which a rerun has the same violation. */
-  readonly elections: readonly ServerStep[]
+  readonly elections: readonly RecordedServerStep[]
 }
 
 /** Explains the violation of a recorded run, with the help of a limited number of reruns. */
-export function analyzeFailure(challenge: CodingChallenge, run: RecordedRun, violation: Verdict): FailureAnalysis {
+export function findFailureCauses(challenge: CodingChallenge, run: RecordedRun, violation: Verdict): FailureAnalysis {
   const runner = new CounterfactualRunner(challenge, run.plan, violation)
   const involved = run.operations.filter(({ op }) => violation.evidence.operations?.includes(op.id))
   const losses = findLostWrites(run, involved)
@@ -56,7 +56,7 @@ export function analyzeFailure(challenge: CodingChallenge, run: RecordedRun, vio
   const messages = findDecisiveMessages(challenge, run, runner)
   const responses = involved.flatMap((request) => checkResponse(challenge, run, request, violation))
   const responders = run.operations.flatMap((request) => findResponseStep(run, request) ?? [])
-  const elections = findElections(run).filter(({ after }, i, all) => {
+  const elections = findLeaderElectionSteps(run).filter(({ after }, i, all) => {
     const isSameTerm = (state: NodeState) =>
       state.id === after.id && getLeaderTerm(run, state) === getLeaderTerm(run, after)
     const isLast = all.findLastIndex((other) => other.after.id === after.id) === i
@@ -76,8 +76,7 @@ function getLeaderTerm({ plan }: RecordedRun, state: NodeState): number | null |
   return kind === 'leader' ? epoch : undefined
 }
 
-/** Returns the steps in which a server becomes the leader of a term. */
-export const findElections = (run: RecordedRun): readonly ServerStep[] =>
+export const findLeaderElectionSteps = (run: RecordedRun): readonly RecordedServerStep[] =>
   run.steps.filter(({ before, after }) => ![undefined, getLeaderTerm(run, before)].includes(getLeaderTerm(run, after)))
 
 const getStoredWrites = ({ plan }: RecordedRun, state: NodeState) => plan.protocol.replica(state).map(({ op }) => op)
@@ -118,7 +117,7 @@ function findForgottenVariables(
     const crash =
       type === 'start' && steps.findLast(({ event }, j) => j < i && event.node === node && event.type === 'crash')
     if (!crash) return []
-    const [old, now] = [getVariables(crash.before), getVariables(step.after)]
+    const [old, now] = [getProgramVariables(crash.before), getProgramVariables(step.after)]
     return PLACES.flatMap((place) =>
       Object.entries(old[place] ?? {})
         // A leader that stays the leader would only undo the crash.
@@ -135,12 +134,12 @@ function findForgottenVariables(
   })
   const isPreventedByKeeping = (kept: typeof changes): boolean => {
     const latest = new Map<NodeId, ProgramVariables>()
-    const keep: StepOverride = (event, { id }, result) => {
+    const keep: ServerStepOverride = (event, { id }, result) => {
       const old = latest.get(id)
       const restored = kept.filter(
         ({ step }) => event.kind === 'start' && step.event.node === id && step.event.at === event.at,
       )
-      const context = { ...getVariables(result) }
+      const context = { ...getProgramVariables(result) }
       for (const { place, name } of restored) context[place] = { ...context[place], [name]: old?.[place]?.[name] }
       latest.set(id, context)
       return { ...result, context }
@@ -190,7 +189,7 @@ function findDecisiveMessages(
     ({ delivery, isReordered }) => isLateOrCopy(delivery) || (isReordered && isOrderDecisive),
   )
   const suspectIds = new Set(suspects.map(({ delivery }) => getId(delivery)))
-  const deliverOnly = (kept: typeof suspects): StepOverride => {
+  const deliverOnly = (kept: typeof suspects): ServerStepOverride => {
     const ids = new Set(kept.map(({ delivery }) => getId(delivery)))
     const isDropped = (event: Delivery) =>
       (isLateOrCopy(event) || suspectIds.has(getId(event))) && !ids.has(getId(event))
@@ -245,7 +244,7 @@ function checkResponse(
   // A program may also keep the write outside the data that it tracks.
   const mentions = ({ state }: (typeof nodes)[number]) =>
     PLACES.some((place) =>
-      JSON.stringify(getVariables(state)[place] ?? {}).includes(JSON.stringify(write?.op.id ?? null)),
+      JSON.stringify(getProgramVariables(state)[place] ?? {}).includes(JSON.stringify(write?.op.id ?? null)),
     )
   const holders = all.filter(
     (id) =>

@@ -14,10 +14,10 @@ import { finishAndGradeRun, type GradedRun } from '../grade.ts'
 /** The variables of a student's program on one server. Both are undefined until the server has started. */
 export type ProgramVariables = Partial<Readonly<Record<'state' | 'disk', Readonly<Record<string, unknown>>>>>
 
-export const getVariables = ({ context }: { readonly context: unknown }) => context as ProgramVariables
+export const getProgramVariables = ({ context }: { readonly context: unknown }) => context as ProgramVariables
 
 /** One event that a server handled, or its crash. */
-export interface ServerStep {
+export interface RecordedServerStep {
   readonly event: HandledNodeEvent
   readonly before: NodeState
   readonly after: NodeState
@@ -30,20 +30,20 @@ export interface ServerStep {
 export interface RecordedRun {
   readonly plan: RunPlan
   readonly trace: readonly TraceEvent[]
-  readonly steps: readonly ServerStep[]
+  readonly steps: readonly RecordedServerStep[]
   readonly operations: readonly OperationRecord[]
 }
 
 /** Simulates a scenario and keeps each server's state before and after each of its steps. */
 export function recordRun(scenario: Scenario, protocol: Protocol): RecordedRun {
   const plan = createRunPlan(scenario, protocol)
-  const [trace, steps]: [TraceEvent[], ServerStep[]] = [[], []]
+  const [trace, steps]: [TraceEvent[], RecordedServerStep[]] = [[], []]
   const recorder: RunStepReducer<null> = {
     id: 'server-steps',
     start: () => null,
     step(_state, event, before, after, _config, effects = []) {
       if (after.role === 'client') return null
-      const [old, now] = [getVariables(before), getVariables(after)]
+      const [old, now] = [getProgramVariables(before), getProgramVariables(after)]
       const hasEffect = effects.length > 0 || old.state !== now.state || old.disk !== now.disk
       const responds = effects.some((effect) => effect.type === 'send' && effect.params.message.type === 'response')
       steps.push({ event, before, after, hasEffect, ...(responds && { world: simulation.world() }) })
@@ -65,7 +65,7 @@ export function findResponseStep({ trace, steps }: RecordedRun, { returnId = -1 
 type StepResult = ReturnType<CompiledStatechart<unknown>['step']>
 
 /** Returns a replacement for the result of a server's step, or `ignore` to skip the step. */
-export type StepOverride = (event: TraceEvent, before: NodeState, result: StepResult) => StepResult | 'ignore'
+export type ServerStepOverride = (event: TraceEvent, before: NodeState, result: StepResult) => StepResult | 'ignore'
 
 /** The limit on the reruns that test the causes of one failure, in simulation steps. */
 const MAX_RERUN_STEPS = 20_000
@@ -84,13 +84,13 @@ export class CounterfactualRunner {
   }
 
   /** Returns true only if a rerun shows that the changes remove the violation. */
-  prevents(override: StepOverride, changes?: Partial<Scenario>): boolean {
+  prevents(override: ServerStepOverride, changes?: Partial<Scenario>): boolean {
     const graded = this.rerun(override, changes)
     return graded !== undefined && !this.isViolatedIn(graded)
   }
 
   /** Returns the violation of the same check in a rerun. Undefined if there is none, or if no steps are left. */
-  findViolation(override: StepOverride): Verdict | undefined {
+  findViolation(override: ServerStepOverride): Verdict | undefined {
     const violation = this.rerun(override)?.violation
     return violation?.check === this.violation.check ? violation : undefined
   }
@@ -100,7 +100,7 @@ export class CounterfactualRunner {
     return holds === false || verdicts.some(({ check, holds: own }) => check === this.violation.check && !own)
   }
 
-  private rerun(override: StepOverride, changes?: Partial<Scenario>): GradedRun | undefined {
+  private rerun(override: ServerStepOverride, changes?: Partial<Scenario>): GradedRun | undefined {
     if (this.stepsLeft <= 0) return undefined
     const scenario = { ...this.plan.scenario, ...changes }
     const plan = changes ? createRunPlan(scenario, this.plan.protocol) : this.plan

@@ -4,11 +4,11 @@ import { benchmarkPrograms } from '../../../content/challenges/benchmark/index.t
 import type { CodingChallenge } from '../../../content/challenges/challenge.ts'
 import { codingChallenges } from '../../../content/challenges/registry.ts'
 import { loadProtocolFor } from '../../../content/protocol-registry.ts'
-import { generateAndGradeRun, gradeScenario, GRADING_RUN_COUNT } from '../grade.ts'
-import { continueBugSearch, DEFAULT_SEARCH_EVENTS, startBugSearch } from './bug-search.ts'
-import { playRandomMove } from './moves.ts'
-import { SearchRun } from './search-run.ts'
-import { drawSwarmConfig } from './swarm.ts'
+import { generateAndGradeRun, gradeChallengeScenario, GRADING_RUN_COUNT } from '../grade.ts'
+import { continueBugSearch, DEFAULT_BUG_SEARCH_EVENTS, startBugSearch } from './bug-search.ts'
+import { playRandomBugSearchMove } from './moves.ts'
+import { BugSearchRun } from './search-run.ts'
+import { randomSwarmTestingConfig } from './swarm-testing-config.ts'
 
 type BenchmarkProgram = (typeof benchmarkPrograms)[number]
 
@@ -24,7 +24,7 @@ test.each([
   const [challenge, protocol] = await loadById(id)
   const { failure } = continueBugSearch(challenge, protocol, startBugSearch(0), 20_000)
   expect(failure?.violation?.check).toBe(check)
-  expect(failure && gradeScenario(challenge, protocol, failure.scenario).verdicts).toEqual(failure?.verdicts)
+  expect(failure && gradeChallengeScenario(challenge, protocol, failure.scenario).verdicts).toEqual(failure?.verdicts)
 })
 
 test.each(correctPrograms)('raises no false alarm on $id', async (program) => {
@@ -45,10 +45,16 @@ describe('injects only the faults of the challenge', () => {
   async function generateScripts(id: string, number: number) {
     const [, protocol] = await loadById(id)
     return [1, 2, 3, 4, 5, 6].flatMap((seed) => {
-      const run = new SearchRun(codingChallenges[number - 1] as CodingChallenge, protocol, seed)
+      const run = new BugSearchRun(codingChallenges[number - 1] as CodingChallenge, protocol, seed)
       const method = { timer: 'election', ticks: 1 }
-      const context = { run, method, situations: {}, considered: new Set<string>(), swarm: drawSwarmConfig(run) }
-      for (let left = context.swarm.length; left > 0; left--) playRandomMove(context)
+      const context = {
+        run,
+        method,
+        situations: {},
+        considered: new Set<string>(),
+        swarm: randomSwarmTestingConfig(run),
+      }
+      for (let left = context.swarm.length; left > 0; left--) playRandomBugSearchMove(context)
       return run.nemesis.planSoFar.script
     })
   }
@@ -79,7 +85,7 @@ describe.runIf(process.env['BUG_SEARCH'] === 'all')('with the default budget', {
     continueBugSearch(
       ...(await load(program)),
       startBugSearch(Number(process.env['FIRST_SEED'] ?? 0)),
-      DEFAULT_SEARCH_EVENTS,
+      DEFAULT_BUG_SEARCH_EVENTS,
     )
 
   test.each(correctPrograms)('raises no false alarm on $id', async (program) => {

@@ -8,34 +8,33 @@ import { awaitStableLeader } from '../cases/elections.ts'
 import { awaitLogConvergence, readUntilOk, writeUntilOk } from '../cases/test-case-helpers.ts'
 import { gradeGeneratedRun, type GradedRun } from '../grade.ts'
 import { getChallengeFaultModel } from './fault-model.ts'
-import { findElectionMethod, type ElectionMethod } from './force-election.ts'
-import type { SearchMoveContext } from './move-helpers.ts'
-import { playRandomMove } from './moves.ts'
-import { ViolationFound } from './probe-helpers.ts'
-import { SearchRun } from './search-run.ts'
-import { drawSwarmConfig } from './swarm.ts'
+import { findForcedElectionMethod, type ForcedElectionMethod } from './force-election.ts'
+import type { BugSearchMoveContext } from './move-helpers.ts'
+import { playRandomBugSearchMove } from './moves.ts'
+import { ViolationFoundError } from './probe-helpers.ts'
+import { BugSearchRun } from './search-run.ts'
+import { randomSwarmTestingConfig } from './swarm-testing-config.ts'
 
 /** The default budget of a search. It counts simulation events, so the verdict is the same on every machine. */
-export const DEFAULT_SEARCH_EVENTS = 200_000
+export const DEFAULT_BUG_SEARCH_EVENTS = 200_000
 
 /** The state of a search between two calls of `continueBugSearch`. It is plain data, so it can go to a worker. */
-export interface BugSearch {
+export interface BugSearchState {
   readonly seed: number
-  /** The number of runs so far. */
   readonly runs: number
   /** The number of runs in which no guarantee was violated but a check was undecided. */
   readonly undecidedRuns: number
   readonly events: number
   /** The first run that violated a guarantee. The search stops there. */
   readonly failure?: GradedRun
-  readonly electionMethod?: ElectionMethod
+  readonly electionMethod?: ForcedElectionMethod
   /** How often the probes have met each kind of situation. */
   readonly situations?: Readonly<Record<string, number>>
 }
 
 export const canSearchForBugs = ({ servers }: CodingChallenge): boolean => servers > 1
 
-export const startBugSearch = (seed: number): BugSearch => ({ seed, runs: 0, undecidedRuns: 0, events: 0 })
+export const startBugSearch = (seed: number): BugSearchState => ({ seed, runs: 0, undecidedRuns: 0, events: 0 })
 
 /**
  * Generates runs until one fails or the search has used `untilEvents` events in total. The result does not depend on
@@ -44,20 +43,20 @@ export const startBugSearch = (seed: number): BugSearch => ({ seed, runs: 0, und
 export function continueBugSearch(
   challenge: CodingChallenge,
   protocol: Protocol,
-  search: BugSearch,
+  search: BugSearchState,
   untilEvents: number,
-): BugSearch {
+): BugSearchState {
   let { runs, undecidedRuns, events, failure } = search
   const method = search.electionMethod ?? findElectionMethodSafely(challenge, protocol)
   const situations = { ...search.situations }
   while (!failure && events < untilEvents) {
-    const run = new SearchRun(
+    const run = new BugSearchRun(
       challenge,
       protocol,
       createSequentialRng(search.seed, `run ${runs}`).integer(1, MAX_RUN_SEED),
     )
     const graded = gradeGeneratedRun(run, () =>
-      playRun({ run, method, situations, considered: new Set(), swarm: drawSwarmConfig(run) }),
+      playRun({ run, method, situations, considered: new Set(), swarm: randomSwarmTestingConfig(run) }),
     )
     runs++
     events += Math.max(1, run.events)
@@ -78,29 +77,29 @@ export function continueBugSearch(
 const MAX_RUN_SEED = 999_999_999
 
 /** Falls back to waiting for timeouts if the program has no elections, or floods the network. */
-function findElectionMethodSafely(challenge: CodingChallenge, protocol: Protocol): ElectionMethod {
+function findElectionMethodSafely(challenge: CodingChallenge, protocol: Protocol): ForcedElectionMethod {
   try {
-    if (getChallengeFaultModel(challenge).hasElections) return findElectionMethod(challenge, protocol)
+    if (getChallengeFaultModel(challenge).hasElections) return findForcedElectionMethod(challenge, protocol)
   } catch (error) {
     if (!(error instanceof MessageFloodError || error instanceof ScenarioError)) throw error
   }
   return { ticks: 1 }
 }
 
-function playRun(context: SearchMoveContext): void {
+function playRun(context: BugSearchMoveContext): void {
   const { run } = context
   run.nemesis.wait(1)
   try {
-    for (let left = context.swarm.length; left > 0; left--) playRandomMove(context)
+    for (let left = context.swarm.length; left > 0; left--) playRandomBugSearchMove(context)
     // The probes have already checked the safety of a series of leaders.
     if (context.swarm.divergence < 1 || run.rng.chance(0.4)) recover(context)
   } catch (error) {
-    if (!(error instanceof ViolationFound)) throw error
+    if (!(error instanceof ViolationFoundError)) throw error
   }
 }
 
 /** Picks a bare majority. With elections, it often has no leader and only one server whose log is up to date. */
-function pickSurvivors(run: SearchRun): readonly NodeId[] {
+function pickSurvivors(run: BugSearchRun): readonly NodeId[] {
   const { rng, servers, majority } = run
   const first = run.challenge.quorum === 'first' ? servers.ids.slice(0, 1) : []
   const [newest, ...older] = rng
@@ -111,7 +110,7 @@ function pickSurvivors(run: SearchRun): readonly NodeId[] {
 }
 
 /** Ends the faults and lets the servers recover unaided, so that the checks of liveness apply. */
-function recover({ run, swarm }: SearchMoveContext): void {
+function recover({ run, swarm }: BugSearchMoveContext): void {
   const { rng, servers, challenge } = run
   run.settle()
   run.freeClients(challenge.clients)

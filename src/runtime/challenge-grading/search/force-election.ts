@@ -1,9 +1,9 @@
 import type { NodeId, Protocol } from '../../../core/engine/protocol.ts'
 import type { CodingChallenge } from '../../../content/challenges/challenge.ts'
-import { SearchRun } from './search-run.ts'
+import { BugSearchRun } from './search-run.ts'
 
 /** The way to make a chosen server win an election. It depends on the program, so the search finds it by trial. */
-export interface ElectionMethod {
+export interface ForcedElectionMethod {
   /** The timer that starts an election when it is fired. Absent if the program reads the clock instead. */
   readonly timer?: string
   /** The number of times to fire the timer at once. It is more than 1 for a program that counts ticks. */
@@ -18,7 +18,7 @@ const TICK_STEPS = 3
 
 /** Fires timers of each server until it sends a message. `getTimer` picks from the running timers, longest first. */
 function fireUntilSend(
-  run: SearchRun,
+  run: BugSearchRun,
   servers: readonly NodeId[],
   ticks: number,
   getTimer: (timers: readonly string[]) => string | undefined,
@@ -36,7 +36,7 @@ function fireUntilSend(
 }
 
 /** Waits until each server has sent a message on its own. */
-function waitForTimeouts(run: SearchRun, servers: readonly NodeId[]): void {
+function waitForTimeouts(run: BugSearchRun, servers: readonly NodeId[]): void {
   const { sends } = run.seen
   run.nemesis.waitUntil(
     () => servers.every((id) => run.seen.sends[id] !== sends[id]),
@@ -47,8 +47,8 @@ function waitForTimeouts(run: SearchRun, servers: readonly NodeId[]): void {
 
 /** Makes the election timeouts of these servers expire. */
 export function expireElectionTimeouts(
-  run: SearchRun,
-  { timer, ticks }: ElectionMethod,
+  run: BugSearchRun,
+  { timer, ticks }: ForcedElectionMethod,
   servers: readonly NodeId[],
 ): void {
   if (timer === undefined) return waitForTimeouts(run, servers)
@@ -56,7 +56,7 @@ export function expireElectionTimeouts(
 }
 
 /** Makes a leader send its next heartbeat now. */
-export function forceHeartbeat(run: SearchRun, { timer, ticks }: ElectionMethod, leader: NodeId): void {
+export function forceHeartbeat(run: BugSearchRun, { timer, ticks }: ForcedElectionMethod, leader: NodeId): void {
   if (timer === undefined) return waitForTimeouts(run, [leader])
   const { sends } = run.seen
   const timers = run.timersOf(leader).toReversed()
@@ -65,7 +65,7 @@ export function forceHeartbeat(run: SearchRun, { timer, ticks }: ElectionMethod,
 }
 
 /** Makes a leader step down, if possible without giving it a newer leader's entries. */
-function depose(run: SearchRun, method: ElectionMethod, leader: NodeId): void {
+function depose(run: BugSearchRun, method: ForcedElectionMethod, leader: NodeId): void {
   const isDeposed = () => !run.leaders.includes(leader)
   if (run.rng.chance(0.2)) run.restart([leader])
   const [witness] = run.servers.except(...run.leaders).toSorted((a, b) => run.termOf(b) - run.termOf(a))
@@ -85,9 +85,9 @@ function depose(run: SearchRun, method: ElectionMethod, leader: NodeId): void {
 }
 
 /** Connects a candidate to voters that are willing to vote, so that the candidate's next timeout starts an election. */
-export function prepareElection(
-  run: SearchRun,
-  method: ElectionMethod,
+export function prepareForcedElection(
+  run: BugSearchRun,
+  method: ForcedElectionMethod,
   candidate: NodeId,
   voters: readonly NodeId[],
 ): void {
@@ -105,8 +105,8 @@ export function prepareElection(
 
 /** Starts elections at `candidate` until `isDone` holds. Returns false if the candidate loses them. */
 export function campaignUntil(
-  run: SearchRun,
-  method: ElectionMethod,
+  run: BugSearchRun,
+  method: ForcedElectionMethod,
   candidate: NodeId,
   isDone: () => boolean,
 ): boolean {
@@ -124,19 +124,19 @@ export function campaignUntil(
 
 /** Tries to make `candidate` the leader of a new term, and returns as soon as any server is elected. */
 export function forceElection(
-  run: SearchRun,
-  method: ElectionMethod,
+  run: BugSearchRun,
+  method: ForcedElectionMethod,
   candidate: NodeId,
   voters: readonly NodeId[],
 ): boolean {
-  prepareElection(run, method, candidate, voters)
+  prepareForcedElection(run, method, candidate, voters)
   const { elected } = run.seen
   return campaignUntil(run, method, candidate, () => run.seen.elected !== elected)
 }
 
 /** Finds the cheapest method that moves the leadership to another server in a healthy cluster. */
-export function findElectionMethod(challenge: CodingChallenge, protocol: Protocol): ElectionMethod {
-  const run = new SearchRun(challenge, protocol, 1)
+export function findForcedElectionMethod(challenge: CodingChallenge, protocol: Protocol): ForcedElectionMethod {
+  const run = new BugSearchRun(challenge, protocol, 1)
   const waiting = { ticks: 1 }
   run.nemesis.wait(1)
   run.servers.stabilize(false)

@@ -1,15 +1,15 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { ProbeContext } from './probe-helpers.ts'
+import type { ViolationProbeContext } from './probe-helpers.ts'
 import { probeForViolations } from './probes.ts'
-import type { SearchRun } from './search-run.ts'
-import type { SwarmConfig } from './swarm.ts'
+import type { BugSearchRun } from './search-run.ts'
+import type { SwarmTestingConfig } from './swarm-testing-config.ts'
 
-export interface SearchMoveContext extends ProbeContext {
-  readonly swarm: SwarmConfig
+export interface BugSearchMoveContext extends ViolationProbeContext {
+  readonly swarm: SwarmTestingConfig
 }
 
 /** Simulates until the network is idle, or only for a few more events. Probes after each milestone. */
-export function simulateAndProbe(context: SearchMoveContext, haste = context.swarm.haste): void {
+export function simulateAndProbe(context: BugSearchMoveContext, haste = context.swarm.haste): void {
   const { run } = context
   const { rng } = run
   const counter = rng.pick(['changes', 'changes', 'deliveries', 'milestones'] as const)
@@ -25,13 +25,13 @@ export function simulateAndProbe(context: SearchMoveContext, haste = context.swa
 }
 
 /** Picks the server that changed last, the leader, or any server. */
-export function pickFaultTarget(run: SearchRun): NodeId {
+export function pickFaultTarget(run: BugSearchRun): NodeId {
   const { rng, seen } = run
   return rng.pick([seen.lastChanged, seen.lastChanged, run.leaders.at(-1), undefined]) ?? rng.pick(run.servers.ids)
 }
 
-/** Picks a candidate that can probably win, often one with writes of its own, and just enough voters. */
-export function pickElectorate(run: SearchRun): readonly [NodeId, readonly NodeId[]] {
+/** Picks a candidate that can probably win, often one with writes of its own, and a minimal set of voters. */
+export function pickCandidateAndVoters(run: BugSearchRun): readonly [NodeId, readonly NodeId[]] {
   const { rng, servers, leaders, majority } = run
   const { elected } = run.seen
   const supportersOf = (candidate: NodeId) =>
@@ -53,7 +53,7 @@ export function pickElectorate(run: SearchRun): readonly [NodeId, readonly NodeI
 
 /** Sends one request or a burst. A server that does not react at once gets time for its next timer. */
 export function sendRandomRequests(
-  { run, swarm }: SearchMoveContext,
+  { run, swarm }: BugSearchMoveContext,
   to: NodeId,
   isBurst = run.rng.chance(swarm.bursts),
   reads = swarm.reads,
@@ -78,7 +78,7 @@ export function sendRandomRequests(
 }
 
 /** Picks the server for a request: usually a leader, and often the latest. */
-export function pickRequestTarget({ rng, leaders, servers, challenge }: SearchRun): NodeId {
+export function pickRequestTarget({ rng, leaders, servers, challenge }: BugSearchRun): NodeId {
   const preferred = challenge.quorum === 'first' ? servers.ids.slice(0, 1) : leaders
   return (
     (rng.chance(0.6) && leaders.at(-1)) || rng.pick(preferred.length > 0 && rng.chance(0.9) ? preferred : servers.ids)

@@ -7,33 +7,33 @@ import {
   expireElectionTimeouts,
   forceElection,
   forceHeartbeat,
-  prepareElection,
+  prepareForcedElection,
 } from './force-election.ts'
 import {
-  deliverLostMessagesOf,
+  deliverLostMessagesFrom,
   deliverLostMessagesTo,
   listMessageShapes,
-  replayOfShape,
+  replayMessageShape,
   replayOldReplies,
-} from './old-messages.ts'
+} from './replay-old-messages.ts'
 import {
-  pickElectorate,
+  pickCandidateAndVoters,
   pickRequestTarget,
   pickFaultTarget,
   simulateAndProbe,
   sendRandomRequests,
-  type SearchMoveContext,
+  type BugSearchMoveContext,
 } from './move-helpers.ts'
 import { probeForViolations } from './probes.ts'
-import type { SearchMove } from './swarm.ts'
+import type { BugSearchMove } from './swarm-testing-config.ts'
 
-export function playRandomMove(context: SearchMoveContext): void {
+export function playRandomBugSearchMove(context: BugSearchMoveContext): void {
   moves[context.run.rng.pick(context.swarm.moves)](context)
   probeForViolations(context)
 }
 
 /** Lets a new leader replicate writes to only some servers. Prefers a minority until some logs differ. */
-function replicatePartially(context: SearchMoveContext, leader: NodeId): void {
+function replicatePartially(context: BugSearchMoveContext, leader: NodeId): void {
   const { run } = context
   const { rng, servers, majority } = run
   if (rng.chance(0.2)) {
@@ -59,15 +59,15 @@ function replicatePartially(context: SearchMoveContext, leader: NodeId): void {
 }
 
 /** Plays up to two other moves in the middle of a move. */
-function interleaveMoves(context: SearchMoveContext): void {
+function interleaveMoves(context: BugSearchMoveContext): void {
   const { run, swarm } = context
   const simple = swarm.moves.filter((move) => !['delayReplies', 'loseResponse', 'otherFault'].includes(move))
   for (let left = run.rng.pick([0, 0, 1, 2]); left > 0; left--)
-    playRandomMove({ ...context, swarm: { ...swarm, moves: simple } })
+    playRandomBugSearchMove({ ...context, swarm: { ...swarm, moves: simple } })
 }
 
 /** Holds back the replies to a server until it has accepted another request, which it cannot pass on. */
-function delayRepliesTo(context: SearchMoveContext, server: NodeId, sendsFirst: boolean): void {
+function delayRepliesTo(context: BugSearchMoveContext, server: NodeId, sendsFirst: boolean): void {
   const { run } = context
   const { rng, nemesis } = run
   const others = run.servers.except(server)
@@ -93,7 +93,7 @@ function delayRepliesTo(context: SearchMoveContext, server: NodeId, sendsFirst: 
   simulateAndProbe(context)
 }
 
-const moves: Readonly<Record<SearchMove, (context: SearchMoveContext) => void>> = {
+const moves: Readonly<Record<BugSearchMove, (context: BugSearchMoveContext) => void>> = {
   elect(context) {
     const { run, method, swarm } = context
     const { rng } = run
@@ -106,7 +106,7 @@ const moves: Readonly<Record<SearchMove, (context: SearchMoveContext) => void>> 
     }
     // Another candidate starts in the same term.
     if (rng.chance(0.12)) moves.nominate(context)
-    const [candidate, voters] = pickElectorate(run)
+    const [candidate, voters] = pickCandidateAndVoters(run)
     if (!forceElection(run, method, candidate, voters)) return
     probeForViolations(context)
     const leader = run.seen.elected.at(-1) ?? candidate
@@ -118,11 +118,11 @@ const moves: Readonly<Record<SearchMove, (context: SearchMoveContext) => void>> 
   /** Starts an election in which most vote requests are lost. */
   nominate(context) {
     const { run, method } = context
-    const [other, electorate] = pickElectorate(run)
+    const [other, electorate] = pickCandidateAndVoters(run)
     const candidates = run.serversInRole('candidate')
     const candidate = candidates.length > 0 && run.rng.chance(0.3) ? run.rng.pick(candidates) : other
     const voters = electorate.map((id) => (id === candidate ? other : id))
-    prepareElection(run, method, candidate, voters)
+    prepareForcedElection(run, method, candidate, voters)
     const term = run.termOf(candidate)
     campaignUntil(run, method, candidate, () => run.termOf(candidate) > term)
     const kept = [candidate, ...voters.slice(0, run.rng.integer(0, run.majority - 2))]
@@ -214,7 +214,7 @@ const moves: Readonly<Record<SearchMove, (context: SearchMoveContext) => void>> 
       replayOldReplies(run, server, () => true)
     } else {
       const messages = rng.chance(0.5) ? run.oldMessages.filter(({ to }) => to === server) : run.oldMessages
-      if (messages.length > 0) replayOfShape(run, messages, rng.pick(listMessageShapes(messages)))
+      if (messages.length > 0) replayMessageShape(run, messages, rng.pick(listMessageShapes(messages)))
     }
     probeForViolations(context)
     simulateAndProbe(context)
@@ -252,7 +252,7 @@ const moves: Readonly<Record<SearchMove, (context: SearchMoveContext) => void>> 
     const senders = servers.views().flatMap(({ kind, id }) => (kind === 'follower' ? [] : id))
     const sender = rng.pick(senders.length > 0 ? senders : servers.ids)
     run.connect([sender, ...rng.shuffle(servers.except(sender)).slice(0, rng.integer(1, run.majority))])
-    deliverLostMessagesOf(run, sender)
+    deliverLostMessagesFrom(run, sender)
     simulateAndProbe(context)
   },
 

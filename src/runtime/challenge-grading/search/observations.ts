@@ -4,7 +4,7 @@ import type { OperationRecord } from '../../../core/engine/world-snapshot-types.
 import { memoizeWeak } from '../../../lib/memoize.ts'
 
 /** The search's summary of a run so far. It is never mutated, so a checkpoint can keep it. */
-export interface RunObservations {
+export interface BugSearchObservations {
   /** The number of messages that servers have handled, and the number that changed a server's data. */
   readonly deliveries: number
   readonly changes: number
@@ -35,7 +35,7 @@ export interface RunObservations {
   readonly replyShapes: Readonly<Record<string, readonly string[]>>
 }
 
-export const NO_OBSERVATIONS: RunObservations = {
+export const NO_BUG_SEARCH_OBSERVATIONS: BugSearchObservations = {
   deliveries: 0,
   changes: 0,
   elected: [],
@@ -71,10 +71,14 @@ interface ObservedRun {
   readonly operations: readonly OperationRecord[]
 }
 
-type Draft = { -readonly [Field in keyof RunObservations]: RunObservations[Field] }
+type Draft = { -readonly [Field in keyof BugSearchObservations]: BugSearchObservations[Field] }
 
 /** Returns the observations after a node has handled an event. */
-export function observeEvent(before: RunObservations, dispatched: DispatchedEvent, run: ObservedRun): RunObservations {
+export function updateBugSearchObservations(
+  before: BugSearchObservations,
+  dispatched: DispatchedEvent,
+  run: ObservedRun,
+): BugSearchObservations {
   const seen = { ...before }
   if (run.servers.includes(dispatched.after.id)) observeServer(seen, dispatched, run)
   else observeClient(seen, dispatched, run)

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import { checkRunSoFar } from '../grade.ts'
-import type { ElectionMethod } from './force-election.ts'
-import type { SearchRun } from './search-run.ts'
+import type { ForcedElectionMethod } from './force-election.ts'
+import type { BugSearchRun } from './search-run.ts'
 
 /**
  * A probe tries to turn the current state into a violation, and is undone if it fails. Random faults rarely take the
@@ -9,9 +9,9 @@ import type { SearchRun } from './search-run.ts'
  * terms and stored writes.
  */
 
-export interface ProbeContext {
-  readonly run: SearchRun
-  readonly method: ElectionMethod
+export interface ViolationProbeContext {
+  readonly run: BugSearchRun
+  readonly method: ForcedElectionMethod
   /** How often the search has met each kind of situation. Rare situations are probed most. */
   readonly situations: Record<string, number>
   /** The situations that this run has already counted. */
@@ -19,18 +19,18 @@ export interface ProbeContext {
 }
 
 /** Ends a run as soon as it violates a guarantee, so that the violation is not undone. */
-export class ViolationFound extends Error {}
+export class ViolationFoundError extends Error {}
 
-export function stopIfViolated(run: SearchRun): void {
-  if (checkRunSoFar(run).some(({ holds }) => holds === false)) throw new ViolationFound()
+export function stopIfViolated(run: BugSearchRun): void {
+  if (checkRunSoFar(run).some(({ holds }) => holds === false)) throw new ViolationFoundError()
 }
 
 /**
- * Probes a situation with a probability that falls with the square root of its count. A situation counts once for each
+ * Runs `probe` with a probability that falls with the square root of the situation's count. It counts once for each
  * leader and `subject`, which is a server or a write.
  */
-export function probeIfRare(
-  context: ProbeContext,
+export function probeRareSituation(
+  context: ViolationProbeContext,
   subject: string,
   features: readonly unknown[],
   probe: () => void,
@@ -47,15 +47,15 @@ export function probeIfRare(
     if (run.rng.chance(1.3 / Math.sqrt(count) - tries / 2)) run.withRollback(probe)
 }
 
-export const storesWrite = (run: SearchRun, server: NodeId, write: string): boolean =>
+export const hasWriteInLog = (run: BugSearchRun, server: NodeId, write: string): boolean =>
   run.logOf(server).some(({ op }) => op === write)
 
-export const getKeyOfWrite = (run: SearchRun, id: string | undefined): string =>
+export const getKeyOfWrite = (run: BugSearchRun, id: string | undefined): string =>
   run.nemesis.operations.find(({ op }) => op.id === id)?.op.key ?? ''
 
 /** Sends a request and waits for its response. Returns whether it succeeded. */
-export function sendAndAwait(
-  run: SearchRun,
+export function sendRequestAndAwait(
+  run: BugSearchRun,
   to: NodeId,
   key: string,
   isRead: boolean,

@@ -6,21 +6,26 @@ import {
   expireElectionTimeouts,
   forceElection,
   forceHeartbeat,
-  prepareElection,
+  prepareForcedElection,
 } from './force-election.ts'
-import { deliverLostMessagesOf, listMessageShapes, replayOfShape, replayOldReplies } from './old-messages.ts'
+import {
+  deliverLostMessagesFrom,
+  listMessageShapes,
+  replayMessageShape,
+  replayOldReplies,
+} from './replay-old-messages.ts'
 import {
   getKeyOfWrite,
-  probeIfRare,
-  sendAndAwait,
+  probeRareSituation,
+  sendRequestAndAwait,
   stopIfViolated,
-  storesWrite,
-  type ProbeContext,
+  hasWriteInLog,
+  type ViolationProbeContext,
 } from './probe-helpers.ts'
-import type { SearchRun } from './search-run.ts'
+import type { BugSearchRun } from './search-run.ts'
 
 /** Tries to elect a server that lacks a committed write, which would break Leader Completeness (Raft §5.4). */
-function probeIncompleteCandidates(context: ProbeContext): void {
+function probeIncompleteCandidates(context: ViolationProbeContext): void {
   const { run, method } = context
   const { settledWrites, electionsBefore, elected } = run.seen
   const latestLeader = elected.at(-1) ?? ''
@@ -28,7 +33,7 @@ function probeIncompleteCandidates(context: ProbeContext): void {
     const log = run.logOf(server)
     const write = settledWrites.findLast((id) => !log.some(({ op }) => op === id))
     if (write === undefined) continue
-    const holders = run.servers.ids.filter((id) => storesWrite(run, id, write))
+    const holders = run.servers.ids.filter((id) => hasWriteInLog(run, id, write))
     const hasLostRequests =
       run.serversInRole('candidate').includes(server) && run.termOf(server) > run.termOf(latestLeader)
     const laterLeaders = elected.slice(electionsBefore[write])
@@ -43,7 +48,7 @@ function probeIncompleteCandidates(context: ProbeContext): void {
       laterLeaders.includes(server),
       hasLostRequests,
     ]
-    probeIfRare(context, server, features, () => {
+    probeRareSituation(context, server, features, () => {
       const others = run.servers.except(server)
       const isLeader = () => run.leaders.at(-1) === server
       run.isolateAll()
@@ -53,33 +58,33 @@ function probeIncompleteCandidates(context: ProbeContext): void {
         (id) => others.length <= run.majority || !(id === latestLeader && holders.includes(id)),
       )
       if (hasLostRequests && run.rng.chance(0.6)) {
-        prepareElection(run, method, server, voters)
-        deliverLostMessagesOf(run, server)
+        prepareForcedElection(run, method, server, voters)
+        deliverLostMessagesFrom(run, server)
         run.settle(isLeader)
       } else if (!isLeader()) forceElection(run, method, server, voters)
       else run.connect([server, ...voters])
-      if (!isLeader() || storesWrite(run, server, write)) return
+      if (!isLeader() || hasWriteInLog(run, server, write)) return
       const key = getKeyOfWrite(run, write)
-      for (const isRead of [true, false]) if (!sendAndAwait(run, server, key, isRead)) run.nemesis.wait(250)
+      for (const isRead of [true, false]) if (!sendRequestAndAwait(run, server, key, isRead)) run.nemesis.wait(250)
       stopIfViolated(run)
     })
   }
 }
 
 /** Lists the servers that would not make a leader step down, because they have no higher term. */
-const listLoyalServers = (run: SearchRun, leader: NodeId): readonly NodeId[] =>
+const listLoyalServers = (run: BugSearchRun, leader: NodeId): readonly NodeId[] =>
   run.servers.ids.filter((id) => run.termOf(id) <= run.termOf(leader))
 
 /** Restarts the other servers. If one of them forgets a newer term, lets a deposed leader overwrite its log. */
-function probeForgottenTerms(context: ProbeContext): void {
+function probeForgottenTerms(context: ViolationProbeContext): void {
   const { run, method } = context
   const { settledWrites, elected } = run.seen
   const write = settledWrites.at(-1)
   if (write === undefined || !run.model.crashes) return
-  const holders = run.servers.ids.filter((id) => storesWrite(run, id, write))
+  const holders = run.servers.ids.filter((id) => hasWriteInLog(run, id, write))
   for (const leader of run.leaders.filter((id) => id !== elected.at(-1) && !holders.includes(id))) {
     const before = listLoyalServers(run, leader)
-    probeIfRare(
+    probeRareSituation(
       context,
       leader,
       ['restart', holders.length, before.length, run.countUnsettledWrites(leader) > 0],
@@ -90,7 +95,7 @@ function probeForgottenTerms(context: ProbeContext): void {
         if (loyal.length === before.length) return
         run.connect(loyal)
         forceHeartbeat(run, method, leader)
-        for (const isRead of [true, false]) sendAndAwait(run, leader, getKeyOfWrite(run, write), isRead)
+        for (const isRead of [true, false]) sendRequestAndAwait(run, leader, getKeyOfWrite(run, write), isRead)
         stopIfViolated(run)
         probeIncompleteCandidates(context)
       },
@@ -102,13 +107,13 @@ function probeForgottenTerms(context: ProbeContext): void {
  * Reads twice from a server that has just restarted, and repeats the messages of the first read during the second. A
  * server that numbers its requests from 1 after each restart takes them for replies.
  */
-function probeReusedRequestIds(context: ProbeContext): void {
+function probeReusedRequestIds(context: ViolationProbeContext): void {
   const { run, method } = context
   const { model, nemesis, rng } = run
   const leader = run.leaders.at(-1)
   if (!model.crashes || !model.duplicates || leader === undefined || run.sideOf(leader).length < run.majority) return
   const server = rng.pick(run.servers.except(leader))
-  probeIfRare(context, '', ['reused ids'], () => {
+  probeRareSituation(context, '', ['reused ids'], () => {
     const key = run.clients.randomKey()
     const replaySince = (sinceMs: number, untilMs: number) =>
       run.replay(
@@ -123,22 +128,22 @@ function probeReusedRequestIds(context: ProbeContext): void {
     run.settle()
     const { sends } = run.seen
     const readMs = nemesis.nowMs
-    if (!sendAndAwait(run, server, key, true) || run.seen.sends[server] === sends[server]) return
+    if (!sendRequestAndAwait(run, server, key, true) || run.seen.sends[server] === sends[server]) return
     const answeredMs = nemesis.nowMs
     run.connect([server])
-    if (!sendAndAwait(run, leader, key, false)) return
+    if (!sendRequestAndAwait(run, leader, key, false)) return
     run.restart([server])
     replaySince(restartedMs, readMs)
     const replayReplies = () => {
       run.settle()
       replaySince(readMs, answeredMs)
     }
-    if (sendAndAwait(run, server, key, true, replayReplies)) stopIfViolated(run)
+    if (sendRequestAndAwait(run, server, key, true, replayReplies)) stopIfViolated(run)
   })
 }
 
 /** Reads from a server that has not committed the last acknowledged write. */
-function probeStaleReads(context: ProbeContext): void {
+function probeStaleReads(context: ViolationProbeContext): void {
   const { run, method } = context
   const { rng, leaders } = run
   const write = run.nemesis.operations.findLast(({ op, outcome }) => outcome === 'ok' && op.op !== 'read')?.op
@@ -148,9 +153,9 @@ function probeStaleReads(context: ProbeContext): void {
     const copy = run.logOf(server).find(({ op }) => op === write.id)
     if (copy?.state === 'committed') continue
     if (!leaders.includes(server)) {
-      probeIfRare(context, '', ['stale follower', copy?.state], () => {
+      probeRareSituation(context, '', ['stale follower', copy?.state], () => {
         run.connect()
-        if (sendAndAwait(run, server, key, true)) stopIfViolated(run)
+        if (sendRequestAndAwait(run, server, key, true)) stopIfViolated(run)
       })
       continue
     }
@@ -159,7 +164,7 @@ function probeStaleReads(context: ProbeContext): void {
       ({ op, outcome }) => op.op === 'read' && op.to === server && outcome !== 'ok',
     )
     const hasCommits = run.logOf(server).some(({ state }) => state === 'committed')
-    probeIfRare(context, server, ['stale leader', isLatest, copy?.state, hasOpenRead, hasCommits], () => {
+    probeRareSituation(context, server, ['stale leader', isLatest, copy?.state, hasOpenRead, hasCommits], () => {
       if (rng.chance(0.7)) run.isolateAll()
       const loyal = listLoyalServers(run, server)
       run.connect(isLatest || rng.chance(0.7) ? loyal : [server])
@@ -168,7 +173,7 @@ function probeStaleReads(context: ProbeContext): void {
       const target = rng.chance(0.35) ? (rng.pick(run.sideOf(server).filter((id) => id !== server)) ?? server) : server
       if (target !== server) forceHeartbeat(run, method, server)
       if (target !== server) run.nemesis.wait(run.hopMs)
-      const isAnswered = sendAndAwait(run, target, key, true, () => {
+      const isAnswered = sendRequestAndAwait(run, target, key, true, () => {
         run.settle()
         replayOldReplies(run, server, () => run.leaders.includes(server) && run.waitingClients.length > 0)
       })
@@ -178,7 +183,7 @@ function probeStaleReads(context: ProbeContext): void {
 }
 
 /** Lets the latest leader repair a log that conflicts with its committed writes (Raft §5.3). */
-function probeLogRepair(context: ProbeContext): void {
+function probeLogRepair(context: ViolationProbeContext): void {
   const { run, method } = context
   const { elected, electionsBefore } = run.seen
   const leader = elected.at(-1)
@@ -189,23 +194,28 @@ function probeLogRepair(context: ProbeContext): void {
     const common = log.findIndex(({ op }, i) => reference[i]?.op !== op)
     if (reference[common]?.state !== 'committed') continue
     const isInherited = (electionsBefore[reference[common]?.op ?? ''] ?? 0) < elected.length
-    probeIfRare(context, server, ['repair', Math.ceil(common / 4), log.length > reference.length, isInherited], () => {
-      const { settledWrites } = run.seen
-      run.connect([...new Set([...run.sideOf(leader), server])])
-      for (let round = 0; round < 2 && run.logOf(server) === log; round++) {
-        forceHeartbeat(run, method, leader)
-        run.settle()
-      }
-      // The server may have acknowledged a write that it has just replaced.
-      if (run.seen.settledWrites !== settledWrites)
-        sendAndAwait(run, leader, getKeyOfWrite(run, run.seen.settledWrites.at(-1)), true)
-      stopIfViolated(run)
-    })
+    probeRareSituation(
+      context,
+      server,
+      ['repair', Math.ceil(common / 4), log.length > reference.length, isInherited],
+      () => {
+        const { settledWrites } = run.seen
+        run.connect([...new Set([...run.sideOf(leader), server])])
+        for (let round = 0; round < 2 && run.logOf(server) === log; round++) {
+          forceHeartbeat(run, method, leader)
+          run.settle()
+        }
+        // The server may have acknowledged a write that it has just replaced.
+        if (run.seen.settledWrites !== settledWrites)
+          sendRequestAndAwait(run, leader, getKeyOfWrite(run, run.seen.settledWrites.at(-1)), true)
+        stopIfViolated(run)
+      },
+    )
   }
 }
 
 /** Tries to make the latest leader commit a write that only a minority stores, and then to lose that write. */
-function probeMinorityCommit(context: ProbeContext): void {
+function probeMinorityCommit(context: ViolationProbeContext): void {
   const { run } = context
   const { rng } = run
   const { elected, truncatedLeaders } = run.seen
@@ -218,12 +228,12 @@ function probeMinorityCommit(context: ProbeContext): void {
     truncatedLeaders.includes(leader),
     log.at(-1)?.state,
   ]
-  probeIfRare(context, leader, features, () => {
+  probeRareSituation(context, leader, features, () => {
     const before = run.seen.settledWrites
     run.isolateAll()
     run.connect([leader, ...rng.shuffle(run.servers.except(leader)).slice(0, run.majority - rng.pick([2, 2, 2, 3]))])
     const isUnsettled = () => run.seen.settledWrites === before && run.leaders.includes(leader)
-    sendAndAwait(run, leader, run.clients.randomKey(), false, () => {
+    sendRequestAndAwait(run, leader, run.clients.randomKey(), false, () => {
       run.settle()
       replayOldReplies(run, leader, isUnsettled)
     })
@@ -232,7 +242,7 @@ function probeMinorityCommit(context: ProbeContext): void {
 }
 
 /** Delivers a request to the latest leader again after it has taken effect, and reads the result. */
-function probeRepeatedRequests(context: ProbeContext): void {
+function probeRepeatedRequests(context: ViolationProbeContext): void {
   const { run } = context
   const leader = run.leaders.at(-1)
   if (leader === undefined || run.sideOf(leader).length < run.majority) return
@@ -251,16 +261,16 @@ function probeRepeatedRequests(context: ProbeContext): void {
   if (!old) return
   const { key = '' } = toOp(old)
   const laterWrites = truncated ? 'truncated' : Math.floor(Math.sqrt(log.length - 1 - positionOf(old)))
-  probeIfRare(context, '', ['repeated', laterWrites, old.sentAt < run.seen.electedAt], () => {
-    if (truncated && run.waitingClients.length < run.challenge.clients) sendAndAwait(run, leader, key, false)
+  probeRareSituation(context, '', ['repeated', laterWrites, old.sentAt < run.seen.electedAt], () => {
+    if (truncated && run.waitingClients.length < run.challenge.clients) sendRequestAndAwait(run, leader, key, false)
     run.replay([old])
     run.settle()
-    if (sendAndAwait(run, leader, key, true)) stopIfViolated(run)
+    if (sendRequestAndAwait(run, leader, key, true)) stopIfViolated(run)
   })
 }
 
 /** Duplicates old messages to the leader. If they change its state, checks that it still replicates to every server. */
-function probeDuplicatesAtLeader(context: ProbeContext): void {
+function probeDuplicatesAtLeader(context: ViolationProbeContext): void {
   const { run } = context
   const leader = run.challenge.quorum === 'first' ? run.servers.ids[0] : run.leaders.at(-1)
   if (leader === undefined || !run.model.duplicates) return
@@ -269,13 +279,13 @@ function probeDuplicatesAtLeader(context: ProbeContext): void {
     ({ from, to, isLost, sentAt }) => to === leader && ids.includes(from) && !isLost && sentAt > run.seen.electedAt,
   )
   for (const shape of listMessageShapes(duplicates))
-    probeIfRare(context, '', ['duplicate', shape, run.nemesis.expectsMessage(run.hopMs)], () => {
+    probeRareSituation(context, '', ['duplicate', shape, run.nemesis.expectsMessage(run.hopMs)], () => {
       const { changes } = run.seen
-      replayOfShape(run, duplicates, shape)
+      replayMessageShape(run, duplicates, shape)
       if (run.seen.changes === changes) return
-      probeIfRare(context, `${run.events}`, ['duplicate with effect', shape], () => {
+      probeRareSituation(context, `${run.events}`, ['duplicate with effect', shape], () => {
         run.connect()
-        sendAndAwait(run, leader, run.clients.randomKey(), false)
+        sendRequestAndAwait(run, leader, run.clients.randomKey(), false)
         awaitLogConvergence(run)
         stopIfViolated(run)
       })
@@ -283,7 +293,7 @@ function probeDuplicatesAtLeader(context: ProbeContext): void {
 }
 
 /** Tries to elect a second leader in a term that already has one, which would break Election Safety (Raft §5.2). */
-function probeRivalCandidates(context: ProbeContext): void {
+function probeRivalCandidates(context: ViolationProbeContext): void {
   const { run, method } = context
   const { rng } = run
   const { elected, termsWithLeader, deliveries, deliveriesAtElection } = run.seen
@@ -302,7 +312,7 @@ function probeRivalCandidates(context: ProbeContext): void {
       run.logOf(rival).length >= run.logOf(leader).length,
       deliveries <= deliveriesAtElection + 1,
     ]
-    probeIfRare(context, leader, features, () => {
+    probeRareSituation(context, leader, features, () => {
       run.isolateAll()
       const others = run.servers.except(rival)
       if (rng.chance(0.4) && run.leaders.includes(leader)) {
@@ -316,7 +326,7 @@ function probeRivalCandidates(context: ProbeContext): void {
       for (let tries = 0; tries < 3 && run.termOf(rival) < term - 1; tries++)
         expireElectionTimeouts(run, method, [rival])
       run.connect([rival, ...others.filter((id) => !run.leaders.includes(id))])
-      if (isCandidate) deliverLostMessagesOf(run, rival)
+      if (isCandidate) deliverLostMessagesFrom(run, rival)
       else campaignUntil(run, method, rival, () => run.termOf(rival) >= term)
       run.settle(hasWon)
       replayOldReplies(run, rival, () => !hasWon() && run.termOf(rival) === term)
@@ -326,12 +336,12 @@ function probeRivalCandidates(context: ProbeContext): void {
 }
 
 /** Lets a candidate start another election in a minority, and gives it old messages of every shape as further votes. */
-function probeMinorityElection(context: ProbeContext): void {
+function probeMinorityElection(context: ViolationProbeContext): void {
   const { run, method } = context
   const { rng } = run
   if (!run.model.delays || method.timer === undefined) return
   for (const candidate of run.serversInRole('candidate'))
-    probeIfRare(
+    probeRareSituation(
       context,
       candidate,
       ['minority election', run.seen.termsWithLeader.includes(run.termOf(candidate))],
@@ -341,11 +351,11 @@ function probeMinorityElection(context: ProbeContext): void {
           ({ from, to }) => to === candidate && run.servers.ids.includes(from) && !run.leaders.includes(from),
         )
         const others = rng.shuffle(run.servers.except(candidate, ...run.leaders))
-        prepareElection(run, method, candidate, others.slice(0, run.majority - 2))
+        prepareForcedElection(run, method, candidate, others.slice(0, run.majority - 2))
         expireElectionTimeouts(run, method, [candidate])
         run.settle()
         for (const shape of rng.shuffle(listMessageShapes(old)).slice(0, 4))
-          if (run.seen.elected === elected) replayOfShape(run, old, shape)
+          if (run.seen.elected === elected) replayMessageShape(run, old, shape)
         if (run.seen.elected === elected) return
         stopIfViolated(run)
         probeRivalCandidates(context)
@@ -354,21 +364,21 @@ function probeMinorityElection(context: ProbeContext): void {
 }
 
 /** Without a leader: reads the latest settled write from a majority that does not store it. */
-function probeStaleMajority(context: ProbeContext): void {
+function probeStaleMajority(context: ViolationProbeContext): void {
   const { run } = context
   const write = run.nemesis.operations.find(({ op }) => op.id === run.seen.settledWrites.at(-1))?.op
-  const lacking = run.servers.ids.filter((id) => write && !storesWrite(run, id, write.id))
+  const lacking = run.servers.ids.filter((id) => write && !hasWriteInLog(run, id, write.id))
   if (lacking.length < run.majority) return
   const server = run.rng.pick(lacking)
-  probeIfRare(context, write?.id ?? '', ['majority', lacking.length, run.waitingClients.length > 0], () => {
+  probeRareSituation(context, write?.id ?? '', ['majority', lacking.length, run.waitingClients.length > 0], () => {
     run.isolateAll()
     run.connect(lacking)
-    if (sendAndAwait(run, server, write?.key ?? '', true)) stopIfViolated(run)
+    if (sendRequestAndAwait(run, server, write?.key ?? '', true)) stopIfViolated(run)
   })
 }
 
-/** Runs the probes that fit the current state. Throws `ViolationFound`. */
-export function probeForViolations(context: ProbeContext): void {
+/** Runs the probes that fit the current state. Throws `ViolationFoundError`. */
+export function probeForViolations(context: ViolationProbeContext): void {
   const { model, challenge } = context.run
   if (challenge.guarantees.includes('copies-catch-up')) probeDuplicatesAtLeader(context)
   if (!model.hasElections)

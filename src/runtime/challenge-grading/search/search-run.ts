@@ -10,13 +10,13 @@ import { getGradingCheckerSuite } from '../checkers.ts'
 import { GradingClientDriver, type GradingClientRequest } from '../grading-client-driver.ts'
 import { GradingClusterDriver } from '../grading-cluster-driver.ts'
 import { getChallengeFaultModel, type ChallengeFaultModel } from './fault-model.ts'
-import { NO_OBSERVATIONS, observeEvent } from './observations.ts'
+import { NO_BUG_SEARCH_OBSERVATIONS, updateBugSearchObservations } from './observations.ts'
 
 /** The longest wait for the network to become idle, in message delays. */
 const MAX_SETTLE_HOPS = 12
 
 /** One run of the search. Its script is written while it is simulated, and replays without the search. */
-export class SearchRun implements GradingTestContext {
+export class BugSearchRun implements GradingTestContext {
   readonly challenge: CodingChallenge
   readonly protocol: Protocol
   readonly model: ChallengeFaultModel
@@ -28,7 +28,7 @@ export class SearchRun implements GradingTestContext {
   readonly majority: number
   /** The longest delay of a message between servers. */
   readonly hopMs: number
-  seen = NO_OBSERVATIONS
+  seen = NO_BUG_SEARCH_OBSERVATIONS
   private network = { sides: [] as readonly (readonly NodeId[])[], hasCutLinks: false }
   private readonly clientIds: readonly NodeId[]
   /** The events that are not among the steps of the run: those that were undone, and repeated timeouts. */
@@ -43,7 +43,7 @@ export class SearchRun implements GradingTestContext {
     this.rng = createSequentialRng(seed, 'search')
     this.nextRng = () => createKeyedRng(seed, `${draws++}/`)
     this.nemesis = new AdaptiveNemesis(base, protocol, getGradingCheckerSuite(protocol), (event) => {
-      this.seen = observeEvent(this.seen, event, {
+      this.seen = updateBugSearchObservations(this.seen, event, {
         protocol,
         servers: this.servers.ids,
         operations: this.nemesis.operations,

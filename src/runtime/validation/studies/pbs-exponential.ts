@@ -4,12 +4,12 @@ import {
   exponentialDelay,
   pbsPaper,
   buildReadDelayInterventions,
-  warsDelayModel,
+  createPbsWarsNetwork,
   pbsConsistencyStudy,
   consistentReadsStudyPoints,
 } from './setups/bounded-staleness.ts'
 
-const networkWithWriteRate = (lambda: number) => warsDelayModel(exponentialDelay(lambda), exponentialDelay(1))
+const networkWithWriteRate = (lambda: number) => createPbsWarsNetwork(exponentialDelay(lambda), exponentialDelay(1))
 
 export const study: PaperReproductionStudy = {
   title: 'Bounded staleness: slow writes cause stale reads',

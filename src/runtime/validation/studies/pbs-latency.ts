@@ -1,11 +1,11 @@
 import type { PaperReproductionStudy, StudySweepPoint } from '../study-types.ts'
 import {
-  linkedInDiskNetwork,
+  pbsLinkedInDiskNetwork,
   pbsPaper,
   pbsDataSourceNote,
   pbsScenario,
   pbsWriteWorkload,
-  yammerNetwork,
+  pbsYammerNetwork,
 } from './setups/bounded-staleness.ts'
 
 const WRITES = 100
@@ -13,7 +13,7 @@ const WRITES = 100
 const EVERY_MS = 5000
 
 const point = (x: number, network: object, writeQuorum: number, value: number, tolerance: number): StudySweepPoint => ({
-  label: `${network === yammerNetwork ? 'Yammer' : 'Disk'}, W = ${writeQuorum}`,
+  label: `${network === pbsYammerNetwork ? 'Yammer' : 'Disk'}, W = ${writeQuorum}`,
   x,
   patch: { network, knobs: { writeQuorum } },
   published: { tail: { value, tolerance } },
@@ -49,11 +49,11 @@ export const study: PaperReproductionStudy = {
     },
   },
   points: [
-    point(1, linkedInDiskNetwork, 1, 10.99, 1.5),
-    point(2, linkedInDiskNetwork, 2, 20.97, 2.6),
-    point(3, linkedInDiskNetwork, 3, 112.65, 77),
-    point(4, yammerNetwork, 1, 10.83, 2.2),
-    point(5, yammerNetwork, 2, 427.12, 142),
-    point(6, yammerNetwork, 3, 1870.86, 283),
+    point(1, pbsLinkedInDiskNetwork, 1, 10.99, 1.5),
+    point(2, pbsLinkedInDiskNetwork, 2, 20.97, 2.6),
+    point(3, pbsLinkedInDiskNetwork, 3, 112.65, 77),
+    point(4, pbsYammerNetwork, 1, 10.83, 2.2),
+    point(5, pbsYammerNetwork, 2, 427.12, 142),
+    point(6, pbsYammerNetwork, 3, 1870.86, 283),
   ],
 }

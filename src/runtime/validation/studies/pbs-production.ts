@@ -1,11 +1,11 @@
 import type { PaperReproductionStudy } from '../study-types.ts'
 import {
   pbsAssumptions,
-  linkedInDiskNetwork,
-  linkedInSsdNetwork,
+  pbsLinkedInDiskNetwork,
+  pbsLinkedInSsdNetwork,
   pbsPaper,
   buildReadDelayInterventions,
-  yammerNetwork,
+  pbsYammerNetwork,
   pbsConsistencyStudy,
   consistentReadsStudyPoints,
 } from './setups/bounded-staleness.ts'
@@ -22,11 +22,11 @@ export const study: PaperReproductionStudy = {
   ],
   axis: { title: 'Delays' },
   points: consistentReadsStudyPoints(
-    ['SSD', { network: linkedInSsdNetwork }, 97.4, 0.6],
-    ['Yammer', { network: yammerNetwork }, 89.3, 1.1],
-    ['Disk, after 10 ms', { network: linkedInDiskNetwork, script: buildReadDelayInterventions(10) }, 92.5, 0.9],
-    ['Disk, 2 replicas', { network: linkedInDiskNetwork, nodes: 2 }, 57.5, 1.7],
-    ['Disk', { network: linkedInDiskNetwork }, 43.9, 1.7],
-    ['Disk, 10 replicas', { network: linkedInDiskNetwork, nodes: 10 }, 21.1, 1.4],
+    ['SSD', { network: pbsLinkedInSsdNetwork }, 97.4, 0.6],
+    ['Yammer', { network: pbsYammerNetwork }, 89.3, 1.1],
+    ['Disk, after 10 ms', { network: pbsLinkedInDiskNetwork, script: buildReadDelayInterventions(10) }, 92.5, 0.9],
+    ['Disk, 2 replicas', { network: pbsLinkedInDiskNetwork, nodes: 2 }, 57.5, 1.7],
+    ['Disk', { network: pbsLinkedInDiskNetwork }, 43.9, 1.7],
+    ['Disk, 10 replicas', { network: pbsLinkedInDiskNetwork, nodes: 10 }, 21.1, 1.4],
   ),
 }

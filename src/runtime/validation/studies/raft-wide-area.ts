@@ -2,13 +2,13 @@ import type { PaperReproductionStudy } from '../study-types.ts'
 import {
   raftDissertation,
   fiveServerRaftScenario,
-  STUDY_LAST_HEARTBEAT_MS,
+  RAFT_STUDY_LAST_HEARTBEAT_MS,
   buildElectionInterventions,
 } from './setups/raft.ts'
 
 const crashScript = (...nodes: readonly string[]) => [
   ...buildElectionInterventions(300, 600),
-  ...nodes.map((node) => ({ atMs: STUDY_LAST_HEARTBEAT_MS + 0.001, do: 'crash', node })),
+  ...nodes.map((node) => ({ atMs: RAFT_STUDY_LAST_HEARTBEAT_MS + 0.001, do: 'crash', node })),
 ]
 
 export const study: PaperReproductionStudy = {

@@ -3,7 +3,7 @@ import {
   synchronousCyclesAssumption,
   demersMeanDelayDiscrepancy,
   demersPaper,
-  demersTableRow,
+  toDemersStudyPoint,
   demersTableStudy,
 } from './setups/demers-epidemics.ts'
 import type { PaperReproductionStudy } from '../study-types.ts'
@@ -22,10 +22,10 @@ export const study: PaperReproductionStudy = {
   axis: { title: 'Coin parameter k', unit: '' },
   seeds: 30,
   points: [
-    demersTableRow(1, [96, 2.3], [0.04, 0.023], [19, 9.3], [38, 18]),
-    demersTableRow(2, [20, 2.3], [1.6, 0.11], [17, 2], [33, 4.4]),
-    demersTableRow(3, [6, 0.69], [2.8, 0.12], [15, 1.4, demersMeanDelayDiscrepancy], [32, 2.8]),
-    demersTableRow(4, [2.1, 0.45], [3.9, 0.15], [14.1, 0.54, demersMeanDelayDiscrepancy], [32, 4.1]),
-    demersTableRow(5, [0.8, 0.25], [4.9, 0.17], [13.8, 0.47, demersMeanDelayDiscrepancy], [32, 4.7]),
+    toDemersStudyPoint(1, [96, 2.3], [0.04, 0.023], [19, 9.3], [38, 18]),
+    toDemersStudyPoint(2, [20, 2.3], [1.6, 0.11], [17, 2], [33, 4.4]),
+    toDemersStudyPoint(3, [6, 0.69], [2.8, 0.12], [15, 1.4, demersMeanDelayDiscrepancy], [32, 2.8]),
+    toDemersStudyPoint(4, [2.1, 0.45], [3.9, 0.15], [14.1, 0.54, demersMeanDelayDiscrepancy], [32, 4.1]),
+    toDemersStudyPoint(5, [0.8, 0.25], [4.9, 0.17], [13.8, 0.47, demersMeanDelayDiscrepancy], [32, 4.7]),
   ],
 }

@@ -3,7 +3,7 @@ import {
   synchronousCyclesAssumption,
   demersMeanDelayDiscrepancy,
   demersPaper,
-  demersTableRow,
+  toDemersStudyPoint,
   demersTableStudy,
 } from './setups/demers-epidemics.ts'
 import type { PaperReproductionStudy } from '../study-types.ts'
@@ -21,10 +21,10 @@ export const study: PaperReproductionStudy = {
   axis: { title: 'Counter threshold k', unit: '' },
   seeds: 20,
   points: [
-    demersTableRow(1, [18, 2.3], [1.7, 0.09], [11, 0.19, demersMeanDelayDiscrepancy], [16.8, 1.3]),
-    demersTableRow(2, [3.7, 0.51], [3.3, 0.08], [12.1, 0.13, demersMeanDelayDiscrepancy], [16.9, 1.3]),
-    demersTableRow(3, [1.1, 0.36], [4.5, 0.08], [12.5, 0.13, demersMeanDelayDiscrepancy], [17.4, 0.9]),
-    demersTableRow(4, [0.36, 0.21], [5.6, 0.09], [12.7, 0.13, demersMeanDelayDiscrepancy], [17.5, 0.9]),
-    demersTableRow(5, [0.12, 0.11], [6.7, 0.09], [12.8, 0.13, demersMeanDelayDiscrepancy], [17.7, 1.3]),
+    toDemersStudyPoint(1, [18, 2.3], [1.7, 0.09], [11, 0.19, demersMeanDelayDiscrepancy], [16.8, 1.3]),
+    toDemersStudyPoint(2, [3.7, 0.51], [3.3, 0.08], [12.1, 0.13, demersMeanDelayDiscrepancy], [16.9, 1.3]),
+    toDemersStudyPoint(3, [1.1, 0.36], [4.5, 0.08], [12.5, 0.13, demersMeanDelayDiscrepancy], [17.4, 0.9]),
+    toDemersStudyPoint(4, [0.36, 0.21], [5.6, 0.09], [12.7, 0.13, demersMeanDelayDiscrepancy], [17.5, 0.9]),
+    toDemersStudyPoint(5, [0.12, 0.11], [6.7, 0.09], [12.8, 0.13, demersMeanDelayDiscrepancy], [17.7, 1.3]),
   ],
 }

@@ -2,7 +2,7 @@ import {
   createEpidemicScenario,
   synchronousCyclesAssumption,
   demersPaper,
-  demersTableRow,
+  toDemersStudyPoint,
   demersTableStudy,
 } from './setups/demers-epidemics.ts'
 import type { PaperReproductionStudy } from '../study-types.ts'
@@ -22,8 +22,8 @@ export const study: PaperReproductionStudy = {
   axis: { title: 'Counter k', unit: '' },
   seeds: 12,
   points: [
-    demersTableRow(1, [3.1, 0.71], [2.7, 0.09], [9.97, 1.3], [17.6, 2]),
-    demersTableRow(2, [0.058, 0.083], [4.5, 0.09], [10.07, 1.3], [15.4, 2.8]),
-    demersTableRow(3, [0.0004, 0.01], [6.1, 0.09], [10.08, 1.3], [14, 1.4]),
+    toDemersStudyPoint(1, [3.1, 0.71], [2.7, 0.09], [9.97, 1.3], [17.6, 2]),
+    toDemersStudyPoint(2, [0.058, 0.083], [4.5, 0.09], [10.07, 1.3], [15.4, 2.8]),
+    toDemersStudyPoint(3, [0.0004, 0.01], [6.1, 0.09], [10.08, 1.3], [14, 1.4]),
   ],
 }

@@ -1,6 +1,6 @@
 import { Lexer, type MarkedToken, type Token } from 'marked'
 import { untrustedInputLimits } from '../../../core/engine/input-limits.ts'
-import { extractEssayCardSummary } from '../cover.ts'
+import { extractEssayCardSummary } from '../extract-summary-and-headings.ts'
 import { EssayError } from '../essay-error.ts'
 import {
   richTextToPlainText,
@@ -13,7 +13,7 @@ import {
 } from '../essay-ast.ts'
 import type { EssayFigure } from '../figure-types.ts'
 import { formatFigureControlValue, getFigureControlDefaults } from '../figure-control-values.ts'
-import { parseFigure, type ParsedFigure } from './parse-figure.ts'
+import { parseEssayFigure, type ParsedEssayFigure } from './parse-figure.ts'
 import {
   countNewlines,
   unsupportedMarkdownError,
@@ -34,7 +34,7 @@ interface ParsedEssay {
 }
 
 /** A top-level Markdown block with its position in the file. */
-interface SourceBlock extends Partial<ParsedFigure> {
+interface SourceBlock extends Partial<ParsedEssayFigure> {
   readonly token: MarkedToken
   readonly line: number
   /** Number of blocks before this one. */
@@ -89,7 +89,7 @@ function splitBlocks(markdown: string): readonly SourceBlock[] {
     if (token.type === 'heading') section += 1
     const [kind, ...name] = token.type === 'code' ? (token.lang ?? '').split(' ') : []
     const isFigure = token.type === 'code' && kind === 'figure'
-    const parsed = isFigure && parseFigure(name.join(' '), token.text, startLine)
+    const parsed = isFigure && parseEssayFigure(name.join(' '), token.text, startLine)
     return { token, line: startLine, index: index++, section, ...parsed }
   })
 }

@@ -6,14 +6,14 @@ import { EssayError, toEssayErrorWithLine } from '../essay-error.ts'
 import type { EssayFigure } from '../figure-types.ts'
 import { figureSchema, figureIdentifierSchema } from './figure-schema.ts'
 
-export interface ParsedFigure {
+export interface ParsedEssayFigure {
   readonly figure: EssayFigure
   /** Returns the file line of a path such as `says[1].if`, or of its nearest existing ancestor. */
   readonly getLine: (path: string) => number
 }
 
 /** Parses a fenced `figure <name>` block that starts on `line`. Throws `EssayError`. */
-export function parseFigure(name: string, yaml: string, line: number): ParsedFigure {
+export function parseEssayFigure(name: string, yaml: string, line: number): ParsedEssayFigure {
   const lineCounter = new LineCounter()
   const document = parseYaml(yaml, lineCounter, line)
   const lineAt = (offset: number): number => line + lineCounter.linePos(offset).line

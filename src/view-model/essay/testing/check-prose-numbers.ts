@@ -4,7 +4,7 @@ import { loadProtocolFor } from '../../../content/protocol-registry.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { formatNumber } from '../../narration/format-metrics.ts'
 import { essayChapters } from '../chapters.ts'
-import { richTextToPlainText, getSectionTexts, type Essay, type RichText } from '../essay-ast.ts'
+import { richTextToPlainText, getEssaySectionTexts, type Essay, type RichText } from '../essay-ast.ts'
 import type { EssayFigure, FigureControlValues } from '../figure-types.ts'
 import { loadFigureScenarioAndProtocol } from '../compile-essay.ts'
 import { runGeneratorToEnd } from '../run-to-end.ts'
@@ -41,7 +41,7 @@ export async function checkProseNumbers(
 ): Promise<readonly string[]> {
   const { essay } = parseEssay((await essayChapters[chapter - 1]?.markdown()) ?? '')
   const phrases = await getPhrases((name, overrides) => createFixture(essay, name, overrides))
-  const prose = essay.sections.flatMap(getSectionTexts)
+  const prose = essay.sections.flatMap(getEssaySectionTexts)
   const text = prose.map(richTextToPlainText).join('\n')
   const rest = phrases
     .toSorted((a, b) => b.length - a.length)

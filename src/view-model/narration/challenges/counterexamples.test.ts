@@ -7,7 +7,8 @@ import { buildMutantSource, type SolutionMutant } from '../../../content/challen
 import type { CodingChallenge } from '../../../content/challenges/challenge.ts'
 import { codingChallenges } from '../../../content/challenges/registry.ts'
 import { loadProtocolFor } from '../../../content/protocol-registry.ts'
-import { gradeScenario, runTestCases, type GradedRun } from '../../../runtime/challenge-grading/grade.ts'
+import { gradeChallengeScenario, runGradingTestCases } from '../../../runtime/challenge-grading/grade.ts'
+import type { GradedRun } from '../../../runtime/challenge-grading/grade.ts'
 import { buildMinimalFailureReport, type ProgramFailureReport } from './failure-report.ts'
 
 const sources = import.meta.glob<string>('../../../content/challenges/*/*.js', {
@@ -51,14 +52,15 @@ describe.each(programs.filter(({ name }) => process.env['LADDER'] === 'all' || n
   ({ name, challenge, text, testCase }) => {
     test('has its cause and no step without effect', { timeout: 120_000 }, async () => {
       const protocol = await loadProtocolFor(toScenarioProgramFields(text))
-      const runWithSeed = (seed: number) => runTestCases(challenge, protocol, seed, [testCase, challenge.finalCase])
+      const runWithSeed = (seed: number) =>
+        runGradingTestCases(challenge, protocol, seed, [testCase, challenge.finalCase])
       const first = runWithSeed(1)
       const failing: GradedRun = first.violation ? first : runWithSeed(2)
       const { scenario, steps } = buildMinimalFailureReport(challenge, protocol, failing) as ProgramFailureReport
       expect(steps.map(({ what }) => what).join('\n')).toMatch(expectedCauses[name] ?? /./)
 
       const { script } = scenario
-      const check = gradeScenario(challenge, protocol, scenario).violation?.check
+      const check = gradeChallengeScenario(challenge, protocol, scenario).violation?.check
       expect(check).toBeDefined()
       const withRecoveries = script.flatMap((fault, i) => {
         const isRecovery = (line: typeof fault) =>
@@ -68,7 +70,7 @@ describe.each(programs.filter(({ name }) => process.env['LADDER'] === 'all' || n
       })
       const removable = withRecoveries.filter((lines) => {
         const shorter = { ...scenario, script: script.filter((line) => !lines.includes(line)) }
-        return gradeScenario(challenge, protocol, shorter).violation?.check === check
+        return gradeChallengeScenario(challenge, protocol, shorter).violation?.check === check
       })
       expect(removable).toEqual([])
 

@@ -7,9 +7,9 @@ import type { OperationRecord } from '../../../core/engine/world-snapshot-types.
 import { omit } from '../../../lib/omit.ts'
 import type { FailureCause } from '../../../runtime/challenge-grading/causes/find-causes.ts'
 import {
-  getVariables,
+  getProgramVariables,
   type RecordedRun,
-  type ServerStep,
+  type RecordedServerStep,
 } from '../../../runtime/challenge-grading/causes/recorded-run.ts'
 import { formatList, formatTime, getNodeName } from '../../scene/format-names-and-times.ts'
 import { humanizeIdsAndTimes } from '../../scene/narrate-events.ts'
@@ -37,8 +37,7 @@ function formatData(data: unknown, plan: RunPlan): string | undefined {
 const describeWrite = (write: OperationRecord, plan: RunPlan) =>
   humanizeIdsAndTimes(describeOperationRecord(write), plan)
 
-/** Describes one of a failure's `causes` in a sentence. */
-export function describeCause(cause: FailureCause, causes: readonly FailureCause[], run: RecordedRun): string {
+export function describeFailureCause(cause: FailureCause, causes: readonly FailureCause[], run: RecordedRun): string {
   const { plan } = run
   const server = getNodeName(plan, cause.step.event.node)
   const formatServers = (ids: readonly string[]) => formatList(ids.map((id) => getNodeName(plan, id)))
@@ -61,7 +60,7 @@ export function describeCause(cause: FailureCause, causes: readonly FailureCause
       return cause === all.at(-1) ? `${change} ${strings.ifKept({ count: all.length })}` : change
     }
     case 'message':
-      return describeDelivery(
+      return describeUnusualDelivery(
         cause.delivery,
         cause.delivery.birth.copy > 0 ? 'duplicate' : cause.isReordered ? 'reordered' : 'late',
         run,
@@ -92,7 +91,7 @@ export function describeCause(cause: FailureCause, causes: readonly FailureCause
   }
 }
 
-function describeTrigger({ event }: ServerStep, { trace, plan }: RecordedRun): string {
+function describeTrigger({ event }: RecordedServerStep, { trace, plan }: RecordedRun): string {
   const trigger = trace[event.traceId]
   if (trigger?.kind === 'timer') return strings.whenTimerFires({ timer: trigger.name })
   return trigger?.kind === 'deliver'
@@ -101,7 +100,7 @@ function describeTrigger({ event }: ServerStep, { trace, plan }: RecordedRun): s
 }
 
 /** Describes the arrival of a late, duplicated or reordered message, and the values that it changes at the receiver. */
-export function describeDelivery(
+export function describeUnusualDelivery(
   { id, birth, message }: TraceEventOf<'deliver'>,
   how: 'late' | 'reordered' | 'duplicate' | 'replayed',
   { plan, steps }: RecordedRun,
@@ -117,7 +116,9 @@ export function describeDelivery(
   const arrival = strings[how](values)
   const step = steps.find(({ event }) => event.traceId === id)
   const changes = (['disk', 'state'] as const).flatMap((place) =>
-    step ? listChanges(place, getVariables(step.before)[place], getVariables(step.after)[place], plan) : [],
+    step
+      ? listChanges(place, getProgramVariables(step.before)[place], getProgramVariables(step.after)[place], plan)
+      : [],
   )
   return changes.length === 0 || changes.length > MAX_CHANGES
     ? arrival

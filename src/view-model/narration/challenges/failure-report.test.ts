@@ -4,7 +4,7 @@ import { codingChallenges } from '../../../content/challenges/registry.ts'
 import type { CodingChallenge, ChallengeFaultPatternId } from '../../../content/challenges/challenge.ts'
 import { loadProtocolFor } from '../../../content/protocol-registry.ts'
 import { buildChallengeScenario } from '../../../runtime/challenge-grading/base-scenario.ts'
-import { gradeScenario, runTestCases } from '../../../runtime/challenge-grading/grade.ts'
+import { gradeChallengeScenario, runGradingTestCases } from '../../../runtime/challenge-grading/grade.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { buildMinimalFailureReport } from './failure-report.ts'
 
@@ -16,7 +16,7 @@ async function getFailureSteps(
   testCase: ChallengeFaultPatternId,
 ): Promise<readonly string[]> {
   const [challenge, protocol] = [getChallenge(id), await loadProtocolFor(toScenarioProgramFields(text))]
-  const graded = runTestCases(challenge, protocol, 2, [testCase, challenge.finalCase])
+  const graded = runGradingTestCases(challenge, protocol, 2, [testCase, challenge.finalCase])
   const failure = buildMinimalFailureReport(challenge, protocol, graded)
   expect(failure).toBeDefined()
   return failure?.steps.map(({ what }) => translate(what)) ?? []
@@ -61,7 +61,7 @@ test('describes a replayed message as a delayed duplicate, and omits the lines w
     { atMs: 4500, do: 'crash', node: 'n1' },
   ] as const
   const scenario = { ...buildChallengeScenario(challenge, text), network: {}, script, endMs: 5000 }
-  const report = buildMinimalFailureReport(challenge, protocol, gradeScenario(challenge, protocol, scenario))
+  const report = buildMinimalFailureReport(challenge, protocol, gradeChallengeScenario(challenge, protocol, scenario))
   expect(report?.scenario.script.map((line) => line.do)).toEqual(['op', 'op', 'replay', 'op'])
   expect(report?.steps.find(({ kind }) => kind === 'cause')?.what).toMatch(
     /^S3 receives a delayed duplicate of S1’s “count” \{count: 1\}.* from 3 to 1\. An asynchronous network allows/,

@@ -13,19 +13,19 @@ import { humanizeIdsAndTimes } from '../../scene/narrate-events.ts'
 import { describeIntervention } from '../../scene/intervention-labels.ts'
 import { formatRequest } from '../../scene/format-requests.ts'
 import { hasRandomLoss } from '../../../runtime/fault-search/random-to-scripted-loss.ts'
-import { analyzeFailure, findElections } from '../../../runtime/challenge-grading/causes/find-causes.ts'
+import { findFailureCauses, findLeaderElectionSteps } from '../../../runtime/challenge-grading/causes/find-causes.ts'
 import {
   findResponseStep,
   getServerIds,
-  getVariables,
+  getProgramVariables,
   recordRun,
   type RecordedRun,
-  type ServerStep,
+  type RecordedServerStep,
 } from '../../../runtime/challenge-grading/causes/recorded-run.ts'
 import type { GradedRun } from '../../../runtime/challenge-grading/grade.ts'
-import { shrinkFailure } from '../../../runtime/challenge-grading/shrink.ts'
+import { shrinkFailingRun } from '../../../runtime/challenge-grading/shrink.ts'
 import { translate } from '../../../lib/i18n.ts'
-import { describeCause, describeDelivery } from './describe-causes.ts'
+import { describeFailureCause, describeUnusualDelivery } from './describe-causes.ts'
 import { strings } from './strings.ts'
 
 export interface ProgramFailureReport {
@@ -56,7 +56,7 @@ export const buildMinimalFailureReport = (
   protocol: Protocol,
   graded: GradedRun,
 ): ProgramFailureReport | undefined =>
-  buildFailureReport(protocol, shrinkFailure(challenge, protocol, graded), challenge)
+  buildFailureReport(protocol, shrinkFailingRun(challenge, protocol, graded), challenge)
 
 /** Reports a failing run as it is. With `challenge`, also reruns it to find the causes of the violation. */
 export function buildFailureReport(
@@ -70,8 +70,8 @@ export function buildFailureReport(
   const why = translate(humanizeIdsAndTimes(violation.why, plan))
   const { causes, elections } =
     challenge && stepCount > 0
-      ? analyzeFailure(challenge, run, violation)
-      : { causes: [], elections: findElections(run) }
+      ? findFailureCauses(challenge, run, violation)
+      : { causes: [], elections: findLeaderElectionSteps(run) }
   // A violation can depend on later steps, as when only a read shows that a write was lost.
   const lastLineAt = msToMicros(plan.script.at(-1)?.atMs ?? 0)
   const times = [violation, ...verdicts].flatMap(({ holds, at }) => (holds === false ? [at ?? plan.endsAt] : []))
@@ -80,7 +80,7 @@ export function buildFailureReport(
     ...getScriptSteps(run),
     ...operations.flatMap((record) => getRequestSteps(record, run, violation)),
 
-    ...causes.map((cause) => toTracedStep(cause.step, 'cause', describeCause(cause, causes, run))),
+    ...causes.map((cause) => toTracedStep(cause.step, 'cause', describeFailureCause(cause, causes, run))),
     ...elections.map((step) => getElectionStep(step, run, violation)),
   ]
     .filter(({ at }) => at <= end)
@@ -99,7 +99,7 @@ export function buildFailureReport(
   }
 }
 
-const toTracedStep = ({ event }: ServerStep, kind: TracedStep['kind'], what: string): TracedStep => ({
+const toTracedStep = ({ event }: RecordedServerStep, kind: TracedStep['kind'], what: string): TracedStep => ({
   at: event.at,
   id: event.traceId,
   kind,
@@ -120,7 +120,7 @@ function getScriptSteps(run: RecordedRun): readonly TracedStep[] {
     const id = applied?.at === at ? applied.id : -1
     const replayed = trace.find((event) => event.kind === 'deliver' && trace[event.send]?.cause === id)
     if (intervention.do === 'replay' && replayed?.kind === 'deliver') {
-      const arrival = describeDelivery(replayed, intervention.lostOnly ? 'late' : 'replayed', run)
+      const arrival = describeUnusualDelivery(replayed, intervention.lostOnly ? 'late' : 'replayed', run)
       return [
         {
           at,
@@ -194,7 +194,7 @@ function getRequestSteps(record: OperationRecord, run: RecordedRun, { evidence }
 }
 
 /** Describes an election. If the violation is about leaders, also names the senders of the messages that it counted. */
-function getElectionStep(step: ServerStep, { plan, steps }: RecordedRun, { check }: Verdict): TracedStep {
+function getElectionStep(step: RecordedServerStep, { plan, steps }: RecordedRun, { check }: Verdict): TracedStep {
   const { node, type, from } = step.event
   const server = getNodeName(plan, node)
   const { epoch: term } = plan.protocol.view(step.after)
@@ -205,7 +205,7 @@ function getElectionStep(step: ServerStep, { plan, steps }: RecordedRun, { check
     .filter(
       ({ event, before }) => event.node === node && event.type === type && plan.protocol.view(before).epoch === term,
     )
-    .filter(({ before, after }) => getVariables(before).state !== getVariables(after).state)
+    .filter(({ before, after }) => getProgramVariables(before).state !== getProgramVariables(after).state)
     .map(({ event }) => getNodeName(plan, event.from ?? ''))
   const what = senders.length === 0 ? leads : strings.elected({ leads, type, servers: formatList(senders) })
   return toTracedStep(step, 'leader', what)

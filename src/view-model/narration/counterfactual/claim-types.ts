@@ -12,7 +12,7 @@ export type CounterfactualClaim =
   | {
       readonly is: 'writes'
       readonly fate: CounterfactualWriteOutcome
-      readonly writes: readonly ClientWrite[]
+      readonly writes: readonly ClientWriteRef[]
       readonly whose?: NodeId
       readonly on?: readonly NodeId[]
     }
@@ -48,7 +48,7 @@ export type CounterfactualClaim =
   | { readonly is: 'writeCount'; readonly node: NodeId; readonly count: number }
   | { readonly is: 'label'; readonly node: NodeId; readonly label: string }
   /** These acknowledged writes are stored on the running servers `on`. */
-  | { readonly is: 'copies'; readonly writes: readonly ClientWrite[]; readonly on: readonly NodeId[] }
+  | { readonly is: 'copies'; readonly writes: readonly ClientWriteRef[]; readonly on: readonly NodeId[] }
   /** The intervention did not apply (`reason` says why), or is still waiting for its target message. */
   | { readonly is: 'notApplied'; readonly reason?: string }
   /** The edit had no effect because the system was already in the state that it would produce. */
@@ -64,7 +64,7 @@ export type CounterfactualClaim =
   /** The edit affected other nodes, but changed nothing for clients, leadership or guarantees. */
   | { readonly is: 'unharmed' }
 
-export type ClientWrite = Pick<Extract<CounterfactualClaim, { is: 'response' }>, 'client' | 'op'>
+export type ClientWriteRef = Pick<Extract<CounterfactualClaim, { is: 'response' }>, 'client' | 'op'>
 
 /** A write's outcome. `replaced`: overwritten; `waits`: no OK yet; `unacknowledged`: no OK in time. */
 export type CounterfactualWriteOutcome = WriteDurabilityStatus | 'replaced' | 'waits' | 'unacknowledged'

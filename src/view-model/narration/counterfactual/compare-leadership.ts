@@ -20,7 +20,7 @@ function getLeaders({ run, moment }: RunAtMoment): readonly NodeId[] {
   return paused.flatMap(({ state }) => (getNodeRoleDisplay(protocol, state).kind === 'leader' ? state.id : []))
 }
 
-export const claimCurrentLeaders = (state: RunAtMoment): CounterfactualClaim => ({
+export const getCurrentLeadersClaim = (state: RunAtMoment): CounterfactualClaim => ({
   is: 'leaders',
   who: getLeaders(state),
 })
@@ -37,7 +37,7 @@ export const findLeaderChangeBetweenRuns = createRunComparator((run, without) =>
     return !isJsonEqual(inRun, inOther)
   }
   return differsAfter(0) && (differsAfter(TOLERANCE_SECONDS) || differsAfter(-TOLERANCE_SECONDS))
-}, claimCurrentLeaders)
+}, getCurrentLeadersClaim)
 
 /** Reports a period with several leaders at once, if the other run never had that many at once. */
 export const findExtraConcurrentLeaders = createRunComparator(
@@ -48,7 +48,7 @@ export const findExtraConcurrentLeaders = createRunComparator(
   (state, { from, to }): CounterfactualClaim => {
     const peak = findPeakLeadership(state)
     if (peak && countRivalLeaders(peak) > 1) return toLeaderClaim(peak)
-    if (to === Infinity) return claimCurrentLeaders(state)
+    if (to === Infinity) return getCurrentLeadersClaim(state)
     const leaders = state.leaderships.findLast((period) => period.from <= from)?.leaders ?? []
     return toLeaderClaim({ leaders, from, to })
   },

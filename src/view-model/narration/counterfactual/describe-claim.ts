@@ -8,7 +8,7 @@ import { translate } from '../../../lib/i18n.ts'
 import type { CounterfactualClaim } from './claim-types.ts'
 import {
   describeWriteCount,
-  spellCount,
+  spellOutSmallCount,
   describeStoredValues,
   isEmptyReadResult,
   isAckWithoutValue,
@@ -30,7 +30,6 @@ interface PhrasingContext {
   readonly isOver: boolean
   /** The facts stated earlier in the sentence. A repeated subject becomes "it" or "they". */
   readonly preceding?: readonly CounterfactualClaim[]
-  /** The claims about the other run. */
   readonly others?: readonly CounterfactualClaim[]
 }
 
@@ -64,7 +63,7 @@ export function describeCounterfactualClaim(claim: CounterfactualClaim, context:
     case 'successCount': {
       const { client, count, fewer, isLate } = claim
       const isNone = count === 0 && !isLate
-      const values = { count: fewer, number: spellCount(fewer) }
+      const values = { count: fewer, number: spellOutSmallCount(fewer) }
       if (client === undefined) return isNone ? strings.noClientHasOk() : strings.fewerServedOfAll(values)
       const who = name(client)
       return isNone ? strings.noOks({ who }) : strings.fewerServed({ who, ...values })
@@ -80,7 +79,7 @@ export function describeCounterfactualClaim(claim: CounterfactualClaim, context:
       return strings.holds({ node: name(claim.node), what: describeStoredValues(claim.key, claim.values, plan) })
     case 'writeCount': {
       const { count } = claim
-      const number = count === 0 ? strings.no() : spellCount(count)
+      const number = count === 0 ? strings.no() : spellOutSmallCount(count)
       return strings.has({ node: name(claim.node), count, number })
     }
     case 'label': {
@@ -98,7 +97,7 @@ export function describeCounterfactualClaim(claim: CounterfactualClaim, context:
         : count === 1 && first
           ? describeClientWrite(first, plan)
           : strings.someWrites()
-      const servers = strings.running({ count: on.length, number: spellCount(on.length) })
+      const servers = strings.running({ count: on.length, number: spellOutSmallCount(on.length) })
       return strings.areOn({ what, count, servers })
     }
     case 'resent': {
@@ -144,13 +143,13 @@ export function describeClaimPair(
   if (text === other) return strings.anyway({ text })
   if (count === otherCount) return undefined
   // Produces `three times instead of five`, or `instead of twice`.
-  if (new RegExp(`(^|\\s)(${count}|${spellCount(count)})\\s${otherCount > 2 ? '' : '(?!times)'}`).test(text))
-    return strings.insteadOf({ text, other: spellCount(otherCount) })
+  if (new RegExp(`(^|\\s)(${count}|${spellOutSmallCount(count)})\\s${otherCount > 2 ? '' : '(?!times)'}`).test(text))
+    return strings.insteadOf({ text, other: spellOutSmallCount(otherCount) })
   return /\b(once|twice|times)\b/.test(text) ? strings.insteadOf({ text, other: describeTimes(otherCount) }) : undefined
 }
 
 const describeTimes = (count: number): string =>
-  count === 1 ? strings.once() : count === 2 ? strings.twice() : strings.times({ number: spellCount(count) })
+  count === 1 ? strings.once() : count === 2 ? strings.twice() : strings.times({ number: spellOutSmallCount(count) })
 
 /** Whether a claim is about the same guarantee or requests as the last one, so that it can use a pronoun. */
 function wasJustMentioned(claim: CounterfactualClaim, preceding: readonly CounterfactualClaim[]): boolean {
@@ -203,7 +202,7 @@ function describeWritesClaim(claim: ClaimOf<'writes'>, { plan, isOver, preceding
   const what = isMentioned
     ? strings.they({ count })
     : sharesSubject
-      ? spellCount(count)
+      ? spellOutSmallCount(count)
       : only && more.length === 0
         ? describeClientWrite(only, plan)
         : describeWriteCount(claim, plan)

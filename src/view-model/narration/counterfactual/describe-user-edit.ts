@@ -8,7 +8,7 @@ import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { RunPlan } from '../../../core/engine/run-plan.ts'
 import type { RunMoment, Timeline } from '../../../core/engine/timeline.ts'
 import { getNodeNameInSentence, formatList, formatTime } from '../../scene/format-names-and-times.ts'
-import { spellCount } from './phrases.ts'
+import { spellOutSmallCount } from './phrases.ts'
 import {
   describeIntervention,
   describeInterventionGroup,
@@ -125,7 +125,7 @@ function describeLinkEdit(
   const keys = ends.map((link) => link.toSorted().join())
   const links = ends.filter((_, i) => keys.indexOf(keys[i] ?? '') === i)
   const hub = links[0]?.find((end) => links.every((link) => link.includes(end)))
-  if (hub === undefined) return strings[manyKey]({ count: spellCount(links.length) })
+  if (hub === undefined) return strings[manyKey]({ count: spellOutSmallCount(links.length) })
   const others = links.flatMap((link) => link.filter((end) => end !== hub))
   return strings[singleKey]({
     from: getNodeNameInSentence(plan, hub),

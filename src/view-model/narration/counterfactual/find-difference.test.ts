@@ -4,7 +4,7 @@ import type { Intervention } from '../../../core/engine/interventions.ts'
 import { Run } from '../../../runtime/run.ts'
 import { getUserVisibleRunState, type UserVisibleRunState } from './user-visible-run-state.ts'
 import { describeLastEditEffect } from './find-difference.ts'
-import { claimCurrentLeaders, findLeaderChangeBetweenRuns } from './compare-leadership.ts'
+import { getCurrentLeadersClaim, findLeaderChangeBetweenRuns } from './compare-leadership.ts'
 import { stripFindingSpoilers } from './describe-finding.ts'
 import { findImpactMetricChange } from './comparators.ts'
 import { getWriteDurabilityClaim } from './compare-writes.ts'
@@ -98,7 +98,7 @@ test('ignores a leader difference caused by a small shift in election time', asy
     side.timeline.advanceTo(5_600_000)
     return getUserVisibleRunState(side, side.timeline.momentAt(5_600_000))
   }) as [UserVisibleRunState, UserVisibleRunState]
-  expect([late, soon].map(claimCurrentLeaders)).toMatchObject([{ who: ['n1'] }, { who: ['n1', 'n2'] }])
+  expect([late, soon].map(getCurrentLeadersClaim)).toMatchObject([{ who: ['n1'] }, { who: ['n1', 'n2'] }])
   expect([findLeaderChangeBetweenRuns(late, soon), findLeaderChangeBetweenRuns(soon, late)]).toEqual([
     undefined,
     undefined,

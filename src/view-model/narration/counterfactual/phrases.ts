@@ -5,16 +5,16 @@ import type { RunPlan } from '../../../core/engine/run-plan.ts'
 import { formatList, getNodeNameInSentence } from '../../scene/format-names-and-times.ts'
 import { formatQuotedRequest, formatOpValue } from '../../scene/format-requests.ts'
 import { fillTemplate, translate } from '../../../lib/i18n.ts'
-import type { CounterfactualClaim, ClientWrite } from './claim-types.ts'
+import type { CounterfactualClaim, ClientWriteRef } from './claim-types.ts'
 import { strings } from './strings.ts'
 
 const NUMBER_WORDS = 'none one two three four five six seven eight nine ten eleven twelve'.split(' ')
 
-export const spellCount = (count: number): string => NUMBER_WORDS[count] ?? String(Math.round(count))
+export const spellOutSmallCount = (count: number): string => NUMBER_WORDS[count] ?? String(Math.round(count))
 
 export function describeImpactMetric(phrases: readonly string[] = [], count: number): string {
   const text = phrases[Math.min(count, phrases.length - 1)] ?? ''
-  return fillTemplate(translate(text), { count: spellCount(count) })
+  return fillTemplate(translate(text), { count: spellOutSmallCount(count) })
 }
 
 export const formatNodeNames = (ids: readonly string[], plan: RunPlan): string =>
@@ -26,7 +26,7 @@ export function describeClientRequest(client: NodeId, op: Op, plan: RunPlan): st
   return op.txn ? strings.transactionOf({ who }) : strings.requestOf({ who, request: formatQuotedRequest(op, plan) })
 }
 
-export function describeClientWrite({ client, op }: ClientWrite, plan: RunPlan): string {
+export function describeClientWrite({ client, op }: ClientWriteRef, plan: RunPlan): string {
   const name = getNodeNameInSentence(plan, client)
   const opKind = createOpKindLookup(plan.protocol)({ op })
   if (typeof op.value === 'string' && op.value.includes(name)) return strings.ownWriteOf({ name })
@@ -42,7 +42,7 @@ export function describeWriteCount(
   { writes, whose }: Pick<Extract<CounterfactualClaim, { is: 'writes' }>, 'writes' | 'whose'>,
   plan: RunPlan,
 ): string {
-  const [count, number] = [writes.length, spellCount(writes.length)]
+  const [count, number] = [writes.length, spellOutSmallCount(writes.length)]
   if (whose !== undefined) return strings.writesOf({ number, name: getNodeNameInSentence(plan, whose) })
   return count === 0 ? strings.noWrite() : strings.writes({ count, number })
 }

@@ -4,7 +4,7 @@ import { getUserVisibleRunState, type UserVisibleRunState } from './user-visible
 import { getResponseClaim } from './compare-responses.ts'
 import type { CounterfactualClaim, CounterfactualFinding } from './claim-types.ts'
 import { getStoredDataClaim } from './compare-replicas.ts'
-import { claimCurrentLeaders } from './compare-leadership.ts'
+import { getCurrentLeadersClaim } from './compare-leadership.ts'
 import {
   getNumberStatedByClaim,
   getClaimHarmScore,
@@ -63,7 +63,7 @@ function recomputeClaim(claim: CounterfactualClaim, state: UserVisibleRunState):
     case 'guarantee':
       return getGuaranteeVerdictClaim(state, claim.guaranteeId)
     case 'leaders':
-      return claim.during ? claim : claimCurrentLeaders(state)
+      return claim.during ? claim : getCurrentLeadersClaim(state)
     case 'response':
       return getResponseClaim(state, claim.op.id)
     case 'storedValues':

@@ -4,7 +4,7 @@ import type {
   GoalAttemptResult,
   UnmetGoalRequirement,
 } from '../../../runtime/exercise-grading/evaluate-goal-attempt.ts'
-import { getFaultNames } from '../fault-names.ts'
+import { getFaultDisplayNames } from '../fault-names.ts'
 import { formatNumber, getMetricLabel } from '../format-metrics.ts'
 import { strings } from './strings.ts'
 
@@ -23,14 +23,14 @@ function describeExcess(excess: GoalAttemptResult['excess'][number]): string {
     case 'settings':
       return strings.tooManySettings({ count: excess.count, max: excess.max })
     case 'kind':
-      return strings.faultNotAllowed({ fault: getFaultNames([excess.kind]).join('') })
+      return strings.faultNotAllowed({ fault: getFaultDisplayNames([excess.kind]).join('') })
     case 'faultsRemoved':
     case 'partitionChanged':
       return strings[excess.is]()
     case 'scriptChanged': {
       if (excess.kind === 'manual') return strings.deliveryLocked()
       if (!isFaultKind(excess.kind)) return strings.otherChangeNotAllowed()
-      const fault = getFaultNames([excess.kind]).join('')
+      const fault = getFaultDisplayNames([excess.kind]).join('')
       if (excess.only === 'moved') return strings.onlyTimeMayChange({ fault })
       return strings[excess.only ? 'keepFaultTime' : 'keepAuthoredFault']({ fault })
     }

@@ -25,14 +25,14 @@ const paretoWithTail = (pct: number, minMs: number, alpha: number, lambda: numbe
 ]
 
 /** Builds the PBS paper's WARS network (§4.1): `write` delays writes; `others` delays all other messages. */
-export const warsDelayModel = (write: DelayMixture, others: DelayMixture) => ({
+export const createPbsWarsNetwork = (write: DelayMixture, others: DelayMixture) => ({
   extraDelays: [{ type: 'put', mix: write }, { mix: others }],
 })
 
 const ssd = paretoWithTail(91.22, 0.235, 10, 1.66)
-export const linkedInSsdNetwork = warsDelayModel(ssd, ssd)
-export const linkedInDiskNetwork = warsDelayModel(paretoWithTail(38, 1.05, 1.51, 0.183), ssd)
-export const yammerNetwork = warsDelayModel(
+export const pbsLinkedInSsdNetwork = createPbsWarsNetwork(ssd, ssd)
+export const pbsLinkedInDiskNetwork = createPbsWarsNetwork(paretoWithTail(38, 1.05, 1.51, 0.183), ssd)
+export const pbsYammerNetwork = createPbsWarsNetwork(
   paretoWithTail(93.9, 3, 3.35, 0.0028),
   paretoWithTail(98.2, 1.5, 3.8, 0.0217),
 )

@@ -80,7 +80,7 @@ const toPublishedValue = ([value, tolerance, discrepancy]: TableCell): Published
 })
 
 /** Builds a study point from a row of the paper's tables. `residue` is a percentage. */
-export const demersTableRow = (
+export const toDemersStudyPoint = (
   k: number,
   residue: TableCell,
   traffic: TableCell,

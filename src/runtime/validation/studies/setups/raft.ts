@@ -18,7 +18,7 @@ export const raftDissertation = {
   url: 'https://github.com/ongardie/dissertation',
 }
 
-export const STUDY_LAST_HEARTBEAT_MS = 200
+export const RAFT_STUDY_LAST_HEARTBEAT_MS = 200
 
 /** Five Raft servers with timeouts long enough for S5 to be elected uncontested. */
 export const fiveServerRaftScenario: Scenario = {
@@ -38,9 +38,9 @@ export const fiveServerRaftScenario: Scenario = {
 /** Returns a script that elects S5, sets the election timeout to `min`–`max` ms, and sends a heartbeat. */
 export const buildElectionInterventions = (min: number, max: number) => [
   { atMs: 0, do: 'timeout', node: 'n5', timer: 'election' },
-  { atMs: STUDY_LAST_HEARTBEAT_MS - 1, do: 'set', knob: 'electionTimeoutMs', value: [min, max] },
-  { atMs: STUDY_LAST_HEARTBEAT_MS - 1, do: 'set', knob: 'heartbeatMs', value: min / 2 },
-  { atMs: STUDY_LAST_HEARTBEAT_MS, do: 'timeout', node: 'n5', timer: 'heartbeat' },
+  { atMs: RAFT_STUDY_LAST_HEARTBEAT_MS - 1, do: 'set', knob: 'electionTimeoutMs', value: [min, max] },
+  { atMs: RAFT_STUDY_LAST_HEARTBEAT_MS - 1, do: 'set', knob: 'heartbeatMs', value: min / 2 },
+  { atMs: RAFT_STUDY_LAST_HEARTBEAT_MS, do: 'timeout', node: 'n5', timer: 'heartbeat' },
 ]
 
 const uniformDelay = (type: string, minMs: number, maxMs: number): ExtraDelay => ({
@@ -71,25 +71,25 @@ const raftLanScenario: Scenario = {
   ...fiveServerRaftScenario,
   clients: 1,
   network: lan,
-  workload: [{ atMs: STUDY_LAST_HEARTBEAT_MS + 0.002, client: 'c1', op: 'write', key: 'x', value: 1, to: 'n5' }],
+  workload: [{ atMs: RAFT_STUDY_LAST_HEARTBEAT_MS + 0.002, client: 'c1', op: 'write', key: 'x', value: 1, to: 'n5' }],
 }
 
 /** Builds a leader crash for one curve of the Raft paper's Figure 16. S1 and S2 lag, so they cannot win. */
 export const leaderCrashSweepPoint = (min: number, max: number, durationMs: number) => ({
   label: `${min}–${max}`,
   patch: {
-    endMs: STUDY_LAST_HEARTBEAT_MS + durationMs,
+    endMs: RAFT_STUDY_LAST_HEARTBEAT_MS + durationMs,
     script: [
       ...buildElectionInterventions(min, max),
       ...['n1', 'n2'].map((to) => ({
-        atMs: STUDY_LAST_HEARTBEAT_MS + 0.001,
+        atMs: RAFT_STUDY_LAST_HEARTBEAT_MS + 0.001,
         do: 'lossy',
         from: 'n5',
         to,
         oneWay: true,
         pct: 100,
       })),
-      { atMs: STUDY_LAST_HEARTBEAT_MS + 0.003, withinMs: min / 2 - 0.01, do: 'crash', node: 'n5' },
+      { atMs: RAFT_STUDY_LAST_HEARTBEAT_MS + 0.003, withinMs: min / 2 - 0.01, do: 'crash', node: 'n5' },
     ],
   },
 })

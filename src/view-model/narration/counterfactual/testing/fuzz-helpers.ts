@@ -3,7 +3,6 @@ import { loadProtocolById } from '../../../../content/protocol-registry.ts'
 import { loadScenario, scenarioIds } from '../../../../content/scenario-registry.ts'
 import { getNarrationTestScenarios } from './randomly-edited-runs.ts'
 
-/** The test cases of each library scenario: the scenario itself and its variants. */
 export const libraryScenarioTestCases = await Promise.all(
   scenarioIds.map(async (id) => {
     const scenario = await loadScenario(id)

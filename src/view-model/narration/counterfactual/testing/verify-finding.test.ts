@@ -3,7 +3,7 @@ import { loadScenario } from '../../../../content/scenario-registry.ts'
 import { loadProtocolById } from '../../../../content/protocol-registry.ts'
 import type { Op } from '../../../../core/engine/protocol.ts'
 import type { Intervention } from '../../../../core/engine/interventions.ts'
-import type { CounterfactualClaim, ClientWrite } from '../claim-types.ts'
+import type { CounterfactualClaim, ClientWriteRef } from '../claim-types.ts'
 import { verifyFindingAgainstOracles } from './verify-finding.ts'
 import { ReplayedRunTestOracle } from './run-oracle.ts'
 
@@ -17,7 +17,7 @@ const run = new ReplayedRunTestOracle(
 const authored = new ReplayedRunTestOracle(scenario, protocol)
 
 const op: Op = { id: 'c1@7000', op: 'write', key: 'x', value: 71 }
-const write: ClientWrite = { client: 'c1', op }
+const write: ClientWriteRef = { client: 'c1', op }
 
 /** One false claim of each kind. S2 crashes before it can take over, so none of Ana's writes is lost. */
 const falseClaims: { readonly [Kind in CounterfactualClaim['is']]: Extract<CounterfactualClaim, { is: Kind }> } = {

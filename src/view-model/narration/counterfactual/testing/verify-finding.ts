@@ -6,7 +6,7 @@ import {
   verifyRedundantEditClaim,
   verifyNoEffectReason,
   findEditInScript,
-  getEditTime,
+  getEditTimeUs,
   isRedundantEdit,
   type CounterfactualTestContext,
 } from './verify-no-effect.ts'
@@ -41,7 +41,7 @@ export function verifyFindingAgainstOracles(
   })
   // A claim about both runs ("anyway") must have become true after the edit.
   const wasTrueBefore = (claim: CounterfactualClaim) =>
-    verifyClaim(claim, { ...context, at: getEditTime(edit) - 1 }) === true
+    verifyClaim(claim, { ...context, at: getEditTimeUs(edit) - 1 }) === true
   const stale = now.filter(
     (claim) =>
       effect === 'nothing' &&
@@ -106,7 +106,8 @@ function verifyClaim(claim: CounterfactualClaim, context: CounterfactualTestCont
     return call && getOracleResponse(oracle, call, at)
   }
   const [nodesInRun, nodesInOther] = [run.nodesAt(at), other.nodesAt(at)]
-  const eventsOf = (oracle: ReplayedRunTestOracle, id: string) => oracle.serializeNodeEvents(id, getEditTime(edit), at)
+  const eventsOf = (oracle: ReplayedRunTestOracle, id: string) =>
+    oracle.serializeNodeEvents(id, getEditTimeUs(edit), at)
   const affectedNodes = () => [...nodesInRun.keys()].filter((id) => eventsOf(run, id) !== eventsOf(other, id))
   switch (claim.is) {
     case 'impact':

@@ -12,7 +12,7 @@ export interface CounterfactualTestContext {
   readonly edit: AppliedScriptEdit
 }
 
-export const getEditTime = ({ intervention }: AppliedScriptEdit): Micros => Math.round(intervention.atMs * 1000)
+export const getEditTimeUs = ({ intervention }: AppliedScriptEdit): Micros => Math.round(intervention.atMs * 1000)
 
 export const findEditInScript = (run: ReplayedRunTestOracle, { intervention }: AppliedScriptEdit) =>
   run.plan.script.find((entry) => isJsonEqual(entry, intervention))
@@ -20,7 +20,9 @@ export const findEditInScript = (run: ReplayedRunTestOracle, { intervention }: A
 /** Checks that nodes see the same events with and without an edit. Returns `true` or an error message. */
 export function verifyRedundantEditClaim({ run, other, edit }: CounterfactualTestContext): unknown {
   const serializeEvents = (oracle: ReplayedRunTestOracle) =>
-    oracle.plan.nodes.map(({ id }) => oracle.serializeNodeEvents(id, getEditTime(edit), oracle.plan.endsAt)).join('\n')
+    oracle.plan.nodes
+      .map(({ id }) => oracle.serializeNodeEvents(id, getEditTimeUs(edit), oracle.plan.endsAt))
+      .join('\n')
   return serializeEvents(run) === serializeEvents(other) || 'the runs differ'
 }
 
@@ -47,7 +49,7 @@ export function verifyNoEffectReason(
   reason: EditNoEffectReason,
   { run, other, at, edit }: CounterfactualTestContext,
 ): boolean {
-  const since = getEditTime(edit)
+  const since = getEditTimeUs(edit)
   const eventsSinceEdit = (oracle: ReplayedRunTestOracle) =>
     oracle.trace.filter((event) => event.at >= since && event.at <= at)
   const hasNoEvent = (kind: string) =>
@@ -86,7 +88,7 @@ export function verifyReportedResendDelay(
     (event) =>
       event.kind === 'gone' &&
       event.why === 'dropped' &&
-      event.at >= getEditTime(edit) &&
+      event.at >= getEditTimeUs(edit) &&
       event.birth.from === from &&
       event.birth.to === to,
   )

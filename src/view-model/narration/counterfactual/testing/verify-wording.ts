@@ -2,7 +2,7 @@ import type { RunPlan } from '../../../../core/engine/run-plan.ts'
 import { getNodeName, formatTime } from '../../../scene/format-names-and-times.ts'
 import { formatDuration } from '../../../scene/format-duration.ts'
 import type { CounterfactualClaim, CounterfactualFinding } from '../claim-types.ts'
-import { spellCount } from '../phrases.ts'
+import { spellOutSmallCount } from '../phrases.ts'
 import type { CounterfactualSentences } from '../describe-finding.ts'
 
 /** Detects a number at the start of a clause that disagrees with its verb, e.g. `two drones is`. */
@@ -77,7 +77,7 @@ function getClaimNumbers(claim: CounterfactualClaim, plan: RunPlan): readonly st
   const [from = 0, to = 0] = 'during' in claim ? (claim.during ?? []) : []
   return [...Object.values(claim), to - from].flatMap((value: unknown) => {
     if (typeof value !== 'number') return Array.isArray(value) ? [String(value.length)] : []
-    return [String(value), formatTime(value, plan), formatDuration(value, plan.protocol), spellCount(value)]
+    return [String(value), formatTime(value, plan), formatDuration(value, plan.protocol), spellOutSmallCount(value)]
   })
 }
 

@@ -1,0 +1,85 @@
+import { translate } from '../../lib/i18n.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { RadioGroup } from '../../ui/components/Select.tsx'
+import { TitledSection } from '../../ui/components/TitledSection.tsx'
+import { useWorkspace } from '../../ui/state/usePlayer.ts'
+import { findChapterCardSummary } from '../../view-model/essay/chapter-card-summaries.ts'
+import { getEssayPath, toPageHref } from '../../ui/browser/page-url.ts'
+import { startGoalAttempt } from './goal-attempt.ts'
+import { ScenarioCitations } from './ScenarioCitations.tsx'
+import { getExerciseOrScenarioGoal } from './goal-task.ts'
+import { strings } from './strings.ts'
+import { setNarrationPreference, useLearnerProgress } from './progress/store.ts'
+
+export function LessonInfoSection() {
+  const workspace = useWorkspace()
+  const { origin, isPreset } = workspace
+  const { lesson } = origin
+  const task = getExerciseOrScenarioGoal(workspace)
+  return (
+    <>
+      {(task ?? lesson?.goal) !== undefined && (
+        <TitledSection title={strings.yourTurn()}>
+          <p>{translate(task?.say ?? lesson?.goal ?? '')}</p>
+          {task && (
+            <Button variant="outline" className="mt-2 text-14" onClick={() => startGoalAttempt(workspace)}>
+              {strings.begin()}
+            </Button>
+          )}
+          {task?.hint !== undefined && <Details title={strings.hint()}>{translate(task.hint)}</Details>}
+          {lesson && <Details title={strings.principle()}>{translate(lesson.principle)}</Details>}
+        </TitledSection>
+      )}
+      <EssayLink chapter={origin.chapter} />
+      {isPreset && <NarrationSetting />}
+      <TitledSection title={strings.sources()}>
+        <ScenarioCitations scenario={origin} />
+      </TitledSection>
+    </>
+  )
+}
+
+function Details({ title, children }: { title: string; children: string }) {
+  return (
+    <details className="text-14">
+      <summary className="flex min-h-11 cursor-pointer items-center underline underline-offset-4">{title}</summary>
+      <p className="pb-2">{children}</p>
+    </details>
+  )
+}
+
+const choices = [
+  { id: 'fading', title: strings.narrationFading },
+  { id: 'full', title: strings.narrationFull },
+  { id: 'half', title: strings.narrationHalf },
+  { id: 'none', title: strings.narrationNone },
+] as const
+
+function NarrationSetting() {
+  const preference = useLearnerProgress((progress) => progress.telling)
+  return (
+    <TitledSection title={strings.narration()}>
+      <RadioGroup
+        label={strings.narration()}
+        options={choices.map(({ id, title }) => ({ id, title: title() }))}
+        value={preference}
+        onChange={setNarrationPreference}
+        className="flex-col"
+      />
+    </TitledSection>
+  )
+}
+
+/** A link to the essay of a chapter, given the chapter's title (e.g. `5 · Leader-based replication`). */
+function EssayLink({ chapter }: { chapter: string }) {
+  const cover = findChapterCardSummary(chapter)
+  if (!cover) return null
+  return (
+    <TitledSection title={strings.essay()}>
+      <a href={toPageHref(getEssayPath(cover))} className="block min-h-11 text-14">
+        <span className="block underline underline-offset-4">{translate(cover.title)}</span>{' '}
+        <span className="text-muted">{translate(cover.question)}</span>
+      </a>
+    </TitledSection>
+  )
+}

@@ -1,0 +1,211 @@
+import { useEffect, useState, type ComponentProps } from 'react'
+import { create } from 'zustand'
+import { practiceAssignmentLimits } from '../../grading/practice/practice-assignment.ts'
+import { translate } from '../../lib/i18n.ts'
+import { groupBy } from '../../lib/lists.ts'
+import { questionCatalog } from '../../practice/questions/question-catalog.ts'
+import { getLatestQuestionVersion } from '../../practice/questions/question-registry.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { PageHeading } from '../../ui/components/PageHeading.tsx'
+import { TextArea, textFieldClass } from '../../ui/components/TextArea.tsx'
+import { isAbortError } from '../../ui/state/long-task.ts'
+import { OnlineAssignmentSection } from './assignment/OnlineAssignmentSection.tsx'
+import { countRequestedQuestions, downloadMoodleBank, printAssignment } from './assignment-output.ts'
+import { removePrintout } from './printout.ts'
+import { strings } from './strings.ts'
+import './printout.css'
+
+const MAX_PER_TYPE = 500
+/** A browser's print preview becomes very slow beyond this. */
+const MAX_QUESTIONS = 4000
+
+/** The entries outlive the page, so that the lecturer can try a question and come back. Names are never stored. */
+const useSheetsForm = create(() => ({
+  typeIds: [] as readonly string[],
+  name: '',
+  secret: '',
+  names: '',
+  studentIdLabel: '',
+  onlineCount: '1',
+  sheetCount: '1',
+  bankCount: '20',
+}))
+
+type TextKey = 'name' | 'secret' | 'studentIdLabel' | 'onlineCount' | 'sheetCount' | 'bankCount'
+
+function TextField({ id, label, ...props }: { id: TextKey; label: string } & ComponentProps<'input'>) {
+  const value = useSheetsForm((form) => form[id])
+  return (
+    <label className="block text-14 font-semibold">
+      {label}
+      <input
+        {...props}
+        autoComplete="off"
+        className={`${textFieldClass} mt-1 h-11 font-normal`}
+        value={value}
+        onChange={({ target }) => useSheetsForm.setState({ [id]: target.value })}
+      />
+    </label>
+  )
+}
+
+function TypeCheckboxes() {
+  const typeIds = useSheetsForm((form) => form.typeIds)
+  const select = (ids: readonly string[]) => useSheetsForm.setState({ typeIds: ids })
+  return (
+    <section>
+      <div className="flex items-center gap-2">
+        <h2 className="flex-1 text-20 font-bold">{strings.types()}</h2>
+        <Button variant="link" onClick={() => select(questionCatalog.map(({ id }) => id))}>
+          {strings.selectAll()}
+        </Button>
+        <Button variant="link" onClick={() => select([])}>
+          {strings.selectNone()}
+        </Button>
+      </div>
+      <div className="grid gap-x-6 gap-y-4 tablet:grid-cols-2">
+        {[...groupBy(questionCatalog, ({ topic }) => topic)].map(([topic, entries]) => (
+          <fieldset key={topic}>
+            <legend className="text-14 font-semibold text-muted">{translate(topic)}</legend>
+            {entries.map(({ id, title }) => (
+              <label key={id} className="flex min-h-11 items-center gap-3">
+                <input
+                  type="checkbox"
+                  className="size-5 shrink-0"
+                  checked={typeIds.includes(id)}
+                  onChange={({ target }) =>
+                    select(target.checked ? [...typeIds, id] : typeIds.filter((other) => other !== id))
+                  }
+                />
+                {translate(title)}
+              </label>
+            ))}
+          </fieldset>
+        ))}
+      </div>
+    </section>
+  )
+}
+
+/** The lecturer's page: sets an online assignment, prints personal sheets and their key, and exports a question bank for Moodle. */
+export function QuestionSheetsPage({ title, description }: { title: string; description: string }) {
+  const form = useSheetsForm()
+  const [error, setError] = useState<{ readonly isBank: boolean; readonly text: string; readonly form: object }>()
+  useEffect(() => removePrintout, [])
+  const names = form.names.split('\n').flatMap((line) => line.trim() || [])
+  const students = names.length > 0 ? names : ['']
+  const name = form.name.trim() || strings.defaultAssignmentName()
+  const entries = questionCatalog.filter(({ id }) => form.typeIds.includes(id))
+
+  async function produce(output: 'sheets' | 'key' | 'bank') {
+    const isBank = output === 'bank'
+    const request = {
+      name,
+      secret: form.secret,
+      entries,
+      questionsPerType: Number(isBank ? form.bankCount : form.sheetCount),
+      students: isBank ? ['Moodle'] : students,
+    }
+    const [perType, count] = [request.questionsPerType, countRequestedQuestions(request)]
+    const fail = (text: string) => setError({ isBank, text, form })
+    if (request.entries.length === 0) return fail(strings.noTypes())
+    if (!Number.isInteger(perType) || perType < 1 || perType > MAX_PER_TYPE)
+      return fail(strings.badCount({ max: MAX_PER_TYPE }))
+    if (count > MAX_QUESTIONS) return fail(strings.tooMany({ count, max: MAX_QUESTIONS }))
+    try {
+      await (isBank ? downloadMoodleBank(request) : printAssignment(request, output))
+    } catch (failure) {
+      if (!isAbortError(failure)) throw failure
+    }
+  }
+  const renderError = (isBank: boolean) =>
+    error?.form === form &&
+    error.isBank === isBank && (
+      <p role="alert" className="text-14 font-semibold text-lost">
+        {error.text}
+      </p>
+    )
+
+  return (
+    <div className="site-content">
+      <PageHeading title={title} description={description} />
+      <div className="grid items-start gap-x-10 gap-y-6 laptop:grid-cols-[3fr_2fr]">
+        <TypeCheckboxes />
+        <div className="grid gap-4 *:grid *:gap-2 *:rounded-card *:bg-panel *:p-4">
+          <section>
+            <div className="grid gap-2 tablet:grid-cols-2">
+              <TextField
+                id="name"
+                label={strings.assignmentName()}
+                placeholder={strings.defaultAssignmentName()}
+                maxLength={practiceAssignmentLimits.textChars}
+              />
+              <TextField id="secret" label={strings.secret()} />
+            </div>
+            <p className="text-13 text-muted">{strings.secretHint()}</p>
+          </section>
+          <section>
+            <h2 className="text-20 font-bold">{strings.online()}</h2>
+            <p className="text-13 text-muted">{strings.onlineHint()}</p>
+            <div className="grid gap-2 tablet:grid-cols-2">
+              <TextField
+                id="onlineCount"
+                label={strings.onlineCount()}
+                type="number"
+                min={1}
+                max={practiceAssignmentLimits.questions}
+              />
+              <TextField
+                id="studentIdLabel"
+                label={strings.studentIdLabel()}
+                placeholder={strings.defaultStudentIdLabel()}
+                maxLength={practiceAssignmentLimits.textChars}
+              />
+            </div>
+            <OnlineAssignmentSection
+              assignment={{
+                kind: 'practice',
+                title: name,
+                studentIdLabel: form.studentIdLabel.trim() || strings.defaultStudentIdLabel(),
+                types: entries.map(({ id }) => ({ id, version: getLatestQuestionVersion(id) })),
+                questionsPerType: Number(form.onlineCount),
+              }}
+            />
+          </section>
+          <section>
+            <h2 className="text-20 font-bold">{strings.paper()}</h2>
+            <div className="[&_textarea]:max-h-40 [&_textarea]:min-h-20">
+              <TextArea
+                label={strings.students()}
+                hint={strings.studentsHint()}
+                value={form.names}
+                onChange={(text) => useSheetsForm.setState({ names: text })}
+              />
+            </div>
+            <TextField id="sheetCount" label={strings.sheetCount()} type="number" min={1} max={MAX_PER_TYPE} />
+            <p className="flex flex-wrap gap-2">
+              <Button variant="filled" onClick={() => void produce('sheets')}>
+                {strings.printSheets({ count: students.length })}
+              </Button>
+              <Button variant="outline" onClick={() => void produce('key')}>
+                {strings.printKey()}
+              </Button>
+            </p>
+            {renderError(false)}
+          </section>
+          <section>
+            <h2 className="text-20 font-bold">{strings.moodle()}</h2>
+            <TextField id="bankCount" label={strings.bankCount()} type="number" min={1} max={MAX_PER_TYPE} />
+            <p className="text-13 text-muted">{strings.bankHint()}</p>
+            <p>
+              <Button variant="outline" onClick={() => void produce('bank')}>
+                {strings.exportMoodle()}
+              </Button>
+            </p>
+            {renderError(true)}
+          </section>
+        </div>
+      </div>
+    </div>
+  )
+}

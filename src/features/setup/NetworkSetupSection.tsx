@@ -1,0 +1,158 @@
+import { useState } from 'react'
+import { getInitialServerIds, getSystemAssumptions, type RunPlanNode } from '../../core/engine/run-plan.ts'
+import { hasExtraDelayDistributions } from '../../runtime/batch/network-delay-jitter.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { MinMaxFieldRow, NumberFieldRow, SelectFieldRow } from '../../ui/components/form-fields.tsx'
+import { ProtocolKnobFormRow } from '../../ui/components/knobs/ProtocolKnobs.tsx'
+import {
+  addNetworkLink,
+  getDefaultLinkDelay,
+  getLinkOverrides,
+  hasNetworkLink,
+  removeNetworkLink,
+  setLinkOverrides,
+  setNetworkDefaults,
+  setRegionDelay,
+  setLinkGuarantee,
+  type LinkDelayLossOverrides,
+} from './edits/network-links.ts'
+import { getScenarioRegions } from './edits/node-spec-queries.ts'
+import { strings } from './strings.ts'
+import { selectSetupNode, toNodeOption, useRunSetup, useSelectedSetupNode } from './useRunSetup.ts'
+import { planHasClients } from '../../core/engine/applicable-settings.ts'
+import { isJsonEqual } from '../../core/engine/user-script-edits.ts'
+
+/** Edits the default delay and loss, the delays between regions, and single links. */
+export function NetworkSetupSection() {
+  const { plan, change } = useRunSetup()
+  const { scenario } = plan
+  const node = useSelectedSetupNode(plan)
+  const model = getSystemAssumptions(plan.protocol, plan.config, getInitialServerIds(plan.nodes).length)
+  const regions = getScenarioRegions(scenario)
+  const pairs = regions.flatMap((a, i) => regions.slice(i + 1).map((b) => [a, b] as const))
+  return (
+    <>
+      <MinMaxFieldRow
+        label={strings.delay()}
+        unit={strings.ms()}
+        value={getDefaultLinkDelay(scenario)}
+        onChange={(delayMs) => change((current) => setNetworkDefaults(current, { delayMs }))}
+      />
+      {planHasClients(plan) && (
+        <MinMaxFieldRow
+          label={strings.clientDelay()}
+          unit={strings.ms()}
+          value={getDefaultLinkDelay(scenario, { client: true })}
+          onChange={(clientDelayMs) => change((current) => setNetworkDefaults(current, { clientDelayMs }))}
+        />
+      )}
+      {pairs.map(([a, b]) => (
+        <MinMaxFieldRow
+          key={`${a} ${b}`}
+          label={strings.between({ a, b })}
+          unit={strings.ms()}
+          value={getDefaultLinkDelay(scenario, { region: a }, { region: b })}
+          onChange={(delayMs) => change((current) => setRegionDelay(current, a, b, delayMs))}
+        />
+      ))}
+      <NumberFieldRow
+        label={strings.loss()}
+        unit={strings.percent()}
+        value={scenario.network?.lossPct ?? 0}
+        max={100}
+        onChange={(lossPct) => change((current) => setNetworkDefaults(current, { lossPct }))}
+      />
+      {(['fifo', 'reliable', 'manual'] as const).map((guarantee) => {
+        const isAssumed = guarantee !== 'manual' && model[guarantee] === true
+        return (
+          <ProtocolKnobFormRow
+            key={guarantee}
+            knob={{
+              kind: 'flag',
+              default: isAssumed,
+              label: strings[guarantee](),
+              help: strings[`${guarantee}Help`](),
+            }}
+            value={scenario.network?.[guarantee] ?? isAssumed}
+            onChange={(isOn) =>
+              change((current) => setLinkGuarantee(current, guarantee, isOn === isAssumed ? undefined : !isAssumed))
+            }
+          />
+        )
+      })}
+      {hasExtraDelayDistributions(scenario.network) && (
+        <p className="mt-2 text-13 text-muted">{strings.extraDelays()}</p>
+      )}
+      {node && <LinkForm from={node} />}
+    </>
+  )
+}
+
+/** Adds, removes or configures the link between `from` and a node of the user's choice. */
+function LinkForm({ from }: { from: RunPlanNode }) {
+  const { plan, change } = useRunSetup()
+  const { scenario, nodes } = plan
+  const [chosen, setChosen] = useState<string>()
+  const [prefersOneWay, setPrefersOneWay] = useState(false)
+  const others = nodes.filter((other) => other !== from && !(other.client && from.client))
+  const to = others.find(({ id }) => id === chosen) ?? others[0]
+  if (!to) return null
+  const isLinked = hasNetworkLink(scenario, from.id, to.id)
+  const overrides = getLinkOverrides(scenario, from.id, to.id)
+  const isAsymmetric = !isJsonEqual(overrides, getLinkOverrides(scenario, to.id, from.id))
+  const isOneWay = prefersOneWay || isAsymmetric
+  const override = (next: LinkDelayLossOverrides, onlyOneWay = isOneWay) =>
+    change((current) => setLinkOverrides(current, from.id, to.id, next, onlyOneWay))
+  const toggleOneWay = () => {
+    setPrefersOneWay(!isOneWay)
+    if (isAsymmetric) override(overrides, false)
+  }
+  return (
+    <div className="mt-3 rounded-card border border-line bg-bg px-3 *:last:border-0">
+      <SelectFieldRow
+        label={strings.linkFrom()}
+        value={from.id}
+        choices={nodes.map(toNodeOption)}
+        onChange={selectSetupNode}
+      />
+      <SelectFieldRow label={strings.linkTo()} value={to.id} choices={others.map(toNodeOption)} onChange={setChosen} />
+      <ProtocolKnobFormRow
+        knob={{ kind: 'flag', default: true, label: strings.connected() }}
+        value={isLinked}
+        onChange={() => change((current) => (isLinked ? removeNetworkLink : addNetworkLink)(current, from.id, to.id))}
+      />
+      {isLinked && (
+        <>
+          <ProtocolKnobFormRow
+            knob={{
+              kind: 'flag',
+              default: true,
+              label: strings.bothWays(),
+              ...(isOneWay && { help: strings.oneWayHint({ from: from.name, to: to.name }) }),
+            }}
+            value={!isOneWay}
+            onChange={toggleOneWay}
+          />
+          <MinMaxFieldRow
+            label={strings.linkDelay()}
+            unit={strings.ms()}
+            value={overrides.delayMs ?? getDefaultLinkDelay(scenario, from, to)}
+            onChange={(delayMs) => override({ ...overrides, delayMs })}
+          />
+          <NumberFieldRow
+            label={strings.linkLoss()}
+            unit={strings.percent()}
+            value={overrides.lossPct ?? scenario.network?.lossPct ?? 0}
+            max={100}
+            onChange={(lossPct) => override({ ...overrides, lossPct })}
+          />
+        </>
+      )}
+      {Object.keys(overrides).length > 0 && (
+        <Button className="-ms-3 text-14" onClick={() => override({})}>
+          {strings.resetLink()}
+        </Button>
+      )}
+    </div>
+  )
+}

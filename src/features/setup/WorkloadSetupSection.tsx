@@ -1,0 +1,38 @@
+import { Button } from '../../ui/components/Button.tsx'
+import { addWorkloadOp, getAddableWorkloadOps } from './edits/workload.ts'
+import { strings } from './strings.ts'
+import { useRunSetup } from './useRunSetup.ts'
+import { WorkloadRequestEditor } from './WorkloadRequestEditor.tsx'
+
+/** Edits the requests that the clients or the nodes make automatically. */
+export function WorkloadSetupSection() {
+  const { plan, change } = useRunSetup()
+  const { workload, scenario, protocol } = plan
+  return (
+    <>
+      {workload.length === 0 && <p className="text-14 text-muted">{strings.noRequests()}</p>}
+      <ul>
+        {workload.map((spec, index) => (
+          // oxlint-disable-next-line react/no-array-index-key -- requests have no ids
+          <li key={index}>
+            <WorkloadRequestEditor spec={spec} index={index} />
+          </li>
+        ))}
+      </ul>
+      {getAddableWorkloadOps(scenario, protocol).length > 0 && (
+        <Button variant="outline" className="mt-3 text-14" onClick={() => change(addWorkloadOp)}>
+          {strings.addRequest()}
+        </Button>
+      )}
+      {workload.length > 1 && (
+        <Button
+          variant="link"
+          className="ms-3 text-14"
+          onClick={() => change((current) => ({ ...current, workload: [] }))}
+        >
+          {strings.removeAllRequests()}
+        </Button>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,49 @@
+import { useEffect, useLayoutEffect } from 'react'
+import { worksheetKindIds } from '../../practice/cases/kind-ids.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
+import { usePlayer } from '../../ui/state/usePlayer.ts'
+import { replacePageFragment, usePageFragment } from '../case-figure/usePageFragment.ts'
+import { decodeWorksheetFragment, encodeWorksheetFragment, MAX_WORKSHEET_CHARS } from './case-link.ts'
+import { openRunStretchInWorksheet } from './RunStretchControls.tsx'
+import { strings } from './strings.ts'
+import { getFirstExampleText, setWorksheetText, useWorksheet } from './worksheet-store.ts'
+
+/** Browsers limit how often a page may change its URL. */
+const DEBOUNCE_MS = 350
+
+/** The fragment that the page wrote last. The store's text is at least as new. */
+let ownFragment = ''
+
+export function writeWorksheetToUrl(): void {
+  const { text } = useWorksheet.getState()
+  if (text.length > MAX_WORKSHEET_CHARS) return
+  ownFragment = encodeWorksheetFragment(text)
+  replacePageFragment(ownFragment)
+}
+
+/** Opens what the URL's fragment names: a case, a kind's first example, or `run` for the simulator's open run. */
+export function useWorksheetInUrl(): void {
+  const fragment = usePageFragment()
+  const player = usePlayer()
+  const text = useWorksheet((state) => state.text)
+  useLayoutEffect(() => {
+    if (fragment === '' || fragment === ownFragment) return
+    ownFragment = ''
+    if (fragment === 'run') {
+      openRunStretchInWorksheet(player)
+      return writeWorksheetToUrl()
+    }
+    const kind = worksheetKindIds.find((id) => id === fragment)
+    const linked = kind ? getFirstExampleText(kind) : decodeWorksheetFragment(fragment)
+    const { notice, setNotice } = useUiStore.getState()
+    if (linked === undefined) return setNotice({ text: strings.damagedLink(), actions: [] })
+    if (notice?.text === strings.damagedLink()) setNotice(null)
+    setWorksheetText(linked, 'open')
+  }, [fragment, player])
+  useEffect(() => {
+    const isUntouched = useWorksheet.getState().changedAt === 0
+    if (isUntouched || text.length > MAX_WORKSHEET_CHARS || fragment === encodeWorksheetFragment(text)) return undefined
+    const timer = setTimeout(writeWorksheetToUrl, DEBOUNCE_MS)
+    return () => clearTimeout(timer)
+  }, [text, fragment])
+}

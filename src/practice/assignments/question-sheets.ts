@@ -1,0 +1,57 @@
+import { hashId } from '../../core/engine/random.ts'
+import { MAX_QUESTION_SEED, type QuestionAddress } from '../questions/question-address.ts'
+import { createSequentialRng } from '../../core/engine/keyed-rng.ts'
+import type { LoadedQuestionType } from '../questions/question-registry.ts'
+import { generateQuestion, getQuestionTrapForSeed } from '../questions/question-type.ts'
+
+export interface QuestionSheetSpec {
+  readonly name: string
+  /** Changes all seeds. It is never printed, so a student cannot recreate the key from a sheet. */
+  readonly secret: string
+  readonly types: readonly LoadedQuestionType[]
+  readonly questionsPerType: number
+  readonly students: readonly string[]
+}
+
+export interface AssignedQuestion extends LoadedQuestionType {
+  readonly address: QuestionAddress
+  readonly given: unknown
+  /** An index into the assignment's `students`. */
+  readonly student: number
+}
+
+/** A type with few distinct questions may repeat one after this many tries. */
+const MAX_TRIES = 10
+
+/**
+ * Generates each student's questions in turn. The same assignment always gives the same questions, and a name that is
+ * added at the end changes no other sheet.
+ */
+export function* generateAssignedQuestions(assignment: QuestionSheetSpec): Generator<AssignedQuestion> {
+  const { name, secret, types, questionsPerType, students } = assignment
+  const seen = new Set<string>()
+  for (const [student, studentName] of students.entries()) {
+    for (const loaded of types) {
+      const { entry, version, type } = loaded
+      const createRandom = (owner: string) =>
+        createSequentialRng(hashId(JSON.stringify([name, secret, owner])), entry.id)
+      const random = createRandom(`student ${studentName}`)
+      // Equal traps make the sheets equally hard. Where the answers are few, they would make the answers equal too.
+      const traps = (entry.isEasyToGuess || type.isTrapTheAnswer ? random : createRandom('class')).shuffle(type.traps)
+      for (const trap of random.shuffle(
+        Array.from({ length: questionsPerType }, (_, at) => traps[at % traps.length]),
+      )) {
+        for (let tries = 1; ;) {
+          const seed = random.integer(0, MAX_QUESTION_SEED)
+          if (getQuestionTrapForSeed(type.traps, seed) !== trap) continue
+          const given = generateQuestion(type, seed)
+          const fingerprint = JSON.stringify([entry.id, given])
+          if (seen.has(fingerprint) && tries++ < MAX_TRIES) continue
+          seen.add(fingerprint)
+          yield { ...loaded, address: { type: entry.id, version, seed }, given, student }
+          break
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,59 @@
+import type { FigureShape } from '../figure/figure.ts'
+import type { WorksheetAnswer, WorksheetEdit, WorksheetViewState } from './case-kind.ts'
+import { NotationError, splitNotationLines, type NotationSource } from './notation.ts'
+
+/** Helpers of the two kinds that ask for an order of operations: `history` and `schedule`. */
+
+export const maxAtLeast = (values: readonly number[], atLeast: number): number =>
+  values.reduce((largest, value) => Math.max(largest, value), atLeast)
+
+/** Numbers equal labels, so that an operation keeps its target id when it moves past other operations. */
+export function numberRepeatedLabels(labels: readonly string[]): string[] {
+  const seen = new Map<string, number>()
+  return labels.map((label) => {
+    const nth = (seen.get(label) ?? 0) + 1
+    seen.set(label, nth)
+    return `${label} ${nth}`
+  })
+}
+
+/** Answers whether a case has a property, such as "conflict-serializable". `null` is undecided. */
+export function toVerdictAnswer(property: string, holds: boolean | null, getReason: () => string): WorksheetAnswer {
+  if (holds === null)
+    return {
+      statement: `Undecided whether it is ${property}`,
+      verdict: 'undecided',
+      reason: 'The search gave up, because the case is too large.',
+    }
+  const statement = holds ? property.charAt(0).toUpperCase() + property.slice(1) : `Not ${property}`
+  return { statement, verdict: holds ? 'yes' : 'no', reason: getReason() }
+}
+
+export const VERDICT_LINE_HEIGHT_PT = 13
+
+export const drawVerdictLines = (
+  verdicts: readonly (readonly [property: string, holds: boolean | null])[],
+  left: number,
+  top: number,
+): FigureShape[] =>
+  verdicts.map(([property, holds], i) => ({
+    type: 'text',
+    at: [left, top + (i + 0.5) * VERDICT_LINE_HEIGHT_PT],
+    anchor: 'start',
+    text: `${property}: ${holds === null ? 'undecided' : holds ? 'yes' : 'no'}`,
+  }))
+
+/** Returns the edit if its text parses, and otherwise refuses it with the parser's message. */
+export function refuseInvalidEdit(
+  parse: (source: NotationSource) => unknown,
+  text: string,
+  view: WorksheetViewState,
+): WorksheetEdit {
+  try {
+    parse(splitNotationLines(text))
+    return { text, view }
+  } catch (error) {
+    if (error instanceof NotationError) return { message: `That change is not possible. ${error.message}` }
+    throw error
+  }
+}

@@ -1,0 +1,17 @@
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
+
+type ScenarioFields = Pick<Scenario, 'title' | 'protocol' | 'nodes' | 'endMs'> & Partial<Scenario>
+
+/** Fills in the default fields of the scenario for a worksheet case or a practice question. */
+export const createPracticeScenario = (fields: ScenarioFields): Scenario => ({
+  v: 1,
+  id: 'practice',
+  chapter: 'Practice',
+  question: fields.title,
+  sources: [],
+  clients: 0,
+  seed: 1,
+  script: [],
+  expect: [],
+  ...fields,
+})
