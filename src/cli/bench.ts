@@ -29,6 +29,7 @@ const sections: readonly Section[] = [
   ['Solving the worksheet’s examples', benchCaseSolvers],
   ['Consensus protocols with a short and a long log, invariants on', benchLongLogs],
   ['Grading 24 submissions of challenge 7', benchParallelGrading],
+  ['600 s of five-node Raft with all checkers, over the bare engine', benchScript('checker-overhead')],
   ['Time until the first gesture takes effect on a slow connection', benchScript('first-gesture')],
 ]
 

@@ -3,6 +3,7 @@ import type { ReplicaEntry, RunStepReducer, Invariant, Metric, Protocol, Micros 
 import { getDataCheckabilityReducer } from '../engine/program-data-checkability.ts'
 import { createBatchRoleChangeReducer, getRoleChangeReducer, type RoleChangeReducer } from '../engine/role-history.ts'
 import type { Scenario } from '../engine/scenario-schema.ts'
+import { skipsEveryStep } from '../engine/step-filters.ts'
 import type { CheckerInput } from './checker.ts'
 import { getWriteDurability, type DurabilityByWrite, type WriteDurability } from './write-durability.ts'
 import { whyServerDataUnreadable } from './unreadable-program-data.ts'
@@ -50,7 +51,7 @@ export function createCheckerReducers(
   const writers = createActiveWritersReducer(protocol)
   const initialData = createInitialDataReducer(protocol)
   const hasTransactions = protocol.operations.some(({ semantics }) => semantics === 'txn')
-  const duplicates = createDuplicateEffectsReducer(diffReplica, hasTransactions)
+  const duplicates = createDuplicateEffectsReducer(protocol, diffReplica, hasTransactions)
   const installed = hasTransactions ? [createVersionOrderReducer(protocol, diffReplica)] : []
   const invariants = protocol.invariants.map((invariant) => ({
     ...invariant,
@@ -99,6 +100,7 @@ function createInitialDataReducer(protocol: Protocol): RunStepReducer<readonly R
     id: 'checks/given',
     start: (nodes) => nodes.flatMap((node) => protocol.replica(node)),
     step: (initialData) => initialData,
+    filter: skipsEveryStep,
   }
 }
 

@@ -68,3 +68,16 @@ export function chunkedListSlice<T>(list: ChunkedList<T>, from = 0, to = list.le
   for (let index = Math.max(from, 0); index < end; index++) items.push(chunkedListAt(list, index) as T)
   return items
 }
+
+/** Counts the leading items that are identical in both lists. Skips the chunks that the lists share. */
+export function chunkedListSharedLength<T>(a: ChunkedList<T>, b: ChunkedList<T>): number {
+  if (a === b) return a.length
+  let chunk = a.full === b.full ? a.full.length : 0
+  while (chunk < a.full.length && a.full[chunk] === b.full[chunk]) chunk++
+  const end = Math.min(a.length, b.length)
+  for (let index = chunk * CHUNK_SIZE; index < end; chunk++) {
+    const [itemsA, itemsB] = [a.full[chunk] ?? a.tail, b.full[chunk] ?? b.tail]
+    for (let i = 0; i < CHUNK_SIZE && index < end; i++, index++) if (itemsA[i] !== itemsB[i]) return index
+  }
+  return end
+}

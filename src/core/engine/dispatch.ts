@@ -91,13 +91,12 @@ const createStepInfo = (
   step: sim.steps,
   node: node.planned.id,
   type,
-  ...(envelope && {
-    from: sim.nodeAt(envelope.from).planned.id,
-    message: envelope.message,
-    sentInStep: envelope.sentInStep,
-  }),
-  ...(op && { op }),
-  ...(sim.plan.protocol.adjustsClocks && { clocks: new Map(sim.nodes.map(({ state, clock }) => [state.id, clock])) }),
+  // Every step has the same fields, because a conditional spread costs more than most reducers.
+  from: envelope && sim.nodeAt(envelope.from).planned.id,
+  message: envelope?.message,
+  sentInStep: envelope?.sentInStep,
+  op,
+  clocks: sim.plan.protocol.adjustsClocks && new Map(sim.nodes.map(({ state, clock }) => [state.id, clock])),
   traceId: cause,
 })
 

@@ -151,13 +151,13 @@ export interface HandledNodeEvent {
   readonly type: string
   /** Set on the `crash` that stops a node because the node is being removed. */
   readonly isRemoval?: true
-  readonly from?: NodeId
-  readonly message?: Message
+  readonly from?: NodeId | undefined
+  readonly message?: Message | undefined
   /** The `step` in which the delivered message was sent. */
-  readonly sentInStep?: number
-  readonly op?: Op
+  readonly sentInStep?: number | undefined
+  readonly op?: Op | undefined
   /** Every node's clock after the step. Set only if the protocol has `adjustsClocks`. */
-  readonly clocks?: ReadonlyMap<NodeId, NodeClock>
+  readonly clocks?: ReadonlyMap<NodeId, NodeClock> | undefined
   readonly traceId: number
 }
 
@@ -166,6 +166,11 @@ export interface RunStepReducer<State, S = unknown> {
   readonly id: string
   start(nodes: readonly NodeState<S>[], config: Config): State
   step(state: State, ...step: ReducerStep<S>): State
+  /**
+   * Returns false for a step that cannot change the state, which the engine then skips. This only saves time. Reducers
+   * with the same filter share one call, which also gets the steps of clients.
+   */
+  filter?(this: void, event: HandledNodeEvent, before: NodeState<S>, after: NodeState<S>): boolean
 }
 
 /** One step of one node. `effects` is what the node did, such as its sends and notes. A crash has none. */
@@ -178,7 +183,7 @@ type ReducerStep<S> = [
 ]
 
 /** A safety property that is checked after every step: a reducer that can report a violation. */
-export interface Invariant<State, S = unknown> extends SettingDependent {
+export interface Invariant<State, S = unknown> extends SettingDependent, Pick<RunStepReducer<State, S>, 'filter'> {
   readonly id: string
   readonly title: string
   start(nodes: readonly NodeState<S>[], config: Config): State
@@ -227,6 +232,8 @@ export interface ReplicaEntry {
   readonly op?: string
   readonly state: ReplicaEntryStatus
 }
+
+export type ReplicaChange = readonly [before: readonly ReplicaEntry[], after: readonly ReplicaEntry[]]
 
 export interface NodeRoleDisplay {
   /** A `holder` is in the critical section. */
@@ -320,8 +327,11 @@ export interface Protocol {
   view(node: NodeState): NodeRoleDisplay
   visuals?(node: NodeState): readonly ProtocolVisual[]
   replica(node: NodeState): readonly ReplicaEntry[]
-  /** Like `replica`, but in chunks, for long logs. An unchanged chunk keeps its identity. */
-  replicaChunks?(node: NodeState): readonly (readonly ReplicaEntry[])[]
+  /**
+   * Returns `replica` of both states of a running node without a common prefix, or undefined if nothing changed. This
+   * spares the checkers from reading a long log after every change. See `defineLogReplica`.
+   */
+  replicaChange?(before: NodeState, after: NodeState): ReplicaChange | undefined
   readonly optionalChecks?: readonly OptionalCheckSpec[]
   /** False if servers do not replicate each other's data, so they are not expected to converge. Default: true. */
   readonly replicates?: boolean

@@ -30,10 +30,9 @@ export function createBatchRoleChangeReducer(protocol: Protocol): RoleChangeRedu
       const changes = roles.start(nodes, config)
       return hasLeaderRole(chunkedListSlice(changes)) ? changes : emptyChunkedList()
     },
+    filter: (_event, before, after) => before.leaf !== after.leaf || before.up !== after.up,
     step: (changes, event, before, after, config) =>
-      changes.length === 0 || (before.leaf === after.leaf && before.up === after.up)
-        ? changes
-        : roles.step(changes, event, before, after, config),
+      changes.length === 0 ? changes : roles.step(changes, event, before, after, config),
   }
 }
 

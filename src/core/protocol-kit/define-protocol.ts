@@ -42,7 +42,7 @@ type PassThroughKey =
   | 'guaranteesConsistency'
 type NodeQueryKey =
   | 'visuals'
-  | 'replicaChunks'
+  | 'replicaChange'
   | 'isReplica'
   | 'replicationFactor'
   | 'pendingPeers'
@@ -139,6 +139,7 @@ export function defineProtocol<Spec extends ProtocolSpec, Rules extends object>(
     metrics: rest.metrics.map((metric) => serverOnlyMetric(metric, isChecked)),
     view: (node) => (isOwnNode(node) ? view(node) : clientView(node)),
     replica: rest.replica ?? (() => []),
+    ...(!rest.replica && { replicaChange: () => undefined }),
     label: (message) => label(message) ?? labelClientMessage(message as ClientServerMessage),
   }
   // A custom client may be able to write on its own, for example while it holds a lock.

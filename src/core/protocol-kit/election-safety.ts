@@ -7,7 +7,10 @@ interface TermLeader {
   readonly previous: TermLeader | null
 }
 
-interface ElectionSafetyOptions<State> extends Pick<Invariant<unknown, State>, 'id' | 'title' | 'isResolved'> {
+interface ElectionSafetyOptions<State> extends Pick<
+  Invariant<unknown, State>,
+  'id' | 'title' | 'filter' | 'isResolved'
+> {
   /** Returns the term in which the server becomes leader in this step, or `undefined`. */
   getClaimedTerm(this: void, before: NodeState<State>, after: NodeState<State>): TermLeader['term'] | undefined
   /** The words before the term number in the violation message, such as `led term`. */

@@ -55,7 +55,7 @@ export const hasJoinedCluster = (node: NodeState): boolean => node.role !== 'new
 const DEFAULT_RESULTS = {
   visuals: [],
   replica: [],
-  replicaChunks: [],
+  replicaChange: undefined,
   replicationFactor: 0,
   pendingPeers: [],
   acceptsWrites: false,
@@ -71,9 +71,9 @@ export function withUnjoinedNodeDefaults(
 ): Protocol {
   const wrapped = Object.entries(DEFAULT_RESULTS).flatMap(([name, fallback]) => {
     const query = name as NodeQuery
-    const original = protocol[query] as ((node: NodeState, key: string) => unknown) | undefined
-    const guarded = (node: NodeState, key: string) =>
-      hasJoinedCluster(node) && isOwnNode(node, query) ? original?.(node, key) : fallback
+    const original = protocol[query] as ((node: NodeState, argument: unknown) => unknown) | undefined
+    const guarded = (node: NodeState, argument: unknown) =>
+      hasJoinedCluster(node) && isOwnNode(node, query) ? original?.(node, argument) : fallback
     return original ? [[name, guarded]] : []
   })
   return {

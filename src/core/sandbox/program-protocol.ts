@@ -105,7 +105,6 @@ export function createProgramProtocol(sandbox: ProgramSandbox): UserProgramProto
     label: labelProgramMessage,
     visuals: ({ context }: NodeState<ProgramServerState>) => getProgramVisuals(context, holds),
     replica: ({ context }: NodeState<ProgramServerState>) => concatChunks(getProgramReplicaEntries(context, holds)),
-    replicaChunks: ({ context }: NodeState<ProgramServerState>) => getProgramReplicaEntries(context, holds),
     replicates: holds.length > 0,
     ...(hasRoles && servesWrites && { acceptsWrites: isPrimary }),
   }

@@ -9,7 +9,7 @@ import {
   viewDeliveryClient,
   labelDeliveryMessage,
   getDeliveryVisuals,
-  getDeliveryReplicaEntries,
+  deliveryLogReplica,
   viewDeliveryNode,
 } from './view.ts'
 
@@ -48,7 +48,7 @@ export const protocol = defineProtocol(messageDeliverySpec, rules, {
   clientView: viewDeliveryClient,
   label: labelDeliveryMessage,
   visuals: getDeliveryVisuals,
-  replica: getDeliveryReplicaEntries,
+  ...deliveryLogReplica,
   replicates: false,
 
   start: initDeliveryServer,

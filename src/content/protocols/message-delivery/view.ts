@@ -1,10 +1,11 @@
 import { chunkedListSlice } from '../../../core/engine/chunked-list.ts'
-import type { ReplicaEntry, MessageLabel, NodeState, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
+import type { MessageLabel, NodeState, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
 import {
   createRowVisual,
   type ProtocolVisual,
   type CollectionVisualItem,
 } from '../../../core/engine/protocol-visuals.ts'
+import { defineLogReplica } from '../../../core/protocol-kit/log-replica.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { formatDeliveryPayload } from './definitions.ts'
 import type {
@@ -107,13 +108,10 @@ function describeEffect({ kind, from, key, value, n }: AppliedDeliveryOrCharge):
 }
 
 /** Lists every delivery and charge separately, so that checkers can detect an operation applied twice. */
-export const getDeliveryReplicaEntries = ({ context }: NodeState<DeliveryServerState>): readonly ReplicaEntry[] =>
-  chunkedListSlice(context.disk.effects).map(({ id, key, value }, i) => ({
-    key: `${key}[${i + 1}]`,
-    value,
-    op: id,
-    state: 'committed',
-  }))
+export const deliveryLogReplica = defineLogReplica({
+  getLog: ({ disk }: DeliveryServerState) => disk.effects,
+  toEntry: ({ id, key, value }, state, i) => ({ key: `${key}[${i + 1}]`, value, op: id, state }),
+})
 
 export function viewDeliveryClient({ context }: NodeState<DeliveryClientState>): NodeRoleDisplay {
   const { sent, unacked, pending } = context.disk

@@ -13,7 +13,7 @@ import { getMultiPaxosStateToPersist, initMultiPaxosServer, isMultiPaxosLeader }
 import { multiPaxosDiskSchema, type MultiPaxosNode, type MultiPaxosServer } from './server-state.ts'
 import { groupTxnInvariants, groupTxnMetrics } from './transaction-invariants.ts'
 import { listAccountNames } from './transactions.ts'
-import { getMultiPaxosReplicaChunks, getMultiPaxosVisuals, labelMultiPaxosMessage, viewMultiPaxosNode } from './view.ts'
+import { multiPaxosLogReplica, getMultiPaxosVisuals, labelMultiPaxosMessage, viewMultiPaxosNode } from './view.ts'
 
 const rules = {
   ...acceptor,
@@ -157,8 +157,7 @@ export const protocol = defineProtocol(multiPaxosSpec, rules, {
   view: viewMultiPaxosNode,
   label: labelMultiPaxosMessage,
   visuals: getMultiPaxosVisuals,
-  replica: (node: MultiPaxosNode) => getMultiPaxosReplicaChunks(node).flat(),
-  replicaChunks: getMultiPaxosReplicaChunks,
+  ...multiPaxosLogReplica,
   start: initMultiPaxosServer,
   diskSchema: multiPaxosDiskSchema,
   persistent: getMultiPaxosStateToPersist,

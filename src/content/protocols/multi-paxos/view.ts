@@ -1,9 +1,10 @@
-import type { MessageLabel, NodeRoleDisplay, ReplicaEntry } from '../../../core/engine/protocol.ts'
+import { emptyChunkedList } from '../../../core/engine/chunked-list.ts'
+import type { MessageLabel, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
 import { createRowVisual } from '../../../core/engine/protocol-visuals.ts'
 import type { CollectionVisualItem, ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import { defineLogReplica } from '../../../core/protocol-kit/log-replica.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { memoizeWeak } from '../../../lib/memoize.ts'
 import type { MultiPaxosMessage } from './definitions.ts'
 import { formatPaxosSlotValue, formatSlotsWithNoun, getPaxosSlot, listSlotNumbers, type PaxosSlotEntry } from './log.ts'
 import { findGroupLockHolder } from './rules/leader-transactions.ts'
@@ -61,24 +62,15 @@ function toLogItem(slot: number, entry: PaxosSlotEntry | null): CollectionVisual
   }
 }
 
-function toReplicaEntries(chunk: readonly (PaxosSlotEntry | null)[]): readonly ReplicaEntry[] {
-  const entries: ReplicaEntry[] = []
-  for (const entry of chunk) {
-    if (entry?.value.kind !== 'write' || entry.hasNoEffect) continue
+export const multiPaxosLogReplica = defineLogReplica<MultiPaxosNode['context'], PaxosSlotEntry | null>({
+  // A group's log holds no writes.
+  getLog: ({ groups, log }) => (groups.length > 0 ? emptyChunkedList() : log),
+  toEntry(entry) {
+    if (entry?.value.kind !== 'write' || entry.hasNoEffect) return undefined
     const { key, value, id } = entry.value
-    entries.push({ key, value, op: id, state: entry.status === 'executed' ? 'committed' : 'stored' })
-  }
-  return entries
-}
-
-const getFullReplicaChunk = memoizeWeak(toReplicaEntries)
-const getFullReplicaChunks = memoizeWeak((chunks: readonly (readonly (PaxosSlotEntry | null)[])[]) =>
-  chunks.map((chunk) => getFullReplicaChunk(chunk)),
-)
-
-/** A group's log holds no writes. Not reading it there spares the checkers a comparison after every record. */
-export const getMultiPaxosReplicaChunks = ({ context }: MultiPaxosNode): readonly (readonly ReplicaEntry[])[] =>
-  context.groups.length > 0 ? [] : [...getFullReplicaChunks(context.log.full), toReplicaEntries(context.log.tail)]
+    return { key, value, op: id, state: entry.status === 'executed' ? 'committed' : 'stored' }
+  },
+})
 
 export function labelMultiPaxosMessage(message: MultiPaxosMessage | ClientServerMessage): MessageLabel | undefined {
   const label = (text: string, routine = false) => ({ text, routine })

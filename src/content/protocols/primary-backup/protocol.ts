@@ -11,7 +11,7 @@ import { initPrimaryBackupServer, primaryBackupSpec, type PrimaryBackupServer } 
 import {
   labelPrimaryBackupMessage,
   getPrimaryBackupVisuals,
-  getLoggedWriteEntries,
+  primaryBackupReplica,
   viewPrimaryBackupNode,
 } from './view.ts'
 
@@ -98,7 +98,7 @@ export const protocol = defineProtocol(primaryBackupSpec, rules, {
   view: viewPrimaryBackupNode,
   label: labelPrimaryBackupMessage,
   visuals: getPrimaryBackupVisuals,
-  replica: getLoggedWriteEntries,
+  ...primaryBackupReplica,
   acceptsWrites: (node) => node.up === 'up' && isPrimary(node),
   clusterOf: (node) => (isPrimary(node) ? node.id : undefined),
   start: initPrimaryBackupServer,

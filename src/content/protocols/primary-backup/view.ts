@@ -1,12 +1,20 @@
 import { chunkedListSlice } from '../../../core/engine/chunked-list.ts'
 import { microsToMs } from '../../../core/engine/protocol.ts'
-import type { ReplicaEntry, MessageLabel, NodeState, Value, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
+import type {
+  ReplicaChange,
+  ReplicaEntry,
+  MessageLabel,
+  NodeState,
+  Value,
+  NodeRoleDisplay,
+} from '../../../core/engine/protocol.ts'
 import {
   createRowVisual,
   type ProtocolVisual,
   type CollectionItemStatus,
   type CollectionVisualItem,
 } from '../../../core/engine/protocol-visuals.ts'
+import { defineLogReplica } from '../../../core/protocol-kit/log-replica.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import { isRowId, type PrimaryLogEntry } from './replicated-log.ts'
@@ -81,17 +89,30 @@ const formatCell = (value: Value): string => (Array.isArray(value) ? value.map(f
  * Returns every write in the log or the rollback file. Log entries are keyed by position (`x[3]` is the third entry, a
  * write to x), so that a write that is in no log counts as lost rather than overwritten.
  */
-export function getLoggedWriteEntries(node: NodeState<PrimaryBackupServer>): readonly ReplicaEntry[] {
-  const { disk, commitIndex } = node.context
-  const copies: ReplicaEntry[] = []
-  chunkedListSlice(disk.log).forEach(({ write }, i) => {
-    const state = i < commitIndex ? 'committed' : 'stored'
-    if (write) copies.push({ key: `${write.key}[${i + 1}]`, value: write.value, op: write.id, state })
-  })
-  for (const { write } of disk.rollback) {
-    if (write) copies.push({ key: write.key, value: write.value, op: write.id, state: 'undone' })
-  }
-  return copies
+const logReplica = defineLogReplica({
+  getLog: ({ disk }: PrimaryBackupServer) => disk.log,
+  countCommitted: ({ commitIndex }) => commitIndex,
+  toEntry: ({ write }, state, i) =>
+    write ? { key: `${write.key}[${i + 1}]`, value: write.value, op: write.id, state } : undefined,
+})
+
+const getRolledBackEntries = ({ context }: NodeState<PrimaryBackupServer>): readonly ReplicaEntry[] =>
+  context.disk.rollback.flatMap(({ write }) =>
+    write ? { key: write.key, value: write.value, op: write.id, state: 'undone' } : [],
+  )
+
+/** The writes in the log, followed by those that were rolled back. */
+export const primaryBackupReplica = {
+  replica: (node: NodeState<PrimaryBackupServer>) => logReplica.replica(node).concat(getRolledBackEntries(node)),
+  replicaChange(
+    before: NodeState<PrimaryBackupServer>,
+    after: NodeState<PrimaryBackupServer>,
+  ): ReplicaChange | undefined {
+    const change = logReplica.replicaChange(before, after)
+    if (!change && before.context.disk.rollback === after.context.disk.rollback) return undefined
+    const [old, current] = change ?? [[], []]
+    return [old.concat(getRolledBackEntries(before)), current.concat(getRolledBackEntries(after))]
+  },
 }
 
 export function labelPrimaryBackupMessage(

@@ -6,7 +6,15 @@ import {
 } from '../../../core/engine/chunked-list.ts'
 import type { ChunkedList } from '../../../core/engine/chunked-list.ts'
 import { microsToMs } from '../../../core/engine/protocol.ts'
-import type { Invariant, Metric, Micros, NodeId, NodeState, InvariantViolation } from '../../../core/engine/protocol.ts'
+import type {
+  HandledNodeEvent,
+  Invariant,
+  Metric,
+  Micros,
+  NodeId,
+  NodeState,
+  InvariantViolation,
+} from '../../../core/engine/protocol.ts'
 import { electionSafetyInvariant } from '../../../core/protocol-kit/election-safety.ts'
 import { findFirstLogDifference, getKeptOrDiscardedEntry } from './log-history.ts'
 import { isSameRaftEntry, formatRaftCommand, type RaftEntry } from './log.ts'
@@ -22,6 +30,19 @@ const isLeader = ({ leaf }: RaftNode): boolean => leaf.path === 'leader'
 const becameLeader = (before: RaftNode, after: RaftNode): boolean =>
   isLeader(after) && (!isLeader(before) || before.context.currentTerm !== after.context.currentTerm)
 
+/** Steps that start or stop a server, or change its role or term. */
+const changesRoleOrTerm = ({ type }: HandledNodeEvent, before: RaftNode, after: RaftNode): boolean =>
+  before.leaf !== after.leaf ||
+  before.up !== after.up ||
+  before.context.currentTerm !== after.context.currentTerm ||
+  type === 'start'
+
+/** The steps of `changesRoleOrTerm`, and those that change the log or the commit index. Heartbeats rarely do. */
+export const changesRaftLogOrRole = (event: HandledNodeEvent, before: RaftNode, after: RaftNode): boolean =>
+  before.context.log !== after.context.log ||
+  before.context.commitIndex !== after.context.commitIndex ||
+  changesRoleOrTerm(event, before, after)
+
 function describeEntry(entry: RaftEntry | undefined): string {
   if (!entry) return 'nothing'
   const { term, command, members } = entry
@@ -32,6 +53,7 @@ function describeEntry(entry: RaftEntry | undefined): string {
 const oneLeaderPerTerm = electionSafetyInvariant<RaftServerState>({
   id: 'one-leader-per-term',
   title: 'Election Safety: at most one leader per term',
+  filter: changesRoleOrTerm,
   getClaimedTerm: (before, after) => (becameLeader(before, after) ? after.context.currentTerm : undefined),
   verbPhrase: 'been leader in term',
   isResolved: ({ entries }, before, after) =>
@@ -43,6 +65,7 @@ const oneLeaderPerTerm = electionSafetyInvariant<RaftServerState>({
 const leaderAppendOnly: Invariant<null, RaftServerState> = {
   id: 'leader-append-only',
   title: 'Leader Append-Only: a leader never overwrites or deletes entries in its log',
+  filter: changesRaftLogOrRole,
   start: () => null,
   step(state, _event, before, after) {
     const { log } = before.context
@@ -117,6 +140,7 @@ function describeMismatch(first: SeenEntry, second: SeenEntry, index: number): I
 const logMatching: Invariant<SeenEntries, RaftServerState> = {
   id: 'log-matching',
   title: 'Log Matching: if two logs have an entry with the same index and term, they are identical up to it',
+  filter: changesRaftLogOrRole,
   start: () => emptyChunkedList(),
   step(state, { type }, before, after) {
     // Check the whole log at startup, because the scenario may have provided it.
@@ -139,6 +163,7 @@ interface CommitHistory {
 const leaderCompleteness: Invariant<CommitHistory, RaftServerState> = {
   id: 'leader-completeness',
   title: 'Leader Completeness: a committed entry is in the log of every later leader',
+  filter: changesRaftLogOrRole,
   start: () => ({ entries: emptyChunkedList(), latestLeader: null }),
   step(state, _event, before, after) {
     const { state: elected, violation } = becameLeader(before, after) ? checkNewLeader(state, after) : { state }
@@ -198,6 +223,7 @@ type FirstApplied = ChunkedList<{ readonly node: NodeId; readonly entry: RaftEnt
 const stateMachineSafety: Invariant<FirstApplied, RaftServerState> = {
   id: 'state-machine-safety',
   title: 'State Machine Safety: no two servers apply different entries at the same index',
+  filter: changesRaftLogOrRole,
   start: () => emptyChunkedList(),
   step(state, _event, before, { id, context: { log, commitIndex } }) {
     let applied = state
@@ -226,6 +252,7 @@ const termsSeen: Metric<number, RaftServerState> = {
   id: 'termsSeen',
   title: 'Terms',
   unit: 'terms',
+  filter: changesRoleOrTerm,
   start: () => 0,
   step: (highest, _event, _before, after) => Math.max(highest, after.context.currentTerm),
   value: (highest) => highest,
@@ -261,6 +288,7 @@ const NO_ELECTIONS: ElectionStats = { term: 0, won: false, splits: 0, rounds: 0,
 const splitVotes: Metric<ElectionStats, RaftServerState> = {
   id: 'splitVotes',
   unit: 'terms',
+  filter: changesRoleOrTerm,
   start: () => NO_ELECTIONS,
   step: trackElections,
   value: ({ splits }) => splits,
@@ -271,6 +299,7 @@ const electionRounds: Metric<ElectionStats, RaftServerState> = {
   id: 'electionRounds',
   title: 'Election rounds',
   unit: 'terms',
+  filter: changesRoleOrTerm,
   start: () => NO_ELECTIONS,
   step: trackElections,
   value: ({ rounds, lastElectionRounds }) => (rounds > 0 ? rounds : lastElectionRounds),
@@ -282,6 +311,7 @@ const rejections: Metric<number, RaftServerState> = {
   id: 'rejections',
   title: 'AppendEntries rejections (log mismatch)',
   unit: 'replies',
+  filter: (_event, before, after) => before.context.nextIndex !== after.context.nextIndex,
   start: () => 0,
   step(count, { type }, before, after) {
     if (type !== 'appendEntriesReply' || !isLeader(before) || !isLeader(after)) return count
@@ -295,6 +325,7 @@ const entriesWithoutClient: Metric<number, RaftServerState> = {
   id: 'entriesWithoutClient',
   title: 'No-op and configuration entries',
   unit: 'entries',
+  filter: changesRaftLogOrRole,
   start: () => 0,
   step(count, _event, before, after) {
     const { log } = after.context
@@ -319,6 +350,7 @@ const oldEntryCommitMs: Metric<OldEntryTiming, RaftServerState> = {
   id: 'oldEntryCommitMs',
   title: 'Time to commit entries from earlier terms',
   unit: 'ms',
+  filter: changesRaftLogOrRole,
   start: () => ({ waiting: null, duration: null }),
   step(state, { at }, before, after) {
     const { log, commitIndex } = before.context

@@ -8,17 +8,11 @@ import * as members from './rules/membership.ts'
 import * as replication from './rules/replication.ts'
 import * as servers from './rules/all-servers.ts'
 import { handleInstallSnapshot, withLogCompaction } from './rules/snapshots.ts'
+import { getRaftReplicaChange, getRaftReplicaEntries } from './replica.ts'
 import { raftSnapshotInvariants, raftSnapshotMetrics } from './snapshot-invariants.ts'
 import { initRaftServer, getRaftPersistentState, raftSpec, type RaftServerState } from './definitions.ts'
 import { raftDiskSchema, getUnelectedLeaderWarnings, type InitialRaftDisk } from './initial-disk-schema.ts'
-import {
-  isRaftMember,
-  labelRaftMessage,
-  getRaftVisuals,
-  getRaftReplicaEntries,
-  getRaftReplicaEntryChunks,
-  viewRaftNode,
-} from './view.ts'
+import { isRaftMember, labelRaftMessage, getRaftVisuals, viewRaftNode } from './view.ts'
 
 /** Transitions to follower on any RPC with a higher term (§5.1; "discovers server with higher term" in Figure 4). */
 const discoversHigherTerm = {
@@ -122,7 +116,7 @@ export const protocol = defineProtocol(raftSpec, rules, {
   label: labelRaftMessage,
   visuals: getRaftVisuals,
   replica: getRaftReplicaEntries,
-  replicaChunks: getRaftReplicaEntryChunks,
+  replicaChange: getRaftReplicaChange,
   isReplica: isRaftMember,
   clusterOf: ({ id, leaf }) => (leaf.path === 'leader' ? id : undefined),
   start: initRaftServer,

@@ -4,6 +4,7 @@ import type { Invariant, Metric, NodeId } from '../../../core/engine/protocol.ts
 import { getStepSends } from '../../../core/protocol-kit/step-effects.ts'
 import type { RaftEventOf, RaftServerState } from './definitions.ts'
 import { applyRaftCommand, EMPTY_KEY_VALUE_STORE, type RaftKeyValueStore } from './key-value-state-machine.ts'
+import { changesRaftLogOrRole as filter } from './invariants.ts'
 import { getKeptOrDiscardedEntry } from './log-history.ts'
 import { getKeptRaftEntries } from './log.ts'
 import { onlyWithSnapshots as only } from './snapshot-definitions.ts'
@@ -17,6 +18,7 @@ const snapshotEqualsReplay: Invariant<ChunkedList<RaftKeyValueStore>, RaftServer
   id: 'snapshot-equals-replay',
   title: 'A snapshot equals a replay of the entries that it replaces',
   only,
+  filter,
   start: emptyChunkedList,
   step(stores, _event, before, { id, context: { log } }, { rules }) {
     const { snapshot } = log
@@ -42,6 +44,7 @@ const appliedIndexNeverDecreases: Invariant<null, RaftServerState> = {
   id: 'applied-index-never-decreases',
   title: 'The applied index never decreases while a server is up',
   only,
+  filter,
   start: () => null,
   step(state, { message }, { context: { commitIndex: old } }, { id, context: { commitIndex } }) {
     if (!message || commitIndex >= old) return { state }
@@ -79,12 +82,14 @@ const createMetric = (
 ): Metric<number, RaftServerState> => ({ id, title, unit, only, start: () => 0, step, value: (value) => value })
 
 export const raftSnapshotMetrics = [
-  createMetric('longestLog', 'Longest log', 'entries', (longest, _event, _before, { context }) =>
-    Math.max(longest, getKeptRaftEntries(context.log).length),
-  ),
-  createMetric('snapshotsInstalled', 'Snapshots installed', 'snapshots', (count, { type }, before, after) =>
-    type === 'installSnapshot' && before.context.log !== after.context.log ? count + 1 : count,
-  ),
+  ...[
+    createMetric('longestLog', 'Longest log', 'entries', (longest, _event, _before, { context }) =>
+      Math.max(longest, getKeptRaftEntries(context.log).length),
+    ),
+    createMetric('snapshotsInstalled', 'Snapshots installed', 'snapshots', (count, { type }, before, after) =>
+      type === 'installSnapshot' && before.context.log !== after.context.log ? count + 1 : count,
+    ),
+  ].map((metric) => ({ ...metric, filter })),
   createMetric(
     'snapshotBytes',
     'Snapshot data sent',

@@ -1,4 +1,4 @@
-import type { ReplicaEntry, MessageLabel, NodeState, Value, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
+import type { MessageLabel, NodeState, Value, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
 import {
   createRowVisual,
   type ProtocolVisual,
@@ -16,7 +16,7 @@ import {
   type RaftEntry,
   type RaftLog,
 } from './log.ts'
-import { getDiscardedRaftEntries, getKeptOrDiscardedEntry } from './log-history.ts'
+import { getKeptOrDiscardedEntry } from './log-history.ts'
 import { isSelfOutsideClusterConfig } from './rules/all-servers.ts'
 import { parseCasArgs, readStateMachineKey, type RaftCommand } from './key-value-state-machine.ts'
 import type { RaftRpc, RaftServerState } from './definitions.ts'
@@ -36,7 +36,7 @@ export function viewRaftNode({ leaf, context }: NodeState<RaftServerState>): Nod
 }
 
 export const getRaftVisuals = ({ context }: NodeState<RaftServerState>): readonly ProtocolVisual[] => [
-  createRowVisual('log', 'Log', [getSnapshotItems(context.log), ...mapEntries(context, itemCache, toLogItem)].flat()),
+  createRowVisual('log', 'Log', [getSnapshotItems(context.log), ...getLogItemChunks(context)].flat()),
   createRowVisual('store', 'Store', getStoreItems(context)),
 ]
 
@@ -47,8 +47,6 @@ function getSnapshotItems({ snapshot }: RaftLog): readonly CollectionVisualItem[
   const description = `Snapshot of entries 1 to ${at} (${version}).`
   return [{ at, text: `snapshot 1–${at}`, version, shortVersion: version, state: 'sure', description }]
 }
-
-const itemCache: ChunkCache<CollectionVisualItem> = new WeakMap()
 
 function toLogItem({ term, command, members }: RaftEntry, index: number, isCommitted: boolean): CollectionVisualItem {
   const summary = members ? `configuration ${members.join(', ')}` : command ? formatRaftCommand(command) : 'no-op'
@@ -68,35 +66,12 @@ function toLogItem({ term, command, members }: RaftEntry, index: number, isCommi
   }
 }
 
-const getWrittenValue = ({ op, value }: RaftCommand): Value => (op === 'cas' ? parseCasArgs(value)[1] : value)
+export const getRaftWrittenValue = ({ op, value }: RaftCommand): Value =>
+  op === 'cas' ? parseCasArgs(value)[1] : value
 
 /** Formats a write as `x = 7` and an append as `append 7`. */
 export const formatRaftWrite = (command: RaftCommand): string =>
-  `${command.op === 'append' ? 'append' : `${command.key} =`} ${formatRaftCommandValue(getWrittenValue(command))}`
-
-/** Returns the writes in the snapshot and the log. Omits reads, no-ops and entries known to have had no effect. */
-export const getRaftReplicaEntries = (node: NodeState<RaftServerState>): readonly ReplicaEntry[] =>
-  getRaftReplicaEntryChunks(node).flat()
-
-export function getRaftReplicaEntryChunks({
-  context,
-}: NodeState<RaftServerState>): readonly (readonly ReplicaEntry[])[] {
-  const noEffect = new Set(context.stateMachine.noEffectIndexes)
-  const mapEntry = (entry: RaftEntry, index: number, isCommitted: boolean) =>
-    noEffect.has(index) ? null : toReplicaEntry(entry, isCommitted)
-  const kept = mapEntries(context, replicaCache, mapEntry)
-  if (!context.log.snapshot) return kept
-  const discarded = getDiscardedRaftEntries(context.log)
-  return [...mapEntries(context, replicaCache, mapEntry, discarded, discarded.length), ...kept]
-}
-
-const replicaCache: ChunkCache<ReplicaEntry> = new WeakMap()
-
-function toReplicaEntry({ command }: RaftEntry, isCommitted: boolean): ReplicaEntry | null {
-  if (command === null || command.op === 'read') return null
-  const { id, key } = command
-  return { key, value: getWrittenValue(command), op: id, state: isCommitted ? 'committed' : 'stored' }
-}
+  `${command.op === 'append' ? 'append' : `${command.key} =`} ${formatRaftCommandValue(getRaftWrittenValue(command))}`
 
 /** Returns a display item for each key in the store, with the log entry that last wrote it. */
 function getStoreItems({ log, commitIndex, stateMachine }: RaftServerState): readonly CollectionVisualItem[] {
@@ -170,34 +145,19 @@ function formatEntries(entries: readonly RaftEntry[]): string {
   return command.op === 'read' ? `read ${command.key}` : formatRaftWrite(command)
 }
 
-type ChunkCache<T> = WeakMap<readonly RaftEntry[], readonly T[]>
+const itemCache = new WeakMap<readonly RaftEntry[], readonly CollectionVisualItem[]>()
 
-/**
- * Maps a log's entries chunk by chunk, dropping `null` results. This runs on long logs after every event, so it caches
- * each full chunk whose entries are all committed and all had an effect. Such a chunk never changes.
- */
-function mapEntries<T>(
-  { log, commitIndex, stateMachine }: RaftServerState,
-  cache: ChunkCache<T>,
-  mapEntry: (entry: RaftEntry, index: number, isCommitted: boolean) => T | null,
-  entries = getKeptRaftEntries(log),
-  lastIndex = log.length,
-): readonly (readonly T[])[] {
-  const chunks: (readonly T[])[] = []
-  let offset = lastIndex - entries.length
-  const mapChunk = (chunk: readonly RaftEntry[]): readonly T[] =>
-    chunk
-      .map((entry, i) => mapEntry(entry, offset + i + 1, offset + i + 1 <= commitIndex))
-      .filter((item) => item !== null)
-  for (const chunk of entries.full) {
-    const end = offset + chunk.length
-    const isSettled =
-      end <= commitIndex && !stateMachine.noEffectIndexes.some((index) => index > offset && index <= end)
-    const mapped = (isSettled ? cache.get(chunk) : undefined) ?? mapChunk(chunk)
-    if (isSettled) cache.set(chunk, mapped)
-    chunks.push(mapped)
-    offset = end
-  }
-  chunks.push(mapChunk(entries.tail))
-  return chunks
+/** Returns the display items of a log. Caches each full chunk whose entries are all committed, as it never changes. */
+function getLogItemChunks({ log, commitIndex }: RaftServerState): readonly (readonly CollectionVisualItem[])[] {
+  const { full, tail, length } = getKeptRaftEntries(log)
+  let end = log.length - length
+  return [...full, tail].map((chunk) => {
+    const start = end
+    end += chunk.length
+    const isSettled = chunk !== tail && end <= commitIndex
+    const cached = isSettled ? itemCache.get(chunk) : undefined
+    const items = cached ?? chunk.map((entry, i) => toLogItem(entry, start + i + 1, start + i < commitIndex))
+    if (isSettled) itemCache.set(chunk, items)
+    return items
+  })
 }

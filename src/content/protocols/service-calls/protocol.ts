@@ -5,7 +5,7 @@ import * as addressCache from './rules/address-cache.ts'
 import * as migration from './rules/customer-migration.ts'
 import * as processing from './rules/request-queue.ts'
 import { initServiceNode, serviceDiskSchema, serviceCallsSpec } from './definitions.ts'
-import { labelServiceMessage, getServiceVisuals, getPaymentReplicaEntries, viewServiceNode } from './view.ts'
+import { labelServiceMessage, getServiceVisuals, paymentLogReplica, viewServiceNode } from './view.ts'
 
 const admission = [
   // Ignore the retry: the response to the original request answers it.
@@ -61,7 +61,7 @@ export const protocol = defineProtocol(serviceCallsSpec, rules, {
   view: viewServiceNode,
   label: labelServiceMessage,
   visuals: getServiceVisuals,
-  replica: getPaymentReplicaEntries,
+  ...paymentLogReplica,
   replicates: false,
   start: initServiceNode,
   diskSchema: serviceDiskSchema,

@@ -1,10 +1,11 @@
 import { chunkedListSlice } from '../../../core/engine/chunked-list.ts'
-import type { ReplicaEntry, MessageLabel, NodeState, Value, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
+import type { MessageLabel, NodeState, Value, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
 import {
   createRowVisual,
   type ProtocolVisual,
   type CollectionVisualItem,
 } from '../../../core/engine/protocol-visuals.ts'
+import { defineLogReplica } from '../../../core/protocol-kit/log-replica.ts'
 import type { ClientServerMessage, ClientRequestMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { getQueuedRequests, getUnmigratedCustomers } from './definitions.ts'
 import type { ServiceRequest, ServiceNodeState, ServiceCallMessage } from './definitions.ts'
@@ -56,13 +57,10 @@ const toRequestItem = ({ id, key, from }: ServiceRequest): CollectionVisualItem 
 const formatRequest = ({ op, key = '', value }: Pick<ClientRequestMessage, 'op' | 'key' | 'value'>): string =>
   op === 'pay' && typeof value === 'number' ? `pay ${value}` : key || op
 
-export const getPaymentReplicaEntries = ({ context }: NodeState<ServiceNodeState>): readonly ReplicaEntry[] =>
-  chunkedListSlice(context.disk.payments).map(({ id, account, amount }, i) => ({
-    key: `${account}[${i + 1}]`,
-    value: amount,
-    op: id,
-    state: 'committed',
-  }))
+export const paymentLogReplica = defineLogReplica({
+  getLog: ({ disk }: ServiceNodeState) => disk.payments,
+  toEntry: ({ id, account, amount }, state, i) => ({ key: `${account}[${i + 1}]`, value: amount, op: id, state }),
+})
 
 export function labelServiceMessage(message: ServiceCallMessage | ClientServerMessage): MessageLabel | undefined {
   switch (message.type) {

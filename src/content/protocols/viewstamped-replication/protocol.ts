@@ -8,7 +8,7 @@ import { parseInitialVrLogs } from './log.ts'
 import * as normal from './normal-rules.ts'
 import * as recovery from './recovery-rules.ts'
 import * as viewChange from './view-change-rules.ts'
-import { getVrReplicaVisuals, getVrWriteChunks, labelVrMessage, viewVrReplica, vrMessageNames } from './view.ts'
+import { getVrReplicaVisuals, vrLogReplica, labelVrMessage, viewVrReplica, vrMessageNames } from './view.ts'
 
 const rules = { ...normal, ...viewChange, ...recovery }
 
@@ -90,8 +90,7 @@ export const protocol = defineProtocol(vrSpec, rules, {
   view: viewVrReplica,
   label: labelVrMessage,
   visuals: getVrReplicaVisuals,
-  replica: (node: NodeState<VrReplicaState>) => getVrWriteChunks(node).flat(),
-  replicaChunks: getVrWriteChunks,
+  ...vrLogReplica,
   start: initVrReplica,
   /** The top-level states are the paper's three values of `status`. */
   chart: {

@@ -1,9 +1,10 @@
 import { chunkedListSlice } from '../../../core/engine/chunked-list.ts'
-import type { MessageLabel, NodeRoleDisplay, NodeState, ReplicaEntry } from '../../../core/engine/protocol.ts'
+import type { MessageLabel, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
 import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import { defineLogReplica } from '../../../core/protocol-kit/log-replica.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
 import type { VrMessage, VrReplicaState } from './definitions.ts'
-import { formatVrLogEntry, type VrLogEntry } from './log.ts'
+import { formatVrLogEntry } from './log.ts'
 
 type Replica = NodeState<VrReplicaState>
 
@@ -50,24 +51,11 @@ export function getVrReplicaVisuals({ context: { log, commitNumber } }: Replica)
   return [createRowVisual('log', 'Log', items)]
 }
 
-/** The writes in each chunk whose operations are all committed. Such a chunk never changes. */
-const committedChunks = new WeakMap<readonly VrLogEntry[], readonly ReplicaEntry[]>()
-
-export function getVrWriteChunks({ context: { log, commitNumber } }: Replica): readonly (readonly ReplicaEntry[])[] {
-  let end = 0
-  return [...log.full, log.tail].map((chunk) => {
-    const start = end
-    end += chunk.length
-    const cached = end <= commitNumber ? committedChunks.get(chunk) : undefined
-    if (cached) return cached
-    const writes: ReplicaEntry[] = []
-    for (const [i, { id, op, key, value }] of chunk.entries()) {
-      if (op === 'write') writes.push({ key, value, op: id, state: start + i < commitNumber ? 'committed' : 'stored' })
-    }
-    if (end <= commitNumber) committedChunks.set(chunk, writes)
-    return writes
-  })
-}
+export const vrLogReplica = defineLogReplica({
+  getLog: ({ log }: VrReplicaState) => log,
+  countCommitted: ({ commitNumber }) => commitNumber,
+  toEntry: ({ id, op, key, value }, state) => (op === 'write' ? { key, value, op: id, state } : undefined),
+})
 
 export function labelVrMessage(message: VrMessage | ClientServerMessage): MessageLabel | undefined {
   switch (message.type) {

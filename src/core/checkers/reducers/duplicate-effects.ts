@@ -1,5 +1,5 @@
-import type { ReplicaEntry, RunStepReducer, Micros, NodeId } from '../../engine/protocol.ts'
-import type { ReplicaEntryChunks, StoredWritesStepDiff, StoredWritesDiffFn } from './replica-diff.ts'
+import type { ReplicaEntry, RunStepReducer, Micros, NodeId, Protocol } from '../../engine/protocol.ts'
+import { getServedEntries, type StoredWritesDiffFn } from './replica-diff.ts'
 
 export interface DuplicateExecutionState {
   readonly found?: { readonly node: NodeId; readonly op: string; readonly at: Micros; readonly trace: number }
@@ -12,42 +12,38 @@ export interface DuplicateExecutionState {
  * key that it writes.
  */
 export function createDuplicateEffectsReducer(
+  protocol: Protocol,
   diffReplica: StoredWritesDiffFn,
   hasTransactions: boolean,
 ): RunStepReducer<DuplicateExecutionState> {
-  const findDuplicate = createDuplicateFinder(({ op, key }) =>
-    hasTransactions && op !== undefined ? `${op} ${key}` : op,
-  )
+  const effectOf = ({ op, key }: ReplicaEntry) => (hasTransactions && op !== undefined ? `${op} ${key}` : op)
+  // The committed effects on each node as of `cachedState`. Every change creates a new state object, so another state
+  // means that a different simulation is stepping.
+  const cache = new Map<NodeId, Set<string | undefined>>()
+  let cachedState: DuplicateExecutionState | undefined
   return {
     id: 'checks/duplicates',
     start: () => ({}),
     step(state, { at, traceId }, before, after) {
       if (state.found !== undefined) return state
       const diff = diffReplica(before, after)
-      const op = diff && findDuplicate(after.id, diff)
-      return op === undefined ? state : { found: { node: after.id, op, at, trace: traceId } }
+      if (!diff || !(diff.added.some(isCommitted) || diff.removed.some(isCommitted))) return state
+      if (state !== cachedState) cache.clear()
+      let effects = cache.get(after.id)
+      if (!effects) {
+        effects = new Set(getServedEntries(protocol, before).filter(isCommitted).map(effectOf))
+        cache.set(after.id, effects)
+      }
+      cachedState = {}
+      for (const copy of diff.removed) if (isCommitted(copy)) effects.delete(effectOf(copy))
+      for (const copy of diff.added) {
+        if (copy.op === undefined || !isCommitted(copy)) continue
+        const { size } = effects
+        if (effects.add(effectOf(copy)).size === size)
+          return { found: { node: after.id, op: copy.op, at, trace: traceId } }
+      }
+      return cachedState
     },
-  }
-}
-
-/** Returns a function that finds an operation committed a second time in a change to a node's stored data. */
-function createDuplicateFinder(
-  effectOf: (copy: ReplicaEntry) => string | undefined,
-): (node: NodeId, diff: StoredWritesStepDiff) => string | undefined {
-  const committedIn = (copies: readonly ReplicaEntry[]) => new Set(copies.filter(isCommitted).map(effectOf))
-  const cache = new Map<NodeId, { readonly copies: ReplicaEntryChunks; readonly effects: Set<string | undefined> }>()
-  return (node, { before, after, removed, added }) => {
-    const cached = cache.get(node)
-    const effects = cached?.copies === before ? cached.effects : committedIn(before.flat())
-    cache.set(node, { copies: after, effects })
-    for (const effect of committedIn(removed)) effects.delete(effect)
-    for (const copy of added) {
-      const effect = effectOf(copy)
-      if (effect === undefined || !isCommitted(copy)) continue
-      if (effects.has(effect)) return copy.op
-      effects.add(effect)
-    }
-    return undefined
   }
 }
 

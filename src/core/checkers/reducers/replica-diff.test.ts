@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { ReplicaEntry, ReplicaEntryStatus, NodeState, Protocol } from '../../engine/protocol.ts'
-import { subtractServedOpIds, createReplicaDiffer } from './replica-diff.ts'
+import type { ReplicaEntryStatus, NodeState, Protocol } from '../../engine/protocol.ts'
+import { subtractServedWrites, createReplicaDiffer } from './replica-diff.ts'
 import {
   fakeReplicaEntry,
   fakeFollowerState,
@@ -32,23 +32,6 @@ const protocol: Protocol = {
   },
 }
 
-/** Returns a protocol that stores its log in chunks. An unchanged chunk keeps its identity. */
-function chunkedProtocol(): Protocol {
-  const cache = new Map<string, readonly ReplicaEntry[]>()
-  const internChunk = (copies: readonly ReplicaEntry[]): readonly ReplicaEntry[] => {
-    const text = JSON.stringify(copies)
-    cache.set(text, cache.get(text) ?? copies)
-    return cache.get(text) ?? copies
-  }
-  return {
-    ...protocol,
-    replicaChunks(node) {
-      const copies = protocol.replica(node)
-      return [0, 2, 4].map((from) => internChunk(copies.slice(from, from === 4 ? undefined : from + 2)))
-    },
-  }
-}
-
 const live = (node: NodeState): readonly string[] =>
   node.up === 'down'
     ? []
@@ -75,19 +58,24 @@ const change = fc.record(
 )
 
 describe('createReplicaDiffer', () => {
-  it.each([
-    ['one list', () => protocol],
-    ['chunks', chunkedProtocol],
-  ])('agrees with a full comparison of all copies, stored as %s', (_, createProtocol) => {
+  it('agrees with a full comparison of all copies', () => {
     fc.assert(
       fc.property(context, fc.array(change, { maxLength: 20 }), (first, changes) => {
-        const diffReplica = createReplicaDiffer(createProtocol())
+        const diffReplica = createReplicaDiffer(protocol)
         let node = fakeServerNodeState(first)
         for (const patch of changes) {
           const after = { ...node, ...patch, context: { ...(node.context as Context), ...patch.context } }
           const { removed, added } = diffReplica(node, after) ?? { removed: [], added: [] }
-          expect(subtractServedOpIds(added, removed).toSorted()).toEqual(difference(live(after), live(node)))
-          expect(subtractServedOpIds(removed, added).toSorted()).toEqual(difference(live(node), live(after)))
+          expect(
+            subtractServedWrites(added, removed)
+              .map(({ op }) => op)
+              .toSorted(),
+          ).toEqual(difference(live(after), live(node)))
+          expect(
+            subtractServedWrites(removed, added)
+              .map(({ op }) => op)
+              .toSorted(),
+          ).toEqual(difference(live(node), live(after)))
           node = after
         }
       }),

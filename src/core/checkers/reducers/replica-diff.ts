@@ -1,12 +1,7 @@
-import type { ReplicaEntry, NodeId, NodeState, Protocol } from '../../engine/protocol.ts'
-
-/** The writes that a node stores, split into the chunks in which its protocol keeps them. */
-export type ReplicaEntryChunks = readonly (readonly ReplicaEntry[])[]
+import type { ReplicaChange, ReplicaEntry, NodeId, NodeState, Protocol } from '../../engine/protocol.ts'
 
 /** How one simulation step changed the writes that a node stores. A node that is down counts as empty. */
 export interface StoredWritesStepDiff {
-  readonly before: ReplicaEntryChunks
-  readonly after: ReplicaEntryChunks
   /** The stored entries that the step removed or replaced. `added` holds those that took their place. */
   readonly removed: readonly ReplicaEntry[]
   readonly added: readonly ReplicaEntry[]
@@ -17,43 +12,60 @@ export type StoredWritesDiffFn = (before: NodeState, after: NodeState) => Stored
 export const isEntryLiveOnReplica = (node: NodeState, copy: ReplicaEntry): boolean =>
   node.up !== 'down' && copy.state !== 'undone'
 
+/** Returns the writes that a node stores, or none if it is down. */
+export const getServedEntries = (protocol: Protocol, node: NodeState): readonly ReplicaEntry[] =>
+  node.up === 'down' ? NONE : protocol.replica(node)
+
 /**
  * Creates a function that compares a node's stored writes before and after a simulation step. It returns undefined if
- * they cannot have changed. Logs are long, so they are cached per node and read again only after a field that
- * `protocol.replica` uses has changed.
+ * they have not changed.
  */
 export function createReplicaDiffer(protocol: Protocol): StoredWritesDiffFn {
+  const getChange = protocol.replicaChange?.bind(protocol) ?? createReplicaChangeDetector(protocol)
+  // Several reducers ask about each step.
+  let lastFrom: NodeState | undefined
+  let lastTo: NodeState | undefined
+  let lastDiff: StoredWritesStepDiff | undefined
+  return (from, to) => {
+    if (from === to) return undefined
+    if (from === lastFrom && to === lastTo) return lastDiff
+    const change: ReplicaChange | undefined =
+      from.up === 'down' || to.up === 'down'
+        ? [getServedEntries(protocol, from), getServedEntries(protocol, to)]
+        : getChange(from, to)
+    lastDiff = change && diffCopies(change[0], change[1])
+    lastFrom = from
+    lastTo = to
+    return lastDiff
+  }
+}
+
+/** Stands in for `Protocol.replicaChange`. Calls `replica` again only after a field that it reads has changed. */
+function createReplicaChangeDetector(protocol: Protocol): NonNullable<Protocol['replicaChange']> {
   const fields = new Set<PropertyKey>()
-  const cache = new Map<NodeId, { readonly node: NodeState; readonly copies: ReplicaEntryChunks }>()
-  const chunksOf = (node: NodeState): ReplicaEntryChunks => protocol.replicaChunks?.(node) ?? [protocol.replica(node)]
-  let last: { readonly from: NodeState; readonly to: NodeState; readonly diff: StoredWritesStepDiff } | undefined
+  const cache = new Map<NodeId, { readonly node: NodeState; readonly copies: readonly ReplicaEntry[] }>()
 
   function isUntouched(from: NodeState, to: NodeState): boolean {
     if (from.up !== to.up || from.leaf !== to.leaf) return false
     for (const field of fields) if (fieldOf(from.context, field) !== fieldOf(to.context, field)) return false
-    return fields.size > 0
+    return true
   }
 
-  function servedCopies(node: NodeState): ReplicaEntryChunks {
+  function getCopies(node: NodeState): readonly ReplicaEntry[] {
     const cached = cache.get(node.id)
-    if (cached && (cached.node === node || isUntouched(cached.node, node))) return cached.copies
-    const copies = node.up === 'down' ? NONE : chunksOf(trackFieldReads(node, fields))
+    if (cached && isUntouched(cached.node, node)) return cached.copies
+    const copies = protocol.replica(trackFieldReads(node, fields))
     cache.set(node.id, { node, copies })
     return copies
   }
 
   return (from, to) => {
-    if (isUntouched(from, to)) return undefined
-    if (last?.from === from && last.to === to) return last.diff
-    const before = servedCopies(from)
-    const after = servedCopies(to)
-    const diff = { before, after, ...diffChunks(before, after) }
-    last = { from, to, diff }
-    return diff
+    const before = getCopies(from)
+    return isUntouched(from, to) ? undefined : [before, getCopies(to)]
   }
 }
 
-const NONE: ReplicaEntryChunks = []
+const NONE: readonly never[] = []
 
 const fieldOf = (context: unknown, field: PropertyKey): unknown =>
   typeof context === 'object' && context !== null ? Reflect.get(context, field) : undefined
@@ -69,45 +81,34 @@ function trackFieldReads(node: NodeState, fields: Set<PropertyKey>): NodeState {
   return { ...node, context: new Proxy(context, { get }) }
 }
 
-/** Returns the entries removed from and added to a chunked log. Skips identical leading chunks, for speed. */
-function diffChunks(
-  before: ReplicaEntryChunks,
-  after: ReplicaEntryChunks,
-): Pick<StoredWritesStepDiff, 'removed' | 'added'> {
-  let same = 0
-  while (same < before.length && before[same] === after[same]) same++
-  return diffCopies(flatten(before.slice(same)), flatten(after.slice(same)))
-}
-
-/** Equivalent to `chunks.flat()`, but several times faster. */
-const flatten = (chunks: ReplicaEntryChunks): readonly ReplicaEntry[] =>
-  chunks.length === 1 ? (chunks[0] ?? []) : ([] as readonly ReplicaEntry[]).concat(...chunks)
-
 /** Returns the entries that differ between two lists, after trimming their common prefix and suffix. */
-function diffCopies(
-  before: readonly ReplicaEntry[],
-  after: readonly ReplicaEntry[],
-): Pick<StoredWritesStepDiff, 'removed' | 'added'> {
+function diffCopies(before: readonly ReplicaEntry[], after: readonly ReplicaEntry[]): StoredWritesStepDiff | undefined {
   const shorter = Math.min(before.length, after.length)
   let head = 0
   while (head < shorter && isSame(before[head], after[head])) head++
+  if (head === before.length && head === after.length) return undefined
   let tail = 0
-  while (tail < shorter - head && isSame(before.at(-1 - tail), after.at(-1 - tail))) tail++
+  while (tail < shorter - head && isSame(before[before.length - 1 - tail], after[after.length - 1 - tail])) tail++
+  if (head + tail === 0) return { removed: before, added: after }
   return { removed: before.slice(head, before.length - tail), added: after.slice(head, after.length - tail) }
 }
 
 const isSame = (a: ReplicaEntry | undefined, b: ReplicaEntry | undefined): boolean =>
   a === b || (a?.op === b?.op && a?.key === b?.key && a?.state === b?.state)
 
-/** Returns the ids of the writes that are in `copies` but not in `others`, ignoring rolled-back entries. */
-export function subtractServedOpIds(
+/** Up to this length, searching a list is faster than building a set. */
+const SHORT_LIST = 8
+
+/** Returns the entries of `copies` whose write is not in `others`, ignoring rolled-back entries. */
+export function subtractServedWrites(
   copies: readonly ReplicaEntry[],
   others: readonly ReplicaEntry[],
-): readonly string[] {
-  const known = new Set(others.map(getOpIdUnlessRolledBack))
-  return copies.flatMap((copy) => {
+): readonly (ReplicaEntry & { readonly op: string })[] {
+  if (copies.length === 0) return NONE
+  const known = others.length > SHORT_LIST ? new Set(others.map(getOpIdUnlessRolledBack)) : undefined
+  return copies.filter((copy): copy is ReplicaEntry & { readonly op: string } => {
     const op = getOpIdUnlessRolledBack(copy)
-    return op === undefined || known.has(op) ? [] : [op]
+    return op !== undefined && !(known?.has(op) ?? others.some((other) => getOpIdUnlessRolledBack(other) === op))
   })
 }
 

@@ -1,4 +1,5 @@
 import type { RunStepReducer, Micros, NodeId, NodeState, Protocol } from '../../engine/protocol.ts'
+import { skipsEveryStep } from '../../engine/step-filters.ts'
 
 export interface NodesAcceptingWrites {
   /** The running nodes that currently accept writes, in the order in which they started to. */
@@ -29,10 +30,9 @@ export interface SplitBrainConflict {
 export function createActiveWritersReducer(protocol: Protocol): RunStepReducer<NodesAcceptingWrites> {
   const writeScopeOf = (node: NodeState): string | boolean =>
     node.up === 'up' && (protocol.acceptsWrites?.(node) ?? false)
-  const mayDiffer = (before: NodeState, after: NodeState): boolean =>
-    before.up !== after.up || before.leaf !== after.leaf || before.context !== after.context
   return {
     id: 'checks/writers',
+    filter: protocol.acceptsWrites ? (_event, before, after) => before !== after : skipsEveryStep,
     start(nodes) {
       const now = new Map(
         nodes.flatMap((node) => {
@@ -42,8 +42,7 @@ export function createActiveWritersReducer(protocol: Protocol): RunStepReducer<N
       )
       return { now, hadWriter: now.size > 0 }
     },
-    step(state, { at, traceId }, before, after) {
-      if (!mayDiffer(before, after)) return state
+    step(state, { at, traceId }, _before, after) {
       const scope = writeScopeOf(after)
       if ((state.now.get(after.id)?.scope ?? false) === scope) return state
       const now = new Map(state.now)

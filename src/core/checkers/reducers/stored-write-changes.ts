@@ -1,5 +1,5 @@
 import type { ReplicaEntry, RunStepReducer, HandledNodeEvent, Micros, NodeState } from '../../engine/protocol.ts'
-import { subtractServedOpIds, type StoredWritesDiffFn } from './replica-diff.ts'
+import { subtractServedWrites, type StoredWritesDiffFn } from './replica-diff.ts'
 
 type AddedCopy = Required<Pick<ReplicaEntry, 'op' | 'key'>>
 
@@ -22,26 +22,20 @@ export function createWriteGainLossReducer(diffReplica: StoredWritesDiffFn): Run
   return {
     id: 'checks/discards',
     start: () => ({ changedAt: 0, latest: undefined }),
-    step(log, { at, node, type, from, traceId, isRemoval }, before, after) {
-      const diff = diffReplica(before, after) ?? NO_CHANGE
-      const removed = subtractServedOpIds(diff.removed, diff.added)
-      const arrived = new Set(subtractServedOpIds(diff.added, diff.removed))
-      const added = diff.added.flatMap(({ op = '', key, state }) =>
-        state !== 'undone' && arrived.has(op) ? [{ op, key }] : [],
-      )
+    step(log, event, before, after) {
+      const diff = diffReplica(before, after)
+      const removed = diff ? subtractServedWrites(diff.removed, diff.added) : NONE
+      const added = diff ? subtractServedWrites(diff.added, diff.removed) : NONE
+      const { at, node, type, from, traceId, isRemoval } = event
       if (removed.length + added.length > 0 || type === 'wipe') {
-        const event = {
-          at,
-          node,
-          type,
-          traceId,
-          ...(from !== undefined && { from }),
-          ...(isRemoval && { isRemoval }),
+        const latest = {
+          event: isRemoval ? { at, node, type, traceId, isRemoval } : { at, node, type, traceId, from },
+          // Changes are retained for the whole run, and `map` allocates no spare capacity.
+          removed: removed.length === 0 ? NONE : removed.map(({ op }) => op),
+          added: added.length === 0 ? NONE : added.map(({ op, key }) => ({ op, key })),
+          previous: log.latest,
         }
-        return {
-          changedAt: at,
-          latest: { event, removed: compact(removed), added: compact(added), previous: log.latest },
-        }
+        return { changedAt: at, latest }
       }
       return diskOf(before) === diskOf(after) ? log : { changedAt: at, latest: log.latest }
     },
@@ -49,10 +43,6 @@ export function createWriteGainLossReducer(diffReplica: StoredWritesDiffFn): Run
 }
 
 const NONE: readonly never[] = []
-const NO_CHANGE = { removed: NONE, added: NONE }
-
-/** Copies a list to release spare capacity, because changes are retained for the whole run. */
-const compact = <T>(list: readonly T[]): readonly T[] => (list.length === 0 ? NONE : list.slice())
 
 const diskOf = ({ context }: NodeState): unknown =>
   typeof context === 'object' && context !== null && 'disk' in context ? context.disk : undefined
