@@ -11,7 +11,7 @@ import {
   getServerIds,
   getProgramVariables,
   type ProgramVariables,
-  type RecordedRun,
+  type RunWithSteps,
   type RecordedServerStep,
   type ServerStepOverride,
 } from './recorded-run.ts'
@@ -47,7 +47,7 @@ interface FailureAnalysis {
 }
 
 /** Explains the violation of a recorded run, with the help of a limited number of reruns. */
-export function findFailureCauses(challenge: CodingChallenge, run: RecordedRun, violation: Verdict): FailureAnalysis {
+export function findFailureCauses(challenge: CodingChallenge, run: RunWithSteps, violation: Verdict): FailureAnalysis {
   const runner = new CounterfactualRunner(challenge, run.plan, violation)
   const involved = run.operations.filter(({ op }) => violation.evidence.operations?.includes(op.id))
   const losses = findLostWrites(run, involved)
@@ -71,18 +71,18 @@ export function findFailureCauses(challenge: CodingChallenge, run: RecordedRun, 
 }
 
 /** Returns the term in which a server is the leader: null if it has no term, and undefined if it is not the leader. */
-function getLeaderTerm({ plan }: RecordedRun, state: NodeState): number | null | undefined {
+function getLeaderTerm({ plan }: RunWithSteps, state: NodeState): number | null | undefined {
   const { kind, epoch = null } = plan.protocol.view(state)
   return kind === 'leader' ? epoch : undefined
 }
 
-export const findLeaderElectionSteps = (run: RecordedRun): readonly RecordedServerStep[] =>
+export const findLeaderElectionSteps = (run: RunWithSteps): readonly RecordedServerStep[] =>
   run.steps.filter(({ before, after }) => ![undefined, getLeaderTerm(run, before)].includes(getLeaderTerm(run, after)))
 
-const getStoredWrites = ({ plan }: RecordedRun, state: NodeState) => plan.protocol.replica(state).map(({ op }) => op)
+const getStoredWrites = ({ plan }: RunWithSteps, state: NodeState) => plan.protocol.replica(state).map(({ op }) => op)
 
 /** Finds the steps in which a server loses one of `writes` from the data that its program passed to `track()`. */
-function findLostWrites(run: RecordedRun, writes: readonly OperationRecord[]): readonly FailureCause[] {
+function findLostWrites(run: RunWithSteps, writes: readonly OperationRecord[]): readonly FailureCause[] {
   return run.steps.flatMap((step) => {
     const [before, after] = [getStoredWrites(run, step.before), getStoredWrites(run, step.after)]
     return writes
@@ -96,7 +96,7 @@ function findLostWrites(run: RecordedRun, writes: readonly OperationRecord[]): r
 }
 
 /** Finds the first step in which a server has two copies of each of `writes`. */
-const findRepeatedWrites = (run: RecordedRun, writes: readonly OperationRecord[]): readonly FailureCause[] =>
+const findRepeatedWrites = (run: RunWithSteps, writes: readonly OperationRecord[]): readonly FailureCause[] =>
   writes.flatMap((write) => {
     const step = run.steps.find(
       ({ after }) => getStoredWrites(run, after).filter((id) => id === write.op.id).length > 1,
@@ -109,7 +109,7 @@ const PLACES = ['state', 'disk'] as const
 /** Finds the variables that a restart changed and whose old values would have prevented the violation. */
 function findForgottenVariables(
   { knobs }: CodingChallenge,
-  { steps, plan }: RecordedRun,
+  { steps, plan }: RunWithSteps,
   runner: CounterfactualRunner,
 ): readonly FailureCause[] {
   const changes = steps.flatMap((step, i) => {
@@ -162,7 +162,7 @@ const MAX_DECISIVE_MESSAGES = 4
 /** Finds a minimal set of late, duplicated or reordered messages that is enough to cause the violation. */
 function findDecisiveMessages(
   { links: { delayMs = [10, 10] } }: CodingChallenge,
-  run: RecordedRun,
+  run: RunWithSteps,
   runner: CounterfactualRunner,
 ): readonly FailureCause[] {
   const { network } = run.plan.scenario
@@ -221,7 +221,7 @@ function findReorderedDeliveries(trace: readonly TraceEvent[]): ReadonlySet<Deli
 /** Reports a response that was sent without a majority, in a challenge whose requests need one. */
 function checkResponse(
   { quorum }: CodingChallenge,
-  run: RecordedRun,
+  run: RunWithSteps,
   request: OperationRecord,
   { evidence }: Verdict,
 ): readonly FailureCause[] {

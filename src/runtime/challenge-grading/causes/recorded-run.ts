@@ -27,7 +27,7 @@ export interface RecordedServerStep {
   readonly world?: WorldSnapshot
 }
 
-export interface RecordedRun {
+export interface RunWithSteps {
   readonly plan: RunPlan
   readonly trace: readonly TraceEvent[]
   readonly steps: readonly RecordedServerStep[]
@@ -35,7 +35,7 @@ export interface RecordedRun {
 }
 
 /** Simulates a scenario and keeps each server's state before and after each of its steps. */
-export function recordRun(scenario: Scenario, protocol: Protocol): RecordedRun {
+export function recordRunSteps(scenario: Scenario, protocol: Protocol): RunWithSteps {
   const plan = createRunPlan(scenario, protocol)
   const [trace, steps]: [TraceEvent[], RecordedServerStep[]] = [[], []]
   const recorder: RunStepReducer<null> = {
@@ -56,7 +56,7 @@ export function recordRun(scenario: Scenario, protocol: Protocol): RecordedRun {
 }
 
 /** Returns the step in which a server sent the response that completed an operation, if one did. */
-export function findResponseStep({ trace, steps }: RecordedRun, { returnId = -1 }: OperationRecord) {
+export function findResponseStep({ trace, steps }: RunWithSteps, { returnId = -1 }: OperationRecord) {
   const delivery = trace[trace[returnId]?.cause ?? -1]
   const sent = delivery?.kind === 'deliver' ? trace[delivery.send] : undefined
   return steps.find(({ event, world }) => world && event.step === sent?.step)

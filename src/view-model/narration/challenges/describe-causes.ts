@@ -8,7 +8,7 @@ import { omit } from '../../../lib/omit.ts'
 import type { FailureCause } from '../../../runtime/challenge-grading/causes/find-causes.ts'
 import {
   getProgramVariables,
-  type RecordedRun,
+  type RunWithSteps,
   type RecordedServerStep,
 } from '../../../runtime/challenge-grading/causes/recorded-run.ts'
 import { formatList, formatTime, getNodeName } from '../../scene/format-names-and-times.ts'
@@ -37,7 +37,7 @@ function formatData(data: unknown, plan: RunPlan): string | undefined {
 const describeWrite = (write: OperationRecord, plan: RunPlan) =>
   humanizeIdsAndTimes(describeOperationRecord(write), plan)
 
-export function describeFailureCause(cause: FailureCause, causes: readonly FailureCause[], run: RecordedRun): string {
+export function describeFailureCause(cause: FailureCause, causes: readonly FailureCause[], run: RunWithSteps): string {
   const { plan } = run
   const server = getNodeName(plan, cause.step.event.node)
   const formatServers = (ids: readonly string[]) => formatList(ids.map((id) => getNodeName(plan, id)))
@@ -91,7 +91,7 @@ export function describeFailureCause(cause: FailureCause, causes: readonly Failu
   }
 }
 
-function describeTrigger({ event }: RecordedServerStep, { trace, plan }: RecordedRun): string {
+function describeTrigger({ event }: RecordedServerStep, { trace, plan }: RunWithSteps): string {
   const trigger = trace[event.traceId]
   if (trigger?.kind === 'timer') return strings.whenTimerFires({ timer: trigger.name })
   return trigger?.kind === 'deliver'
@@ -103,7 +103,7 @@ function describeTrigger({ event }: RecordedServerStep, { trace, plan }: Recorde
 export function describeUnusualDelivery(
   { id, birth, message }: TraceEventOf<'deliver'>,
   how: 'late' | 'reordered' | 'duplicate' | 'replayed',
-  { plan, steps }: RecordedRun,
+  { plan, steps }: RunWithSteps,
 ): string {
   const fields = omit(message, 'type')
   const contents = Object.keys(fields).length > 0 && birth.type !== 'request' ? formatData(fields, plan) : undefined

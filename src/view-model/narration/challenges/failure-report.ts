@@ -18,8 +18,8 @@ import {
   findResponseStep,
   getServerIds,
   getProgramVariables,
-  recordRun,
-  type RecordedRun,
+  recordRunSteps,
+  type RunWithSteps,
   type RecordedServerStep,
 } from '../../../runtime/challenge-grading/causes/recorded-run.ts'
 import type { GradedRun } from '../../../runtime/challenge-grading/grade.ts'
@@ -65,7 +65,7 @@ export function buildFailureReport(
   challenge?: CodingChallenge,
 ): ProgramFailureReport | undefined {
   if (!violation) return undefined
-  const run = recordRun(scenario, protocol)
+  const run = recordRunSteps(scenario, protocol)
   const { plan, operations } = run
   const why = translate(humanizeIdsAndTimes(violation.why, plan))
   const { causes, elections } =
@@ -110,7 +110,7 @@ const isFault = (entry: Intervention): boolean => interventionStartsFault(entry)
 
 const BRIEF_PARTITION_MS = 3
 
-function getScriptSteps(run: RecordedRun): readonly TracedStep[] {
+function getScriptSteps(run: RunWithSteps): readonly TracedStep[] {
   const { plan, trace } = run
   const firstReplay = plan.script.findIndex((intervention) => intervention.do === 'replay')
   return plan.script.flatMap((intervention, line): readonly TracedStep[] => {
@@ -158,7 +158,7 @@ function getScriptSteps(run: RecordedRun): readonly TracedStep[] {
 function describeTimeout(
   timeout: InterventionOf<'timeout'>,
   cause: number,
-  { plan, trace, steps }: RecordedRun,
+  { plan, trace, steps }: RunWithSteps,
 ): string {
   const name = getNodeName(plan, timeout.node)
   if (!getServerIds(plan).includes(timeout.node)) return strings.clientTimesOut({ client: name })
@@ -171,7 +171,7 @@ function describeTimeout(
   return kind === 'candidate' && term !== undefined ? strings.startsElection({ action, server: name, term }) : action
 }
 
-function getRequestSteps(record: OperationRecord, run: RecordedRun, { evidence }: Verdict): readonly TracedStep[] {
+function getRequestSteps(record: OperationRecord, run: RunWithSteps, { evidence }: Verdict): readonly TracedStep[] {
   const { op, calledAt, callId, returnedAt, returnId = 0, outcome, value } = record
   const { plan } = run
   const client = getNodeName(plan, record.client)
@@ -194,7 +194,7 @@ function getRequestSteps(record: OperationRecord, run: RecordedRun, { evidence }
 }
 
 /** Describes an election. If the violation is about leaders, also names the senders of the messages that it counted. */
-function getElectionStep(step: RecordedServerStep, { plan, steps }: RecordedRun, { check }: Verdict): TracedStep {
+function getElectionStep(step: RecordedServerStep, { plan, steps }: RunWithSteps, { check }: Verdict): TracedStep {
   const { node, type, from } = step.event
   const server = getNodeName(plan, node)
   const { epoch: term } = plan.protocol.view(step.after)
