@@ -3,6 +3,7 @@ import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vitest/config'
 import { bookPlugin } from './scripts/config/book.js'
 import { bookChunkGroups, createChunkGroups } from './scripts/config/chunks.js'
+import { constantImportsPlugin } from './scripts/config/constant-imports.js'
 import { inlineQuickJsPlugin } from './scripts/config/inline-quickjs.js'
 import { cspPlugin } from './scripts/config/csp.js'
 import { preloadPlugin } from './scripts/config/preload.js'
@@ -39,7 +40,7 @@ export default defineConfig(({ mode }) => ({
     bookPlugin(),
     preloadPlugin(),
     cspPlugin(readEnv(parseBrokerUrl, 'FAULTLINE_BROKER')),
-    'VITEST' in process.env && inlineQuickJsPlugin(),
+    'VITEST' in process.env && [inlineQuickJsPlugin(), constantImportsPlugin()],
   ],
   // ES module workers can split code, so that a worker loads only the protocol that it needs.
   worker: { format: 'es', plugins: () => [protocolIdsPlugin()], rolldownOptions: { checks } },
@@ -61,6 +62,8 @@ export default defineConfig(({ mode }) => ({
   test: {
     include: ['{src,scripts}/**/*.test.{ts,tsx}'],
     setupFiles: ['scripts/config/test-setup.js'],
+    // Simulations allocate many short-lived objects.
+    execArgv: ['--max-semi-space-size=64'],
     maxWorkers: '100%',
     // Test files share modules and globals for speed, so each test must restore what it changes.
     isolate: false,
