@@ -39,7 +39,7 @@ function createSetup(size: number, knobs: NonNullable<AlgorithmSandboxSetup['kno
 const getClientIds = ({ nodes }: WorldSnapshot): readonly string[] =>
   nodes.flatMap(({ client, state }) => (client ? state.id : []))
 
-/** The first client writes, and the others read in turn. */
+/** Creates a caching sandbox in which the first client writes, and the others read in turn. */
 export const createCacheSandbox = (source: string, knobs: Parameters<typeof createSetup>[1]): AlgorithmSandbox => ({
   source,
   ...(knobs['mode'] === 'look-aside' ? { sizes: [4, 5, 6], defaultSize: 5 } : { sizes: [3, 4, 5], defaultSize: 4 }),

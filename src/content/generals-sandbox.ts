@@ -17,7 +17,7 @@ export const createGeneralsSandboxSetup = (
 })
 
 /** The generals with a single relay. No page offers it, but links with an id such as `byzantine-generals-4` open it. */
-export const earlierGeneralsSandbox = {
+export const legacyGeneralsSandbox = {
   sizes: [3, 4, 5, 6, 7],
   setup: (size: number): AlgorithmSandboxSetup => ({
     protocol: 'generals',

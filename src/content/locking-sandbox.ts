@@ -10,7 +10,7 @@ const KEYS = ['x', 'y', 'z', 'u', 'v', 'w']
 const getRingKeys = (size: number): readonly string[] => KEYS.slice(0, Math.max(2, size))
 
 /** Returns a schedule in which each transaction locks the key on its own site, and then needs the next site's key. */
-export const createRingSchedule = (size: number): string =>
+export const createDeadlockRingSchedule = (size: number): string =>
   [0, 1]
     .flatMap((offset) => getRingKeys(size).map((_, i, keys) => `w${i + 1}(${keys[(i + offset) % keys.length]})`))
     .join(' ')

@@ -27,7 +27,7 @@ export function getReleasedMutexNodes({ nodes }: WorldSnapshot): readonly string
   return ids.length > 0 ? ids : ['n1']
 }
 
-export const oneMutexRequest: AlgorithmSandboxRequest = {
+export const singleMutexSandboxRequest: AlgorithmSandboxRequest = {
   label: 'Request',
   create(count, world) {
     const ids = getReleasedMutexNodes(world)
@@ -35,7 +35,7 @@ export const oneMutexRequest: AlgorithmSandboxRequest = {
   },
 }
 
-export const allMutexRequests: AlgorithmSandboxRequest = {
+export const allNodesMutexSandboxRequest: AlgorithmSandboxRequest = {
   label: 'All request',
   create: (_count, world) => getReleasedMutexNodes(world).map((node) => ({ op: 'request', node })),
 }

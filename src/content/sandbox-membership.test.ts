@@ -2,14 +2,18 @@ import { expect, test } from 'vitest'
 import { createPlayer } from '../runtime/player/player.ts'
 import { Run } from '../runtime/run.ts'
 import { loadProtocolFor } from './protocol-registry.ts'
-import { countUnjoinedServers, getMembershipChanges, getMembershipObstacle } from './sandbox-membership.ts'
+import {
+  countUnjoinedServers,
+  getAvailableMembershipChanges,
+  explainBlockedMembershipChange,
+} from './sandbox-membership.ts'
 import { loadScenario } from './scenario-registry.ts'
 
 /** Opens a Raft sandbox. After the first `wait`, n2 is its leader. */
 async function openRaft(id: string) {
   const scenario = await loadScenario(id)
   const player = createPlayer({ run: Run.create(scenario, await loadProtocolFor(scenario)), at: 0 })
-  const getChanges = () => getMembershipChanges(player.run().plan, player.world())
+  const getChanges = () => getAvailableMembershipChanges(player.run().plan, player.world())
   return {
     player,
     wait: () => {
@@ -20,7 +24,7 @@ async function openRaft(id: string) {
     choose: (kind: string, server: string) =>
       player.intervene(...getChanges().find((change) => change.kind === kind && change.server === server)!.steps),
     unjoined: () => countUnjoinedServers(player.run().plan, player.world()),
-    obstacle: () => getMembershipObstacle(player.run().plan, player.world()),
+    obstacle: () => explainBlockedMembershipChange(player.run().plan, player.world()),
   }
 }
 

@@ -94,8 +94,8 @@ export function countUnjoinedServers({ protocol }: RunPlan, world: WorldSnapshot
 }
 
 /** Returns the reason why a membership change that the protocol supports is not offered at this moment. */
-export function getMembershipObstacle(plan: RunPlan, world: WorldSnapshot) {
-  const changes = getMembershipChanges(plan, world)
+export function explainBlockedMembershipChange(plan: RunPlan, world: WorldSnapshot) {
+  const changes = getAvailableMembershipChanges(plan, world)
   const hasLeader = findLeader(plan, world) !== undefined
   if (plan.protocol.id === 'raft') {
     if (!hasLeader) return 'noLeader'
@@ -106,7 +106,7 @@ export function getMembershipObstacle(plan: RunPlan, world: WorldSnapshot) {
 }
 
 /** Returns the membership changes that are possible at this moment. Raft, for example, needs a leader. */
-export function getMembershipChanges(plan: RunPlan, world: WorldSnapshot): readonly MembershipChange[] {
+export function getAvailableMembershipChanges(plan: RunPlan, world: WorldSnapshot): readonly MembershipChange[] {
   const { protocol, nodes, script, scenario, budget } = plan
   if (!supportsMembershipChanges(plan)) return []
   const states = getServerStates(world)

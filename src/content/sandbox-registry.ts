@@ -52,8 +52,8 @@ export async function loadSandboxScenario(
     if (slug === 'vector-clocks') return loadSandboxScenario(`${moved.page}-${sizeText}`, loadScenario)
     const { sizes, setup } =
       slug === 'lamport-clocks'
-        ? (await import('./earlier-lamport-sandbox.ts')).earlierLamportSandbox
-        : (await import('./generals-sandbox.ts')).earlierGeneralsSandbox
+        ? (await import('./legacy-lamport-sandbox.ts')).legacyLamportSandbox
+        : (await import('./generals-sandbox.ts')).legacyGeneralsSandbox
     return sizes.includes(Number(sizeText)) ? createSandboxScenario(id, moved.page, setup(Number(sizeText))) : undefined
   }
   const shape = suffix === moved?.suffix ? undefined : suffix

@@ -7,7 +7,7 @@ import { Run } from '../runtime/run.ts'
 import { verdictsAt } from '../runtime/verdicts.ts'
 import { algorithmCatalog } from './algorithms.ts'
 import { loadProtocolFor } from './protocol-registry.ts'
-import { getMembershipChanges, supportsMembershipChanges } from './sandbox-membership.ts'
+import { getAvailableMembershipChanges, supportsMembershipChanges } from './sandbox-membership.ts'
 import { getSandboxScenarioId, loadAlgorithmSandbox, sandboxSlugs } from './sandbox-registry.ts'
 import { createTopologyLinks } from './sandbox-topologies.ts'
 import { loadScenario } from './scenario-registry.ts'
@@ -119,7 +119,7 @@ describe.each(sandboxSlugs)('the sandbox %s', (slug) => {
 
   it('adds and removes a server without a violation, if its protocol can', async () => {
     const player = await openPlayer(slug)
-    const getChanges = () => getMembershipChanges(player.run().plan, player.world())
+    const getChanges = () => getAvailableMembershipChanges(player.run().plan, player.world())
     const kinds = supportsMembershipChanges(player.run().plan) ? ['add', 'remove'] : []
     for (const kind of kinds) {
       playFor(player, 30)

@@ -1,3 +1,3 @@
-import { createLockingSandbox, createRingSchedule } from '../locking-sandbox.ts'
+import { createLockingSandbox, createDeadlockRingSchedule } from '../locking-sandbox.ts'
 
-export const sandbox = createLockingSandbox('central', 'Ho and Ramamoorthy, 1982', createRingSchedule)
+export const sandbox = createLockingSandbox('central', 'Ho and Ramamoorthy, 1982', createDeadlockRingSchedule)

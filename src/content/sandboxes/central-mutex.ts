@@ -1,5 +1,5 @@
 import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
-import { allMutexRequests, createMutexSandboxSetup, oneMutexRequest } from '../mutex-sandbox.ts'
+import { allNodesMutexSandboxRequest, createMutexSandboxSetup, singleMutexSandboxRequest } from '../mutex-sandbox.ts'
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Coulouris et al., 2011',
@@ -15,5 +15,5 @@ export const sandbox: AlgorithmSandbox = {
     ]),
     nodes: Array.from({ length: size }, (_, i) => ({ id: `n${i}` })),
   }),
-  requests: [oneMutexRequest, allMutexRequests],
+  requests: [singleMutexSandboxRequest, allNodesMutexSandboxRequest],
 }

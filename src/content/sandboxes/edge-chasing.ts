@@ -1,3 +1,3 @@
-import { createLockingSandbox, createRingSchedule } from '../locking-sandbox.ts'
+import { createLockingSandbox, createDeadlockRingSchedule } from '../locking-sandbox.ts'
 
-export const sandbox = createLockingSandbox('edge-chasing', 'Chandy, Misra and Haas, 1983', createRingSchedule)
+export const sandbox = createLockingSandbox('edge-chasing', 'Chandy, Misra and Haas, 1983', createDeadlockRingSchedule)

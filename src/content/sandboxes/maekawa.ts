@@ -1,5 +1,5 @@
 import type { AlgorithmSandbox, AlgorithmSandboxRequest } from '../algorithm-sandbox.ts'
-import { createMutexSandboxSetup, getReleasedMutexNodes, oneMutexRequest } from '../mutex-sandbox.ts'
+import { createMutexSandboxSetup, getReleasedMutexNodes, singleMutexSandboxRequest } from '../mutex-sandbox.ts'
 
 /**
  * At every size, the nodes 1, 2 and 5 (or the last one) need each other's votes, and each votes for itself first. If the
@@ -26,5 +26,5 @@ export const sandbox: AlgorithmSandbox = {
       [26, 3],
       [110, 2],
     ]),
-  requests: [oneMutexRequest, conflictingRequests],
+  requests: [singleMutexSandboxRequest, conflictingRequests],
 }

@@ -1,5 +1,5 @@
 import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
-import { allMutexRequests, createMutexSandboxSetup, oneMutexRequest } from '../mutex-sandbox.ts'
+import { allNodesMutexSandboxRequest, createMutexSandboxSetup, singleMutexSandboxRequest } from '../mutex-sandbox.ts'
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Le Lann, 1977',
@@ -11,5 +11,5 @@ export const sandbox: AlgorithmSandbox = {
       [15, 2],
       [30, 5],
     ]),
-  requests: [oneMutexRequest, allMutexRequests],
+  requests: [singleMutexSandboxRequest, allNodesMutexSandboxRequest],
 }

@@ -1,3 +1,7 @@
-import { createLockingSandbox, createRingSchedule } from '../locking-sandbox.ts'
+import { createLockingSandbox, createDeadlockRingSchedule } from '../locking-sandbox.ts'
 
-export const sandbox = createLockingSandbox('wait-die', 'Rosenkrantz, Stearns and Lewis, 1978', createRingSchedule)
+export const sandbox = createLockingSandbox(
+  'wait-die',
+  'Rosenkrantz, Stearns and Lewis, 1978',
+  createDeadlockRingSchedule,
+)

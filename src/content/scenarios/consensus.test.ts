@@ -5,7 +5,7 @@ import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { runTestScenario } from '../../core/engine/testing/test-run.ts'
 import { protocol } from '../protocols/raft/protocol.ts'
-import { getKeptRaftEntries } from '../protocols/raft/log.ts'
+import { getEntriesAfterSnapshot } from '../protocols/raft/log.ts'
 import type { RaftServerState } from '../protocols/raft/definitions.ts'
 import { scenario as f1 } from './f1-raft-leader-election.ts'
 import { scenario as f2 } from './f2-raft-log-replication.ts'
@@ -20,7 +20,7 @@ const finalLogs = (scenario: Scenario): Record<string, string> =>
     simulate(scenario)
       .world.nodes.filter(({ client }) => !client)
       .map(({ state }) => {
-        const entries = chunkedListSlice(getKeptRaftEntries((state.context as RaftServerState).log))
+        const entries = chunkedListSlice(getEntriesAfterSnapshot((state.context as RaftServerState).log))
         return [state.id, entries.map(({ term, command }) => `${String(command?.value ?? '–')}·${term}`).join(' ')]
       }),
   )

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { RaftServerState } from '../../content/protocols/raft/definitions.ts'
-import { formatRaftCommandValue, getKeptRaftEntries } from '../../content/protocols/raft/log.ts'
+import { formatRaftCommandValue, getEntriesAfterSnapshot } from '../../content/protocols/raft/log.ts'
 import { chunkedListSlice } from '../../core/engine/chunked-list.ts'
 import { msToMicros } from '../../core/engine/protocol.ts'
 import {
@@ -192,7 +192,7 @@ function raftServerAt({ snapshot: { run } }: FigureTestDriver, id: string, atMs:
   const { nodes } = run.timeline.worldAt(run.timeline.momentAt(msToMicros(atMs)))
   const context = nodes.find(({ state }) => state.id === id)?.state.context
   const { log, currentTerm, commitIndex, leader } = context as RaftServerState
-  const entries = chunkedListSlice(getKeptRaftEntries(log)).map(
+  const entries = chunkedListSlice(getEntriesAfterSnapshot(log)).map(
     ({ command, term }) => `${formatRaftCommandValue(command?.value ?? '-')}@${term}`,
   )
   return { log: entries.join(' '), term: currentTerm, commitIndex, leader }

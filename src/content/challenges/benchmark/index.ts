@@ -3,13 +3,28 @@ import antiEntropy from './anti-entropy.js?raw'
 import type { BenchmarkMutant } from './benchmark-mutant.ts'
 import fastRead from './fast-read.js?raw'
 import fetchLog from './fetch.js?raw'
-import { labMutantsC, pipelineMutantsC, prefixMutantsC, tickMutantsC } from './raft-mutants-c.ts'
-import { labMutantsD, pipelineMutantsD, prefixMutantsD, tickMutantsD } from './raft-mutants-d.ts'
+import {
+  raftLabMutantSetC,
+  raftPipelineMutantSetC,
+  raftPrefixMutantSetC,
+  raftTickMutantSetC,
+} from './raft-mutant-set-c.ts'
+import {
+  raftLabMutantSetD,
+  raftPipelineMutantSetD,
+  raftPrefixMutantSetD,
+  raftTickMutantSetD,
+} from './raft-mutant-set-d.ts'
 import idBlocks from './id-blocks.js?raw'
 import outbox from './outbox.js?raw'
 import { raftLabMutants } from './raft-lab-mutants.ts'
 import raftLab from './raft-lab.js?raw'
-import { labMutantsE, pipelineMutantsE, prefixMutantsE, tickMutantsE } from './raft-mutants-e.ts'
+import {
+  raftLabMutantSetE,
+  raftPipelineMutantSetE,
+  raftPrefixMutantSetE,
+  raftTickMutantSetE,
+} from './raft-mutant-set-e.ts'
 import { raftPipelineMutants } from './raft-pipeline-mutants.ts'
 import raftPipeline from './raft-pipeline.js?raw'
 import { raftPrefixMutants } from './raft-prefix-mutants.ts'
@@ -19,10 +34,10 @@ import raftTick from './raft-tick.js?raw'
 import ring from './ring.js?raw'
 import {
   antiEntropyMutants,
-  fastReadMutants,
-  fetchMutants,
-  outboxMutants,
-  statusMutants,
+  fastReadRegisterMutants,
+  pullReplicationMutants,
+  outboxCounterMutants,
+  statusElectionMutants,
 } from './small-program-mutants.ts'
 import status from './status.js?raw'
 
@@ -80,10 +95,10 @@ export const benchmarkPrograms: readonly BenchmarkProgram[] = [
   ...buildPrograms('id-blocks', [3], idBlocks, 'Numeric IDs from reserved blocks.'),
   ...buildPrograms('ring', [4], ring, 'Broadcast around a ring.'),
   ...buildPrograms('anti-entropy', [5], antiEntropy, 'Anti-entropy with version vectors.', antiEntropyMutants),
-  ...buildPrograms('outbox', [6], outbox, 'An operation-based counter with an outbox.', outboxMutants),
-  ...buildPrograms('fast-read', [7], fastRead, 'A quorum register with one-round reads.', fastReadMutants),
-  ...buildPrograms('status', [8], status, 'Leader election with one periodic message.', statusMutants),
-  ...buildPrograms('fetch', [9], fetchLog, 'Pull-based replication with a high watermark.', fetchMutants),
+  ...buildPrograms('outbox', [6], outbox, 'An operation-based counter with an outbox.', outboxCounterMutants),
+  ...buildPrograms('fast-read', [7], fastRead, 'A quorum register with one-round reads.', fastReadRegisterMutants),
+  ...buildPrograms('status', [8], status, 'Leader election with one periodic message.', statusElectionMutants),
+  ...buildPrograms('fetch', [9], fetchLog, 'Pull-based replication with a high watermark.', pullReplicationMutants),
   ...buildPrograms('raft-tick', [11, 12], raftTick, 'Raft with ticks, PreVote and ReadIndex.', raftTickMutants),
   ...buildPrograms('raft-lab', [11, 12], raftLab, 'Raft with fast backtracking and sessions.', raftLabMutants),
   ...buildPrograms('raft-prefix', [11, 12], raftPrefix, 'Raft with small batches and CheckQuorum.', raftPrefixMutants),
@@ -94,16 +109,16 @@ export const benchmarkPrograms: readonly BenchmarkProgram[] = [
     'Raft with pipelining and follower reads.',
     raftPipelineMutants,
   ),
-  ...tickMutantsC.map((mutant) => buildWrongProgram('raft-tick', raftTick, mutant, 'c')),
-  ...labMutantsC.map((mutant) => buildWrongProgram('raft-lab', raftLab, mutant, 'c')),
-  ...prefixMutantsC.map((mutant) => buildWrongProgram('raft-prefix', raftPrefix, mutant, 'c')),
-  ...pipelineMutantsC.map((mutant) => buildWrongProgram('raft-pipeline', raftPipeline, mutant, 'c')),
-  ...tickMutantsD.map((mutant) => buildWrongProgram('raft-tick', raftTick, mutant, 'd')),
-  ...labMutantsD.map((mutant) => buildWrongProgram('raft-lab', raftLab, mutant, 'd')),
-  ...prefixMutantsD.map((mutant) => buildWrongProgram('raft-prefix', raftPrefix, mutant, 'd')),
-  ...pipelineMutantsD.map((mutant) => buildWrongProgram('raft-pipeline', raftPipeline, mutant, 'd')),
-  ...tickMutantsE.map((mutant) => buildWrongProgram('raft-tick', raftTick, mutant, 'e')),
-  ...labMutantsE.map((mutant) => buildWrongProgram('raft-lab', raftLab, mutant, 'e')),
-  ...prefixMutantsE.map((mutant) => buildWrongProgram('raft-prefix', raftPrefix, mutant, 'e')),
-  ...pipelineMutantsE.map((mutant) => buildWrongProgram('raft-pipeline', raftPipeline, mutant, 'e')),
+  ...raftTickMutantSetC.map((mutant) => buildWrongProgram('raft-tick', raftTick, mutant, 'c')),
+  ...raftLabMutantSetC.map((mutant) => buildWrongProgram('raft-lab', raftLab, mutant, 'c')),
+  ...raftPrefixMutantSetC.map((mutant) => buildWrongProgram('raft-prefix', raftPrefix, mutant, 'c')),
+  ...raftPipelineMutantSetC.map((mutant) => buildWrongProgram('raft-pipeline', raftPipeline, mutant, 'c')),
+  ...raftTickMutantSetD.map((mutant) => buildWrongProgram('raft-tick', raftTick, mutant, 'd')),
+  ...raftLabMutantSetD.map((mutant) => buildWrongProgram('raft-lab', raftLab, mutant, 'd')),
+  ...raftPrefixMutantSetD.map((mutant) => buildWrongProgram('raft-prefix', raftPrefix, mutant, 'd')),
+  ...raftPipelineMutantSetD.map((mutant) => buildWrongProgram('raft-pipeline', raftPipeline, mutant, 'd')),
+  ...raftTickMutantSetE.map((mutant) => buildWrongProgram('raft-tick', raftTick, mutant, 'e')),
+  ...raftLabMutantSetE.map((mutant) => buildWrongProgram('raft-lab', raftLab, mutant, 'e')),
+  ...raftPrefixMutantSetE.map((mutant) => buildWrongProgram('raft-prefix', raftPrefix, mutant, 'e')),
+  ...raftPipelineMutantSetE.map((mutant) => buildWrongProgram('raft-pipeline', raftPipeline, mutant, 'e')),
 ]

@@ -52,7 +52,7 @@ export const antiEntropyMutants: readonly BenchmarkMutant[] = [
   },
 ]
 
-export const outboxMutants: readonly BenchmarkMutant[] = [
+export const outboxCounterMutants: readonly BenchmarkMutant[] = [
   // S2 applies an increment, and its acknowledgement is lost. S2 restarts and applies the retransmission too.
   {
     id: 'seen-in-memory',
@@ -99,7 +99,7 @@ export const outboxMutants: readonly BenchmarkMutant[] = [
   },
 ]
 
-export const fastReadMutants: readonly BenchmarkMutant[] = [
+export const fastReadRegisterMutants: readonly BenchmarkMutant[] = [
   // S2's result for S1's first phase is delayed, and S1 restarts. S2 and S3 complete the write X.
   // A read on S1 gets the same ticket, accepts the old result and returns the value from before X.
   {
@@ -142,7 +142,7 @@ export const fastReadMutants: readonly BenchmarkMutant[] = [
   },
 ]
 
-export const statusMutants: readonly BenchmarkMutant[] = [
+export const statusElectionMutants: readonly BenchmarkMutant[] = [
   // S1 and S2 are candidates of term 1 and cannot reach each other. S3 votes for S1, restarts and votes for S2.
   {
     id: 'choice-in-memory',
@@ -187,7 +187,7 @@ export const statusMutants: readonly BenchmarkMutant[] = [
   },
 ]
 
-export const fetchMutants: readonly BenchmarkMutant[] = [
+export const pullReplicationMutants: readonly BenchmarkMutant[] = [
   // S1 acknowledges X and restarts. A read arrives before the first fetch, and S1 answers it without X.
   {
     id: 'read-before-watermark-recovers',

@@ -3,7 +3,7 @@ import type { BenOrConfig, BenOrMessage, BenOrState } from './definitions.ts'
 import { explainUnknownValency, findReachableDecisions, type UndeliveredBenOrMessage } from './valency.ts'
 
 /** Counts the rounds for which a fair scheduler has kept the configuration bivalent, without a crash. */
-export interface BivalentRoundsCount {
+export interface BivalentRoundCount {
   readonly servers: readonly NodeState<BenOrState>[]
   /** The messages that were sent and not delivered. A dropped message stays here, so its round is never complete. */
   readonly undelivered: readonly UndeliveredBenOrMessage[]
@@ -15,11 +15,11 @@ export interface BivalentRoundsCount {
   readonly endedBy: 'crash' | 'unfairDelivery' | 'univalence' | 'settings' | null
 }
 
-/** Fairness: all messages of round r are delivered before round r + 2 begins, which takes a proposal of round r + 1. */
+/** Returns true if a proposal of round r + 1 would overtake a message of round r, and so could start round r + 2. */
 export const isUnfairBenOrDelivery = (message: BenOrMessage, undelivered: readonly BenOrMessage[]): boolean =>
   message.type === 'propose' && undelivered.some(({ round }) => round < message.round)
 
-const startCount = (servers: readonly NodeState[]): BivalentRoundsCount => ({
+const startCount = (servers: readonly NodeState[]): BivalentRoundCount => ({
   servers: servers as readonly NodeState<BenOrState>[],
   undelivered: [],
   finished: 0,
@@ -27,7 +27,7 @@ const startCount = (servers: readonly NodeState[]): BivalentRoundsCount => ({
   endedBy: null,
 })
 
-const stepCount: RunStepReducer<BivalentRoundsCount>['step'] = (
+const stepCount: RunStepReducer<BivalentRoundCount>['step'] = (
   count,
   event,
   _before,
@@ -38,7 +38,7 @@ const stepCount: RunStepReducer<BivalentRoundsCount>['step'] = (
   if (count.endedBy !== null && count.complete === count.finished) return count
   const [config, message] = [settings as BenOrConfig, event.message as BenOrMessage | undefined]
   const servers = count.servers.map((server) => (server.id === after.id ? (after as typeof server) : server))
-  const end = (endedBy: BivalentRoundsCount['endedBy']) => ({ ...count, finished: count.complete, endedBy })
+  const end = (endedBy: BivalentRoundCount['endedBy']) => ({ ...count, finished: count.complete, endedBy })
   if (event.type === 'crash') return end('crash')
   if (explainUnknownValency(servers, config) !== undefined) return end('settings')
   if (message && isUnfairBenOrDelivery(message, count.undelivered)) return end('unfairDelivery')
@@ -66,7 +66,7 @@ const stepCount: RunStepReducer<BivalentRoundsCount>['step'] = (
 
 const only = { coin: ['fixed'] }
 
-export const bivalentRoundsMetric: Metric<BivalentRoundsCount> = {
+export const bivalentRoundsMetric: Metric<BivalentRoundCount> = {
   id: 'bivalentRounds',
   title: 'Fair rounds that stayed bivalent',
   unit: 'rounds',
@@ -78,8 +78,8 @@ export const bivalentRoundsMetric: Metric<BivalentRoundsCount> = {
 
 const ROUNDS_TO_WIN = 3
 
-/** The scheduler's goal is to violate this property. */
-export const univalentWithinThreeRounds: Invariant<BivalentRoundsCount> = {
+/** The user, who plays the scheduler, wins by violating this property. */
+export const univalentWithinThreeRounds: Invariant<BivalentRoundCount> = {
   id: 'univalent-within-three-rounds',
   title: `A fair run without crashes is univalent after ${ROUNDS_TO_WIN} rounds`,
   only,

@@ -167,4 +167,4 @@ export const benOrSpec = defineProtocolSpec({
 export type BenOrConfig = ProtocolConfigOf<typeof benOrSpec>
 export type BenOrEvent = ProtocolEventOf<typeof benOrSpec>
 export type BenOrMessageEvent = Extract<BenOrEvent, { readonly type: BenOrMessage['type'] }>
-export type BenOrResult = HandlerResult<BenOrState>
+export type BenOrHandlerResult = HandlerResult<BenOrState>

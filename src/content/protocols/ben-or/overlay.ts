@@ -1,7 +1,7 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import type { ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
 import type { ProtocolOverlayInput } from '../../../core/engine/world-snapshot-types.ts'
-import { bivalentRoundsMetric, type BivalentRoundsCount } from './bivalent-rounds.ts'
+import { bivalentRoundsMetric, type BivalentRoundCount } from './bivalent-rounds.ts'
 import type { BenOrConfig, BenOrState } from './definitions.ts'
 import { summarizeBenOrValency } from './scheduler-advice.ts'
 import { explainUnknownValency } from './valency.ts'
@@ -13,7 +13,7 @@ const REASONS = {
   univalence: 'The configuration became univalent.',
 }
 
-function explainCount({ complete, finished, endedBy }: BivalentRoundsCount): string {
+function explainCount({ complete, finished, endedBy }: BivalentRoundCount): string {
   if (finished > complete) return ` Round ${finished} counts once all its messages are delivered.`
   return endedBy ? ` ${REASONS[endedBy]}` : ''
 }

@@ -7,8 +7,8 @@ import * as rules from './rules.ts'
 import { getBenOrVisuals, labelBenOrMessage, viewBenOrNode } from './view.ts'
 
 const onMessage = [
-  { guard: 'isUnneededMessage', actions: 'ignoreUnneededMessage' },
-  { actions: 'storeMessage' },
+  { guard: 'shouldIgnoreBenOrMessage', actions: 'ignoreBenOrMessage' },
+  { actions: 'storeBenOrMessage' },
 ] as const
 
 /**
@@ -55,24 +55,24 @@ export const protocol = defineProtocol(benOrSpec, rules, {
       idle: {
         on: {
           start: [
-            { guard: 'isFirstBoot', target: 'phase1' },
-            { target: 'halted', actions: 'stayOutAfterRestart' },
+            { guard: 'isFirstBenOrBoot', target: 'phase1' },
+            { target: 'halted', actions: 'abstainFromBenOr' },
           ],
         },
       },
       phase1: {
-        entry: 'reportEstimate',
+        entry: 'broadcastBenOrEstimate',
         always: [
           { guard: 'canProposeValue', target: 'phase2', actions: 'proposeReportedValue' },
-          { guard: 'hasEnoughMessages', target: 'phase2', actions: 'proposeNoValue' },
+          { guard: 'hasBenOrQuorum', target: 'phase2', actions: 'proposeNoValue' },
         ],
       },
       phase2: {
         always: [
-          { guard: 'hasAlreadyDecided', target: 'halted', actions: 'haltAfterExtraRound' },
+          { guard: 'hasBenOrNodeDecided', target: 'halted', actions: 'haltAfterDeciding' },
           { guard: 'canDecideValue', target: 'phase1', actions: 'decideProposedValue' },
           { guard: 'canAdoptValue', target: 'phase1', actions: 'adoptProposedValue' },
-          { guard: 'hasEnoughMessages', target: 'phase1', actions: 'takeCoinAsEstimate' },
+          { guard: 'hasBenOrQuorum', target: 'phase1', actions: 'adoptCoinFlip' },
         ],
       },
       halted: {},

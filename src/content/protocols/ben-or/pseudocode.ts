@@ -4,17 +4,17 @@ import { formatBenOrMessage, type BenOrConfig, type BenOrMessageEvent, type BenO
 
 const text = `
 # Phase 1 of round r
-at the start, r := 1 and x := input         @ on:start do:reportEstimate eval:input
-when round r begins                         @ do:reportEstimate
+at the start, r := 1 and x := input         @ on:start do:broadcastBenOrEstimate eval:input
+when round r begins                         @ do:broadcastBenOrEstimate
   send REPORT(r, x) to all                  @ eval:report
 when enough reports are counted             @ do:proposeReportedValue | do:proposeNoValue eval:reports
   if more than n/2 of them say v            @ rule:majority-to-propose eval:hasMajority
     send PROPOSE(r, v) to all               @ do:proposeReportedValue eval:proposal
   otherwise send PROPOSE(r, ?) to all       @ do:proposeNoValue
-  if decided in round r − 1, halt           @ do:haltAfterExtraRound
+  if decided in round r − 1, halt           @ do:haltAfterDeciding
 
 # Phase 2 of round r
-when enough proposals are counted           @ do:decideProposedValue | do:adoptProposedValue | do:takeCoinAsEstimate eval:proposals
+when enough proposals are counted           @ do:decideProposedValue | do:adoptProposedValue | do:adoptCoinFlip eval:proposals
   if at least f + 1 of them say v ≠ ?       @ rule:f-plus-one-to-decide eval:canDecide
     x := v; decide v                        @ do:decideProposedValue eval:decision
   else if one of them says v ≠ ?, x := v    @ do:adoptProposedValue rule:adopt-proposed-value eval:adopted
@@ -25,13 +25,13 @@ when enough proposals are counted           @ do:decideProposedValue | do:adoptP
 
 # Counting messages
 on REPORT or PROPOSE                        @ on:report | on:propose routine
-  ignore it if it is no longer needed       @ do:ignoreUnneededMessage routine eval:message
+  ignore it if it is no longer needed       @ do:ignoreBenOrMessage routine eval:message
   keep it if its phase has not begun        @ note:keepsForLater eval:message
-  otherwise count it, after one’s own       @ do:storeMessage !note:keepsForLater eval:message
+  otherwise count it, after one’s own       @ do:storeBenOrMessage !note:keepsForLater eval:message
     n − f are enough; do not wait for all   @ rule:wait-for-n-minus-f eval:isEnough
 
 ## Outside the model
-after a restart, take no part               @ do:stayOutAfterRestart
+after a restart, take no part               @ do:abstainFromBenOr
 `
 
 type Step = PseudocodeStep<BenOrState, BenOrMessageEvent>

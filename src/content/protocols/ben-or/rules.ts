@@ -7,8 +7,15 @@ import {
   getBenOrQuorumSize,
   isBenOrMessageUnneeded,
 } from './definitions.ts'
-import type { BenOrBit, BenOrEvent, BenOrMessage, BenOrMessageEvent, BenOrResult, BenOrState } from './definitions.ts'
-import { getSplittingDelays } from './splitting-scheduler.ts'
+import type {
+  BenOrBit,
+  BenOrEvent,
+  BenOrMessage,
+  BenOrMessageEvent,
+  BenOrHandlerResult,
+  BenOrState,
+} from './definitions.ts'
+import { getVoteSplittingDelays } from './vote-splitting-scheduler.ts'
 
 const { note } = benOrSpec
 const RECENT_ROUNDS = 6
@@ -21,10 +28,15 @@ function tally(node: BenOrState): { readonly values: string; readonly value: Ben
 }
 
 /** Ends the current phase and begins that of `message`, which the node sends to all and counts first. */
-function beginPhase(node: BenOrState, message: BenOrMessage, { config }: BenOrEvent, why: EngineEffect): BenOrResult {
+function beginPhase(
+  node: BenOrState,
+  message: BenOrMessage,
+  { config }: BenOrEvent,
+  why: EngineEffect,
+): BenOrHandlerResult {
   const { self, members, awaits, round } = node
   const later = node.received.filter((other) => other.type !== awaits || other.round !== round)
-  const delayTo = config.scheduler === 'splitting' && getSplittingDelays(node, message, config)
+  const delayTo = config.scheduler === 'splitting' && getVoteSplittingDelays(node, message, config)
   const sends = members
     .filter((to) => to !== self)
     .map((to): EngineEffect => ({ type: 'send', params: { to, message, ...(delayTo && { delayMs: delayTo(to) }) } }))
@@ -34,18 +46,18 @@ function beginPhase(node: BenOrState, message: BenOrMessage, { config }: BenOrEv
   }
 }
 
-export const isFirstBoot = ({ hasCrashed }: BenOrState): boolean => !hasCrashed
+export const isFirstBenOrBoot = ({ hasCrashed }: BenOrState): boolean => !hasCrashed
 
-export const stayOutAfterRestart = (): BenOrResult => ({ effects: [note('staysOut')] })
+export const abstainFromBenOr = (): BenOrHandlerResult => ({ effects: [note('staysOut')] })
 
-export const isUnneededMessage = (node: BenOrState, { message, from, config }: BenOrMessageEvent): boolean =>
+export const shouldIgnoreBenOrMessage = (node: BenOrState, { message, from, config }: BenOrMessageEvent): boolean =>
   isBenOrMessageUnneeded(node, { ...message, from }, config)
 
-export const ignoreUnneededMessage = (_node: BenOrState, { message, from }: BenOrMessageEvent): BenOrResult => ({
+export const ignoreBenOrMessage = (_node: BenOrState, { message, from }: BenOrMessageEvent): BenOrHandlerResult => ({
   effects: [note('ignoresMessage', { message: formatBenOrMessage(message), from }, 'routine')],
 })
 
-export function storeMessage(node: BenOrState, { message, from, config }: BenOrMessageEvent): BenOrResult {
+export function storeBenOrMessage(node: BenOrState, { message, from, config }: BenOrMessageEvent): BenOrHandlerResult {
   const patch = { received: [...node.received, { ...message, from }] }
   const about = { message: formatBenOrMessage(message), from }
   if (message.type !== node.awaits || message.round !== node.round)
@@ -54,12 +66,12 @@ export function storeMessage(node: BenOrState, { message, from, config }: BenOrM
   return { patch, effects: count < quorum ? [note('counts', { ...about, count, quorum }, 'routine')] : [] }
 }
 
-export const hasEnoughMessages = (node: BenOrState, { config }: BenOrEvent): boolean =>
+export const hasBenOrQuorum = (node: BenOrState, { config }: BenOrEvent): boolean =>
   getBenOrPhaseMessages(node).length >= getBenOrQuorumSize(node.members.length, config)
 
 // Phase 1
 
-export function reportEstimate(node: BenOrState, event: BenOrEvent): BenOrResult {
+export function broadcastBenOrEstimate(node: BenOrState, event: BenOrEvent): BenOrHandlerResult {
   const report = { round: node.round + 1, value: node.estimate }
   const why = note('reports', report, node.round === 0 ? 'significant' : 'routine')
   const { patch, effects = [] } = beginPhase(node, { type: 'report', ...report }, event, why)
@@ -72,9 +84,9 @@ export function reportEstimate(node: BenOrState, event: BenOrEvent): BenOrResult
 const hasMajority = (node: BenOrState): boolean => 2 * tally(node).count > node.members.length
 
 export const canProposeValue = (node: BenOrState, event: BenOrEvent): boolean =>
-  hasEnoughMessages(node, event) && (hasMajority(node) || !event.config.rules['majority-to-propose'])
+  hasBenOrQuorum(node, event) && (hasMajority(node) || !event.config.rules['majority-to-propose'])
 
-export function proposeReportedValue(node: BenOrState, event: BenOrEvent): BenOrResult {
+export function proposeReportedValue(node: BenOrState, event: BenOrEvent): BenOrHandlerResult {
   const { values, value } = tally(node)
   const why = hasMajority(node)
     ? note('proposesValue', { values, value, n: node.members.length })
@@ -82,7 +94,7 @@ export function proposeReportedValue(node: BenOrState, event: BenOrEvent): BenOr
   return beginPhase(node, { type: 'propose', round: node.round, value }, event, why)
 }
 
-export function proposeNoValue(node: BenOrState, event: BenOrEvent): BenOrResult {
+export function proposeNoValue(node: BenOrState, event: BenOrEvent): BenOrHandlerResult {
   const why = note('proposesNothing', { values: tally(node).values, n: node.members.length })
   return beginPhase(node, { type: 'propose', round: node.round, value: '?' }, event, why)
 }
@@ -90,10 +102,9 @@ export function proposeNoValue(node: BenOrState, event: BenOrEvent): BenOrResult
 // Phase 2
 
 export const canDecideValue = (node: BenOrState, event: BenOrEvent): boolean =>
-  hasEnoughMessages(node, event) &&
-  tally(node).count > (event.config.rules['f-plus-one-to-decide'] ? event.config.f : 0)
+  hasBenOrQuorum(node, event) && tally(node).count > (event.config.rules['f-plus-one-to-decide'] ? event.config.f : 0)
 
-export function decideProposedValue(node: BenOrState, { config }: BenOrEvent): BenOrResult {
+export function decideProposedValue(node: BenOrState, { config }: BenOrEvent): BenOrHandlerResult {
   const { values, value, count } = tally(node)
   const decision = { value, round: node.round }
   return {
@@ -103,14 +114,14 @@ export function decideProposedValue(node: BenOrState, { config }: BenOrEvent): B
 }
 
 export const canAdoptValue = (node: BenOrState, event: BenOrEvent): boolean =>
-  hasEnoughMessages(node, event) && tally(node).count > 0 && event.config.rules['adopt-proposed-value']
+  hasBenOrQuorum(node, event) && tally(node).count > 0 && event.config.rules['adopt-proposed-value']
 
-export function adoptProposedValue(node: BenOrState, { config }: BenOrEvent): BenOrResult {
+export function adoptProposedValue(node: BenOrState, { config }: BenOrEvent): BenOrHandlerResult {
   const { values, value } = tally(node)
   return { patch: { estimate: value }, effects: [note('adopts', { values, value, needed: config.f + 1 })] }
 }
 
-export function takeCoinAsEstimate(node: BenOrState, { config }: BenOrEvent): BenOrResult {
+export function adoptCoinFlip(node: BenOrState, { config }: BenOrEvent): BenOrHandlerResult {
   const [{ values }, value] = [tally(node), getBenOrCoin(node.seed, node.self, node.round, config)]
   return {
     patch: { estimate: value },
@@ -118,10 +129,10 @@ export function takeCoinAsEstimate(node: BenOrState, { config }: BenOrEvent): Be
   }
 }
 
-/** All correct nodes decide within one round of the first decision, so they need no later message from this node. */
-export const hasAlreadyDecided = ({ decision }: BenOrState): boolean => decision !== null
+/** A node that has decided can halt one round later, because all correct nodes have decided by then. */
+export const hasBenOrNodeDecided = ({ decision }: BenOrState): boolean => decision !== null
 
-export const haltAfterExtraRound = (): BenOrResult => ({
+export const haltAfterDeciding = (): BenOrHandlerResult => ({
   patch: { awaits: null, received: [] },
   effects: [note('halts', {}, 'routine')],
 })

@@ -4,7 +4,7 @@ import { isUnfairBenOrDelivery } from './bivalent-rounds.ts'
 import { isBenOrMessageUnneeded } from './definitions.ts'
 import type { BenOrBit, BenOrConfig, BenOrMessage, BenOrState } from './definitions.ts'
 import { explainUnknownValency, findReachableDecisions } from './valency.ts'
-import type { BenOrConfiguration, UndeliveredBenOrMessage } from './valency.ts'
+import type { BenOrGlobalState, UndeliveredBenOrMessage } from './valency.ts'
 
 type Input = Pick<SchedulerAdviceInput<BenOrState, BenOrConfig>, 'servers' | 'nodes' | 'inFlight' | 'config'>
 
@@ -16,10 +16,10 @@ const toUndelivered = ({ message, messageId: { from, to } }: InFlightMessage): U
 
 /** Returns the configuration in which a message has arrived. The search takes the steps that the message enables. */
 const withArrival = (
-  { nodes, undelivered }: BenOrConfiguration,
+  { nodes, undelivered }: BenOrGlobalState,
   message: UndeliveredBenOrMessage,
   config: BenOrConfig,
-): BenOrConfiguration => ({
+): BenOrGlobalState => ({
   undelivered,
   nodes: nodes.map((node) =>
     node.self !== message.to || isBenOrMessageUnneeded(node, message, config)
@@ -28,12 +28,12 @@ const withArrival = (
   ),
 })
 
-function getConfiguration({ servers, nodes, inFlight, config }: Input): BenOrConfiguration {
+function getConfiguration({ servers, nodes, inFlight, config }: Input): BenOrGlobalState {
   // A paused or slow node will handle the messages in its inbox in order, so they are no longer the scheduler's choice.
   const arrived = nodes.flatMap(({ state, inbox }) =>
     inbox.map((message, i) => Object.assign({ from: `inbox ${i}`, to: state.id }, message as BenOrMessage)),
   )
-  return arrived.reduce<BenOrConfiguration>((before, message) => withArrival(before, message, config), {
+  return arrived.reduce<BenOrGlobalState>((before, message) => withArrival(before, message, config), {
     nodes: servers.flatMap(({ context }) => (context.hasCrashed ? [] : context)),
     undelivered: inFlight.filter(({ isBlocked }) => !isBlocked).map(toUndelivered),
   })

@@ -4,8 +4,8 @@ import type { BenOrBit, BenOrConfig, BenOrState, BenOrValue, ReceivedBenOrMessag
 
 export type UndeliveredBenOrMessage = ReceivedBenOrMessage & { readonly to: NodeId }
 
-/** A configuration in the sense of FLP: the states of the nodes that still take part, and the undelivered messages. */
-export interface BenOrConfiguration {
+/** A "configuration" in FLP's terms: the states of the nodes that still take part, and the undelivered messages. */
+export interface BenOrGlobalState {
   readonly nodes: readonly BenOrState[]
   readonly undelivered: readonly UndeliveredBenOrMessage[]
 }
@@ -36,7 +36,7 @@ type Broadcasts = readonly (BenOrValue | null)[]
  * A node's future depends only on which messages it counts in each phase. So the search takes one phase at a time, and
  * keeps the set of all possible broadcasts. It ends when that set repeats.
  */
-export function findReachableDecisions(configuration: BenOrConfiguration, config: BenOrConfig): readonly BenOrBit[] {
+export function findReachableDecisions(configuration: BenOrGlobalState, config: BenOrConfig): readonly BenOrBit[] {
   const { nodes, undelivered } = configuration
   const decisions = new Set(nodes.flatMap(({ decision }) => (decision ? [decision.value] : [])))
   if (decisions.size > 0) return [...decisions]

@@ -4,38 +4,38 @@ import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { HandlerResult, ProtocolConfigOf, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 
 /** A Lamport timestamp or an ISIS priority. `node` is a position from 1 that breaks ties, or 0 without the tie-break. */
-export interface OrderingStamp {
+export interface TotalOrderTimestamp {
   readonly time: number
   readonly node: number
 }
 
 /** An application message. `origin` and `seq` identify it, so two messages may have the same text. */
-export interface BroadcastData {
+export interface BroadcastDataMessage {
   readonly origin: NodeId
   readonly seq: number
   readonly text: string
   /** Causal order only: W, the origin's vector including this message. */
   readonly vector?: readonly number[]
   /** The Lamport timestamp. In an ISIS queue, the proposed or agreed priority. */
-  readonly stamp?: OrderingStamp
+  readonly stamp?: TotalOrderTimestamp
 }
 
 export type BroadcastMessage =
-  | (BroadcastData & { readonly type: 'data' })
+  | (BroadcastDataMessage & { readonly type: 'data' })
   | { readonly type: 'order'; readonly id: string; readonly number: number }
-  | { readonly type: 'ack'; readonly id: string; readonly stamp: OrderingStamp }
-  | { readonly type: 'propose'; readonly id: string; readonly stamp: OrderingStamp }
-  | { readonly type: 'agreed'; readonly id: string; readonly stamp: OrderingStamp }
+  | { readonly type: 'ack'; readonly id: string; readonly stamp: TotalOrderTimestamp }
+  | { readonly type: 'propose'; readonly id: string; readonly stamp: TotalOrderTimestamp }
+  | { readonly type: 'agreed'; readonly id: string; readonly stamp: TotalOrderTimestamp }
 
 export type DeliveryConditionName = 'majority' | 'next' | 'causes' | 'numbered' | 'turn' | 'head' | 'later' | 'agreed'
 
 /** A message that a node has received but not delivered. */
-export interface HoldBackEntry extends BroadcastData {
+export interface HoldBackEntry extends BroadcastDataMessage {
   readonly id: string
   /** The nodes from which a copy has arrived, including this node. */
   readonly relayedBy: readonly NodeId[]
   /** ISIS, at the origin only: the proposals so far. */
-  readonly proposals?: Readonly<Record<NodeId, OrderingStamp>>
+  readonly proposals?: Readonly<Record<NodeId, TotalOrderTimestamp>>
   readonly isAgreed?: true
   /** The first unmet condition for delivery, with a few words on what is missing. */
   readonly wait?: { readonly condition: DeliveryConditionName; readonly missing: string }
@@ -63,7 +63,7 @@ export interface BroadcastNodeState {
   /** The sequencer's numbers for the messages that are not delivered yet, by message id. */
   readonly numbers: Readonly<Record<string, number>>
   /** Lamport only: the latest timestamp received from each other node. */
-  readonly latest: Readonly<Record<NodeId, OrderingStamp>>
+  readonly latest: Readonly<Record<NodeId, TotalOrderTimestamp>>
   /** The replies to broadcast once a message with the text `to` is delivered. `null` matches any other node's message. */
   readonly replies: readonly { readonly to: string | null; readonly text: string }[]
   /** The replicated account, or `null` if the scenario has none. */
@@ -227,14 +227,17 @@ export const isTotalOrder = ({ order }: Pick<BroadcastConfig, 'order'>): boolean
 export const broadcastToleratesCrashes = (config: BroadcastConfig): boolean =>
   config.order === 'none' || (!isTotalOrder(config) && config.reliability !== 'best-effort')
 
-export const getBroadcastId = ({ origin, seq }: Pick<BroadcastData, 'origin' | 'seq'>): string => `${origin}:${seq}`
+export const getBroadcastMessageId = ({ origin, seq }: Pick<BroadcastDataMessage, 'origin' | 'seq'>): string =>
+  `${origin}:${seq}`
 
-export const compareOrderingStamps = (a: OrderingStamp, b: OrderingStamp): number => a.time - b.time || a.node - b.node
+export const compareTotalOrderTimestamps = (a: TotalOrderTimestamp, b: TotalOrderTimestamp): number =>
+  a.time - b.time || a.node - b.node
 
-export const formatOrderingStamp = ({ time, node }: OrderingStamp): string => (node ? `${time}.${node}` : `${time}`)
+export const formatTotalOrderTimestamp = ({ time, node }: TotalOrderTimestamp): string =>
+  node ? `${time}.${node}` : `${time}`
 
 export const formatBroadcastVector = (vector: readonly number[]): string => `[${vector.join(',')}]`
 
 /** Returns a message's vector, timestamp or priority as text, or '' if it has none. */
-export const formatBroadcastStamp = ({ vector, stamp }: BroadcastData): string =>
-  vector ? formatBroadcastVector(vector) : stamp ? formatOrderingStamp(stamp) : ''
+export const formatBroadcastTimestamp = ({ vector, stamp }: BroadcastDataMessage): string =>
+  vector ? formatBroadcastVector(vector) : stamp ? formatTotalOrderTimestamp(stamp) : ''

@@ -1,5 +1,10 @@
 import { getOtherMembers, majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { compareOrderingStamps, formatBroadcastStamp, formatBroadcastVector, getBroadcastId } from './definitions.ts'
+import {
+  compareTotalOrderTimestamps,
+  formatBroadcastTimestamp,
+  formatBroadcastVector,
+  getBroadcastMessageId,
+} from './definitions.ts'
 import type { BroadcastConfig, BroadcastNodeState, DeliveryConditionName, HoldBackEntry } from './definitions.ts'
 
 /** The conditions under which a message leaves the hold-back queue. Each algorithm uses a few of them. */
@@ -13,7 +18,7 @@ interface ConditionResult {
 
 const listNodes = (ids: readonly string[]): string => (ids.length > 3 ? `${ids.length} nodes` : ids.join(', '))
 
-export const deliveryConditions: Readonly<
+export const broadcastDeliveryConditions: Readonly<
   Record<DeliveryConditionName, (node: BroadcastNodeState, entry: HoldBackEntry) => ConditionResult>
 > = {
   majority({ members }, { relayedBy }) {
@@ -27,7 +32,7 @@ export const deliveryConditions: Readonly<
     const count = vector[members.indexOf(origin)] ?? 0
     return {
       // A lower number is possible only after this rule has been off.
-      missing: seq > count + 1 ? getBroadcastId({ origin, seq: count + 1 }) : undefined,
+      missing: seq > count + 1 ? getBroadcastMessageId({ origin, seq: count + 1 }) : undefined,
       values: `${order === 'causal' ? `W[${origin}]` : 'seq'} = ${seq} and V[${origin}] = ${count}`,
     }
   },
@@ -35,7 +40,7 @@ export const deliveryConditions: Readonly<
     const k = members.findIndex((id, i) => id !== origin && (vector[i] ?? 0) > (own[i] ?? 0))
     const sender = members[k]
     return {
-      missing: sender && getBroadcastId({ origin: sender, seq: (own[k] ?? 0) + 1 }),
+      missing: sender && getBroadcastMessageId({ origin: sender, seq: (own[k] ?? 0) + 1 }),
       values: `W = ${formatBroadcastVector(vector)} and V = ${formatBroadcastVector(own)}`,
     }
   },
@@ -49,16 +54,16 @@ export const deliveryConditions: Readonly<
     const head = first ?? entry
     return {
       missing: head.id === entry.id ? undefined : `“${head.text}”`,
-      values: `the head is “${head.text}” with ${formatBroadcastStamp(head)}`,
+      values: `the head is “${head.text}” with ${formatBroadcastTimestamp(head)}`,
     }
   },
   later(node, entry) {
     const behind = getOtherMembers(node).filter((id) => {
       const latest = node.latest[id]
-      return !latest || !entry.stamp || compareOrderingStamps(latest, entry.stamp) < 0
+      return !latest || !entry.stamp || compareTotalOrderTimestamps(latest, entry.stamp) < 0
     })
     const missing = behind.length > 0 ? listNodes(behind) : undefined
-    return { missing, values: `t = ${formatBroadcastStamp(entry)}${missing ? `; waiting for ${missing}` : ''}` }
+    return { missing, values: `t = ${formatBroadcastTimestamp(entry)}${missing ? `; waiting for ${missing}` : ''}` }
   },
   agreed: ({ self, members }, entry) => ({
     missing: entry.isAgreed
@@ -66,7 +71,7 @@ export const deliveryConditions: Readonly<
       : entry.origin === self
         ? listNodes(members.filter((id) => !entry.proposals?.[id]))
         : 'AGREED',
-    values: `${formatBroadcastStamp(entry)} is ${entry.isAgreed ? 'agreed' : 'tentative'}`,
+    values: `${formatBroadcastTimestamp(entry)} is ${entry.isAgreed ? 'agreed' : 'tentative'}`,
   }),
 }
 
@@ -92,7 +97,7 @@ export function findUnmetDeliveryCondition(
     head: order === 'isis' && !rules['head-only'],
   }
   for (const condition of [...conditionsByOrder[order], 'majority' as const]) {
-    const result = isOff[condition] ? undefined : deliveryConditions[condition](node, entry)
+    const result = isOff[condition] ? undefined : broadcastDeliveryConditions[condition](node, entry)
     if (result?.missing !== undefined) return { condition, missing: result.missing, values: result.values }
   }
   return undefined

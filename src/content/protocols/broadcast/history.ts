@@ -1,5 +1,5 @@
 import type { EngineEffect, HandledNodeEvent, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import { getBroadcastId, type BroadcastMessage } from './definitions.ts'
+import { getBroadcastMessageId, type BroadcastMessage } from './definitions.ts'
 
 /** The broadcasts, receipts, deliveries and crashes of a run. It never reads the nodes' vectors, clocks or queues. */
 export interface BroadcastHistory {
@@ -55,7 +55,7 @@ export function recordBroadcastStep(
   if (type === 'crash' || type === 'wipe')
     history = { ...history, correct: history.correct.filter((id) => id !== node) }
   const arrived = message as BroadcastMessage | undefined
-  if (arrived?.type === 'data') receive(`${getBroadcastId(arrived)} ${arrived.text}`)
+  if (arrived?.type === 'data') receive(`${getBroadcastMessageId(arrived)} ${arrived.text}`)
   for (const effect of effects) {
     if (effect.type !== 'note') continue
     const { note, values } = effect.params

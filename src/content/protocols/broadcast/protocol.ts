@@ -15,8 +15,8 @@ import { getBroadcastVisuals, labelBroadcastMessage, viewBroadcastNode } from '.
 const queueStates = {
   initial: 'idle',
   states: {
-    idle: { always: { guard: 'hasQueuedMessages', target: 'holdingBack' } },
-    holdingBack: { always: { guard: 'isQueueEmpty', target: 'idle' } },
+    idle: { always: { guard: 'hasHeldBackMessages', target: 'holdingBack' } },
+    holdingBack: { always: { guard: 'isHoldBackQueueEmpty', target: 'idle' } },
   },
 } as const
 
@@ -61,12 +61,12 @@ export const protocol = defineProtocol(broadcastSpec, rules, {
     initial: 'starting',
     on: {
       op: [
-        { guard: 'isReplyRequest', actions: ['scheduleReply', 'deliverReadyMessages'] },
+        { guard: 'isBroadcastReplyCommand', actions: ['broadcastReplyAfterDelivery', 'deliverReadyMessages'] },
         { actions: ['startBroadcast', 'deliverReadyMessages'] },
       ],
       data: [
-        { guard: 'isFirstCopy', actions: ['receiveFirstCopy', 'deliverReadyMessages'] },
-        { actions: ['receiveAnotherCopy', 'deliverReadyMessages'] },
+        { guard: 'isNewBroadcastMessage', actions: ['receiveNewBroadcast', 'deliverReadyMessages'] },
+        { actions: ['receiveDuplicateBroadcast', 'deliverReadyMessages'] },
       ],
     },
     states: {
@@ -83,12 +83,12 @@ export const protocol = defineProtocol(broadcastSpec, rules, {
       unordered: queueStates,
       fifo: queueStates,
       causal: queueStates,
-      sequencer: { ...queueStates, on: { order: { actions: ['recordSequenceNumber', 'deliverReadyMessages'] } } },
-      lamport: { ...queueStates, on: { ack: { actions: ['recordAcknowledgement', 'deliverReadyMessages'] } } },
+      sequencer: { ...queueStates, on: { order: { actions: ['recordSequencerOrder', 'deliverReadyMessages'] } } },
+      lamport: { ...queueStates, on: { ack: { actions: ['recordBroadcastAck', 'deliverReadyMessages'] } } },
       isis: {
         ...queueStates,
         on: {
-          propose: { actions: ['collectProposal', 'deliverReadyMessages'] },
+          propose: { actions: ['collectProposedPriority', 'deliverReadyMessages'] },
           agreed: { actions: ['adoptAgreedPriority', 'deliverReadyMessages'] },
         },
       },

@@ -3,10 +3,10 @@ import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-effe
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import {
   broadcastToleratesCrashes,
-  formatBroadcastStamp,
+  formatBroadcastTimestamp,
   formatBroadcastVector,
-  formatOrderingStamp,
-  getBroadcastId,
+  formatTotalOrderTimestamp,
+  getBroadcastMessageId,
 } from './definitions.ts'
 import type {
   BroadcastConfig,
@@ -16,17 +16,17 @@ import type {
   BroadcastNodeState,
   DeliveryConditionName,
 } from './definitions.ts'
-import { deliveryConditions, findUnmetDeliveryCondition } from './delivery-conditions.ts'
+import { broadcastDeliveryConditions, findUnmetDeliveryCondition } from './delivery-conditions.ts'
 import {
   adoptAgreedPriority,
-  collectProposal,
-  isFirstCopy,
-  isReplyRequest,
-  receiveAnotherCopy,
-  receiveFirstCopy,
-  recordAcknowledgement,
-  recordSequenceNumber,
-  scheduleReply,
+  collectProposedPriority,
+  isNewBroadcastMessage,
+  isBroadcastReplyCommand,
+  receiveDuplicateBroadcast,
+  receiveNewBroadcast,
+  recordBroadcastAck,
+  recordSequencerOrder,
+  broadcastReplyAfterDelivery,
   startBroadcast,
 } from './rules.ts'
 
@@ -103,7 +103,7 @@ for a queued m from sender j                      @ eval:subject only:!order=non
     next := next + 1                              @ only:order=sequencer
 
 ## The application
-on a request to reply to a message                @ do:scheduleReply
+on a request to reply to a message                @ do:broadcastReplyAfterDelivery
   broadcast the reply once that message is delivered
 `
 
@@ -112,15 +112,15 @@ type Step<Event = BroadcastEvent> = PseudocodeStep<BroadcastNodeState, Event>
 function handleEvent(node: BroadcastNodeState, event: BroadcastEvent): BroadcastHandlerResult {
   switch (event.type) {
     case 'op':
-      return (isReplyRequest(node, event) ? scheduleReply : startBroadcast)(node, event)
+      return (isBroadcastReplyCommand(node, event) ? broadcastReplyAfterDelivery : startBroadcast)(node, event)
     case 'data':
-      return (isFirstCopy(node, event) ? receiveFirstCopy : receiveAnotherCopy)(node, event)
+      return (isNewBroadcastMessage(node, event) ? receiveNewBroadcast : receiveDuplicateBroadcast)(node, event)
     case 'order':
-      return recordSequenceNumber(node, event)
+      return recordSequencerOrder(node, event)
     case 'ack':
-      return recordAcknowledgement(node, event)
+      return recordBroadcastAck(node, event)
     case 'propose':
-      return collectProposal(node, event)
+      return collectProposedPriority(node, event)
     case 'agreed':
       return adoptAgreedPriority(node, event)
     default:
@@ -136,7 +136,8 @@ const getStateBeforeDelivery = memoizeWeak((step: Step) => {
   const { before, event } = step
   const node = { ...before, ...handleEvent(before, event).patch }
   const message = 'message' in event ? event.message : undefined
-  const id = message?.type === 'data' ? getBroadcastId(message) : (message ?? getStepNotes(step, 'broadcasts')[0])?.id
+  const id =
+    message?.type === 'data' ? getBroadcastMessageId(message) : (message ?? getStepNotes(step, 'broadcasts')[0])?.id
   const entry = node.queue.find((queued) => queued.id === id)
   const ready = node.queue.find((queued) => !findUnmetDeliveryCondition(node, queued, event.config))
   return { node, entry, subject: ready ?? (event.type === 'ack' ? node.queue[0] : entry) }
@@ -147,19 +148,22 @@ const evaluateCondition =
   (step: Step): PseudocodeLineEvaluation => {
     const { node, subject } = getStateBeforeDelivery(step)
     if (!subject) return false
-    const { missing, values } = deliveryConditions[condition](node, subject)
+    const { missing, values } = broadcastDeliveryConditions[condition](node, subject)
     return [missing === undefined, values]
   }
 
 function describeQueue(step: Step): string {
   const { queue } = getStateBeforeDelivery(step).node
-  const shown = queue.slice(0, 5).map((entry) => `“${entry.text}” ${formatBroadcastStamp(entry)}`)
+  const shown = queue.slice(0, 5).map((entry) => `“${entry.text}” ${formatBroadcastTimestamp(entry)}`)
   return `${shown.join(', ')}${queue.length > shown.length ? ', …' : ''}`
 }
 
 const evaluators = {
   ...Object.fromEntries(
-    (Object.keys(deliveryConditions) as DeliveryConditionName[]).map((name) => [name, evaluateCondition(name)]),
+    (Object.keys(broadcastDeliveryConditions) as DeliveryConditionName[]).map((name) => [
+      name,
+      evaluateCondition(name),
+    ]),
   ),
   newId: (step: Step) =>
     getStepNotes(step, 'broadcasts')
@@ -168,17 +172,17 @@ const evaluators = {
   newStamp(step: Step) {
     const sends = getStepSends<BroadcastEventOf<'data'>['message']>(step, 'data')
     const own = sends.find(({ message }) => message.origin === step.node)?.message
-    return own ? `${own.vector ? 'W' : 't'} = ${formatBroadcastStamp(own)}` : true
+    return own ? `${own.vector ? 'W' : 't'} = ${formatBroadcastTimestamp(own)}` : true
   },
   isDuplicate: ({ has, event: { message } }: Step<BroadcastEventOf<'data'>>): PseudocodeLineEvaluation =>
     has('note:discards')
-      ? [true, `${getBroadcastId(message)} is already delivered`]
-      : [false, `${getBroadcastId(message)} is new`],
+      ? [true, `${getBroadcastMessageId(message)} is already delivered`]
+      : [false, `${getBroadcastMessageId(message)} is new`],
   isNew({ has, event }: Step): PseudocodeLineEvaluation {
     if (event.type !== 'data') return true
-    const isNew = has('if:isFirstCopy')
+    const isNew = has('if:isNewBroadcastMessage')
     if (!isNew && has('note:broadcasts') && event.config.order !== 'none') return true
-    return [isNew, `${getBroadcastId(event.message)} ${isNew ? 'is new' : 'was received before'}`]
+    return [isNew, `${getBroadcastMessageId(event.message)} ${isNew ? 'is new' : 'was received before'}`]
   },
   relayers: (step: Step) => getStateBeforeDelivery(step).entry?.relayedBy.join(', '),
   assignedNumber: (step: Step) => getStepNotes(step, 'numbers').map((note) => `s = ${note['number']}`)[0],
@@ -202,7 +206,8 @@ const evaluators = {
   agreedPriority(step: Step) {
     const { proposals = {}, stamp } = getStateBeforeDelivery(step).entry ?? {}
     return (
-      stamp && `max(${Object.values(proposals).map(formatOrderingStamp).join(', ')}) = ${formatOrderingStamp(stamp)}`
+      stamp &&
+      `max(${Object.values(proposals).map(formatTotalOrderTimestamp).join(', ')}) = ${formatTotalOrderTimestamp(stamp)}`
     )
   },
   subject(step: Step) {

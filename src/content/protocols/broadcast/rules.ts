@@ -3,23 +3,23 @@ import { getOtherMembers } from '../../../core/protocol-kit/quorum.ts'
 import { omit } from '../../../lib/omit.ts'
 import {
   broadcastSpec,
-  compareOrderingStamps,
-  formatBroadcastStamp,
+  compareTotalOrderTimestamps,
+  formatBroadcastTimestamp,
   formatBroadcastVector,
-  formatOrderingStamp,
-  getBroadcastId,
+  formatTotalOrderTimestamp,
+  getBroadcastMessageId,
   isBroadcastRuleOff,
 } from './definitions.ts'
 import type {
   BroadcastConfig,
-  BroadcastData,
+  BroadcastDataMessage,
   BroadcastEvent,
   BroadcastEventOf,
   BroadcastHandlerResult,
   BroadcastMessage,
   BroadcastNodeState,
   HoldBackEntry,
-  OrderingStamp,
+  TotalOrderTimestamp,
 } from './definitions.ts'
 import { findUnmetDeliveryCondition } from './delivery-conditions.ts'
 import { applyDeliveredMessage } from './setup.ts'
@@ -47,7 +47,11 @@ const update = (step: Step, change: Partial<BroadcastNodeState>, ...more: readon
 const sendToOthers = (node: BroadcastNodeState, message: BroadcastMessage): readonly EngineEffect[] =>
   getOtherMembers(node).map((to) => send(to, message))
 
-const createStamp = ({ self, members }: BroadcastNodeState, time: number, config: BroadcastConfig): OrderingStamp => ({
+const createStamp = (
+  { self, members }: BroadcastNodeState,
+  time: number,
+  config: BroadcastConfig,
+): TotalOrderTimestamp => ({
   time,
   node: config.rules['tie-break'] ? members.indexOf(self) + 1 : 0,
 })
@@ -59,7 +63,7 @@ function saveEntry(step: Step, entry: HoldBackEntry, ...effects: readonly Engine
   const { queue } = step.patch
   const index = queue.findIndex(({ id }) => id === entry.id)
   const sorted = (index < 0 ? [...queue, entry] : queue.with(index, entry)).toSorted((a, b) =>
-    a.stamp && b.stamp ? compareOrderingStamps(a.stamp, b.stamp) : 0,
+    a.stamp && b.stamp ? compareTotalOrderTimestamps(a.stamp, b.stamp) : 0,
   )
   return update(step, { queue: sorted }, ...effects)
 }
@@ -84,19 +88,20 @@ function broadcast(step: Step, text: string, config: BroadcastConfig): Step {
   const { self, members, order, disk } = node
   const seq = disk.seq + 1
   const counter = node.counter + Number(order === 'lamport')
-  const data: BroadcastData = {
+  const data: BroadcastDataMessage = {
     origin: self,
     seq,
     text,
     ...(order === 'causal' && { vector: node.vector.with(members.indexOf(self), seq) }),
     ...(order === 'lamport' && { stamp: createStamp(node, counter, config) }),
   }
-  const values = { id: getBroadcastId(data), text, seq }
+  const values = { id: getBroadcastMessageId(data), text, seq }
   const effects = [note('broadcasts', values), ...sendToOthers(node, { type: 'data', ...data })]
   return enqueue(update(step, { disk: { ...disk, seq }, counter }, ...effects), data, self, config)
 }
 
-export const isReplyRequest = (_node: BroadcastNodeState, { op }: BroadcastEventOf<'op'>): boolean => op.op === 'reply'
+export const isBroadcastReplyCommand = (_node: BroadcastNodeState, { op }: BroadcastEventOf<'op'>): boolean =>
+  op.op === 'reply'
 
 export const startBroadcast = (
   node: BroadcastNodeState,
@@ -104,7 +109,7 @@ export const startBroadcast = (
 ): BroadcastHandlerResult => broadcast(begin(node), toText(node, op.value), config)
 
 /** Broadcasts a reply once the message whose text is the operation's key has been delivered here. */
-export function scheduleReply(
+export function broadcastReplyAfterDelivery(
   node: BroadcastNodeState,
   { op, config }: BroadcastEventOf<'op'>,
 ): BroadcastHandlerResult {
@@ -116,12 +121,12 @@ export function scheduleReply(
 
 // Best-effort, reliable and uniform broadcast (Cachin et al., Algorithms 3.1, 3.3 and 3.5)
 
-export function isFirstCopy(node: BroadcastNodeState, { message }: BroadcastEventOf<'data'>): boolean {
-  const id = getBroadcastId(message)
+export function isNewBroadcastMessage(node: BroadcastNodeState, { message }: BroadcastEventOf<'data'>): boolean {
+  const id = getBroadcastMessageId(message)
   return !findEntry(node, id) && !node.disk.delivered.some((delivered) => delivered.id === id)
 }
 
-export function receiveFirstCopy(
+export function receiveNewBroadcast(
   node: BroadcastNodeState,
   { from, message, config }: BroadcastEventOf<'data'>,
 ): BroadcastHandlerResult {
@@ -131,12 +136,12 @@ export function receiveFirstCopy(
 }
 
 /** In uniform broadcast, a relayed copy is also an acknowledgement. */
-export function receiveAnotherCopy(
+export function receiveDuplicateBroadcast(
   node: BroadcastNodeState,
   { from, message, config }: BroadcastEventOf<'data'>,
 ): BroadcastHandlerResult {
   if (isBroadcastRuleOff(config, 'discard-duplicates')) return enqueue(begin(node), omit(message, 'type'), from, config)
-  const id = getBroadcastId(message)
+  const id = getBroadcastMessageId(message)
   const entry = findEntry(node, id)
   const { text } = message
   if (node.reliability !== 'uniform' || !entry || entry.relayedBy.includes(from)) {
@@ -147,9 +152,9 @@ export function receiveAnotherCopy(
   return saveEntry(begin(node), { ...entry, relayedBy }, note('countsRelay', values))
 }
 
-function enqueue(step: Step, data: BroadcastData, from: NodeId, config: BroadcastConfig): Step {
+function enqueue(step: Step, data: BroadcastDataMessage, from: NodeId, config: BroadcastConfig): Step {
   const { self, order, sequencer } = step.patch
-  const entry = { ...data, id: getBroadcastId(data), relayedBy: from === self ? [self] : [from, self] }
+  const entry = { ...data, id: getBroadcastMessageId(data), relayedBy: from === self ? [self] : [from, self] }
   if (order === 'isis') return proposePriority(step, entry, config)
   const queued = saveEntry(step, entry)
   if (sequencer === self) return assignNumber(queued, entry)
@@ -170,7 +175,7 @@ function assignNumber(step: Step, { id, text }: HoldBackEntry): Step {
 }
 
 /** An ORDER can arrive before the message that it numbers. */
-export function recordSequenceNumber(
+export function recordSequencerOrder(
   node: BroadcastNodeState,
   event: BroadcastEventOf<'order'>,
 ): BroadcastHandlerResult {
@@ -181,24 +186,24 @@ export function recordSequenceNumber(
 
 // Total order by Lamport timestamps
 
-function observeTimestamp({ counter, latest }: BroadcastNodeState, sender: NodeId, stamp: OrderingStamp) {
+function observeTimestamp({ counter, latest }: BroadcastNodeState, sender: NodeId, stamp: TotalOrderTimestamp) {
   const isLatest = stamp.time > (latest[sender]?.time ?? 0)
   return { counter: Math.max(counter, stamp.time) + 1, latest: isLatest ? { ...latest, [sender]: stamp } : latest }
 }
 
 /** Receiving the message and sending the ACK are one event, so the clock ticks once. */
-function acknowledge(step: Step, entry: HoldBackEntry, stamp: OrderingStamp, config: BroadcastConfig): Step {
+function acknowledge(step: Step, entry: HoldBackEntry, stamp: TotalOrderTimestamp, config: BroadcastConfig): Step {
   const { patch: node } = step
   const change = observeTimestamp(node, entry.origin, stamp)
   return update(
     step,
     change,
-    note('acknowledges', { text: entry.text, stamp: formatOrderingStamp(stamp), clock: change.counter }),
+    note('acknowledges', { text: entry.text, stamp: formatTotalOrderTimestamp(stamp), clock: change.counter }),
     ...sendToOthers(node, { type: 'ack', id: entry.id, stamp: createStamp(node, change.counter, config) }),
   )
 }
 
-export const recordAcknowledgement = (
+export const recordBroadcastAck = (
   node: BroadcastNodeState,
   { from, message }: BroadcastEventOf<'ack'>,
 ): BroadcastHandlerResult => ({ patch: observeTimestamp(node, from, message.stamp) })
@@ -209,29 +214,32 @@ function proposePriority(step: Step, received: HoldBackEntry, config: BroadcastC
   const { self, counter: highest } = step.patch
   const stamp = createStamp(step.patch, highest + 1, config)
   const entry = { ...received, stamp }
-  const values = { text: entry.text, highest, stamp: formatOrderingStamp(stamp) }
+  const values = { text: entry.text, highest, stamp: formatTotalOrderTimestamp(stamp) }
   const proposed = update(step, { counter: stamp.time }, note('proposes', values))
   return entry.origin === self
     ? addProposal(proposed, entry, self, stamp)
     : saveEntry(proposed, entry, send(entry.origin, { type: 'propose', id: entry.id, stamp }))
 }
 
-export function collectProposal(node: BroadcastNodeState, event: BroadcastEventOf<'propose'>): BroadcastHandlerResult {
+export function collectProposedPriority(
+  node: BroadcastNodeState,
+  event: BroadcastEventOf<'propose'>,
+): BroadcastHandlerResult {
   const { from, message } = event
   const entry = findEntry(node, message.id)
   return !entry || entry.proposals?.[from] ? ignore(event) : addProposal(begin(node), entry, from, message.stamp)
 }
 
-function addProposal(step: Step, earlier: HoldBackEntry, from: NodeId, proposal: OrderingStamp): Step {
+function addProposal(step: Step, earlier: HoldBackEntry, from: NodeId, proposal: TotalOrderTimestamp): Step {
   const entry = { ...earlier, proposals: { ...earlier.proposals, [from]: proposal } }
   const all = step.patch.members.flatMap((id) => entry.proposals[id] ?? [])
   if (all.length < step.patch.members.length) return saveEntry(step, entry)
-  const stamp = all.reduce((highest, other) => (compareOrderingStamps(other, highest) > 0 ? other : highest))
-  const proposals = all.map(formatOrderingStamp).join(', ')
+  const stamp = all.reduce((highest, other) => (compareTotalOrderTimestamps(other, highest) > 0 ? other : highest))
+  const proposals = all.map(formatTotalOrderTimestamp).join(', ')
   const announced = update(
     step,
     {},
-    note('agrees', { text: entry.text, proposals, stamp: formatOrderingStamp(stamp) }),
+    note('agrees', { text: entry.text, proposals, stamp: formatTotalOrderTimestamp(stamp) }),
     ...sendToOthers(step.patch, { type: 'agreed', id: entry.id, stamp }),
   )
   return markAgreed(announced, entry, stamp)
@@ -245,13 +253,13 @@ export function adoptAgreedPriority(
   return !entry || entry.isAgreed ? ignore(event) : markAgreed(begin(node), entry, event.message.stamp)
 }
 
-const markAgreed = (step: Step, entry: HoldBackEntry, stamp: OrderingStamp): Step =>
+const markAgreed = (step: Step, entry: HoldBackEntry, stamp: TotalOrderTimestamp): Step =>
   saveEntry(update(step, { counter: Math.max(step.patch.counter, stamp.time) }), { ...entry, stamp, isAgreed: true })
 
 // Delivery
 
-export const hasQueuedMessages = ({ queue }: BroadcastNodeState): boolean => queue.length > 0
-export const isQueueEmpty = ({ queue }: BroadcastNodeState): boolean => queue.length === 0
+export const hasHeldBackMessages = ({ queue }: BroadcastNodeState): boolean => queue.length > 0
+export const isHoldBackQueueEmpty = ({ queue }: BroadcastNodeState): boolean => queue.length === 0
 
 /** One delivery can unblock others, so the node checks its queue again after each. */
 export function deliverReadyMessages(node: BroadcastNodeState, { config }: BroadcastEvent): BroadcastHandlerResult {
@@ -276,7 +284,7 @@ const deliveryNotes = {
 function deliver(step: Step, entry: HoldBackEntry, config: BroadcastConfig): Step {
   const { id, origin, seq, text } = entry
   const node = applyDeliveredMessage(step.patch, entry)
-  const stamp = node.numbers[id] ?? formatBroadcastStamp(entry)
+  const stamp = node.numbers[id] ?? formatBroadcastTimestamp(entry)
   const values = { id, origin, seq, text, stamp, vector: formatBroadcastVector(node.vector) }
   const due = node.replies.filter(({ to }) => (to === null ? origin !== node.self : to === text))
   const change = {
@@ -309,7 +317,9 @@ function explainWaits(step: Step, config: BroadcastConfig): Step {
     if (!unmet) return entry
     const { condition, missing, values } = unmet
     if (condition !== entry.wait?.condition)
-      notes.push(note(holdNotes[condition], { text: entry.text, stamp: formatBroadcastStamp(entry), missing, values }))
+      notes.push(
+        note(holdNotes[condition], { text: entry.text, stamp: formatBroadcastTimestamp(entry), missing, values }),
+      )
     return { ...entry, wait: { condition, missing } }
   })
   return update(step, { queue }, ...notes)

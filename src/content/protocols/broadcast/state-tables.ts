@@ -5,9 +5,9 @@ import type {
   StateTableDefinition,
   StateTableInput,
 } from '../../../core/engine/state-table-types.ts'
-import { formatBroadcastStamp, formatOrderingStamp, isBroadcastRuleOff } from './definitions.ts'
+import { formatBroadcastTimestamp, formatTotalOrderTimestamp, isBroadcastRuleOff } from './definitions.ts'
 import type { BroadcastConfig, BroadcastMessage, BroadcastNodeState } from './definitions.ts'
-import { describeHoldBackEntry, formatHoldBackTag, getOrderingVariable } from './view.ts'
+import { describeHoldBackEntry, formatHoldBackTag, getDeliveryOrderVariable } from './view.ts'
 
 type Input = StateTableInput<BroadcastNodeState, BroadcastConfig>
 
@@ -15,7 +15,7 @@ const MAX_DELIVERIES_SHOWN = 40
 const MAX_QUEUED_SHOWN = 3
 
 function getVariables(node: BroadcastNodeState): readonly (readonly [name: string, value: string])[] {
-  const variable = getOrderingVariable(node)
+  const variable = getDeliveryOrderVariable(node)
   return [...(variable ? [variable] : []), ...(node.balance === null ? [] : [['balance', `${node.balance}`] as const])]
 }
 
@@ -76,7 +76,7 @@ function getQueueTable({ servers, config }: Input): StateTable {
 function getMessageFields(message: BroadcastMessage): readonly MessageTableField[] | undefined {
   switch (message.type) {
     case 'data': {
-      const stamp = formatBroadcastStamp(message)
+      const stamp = formatBroadcastTimestamp(message)
       return [
         ['origin', message.origin],
         ['seq', String(message.seq)],
@@ -94,7 +94,7 @@ function getMessageFields(message: BroadcastMessage): readonly MessageTableField
     case 'agreed':
       return [
         ['message', message.id],
-        [message.type === 'ack' ? 'timestamp' : 'priority', formatOrderingStamp(message.stamp)],
+        [message.type === 'ack' ? 'timestamp' : 'priority', formatTotalOrderTimestamp(message.stamp)],
       ]
     default:
       return undefined

@@ -1,14 +1,14 @@
 import type { MessageLabel, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
 import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { formatBroadcastStamp, formatBroadcastVector, formatOrderingStamp } from './definitions.ts'
+import { formatBroadcastTimestamp, formatBroadcastVector, formatTotalOrderTimestamp } from './definitions.ts'
 import type { BroadcastMessage, BroadcastNodeState, HoldBackEntry } from './definitions.ts'
 
 /** The longest vector that fits below a node. */
 const MAX_VECTOR_ON_NODE = 5
 
 /** Returns the name and value of the variable that the delivery order depends on. */
-export function getOrderingVariable(node: BroadcastNodeState): readonly [name: string, value: string] | undefined {
+export function getDeliveryOrderVariable(node: BroadcastNodeState): readonly [name: string, value: string] | undefined {
   switch (node.order) {
     case 'none':
       return undefined
@@ -25,7 +25,7 @@ export function getOrderingVariable(node: BroadcastNodeState): readonly [name: s
 }
 
 export function viewBroadcastNode({ context: node }: NodeState<BroadcastNodeState>): NodeRoleDisplay {
-  const [name, value = ''] = getOrderingVariable(node) ?? []
+  const [name, value = ''] = getDeliveryOrderVariable(node) ?? []
   const variable = name === 'V' ? node.members.length <= MAX_VECTOR_ON_NODE && value : name && `${name} ${value}`
   const detail = node.sequencer === node.self ? 'sequencer' : variable
   const label = node.balance === null ? `${node.disk.delivered.length} delivered` : `balance ${node.balance}`
@@ -36,7 +36,7 @@ export function viewBroadcastNode({ context: node }: NodeState<BroadcastNodeStat
 export function formatHoldBackTag(node: BroadcastNodeState, entry: HoldBackEntry): string {
   const number = node.order === 'fifo' ? entry.seq : node.numbers[entry.id]
   const relays = node.reliability === 'uniform' ? `${entry.relayedBy.length}/${node.members.length}` : ''
-  return `${number === undefined ? formatBroadcastStamp(entry) : `#${number}`} ${relays}`.trim()
+  return `${number === undefined ? formatBroadcastTimestamp(entry) : `#${number}`} ${relays}`.trim()
 }
 
 export const describeHoldBackEntry = ({ text, origin, wait, isAgreed }: HoldBackEntry): string =>
@@ -64,13 +64,13 @@ export function getBroadcastVisuals({ context: node }: NodeState<BroadcastNodeSt
 export function labelBroadcastMessage(message: BroadcastMessage | ClientServerMessage): MessageLabel | undefined {
   switch (message.type) {
     case 'data':
-      return { text: `${message.text} ${formatBroadcastStamp(message)}`.trim(), routine: false }
+      return { text: `${message.text} ${formatBroadcastTimestamp(message)}`.trim(), routine: false }
     case 'order':
       return { text: `ORDER ${message.number}`, routine: false }
     case 'ack':
     case 'propose':
     case 'agreed':
-      return { text: `${message.type.toUpperCase()} ${formatOrderingStamp(message.stamp)}`, routine: false }
+      return { text: `${message.type.toUpperCase()} ${formatTotalOrderTimestamp(message.stamp)}`, routine: false }
     default:
       return undefined
   }

@@ -2,20 +2,20 @@ import type { NodeBootInfo, NodeEventBase, NodeId } from '../../../core/engine/p
 import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { HandlerResult, ProtocolConfigOf, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { RoundSchedule } from '../../../core/engine/system-model.ts'
-import { EMPTY_ORDER_TREE, type BattlePlan, type OrderTree, type RelayPath } from './order-tree.ts'
+import { EMPTY_ORAL_MESSAGE_TREE, type BattlePlan, type OralMessageTree, type RelayPath } from './order-tree.ts'
 
-export interface OrderWithPath {
+export interface OrderWithRelayPath {
   readonly path: RelayPath
   readonly value: BattlePlan
 }
 
 /** An order with k generals on its path belongs to round k. In SM(m), each of them has signed it. */
-export interface OrderMessage extends OrderWithPath {
+export interface GeneralsOrderMessage extends OrderWithRelayPath {
   readonly type: 'order'
   readonly isSigned?: true
 }
 
-export interface GeneralState {
+export interface ByzantineGeneralState {
   readonly self: NodeId
   readonly commander: NodeId
   readonly lieutenants: readonly NodeId[]
@@ -25,15 +25,20 @@ export interface GeneralState {
   /** The order that the commander gives in round 1. It is null for a lieutenant. */
   readonly order: BattlePlan | null
   /** The values that a lieutenant has received in OM(m). */
-  readonly tree: OrderTree
+  readonly tree: OralMessageTree
   /** The set V of SM(m): the first message that the lieutenant accepted for each order. */
-  readonly signedOrders: readonly OrderWithPath[]
+  readonly signedOrders: readonly OrderWithRelayPath[]
   readonly decision: BattlePlan | null
   readonly hasCrashed: boolean
 }
 
 /** The first server is the commander. It orders an attack unless an operator chooses a retreat before round 1. */
-export function initGeneral({ self, members, config, previousContext }: NodeBootInfo<GeneralsConfig>): GeneralState {
+export function initByzantineGeneral({
+  self,
+  members,
+  config,
+  previousContext,
+}: NodeBootInfo<GeneralsConfig>): ByzantineGeneralState {
   const [commander = self, ...lieutenants] = members
   const hasCrashed = previousContext !== undefined
   return {
@@ -43,17 +48,17 @@ export function initGeneral({ self, members, config, previousContext }: NodeBoot
     isSigned: config.algorithm === 'signed',
     round: 0,
     order: self === commander && !hasCrashed ? 'attack' : null,
-    tree: EMPTY_ORDER_TREE,
+    tree: EMPTY_ORAL_MESSAGE_TREE,
     signedOrders: [],
     decision: null,
     hasCrashed,
   }
 }
 
-export const ONLY_OM_AND_SM = { algorithm: ['oral', 'signed'] } as const
+export const ONLY_ORAL_OR_SIGNED = { algorithm: ['oral', 'signed'] } as const
 
 export const generalsSpec = defineProtocolSpec({
-  types: {} as { state: GeneralState; messages: OrderMessage },
+  types: {} as { state: ByzantineGeneralState; messages: GeneralsOrderMessage },
   timers: ['round'],
   settings: {
     algorithm: {
@@ -63,7 +68,7 @@ export const generalsSpec = defineProtocolSpec({
       default: 'relay',
       defaultForNewRuns: 'oral',
       isFixed: true,
-      only: ONLY_OM_AND_SM,
+      only: ONLY_ORAL_OR_SIGNED,
       label: 'Messages',
     },
     m: {
@@ -73,7 +78,7 @@ export const generalsSpec = defineProtocolSpec({
       max: 3,
       step: 1,
       isFixed: true,
-      only: ONLY_OM_AND_SM,
+      only: ONLY_ORAL_OR_SIGNED,
       label: 'Relay rounds, m',
       help: 'The algorithm takes m + 1 rounds and is designed for m traitors. With oral messages, it also needs more than 3m generals.',
     },
@@ -85,7 +90,7 @@ export const generalsSpec = defineProtocolSpec({
       step: 1,
       unit: 'ms',
       isFixed: true,
-      only: ONLY_OM_AND_SM,
+      only: ONLY_ORAL_OR_SIGNED,
       label: 'Round length',
       help: 'Must be at least the longest message delay. An ORDER that arrives after its round is discarded.',
     },
@@ -137,9 +142,9 @@ export type GeneralsConfig = ProtocolConfigOf<typeof generalsSpec>
 export type GeneralsEvent = NodeEventBase<GeneralsConfig>
 type TypedEvent = ProtocolEventOf<typeof generalsSpec>
 export type GeneralsEventOf<Type extends TypedEvent['type']> = Extract<TypedEvent, { readonly type: Type }>
-export type GeneralsHandlerResult = HandlerResult<GeneralState>
+export type GeneralsHandlerResult = HandlerResult<ByzantineGeneralState>
 
-export const getGeneralsRounds = ({ m, roundMs }: GeneralsConfig): RoundSchedule => ({
+export const getGeneralsRoundSchedule = ({ m, roundMs }: GeneralsConfig): RoundSchedule => ({
   startsAtMs: 50,
   roundMs,
   count: m + 1,
@@ -152,4 +157,4 @@ export function countOralMessagesByRound(n: number, m: number): readonly number[
 }
 
 /** Returns the paper's notation for a signed order, such as `attack:n1:n3`. */
-export const formatSignedOrder = ({ value, path }: OrderWithPath): string => [value, ...path].join(':')
+export const formatSignedOrder = ({ value, path }: OrderWithRelayPath): string => [value, ...path].join(':')

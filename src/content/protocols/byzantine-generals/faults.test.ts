@@ -3,7 +3,7 @@ import { defineFaultToleranceTests } from '../testing/fault-tolerance-suite.ts'
 import { expectViolationWithoutRule } from '../testing/rule-necessity-suite.ts'
 import { clusterTestScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
-import { createGeneralsRun, declareTraitor } from './testing/generals-scenario.ts'
+import { createGeneralsTestScenario, declareTraitor } from './testing/generals-scenario.ts'
 
 const checks = ['lieutenants-agree', 'commander-obeyed', 'lieutenants-decide']
 const duringTheRounds = { untilMs: 350, endMs: 500 }
@@ -55,14 +55,20 @@ defineFaultToleranceTests('the single relay satisfies IC1 and IC2 under loss, de
 
 describe('each safety rule is necessary', () => {
   test('if two of seven generals always say retreat', () => {
-    const run = createGeneralsRun('oral', 7, 2, declareTraitor('n6', 'retreat'), declareTraitor('n7', 'retreat'))
+    const run = createGeneralsTestScenario(
+      'oral',
+      7,
+      2,
+      declareTraitor('n6', 'retreat'),
+      declareTraitor('n7', 'retreat'),
+    )
     expectViolationWithoutRule(clusterTestScenario(protocol, run), protocol, {
       'majority-at-every-level': 'commander-obeyed',
     })
   })
 
   test('if a lieutenant tries to relay an order that the commander did not sign', () => {
-    const run = createGeneralsRun('signed', 3, 1, declareTraitor('n3', 'retreat'))
+    const run = createGeneralsTestScenario('signed', 3, 1, declareTraitor('n3', 'retreat'))
     expectViolationWithoutRule(clusterTestScenario(protocol, run), protocol, {
       'unforgeable-signatures': 'commander-obeyed',
     })

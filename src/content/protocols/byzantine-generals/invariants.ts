@@ -1,6 +1,6 @@
 import type { Invariant, InvariantViolation, Metric, NodeId, RunStepReducer } from '../../../core/engine/protocol.ts'
 import { getStepSends } from '../../../core/protocol-kit/step-effects.ts'
-import { ONLY_OM_AND_SM, type GeneralState, type OrderMessage } from './definitions.ts'
+import { ONLY_ORAL_OR_SIGNED, type ByzantineGeneralState, type GeneralsOrderMessage } from './definitions.ts'
 import { countBattlePlans, type BattlePlan } from './order-tree.ts'
 import { isSingleRelayState } from './single-relay/definitions.ts'
 
@@ -15,7 +15,7 @@ interface LoyalGenerals {
 
 const findUndecided = ({ lieutenants }: LoyalGenerals) => lieutenants.find(({ decision }) => decision === null)
 
-const trackLoyalGenerals: Omit<RunStepReducer<LoyalGenerals, GeneralState>, 'id'> = {
+const trackLoyalGenerals: Omit<RunStepReducer<LoyalGenerals, ByzantineGeneralState>, 'id'> = {
   start: ([commander, ...lieutenants]) => ({
     commander: commander?.id ?? null,
     order: null,
@@ -29,7 +29,7 @@ const trackLoyalGenerals: Omit<RunStepReducer<LoyalGenerals, GeneralState>, 'id'
       return { ...loyal, lieutenants: loyal.lieutenants.filter((other) => other.id !== id) }
     }
     if (id === loyal.commander) {
-      const [sent] = getStepSends<OrderMessage>({ effects }, 'order')
+      const [sent] = getStepSends<GeneralsOrderMessage>({ effects }, 'order')
       return sent ? { ...loyal, order: sent.message.value } : loyal
     }
     if (!decision || decision === before.context.decision) return loyal
@@ -44,8 +44,8 @@ function describeUndecided(loyal: LoyalGenerals): InvariantViolation | undefined
 
 const checkLoyalGenerals = (
   findViolation: (loyal: LoyalGenerals) => InvariantViolation | undefined,
-): Omit<Invariant<LoyalGenerals, GeneralState>, 'id' | 'title'> => ({
-  only: ONLY_OM_AND_SM,
+): Omit<Invariant<LoyalGenerals, ByzantineGeneralState>, 'id' | 'title'> => ({
+  only: ONLY_ORAL_OR_SIGNED,
   start: (nodes, config) => trackLoyalGenerals.start(nodes, config),
   step(previous, ...step) {
     const state = trackLoyalGenerals.step(previous, ...step)
@@ -56,7 +56,7 @@ const checkLoyalGenerals = (
 })
 
 /** The interactive consistency conditions of Lamport, Shostak & Pease 1982, §1, and termination. */
-export const interactiveConsistencyInvariants: readonly Invariant<LoyalGenerals, GeneralState>[] = [
+export const interactiveConsistencyInvariants: readonly Invariant<LoyalGenerals, ByzantineGeneralState>[] = [
   {
     id: 'lieutenants-agree',
     title: 'IC1: all loyal lieutenants obey the same order',
@@ -99,26 +99,26 @@ export const interactiveConsistencyInvariants: readonly Invariant<LoyalGenerals,
   },
 ]
 
-const countLoyalDecisions = (id: string, plan: BattlePlan): Metric<LoyalGenerals, GeneralState> => ({
+const countLoyalDecisions = (id: string, plan: BattlePlan): Metric<LoyalGenerals, ByzantineGeneralState> => ({
   ...trackLoyalGenerals,
   id,
   title: `Loyal lieutenants that ${plan}`,
   unit: 'lieutenants',
-  only: ONLY_OM_AND_SM,
+  only: ONLY_ORAL_OR_SIGNED,
   value: ({ lieutenants }) => lieutenants.filter(({ decision }) => decision === plan).length,
 })
 
-const dissentingLieutenants: Metric<LoyalGenerals, GeneralState> = {
+const dissentingLieutenants: Metric<LoyalGenerals, ByzantineGeneralState> = {
   ...trackLoyalGenerals,
   id: 'dissenting',
   title: 'Loyal lieutenants that disagree with the others',
   unit: 'lieutenants',
-  only: ONLY_OM_AND_SM,
+  only: ONLY_ORAL_OR_SIGNED,
   value: ({ lieutenants }) =>
     Math.min(...Object.values(countBattlePlans(lieutenants.flatMap(({ decision }) => decision ?? [])))),
 }
 
-const lieutenantsWithTwoOrders: Metric<number, GeneralState> = {
+const lieutenantsWithTwoOrders: Metric<number, ByzantineGeneralState> = {
   id: 'holdingTwoOrders',
   title: 'Loyal lieutenants that decided with two signed orders',
   unit: 'lieutenants',
@@ -131,28 +131,29 @@ const lieutenantsWithTwoOrders: Metric<number, GeneralState> = {
   value: (count) => count,
 }
 
-const composedOrders: Metric<number, GeneralState> = {
+const composedOrders: Metric<number, ByzantineGeneralState> = {
   id: 'composedOrders',
   title: 'ORDERs sent by hand',
   unit: 'messages',
-  only: ONLY_OM_AND_SM,
+  only: ONLY_ORAL_OR_SIGNED,
   start: () => 0,
   step: (count, { type }, _before, _after, _config, effects = []) =>
     type === 'byzantineSend' ? count + effects.length : count,
   value: (count) => count,
 }
 
-const lastRoundOrders: Metric<number, GeneralState> = {
+const lastRoundOrders: Metric<number, ByzantineGeneralState> = {
   id: 'lastRoundOrders',
   title: 'ORDERs of the last round',
   unit: 'messages',
-  only: ONLY_OM_AND_SM,
+  only: ONLY_ORAL_OR_SIGNED,
   start: () => 0,
   step: (count, _event, _before, { context }, { m }, effects = []) =>
     isSingleRelayState(context)
       ? count
       : count +
-        getStepSends<OrderMessage>({ effects }, 'order').filter(({ message }) => message.path.length - 1 === m).length,
+        getStepSends<GeneralsOrderMessage>({ effects }, 'order').filter(({ message }) => message.path.length - 1 === m)
+          .length,
   value: (count) => count,
 }
 

@@ -6,28 +6,32 @@ export type BattlePlan = 'attack' | 'retreat'
 export type RelayPath = readonly NodeId[]
 
 /** The values that a lieutenant has received in OM(m). Each vertex is a path, and the root is the commander. */
-export interface OrderTree {
+export interface OralMessageTree {
   readonly value?: BattlePlan
   /** No ORDER arrived in time, so `value` is the default. */
   readonly isMissing?: true
   /** The majority of `value` and the children's results. It is set when the lieutenant decides, except on a leaf. */
   readonly majority?: BattlePlan
   /** The subtree of each lieutenant that relayed this value. */
-  readonly relays: Readonly<Record<NodeId, OrderTree>>
+  readonly relays: Readonly<Record<NodeId, OralMessageTree>>
 }
 
-export const EMPTY_ORDER_TREE: OrderTree = { relays: {} }
+export const EMPTY_ORAL_MESSAGE_TREE: OralMessageTree = { relays: {} }
 
 export const formatRelayPath = (path: RelayPath): string => path.join('→')
 
-export const findOrderVertex = (tree: OrderTree, path: RelayPath): OrderTree =>
-  path.slice(1).reduce((vertex, id) => vertex.relays[id] ?? EMPTY_ORDER_TREE, tree)
+export const findOralTreeVertex = (tree: OralMessageTree, path: RelayPath): OralMessageTree =>
+  path.slice(1).reduce((vertex, id) => vertex.relays[id] ?? EMPTY_ORAL_MESSAGE_TREE, tree)
 
 /** Returns the tree with `fields` set at `path`. It copies only the vertices on that path. */
-export function updateOrderVertex(tree: OrderTree, [, ...rest]: RelayPath, fields: Partial<OrderTree>): OrderTree {
+export function updateOralTreeVertex(
+  tree: OralMessageTree,
+  [, ...rest]: RelayPath,
+  fields: Partial<OralMessageTree>,
+): OralMessageTree {
   const [next] = rest
   if (next === undefined) return { ...tree, ...fields }
-  const child = updateOrderVertex(tree.relays[next] ?? EMPTY_ORDER_TREE, rest, fields)
+  const child = updateOralTreeVertex(tree.relays[next] ?? EMPTY_ORAL_MESSAGE_TREE, rest, fields)
   return { ...tree, relays: { ...tree.relays, [next]: child } }
 }
 
@@ -45,35 +49,35 @@ export const countBattlePlans = (values: readonly BattlePlan[]): Readonly<Record
 }
 
 /** Returns the majority value, or `retreat` if there is none (§3). */
-export function getMajorityPlan(values: readonly BattlePlan[]): BattlePlan {
+export function getMajorityBattlePlan(values: readonly BattlePlan[]): BattlePlan {
   const { attack, retreat } = countBattlePlans(values)
   return attack > retreat ? 'attack' : 'retreat'
 }
 
 /** Returns the value that the lieutenant obtains from the instance of OM that a vertex stands for. */
-const getOrderVertexResult = ({ majority, value }: OrderTree): BattlePlan => majority ?? value ?? 'retreat'
+const getOrderVertexResult = ({ majority, value }: OralMessageTree): BattlePlan => majority ?? value ?? 'retreat'
 
 /** Returns the values v₁, v₂, … of step 3 at a vertex: the lieutenant's own, and the result of each child. */
-export const listVotesAtVertex = ({ value = 'retreat', relays }: OrderTree): readonly BattlePlan[] => [
+export const listOralVertexVotes = ({ value = 'retreat', relays }: OralMessageTree): readonly BattlePlan[] => [
   value,
   ...Object.values(relays).map(getOrderVertexResult),
 ]
 
 /** Returns v[j] at the root. A lieutenant is not in its own tree, so its own value is the one from the commander. */
-export function getVoteOfLieutenant(tree: OrderTree, j: NodeId): BattlePlan {
+export function getVoteOfLieutenant(tree: OralMessageTree, j: NodeId): BattlePlan {
   const child = tree.relays[j]
   return child ? getOrderVertexResult(child) : (tree.value ?? 'retreat')
 }
 
-export const listAllTreeValues = ({ value = 'retreat', relays }: OrderTree): readonly BattlePlan[] => [
+export const listOralTreeValues = ({ value = 'retreat', relays }: OralMessageTree): readonly BattlePlan[] => [
   value,
-  ...Object.values(relays).flatMap(listAllTreeValues),
+  ...Object.values(relays).flatMap(listOralTreeValues),
 ]
 
 /** Returns the tree with the majority at each inner vertex, computed from the leaves up. */
-export function withMajorityAtEveryLevel(tree: OrderTree): OrderTree {
+export function withMajorityAtEveryLevel(tree: OralMessageTree): OralMessageTree {
   const children = Object.entries(tree.relays).map(([id, child]) => [id, withMajorityAtEveryLevel(child)] as const)
   if (children.length === 0) return tree
   const vertex = { ...tree, relays: Object.fromEntries(children) }
-  return { ...vertex, majority: getMajorityPlan(listVotesAtVertex(vertex)) }
+  return { ...vertex, majority: getMajorityBattlePlan(listOralVertexVotes(vertex)) }
 }

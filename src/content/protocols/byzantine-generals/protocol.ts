@@ -7,11 +7,11 @@ import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-f
 import {
   countOralMessagesByRound,
   generalsSpec,
-  getGeneralsRounds,
-  initGeneral,
-  ONLY_OM_AND_SM,
+  getGeneralsRoundSchedule,
+  initByzantineGeneral,
+  ONLY_ORAL_OR_SIGNED,
 } from './definitions.ts'
-import type { GeneralsConfig, GeneralState, OrderMessage } from './definitions.ts'
+import type { GeneralsConfig, ByzantineGeneralState, GeneralsOrderMessage } from './definitions.ts'
 import { generalsMetrics, interactiveConsistencyInvariants } from './invariants.ts'
 import * as rules from './rules.ts'
 import {
@@ -25,17 +25,17 @@ import { singleRelayInvariants, singleRelayMetrics } from './single-relay/invari
 import * as singleRelayRules from './single-relay/rules.ts'
 import { getSingleRelayVisuals, labelSingleRelayMessage, viewSingleRelayGeneral } from './single-relay/view.ts'
 import { traitorousGeneralCapabilities } from './traitor.ts'
-import { getGeneralVisuals, labelOrderMessage, viewGeneral } from './view.ts'
+import { getByzantineGeneralVisuals, labelGeneralsOrderMessage, viewGeneralNode } from './view.ts'
 
 /** A node has only one of the two states, but the statechart's type must admit the handlers of both. */
-type EitherState = GeneralState & SingleRelayState
+type EitherState = ByzantineGeneralState & SingleRelayState
 type SingleRelayMessageOf<Type> = Extract<SingleRelayMessage, { readonly type: Type }>
 
 const spec = defineProtocolSpec({
   ...generalsSpec.definitions,
   types: {} as {
     state: EitherState
-    messages: (OrderMessage & SingleRelayMessageOf<'order'>) | SingleRelayMessageOf<'report'>
+    messages: (GeneralsOrderMessage & SingleRelayMessageOf<'order'>) | SingleRelayMessageOf<'report'>
   },
   settings: { ...generalsSpec.definitions.settings, ...singleRelaySpec.definitions.settings },
   sentences: { ...generalsSpec.definitions.sentences, ...singleRelaySpec.definitions.sentences },
@@ -85,26 +85,26 @@ const CLIENT_OPERATION = { by: 'client', takes: [], only: ONLY_SINGLE_RELAY } as
 const COMMANDER_OPERATION = {
   by: 'operator',
   takes: [],
-  only: ONLY_OM_AND_SM,
+  only: ONLY_ORAL_OR_SIGNED,
   isOffered: ({ leaf, byzantine }: NodeState) => leaf.path.endsWith('.commander') && !byzantine,
 } as const
 
-const discardIfMalformed = { guard: 'isOrderMalformed', actions: 'discardMalformedOrder' } as const
-const discardIfLate = { guard: 'isOrderLate', actions: 'discardLateOrder' } as const
+const discardIfMalformed = { guard: 'isBattleOrderMalformed', actions: 'discardMalformedBattleOrder' } as const
+const discardIfLate = { guard: 'isBattleOrderLate', actions: 'discardLateBattleOrder' } as const
 
 /** The states that OM(m) and SM(m) share. They differ only in the state `lieutenant`. */
 const sharedStates = {
   starting: {
     always: [
-      { guard: 'hasGeneralRestarted', target: 'absent', actions: 'stayOutOfAgreement' },
-      { guard: 'isCommandingGeneral', target: 'commander', actions: 'awaitFirstRound' },
-      { target: 'lieutenant', actions: 'awaitFirstRound' },
+      { guard: 'hasGeneralRestarted', target: 'absent', actions: 'abstainAsRestartedGeneral' },
+      { guard: 'isCommandingGeneral', target: 'commander', actions: 'awaitFirstGeneralsRound' },
+      { target: 'lieutenant', actions: 'awaitFirstGeneralsRound' },
     ],
   },
   commander: {
     on: { op: { actions: 'chooseCommanderOrder' }, roundTimeout: { target: 'decided', actions: 'sendCommanderOrder' } },
   },
-  decided: { on: { order: [discardIfMalformed, { actions: 'discardLateOrder' }] } },
+  decided: { on: { order: [discardIfMalformed, { actions: 'discardLateBattleOrder' }] } },
   absent: {},
 } as const
 
@@ -139,17 +139,19 @@ export const protocol = defineProtocol(
           ? ['The single relay ignores m. Set “algorithm” to “oral” or “signed”.']
           : [],
     typicalCluster: getTypicalCluster,
-    rounds: (config) => (config.algorithm === 'relay' ? undefined : getGeneralsRounds(config)),
+    rounds: (config) => (config.algorithm === 'relay' ? undefined : getGeneralsRoundSchedule(config)),
     byzantine: traitorousGeneralCapabilities,
     invariants: [...singleRelayInvariants, ...interactiveConsistencyInvariants],
     metrics: [...singleRelayMetrics, ...generalsMetrics],
-    view: (node) => (isSingleRelayState(node.context) ? viewSingleRelayGeneral : viewGeneral)(node),
+    view: (node) => (isSingleRelayState(node.context) ? viewSingleRelayGeneral : viewGeneralNode)(node),
     visuals: (node: NodeState<EitherState>) =>
-      (isSingleRelayState(node.context) ? getSingleRelayVisuals : getGeneralVisuals)(node),
-    label: (message) => ('path' in message ? labelOrderMessage(message) : labelSingleRelayMessage(message)),
+      (isSingleRelayState(node.context) ? getSingleRelayVisuals : getByzantineGeneralVisuals)(node),
+    label: (message) => ('path' in message ? labelGeneralsOrderMessage(message) : labelSingleRelayMessage(message)),
     replicates: false,
     start: (boot) =>
-      (boot.config.algorithm === 'relay' ? initSingleRelayGeneral(boot as never) : initGeneral(boot)) as EitherState,
+      (boot.config.algorithm === 'relay'
+        ? initSingleRelayGeneral(boot as never)
+        : initByzantineGeneral(boot)) as EitherState,
     chart: {
       initial: 'booting',
       states: {
@@ -165,7 +167,7 @@ export const protocol = defineProtocol(
         },
         oral: {
           initial: 'starting',
-          on: { op: { actions: 'ignoreOrderCommand' } },
+          on: { op: { actions: 'ignoreBattleCommand' } },
           states: {
             ...sharedStates,
             lieutenant: {
@@ -173,7 +175,7 @@ export const protocol = defineProtocol(
                 order: [
                   discardIfMalformed,
                   discardIfLate,
-                  { guard: 'hasValueForPath', actions: 'discardRepeatedOrder' },
+                  { guard: 'hasOrderForRelayPath', actions: 'discardRepeatedOralOrder' },
                   { actions: 'recordOralOrder' },
                 ],
                 roundTimeout: [
@@ -182,7 +184,7 @@ export const protocol = defineProtocol(
                     target: 'decided',
                     actions: ['assumeRetreatForMissingOrders', 'decideByTreeMajority'],
                   },
-                  { actions: ['assumeRetreatForMissingOrders', 'relayOralOrders', 'startNextRound'] },
+                  { actions: ['assumeRetreatForMissingOrders', 'relayOralOrders', 'startNextGeneralsRound'] },
                 ],
               },
             },
@@ -190,7 +192,7 @@ export const protocol = defineProtocol(
         },
         signed: {
           initial: 'starting',
-          on: { op: { actions: 'ignoreOrderCommand' } },
+          on: { op: { actions: 'ignoreBattleCommand' } },
           states: {
             ...sharedStates,
             lieutenant: {
@@ -198,12 +200,12 @@ export const protocol = defineProtocol(
                 order: [
                   discardIfMalformed,
                   discardIfLate,
-                  { guard: 'hasSignedOrder', actions: 'ignoreKnownOrder' },
+                  { guard: 'hasSignedOrder', actions: 'ignoreKnownSignedOrder' },
                   { actions: 'acceptSignedOrder' },
                 ],
                 roundTimeout: [
                   { guard: 'isLastRelayRound', target: 'decided', actions: 'decideBySignedOrders' },
-                  { actions: ['relaySignedOrders', 'startNextRound'] },
+                  { actions: ['relaySignedOrders', 'startNextGeneralsRound'] },
                 ],
               },
             },
@@ -216,7 +218,7 @@ export const protocol = defineProtocol(
             officer: {
               on: {
                 order: { actions: 'relayCommanderOrder' },
-                report: { actions: 'recordReceivedPlan' },
+                report: { actions: 'recordReceivedBattlePlan' },
                 request: { actions: 'redirectToCommandingGeneral' },
               },
             },

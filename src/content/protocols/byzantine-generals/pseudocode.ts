@@ -1,14 +1,19 @@
 import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
 import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-effects.ts'
-import { formatSignedOrder, type GeneralsConfig, type GeneralsEventOf, type GeneralState } from './definitions.ts'
+import {
+  formatSignedOrder,
+  type GeneralsConfig,
+  type GeneralsEventOf,
+  type ByzantineGeneralState,
+} from './definitions.ts'
 import {
   countBattlePlans,
   formatRelayPath,
-  listAllTreeValues,
-  listVotesAtVertex,
+  listOralTreeValues,
+  listOralVertexVotes,
   type BattlePlan,
 } from './order-tree.ts'
-import { hasSignedOrder, hasValueForPath, isLastRelayRound } from './rules.ts'
+import { hasSignedOrder, hasOrderForRelayPath, isLastRelayRound } from './rules.ts'
 import { singleRelayEvaluators, singleRelayPseudocodeText } from './single-relay/pseudocode.ts'
 
 /** Follows §3 and §4 of the paper. The recursion of OM(m) is unrolled into rounds, with the path in each message. */
@@ -19,7 +24,7 @@ in round 1, with the order v                     @ do:sendCommanderOrder eval:or
   sign v; send v:C to every lieutenant           @ only:algorithm=signed
 
 # Lieutenant i in OM(m)
-on ORDER(path, v) in its round                   @ on:order else:isOrderLate only:algorithm=oral
+on ORDER(path, v) in its round                   @ on:order else:isBattleOrderLate only:algorithm=oral
   if val[path] is not set                        @ eval:isNewPath
     val[path] := v                               @ eval:storedValue
 at the end of round r                            @ on:roundTimeout do:assumeRetreatForMissingOrders eval:endedRound only:algorithm=oral
@@ -35,7 +40,7 @@ result(path)                                     @ do:decideByTreeMajority only:
   without a majority: retreat                    @ note:findsNoMajority
 
 # Lieutenant i in SM(m)
-on v:C:j₁:…:jₖ by the end of round k + 1         @ on:order else:isOrderLate eval:signedOrder only:algorithm=signed
+on v:C:j₁:…:jₖ by the end of round k + 1         @ on:order else:isBattleOrderLate eval:signedOrder only:algorithm=signed
   every signature is genuine (A4)                @ rule:unforgeable-signatures
   if v is not in V                               @ eval:isNewOrder
     add v to V                                   @ eval:orderSet
@@ -50,24 +55,24 @@ at the end of round r                            @ do:relaySignedOrders | do:dec
 discard an ORDER that arrives after its round    @ note:discardsLate only:algorithm=oral,signed
 discard an ORDER unless its path leads from C to its sender   @ note:discardsMalformed only:algorithm=oral,signed
 before round 1, C can choose v; the default is attack   @ on:op only:algorithm=oral,signed
-start round 1 at the agreed time                 @ do:awaitFirstRound | do:startNextRound eval:isFirstRound routine only:algorithm=oral,signed
-after a crash, take no further part              @ do:stayOutOfAgreement only:algorithm=oral,signed
+start round 1 at the agreed time                 @ do:awaitFirstGeneralsRound | do:startNextGeneralsRound eval:isFirstRound routine only:algorithm=oral,signed
+after a crash, take no further part              @ do:abstainAsRestartedGeneral only:algorithm=oral,signed
 `
 
-type Step = PseudocodeStep<GeneralState, GeneralsEventOf<'order'>>
+type Step = PseudocodeStep<ByzantineGeneralState, GeneralsEventOf<'order'>>
 
 function formatVotes(votes: readonly BattlePlan[]): string {
   const { attack, retreat } = countBattlePlans(votes)
   return `${attack} for attack, ${retreat} for retreat`
 }
 
-const formatOrderSet = ({ signedOrders }: GeneralState): string =>
+const formatOrderSet = ({ signedOrders }: ByzantineGeneralState): string =>
   `V = {${signedOrders.map(({ value }) => value).join(', ')}}`
 
 const evaluators = {
   order: ({ after }: Step) => `${after.decision}`,
   isNewPath: ({ before, event }: Step): PseudocodeLineEvaluation => [
-    !hasValueForPath(before, event),
+    !hasOrderForRelayPath(before, event),
     `path = ${formatRelayPath(event.message.path)}`,
   ],
   storedValue: ({ event: { message } }: Step) => message.value,
@@ -83,8 +88,8 @@ const evaluators = {
     return length > 0 && `${length} ${length === 1 ? 'message' : 'messages'}`
   },
   rootVotes: ({ after: { tree, commander } }: Step) =>
-    tree.majority && `for the path ${commander}: ${formatVotes(listVotesAtVertex(tree))}`,
-  allVotes: ({ after }: Step) => formatVotes(listAllTreeValues(after.tree)),
+    tree.majority && `for the path ${commander}: ${formatVotes(listOralVertexVotes(tree))}`,
+  allVotes: ({ after }: Step) => formatVotes(listOralTreeValues(after.tree)),
   signedOrder: ({ event }: Step) => formatSignedOrder(event.message),
   isNewOrder: ({ before, event }: Step): PseudocodeLineEvaluation => [
     !hasSignedOrder(before, event),

@@ -4,15 +4,15 @@ import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { clusterTestScenario } from '../testing/scenario-builders.ts'
-import type { GeneralState } from './definitions.ts'
+import type { ByzantineGeneralState } from './definitions.ts'
 import { protocol } from './protocol.ts'
-import { createGeneralsRun, declareTraitor, sendOrderByHand } from './testing/generals-scenario.ts'
+import { createGeneralsTestScenario, declareTraitor, sendTraitorOrder } from './testing/generals-scenario.ts'
 
 /** Runs one agreement. `decisions` has one letter per lieutenant: A for attack, R for retreat and - for a traitor. */
 function agree(...fields: readonly Partial<Scenario>[]) {
   const { world, verdicts, measures } = runScenarioHeadless(clusterTestScenario(protocol, ...fields), protocol)
   const letters = world.nodes.map(({ state }) =>
-    state.byzantine ? '-' : (state.context as GeneralState).decision?.[0],
+    state.byzantine ? '-' : (state.context as ByzantineGeneralState).decision?.[0],
   )
   return {
     decisions: letters.slice(1).join('').toUpperCase(),
@@ -34,24 +34,27 @@ describe('without traitors', () => {
     [7, 2, 156],
     [10, 3, 3609],
   ])('%i generals send (n − 1) + (n − 1)(n − 2) + … messages in OM(%i): %i', (n, m, messages) => {
-    expect(agree(createGeneralsRun('oral', n, m))).toMatchObject({ messages, decisions: 'A'.repeat(n - 1) })
+    expect(agree(createGeneralsTestScenario('oral', n, m))).toMatchObject({ messages, decisions: 'A'.repeat(n - 1) })
   })
 
   test.each([3, 4, 7])('%i generals send (n − 1)² messages in SM(m), for any m ≥ 1', (n) => {
-    expect([1, 3].map((m) => agree(createGeneralsRun('signed', n, m)).messages)).toEqual([(n - 1) ** 2, (n - 1) ** 2])
+    expect([1, 3].map((m) => agree(createGeneralsTestScenario('signed', n, m)).messages)).toEqual([
+      (n - 1) ** 2,
+      (n - 1) ** 2,
+    ])
   })
 
   test.each([0, 1, 2])('the lieutenants decide at the end of round m + 1, for m = %i', (m) => {
     for (const algorithm of ['oral', 'signed'] as const) {
-      const run = runTestScenario(clusterTestScenario(protocol, createGeneralsRun(algorithm, 4, m)), protocol)
-      const decisionAt = (ms: number) => (run.node('n2', ms).state.context as GeneralState).decision
+      const run = runTestScenario(clusterTestScenario(protocol, createGeneralsTestScenario(algorithm, 4, m)), protocol)
+      const decisionAt = (ms: number) => (run.node('n2', ms).state.context as ByzantineGeneralState).decision
       expect([149 + 100 * m, 150 + 100 * m].map(decisionAt)).toEqual([null, 'attack'])
     }
   })
 
   test('the commander can choose to retreat, but only before round 1', () => {
     const retreatAt = (atMs: number) =>
-      createGeneralsRun('oral', 4, 1, { atMs, do: 'op', node: 'n1', op: 'orderRetreat' })
+      createGeneralsTestScenario('oral', 4, 1, { atMs, do: 'op', node: 'n1', op: 'orderRetreat' })
     expect([49, 51].map((atMs) => agree(retreatAt(atMs)).decisions)).toEqual(['RRR', 'AAA'])
   })
 })
@@ -63,28 +66,36 @@ describe('seven generals, of which the commander and the last lieutenant split t
     [1, 'AARRR-', 36, ['lieutenants-agree']],
     [2, 'RRRRR-', 156, []],
   ])('decide in OM(%i): %s', (m, decisions, messages, violated) => {
-    expect(agree(createGeneralsRun('oral', 7, m, ...traitors))).toMatchObject({ decisions, messages, violated })
+    expect(agree(createGeneralsTestScenario('oral', 7, m, ...traitors))).toMatchObject({
+      decisions,
+      messages,
+      violated,
+    })
   })
 })
 
 test('an order that is missing or late counts as retreat', () => {
-  const sendAt = (atMs: number) => [declareTraitor('n3'), sendOrderByHand('n1:n3', 'attack', 'n2', atMs)]
-  expect([240, 241].map((atMs) => agree(createGeneralsRun('oral', 3, 1, ...sendAt(atMs))).decisions)).toEqual([
+  const sendAt = (atMs: number) => [declareTraitor('n3'), sendTraitorOrder('n1:n3', 'attack', 'n2', atMs)]
+  expect([240, 241].map((atMs) => agree(createGeneralsTestScenario('oral', 3, 1, ...sendAt(atMs))).decisions)).toEqual([
     'A-',
     'R-',
   ])
 })
 
 test('OM(2) among four generals does not tolerate even one traitor, as n > 2k + m does not hold', () => {
-  expect(agree(createGeneralsRun('oral', 4, 2, declareTraitor('n4', 'retreat'))).violated).toEqual(['commander-obeyed'])
+  expect(agree(createGeneralsTestScenario('oral', 4, 2, declareTraitor('n4', 'retreat'))).violated).toEqual([
+    'commander-obeyed',
+  ])
 })
 
 test.each([
-  ['signed', sendOrderByHand('n1:n4', 'retreat', 'n2'), 'n4 does not have n1’s signature on “retreat”'],
-  ['signed', sendOrderByHand('n1:n3:n4', 'attack', 'n3'), 'n3 is already on the path n1→n3→n4'],
-  ['oral', { ...sendOrderByHand('n1:n3', 'retreat', 'n2'), node: 'n4' }, expect.stringContaining('“path” must be')],
+  ['signed', sendTraitorOrder('n1:n4', 'retreat', 'n2'), 'n4 does not have n1’s signature on “retreat”'],
+  ['signed', sendTraitorOrder('n1:n3:n4', 'attack', 'n3'), 'n3 is already on the path n1→n3→n4'],
+  ['oral', { ...sendTraitorOrder('n1:n3', 'retreat', 'n2'), node: 'n4' }, expect.stringContaining('“path” must be')],
 ] as const)('a traitor cannot forge a message (%#)', (algorithm, send, reason) => {
-  expect(agree(createGeneralsRun(algorithm, 4, 2, declareTraitor('n4'), send)).lastStatus).toMatchObject({ reason })
+  expect(agree(createGeneralsTestScenario(algorithm, 4, 2, declareTraitor('n4'), send)).lastStatus).toMatchObject({
+    reason,
+  })
 })
 
 describe('every behaviour of the traitors', () => {
@@ -97,13 +108,14 @@ describe('every behaviour of the traitors', () => {
     const scripts = messages.reduce<Intervention[][]>(
       (earlier, [path = '', to = '']) =>
         earlier.flatMap((script) =>
-          choices[algorithm].map((values) => [...script, ...values.map((value) => sendOrderByHand(path, value, to))]),
+          choices[algorithm].map((values) => [...script, ...values.map((value) => sendTraitorOrder(path, value, to))]),
         ),
       [traitors.map((id) => declareTraitor(id))],
     )
     return (traitors.includes('n1') ? ['orderAttack'] : ['orderAttack', 'orderRetreat']).flatMap((op) =>
       scripts.flatMap(
-        (script) => agree(createGeneralsRun(algorithm, n, m, ...script), { workload: [{ node: 'n1', op }] }).violated,
+        (script) =>
+          agree(createGeneralsTestScenario(algorithm, n, m, ...script), { workload: [{ node: 'n1', op }] }).violated,
       ),
     )
   }
@@ -134,6 +146,6 @@ describe('four generals with signed messages', () => {
     [2, 'AA-', []],
   ])('two traitors pass a signed order to only one lieutenant in SM(%i): %s', (m, decisions, violated) => {
     const traitors = ['n1', 'n4'].map((id) => declareTraitor(id, 'selective'))
-    expect(agree(createGeneralsRun('signed', 4, m, ...traitors))).toMatchObject({ decisions, violated })
+    expect(agree(createGeneralsTestScenario('signed', 4, m, ...traitors))).toMatchObject({ decisions, violated })
   })
 })

@@ -1,23 +1,23 @@
 import type { EngineEffect, NodeId } from '../../../core/engine/protocol.ts'
 import { startTimerForRound } from '../../../core/protocol-kit/round-timer.ts'
-import { formatSignedOrder, generalsSpec, getGeneralsRounds } from './definitions.ts'
+import { formatSignedOrder, generalsSpec, getGeneralsRoundSchedule } from './definitions.ts'
 import type {
   GeneralsEvent,
   GeneralsEventOf,
   GeneralsHandlerResult,
-  GeneralState,
-  OrderWithPath,
+  ByzantineGeneralState,
+  OrderWithRelayPath,
 } from './definitions.ts'
 import {
   countBattlePlans,
-  findOrderVertex,
+  findOralTreeVertex,
   formatRelayPath,
-  getMajorityPlan,
+  getMajorityBattlePlan,
   getVoteOfLieutenant,
-  listAllTreeValues,
+  listOralTreeValues,
   listRelayPaths,
-  listVotesAtVertex,
-  updateOrderVertex,
+  listOralVertexVotes,
+  updateOralTreeVertex,
   withMajorityAtEveryLevel,
   type RelayPath,
 } from './order-tree.ts'
@@ -30,15 +30,15 @@ type OrderEvent = GeneralsEventOf<'order'>
 
 const MAX_LISTED_PATHS = 3
 
-const getOtherLieutenants = ({ lieutenants, self }: GeneralState): readonly NodeId[] =>
+const getOtherLieutenants = ({ lieutenants, self }: ByzantineGeneralState): readonly NodeId[] =>
   lieutenants.filter((id) => id !== self)
 
 /** Returns the paths of the messages that a lieutenant expects in the current round. */
-const listPathsOfRound = (general: GeneralState): readonly RelayPath[] =>
+const listPathsOfRound = (general: ByzantineGeneralState): readonly RelayPath[] =>
   general.round === 0 ? [] : listRelayPaths(general.commander, getOtherLieutenants(general), general.round)
 
 /** Adds the general to the order's path, and sends the order to every lieutenant that is not on that path. */
-function sendOrderOnward(general: GeneralState, { path, value }: OrderWithPath): readonly EngineEffect[] {
+function sendOrderOnward(general: ByzantineGeneralState, { path, value }: OrderWithRelayPath): readonly EngineEffect[] {
   const { self, isSigned } = general
   const message = { type: 'order', path: [...path, self], value, ...(isSigned && { isSigned }) } as const
   return getOtherLieutenants(general).flatMap((id) => (path.includes(id) ? [] : send(id, message)))
@@ -46,38 +46,48 @@ function sendOrderOnward(general: GeneralState, { path, value }: OrderWithPath):
 
 // Both algorithms
 
-export const usesOralMessages = (_general: GeneralState, { config }: GeneralsEvent): boolean =>
+export const usesOralMessages = (_general: ByzantineGeneralState, { config }: GeneralsEvent): boolean =>
   config.algorithm === 'oral'
 
-export const usesSignedMessages = (_general: GeneralState, { config }: GeneralsEvent): boolean =>
+export const usesSignedMessages = (_general: ByzantineGeneralState, { config }: GeneralsEvent): boolean =>
   config.algorithm === 'signed'
 
-export const isCommandingGeneral = ({ self, commander }: GeneralState): boolean => self === commander
+export const isCommandingGeneral = ({ self, commander }: ByzantineGeneralState): boolean => self === commander
 
-export const hasGeneralRestarted = ({ hasCrashed }: GeneralState): boolean => hasCrashed
+export const hasGeneralRestarted = ({ hasCrashed }: ByzantineGeneralState): boolean => hasCrashed
 
-export const stayOutOfAgreement = (): GeneralsHandlerResult => ({ effects: [note('staysOut')] })
+export const abstainAsRestartedGeneral = (): GeneralsHandlerResult => ({ effects: [note('staysOut')] })
 
-export const awaitFirstRound = (_general: GeneralState, event: GeneralsEvent): GeneralsHandlerResult => ({
-  effects: [startTimerForRound(getGeneralsRounds(event.config), 1, event)],
+export const awaitFirstGeneralsRound = (
+  _general: ByzantineGeneralState,
+  event: GeneralsEvent,
+): GeneralsHandlerResult => ({
+  effects: [startTimerForRound(getGeneralsRoundSchedule(event.config), 1, event)],
 })
 
-export const startNextRound = ({ round }: GeneralState, event: GeneralsEvent): GeneralsHandlerResult => ({
+export const startNextGeneralsRound = (
+  { round }: ByzantineGeneralState,
+  event: GeneralsEvent,
+): GeneralsHandlerResult => ({
   patch: { round: round + 1 },
-  effects: [startTimerForRound(getGeneralsRounds(event.config), round + 2, event)],
+  effects: [startTimerForRound(getGeneralsRoundSchedule(event.config), round + 2, event)],
 })
 
-export const isLastRelayRound = ({ round }: GeneralState, { config }: GeneralsEvent): boolean => round > config.m
+export const isLastRelayRound = ({ round }: ByzantineGeneralState, { config }: GeneralsEvent): boolean =>
+  round > config.m
 
-export function chooseCommanderOrder(_general: GeneralState, { op }: GeneralsEventOf<'op'>): GeneralsHandlerResult {
+export function chooseCommanderOrder(
+  _general: ByzantineGeneralState,
+  { op }: GeneralsEventOf<'op'>,
+): GeneralsHandlerResult {
   const value = op.op === 'orderRetreat' ? 'retreat' : 'attack'
   return { patch: { order: value }, effects: [note('choosesOrder', { value })] }
 }
 
-export const ignoreOrderCommand = (): GeneralsHandlerResult => ({ effects: [note('ignoresCommand')] })
+export const ignoreBattleCommand = (): GeneralsHandlerResult => ({ effects: [note('ignoresCommand')] })
 
-/** Step 1. */
-export function sendCommanderOrder(general: GeneralState): GeneralsHandlerResult {
+/** Step 1 of OM(m) and SM(m). */
+export function sendCommanderOrder(general: ByzantineGeneralState): GeneralsHandlerResult {
   const value = general.order ?? 'retreat'
   const sends = sendOrderOnward(general, { path: [], value })
   return {
@@ -87,7 +97,7 @@ export function sendCommanderOrder(general: GeneralState): GeneralsHandlerResult
 }
 
 /** The receiver knows the sender (assumption A2), so a traitor cannot pass a message off as another general's. */
-export function isOrderMalformed(general: GeneralState, { from, message, config }: OrderEvent): boolean {
+export function isBattleOrderMalformed(general: ByzantineGeneralState, { from, message, config }: OrderEvent): boolean {
   const { path, value } = message
   if (!Array.isArray(path) || !['attack', 'retreat'].includes(value)) return true
   const [first, ...relayers] = path as RelayPath
@@ -96,40 +106,50 @@ export function isOrderMalformed(general: GeneralState, { from, message, config 
   return first !== general.commander || path.at(-1) !== from || relayers.length > config.m || !relayers.every(isRelayer)
 }
 
-export const discardMalformedOrder = (_general: GeneralState, { from }: OrderEvent): GeneralsHandlerResult => ({
+export const discardMalformedBattleOrder = (
+  _general: ByzantineGeneralState,
+  { from }: OrderEvent,
+): GeneralsHandlerResult => ({
   effects: [note('discardsMalformed', { from }, 'surprising')],
 })
 
-export const isOrderLate = ({ round }: GeneralState, { message }: OrderEvent): boolean => message.path.length < round
+export const isBattleOrderLate = ({ round }: ByzantineGeneralState, { message }: OrderEvent): boolean =>
+  message.path.length < round
 
-export const discardLateOrder = (_general: GeneralState, { from, message }: OrderEvent): GeneralsHandlerResult => ({
+export const discardLateBattleOrder = (
+  _general: ByzantineGeneralState,
+  { from, message }: OrderEvent,
+): GeneralsHandlerResult => ({
   effects: [note('discardsLate', { from, round: message.path.length }, 'surprising')],
 })
 
 // Oral messages, OM(m)
 
-export const hasValueForPath = ({ tree }: GeneralState, { message }: OrderEvent): boolean =>
-  findOrderVertex(tree, message.path).value !== undefined
+export const hasOrderForRelayPath = ({ tree }: ByzantineGeneralState, { message }: OrderEvent): boolean =>
+  findOralTreeVertex(tree, message.path).value !== undefined
 
-export const discardRepeatedOrder = (_general: GeneralState, { message }: OrderEvent): GeneralsHandlerResult => ({
+export const discardRepeatedOralOrder = (
+  _general: ByzantineGeneralState,
+  { message }: OrderEvent,
+): GeneralsHandlerResult => ({
   effects: [note('discardsRepeated', { path: formatRelayPath(message.path), value: message.value })],
 })
 
-export function recordOralOrder({ tree }: GeneralState, { from, message }: OrderEvent): GeneralsHandlerResult {
+export function recordOralOrder({ tree }: ByzantineGeneralState, { from, message }: OrderEvent): GeneralsHandlerResult {
   const { path, value } = message
   const received =
     path.length === 1
       ? note('receivesOrder', { from, value })
       : note('receivesRelay', { from, value, path: formatRelayPath(path) }, path.length > 2 ? 'routine' : 'significant')
-  return { patch: { tree: updateOrderVertex(tree, path, { value }) }, effects: [received] }
+  return { patch: { tree: updateOralTreeVertex(tree, path, { value }) }, effects: [received] }
 }
 
 /** The absence of a message can be detected (assumption A3), and it counts as `retreat`. */
-export function assumeRetreatForMissingOrders(general: GeneralState): GeneralsHandlerResult {
-  const missing = listPathsOfRound(general).filter((path) => findOrderVertex(general.tree, path).value === undefined)
+export function assumeRetreatForMissingOrders(general: ByzantineGeneralState): GeneralsHandlerResult {
+  const missing = listPathsOfRound(general).filter((path) => findOralTreeVertex(general.tree, path).value === undefined)
   if (missing.length === 0) return {}
   const tree = missing.reduce(
-    (filled, path) => updateOrderVertex(filled, path, { value: 'retreat', isMissing: true }),
+    (filled, path) => updateOralTreeVertex(filled, path, { value: 'retreat', isMissing: true }),
     general.tree,
   )
   const paths =
@@ -140,10 +160,10 @@ export function assumeRetreatForMissingOrders(general: GeneralState): GeneralsHa
 }
 
 /** Step 2: the lieutenant acts as the commander of OM(m − 1) for each value of the round that has just ended. */
-export function relayOralOrders(general: GeneralState): GeneralsHandlerResult {
+export function relayOralOrders(general: ByzantineGeneralState): GeneralsHandlerResult {
   const { round, tree } = general
   const sends = listPathsOfRound(general).flatMap((path) =>
-    sendOrderOnward(general, { path, value: findOrderVertex(tree, path).value ?? 'retreat' }),
+    sendOrderOnward(general, { path, value: findOralTreeVertex(tree, path).value ?? 'retreat' }),
   )
   if (sends.length === 0) return {}
   const relays = round === 1 ? note('relaysOrder', { value: tree.value ?? 'retreat' }) : note('relaysRound', { round })
@@ -151,11 +171,11 @@ export function relayOralOrders(general: GeneralState): GeneralsHandlerResult {
 }
 
 /** Step 3, for every level of the recursion. */
-export function decideByTreeMajority(general: GeneralState, { config }: GeneralsEvent): GeneralsHandlerResult {
+export function decideByTreeMajority(general: ByzantineGeneralState, { config }: GeneralsEvent): GeneralsHandlerResult {
   const isRecursive = config.rules['majority-at-every-level']
   const tree = isRecursive ? withMajorityAtEveryLevel(general.tree) : general.tree
-  const votes = isRecursive ? listVotesAtVertex(tree) : listAllTreeValues(tree)
-  const [value, counts] = [getMajorityPlan(votes), countBattlePlans(votes)]
+  const votes = isRecursive ? listOralVertexVotes(tree) : listOralTreeValues(tree)
+  const [value, counts] = [getMajorityBattlePlan(votes), countBattlePlans(votes)]
   const isDeep = Object.values(tree.relays).some(({ relays }) => Object.keys(relays).length > 0)
   const vector = general.lieutenants.map((id) => getVoteOfLieutenant(tree, id))
   const method = isRecursive ? note('takesInnerMajorities', { vector: `(${vector.join(', ')})` }) : note('votesOnce')
@@ -170,15 +190,21 @@ export function decideByTreeMajority(general: GeneralState, { config }: Generals
 
 // Signed messages, SM(m)
 
-export const hasSignedOrder = ({ signedOrders }: GeneralState, { message }: OrderEvent): boolean =>
+export const hasSignedOrder = ({ signedOrders }: ByzantineGeneralState, { message }: OrderEvent): boolean =>
   signedOrders.some(({ value }) => value === message.value)
 
-export const ignoreKnownOrder = (_general: GeneralState, { message }: OrderEvent): GeneralsHandlerResult => ({
+export const ignoreKnownSignedOrder = (
+  _general: ByzantineGeneralState,
+  { message }: OrderEvent,
+): GeneralsHandlerResult => ({
   effects: [note('knowsOrder', { order: formatSignedOrder(message), value: message.value })],
 })
 
-/** Steps 2A(i) and 2B(i). */
-export function acceptSignedOrder({ signedOrders }: GeneralState, { message }: OrderEvent): GeneralsHandlerResult {
+/** Steps 2A(i) and 2B(i) of SM(m). */
+export function acceptSignedOrder(
+  { signedOrders }: ByzantineGeneralState,
+  { message }: OrderEvent,
+): GeneralsHandlerResult {
   const { path, value } = message
   return {
     patch: { signedOrders: [...signedOrders, { path, value }] },
@@ -186,8 +212,8 @@ export function acceptSignedOrder({ signedOrders }: GeneralState, { message }: O
   }
 }
 
-/** Steps 2A(ii) and 2B(ii). */
-export const relaySignedOrders = (general: GeneralState): GeneralsHandlerResult => ({
+/** Steps 2A(ii) and 2B(ii) of SM(m). */
+export const relaySignedOrders = (general: ByzantineGeneralState): GeneralsHandlerResult => ({
   effects: general.signedOrders.flatMap(({ path, value }) => {
     const others = getOtherLieutenants(general).filter((id) => !path.includes(id))
     if (path.length !== general.round || others.length === 0) return []
@@ -197,7 +223,7 @@ export const relaySignedOrders = (general: GeneralState): GeneralsHandlerResult 
 })
 
 /** Step 3. choice(V) is the only order in V, and otherwise `retreat`. */
-export function decideBySignedOrders({ signedOrders, commander }: GeneralState): GeneralsHandlerResult {
+export function decideBySignedOrders({ signedOrders, commander }: ByzantineGeneralState): GeneralsHandlerResult {
   const [first, second] = signedOrders
   if (first && !second)
     return { patch: { decision: first.value }, effects: [note('obeysSigned', { value: first.value })] }

@@ -10,14 +10,14 @@ import type {
   StateTableInput,
 } from '../../../core/engine/state-table-types.ts'
 import { countOralMessagesByRound, formatSignedOrder } from './definitions.ts'
-import type { GeneralsConfig, GeneralState, OrderMessage } from './definitions.ts'
-import { formatRelayPath, getVoteOfLieutenant, listAllTreeValues } from './order-tree.ts'
-import type { BattlePlan, OrderTree, RelayPath } from './order-tree.ts'
+import type { GeneralsConfig, ByzantineGeneralState, GeneralsOrderMessage } from './definitions.ts'
+import { formatRelayPath, getVoteOfLieutenant, listOralTreeValues } from './order-tree.ts'
+import type { BattlePlan, OralMessageTree, RelayPath } from './order-tree.ts'
 import type { SingleRelayMessage } from './single-relay/definitions.ts'
-import { getSingleRelayTable } from './single-relay/state-tables.ts'
+import { getSingleRelayStateTable } from './single-relay/state-tables.ts'
 
-type Input = StateTableInput<GeneralState, GeneralsConfig>
-type General = NodeState<GeneralState>
+type Input = StateTableInput<ByzantineGeneralState, GeneralsConfig>
+type General = NodeState<ByzantineGeneralState>
 
 /** With more lieutenants than this, the values are abbreviated so that the columns fit. */
 const MAX_UNABBREVIATED = 3
@@ -96,7 +96,7 @@ function getOrderSetTable({ servers }: Input): StateTable {
   }
 }
 
-function toGraphVertex({ value, isMissing, majority }: OrderTree, path: RelayPath): StateGraphVertex {
+function toGraphVertex({ value, isMissing, majority }: OralMessageTree, path: RelayPath): StateGraphVertex {
   const id = formatRelayPath(path)
   const received = value === undefined ? 'nothing yet' : isMissing ? 'nothing, so retreat' : value
   return {
@@ -116,8 +116,8 @@ function getOrderTreeGraphs({ servers, selected, config }: Input): readonly Stat
   const { tree, commander, lieutenants } = general.context
   const leaves = (countOralMessagesByRound(servers.length, config.m).at(-1) ?? 0) / lieutenants.length
   const isPruned = leaves > MAX_TREE_LEAVES
-  const paths: [OrderTree, RelayPath][] = []
-  const visit = (vertex: OrderTree, path: RelayPath, isUnfolded: boolean) => {
+  const paths: [OralMessageTree, RelayPath][] = []
+  const visit = (vertex: OralMessageTree, path: RelayPath, isUnfolded: boolean) => {
     paths.push([vertex, path])
     if (!isUnfolded) return
     const children = lieutenants
@@ -125,7 +125,7 @@ function getOrderTreeGraphs({ servers, selected, config }: Input): readonly Stat
       .slice(0, MAX_TREE_LEAVES)
     // A branch with both values shows the most.
     const [unfolded] =
-      (isPruned && children.find(([, child]) => new Set(listAllTreeValues(child)).size > 1)) || children[0] || []
+      (isPruned && children.find(([, child]) => new Set(listOralTreeValues(child)).size > 1)) || children[0] || []
     for (const [id, child] of children) visit(child, [...path, id], !isPruned || id === unfolded)
   }
   visit(tree, [commander], true)
@@ -159,7 +159,9 @@ function getMessageCost({ servers: { length: n }, config: { algorithm, m } }: In
   }
 }
 
-function getMessageFields(message: OrderMessage | SingleRelayMessage): readonly MessageTableField[] | undefined {
+function getMessageFields(
+  message: GeneralsOrderMessage | SingleRelayMessage,
+): readonly MessageTableField[] | undefined {
   if ('path' in message) {
     const path = [message.path].flat()
     return [
@@ -178,7 +180,7 @@ function getMessageFields(message: OrderMessage | SingleRelayMessage): readonly 
 export const stateTables: StateTableDefinition = {
   tables(input: Input) {
     const { algorithm } = input.config
-    if (algorithm === 'relay') return [getSingleRelayTable(input as never)]
+    if (algorithm === 'relay') return [getSingleRelayStateTable(input as never)]
     return [algorithm === 'signed' ? getOrderSetTable(input) : getVectorTable(input)]
   },
   graphs: getOrderTreeGraphs,

@@ -6,19 +6,19 @@ import type {
   ByzantineStrategy,
 } from '../../../core/engine/byzantine-types.ts'
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { formatSignedOrder, ONLY_OM_AND_SM } from './definitions.ts'
-import type { GeneralsConfig, GeneralState, OrderMessage, OrderWithPath } from './definitions.ts'
+import { formatSignedOrder, ONLY_ORAL_OR_SIGNED } from './definitions.ts'
+import type { GeneralsConfig, ByzantineGeneralState, GeneralsOrderMessage, OrderWithRelayPath } from './definitions.ts'
 import { formatRelayPath, listRelayPaths, type BattlePlan, type RelayPath } from './order-tree.ts'
 import { isSingleRelayState, type SingleRelayMessage } from './single-relay/definitions.ts'
-import { getSingleRelayForm } from './single-relay/traitor.ts'
+import { getSingleRelayTraitorForm } from './single-relay/traitor.ts'
 
 /** The signed orders that a traitor can quote, by their notation. It is empty with oral messages. */
 type KnownSignatures = Readonly<Record<string, RelayPath>>
-type Knowledge = ByzantineKnowledge<GeneralState, KnownSignatures, GeneralsConfig>
-type Step = ByzantineStep<GeneralState, KnownSignatures, GeneralsConfig>
+type Knowledge = ByzantineKnowledge<ByzantineGeneralState, KnownSignatures, GeneralsConfig>
+type Step = ByzantineStep<ByzantineGeneralState, KnownSignatures, GeneralsConfig>
 
 /** A traitor can remove the last signatures from an order, so it also learns each prefix of the path. */
-const learnSignatures = (known: KnownSignatures, { path, value }: OrderWithPath): KnownSignatures => ({
+const learnSignatures = (known: KnownSignatures, { path, value }: OrderWithRelayPath): KnownSignatures => ({
   ...known,
   ...Object.fromEntries(
     path.map((_, i) => path.slice(0, i + 1)).map((prefix) => [formatSignedOrder({ value, path: prefix }), prefix]),
@@ -39,7 +39,11 @@ function listOwnPaths({ node: { context }, memory, config }: Knowledge): readonl
 }
 
 /** Returns the message, or why the traitor cannot send it to `to`. */
-function buildOrder({ node, memory, config }: Knowledge, order: OrderWithPath, to: NodeId): OrderMessage | string {
+function buildOrder(
+  { node, memory, config }: Knowledge,
+  order: OrderWithRelayPath,
+  to: NodeId,
+): GeneralsOrderMessage | string {
   const { path, value } = order
   if (path.includes(to)) return `${to} is already on the path ${formatRelayPath(path)}`
   if (!node.context.isSigned) return { type: 'order', path, value }
@@ -51,7 +55,7 @@ function buildOrder({ node, memory, config }: Knowledge, order: OrderWithPath, t
 
 function getOrderForms(knowledge: Knowledge): readonly ByzantineMessageForm[] {
   const { id, context } = knowledge.node
-  if (isSingleRelayState(context)) return [getSingleRelayForm(context)]
+  if (isSingleRelayState(context)) return [getSingleRelayTraitorForm(context)]
   const paths = new Map(listOwnPaths(knowledge).map((path) => [path.join(':'), path]))
   if (paths.size === 0) return []
   const choices = [...paths].map(([value, path]) => ({
@@ -79,14 +83,14 @@ function getOrderForms(knowledge: Knowledge): readonly ByzantineMessageForm[] {
 const createLyingStrategy = (
   label: string,
   help: string,
-  chooseValue: (truth: BattlePlan, to: NodeId, traitor: GeneralState) => BattlePlan,
-): ByzantineStrategy<GeneralState, KnownSignatures, GeneralsConfig> => ({
+  chooseValue: (truth: BattlePlan, to: NodeId, traitor: ByzantineGeneralState) => BattlePlan,
+): ByzantineStrategy<ByzantineGeneralState, KnownSignatures, GeneralsConfig> => ({
   label,
   help: `${help} If that needs a signature that it cannot forge, it sends nothing.`,
-  only: ONLY_OM_AND_SM,
+  only: ONLY_ORAL_OR_SIGNED,
   act: (step) =>
     step.intended.flatMap((send) => {
-      const { path, value: truth } = send.message as OrderMessage
+      const { path, value: truth } = send.message as GeneralsOrderMessage
       const value = chooseValue(truth, send.to, step.node.context)
       if (value === truth) return send
       const message = buildOrder(step, { path, value }, send.to)
@@ -94,23 +98,27 @@ const createLyingStrategy = (
     }),
 })
 
-function splitByHalves(_truth: BattlePlan, to: NodeId, { self, lieutenants }: GeneralState): BattlePlan {
+function splitByHalves(_truth: BattlePlan, to: NodeId, { self, lieutenants }: ByzantineGeneralState): BattlePlan {
   const others = lieutenants.filter((id) => id !== self)
   return others.indexOf(to) < Math.floor(others.length / 2) ? 'attack' : 'retreat'
 }
 
 function observeSignatures({ memory, received, node }: Step): KnownSignatures {
-  const message = received?.message as Partial<OrderMessage> | undefined
+  const message = received?.message as Partial<GeneralsOrderMessage> | undefined
   const { path, value } = message ?? {}
   return node.context.isSigned && Array.isArray(path) && value ? learnSignatures(memory, { path, value }) : memory
 }
 
-export const traitorousGeneralCapabilities: ByzantineCapabilities<GeneralState, KnownSignatures, GeneralsConfig> = {
+export const traitorousGeneralCapabilities: ByzantineCapabilities<
+  ByzantineGeneralState,
+  KnownSignatures,
+  GeneralsConfig
+> = {
   start: ({ context }) => (context.isSigned ? context.signedOrders.reduce(learnSignatures, {}) : {}),
   observe: observeSignatures,
   getForms: getOrderForms,
   partTypes: { order: { path: 'string', value: 'string', plan: 'string' }, report: { plan: 'string' } },
-  toParts: (message: OrderMessage | SingleRelayMessage) =>
+  toParts: (message: GeneralsOrderMessage | SingleRelayMessage) =>
     'path' in message ? { path: message.path.join(':'), value: message.value } : { plan: message.plan ?? 'retreat' },
   strategies: {
     retreat: createLyingStrategy('Always say retreat', 'Puts “retreat” in every message.', () => 'retreat'),

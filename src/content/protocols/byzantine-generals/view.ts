@@ -1,19 +1,22 @@
 import type { MessageLabel, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
 import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
-import { formatSignedOrder, type GeneralState, type OrderMessage } from './definitions.ts'
+import { formatSignedOrder, type ByzantineGeneralState, type GeneralsOrderMessage } from './definitions.ts'
 import { formatRelayPath } from './order-tree.ts'
-import { DECISION_LABELS } from './single-relay/view.ts'
+import { GENERAL_DECISION_LABELS } from './single-relay/view.ts'
 
-export function viewGeneral({ context, byzantine }: NodeState<GeneralState>): NodeRoleDisplay {
+export function viewGeneralNode({ context, byzantine }: NodeState<ByzantineGeneralState>): NodeRoleDisplay {
   const { self, commander, decision, hasCrashed } = context
   const kind = self === commander ? 'leader' : 'follower'
   if (byzantine) return { kind, label: 'traitor' }
-  if (decision) return { kind, label: DECISION_LABELS[decision] }
+  if (decision) return { kind, label: GENERAL_DECISION_LABELS[decision] }
   return { kind, label: hasCrashed ? 'absent' : kind === 'leader' ? 'commander' : 'undecided' }
 }
 
 /** Shows the set V of SM(m), or the order that a lieutenant received from the commander in OM(m). */
-export function getGeneralVisuals({ context, byzantine }: NodeState<GeneralState>): readonly ProtocolVisual[] {
+export function getByzantineGeneralVisuals({
+  context,
+  byzantine,
+}: NodeState<ByzantineGeneralState>): readonly ProtocolVisual[] {
   const { self, commander, isSigned, signedOrders, tree } = context
   if (byzantine || self === commander) return []
   const orders = isSigned ? signedOrders : tree.value && !tree.isMissing ? [{ value: tree.value }] : []
@@ -21,7 +24,7 @@ export function getGeneralVisuals({ context, byzantine }: NodeState<GeneralState
   return [createRowVisual('orders', isSigned ? 'Signed orders, V' : 'Order from the commander', items)]
 }
 
-export function labelOrderMessage(message: OrderMessage): MessageLabel {
+export function labelGeneralsOrderMessage(message: GeneralsOrderMessage): MessageLabel {
   // A message that was altered in flight may have any fields.
   const order = { value: message.value, path: [message.path].flat() }
   const text = message.isSigned ? formatSignedOrder(order) : `${order.value} (${formatRelayPath(order.path)})`

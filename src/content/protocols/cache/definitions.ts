@@ -18,7 +18,7 @@ interface Numbered {
 }
 
 /** How long the receiver may cache a value, in ms. 0 means not at all, and null means until it is invalidated. */
-export type CacheTerm = number | null
+export type CacheLeaseTermMs = number | null
 
 export type CacheMessage =
   | (Numbered & { readonly type: 'read' })
@@ -26,17 +26,17 @@ export type CacheMessage =
   | (Numbered & { readonly type: 'ack' })
   | (Numbered & { readonly type: 'get' })
   | (Numbered & { readonly type: 'wait' })
-  | (Numbered & { readonly type: 'value'; readonly value: Value; readonly termMs: CacheTerm })
+  | (Numbered & { readonly type: 'value'; readonly value: Value; readonly termMs: CacheLeaseTermMs })
   | (Numbered & CacheWrite & { readonly type: 'write' })
   /** `isObsolete` means that the client has written again since, so the server cannot tell the outcome. */
-  | (Numbered & { readonly type: 'written'; readonly termMs: CacheTerm; readonly isObsolete: boolean })
+  | (Numbered & { readonly type: 'written'; readonly termMs: CacheLeaseTermMs; readonly isObsolete: boolean })
   | (Numbered & { readonly type: 'hit'; readonly value: Value })
   | (Numbered & { readonly type: 'miss'; readonly token: number | null })
   | { readonly type: 'set'; readonly key: string; readonly value: Value; readonly token: number | null }
   | (Numbered & { readonly type: 'delete'; readonly id: string })
 
 /** A cache that has a lease or a callback for a key. `seq` is the number of its latest request that got one. */
-export interface CacheHolder extends Numbered {
+export interface CacheLeaseHolder extends Numbered {
   readonly cache: NodeId
   /** The end of the lease, including the drift margin. Null for a callback. */
   readonly expiresAt: Micros | null
@@ -56,7 +56,7 @@ export interface CachedCopy {
 }
 
 /** A client's request that a cache or a web server is working on. */
-export interface CacheRequestInProgress extends Numbered {
+export interface OpenCacheRequest extends Numbered {
   readonly client: NodeId
   readonly id: string
   readonly write: CacheWrite | null
@@ -74,11 +74,11 @@ interface CacheDisk {
   readonly data: readonly Pick<CacheWrite, 'id' | 'key' | 'value'>[]
   /** The serial number of the last stored write of each client session. */
   readonly lastSerials: Readonly<Record<string, number>>
-  readonly callbacks: readonly CacheHolder[]
+  readonly callbacks: readonly CacheLeaseHolder[]
   /** The longest term of any lease that the server has granted. */
   readonly maxTermMs: number
   /** A web server's writes whose DELETE has not been acknowledged yet. */
-  readonly unfinished: readonly CacheRequestInProgress[]
+  readonly unfinished: readonly OpenCacheRequest[]
 }
 
 type CacheRole = 'server' | 'cache' | 'database' | 'lookAsideCache' | 'webServer'
@@ -89,13 +89,13 @@ export interface CacheNodeState {
   readonly mode: 'ttl' | 'callbacks' | 'leases' | 'look-aside'
   readonly role: CacheRole
   readonly disk: CacheDisk
-  readonly holders: readonly CacheHolder[]
+  readonly holders: readonly CacheLeaseHolder[]
   readonly waiting: readonly WaitingCacheWrite[]
   readonly recoversAt: Micros
   readonly queries: readonly (Numbered & { readonly from: NodeId; readonly value: Value; readonly dueAt: Micros })[]
   readonly copies: readonly CachedCopy[]
   readonly tokens: readonly { readonly key: string; readonly token: number; readonly issuedAt: Micros }[]
-  readonly requests: readonly CacheRequestInProgress[]
+  readonly requests: readonly OpenCacheRequest[]
   /** The last request number or fill token. It is never reused, as if it included the time of the last boot. */
   readonly counter: number
 }
@@ -129,7 +129,7 @@ export function initCacheNode({ self, members, config, ...boot }: NodeBootInfo<C
 
 export const formatCacheValue = (value: Value): string => (Array.isArray(value) ? JSON.stringify(value) : String(value))
 
-export const getStoredValue = ({ disk }: CacheNodeState, key: string): Value =>
+export const getOriginServerValue = ({ disk }: CacheNodeState, key: string): Value =>
   disk.data.find((item) => item.key === key)?.value ?? null
 
 const duration = { kind: 'number', max: 3_600_000, unit: 'ms' } as const
@@ -263,4 +263,4 @@ export const cacheSpec = defineProtocolSpec({
 export type CacheConfig = ProtocolConfigOf<typeof cacheSpec>
 export type CacheEvent = ProtocolEventOf<typeof cacheSpec>
 export type CacheEventOf<Type extends CacheEvent['type']> = Extract<CacheEvent, { readonly type: Type }>
-export type CacheResult = HandlerResult<CacheNodeState>
+export type CacheHandlerResult = HandlerResult<CacheNodeState>

@@ -11,7 +11,7 @@ import type {
 } from '../../../core/engine/protocol.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { getStepNotes } from '../../../core/protocol-kit/step-effects.ts'
-import { formatCacheValue, getStoredValue } from './definitions.ts'
+import { formatCacheValue, getOriginServerValue } from './definitions.ts'
 import type { CacheConfig, CacheMessage, CacheNodeState } from './definitions.ts'
 
 type Node = NodeState<CacheNodeState>
@@ -23,7 +23,7 @@ const getNotes = (effects: Effects = [], ...names: readonly string[]) =>
   getStepNotes({ effects }, ...names).map(({ key, value }) => ({ key: String(key), value: String(value) }))
 
 const getCurrentValue = (origin: Node | undefined, key: string): string =>
-  formatCacheValue(origin ? getStoredValue(origin.context, key) : null)
+  formatCacheValue(origin ? getOriginServerValue(origin.context, key) : null)
 
 /** Returns the write that the server or database received in this step, if any. */
 function getArrivedWrite({ message }: HandledNodeEvent, node: Node) {

@@ -34,7 +34,7 @@ const createWorkload =
     }).toSorted((a, b) => a.atMs - b.atMs)
   }
 
-const advance = { actions: ['advanceRequest', 'setRetryTimer'] } as const
+const advance = { actions: ['advanceLookAsideRequest', 'setLookAsideRetryTimer'] } as const
 
 /**
  * Caches in front of one server: with a time to live, with callbacks as in AFS (Howard et al. 1988), with leases (Gray &
@@ -94,11 +94,15 @@ export const protocol = defineProtocol(
         booting: {
           on: {
             start: [
-              { guard: 'mayHaveForgottenLeases', target: 'server.recovering', actions: 'startRecovery' },
+              { guard: 'mayHaveForgottenLeases', target: 'server.recovering', actions: 'startLeaseRecovery' },
               { guard: 'isServer', target: 'server' },
               { guard: 'isCache', target: 'cache' },
               { guard: 'isDatabase', target: 'database' },
-              { guard: 'isWebServer', target: 'webServer', actions: ['retryRequests', 'setRetryTimer'] },
+              {
+                guard: 'isWebServer',
+                target: 'webServer',
+                actions: ['retryLookAsideRequests', 'setLookAsideRetryTimer'],
+              },
               { target: 'lookAsideCache' },
             ],
           },
@@ -106,30 +110,34 @@ export const protocol = defineProtocol(
         server: {
           initial: 'serving',
           on: {
-            read: { actions: ['answerRead', 'completeWrites'] },
-            write: { actions: ['queueWrite', 'completeWrites'] },
+            read: { actions: ['answerCacheMiss', 'completeUnblockedWrites'] },
+            write: { actions: ['queueWriteAndInvalidate', 'completeUnblockedWrites'] },
             request: [
-              { guard: 'isWrite', actions: ['queueWrite', 'completeWrites'] },
-              { actions: ['answerClientRead', 'completeWrites'] },
+              { guard: 'isCacheWriteRequest', actions: ['queueWriteAndInvalidate', 'completeUnblockedWrites'] },
+              { actions: ['answerUncachedRead', 'completeUnblockedWrites'] },
             ],
-            ack: { actions: ['handleAck', 'completeWrites'] },
-            expiryTimeout: { actions: 'completeWrites' },
-            retryTimeout: { actions: ['resendInvalidations', 'completeWrites'] },
+            ack: { actions: ['handleInvalidationAck', 'completeUnblockedWrites'] },
+            expiryTimeout: { actions: 'completeUnblockedWrites' },
+            retryTimeout: { actions: ['resendInvalidations', 'completeUnblockedWrites'] },
           },
           states: {
             serving: { always: { guard: 'hasWaitingWrite', target: 'waiting' } },
             waiting: { always: { guard: 'hasNoWaitingWrite', target: 'serving' } },
             recovering: {
-              always: { guard: 'isRecoveryOver', target: 'serving', actions: ['finishRecovery', 'completeWrites'] },
+              always: {
+                guard: 'isLeaseRecoveryOver',
+                target: 'serving',
+                actions: ['finishLeaseRecovery', 'completeUnblockedWrites'],
+              },
               on: {
-                read: { actions: 'answerRead' },
-                write: { actions: ['queueWrite', 'noteDelayedWrite'] },
+                read: { actions: 'answerCacheMiss' },
+                write: { actions: ['queueWriteAndInvalidate', 'noteWriteDelayedByRecovery'] },
                 request: [
-                  { guard: 'isWrite', actions: ['queueWrite', 'noteDelayedWrite'] },
-                  { actions: 'answerClientRead' },
+                  { guard: 'isCacheWriteRequest', actions: ['queueWriteAndInvalidate', 'noteWriteDelayedByRecovery'] },
+                  { actions: 'answerUncachedRead' },
                 ],
-                ack: { actions: 'handleAck' },
-                recoveryTimeout: { actions: 'continueRecovery' },
+                ack: { actions: 'handleInvalidationAck' },
+                recoveryTimeout: { actions: 'continueLeaseRecovery' },
               },
             },
           },
@@ -137,17 +145,17 @@ export const protocol = defineProtocol(
         cache: {
           initial: 'invalid',
           on: {
-            request: [{ guard: 'isWrite', actions: 'writeThrough' }, { actions: 'fetchValue' }],
-            value: { actions: 'handleServerResponse' },
-            written: { actions: 'handleServerResponse' },
-            invalidate: { actions: 'handleInvalidate' },
+            request: [{ guard: 'isCacheWriteRequest', actions: 'writeThrough' }, { actions: 'fetchOnCacheMiss' }],
+            value: { actions: 'handleOriginResponse' },
+            written: { actions: 'handleOriginResponse' },
+            invalidate: { actions: 'handleCacheInvalidation' },
           },
           states: {
-            invalid: { always: { guard: 'hasCopy', target: 'valid' } },
+            invalid: { always: { guard: 'hasCachedCopies', target: 'valid' } },
             valid: {
-              always: { guard: 'hasNoCopy', target: 'invalid' },
+              always: { guard: 'isCacheEmpty', target: 'invalid' },
               on: {
-                request: { guard: 'isHit', actions: 'answerFromCache' },
+                request: { guard: 'isCacheHit', actions: 'answerFromCache' },
                 expiryTimeout: { actions: 'discardExpiredCopies' },
               },
             },
@@ -155,30 +163,33 @@ export const protocol = defineProtocol(
         },
         database: {
           on: {
-            read: { actions: ['startQuery', 'finishQueries'] },
-            queryTimeout: { actions: 'finishQueries' },
-            write: { actions: ['queueWrite', 'completeWrites'] },
+            read: { actions: ['startDatabaseQuery', 'finishDatabaseQueries'] },
+            queryTimeout: { actions: 'finishDatabaseQueries' },
+            write: { actions: ['queueWriteAndInvalidate', 'completeUnblockedWrites'] },
             request: { actions: 'redirectToWebServer' },
           },
         },
         lookAsideCache: {
           on: {
-            get: { actions: 'answerGet' },
-            set: { actions: 'handleSet' },
-            delete: { actions: 'handleDelete' },
+            get: { actions: 'handleCacheGet' },
+            set: { actions: 'handleCacheSet' },
+            delete: { actions: 'handleCacheDelete' },
             request: { actions: 'redirectToWebServer' },
           },
         },
         webServer: {
           on: {
-            request: [{ guard: 'isWrite', actions: ['startUpdate', 'setRetryTimer'] }, { actions: 'startGet' }],
+            request: [
+              { guard: 'isCacheWriteRequest', actions: ['startLookAsideWrite', 'setLookAsideRetryTimer'] },
+              { actions: 'startLookAsideRead' },
+            ],
             hit: advance,
             miss: advance,
             wait: advance,
             value: advance,
             written: advance,
             ack: advance,
-            retryTimeout: { actions: ['retryRequests', 'setRetryTimer'] },
+            retryTimeout: { actions: ['retryLookAsideRequests', 'setLookAsideRetryTimer'] },
           },
         },
       },

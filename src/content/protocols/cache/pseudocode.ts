@@ -13,72 +13,72 @@ const ASIDE = 'only:mode=look-aside'
 
 const text = `
 # Cache
-on a client’s read                           @ do:answerFromCache | do:fetchValue ${THROUGH}
+on a client’s read                           @ do:answerFromCache | do:fetchOnCacheMiss ${THROUGH}
   if the copy is valid, return it            @ eval:isHit
   otherwise send READ to the server          @ send:read
 on a client’s write                          @ do:writeThrough ${THROUGH}
   discard the copy, and send WRITE
-on VALUE or WRITE-OK                         @ do:handleServerResponse set:requests ${THROUGH}
+on VALUE or WRITE-OK                         @ do:handleOriginResponse set:requests ${THROUGH}
   if the server allows it, and no INVALIDATE or write came in between   @ eval:mayCache ${HOLDERS}
     cache the value until it is invalidated  @ ${CALLBACKS}
     cache the value for one term             @ eval:cachedFor ${LEASES}
       counted from when the request was sent @ eval:roundTrip rule:lease-from-request
   cache the value for one TTL, counted from when the request was sent   @ eval:cachedFor ${TTL}
   respond to the client                      @ send:response
-on INVALIDATE                                @ do:handleInvalidate ${HOLDERS}
+on INVALIDATE                                @ do:handleCacheInvalidation ${HOLDERS}
   discard the copy, and send ACK
 when the term ends, discard the copy         @ note:expires only:mode=ttl,leases
 
 # Server
-on READ                                      @ do:answerRead ${THROUGH}
+on READ                                      @ do:answerCacheMiss ${THROUGH}
   if no write of the key is waiting          @ eval:isGranted ${HOLDERS}
     record the cache as a holder, on disk    @ ${CALLBACKS}
     grant a lease: record the cache as a holder for term + margin   @ eval:lease ${LEASES}
   send VALUE                                 @ eval:sentValue
-on WRITE                                     @ do:queueWrite !in:database ${THROUGH}
+on WRITE                                     @ do:queueWriteAndInvalidate !in:database ${THROUGH}
   remove the writer from the holders         @ note:released ${HOLDERS}
   send INVALIDATE to the other holders       @ eval:invalidated ${HOLDERS}
-on ACK, remove the holder                    @ do:handleAck note:released eval:sender ${HOLDERS}
+on ACK, remove the holder                    @ do:handleInvalidationAck note:released eval:sender ${HOLDERS}
 when a lease expires, remove the holder      @ note:leaseExpired ${LEASES}
 on a timeout, resend INVALIDATE              @ note:invalidatesAgain ${CALLBACKS}
-to complete a write                          @ do:completeWrites !in:database eval:hasWrite ${THROUGH}
+to complete a write                          @ do:completeUnblockedWrites !in:database eval:hasWrite ${THROUGH}
   wait until the key has no holders          @ eval:hasNoHolders rule:wait-for-holders ${HOLDERS}
   store the value, and acknowledge it        @ eval:stored
   the writer’s cache becomes a holder        @ note:stores eval:newHolder ${HOLDERS}
-after a restart, delay writes for term + margin   @ do:startRecovery | note:delaysWrite | on:recoveryTimeout | note:recovered eval:recovery rule:wait-after-restart ${LEASES}
+after a restart, delay writes for term + margin   @ do:startLeaseRecovery | note:delaysWrite | on:recoveryTimeout | note:recovered eval:recovery rule:wait-after-restart ${LEASES}
 
 # Web server
-on a client’s read, send GET to the cache    @ do:startGet ${ASIDE}
+on a client’s read, send GET to the cache    @ do:startLookAsideRead ${ASIDE}
 on HIT, return the value                     @ on:hit send:response ${ASIDE}
 on MISS, send READ to the database           @ on:miss send:read ${ASIDE}
 on VALUE                                     @ on:value send:set ${ASIDE}
   send SET to the cache, and return the value   @ eval:sentSet
-on WAIT, send GET again a little later       @ on:wait set:requests | do:retryRequests send:get ${ASIDE}
-on a client’s write, send WRITE to the database   @ do:startUpdate ${ASIDE}
+on WAIT, send GET again a little later       @ on:wait set:requests | do:retryLookAsideRequests send:get ${ASIDE}
+on a client’s write, send WRITE to the database   @ do:startLookAsideWrite ${ASIDE}
 on WRITE-OK, send DELETE to the cache        @ on:written send:delete ${ASIDE}
 on ACK, respond to the client                @ on:ack in:webServer set:disk ${ASIDE}
 
 # Look-aside cache
-on GET                                       @ do:answerGet ${ASIDE}
+on GET                                       @ do:handleCacheGet ${ASIDE}
   if the key is cached, send HIT             @ eval:isHit
   if a recent fill token exists, send WAIT   @ !note:hit eval:hasToken only:fill-tokens
   otherwise send MISS                        @ send:miss
     with a new fill token                    @ eval:newToken only:fill-tokens
-on SET                                       @ do:handleSet ${ASIDE}
+on SET                                       @ do:handleCacheSet ${ASIDE}
   if its fill token is still valid           @ eval:isTokenValid rule:fill-tokens
     cache the value                          @ eval:filled
-on DELETE                                    @ do:handleDelete ${ASIDE}
+on DELETE                                    @ do:handleCacheDelete ${ASIDE}
   discard the value, and send ACK
   invalidate the key’s fill token            @ eval:canceledToken only:fill-tokens
 
 # Database
-on READ, start a query                       @ do:startQuery eval:queried ${ASIDE}
+on READ, start a query                       @ do:startDatabaseQuery eval:queried ${ASIDE}
 after the fill time, send VALUE              @ in:database send:value ${ASIDE}
 on WRITE, store it and send WRITE-OK         @ on:write in:database ${ASIDE}
 
 ## Other cases
 skip a write that is already stored          @ note:duplicateWrite
-server, on a client’s read: return the value @ do:answerClientRead ${THROUGH}
+server, on a client’s read: return the value @ do:answerUncachedRead ${THROUGH}
 web server: keep a write on disk, and resend its WRITE or DELETE until it is acknowledged   @ note:resends ${ASIDE}
 redirect a client to a web server            @ do:redirectToWebServer ${ASIDE}
 `
@@ -116,7 +116,8 @@ const evaluators = {
   invalidated: fromNotes('invalidates', ({ caches }) => String(caches)),
   sender: ({ event }: Step<CacheEventOf<'ack'>>) => event.from,
   hasWrite: ({ has, after }: Step) =>
-    has('note:stores') || (after.waiting.length > 0 && ['do:queueWrite', 'on:ack', 'note:leaseExpired'].some(has)),
+    has('note:stores') ||
+    (after.waiting.length > 0 && ['do:queueWriteAndInvalidate', 'on:ack', 'note:leaseExpired'].some(has)),
   hasNoHolders({ has, after: { waiting, holders } }: Step): PseudocodeLineEvaluation {
     if (has('note:stores')) return [true, 'no holder is left']
     const awaited = holders.filter(({ key }) => waiting.some((write) => write.key === key))

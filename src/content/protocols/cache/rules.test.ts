@@ -6,9 +6,9 @@ import { crashAndRestart, cutLinkAt, healAt } from '../testing/intervention-buil
 import { expectViolationWithoutRule } from '../testing/rule-necessity-suite.ts'
 import { clusterTestScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
-import { cacheReadAt as read, cacheTestFields, cacheWriteAt as write } from './testing/scenarios.ts'
+import { cacheReadAt as read, withCacheMode, cacheWriteAt as write } from './testing/scenarios.ts'
 
-const build = (...args: Parameters<typeof cacheTestFields>) => clusterTestScenario(protocol, cacheTestFields(...args))
+const build = (...args: Parameters<typeof withCacheMode>) => clusterTestScenario(protocol, withCacheMode(...args))
 const run = (scenario: Scenario) => runTestScenario(scenario, protocol)
 const simulate = (scenario: Scenario) => runScenarioHeadless(scenario, protocol)
 const getVerdict = (scenario: Scenario, id: string) => simulate(scenario).verdicts.find(({ check }) => check === id)

@@ -60,7 +60,7 @@ export interface BankNodeState {
   readonly disk: BankDisk
 }
 
-export const initBankNode = ({ self, members, disk, config }: NodeBootInfo<BankConfig>): BankNodeState => ({
+export const initBankNode = ({ self, members, disk, config }: NodeBootInfo<ChandyLamportConfig>): BankNodeState => ({
   self,
   others: members.filter((id) => id !== self),
   disk: (disk as BankDisk | undefined) ?? {
@@ -121,7 +121,7 @@ export const chandyLamportSpec = defineProtocolSpec({
   },
 })
 
-export type BankConfig = ProtocolConfigOf<typeof chandyLamportSpec>
+export type ChandyLamportConfig = ProtocolConfigOf<typeof chandyLamportSpec>
 type Event = ProtocolEventOf<typeof chandyLamportSpec>
 export type ChandyLamportEventOf<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
 export type BankHandlerResult = HandlerResult<BankNodeState>

@@ -44,7 +44,7 @@ export const protocol = defineProtocol(chandyLamportSpec, rules, {
       request: [{ guard: 'isSnapshotRequest', actions: 'initiateSnapshot' }, { actions: 'handleBankPayRequest' }],
       payment: { actions: 'deliverBankMessagesInOrder' },
       marker: { actions: 'deliverBankMessagesInOrder' },
-      missing: { actions: 'handleResendRequest' },
+      missing: { actions: 'resendBankMessages' },
       report: { actions: 'handleSnapshotReport' },
     },
     // A bank's phase follows from its disk. Snapshots can overlap, so the handlers are the same in every phase.

@@ -30,7 +30,7 @@ on a request to pay                               @ do:handleBankPayRequest
   if the balance covers it, deduct the amount and send the payment   @ eval:canPay
   otherwise reject it                             @ !note:pays
 deliver in FIFO order: buffer an early message and request the missing ones   @ note:waits eval:gap rule:in-order
-on a resend request, send the messages again      @ do:handleResendRequest
+on a resend request, send the messages again      @ do:resendBankMessages
 `
 
 type Step = PseudocodeStep<BankNodeState, ChandyLamportEventOf<'payment' | 'marker' | 'report'>>

@@ -3,7 +3,7 @@ import { chandyLamportSpec } from './definitions.ts'
 import type {
   BankNodeState,
   BankDisk,
-  BankConfig,
+  ChandyLamportConfig,
   BankHandlerResult,
   BankChannelMessage,
   ChandyLamportEventOf,
@@ -54,7 +54,7 @@ export function deliverBankMessagesInOrder(
   return toDecision(deliverInOrder(beginStep(bank), incoming, config))
 }
 
-export const handleResendRequest = (
+export const resendBankMessages = (
   bank: BankNodeState,
   { from, message: { nth, until } }: ChandyLamportEventOf<'missing'>,
 ): BankHandlerResult => ({
@@ -64,7 +64,7 @@ export const handleResendRequest = (
 const isSameMessage = (a: BankChannelMessage, b: BankChannelMessage): boolean => a.from === b.from && a.nth === b.nth
 
 /** Delivers the next message, followed by any buffered messages that were waiting for it. */
-function deliverInOrder(step: Step, next: BankChannelMessage, config: BankConfig): Step {
+function deliverInOrder(step: Step, next: BankChannelMessage, config: ChandyLamportConfig): Step {
   const { from, nth } = next
   const { delivered, buffered } = step.bank.disk
   const after = deliver(update(step, { delivered: { ...delivered, [from]: nth + 1 } }), next, config)
@@ -73,7 +73,7 @@ function deliverInOrder(step: Step, next: BankChannelMessage, config: BankConfig
   return deliverInOrder(update(after, { buffered: buffered.filter((other) => other !== waiting) }), waiting, config)
 }
 
-function deliver(step: Step, { from, message }: BankChannelMessage, config: BankConfig): Step {
+function deliver(step: Step, { from, message }: BankChannelMessage, config: ChandyLamportConfig): Step {
   return message.type === 'payment'
     ? handlePayment(step, from, message.amount, config)
     : handleMarker(step, from, message, config)
@@ -95,7 +95,7 @@ export function handleBankPayRequest(
   return toDecision(update(afterSend, {}, send(from, { type: 'response', id, outcome: 'ok' })))
 }
 
-function handlePayment(step: Step, from: NodeId, amount: number, { rules }: BankConfig): Step {
+function handlePayment(step: Step, from: NodeId, amount: number, { rules }: ChandyLamportConfig): Step {
   const { localSnapshots, balance: before } = step.bank.disk
   const balance = before + amount
   const paid = update(step, { balance }, note('getsPaid', { from, amount, balance }))
@@ -140,7 +140,7 @@ function handleMarker(
   step: Step,
   from: NodeId,
   { count: id, starter }: Extract<PaymentOrMarker, { type: 'marker' }>,
-  { rules }: BankConfig,
+  { rules }: ChandyLamportConfig,
 ): Step {
   const { others, disk } = step.bank
   const snapshot = disk.localSnapshots.find((local) => local.id === id)

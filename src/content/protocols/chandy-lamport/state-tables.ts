@@ -5,9 +5,9 @@ import type {
   StateTableInput,
   StateTableRow,
 } from '../../../core/engine/state-table-types.ts'
-import type { BankConfig, BankNodeState, ChandyLamportMessage, GlobalSnapshotProgress } from './definitions.ts'
+import type { ChandyLamportConfig, BankNodeState, ChandyLamportMessage, GlobalSnapshotProgress } from './definitions.ts'
 
-type Input = StateTableInput<BankNodeState, BankConfig>
+type Input = StateTableInput<BankNodeState, ChandyLamportConfig>
 
 /** Turns a snapshot's id, such as `n1/2`, into `2, started by n1`. */
 const formatSnapshotId = (id: string): string => id.replace(/^(.*)\/(\d+)$/, '$2, started by $1')

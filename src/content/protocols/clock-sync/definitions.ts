@@ -11,7 +11,7 @@ export type ClockSyncMessage = { readonly origin: Micros } & (
 )
 
 /** One measurement of another node's clock. */
-export interface ClockSample {
+export interface ClockOffsetSample {
   readonly peer: NodeId
   readonly origin: Micros
   /** The round-trip time. In NTP it is δ, which excludes the server's processing time. */
@@ -44,9 +44,9 @@ export interface ClockSyncState {
   readonly origin: Micros | null
   readonly pending: readonly PendingTimeRequest[]
   /** The latest sample in Cristian's algorithm, the last eight in NTP, and those of the latest round in Berkeley. */
-  readonly samples: readonly ClockSample[]
+  readonly samples: readonly ClockOffsetSample[]
   /** The sample by which a client last set its clock, and the error bound at that time. */
-  readonly estimate: { readonly sample: ClockSample; readonly bound: Micros } | null
+  readonly estimate: { readonly sample: ClockOffsetSample; readonly bound: Micros } | null
   readonly result: BerkeleyAverage | null
   /** The latest correction. `until` is the time on the monotonic clock at which it is complete. */
   readonly correction: { readonly byUs: Micros; readonly until: Micros } | null
@@ -231,4 +231,4 @@ export const clockSyncSpec = defineProtocolSpec({
 export type ClockSyncConfig = ProtocolConfigOf<typeof clockSyncSpec>
 export type ClockSyncEvent = ProtocolEventOf<typeof clockSyncSpec>
 export type ClockSyncEventOf<Type extends ClockSyncEvent['type']> = Extract<ClockSyncEvent, { readonly type: Type }>
-export type ClockSyncResult = HandlerResult<ClockSyncState>
+export type ClockSyncHandlerResult = HandlerResult<ClockSyncState>

@@ -2,16 +2,16 @@ import { monotonicToWallTime, readMonotonicClock, readWallClock } from '../../..
 import { microsToMs, msToMicros } from '../../../core/engine/protocol.ts'
 import type { HandledNodeEvent, Invariant, Metric, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import { conditionalInvariant } from '../../../core/protocol-kit/conditional-invariant.ts'
-import type { ClockSample, ClockSyncConfig, ClockSyncState } from './definitions.ts'
+import type { ClockOffsetSample, ClockSyncConfig, ClockSyncState } from './definitions.ts'
 import {
   CLOCK_ROUNDING_US,
-  findBestSample,
-  findLargestGroup,
-  formatMillis,
-  formatSignedMillis,
-  getErrorBound,
-  getMinDelaysMs,
-} from './estimates.ts'
+  findLowestDelaySample,
+  findAgreeingClockRange,
+  formatMsWithoutUnit,
+  formatSignedMs,
+  getClockErrorBound,
+  getMinOneWayDelaysMs,
+} from './offset-estimates.ts'
 
 type Node = NodeState<ClockSyncState>
 
@@ -74,7 +74,7 @@ function defineStepInvariant(
     before: Node,
     after: Node,
     config: ClockSyncConfig,
-    predatesSkew: (sample: ClockSample) => boolean,
+    predatesSkew: (sample: ClockOffsetSample) => boolean,
   ) => string | false | null,
 ) {
   return conditionalInvariant<ClockHistory, ClockSyncState>(
@@ -84,7 +84,7 @@ function defineStepInvariant(
       start: () => ({ wasJudged: false }),
       step(previous, event, before, after, config) {
         const history = trackSkews(previous, event)
-        const predatesSkew = ({ origin }: ClockSample) => origin < (history.skewedAt?.get(after.id) ?? 0)
+        const predatesSkew = ({ origin }: ClockOffsetSample) => origin < (history.skewedAt?.get(after.id) ?? 0)
         const why = judge(event, before, after, config as ClockSyncConfig, predatesSkew)
         const state = why === null || history.wasJudged ? history : { ...history, wasJudged: true }
         return { state, ...(why && { violation: { why, nodes: [after.id] } }) }
@@ -105,18 +105,18 @@ const errorWithinBound = defineStepInvariant(
     const sample = getNewSample(before, after)
     const { estimate } = after.context
     if (!sample || predatesSkew(estimate?.sample ?? sample)) return null
-    const bound = estimate?.bound ?? getErrorBound(sample, event.mono, config)
+    const bound = estimate?.bound ?? getClockErrorBound(sample, event.mono, config)
     const error = estimate
       ? getClientError(event, after)
       : sample.offsetFromMono + event.mono - readClock(event, sample.peer)
-    const { min1, min2 } = getMinDelaysMs(config)
+    const { min1, min2 } = getMinOneWayDelaysMs(config)
     const assumption =
       min1 + min2 > 0
         ? ` The bound assumes that a request takes at least ${min1} ms and a response at least ${min2} ms.`
         : ''
     return (
       Math.abs(error) > bound + CLOCK_ROUNDING_US &&
-      `${after.id}’s estimate of ${sample.peer}’s clock is off by ${formatSignedMillis(error)} ms, but ${after.id} claims an error of at most ${formatMillis(bound)} ms.${assumption}`
+      `${after.id}’s estimate of ${sample.peer}’s clock is off by ${formatSignedMs(error)} ms, but ${after.id} claims an error of at most ${formatMsWithoutUnit(bound)} ms.${assumption}`
     )
   },
 )
@@ -126,13 +126,13 @@ const bestSampleAccuracy = defineStepInvariant(
   'Clock filter: the true error is within the bound of the best recent sample, unless a clock was skewed since',
   NO_SAMPLE,
   (event, before, after, config, predatesSkew) => {
-    const best = getNewSample(before, after) && findBestSample(after.context.samples)
+    const best = getNewSample(before, after) && findLowestDelaySample(after.context.samples)
     if (!best || predatesSkew(best)) return null
-    const bound = getErrorBound(best, event.mono, config)
+    const bound = getClockErrorBound(best, event.mono, config)
     const error = getClientError(event, after)
     return (
       Math.abs(error) > bound + CLOCK_ROUNDING_US &&
-      `${after.id} corrects its clock to an error of ${formatSignedMillis(error)} ms, although one of its last eight samples has an error bound of ${formatMillis(bound)} ms.`
+      `${after.id} corrects its clock to an error of ${formatSignedMs(error)} ms, although one of its last eight samples has an error bound of ${formatMsWithoutUnit(bound)} ms.`
     )
   },
 )
@@ -149,13 +149,13 @@ const averageNearMajority = defineStepInvariant(
     const noise = Math.max(...clocks.map(({ offset }, i) => Math.abs(offset - (offsets[i] ?? 0))))
     const tolerance = msToMicros(toleranceMs)
     if (tolerance < 2 * noise) return null
-    const { low, high, size } = findLargestGroup(offsets, tolerance - 2 * noise)
+    const { low, high, size } = findAgreeingClockRange(offsets, tolerance - 2 * noise)
     if (2 * size <= clocks.length) return null
     const moved = readCorrectedClock(event, after.id) - event.wall
     const distance = Math.max(low - moved, moved - high)
     return (
       distance > tolerance + noise + CLOCK_ROUNDING_US &&
-      `${size} of ${clocks.length} clocks agree, but ${after.id} chooses a time that is ${formatMillis(distance)} ms from the nearest of them. The tolerance is ${toleranceMs} ms.`
+      `${size} of ${clocks.length} clocks agree, but ${after.id} chooses a time that is ${formatMsWithoutUnit(distance)} ms from the nearest of them. The tolerance is ${toleranceMs} ms.`
     )
   },
 )
@@ -168,7 +168,8 @@ const neverBackwards = defineStepInvariant(
     if (!getNew('correction', before, after)) return null
     const now = readClock(event, after.id)
     return (
-      now < event.wall && `${after.id}’s clock jumps back from ${formatMillis(event.wall)} to ${formatMillis(now)}.`
+      now < event.wall &&
+      `${after.id}’s clock jumps back from ${formatMsWithoutUnit(event.wall)} to ${formatMsWithoutUnit(now)}.`
     )
   },
 )

@@ -3,7 +3,7 @@ import type { Micros, NodeState } from '../../../core/engine/protocol.ts'
 import type { CollectionVisualItem, ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
 import type { ProtocolOverlayInput } from '../../../core/engine/world-snapshot-types.ts'
 import type { ClockSyncConfig, ClockSyncState } from './definitions.ts'
-import { formatMillis, formatSignedMillis, getCurrentOffset, getErrorBound } from './estimates.ts'
+import { formatMsWithoutUnit, formatSignedMs, getCurrentClockOffset, getClockErrorBound } from './offset-estimates.ts'
 
 /** The position of a clock on the common scale, and the interval in which the algorithm claims that it lies. */
 interface ClockPosition {
@@ -38,9 +38,9 @@ function getPositions({ servers, world, at }: ProtocolOverlayInput): readonly Cl
     const sample = leaf.path.endsWith('polled') ? polled : estimate?.sample
     if (!sample) return { id, error }
     const own = read(isBerkeley ? first?.id : id)
-    const offset = getCurrentOffset(sample, own)
+    const offset = getCurrentClockOffset(sample, own)
     const center = isBerkeley ? own.wall + offset - reference : -offset
-    const bound = getErrorBound(sample, own.mono, config)
+    const bound = getClockErrorBound(sample, own.mono, config)
     return { id, error, claim: [center - bound, center + bound] }
   })
 }
@@ -63,18 +63,18 @@ export function overlay(input: ProtocolOverlayInput): readonly ProtocolVisual[] 
       ? [{ text: 'claimed bound', span: [toFraction(claim[0]), toFraction(claim[1])], state: 'sure' }]
       : []
     const span = [toFraction(error) - MARK_WIDTH / 2, toFraction(error) + MARK_WIDTH / 2] as const
-    const text = formatSignedMillis(roundToTenthMs(error)).padEnd(LABEL_LENGTH)
+    const text = formatSignedMs(roundToTenthMs(error)).padEnd(LABEL_LENGTH)
     return { is: 'place', key, as: 'track', name, text, items: [...bar, { text: 'true error', span, state: 'out' }] }
   }
   const largest = isBerkeley
     ? Math.max(0, ...errors.map((error) => error - Math.min(...errors)))
     : Math.max(0, ...errors.map(Math.abs))
-  const scale = `Scale: ±${formatMillis(range)} ms.`
+  const scale = `Scale: ±${formatMsWithoutUnit(range)} ms.`
   return [
     {
       is: 'figure',
       key: 'largest',
-      text: `${formatMillis(roundToTenthMs(largest))} ms`,
+      text: `${formatMsWithoutUnit(roundToTenthMs(largest))} ms`,
       description: isBerkeley
         ? `largest skew. Mark: true error. Bar: coordinator’s estimate. ${scale}`
         : `largest error. Mark: true error. Bar: claimed bound. ${scale}`,

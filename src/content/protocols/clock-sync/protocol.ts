@@ -3,7 +3,7 @@ import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-f
 import { clockSyncSpec, initClockSyncNode, type ClockSyncState } from './definitions.ts'
 import { clockSyncInvariants, clockSyncMetrics } from './invariants.ts'
 import * as rules from './rules.ts'
-import { isFirstNode, usesBerkeley } from './rules.ts'
+import { isTimeServerOrCoordinator, usesBerkeley } from './rules.ts'
 import { getClockSyncVisuals, labelClockSyncMessage, viewClockSyncNode } from './view.ts'
 
 /** The states of Cristian's algorithm and of NTP, which differ in how a client takes a sample. */
@@ -13,18 +13,18 @@ const createClientServerStates = <const Action extends 'takeCristianSample' | 't
     states: {
       client: {
         initial: 'unsynchronized',
-        always: { guard: 'isFirstNode', target: 'server' },
+        always: { guard: 'isTimeServerOrCoordinator', target: 'server' },
         on: {
-          op: { target: '.waiting', actions: 'requestTime' },
-          pollTimeout: { target: '.waiting', actions: 'requestTime' },
+          op: { target: '.waiting', actions: 'requestServerTime' },
+          pollTimeout: { target: '.waiting', actions: 'requestServerTime' },
         },
         states: {
           unsynchronized: {},
           waiting: {
             on: {
               time: [
-                { guard: 'answersLatestRequest', target: 'synchronized', actions: [takeSample, 'setClockBySample'] },
-                { guard: 'isNewResponse', actions: [takeSample, 'setClockBySample'] },
+                { guard: 'isLatestTimeResponse', target: 'synchronized', actions: [takeSample, 'setClockBySample'] },
+                { guard: 'isNewTimeResponse', actions: [takeSample, 'setClockBySample'] },
               ],
             },
           },
@@ -54,7 +54,8 @@ export const protocol = defineProtocol(clockSyncSpec, rules, {
       by: 'operator',
       takes: [],
       template: 'synchronize',
-      isOffered: ({ context }) => isFirstNode(context as ClockSyncState) === usesBerkeley(context as ClockSyncState),
+      isOffered: ({ context }) =>
+        isTimeServerOrCoordinator(context as ClockSyncState) === usesBerkeley(context as ClockSyncState),
     },
   ],
   // A restarted Berkeley member could apply an old adjustment.
@@ -85,19 +86,19 @@ export const protocol = defineProtocol(clockSyncSpec, rules, {
   chart: {
     initial: 'starting',
     on: {
-      op: { actions: 'refuseSync' },
-      processingTimeout: { actions: 'finishProcessing' },
-      timeRequest: { actions: 'ignoreOldMessage' },
-      time: { actions: 'ignoreOldMessage' },
-      adjust: { actions: 'ignoreOldMessage' },
+      op: { actions: 'rejectClockSyncCommand' },
+      processingTimeout: { actions: 'sendDelayedTimeResponse' },
+      timeRequest: { actions: 'ignoreStaleTimeMessage' },
+      time: { actions: 'ignoreStaleTimeMessage' },
+      adjust: { actions: 'ignoreStaleTimeMessage' },
     },
     states: {
       starting: {
         on: {
           start: [
-            { guard: 'usesBerkeley', target: 'berkeley', actions: 'startPolling' },
-            { guard: 'usesNtp', target: 'ntp', actions: 'startPolling' },
-            { target: 'cristian', actions: 'startPolling' },
+            { guard: 'usesBerkeley', target: 'berkeley', actions: 'startClockPolling' },
+            { guard: 'usesNtp', target: 'ntp', actions: 'startClockPolling' },
+            { target: 'cristian', actions: 'startClockPolling' },
           ],
         },
       },
@@ -108,17 +109,19 @@ export const protocol = defineProtocol(clockSyncSpec, rules, {
         states: {
           member: {
             initial: 'idle',
-            always: { guard: 'isFirstNode', target: 'coordinator' },
+            always: { guard: 'isTimeServerOrCoordinator', target: 'coordinator' },
             on: {
               timeRequest: {
-                guard: 'isNewRound',
+                guard: 'isNewBerkeleyRound',
                 target: '.polled',
-                actions: ['joinRound', 'stopSlewing', 'receiveTimeRequest'],
+                actions: ['joinBerkeleyRound', 'stopClockSlew', 'receiveTimeRequest'],
               },
             },
             states: {
               idle: {},
-              polled: { on: { adjust: { guard: 'isCurrentRound', target: 'idle', actions: 'applyAdjustment' } } },
+              polled: {
+                on: { adjust: { guard: 'isCurrentBerkeleyRound', target: 'idle', actions: 'applyClockAdjustment' } },
+              },
             },
           },
           coordinator: {
@@ -126,17 +129,17 @@ export const protocol = defineProtocol(clockSyncSpec, rules, {
             states: {
               idle: {
                 on: {
-                  op: { target: 'collecting', actions: ['stopSlewing', 'startRound'] },
-                  pollTimeout: { target: 'collecting', actions: ['stopSlewing', 'startRound'] },
+                  op: { target: 'collecting', actions: ['stopClockSlew', 'startBerkeleyRound'] },
+                  pollTimeout: { target: 'collecting', actions: ['stopClockSlew', 'startBerkeleyRound'] },
                 },
               },
               collecting: {
-                always: { guard: 'hasAllResponses', target: 'idle', actions: 'sendAdjustments' },
+                always: { guard: 'hasAllClockSamples', target: 'idle', actions: 'sendClockAdjustments' },
                 on: {
-                  time: { guard: 'isAwaitedResponse', actions: 'takeCristianSample' },
-                  roundTimeout: { target: 'idle', actions: 'sendAdjustments' },
-                  op: { actions: 'skipRound' },
-                  pollTimeout: { actions: 'skipRound' },
+                  time: { guard: 'isAwaitedTimeResponse', actions: 'takeCristianSample' },
+                  roundTimeout: { target: 'idle', actions: 'sendClockAdjustments' },
+                  op: { actions: 'skipBerkeleyRound' },
+                  pollTimeout: { actions: 'skipBerkeleyRound' },
                 },
               },
             },

@@ -1,42 +1,45 @@
 import { msToMicros, type EngineEffect, type Micros } from '../../../core/engine/protocol.ts'
 import { clockSyncSpec } from './definitions.ts'
 import type {
-  ClockSample,
+  ClockOffsetSample,
   ClockSyncEvent as Event,
   ClockSyncEventOf as EventOf,
-  ClockSyncResult as Result,
+  ClockSyncHandlerResult as Result,
   ClockSyncState as State,
 } from './definitions.ts'
 import {
   CLOCK_ROUNDING_US,
   divideMicros,
-  findBestSample,
-  findLargestGroup,
-  formatMillis,
-  formatSignedMillis,
-  getCurrentOffset,
-  getErrorBound,
-  getMinDelaysMs,
+  findLowestDelaySample,
+  findAgreeingClockRange,
+  formatMsWithoutUnit,
+  formatSignedMs,
+  getCurrentClockOffset,
+  getClockErrorBound,
+  getMinOneWayDelaysMs,
   NTP_FILTER_SIZE,
-} from './estimates.ts'
+} from './offset-estimates.ts'
 
 const { note, send, startTimer, startTimerUntil, stopTimer } = clockSyncSpec
 
 export const usesNtp = ({ algorithm }: State): boolean => algorithm === 'ntp'
 export const usesBerkeley = ({ algorithm }: State): boolean => algorithm === 'berkeley'
-export const isFirstNode = ({ self, members }: State): boolean => self === members[0]
+export const isTimeServerOrCoordinator = ({ self, members }: State): boolean => self === members[0]
 
 const schedulePoll = ({ config: { pollMs } }: Event): readonly EngineEffect[] =>
   pollMs > 0 ? [startTimer('poll', pollMs)] : []
 
-export const startPolling = (state: State, event: Event): Result =>
-  isFirstNode(state) === usesBerkeley(state) ? { effects: schedulePoll(event) } : {}
+export const startClockPolling = (state: State, event: Event): Result =>
+  isTimeServerOrCoordinator(state) === usesBerkeley(state) ? { effects: schedulePoll(event) } : {}
 
-export const ignoreOldMessage = (_state: State, { from }: EventOf<'timeRequest' | 'time' | 'adjust'>): Result => ({
+export const ignoreStaleTimeMessage = (
+  _state: State,
+  { from }: EventOf<'timeRequest' | 'time' | 'adjust'>,
+): Result => ({
   effects: [note('ignoresOld', { from }, 'routine')],
 })
 
-export const refuseSync = ({ algorithm, members: [coordinator = ''] }: State): Result => ({
+export const rejectClockSyncCommand = ({ algorithm, members: [coordinator = ''] }: State): Result => ({
   effects: [algorithm === 'berkeley' ? note('isMember', { coordinator }) : note('isServer')],
 })
 
@@ -52,12 +55,12 @@ function correctClock({ correction }: State, { mono, config }: Event, byUs: Micr
   const action =
     byUs === 0
       ? 'leaves its clock unchanged'
-      : `${isSlew ? 'starts to slew' : 'steps'} its clock by ${formatSignedMillis(byUs)} ms`
+      : `${isSlew ? 'starts to slew' : 'steps'} its clock by ${formatSignedMs(byUs)} ms`
   return { correction: { byUs, until }, effects, action }
 }
 
 /** Ends an unfinished slew, which would make this round's measurements out of date. */
-export function stopSlewing(state: State, event: Event): Result {
+export function stopClockSlew(state: State, event: Event): Result {
   if (!state.correction || state.correction.until <= event.mono) return {}
   const { effects } = correctClock(state, event, 0)
   return { patch: { correction: null }, effects }
@@ -69,7 +72,7 @@ function respond(state: State, { from, origin, receivedAt }: State['pending'][nu
   const t2 = wall - (mono - receivedAt)
   return [
     send(from, { type: 'time', origin, ...(usesNtp(state) && { t2 }), t3: wall }),
-    note('responds', { to: from, clock: formatMillis(wall) }, 'routine'),
+    note('responds', { to: from, clock: formatMsWithoutUnit(wall) }, 'routine'),
   ]
 }
 
@@ -83,7 +86,7 @@ export function receiveTimeRequest(state: State, event: EventOf<'timeRequest'>):
   }
 }
 
-export function finishProcessing(state: State, event: EventOf<'processingTimeout'>): Result {
+export function sendDelayedTimeResponse(state: State, event: EventOf<'processingTimeout'>): Result {
   const [request, ...pending] = state.pending
   if (!request) return {}
   const dueAt = pending[0] && pending[0].receivedAt + msToMicros(event.config.processingMs)
@@ -97,15 +100,21 @@ export function finishProcessing(state: State, event: EventOf<'processingTimeout
 export function takeCristianSample(state: State, { from, message, wall, mono, config }: EventOf<'time'>): Result {
   const { origin, t3 } = message
   const delay = mono - origin
-  const { min1, min2 } = getMinDelaysMs(config)
+  const { min1, min2 } = getMinOneWayDelaysMs(config)
   const estimate = t3 + (config.rules['half-round-trip'] ? divideMicros(delay + msToMicros(min2 - min1), 2) : 0)
-  const sample: ClockSample = { peer: from, origin, delay, offset: estimate - wall, offsetFromMono: estimate - mono }
+  const sample: ClockOffsetSample = {
+    peer: from,
+    origin,
+    delay,
+    offset: estimate - wall,
+    offsetFromMono: estimate - mono,
+  }
   const values = {
     from,
-    time: formatMillis(t3),
-    rtt: formatMillis(delay),
-    estimate: formatMillis(estimate),
-    offset: formatSignedMillis(sample.offset),
+    time: formatMsWithoutUnit(t3),
+    rtt: formatMsWithoutUnit(delay),
+    estimate: formatMsWithoutUnit(estimate),
+    offset: formatSignedMs(sample.offset),
   }
   return {
     patch: { samples: usesBerkeley(state) ? [...state.samples, sample] : [sample] },
@@ -113,7 +122,7 @@ export function takeCristianSample(state: State, { from, message, wall, mono, co
   }
 }
 
-/** RFC 5905, §8. */
+/** Computes the offset and the delay from the four timestamps (RFC 5905, §8). */
 export function takeNtpSample(
   { samples, correction }: State,
   { from, message, wall: t4, mono }: EventOf<'time'>,
@@ -122,14 +131,14 @@ export function takeNtpSample(
   const t1 = t4 - (mono - origin)
   const delay = t4 - t1 - (t3 - t2)
   const offset = divideMicros(t2 - t1 + (t3 - t4), 2)
-  const sample: ClockSample = { peer: from, origin, delay, offset, offsetFromMono: t4 + offset - mono }
+  const sample: ClockOffsetSample = { peer: from, origin, delay, offset, offsetFromMono: t4 + offset - mono }
   const values = {
-    t1: formatMillis(t1),
-    t2: formatMillis(t2),
-    t3: formatMillis(t3),
-    t4: formatMillis(t4),
-    delay: formatMillis(delay),
-    offset: formatSignedMillis(offset),
+    t1: formatMsWithoutUnit(t1),
+    t2: formatMsWithoutUnit(t2),
+    t3: formatMsWithoutUnit(t3),
+    t4: formatMsWithoutUnit(t4),
+    delay: formatMsWithoutUnit(delay),
+    offset: formatSignedMs(offset),
   }
   const wasCorrected = correction !== null && correction.byUs !== 0 && correction.until > origin
   return {
@@ -140,35 +149,35 @@ export function takeNtpSample(
 
 // The client in Cristian's algorithm and NTP
 
-export function requestTime({ members: [server = ''] }: State, event: EventOf<'op' | 'pollTimeout'>): Result {
+export function requestServerTime({ members: [server = ''] }: State, event: EventOf<'op' | 'pollTimeout'>): Result {
   const { mono: origin, wall } = event
   return {
     patch: { origin },
     effects: [
       send(server, { type: 'timeRequest', origin }),
-      note('requests', { server, clock: formatMillis(wall) }),
+      note('requests', { server, clock: formatMsWithoutUnit(wall) }),
       ...schedulePoll(event),
     ],
   }
 }
 
-export const answersLatestRequest = ({ origin }: State, { message }: EventOf<'time'>): boolean =>
+export const isLatestTimeResponse = ({ origin }: State, { message }: EventOf<'time'>): boolean =>
   message.origin === origin
 
 /** A response may arrive after the next poll. It still counts, unless a later request has been answered. */
-export const isNewResponse = ({ samples }: State, { message }: EventOf<'time'>): boolean =>
+export const isNewTimeResponse = ({ samples }: State, { message }: EventOf<'time'>): boolean =>
   message.origin > (samples.at(-1)?.origin ?? -1)
 
 /** Sets the clock by the best sample (RFC 5905, §10). Cristian's algorithm keeps only one. */
 export function setClockBySample(state: State, event: EventOf<'time'>): Result {
-  const best = findBestSample(state.samples)
+  const best = findLowestDelaySample(state.samples)
   const latest = state.samples.at(-1) ?? best
   const sample = event.config.rules['best-sample'] ? best : latest
-  const bound = getErrorBound(sample, event.mono, event.config)
-  const { correction, effects, action } = correctClock(state, event, getCurrentOffset(sample, event))
-  const delays = { best: formatMillis(best.delay), delay: formatMillis(latest.delay) }
+  const bound = getClockErrorBound(sample, event.mono, event.config)
+  const { correction, effects, action } = correctClock(state, event, getCurrentClockOffset(sample, event))
+  const delays = { best: formatMsWithoutUnit(best.delay), delay: formatMsWithoutUnit(latest.delay) }
   const gap = Math.abs(sample.offsetFromMono - latest.offsetFromMono)
-  const isOutdated = gap > bound + getErrorBound(latest, event.mono, event.config) + CLOCK_ROUNDING_US
+  const isOutdated = gap > bound + getClockErrorBound(latest, event.mono, event.config) + CLOCK_ROUNDING_US
   const kept = isOutdated ? note('keepsOutdatedSample', delays, 'surprising') : note('keepsSample', delays)
   const choice = sample === best ? kept : note('usesWorseSample', delays, 'surprising')
   return {
@@ -176,14 +185,14 @@ export function setClockBySample(state: State, event: EventOf<'time'>): Result {
     effects: [
       ...(best === latest ? [] : [choice]),
       ...effects,
-      note('corrects', { action, bound: formatMillis(bound) }),
+      note('corrects', { action, bound: formatMsWithoutUnit(bound) }),
     ],
   }
 }
 
 // The Berkeley coordinator
 
-export const startRound = ({ members }: State, event: EventOf<'op' | 'pollTimeout'>): Result => ({
+export const startBerkeleyRound = ({ members }: State, event: EventOf<'op' | 'pollTimeout'>): Result => ({
   patch: { origin: event.mono, samples: [], result: null },
   effects: [
     ...members.slice(1).map((to) => send(to, { type: 'timeRequest', origin: event.mono })),
@@ -193,26 +202,28 @@ export const startRound = ({ members }: State, event: EventOf<'op' | 'pollTimeou
   ],
 })
 
-export const skipRound = (_state: State, event: EventOf<'op' | 'pollTimeout'>): Result => ({
+export const skipBerkeleyRound = (_state: State, event: EventOf<'op' | 'pollTimeout'>): Result => ({
   effects: [note('isBusy'), ...schedulePoll(event)],
 })
 
-export const isAwaitedResponse = ({ origin, samples }: State, { from, message }: EventOf<'time'>): boolean =>
+export const isAwaitedTimeResponse = ({ origin, samples }: State, { from, message }: EventOf<'time'>): boolean =>
   message.origin === origin && samples.every(({ peer }) => peer !== from)
 
-export const hasAllResponses = ({ samples, members }: State): boolean => samples.length === members.length - 1
+export const hasAllClockSamples = ({ samples, members }: State): boolean => samples.length === members.length - 1
 
 function getAcceptedRange(offsets: readonly Micros[], { config }: Event) {
   const tolerance = config.rules['discard-outliers'] ? msToMicros(config.toleranceMs) : Infinity
-  return config.toleranceFrom === 'group' ? findLargestGroup(offsets, tolerance) : { low: -tolerance, high: tolerance }
+  return config.toleranceFrom === 'group'
+    ? findAgreeingClockRange(offsets, tolerance)
+    : { low: -tolerance, high: tolerance }
 }
 
 /** Averages the offsets, and sends each node that responded the amount by which it must adjust its clock. */
-export function sendAdjustments(state: State, event: Event): Result {
+export function sendClockAdjustments(state: State, event: Event): Result {
   const { self, members, samples } = state
   const measured = members.flatMap((node) => {
     const sample = samples.find(({ peer }) => peer === node)
-    return sample || node === self ? [{ node, offset: sample ? getCurrentOffset(sample, event) : 0 }] : []
+    return sample || node === self ? [{ node, offset: sample ? getCurrentClockOffset(sample, event) : 0 }] : []
   })
   const { low, high } = getAcceptedRange(
     measured.map(({ offset }) => offset),
@@ -237,14 +248,14 @@ export function sendAdjustments(state: State, event: Event): Result {
           ? []
           : note('discards', {
               outlier: node,
-              offset: formatSignedMillis(offset),
+              offset: formatSignedMs(offset),
               tolerance: event.config.toleranceMs,
             }),
       ),
       ...effects,
       note('averages', {
-        offsets: used.map(formatSignedMillis).join(', '),
-        average: formatSignedMillis(average),
+        offsets: used.map(formatSignedMs).join(', '),
+        average: formatSignedMs(average),
         action,
       }),
       ...clocks.slice(1).map(({ node, offset }) => send(node, { type: 'adjust', origin, byUs: average - offset })),
@@ -254,17 +265,18 @@ export function sendAdjustments(state: State, event: Event): Result {
 
 // A Berkeley member
 
-export const isNewRound = ({ origin }: State, { message }: EventOf<'timeRequest'>): boolean =>
+export const isNewBerkeleyRound = ({ origin }: State, { message }: EventOf<'timeRequest'>): boolean =>
   message.origin > (origin ?? -1)
 
-export const joinRound = (_state: State, { message }: EventOf<'timeRequest'>): Result => ({
+export const joinBerkeleyRound = (_state: State, { message }: EventOf<'timeRequest'>): Result => ({
   patch: { origin: message.origin },
 })
 
-export const isCurrentRound = ({ origin }: State, { message }: EventOf<'adjust'>): boolean => message.origin === origin
+export const isCurrentBerkeleyRound = ({ origin }: State, { message }: EventOf<'adjust'>): boolean =>
+  message.origin === origin
 
-export function applyAdjustment(state: State, event: EventOf<'adjust'>): Result {
+export function applyClockAdjustment(state: State, event: EventOf<'adjust'>): Result {
   const { byUs } = event.message
   const { correction, effects, action } = correctClock(state, event, byUs)
-  return { patch: { correction }, effects: [...effects, note('adjusts', { by: formatSignedMillis(byUs), action })] }
+  return { patch: { correction }, effects: [...effects, note('adjusts', { by: formatSignedMs(byUs), action })] }
 }

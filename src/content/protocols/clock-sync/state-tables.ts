@@ -6,8 +6,8 @@ import type {
   StateTableInput,
 } from '../../../core/engine/state-table-types.ts'
 import type { ClockSyncConfig, ClockSyncMessage, ClockSyncState } from './definitions.ts'
-import { formatMillis, formatSignedMillis, getCurrentOffset, getErrorBound } from './estimates.ts'
-import { isFirstNode } from './rules.ts'
+import { formatMsWithoutUnit, formatSignedMs, getCurrentClockOffset, getClockErrorBound } from './offset-estimates.ts'
+import { isTimeServerOrCoordinator } from './rules.ts'
 
 type Input = StateTableInput<ClockSyncState, ClockSyncConfig>
 
@@ -17,14 +17,14 @@ const getClientTable = ({ servers }: Input): StateTable => ({
   title: 'Latest synchronization (ms)',
   columns: toColumns('RTT', 'offset', 'bound'),
   rows: servers
-    .filter(({ context }) => !isFirstNode(context))
+    .filter(({ context }) => !isTimeServerOrCoordinator(context))
     .map(({ id, context: { estimate } }) => ({
       label: id,
       cells: estimate
         ? [
-            formatMillis(estimate.sample.delay),
-            formatSignedMillis(estimate.sample.offset),
-            `± ${formatMillis(estimate.bound)}`,
+            formatMsWithoutUnit(estimate.sample.delay),
+            formatSignedMs(estimate.sample.offset),
+            `± ${formatMsWithoutUnit(estimate.bound)}`,
           ]
         : [null, null, null],
     })),
@@ -33,7 +33,7 @@ const getClientTable = ({ servers }: Input): StateTable => ({
 
 /** Shows the samples of the selected client, or else of the first one. */
 function getFilterTable({ servers, nodes, selected, config }: Input): StateTable {
-  const clients = servers.filter(({ context }) => !isFirstNode(context))
+  const clients = servers.filter(({ context }) => !isTimeServerOrCoordinator(context))
   const client = clients.find(({ id }) => id === selected) ?? clients[0]
   const { clock = { wall: 0, mono: 0 } } = nodes.find(({ state }) => state.id === client?.id) ?? {}
   const { samples = [], estimate } = client?.context ?? {}
@@ -43,10 +43,13 @@ function getFilterTable({ servers, nodes, selected, config }: Input): StateTable
     rows: samples.toReversed().map((sample, age) => ({
       label: age === 0 ? 'newest' : `${age} earlier`,
       cells: [
-        { text: formatMillis(sample.delay), ...(sample.origin === estimate?.sample.origin && { status: 'sure' }) },
-        formatSignedMillis(sample.offset),
-        formatSignedMillis(getCurrentOffset(sample, clock)),
-        `± ${formatMillis(getErrorBound(sample, clock.mono, config))}`,
+        {
+          text: formatMsWithoutUnit(sample.delay),
+          ...(sample.origin === estimate?.sample.origin && { status: 'sure' }),
+        },
+        formatSignedMs(sample.offset),
+        formatSignedMs(getCurrentClockOffset(sample, clock)),
+        `± ${formatMsWithoutUnit(getClockErrorBound(sample, clock.mono, config))}`,
       ],
     })),
     legend: { sure: 'in use' },
@@ -56,32 +59,32 @@ function getFilterTable({ servers, nodes, selected, config }: Input): StateTable
 }
 
 function getRoundTable({ servers }: Input): StateTable {
-  const { samples = [], result } = servers.find(({ context }) => isFirstNode(context))?.context ?? {}
+  const { samples = [], result } = servers.find(({ context }) => isTimeServerOrCoordinator(context))?.context ?? {}
   return {
     title: 'The coordinator’s latest round (ms)',
     columns: toColumns('RTT', 'offset', 'adjustment'),
     rows: servers.map(({ id }) => {
       const sample = samples.find(({ peer }) => peer === id)
       const clock = result?.clocks.find(({ node }) => node === id)
-      const rtt = sample ? formatMillis(sample.delay) : null
-      if (!result || !clock) return { label: id, cells: [rtt, sample ? formatSignedMillis(sample.offset) : null, null] }
-      const offset = { text: formatSignedMillis(clock.offset), status: clock.isUsed ? 'sure' : 'out' } as const
-      return { label: id, cells: [rtt, offset, formatSignedMillis(result.average - clock.offset)] }
+      const rtt = sample ? formatMsWithoutUnit(sample.delay) : null
+      if (!result || !clock) return { label: id, cells: [rtt, sample ? formatSignedMs(sample.offset) : null, null] }
+      const offset = { text: formatSignedMs(clock.offset), status: clock.isUsed ? 'sure' : 'out' } as const
+      return { label: id, cells: [rtt, offset, formatSignedMs(result.average - clock.offset)] }
     }),
     legend: { sure: 'averaged', out: 'outlier' },
     footnote: result
-      ? `The average is ${formatSignedMillis(result.average)} ms from the coordinator’s old time.`
+      ? `The average is ${formatSignedMs(result.average)} ms from the coordinator’s old time.`
       : 'Offsets are relative to the coordinator’s clock.',
   }
 }
 
 function getMessageFields(message: ClockSyncMessage): readonly MessageTableField[] {
-  if (message.type === 'adjust') return [['Δ (ms)', formatSignedMillis(message.byUs)]]
+  if (message.type === 'adjust') return [['Δ (ms)', formatSignedMs(message.byUs)]]
   if (message.type !== 'time') return []
-  if (message.t2 === undefined) return [['t (ms)', formatMillis(message.t3)]]
+  if (message.t2 === undefined) return [['t (ms)', formatMsWithoutUnit(message.t3)]]
   return [
-    ['t2 (ms)', formatMillis(message.t2)],
-    ['t3 (ms)', formatMillis(message.t3)],
+    ['t2 (ms)', formatMsWithoutUnit(message.t2)],
+    ['t3 (ms)', formatMsWithoutUnit(message.t3)],
   ]
 }
 

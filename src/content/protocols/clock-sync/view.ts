@@ -2,11 +2,12 @@ import type { MessageLabel, NodeRoleDisplay, NodeState } from '../../../core/eng
 import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
 import type { ClockSyncMessage, ClockSyncState } from './definitions.ts'
-import { formatMillis, formatSignedMillis } from './estimates.ts'
-import { isFirstNode, usesBerkeley } from './rules.ts'
+import { formatMsWithoutUnit, formatSignedMs } from './offset-estimates.ts'
+import { isTimeServerOrCoordinator, usesBerkeley } from './rules.ts'
 
 export function viewClockSyncNode({ context }: NodeState<ClockSyncState>): NodeRoleDisplay {
-  if (isFirstNode(context)) return { kind: 'leader', label: usesBerkeley(context) ? 'coordinator' : 'server' }
+  if (isTimeServerOrCoordinator(context))
+    return { kind: 'leader', label: usesBerkeley(context) ? 'coordinator' : 'server' }
   return { kind: 'follower', label: usesBerkeley(context) ? 'member' : 'client' }
 }
 
@@ -14,8 +15,8 @@ export function viewClockSyncNode({ context }: NodeState<ClockSyncState>): NodeR
 export function getClockSyncVisuals({ context }: NodeState<ClockSyncState>): readonly ProtocolVisual[] {
   const { correction, estimate } = context
   if (!correction) return []
-  const by = formatSignedMillis(correction.byUs)
-  const bound = estimate ? ` ± ${formatMillis(estimate.bound)}` : ''
+  const by = formatSignedMs(correction.byUs)
+  const bound = estimate ? ` ± ${formatMsWithoutUnit(estimate.bound)}` : ''
   const description = `The node’s latest correction of its clock was ${by}${bound} ms.`
   return [createRowVisual('correction', 'Correction', [{ at: 0, text: `${by} ms`, description }])]
 }
@@ -26,10 +27,10 @@ export function labelClockSyncMessage(message: ClockSyncMessage | ClientServerMe
       return { text: 'TIME?', routine: false }
     case 'time': {
       const times = message.t2 === undefined ? [message.t3] : [message.t2, message.t3]
-      return { text: `TIME(${times.map(formatMillis).join(', ')})`, routine: false }
+      return { text: `TIME(${times.map(formatMsWithoutUnit).join(', ')})`, routine: false }
     }
     case 'adjust':
-      return { text: `ADJUST(${formatSignedMillis(message.byUs)})`, routine: false }
+      return { text: `ADJUST(${formatSignedMs(message.byUs)})`, routine: false }
     default:
       return undefined
   }

@@ -17,7 +17,7 @@ export const protocol = defineProtocol(droneSwarmSpec, rules, {
     guards: {
       isInitialSwarmController: 'initial controller',
       isStaleDroneOrder: 'stale order',
-      doOrdersExpire: 'orders expire',
+      doDroneOrdersExpire: 'orders expire',
       canStartSwarmElection: 'can start election',
       canDroneGrantVote: 'can grant vote',
       isNewerSwarmTerm: 'higher term',
@@ -70,7 +70,7 @@ export const protocol = defineProtocol(droneSwarmSpec, rules, {
             { target: '.deciding', actions: 'acceptDroneOrder' },
           ],
           expiryTimeout: [
-            { guard: 'doOrdersExpire', target: '.deciding', actions: ['expireDroneOrder', 'awaitDroneOrders'] },
+            { guard: 'doDroneOrdersExpire', target: '.deciding', actions: ['expireDroneOrder', 'awaitDroneOrders'] },
             { actions: 'keepExpiredDroneOrder' },
           ],
           silenceTimeout: [
@@ -103,7 +103,7 @@ export const protocol = defineProtocol(droneSwarmSpec, rules, {
                 { actions: 'countSwarmVote' },
               ],
               expiryTimeout: [
-                { guard: 'doOrdersExpire', actions: 'expireDroneOrder' },
+                { guard: 'doDroneOrdersExpire', actions: 'expireDroneOrder' },
                 { actions: 'keepExpiredDroneOrder' },
               ],
             },
@@ -119,7 +119,7 @@ export const protocol = defineProtocol(droneSwarmSpec, rules, {
                 { actions: 'renewSwarmQuorumTimer' },
               ],
               expiryTimeout: [
-                { guard: 'doOrdersExpire', actions: 'expireDroneOrder' },
+                { guard: 'doDroneOrdersExpire', actions: 'expireDroneOrder' },
                 { actions: 'keepExpiredDroneOrder' },
               ],
             },

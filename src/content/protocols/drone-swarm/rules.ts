@@ -168,7 +168,7 @@ export function acceptDroneOrder(
 
 export const isDroneActingOnOrder = ({ isActing }: SwarmMemberState): boolean => isActing
 
-export const doOrdersExpire = (_member: SwarmMemberState, { config }: SwarmEventOf<'expiryTimeout'>): boolean =>
+export const doDroneOrdersExpire = (_member: SwarmMemberState, { config }: SwarmEventOf<'expiryTimeout'>): boolean =>
   config.rules['orders-expire']
 
 export function expireDroneOrder(

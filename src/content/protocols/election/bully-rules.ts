@@ -22,13 +22,13 @@ const sendToLower = ({ id, members, announcement }: State, type: 'coordinator' |
 
 // Reasons to start an election
 
-export const hasRestarted = ({ hasCrashed }: State): boolean => hasCrashed
+export const hasBullyNodeRestarted = ({ hasCrashed }: State): boolean => hasCrashed
 
-export const isInitialCoordinator = ({ id, elected }: State): boolean => id === elected
+export const isInitialBullyCoordinator = ({ id, elected }: State): boolean => id === elected
 
-export const startOnCommand = (): Result => ({ effects: [note('startsBully')] })
+export const noteManualElection = (): Result => ({ effects: [note('startsBully')] })
 
-export const startAfterRestart = (): Result => ({ effects: [note('recovers')] })
+export const noteElectionAfterRestart = (): Result => ({ effects: [note('recovers')] })
 
 export function suspectCoordinator({ members, elected }: State): Result {
   const suspects = members.flatMap(({ node, id }) => (id === elected ? node : []))
@@ -39,15 +39,15 @@ export const rejectBullyCommand = ({ elected }: State): Result => ({
   effects: [note(elected === null ? 'alreadyElecting' : 'isCoordinator')],
 })
 
-export const startAgain = (_node: State, { config }: ElectionEventOf<'coordinatorTimeout'>): Result => ({
+export const noteCoordinatorTimeout = (_node: State, { config }: ElectionEventOf<'coordinatorTimeout'>): Result => ({
   effects: [note('getsNoCoordinator', { timeoutMs: config.coordinatorTimeoutMs })],
 })
 
 // Election
 
-export const hasNoHigherNode = (node: State): boolean => getBullyHigherNodes(node).length === 0
+export const hasNoHigherIdNode = (node: State): boolean => getBullyHigherNodes(node).length === 0
 
-export function sendElectionToHigher(node: State, { config }: ElectionEvent): Result {
+export function sendElectionToHigherIds(node: State, { config }: ElectionEvent): Result {
   const higher = getBullyHigherNodes(node)
   if (higher.length === 0) return { patch: { elected: null } }
   const { id, announcement } = node
@@ -76,26 +76,26 @@ export const isFromEndedElection = (
   decidedAt !== null &&
   mono - decidedAt <= msToMicros(config.answerTimeoutMs)
 
-export const answerAndTakeOver = (_node: State, { from }: ElectionEventOf<'election'>): Result => ({
+export const takeOverBullyElection = (_node: State, { from }: ElectionEventOf<'election'>): Result => ({
   effects: [note('takesOver', { from }), send(from, { type: 'answer' })],
 })
 
-export const answerOnly = ({ elected }: State, { from }: ElectionEventOf<'election'>): Result => ({
+export const answerBullyElection = ({ elected }: State, { from }: ElectionEventOf<'election'>): Result => ({
   effects: [note(elected === null ? 'onlyAnswers' : 'answersAfterDeciding', { from }), send(from, { type: 'answer' })],
 })
 
-export const awaitCoordinator = (_node: State, { from, config }: ElectionEventOf<'answer'>): Result => ({
+export const awaitBullyCoordinator = (_node: State, { from, config }: ElectionEventOf<'answer'>): Result => ({
   effects: [
     note('standsDown', { from }),
     ...(config.rules['coordinator-timeout'] ? [startDeadline('coordinator', config.coordinatorTimeoutMs)] : []),
   ],
 })
 
-export const ignoreAnswer = (_node: State, { from }: ElectionEventOf<'answer'>): Result => ({
+export const ignoreBullyAnswer = (_node: State, { from }: ElectionEventOf<'answer'>): Result => ({
   effects: [note('extraAnswer', { from }, 'routine')],
 })
 
-export const stopAnswerTimer = (): Result => ({ effects: [stopTimer('answer')] })
+export const stopBullyAnswerTimer = (): Result => ({ effects: [stopTimer('answer')] })
 
 export const stopCoordinatorTimer = (): Result => ({ effects: [stopTimer('coordinator')] })
 
@@ -104,12 +104,12 @@ export const stopCoordinatorTimer = (): Result => ({ effects: [stopTimer('coordi
 export const announceCoordinator = (node: State, { mono, config }: ElectionEvent): Result => ({
   patch: { elected: node.id, suspects: [], decidedAt: mono, announcement: mono },
   effects: [
-    hasNoHigherNode(node) ? note('isHighest') : note('getsNoAnswer', { timeoutMs: config.answerTimeoutMs }),
+    hasNoHigherIdNode(node) ? note('isHighest') : note('getsNoAnswer', { timeoutMs: config.answerTimeoutMs }),
     ...sendToLower({ ...node, announcement: mono }, 'coordinator'),
   ],
 })
 
-export const acceptCoordinator = (
+export const acceptBullyCoordinator = (
   _node: State,
   { type, from, message, mono }: ElectionEventOf<'coordinator' | 'heartbeat'>,
 ): Result => ({
@@ -119,20 +119,20 @@ export const acceptCoordinator = (
 
 // Failure detection by heartbeats
 
-export const startHeartbeats = (_node: State, { config }: ElectionEvent): Result =>
+export const startBullyHeartbeats = (_node: State, { config }: ElectionEvent): Result =>
   config.detection === 'heartbeat' ? { effects: [startTimer('heartbeat', config.heartbeatMs)] } : {}
 
-export const sendHeartbeats = (node: State): Result => ({ effects: sendToLower(node, 'heartbeat') })
+export const sendBullyHeartbeats = (node: State): Result => ({ effects: sendToLower(node, 'heartbeat') })
 
-export const stopHeartbeats = (): Result => ({ effects: [stopTimer('heartbeat')] })
+export const stopBullyHeartbeats = (): Result => ({ effects: [stopTimer('heartbeat')] })
 
-/** The timeout allows for a slow heartbeat, and for an election, during which the coordinator sends none. */
-export const watchCoordinator = (_node: State, { config }: ElectionEvent): Result =>
+/** Starts the failure detector. Its timeout allows for a slow heartbeat, and for the pause during an election. */
+export const monitorCoordinator = (_node: State, { config }: ElectionEvent): Result =>
   config.detection === 'heartbeat'
     ? { effects: [startDeadline('detector', config.heartbeatMs + 2 * config.answerTimeoutMs)] }
     : {}
 
-export const stopWatching = (): Result => ({ effects: [stopTimer('detector')] })
+export const stopMonitoringCoordinator = (): Result => ({ effects: [stopTimer('detector')] })
 
 export const isFromCoordinator = ({ elected }: State, { message }: ElectionEventOf<'heartbeat'>): boolean =>
   message.id === elected

@@ -20,19 +20,23 @@ function getAssumptions({ algorithm, skipCrashed, ackTimeoutMs, answerTimeoutMs 
 
 /** The leader is a non-participant too. */
 const nonParticipantTransitions = {
-  op: { guard: 'isElectCommand', target: 'participant', actions: ['becomeParticipant', 'startRingElection'] },
+  op: { guard: 'isElectCommand', target: 'participant', actions: ['joinRingElection', 'startRingElection'] },
   election: [
-    { guard: 'hasSuspectedId', target: 'participant', actions: ['acknowledge', 'discardAndRestart'] },
-    { guard: 'isOwnId', target: 'leader', actions: ['acknowledge', 'announceElected'] },
-    { guard: 'isLargerId', target: 'participant', actions: ['acknowledge', 'becomeParticipant', 'forwardLargerId'] },
-    { target: 'participant', actions: ['acknowledge', 'becomeParticipant', 'replaceSmallerId'] },
+    { guard: 'carriesSuspectedId', target: 'participant', actions: ['ackRingMessage', 'discardAndRestartElection'] },
+    { guard: 'isOwnCandidateId', target: 'leader', actions: ['ackRingMessage', 'announceRingLeader'] },
+    {
+      guard: 'isLargerCandidateId',
+      target: 'participant',
+      actions: ['ackRingMessage', 'joinRingElection', 'forwardLargerId'],
+    },
+    { target: 'participant', actions: ['ackRingMessage', 'joinRingElection', 'replaceSmallerId'] },
   ],
 } as const
 
-const onCommandToElect = { guard: 'isElectCommand', target: 'awaitingAnswer', actions: 'startOnCommand' } as const
+const onCommandToElect = { guard: 'isElectCommand', target: 'awaitingAnswer', actions: 'noteManualElection' } as const
 const onElectionAfterDeciding = [
-  { guard: 'isFromEndedElection', actions: 'answerOnly' },
-  { target: 'awaitingAnswer', actions: 'answerAndTakeOver' },
+  { guard: 'isFromEndedElection', actions: 'answerBullyElection' },
+  { target: 'awaitingAnswer', actions: 'takeOverBullyElection' },
 ] as const
 
 /**
@@ -120,8 +124,8 @@ export const protocol = defineProtocol(
           on: {
             start: [
               { guard: 'isChangRoberts', target: 'changRoberts', actions: 'rejoinRing' },
-              { guard: 'hasRestarted', target: 'bully.awaitingAnswer', actions: 'startAfterRestart' },
-              { guard: 'isInitialCoordinator', target: 'bully.coordinator' },
+              { guard: 'hasBullyNodeRestarted', target: 'bully.awaitingAnswer', actions: 'noteElectionAfterRestart' },
+              { guard: 'isInitialBullyCoordinator', target: 'bully.coordinator' },
               { target: 'bully' },
             ],
           },
@@ -129,30 +133,34 @@ export const protocol = defineProtocol(
         changRoberts: {
           initial: 'nonParticipant',
           on: {
-            op: { actions: 'rejectRingCommand' },
+            op: { actions: 'rejectRingElectionCommand' },
             elected: [
-              { guard: 'hasSuspectedId', target: '.participant', actions: ['acknowledge', 'discardAndRestart'] },
-              { guard: 'isOwnId', actions: ['acknowledge', 'endAnnouncement'] },
-              { target: '.nonParticipant', actions: ['acknowledge', 'recordLeader'] },
+              {
+                guard: 'carriesSuspectedId',
+                target: '.participant',
+                actions: ['ackRingMessage', 'discardAndRestartElection'],
+              },
+              { guard: 'isOwnCandidateId', actions: ['ackRingMessage', 'endLeaderAnnouncement'] },
+              { target: '.nonParticipant', actions: ['ackRingMessage', 'recordRingLeader'] },
             ],
-            ack: { actions: 'recordAck' },
-            rejoin: { actions: 'stopSkipping' },
+            ack: { actions: 'recordRingAck' },
+            rejoin: { actions: 'readmitRejoinedNode' },
             ackTimeout: [
-              { guard: 'isOwnerSilent', target: '.participant', actions: 'skipAndRestart' },
-              { actions: 'skipSuccessor' },
+              { guard: 'isCandidateUnresponsive', target: '.participant', actions: 'skipAndRestartElection' },
+              { actions: 'skipCrashedSuccessor' },
             ],
           },
           states: {
             nonParticipant: { on: nonParticipantTransitions },
             participant: {
-              always: { guard: 'isAloneOnRing', target: 'leader', actions: 'leadAlone' },
+              always: { guard: 'isAloneOnRing', target: 'leader', actions: 'electSelfOnEmptyRing' },
               on: {
                 election: [
-                  { guard: 'hasSuspectedId', actions: ['acknowledge', 'discardAndRestart'] },
-                  { guard: 'isOwnId', target: 'leader', actions: ['acknowledge', 'announceElected'] },
-                  { guard: 'isLargerId', actions: ['acknowledge', 'forwardLargerId'] },
-                  { guard: 'isRestartedElection', actions: ['acknowledge', 'replaceSmallerId'] },
-                  { actions: ['acknowledge', 'discardSmallerId'] },
+                  { guard: 'carriesSuspectedId', actions: ['ackRingMessage', 'discardAndRestartElection'] },
+                  { guard: 'isOwnCandidateId', target: 'leader', actions: ['ackRingMessage', 'announceRingLeader'] },
+                  { guard: 'isLargerCandidateId', actions: ['ackRingMessage', 'forwardLargerId'] },
+                  { guard: 'isRestartedElection', actions: ['ackRingMessage', 'replaceSmallerId'] },
+                  { actions: ['ackRingMessage', 'discardSmallerId'] },
                 ],
               },
             },
@@ -163,42 +171,42 @@ export const protocol = defineProtocol(
           initial: 'follower',
           on: {
             op: { actions: 'rejectBullyCommand' },
-            election: { actions: 'answerOnly' },
-            answer: { actions: 'ignoreAnswer' },
-            coordinator: { target: '.follower', actions: 'acceptCoordinator' },
-            heartbeat: { guard: 'isFromHigherCoordinator', target: '.follower', actions: 'acceptCoordinator' },
+            election: { actions: 'answerBullyElection' },
+            answer: { actions: 'ignoreBullyAnswer' },
+            coordinator: { target: '.follower', actions: 'acceptBullyCoordinator' },
+            heartbeat: { guard: 'isFromHigherCoordinator', target: '.follower', actions: 'acceptBullyCoordinator' },
           },
           states: {
             follower: {
-              entry: 'watchCoordinator',
-              exit: 'stopWatching',
+              entry: 'monitorCoordinator',
+              exit: 'stopMonitoringCoordinator',
               on: {
                 op: [onCommandToElect, { target: 'awaitingAnswer', actions: 'suspectCoordinator' }],
                 election: onElectionAfterDeciding,
-                heartbeat: { guard: 'isFromCoordinator', actions: 'watchCoordinator' },
+                heartbeat: { guard: 'isFromCoordinator', actions: 'monitorCoordinator' },
                 detectorTimeout: { target: 'awaitingAnswer', actions: 'suspectCoordinator' },
               },
             },
             awaitingAnswer: {
-              entry: 'sendElectionToHigher',
-              exit: 'stopAnswerTimer',
-              always: { guard: 'hasNoHigherNode', target: 'coordinator', actions: 'announceCoordinator' },
+              entry: 'sendElectionToHigherIds',
+              exit: 'stopBullyAnswerTimer',
+              always: { guard: 'hasNoHigherIdNode', target: 'coordinator', actions: 'announceCoordinator' },
               on: {
-                answer: { target: 'awaitingCoordinator', actions: 'awaitCoordinator' },
+                answer: { target: 'awaitingCoordinator', actions: 'awaitBullyCoordinator' },
                 answerTimeout: { target: 'coordinator', actions: 'announceCoordinator' },
               },
             },
             awaitingCoordinator: {
               exit: 'stopCoordinatorTimer',
-              on: { coordinatorTimeout: { target: 'awaitingAnswer', actions: 'startAgain' } },
+              on: { coordinatorTimeout: { target: 'awaitingAnswer', actions: 'noteCoordinatorTimeout' } },
             },
             coordinator: {
-              entry: 'startHeartbeats',
-              exit: 'stopHeartbeats',
+              entry: 'startBullyHeartbeats',
+              exit: 'stopBullyHeartbeats',
               on: {
                 op: onCommandToElect,
                 election: onElectionAfterDeciding,
-                heartbeatTimeout: { actions: ['sendHeartbeats', 'startHeartbeats'] },
+                heartbeatTimeout: { actions: ['sendBullyHeartbeats', 'startBullyHeartbeats'] },
               },
             },
           },

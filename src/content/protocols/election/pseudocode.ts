@@ -12,7 +12,7 @@ to start an election                        @ ${RING} on:op
   if not a participant                      @ if:isElectCommand | note:alreadyElecting eval:mayStart
     participant := true; elected := ⊥
     send ELECTION(own id) to the successor  @ send:election eval:ringSend
-on ELECTION(id)                             @ ${RING} on:election !do:discardAndRestart
+on ELECTION(id)                             @ ${RING} on:election !do:discardAndRestartElection
   if id > own id                            @ eval:isLarger
     participant := true; elected := ⊥
     forward ELECTION(id)                    @ eval:ringSend
@@ -26,7 +26,7 @@ on ELECTION(id)                             @ ${RING} on:election !do:discardAnd
     no other node has this id, so it is the highest   @ rule:unique-ids
     participant := false; elected := id
     send ELECTED(id)                        @ eval:ringSend
-on ELECTED(id)                              @ ${RING} on:elected !do:discardAndRestart
+on ELECTED(id)                              @ ${RING} on:elected !do:discardAndRestartElection
   if id ≠ own id                            @ eval:isOther
     participant := false; elected := id     @ eval:elected
     forward ELECTED(id)                     @ eval:ringSend
@@ -37,7 +37,7 @@ acknowledge every message                   @ ${RING} only:skipCrashed send:ack 
 on ACK, stop waiting for it                 @ ${RING} only:skipCrashed on:ack routine
 on an ACK timeout                           @ ${RING} only:skipCrashed on:ackTimeout
   suspect the successor and skip it         @ eval:skipped
-  resend the message to the next node       @ do:skipSuccessor eval:ringSend
+  resend the message to the next node       @ do:skipCrashedSuccessor eval:ringSend
 if a message has a skipped node’s id        @ ${RING} only:skipCrashed only:discardSuspected note:restartsRing
   discard it instead of sending it
   restart the election with own id          @ eval:ringSend
@@ -47,12 +47,12 @@ on REJOIN, stop skipping the sender         @ ${RING} only:skipCrashed note:stop
 # Bully election
 on suspecting the coordinator               @ ${BULLY} do:suspectCoordinator
   start an election that leaves it out      @ eval:suspect
-on a restart or a command                   @ ${BULLY} do:startAfterRestart | do:startOnCommand | note:alreadyElecting
+on a restart or a command                   @ ${BULLY} do:noteElectionAfterRestart | do:noteManualElection | note:alreadyElecting
   start an election, unless one is running  @ eval:isIdle
 on ELECTION from a lower id                 @ ${BULLY} on:election
   send ANSWER
   start an election, unless one is running or the ELECTION is late   @ eval:takesOver
-to start an election                        @ ${BULLY} do:sendElectionToHigher
+to start an election                        @ ${BULLY} do:sendElectionToHigherIds
   elected := ⊥
   if there is a higher id to ask            @ eval:hasHigher
     send ELECTION to all higher ids
@@ -72,7 +72,7 @@ on COORDINATOR(id)                          @ ${BULLY} on:coordinator
 ## Failure detection
 the coordinator sends HEARTBEAT periodically   @ ${BULLY} only:detection=heartbeat on:heartbeatTimeout routine
 on HEARTBEAT(id)                            @ ${BULLY} only:detection=heartbeat on:heartbeat routine
-  if id > elected, set elected := id        @ do:acceptCoordinator eval:elected
+  if id > elected, set elected := id        @ do:acceptBullyCoordinator eval:elected
   restart the failure detection timer       @ timer:detector routine
 if that timer expires, suspect the coordinator   @ ${BULLY} only:detection=heartbeat on:detectorTimeout
 `
@@ -89,10 +89,11 @@ const compareIds =
 const evaluators = {
   mayStart: ({ has }: Step): PseudocodeLineEvaluation =>
     has('in:changRoberts.participant') ? [false, 'participant is true'] : [true, 'participant was false'],
-  isLarger: compareIds(({ has }) => has('if:isLargerId')),
-  isSmaller: (step: Step) => step.has('!if:isLargerId') && compareIds(({ has }) => has('else:isOwnId'))(step),
-  isOwn: (step: Step) => step.has('if:isOwnId') && compareIds(() => true)(step),
-  isOther: compareIds(({ has }) => has('else:isOwnId')),
+  isLarger: compareIds(({ has }) => has('if:isLargerCandidateId')),
+  isSmaller: (step: Step) =>
+    step.has('!if:isLargerCandidateId') && compareIds(({ has }) => has('else:isOwnCandidateId'))(step),
+  isOwn: (step: Step) => step.has('if:isOwnCandidateId') && compareIds(() => true)(step),
+  isOther: compareIds(({ has }) => has('else:isOwnCandidateId')),
   ringSend(step: Step) {
     const sends = (['election', 'elected'] as const).flatMap((type) =>
       getStepSends<ElectionEventOf<typeof type>['message']>(step, type),

@@ -53,22 +53,22 @@ export const isChangRoberts = ({ algorithm }: State): boolean => algorithm === '
 
 export const isElectCommand = (_node: State, { op }: ElectionEventOf<'op'>): boolean => op.op === 'elect'
 
-export const isLargerId = (node: State, { message, config }: OnElection): boolean =>
+export const isLargerCandidateId = (node: State, { message, config }: OnElection): boolean =>
   message.id > getElectionIdInUse(node, config)
 
-export const isOwnId = (node: State, { message, config }: ElectionEventOf<'election' | 'elected'>): boolean =>
+export const isOwnCandidateId = (node: State, { message, config }: ElectionEventOf<'election' | 'elected'>): boolean =>
   message.id === getElectionIdInUse(node, config)
 
 export const isAloneOnRing = (node: State): boolean => findRingSuccessor(node) === undefined
 
-export const becomeParticipant = (node: State, { config }: ElectionEvent): Result => ({
+export const joinRingElection = (node: State, { config }: ElectionEvent): Result => ({
   patch: { id: getElectionIdInUse(node, config), elected: null },
 })
 
 export const startRingElection = (node: State, { config }: ElectionEventOf<'op'>): Result =>
   sendToSuccessor(node, [{ type: 'election', id: node.id }], config, note('startsRing', { id: node.id }))
 
-export const rejectRingCommand = (node: State, event: ElectionEventOf<'op'>): Result => ({
+export const rejectRingElectionCommand = (node: State, event: ElectionEventOf<'op'>): Result => ({
   effects: [note(isElectCommand(node, event) ? 'alreadyElecting' : 'ringHasNoDetector')],
 })
 
@@ -86,27 +86,30 @@ export function discardSmallerId(node: State, { message, config }: OnElection): 
   return sendToSuccessor(node, [message], config, note('forwardsSmaller', values, 'surprising'))
 }
 
-export const announceElected = (node: State, { message: { id }, config }: OnElection): Result =>
+export const announceRingLeader = (node: State, { message: { id }, config }: OnElection): Result =>
   withPatch({ id, elected: id }, sendToSuccessor(node, [{ type: 'elected', id }], config, note('winsRing', { id })))
 
-export const leadAlone = ({ id }: State): Result => ({ patch: { elected: id }, effects: [note('leadsAlone')] })
+export const electSelfOnEmptyRing = ({ id }: State): Result => ({
+  patch: { elected: id },
+  effects: [note('leadsAlone')],
+})
 
 // Announcement
 
-export const recordLeader = (node: State, { message, config }: ElectionEventOf<'elected'>): Result =>
+export const recordRingLeader = (node: State, { message, config }: ElectionEventOf<'elected'>): Result =>
   withPatch({ elected: message.id }, sendToSuccessor(node, [message], config, note('learnsLeader', { id: message.id })))
 
-export const endAnnouncement = (_node: State, { message: { id } }: ElectionEventOf<'elected'>): Result => ({
+export const endLeaderAnnouncement = (_node: State, { message: { id } }: ElectionEventOf<'elected'>): Result => ({
   effects: [note('announcementReturns', { id })],
 })
 
 // Crashed successors. The paper assumes that no node crashes.
 
-export const acknowledge = (_node: State, { from, config }: ElectionEventOf<'election' | 'elected'>): Result =>
+export const ackRingMessage = (_node: State, { from, config }: ElectionEventOf<'election' | 'elected'>): Result =>
   config.skipCrashed ? { effects: [send(from, { type: 'ack' })] } : {}
 
-/** A late ACK does not end a suspicion. Otherwise a slow link would duplicate a message in every round. */
-export function recordAck({ unacknowledged }: State, { from, config }: ElectionEventOf<'ack'>): Result {
+/** Records an ACK. A late one does not end a suspicion, or a slow link would duplicate a message in every round. */
+export function recordRingAck({ unacknowledged }: State, { from, config }: ElectionEventOf<'ack'>): Result {
   const index = unacknowledged.findIndex(({ to }) => to === from)
   if (index < 0) return {}
   return {
@@ -124,10 +127,12 @@ const getUnacknowledged = ({ unacknowledged }: State) => unacknowledged.map(({ m
 const findOverdueId = (node: State): number | undefined =>
   findSuspectedId(node, [node.unacknowledged[0]?.to ?? ''], getUnacknowledged(node))
 
-export const hasSuspectedId = (node: State, { message, config }: ElectionEventOf<'election' | 'elected'>): boolean =>
-  config.discardSuspected && findSuspectedId(node, node.suspects, [message]) !== undefined
+export const carriesSuspectedId = (
+  node: State,
+  { message, config }: ElectionEventOf<'election' | 'elected'>,
+): boolean => config.discardSuspected && findSuspectedId(node, node.suspects, [message]) !== undefined
 
-export const isOwnerSilent = (node: State, { config }: ElectionEventOf<'ackTimeout'>): boolean =>
+export const isCandidateUnresponsive = (node: State, { config }: ElectionEventOf<'ackTimeout'>): boolean =>
   config.discardSuspected && findOverdueId(node) !== undefined
 
 export const isRestartedElection = (_node: State, { message }: OnElection): boolean => message.isRestart === true
@@ -149,21 +154,23 @@ function restart(node: State, discardedId: number, config: ElectionConfig): Resu
   )
 }
 
-export const skipSuccessor = (node: State, { config }: ElectionEventOf<'ackTimeout'>): Result =>
+export const skipCrashedSuccessor = (node: State, { config }: ElectionEventOf<'ackTimeout'>): Result =>
   skip(node, config, (skipping) => sendToSuccessor(skipping, getUnacknowledged(node), config))
 
-export const skipAndRestart = (node: State, { config }: ElectionEventOf<'ackTimeout'>): Result =>
+export const skipAndRestartElection = (node: State, { config }: ElectionEventOf<'ackTimeout'>): Result =>
   skip(node, config, (skipping) => restart(skipping, findOverdueId(node) ?? 0, config))
 
-export const discardAndRestart = (node: State, { message, config }: ElectionEventOf<'election' | 'elected'>): Result =>
-  restart(node, message.id, config)
+export const discardAndRestartElection = (
+  node: State,
+  { message, config }: ElectionEventOf<'election' | 'elected'>,
+): Result => restart(node, message.id, config)
 
 export const rejoinRing = ({ self, members, hasCrashed }: State, { config }: ElectionEventOf<'start'>): Result =>
   hasCrashed && config.skipCrashed
     ? { effects: members.flatMap(({ node }) => (node === self ? [] : send(node, { type: 'rejoin' }))) }
     : {}
 
-export const stopSkipping = ({ suspects }: State, { from }: ElectionEventOf<'rejoin'>): Result =>
+export const readmitRejoinedNode = ({ suspects }: State, { from }: ElectionEventOf<'rejoin'>): Result =>
   suspects.includes(from)
     ? {
         patch: { suspects: suspects.filter((suspect) => suspect !== from) },

@@ -6,7 +6,7 @@ import { runScenarioWithChecks } from '../testing/run-scenario-with-checks.ts'
 import { clusterTestScenario } from '../testing/scenario-builders.ts'
 import type { ElectionNodeState } from './definitions.ts'
 import { protocol } from './protocol.ts'
-import { createElectionRun, startElectionAt, suspectCoordinatorAt } from './testing/election-scenario.ts'
+import { createElectionTestScenario, electCommandsAt, suspectCoordinatorAt } from './testing/election-scenario.ts'
 
 const T = 10
 const SIZES = [2, 3, 4, 5, 6, 9]
@@ -33,7 +33,7 @@ const permute = (ids: readonly number[]): number[][] =>
 
 describe('Chang–Roberts', () => {
   const startAll = (n: number, knobs: NonNullable<Scenario['knobs']>) =>
-    createElectionRun(n, knobs, startElectionAt(0, ...getNodes(n)))
+    createElectionTestScenario(n, knobs, electCommandsAt(0, ...getNodes(n)))
 
   test.each(SIZES)('if all %i nodes start, ELECTION is sent 2n − 1 to n(n + 1)/2 times', (n) => {
     expect(run(startAll(n, { order: 'ascending' })).sent).toEqual({ election: 2 * n - 1, elected: n })
@@ -52,26 +52,28 @@ describe('Chang–Roberts', () => {
   })
 
   test.each(SIZES)('one initiator among %i nodes needs 2n to 3n − 1 messages and as many delays', (n) => {
-    const [best, worst] = [`n${n}`, 'n1'].map((node) => run(createElectionRun(n, {}, startElectionAt(0, node))))
+    const [best, worst] = [`n${n}`, 'n1'].map((node) =>
+      run(createElectionTestScenario(n, {}, electCommandsAt(0, node))),
+    )
     expect(best).toMatchObject({ total: 2 * n, durationMs: 2 * n * T, violated: [] })
     expect(worst).toMatchObject({ total: 3 * n - 1, durationMs: (3 * n - 1) * T, violated: [] })
   })
 
   test.each(SIZES)('skipping adds one ACK per message among %i running nodes, and changes nothing else', (n) => {
-    const scripts = [['n1'], [`n${n}`], getNodes(n)].map((nodes) => startElectionAt(0, ...nodes))
+    const scripts = [['n1'], [`n${n}`], getNodes(n)].map((nodes) => electCommandsAt(0, ...nodes))
     for (const [order, script] of scripts.flatMap((one) => [
       ['ascending', one] as const,
       ['descending', one] as const,
     ])) {
-      const { sent, total, durationMs } = run(createElectionRun(n, { order }, script))
-      const skipping = run(createElectionRun(n, { order, skipCrashed: true }, script))
+      const { sent, total, durationMs } = run(createElectionTestScenario(n, { order }, script))
+      const skipping = run(createElectionTestScenario(n, { order, skipCrashed: true }, script))
       expect([skipping.sent, skipping.durationMs]).toEqual([{ ...sent, ack: total }, durationMs])
     }
   })
 
   test('a second election costs as much as the first', () => {
-    const script = [0, 300].flatMap((atMs) => startElectionAt(atMs, 'n1'))
-    expect(run(createElectionRun(4, { ids: '3, 32, 0, 6' }, script))).toMatchObject({
+    const script = [0, 300].flatMap((atMs) => electCommandsAt(atMs, 'n1'))
+    expect(run(createElectionTestScenario(4, { ids: '3, 32, 0, 6' }, script))).toMatchObject({
       total: 18,
       elected: [32, 32, 32, 32],
     })
@@ -87,17 +89,24 @@ describe('Chang–Roberts', () => {
   })
 
   test('a crashed node stops the election unless it is skipped, and rejoins after a restart', () => {
-    const script = [crashAt(0, 'n4'), ...startElectionAt(1, 'n1')]
-    expect(run(createElectionRun(4, {}, script)).violated).toEqual(['election-terminates'])
-    const skipping = createElectionRun(4, { skipCrashed: true }, script)
+    const script = [crashAt(0, 'n4'), ...electCommandsAt(1, 'n1')]
+    expect(run(createElectionTestScenario(4, {}, script)).violated).toEqual(['election-terminates'])
+    const skipping = createElectionTestScenario(4, { skipCrashed: true }, script)
     expect(run(skipping)).toMatchObject({ elected: [3, 3, 3, null], violated: [] })
-    const later = [...script, { atMs: 300, do: 'restart', node: 'n4' } as const, ...startElectionAt(320, 'n4')]
+    const later = [...script, { atMs: 300, do: 'restart', node: 'n4' } as const, ...electCommandsAt(320, 'n4')]
     expect(run(skipping, { script: later })).toMatchObject({ elected: [4, 4, 4, 4], violated: [] })
   })
 
   test.each([5, 45])('if the highest node crashes at %i ms, its id circulates unless it is discarded', (atMs) => {
     const crash = (discardSuspected: boolean) =>
-      run(createElectionRun(4, { skipCrashed: true, discardSuspected }, startElectionAt(0, 'n4'), crashAt(atMs, 'n4')))
+      run(
+        createElectionTestScenario(
+          4,
+          { skipCrashed: true, discardSuspected },
+          electCommandsAt(0, 'n4'),
+          crashAt(atMs, 'n4'),
+        ),
+      )
     expect(crash(false).violated).toEqual(['election-terminates'])
     expect(crash(true)).toMatchObject({ elected: [3, 3, 3, null], violated: [] })
   })
@@ -129,7 +138,7 @@ describe('bully', () => {
     const nodes = byRank(n, order)
     const detectAt = (index: number) =>
       run(
-        createElectionRun(
+        createElectionTestScenario(
           n,
           { ...bully, order },
           crashAt(0, nodes.at(-1) ?? ''),
@@ -149,25 +158,27 @@ describe('bully', () => {
 
   test.each(sizesAndOrders)('if all %i nodes run, with %s ids, each starts one election', (n, order) => {
     const pairs = (n * (n - 1)) / 2
-    const { sent } = run(createElectionRun(n, { ...bully, order }, startElectionAt(0, byRank(n, order)[0] ?? '')))
+    const { sent } = run(
+      createElectionTestScenario(n, { ...bully, order }, electCommandsAt(0, byRank(n, order)[0] ?? '')),
+    )
     expect(sent).toEqual({ election: pairs, answer: pairs, coordinator: n - 1 })
   })
 
   test('the counts do not depend on the order of arrival', () => {
     for (let seed = 1; seed <= 5; seed++) {
-      const election = createElectionRun(6, bully, crashAt(0, 'n6'), suspectCoordinatorAt(0, 'n1'))
+      const election = createElectionTestScenario(6, bully, crashAt(0, 'n6'), suspectCoordinatorAt(0, 'n1'))
       const { sent } = run(election, { seed, network: { delayMs: [7, 10] } })
       expect(sent).toEqual({ election: 14, answer: 10, coordinator: 4 })
     }
   })
 
   test('a timeout below the round trip elects a second coordinator', () => {
-    const { violated } = run(createElectionRun(3, { ...bully, answerTimeoutMs: 19 }, startElectionAt(0, 'n1')))
+    const { violated } = run(createElectionTestScenario(3, { ...bully, answerTimeoutMs: 19 }, electCommandsAt(0, 'n1')))
     expect(violated).toContain('one-coordinator')
   })
 
   test.each(['answerTimeoutMs', 'coordinatorTimeoutMs'])('the election ends even if %s is far too short', (knob) => {
-    const { total, elected } = run(createElectionRun(8, { ...bully, [knob]: 1 }, startElectionAt(0, 'n1')))
+    const { total, elected } = run(createElectionTestScenario(8, { ...bully, [knob]: 1 }, electCommandsAt(0, 'n1')))
     expect(total).toBeLessThan(2000)
     expect(elected).not.toContain(null)
   })
@@ -178,7 +189,7 @@ describe('bully', () => {
       ...suspectCoordinatorAt(0, 'n3'),
       { atMs: 100, do: 'restart', node: 'n4' } as const,
     ]
-    expect(run(createElectionRun(4, bully, script))).toMatchObject({
+    expect(run(createElectionTestScenario(4, bully, script))).toMatchObject({
       sent: { coordinator: 5 },
       elected: [4, 4, 4, 4],
       violated: [],
@@ -187,12 +198,12 @@ describe('bully', () => {
 
   test('announcements that cross after a restart leave the nodes divided, until heartbeats repair it', () => {
     const script = [...crashAndRestart(0, 'n3', 50), ...suspectCoordinatorAt(55, 'n2')]
-    expect(run(createElectionRun(3, bully, script))).toMatchObject({
+    expect(run(createElectionTestScenario(3, bully, script))).toMatchObject({
       elected: [2, 3, 3],
       violated: ['same-coordinator'],
       undecided: ['highest-id-coordinates'],
     })
-    expect(run(createElectionRun(3, { ...bully, detection: 'heartbeat' }, script))).toMatchObject({
+    expect(run(createElectionTestScenario(3, { ...bully, detection: 'heartbeat' }, script))).toMatchObject({
       elected: [3, 3, 3],
       violated: [],
     })
@@ -200,13 +211,13 @@ describe('bully', () => {
 
   test('the restart of a low node does not excuse two higher coordinators', () => {
     const script = [...crashAndRestart(0, 'n1', 5), ...suspectCoordinatorAt(6, 'n2')]
-    expect(run(createElectionRun(3, bully, script)).violated).toContain('one-coordinator')
+    expect(run(createElectionTestScenario(3, bully, script)).violated).toContain('one-coordinator')
   })
 
   test('an election that starts just after another one needs no coordinator timeout', () => {
     const first = [crashAt(0, 'n5'), ...suspectCoordinatorAt(0, 'n4')]
     const again = (...script: Scenario['script']) =>
-      run(createElectionRun(5, bully, first, script), { rulesOff: ['coordinator-timeout'] })
+      run(createElectionTestScenario(5, bully, first, script), { rulesOff: ['coordinator-timeout'] })
     expect(again(crashAt(11, 'n4'), ...suspectCoordinatorAt(11, 'n1'))).toMatchObject({
       durationMs: 4 * T,
       violated: [],
@@ -215,18 +226,20 @@ describe('bully', () => {
   })
 
   test('with heartbeats, the nodes detect a crash by themselves', () => {
-    const { elected, violated } = run(createElectionRun(4, { ...bully, detection: 'heartbeat' }, crashAt(300, 'n4')))
+    const { elected, violated } = run(
+      createElectionTestScenario(4, { ...bully, detection: 'heartbeat' }, crashAt(300, 'n4')),
+    )
     expect([elected, violated]).toEqual([[3, 3, 3, null], []])
   })
 })
 
 test('a command that does not apply is explained', () => {
   const notes = (knobs: NonNullable<Scenario['knobs']>, ...script: Scenario['script']) =>
-    runTestScenario(clusterTestScenario(protocol, createElectionRun(3, knobs, script)), protocol).notes(
+    runTestScenario(clusterTestScenario(protocol, createElectionTestScenario(3, knobs, script)), protocol).notes(
       'alreadyElecting',
       'isCoordinator',
     )
-  expect(notes({}, ...startElectionAt(0, 'n1', 'n1'))).toEqual(['alreadyElecting n1@0'])
+  expect(notes({}, ...electCommandsAt(0, 'n1', 'n1'))).toEqual(['alreadyElecting n1@0'])
   expect(notes({ algorithm: 'bully' }, ...suspectCoordinatorAt(0, 'n3', 'n1', 'n1'))).toEqual([
     'isCoordinator n3@0',
     'alreadyElecting n1@0',

@@ -51,7 +51,7 @@ export function initFloodSetNode({
   }
 }
 
-export const getFloodSetRounds = ({ f, rounds, roundMs, rules }: FloodSetConfig): RoundSchedule => ({
+export const getFloodSetRoundSchedule = ({ f, rounds, roundMs, rules }: FloodSetConfig): RoundSchedule => ({
   startsAtMs: roundMs / 2,
   roundMs,
   count: Math.ceil(rounds) || (rules['f-plus-one-rounds'] ? f + 1 : Math.max(1, f)),
@@ -131,4 +131,4 @@ export const floodSetSpec = defineProtocolSpec({
 export type FloodSetConfig = ProtocolConfigOf<typeof floodSetSpec>
 export type FloodSetEvent = ProtocolEventOf<typeof floodSetSpec>
 export type FloodSetMessageEvent = Extract<FloodSetEvent, { readonly type: 'values' }>
-export type FloodSetResult = HandlerResult<FloodSetState>
+export type FloodSetHandlerResult = HandlerResult<FloodSetState>

@@ -6,13 +6,13 @@ import {
   validateConsensusInputs,
 } from '../../../core/protocol-kit/consensus.ts'
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
-import { floodSetSpec, getFloodSetRounds, initFloodSetNode, type FloodSetConfig } from './definitions.ts'
+import { floodSetSpec, getFloodSetRoundSchedule, initFloodSetNode, type FloodSetConfig } from './definitions.ts'
 import * as rules from './rules.ts'
 import { getFloodSetVisuals, labelFloodSetMessage, viewFloodSetNode } from './view.ts'
 
 const hasTooFewRounds = ({ rounds, f }: FloodSetConfig): boolean => rounds > 0 && rounds <= f
 
-const onEarlyMessage = { guard: 'isFromLaterRound', actions: 'keepEarlyMessage' } as const
+const onEarlyMessage = { guard: 'isLaterFloodSetRound', actions: 'bufferNextRoundMessage' } as const
 
 /** Consensus in synchronous rounds despite f crashes (Lynch, "Distributed Algorithms", 1996). It decides the minimum. */
 export const protocol = defineProtocol(floodSetSpec, rules, {
@@ -24,7 +24,7 @@ export const protocol = defineProtocol(floodSetSpec, rules, {
   operations: [],
   laneLabels: { learns: 'W = {known}', decides: 'decide {value}', discardsLate: 'too late' },
   assumes: ({ f, roundMs }) => ({ tolerates: ['crash', 'duplicate'], maxCrashes: f, maxDelayMs: roundMs }),
-  rounds: getFloodSetRounds,
+  rounds: getFloodSetRoundSchedule,
   validateSetup: ({ f, inputs }, { length }) =>
     length > f && Number.isInteger(f)
       ? validateConsensusInputs(inputs, length, 99)
@@ -51,25 +51,25 @@ export const protocol = defineProtocol(floodSetSpec, rules, {
   start: initFloodSetNode,
   chart: {
     initial: 'waiting',
-    on: { values: { actions: 'discardLateMessage' } },
+    on: { values: { actions: 'discardPastRoundMessage' } },
     states: {
       waiting: {
         on: {
           start: [
-            { guard: 'isFirstBoot', actions: 'awaitNextRound' },
-            { target: 'stopped', actions: 'stayOutAfterRestart' },
+            { guard: 'isFirstFloodSetBoot', actions: 'awaitNextFloodSetRound' },
+            { target: 'stopped', actions: 'abstainFromFloodSet' },
           ],
           values: onEarlyMessage,
           roundTimeout: { target: 'flooding' },
         },
       },
       flooding: {
-        entry: ['floodKnownValues', 'awaitNextRound'],
-        exit: 'recordFinishedRound',
+        entry: ['floodKnownValues', 'awaitNextFloodSetRound'],
+        exit: 'recordFloodSetRound',
         on: {
-          values: [{ guard: 'isFromCurrentRound', actions: 'addReceivedValues' }, onEarlyMessage],
+          values: [{ guard: 'isCurrentFloodSetRound', actions: 'mergeFloodedValues' }, onEarlyMessage],
           roundTimeout: [
-            { guard: 'isLastRound', target: 'decided', actions: 'decideMinimum' },
+            { guard: 'isLastFloodSetRound', target: 'decided', actions: 'decideMinimumValue' },
             { target: 'flooding', reenter: true },
           ],
         },

@@ -1,7 +1,7 @@
 import type { EngineEffect } from '../../../core/engine/protocol.ts'
 import { startTimerForRound } from '../../../core/protocol-kit/round-timer.ts'
-import { floodSetSpec, formatFloodSetValues, getFloodSetRounds } from './definitions.ts'
-import type { FloodSetEvent, FloodSetMessageEvent, FloodSetResult, FloodSetState } from './definitions.ts'
+import { floodSetSpec, formatFloodSetValues, getFloodSetRoundSchedule } from './definitions.ts'
+import type { FloodSetEvent, FloodSetMessageEvent, FloodSetHandlerResult, FloodSetState } from './definitions.ts'
 
 const { note } = floodSetSpec
 /** The delay of a slow node's messages, in rounds. */
@@ -10,15 +10,15 @@ const SLOW_DELAY_ROUNDS = 1.25
 const unite = (a: readonly number[], b: readonly number[]): readonly number[] =>
   [...new Set([...a, ...b])].toSorted((x, y) => x - y)
 
-export const isFirstBoot = ({ hasCrashed }: FloodSetState): boolean => !hasCrashed
+export const isFirstFloodSetBoot = ({ hasCrashed }: FloodSetState): boolean => !hasCrashed
 
-export const stayOutAfterRestart = (): FloodSetResult => ({ effects: [note('staysOut')] })
+export const abstainFromFloodSet = (): FloodSetHandlerResult => ({ effects: [note('staysOut')] })
 
-export const awaitNextRound = ({ round }: FloodSetState, event: FloodSetEvent): FloodSetResult => ({
-  effects: [startTimerForRound(getFloodSetRounds(event.config), round + 1, event)],
+export const awaitNextFloodSetRound = ({ round }: FloodSetState, event: FloodSetEvent): FloodSetHandlerResult => ({
+  effects: [startTimerForRound(getFloodSetRoundSchedule(event.config), round + 1, event)],
 })
 
-export function floodKnownValues(node: FloodSetState, { config }: FloodSetEvent): FloodSetResult {
+export function floodKnownValues(node: FloodSetState, { config }: FloodSetEvent): FloodSetHandlerResult {
   const { known, early } = node
   const round = node.round + 1
   const message = { type: 'values', round, values: known }
@@ -34,40 +34,46 @@ export function floodKnownValues(node: FloodSetState, { config }: FloodSetEvent)
   }
 }
 
-export const isFromCurrentRound = ({ round }: FloodSetState, { message }: FloodSetMessageEvent): boolean =>
+export const isCurrentFloodSetRound = ({ round }: FloodSetState, { message }: FloodSetMessageEvent): boolean =>
   message.round === round
 
-export function addReceivedValues(node: FloodSetState, { from, message }: FloodSetMessageEvent): FloodSetResult {
+export function mergeFloodedValues(
+  node: FloodSetState,
+  { from, message }: FloodSetMessageEvent,
+): FloodSetHandlerResult {
   const [known, values] = [unite(node.known, message.values), formatFloodSetValues(message.values)]
   if (known.length === node.known.length) return { effects: [note('learnsNothing', { from, values }, 'routine')] }
   return { patch: { known }, effects: [note('learns', { from, values, known: formatFloodSetValues(known) })] }
 }
 
-export const isFromLaterRound = (node: FloodSetState, { message }: FloodSetMessageEvent): boolean =>
+export const isLaterFloodSetRound = (node: FloodSetState, { message }: FloodSetMessageEvent): boolean =>
   message.round > node.round
 
-export const keepEarlyMessage = (
+export const bufferNextRoundMessage = (
   { early }: FloodSetState,
   { from, message }: FloodSetMessageEvent,
-): FloodSetResult => ({
+): FloodSetHandlerResult => ({
   patch: { early: [...early, message] },
   effects: [note('keepsForLater', { from, round: message.round })],
 })
 
-export const discardLateMessage = (_node: FloodSetState, { from, message }: FloodSetMessageEvent): FloodSetResult => ({
+export const discardPastRoundMessage = (
+  _node: FloodSetState,
+  { from, message }: FloodSetMessageEvent,
+): FloodSetHandlerResult => ({
   effects: [
     note('discardsLate', { from, round: message.round, values: formatFloodSetValues(message.values) }, 'surprising'),
   ],
 })
 
-export const recordFinishedRound = ({ history, known }: FloodSetState): FloodSetResult => ({
+export const recordFloodSetRound = ({ history, known }: FloodSetState): FloodSetHandlerResult => ({
   patch: { history: [...history, known] },
 })
 
-export const isLastRound = ({ round }: FloodSetState, { config }: FloodSetEvent): boolean =>
-  round >= getFloodSetRounds(config).count
+export const isLastFloodSetRound = ({ round }: FloodSetState, { config }: FloodSetEvent): boolean =>
+  round >= getFloodSetRoundSchedule(config).count
 
-export function decideMinimum({ known, round }: FloodSetState): FloodSetResult {
+export function decideMinimumValue({ known, round }: FloodSetState): FloodSetHandlerResult {
   const value = Math.min(...known)
   return {
     patch: { decision: value },

@@ -1,11 +1,14 @@
 import type { StateTable, StateTableDefinition, StateTableInput } from '../../../core/engine/state-table-types.ts'
-import { formatFloodSetValues, getFloodSetRounds } from './definitions.ts'
+import { formatFloodSetValues, getFloodSetRoundSchedule } from './definitions.ts'
 import type { FloodSetConfig, FloodSetMessage, FloodSetState } from './definitions.ts'
 
 type Input = StateTableInput<FloodSetState, FloodSetConfig>
 
 function getKnownValuesTable({ servers, config }: Input): StateTable {
-  const count = Math.max(getFloodSetRounds(config).count, ...servers.map(({ context }) => context.history.length))
+  const count = Math.max(
+    getFloodSetRoundSchedule(config).count,
+    ...servers.map(({ context }) => context.history.length),
+  )
   const rounds = Array.from({ length: count }, (_, i) => i + 1)
   return {
     title: 'W in each round',
@@ -35,7 +38,7 @@ export const stateTables: StateTableDefinition = {
     ['W', formatFloodSetValues(values)],
   ],
   messageCost({ servers: { length: n }, config }: Input) {
-    const { count } = getFloodSetRounds(config)
+    const { count } = getFloodSetRoundSchedule(config)
     const total = `${count === config.f + 1 ? '(f + 1)' : count}·n(n − 1) = ${count * n * (n - 1)}`
     return {
       per: 'per run',

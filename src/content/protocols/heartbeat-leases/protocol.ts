@@ -70,7 +70,7 @@ export const protocol = defineProtocol(heartbeatLeasesSpec, rules, {
           probe: { actions: 'relayIndirectProbe' },
           ping: { actions: 'handleHeartbeatProbePing' },
           pong: { actions: 'relayPongToProber' },
-          reached: { actions: 'handlePeerReachedByHelper' },
+          reached: { actions: 'handleIndirectProbeSuccess' },
           probeTimeout: { actions: 'handleHeartbeatProbeTimeout' },
         },
       },
@@ -78,7 +78,7 @@ export const protocol = defineProtocol(heartbeatLeasesSpec, rules, {
         on: {
           beat: { actions: 'grantWorkerTaskLease' },
           silenceTimeout: { actions: 'dropOverdueWorkers' },
-          handoverTimeout: { actions: 'reassignTasks' },
+          handoverTimeout: { actions: 'reassignDeadWorkerTasks' },
         },
       },
       worker: {

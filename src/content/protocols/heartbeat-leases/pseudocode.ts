@@ -4,7 +4,7 @@ import { microsToMs, type Micros } from '../../../core/engine/protocol.ts'
 import { getPhiWindowIfReady } from './definitions.ts'
 import type { HeartbeatConfig, HeartbeatEventOf, HeartbeatInputEvent, HeartbeatState } from './definitions.ts'
 import { getOverduePeers, getSuspicionDeadlines } from './failure-detector.ts'
-import { getHandoverTime, getKeyOwner } from './rules.ts'
+import { getTaskReassignmentTime, getKeyOwner } from './rules.ts'
 
 /** The leases follow Gray and Cheriton 1989, and the indirect probes follow §3.1 of the SWIM paper. */
 const text = `
@@ -98,7 +98,7 @@ const evaluators = {
   },
   leaseIsOver(step: Step): PseudocodeLineEvaluation {
     const { mono, config } = step.event
-    const safeAt = getHandoverTime(step.before, findOrphanedTask(step)?.worker ?? '', config)
+    const safeAt = getTaskReassignmentTime(step.before, findOrphanedTask(step)?.worker ?? '', config)
     return [mono >= safeAt, `now is ${formatMs(mono)}, safe from ${formatMs(safeAt)}`]
   },
   newOwner: (step: Step) =>

@@ -158,7 +158,7 @@ export const relayPongToProber = (
 ): HeartbeatHandlerResult => countProbeMessage(state, send(message.asker, { type: 'reached', target: from }))
 
 /** Marks a suspected peer as alive because another node reached it, and routes requests through that node. */
-export function handlePeerReachedByHelper(
+export function handleIndirectProbeSuccess(
   state: HeartbeatState,
   event: HeartbeatEventOf<'reached'>,
 ): HeartbeatHandlerResult {
@@ -223,7 +223,11 @@ export function dropOverdueWorkers(
 }
 
 /** Returns when a worker's tasks may be reassigned: once its lease has expired, plus a margin for clock drift. */
-export function getHandoverTime({ grantedAt }: HeartbeatState, worker: NodeId, config: HeartbeatConfig): Micros {
+export function getTaskReassignmentTime(
+  { grantedAt }: HeartbeatState,
+  worker: NodeId,
+  config: HeartbeatConfig,
+): Micros {
   if (!config.rules['leases']) return 0
   const durationUs = Math.ceil((msToMicros(config.leaseMs) * (100 + config.clockMarginPct)) / 100)
   return (grantedAt[worker] ?? 0) + durationUs
@@ -233,13 +237,13 @@ const isDropped = ({ peers }: HeartbeatState, id: NodeId): boolean => peers[id]?
 
 function scheduleHandover(state: HeartbeatState, mono: Micros, config: HeartbeatConfig): readonly EngineEffect[] {
   const times = Object.values(ownersOf(state)).flatMap(({ node }) =>
-    isDropped(state, node) ? [getHandoverTime(state, node, config)] : [],
+    isDropped(state, node) ? [getTaskReassignmentTime(state, node, config)] : [],
   )
   return times.length === 0 ? [] : [startTimerUntil('handover', Math.min(...times), mono)]
 }
 
 /** Moves tasks from dead workers whose leases have expired to the least loaded live workers, or retries later. */
-export function reassignTasks(
+export function reassignDeadWorkerTasks(
   state: HeartbeatState,
   { mono, config }: HeartbeatEventOf<'handoverTimeout'>,
 ): HeartbeatHandlerResult {
@@ -247,7 +251,7 @@ export function reassignTasks(
   const notes: EngineEffect[] = []
   const invited = new Set<NodeId>()
   for (const [task, { node, term }] of Object.entries(owners)) {
-    if (!isDropped(state, node) || getHandoverTime(state, node, config) > mono) continue
+    if (!isDropped(state, node) || getTaskReassignmentTime(state, node, config) > mono) continue
     const next = findLeastLoaded(state, owners)
     if (next === undefined) return { effects: [startTimer('handover', config.beatMs)] }
     owners[task] = { node: next, term: term + 1 }

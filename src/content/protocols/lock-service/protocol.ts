@@ -89,7 +89,7 @@ export const protocol = defineProtocol(
         },
         locks: {
           on: {
-            acquire: { actions: 'handleAcquire' },
+            acquire: { actions: 'handleLockAcquire' },
             release: { actions: 'handleLockRelease' },
             leaseTimeout: { actions: 'expireLocks' },
           },

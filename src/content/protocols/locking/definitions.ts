@@ -1,29 +1,29 @@
 import type { Micros, NodeBootInfo, NodeId } from '../../../core/engine/protocol.ts'
 import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ProtocolConfigOf, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { AttemptName, LockRequest, LockTable, TxnEdge } from './lock-table.ts'
-import { parseSitePlacement, type SitePlacement, type TxnOperation } from './schedule.ts'
+import type { TxnAttemptName, LockRequest, LockTable, TxnEdge } from './lock-table.ts'
+import { parseSitePlacement, type LockingSitePlacement, type TxnOperation } from './schedule.ts'
 
 export type LockingMessage =
   | ({ readonly type: 'lock' } & LockRequest)
   | ({ readonly type: 'granted' } & LockRequest)
   | {
       readonly type: 'wait'
-      readonly txn: AttemptName
+      readonly txn: TxnAttemptName
       readonly key: string
-      readonly waitsFor: readonly AttemptName[]
+      readonly waitsFor: readonly TxnAttemptName[]
     }
   /** Releases the lock on `key`, or else all the transaction's locks and its waiting request. */
-  | { readonly type: 'release'; readonly txn: AttemptName; readonly key?: string }
-  | { readonly type: 'abort'; readonly txn: AttemptName; readonly cause: 'died' | 'wounded' | 'victim' }
+  | { readonly type: 'release'; readonly txn: TxnAttemptName; readonly key?: string }
+  | { readonly type: 'abort'; readonly txn: TxnAttemptName; readonly cause: 'died' | 'wounded' | 'victim' }
   /** A site's whole local wait-for graph. `round` is set if it responds to a `confirm`. */
   | { readonly type: 'edges'; readonly edges: readonly TxnEdge[]; readonly round?: number }
   | { readonly type: 'confirm'; readonly round: number }
   | {
       readonly type: 'probe'
       /** The transactions that the probe has passed: first its initiator, last its sender. */
-      readonly path: readonly AttemptName[]
-      readonly to: AttemptName
+      readonly path: readonly TxnAttemptName[]
+      readonly to: TxnAttemptName
       /** Distinguishes the searches of one initiator. */
       readonly round: number
       /** True if a transaction on the path waits for several others, so that there may be a second cycle. */
@@ -33,46 +33,46 @@ export type LockingMessage =
 export type LockingMessageOf<Type extends LockingMessage['type']> = Extract<LockingMessage, { readonly type: Type }>
 
 /** A transaction, as its home site knows it. */
-export interface HomeTransaction {
+export interface HomeSiteTxn {
   /** Also its timestamp, which a restart does not change. */
   readonly number: number
   readonly attempt: number
-  readonly name: AttemptName
+  readonly name: TxnAttemptName
   readonly status: 'planned' | 'running' | 'requesting' | 'blocked' | 'restarting' | 'committed' | 'aborted'
   readonly operations: readonly TxnOperation[]
   /** The number of operations that the client has issued, and the number that this attempt has completed. */
   readonly issued: number
   readonly completed: number
   readonly locks: readonly LockRequest[]
-  readonly waitsFor: readonly AttemptName[]
+  readonly waitsFor: readonly TxnAttemptName[]
   readonly probeRound: number
   /** The searches that this transaction has forwarded during its current wait: `dependent` in the paper. */
   readonly forwardedProbes: readonly string[]
 }
 
-export type LockingTimer = 'step' | 'restart' | 'lockWait' | 'probe'
+export type LockingTimerName = 'step' | 'restart' | 'lockWait' | 'probe'
 
 export interface LockingSiteState {
   readonly self: NodeId
-  readonly placement: SitePlacement
+  readonly placement: LockingSitePlacement
   readonly hasCrashed: boolean
   /** The end of the step of the schedule's last read or write. */
   readonly lastAccessEndsAt: Micros
-  readonly transactions: readonly HomeTransaction[]
+  readonly transactions: readonly HomeSiteTxn[]
   /** The highest transaction number that the site has seen. A new transaction gets a higher one. */
   readonly highestNumber: number
   /** The transactions share the site's timers, which are set to the earliest deadline. Sorted by time. */
-  readonly deadlines: readonly { readonly timer: LockingTimer; readonly txnNumber: number; readonly at: Micros }[]
+  readonly deadlines: readonly { readonly timer: LockingTimerName; readonly txnNumber: number; readonly at: Micros }[]
   readonly lockTable: LockTable
   /** Messages between the parts of this site. They are handled in the same step. */
   readonly localMessages: readonly LockingMessage[]
   readonly reportedEdges: readonly TxnEdge[]
   /** On the central detector: each site's latest report, the recent victims, and the cycle being confirmed. */
   readonly reports: Readonly<Record<NodeId, readonly TxnEdge[]>>
-  readonly victims: readonly AttemptName[]
+  readonly victims: readonly TxnAttemptName[]
   readonly confirmation: {
     readonly round: number
-    readonly cycle: readonly AttemptName[]
+    readonly cycle: readonly TxnAttemptName[]
     readonly awaited: readonly NodeId[]
   }
 }

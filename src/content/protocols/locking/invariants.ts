@@ -9,9 +9,9 @@ import {
 import {
   getDeadlockedTxns,
   getGlobalWaitForEdges,
-  getLockingFacts,
-  observeLocks,
-  type LockingFact,
+  getLockingSiteDecisions,
+  updateObservedLocks,
+  type LockingSiteDecision,
   type ObservedLocks,
 } from './lock-history.ts'
 import {
@@ -20,7 +20,7 @@ import {
   formatTxnCycle,
   getTxnNumber,
   isOlderTxn,
-  type AttemptName,
+  type TxnAttemptName,
   type LockRequest,
 } from './lock-table.ts'
 
@@ -30,13 +30,13 @@ type Judgement<State> = readonly [state: State, violation?: InvariantViolation |
 
 const defineInvariant = <State>(
   fields: Omit<Invariant<State>, 'step'>,
-  judge: (state: State, fact: LockingFact) => Judgement<State>,
+  judge: (state: State, fact: LockingSiteDecision) => Judgement<State>,
 ): Invariant<State> => ({
   ...fields,
   step(previous, { node, at }, _before, _after, _config, effects = []) {
     let state = previous
     let violation: InvariantViolation | false | undefined
-    for (const fact of getLockingFacts(effects, node, at)) {
+    for (const fact of getLockingSiteDecisions(effects, node, at)) {
       const [next, found] = judge(state, fact)
       state = next
       violation ||= found
@@ -45,21 +45,21 @@ const defineInvariant = <State>(
   },
 })
 
-const violationAt = ({ site, txn }: LockingFact, why: string): InvariantViolation => ({
+const violationAt = ({ site, txn }: LockingSiteDecision, why: string): InvariantViolation => ({
   why,
   nodes: [site],
   entries: [txn],
 })
 
-const isAbort = ({ note }: LockingFact): boolean => note === 'aborts' || note === 'clientAborts'
+const isAbort = ({ note }: LockingSiteDecision): boolean => note === 'aborts' || note === 'clientAborts'
 
 interface LockHolders {
   readonly locks: ObservedLocks
   /** The attempts that have requested a lock and have not ended, with their home sites. */
-  readonly active: readonly Pick<LockingFact, 'txn' | 'site'>[]
+  readonly active: readonly Pick<LockingSiteDecision, 'txn' | 'site'>[]
 }
 
-function trackActiveAttempts(active: LockHolders['active'], fact: LockingFact): LockHolders['active'] {
+function trackActiveAttempts(active: LockHolders['active'], fact: LockingSiteDecision): LockHolders['active'] {
   const { note, txn, site } = fact
   if (note === 'requests') return active.some((one) => one.txn === txn) ? active : [...active, { txn, site }]
   if (note === 'lostState') return active.filter((one) => one.site !== site)
@@ -80,7 +80,7 @@ const noConflictingLocks = defineInvariant<LockHolders>(
       locks[site]?.find(
         (lock) => lock.isHeld && areLocksInConflict(lock, fact) && active.some((one) => one.txn === lock.txn),
       )
-    const next = { locks: observeLocks(locks, fact), active: trackActiveAttempts(active, fact) }
+    const next = { locks: updateObservedLocks(locks, fact), active: trackActiveAttempts(active, fact) }
     if (!rival) return [next]
     const why = `${site} granted ${txn} a lock on ${key} in ${mode} mode while ${rival.txn} held one in ${rival.mode} mode.`
     return [next, violationAt(fact, why)]
@@ -93,7 +93,7 @@ interface Access extends LockRequest {
 }
 
 /** Updates the reads and writes in the order in which they happened. Those of aborted attempts are left out. */
-function trackAccesses(accesses: readonly Access[], fact: LockingFact): readonly Access[] {
+function trackAccesses(accesses: readonly Access[], fact: LockingSiteDecision): readonly Access[] {
   const { note, txn, key } = fact
   if (note === 'commits') return accesses.map((one) => (one.txn === txn ? { ...one, isCommitted: true } : one))
   if (isAbort(fact)) return accesses.filter((one) => one.txn !== txn)
@@ -143,7 +143,7 @@ const noDirtyReads = defineInvariant<readonly Access[]>(
 interface DeadlockHistory {
   readonly locks: ObservedLocks
   /** The attempts that have been in a cycle at some moment. */
-  readonly deadlocked: readonly AttemptName[]
+  readonly deadlocked: readonly TxnAttemptName[]
 }
 
 const noPhantomDeadlocks = defineInvariant<DeadlockHistory>(
@@ -157,7 +157,7 @@ const noPhantomDeadlocks = defineInvariant<DeadlockHistory>(
   },
   (history, fact) => {
     const { note, txn, site, cycle } = fact
-    const locks = observeLocks(history.locks, fact)
+    const locks = updateObservedLocks(history.locks, fact)
     if (locks !== history.locks) {
       const added = note === 'conflicts' || note === 'grants' ? getDeadlockedTxns(locks) : []
       return [{ locks, deadlocked: [...new Set([...history.deadlocked, ...added])] }]
@@ -171,7 +171,7 @@ const noPhantomDeadlocks = defineInvariant<DeadlockHistory>(
   },
 )
 
-const oneVictimPerCycle = defineInvariant<Readonly<Record<string, AttemptName>>>(
+const oneVictimPerCycle = defineInvariant<Readonly<Record<string, TxnAttemptName>>>(
   {
     id: 'one-victim-per-cycle',
     title: 'All sites that detect a cycle choose the same victim',
@@ -200,7 +200,7 @@ const oldestIsNeverAborted = defineInvariant<ObservedLocks>(
     const isOldest =
       (note === 'dies' || note === 'wounds') && !locks[site]?.some((one) => one.key === key && isOlderTxn(one.txn, txn))
     const why = `${site} aborted ${txn}, although no older transaction held or needed ${key}.`
-    return [observeLocks(locks, fact), isOldest && violationAt(fact, why)]
+    return [updateObservedLocks(locks, fact), isOldest && violationAt(fact, why)]
   },
 )
 
@@ -238,7 +238,7 @@ const everyTransactionEnds = defineInvariant<UnfinishedTxns>(
       return [{ ...state, unfinished: [...state.unfinished, { number: getTxnNumber(txn), home: site }] }]
     if (note === 'commits' || note === 'clientAborts' || note === 'givesUp')
       return [{ ...state, unfinished: state.unfinished.filter(({ number }) => number !== getTxnNumber(txn)) }]
-    return [{ ...state, locks: observeLocks(state.locks, fact) }]
+    return [{ ...state, locks: updateObservedLocks(state.locks, fact) }]
   },
 )
 
@@ -254,11 +254,11 @@ export const lockingInvariants = [
 
 const defineMetric = <State>(
   fields: Omit<Metric<State>, 'step'>,
-  reduce: (state: State, fact: LockingFact) => State,
+  reduce: (state: State, fact: LockingSiteDecision) => State,
 ): Metric<State> => ({
   ...fields,
   step: (state, { node, at }, _before, _after, _config, effects = []) =>
-    getLockingFacts(effects, node, at).reduce(reduce, state),
+    getLockingSiteDecisions(effects, node, at).reduce(reduce, state),
 })
 
 const countNotes = (id: string, title: string, name: string): Metric<number> =>
@@ -277,7 +277,7 @@ const longestDeadlock = defineMetric<{ locks: ObservedLocks; since: Micros | nul
     value: ({ since, longest }, at) => microsToMs(Math.max(longest, at - (since ?? at))),
   },
   (state, fact) => {
-    const locks = observeLocks(state.locks, fact)
+    const locks = updateObservedLocks(state.locks, fact)
     if (locks === state.locks) return state
     const since = state.since ?? fact.at
     const hasCycle = findTxnCycle(getGlobalWaitForEdges(locks)) !== undefined
@@ -286,7 +286,7 @@ const longestDeadlock = defineMetric<{ locks: ObservedLocks; since: Micros | nul
 )
 
 /** The time from the start of the latest successful probe until it returned to its initiator. */
-const probeRoundTrip = defineMetric<{ startedAt: Readonly<Record<AttemptName, Micros>>; duration: Micros | null }>(
+const probeRoundTrip = defineMetric<{ startedAt: Readonly<Record<TxnAttemptName, Micros>>; duration: Micros | null }>(
   {
     id: 'detectionMs',
     title: 'Time for a probe to return',

@@ -3,42 +3,46 @@ import {
   findCycleThroughEdge,
   getWaitForEdges,
   withGrantedLock,
-  withoutLocks,
-  withoutWaitingRequest,
-  withQueuedRequest,
-  type AttemptName,
+  withoutTxnLocks,
+  withoutWaitingLockRequest,
+  withQueuedLockRequest,
+  type TxnAttemptName,
   type LockRequest,
   type LockTable,
   type TxnEdge,
 } from './lock-table.ts'
 
 /** One decision of a site, taken from its note. Only the fields that the note's template names are set. */
-export interface LockingFact extends LockRequest {
+export interface LockingSiteDecision extends LockRequest {
   readonly note: string
   readonly site: NodeId
   readonly at: Micros
   readonly cycle: string
 }
 
-export const getLockingFacts = (effects: readonly EngineEffect[], site: NodeId, at: Micros): readonly LockingFact[] =>
+export const getLockingSiteDecisions = (
+  effects: readonly EngineEffect[],
+  site: NodeId,
+  at: Micros,
+): readonly LockingSiteDecision[] =>
   effects.flatMap(({ type, params }) =>
-    type === 'note' ? [{ ...params.values, note: params.note, site, at } as LockingFact] : [],
+    type === 'note' ? [{ ...params.values, note: params.note, site, at } as LockingSiteDecision] : [],
   )
 
 /** All sites' locks and queues, rebuilt from the grants, conflicts and releases that happened. */
 export type ObservedLocks = Readonly<Record<NodeId, LockTable>>
 
-function applyFact(table: LockTable, fact: LockingFact): LockTable | undefined {
+function applyFact(table: LockTable, fact: LockingSiteDecision): LockTable | undefined {
   switch (fact.note) {
     case 'conflicts':
-      return withQueuedRequest(table, fact)
+      return withQueuedLockRequest(table, fact)
     case 'grants':
       return withGrantedLock(table, fact)
     case 'dies':
-      return withoutWaitingRequest(table, fact.txn)
+      return withoutWaitingLockRequest(table, fact.txn)
     case 'releases':
     case 'releasesAll':
-      return withoutLocks(table, fact.txn, fact.key)
+      return withoutTxnLocks(table, fact.txn, fact.key)
     // The requests are gone, but the holders still rely on their locks.
     case 'lostState':
       return table.filter(({ isHeld }) => isHeld)
@@ -47,7 +51,7 @@ function applyFact(table: LockTable, fact: LockingFact): LockTable | undefined {
   }
 }
 
-export function observeLocks(locks: ObservedLocks, fact: LockingFact): ObservedLocks {
+export function updateObservedLocks(locks: ObservedLocks, fact: LockingSiteDecision): ObservedLocks {
   const table = applyFact(locks[fact.site] ?? [], fact)
   return table ? { ...locks, [fact.site]: table } : locks
 }
@@ -56,7 +60,7 @@ export const getGlobalWaitForEdges = (locks: ObservedLocks): readonly TxnEdge[] 
   Object.values(locks).flatMap(getWaitForEdges)
 
 /** Returns the transactions that are in a cycle of the global wait-for graph. */
-export function getDeadlockedTxns(locks: ObservedLocks): readonly AttemptName[] {
+export function getDeadlockedTxns(locks: ObservedLocks): readonly TxnAttemptName[] {
   const edges = getGlobalWaitForEdges(locks)
   return edges.flatMap((edge) => (findCycleThroughEdge(edges, edge) ? [edge.from] : []))
 }

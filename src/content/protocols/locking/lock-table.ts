@@ -1,14 +1,14 @@
 /** Names one attempt of a transaction: `T2`, and `T2#2` after its first restart. The number is the timestamp. */
-export type AttemptName = string
+export type TxnAttemptName = string
 type LockMode = 'shared' | 'exclusive'
 
-export const getTxnNumber = (txn: AttemptName): number => Number.parseInt(txn.slice(1), 10)
-export const isOlderTxn = (a: AttemptName, b: AttemptName): boolean => getTxnNumber(a) < getTxnNumber(b)
-export const getYoungestTxn = (txns: readonly AttemptName[]): AttemptName =>
+export const getTxnNumber = (txn: TxnAttemptName): number => Number.parseInt(txn.slice(1), 10)
+export const isOlderTxn = (a: TxnAttemptName, b: TxnAttemptName): boolean => getTxnNumber(a) < getTxnNumber(b)
+export const getYoungestTxn = (txns: readonly TxnAttemptName[]): TxnAttemptName =>
   txns.reduce((youngest, txn) => (isOlderTxn(youngest, txn) ? txn : youngest))
 
 export interface LockRequest {
-  readonly txn: AttemptName
+  readonly txn: TxnAttemptName
   readonly key: string
   readonly mode: LockMode
 }
@@ -16,7 +16,7 @@ export interface LockRequest {
 export interface LockTableEntry extends LockRequest {
   readonly isHeld: boolean
   /** The blockers of a waiting request to which the site has already applied its deadlock handling. */
-  readonly handledBlockers: readonly AttemptName[]
+  readonly handledBlockers: readonly TxnAttemptName[]
 }
 
 /** The held locks and the waiting requests of one site. The requests for a key are in queue order. */
@@ -26,7 +26,7 @@ export const areLocksInConflict = (a: LockRequest, b: LockRequest): boolean =>
   a.key === b.key && a.txn !== b.txn && (a.mode === 'exclusive' || b.mode === 'exclusive')
 
 /** Returns the transactions that hold a conflicting lock, or whose conflicting request is ahead in the queue. */
-export function getLockBlockers(table: LockTable, request: LockTableEntry): readonly AttemptName[] {
+export function getLockBlockers(table: LockTable, request: LockTableEntry): readonly TxnAttemptName[] {
   const position = table.indexOf(request)
   const blocking = table.filter((other, i) => (other.isHeld || i < position) && areLocksInConflict(request, other))
   return [...new Set(blocking.map(({ txn }) => txn))]
@@ -35,7 +35,7 @@ export function getLockBlockers(table: LockTable, request: LockTableEntry): read
 const isSameLock = (a: LockRequest, b: LockRequest): boolean => a.txn === b.txn && a.key === b.key
 
 /** Adds a request to its key's queue. Upgrades go first, because the other requests wait for their shared locks. */
-export function withQueuedRequest(table: LockTable, { txn, key, mode }: LockRequest): LockTable {
+export function withQueuedLockRequest(table: LockTable, { txn, key, mode }: LockRequest): LockTable {
   const entry = { txn, key, mode, isHeld: false, handledBlockers: [] }
   const isHolder = (one: LockRequest) => table.some((other) => other.isHeld && isSameLock(other, one))
   if (!isHolder(entry)) return [...table, entry]
@@ -48,26 +48,26 @@ export const withGrantedLock = (table: LockTable, { txn, key, mode }: LockReques
   { txn, key, mode, isHeld: true, handledBlockers: [] },
 ]
 
-export const withoutWaitingRequest = (table: LockTable, txn: AttemptName): LockTable =>
+export const withoutWaitingLockRequest = (table: LockTable, txn: TxnAttemptName): LockTable =>
   table.filter((entry) => entry.isHeld || entry.txn !== txn)
 
 /** Removes a transaction's lock on `key`, or else all its locks and its waiting request. */
-export const withoutLocks = (table: LockTable, txn: AttemptName, key?: string): LockTable =>
+export const withoutTxnLocks = (table: LockTable, txn: TxnAttemptName, key?: string): LockTable =>
   table.filter((entry) => entry.txn !== txn || (key !== undefined && entry.key !== key))
 
 export interface TxnEdge {
-  readonly from: AttemptName
-  readonly to: AttemptName
+  readonly from: TxnAttemptName
+  readonly to: TxnAttemptName
 }
 
 export const getWaitForEdges = (table: LockTable): readonly TxnEdge[] =>
   table.flatMap((entry) => (entry.isHeld ? [] : getLockBlockers(table, entry).map((to) => ({ from: entry.txn, to }))))
 
-export const hasTxnEdge = (edges: readonly TxnEdge[], from: AttemptName, to: AttemptName | undefined): boolean =>
+export const hasTxnEdge = (edges: readonly TxnEdge[], from: TxnAttemptName, to: TxnAttemptName | undefined): boolean =>
   edges.some((edge) => edge.from === from && edge.to === to)
 
 /** Returns the transactions of a shortest cycle that starts with `edge`, if there is one. */
-export function findCycleThroughEdge(edges: readonly TxnEdge[], edge: TxnEdge): readonly AttemptName[] | undefined {
+export function findCycleThroughEdge(edges: readonly TxnEdge[], edge: TxnEdge): readonly TxnAttemptName[] | undefined {
   const paths = new Map([[edge.to, [edge.from]]])
   for (const [txn, path] of paths) {
     if (txn === edge.from) return path
@@ -76,7 +76,7 @@ export function findCycleThroughEdge(edges: readonly TxnEdge[], edge: TxnEdge): 
   return undefined
 }
 
-export function findTxnCycle(edges: readonly TxnEdge[]): readonly AttemptName[] | undefined {
+export function findTxnCycle(edges: readonly TxnEdge[]): readonly TxnAttemptName[] | undefined {
   for (const edge of edges) {
     const cycle = findCycleThroughEdge(edges, edge)
     if (cycle) return cycle
@@ -84,6 +84,6 @@ export function findTxnCycle(edges: readonly TxnEdge[]): readonly AttemptName[] 
   return undefined
 }
 
-export const formatTxnCycle = (cycle: readonly AttemptName[]): string => [...cycle, cycle[0]].join(' → ')
+export const formatTxnCycle = (cycle: readonly TxnAttemptName[]): string => [...cycle, cycle[0]].join(' → ')
 export const formatTxnEdges = (edges: readonly TxnEdge[]): string =>
   edges.map(({ from, to }) => `${from}→${to}`).join(', ') || 'no edges'

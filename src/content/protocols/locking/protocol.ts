@@ -5,7 +5,7 @@ import { ASYNCHRONY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.t
 import { initLockingSite, lockingSpec, type LockingSiteState } from './definitions.ts'
 import { lockingInvariants, lockingMetrics } from './invariants.ts'
 import * as rules from './rules.ts'
-import { isTxnUnfinished } from './rules/site-step.ts'
+import { isTxnUnfinished } from './rules/step-builder.ts'
 import { validateLockingSetup } from './schedule.ts'
 import { getLockingVisuals, labelLockingMessage, viewLockingSite } from './view.ts'
 
@@ -86,54 +86,54 @@ export const protocol = defineProtocol(lockingSpec, rules, {
     initial: 'starting',
     on: {
       op: { actions: 'handleLockingCommand' },
-      stepTimeout: { actions: 'issueStep' },
-      restartTimeout: { actions: 'restartAttempt' },
+      stepTimeout: { actions: 'issueTxnOperation' },
+      restartTimeout: { actions: 'restartAbortedTxn' },
       lock: onMessage,
       granted: onMessage,
       wait: onMessage,
       release: onMessage,
       abort: onMessage,
     },
-    always: { guard: 'hasLocalMessage', actions: 'handleLocalMessages' },
+    always: { guard: 'hasMessageToSelf', actions: 'handleMessagesToSelf' },
     // A site runs many transactions, so their states are in its data. The site's state decides how it treats a conflict.
     states: {
       starting: {
         on: {
           start: [
-            { guard: 'usesTimeouts', target: 'timeouts', actions: 'planSchedule' },
-            { guard: 'isCentralDetector', target: 'centralDetection.collecting', actions: 'planSchedule' },
-            { guard: 'usesCentralDetector', target: 'centralDetection', actions: 'planSchedule' },
-            { guard: 'usesEdgeChasing', target: 'edgeChasing', actions: 'planSchedule' },
-            { guard: 'usesWaitDie', target: 'waitDie', actions: 'planSchedule' },
-            { guard: 'usesWoundWait', target: 'woundWait', actions: 'planSchedule' },
-            { target: 'noHandling', actions: 'planSchedule' },
+            { guard: 'usesDeadlockTimeouts', target: 'timeouts', actions: 'planTxnSchedule' },
+            { guard: 'isCentralDeadlockDetector', target: 'centralDetection.collecting', actions: 'planTxnSchedule' },
+            { guard: 'usesCentralDeadlockDetector', target: 'centralDetection', actions: 'planTxnSchedule' },
+            { guard: 'usesEdgeChasing', target: 'edgeChasing', actions: 'planTxnSchedule' },
+            { guard: 'usesWaitDie', target: 'waitDie', actions: 'planTxnSchedule' },
+            { guard: 'usesWoundWait', target: 'woundWait', actions: 'planTxnSchedule' },
+            { target: 'noHandling', actions: 'planTxnSchedule' },
           ],
         },
       },
       noHandling: { always: waitOnConflict },
-      timeouts: { on: { lockWaitTimeout: { actions: 'abortWaiter' } }, always: waitOnConflict },
+      timeouts: { on: { lockWaitTimeout: { actions: 'abortOnLockTimeout' } }, always: waitOnConflict },
       centralDetection: {
         initial: 'reporting',
         on: { edges: onMessage, confirm: onMessage },
-        always: [waitOnConflict, { guard: 'hasUnreportedEdges', actions: 'reportEdges' }],
+        always: [waitOnConflict, { guard: 'hasUnreportedWaitForEdges', actions: 'reportWaitForEdges' }],
         states: {
           reporting: {},
           collecting: {
             always: [
-              { guard: 'seesCycleToConfirm', target: 'confirming', actions: 'requestConfirmation' },
-              { guard: 'seesCycle', actions: 'abortUnconfirmedVictim' },
+              { guard: 'hasUnconfirmedDeadlock', target: 'confirming', actions: 'requestDeadlockConfirmation' },
+              { guard: 'hasWaitForCycle', actions: 'abortUnconfirmedVictim' },
             ],
           },
           confirming: {
             always: [
-              { guard: 'isCycleGone', target: 'collecting', actions: 'dismissCycle' },
-              { guard: 'isCycleConfirmed', target: 'collecting', actions: 'abortConfirmedVictim' },
+              { guard: 'isSuspectedDeadlockGone', target: 'collecting', actions: 'dismissPhantomDeadlock' },
+              { guard: 'isDeadlockConfirmed', target: 'collecting', actions: 'abortConfirmedVictim' },
             ],
           },
         },
       },
       edgeChasing: {
-        on: { probe: onMessage, probeTimeout: { actions: 'startDelayedProbe' } },
+        on: { probe: onMessage, probeTimeout: { actions: 'startDelayedDeadlockProbe' } },
         always: waitOnConflict,
       },
       waitDie: { always: { guard: 'hasLockConflict', actions: 'waitOrDie' } },

@@ -7,7 +7,7 @@ export type TxnOperation =
   | { readonly action: 'r' | 'w'; readonly key: string }
   | { readonly action: 'c' | 'a'; readonly key?: undefined }
 
-export interface ScheduleStep {
+export interface ScheduledTxnOperation {
   readonly txnNumber: number
   readonly operation: TxnOperation
   /** The position in the schedule, from 0. Pauses count. */
@@ -29,11 +29,14 @@ export const formatTxnOperation = ({ action, key }: TxnOperation, txnNumber: num
  * Parses a schedule such as `r1(x) w2(x) - c1`. `s1(x)` and `x1(x)` also mean a read and a write. Transactions without
  * a commit or abort commit after the last step, oldest first. A step without a number belongs to `defaultNumber`.
  */
-export function parseLockSchedule(text: string, defaultNumber?: number): readonly ScheduleStep[] | TextProblem {
+export function parseLockSchedule(
+  text: string,
+  defaultNumber?: number,
+): readonly ScheduledTxnOperation[] | TextProblem {
   const words = splitIntoWords(text.replaceAll(/[)\]]/g, '$& '))
   if (words.length > MAX_SCHEDULE_STEPS)
     return { found: `${words.length} steps`, expected: `at most ${MAX_SCHEDULE_STEPS}` }
-  const steps: ScheduleStep[] = []
+  const steps: ScheduledTxnOperation[] = []
   const ended = new Set<number>()
   for (const [slot, word] of words.entries()) {
     if (word === '-') continue
@@ -49,18 +52,18 @@ export function parseLockSchedule(text: string, defaultNumber?: number): readonl
   const open = [...new Set(steps.map(({ txnNumber }) => txnNumber))].filter((txnNumber) => !ended.has(txnNumber))
   const commits = open
     .toSorted((a, b) => a - b)
-    .map((txnNumber, i): ScheduleStep => ({ txnNumber, operation: { action: 'c' }, slot: words.length + i }))
+    .map((txnNumber, i): ScheduledTxnOperation => ({ txnNumber, operation: { action: 'c' }, slot: words.length + i }))
   return [...steps, ...commits]
 }
 
 /** The sites of the cluster, and the keys, transactions and detector that the user placed on one of them. */
-export interface SitePlacement {
+export interface LockingSitePlacement {
   readonly sites: readonly NodeId[]
   readonly placed: readonly (readonly [name: string, site: NodeId])[]
 }
 
 /** Parses a text such as `x@S1 T2@S1 detector@S3`. A site is given by its id or its position. Names ignore case. */
-export function parseSitePlacement(text: string, sites: readonly NodeId[]): SitePlacement | TextProblem {
+export function parseSitePlacement(text: string, sites: readonly NodeId[]): LockingSitePlacement | TextProblem {
   const placed: (readonly [string, NodeId])[] = []
   for (const word of splitIntoWords(text.replaceAll(/\s*[@=:]\s*/g, '@'))) {
     const [, name, where = ''] = /^(\w+)@([\w-]+)$/.exec(word) ?? []
@@ -74,24 +77,24 @@ export function parseSitePlacement(text: string, sites: readonly NodeId[]): Site
   return { sites, placed }
 }
 
-const findSite = ({ sites, placed }: SitePlacement, name: string, index: number): NodeId =>
+const findSite = ({ sites, placed }: LockingSitePlacement, name: string, index: number): NodeId =>
   placed.find(([other]) => other === name.toLowerCase())?.[1] ?? sites.at(index % sites.length) ?? ''
 
 /** By default, T1 runs on the first site, T2 on the second, and so on, wrapping around. */
-export const getHomeSite = (placement: SitePlacement, txnNumber: number): NodeId =>
+export const getTxnHomeSite = (placement: LockingSitePlacement, txnNumber: number): NodeId =>
   findSite(placement, `T${txnNumber}`, txnNumber - 1)
 
 /** By default, the keys x, y, z, u, v, w are on consecutive sites, and so are a, b, c, and so on. */
-export function getKeySite(placement: SitePlacement, key: string): NodeId {
+export function getSiteOfKey(placement: LockingSitePlacement, key: string): NodeId {
   const letter = key.charAt(0).toLowerCase()
   const index = 'xyzuvw'.indexOf(letter)
   return findSite(placement, key, index >= 0 ? index : Math.max(0, 'abcdefghijklmnopqrst'.indexOf(letter)))
 }
 
-export const getDetectorSite = (placement: SitePlacement): NodeId => findSite(placement, 'detector', 0)
+export const getDeadlockDetectorSite = (placement: LockingSitePlacement): NodeId => findSite(placement, 'detector', 0)
 
 /** Returns true if the `initiators` setting lets this transaction start probes automatically. */
-export const isProbeInitiator = (initiators: string, txnNumber: number): boolean =>
+export const isDeadlockProbeInitiator = (initiators: string, txnNumber: number): boolean =>
   initiators.trim() === '' || splitIntoWords(initiators.toUpperCase()).includes(`T${txnNumber}`)
 
 export function validateLockingSetup(

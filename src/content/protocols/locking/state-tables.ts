@@ -6,10 +6,10 @@ import type {
   StateTableDefinition,
   StateTableInput,
 } from '../../../core/engine/state-table-types.ts'
-import type { HomeTransaction, LockingConfig, LockingMessage, LockingSiteState } from './definitions.ts'
+import type { HomeSiteTxn, LockingConfig, LockingMessage, LockingSiteState } from './definitions.ts'
 import { findCycleThroughEdge, formatTxnEdges, getTxnNumber, getWaitForEdges, type TxnEdge } from './lock-table.ts'
-import { isTxnUnfinished } from './rules/site-step.ts'
-import { formatTxnOperation, getDetectorSite, getKeySite } from './schedule.ts'
+import { isTxnUnfinished } from './rules/step-builder.ts'
+import { formatTxnOperation, getDeadlockDetectorSite, getSiteOfKey } from './schedule.ts'
 
 type Input = StateTableInput<LockingSiteState, LockingConfig>
 
@@ -19,7 +19,7 @@ const MAX_TRANSACTION_ROWS = 6
 /** A crashed site has lost its state. */
 const getRunningSites = ({ servers }: Input) => servers.flatMap(({ up, context }) => (up === 'down' ? [] : context))
 
-function getShownTransactions(input: Input): readonly (HomeTransaction & { readonly home: string })[] {
+function getShownTransactions(input: Input): readonly (HomeSiteTxn & { readonly home: string })[] {
   const all = getRunningSites(input)
     .flatMap(({ self, transactions }) => transactions.map((txn) => ({ ...txn, home: self })))
     .toSorted((a, b) => a.number - b.number)
@@ -40,7 +40,7 @@ function getLockTable(input: Input): StateTable {
       return {
         label: key,
         cells: [
-          getKeySite(placement, key),
+          getSiteOfKey(placement, key),
           held[0]?.mode ?? '–',
           held.map(({ txn }) => txn).join(', ') || '–',
           queue.map(({ txn, mode }) => `${txn} (${mode === 'shared' ? 'read' : 'write'})`).join(', ') || '–',
@@ -90,7 +90,7 @@ function getGraphs(input: Input): readonly StateGraph[] {
   )
   const footnote = input.servers.length > 1 ? 'An observer’s view. Each site stores only the edges with its label.' : ''
   const graphs = [toGraph('Global wait-for graph', edges, active, footnote)]
-  const detector = sites.find(({ self, placement }) => self === getDetectorSite(placement))
+  const detector = sites.find(({ self, placement }) => self === getDeadlockDetectorSite(placement))
   if (input.config.algorithm !== 'central' || !detector) return graphs
   const reported = Object.entries(detector.reports).flatMap(([label, list]) => list.map((edge) => ({ ...edge, label })))
   return [...graphs, toGraph(`Reports on the detector, ${detector.self}`, reported, active, '')]

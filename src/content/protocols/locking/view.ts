@@ -3,7 +3,7 @@ import { createRowVisual, type ProtocolVisual } from '../../../core/engine/proto
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
 import type { LockingMessage, LockingSiteState } from './definitions.ts'
 import { formatTxnEdges, getLockBlockers, getTxnNumber, type LockRequest } from './lock-table.ts'
-import { isTxnUnfinished } from './rules/site-step.ts'
+import { isTxnUnfinished } from './rules/step-builder.ts'
 
 /** Formats a lock as the step that needs it: `r1(x)` for a shared lock, and `w1(x)` for an exclusive one. */
 const formatLock = ({ txn, key, mode }: LockRequest): string =>

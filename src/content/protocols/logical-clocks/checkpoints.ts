@@ -7,8 +7,8 @@ import type {
   ProcessCheckpoint,
   ProcessDisk,
   ProcessHandlerResult,
-  ProcessState,
-  UndoneEventRange,
+  ClockProcessState,
+  RolledBackEventRange,
 } from './definitions.ts'
 
 /** Checkpointing and rollback recovery (Elnozahy, Alvisi, Wang & Johnson, 2002). */
@@ -18,18 +18,18 @@ const { note, send } = logicalClocksSpec
 export const getLatestCheckpoint = ({ checkpoints }: ProcessDisk): ProcessCheckpoint =>
   checkpoints.at(-1) ?? INITIAL_CHECKPOINT
 
-const sendToOthers = ({ self, members }: ProcessState, message: LogicalClocksMessage): readonly EngineEffect[] =>
+const sendToOthers = ({ self, members }: ClockProcessState, message: LogicalClocksMessage): readonly EngineEffect[] =>
   members.flatMap((id) => (id === self ? [] : send(id, message)))
 
-const isInRanges = (ranges: readonly UndoneEventRange[] | undefined, serial: number): boolean =>
+const isInRanges = (ranges: readonly RolledBackEventRange[] | undefined, serial: number): boolean =>
   ranges?.some(([after, upTo]) => after < serial && serial <= upTo) ?? false
 
-const addCheckpoint = ({ disk }: ProcessState, number: number): Partial<ProcessState> => ({
+const addCheckpoint = ({ disk }: ClockProcessState, number: number): Partial<ClockProcessState> => ({
   disk: { ...disk, checkpoints: [...disk.checkpoints, { number, serial: disk.serial }] },
 })
 
-export function takeCheckpoint(
-  process: ProcessState,
+export function takeProcessCheckpoint(
+  process: ClockProcessState,
   { config }: { readonly config: LogicalClocksConfig },
 ): ProcessHandlerResult {
   if (config.checkpointing === 'off') return { effects: [note('checkpointingOff')] }
@@ -44,14 +44,14 @@ export function takeCheckpoint(
   }
 }
 
-/** Every message carries its sender's checkpoint number, so a message that overtakes a marker acts as that marker. */
+/** Returns true if the sender has a newer checkpoint. A message that overtakes a marker thus acts as that marker. */
 export const hasNewCheckpointNumber = (
-  { disk }: ProcessState,
+  { disk }: ClockProcessState,
   { message }: LogicalClocksEventOf<'marker' | 'msg'>,
 ): boolean => (message.checkpoint ?? 0) > getLatestCheckpoint(disk).number
 
-export function joinCheckpoint(
-  process: ProcessState,
+export function joinCoordinatedCheckpoint(
+  process: ClockProcessState,
   { from, message: { checkpoint = 0 } }: LogicalClocksEventOf<'marker' | 'msg'>,
 ): ProcessHandlerResult {
   return {
@@ -63,18 +63,18 @@ export function joinCheckpoint(
   }
 }
 
-export const ignoreMarker = (
-  { disk }: ProcessState,
+export const ignoreCheckpointMarker = (
+  { disk }: ClockProcessState,
   { from }: LogicalClocksEventOf<'marker'>,
 ): ProcessHandlerResult => ({
   effects: [note('hasCheckpoint', { from, checkpoint: `C${getLatestCheckpoint(disk).number}` }, 'routine')],
 })
 
 /** Restores `checkpoint`. Returns the new disk, the values for a note, and the announcements to the other processes. */
-function rollBack(process: ProcessState, checkpoint: ProcessCheckpoint, isRestart: boolean) {
+function rollBack(process: ClockProcessState, checkpoint: ProcessCheckpoint, isRestart: boolean) {
   const { self, disk } = process
   const names = disk.events.flatMap(({ name, serial }) => (serial > checkpoint.serial ? name : []))
-  const range: UndoneEventRange = [checkpoint.serial, disk.serial]
+  const range: RolledBackEventRange = [checkpoint.serial, disk.serial]
   const undone = [...(disk.undone[self] ?? []), ...(names.length > 0 ? [range] : [])]
   return {
     disk: {
@@ -92,20 +92,22 @@ function rollBack(process: ProcessState, checkpoint: ProcessCheckpoint, isRestar
   }
 }
 
-export const mustRecover = ({ isRestart }: ProcessState, { config }: LogicalClocksEventOf<'start'>): boolean =>
-  isRestart && config.checkpointing !== 'off'
+export const mustRestoreCheckpoint = (
+  { isRestart }: ClockProcessState,
+  { config }: LogicalClocksEventOf<'start'>,
+): boolean => isRestart && config.checkpointing !== 'off'
 
-export function restoreLatestCheckpoint(process: ProcessState): ProcessHandlerResult {
+export function restoreLatestCheckpoint(process: ClockProcessState): ProcessHandlerResult {
   const { disk, values, sends } = rollBack(process, getLatestCheckpoint(process.disk), true)
   return { patch: { disk }, effects: [note('restores', values), ...sends] }
 }
 
 /** Returns the first event that received a message from `from` whose send is undone. */
-const findOrphanReceive = ({ events }: ProcessDisk, from: NodeId, undone: readonly UndoneEventRange[]) =>
+const findOrphanReceive = ({ events }: ProcessDisk, from: NodeId, undone: readonly RolledBackEventRange[]) =>
   events.find(({ received }) => received?.from === from && isInRanges(undone, received.serial))
 
-export function handleRollback(
-  process: ProcessState,
+export function handleRollbackMessage(
+  process: ClockProcessState,
   { from, message, config }: LogicalClocksEventOf<'rollback'>,
 ): ProcessHandlerResult {
   // A process's list only grows, so a shorter one was overtaken.
@@ -129,11 +131,13 @@ export function handleRollback(
   }
 }
 
-export const isSendUndone = ({ disk }: ProcessState, { from, message }: LogicalClocksEventOf<'msg'>): boolean =>
-  isInRanges(disk.undone[from], message.serial)
+export const isSendRolledBack = (
+  { disk }: ClockProcessState,
+  { from, message }: LogicalClocksEventOf<'msg'>,
+): boolean => isInRanges(disk.undone[from], message.serial)
 
-export const discardMessage = (
-  _: ProcessState,
+export const discardRolledBackMessage = (
+  _: ClockProcessState,
   { from, message }: LogicalClocksEventOf<'msg'>,
 ): ProcessHandlerResult => ({
   effects: [note('discards', { from, message: message.name })],

@@ -1,7 +1,12 @@
 import type { NodeBootInfo, NodeId } from '../../../core/engine/protocol.ts'
 import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { HandlerResult, ProtocolConfigOf, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
-import { EXAMPLE_DIAGRAM, getFirstFreeNameIndex, planDiagram, type PlannedEvent } from './diagram.ts'
+import {
+  EXAMPLE_SPACE_TIME_DIAGRAM,
+  getUnusedEventNameIndex,
+  parseSpaceTimeDiagram,
+  type PlannedDiagramEvent,
+} from './parse-diagram.ts'
 
 export interface LogicalTimestamp {
   readonly lamport: number
@@ -10,7 +15,7 @@ export interface LogicalTimestamp {
 }
 
 /** The events that one rollback undid: those with a serial number above `after` and up to `upTo`. */
-export type UndoneEventRange = readonly [after: number, upTo: number]
+export type RolledBackEventRange = readonly [after: number, upTo: number]
 
 export type LogicalClocksMessage =
   /** Carries only the clocks that the settings select. `serial` identifies the send event. */
@@ -22,7 +27,7 @@ export type LogicalClocksMessage =
       readonly checkpoint?: number
     })
   | { readonly type: 'marker'; readonly checkpoint: number }
-  | { readonly type: 'rollback'; readonly undone: readonly UndoneEventRange[]; readonly isRestart: boolean }
+  | { readonly type: 'rollback'; readonly undone: readonly RolledBackEventRange[]; readonly isRestart: boolean }
 
 export interface ProcessEvent extends LogicalTimestamp {
   readonly name: string
@@ -47,17 +52,17 @@ export interface ProcessDisk extends LogicalTimestamp {
   readonly addedMessages: number
   readonly checkpoints: readonly ProcessCheckpoint[]
   /** The undone events of each process, as far as this process knows them. */
-  readonly undone: Readonly<Record<NodeId, readonly UndoneEventRange[]>>
+  readonly undone: Readonly<Record<NodeId, readonly RolledBackEventRange[]>>
 }
 
-export interface ProcessState {
+export interface ClockProcessState {
   readonly self: NodeId
   readonly members: readonly NodeId[]
   readonly clock: LogicalClocksConfig['clock']
   readonly tieBreak: boolean
   readonly isRestart: boolean
   /** This process's part of the typed diagram, and the time of the last of its events that a timer started. */
-  readonly planned: readonly PlannedEvent[]
+  readonly planned: readonly PlannedDiagramEvent[]
   readonly plannedUntilMs: number
   /** The first indexes of an event name and a message name that the typed diagram leaves free. */
   readonly firstFree: { readonly event: number; readonly message: number }
@@ -66,9 +71,9 @@ export interface ProcessState {
 
 export const INITIAL_CHECKPOINT: ProcessCheckpoint = { number: 0, serial: 0 }
 
-export function initProcess(boot: NodeBootInfo<LogicalClocksConfig>): ProcessState {
+export function initClockProcess(boot: NodeBootInfo<LogicalClocksConfig>): ClockProcessState {
   const { self, members, config } = boot
-  const { events } = planDiagram(config.diagram, members)
+  const { events } = parseSpaceTimeDiagram(config.diagram, members)
   return {
     self,
     members,
@@ -77,7 +82,7 @@ export function initProcess(boot: NodeBootInfo<LogicalClocksConfig>): ProcessSta
     isRestart: boot.previousContext !== undefined,
     planned: events.filter(({ node }) => node === self),
     plannedUntilMs: 0,
-    firstFree: { event: getFirstFreeNameIndex(events), message: events.flatMap(({ sends }) => sends).length },
+    firstFree: { event: getUnusedEventNameIndex(events), message: events.flatMap(({ sends }) => sends).length },
     disk: (boot.disk as ProcessDisk | undefined) ?? {
       lamport: 0,
       vector: members.map(() => 0),
@@ -91,20 +96,20 @@ export function initProcess(boot: NodeBootInfo<LogicalClocksConfig>): ProcessSta
   }
 }
 
-export const WITH_LAMPORT_CLOCK = { clock: ['lamport', 'both', 'hidden'] } as const
-export const WITH_VECTOR_CLOCK = { clock: ['vector', 'both', 'hidden'] } as const
-export const WITH_ANY_CLOCK = { clock: ['lamport', 'vector', 'both', 'hidden'] } as const
-export const WITH_CHECKPOINTING = { checkpointing: ['uncoordinated', 'coordinated'] } as const
+export const ONLY_WITH_LAMPORT_CLOCK = { clock: ['lamport', 'both', 'hidden'] } as const
+export const ONLY_WITH_VECTOR_CLOCK = { clock: ['vector', 'both', 'hidden'] } as const
+export const ONLY_WITH_LOGICAL_CLOCK = { clock: ['lamport', 'vector', 'both', 'hidden'] } as const
+export const ONLY_WITH_CHECKPOINTING = { checkpointing: ['uncoordinated', 'coordinated'] } as const
 
 export const logicalClocksSpec = defineProtocolSpec({
-  types: {} as { state: ProcessState; messages: LogicalClocksMessage },
+  types: {} as { state: ClockProcessState; messages: LogicalClocksMessage },
   timers: ['nextEvent'],
   settings: {
     diagram: {
       kind: 'text',
       default: '',
       isFixed: true,
-      example: EXAMPLE_DIAGRAM,
+      example: EXAMPLE_SPACE_TIME_DIAGRAM,
       label: 'Events and messages',
       help: 'List each process’s events in order, with “;” between processes. “b>d” is a message from event b to event d, and “*” is a checkpoint.',
     },
@@ -120,7 +125,7 @@ export const logicalClocksSpec = defineProtocolSpec({
       kind: 'flag',
       default: true,
       isFixed: true,
-      only: WITH_ANY_CLOCK,
+      only: ONLY_WITH_LOGICAL_CLOCK,
       label: 'Increment on receive',
       help: 'If this is off, a receive only takes the maximum. The clock conditions then cover only local events and sends.',
     },
@@ -128,7 +133,7 @@ export const logicalClocksSpec = defineProtocolSpec({
       kind: 'flag',
       default: false,
       isFixed: true,
-      only: WITH_LAMPORT_CLOCK,
+      only: ONLY_WITH_LAMPORT_CLOCK,
       label: 'Tie-break by process number',
       help: 'Extends Lamport timestamps to a total order. 3.2 means time 3 at the second process.',
     },
@@ -146,14 +151,14 @@ export const logicalClocksSpec = defineProtocolSpec({
       title: 'A receiver advances its clock to the maximum of its own value and the message’s timestamp',
       why: 'A receive event can get a lower timestamp than the send event that caused it.',
       source: 'Lamport 1978, Time, Clocks, and the Ordering of Events in a Distributed System, rule IR2',
-      only: WITH_ANY_CLOCK,
+      only: ONLY_WITH_LOGICAL_CLOCK,
     },
     'roll-back-orphans': {
       title: 'A process rolls back if it has received a message whose send was undone',
       why: 'The recovered state contains the receipt of a message that was never sent.',
       source:
         'Elnozahy, Alvisi, Wang & Johnson 2002, A Survey of Rollback-Recovery Protocols in Message-Passing Systems',
-      only: WITH_CHECKPOINTING,
+      only: ONLY_WITH_CHECKPOINTING,
     },
   },
   sentences: {
@@ -178,11 +183,18 @@ export const logicalClocksSpec = defineProtocolSpec({
   },
 })
 
-/** The notes of which every event emits exactly one. */
-export const EVENT_NOTES = ['local', 'sends', 'receives', 'localTimed', 'sendsTimed', 'receivesTimed'] as const
-export const CHECKPOINT_NOTES = ['checkpoints', 'startsCheckpoint', 'joinsCheckpoint'] as const
+/** Each local, send or receive event emits exactly one of these notes. */
+export const PROCESS_EVENT_NOTE_NAMES = [
+  'local',
+  'sends',
+  'receives',
+  'localTimed',
+  'sendsTimed',
+  'receivesTimed',
+] as const
+export const CHECKPOINT_NOTE_NAMES = ['checkpoints', 'startsCheckpoint', 'joinsCheckpoint'] as const
 
 export type LogicalClocksConfig = ProtocolConfigOf<typeof logicalClocksSpec>
 type Event = ProtocolEventOf<typeof logicalClocksSpec>
 export type LogicalClocksEventOf<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type ProcessHandlerResult = HandlerResult<ProcessState>
+export type ProcessHandlerResult = HandlerResult<ClockProcessState>

@@ -15,15 +15,15 @@ import {
 } from '../../../core/protocol-kit/happened-before.ts'
 import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-effects.ts'
 import {
-  CHECKPOINT_NOTES,
-  EVENT_NOTES,
-  WITH_ANY_CLOCK,
-  WITH_CHECKPOINTING,
-  WITH_LAMPORT_CLOCK,
-  WITH_VECTOR_CLOCK,
+  CHECKPOINT_NOTE_NAMES,
+  PROCESS_EVENT_NOTE_NAMES,
+  ONLY_WITH_LOGICAL_CLOCK,
+  ONLY_WITH_CHECKPOINTING,
+  ONLY_WITH_LAMPORT_CLOCK,
+  ONLY_WITH_VECTOR_CLOCK,
 } from './definitions.ts'
-import type { ProcessEvent, ProcessState } from './definitions.ts'
-import { formatVector, isVectorLess, usesLamportClock, usesVectorClock } from './timestamps.ts'
+import type { ProcessEvent, ClockProcessState } from './definitions.ts'
+import { formatProcessVectorClock, isVectorClockLess, usesLamportClock, usesVectorClock } from './timestamps.ts'
 
 type Effects = readonly EngineEffect[]
 
@@ -45,12 +45,12 @@ const NO_OBSERVATIONS: Observations = { history: {}, events: [] }
 function observe(
   state: Observations,
   step: HandledNodeEvent,
-  { context }: NodeState<ProcessState>,
+  { context }: NodeState<ClockProcessState>,
   receiveTicks: unknown,
   effects: Effects = [],
 ): { readonly state: Observations; readonly event?: ObservedEvent } {
   const record = context.disk.events.at(-1)
-  if (!record || getStepNotes({ effects }, ...EVENT_NOTES).length === 0) return { state }
+  if (!record || getStepNotes({ effects }, ...PROCESS_EVENT_NOTE_NAMES).length === 0) return { state }
   const history = recordCausalEvent(state.history, step)
   const causal = history[step.node]
   const isCounted = receiveTicks || step.type !== 'msg' || getStepSends({ effects }, 'msg').length > 0
@@ -62,7 +62,7 @@ function observe(
 /** Builds an invariant that compares each new event `b` with every earlier event `a`. */
 const comparePairs = (
   findProblem: (a: ObservedEvent, b: ObservedEvent, isOrdered: boolean) => string | false,
-): Pick<Invariant<Observations, ProcessState>, 'start' | 'step'> => ({
+): Pick<Invariant<Observations, ClockProcessState>, 'start' | 'step'> => ({
   start: () => NO_OBSERVATIONS,
   step(before, step, _, after, config, effects) {
     const { state, event } = observe(before, step, after, config['receiveTicks'], effects)
@@ -77,10 +77,10 @@ const comparePairs = (
 
 const at = ({ name, causal }: ObservedEvent): string => `${name} at ${causal.node}`
 
-const clockCondition: Invariant<Observations, ProcessState> = {
+const clockCondition: Invariant<Observations, ClockProcessState> = {
   id: 'clock-condition',
   title: 'Clock condition: if a → b, then L(a) < L(b)',
-  only: WITH_LAMPORT_CLOCK,
+  only: ONLY_WITH_LAMPORT_CLOCK,
   ...comparePairs(
     (a, b, isOrdered) =>
       isOrdered &&
@@ -89,13 +89,13 @@ const clockCondition: Invariant<Observations, ProcessState> = {
   ),
 }
 
-const strongClockCondition: Invariant<Observations, ProcessState> = {
+const strongClockCondition: Invariant<Observations, ClockProcessState> = {
   id: 'strong-clock-condition',
   title: 'Strong clock condition: a → b if and only if V(a) < V(b)',
-  only: WITH_VECTOR_CLOCK,
+  only: ONLY_WITH_VECTOR_CLOCK,
   ...comparePairs((a, b, isOrdered) => {
-    if (isOrdered === isVectorLess(a.vector, b.vector) && !isVectorLess(b.vector, a.vector)) return false
-    const [first, second] = [a, b].map(({ name, vector }) => `V(${name}) = ${formatVector(vector)}`)
+    if (isOrdered === isVectorClockLess(a.vector, b.vector) && !isVectorClockLess(b.vector, a.vector)) return false
+    const [first, second] = [a, b].map(({ name, vector }) => `V(${name}) = ${formatProcessVectorClock(vector)}`)
     return isOrdered
       ? `Event ${at(a)} happened before event ${at(b)}, but ${first} is not less than ${second}.`
       : `Events ${at(a)} and ${at(b)} are concurrent, but ${first} and ${second} are ordered.`
@@ -104,8 +104,8 @@ const strongClockCondition: Invariant<Observations, ProcessState> = {
 
 /** Builds a metric that counts the pairs of concurrent events for which `isCounted` holds. */
 const countConcurrentPairs = (
-  isCounted: (a: ObservedEvent, b: ObservedEvent, process: ProcessState) => boolean,
-): Pick<Metric<Observations & { readonly count: number }, ProcessState>, 'start' | 'step' | 'value' | 'unit'> => ({
+  isCounted: (a: ObservedEvent, b: ObservedEvent, process: ClockProcessState) => boolean,
+): Pick<Metric<Observations & { readonly count: number }, ClockProcessState>, 'start' | 'step' | 'value' | 'unit'> => ({
   unit: 'pairs',
   start: () => ({ ...NO_OBSERVATIONS, count: 0 }),
   step(before, step, _, after, config, effects) {
@@ -119,16 +119,16 @@ const countConcurrentPairs = (
   value: ({ count }) => count,
 })
 
-const areOrderedByTimestamp = (a: ProcessEvent, b: ProcessEvent, process: ProcessState): boolean =>
+const areOrderedByTimestamp = (a: ProcessEvent, b: ProcessEvent, process: ClockProcessState): boolean =>
   usesVectorClock(process)
-    ? isVectorLess(a.vector, b.vector) || isVectorLess(b.vector, a.vector)
+    ? isVectorClockLess(a.vector, b.vector) || isVectorClockLess(b.vector, a.vector)
     : process.tieBreak || a.lamport !== b.lamport
 
-const timestampSize: Metric<number, ProcessState> = {
+const timestampSize: Metric<number, ClockProcessState> = {
   id: 'timestampSize',
   title: 'Timestamp size per message',
   unit: 'numbers',
-  only: WITH_ANY_CLOCK,
+  only: ONLY_WITH_LOGICAL_CLOCK,
   start: () => 0,
   step: (size, _step, _before, { context }, _config, effects = []) =>
     getStepSends({ effects }, 'msg').length === 0
@@ -160,8 +160,8 @@ function trackRecovery(state: Recovery, event: HandledNodeEvent, isDown: boolean
   let { undoneSteps } = state
   for (const { note, checkpoint, rollbackTo, message } of getStepNotes(
     { effects },
-    ...EVENT_NOTES,
-    ...CHECKPOINT_NOTES,
+    ...PROCESS_EVENT_NOTE_NAMES,
+    ...CHECKPOINT_NOTE_NAMES,
     'restores',
     'rollsBack',
   )) {
@@ -189,10 +189,10 @@ function findOrphan({ histories, undoneSteps }: Recovery): InvariantViolation | 
   return undefined
 }
 
-const noOrphans: Invariant<Recovery, ProcessState> = {
+const noOrphans: Invariant<Recovery, ClockProcessState> = {
   id: 'no-orphans',
   title: 'Consistent recovery: eventually no process has received a message whose send was undone',
-  only: WITH_CHECKPOINTING,
+  only: ONLY_WITH_CHECKPOINTING,
   start: () => NO_RECOVERY,
   step: (state, event, _before, { up }, _config, effects) => ({
     state: trackRecovery(state, event, up === 'down', effects),
@@ -208,10 +208,10 @@ interface Restart {
   readonly last?: { readonly node: NodeId; readonly restored: string | number | undefined } | undefined
 }
 
-const noDominoEffect: Invariant<Restart, ProcessState> = {
+const noDominoEffect: Invariant<Restart, ClockProcessState> = {
   id: 'no-domino-effect',
   title: 'No domino effect: after a single crash, the crashed process rolls back only to its latest checkpoint',
-  only: WITH_CHECKPOINTING,
+  only: ONLY_WITH_CHECKPOINTING,
   isGuaranteed: (config) => config['checkpointing'] === 'coordinated',
   start: () => ({ announcements: 0 }),
   step(before, { node, type }, { context }, _after, _config, effects = []) {
@@ -230,11 +230,11 @@ const noDominoEffect: Invariant<Restart, ProcessState> = {
   },
 }
 
-const undoneEvents: Metric<Recovery, ProcessState> = {
+const undoneEvents: Metric<Recovery, ClockProcessState> = {
   id: 'undoneEvents',
   title: 'Events undone by rollbacks',
   unit: 'events',
-  only: WITH_CHECKPOINTING,
+  only: ONLY_WITH_CHECKPOINTING,
   start: () => NO_RECOVERY,
   step: (state, event, _before, _after, _config, effects) => trackRecovery(state, event, false, effects),
   value: ({ undoneSteps }) => undoneSteps.length,
@@ -251,7 +251,7 @@ function countCheckpointOrphans({ histories }: Recovery): number {
   ).length
 }
 
-const orphanMessages: Metric<Recovery, ProcessState> = {
+const orphanMessages: Metric<Recovery, ClockProcessState> = {
   ...undoneEvents,
   id: 'orphanMessages',
   title: 'Orphan messages in the latest checkpoints',
@@ -259,11 +259,11 @@ const orphanMessages: Metric<Recovery, ProcessState> = {
   value: countCheckpointOrphans,
 }
 
-const markers: Metric<number, ProcessState> = {
+const markers: Metric<number, ClockProcessState> = {
   id: 'markers',
   title: 'Markers sent',
   unit: 'messages',
-  only: WITH_CHECKPOINTING,
+  only: ONLY_WITH_CHECKPOINTING,
   start: () => 0,
   step: (count, _event, _before, _after, _config, effects = []) => count + getStepSends({ effects }, 'marker').length,
   value: (count) => count,
@@ -275,7 +275,7 @@ export const logicalClocksMetrics = [
   {
     id: 'concurrentPairs',
     title: 'Pairs of concurrent events',
-    only: WITH_ANY_CLOCK,
+    only: ONLY_WITH_LOGICAL_CLOCK,
     ...countConcurrentPairs(() => true),
   },
   {

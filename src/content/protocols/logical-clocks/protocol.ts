@@ -1,11 +1,17 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { ASYNCHRONY_FAULTS, DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import * as checkpointRules from './checkpoints.ts'
-import { CHECKPOINT_NOTES, EVENT_NOTES, initProcess, logicalClocksSpec, WITH_CHECKPOINTING } from './definitions.ts'
-import { planDiagram } from './diagram.ts'
+import {
+  CHECKPOINT_NOTE_NAMES,
+  PROCESS_EVENT_NOTE_NAMES,
+  initClockProcess,
+  logicalClocksSpec,
+  ONLY_WITH_CHECKPOINTING,
+} from './definitions.ts'
+import { parseSpaceTimeDiagram } from './parse-diagram.ts'
 import { logicalClocksInvariants, logicalClocksMetrics } from './invariants.ts'
 import * as clockRules from './rules.ts'
-import { getProcessVisuals, labelProcessMessage, viewProcess } from './view.ts'
+import { getProcessVisuals, labelProcessMessage, viewClockProcessNode } from './view.ts'
 
 const rules = { ...clockRules, ...checkpointRules }
 
@@ -28,16 +34,18 @@ export const protocol = defineProtocol(logicalClocksSpec, rules, {
       serverArgument: { in: 'key', label: 'Receiver', except: 'asked' },
     },
     { op: 'local', label: 'Execute a local event', by: 'operator', takes: [] },
-    { op: 'checkpoint', label: 'Take a checkpoint', by: 'operator', takes: [], only: WITH_CHECKPOINTING },
+    { op: 'checkpoint', label: 'Take a checkpoint', by: 'operator', takes: [], only: ONLY_WITH_CHECKPOINTING },
   ],
   laneLabels: Object.fromEntries<string>([
-    ...EVENT_NOTES.map((note) => [note, note.endsWith('Timed') ? '{event}\n{time}' : '{event}\n'] as const),
-    ...CHECKPOINT_NOTES.map((note) => [note, '{checkpoint}'] as const),
+    ...PROCESS_EVENT_NOTE_NAMES.map(
+      (note) => [note, note.endsWith('Timed') ? '{event}\n{time}' : '{event}\n'] as const,
+    ),
+    ...CHECKPOINT_NOTE_NAMES.map((note) => [note, '{checkpoint}'] as const),
     ['restores', 'rollback'],
     ['rollsBack', 'rollback'],
     ['discards', 'discard {message}'],
   ]),
-  validateSetup: ({ diagram }, servers) => planDiagram(diagram, servers).problem,
+  validateSetup: ({ diagram }, servers) => parseSpaceTimeDiagram(diagram, servers).problem,
   assumes: ({ checkpointing }) =>
     checkpointing === 'off'
       ? { tolerates: DEFAULT_TOLERATED_FAULTS }
@@ -57,33 +65,39 @@ export const protocol = defineProtocol(logicalClocksSpec, rules, {
   }),
   invariants: logicalClocksInvariants,
   metrics: logicalClocksMetrics,
-  view: viewProcess,
+  view: viewClockProcessNode,
   label: labelProcessMessage,
   visuals: getProcessVisuals,
   replicates: false,
-  start: initProcess,
+  start: initClockProcess,
   chart: {
     initial: 'running',
     states: {
       running: {
         on: {
           start: [
-            { guard: 'mustRecover', actions: ['restoreLatestCheckpoint', 'skipMissedEvents', 'scheduleNextEvent'] },
-            { actions: ['skipMissedEvents', 'scheduleNextEvent'] },
+            {
+              guard: 'mustRestoreCheckpoint',
+              actions: ['restoreLatestCheckpoint', 'skipEventsMissedWhileDown', 'scheduleNextDiagramEvent'],
+            },
+            { actions: ['skipEventsMissedWhileDown', 'scheduleNextDiagramEvent'] },
           ],
-          nextEventTimeout: { actions: ['executePlannedEvent', 'scheduleNextEvent'] },
+          nextEventTimeout: { actions: ['executeDiagramEvent', 'scheduleNextDiagramEvent'] },
           op: [
-            { guard: 'isSendCommand', actions: 'sendMessage' },
-            { guard: 'isCheckpointCommand', actions: 'takeCheckpoint' },
+            { guard: 'isSendCommand', actions: 'sendTimestampedMessage' },
+            { guard: 'isCheckpointCommand', actions: 'takeProcessCheckpoint' },
             { actions: 'executeLocalEvent' },
           ],
           msg: [
-            { guard: 'isSendUndone', actions: 'discardMessage' },
-            { guard: 'hasNewCheckpointNumber', actions: ['joinCheckpoint', 'receiveMessage'] },
-            { actions: 'receiveMessage' },
+            { guard: 'isSendRolledBack', actions: 'discardRolledBackMessage' },
+            { guard: 'hasNewCheckpointNumber', actions: ['joinCoordinatedCheckpoint', 'receiveTimestampedMessage'] },
+            { actions: 'receiveTimestampedMessage' },
           ],
-          marker: [{ guard: 'hasNewCheckpointNumber', actions: 'joinCheckpoint' }, { actions: 'ignoreMarker' }],
-          rollback: { actions: 'handleRollback' },
+          marker: [
+            { guard: 'hasNewCheckpointNumber', actions: 'joinCoordinatedCheckpoint' },
+            { actions: 'ignoreCheckpointMarker' },
+          ],
+          rollback: { actions: 'handleRollbackMessage' },
         },
       },
     },

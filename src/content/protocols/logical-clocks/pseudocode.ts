@@ -1,8 +1,13 @@
 import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
 import { getStepNotes } from '../../../core/protocol-kit/step-effects.ts'
 import { getLatestCheckpoint } from './checkpoints.ts'
-import { EVENT_NOTES, type LogicalClocksConfig, type LogicalClocksEventOf, type ProcessState } from './definitions.ts'
-import { formatVector, showsTimestamps } from './timestamps.ts'
+import {
+  PROCESS_EVENT_NOTE_NAMES,
+  type LogicalClocksConfig,
+  type LogicalClocksEventOf,
+  type ClockProcessState,
+} from './definitions.ts'
+import { formatProcessVectorClock, showsTimestamps } from './timestamps.ts'
 
 const L = 'only:clock=lamport,both,hidden'
 const V = 'only:clock=vector,both,hidden'
@@ -50,18 +55,18 @@ on ROLLBACK(undone events) from j       @ on:rollback only:!checkpointing=off
 on a request for a checkpoint, ignore it   @ note:checkpointingOff only:checkpointing=off
 `
 
-type Step = PseudocodeStep<ProcessState, LogicalClocksEventOf<'msg'>>
+type Step = PseudocodeStep<ClockProcessState, LogicalClocksEventOf<'msg'>>
 
 /** Returns `values`, unless the timestamps are hidden for practice. */
 const unlessHidden = ({ after }: Step, values: string): PseudocodeLineEvaluation => !showsTimestamps(after) || values
 
 const evaluators = {
   event(step: Step) {
-    const [note] = getStepNotes(step, ...EVENT_NOTES)
+    const [note] = getStepNotes(step, ...PROCESS_EVENT_NOTE_NAMES)
     return note && `event ${note['event']}`
   },
   lamport: (step: Step) => unlessHidden(step, `L = ${step.after.disk.lamport}`),
-  vector: (step: Step) => unlessHidden(step, `V = ${formatVector(step.after.disk.vector)}`),
+  vector: (step: Step) => unlessHidden(step, `V = ${formatProcessVectorClock(step.after.disk.vector)}`),
   mergedLamport(step: Step) {
     const [own, received] = [step.before.disk.lamport, step.event.message.lamport ?? 0]
     return unlessHidden(step, `max(${own}, ${received}) = ${Math.max(own, received)}`)
@@ -69,7 +74,10 @@ const evaluators = {
   mergedVector(step: Step) {
     const [own, received] = [step.before.disk.vector, step.event.message.vector ?? []]
     const merged = own.map((entry, i) => Math.max(entry, received[i] ?? 0))
-    return unlessHidden(step, `max(${formatVector(own)}, ${formatVector(received)}) = ${formatVector(merged)}`)
+    return unlessHidden(
+      step,
+      `max(${formatProcessVectorClock(own)}, ${formatProcessVectorClock(received)}) = ${formatProcessVectorClock(merged)}`,
+    )
   },
   checkpoint: ({ after }: Step) => `C${getLatestCheckpoint(after.disk).number}`,
   isNewCheckpoint: ({ before, event, has }: Step): PseudocodeLineEvaluation => [

@@ -3,13 +3,13 @@ import { createRunPlan } from '../../../core/engine/run-plan.ts'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { clusterTestScenario } from '../testing/scenario-builders.ts'
-import type { ProcessState } from './definitions.ts'
-import { EXAMPLE_DIAGRAM } from './diagram.ts'
+import type { ClockProcessState } from './definitions.ts'
+import { EXAMPLE_SPACE_TIME_DIAGRAM } from './parse-diagram.ts'
 import { protocol } from './protocol.ts'
 
 function run(knobs: Scenario['knobs'], fields: Partial<Scenario> = {}) {
   const { world, measures, verdicts } = runScenarioHeadless(clusterTestScenario(protocol, { knobs }, fields), protocol)
-  const histories = world.nodes.map(({ state }) => (state.context as ProcessState).disk.events)
+  const histories = world.nodes.map(({ state }) => (state.context as ClockProcessState).disk.events)
   return {
     measures,
     violated: verdicts.flatMap(({ check, holds }) => (holds === false ? check : [])),
@@ -20,7 +20,7 @@ function run(knobs: Scenario['knobs'], fields: Partial<Scenario> = {}) {
 }
 
 describe('clocks', () => {
-  const diagram = EXAMPLE_DIAGRAM
+  const diagram = EXAMPLE_SPACE_TIME_DIAGRAM
 
   test('every event increments, and a receive takes the maximum first', () => {
     expect(run({ diagram })).toMatchObject({

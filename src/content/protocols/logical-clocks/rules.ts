@@ -1,5 +1,5 @@
 import { microsToMs, msToMicros, type EngineEffect, type Micros } from '../../../core/engine/protocol.ts'
-import { getLatestCheckpoint, takeCheckpoint } from './checkpoints.ts'
+import { getLatestCheckpoint, takeProcessCheckpoint } from './checkpoints.ts'
 import { logicalClocksSpec } from './definitions.ts'
 import type {
   LogicalClocksConfig,
@@ -7,13 +7,13 @@ import type {
   LogicalTimestamp,
   ProcessEvent,
   ProcessHandlerResult,
-  ProcessState,
+  ClockProcessState,
 } from './definitions.ts'
-import { getEventName, PLANNED_CHECKPOINT, type PlannedSend } from './diagram.ts'
+import { getAlphabeticEventName, DIAGRAM_CHECKPOINT_SYMBOL, type PlannedDiagramSend } from './parse-diagram.ts'
 import {
   formatLamportTime,
-  formatTimestamp,
-  formatVector,
+  formatLogicalTimestamp,
+  formatProcessVectorClock,
   showsTimestamps,
   usesLamportClock,
   usesVectorClock,
@@ -24,7 +24,7 @@ const { note, startTimerUntil } = logicalClocksSpec
 type Receipt = LogicalClocksEventOf<'msg'>
 
 /** Rule IR1: a process increments its clock for every event. */
-const increment = ({ self, members }: ProcessState, { lamport, vector }: LogicalTimestamp): LogicalTimestamp => ({
+const increment = ({ self, members }: ClockProcessState, { lamport, vector }: LogicalTimestamp): LogicalTimestamp => ({
   lamport: lamport + 1,
   vector: vector.map((entry, i) => (members[i] === self ? entry + 1 : entry)),
 })
@@ -36,41 +36,53 @@ const merge = ({ lamport, vector }: LogicalTimestamp, { message }: Receipt): Log
 })
 
 /** Shows how a receive got its timestamp: `max(0, 2) + 1 = 3`. */
-function formatCalculation(process: ProcessState, receipt: Receipt, time: LogicalTimestamp, ticks: boolean): string {
+function formatCalculation(
+  process: ClockProcessState,
+  receipt: Receipt,
+  time: LogicalTimestamp,
+  ticks: boolean,
+): string {
   const { disk, members, self } = process
   const { message, config } = receipt
   const format = (own: string, received: string, step: string, result: string) =>
     `${config.rules['merge-on-receive'] ? `max(${own}, ${received})` : own}${ticks ? ` + ${step}` : ''} = ${result}`
-  const unit = formatVector(members.map((id) => Number(id === self)))
+  const unit = formatProcessVectorClock(members.map((id) => Number(id === self)))
   const lamport = format(`${disk.lamport}`, `${message.lamport}`, '1', `${time.lamport}`)
   return [
     ...(usesLamportClock(process)
       ? [process.tieBreak ? `${lamport} (${formatLamportTime(process, time.lamport)} with the tie-break)` : lamport]
       : []),
     ...(usesVectorClock(process)
-      ? [format(formatVector(disk.vector), formatVector(message.vector ?? []), unit, formatVector(time.vector))]
+      ? [
+          format(
+            formatProcessVectorClock(disk.vector),
+            formatProcessVectorClock(message.vector ?? []),
+            unit,
+            formatProcessVectorClock(time.vector),
+          ),
+        ]
       : []),
   ].join(' and ')
 }
 
 /** The processes take turns at the free names, so each can name its events and messages without asking the others. */
-const getFreeIndex = ({ self, members }: ProcessState, first: number, taken: number): number =>
+const getFreeIndex = ({ self, members }: ClockProcessState, first: number, taken: number): number =>
   first + taken * members.length + members.indexOf(self)
 
 interface NewEvent {
   /** The event's name in the typed diagram, if it is from there. */
   readonly name?: string | undefined
-  readonly sends?: readonly PlannedSend[] | undefined
+  readonly sends?: readonly PlannedDiagramSend[] | undefined
   readonly receipt?: Receipt
 }
 
 function executeEvent(
-  process: ProcessState,
+  process: ClockProcessState,
   config: LogicalClocksConfig,
   { name, sends = [], receipt }: NewEvent,
 ): ProcessHandlerResult {
   const { disk } = process
-  const event = name ?? getEventName(getFreeIndex(process, process.firstFree.event, disk.addedEvents))
+  const event = name ?? getAlphabeticEventName(getFreeIndex(process, process.firstFree.event, disk.addedEvents))
   const ticks = !receipt || config.receiveTicks || sends.length > 0
   const merged = receipt && config.rules['merge-on-receive'] ? merge(disk, receipt) : disk
   const { lamport, vector } = ticks ? increment(process, merged) : merged
@@ -79,7 +91,7 @@ function executeEvent(
   const record: ProcessEvent = { name: event, serial, lamport, vector, ...(received && { received }) }
 
   const isTimed = showsTimestamps(process)
-  const values = { event, ...(isTimed && { time: formatTimestamp(process, record) }) }
+  const values = { event, ...(isTimed && { time: formatLogicalTimestamp(process, record) }) }
   const explanation =
     receipt && received
       ? {
@@ -115,14 +127,14 @@ function executeEvent(
 
 type Command = LogicalClocksEventOf<'op'>
 
-export const isSendCommand = (_: ProcessState, { op }: Command): boolean => op.op === 'send'
-export const isCheckpointCommand = (_: ProcessState, { op }: Command): boolean => op.op === 'checkpoint'
+export const isSendCommand = (_: ClockProcessState, { op }: Command): boolean => op.op === 'send'
+export const isCheckpointCommand = (_: ClockProcessState, { op }: Command): boolean => op.op === 'checkpoint'
 
-export const executeLocalEvent = (process: ProcessState, { config }: Command): ProcessHandlerResult =>
+export const executeLocalEvent = (process: ClockProcessState, { config }: Command): ProcessHandlerResult =>
   executeEvent(process, config, {})
 
 /** Sends a message to the process in the command's key, or else to the next process. */
-export function sendMessage(process: ProcessState, { op, config }: Command): ProcessHandlerResult {
+export function sendTimestampedMessage(process: ClockProcessState, { op, config }: Command): ProcessHandlerResult {
   const { self, members, firstFree, disk } = process
   const to = op.key ?? members[(members.indexOf(self) + 1) % members.length] ?? self
   if (to === self || !members.includes(to)) return { effects: [note('noReceiver')] }
@@ -130,7 +142,7 @@ export function sendMessage(process: ProcessState, { op, config }: Command): Pro
   return executeEvent(process, config, { sends: [{ message, to }] })
 }
 
-export function receiveMessage(process: ProcessState, receipt: Receipt): ProcessHandlerResult {
+export function receiveTimestampedMessage(process: ClockProcessState, receipt: Receipt): ProcessHandlerResult {
   const planned = process.planned.find(({ receives }) => receives === receipt.message.name)
   // A duplicate is a new event.
   const isFirst = planned && !process.disk.events.some(({ name }) => name === planned.name)
@@ -142,26 +154,34 @@ export function receiveMessage(process: ProcessState, receipt: Receipt): Process
 
 // The typed diagram
 
-const findNextPlannedEvent = ({ planned, plannedUntilMs }: ProcessState) =>
+const findNextPlannedEvent = ({ planned, plannedUntilMs }: ClockProcessState) =>
   planned.find(({ atMs, receives }) => receives === undefined && atMs > plannedUntilMs)
 
 /** Skips the events whose time passed while the process was down. */
-export const skipMissedEvents = (_: ProcessState, { mono }: { readonly mono: Micros }): ProcessHandlerResult => ({
+export const skipEventsMissedWhileDown = (
+  _: ClockProcessState,
+  { mono }: { readonly mono: Micros },
+): ProcessHandlerResult => ({
   patch: { plannedUntilMs: microsToMs(mono) },
 })
 
-export function scheduleNextEvent(process: ProcessState, { mono }: { readonly mono: Micros }): ProcessHandlerResult {
+export function scheduleNextDiagramEvent(
+  process: ClockProcessState,
+  { mono }: { readonly mono: Micros },
+): ProcessHandlerResult {
   const next = findNextPlannedEvent(process)
   return next ? { effects: [startTimerUntil('nextEvent', msToMicros(next.atMs), mono)] } : {}
 }
 
-export function executePlannedEvent(
-  process: ProcessState,
+export function executeDiagramEvent(
+  process: ClockProcessState,
   timeout: LogicalClocksEventOf<'nextEventTimeout'>,
 ): ProcessHandlerResult {
   const next = findNextPlannedEvent(process)
   if (!next) return {}
   const result =
-    next.name === PLANNED_CHECKPOINT ? takeCheckpoint(process, timeout) : executeEvent(process, timeout.config, next)
+    next.name === DIAGRAM_CHECKPOINT_SYMBOL
+      ? takeProcessCheckpoint(process, timeout)
+      : executeEvent(process, timeout.config, next)
   return { ...result, patch: { ...result.patch, plannedUntilMs: next.atMs } }
 }

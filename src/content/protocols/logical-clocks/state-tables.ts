@@ -7,16 +7,22 @@ import type {
   StateTableInput,
 } from '../../../core/engine/state-table-types.ts'
 import { getLatestCheckpoint } from './checkpoints.ts'
-import type { LogicalClocksConfig, LogicalClocksMessage, ProcessEvent, ProcessState } from './definitions.ts'
-import { formatLamportTime, formatTimestamp, formatVector, showsTimestamps, usesLamportClock } from './timestamps.ts'
+import type { LogicalClocksConfig, LogicalClocksMessage, ProcessEvent, ClockProcessState } from './definitions.ts'
+import {
+  formatLamportTime,
+  formatLogicalTimestamp,
+  formatProcessVectorClock,
+  showsTimestamps,
+  usesLamportClock,
+} from './timestamps.ts'
 
-type Input = StateTableInput<ProcessState, LogicalClocksConfig>
+type Input = StateTableInput<ClockProcessState, LogicalClocksConfig>
 
 const MAX_COLUMNS = 40
 
 /** Returns a process's events. With checkpointing, a crashed process has only those up to its latest checkpoint. */
 function getSurvivingEvents(
-  { up, context: { disk } }: NodeState<ProcessState>,
+  { up, context: { disk } }: NodeState<ClockProcessState>,
   { config }: Input,
 ): readonly ProcessEvent[] {
   if (up !== 'down' || config.checkpointing === 'off') return disk.events
@@ -40,7 +46,7 @@ function getEventTable(input: Input): StateTable {
         const isSaved = event.serial <= getLatestCheckpoint(context.disk).serial
         return {
           text: event.name,
-          ...(showsTimestamps(config) && { detail: formatTimestamp(context, event) }),
+          ...(showsTimestamps(config) && { detail: formatLogicalTimestamp(context, event) }),
           status: hasCheckpoints ? (isSaved ? 'sure' : 'open') : 'plain',
         }
       }),
@@ -76,7 +82,7 @@ function getMessageFields(message: LogicalClocksMessage): readonly MessageTableF
   if (message.type !== 'msg') return undefined
   const fields: MessageTableField[] = [['event number', String(message.serial)]]
   if (message.lamport !== undefined) fields.push(['L', String(message.lamport)])
-  if (message.vector) fields.push(['V', formatVector(message.vector)])
+  if (message.vector) fields.push(['V', formatProcessVectorClock(message.vector)])
   return [...fields, ...checkpoint]
 }
 

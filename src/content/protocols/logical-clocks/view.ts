@@ -2,10 +2,16 @@ import type { MessageLabel, NodeRoleDisplay, NodeState } from '../../../core/eng
 import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { getLatestCheckpoint } from './checkpoints.ts'
-import type { LogicalClocksMessage, ProcessState } from './definitions.ts'
-import { formatLamportTime, formatVector, showsTimestamps, usesLamportClock, usesVectorClock } from './timestamps.ts'
+import type { LogicalClocksMessage, ClockProcessState } from './definitions.ts'
+import {
+  formatLamportTime,
+  formatProcessVectorClock,
+  showsTimestamps,
+  usesLamportClock,
+  usesVectorClock,
+} from './timestamps.ts'
 
-export function viewProcess({ context }: NodeState<ProcessState>): NodeRoleDisplay {
+export function viewClockProcessNode({ context }: NodeState<ClockProcessState>): NodeRoleDisplay {
   const showsLamport = showsTimestamps(context) && usesLamportClock(context)
   return {
     kind: 'other',
@@ -15,9 +21,11 @@ export function viewProcess({ context }: NodeState<ProcessState>): NodeRoleDispl
 }
 
 /** Shows the vector clock, or else the latest checkpoint. */
-export function getProcessVisuals({ context }: NodeState<ProcessState>): readonly ProtocolVisual[] {
+export function getProcessVisuals({ context }: NodeState<ClockProcessState>): readonly ProtocolVisual[] {
   if (showsTimestamps(context) && usesVectorClock(context))
-    return [createRowVisual('vector', 'Vector clock', [{ at: 'V', text: formatVector(context.disk.vector) }])]
+    return [
+      createRowVisual('vector', 'Vector clock', [{ at: 'V', text: formatProcessVectorClock(context.disk.vector) }]),
+    ]
   const { number } = getLatestCheckpoint(context.disk)
   return [createRowVisual('checkpoint', 'Latest checkpoint', number > 0 ? [{ at: 'latest', text: `C${number}` }] : [])]
 }

@@ -3,7 +3,7 @@ import { formatMapReduceTask, mapReduceSpec } from './definitions.ts'
 import type {
   MapReduceEvent as Event,
   MapReduceEventOf as EventOf,
-  MapReduceResult as Result,
+  MapReduceHandlerResult as Result,
   MapReduceState as State,
   MapReduceTask as Task,
   MapReduceWorkerRecord as WorkerRecord,
@@ -17,15 +17,15 @@ const withPatch = (state: State, patch: Partial<State>): State => ({ ...state, .
 const updateWorker = ({ workers }: State, id: NodeId, change: Partial<WorkerRecord>): State['workers'] =>
   workers.map((worker) => (worker.id === id ? { ...worker, ...change } : worker))
 
-export const isCoordinator = ({ role }: State): boolean => role === 'coordinator'
-export const isOfCurrentJob = ({ job }: State, { message }: EventOf<'done'>): boolean => message.job === job
+export const isMapReduceCoordinator = ({ role }: State): boolean => role === 'coordinator'
+export const isForCurrentMapReduceJob = ({ job }: State, { message }: EventOf<'done'>): boolean => message.job === job
 export const areAllMapsCompleted = ({ locations }: State): boolean => locations.every(({ worker }) => worker !== null)
 export const isMapOutputMissing = (state: State): boolean => !areAllMapsCompleted(state)
 export const areAllReducesCompleted = ({ reducedBy }: State): boolean => !reducedBy.includes(null)
 
 // §3.1 Execution
 
-export function startJob({ workers }: State, { mono, config }: EventOf<'op'>): Result {
+export function startMapReduceJob({ workers }: State, { mono, config }: EventOf<'op'>): Result {
   const locations = getInputSplits(config).map((_, map) => ({ map, worker: null }))
   return {
     patch: {
@@ -39,7 +39,7 @@ export function startJob({ workers }: State, { mono, config }: EventOf<'op'>): R
   }
 }
 
-export const refuseJob = ({ role, coordinator }: State): Result => ({
+export const rejectMapReduceJob = ({ role, coordinator }: State): Result => ({
   effects: [role === 'coordinator' ? note('isBusy') : note('isNotCoordinator', { coordinator })],
 })
 
@@ -65,7 +65,7 @@ function findAssignment(state: State, { config }: Event): { task: Task; to: Node
   return task ? { task, to: free.id, other: getRunners(task)[0]?.id ?? '' } : undefined
 }
 
-export function assignTasks(initial: State, event: Event): Result {
+export function assignMapReduceTasks(initial: State, event: Event): Result {
   if (areAllReducesCompleted(initial)) return {}
   const effects: EngineEffect[] = []
   let state = initial
@@ -85,7 +85,7 @@ export function assignTasks(initial: State, event: Event): Result {
   return state === initial ? {} : { patch: { workers: state.workers, executions: state.executions }, effects }
 }
 
-export function recordDone(state: State, { from, message, mono, config }: EventOf<'done'>): Result {
+export function recordTaskCompletion(state: State, { from, message, mono, config }: EventOf<'done'>): Result {
   const { job, kind, index } = message
   const wasAssigned = state.workers.some((worker) => worker.id === from && worker[kind] === index)
   const workers = wasAssigned ? updateWorker(state, from, { [kind]: null, freeSince: mono }) : state.workers
@@ -110,7 +110,7 @@ export function recordDone(state: State, { from, message, mono, config }: EventO
   }
 }
 
-export const finishJob = (): Result => ({ effects: [stopTimer('ping'), note('finishes')] })
+export const finishMapReduceJob = (): Result => ({ effects: [stopTimer('ping'), note('finishes')] })
 
 // §3.3 Worker failure
 
@@ -137,7 +137,7 @@ function resetTasks(state: State, id: NodeId, { config }: Event): Required<Resul
   }
 }
 
-export function detectFailures(initial: State, event: EventOf<'pingTimeout'>): Result {
+export function detectFailedWorkers(initial: State, event: EventOf<'pingTimeout'>): Result {
   const effects: EngineEffect[] = []
   let state = initial
   for (const { id } of initial.workers.filter(({ isFailed, hasResponded }) => !isFailed && !hasResponded)) {
@@ -154,12 +154,13 @@ export const pingWorkers = ({ workers }: State, { config }: Event): Result => ({
   effects: [...workers.map(({ id }) => send(id, { type: 'ping' })), startTimer('ping', config.timeoutMs)],
 })
 
-export const recordResponse = (state: State, { from }: EventOf<'pong' | 'done'>): Result => ({
+export const markWorkerAlive = (state: State, { from }: EventOf<'pong' | 'done'>): Result => ({
   patch: { workers: updateWorker(state, from, { hasResponded: true, isFailed: false }) },
   effects: state.workers.some(({ id, isFailed }) => id === from && isFailed) ? [note('revives', { worker: from })] : [],
 })
 
-export const reportsRestart = (_state: State, { message }: EventOf<'pong'>): boolean => message.hasRestarted === true
+export const hasWorkerRestarted = (_state: State, { message }: EventOf<'pong'>): boolean =>
+  message.hasRestarted === true
 
 export function resetRestartedWorker(state: State, event: EventOf<'pong'>): Result {
   const { patch, effects } = resetTasks(state, event.from, event)

@@ -251,4 +251,4 @@ export const mapReduceSpec = defineProtocolSpec({
 export type MapReduceConfig = ProtocolConfigOf<typeof mapReduceSpec>
 export type MapReduceEvent = ProtocolEventOf<typeof mapReduceSpec>
 export type MapReduceEventOf<Type extends MapReduceEvent['type']> = Extract<MapReduceEvent, { readonly type: Type }>
-export type MapReduceResult = HandlerResult<MapReduceState>
+export type MapReduceHandlerResult = HandlerResult<MapReduceState>

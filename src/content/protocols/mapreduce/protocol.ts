@@ -3,8 +3,8 @@ import { ASYNCHRONY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.t
 import { initMapReduceNode, mapReduceSpec, MAX_MAP_TASKS, type MapReduceState } from './definitions.ts'
 import { mapReduceInvariants, mapReduceMetrics } from './invariants.ts'
 import * as coordinatorRules from './coordinator.ts'
-import { isCoordinator } from './coordinator.ts'
-import * as storeRules from './store.ts'
+import { isMapReduceCoordinator } from './coordinator.ts'
+import * as storeRules from './output-store.ts'
 import * as workerRules from './worker.ts'
 import { getMapReduceVisuals, labelMapReduceMessage, viewMapReduceNode } from './view.ts'
 import { getInputSplits } from './word-count.ts'
@@ -27,7 +27,7 @@ export const protocol = defineProtocol(mapReduceSpec, rules, {
       by: 'operator',
       takes: [],
       template: 'run the job',
-      isOffered: ({ context }) => isCoordinator(context as MapReduceState),
+      isOffered: ({ context }) => isMapReduceCoordinator(context as MapReduceState),
     },
   ],
   validateSetup(config, servers) {
@@ -65,21 +65,21 @@ export const protocol = defineProtocol(mapReduceSpec, rules, {
   chart: {
     initial: 'starting',
     on: {
-      op: { actions: 'refuseJob' },
-      done: { actions: 'ignoreOldMessage' },
-      location: { actions: 'ignoreOldMessage' },
-      partition: { actions: 'ignoreOldMessage' },
-      write: { actions: 'ignoreOldMessage' },
-      commit: { actions: 'ignoreOldMessage' },
-      committed: { actions: 'ignoreOldMessage' },
+      op: { actions: 'rejectMapReduceJob' },
+      done: { actions: 'ignoreStaleJobMessage' },
+      location: { actions: 'ignoreStaleJobMessage' },
+      partition: { actions: 'ignoreStaleJobMessage' },
+      write: { actions: 'ignoreStaleJobMessage' },
+      commit: { actions: 'ignoreStaleJobMessage' },
+      committed: { actions: 'ignoreStaleJobMessage' },
     },
     states: {
       starting: {
         on: {
           start: [
-            { guard: 'isCoordinator', target: 'coordinator' },
-            { guard: 'isSharedStore', target: 'store' },
-            { target: 'worker', actions: 'reportRestart' },
+            { guard: 'isMapReduceCoordinator', target: 'coordinator' },
+            { guard: 'isMapReduceOutputStore', target: 'store' },
+            { target: 'worker', actions: 'reportWorkerRestart' },
           ],
         },
       },
@@ -88,20 +88,26 @@ export const protocol = defineProtocol(mapReduceSpec, rules, {
         states: {
           idle: {
             on: {
-              op: { target: 'running', actions: ['startJob', 'assignTasks', 'pingWorkers'] },
-              pong: { actions: 'recordResponse' },
+              op: { target: 'running', actions: ['startMapReduceJob', 'assignMapReduceTasks', 'pingWorkers'] },
+              pong: { actions: 'markWorkerAlive' },
             },
           },
           running: {
             initial: 'mapPhase',
-            always: { guard: 'areAllReducesCompleted', target: 'idle', actions: 'finishJob' },
+            always: { guard: 'areAllReducesCompleted', target: 'idle', actions: 'finishMapReduceJob' },
             on: {
-              done: { guard: 'isOfCurrentJob', actions: ['recordResponse', 'recordDone', 'assignTasks'] },
+              done: {
+                guard: 'isForCurrentMapReduceJob',
+                actions: ['markWorkerAlive', 'recordTaskCompletion', 'assignMapReduceTasks'],
+              },
               pong: [
-                { guard: 'reportsRestart', actions: ['resetRestartedWorker', 'recordResponse', 'assignTasks'] },
-                { actions: ['recordResponse', 'assignTasks'] },
+                {
+                  guard: 'hasWorkerRestarted',
+                  actions: ['resetRestartedWorker', 'markWorkerAlive', 'assignMapReduceTasks'],
+                },
+                { actions: ['markWorkerAlive', 'assignMapReduceTasks'] },
               ],
-              pingTimeout: { actions: ['detectFailures', 'assignTasks', 'pingWorkers'] },
+              pingTimeout: { actions: ['detectFailedWorkers', 'assignMapReduceTasks', 'pingWorkers'] },
             },
             states: {
               mapPhase: { always: { guard: 'areAllMapsCompleted', target: 'reducePhase' } },
@@ -114,39 +120,41 @@ export const protocol = defineProtocol(mapReduceSpec, rules, {
         initial: 'idle',
         on: {
           assign: [
-            { guard: 'isMapDuringReduce', actions: 'startMap' },
-            { guard: 'isMapAssignment', target: '.mapping', actions: ['joinJob', 'startMap'] },
-            { target: '.shuffling', actions: ['joinJob', 'startShuffle'] },
+            { guard: 'isMapTaskDuringReduce', actions: 'startMapTask' },
+            { guard: 'isMapTaskAssignment', target: '.mapping', actions: ['joinMapReduceJob', 'startMapTask'] },
+            { target: '.shuffling', actions: ['joinMapReduceJob', 'startShuffle'] },
           ],
-          mapTimeout: { actions: 'finishMap' },
-          fetch: { actions: 'sendPartition' },
-          ping: { actions: 'answerPing' },
+          mapTimeout: { actions: 'finishMapTask' },
+          fetch: { actions: 'sendShufflePartition' },
+          ping: { actions: 'answerCoordinatorPing' },
         },
         states: {
-          idle: { always: { guard: 'isRunningMap', target: 'mapping' } },
-          mapping: { on: { mapTimeout: { target: 'idle', actions: 'finishMap' } } },
+          idle: { always: { guard: 'isRunningMapTask', target: 'mapping' } },
+          mapping: { on: { mapTimeout: { target: 'idle', actions: 'finishMapTask' } } },
           shuffling: {
-            always: { guard: 'hasAllPartitions', target: 'reducing', actions: 'startReduce' },
+            always: { guard: 'hasAllShufflePartitions', target: 'reducing', actions: 'startReduceTask' },
             on: {
-              partition: { guard: 'needsPartition', actions: 'storePartition' },
-              location: { guard: 'needsLocation', actions: 'fetchFromNewLocation' },
+              partition: { guard: 'needsShufflePartition', actions: 'storeShufflePartition' },
+              location: { guard: 'needsMapOutputLocation', actions: 'fetchRelocatedMapOutput' },
             },
           },
           reducing: {
             on: {
               reduceTimeout: [
-                { guard: 'writesHalfway', actions: 'writeFirstHalf' },
-                { target: 'committing', actions: 'commitOutput' },
+                { guard: 'writesOutputNonAtomically', actions: 'writePartialReduceOutput' },
+                { target: 'committing', actions: 'commitReduceOutput' },
               ],
             },
           },
-          committing: { on: { committed: { guard: 'confirmsCommit', target: 'idle', actions: 'reportReduceDone' } } },
+          committing: {
+            on: { committed: { guard: 'isReduceOutputCommitted', target: 'idle', actions: 'reportReduceDone' } },
+          },
         },
       },
       store: {
         on: {
-          write: { guard: 'isOfLatestJob', actions: 'storeOutput' },
-          commit: { guard: 'isOfLatestJob', actions: 'storeOutput' },
+          write: { guard: 'isOutputOfLatestJob', actions: 'storeReduceOutput' },
+          commit: { guard: 'isOutputOfLatestJob', actions: 'storeReduceOutput' },
         },
       },
     },

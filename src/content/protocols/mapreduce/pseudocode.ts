@@ -5,13 +5,13 @@ import type { MapReduceEvent, MapReduceState } from './definitions.ts'
 /** Follows §3.1, §3.3 and §3.6 of the paper. */
 const text = `
 # Coordinator
-on a new job, mark all M + R tasks idle        @ do:startJob eval:taskCounts
+on a new job, mark all M + R tasks idle        @ do:startMapReduceJob eval:taskCounts
 when a worker is available                     @ send:assign
   assign it an idle map task                   @ eval:assignedMaps
   if no map task is idle, an idle reduce task  @ eval:assignedReduces
     but only if all maps are completed         @ rule:wait-for-all-maps
   or else a backup of a task in progress       @ eval:backups only:backupTasks
-on DONE(task)                                  @ do:recordDone
+on DONE(task)                                  @ do:recordTaskCompletion
   if it is already completed, ignore this      @ eval:isCompleted rule:ignore-second-done
   otherwise mark it completed                  @ note:completes | note:recordsTwice
     send a map’s LOCATION to the reducers      @ send:location
@@ -22,16 +22,16 @@ when a worker misses a PING or restarts        @ eval:failedWorkers
 
 # Map task
 on ASSIGN(map m), read split m                 @ eval:split
-when the split is processed                    @ do:finishMap
+when the split is processed                    @ do:finishMapTask
   emit (word, 1) for each word                 @ only:!nondeterministic
   emit (word, d) for one die roll d            @ only:nondeterministic
   add up the counts of each word               @ only:combiner
   write each pair to the local partition hash(word) mod R   @ eval:partitions
   send DONE
-on FETCH(m, r), send that PARTITION            @ do:sendPartition send:partition
+on FETCH(m, r), send that PARTITION            @ do:sendShufflePartition send:partition
 
 # Reduce task
-on ASSIGN(reduce r) or a new LOCATION          @ do:startShuffle | do:fetchFromNewLocation
+on ASSIGN(reduce r) or a new LOCATION          @ do:startShuffle | do:fetchRelocatedMapOutput
   FETCH the missing partitions for r           @ send:fetch
 on reading a partition, keep its pairs         @ eval:reads
 when no partition is missing                   @ eval:hasAllPartitions
@@ -41,20 +41,20 @@ emit (word, sum of its counts) for each key    @ eval:output
 on COMMITTED, send DONE                        @ do:reportReduceDone
 
 ## Shared store
-on COMMIT(r)                                   @ do:storeOutput only:atomic-rename
+on COMMIT(r)                                   @ do:storeReduceOutput only:atomic-rename
   if r has no output file, rename to it        @ eval:isFirstCommit
   respond with COMMITTED                       @ send:committed
 on WRITE or COMMIT, append to r’s file         @ note:appends only:!atomic-rename
 
 ## Pings and other cases
 coordinator: PING all workers periodically     @ do:pingWorkers routine
-worker: respond with PONG                      @ do:answerPing routine
-coordinator: note that the worker is alive     @ do:recordResponse on:pong routine
+worker: respond with PONG                      @ do:answerCoordinatorPing routine
+coordinator: note that the worker is alive     @ do:markWorkerAlive on:pong routine
   stop treating it as failed                   @ note:revives
-worker: after a restart, report it             @ do:reportRestart send:pong
+worker: after a restart, report it             @ do:reportWorkerRestart send:pong
 ignore a FETCH for output that is gone         @ note:hasNoOutput
-ignore a message that is no longer needed      @ do:ignoreOldMessage
-only an idle coordinator starts a job          @ do:refuseJob
+ignore a message that is no longer needed      @ do:ignoreStaleJobMessage
+only an idle coordinator starts a job          @ do:rejectMapReduceJob
 `
 
 type Step = PseudocodeStep<MapReduceState, MapReduceEvent>

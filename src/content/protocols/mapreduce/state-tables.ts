@@ -6,7 +6,7 @@ import type {
   StateTableInput,
 } from '../../../core/engine/state-table-types.ts'
 import { formatMapReduceTask, type MapReduceConfig, type MapReduceMessage, type MapReduceState } from './definitions.ts'
-import { getMapReduceTaskTable, TASK_STATE_STYLES } from './view.ts'
+import { getMapReduceTaskTable, MAPREDUCE_TASK_STYLES } from './view.ts'
 import { formatWordCounts, getInputSplits } from './word-count.ts'
 
 type Input = StateTableInput<MapReduceState, MapReduceConfig>
@@ -40,7 +40,7 @@ function getTaskTable(input: Input): StateTable {
   const rows = (coordinator ? getMapReduceTaskTable(coordinator) : []).map((task) => ({
     label: formatMapReduceTask(task),
     cells: [
-      { text: task.state, status: TASK_STATE_STYLES[task.state] },
+      { text: task.state, status: MAPREDUCE_TASK_STYLES[task.state] },
       task.workers.join(', ') || null,
       coordinator ? getOutputText(input, coordinator, task) : null,
     ],

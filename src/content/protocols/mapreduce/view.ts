@@ -48,7 +48,7 @@ export function getMapReduceTaskTable({ locations, reducedBy, workers }: MapRedu
   ]
 }
 
-export const TASK_STATE_STYLES = { idle: 'plain', 'in progress': 'open', completed: 'sure' } as const
+export const MAPREDUCE_TASK_STYLES = { idle: 'plain', 'in progress': 'open', completed: 'sure' } as const
 
 const toItems = (pairs: readonly WordCountPair[], state: 'plain' | 'open' | 'sure'): readonly CollectionVisualItem[] =>
   pairs.map((pair, at) => ({ at, text: formatWordCounts([pair]), state }))
@@ -61,7 +61,7 @@ export function getMapReduceVisuals({ context }: NodeState<MapReduceState>): rea
   if (role === 'coordinator') {
     const items = getMapReduceTaskTable(context).map((task, at) => {
       const text = formatMapReduceTask(task)
-      return { at, text, state: TASK_STATE_STYLES[task.state], description: `${text}: ${task.state}.` }
+      return { at, text, state: MAPREDUCE_TASK_STYLES[task.state], description: `${text}: ${task.state}.` }
     })
     return [createRowVisual('tasks', 'Tasks', items)]
   }

@@ -3,7 +3,7 @@ import { mapReduceSpec } from './definitions.ts'
 import type {
   MapReduceEvent as Event,
   MapReduceEventOf as EventOf,
-  MapReduceResult as Result,
+  MapReduceHandlerResult as Result,
   MapReduceState as State,
   RunningReduceTask,
 } from './definitions.ts'
@@ -14,29 +14,29 @@ const { note, send, startTimer, stopTimer } = mapReduceSpec
 const getTaskMs = ({ self, workers }: State, { config }: Event): number =>
   config.taskMs + (self === workers.at(-1)?.id ? config.stragglerMs : 0)
 
-export const ignoreOldMessage = (
+export const ignoreStaleJobMessage = (
   _state: State,
   { from }: EventOf<'done' | 'location' | 'partition' | 'write' | 'commit' | 'committed'>,
 ): Result => ({ effects: [note('ignoresOld', { from }, 'routine')] })
 
-export const answerPing = (_state: State, { from }: EventOf<'ping'>): Result => ({
+export const answerCoordinatorPing = (_state: State, { from }: EventOf<'ping'>): Result => ({
   effects: [send(from, { type: 'pong' })],
 })
 
 /** A worker that restarts between two pings would otherwise lose its tasks unnoticed. */
-export const reportRestart = ({ coordinator }: State, { mono }: Event): Result =>
+export const reportWorkerRestart = ({ coordinator }: State, { mono }: Event): Result =>
   mono > 0 ? { effects: [send(coordinator, { type: 'pong', hasRestarted: true })] } : {}
 
-export const isMapAssignment = (_state: State, { message }: EventOf<'assign'>): boolean => message.kind === 'map'
+export const isMapTaskAssignment = (_state: State, { message }: EventOf<'assign'>): boolean => message.kind === 'map'
 
-/** A task that the worker gets while it runs a reduce task of the same job does not replace that task. */
-export const isMapDuringReduce = ({ job, reduce }: State, { message }: EventOf<'assign'>): boolean =>
+/** Returns true for a map task of the job whose reduce task is running. The worker then runs both. */
+export const isMapTaskDuringReduce = ({ job, reduce }: State, { message }: EventOf<'assign'>): boolean =>
   message.kind === 'map' && reduce !== null && message.job === job
 
-export const isRunningMap = ({ map }: State): boolean => map !== null
+export const isRunningMapTask = ({ map }: State): boolean => map !== null
 
 /** Discards the tasks and the output of an earlier job. */
-export const joinJob = ({ job }: State, { message }: EventOf<'assign'>): Result =>
+export const joinMapReduceJob = ({ job }: State, { message }: EventOf<'assign'>): Result =>
   message.job === job
     ? {}
     : {
@@ -46,7 +46,7 @@ export const joinJob = ({ job }: State, { message }: EventOf<'assign'>): Result 
 
 // §3.1, steps 3 and 4: map
 
-export function startMap(state: State, event: EventOf<'assign'>): Result {
+export function startMapTask(state: State, event: EventOf<'assign'>): Result {
   const { index } = event.message
   const split = getInputSplits(event.config)[index]?.join(' ') ?? ''
   return {
@@ -55,7 +55,7 @@ export function startMap(state: State, event: EventOf<'assign'>): Result {
   }
 }
 
-export function finishMap(
+export function finishMapTask(
   { map, job, outputs, coordinator }: State,
   { config, random }: EventOf<'mapTimeout'>,
 ): Result {
@@ -81,7 +81,10 @@ function findPartition({ outputs }: State, map: number, reduce: number) {
   return output && { map, weight: output.weight, pairs: output.partitions[reduce] ?? [] }
 }
 
-export function sendPartition(state: State, { from, message: { job, entry, map, reduce } }: EventOf<'fetch'>): Result {
+export function sendShufflePartition(
+  state: State,
+  { from, message: { job, entry, map, reduce } }: EventOf<'fetch'>,
+): Result {
   const partition = job === state.job && findPartition(state, map, reduce)
   if (!partition) return { effects: [note('hasNoOutput', { task: `M${map}`, from })] }
   return { effects: [send(from, { type: 'partition', job, entry, reduce, ...partition })] }
@@ -123,26 +126,29 @@ export function startShuffle(
   return { patch, effects: [stopTimer('reduce'), note('startsReduce', { task: `R${index}` }), ...effects] }
 }
 
-export const needsLocation = ({ job, reduce }: State, { message }: EventOf<'location'>): boolean =>
+export const needsMapOutputLocation = ({ job, reduce }: State, { message }: EventOf<'location'>): boolean =>
   message.job === job && reduce !== null && !hasInput(reduce, message.entry)
 
-export function fetchFromNewLocation(state: State, { message: { entry, map, worker } }: EventOf<'location'>): Result {
+export function fetchRelocatedMapOutput(
+  state: State,
+  { message: { entry, map, worker } }: EventOf<'location'>,
+): Result {
   if (!state.reduce) return {}
   const locations = state.reduce.locations.toSpliced(entry, 1, { map, worker })
   return fetchPartitions(state, { ...state.reduce, locations }, [entry])
 }
 
-export const needsPartition = ({ job, reduce }: State, { message }: EventOf<'partition'>): boolean =>
+export const needsShufflePartition = ({ job, reduce }: State, { message }: EventOf<'partition'>): boolean =>
   message.job === job && message.reduce === reduce?.index && !hasInput(reduce, message.entry)
 
-export function storePartition({ reduce }: State, { from, message }: EventOf<'partition'>): Result {
+export function storeShufflePartition({ reduce }: State, { from, message }: EventOf<'partition'>): Result {
   if (!reduce) return {}
   const { entry, map, weight, pairs } = message
   const { task, effect } = addInput(reduce, { entry, map, weight, pairs }, from)
   return { patch: { reduce: task }, effects: [effect] }
 }
 
-export const hasAllPartitions = ({ reduce }: State, { config }: Event): boolean =>
+export const hasAllShufflePartitions = ({ reduce }: State, { config }: Event): boolean =>
   reduce !== null &&
   reduce.locations.every(
     ({ worker }, entry) => hasInput(reduce, entry) || (worker === null && !config.rules['wait-for-all-maps']),
@@ -152,23 +158,23 @@ export const hasAllPartitions = ({ reduce }: State, { config }: Event): boolean 
 
 const getOutput = ({ inputs }: RunningReduceTask) => sumCountsByWord(inputs.flatMap(({ pairs }) => pairs))
 
-/** Without atomic rename, half of the output reaches the final file halfway through the task. */
-export const writesHalfway = ({ reduce }: State, { config }: Event): boolean =>
+/** Returns true if atomic rename is off and the first half of the output has not reached the final file yet. */
+export const writesOutputNonAtomically = ({ reduce }: State, { config }: Event): boolean =>
   !config.rules['atomic-rename'] && reduce?.written === 0 && getOutput(reduce).length > 1
 
-export function startReduce(state: State, event: Event): Result {
+export function startReduceTask(state: State, event: Event): Result {
   if (!state.reduce) return {}
   const { index, inputs, locations } = state.reduce
   const values = { task: `R${index}`, count: inputs.length, total: locations.length }
   return {
     effects: [
       note('sorts', values, inputs.length < locations.length ? 'surprising' : 'significant'),
-      startTimer('reduce', getTaskMs(state, event) / (writesHalfway(state, event) ? 2 : 1)),
+      startTimer('reduce', getTaskMs(state, event) / (writesOutputNonAtomically(state, event) ? 2 : 1)),
     ],
   }
 }
 
-export function writeFirstHalf(state: State, event: EventOf<'reduceTimeout'>): Result {
+export function writePartialReduceOutput(state: State, event: EventOf<'reduceTimeout'>): Result {
   const { reduce, job, store } = state
   if (!reduce || job === null) return {}
   const output = getOutput(reduce)
@@ -183,7 +189,7 @@ export function writeFirstHalf(state: State, event: EventOf<'reduceTimeout'>): R
   }
 }
 
-export function commitOutput({ reduce, job, store }: State): Result {
+export function commitReduceOutput({ reduce, job, store }: State): Result {
   if (!reduce || job === null) return {}
   const { index, execution, written } = reduce
   const output = getOutput(reduce)
@@ -195,7 +201,7 @@ export function commitOutput({ reduce, job, store }: State): Result {
   }
 }
 
-export const confirmsCommit = ({ job, reduce }: State, { message }: EventOf<'committed'>): boolean =>
+export const isReduceOutputCommitted = ({ job, reduce }: State, { message }: EventOf<'committed'>): boolean =>
   message.job === job && message.reduce === reduce?.index
 
 export const reportReduceDone = (

@@ -44,8 +44,8 @@ export type MultiPaxosMessage =
   | { readonly type: 'ack'; readonly txn: GroupTxn }
   | { readonly type: 'inquiry'; readonly txn: GroupTxn }
 
-export const ONLY_SINGLE_LOG = { only: { algorithm: ['multi-paxos'] } } as const
-export const ONLY_COMMIT_OVER_GROUPS = { only: { algorithm: ['two-phase-commit'] } } as const
+export const ONLY_PLAIN_MULTI_PAXOS = { only: { algorithm: ['multi-paxos'] } } as const
+export const ONLY_REPLICATED_2PC = { only: { algorithm: ['two-phase-commit'] } } as const
 
 const duration = { kind: 'number', min: 1, max: 60_000, unit: 'ms' } as const
 const lamport = (section: string) => `Lamport 2001, Paxos Made Simple, ${section}`
@@ -64,7 +64,7 @@ export const multiPaxosSpec = defineProtocolSpec({
       label: 'Algorithm',
     },
     groups: {
-      ...ONLY_COMMIT_OVER_GROUPS,
+      ...ONLY_REPLICATED_2PC,
       kind: 'number',
       default: 3,
       min: 1,
@@ -75,7 +75,7 @@ export const multiPaxosSpec = defineProtocolSpec({
       help: 'The servers are divided into this many groups, in order. G1 stores the account A, G2 stores B, and so on. A single group stores A and B.',
     },
     alpha: {
-      ...ONLY_SINGLE_LOG,
+      ...ONLY_PLAIN_MULTI_PAXOS,
       kind: 'number',
       default: 8,
       min: 1,
@@ -85,7 +85,7 @@ export const multiPaxosSpec = defineProtocolSpec({
       help: 'Once slots 1 to i are chosen, the leader may propose up to slot i + α. A larger α allows more commands at once, but a crash can leave a gap of up to α − 1 slots.',
     },
     stableLeader: {
-      ...ONLY_SINGLE_LOG,
+      ...ONLY_PLAIN_MULTI_PAXOS,
       kind: 'flag',
       default: true,
       label: 'Stable leader',
@@ -111,14 +111,14 @@ export const multiPaxosSpec = defineProtocolSpec({
       help: 'A leader that makes no progress for this long resends its requests. A timeout below the round-trip time causes needless messages.',
     },
     voteTimeoutMs: {
-      ...ONLY_COMMIT_OVER_GROUPS,
+      ...ONLY_REPLICATED_2PC,
       ...duration,
       default: 1000,
       label: 'Vote timeout',
       help: 'The coordinator aborts if a vote is still missing after this time. This also ends a deadlock. With a longer timeout, the other groups hold their locks for longer.',
     },
     txnRetryMs: {
-      ...ONLY_COMMIT_OVER_GROUPS,
+      ...ONLY_REPLICATED_2PC,
       ...duration,
       default: 300,
       label: 'Retry interval between groups',
@@ -137,31 +137,31 @@ export const multiPaxosSpec = defineProtocolSpec({
       source: lamport('§2.5'),
     },
     'fill-gaps': {
-      ...ONLY_SINGLE_LOG,
+      ...ONLY_PLAIN_MULTI_PAXOS,
       title: 'A new leader fills the gaps in the log with no-ops',
       why: 'No value is proposed for the gap, so the commands after it are never executed.',
       source: lamport('§3'),
     },
     'execute-in-order': {
-      ...ONLY_SINGLE_LOG,
+      ...ONLY_PLAIN_MULTI_PAXOS,
       title: 'Execute a slot only after all earlier slots',
       why: 'Servers learn the chosen slots in different orders, so their states can diverge.',
       source: lamport('§3'),
     },
     'replicate-before-voting': {
-      ...ONLY_COMMIT_OVER_GROUPS,
+      ...ONLY_REPLICATED_2PC,
       title: 'A participant votes yes only after its PREPARE record is chosen',
       why: 'The group’s next leader may have no record of the vote, so the group never applies its part of a committed transfer.',
       source: spanner,
     },
     'replicate-before-announcing': {
-      ...ONLY_COMMIT_OVER_GROUPS,
+      ...ONLY_REPLICATED_2PC,
       title: 'The coordinator announces its decision only after the record is chosen',
       why: 'The group’s next leader may have no record of the commit, so it can abort a transfer that another group has committed.',
       source: spanner,
     },
     'restore-locks': {
-      ...ONLY_COMMIT_OVER_GROUPS,
+      ...ONLY_REPLICATED_2PC,
       title: 'A new leader restores the locks of prepared transactions',
       why: 'A second transfer can read a balance that a prepared transfer is about to change, so one of the two updates is lost.',
       source: 'Corbett et al. 2012, Spanner',

@@ -8,8 +8,8 @@ import { expectViolationWithoutRule } from '../testing/rule-necessity-suite.ts'
 import { runScenarioWithChecks } from '../testing/run-scenario-with-checks.ts'
 import { clusterTestScenario, workloadWriteOp } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
-import { UNIFORM_DELAYS, createGroupCommitRun, participantFailoverRun } from './testing/runs.ts'
-import { slotsChosenOutOfOrderRun, workloadTransferOp } from './testing/runs.ts'
+import { UNIFORM_DELAY_SCENARIO, createReplicatedCommitScenario, participantFailoverScenario } from './testing/runs.ts'
+import { outOfOrderSlotsScenario, workloadTransferOp } from './testing/runs.ts'
 
 const TIMEOUTS = { clientTimeoutMs: 250, clientRetries: 1, heartbeatMs: 150, electionTimeoutMs: [350, 700] }
 
@@ -69,7 +69,7 @@ const expectViolations = (run: Partial<Scenario>, checkByRule: Readonly<Record<s
 
 test('a new leader must recover the value that n1 and n2 have chosen', () => {
   const run = {
-    ...UNIFORM_DELAYS,
+    ...UNIFORM_DELAY_SCENARIO,
     endMs: 400,
     workload: [workloadWriteOp(30, 1), workloadWriteOp(150, 2, { to: 'n3' })],
     script: [cutLinkAt(25, 'n1', 'n3'), ...crashAndRestart(70, 'n2', 80), fireTimerAt(100, 'n3', 'election')],
@@ -79,20 +79,20 @@ test('a new leader must recover the value that n1 and n2 have chosen', () => {
 
 test('a gap stalls execution until it is filled', () => {
   const script = [
-    ...(slotsChosenOutOfOrderRun.script ?? []).slice(0, 2),
+    ...(outOfOrderSlotsScenario.script ?? []).slice(0, 2),
     crashAt(70, 'n1'),
     fireTimerAt(80, 'n2', 'election'),
   ]
-  expectViolations({ ...slotsChosenOutOfOrderRun, script }, { 'fill-gaps': 'chosen-commands-execute' })
+  expectViolations({ ...outOfOrderSlotsScenario, script }, { 'fill-gaps': 'chosen-commands-execute' })
 })
 
 test('replicas that learn the slots in different orders must still execute them in order', () => {
-  expectViolations(slotsChosenOutOfOrderRun, { 'execute-in-order': 'executed-prefixes-agree' })
+  expectViolations(outOfOrderSlotsScenario, { 'execute-in-order': 'executed-prefixes-agree' })
 })
 
 test('a vote and a decision must survive the crash of the leader that sent them', () => {
   const crashWhileSending = (atMs: number, node: string, ...reaching: string[]) =>
-    createGroupCommitRun(3, {
+    createReplicatedCommitScenario(3, {
       // The second transfer takes the slot of the crashed leader's record, which can then no longer be adopted.
       workload: [workloadTransferOp(30, 'A>B,C'), workloadTransferOp(600, 'A>B')],
       script: [{ atMs, do: 'crash', node, reaching }],
@@ -103,7 +103,7 @@ test('a vote and a decision must survive the crash of the leader that sent them'
 })
 
 test('a commit that was announced early but reached no server is atomic if the client’s retry commits it', () => {
-  const run = createGroupCommitRun(2, {
+  const run = createReplicatedCommitScenario(2, {
     rulesOff: ['replicate-before-announcing'],
     knobs: { clientTimeoutMs: 200, clientRetries: 3, txnRetryMs: 1000 },
     workload: [workloadTransferOp(30, 'A>B')],
@@ -115,7 +115,7 @@ test('a commit that was announced early but reached no server is atomic if the c
 })
 
 test('a commit that was announced early is not lost while a running server has its record', () => {
-  const run = createGroupCommitRun(2, {
+  const run = createReplicatedCommitScenario(2, {
     rulesOff: ['replicate-before-announcing'],
     workload: [workloadTransferOp(30, 'A>B')],
     script: [
@@ -131,5 +131,5 @@ test('a commit that was announced early is not lost while a running server has i
 })
 
 test('a new leader that does not restore a lock loses an update', () => {
-  expectViolations(participantFailoverRun, { 'restore-locks': 'total-balance' })
+  expectViolations(participantFailoverScenario, { 'restore-locks': 'total-balance' })
 })

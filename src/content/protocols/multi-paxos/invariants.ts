@@ -4,7 +4,7 @@ import type { EngineEffect, Invariant, InvariantViolation, Metric, NodeId } from
 import { electionSafetyInvariant } from '../../../core/protocol-kit/election-safety.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import { getStepNotes } from '../../../core/protocol-kit/step-effects.ts'
-import { ONLY_SINGLE_LOG } from './definitions.ts'
+import { ONLY_PLAIN_MULTI_PAXOS } from './definitions.ts'
 import { NO_OP_SLOT_VALUE, formatPaxosSlotValue } from './log.ts'
 import { setSparseListItem } from './sparse-list.ts'
 import { isMultiPaxosLeader, type MultiPaxosNode, type MultiPaxosServer } from './server-state.ts'
@@ -148,7 +148,7 @@ interface ExecutionProgress {
 
 /** Heartbeats keep a run from becoming idle, so a leader that has stopped at a gap counts as a violation. */
 const chosenCommandsAreExecuted: Invariant<ExecutionProgress, MultiPaxosServer> = {
-  ...ONLY_SINGLE_LOG,
+  ...ONLY_PLAIN_MULTI_PAXOS,
   id: 'chosen-commands-execute',
   title: 'Liveness: every chosen command is executed',
   start: () => ({ chosen: 0, by: '', executed: 0 }),
@@ -215,6 +215,6 @@ const phase1Rounds: Metric<number, MultiPaxosServer> = {
 
 export const multiPaxosLogMetrics = [
   chosenSlotMetric('slotsChosen', 'Slots chosen', 'chosenCount'),
-  { ...chosenSlotMetric('noOps', 'No-ops chosen', 'noOpCount'), ...ONLY_SINGLE_LOG },
+  { ...chosenSlotMetric('noOps', 'No-ops chosen', 'noOpCount'), ...ONLY_PLAIN_MULTI_PAXOS },
   phase1Rounds,
 ]

@@ -1,7 +1,7 @@
 import type { TypicalCluster } from '../../../core/engine/system-model.ts'
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
-import { ONLY_COMMIT_OVER_GROUPS, ONLY_SINGLE_LOG, multiPaxosSpec, type MultiPaxosConfig } from './definitions.ts'
+import { ONLY_REPLICATED_2PC, ONLY_PLAIN_MULTI_PAXOS, multiPaxosSpec, type MultiPaxosConfig } from './definitions.ts'
 import { multiPaxosLogInvariants, multiPaxosLogMetrics } from './invariants.ts'
 import * as acceptor from './rules/acceptor.ts'
 import * as bankShard from './rules/bank-shard.ts'
@@ -40,22 +40,22 @@ const createWorkload =
       return { ...when, op: 'transfer', key: `${payer}>${payees}`, value: chance('overdraws', 0.1) ? 9000 : 10 + i }
     }).toSorted((a, b) => a.atMs - b.atMs)
 
-const nackIfBelowPromise = { guard: 'isBelowPromisedBallot', actions: 'sendNack' } as const
+const nackIfBelowPromise = { guard: 'isBelowPromisedBallot', actions: 'sendPaxosNack' } as const
 
 /** Returns the parts of a replica's chart that do not depend on its state machine, which `execute` runs. */
 function createReplicaChartParts<const Execute extends string>(execute: Execute) {
   const accept = ['acceptProposal', 'learnAnnouncedSlots', execute] as const
-  const heartbeat = ['followHeartbeat', 'learnAnnouncedSlots', execute] as const
+  const heartbeat = ['handlePaxosHeartbeat', 'learnAnnouncedSlots', execute] as const
   const yieldToHigherBallot = {
-    prepare: [nackIfBelowPromise, { target: 'follower', actions: ['stepDown', 'promiseBallot'] }],
-    accept: [nackIfBelowPromise, { target: 'follower', actions: ['stepDown', ...accept] }],
-    heartbeat: [nackIfBelowPromise, { target: 'follower', actions: ['stepDown', ...heartbeat] }],
-    nack: { guard: 'isNackForBallot', target: 'follower', actions: ['stepDown', 'startElectionTimer'] },
+    prepare: [nackIfBelowPromise, { target: 'follower', actions: ['stepDownAsProposer', 'promiseBallot'] }],
+    accept: [nackIfBelowPromise, { target: 'follower', actions: ['stepDownAsProposer', ...accept] }],
+    heartbeat: [nackIfBelowPromise, { target: 'follower', actions: ['stepDownAsProposer', ...heartbeat] }],
+    nack: { guard: 'isNackForBallot', target: 'follower', actions: ['stepDownAsProposer', 'startElectionTimer'] },
   } as const
   return {
     booting: {
       always: [
-        { guard: 'isFirstMemberWithEmptyDisk', target: 'candidate' },
+        { guard: 'isInitialPaxosProposer', target: 'candidate' },
         { target: 'follower', actions: [execute, 'startElectionTimer'] },
       ],
     },
@@ -69,7 +69,7 @@ function createReplicaChartParts<const Execute extends string>(execute: Execute)
     },
     candidate: {
       entry: ['startNewBallot', 'startElectionTimer'],
-      always: { guard: 'hasMajorityOfPromises', target: 'leader', actions: ['recoverOpenSlots', 'becomeLeader'] },
+      always: { guard: 'hasMajorityOfPromises', target: 'leader', actions: ['recoverOpenSlots', 'becomePaxosLeader'] },
     },
     candidateOn: {
       ...yieldToHigherBallot,
@@ -79,20 +79,20 @@ function createReplicaChartParts<const Execute extends string>(execute: Execute)
     },
     leaderOn: {
       ...yieldToHigherBallot,
-      catchUp: { actions: 'answerCatchUp' },
-      heartbeatTimeout: { actions: 'sendHeartbeats' },
+      catchUp: { actions: 'answerCatchUpRequest' },
+      heartbeatTimeout: { actions: 'sendPaxosHeartbeats' },
       resendTimeout: { actions: 'resendAccepts' },
       op: { actions: 'noteAlreadyLeader' },
     },
   } as const
 }
 
-const replica = createReplicaChartParts('executeCommands')
-const groupMember = createReplicaChartParts('executeRecords')
+const replica = createReplicaChartParts('executeChosenCommands')
+const groupMember = createReplicaChartParts('executeChosenTxnRecords')
 
 const routeTransfer = [
   { guard: 'isInvalidTransfer', actions: 'rejectTransfer' },
-  { guard: 'isCoordinatedByOtherGroup', actions: 'redirectToCoordinator' },
+  { guard: 'isCoordinatedByOtherGroup', actions: 'redirectToCoordinatorGroup' },
 ] as const
 
 /**
@@ -117,10 +117,17 @@ export const protocol = defineProtocol(multiPaxosSpec, rules, {
     },
   },
   operations: [
-    { ...ONLY_SINGLE_LOG, op: 'write', label: 'Write', by: 'client', takes: ['key', 'value'], semantics: 'write' },
-    { ...ONLY_SINGLE_LOG, op: 'read', label: 'Read', by: 'client', takes: ['key'], semantics: 'read' },
     {
-      ...ONLY_COMMIT_OVER_GROUPS,
+      ...ONLY_PLAIN_MULTI_PAXOS,
+      op: 'write',
+      label: 'Write',
+      by: 'client',
+      takes: ['key', 'value'],
+      semantics: 'write',
+    },
+    { ...ONLY_PLAIN_MULTI_PAXOS, op: 'read', label: 'Read', by: 'client', takes: ['key'], semantics: 'read' },
+    {
+      ...ONLY_REPLICATED_2PC,
       op: 'transfer',
       label: 'Transfer (A>B or A>B,C)',
       by: 'client',
@@ -169,8 +176,11 @@ export const protocol = defineProtocol(multiPaxosSpec, rules, {
         initial: 'booting',
         states: {
           booting: replica.booting,
-          follower: { on: { ...replica.followerOn, request: { actions: 'redirectToLeader' } } },
-          candidate: { ...replica.candidate, on: { ...replica.candidateOn, request: { actions: 'queueCommand' } } },
+          follower: { on: { ...replica.followerOn, request: { actions: 'redirectToPaxosLeader' } } },
+          candidate: {
+            ...replica.candidate,
+            on: { ...replica.candidateOn, request: { actions: 'queuePaxosCommand' } },
+          },
           leader: {
             initial: 'proposing',
             on: replica.leaderOn,
@@ -179,7 +189,7 @@ export const protocol = defineProtocol(multiPaxosSpec, rules, {
                 entry: 'executeAndProposeCommands',
                 always: { guard: 'mustRepeatPhase1', target: 'preparing' },
                 on: {
-                  request: { actions: ['queueCommand', 'executeAndProposeCommands'] },
+                  request: { actions: ['queuePaxosCommand', 'executeAndProposeCommands'] },
                   accepted: {
                     guard: 'isNewAcceptanceForBallot',
                     actions: ['recordAcceptance', 'executeAndProposeCommands'],
@@ -190,9 +200,9 @@ export const protocol = defineProtocol(multiPaxosSpec, rules, {
                 entry: 'repeatPhase1',
                 always: { guard: 'hasMajorityOfPromises', target: 'proposing', actions: 'recoverOpenSlots' },
                 on: {
-                  request: { actions: 'queueCommand' },
+                  request: { actions: 'queuePaxosCommand' },
                   promise: { guard: 'isNewPromiseForBallot', actions: 'recordPromise' },
-                  resendTimeout: { actions: 'resendPrepare' },
+                  resendTimeout: { actions: 'resendPaxosPrepare' },
                 },
               },
             },
@@ -203,7 +213,9 @@ export const protocol = defineProtocol(multiPaxosSpec, rules, {
         initial: 'booting',
         states: {
           booting: groupMember.booting,
-          follower: { on: { ...groupMember.followerOn, request: [...routeTransfer, { actions: 'redirectToLeader' }] } },
+          follower: {
+            on: { ...groupMember.followerOn, request: [...routeTransfer, { actions: 'redirectToPaxosLeader' }] },
+          },
           candidate: {
             ...groupMember.candidate,
             on: { ...groupMember.candidateOn, request: [...routeTransfer, { actions: 'queueTransfer' }] },
@@ -213,24 +225,24 @@ export const protocol = defineProtocol(multiPaxosSpec, rules, {
             on: groupMember.leaderOn,
             states: {
               recovering: {
-                entry: 'recoverRecords',
-                always: { guard: 'hasExecutedOpenSlots', target: 'serving' },
+                entry: 'recoverTxnRecords',
+                always: { guard: 'hasExecutedRecoveredSlots', target: 'serving' },
                 on: {
                   request: [...routeTransfer, { actions: 'queueTransfer' }],
-                  accepted: { guard: 'isNewAcceptanceForBallot', actions: ['recordAcceptance', 'recoverRecords'] },
+                  accepted: { guard: 'isNewAcceptanceForBallot', actions: ['recordAcceptance', 'recoverTxnRecords'] },
                 },
               },
               serving: {
-                entry: ['restorePreparedTxns', 'advanceTransactions'],
+                entry: ['restorePreparedTxns', 'advanceGroupTxns'],
                 on: {
-                  request: [...routeTransfer, { actions: ['queueTransfer', 'advanceTransactions'] }],
-                  accepted: { guard: 'isNewAcceptanceForBallot', actions: ['recordAcceptance', 'advanceTransactions'] },
-                  txnPrepare: { actions: ['queueTxnPrepare', 'advanceTransactions'] },
-                  vote: { actions: ['countGroupVote', 'advanceTransactions'] },
-                  decision: { actions: ['replicateDecision', 'advanceTransactions'] },
-                  ack: { actions: ['countGroupAck', 'advanceTransactions'] },
-                  inquiry: { actions: ['answerDecisionRequest', 'advanceTransactions'] },
-                  transactionTimeout: { actions: ['retryOrAbortTransactions', 'advanceTransactions'] },
+                  request: [...routeTransfer, { actions: ['queueTransfer', 'advanceGroupTxns'] }],
+                  accepted: { guard: 'isNewAcceptanceForBallot', actions: ['recordAcceptance', 'advanceGroupTxns'] },
+                  txnPrepare: { actions: ['queueTxnPrepare', 'advanceGroupTxns'] },
+                  vote: { actions: ['countParticipantGroupVote', 'advanceGroupTxns'] },
+                  decision: { actions: ['replicateTxnDecision', 'advanceGroupTxns'] },
+                  ack: { actions: ['countParticipantGroupAck', 'advanceGroupTxns'] },
+                  inquiry: { actions: ['answerDecisionRequest', 'advanceGroupTxns'] },
+                  transactionTimeout: { actions: ['retryOrAbortTransactions', 'advanceGroupTxns'] },
                 },
               },
             },

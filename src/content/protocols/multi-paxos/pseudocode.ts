@@ -3,7 +3,7 @@ import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import { getStepNotes } from '../../../core/protocol-kit/step-effects.ts'
 import type { MultiPaxosConfig, MultiPaxosEvent, MultiPaxosEventOf } from './definitions.ts'
 import { formatPaxosSlotValue, formatSlotsWithNoun, isSlotKnownChosen } from './log.ts'
-import { findLeaderTxnEntry } from './rules/leader-transactions.ts'
+import { findGroupLeaderTxn } from './rules/leader-transactions.ts'
 import type { MultiPaxosServer } from './server-state.ts'
 import { formatPaxosGroupNames } from './transactions.ts'
 
@@ -17,7 +17,7 @@ on a transfer, once the lock is free          @ ${COMMIT} note:coordinates | not
   if the balance is too low, log ABORT        @ note:abortsOverdraft eval:txn
   if no other group takes part, lock and log COMMIT   @ note:commitsAlone eval:txn
   otherwise lock, and send Prepare to the other groups’ leaders   @ note:coordinates eval:asked
-on Vote                                       @ ${COMMIT} do:countGroupVote
+on Vote                                       @ ${COMMIT} do:countParticipantGroupVote
   if all groups voted yes, log COMMIT         @ eval:allVotedYes
   if the vote is no, log ABORT                @ note:abortsRefused
 on the vote timeout, log ABORT                @ ${COMMIT} note:abortsUnanswered eval:silent
@@ -48,11 +48,11 @@ on a transfer                                 @ ${COMMIT} do:queueTransfer
 on Prepare                                    @ ${COMMIT} do:queueTxnPrepare
   if already prepared, vote yes again         @ send:vote !note:locks !note:votesNo
   if the lock is held, wait                   @ note:waitsForLock eval:holder
-on any other Decision                         @ ${COMMIT} do:replicateDecision !note:logsOutcome
+on any other Decision                         @ ${COMMIT} do:replicateTxnDecision !note:logsOutcome
   Ack a commit that is already logged         @ send:ack
 resend Prepare or Commit to every server of a group that has not replied   @ ${COMMIT} do:retryOrAbortTransactions !note:inquires !note:abortsUnanswered
-on Ack, stop resending to that group          @ ${COMMIT} do:countGroupAck
-redirect a transfer to its first group        @ ${COMMIT} do:redirectToCoordinator
+on Ack, stop resending to that group          @ ${COMMIT} do:countParticipantGroupAck
+redirect a transfer to its first group        @ ${COMMIT} do:redirectToCoordinatorGroup
 reject a malformed transfer                   @ ${COMMIT} do:rejectTransfer
 
 # Phase 1: once for all slots
@@ -73,7 +73,7 @@ proposer, on a new PROMISE for b              @ do:recordPromise | do:recoverOpe
     next := the last used slot + 1            @ eval:nextSlot
 
 # Phase 2: once per slot
-on a command, queue it for slot next          @ ${LOG} do:queueCommand
+on a command, queue it for slot next          @ ${LOG} do:queuePaxosCommand
 leader, for each slot < first unchosen + α    @ ${LOG} note:proposes | note:adopts | note:fillsGap
   accept its value v, and send ACCEPT(b, slot, v, chosen slots)   @ eval:proposed
 leader, to log a record v in the next slot    @ ${COMMIT} note:proposes | note:adopts | note:fillsGap
@@ -100,15 +100,15 @@ apply the chosen records in order             @ ${COMMIT} note:executes eval:exe
 
 ## Heartbeats and recovery
 on starting, wait for a leader                @ on:start !do:startNewBallot routine
-an idle leader sends HEARTBEAT(b, chosen slots)   @ do:sendHeartbeats routine
+an idle leader sends HEARTBEAT(b, chosen slots)   @ do:sendPaxosHeartbeats routine
 on HEARTBEAT(b, …)                            @ on:heartbeat routine
-  if b ≥ promised, restart the timer          @ do:followHeartbeat routine
+  if b ≥ promised, restart the timer          @ do:handlePaxosHeartbeat routine
   otherwise reply NACK                        @ send:nack
-on a higher ballot, become a follower         @ do:stepDown eval:higher
-resend an unanswered request                  @ do:resendAccepts send:accept | do:resendPrepare
-on CATCH-UP, reply CHOSEN(entries)            @ do:answerCatchUp
+on a higher ballot, become a follower         @ do:stepDownAsProposer eval:higher
+resend an unanswered request                  @ do:resendAccepts send:accept | do:resendPaxosPrepare
+on CATCH-UP, reply CHOSEN(entries)            @ do:answerCatchUpRequest
 on CHOSEN, learn the entries                  @ do:learnChosenValues
-a follower redirects a client                 @ do:redirectToLeader
+a follower redirects a client                 @ do:redirectToPaxosLeader
 a leader needs no new ballot                  @ do:noteAlreadyLeader
 `
 
@@ -186,7 +186,7 @@ const txnEvaluators = {
   asked: listNotes('coordinates', ({ txn, groups }) => `${txn}: ${groups}`),
   allVotedYes({ after, event: { message }, has }: Step<'vote'>): PseudocodeLineEvaluation {
     if (has('note:decidesCommit')) return [true, `${formatPaxosGroupNames(message.txn.groups.slice(1))} voted yes`]
-    const entry = findLeaderTxnEntry(after, message.txn)
+    const entry = findGroupLeaderTxn(after, message.txn)
     return entry?.phase === 'voting' && [false, `no vote from ${formatPaxosGroupNames(entry.waitingFor)} yet`]
   },
   silent: listNotes('abortsUnanswered inquires', ({ txn, groups }) => `${txn}: no reply from ${groups}`),

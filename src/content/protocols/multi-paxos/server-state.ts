@@ -23,7 +23,7 @@ interface DurableState {
 }
 
 /** A transaction that a group's leader is working on. The leader's lock table consists of these. */
-export interface LeaderTxnEntry {
+export interface GroupLeaderTxn {
   readonly txn: GroupTxn
   /** After `waiting` for the lock, a coordinator goes through the next three phases, and a participant the last three. */
   readonly phase: 'waiting' | 'voting' | 'deciding' | 'announcing' | 'preparing' | 'prepared' | 'finishing'
@@ -46,7 +46,7 @@ interface ProposerState {
   readonly nextSlot: number
   /** Without a stable leader: phase 1 has been run for the next command. */
   readonly hasFreshPromises: boolean
-  readonly txns: readonly LeaderTxnEntry[]
+  readonly txns: readonly GroupLeaderTxn[]
 }
 
 export interface MultiPaxosServer extends DurableState, ProposerState {

@@ -5,7 +5,7 @@ import type { ReportedPaxosSlot } from './log.ts'
 import { formatPaxosSlotValue, formatSlotNumbers, getPaxosSlot, listSlotNumbers } from './log.ts'
 import { isMultiPaxosLeader, type MultiPaxosServer } from './server-state.ts'
 import { formatAccountBalances, formatPaxosGroupNames } from './transactions.ts'
-import { MAX_SHOWN_PAXOS_SLOTS, PAXOS_SLOT_STYLES, findShownLockHolder } from './view.ts'
+import { MAX_SHOWN_PAXOS_SLOTS, PAXOS_SLOT_STYLES, findTxnLockingGroup } from './view.ts'
 
 type Input = StateTableInput<MultiPaxosServer, MultiPaxosConfig>
 
@@ -59,7 +59,7 @@ function getGroupTable(input: Input): StateTable {
       cells: [
         ...slots.map((slot) => getSlotCell(node.context, slot)),
         formatAccountBalances(node.context.shard.balances),
-        findShownLockHolder(node) ?? null,
+        findTxnLockingGroup(node) ?? null,
       ],
     })),
     legend: LEGEND,

@@ -3,7 +3,7 @@ import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { EngineEffect, Invariant, InvariantViolation } from '../../../core/engine/protocol.ts'
 import type { Metric, Micros, NodeId } from '../../../core/engine/protocol.ts'
 import { getStepNotes } from '../../../core/protocol-kit/step-effects.ts'
-import { ONLY_COMMIT_OVER_GROUPS } from './definitions.ts'
+import { ONLY_REPLICATED_2PC } from './definitions.ts'
 import { isMultiPaxosLeader, type MultiPaxosNode, type MultiPaxosServer } from './server-state.ts'
 import { getFromGroupTxnMap, setInGroupTxnMap, sumAccountAmounts } from './transactions.ts'
 import type { GroupTxnKey, GroupTxnMap } from './transactions.ts'
@@ -195,7 +195,7 @@ function describeUnfinishedCommit({ unfinished: [txn] }: TxnTracker): string | u
 }
 
 const txnInvariant = (id: TxnCheckId | 'locks-released', title: string): Invariant<TxnTracker, MultiPaxosServer> => ({
-  ...ONLY_COMMIT_OVER_GROUPS,
+  ...ONLY_REPLICATED_2PC,
   id,
   title,
   start: startTracker,
@@ -227,7 +227,7 @@ const txnMetric = (
   unit: string,
   value: (tracker: TxnTracker, at: Micros) => number,
 ): Metric<TxnTracker, MultiPaxosServer> => ({
-  ...ONLY_COMMIT_OVER_GROUPS,
+  ...ONLY_REPLICATED_2PC,
   id,
   title,
   unit,

@@ -16,7 +16,7 @@ export const MAX_SHOWN_PAXOS_SLOTS = 40
 export const PAXOS_SLOT_STYLES = { accepted: 'open', chosen: 'plain', executed: 'sure' } as const
 
 /** Returns the transaction that locks the group's accounts: in the leader's lock table, or according to the log. */
-export function findShownLockHolder({ up, leaf, context }: MultiPaxosNode): string | undefined {
+export function findTxnLockingGroup({ up, leaf, context }: MultiPaxosNode): string | undefined {
   const hasLockTable = up !== 'down' && leaf.path.endsWith('serving')
   return (hasLockTable ? findGroupLockHolder(context) : context.shard.prepared[0]?.txn)?.name
 }
@@ -29,7 +29,7 @@ export function viewMultiPaxosNode(node: MultiPaxosNode): NodeRoleDisplay {
   const common = { kind, label, epoch: promised, timer: 'election' } as const
   const votes = isCandidate && { badge: `${promises.length}/${majorityOf(members.length)}` }
   if (groups.length === 0) return { ...common, ...votes, detail: `ballot ${promised}`, isDetailEssential: true }
-  const holder = kind === 'leader' ? findShownLockHolder(node) : undefined
+  const holder = kind === 'leader' ? findTxnLockingGroup(node) : undefined
   const lock = holder !== undefined && { badge: `locked by ${holder}` }
   return { ...common, ...lock, ...votes, group, related: members, detail: `G${group}`, isDetailEssential: true }
 }

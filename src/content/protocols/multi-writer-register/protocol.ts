@@ -42,9 +42,9 @@ export const protocol = defineProtocol(multiWriterRegisterSpec, rules, {
       serving: {
         on: {
           request: [
-            { guard: 'isReadRequest', actions: 'handleRegisterRead' },
+            { guard: 'isRegisterRead', actions: 'handleRegisterRead' },
             { guard: 'isRetryOfStoredWrite', actions: 'ackRetriedWrite' },
-            { guard: 'isWriteRequest', actions: 'handleRegisterWrite' },
+            { guard: 'isRegisterWrite', actions: 'handleRegisterWrite' },
             { actions: 'rejectUnknownOp' },
           ],
           ask: { actions: 'handleTimestampRequest' },

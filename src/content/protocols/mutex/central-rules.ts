@@ -7,33 +7,33 @@ const { note, send } = mutexSpec
 
 // A process
 
-export const requestFromCoordinator = ({ coordinator }: MutexNodeState): MutexHandlerResult => ({
+export const requestLockFromCoordinator = ({ coordinator }: MutexNodeState): MutexHandlerResult => ({
   effects: coordinator === null ? [] : [note('asksCoordinator'), send(coordinator, { type: 'request' })],
 })
 
-export const releaseToCoordinator = ({ coordinator }: MutexNodeState): MutexHandlerResult => ({
+export const releaseLockToCoordinator = ({ coordinator }: MutexNodeState): MutexHandlerResult => ({
   effects: coordinator === null ? [] : [send(coordinator, { type: 'release' })],
 })
 
 // The coordinator
 
-export const isCoordinator = ({ job }: MutexNodeState): boolean => job === 'coordinator'
-export const hasHolder = ({ disk }: MutexNodeState): boolean => disk.holder !== null
-export const hasNoHolder = ({ disk }: MutexNodeState): boolean => disk.holder === null
-export const isFromHolder = ({ disk }: MutexNodeState, { from }: MutexEventOf<'release'>): boolean =>
+export const isMutexCoordinator = ({ job }: MutexNodeState): boolean => job === 'coordinator'
+export const isMutexHeld = ({ disk }: MutexNodeState): boolean => disk.holder !== null
+export const isMutexFree = ({ disk }: MutexNodeState): boolean => disk.holder === null
+export const isFromMutexHolder = ({ disk }: MutexNodeState, { from }: MutexEventOf<'release'>): boolean =>
   from === disk.holder
 
-export const grantRequest = (_node: MutexNodeState, { from }: MutexEventOf<'request'>): MutexHandlerResult => ({
+export const grantMutexRequest = (_node: MutexNodeState, { from }: MutexEventOf<'request'>): MutexHandlerResult => ({
   patch: { disk: { holder: from, queue: [] } },
   effects: [note('grants', { to: from }), send(from, { type: 'grant' })],
 })
 
-export const queueRequest = ({ disk }: MutexNodeState, { from }: MutexEventOf<'request'>): MutexHandlerResult => ({
+export const queueMutexRequest = ({ disk }: MutexNodeState, { from }: MutexEventOf<'request'>): MutexHandlerResult => ({
   patch: { disk: { ...disk, queue: [...disk.queue, from] } },
   effects: [note('queues', { from, holder: disk.holder ?? '', position: disk.queue.length + 1 })],
 })
 
-export function grantNextRequest({ disk }: MutexNodeState, { from }: MutexEventOf<'release'>): MutexHandlerResult {
+export function grantNextMutexRequest({ disk }: MutexNodeState, { from }: MutexEventOf<'release'>): MutexHandlerResult {
   const [to = null, ...queue] = disk.queue
   return {
     patch: { disk: { holder: to, queue } },
@@ -42,7 +42,7 @@ export function grantNextRequest({ disk }: MutexNodeState, { from }: MutexEventO
   }
 }
 
-export function startCoordinator(
+export function recoverMutexCoordinator(
   { disk, isRestarted }: MutexNodeState,
   { config }: MutexEventOf<'start'>,
 ): MutexHandlerResult {

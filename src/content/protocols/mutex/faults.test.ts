@@ -7,7 +7,7 @@ import type { RandomScenarioOverrides } from '../testing/random-faults.ts'
 import { expectViolationWithoutRule } from '../testing/rule-necessity-suite.ts'
 import { clusterTestScenario, findViolatedChecks } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
-import { requestAt } from './testing/runs.ts'
+import { requestMutexAt } from './testing/runs.ts'
 import { getWaivedChecks } from './testing/waived-checks.ts'
 
 const checks = ['mutual-exclusion', 'every-request-granted']
@@ -50,7 +50,7 @@ function createHeavyContention(
     untilMs: 200,
     endMs: 10_000,
     workload: [
-      ...requestAt(0, ...numbers),
+      ...requestMutexAt(0, ...numbers),
       ...numbers.map((i) => ({ node: `n${i}`, op: 'request', poissonPerSecond: 25, untilMs: 200 })),
     ],
   }
@@ -83,13 +83,13 @@ const create = (algorithm: string, fields: Partial<Scenario>) =>
   clusterTestScenario(protocol, { knobs: { algorithm }, endMs: 500 }, fields)
 
 test('a coordinator that forgets its state grants twice', () => {
-  const workload = [{ node: 'n2', op: 'requestFor', value: 100 }, ...requestAt(40, 3)]
+  const workload = [{ node: 'n2', op: 'requestFor', value: 100 }, ...requestMutexAt(40, 3)]
   const scenario = create('central', { workload, script: crashAndRestart(25, 'n1', 30) })
   expectViolationWithoutRule(scenario, protocol, { 'durable-coordinator': 'mutual-exclusion' })
 })
 
 test.each(['lamport', 'ricart-agrawala'])('%s needs the tie-break', (algorithm) => {
-  const scenario = create(algorithm, { workload: requestAt(0, 1, 2) })
+  const scenario = create(algorithm, { workload: requestMutexAt(0, 1, 2) })
   expectViolationWithoutRule(scenario, protocol, { 'tie-break': 'mutual-exclusion' })
 })
 
@@ -97,25 +97,25 @@ test('Ricart–Agrawala is unsafe if a receiver does not advance its clock', () 
   const scenario = create('ricart-agrawala', {
     knobs: { initialClocks: '9 0 0' },
     network: { links: [{ from: 'n3', to: 'n1', delayMs: [25, 25] }] },
-    workload: [...requestAt(0, 1), ...requestAt(15, 2)],
+    workload: [...requestMutexAt(0, 1), ...requestMutexAt(15, 2)],
   })
   expectViolationWithoutRule(scenario, protocol, { 'advance-clock': 'mutual-exclusion' })
 })
 
 test('Lamport’s algorithm stays safe but gets stuck if a receiver does not advance its clock', () => {
-  const scenario = create('lamport', { knobs: { initialClocks: '9 0 0' }, workload: requestAt(0, 1) })
+  const scenario = create('lamport', { knobs: { initialClocks: '9 0 0' }, workload: requestMutexAt(0, 1) })
   expect(findViolatedChecks(scenario, protocol)).toEqual([])
   expect(findViolatedChecks(scenario, protocol, 'advance-clock')).toEqual(['every-request-granted'])
 })
 
 test('Lamport’s algorithm needs FIFO links', () => {
   const script = [{ atMs: 0, do: 'hold', from: 'n1', to: 'n2', type: 'request', forMs: 30 } as const]
-  const scenario = create('lamport', { workload: requestAt(5, 1, 2), script })
+  const scenario = create('lamport', { workload: requestMutexAt(5, 1, 2), script })
   expectViolationWithoutRule(scenario, protocol, { 'fifo-links': 'mutual-exclusion' })
 })
 
 test.each([7, 9])('Maekawa with %i nodes needs single votes and intersecting sets', (nodes) => {
-  const scenario = create('maekawa', { nodes, knobs: { deadlockHandling: true }, workload: requestAt(0, 1, 5) })
+  const scenario = create('maekawa', { nodes, knobs: { deadlockHandling: true }, workload: requestMutexAt(0, 1, 5) })
   expectViolationWithoutRule(scenario, protocol, {
     'one-vote': 'mutual-exclusion',
     'sets-intersect': 'mutual-exclusion',

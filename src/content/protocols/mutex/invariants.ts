@@ -4,8 +4,8 @@ import type { CausalEvent, CausalHistory } from '../../../core/protocol-kit/happ
 import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-effects.ts'
 import { omit } from '../../../lib/omit.ts'
 import type { MutexConfig, MutexNodeState, MutexRequest } from './definitions.ts'
-import { formatMutexRequest, getMutexPhase, getMutexTransition, isOlderRequest } from './requests.ts'
-import { findWaitingRequests } from './wait-for.ts'
+import { formatMutexRequest, getMutexPhase, classifyMutexTransition, isOlderMutexRequest } from './requests.ts'
+import { findStarvedMutexRequests } from './wait-for-graph.ts'
 
 type MutexInvariant<State> = Invariant<State, MutexNodeState>
 
@@ -18,7 +18,7 @@ const mutualExclusion: MutexInvariant<readonly NodeId[]> = {
   title: 'Mutual exclusion: at most one node is in the critical section',
   start: () => [],
   step(inside, { node }, before, after) {
-    const { enters, exits } = getMutexTransition(before, after)
+    const { enters, exits } = classifyMutexTransition(before, after)
     if (!enters) return { state: exits ? inside.filter((id) => id !== node) : inside }
     const [other] = inside
     const state = [...inside, node]
@@ -37,7 +37,7 @@ const everyRequestGranted: MutexInvariant<readonly NodeState<MutexNodeState>[]> 
   step: (nodes, _event, before, after) => ({
     state: before === after ? nodes : nodes.map((node) => (node.id === after.id ? after : node)),
   }),
-  findWaiting: findWaitingRequests,
+  findWaiting: findStarvedMutexRequests,
 }
 
 const happenedBeforeOrder: MutexInvariant<{ history: CausalHistory; waiting: Readonly<Record<NodeId, CausalEvent>> }> =
@@ -48,7 +48,7 @@ const happenedBeforeOrder: MutexInvariant<{ history: CausalHistory; waiting: Rea
     step(previous, event, before, after) {
       const { node } = event
       const history = recordCausalEvent(previous.history, event)
-      const { requests, enters } = getMutexTransition(before, after)
+      const { requests, enters } = classifyMutexTransition(before, after)
       const request = requests ? history[node] : previous.waiting[node]
       if (!request) return { state: { ...previous, history } }
       if (getMutexPhase(after) === 'wanted')
@@ -73,10 +73,10 @@ const timestampOrder: MutexInvariant<{ sent: Readonly<Record<NodeId, number>>; l
     if (send) return { state: { ...previous, sent: { ...previous.sent, [node]: send.message.timestamp } } }
     const { sent, last } = previous
     const timestamp = sent[node]
-    if (timestamp === undefined || !getMutexTransition(before, after).enters) return { state: previous }
+    if (timestamp === undefined || !classifyMutexTransition(before, after).enters) return { state: previous }
     const request = { node, timestamp }
     const state = { sent, last: request }
-    if (!last || !isOlderRequest(request, last)) return { state }
+    if (!last || !isOlderMutexRequest(request, last)) return { state }
     const why = `The request ${formatMutexRequest(last)} was granted before the request ${formatMutexRequest(request)}.`
     return { state, violation: { why, nodes: [...new Set([last.node, node])] } }
   },

@@ -2,8 +2,8 @@ import type { EngineEffect, NodeId } from '../../../core/engine/protocol.ts'
 import { mutexSpec } from './definitions.ts'
 import type { MutexConfig, MutexEvent, MutexEventOf, MutexHandlerResult } from './definitions.ts'
 import type { MutexMessage, MutexNodeState, MutexRequest } from './definitions.ts'
-import { formatMutexRequest, formatNodeList, insertRequestInOrder, isOlderRequest } from './requests.ts'
-import { getVotingSet } from './setup.ts'
+import { formatMutexRequest, formatNodeList, insertRequestByTimestamp, isOlderMutexRequest } from './requests.ts'
+import { getMaekawaVotingSet } from './setup.ts'
 
 /**
  * Maekawa, "A √N Algorithm for Mutual Exclusion in Decentralized Systems", 1985, with the correction in Sanders, "The
@@ -18,8 +18,8 @@ const { note, send } = mutexSpec
 
 type VotingEvent = MutexEventOf<'request' | 'grant' | 'release' | 'failed' | 'inquire' | 'relinquish'>
 
-export function requestVotes(node: MutexNodeState, { config }: MutexEvent): MutexHandlerResult {
-  const votingSet = getVotingSet(node.self, node.members, config)
+export function requestMaekawaVotes(node: MutexNodeState, { config }: MutexEvent): MutexHandlerResult {
+  const votingSet = getMaekawaVotingSet(node.self, node.members, config)
   const request: MutexMessage = { type: 'request', ...(node.hasClock && { timestamp: node.clock }) }
   return handleOwnMessages(node, config, {
     patch: { votingSet },
@@ -27,17 +27,19 @@ export function requestVotes(node: MutexNodeState, { config }: MutexEvent): Mute
   })
 }
 
-export const hasAllVotes = ({ permissions, votingSet }: MutexNodeState): boolean =>
+export const hasAllMaekawaVotes = ({ permissions, votingSet }: MutexNodeState): boolean =>
   permissions.length === votingSet.length
 
-export const releaseVotes = (node: MutexNodeState, { config }: MutexEvent): MutexHandlerResult =>
+export const releaseMaekawaVotes = (node: MutexNodeState, { config }: MutexEvent): MutexHandlerResult =>
   handleOwnMessages(node, config, {
     patch: { inquirers: [] },
     effects: node.votingSet.map((to) => send(to, { type: 'release' })),
   })
 
-export const handleVotingMessage = (node: MutexNodeState, { from, message, config }: VotingEvent): MutexHandlerResult =>
-  handleOwnMessages(node, config, handleMessage(node, from, message, config))
+export const handleMaekawaMessage = (
+  node: MutexNodeState,
+  { from, message, config }: VotingEvent,
+): MutexHandlerResult => handleOwnMessages(node, config, handleMessage(node, from, message, config))
 
 /** Handles the messages that the node addresses to itself in the same step and in order, instead of sending them. */
 function handleOwnMessages(node: MutexNodeState, config: MutexConfig, first: MutexHandlerResult): MutexHandlerResult {
@@ -75,7 +77,7 @@ function handleMessage(
   if (type === 'request') return onRequest(node, { node: from, timestamp: message.timestamp ?? 0 }, config)
   if (type === 'release' && votedFor?.node === from) return voteForHead(node.queue, note('getsVoteBack', { from }))
   if (type === 'relinquish' && votedFor?.node === from) {
-    return voteForHead(insertRequestInOrder(node.queue, votedFor), note('requeues', { from }))
+    return voteForHead(insertRequestByTimestamp(node.queue, votedFor), note('requeues', { from }))
   }
   if (type === 'grant' && awaitsVote) return onGrant(node, from)
   if (type === 'failed' && awaitsVote) return onFailed(node, from)
@@ -102,18 +104,18 @@ function onRequest(node: MutexNodeState, request: MutexRequest, config: MutexCon
   if (!votedFor) return voteFor(request, note('votes', { candidate }))
   const holder = votedFor.node
   if (!config.rules['one-vote']) return voteFor(request, note('votesAgain', { holder, candidate }, 'surprising'))
-  const queue = config.deadlockHandling ? insertRequestInOrder(node.queue, request) : [...node.queue, request]
+  const queue = config.deadlockHandling ? insertRequestByTimestamp(node.queue, request) : [...node.queue, request]
   const queued = note('queuesCandidate', { holder, candidate, position: queue.indexOf(request) + 1 })
   if (!config.deadlockHandling) return { patch: { queue }, effects: [queued] }
 
   const [head] = node.queue
-  const headAwaitsInquiry = head !== undefined && isOlderRequest(head, votedFor)
+  const headAwaitsInquiry = head !== undefined && isOlderMutexRequest(head, votedFor)
   const oldest = headAwaitsInquiry ? head : votedFor
   const sendFailed = (reason: 'fails' | 'displaces', loser: MutexRequest, older: MutexRequest) => [
     note(reason, { to: loser.node, request: formatMutexRequest(loser), older: formatMutexRequest(older) }),
     send(loser.node, { type: 'failed' }),
   ]
-  if (!isOlderRequest(request, oldest))
+  if (!isOlderMutexRequest(request, oldest))
     return { patch: { queue }, effects: [queued, ...sendFailed('fails', request, oldest)] }
   // Sanders' correction. The displaced request has not had FAILED yet, so its node would keep its other votes forever.
   if (headAwaitsInquiry) return { patch: { queue }, effects: [queued, ...sendFailed('displaces', head, request)] }
@@ -135,7 +137,7 @@ function onFailed(node: MutexNodeState, voter: NodeId): MutexHandlerResult {
 
 function onInquire(node: MutexNodeState, voter: NodeId): MutexHandlerResult {
   // An INQUIRE can cross the RELEASE. Links are FIFO, so it then arrives before the voter's next GRANT.
-  if (!node.permissions.includes(voter) || hasAllVotes(node))
+  if (!node.permissions.includes(voter) || hasAllMaekawaVotes(node))
     return { effects: [note('answersWithRelease', { voter })] }
   if (node.failedAt.length > 0) return relinquish(node, [voter])
   return { patch: { inquirers: [...node.inquirers, voter] }, effects: [note('keepsVote', { voter })] }

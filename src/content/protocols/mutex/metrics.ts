@@ -1,13 +1,13 @@
 import { microsToMs, type Metric, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
 import { omit } from '../../../lib/omit.ts'
-import { getMutexPhase, getMutexTransition } from './requests.ts'
+import { getMutexPhase, classifyMutexTransition } from './requests.ts'
 
 const entries: Metric<number> = {
   id: 'entries',
   title: 'Entries into the critical section',
   unit: 'entries',
   start: () => 0,
-  step: (count, _event, before, after) => count + Number(getMutexTransition(before, after).enters),
+  step: (count, _event, before, after) => count + Number(classifyMutexTransition(before, after).enters),
   value: (count) => count,
 }
 
@@ -17,7 +17,7 @@ const overlappingEntries: Metric<{ inside: number; count: number }> = {
   unit: 'entries',
   start: () => ({ inside: 0, count: 0 }),
   step(state, _event, before, after) {
-    const { enters, exits } = getMutexTransition(before, after)
+    const { enters, exits } = classifyMutexTransition(before, after)
     if (enters) return { inside: state.inside + 1, count: state.count + Number(state.inside > 0) }
     return exits ? { ...state, inside: state.inside - 1 } : state
   },
@@ -34,7 +34,7 @@ const messagesPerEntry: Metric<{ messages: number; count: number }> = {
     const sent = effects.filter(
       ({ type, params }) => type === 'send' && !['app', 'write'].includes(params.message.type),
     )
-    const { enters } = getMutexTransition(before, after)
+    const { enters } = classifyMutexTransition(before, after)
     return sent.length > 0 || enters
       ? { messages: state.messages + sent.length, count: state.count + Number(enters) }
       : state
@@ -67,7 +67,7 @@ const createMeanDelay = (
   start: () => ({ requests: {}, sum: 0, count: 0 }),
   step(state, { node, at, step }, before, after) {
     if (getMutexPhase(before) === getMutexPhase(after)) return state
-    const { enters, exits } = getMutexTransition(before, after)
+    const { enters, exits } = classifyMutexTransition(before, after)
     if (getMutexPhase(after) === 'released') {
       return { ...state, requests: omit(state.requests, node), ...(exits && { lastExit: { at, step } }) }
     }

@@ -97,21 +97,21 @@ export const protocol = defineProtocol(mutexSpec, rules, {
   chart: {
     initial: 'starting',
     on: {
-      op: [{ guard: 'isAppSend', actions: 'sendAppMessage' }, { actions: 'refuseRequest' }],
-      app: { actions: ['advanceClock', 'receiveAppMessage'] },
-      grant: { actions: 'ignoreMessage' },
-      release: { actions: 'ignoreMessage' },
-      reply: { actions: 'ignoreMessage' },
+      op: [{ guard: 'isAppSendCommand', actions: 'sendAppMessage' }, { actions: 'rejectMutexCommand' }],
+      app: { actions: ['advanceLamportClock', 'receiveAppMessage'] },
+      grant: { actions: 'ignoreUnexpectedMessage' },
+      release: { actions: 'ignoreUnexpectedMessage' },
+      reply: { actions: 'ignoreUnexpectedMessage' },
     },
     states: {
       starting: {
         on: {
           start: [
-            { guard: 'isCoordinator', target: 'coordinator', actions: 'startCoordinator' },
-            { guard: 'usesCentralServer', target: 'central' },
-            { guard: 'isResource', target: 'resource' },
-            { guard: 'usesTokenRing', target: 'tokenRing', actions: 'startRingNode' },
-            { guard: 'usesLamport', target: 'lamport' },
+            { guard: 'isMutexCoordinator', target: 'coordinator', actions: 'recoverMutexCoordinator' },
+            { guard: 'usesCentralMutex', target: 'central' },
+            { guard: 'isSharedResource', target: 'resource' },
+            { guard: 'usesTokenRing', target: 'tokenRing', actions: 'startTokenRingNode' },
+            { guard: 'usesLamportMutex', target: 'lamport' },
             { guard: 'usesMaekawa', target: 'maekawa' },
             { target: 'ricartAgrawala' },
           ],
@@ -123,26 +123,33 @@ export const protocol = defineProtocol(mutexSpec, rules, {
         states: {
           released: {
             on: {
-              op: { guard: 'isValidRequest', target: 'wanted', actions: ['createRequest', 'requestFromCoordinator'] },
+              op: {
+                guard: 'isValidMutexCommand',
+                target: 'wanted',
+                actions: ['createMutexRequest', 'requestLockFromCoordinator'],
+              },
             },
           },
           wanted: { on: { grant: { target: 'held' } } },
           held: {
             entry: 'enterCriticalSection',
-            on: { exitTimeout: { target: 'released', actions: ['exitCriticalSection', 'releaseToCoordinator'] } },
+            on: { exitTimeout: { target: 'released', actions: ['exitCriticalSection', 'releaseLockToCoordinator'] } },
           },
         },
       },
       coordinator: {
         initial: 'free',
         states: {
-          free: { on: { request: { actions: 'grantRequest' } }, always: { guard: 'hasHolder', target: 'granted' } },
+          free: {
+            on: { request: { actions: 'grantMutexRequest' } },
+            always: { guard: 'isMutexHeld', target: 'granted' },
+          },
           granted: {
             on: {
-              request: { actions: 'queueRequest' },
-              release: { guard: 'isFromHolder', actions: 'grantNextRequest' },
+              request: { actions: 'queueMutexRequest' },
+              release: { guard: 'isFromMutexHolder', actions: 'grantNextMutexRequest' },
             },
-            always: { guard: 'hasNoHolder', target: 'free' },
+            always: { guard: 'isMutexFree', target: 'free' },
           },
         },
       },
@@ -151,70 +158,87 @@ export const protocol = defineProtocol(mutexSpec, rules, {
         initial: 'released',
         on: {
           token: [
-            { guard: 'isFencedOff', actions: 'discardToken' },
-            { guard: 'hasToken', actions: 'passExtraToken' },
+            { guard: 'isTokenFencedOff', actions: 'discardStaleToken' },
+            { guard: 'hasRingToken', actions: 'passDuplicateToken' },
             { actions: 'receiveToken' },
           ],
-          tokenTimeout: { actions: 'createToken' },
+          tokenTimeout: { actions: 'createRingToken' },
         },
         states: {
           released: {
-            on: { op: { guard: 'isValidRequest', target: 'wanted', actions: ['createRequest', 'awaitToken'] } },
+            on: {
+              op: { guard: 'isValidMutexCommand', target: 'wanted', actions: ['createMutexRequest', 'awaitToken'] },
+            },
             always: { guard: 'canPassToken', actions: 'passToken' },
           },
-          wanted: { always: { guard: 'hasToken', target: 'held' } },
+          wanted: { always: { guard: 'hasRingToken', target: 'held' } },
           held: {
-            entry: ['enterCriticalSection', 'writeToResource'],
+            entry: ['enterCriticalSection', 'writeToSharedResource'],
             on: { exitTimeout: { target: 'released', actions: 'exitCriticalSection' } },
           },
         },
       },
-      resource: { on: { write: [{ guard: 'isFencedOff', actions: 'rejectWrite' }, { actions: 'acceptWrite' }] } },
+      resource: {
+        on: {
+          write: [{ guard: 'isTokenFencedOff', actions: 'rejectFencedWrite' }, { actions: 'acceptResourceWrite' }],
+        },
+      },
 
       lamport: {
         initial: 'released',
         on: {
-          request: { actions: ['advanceClock', 'enqueueAndAcknowledge', 'countLaterMessages'] },
-          ack: { actions: ['advanceClock', 'receiveAck', 'countLaterMessages'] },
-          release: { actions: ['advanceClock', 'dequeueRequest', 'countLaterMessages'] },
-          app: { actions: ['advanceClock', 'receiveAppMessage', 'countLaterMessages'] },
+          request: { actions: ['advanceLamportClock', 'enqueueAndAckRequest', 'recordLaterTimestamps'] },
+          ack: { actions: ['advanceLamportClock', 'receiveMutexAck', 'recordLaterTimestamps'] },
+          release: { actions: ['advanceLamportClock', 'dequeueReleasedRequest', 'recordLaterTimestamps'] },
+          app: { actions: ['advanceLamportClock', 'receiveAppMessage', 'recordLaterTimestamps'] },
         },
         states: {
           released: {
             on: {
               op: {
-                guard: 'isValidRequest',
+                guard: 'isValidMutexCommand',
                 target: 'wanted',
-                actions: ['createRequest', 'enqueueOwnRequest', 'multicastRequest', 'countLaterMessages'],
+                actions: [
+                  'createMutexRequest',
+                  'enqueueOwnMutexRequest',
+                  'multicastMutexRequest',
+                  'recordLaterTimestamps',
+                ],
               },
             },
           },
-          wanted: { always: { guard: 'isFirstEverywhere', target: 'held', actions: 'explainLamportEntry' } },
+          wanted: { always: { guard: 'canEnterLamportMutex', target: 'held', actions: 'noteLamportMutexEntry' } },
           held: {
             entry: 'enterCriticalSection',
-            on: { exitTimeout: { target: 'released', actions: ['exitCriticalSection', 'multicastRelease'] } },
+            on: { exitTimeout: { target: 'released', actions: ['exitCriticalSection', 'multicastMutexRelease'] } },
           },
         },
       },
 
       ricartAgrawala: {
         initial: 'released',
-        on: { request: { actions: ['advanceClock', 'replyAtOnce'] } },
+        on: { request: { actions: ['advanceLamportClock', 'sendMutexReply'] } },
         states: {
           released: {
-            on: { op: { guard: 'isValidRequest', target: 'wanted', actions: ['createRequest', 'multicastRequest'] } },
+            on: {
+              op: {
+                guard: 'isValidMutexCommand',
+                target: 'wanted',
+                actions: ['createMutexRequest', 'multicastMutexRequest'],
+              },
+            },
           },
           wanted: {
             on: {
-              request: { guard: 'isOwnRequestOlder', actions: ['advanceClock', 'deferReply'] },
-              reply: { guard: 'isNewReply', actions: ['advanceClock', 'recordReply'] },
+              request: { guard: 'isOwnRequestOlder', actions: ['advanceLamportClock', 'deferMutexReply'] },
+              reply: { guard: 'isNewMutexReply', actions: ['advanceLamportClock', 'recordMutexReply'] },
             },
-            always: { guard: 'hasAllReplies', target: 'held' },
+            always: { guard: 'hasAllMutexReplies', target: 'held' },
           },
           held: {
             entry: 'enterCriticalSection',
             on: {
-              request: { actions: ['advanceClock', 'deferReply'] },
+              request: { actions: ['advanceLamportClock', 'deferMutexReply'] },
               exitTimeout: { target: 'released', actions: ['exitCriticalSection', 'sendDeferredReplies'] },
             },
           },
@@ -224,21 +248,27 @@ export const protocol = defineProtocol(mutexSpec, rules, {
       maekawa: {
         initial: 'released',
         on: {
-          request: { actions: ['advanceClock', 'handleVotingMessage'] },
-          grant: { actions: 'handleVotingMessage' },
-          release: { actions: 'handleVotingMessage' },
-          failed: { actions: 'handleVotingMessage' },
-          inquire: { actions: 'handleVotingMessage' },
-          relinquish: { actions: 'handleVotingMessage' },
+          request: { actions: ['advanceLamportClock', 'handleMaekawaMessage'] },
+          grant: { actions: 'handleMaekawaMessage' },
+          release: { actions: 'handleMaekawaMessage' },
+          failed: { actions: 'handleMaekawaMessage' },
+          inquire: { actions: 'handleMaekawaMessage' },
+          relinquish: { actions: 'handleMaekawaMessage' },
         },
         states: {
           released: {
-            on: { op: { guard: 'isValidRequest', target: 'wanted', actions: ['createRequest', 'requestVotes'] } },
+            on: {
+              op: {
+                guard: 'isValidMutexCommand',
+                target: 'wanted',
+                actions: ['createMutexRequest', 'requestMaekawaVotes'],
+              },
+            },
           },
-          wanted: { always: { guard: 'hasAllVotes', target: 'held' } },
+          wanted: { always: { guard: 'hasAllMaekawaVotes', target: 'held' } },
           held: {
             entry: 'enterCriticalSection',
-            on: { exitTimeout: { target: 'released', actions: ['exitCriticalSection', 'releaseVotes'] } },
+            on: { exitTimeout: { target: 'released', actions: ['exitCriticalSection', 'releaseMaekawaVotes'] } },
           },
         },
       },

@@ -2,7 +2,7 @@ import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../..
 import { getStepNotes } from '../../../core/protocol-kit/step-effects.ts'
 import type { MutexConfig, MutexEventOf, MutexNodeState, MutexRequest } from './definitions.ts'
 import { formatMutexRequest, formatNodeList } from './requests.ts'
-import { getVotingSet } from './setup.ts'
+import { getMaekawaVotingSet } from './setup.ts'
 
 /** Restricts every handler in `lines` to some algorithms. */
 const onlyFor = (algorithms: string, lines: string): string =>
@@ -10,21 +10,21 @@ const onlyFor = (algorithms: string, lines: string): string =>
 
 const central = `
 # Process
-to enter the critical section                     @ do:requestFromCoordinator
+to enter the critical section                     @ do:requestLockFromCoordinator
   state := WANTED
   send REQUEST to the coordinator
 on GRANT                                          @ to:central.held
   state := HELD                                   @ eval:duration
-to exit the critical section                      @ do:releaseToCoordinator
+to exit the critical section                      @ do:releaseLockToCoordinator
   state := RELEASED
   send RELEASE to the coordinator
 
 # Coordinator
-on REQUEST from j                                 @ do:grantRequest | do:queueRequest
+on REQUEST from j                                 @ do:grantMutexRequest | do:queueMutexRequest
   if there is no holder                           @ eval:isFree
     holder := j; send GRANT to j
-  otherwise append j to the queue                 @ do:queueRequest eval:coordinatorQueue
-on RELEASE from the holder                        @ do:grantNextRequest
+  otherwise append j to the queue                 @ do:queueMutexRequest eval:coordinatorQueue
+on RELEASE from the holder                        @ do:grantNextMutexRequest
   if the queue is not empty                       @ eval:hasQueuedNode
     holder := dequeue(); send it GRANT            @ eval:holder
   otherwise holder := none                        @ note:becomesFree
@@ -37,7 +37,7 @@ const tokenRing = `
 at the start, one node has the token              @ note:startsWithToken
 to enter the critical section                     @ do:awaitToken
   state := WANTED; wait for the token
-when it has the token                             @ do:receiveToken | do:createToken | do:awaitToken to:tokenRing.held routine
+when it has the token                             @ do:receiveToken | do:createRingToken | do:awaitToken to:tokenRing.held routine
   if state = WANTED                               @ eval:wantsToken
     state := HELD; keep the token                 @ eval:duration
     write to the shared resource                  @ send:write only:resource
@@ -49,26 +49,26 @@ to exit the critical section                      @ note:exits
 # Token regeneration
 initial holder, if the token does not return in time   @ note:regenerates only:regenerate
   create a token with the next generation         @ eval:newGeneration
-on a token with a lower generation than one seen before   @ do:discardToken eval:generations only:fencing only:regenerate
+on a token with a lower generation than one seen before   @ do:discardStaleToken eval:generations only:fencing only:regenerate
   discard it
 
 # Shared resource
 on WRITE with a token’s generation                @ on:write only:resource
   reject it if a higher one was seen              @ eval:isStaleWrite only:fencing only:regenerate
-  apply the write                                 @ do:acceptWrite
+  apply the write                                 @ do:acceptResourceWrite
 
 ## Several tokens
-on a token while it holds another one             @ do:passExtraToken
+on a token while it holds another one             @ do:passDuplicateToken
   pass the second token on
 `
 
 const lamport = `
 # Requesting
-to enter the critical section                     @ do:multicastRequest
+to enter the critical section                     @ do:multicastMutexRequest
   state := WANTED; T := clock + 1                 @ eval:ownRequest
   put (T, i) in its own queue                     @ eval:queue
   send REQUEST(T) to all other nodes
-while WANTED, enter as soon as                    @ if:isFirstEverywhere | else:isFirstEverywhere
+while WANTED, enter as soon as                    @ if:canEnterLamportMutex | else:canEnterLamportMutex
   (T, i) is the head of its queue                 @ eval:isHead
   and every other node has sent a message later than (T, i)   @ eval:hasLaterMessages
   state := HELD                                   @ to:lamport.held eval:duration
@@ -91,10 +91,10 @@ on RELEASE from j                                 @ on:release
 
 const ricartAgrawala = `
 # Requesting
-to enter the critical section                     @ do:multicastRequest
+to enter the critical section                     @ do:multicastMutexRequest
   state := WANTED; T := clock + 1                 @ eval:ownRequest
   send REQUEST(T) to all other nodes
-on REPLY from j to the request T                  @ do:recordReply | on:op to:ricartAgrawala.held
+on REPLY from j to the request T                  @ do:recordMutexReply | on:op to:ricartAgrawala.held
   if all other nodes have replied                 @ eval:hasAllReplies
     state := HELD                                 @ eval:duration
 to exit the critical section                      @ note:exits
@@ -113,13 +113,13 @@ const lamportClock = `
 # Lamport clock
 on sending, or on a multicast                     @ eval:sentClock
   clock := clock + 1; attach the clock
-on a message with timestamp t                     @ do:advanceClock
+on a message with timestamp t                     @ do:advanceLamportClock
   clock := max(clock, t) + 1                      @ eval:receivedClock rule:advance-clock
 `
 
 const maekawa = `
 # Requester
-to enter the critical section                     @ do:requestVotes
+to enter the critical section                     @ do:requestMaekawaVotes
   state := WANTED
   T := clock + 1                                  @ eval:ownRequest only:deadlockHandling
   send REQUEST to its voting set Vᵢ               @ eval:votingSet
@@ -159,7 +159,7 @@ const otherEvents = `
 ## Other events
 send an application message                       @ note:sendsApp
 receive an application message                    @ on:app
-refuse an operation that is not possible now      @ do:refuseRequest | note:badRecipient
+refuse an operation that is not possible now      @ do:rejectMutexCommand | note:badRecipient
 ignore an unexpected message                      @ note:ignores
 `
 
@@ -191,7 +191,7 @@ const tokenRingEvaluators = {
   successor: ({ after }: Step) => `to ${after.successor}`,
   newGeneration: ({ after }: Step) => `generation ${after.highestGeneration}`,
   generations: describeGenerations,
-  isStaleWrite: (step: GenerationStep) => [step.has('do:rejectWrite'), describeGenerations(step)] as const,
+  isStaleWrite: (step: GenerationStep) => [step.has('do:rejectFencedWrite'), describeGenerations(step)] as const,
 }
 
 const timestampEvaluators = {
@@ -217,7 +217,7 @@ const timestampEvaluators = {
       : [false, 'state = RELEASED'],
   winsTie: ({ before, event, has }: Step): PseudocodeLineEvaluation =>
     before.request?.timestamp === event.message.timestamp && [
-      has('do:deferReply'),
+      has('do:deferMutexReply'),
       `i = ${before.self}, j = ${event.from}`,
     ],
   sentClock: ({ after, effects }: Step) => effects.some(({ type }) => type === 'send') && `timestamp ${after.clock}`,
@@ -234,7 +234,7 @@ const maekawaEvaluators = {
   votingSet: ({ after }: Step) => formatNodeList(after.votingSet),
   setsIntersect({ after: { members, votingSet }, event }: Step): PseudocodeLineEvaluation {
     const disjoint = members.find(
-      (id) => !getVotingSet(id, members, event.config).some((voter) => votingSet.includes(voter)),
+      (id) => !getMaekawaVotingSet(id, members, event.config).some((voter) => votingSet.includes(voter)),
     )
     return disjoint === undefined || [false, `it has no common member with ${disjoint}’s set`]
   },

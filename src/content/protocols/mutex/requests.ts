@@ -14,11 +14,11 @@ const hasLowerId = (a: NodeId, b: NodeId): boolean => {
 }
 
 /** The total order of requests: by timestamp, and then by node id. */
-export const isOlderRequest = (a: MutexRequest, b: MutexRequest, breaksTies = true): boolean =>
+export const isOlderMutexRequest = (a: MutexRequest, b: MutexRequest, breaksTies = true): boolean =>
   a.timestamp < b.timestamp || (breaksTies && a.timestamp === b.timestamp && hasLowerId(a.node, b.node))
 
-export function insertRequestInOrder(queue: readonly MutexRequest[], request: MutexRequest, breaksTies = true) {
-  const index = queue.findIndex((other) => isOlderRequest(request, other, breaksTies))
+export function insertRequestByTimestamp(queue: readonly MutexRequest[], request: MutexRequest, breaksTies = true) {
+  const index = queue.findIndex((other) => isOlderMutexRequest(request, other, breaksTies))
   return queue.toSpliced(index < 0 ? queue.length : index, 0, request)
 }
 
@@ -34,7 +34,7 @@ export const getMutexPhase = ({ leaf: { path } }: NodeState): 'released' | 'want
   path.endsWith('.held') ? 'held' : path.endsWith('.wanted') ? 'wanted' : 'released'
 
 /** Classifies one step of a node. A node can request and enter in the same step. A crash also ends a critical section. */
-export function getMutexTransition(before: NodeState, after: NodeState) {
+export function classifyMutexTransition(before: NodeState, after: NodeState) {
   const [from, to] = [getMutexPhase(before), getMutexPhase(after)]
   return {
     requests: from === 'released' && to !== 'released',

@@ -6,8 +6,8 @@ import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { clusterTestScenario } from '../testing/scenario-builders.ts'
 import type { MutexConfig } from './definitions.ts'
 import { protocol } from './protocol.ts'
-import { getMutexWarnings, getVotingSet } from './setup.ts'
-import { displacedRequestRun, requestAt } from './testing/runs.ts'
+import { getMutexWarnings, getMaekawaVotingSet } from './setup.ts'
+import { maekawaSandersScenario, requestMutexAt } from './testing/runs.ts'
 
 /** The message delay. A node stays in the critical section for 30 ms. */
 const T = 10
@@ -32,13 +32,13 @@ const getConfig = (knobs: Scenario['knobs']) => planConfig({ knobs }, protocol) 
 
 describe('central server', () => {
   test.each([3, 6])('n = %i: 3 messages per entry, and both delays are 2T', (n) => {
-    const { sent, measures } = simulate('central', n, requestAt(0, ...upTo(n).slice(1)))
+    const { sent, measures } = simulate('central', n, requestMutexAt(0, ...upTo(n).slice(1)))
     expect(sent).toEqual({ request: n - 1, grant: n - 1, release: n - 1 })
     expect(measures).toMatchObject({ messagesPerEntry: 3, clientDelayMs: 2 * T, synchronizationDelayMs: 2 * T })
   })
 
   test('grants in the order of arrival, and the coordinator does not compete', () => {
-    const { entries, notes } = simulate('central', 4, requestAt(0, 4, 3, 1, 2), { knobs: { coordinator: 'P3' } })
+    const { entries, notes } = simulate('central', 4, requestMutexAt(0, 4, 3, 1, 2), { knobs: { coordinator: 'P3' } })
     expect(entries()).toEqual(['n4@20', 'n1@70', 'n2@120'])
     expect(notes('doesNotCompete')).toEqual(['doesNotCompete n3@0'])
   })
@@ -46,13 +46,13 @@ describe('central server', () => {
 
 describe('token ring', () => {
   test.each([2, 5])('n = %i: the client delay is 0 to nT', (n) => {
-    const getDelay = (atMs: number) => simulate('token-ring', n, requestAt(atMs, 1)).measures['clientDelayMs']
+    const getDelay = (atMs: number) => simulate('token-ring', n, requestMutexAt(atMs, 1)).measures['clientDelayMs']
     expect([getDelay(0), getDelay(n * T), getDelay(0.001)]).toEqual([0, 0, n * T - 0.001])
   })
 
   test.each([3, 5])('n = %i: the synchronization delay is T to (n − 1)T', (n) => {
     const getDelay = (next: number) =>
-      simulate('token-ring', n, requestAt(0, 1, next)).measures['synchronizationDelayMs']
+      simulate('token-ring', n, requestMutexAt(0, 1, next)).measures['synchronizationDelayMs']
     expect([getDelay(2), getDelay(n)]).toEqual([T, (n - 1) * T])
   })
 
@@ -69,7 +69,7 @@ describe('token ring', () => {
 
   test('follows the given ring order from the given start', () => {
     const knobs = { ringOrder: 'S1, S4, S2, S3', tokenStart: '2' }
-    expect(simulate('token-ring', 4, requestAt(0, 1, 4), { knobs }).entries()).toEqual(['n1@20', 'n4@60'])
+    expect(simulate('token-ring', 4, requestMutexAt(0, 1, 4), { knobs }).entries()).toEqual(['n1@20', 'n4@60'])
   })
 })
 
@@ -79,22 +79,22 @@ describe.each([
 ])('%s', (algorithm, types) => {
   test.each([2, 4, 7])('n = %i: n − 1 messages of each type per entry, with or without contention', (n) => {
     const getCounts = (entries: number) => Object.fromEntries(types.map((type) => [type, entries * (n - 1)]))
-    const alone = simulate(algorithm, n, requestAt(0, 2))
+    const alone = simulate(algorithm, n, requestMutexAt(0, 2))
     expect([alone.sent, alone.measures['clientDelayMs']]).toEqual([getCounts(1), 2 * T])
-    const all = simulate(algorithm, n, requestAt(0, ...upTo(n)))
+    const all = simulate(algorithm, n, requestMutexAt(0, ...upTo(n)))
     expect([all.sent, all.measures['synchronizationDelayMs']]).toEqual([getCounts(n), T])
     expect(all.measures['messagesPerEntry']).toBe(types.length * (n - 1))
   })
 
   test('orders by timestamp, and then by the number in the id', () => {
-    const { entries } = simulate(algorithm, 10, requestAt(0, 10, 2, 1), {
+    const { entries } = simulate(algorithm, 10, requestMutexAt(0, 10, 2, 1), {
       knobs: { initialClocks: '1 0 0 0 0 0 0 0 0 0' },
     })
     expect(entries()).toEqual(['n2@20', 'n10@60', 'n1@100'])
   })
 
   test('initial clocks give the timestamps 41 and 34', () => {
-    const { entries, run } = simulate(algorithm, 3, requestAt(0, 1, 2), { knobs: { initialClocks: '40 33 0' } })
+    const { entries, run } = simulate(algorithm, 3, requestMutexAt(0, 1, 2), { knobs: { initialClocks: '40 33 0' } })
     const timestamps = run()
       .events('note')
       .flatMap(({ note, values }) => (note === 'multicasts' ? values['timestamp'] : []))
@@ -125,14 +125,14 @@ describe('Maekawa', () => {
     [9, 5],
     [16, 7],
   ])('n = %i, K = %i: 3(K − 1) messages without contention', (n, k) => {
-    const { sent, measures } = simulate('maekawa', n, requestAt(0, 2), { knobs: { deadlockHandling: n > 7 } })
+    const { sent, measures } = simulate('maekawa', n, requestMutexAt(0, 2), { knobs: { deadlockHandling: n > 7 } })
     expect([sent, measures['clientDelayMs']]).toEqual([{ request: k - 1, grant: k - 1, release: k - 1 }, 2 * T])
   })
 
   test('any two default voting sets intersect, and each contains its own node', () => {
     const config = getConfig({ algorithm: 'maekawa' })
     for (const nodes of upTo(32).map((n) => upTo(n).map((i) => `n${i}`))) {
-      const sets = nodes.map((id) => getVotingSet(id, nodes, config))
+      const sets = nodes.map((id) => getMaekawaVotingSet(id, nodes, config))
       expect(sets.every((a, i) => a.includes(`n${i + 1}`) && sets.every((b) => a.some((id) => b.includes(id))))).toBe(
         true,
       )
@@ -140,20 +140,20 @@ describe('Maekawa', () => {
   })
 
   test('the synchronization delay through a third node is 2T', () => {
-    expect(simulate('maekawa', 7, requestAt(0, 1, 3)).measures['synchronizationDelayMs']).toBe(2 * T)
+    expect(simulate('maekawa', 7, requestMutexAt(0, 1, 3)).measures['synchronizationDelayMs']).toBe(2 * T)
   })
 
   test('nodes 1, 2 and 5 deadlock, unless deadlocks are handled', () => {
-    expect(simulate('maekawa', 7, requestAt(0, 1, 2, 5)).verdict('every-request-granted')).toMatchObject({
+    expect(simulate('maekawa', 7, requestMutexAt(0, 1, 2, 5)).verdict('every-request-granted')).toMatchObject({
       holds: false,
       evidence: { isCycle: true, nodes: ['n1', 'n2', 'n5'] },
     })
-    const { entries } = simulate('maekawa', 7, requestAt(0, 1, 2, 5), { knobs: { deadlockHandling: true } })
+    const { entries } = simulate('maekawa', 7, requestMutexAt(0, 1, 2, 5), { knobs: { deadlockHandling: true } })
     expect(entries()).toEqual(['n2@30', 'n1@70', 'n5@110'])
   })
 
   test('a request that is displaced from the head of a queue gets FAILED', () => {
-    const { entries, notes } = simulate('maekawa', 5, displacedRequestRun.workload, displacedRequestRun)
+    const { entries, notes } = simulate('maekawa', 5, maekawaSandersScenario.workload, maekawaSandersScenario)
     expect(notes('displaces')).toEqual(['displaces n4@14'])
     expect(entries().map((entry) => entry.slice(0, 2))).toEqual(['n1', 'n2', 'n3'])
   })
@@ -161,7 +161,7 @@ describe('Maekawa', () => {
   test('runs with typed sets that do not intersect, and warns about them', () => {
     const knobs = { algorithm: 'maekawa', votingSets: 'V1 = {1, 2}, V2 = {2, 3}, V3 = {3}' }
     expect(getMutexWarnings(getConfig(knobs))[0]).toMatch(/^Voting sets 1 and 3 /)
-    expect(simulate('maekawa', 3, requestAt(0, 1, 3), { knobs }).verdict('mutual-exclusion')?.holds).toBe(false)
+    expect(simulate('maekawa', 3, requestMutexAt(0, 1, 3), { knobs }).verdict('mutual-exclusion')?.holds).toBe(false)
   })
 })
 
@@ -172,7 +172,7 @@ test.each([
   ['lamport', true],
   ['ricart-agrawala', true],
 ])('%s keeps happened-before order: %s', (algorithm, holds) => {
-  const workload = [...requestAt(15, 3), { atMs: 16, node: 'n3', op: 'send', key: 'n2' }, ...requestAt(18, 2)]
+  const workload = [...requestMutexAt(15, 3), { atMs: 16, node: 'n3', op: 'send', key: 'n2' }, ...requestMutexAt(18, 2)]
   const links = [
     { from: 'n3', to: 'n2', delayMs: [1, 1] },
     { from: 'n3', to: 'n1', delayMs: [60, 60] },
@@ -186,7 +186,7 @@ test.each([
 test.each(['token-ring', 'lamport', 'ricart-agrawala', 'maekawa'])(
   '%s: a single node enters without messages',
   (algorithm) => {
-    const { entries, sent } = simulate(algorithm, 1, [...requestAt(5, 1), ...requestAt(50, 1)])
+    const { entries, sent } = simulate(algorithm, 1, [...requestMutexAt(5, 1), ...requestMutexAt(50, 1)])
     expect([entries(), sent]).toEqual([['n1@5', 'n1@50'], {}])
   },
 )
@@ -196,7 +196,7 @@ test('explains every operation that it refuses', () => {
     { node: 'n2', op: 'requestFor', value: 'long' },
     { node: 'n2', op: 'requestWithTimestamp', value: 0 },
     { node: 'n2', op: 'send', key: 'n2' },
-    ...requestAt(0, 2, 2),
+    ...requestMutexAt(0, 2, 2),
   ]
   const names = ['badTime', 'badTimestamp', 'badRecipient', 'alreadyRequested']
   expect(simulate('lamport', 2, workload).notes(...names)).toEqual(names.map((name) => `${name} n2@0`))

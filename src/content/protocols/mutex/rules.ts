@@ -6,9 +6,9 @@ import type { MutexEvent, MutexEventOf, MutexHandlerResult, MutexMessage, MutexN
 
 const { note, send, startTimer } = mutexSpec
 
-export const usesCentralServer = ({ algorithm }: MutexNodeState): boolean => algorithm === 'central'
+export const usesCentralMutex = ({ algorithm }: MutexNodeState): boolean => algorithm === 'central'
 export const usesTokenRing = ({ algorithm }: MutexNodeState): boolean => algorithm === 'token-ring'
-export const usesLamport = ({ algorithm }: MutexNodeState): boolean => algorithm === 'lamport'
+export const usesLamportMutex = ({ algorithm }: MutexNodeState): boolean => algorithm === 'lamport'
 export const usesMaekawa = ({ algorithm }: MutexNodeState): boolean => algorithm === 'maekawa'
 
 // Requests
@@ -23,10 +23,10 @@ function parseArguments({ op, value }: Op): { readonly timestamp?: number; reado
   return { ...(timestamp !== undefined && { timestamp }), ...(ms !== undefined && { ms }) }
 }
 
-export const isValidRequest = ({ hasClock }: MutexNodeState, { op }: MutexEventOf<'op'>): boolean =>
+export const isValidMutexCommand = ({ hasClock }: MutexNodeState, { op }: MutexEventOf<'op'>): boolean =>
   op.op !== 'send' && (hasClock || op.op !== 'requestWithTimestamp') && parseArguments(op) !== undefined
 
-export function createRequest(node: MutexNodeState, { op, config }: MutexEventOf<'op'>): MutexHandlerResult {
+export function createMutexRequest(node: MutexNodeState, { op, config }: MutexEventOf<'op'>): MutexHandlerResult {
   const { timestamp: wanted = node.clock + 1, ms = config.criticalSectionMs } = parseArguments(op) ?? {}
   const timestamp = node.hasClock ? Math.max(wanted, node.clock + 1) : 0
   return {
@@ -35,7 +35,7 @@ export function createRequest(node: MutexNodeState, { op, config }: MutexEventOf
   }
 }
 
-export function refuseRequest(
+export function rejectMutexCommand(
   { job, request, hasClock }: MutexNodeState,
   { op }: MutexEventOf<'op'>,
 ): MutexHandlerResult {
@@ -59,19 +59,21 @@ export const exitCriticalSection = (): MutexHandlerResult => ({
 
 type Delivery = Extract<MutexEvent, { readonly message: MutexMessage }>
 
-export function advanceClock(node: MutexNodeState, { from, message, config }: Delivery): MutexHandlerResult {
+export function advanceLamportClock(node: MutexNodeState, { from, message, config }: Delivery): MutexHandlerResult {
   const { timestamp } = message as { readonly timestamp?: number }
   if (timestamp === undefined) return {}
   const advances = config.rules['advance-clock'] || usesMaekawa(node)
   return {
     patch: {
       ...(advances && { clock: Math.max(node.clock, timestamp) + 1 }),
-      ...(usesLamport(node) && { latest: { ...node.latest, [from]: Math.max(timestamp, node.latest[from] ?? 0) } }),
+      ...(usesLamportMutex(node) && {
+        latest: { ...node.latest, [from]: Math.max(timestamp, node.latest[from] ?? 0) },
+      }),
     },
   }
 }
 
-export const isAppSend = (_node: MutexNodeState, { op }: MutexEventOf<'op'>): boolean => op.op === 'send'
+export const isAppSendCommand = (_node: MutexNodeState, { op }: MutexEventOf<'op'>): boolean => op.op === 'send'
 
 export function sendAppMessage(
   { others, hasClock, clock }: MutexNodeState,
@@ -90,6 +92,6 @@ export const receiveAppMessage = (_node: MutexNodeState, { from }: MutexEventOf<
 })
 
 /** Only a fault outside the system model, such as a restart or a duplicate, causes an unexpected message. */
-export const ignoreMessage = (_node: MutexNodeState, { from, type }: Delivery): MutexHandlerResult => ({
+export const ignoreUnexpectedMessage = (_node: MutexNodeState, { from, type }: Delivery): MutexHandlerResult => ({
   effects: [note('ignores', { from, type: type.toUpperCase() }, 'surprising')],
 })

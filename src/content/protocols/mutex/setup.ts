@@ -32,7 +32,7 @@ const VOTING_SET_OFFSETS: Readonly<Record<number, readonly number[]>> = {
   31: [0, 1, 3, 8, 12, 18],
 }
 
-export function getVotingSet(self: NodeId, nodes: readonly NodeId[], config: MutexConfig): readonly NodeId[] {
+export function getMaekawaVotingSet(self: NodeId, nodes: readonly NodeId[], config: MutexConfig): readonly NodeId[] {
   const index = nodes.indexOf(self)
   const typed = splitVotingSets(config.votingSets)[index]
   if (typed !== undefined) return findNodes(typed, nodes)
@@ -84,7 +84,7 @@ export function initMutexNode(boot: NodeBootInfo<MutexConfig>): MutexNodeState {
     token: null,
     highestGeneration: 0,
     latest: {},
-    votingSet: algorithm === 'maekawa' ? getVotingSet(self, members, config) : [],
+    votingSet: algorithm === 'maekawa' ? getMaekawaVotingSet(self, members, config) : [],
     votedFor: null,
     failedAt: [],
     inquirers: [],

@@ -11,7 +11,7 @@ import type {
 import { groupBy } from '../../../lib/lists.ts'
 import type { MutexConfig, MutexMessage, MutexNodeState, MutexRequest } from './definitions.ts'
 import { formatMutexRequest, formatNodeList, getMutexPhase, shortenNodeId } from './requests.ts'
-import { findVoteCycle, getVoteWaits } from './wait-for.ts'
+import { findMaekawaDeadlock, getMaekawaWaitForEdges } from './wait-for-graph.ts'
 
 type Input = StateTableInput<MutexNodeState, MutexConfig>
 type Node = NodeState<MutexNodeState>
@@ -184,9 +184,9 @@ function getMessageCost(input: Input): MessageCost {
 }
 
 function getWaitForGraphs({ servers }: Input): readonly StateGraph[] {
-  const waits = getVoteWaits(servers)
+  const waits = getMaekawaWaitForEdges(servers)
   if (waits.length === 0) return []
-  const cycle = findVoteCycle(waits)
+  const cycle = findMaekawaDeadlock(waits)
   const edges = [...groupBy(waits, ({ from, to }) => `${from} ${to}`).values()].flatMap((group) =>
     group.slice(0, 1).map(({ from, to }) => ({
       from,

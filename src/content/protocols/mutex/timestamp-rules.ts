@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import { mutexSpec } from './definitions.ts'
 import type { MutexEvent, MutexEventOf, MutexHandlerResult, MutexNodeState, MutexRequest } from './definitions.ts'
-import { formatMutexRequest, insertRequestInOrder, isOlderRequest } from './requests.ts'
+import { formatMutexRequest, insertRequestByTimestamp, isOlderMutexRequest } from './requests.ts'
 
 /** The two algorithms that ask every node. Every send and receive advances the clock; a multicast is one send. */
 
@@ -12,18 +12,21 @@ const getIncomingRequest = ({ from, message }: MutexEventOf<'request'>): MutexRe
   timestamp: message.timestamp ?? 0,
 })
 
-export const multicastRequest = ({ others, clock: timestamp }: MutexNodeState): MutexHandlerResult => ({
+export const multicastMutexRequest = ({ others, clock: timestamp }: MutexNodeState): MutexHandlerResult => ({
   effects: [note('multicasts', { timestamp }), ...others.map((to) => send(to, { type: 'request', timestamp }))],
 })
 
 // Lamport, "Time, Clocks, and the Ordering of Events in a Distributed System", 1978
 
-export const enqueueOwnRequest = ({ queue, request }: MutexNodeState, { config }: MutexEvent): MutexHandlerResult =>
-  request ? { patch: { queue: insertRequestInOrder(queue, request, config.rules['tie-break']) } } : {}
+export const enqueueOwnMutexRequest = (
+  { queue, request }: MutexNodeState,
+  { config }: MutexEvent,
+): MutexHandlerResult =>
+  request ? { patch: { queue: insertRequestByTimestamp(queue, request, config.rules['tie-break']) } } : {}
 
-export function enqueueAndAcknowledge(node: MutexNodeState, event: MutexEventOf<'request'>): MutexHandlerResult {
+export function enqueueAndAckRequest(node: MutexNodeState, event: MutexEventOf<'request'>): MutexHandlerResult {
   const request = getIncomingRequest(event)
-  const queue = insertRequestInOrder(node.queue, request, event.config.rules['tie-break'])
+  const queue = insertRequestByTimestamp(node.queue, request, event.config.rules['tie-break'])
   const clock = node.clock + 1
   return {
     patch: { queue, clock },
@@ -34,36 +37,36 @@ export function enqueueAndAcknowledge(node: MutexNodeState, event: MutexEventOf<
   }
 }
 
-export const receiveAck = (_node: MutexNodeState, { from, message }: MutexEventOf<'ack'>): MutexHandlerResult => ({
+export const receiveMutexAck = (_node: MutexNodeState, { from, message }: MutexEventOf<'ack'>): MutexHandlerResult => ({
   effects: [note('getsAck', { from, timestamp: message.timestamp })],
 })
 
-/** A message of any type counts, not only an ACK. "Later" refers to the total order of (timestamp, node). */
-export function countLaterMessages(
+/** Records the nodes that have sent any message, not only an ACK, later than the request in (timestamp, node) order. */
+export function recordLaterTimestamps(
   { request, others, latest, permissions }: MutexNodeState,
   { config }: MutexEvent,
 ): MutexHandlerResult {
   if (!request) return {}
   const hasSentLater = (node: NodeId) =>
-    isOlderRequest(request, { node, timestamp: latest[node] ?? 0 }, config.rules['tie-break'])
+    isOlderMutexRequest(request, { node, timestamp: latest[node] ?? 0 }, config.rules['tie-break'])
   const later = others.filter(hasSentLater)
   return later.length === permissions.length ? {} : { patch: { permissions: later } }
 }
 
-export const isFirstEverywhere = (node: MutexNodeState): boolean =>
-  node.queue[0]?.node === node.self && hasAllReplies(node)
+export const canEnterLamportMutex = (node: MutexNodeState): boolean =>
+  node.queue[0]?.node === node.self && hasAllMutexReplies(node)
 
-export const explainLamportEntry = ({ request }: MutexNodeState): MutexHandlerResult => ({
+export const noteLamportMutexEntry = ({ request }: MutexNodeState): MutexHandlerResult => ({
   effects: request ? [note('isFirst', { request: formatMutexRequest(request) })] : [],
 })
 
-export const multicastRelease = ({ self, others, queue, clock }: MutexNodeState): MutexHandlerResult => ({
+export const multicastMutexRelease = ({ self, others, queue, clock }: MutexNodeState): MutexHandlerResult => ({
   patch: { queue: queue.filter(({ node }) => node !== self), clock: clock + 1 },
   effects: others.map((to) => send(to, { type: 'release', timestamp: clock + 1 })),
 })
 
 /** Keeps a newer request of the same node, which can overtake the RELEASE if the links are not FIFO. */
-export const dequeueRequest = (
+export const dequeueReleasedRequest = (
   { queue }: MutexNodeState,
   { from, message }: MutexEventOf<'release'>,
 ): MutexHandlerResult => ({
@@ -74,7 +77,7 @@ export const dequeueRequest = (
 // Ricart and Agrawala, "An Optimal Algorithm for Mutual Exclusion in Computer Networks", 1981
 
 export const isOwnRequestOlder = ({ request }: MutexNodeState, event: MutexEventOf<'request'>): boolean =>
-  request !== null && isOlderRequest(request, getIncomingRequest(event), event.config.rules['tie-break'])
+  request !== null && isOlderMutexRequest(request, getIncomingRequest(event), event.config.rules['tie-break'])
 
 const describeRequests = (own: MutexRequest, other: MutexRequest) => ({
   from: other.node,
@@ -82,7 +85,7 @@ const describeRequests = (own: MutexRequest, other: MutexRequest) => ({
   request: formatMutexRequest(other),
 })
 
-export function replyAtOnce({ request, clock }: MutexNodeState, event: MutexEventOf<'request'>): MutexHandlerResult {
+export function sendMutexReply({ request, clock }: MutexNodeState, event: MutexEventOf<'request'>): MutexHandlerResult {
   const other = getIncomingRequest(event)
   return {
     patch: { clock: clock + 1 },
@@ -93,24 +96,24 @@ export function replyAtOnce({ request, clock }: MutexNodeState, event: MutexEven
   }
 }
 
-export function deferReply(node: MutexNodeState, event: MutexEventOf<'request'>): MutexHandlerResult {
+export function deferMutexReply(node: MutexNodeState, event: MutexEventOf<'request'>): MutexHandlerResult {
   const other = getIncomingRequest(event)
   return {
     patch: { queue: [...node.queue, other] },
     effects: [
-      node.request && !hasAllReplies(node)
+      node.request && !hasAllMutexReplies(node)
         ? note('defersWanted', describeRequests(node.request, other))
         : note('defersHeld', { from: other.node }),
     ],
   }
 }
 
-export const isNewReply = (
+export const isNewMutexReply = (
   { request, permissions }: MutexNodeState,
   { from, message }: MutexEventOf<'reply'>,
 ): boolean => message.request === request?.timestamp && !permissions.includes(from)
 
-export const recordReply = (
+export const recordMutexReply = (
   { permissions, others }: MutexNodeState,
   { from }: MutexEventOf<'reply'>,
 ): MutexHandlerResult => ({
@@ -118,7 +121,8 @@ export const recordReply = (
   effects: [note('getsReply', { from, count: permissions.length + 1, needed: others.length })],
 })
 
-export const hasAllReplies = ({ permissions, others }: MutexNodeState): boolean => permissions.length === others.length
+export const hasAllMutexReplies = ({ permissions, others }: MutexNodeState): boolean =>
+  permissions.length === others.length
 
 export function sendDeferredReplies({ queue, clock }: MutexNodeState): MutexHandlerResult {
   if (queue.length === 0) return {}

@@ -6,13 +6,13 @@ import type { MutexEvent, MutexEventOf, MutexHandlerResult, MutexNodeState } fro
 const { note, send, startTimer, stopTimer } = mutexSpec
 
 /** A timer of 0 ms creates the first token, so that its holder can use it for a request at time 0. */
-export function startRingNode(node: MutexNodeState, { config }: MutexEventOf<'start'>): MutexHandlerResult {
+export function startTokenRingNode(node: MutexNodeState, { config }: MutexEventOf<'start'>): MutexHandlerResult {
   if (!node.createsTokens) return {}
   if (!node.isRestarted) return { effects: [startTimer('token', 0)] }
   return config.regenerate ? { effects: [startTimer('token', config.tokenTimeoutMs)] } : {}
 }
 
-export function createToken({ highestGeneration, isRestarted }: MutexNodeState): MutexHandlerResult {
+export function createRingToken({ highestGeneration, isRestarted }: MutexNodeState): MutexHandlerResult {
   const generation = Math.max(highestGeneration, isRestarted ? 1 : 0) + 1
   return {
     patch: { token: generation, highestGeneration: generation },
@@ -22,7 +22,7 @@ export function createToken({ highestGeneration, isRestarted }: MutexNodeState):
 
 export const awaitToken = (): MutexHandlerResult => ({ effects: [note('wantsToken')] })
 
-export const hasToken = ({ token }: MutexNodeState): boolean => token !== null
+export const hasRingToken = ({ token }: MutexNodeState): boolean => token !== null
 
 export const receiveToken = (node: MutexNodeState, { message, config }: MutexEventOf<'token'>): MutexHandlerResult => ({
   patch: { token: message.generation, highestGeneration: Math.max(node.highestGeneration, message.generation) },
@@ -49,7 +49,7 @@ export function passToken(
 
 // Several tokens, and fencing
 
-export const passExtraToken = (
+export const passDuplicateToken = (
   { successor: to, highestGeneration }: MutexNodeState,
   { message }: MutexEventOf<'token'>,
 ): MutexHandlerResult => ({
@@ -57,23 +57,29 @@ export const passExtraToken = (
   effects: to === null ? [] : [note('passesExtraToken', { to }, 'surprising'), send(to, message)],
 })
 
-export const isFencedOff = (node: MutexNodeState, { message, config }: MutexEventOf<'token' | 'write'>): boolean =>
+export const isTokenFencedOff = (node: MutexNodeState, { message, config }: MutexEventOf<'token' | 'write'>): boolean =>
   config.fencing && message.generation < node.highestGeneration
 
-export const discardToken = (node: MutexNodeState, { message }: MutexEventOf<'token'>): MutexHandlerResult => ({
+export const discardStaleToken = (node: MutexNodeState, { message }: MutexEventOf<'token'>): MutexHandlerResult => ({
   effects: [note('discardsToken', { highest: node.highestGeneration, generation: message.generation })],
 })
 
-export const writeToResource = ({ resource, token }: MutexNodeState): MutexHandlerResult =>
+export const writeToSharedResource = ({ resource, token }: MutexNodeState): MutexHandlerResult =>
   resource === null || token === null ? {} : { effects: [send(resource, { type: 'write', generation: token })] }
 
-export const isResource = ({ job }: MutexNodeState): boolean => job === 'resource'
+export const isSharedResource = ({ job }: MutexNodeState): boolean => job === 'resource'
 
-export const acceptWrite = (node: MutexNodeState, { from, message }: MutexEventOf<'write'>): MutexHandlerResult => ({
+export const acceptResourceWrite = (
+  node: MutexNodeState,
+  { from, message }: MutexEventOf<'write'>,
+): MutexHandlerResult => ({
   patch: { highestGeneration: Math.max(node.highestGeneration, message.generation) },
   effects: [note('acceptsWrite', { from, generation: message.generation })],
 })
 
-export const rejectWrite = (node: MutexNodeState, { from, message }: MutexEventOf<'write'>): MutexHandlerResult => ({
+export const rejectFencedWrite = (
+  node: MutexNodeState,
+  { from, message }: MutexEventOf<'write'>,
+): MutexHandlerResult => ({
   effects: [note('rejectsWrite', { from, generation: message.generation, highest: node.highestGeneration })],
 })

@@ -6,7 +6,7 @@ import {
   findSpendInChain,
   formatBlockRange,
   getChainTip,
-  isCoinSpentUpTo,
+  isCoinSpentOnBranch,
   type MinedBlock,
 } from './block-tree.ts'
 import { nakamotoSpec } from './definitions.ts'
@@ -19,7 +19,7 @@ import {
   sendToOtherMiners,
   switchChainToTip,
   takeUnusedCoin,
-} from './miner-steps.ts'
+} from './payments-and-blocks.ts'
 
 /** The strategies of a Byzantine miner. Its `disk` holds the public tree, as an honest miner would see it. */
 
@@ -31,8 +31,8 @@ const isStrategy =
     strategy === id
 
 export const isDoubleSpendStrategy = isStrategy('double-spend')
-export const isSecretStrategy = isStrategy('secret')
-export const isSelfishStrategy = isStrategy('selfish')
+export const isSecretMiningStrategy = isStrategy('secret')
+export const isSelfishMiningStrategy = isStrategy('selfish')
 export const isInvalidBlockStrategy = isStrategy('invalid-blocks')
 
 /** Returns the height of the private branch minus the height of the public chain. */
@@ -51,7 +51,7 @@ function createPrivateBlock(miner: MinerState) {
   const refund = attackCoin === null ? [] : [{ coin: attackCoin, from: self, to: self }]
   const payments = [...refund, ...disk.pool.filter(({ coin }) => coin !== attackCoin)].filter(
     ({ coin }) =>
-      !isCoinSpentUpTo(disk, coin, lastPublished) &&
+      !isCoinSpentOnBranch(disk, coin, lastPublished) &&
       !withheld.some((block) => block.payments.some((payment) => payment.coin === coin)),
   )
   return createMinedBlock(miner, parent, payments)
@@ -106,7 +106,7 @@ export const abandonPrivateBranch = (miner: MinerState): Result =>
 
 // Mining in secret: the user decides when to pay and when to publish
 
-export function reserveAttackCoin(miner: MinerState): Result {
+export function reserveDoubleSpendCoin(miner: MinerState): Result {
   const { coin, issued } = takeUnusedCoin(miner)
   return { patch: { attackCoin: coin, issued } }
 }
@@ -119,64 +119,64 @@ export function startSecretBranch({ disk, attackCoin }: MinerState): Result {
   }
 }
 
-export const canPublishOnCommand = ({ withheld }: MinerState, { op }: NakamotoEventOf<'op'>): boolean =>
+export const canPublishWithheldBlocks = ({ withheld }: MinerState, { op }: NakamotoEventOf<'op'>): boolean =>
   op.op === 'publish' && withheld.length > 0
 
-export const publishOnCommand = (miner: MinerState, event: NakamotoEvent): Result =>
+export const publishWithheldBlocks = (miner: MinerState, event: NakamotoEvent): Result =>
   publish(miner, event, miner.withheld, (values) => note('publishes', { ...values, ...getHeights(miner) }))
 
 export const rejectPublishCommand = (): Result => ({ effects: [note('hasNothingToPublish')] })
 
 // Double spending, as analyzed by Rosenfeld: the attacker starts one block ahead
 
-export const announcePremining = (): Result => ({ effects: [note('startsPremining')] })
+export const notePreminingStart = (): Result => ({ effects: [note('startsPremining')] })
 
 export const payMerchant = (miner: MinerState): Result =>
   broadcastPayment(miner, miner.attackCoin ?? 0, getNextMiner(miner))
 
 /** Returns the confirmations that the attacker's payment to the merchant has in the public chain. */
-export function countAttackCoinConfirmations({ disk, attackCoin }: MinerState): number {
+export function countMerchantConfirmations({ disk, attackCoin }: MinerState): number {
   const block = findSpendInChain(disk, attackCoin ?? 0)
   return block ? countConfirmations(disk, block) : 0
 }
 
 export const canReverseAcceptedPayment = (miner: MinerState, { config }: NakamotoEvent): boolean =>
-  getPrivateBranchLead(miner) > 0 && countAttackCoinConfirmations(miner) >= config.confirmations
+  getPrivateBranchLead(miner) > 0 && countMerchantConfirmations(miner) >= config.confirmations
 
 export const publishDoubleSpend = (miner: MinerState, event: NakamotoEvent): Result =>
   publish(miner, event, miner.withheld, (values) =>
     note('publishesDoubleSpend', {
       ...values,
-      confirmations: formatConfirmationCount(countAttackCoinConfirmations(miner)),
+      confirmations: formatConfirmationCount(countMerchantConfirmations(miner)),
     }),
   )
 
-export const isTooFarBehind = (miner: MinerState, { config }: NakamotoEvent): boolean =>
+export const isAttackerTooFarBehind = (miner: MinerState, { config }: NakamotoEvent): boolean =>
   getPrivateBranchLead(miner) <= -config.giveUpDeficit
 
 // Selfish mining: Eyal and Sirer's Selfish-Mine
 
-export const announceSelfishMining = (): Result => ({ effects: [note('startsSelfishMining')] })
+export const noteSelfishMiningStart = (): Result => ({ effects: [note('startsSelfishMining')] })
 
 const getMatchedBlocks = ({ disk, withheld }: MinerState) => withheld.filter(({ height }) => height < disk.chain.length)
 
-export const isBehind = (miner: MinerState): boolean => getPrivateBranchLead(miner) < 0
+export const isPrivateBranchBehind = (miner: MinerState): boolean => getPrivateBranchLead(miner) < 0
 
-export const isLevel = (miner: MinerState): boolean => getPrivateBranchLead(miner) === 0
+export const isPrivateBranchTied = (miner: MinerState): boolean => getPrivateBranchLead(miner) === 0
 
 /** Returns true if the public chain has reached the height of a withheld block. */
-export const hasLeadShrunk = (miner: MinerState): boolean => getMatchedBlocks(miner).length > 0
+export const hasPrivateLeadShrunk = (miner: MinerState): boolean => getMatchedBlocks(miner).length > 0
 
-export const hasLeadShrunkToOne = (miner: MinerState): boolean =>
-  getPrivateBranchLead(miner) === 1 && hasLeadShrunk(miner)
+export const hasPrivateLeadShrunkToOne = (miner: MinerState): boolean =>
+  getPrivateBranchLead(miner) === 1 && hasPrivateLeadShrunk(miner)
 
-export const publishToTie = (miner: MinerState, event: NakamotoEvent): Result =>
+export const publishBranchToTie = (miner: MinerState, event: NakamotoEvent): Result =>
   publish(miner, event, miner.withheld, (values) => note('publishesToTie', values))
 
-export const publishToWin = (miner: MinerState, event: NakamotoEvent): Result =>
+export const publishBranchToWin = (miner: MinerState, event: NakamotoEvent): Result =>
   publish(miner, event, miner.withheld, (values) => note('publishesToWin', values))
 
-export const publishToMatch = (miner: MinerState, event: NakamotoEvent): Result =>
+export const publishMatchingBlocks = (miner: MinerState, event: NakamotoEvent): Result =>
   publish(miner, event, getMatchedBlocks(miner), (values) =>
     note('publishesToMatch', { ...values, lead: getPrivateBranchLead(miner) }),
   )
@@ -189,7 +189,7 @@ export function winTieWithNewBlock(miner: MinerState, event: NakamotoEvent): Res
 
 // Invalid blocks
 
-export const announceInvalidBlocks = (): Result => ({ effects: [note('startsInvalidBlocks')] })
+export const noteInvalidBlockAttack = (): Result => ({ effects: [note('startsInvalidBlocks')] })
 
 export function broadcastInvalidBlock(miner: MinerState): Result {
   const { coin, issued: withCoin } = takeUnusedCoin(miner)

@@ -14,7 +14,7 @@ const SEARCHED_HEIGHTS = 48
 const MAX_COLUMNS = 7
 const MAX_TAGS = 3
 
-export const getMinedOnBlock = ({ context }: Miner): MinedBlock => context.privateTip ?? getChainTip(context.disk)
+export const getMiningTip = ({ context }: Miner): MinedBlock => context.privateTip ?? getChainTip(context.disk)
 
 /** Returns the recent blocks that any miner has, by id. */
 function collectRecentBlocks(miners: readonly Miner[]): ReadonlyMap<string, MinedBlock> {
@@ -59,7 +59,7 @@ export function buildBlockTreeGraph(miners: readonly Miner[], confirmations: num
   const running = miners.filter(({ up }) => up !== 'down')
   const shown = running.length > 0 ? running : miners
   const honest = miners.filter(({ byzantine }) => !byzantine)
-  const tips = new Map(shown.map(getMinedOnBlock).map((tip) => [tip.id, tip]))
+  const tips = new Map(shown.map(getMiningTip).map((tip) => [tip.id, tip]))
   const branches = [...tips.values()].map((tip) => getAncestry(blocks, tip))
   const live = new Set(branches.flat().map(({ id }) => id))
   const heights = chooseHeights(
@@ -80,7 +80,7 @@ export function buildBlockTreeGraph(miners: readonly Miner[], confirmations: num
   }
   function toVertex(block: MinedBlock): StateGraphVertex {
     const { id, height, miner, payments } = block
-    const minersHere = running.filter((other) => getMinedOnBlock(other).id === id).map((other) => other.id)
+    const minersHere = running.filter((other) => getMiningTip(other).id === id).map((other) => other.id)
     const minerTags = minersHere.length === miners.length ? ['all'] : limitTags(minersHere, MAX_TAGS)
     const sentences = [
       height === 0 ? 'The genesis block.' : `Block ${id}, found by ${miner} on top of block ${block.parent}.`,

@@ -29,9 +29,9 @@ export interface MinedBlock {
 }
 
 /** A value for some coins, indexed by the coin's number. */
-export type CoinTable<T> = ChunkedList<T | null>
+export type ValuesByCoin<T> = ChunkedList<T | null>
 
-export function setCoinEntry<T>(table: CoinTable<T>, coin: number, value: T | null): CoinTable<T> {
+export function setValueForCoin<T>(table: ValuesByCoin<T>, coin: number, value: T | null): ValuesByCoin<T> {
   let padded = table
   while (padded.length <= coin) padded = chunkedListPush(padded, null)
   return chunkedListReplace(padded, coin, value)
@@ -44,7 +44,7 @@ export interface BlockTree {
   /** The miner's branch, from the genesis block to the tip. */
   readonly chain: ChunkedList<MinedBlock>
   /** The blocks on any branch that spend each coin. */
-  readonly spends: CoinTable<readonly MinedBlock[]>
+  readonly spends: ValuesByCoin<readonly MinedBlock[]>
 }
 
 const GENESIS: MinedBlock = { id: '0', height: 0, parent: '', miner: '', payments: [] }
@@ -67,7 +67,7 @@ export const isBlockInChain = ({ chain }: Pick<BlockTree, 'chain'>, { id, height
 export const countConfirmations = ({ chain }: BlockTree, block: MinedBlock): number => chain.length - block.height
 
 /** Returns `tip` and its ancestors that are not in the chain, oldest first. */
-export function getBranchOffChain(tree: BlockTree, tip: MinedBlock): readonly MinedBlock[] {
+export function getForkBlocks(tree: BlockTree, tip: MinedBlock): readonly MinedBlock[] {
   const branch: MinedBlock[] = []
   let block: MinedBlock | undefined = tip
   for (; block && !isBlockInChain(tree, block); block = findBlockById(tree, block.parent)) branch.push(block)
@@ -78,10 +78,10 @@ export const findSpendInChain = (tree: BlockTree, coin: number): MinedBlock | un
   chunkedListAt(tree.spends, coin)?.find((block) => isBlockInChain(tree, block))
 
 /** Returns true if `tip` or one of its ancestors spends the coin. `tip` must be in the tree. */
-export function isCoinSpentUpTo(tree: BlockTree, coin: number, tip: MinedBlock): boolean {
+export function isCoinSpentOnBranch(tree: BlockTree, coin: number, tip: MinedBlock): boolean {
   const spends = chunkedListAt(tree.spends, coin)
   if (!spends) return false
-  const branch = getBranchOffChain(tree, tip)
+  const branch = getForkBlocks(tree, tip)
   const forkHeight = tip.height - branch.length
   return spends.some((block) =>
     block.height <= forkHeight ? isBlockInChain(tree, block) : branch.some(({ id }) => id === block.id),
@@ -93,7 +93,7 @@ export function findCoinSpentTwice(tree: BlockTree, { parent, payments }: MinedB
   return payments.find(
     ({ coin }, index) =>
       payments.findIndex((other) => other.coin === coin) < index ||
-      isCoinSpentUpTo(tree, coin, findBlockById(tree, parent) ?? GENESIS),
+      isCoinSpentOnBranch(tree, coin, findBlockById(tree, parent) ?? GENESIS),
   )?.coin
 }
 
@@ -104,7 +104,7 @@ export function addBlockToTree<Tree extends BlockTree>(tree: Tree, block: MinedB
     ? chunkedListReplace(tree.blocks, block.height, [...rivals, block])
     : chunkedListPush(tree.blocks, [block])
   const spends = block.payments.reduce(
-    (table, { coin }) => setCoinEntry(table, coin, [...(chunkedListAt(table, coin) ?? []), block]),
+    (table, { coin }) => setValueForCoin(table, coin, [...(chunkedListAt(table, coin) ?? []), block]),
     tree.spends,
   )
   return { ...tree, blocks, spends }

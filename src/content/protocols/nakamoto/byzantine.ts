@@ -2,7 +2,7 @@ import type { ByzantineCapabilities, MessageParts } from '../../../core/engine/b
 import { chunkedListSlice } from '../../../core/engine/chunked-list.ts'
 import { findBlockById } from './block-tree.ts'
 import type { MinerState, NakamotoConfig, NakamotoMessage } from './definitions.ts'
-import { getOwnCoinNumber } from './miner-steps.ts'
+import { getOwnCoinNumber } from './payments-and-blocks.ts'
 
 const OFFERED_HEIGHTS = 8
 const OFFERED_COINS = 3

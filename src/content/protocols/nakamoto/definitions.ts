@@ -2,7 +2,13 @@ import { emptyChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { NodeBootInfo, NodeId } from '../../../core/engine/protocol.ts'
 import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { HandlerResult, ProtocolConfigOf, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
-import { GENESIS_BLOCK_TREE, type BlockTree, type CoinPayment, type CoinTable, type MinedBlock } from './block-tree.ts'
+import {
+  GENESIS_BLOCK_TREE,
+  type BlockTree,
+  type CoinPayment,
+  type ValuesByCoin,
+  type MinedBlock,
+} from './block-tree.ts'
 import { getHashPowerPercentages } from './hash-power.ts'
 
 export type NakamotoMessage =
@@ -14,7 +20,7 @@ export interface MinerDisk extends BlockTree {
   /** The payments that are not in the chain yet, at most one for each coin. */
   readonly pool: readonly CoinPayment[]
   /** The coins whose payment this miner has accepted as a merchant. */
-  readonly accepted: CoinTable<true>
+  readonly accepted: ValuesByCoin<true>
   /** The chain has been searched for payments to accept up to this height. */
   readonly acceptedHeight: number
 }

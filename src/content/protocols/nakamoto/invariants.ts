@@ -1,7 +1,7 @@
 import { chunkedListAt, emptyChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { Invariant, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import { getStepNotes } from '../../../core/protocol-kit/step-effects.ts'
-import { diffBlockChains, getChainTip, setCoinEntry, type CoinTable } from './block-tree.ts'
+import { diffBlockChains, getChainTip, setValueForCoin, type ValuesByCoin } from './block-tree.ts'
 import type { MinerState, NakamotoMessage } from './definitions.ts'
 
 type Miner = NodeState<MinerState>
@@ -14,7 +14,7 @@ function findChainChange(before: Miner, after: Miner) {
 }
 
 /** Keeps its own record of the block that spends each coin in each miner's chain. */
-const noCoinSpentTwice: Invariant<ByMiner<CoinTable<string>>, MinerState> = {
+const noCoinSpentTwice: Invariant<ByMiner<ValuesByCoin<string>>, MinerState> = {
   id: 'no-coin-spent-twice',
   title: 'Validity: no coin is spent twice in an honest miner’s chain',
   start: () => ({}),
@@ -24,13 +24,13 @@ const noCoinSpentTwice: Invariant<ByMiner<CoinTable<string>>, MinerState> = {
     const initial = state[node] ?? emptyChunkedList<string>()
     let [spentIn, why] = [initial, '']
     for (const { payments } of change.removed)
-      for (const { coin } of payments) spentIn = setCoinEntry(spentIn, coin, null)
+      for (const { coin } of payments) spentIn = setValueForCoin(spentIn, coin, null)
     for (const { id, payments } of change.added) {
       for (const { coin } of payments) {
         const earlier = chunkedListAt(spentIn, coin)
         const where = earlier === id ? `block ${id}` : `blocks ${earlier} and ${id}`
         if (earlier) why ||= `${node}’s chain spends coin ${coin} twice, in ${where}.`
-        spentIn = setCoinEntry(spentIn, coin, id)
+        spentIn = setValueForCoin(spentIn, coin, id)
       }
     }
     if (spentIn === initial) return { state }
@@ -69,7 +69,7 @@ const forksResolve: Invariant<Deliveries, MinerState> = {
 }
 
 /** The coins that each merchant has accepted. */
-const acceptedPaymentsStay: Invariant<ByMiner<CoinTable<true>>, MinerState> = {
+const acceptedPaymentsStay: Invariant<ByMiner<ValuesByCoin<true>>, MinerState> = {
   id: 'accepted-payments-stay',
   title: 'Finality: an accepted payment stays in the chain',
   isGuaranteed: () => false,
@@ -79,7 +79,7 @@ const acceptedPaymentsStay: Invariant<ByMiner<CoinTable<true>>, MinerState> = {
     if (!change || after.up === 'down') return { state: previous }
     const accepted = previous[node] ?? emptyChunkedList<true>()
     const coins = getStepNotes({ effects }, 'acceptsPayment').map(({ coin }) => Number(coin))
-    const withNew = coins.reduce((table, coin) => setCoinEntry(table, coin, true), accepted)
+    const withNew = coins.reduce((table, coin) => setValueForCoin(table, coin, true), accepted)
     const state = withNew === accepted ? previous : { ...previous, [node]: withNew }
     for (const { id, payments } of change.removed) {
       for (const { coin, from, to } of payments) {

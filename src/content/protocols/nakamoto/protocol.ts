@@ -7,11 +7,14 @@ import { countToleratedFaultyMiners, getHashPowerPercentages, validateHashPower 
 import { nakamotoInvariants } from './invariants.ts'
 import { nakamotoMetrics } from './metrics.ts'
 import * as rules from './rules.ts'
-import { getMinerVisuals, labelNakamotoMessage, viewMiner } from './view.ts'
+import { getMinerVisuals, labelNakamotoMessage, viewMinerNode } from './view.ts'
 
 const withholdNextBlock = { actions: ['withholdNewBlock', 'startMiningTimer'] } as const
-const publishOnCommand = { guard: 'canPublishOnCommand', actions: ['publishOnCommand', 'returnToPublicChain'] } as const
-const adoptLongerChain = { guard: 'isBehind', target: 'noLead', actions: 'abandonPrivateBranch' } as const
+const publishOnCommand = {
+  guard: 'canPublishWithheldBlocks',
+  actions: ['publishWithheldBlocks', 'returnToPublicChain'],
+} as const
+const adoptLongerChain = { guard: 'isPrivateBranchBehind', target: 'noLead', actions: 'abandonPrivateBranch' } as const
 
 /**
  * Nakamoto consensus ("Bitcoin: A Peer-to-Peer Electronic Cash System", 2008) with a fixed difficulty. An exponential
@@ -76,7 +79,7 @@ export const protocol = defineProtocol(
     byzantine: byzantineMinerCapabilities,
     invariants: nakamotoInvariants,
     metrics: nakamotoMetrics,
-    view: viewMiner,
+    view: viewMinerNode,
     visuals: getMinerVisuals,
     label: labelNakamotoMessage,
     replicates: false,
@@ -88,34 +91,34 @@ export const protocol = defineProtocol(
         mining: {
           initial: 'honest',
           on: {
-            op: [{ guard: 'isPayCommand', actions: 'pay' }, { actions: 'rejectPublishCommand' }],
-            tx: [{ guard: 'isCoinUnspent', actions: 'addToPool' }, { actions: 'ignorePayment' }],
+            op: [{ guard: 'isPayCommand', actions: 'sendCoinPayment' }, { actions: 'rejectPublishCommand' }],
+            tx: [{ guard: 'isCoinUnspent', actions: 'addToMempool' }, { actions: 'ignoreSpentCoinPayment' }],
             block: [
               { guard: 'isKnownBlock', actions: 'ignoreKnownBlock' },
-              { guard: 'isParentUnknown', actions: 'requestParent' },
+              { guard: 'isOrphanBlock', actions: 'requestParentBlock' },
               { actions: 'validateAndChooseChain' },
             ],
             getBlock: { actions: 'sendRequestedBlock' },
             strategyChange: [
               {
-                guard: 'isSecretStrategy',
+                guard: 'isSecretMiningStrategy',
                 target: '.secret',
-                actions: ['abandonPrivateBranch', 'reserveAttackCoin', 'startSecretBranch'],
+                actions: ['abandonPrivateBranch', 'reserveDoubleSpendCoin', 'startSecretBranch'],
               },
               {
                 guard: 'isDoubleSpendStrategy',
                 target: '.premining',
-                actions: ['abandonPrivateBranch', 'announcePremining'],
+                actions: ['abandonPrivateBranch', 'notePreminingStart'],
               },
               {
-                guard: 'isSelfishStrategy',
+                guard: 'isSelfishMiningStrategy',
                 target: '.selfish.noLead',
-                actions: ['abandonPrivateBranch', 'announceSelfishMining'],
+                actions: ['abandonPrivateBranch', 'noteSelfishMiningStart'],
               },
               {
                 guard: 'isInvalidBlockStrategy',
                 target: '.invalidBlocks',
-                actions: ['abandonPrivateBranch', 'announceInvalidBlocks'],
+                actions: ['abandonPrivateBranch', 'noteInvalidBlockAttack'],
               },
               { target: '.honest', actions: 'abandonPrivateBranch' },
             ],
@@ -127,7 +130,7 @@ export const protocol = defineProtocol(
               on: {
                 miningTimeout: {
                   target: 'racing',
-                  actions: ['reserveAttackCoin', 'withholdNewBlock', 'payMerchant', 'startMiningTimer'],
+                  actions: ['reserveDoubleSpendCoin', 'withholdNewBlock', 'payMerchant', 'startMiningTimer'],
                 },
               },
             },
@@ -139,7 +142,7 @@ export const protocol = defineProtocol(
                   target: 'honest',
                   actions: ['publishDoubleSpend', 'returnToPublicChain'],
                 },
-                { guard: 'isTooFarBehind', target: 'honest', actions: 'abandonPrivateBranch' },
+                { guard: 'isAttackerTooFarBehind', target: 'honest', actions: 'abandonPrivateBranch' },
               ],
             },
             // Eyal and Sirer call these states 0, 1, 2, … and 0′.
@@ -151,9 +154,13 @@ export const protocol = defineProtocol(
                   on: { miningTimeout: withholdNextBlock, op: { ...publishOnCommand, target: 'noLead' } },
                   always: [
                     adoptLongerChain,
-                    { guard: 'isLevel', target: 'tied', actions: 'publishToTie' },
-                    { guard: 'hasLeadShrunkToOne', target: 'noLead', actions: ['publishToWin', 'returnToPublicChain'] },
-                    { guard: 'hasLeadShrunk', actions: 'publishToMatch' },
+                    { guard: 'isPrivateBranchTied', target: 'tied', actions: 'publishBranchToTie' },
+                    {
+                      guard: 'hasPrivateLeadShrunkToOne',
+                      target: 'noLead',
+                      actions: ['publishBranchToWin', 'returnToPublicChain'],
+                    },
+                    { guard: 'hasPrivateLeadShrunk', actions: 'publishMatchingBlocks' },
                   ],
                 },
                 tied: {

@@ -1,6 +1,6 @@
 import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
 import { getStepNotes } from '../../../core/protocol-kit/step-effects.ts'
-import { countAttackCoinConfirmations } from './attack-rules.ts'
+import { countMerchantConfirmations } from './attack-rules.ts'
 import { getChainTip } from './block-tree.ts'
 import type { MinerState, NakamotoConfig, NakamotoEventOf } from './definitions.ts'
 import { formatHashPower } from './view.ts'
@@ -8,7 +8,7 @@ import { formatHashPower } from './view.ts'
 /** The honest miner follows Nakamoto's §5. */
 const text = `
 # Honest miner
-to pay, broadcast TX(coin, payee)           @ do:pay eval:payment
+to pay, broadcast TX(coin, payee)           @ do:sendCoinPayment eval:payment
 on TX                                       @ on:tx
   if neither pool nor chain spends its coin   @ eval:isUnspent
     add it to the pool
@@ -39,7 +39,7 @@ accept a payment with z confirmations       @ note:acceptsPayment eval:accepted
 on a new strategy, drop the private branch  @ on:strategyChange eval:strategy
 on finding a proof of work, withhold the block   @ do:withholdNewBlock eval:withheld
   in a double spend, pay the coin to itself   @ note:withholdsRefund eval:refund
-on a command, publish the withheld blocks   @ do:publishOnCommand | do:rejectPublishCommand eval:published
+on a command, publish the withheld blocks   @ do:publishWithheldBlocks | do:rejectPublishCommand eval:published
 
 ## Attacker: double spending
 after the first private block, pay the merchant   @ do:payMerchant eval:payment
@@ -49,11 +49,11 @@ after each block                            @ in:mining.racing on:block | in:min
   if it is too far behind, give up          @ else:canReverseAcceptedPayment eval:isTooFarBehind
 
 ## Attacker: selfish mining
-when the public chain grows                 @ if:isBehind | if:isLevel | if:hasLeadShrunkToOne | if:hasLeadShrunk eval:lead
-  if behind, adopt the public chain         @ if:isBehind
-  if level, publish to create a tie         @ do:publishToTie eval:published
-  if one ahead, publish all and win         @ do:publishToWin eval:published
-  if further ahead, publish up to the public height   @ do:publishToMatch eval:published
+when the public chain grows                 @ if:isPrivateBranchBehind | if:isPrivateBranchTied | if:hasPrivateLeadShrunkToOne | if:hasPrivateLeadShrunk eval:lead
+  if behind, adopt the public chain         @ if:isPrivateBranchBehind
+  if level, publish to create a tie         @ do:publishBranchToTie eval:published
+  if one ahead, publish all and win         @ do:publishBranchToWin eval:published
+  if further ahead, publish up to the public height   @ do:publishMatchingBlocks eval:published
 on finding a block in a tie, publish it     @ do:winTieWithNewBlock eval:published
 
 ## Attacker: invalid blocks
@@ -98,7 +98,7 @@ const evaluators = {
     ({ block, parent, payments = 'no payments' }) => `${block} on block ${parent}, ${payments}`,
   ),
   lacksParent: ({ has, event: { message } }: Step): PseudocodeLineEvaluation => [
-    has('if:isParentUnknown'),
+    has('if:isOrphanBlock'),
     `the parent of ${message.block.id} is block ${message.block.parent}`,
   ],
   missing: fromNote('requestsParent', ({ missing, from }) => `GET-BLOCK(${missing}) to ${from}`),
@@ -128,13 +128,13 @@ const evaluators = {
     const [published] = getStepNotes(step, 'publishesDoubleSpend')
     const count = published
       ? Number.parseInt(`${published['confirmations']}`, 10)
-      : countAttackCoinConfirmations({ ...step.before, disk: step.after.disk })
+      : countMerchantConfirmations({ ...step.before, disk: step.after.disk })
     return [published !== undefined, `${count} of ${step.event.config.confirmations}; ${getComparedHeights(step).text}`]
   },
   isTooFarBehind(step: Step): PseudocodeLineEvaluation {
     const { own, height } = getComparedHeights(step)
     return [
-      step.has('if:isTooFarBehind'),
+      step.has('if:isAttackerTooFarBehind'),
       `${Math.max(0, height - own)} behind, the limit is ${step.event.config.giveUpDeficit}`,
     ]
   },

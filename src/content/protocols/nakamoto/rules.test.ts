@@ -10,15 +10,15 @@ import type { MinerState } from './definitions.ts'
 import { countToleratedFaultyMiners, getHashPowerPercentages, validateHashPower } from './hash-power.ts'
 import { protocol } from './protocol.ts'
 import {
-  createScriptedMiningRun,
-  findBlocksFrom,
+  createScriptedMiningScenario,
+  mineBlocksInTurn,
   payCoinAt,
   publishBranchAt,
   startMinerAttackAt,
 } from './testing/mining-runs.ts'
 
-function run(...fields: Parameters<typeof createScriptedMiningRun>) {
-  const result = runScenarioHeadless(clusterTestScenario(protocol, createScriptedMiningRun(...fields)), protocol)
+function run(...fields: Parameters<typeof createScriptedMiningScenario>) {
+  const result = runScenarioHeadless(clusterTestScenario(protocol, createScriptedMiningScenario(...fields)), protocol)
   const miners = result.world.nodes.map(({ state }) => state as NodeState<MinerState>)
   const chains = miners.map(({ context }) =>
     chunkedListSlice(context.disk.chain, 1)
@@ -31,41 +31,41 @@ function run(...fields: Parameters<typeof createScriptedMiningRun>) {
 
 describe('honest miners', () => {
   test('a payment and a block each take n − 1 messages', () => {
-    const { world, measures } = run({}, payCoinAt(10, 'n1', 'n2'), findBlocksFrom(50, 'CB'))
+    const { world, measures } = run({}, payCoinAt(10, 'n1', 'n2'), mineBlocksInTurn(50, 'CB'))
     expect(Object.fromEntries(world.sentByType)).toEqual({ tx: 2, block: 4 })
     // The payment's own block is its first confirmation.
     expect(measures['acceptanceMs']).toBe(90)
   })
 
   test('each keeps the first block of a tie until one branch is longer', () => {
-    const fork = [findBlocksFrom(50, 'A'), findBlocksFrom(55, 'B')]
+    const fork = [mineBlocksInTurn(50, 'A'), mineBlocksInTurn(55, 'B')]
     expect(run({ gamma: 1 }, ...fork).chains).toEqual(['1A', '1B', '1A'])
-    const { chains, measures } = run({}, ...fork, findBlocksFrom(100, 'B'))
+    const { chains, measures } = run({}, ...fork, mineBlocksInTurn(100, 'B'))
     expect([new Set(chains), measures['staleBlocks']]).toEqual([new Set(['1B 2B']), 1])
   })
 
   test('a restarted miner fetches the blocks that it missed, one by one', () => {
-    const { chains, world } = run({}, findBlocksFrom(50, 'ABAB'), crashAndRestart(70, 'n3', 190))
+    const { chains, world } = run({}, mineBlocksInTurn(50, 'ABAB'), crashAndRestart(70, 'n3', 190))
     expect([chains[2], world.sentByType.get('getBlock')]).toEqual(['1A 2B 3A 4B', 2])
   })
 
   test('a reorganization returns an accepted payment to the pool, and the other side then confirms it', () => {
     const script = [partitionNetworkAt(0, 'n1 n2', 'n3'), payCoinAt(10, 'n1', 'n2'), healAt(370)]
-    const blocks = findBlocksFrom(50, 'ABACCCC')
-    const { miners, violated } = run({ confirmations: 3 }, script, blocks, findBlocksFrom(400, 'C'))
+    const blocks = mineBlocksInTurn(50, 'ABACCCC')
+    const { miners, violated } = run({ confirmations: 3 }, script, blocks, mineBlocksInTurn(400, 'C'))
     expect(violated).toEqual(['accepted-payments-stay'])
     expect(miners.map(({ context }) => context.disk.pool.length)).toEqual([1, 1, 1])
   })
 
   test('a miner that lost its disk does not reuse a block id', () => {
     const wipe: Intervention = { atMs: 70, do: 'wipe', node: 'n1' }
-    expect(run({}, findBlocksFrom(50, 'AA'), wipe).chains).toEqual(['1A.2', '1A', '1A'])
+    expect(run({}, mineBlocksInTurn(50, 'AA'), wipe).chains).toEqual(['1A.2', '1A', '1A'])
   })
 })
 
 describe('double spending', () => {
   const attack = (blocks: string, knobs = {}) =>
-    run(knobs, startMinerAttackAt(0, 'double-spend'), findBlocksFrom(50, blocks))
+    run(knobs, startMinerAttackAt(0, 'double-spend'), mineBlocksInTurn(50, blocks))
 
   test.each([
     ['a tie is not enough', 'ABCA', '1B 2C', 0],
@@ -92,7 +92,7 @@ describe('double spending', () => {
   })
 
   test('a secret miner publishes only on command', () => {
-    const script = [startMinerAttackAt(0, 'secret'), payCoinAt(10, 'n1', 'n2'), ...findBlocksFrom(50, 'BCAAA')]
+    const script = [startMinerAttackAt(0, 'secret'), payCoinAt(10, 'n1', 'n2'), ...mineBlocksInTurn(50, 'BCAAA')]
     expect(run({}, script).violated).toEqual([])
     expect(run({}, script, publishBranchAt(220)).chains[1]).toBe('1B 2C 3A')
     const { verdicts } = run({}, script, publishBranchAt(300))
@@ -110,7 +110,7 @@ test.each([
   ['lead 3: only matches', 'AAAB', 0, '1B'],
   ['lead 3: wins after the second honest block', 'AAABC', 0, '1A 2A 3A'],
 ])('selfish mining, %s', (_title, blocks, gamma, chain) => {
-  expect(run({ gamma }, startMinerAttackAt(0, 'selfish'), findBlocksFrom(50, blocks)).chains[2]).toBe(chain)
+  expect(run({ gamma }, startMinerAttackAt(0, 'selfish'), mineBlocksInTurn(50, blocks)).chains[2]).toBe(chain)
 })
 
 test('a Byzantine miner can send only blocks that exist', () => {
@@ -122,7 +122,7 @@ test('a Byzantine miner can send only blocks that exist', () => {
     parts: { block },
     recipients: ['n2'],
   })
-  const script = [startMinerAttackAt(0, 'manual'), ...findBlocksFrom(50, 'A')]
+  const script = [startMinerAttackAt(0, 'manual'), ...mineBlocksInTurn(50, 'A')]
   expect([run({}, script, send('1A')).chains, run({}, script, send('2A')).chains]).toEqual([
     ['1A', '1A', ''],
     ['1A', '', ''],
@@ -138,7 +138,7 @@ test('the miners that are not listed split the remaining hash power', () => {
 })
 
 test('the block tree keeps a distant fork and its payments in view', () => {
-  const { miners } = run({}, startMinerAttackAt(0, 'double-spend'), findBlocksFrom(50, `BA${'C'.repeat(15)}`))
+  const { miners } = run({}, startMinerAttackAt(0, 'double-spend'), mineBlocksInTurn(50, `BA${'C'.repeat(15)}`))
   const { vertices, edges } = buildBlockTreeGraph(miners, 2)
   expect(vertices.slice(0, 3)).toMatchObject([
     { id: '1B', status: 'sure' },

@@ -5,7 +5,7 @@ import {
   findBlockById,
   findCoinSpentTwice,
   formatBlockRange,
-  getBranchOffChain,
+  getForkBlocks,
   getChainTip,
   type MinedBlock,
 } from './block-tree.ts'
@@ -26,7 +26,7 @@ import {
   sendToOtherMiners,
   switchChainToTip,
   takeUnusedCoin,
-} from './miner-steps.ts'
+} from './payments-and-blocks.ts'
 
 /** An honest miner, in the order of the steps in Nakamoto's §5. */
 
@@ -38,8 +38,8 @@ type OnBlock = NakamotoEventOf<'block'>
 
 export const isPayCommand = (_miner: MinerState, { op }: NakamotoEventOf<'op'>): boolean => op.op === 'pay'
 
-/** An attacker with a private branch first spends the coin that it pays to itself on that branch. */
-export function pay(miner: MinerState, { op }: NakamotoEventOf<'op'>): Result {
+/** Pays a coin to the miner in the command's key. An attacker first uses the coin that it plans to spend twice. */
+export function sendCoinPayment(miner: MinerState, { op }: NakamotoEventOf<'op'>): Result {
   const { self, members, attackCoin, disk } = miner
   const to = members.find((member) => member === op.key && member !== self) ?? getNextMiner(miner)
   if (attackCoin !== null && !hasPaymentWithCoin(disk, attackCoin)) return broadcastPayment(miner, attackCoin, to)
@@ -51,18 +51,18 @@ export function pay(miner: MinerState, { op }: NakamotoEventOf<'op'>): Result {
 export const isCoinUnspent = ({ disk }: MinerState, { message }: NakamotoEventOf<'tx'>): boolean =>
   !hasPaymentWithCoin(disk, message.payment.coin)
 
-export const addToPool = ({ disk }: MinerState, { message: { payment } }: NakamotoEventOf<'tx'>): Result => ({
+export const addToMempool = ({ disk }: MinerState, { message: { payment } }: NakamotoEventOf<'tx'>): Result => ({
   patch: { disk: { ...disk, pool: [...disk.pool, payment] } },
   effects: [note('poolsPayment', { coin: payment.coin }, 'routine')],
 })
 
-export const ignorePayment = (_miner: MinerState, { message }: NakamotoEventOf<'tx'>): Result => ({
+export const ignoreSpentCoinPayment = (_miner: MinerState, { message }: NakamotoEventOf<'tx'>): Result => ({
   effects: [note('ignoresPayment', { coin: message.payment.coin }, 'routine')],
 })
 
 // Mining
 
-/** Replaces hashing. The exponential distribution is memoryless, so the timer keeps running when the tip changes. */
+/** Simulates hashing with an exponential delay. It is memoryless, so the timer keeps running when the tip changes. */
 export function startMiningTimer({ hashPowerPct }: MinerState, { config, random }: NakamotoEvent): Result {
   if (hashPowerPct < 0.001) return {}
   const meanMs = (100 * config.blockIntervalMs) / hashPowerPct
@@ -93,11 +93,11 @@ export const ignoreKnownBlock = (_miner: MinerState, { message }: OnBlock): Resu
   effects: [note('knowsBlock', { block: message.block.id }, 'routine')],
 })
 
-export const isParentUnknown = ({ disk }: MinerState, { message }: OnBlock): boolean =>
+export const isOrphanBlock = ({ disk }: MinerState, { message }: OnBlock): boolean =>
   findBlockById(disk, message.block.parent) === undefined
 
 /** Asks for the newest missing ancestor. Each new block repeats the request, in case it was lost. */
-export function requestParent({ orphans }: MinerState, { from, message: { block } }: OnBlock): Result {
+export function requestParentBlock({ orphans }: MinerState, { from, message: { block } }: OnBlock): Result {
   const parents = new Map(orphans.map(({ id, parent }) => [id, parent]))
   let missing = block.parent
   for (let next = parents.get(missing); next !== undefined; next = parents.get(missing)) missing = next
@@ -146,7 +146,7 @@ function chooseBranch(miner: MinerState, disk: MinerDisk, block: MinedBlock, { c
     const isRushed = maySwitch && block.wasWithheld && !tip.wasWithheld && !miner.privateTip && random() < config.gamma
     return isRushed ? 'takesAttackersBlock' : 'keepsFirstSeen'
   }
-  if (getBranchOffChain(disk, block)[0]?.parent === tip.id) return 'extendsChain'
+  if (getForkBlocks(disk, block)[0]?.parent === tip.id) return 'extendsChain'
   return maySwitch ? 'reorganizes' : 'ignoresLonger'
 }
 

@@ -4,7 +4,7 @@ import type {
   StateTableDefinition,
   StateTableInput,
 } from '../../../core/engine/state-table-types.ts'
-import { buildBlockTreeGraph, getMinedOnBlock } from './block-tree-graph.ts'
+import { buildBlockTreeGraph, getMiningTip } from './block-tree-graph.ts'
 import type { MinerState, NakamotoConfig, NakamotoMessage } from './definitions.ts'
 import { formatHashPower } from './view.ts'
 
@@ -19,7 +19,7 @@ const getMinerTable = ({ servers }: Input): StateTable => ({
       label: miner.id,
       cells: [
         formatHashPower(miner.context),
-        miner.up === 'down' ? null : getMinedOnBlock(miner).id,
+        miner.up === 'down' ? null : getMiningTip(miner).id,
         disk.pool.length > 1 ? `${disk.pool.length} coins` : (disk.pool.map(({ coin }) => `coin ${coin}`)[0] ?? null),
         miner.up === 'down' ? null : privateTip && `${withheld.length}`,
       ],

@@ -7,7 +7,7 @@ import type { MinerState, NakamotoMessage } from './definitions.ts'
 
 export const formatHashPower = ({ hashPowerPct }: MinerState): string => `${Math.round(10 * hashPowerPct) / 10}%`
 
-export const viewMiner = ({ context }: NodeState<MinerState>): NodeRoleDisplay => ({
+export const viewMinerNode = ({ context }: NodeState<MinerState>): NodeRoleDisplay => ({
   kind: 'follower',
   label: 'miner',
   detail: formatHashPower(context),

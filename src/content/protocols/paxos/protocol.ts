@@ -48,7 +48,7 @@ export const protocol = defineProtocol(paxosSpec, rules, {
         },
       },
       preparing: {
-        entry: 'sendPrepare',
+        entry: 'sendPaxosPrepare',
         always: { guard: 'hasPromiseQuorum', target: 'proposing' },
         on: {
           promise: { actions: 'handlePromise' },

@@ -6,7 +6,7 @@ import type { PaxosEventOf, PaxosInputEvent, PaxosProposal, PaxosServer } from '
 /** Follows §2.2 and §2.3 of "Paxos Made Simple". */
 const text = `
 # Phase 1: Prepare
-proposer, on a request or a timeout               @ do:sendPrepare eval:wanted
+proposer, on a request or a timeout               @ do:sendPaxosPrepare eval:wanted
   pick a unique n above all seen so far           @ eval:number
   send Prepare(n) to all acceptors
   its own acceptor promises at once

@@ -61,7 +61,7 @@ function nextProposalNumber(server: PaxosServer): number {
  * Phase 1a: "A proposer selects a proposal number n and sends a prepare request with number n to a majority of
  * acceptors." Sends it to all of them, since some may be down. The proposer also makes the promise itself.
  */
-export function sendPrepare(server: PaxosServer, event: PaxosInputEvent): PaxosHandlerResult {
+export function sendPaxosPrepare(server: PaxosServer, event: PaxosInputEvent): PaxosHandlerResult {
   const { self, disk, preferredValue } = server
   const [min, max] = event.config.retryMs
   const n = nextProposalNumber(server)

@@ -313,7 +313,7 @@ export function getPbftByzantineForms(knowledge: Knowledge): readonly ByzantineM
 const PROPOSAL_PARTS = { view: 'number', seq: 'number', request: 'string' } as const
 const REPORT_PARTS = { checkpoint: 'number', prepared: 'string' } as const
 
-export const PBFT_PART_TYPES: Readonly<Record<PbftMessage['type'], MessagePartTypes>> = {
+export const PBFT_MESSAGE_PART_TYPES: Readonly<Record<PbftMessage['type'], MessagePartTypes>> = {
   request: { request: 'string' },
   prePrepare: PROPOSAL_PARTS,
   prepare: { ...PROPOSAL_PARTS, replica: 'string' },

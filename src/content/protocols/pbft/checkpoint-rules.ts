@@ -3,10 +3,10 @@ import type { PbftEvent, PbftEventOf, PbftHandlerResult, PbftReplicaState } from
 import type { PbftCheckpointMessage, StableCheckpointProof } from './messages.ts'
 import {
   adoptStableCheckpoint,
-  advancePbftService,
-  combinePbftResults,
+  setPbftServiceState,
+  mergePbftHandlerResults,
   getPbftQuorumSize,
-  multicastToOtherReplicas,
+  multicastPbftMessage,
   restartPbftStatusTimer,
 } from './replica-state.ts'
 import { getPbftStateDigest } from './service.ts'
@@ -23,12 +23,12 @@ const MAX_CHECKPOINTS_PER_SENDER = 3
 export const isCheckpointDue = ({ service: { seq }, snapshots, stable }: Replica, { config }: PbftEvent): boolean =>
   seq > stable.seq && seq % config.checkpointInterval === 0 && snapshots.at(-1)?.seq !== seq
 
-export function takeCheckpoint(replica: Replica): PbftHandlerResult {
+export function takePbftCheckpoint(replica: Replica): PbftHandlerResult {
   const { self, service, snapshots, checkpoints } = replica
   const message = { type: 'checkpoint', seq: service.seq, digest: getPbftStateDigest(service), replica: self } as const
   return {
     patch: { snapshots: [...snapshots, service], checkpoints: [...checkpoints, message] },
-    effects: [note('takesCheckpoint', { seq: service.seq }), ...multicastToOtherReplicas(replica, message)],
+    effects: [note('takesCheckpoint', { seq: service.seq }), ...multicastPbftMessage(replica, message)],
   }
 }
 
@@ -41,8 +41,11 @@ const collectProof = (
   replicas: checkpoints.filter((other) => other.seq === seq && other.digest === digest).map(({ replica }) => replica),
 })
 
-/** A replica that is behind a quorum first waits, because the messages that it lacks may still be in flight. */
-export function logCheckpoint(replica: Replica, { message, config }: PbftEventOf<'checkpoint'>): PbftHandlerResult {
+/** Logs a CHECKPOINT. A replica that is behind a quorum waits, because the messages it lacks may still be in flight. */
+export function recordCheckpointMessage(
+  replica: Replica,
+  { message, config }: PbftEventOf<'checkpoint'>,
+): PbftHandlerResult {
   const ofSender = replica.checkpoints.filter((other) => other.replica === message.replica)
   if (message.seq <= replica.stable.seq || ofSender.some(({ seq }) => seq === message.seq)) return {}
   const evicted = ofSender.at(-MAX_CHECKPOINTS_PER_SENDER)
@@ -51,7 +54,7 @@ export function logCheckpoint(replica: Replica, { message, config }: PbftEventOf
     message.seq > replica.service.seq &&
     collectProof(checkpoints, message).replicas.length >= getPbftQuorumSize(replica, config)
   const timer = isBehind && !replica.isStatusTimerRunning ? restartPbftStatusTimer(config) : {}
-  return combinePbftResults({ patch: { checkpoints } }, timer)
+  return mergePbftHandlerResults({ patch: { checkpoints } }, timer)
 }
 
 function findNewProof(replica: Replica, { config }: PbftEvent): StableCheckpointProof | undefined {
@@ -65,25 +68,31 @@ function findNewProof(replica: Replica, { config }: PbftEvent): StableCheckpoint
 export const hasCheckpointQuorum = (replica: Replica, event: PbftEvent): boolean =>
   findNewProof(replica, event) !== undefined
 
-export const collectGarbage = (replica: Replica, event: PbftEvent): PbftHandlerResult =>
+export const garbageCollectPbftLog = (replica: Replica, event: PbftEvent): PbftHandlerResult =>
   adoptStableCheckpoint(replica, findNewProof(replica, event) ?? replica.stable, event.config)
 
 export const stateMatchesDigest = (_replica: Replica, { message }: PbftEventOf<'state'>): boolean =>
   getPbftStateDigest(message.state) === message.checkpoint.digest
 
-export const rejectState = (_replica: Replica, { from, message }: PbftEventOf<'state'>): PbftHandlerResult => ({
+export const rejectTransferredState = (
+  _replica: Replica,
+  { from, message }: PbftEventOf<'state'>,
+): PbftHandlerResult => ({
   effects: [note('rejectsState', { from, seq: message.checkpoint.seq }, 'surprising')],
 })
 
-export function installState(replica: Replica, { from, message, config }: PbftEventOf<'state'>): PbftHandlerResult {
+export function installTransferredState(
+  replica: Replica,
+  { from, message, config }: PbftEventOf<'state'>,
+): PbftHandlerResult {
   const { checkpoint, state } = message
   const lastExecuted = replica.service.seq
   const adopted = adoptStableCheckpoint(replica, checkpoint, config)
   if (state.seq <= lastExecuted || state.seq < replica.stable.seq) return adopted
-  return combinePbftResults(
+  return mergePbftHandlerResults(
     adopted,
     { patch: { snapshots: [state] }, effects: [note('installsState', { from, seq: state.seq, lastExecuted })] },
-    advancePbftService(replica, state),
+    setPbftServiceState(replica, state),
     // The replica may have ignored later messages while they were above its high water mark.
     restartPbftStatusTimer(config),
   )

@@ -89,7 +89,7 @@ function acceptResult(client: PbftClientState, { message, config }: PbftEventOf<
   }
 }
 
-export const pbftClientKind = defineNodeKind(
+export const pbftClientNodeKind = defineNodeKind(
   pbftSpec,
   { sendRequest, resendToAll, isForCurrentRequest, logReply, hasEnoughReplies, acceptResult },
   {

@@ -5,7 +5,12 @@ import { defineFaultToleranceTests } from '../testing/fault-tolerance-suite.ts'
 import { expectViolationWithoutRule } from '../testing/rule-necessity-suite.ts'
 import { clusterTestScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
-import { composeMessageAt, createPbftRun, lyingNewPrimaryRun, makeByzantineAt } from './testing/pbft-runs.ts'
+import {
+  sendByzantineMessageAt,
+  createPbftTestScenario,
+  lyingNewPrimaryScenario,
+  makeByzantineAt,
+} from './testing/pbft-runs.ts'
 
 // Most runs have a traitor from the start, and it is often the first or second primary.
 defineFaultToleranceTests('PBFT stays safe with f faulty replicas, and completes all requests once the faults end', {
@@ -34,20 +39,24 @@ const expectViolation = (run: Partial<Scenario>, checkByRule: Readonly<Record<st
 
 describe('each safety rule is necessary', () => {
   test('if the primary equivocates', () =>
-    expectViolation(createPbftRun('A', makeByzantineAt(0, 'n1', 'equivocate')), { 'large-quorums': 'agreement' }))
+    expectViolation(createPbftTestScenario('A', makeByzantineAt(0, 'n1', 'equivocate')), {
+      'large-quorums': 'agreement',
+    }))
 
   test('if only one replica has prepared a request', () =>
     expectViolation({ ...withoutCommitPhase, rulesOff: [] }, { 'commit-phase': 'agreement' }))
 
-  test('if the new primary lies', () => expectViolation(lyingNewPrimaryRun, { 'check-new-view': 'agreement' }))
+  test('if the new primary lies', () => expectViolation(lyingNewPrimaryScenario, { 'check-new-view': 'agreement' }))
 
   test('if a replica replies falsely', () =>
-    expectViolation(createPbftRun('A', makeByzantineAt(0, 'n2', 'replyFalsely')), {
+    expectViolation(createPbftTestScenario('A', makeByzantineAt(0, 'n2', 'replyFalsely')), {
       'matching-replies': 'correct-results',
     }))
 
   test('if the primary invents a request', () => {
-    const forgery = composeMessageAt(1, 'n1', 'prePrepare', { view: 0, seq: 1, request: 'X' }, 'n2 n3 n4')
-    expectViolation(createPbftRun('A', makeByzantineAt(0, 'n1'), forgery), { 'unforgeable-signatures': 'validity' })
+    const forgery = sendByzantineMessageAt(1, 'n1', 'prePrepare', { view: 0, seq: 1, request: 'X' }, 'n2 n3 n4')
+    expectViolation(createPbftTestScenario('A', makeByzantineAt(0, 'n1'), forgery), {
+      'unforgeable-signatures': 'validity',
+    })
   })
 })

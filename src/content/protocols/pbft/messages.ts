@@ -34,12 +34,12 @@ export interface PbftVote extends PbftProposal {
   readonly replica: NodeId
 }
 
-/** Stands for the PRE-PREPARE of a proposal and the matching PREPAREs of `backups`. */
+/** The proof that a proposal was prepared: its PRE-PREPARE, and the matching PREPAREs of `backups`. */
 export interface PreparedCertificate extends PbftProposal {
   readonly backups: readonly NodeId[]
 }
 
-/** Stands for the matching CHECKPOINT messages of `replicas`. */
+/** The proof that a checkpoint is stable: the matching CHECKPOINT messages of `replicas`. */
 export interface StableCheckpointProof {
   readonly seq: number
   readonly digest: string

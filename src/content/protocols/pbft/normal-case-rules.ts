@@ -3,15 +3,15 @@ import type { PbftEvent, PbftEventOf, PbftHandlerResult, PbftReplicaState } from
 import { isPbftNullRequest, isSamePbftProposal, isSamePbftRequest, PBFT_MESSAGE_NAMES } from './messages.ts'
 import type { PbftProposal, PbftRequest, PbftVote } from './messages.ts'
 import {
-  advancePbftService,
-  combinePbftResults,
+  setPbftServiceState,
+  mergePbftHandlerResults,
   getHighWaterMark,
   getMatchingPbftVoters,
   getPbftLogSlot,
   getPbftQuorumSize,
   getPrimaryOfPbftView,
   isBetweenWaterMarks,
-  multicastToOtherReplicas,
+  multicastPbftMessage,
   updatePbftLogSlot,
 } from './replica-state.ts'
 import { applyPbftRequest, isUnexecutedPbftRequest } from './service.ts'
@@ -23,12 +23,12 @@ const { note, send } = pbftSpec
 type Replica = PbftReplicaState
 type PhaseEvent = PbftEventOf<'prePrepare' | 'prepare' | 'commit'>
 
-export const isPrimary = (replica: Replica): boolean => getPrimaryOfPbftView(replica, replica.view) === replica.self
+export const isPbftPrimary = (replica: Replica): boolean => getPrimaryOfPbftView(replica, replica.view) === replica.self
 
-export const isExecutedRequest = ({ service }: Replica, { message }: PbftEventOf<'request'>): boolean =>
+export const isRequestAlreadyExecuted = ({ service }: Replica, { message }: PbftEventOf<'request'>): boolean =>
   !isUnexecutedPbftRequest(service, message.request)
 
-export function resendReply({ self, view, service }: Replica, event: PbftEventOf<'request'>): PbftHandlerResult {
+export function resendCachedReply({ self, view, service }: Replica, event: PbftEventOf<'request'>): PbftHandlerResult {
   const { client, timestamp, operation } = event.message.request
   const last = service.lastReplies[client]
   if (event.from !== client || last?.timestamp !== timestamp) return {}
@@ -46,7 +46,7 @@ function addWaitingRequest({ waiting, service }: Replica, request: PbftRequest):
   return [...waiting.filter((other) => other !== earlier), request]
 }
 
-export const awaitRequest = (replica: Replica, { message }: PbftEventOf<'request'>): PbftHandlerResult => ({
+export const trackPendingRequest = (replica: Replica, { message }: PbftEventOf<'request'>): PbftHandlerResult => ({
   patch: { waiting: addWaitingRequest(replica, message.request) },
 })
 
@@ -71,7 +71,7 @@ function findNextProposal({ waiting, log, view, stable }: Replica, { config }: P
   return isBetweenWaterMarks(seq, stable, config) ? { view, seq, request } : undefined
 }
 
-export const canAssignNumber = (replica: Replica, event: PbftEvent): boolean =>
+export const canAssignSequenceNumber = (replica: Replica, event: PbftEvent): boolean =>
   findNextProposal(replica, event) !== undefined
 
 export function sendPrePrepare(replica: Replica, event: PbftEvent): PbftHandlerResult {
@@ -82,14 +82,14 @@ export function sendPrePrepare(replica: Replica, event: PbftEvent): PbftHandlerR
     patch: { log: updatePbftLogSlot(replica.log, seq, { accepted }) },
     effects: [
       note('assigns', { view, seq, request: request.operation }),
-      ...multicastToOtherReplicas(replica, { type: 'prePrepare', ...accepted }),
+      ...multicastPbftMessage(replica, { type: 'prePrepare', ...accepted }),
     ],
   }
 }
 
-export const isForEarlierView = ({ view }: Replica, { message }: PhaseEvent): boolean => message.view < view
+export const isForStalePbftView = ({ view }: Replica, { message }: PhaseEvent): boolean => message.view < view
 
-export const ignoreEarlierView = (_replica: Replica, { message }: PhaseEvent): PbftHandlerResult => ({
+export const ignoreStalePbftView = (_replica: Replica, { message }: PhaseEvent): PbftHandlerResult => ({
   effects: [note('ignoresOldView', { view: message.view, message: PBFT_MESSAGE_NAMES[message.type] }, 'routine')],
 })
 
@@ -103,7 +103,7 @@ export function ignoreOutsideWaterMarks({ stable }: Replica, { message, config }
   return { effects: [note('outsideWaterMarks', { ...marks, seq, message: PBFT_MESSAGE_NAMES[type] }, tier)] }
 }
 
-export function logPrePrepare({ log, newView }: Replica, { message }: PbftEventOf<'prePrepare'>): PbftHandlerResult {
+export function recordPrePrepare({ log, newView }: Replica, { message }: PbftEventOf<'prePrepare'>): PbftHandlerResult {
   const { view, seq, request } = message
   const { accepted, offered } = getPbftLogSlot(log, seq)
   const known = [accepted, offered].find((proposal) => proposal?.view === view)
@@ -132,7 +132,7 @@ const findOfferedProposal = ({ log, view }: Replica) => log.find(({ offered }) =
 
 export const hasNewPrePrepare = (replica: Replica): boolean => findOfferedProposal(replica) !== undefined
 
-export function sendPrepare(replica: Replica): PbftHandlerResult {
+export function sendPbftPrepare(replica: Replica): PbftHandlerResult {
   const accepted = findOfferedProposal(replica)
   if (!accepted) return {}
   const { view, seq, request } = accepted
@@ -145,13 +145,13 @@ export function sendPrepare(replica: Replica): PbftHandlerResult {
     },
     effects: [
       note('acceptsPrePrepare', { view, seq, request: request.operation }),
-      ...multicastToOtherReplicas(replica, { type: 'prepare', ...vote }),
+      ...multicastPbftMessage(replica, { type: 'prepare', ...vote }),
     ],
   }
 }
 
-/** The primary's PRE-PREPARE is its vote, so a PREPARE from the primary does not count. */
-export function logVote(replica: Replica, { message }: PbftEventOf<'prepare' | 'commit'>): PbftHandlerResult {
+/** Logs a PREPARE or COMMIT. A PREPARE from the primary does not count, because its PRE-PREPARE is its vote. */
+export function recordPbftVote(replica: Replica, { message }: PbftEventOf<'prepare' | 'commit'>): PbftHandlerResult {
   const { type, view, seq } = message
   if (type === 'prepare' && message.replica === getPrimaryOfPbftView(replica, view)) return {}
   const slot = getPbftLogSlot(replica.log, seq)
@@ -173,7 +173,7 @@ const findNewlyPrepared = (replica: Replica, { config }: PbftEvent) =>
 export const hasPrepareQuorum = (replica: Replica, event: PbftEvent): boolean =>
   findNewlyPrepared(replica, event) !== undefined
 
-export function sendCommit(replica: Replica, event: PbftEvent): PbftHandlerResult {
+export function sendPbftCommit(replica: Replica, event: PbftEvent): PbftHandlerResult {
   const slot = findNewlyPrepared(replica, event)
   if (!slot?.accepted) return {}
   const { seq, accepted } = slot
@@ -190,7 +190,7 @@ export function sendCommit(replica: Replica, event: PbftEvent): PbftHandlerResul
   const vote = { ...accepted, replica: replica.self }
   return {
     patch: { log: updatePbftLogSlot(replica.log, seq, { prepared, commits: addVote(slot.commits, vote) }) },
-    effects: [note('prepared', values), ...multicastToOtherReplicas(replica, { type: 'commit', ...vote })],
+    effects: [note('prepared', values), ...multicastPbftMessage(replica, { type: 'commit', ...vote })],
   }
 }
 
@@ -205,7 +205,7 @@ const findNewlyCommitted = (replica: Replica, { config }: PbftEvent) =>
 export const hasCommitQuorum = (replica: Replica, event: PbftEvent): boolean =>
   findNewlyCommitted(replica, event) !== undefined
 
-export function markCommitted(replica: Replica, event: PbftEvent): PbftHandlerResult {
+export function markRequestCommitted(replica: Replica, event: PbftEvent): PbftHandlerResult {
   const slot = findNewlyCommitted(replica, event)
   if (!slot?.prepared) return {}
   const { seq, prepared } = slot
@@ -216,7 +216,7 @@ export function markCommitted(replica: Replica, event: PbftEvent): PbftHandlerRe
   }
 }
 
-export const isNextNumberCommitted = ({ log, service }: Replica): boolean =>
+export const isNextRequestCommitted = ({ log, service }: Replica): boolean =>
   log.some(({ seq, committed }) => seq === service.seq + 1 && committed !== null)
 
 export function executeNextRequest(replica: Replica): PbftHandlerResult {
@@ -233,5 +233,5 @@ export function executeNextRequest(replica: Replica): PbftHandlerResult {
         send(client, { type: 'reply', view: replica.view, timestamp, result, replica: replica.self }),
       ]
     : [note(isPbftNullRequest(committed.request) ? 'executesNull' : 'skipsDuplicate', values)]
-  return combinePbftResults({ effects }, advancePbftService(replica, service))
+  return mergePbftHandlerResults({ effects }, setPbftServiceState(replica, service))
 }

@@ -1,10 +1,10 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { ASYNCHRONY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
-import { getPbftByzantineForms, getPbftMessageParts, PBFT_PART_TYPES } from './byzantine-forms.ts'
+import { getPbftByzantineForms, getPbftMessageParts, PBFT_MESSAGE_PART_TYPES } from './byzantine-forms.ts'
 import { startPbftByzantineMemory, updatePbftByzantineMemory } from './byzantine-memory.ts'
 import { pbftByzantineStrategies } from './byzantine-strategies.ts'
 import * as checkpointRules from './checkpoint-rules.ts'
-import { pbftClientKind } from './client.ts'
+import { pbftClientNodeKind } from './client.ts'
 import { initPbftReplica, pbftSpec } from './definitions.ts'
 import { pbftInvariants, pbftMetrics } from './invariants.ts'
 import { PBFT_MESSAGE_NAMES } from './messages.ts'
@@ -20,11 +20,14 @@ const TOLERATED_FAULTS = [
 ]
 
 const ignoreUnacceptable = [
-  { guard: 'isForEarlierView', actions: 'ignoreEarlierView' },
+  { guard: 'isForStalePbftView', actions: 'ignoreStalePbftView' },
   { guard: 'isOutsideWaterMarks', actions: 'ignoreOutsideWaterMarks' },
 ] as const
-const onExecutedRequest = { guard: 'isExecutedRequest', actions: ['resendReply', 'watchForLoss'] } as const
-const onCheckpointQuorum = { guard: 'hasCheckpointQuorum', actions: 'collectGarbage' } as const
+const onExecutedRequest = {
+  guard: 'isRequestAlreadyExecuted',
+  actions: ['resendCachedReply', 'startRetransmissionTimer'],
+} as const
+const onCheckpointQuorum = { guard: 'hasCheckpointQuorum', actions: 'garbageCollectPbftLog' } as const
 
 /**
  * Castro & Liskov, "Practical Byzantine Fault Tolerance", 1999, §4.1 to §4.5: the protocol with signatures, and without
@@ -74,7 +77,7 @@ export const protocol = defineProtocol(
       start: startPbftByzantineMemory,
       observe: updatePbftByzantineMemory,
       getForms: getPbftByzantineForms,
-      partTypes: PBFT_PART_TYPES,
+      partTypes: PBFT_MESSAGE_PART_TYPES,
       toParts: getPbftMessageParts,
       strategies: pbftByzantineStrategies,
     },
@@ -83,7 +86,7 @@ export const protocol = defineProtocol(
     view: viewPbftReplica,
     visuals: getPbftVisuals,
     label: labelPbftMessage,
-    client: pbftClientKind,
+    client: pbftClientNodeKind,
     clientView: viewPbftClient,
     clientsPickServer: () => true,
     replicates: false,
@@ -94,52 +97,60 @@ export const protocol = defineProtocol(
         replica: {
           initial: 'normal',
           on: {
-            start: { guard: 'hasRestarted', actions: 'sendStatus' },
-            request: [onExecutedRequest, { actions: ['awaitRequest', 'watchForLoss'] }],
-            prePrepare: [...ignoreUnacceptable, { actions: 'logPrePrepare' }],
-            prepare: [...ignoreUnacceptable, { actions: 'logVote' }],
-            commit: [...ignoreUnacceptable, { actions: 'logVote' }],
-            checkpoint: { actions: 'logCheckpoint' },
-            viewTimeout: { target: '.viewChange', actions: 'suspectPrimary' },
-            viewChange: { actions: 'logViewChange' },
+            start: { guard: 'hasPbftReplicaRestarted', actions: 'sendPbftStatus' },
+            request: [onExecutedRequest, { actions: ['trackPendingRequest', 'startRetransmissionTimer'] }],
+            prePrepare: [...ignoreUnacceptable, { actions: 'recordPrePrepare' }],
+            prepare: [...ignoreUnacceptable, { actions: 'recordPbftVote' }],
+            commit: [...ignoreUnacceptable, { actions: 'recordPbftVote' }],
+            checkpoint: { actions: 'recordCheckpointMessage' },
+            viewTimeout: { target: '.viewChange', actions: 'suspectPbftPrimary' },
+            viewChange: { actions: 'recordViewChangeMessage' },
             newView: [
               { guard: 'isOutdatedNewView' },
               { guard: 'isValidNewView', target: '.normal.backup', actions: 'acceptNewView' },
               { actions: 'rejectNewView' },
             ],
-            statusTimeout: { actions: 'sendStatus' },
-            status: { actions: ['transferState', 'resendMissing'] },
-            state: [{ guard: 'stateMatchesDigest', actions: 'installState' }, { actions: 'rejectState' }],
+            statusTimeout: { actions: 'sendPbftStatus' },
+            status: { actions: ['sendStateTransfer', 'resendMissingPbftMessages'] },
+            state: [
+              { guard: 'stateMatchesDigest', actions: 'installTransferredState' },
+              { actions: 'rejectTransferredState' },
+            ],
           },
           states: {
             normal: {
               initial: 'backup',
               always: [
-                { guard: 'othersWantLaterView', target: 'viewChange', actions: 'joinViewChange' },
-                { guard: 'hasPrepareQuorum', actions: 'sendCommit' },
-                { guard: 'hasCommitQuorum', actions: 'markCommitted' },
-                { guard: 'isCheckpointDue', actions: 'takeCheckpoint' },
-                { guard: 'isNextNumberCommitted', actions: 'executeNextRequest' },
+                { guard: 'mustJoinViewChange', target: 'viewChange', actions: 'joinPbftViewChange' },
+                { guard: 'hasPrepareQuorum', actions: 'sendPbftCommit' },
+                { guard: 'hasCommitQuorum', actions: 'markRequestCommitted' },
+                { guard: 'isCheckpointDue', actions: 'takePbftCheckpoint' },
+                { guard: 'isNextRequestCommitted', actions: 'executeNextRequest' },
                 onCheckpointQuorum,
-                { guard: 'isWaitingForRequest', actions: 'startViewTimer' },
+                { guard: 'mustStartRequestTimer', actions: 'startViewChangeTimer' },
               ],
               states: {
                 backup: {
                   always: [
-                    { guard: 'isPrimary', target: 'primary' },
-                    { guard: 'hasNewPrePrepare', actions: 'sendPrepare' },
+                    { guard: 'isPbftPrimary', target: 'primary' },
+                    { guard: 'hasNewPrePrepare', actions: 'sendPbftPrepare' },
                   ],
-                  on: { request: [onExecutedRequest, { actions: ['awaitRequest', 'relayToPrimary', 'watchForLoss'] }] },
+                  on: {
+                    request: [
+                      onExecutedRequest,
+                      { actions: ['trackPendingRequest', 'relayToPrimary', 'startRetransmissionTimer'] },
+                    ],
+                  },
                 },
-                primary: { always: { guard: 'canAssignNumber', actions: 'sendPrePrepare' } },
+                primary: { always: { guard: 'canAssignSequenceNumber', actions: 'sendPrePrepare' } },
               },
             },
             viewChange: {
               always: [
-                { guard: 'othersWantLaterView', actions: 'joinViewChange' },
+                { guard: 'mustJoinViewChange', actions: 'joinPbftViewChange' },
                 onCheckpointQuorum,
-                { guard: 'canStartView', target: 'normal.primary', actions: 'sendNewView' },
-                { guard: 'isWaitingForNewView', actions: 'startViewTimer' },
+                { guard: 'canSendNewView', target: 'normal.primary', actions: 'sendNewView' },
+                { guard: 'isWaitingForNewView', actions: 'startViewChangeTimer' },
               ],
             },
           },

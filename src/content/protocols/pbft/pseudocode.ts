@@ -25,7 +25,7 @@ on REPLY(result)                            @ client in:waiting on:reply
 # Normal case
 on REQUEST(m)                               @ on:request
   if m was executed, resend the last REPLY  @ note:repliesAgain
-  otherwise wait for m to execute           @ do:awaitRequest
+  otherwise wait for m to execute           @ do:trackPendingRequest
     a backup relays m to the primary        @ note:relays
 primary: for a new m, if the next n ≤ H     @ do:sendPrePrepare eval:assigned
   send PRE-PREPARE(v, n, m) to the backups
@@ -34,22 +34,22 @@ on PRE-PREPARE, PREPARE or COMMIT           @ on:prePrepare | on:prepare | on:co
   if v is not an old view, and h < n ≤ H    @ eval:isAcceptable
     log the message                         @ !note:conflicts
     but reject a second m for (v, n)        @ note:conflicts eval:conflict
-backup: on logging PRE-PREPARE(v, n, m) in view v   @ do:sendPrepare eval:accepted
+backup: on logging PRE-PREPARE(v, n, m) in view v   @ do:sendPbftPrepare eval:accepted
   send PREPARE(v, n, D(m)) to all others
-when it has the PRE-PREPARE and 2f matching PREPAREs from backups   @ do:sendCommit | on:prepare do:logVote eval:prepares
-  m is prepared                             @ do:sendCommit
-  the quorum is 2f + 1, with the primary    @ do:sendCommit eval:quorum rule:large-quorums
-  send COMMIT(v, n, D(m)) to all others     @ do:sendCommit only:commit-phase
-when m is prepared and has 2f + 1 matching COMMITs   @ do:markCommitted | on:commit do:logVote | note:preparedOnly eval:commits rule:commit-phase
-  m is committed                            @ do:markCommitted | note:preparedOnly
+when it has the PRE-PREPARE and 2f matching PREPAREs from backups   @ do:sendPbftCommit | on:prepare do:recordPbftVote eval:prepares
+  m is prepared                             @ do:sendPbftCommit
+  the quorum is 2f + 1, with the primary    @ do:sendPbftCommit eval:quorum rule:large-quorums
+  send COMMIT(v, n, D(m)) to all others     @ do:sendPbftCommit only:commit-phase
+when m is prepared and has 2f + 1 matching COMMITs   @ do:markRequestCommitted | on:commit do:recordPbftVote | note:preparedOnly eval:commits rule:commit-phase
+  m is committed                            @ do:markRequestCommitted | note:preparedOnly
 when n is committed and n − 1 is executed   @ do:executeNextRequest eval:executed
   execute m, unless it is null or a duplicate   @ note:executes
   send REPLY(result) to the client          @ note:executes eval:result
 
 # View change
-while waiting for a request, or with 2f + 1 VIEW-CHANGEs   @ do:startViewTimer
+while waiting for a request, or with 2f + 1 VIEW-CHANGEs   @ do:startViewChangeTimer
   run a timer, doubled for each failed view change   @ eval:timeout
-on a timeout, or on VIEW-CHANGEs for later views from f + 1 replicas   @ do:suspectPrimary | do:joinViewChange eval:whyLeaving
+on a timeout, or on VIEW-CHANGEs for later views from f + 1 replicas   @ do:suspectPbftPrimary | do:joinPbftViewChange eval:whyLeaving
   leave the view; v := the later view       @ eval:view
   P := the prepared certificates above h    @ eval:certificates
   send VIEW-CHANGE(v, h, P) to all others
@@ -63,14 +63,14 @@ on NEW-VIEW(v, V, O) for a new view         @ else:isOutdatedNewView
       enter view v; log the PRE-PREPAREs in O   @ eval:carried
 
 ## Checkpoints
-after executing a multiple of K             @ do:takeCheckpoint eval:checkpoint
+after executing a multiple of K             @ do:takePbftCheckpoint eval:checkpoint
   send CHECKPOINT(n, digest) to all others
 on CHECKPOINT, log it                       @ on:checkpoint
 with proof from 2f + 1 matching CHECKPOINTs   @ note:stabilizes
   discard the log up to n; h := n; H := h + 2K   @ eval:waterMarks
 
 ## Retransmission and state transfer
-after a restart, or if messages may be missing   @ do:sendStatus
+after a restart, or if messages may be missing   @ do:sendPbftStatus
   send STATUS(v, h, last executed) to all others   @ eval:status
 on STATUS                                   @ on:status routine
   resend the messages that the sender lacks   @ note:resends eval:resent
@@ -169,7 +169,7 @@ const evaluators = {
   status: ({ after }: Step) => `v = ${after.view}, h = ${after.stable.seq}, last executed ${after.service.seq}`,
   resent: formatNotes(({ messages }) => String(messages), 'resends'),
   matchesDigest: ({ event, has }: Step<'state'>): PseudocodeLineEvaluation => [
-    has('do:installState'),
+    has('do:installTransferredState'),
     `checkpoint ${event.message.checkpoint.seq}`,
   ],
 }

@@ -33,7 +33,7 @@ export const getHighWaterMark = (lowWaterMark: number, config: PbftConfig): numb
 export const isBetweenWaterMarks = (seq: number, { seq: low }: StableCheckpointProof, config: PbftConfig): boolean =>
   seq > low && seq <= getHighWaterMark(low, config)
 
-export const multicastToOtherReplicas = (replica: PbftReplicaState, message: PbftMessage): readonly EngineEffect[] =>
+export const multicastPbftMessage = (replica: PbftReplicaState, message: PbftMessage): readonly EngineEffect[] =>
   getOtherMembers(replica).map((to) => send(to, message))
 
 export const getPbftLogSlot = (log: readonly PbftLogSlot[], seq: number): PbftLogSlot =>
@@ -89,11 +89,11 @@ export const STOP_PBFT_REPLICA_TIMERS: Required<PbftHandlerResult> = {
  * Replaces the service state. The timers stop only once the oldest waiting request is executed, so that a faulty primary
  * cannot ignore one client while it serves others.
  */
-export function advancePbftService({ waiting }: PbftReplicaState, service: PbftServiceState): PbftHandlerResult {
+export function setPbftServiceState({ waiting }: PbftReplicaState, service: PbftServiceState): PbftHandlerResult {
   const stillWaiting = waiting.filter((request) => isUnexecutedPbftRequest(service, request))
   if (stillWaiting.length === waiting.length) return { patch: { service } }
   const progress = { patch: { service, waiting: stillWaiting, viewChangesInARow: 0 } }
-  return stillWaiting[0] === waiting[0] ? progress : combinePbftResults(progress, STOP_PBFT_REPLICA_TIMERS)
+  return stillWaiting[0] === waiting[0] ? progress : mergePbftHandlerResults(progress, STOP_PBFT_REPLICA_TIMERS)
 }
 
 export const restartPbftStatusTimer = (config: PbftConfig): PbftHandlerResult => ({
@@ -102,7 +102,7 @@ export const restartPbftStatusTimer = (config: PbftConfig): PbftHandlerResult =>
 })
 
 /** Merges handler results. A later patch wins. */
-export const combinePbftResults = (...results: readonly PbftHandlerResult[]): PbftHandlerResult => ({
+export const mergePbftHandlerResults = (...results: readonly PbftHandlerResult[]): PbftHandlerResult => ({
   patch: Object.assign({}, ...results.map(({ patch }) => patch)) as Partial<PbftReplicaState>,
   effects: results.flatMap(({ effects = [] }) => effects),
 })

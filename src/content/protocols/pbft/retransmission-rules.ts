@@ -2,10 +2,10 @@ import { pbftSpec } from './definitions.ts'
 import type { PbftEvent, PbftEventOf, PbftHandlerResult, PbftLogSlot, PbftReplicaState } from './definitions.ts'
 import { PBFT_MESSAGE_NAMES, type PbftMessage, type PbftStatusMessage } from './messages.ts'
 import {
-  combinePbftResults,
+  mergePbftHandlerResults,
   getPrimaryOfPbftView,
   isPbftReplicaChangingView,
-  multicastToOtherReplicas,
+  multicastPbftMessage,
   restartPbftStatusTimer,
 } from './replica-state.ts'
 
@@ -18,13 +18,16 @@ const { note, send } = pbftSpec
 
 type Replica = PbftReplicaState
 
-export const hasRestarted = (replica: Replica): boolean => replica.hasRestarted
+export const hasPbftReplicaRestarted = (replica: Replica): boolean => replica.hasRestarted
 
-/** A client that is still waiting may need this replica's votes, even if the replica has executed the request. */
-export const watchForLoss = (replica: Replica, { from, message, config }: PbftEventOf<'request'>): PbftHandlerResult =>
+/** Starts the STATUS timer on a client's request. Other replicas may lack votes, even if this one has executed it. */
+export const startRetransmissionTimer = (
+  replica: Replica,
+  { from, message, config }: PbftEventOf<'request'>,
+): PbftHandlerResult =>
   from === message.request.client && !replica.isStatusTimerRunning ? restartPbftStatusTimer(config) : {}
 
-export function sendStatus(replica: Replica, { type, config }: PbftEvent): PbftHandlerResult {
+export function sendPbftStatus(replica: Replica, { type, config }: PbftEvent): PbftHandlerResult {
   const { view, stable, service, log } = replica
   const status: PbftStatusMessage = {
     type: 'status',
@@ -35,13 +38,13 @@ export function sendStatus(replica: Replica, { type, config }: PbftEvent): PbftH
     committed: log.filter(({ committed }) => committed?.view === view).map(({ seq }) => seq),
   }
   const reason = type === 'start' ? note('asksAfterRestart') : note('asksForMissing', { seq: service.seq }, 'routine')
-  return combinePbftResults(
-    { patch: { isStatusTimerRunning: false }, effects: [reason, ...multicastToOtherReplicas(replica, status)] },
+  return mergePbftHandlerResults(
+    { patch: { isStatusTimerRunning: false }, effects: [reason, ...multicastPbftMessage(replica, status)] },
     replica.isViewTimerRunning ? restartPbftStatusTimer(config) : {},
   )
 }
 
-export function transferState({ stable, snapshots }: Replica, event: PbftEventOf<'status'>): PbftHandlerResult {
+export function sendStateTransfer({ stable, snapshots }: Replica, event: PbftEventOf<'status'>): PbftHandlerResult {
   const { from, message: status } = event
   // The sender's own proof may be for a checkpoint that this replica has taken but does not know to be stable.
   const checkpoint = stable.seq > status.checkpoint.seq ? stable : status.checkpoint
@@ -65,7 +68,10 @@ function getMissingPhaseMessages(replica: Replica, slot: PbftLogSlot, status: Pb
 }
 
 /** Resends this replica's own messages. It also relays NEW-VIEW, which the primary has signed. */
-export function resendMissing(replica: Replica, { from, message: status }: PbftEventOf<'status'>): PbftHandlerResult {
+export function resendMissingPbftMessages(
+  replica: Replica,
+  { from, message: status }: PbftEventOf<'status'>,
+): PbftHandlerResult {
   const { self, newView, viewChanges, checkpoints, log } = replica
   const firstOpenView = status.isChangingView ? status.view : status.view + 1
   const missing: readonly PbftMessage[] = [

@@ -10,7 +10,12 @@ import { computeNewViewPrePrepares } from './new-view.ts'
 import { protocol } from './protocol.ts'
 import { getPbftQuorumSize } from './replica-state.ts'
 import { INITIAL_STABLE_CHECKPOINT } from './service.ts'
-import { composeMessageAt, createPbftRun, lyingNewPrimaryRun, makeByzantineAt } from './testing/pbft-runs.ts'
+import {
+  sendByzantineMessageAt,
+  createPbftTestScenario,
+  lyingNewPrimaryScenario,
+  makeByzantineAt,
+} from './testing/pbft-runs.ts'
 
 const run = (...fields: readonly Partial<Scenario>[]) =>
   runTestScenario(clusterTestScenario(protocol, ...fields), protocol)
@@ -36,13 +41,13 @@ describe('normal case', () => {
     [7, 92],
     [10, 191],
   ])('%i replicas send 2n² − n + 1 = %i messages, in five message delays', (n, total) => {
-    const result = run(createPbftRun('A'), { nodes: n })
+    const result = run(createPbftTestScenario('A'), { nodes: n })
     const counts = { request: 1, prePrepare: n - 1, prepare: (n - 1) * (n - 1), commit: n * (n - 1), reply: n }
     expect([countSends(result), result.events('send').length, result.outcomes()]).toEqual([counts, total, ['ok@50']])
   })
 
   test('the commit phase costs n(n − 1) messages and one message delay', () => {
-    const result = run(createPbftRun('A'), { rulesOff: ['commit-phase'] })
+    const result = run(createPbftTestScenario('A'), { rulesOff: ['commit-phase'] })
     expect([result.events('send').length, result.outcomes()]).toEqual([29 - 12, ['ok@40']])
   })
 
@@ -55,21 +60,21 @@ describe('normal case', () => {
   })
 
   test.each([1, 2, 3])('%i replicas work without faults', (nodes) => {
-    expect(run(createPbftRun('ABCDE'), { nodes }).responses()).toEqual([1, 2, 3, 4, 5])
+    expect(run(createPbftTestScenario('ABCDE'), { nodes }).responses()).toEqual([1, 2, 3, 4, 5])
   })
 
   test('a PREPARE from the primary, or for another view, number or request, does not count', () => {
     const slot = { view: 0, seq: 1, request: 'A' }
     const lies = [{ view: 1 }, { seq: 2 }, { request: '∅' }].map((change) =>
-      composeMessageAt(35, 'n3', 'prepare', { ...slot, ...change, replica: 'n3' }, 'n2'),
+      sendByzantineMessageAt(35, 'n3', 'prepare', { ...slot, ...change, replica: 'n3' }, 'n2'),
     )
     const result = run(
-      createPbftRun(
+      createPbftTestScenario(
         'A',
         makeByzantineAt(0, 'n1'),
         makeByzantineAt(0, 'n3'),
-        composeMessageAt(11, 'n1', 'prePrepare', slot, 'n2'),
-        composeMessageAt(11, 'n1', 'prepare', { ...slot, replica: 'n1' }, 'n2'),
+        sendByzantineMessageAt(11, 'n1', 'prePrepare', slot, 'n2'),
+        sendByzantineMessageAt(11, 'n1', 'prepare', { ...slot, replica: 'n1' }, 'n2'),
         ...lies,
       ),
     )
@@ -79,7 +84,7 @@ describe('normal case', () => {
 
 describe('checkpoints', () => {
   test('every fourth request takes n(n − 1) more messages and moves the water marks', () => {
-    const result = run(createPbftRun('ABCDEFGHI'))
+    const result = run(createPbftTestScenario('ABCDEFGHI'))
     const { stable, log } = getReplica(result, 'n3')
     expect([stable.seq, log.map(({ seq }) => seq)]).toEqual([8, [9]])
     expect([countSends(result)['checkpoint'], result.events('send').length]).toEqual([2 * 12, 9 * 29 + 2 * 12])
@@ -87,21 +92,21 @@ describe('checkpoints', () => {
 
   test('a backup ignores a PRE-PREPARE above the high water mark', () => {
     const proposals = [8, 9].map((seq) =>
-      composeMessageAt(11, 'n1', 'prePrepare', { view: 0, seq, request: 'A' }, 'n2'),
+      sendByzantineMessageAt(11, 'n1', 'prePrepare', { view: 0, seq, request: 'A' }, 'n2'),
     )
-    const result = run(createPbftRun('A', makeByzantineAt(0, 'n1'), ...proposals))
+    const result = run(createPbftTestScenario('A', makeByzantineAt(0, 'n1'), ...proposals))
     expect(getReplica(result, 'n2', 25).log.map(({ seq }) => seq)).toEqual([8])
   })
 
   test('a restarted replica gets the stable state, and then the later requests', () => {
-    const result = run(createPbftRun('ABCDE', ...crashAndRestart(0, 'n4', 500)))
+    const result = run(createPbftTestScenario('ABCDE', ...crashAndRestart(0, 'n4', 500)))
     expect(getExecutions(result, 'n4')).toEqual(['5 E'])
     expect(getReplica(result, 'n4').service).toEqual(getReplica(result, 'n1').service)
   })
 
   test('a replica rejects a state that does not match the digest', () => {
-    const lie = composeMessageAt(400, 'n2', 'state', { state: 'altered' }, 'n4')
-    expect(run(createPbftRun('ABCD', makeByzantineAt(0, 'n2', 'honest'), lie)).notes('rejectsState')).toEqual([
+    const lie = sendByzantineMessageAt(400, 'n2', 'state', { state: 'altered' }, 'n4')
+    expect(run(createPbftTestScenario('ABCD', makeByzantineAt(0, 'n2', 'honest'), lie)).notes('rejectsState')).toEqual([
       'rejectsState n4@410',
     ])
   })
@@ -133,7 +138,7 @@ describe('view change', () => {
 
   test('the timeout doubles after each view change that fails', () => {
     const crashes = ['n1', 'n2', 'n3'].map((node) => crashAt(0, node))
-    const result = run(createPbftRun('A', ...crashes), { nodes: 10, knobs: { statusMs: 5000 }, endMs: 600 })
+    const result = run(createPbftTestScenario('A', ...crashes), { nodes: 10, knobs: { statusMs: 5000 }, endMs: 600 })
     expect(result.notes('suspects', 'abandonsViewChange', 'entersView').filter((note) => note.includes('n5'))).toEqual([
       'suspects n5@190',
       'abandonsViewChange n5@300',
@@ -143,13 +148,13 @@ describe('view change', () => {
   })
 
   test('backups reject a NEW-VIEW that replaces a prepared request', () => {
-    const result = run(lyingNewPrimaryRun)
+    const result = run(lyingNewPrimaryScenario)
     expect(getNoteValues(result, 'rejectsNewView', 'n3')[0]).toEqual({ view: 1, proposals: '#1 B', expected: '#1 A' })
     expect(result.responses()).toEqual([1, 2])
   })
 
   test('lost messages are resent without a view change', () => {
-    const result = run(createPbftRun('A', partitionNetworkAt(25, 'n1 n2 c1 c2', 'n3 n4'), healAt(45)), {
+    const result = run(createPbftTestScenario('A', partitionNetworkAt(25, 'n1 n2 c1 c2', 'n3 n4'), healAt(45)), {
       knobs: { viewTimeoutMs: 500 },
     })
     expect([result.responses(), countSends(result)['viewChange']]).toEqual([[1], undefined])
@@ -158,7 +163,13 @@ describe('view change', () => {
 
 describe('a Byzantine replica', () => {
   const send = (type: string, parts: Readonly<Record<string, string | number>>) =>
-    run(createPbftRun('AB', makeByzantineAt(0, 'n2', 'honest'), composeMessageAt(200, 'n2', type, parts, 'n3')))
+    run(
+      createPbftTestScenario(
+        'AB',
+        makeByzantineAt(0, 'n2', 'honest'),
+        sendByzantineMessageAt(200, 'n2', type, parts, 'n3'),
+      ),
+    )
       .statuses()
       .at(-1)
   const report = { view: 1, checkpoint: 0 }

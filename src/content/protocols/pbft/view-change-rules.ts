@@ -7,13 +7,13 @@ import type { PbftNewViewMessage, PbftViewChangeMessage } from './messages.ts'
 import { computeNewViewPrePrepares, getNewViewCheckpoint } from './new-view.ts'
 import {
   adoptStableCheckpoint,
-  combinePbftResults,
+  mergePbftHandlerResults,
   getPbftFaultBound,
   getPbftQuorumSize,
   getPrimaryOfPbftView,
   isBetweenWaterMarks,
   isPbftReplicaChangingView,
-  multicastToOtherReplicas,
+  multicastPbftMessage,
   restartPbftStatusTimer,
   STOP_PBFT_REPLICA_TIMERS,
   updatePbftLogSlot,
@@ -32,21 +32,25 @@ const MAX_DOUBLINGS = 20
 const listSigners = (messages: readonly PbftViewChangeMessage[]) => messages.map(({ replica }) => replica).join(', ')
 
 /**
- * The paper gives this timer only to backups. A correct primary needs it too: if one backup has executed a request and
- * another has left the view, only the primary can send the second VIEW-CHANGE.
+ * Returns true if a request is unexecuted and the view change timer is off. Unlike in the paper, the primary runs the
+ * timer too: if one backup has executed a request and another has left the view, only it can send the second VIEW-
+ * CHANGE.
  */
-export const isWaitingForRequest = ({ isViewTimerRunning, waiting }: Replica): boolean =>
+export const mustStartRequestTimer = ({ isViewTimerRunning, waiting }: Replica): boolean =>
   !isViewTimerRunning && waiting.length > 0
 
-/** A replica that has moved on to an even later view counts too, because it no longer resends its earlier message. */
+/**
+ * Returns true if the timer is off and a quorum has sent VIEW-CHANGE for this view or a later one. Later views count
+ * because their senders no longer resend the earlier message.
+ */
 export const isWaitingForNewView = (replica: Replica, { config }: PbftEvent): boolean =>
   !replica.isViewTimerRunning &&
   replica.viewChanges.filter(({ view }) => view >= replica.view).length >= getPbftQuorumSize(replica, config)
 
-export function startViewTimer({ viewChangesInARow }: Replica, { config }: PbftEvent): PbftHandlerResult {
+export function startViewChangeTimer({ viewChangesInARow }: Replica, { config }: PbftEvent): PbftHandlerResult {
   const timeoutMs = config.viewTimeoutMs * (1 << Math.min(MAX_DOUBLINGS, Math.max(0, viewChangesInARow - 1)))
   const timer = { patch: { isViewTimerRunning: true }, effects: [startTimer('view', timeoutMs)] }
-  return combinePbftResults(timer, restartPbftStatusTimer(config))
+  return mergePbftHandlerResults(timer, restartPbftStatusTimer(config))
 }
 
 const replaceViewChange = ({ viewChanges }: Replica, message: PbftViewChangeMessage) => [
@@ -58,17 +62,17 @@ function sendViewChange(replica: Replica, view: number, reason: EngineEffect, ev
   const { self, stable, log, viewChangesInARow } = replica
   const prepared = log.flatMap((slot) => slot.prepared ?? [])
   const message = { type: 'viewChange', view, checkpoint: stable, prepared, replica: self } as const
-  return combinePbftResults(
+  return mergePbftHandlerResults(
     {
       patch: { view, viewChanges: replaceViewChange(replica, message), viewChangesInARow: viewChangesInARow + 1 },
-      effects: [reason, ...multicastToOtherReplicas(replica, message)],
+      effects: [reason, ...multicastPbftMessage(replica, message)],
     },
     STOP_PBFT_REPLICA_TIMERS,
     restartPbftStatusTimer(event.config),
   )
 }
 
-export function suspectPrimary(replica: Replica, event: PbftEvent): PbftHandlerResult {
+export function suspectPbftPrimary(replica: Replica, event: PbftEvent): PbftHandlerResult {
   const view = replica.view + 1
   const reason = isPbftReplicaChangingView(replica)
     ? note('abandonsViewChange', { failed: replica.view, view })
@@ -76,17 +80,17 @@ export function suspectPrimary(replica: Replica, event: PbftEvent): PbftHandlerR
   return sendViewChange(replica, view, reason, event)
 }
 
-export function logViewChange(replica: Replica, { message }: PbftEventOf<'viewChange'>): PbftHandlerResult {
+export function recordViewChangeMessage(replica: Replica, { message }: PbftEventOf<'viewChange'>): PbftHandlerResult {
   const known = replica.viewChanges.find((other) => other.replica === message.replica) ?? replica.newView
   return message.view > (known?.view ?? 0) ? { patch: { viewChanges: replaceViewChange(replica, message) } } : {}
 }
 
 const getLaterViewChanges = ({ viewChanges, view }: Replica) => viewChanges.filter((other) => other.view > view)
 
-export const othersWantLaterView = (replica: Replica): boolean =>
+export const mustJoinViewChange = (replica: Replica): boolean =>
   replica.viewChanges.length > 0 && getLaterViewChanges(replica).length > getPbftFaultBound(replica.members.length)
 
-export function joinViewChange(replica: Replica, event: PbftEvent): PbftHandlerResult {
+export function joinPbftViewChange(replica: Replica, event: PbftEvent): PbftHandlerResult {
   const later = getLaterViewChanges(replica)
   const view = Math.min(...later.map((other) => other.view))
   const f = getPbftFaultBound(replica.members.length)
@@ -95,7 +99,7 @@ export function joinViewChange(replica: Replica, event: PbftEvent): PbftHandlerR
 
 const getCurrentViewChanges = ({ viewChanges, view }: Replica) => viewChanges.filter((other) => other.view === view)
 
-export const canStartView = (replica: Replica, { config }: PbftEvent): boolean =>
+export const canSendNewView = (replica: Replica, { config }: PbftEvent): boolean =>
   getPrimaryOfPbftView(replica, replica.view) === replica.self &&
   getCurrentViewChanges(replica).length >= getPbftQuorumSize(replica, config)
 
@@ -114,7 +118,7 @@ function enterView(replica: Replica, newView: PbftNewViewMessage, { config }: Pb
       kept,
     )
   const viewChanges = replica.viewChanges.filter((other) => other.view > view)
-  return combinePbftResults(
+  return mergePbftHandlerResults(
     adopted,
     { patch: { view, newView, log, viewChanges } },
     replica.waiting.length === 0 ? STOP_PBFT_REPLICA_TIMERS : {},
@@ -128,8 +132,8 @@ export function sendNewView(replica: Replica, event: PbftEvent): PbftHandlerResu
   const prePrepares = computeNewViewPrePrepares(view, viewChanges)
   const message = { type: 'newView', view, viewChanges, prePrepares, replica: replica.self } as const
   const values = { view, replicas: listSigners(viewChanges), proposals: formatPbftProposals(prePrepares) }
-  const effects = [note('startsView', values), ...multicastToOtherReplicas(replica, message)]
-  return combinePbftResults({ effects }, enterView(replica, message, event))
+  const effects = [note('startsView', values), ...multicastPbftMessage(replica, message)]
+  return mergePbftHandlerResults({ effects }, enterView(replica, message, event))
 }
 
 export const isOutdatedNewView = ({ view, newView }: Replica, { message }: NewViewEvent): boolean =>
@@ -156,5 +160,5 @@ export function rejectNewView(replica: Replica, event: NewViewEvent): PbftHandle
 export function acceptNewView(replica: Replica, event: NewViewEvent): PbftHandlerResult {
   const { view, prePrepares } = event.message
   const effects = [note('entersView', { view, proposals: formatPbftProposals(prePrepares) })]
-  return combinePbftResults({ effects }, enterView(replica, event.message, event))
+  return mergePbftHandlerResults({ effects }, enterView(replica, event.message, event))
 }

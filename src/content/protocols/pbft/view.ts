@@ -50,7 +50,7 @@ export function describePbftLogSlot(
   }
 }
 
-/** A Byzantine replica's log is what a correct replica would hold, so it is not shown. */
+/** Shows the log of a running, correct replica. A Byzantine replica's log does not reflect what it sent. */
 export function getPbftVisuals({ context, byzantine, up }: NodeState<PbftReplicaState>): readonly ProtocolVisual[] {
   const slots = byzantine === undefined && up !== 'down' ? context.log : []
   const items = slots.flatMap((slot) => describePbftLogSlot(context, slot) ?? [])

@@ -11,7 +11,7 @@ interface ClientState {
   readonly lastRow: { readonly id: string; readonly value: Value }
 }
 
-export const rowIdCachingClient: DefaultClientHooks<ClientState | undefined, ClientResponseMessage> = {
+export const rowIdCachingClientHooks: DefaultClientHooks<ClientState | undefined, ClientResponseMessage> = {
   memory: undefined,
   onResponse(memory, { op, key = '', value = null }, response) {
     const rows = memory?.rows ?? {}

@@ -2,19 +2,19 @@ import { microsToMs, type Metric, type Micros, type NodeId, type NodeState } fro
 import { electionSafetyInvariant } from '../../../core/protocol-kit/election-safety.ts'
 import type { PrimaryBackupServer } from './definitions.ts'
 
-export const isPrimary = ({ leaf }: NodeState): boolean => leaf.path === 'primary'
+export const isPrimaryServer = ({ leaf }: NodeState): boolean => leaf.path === 'primary'
 
 const onePrimaryPerEpoch = electionSafetyInvariant<PrimaryBackupServer>({
   id: 'one-primary-per-epoch',
   title: 'Election Safety: each term has at most one primary',
   getClaimedTerm: (before, after) =>
-    after.leaf !== before.leaf && isPrimary(after) ? after.context.disk.epoch : undefined,
+    after.leaf !== before.leaf && isPrimaryServer(after) ? after.context.disk.epoch : undefined,
   verbPhrase: 'been primary in term',
   prefix: 'E',
   isResolved: ({ entries }, before, after) =>
     entries?.[0] === `E${before.context.disk.epoch}` &&
-    isPrimary(before) &&
-    (!isPrimary(after) || after.context.disk.epoch !== before.context.disk.epoch),
+    isPrimaryServer(before) &&
+    (!isPrimaryServer(after) || after.context.disk.epoch !== before.context.disk.epoch),
 })
 
 export const primaryBackupInvariants = [onePrimaryPerEpoch]
@@ -62,9 +62,9 @@ const overlapByClocksMs: Metric<OverlapState> = {
   unit: 'ms',
   start: () => ({ lastServedAt: {}, longest: 0, hasSkew: false }),
   step(state, { type, at, wall }, before, after) {
-    if (!isPrimary(after)) return state
+    if (!isPrimaryServer(after)) return state
     const hasSkew = state.hasSkew || wall !== at
-    if (!isPrimary(before)) return updateLongest({ ...state, hasSkew, takeover: { node: after.id, wall } })
+    if (!isPrimaryServer(before)) return updateLongest({ ...state, hasSkew, takeover: { node: after.id, wall } })
     return type === 'request'
       ? updateLongest({ ...state, hasSkew, lastServedAt: { ...state.lastServedAt, [after.id]: wall } })
       : state
@@ -86,7 +86,7 @@ const failovers: Metric<number, PrimaryBackupServer> = {
   unit: 'times',
   start: () => 0,
   step: (latest, _event, before, after) =>
-    after.leaf === before.leaf || !isPrimary(after) ? latest : Math.max(latest, after.context.disk.epoch),
+    after.leaf === before.leaf || !isPrimaryServer(after) ? latest : Math.max(latest, after.context.disk.epoch),
   value: (latest) => Math.max(0, latest - 1),
 }
 

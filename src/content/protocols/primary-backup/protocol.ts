@@ -1,7 +1,7 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
-import { rowIdCachingClient, viewClientWithLastRowBadge } from './insert-id-caching-client.ts'
-import { primaryBackupInvariants, isPrimary, primaryBackupMetrics } from './invariants.ts'
+import { rowIdCachingClientHooks, viewClientWithLastRowBadge } from './insert-id-caching-client.ts'
+import { primaryBackupInvariants, isPrimaryServer, primaryBackupMetrics } from './invariants.ts'
 import * as elections from './rules/elections.ts'
 import * as backup from './rules/backup.ts'
 import * as primary from './rules/primary.ts'
@@ -19,7 +19,7 @@ import {
 const onDetectTimeout = [
   { guard: 'canSelfPromote', target: '#primary', actions: 'selfPromoteToPrimary' },
   { guard: 'isAutomaticFailover', target: '#dryRun', actions: 'startPrimaryPreVote' },
-  { target: '#backup', actions: 'suspectPrimary' },
+  { target: '#backup', actions: 'suspectPrimaryAndWait' },
 ] as const
 
 const onOperator = [
@@ -58,7 +58,7 @@ export const protocol = defineProtocol(primaryBackupSpec, rules, {
     states: { dryRun: 'pre-vote' },
   },
   leaderTitle: 'primary',
-  client: rowIdCachingClient,
+  client: rowIdCachingClientHooks,
   clientView: viewClientWithLastRowBadge,
   operations: [
     { op: 'write', label: 'Write', by: 'client', takes: ['key', 'value'], semantics: 'write' },
@@ -99,8 +99,8 @@ export const protocol = defineProtocol(primaryBackupSpec, rules, {
   label: labelPrimaryBackupMessage,
   visuals: getPrimaryBackupVisuals,
   ...primaryBackupReplica,
-  acceptsWrites: (node) => node.up === 'up' && isPrimary(node),
-  clusterOf: (node) => (isPrimary(node) ? node.id : undefined),
+  acceptsWrites: (node) => node.up === 'up' && isPrimaryServer(node),
+  clusterOf: (node) => (isPrimaryServer(node) ? node.id : undefined),
   start: initPrimaryBackupServer,
   chart: {
     initial: 'booting',
@@ -110,9 +110,9 @@ export const protocol = defineProtocol(primaryBackupSpec, rules, {
         exit: 'scheduleSnapshot',
         on: {
           start: [
-            { guard: 'isInitialPrimary', target: 'primary', actions: 'startAsPrimary' },
+            { guard: 'isInitialPrimary', target: 'primary', actions: 'startAsInitialPrimary' },
             { guard: 'shouldResumePrimary', target: 'primary', actions: 'resumePrimary' },
-            { target: 'backup', actions: 'startAsBackup' },
+            { target: 'backup', actions: 'startAsStandby' },
           ],
         },
       },

@@ -69,8 +69,8 @@ on an operator’s promote, take over            @ do:promoteByOperator ${AUTOMA
 as primary, step down if no majority responds  @ do:stepDownAsPrimary eval:steppedDown ${AUTOMATIC}
 
 ## Restarts, retries and other requests
-at first, one server is the primary            @ do:startAsPrimary routine
-on start, become a backup                      @ do:startAsBackup routine
+at first, one server is the primary            @ do:startAsInitialPrimary routine
+on start, become a backup                      @ do:startAsStandby routine
 a restarted primary resumes its role           @ do:resumePrimary only:failover=manual
 on a retried write, do not append it again     @ note:recognised
 on insert(v), write to the highest id + 1      @ note:firstRow | note:nextRow eval:rowId

@@ -2,13 +2,13 @@ import { describe, expect, test } from 'vitest'
 import type { Value } from '../../../core/engine/protocol.ts'
 import { readEtcdRaftTestTable, testOwnAndThirdPartyCases } from '../../../testing/third-party-cases.ts'
 import { readStateMachineKey } from './key-value-state-machine.ts'
-import { ackWholeLog, createTestLeader, RaftServerHarness, createTestRaftConfig } from './testing/server-harness.ts'
+import { ackWholeRaftLog, createTestLeader, RaftServerHarness, createTestRaftConfig } from './testing/server-harness.ts'
 
 describe('§8 clients', () => {
   test('responds to a request only once its entry is committed', () => {
     const server = createTestLeader().request('c1', 'a', 'write', 'x', 1, 1)
     expect([server.sent('response'), server.sent('appendEntries').length]).toEqual([[], 2])
-    expect(ackWholeLog(server).sent('response')).toEqual([{ type: 'response', id: 'a', outcome: 'ok' }])
+    expect(ackWholeRaftLog(server).sent('response')).toEqual([{ type: 'response', id: 'a', outcome: 'ok' }])
     expect(readStateMachineKey(server.context.stateMachine, 'x')).toBe(1)
   })
 
@@ -22,7 +22,7 @@ describe('§8 clients', () => {
   test('supports registers, lists and compare-and-set', () => {
     const server = createTestLeader()
     const execute = (id: string, op: string, key: string, value: Value, serial: number) =>
-      ackWholeLog(server.request('c1', id, op, key, value, serial)).sent('response')[0]
+      ackWholeRaftLog(server.request('c1', id, op, key, value, serial)).sent('response')[0]
     expect(execute('a', 'append', 'l', 1, 1)).toMatchObject({ outcome: 'ok' })
     expect(execute('b', 'append', 'l', 2, 2)).toMatchObject({ outcome: 'ok' })
     expect(execute('c', 'read', 'l', null, 3)).toMatchObject({ outcome: 'ok', value: [1, 2] })
@@ -40,13 +40,13 @@ describe('§8 clients', () => {
       command: { ...write, id: `a${serial}`, serial, value: serial },
     }))
     server.receive('n2', { ...server.appendEntries(1, 1, []), entries } as never).winElection()
-    expect(ackWholeLog(server).sent('response')).toEqual([{ type: 'response', id: 'a3', outcome: 'ok' }])
+    expect(ackWholeRaftLog(server).sent('response')).toEqual([{ type: 'response', id: 'a3', outcome: 'ok' }])
   })
 })
 
 describe('thesis §6.3 sessions', () => {
   test('responds immediately to a retry of an applied command', () => {
-    const server = ackWholeLog(createTestLeader().request('c1', 'a', 'append', 'l', 1, 1))
+    const server = ackWholeRaftLog(createTestLeader().request('c1', 'a', 'append', 'l', 1, 1))
     server.request('c1', 'a', 'append', 'l', 1, 1)
     expect(server.sent('response')).toEqual([{ type: 'response', id: 'a', outcome: 'ok' }])
     expect(server.context.log.length).toBe(2)
@@ -54,25 +54,27 @@ describe('thesis §6.3 sessions', () => {
 
   test('applies a command once even if a retry appends it twice', () => {
     const server = createTestLeader().request('c1', 'a', 'append', 'l', 1, 1).request('c1', 'a', 'append', 'l', 1, 1)
-    expect(ackWholeLog(server).sent('response')).toHaveLength(1)
+    expect(ackWholeRaftLog(server).sent('response')).toHaveLength(1)
     expect([server.context.log.length, readStateMachineKey(server.context.stateMachine, 'l')]).toEqual([3, [1]])
     expect(server.notes()).toContain('appliedOnce')
   })
 
   test("ignores a request older than the session's last response", () => {
-    const server = ackWholeLog(createTestLeader().request('c1', 'b', 'append', 'l', 1, 2))
+    const server = ackWholeRaftLog(createTestLeader().request('c1', 'b', 'append', 'l', 1, 2))
     expect(server.request('c1', 'a', 'append', 'l', 0, 1).effects).toEqual([])
   })
 
   test("skips a command that reaches the log after the session's next command", () => {
     const server = createTestLeader().request('c1', 'b', 'append', 'l', 2, 2).request('c1', 'a', 'append', 'l', 1, 1)
-    expect(ackWholeLog(server).sent('response')).toEqual([{ type: 'response', id: 'b', outcome: 'ok' }])
+    expect(ackWholeRaftLog(server).sent('response')).toEqual([{ type: 'response', id: 'b', outcome: 'ok' }])
     expect(readStateMachineKey(server.context.stateMachine, 'l')).toEqual([2])
   })
 
   test('applies a retried command twice with apply-once off', () => {
     const server = createTestLeader('log', ['apply-once'])
-    ackWholeLog(ackWholeLog(server.request('c1', 'a', 'append', 'l', 1, 1)).request('c1', 'a', 'append', 'l', 1, 1))
+    ackWholeRaftLog(
+      ackWholeRaftLog(server.request('c1', 'a', 'append', 'l', 1, 1)).request('c1', 'a', 'append', 'l', 1, 1),
+    )
     expect(readStateMachineKey(server.context.stateMachine, 'l')).toEqual([1, 1])
     expect(server.notes()).toContain('appliedAgain')
   })
@@ -131,10 +133,10 @@ describe('thesis §6.4 reads', () => {
       const server = createTestLeader('readIndex')
       for (const [round, count] of writes.entries()) {
         for (let i = 0; i < count; i++) {
-          ackWholeLog(server.request('c1', `w${round}-${i}`, 'write', 'x', i, round * 100 + i + 1))
+          ackWholeRaftLog(server.request('c1', `w${round}-${i}`, 'write', 'x', i, round * 100 + i + 1))
         }
         server.mono += 1000
-        ackWholeLog(server.request('c2', `r${round}`, 'read', 'x', null, round + 1))
+        ackWholeRaftLog(server.request('c2', `r${round}`, 'read', 'x', null, round + 1))
         const confirmed = server.effects.find(
           ({ type, params }) => type === 'note' && 'note' in params && params.note === 'readConfirmed',
         )

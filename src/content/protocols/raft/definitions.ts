@@ -11,7 +11,7 @@ import {
   type RaftLog,
   type RaftSnapshot,
 } from './log.ts'
-import { raftSnapshotSafetyRules, raftSnapshotSentences, raftSnapshotSettings } from './snapshot-definitions.ts'
+import { raftSnapshotSafetyRules, raftSnapshotNoteTemplates, raftSnapshotSettings } from './snapshot-definitions.ts'
 import { EMPTY_KEY_VALUE_STORE, type RaftKeyValueStore } from './key-value-state-machine.ts'
 
 /** Raft's state and RPCs, named as in Figure 2 of the paper, with the extensions from Ongaro's thesis. */
@@ -317,7 +317,7 @@ export const raftSpec = defineProtocolSpec({
       'A majority responded to {node} {silentMs} ms ago, so its lease is still valid by its own clock. {node} serves {client}’s read.',
     readLocally: '{node} serves {client}’s read at index {index} without confirming that it is still the leader.',
 
-    ...raftSnapshotSentences,
+    ...raftSnapshotNoteTemplates,
   },
 })
 

@@ -3,7 +3,7 @@ import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { crashAndRestart } from '../testing/intervention-builders.ts'
 import { workloadReadOp, workloadWriteOp } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
-import { startElectionAt, raftTestScenario } from './testing/scenarios.ts'
+import { fireElectionTimerAt, raftTestScenario } from './testing/scenarios.ts'
 import { RaftServerHarness } from './testing/server-harness.ts'
 
 /** Tests for client requests that the network duplicates. */
@@ -24,7 +24,7 @@ test.each([
       { atMs: 101, do: 'duplicate', ...sent },
       { atMs: 101, do: 'hold', ...sent, copy: 1 },
       ...faults,
-      startElectionAt(500, 'n1'),
+      fireElectionTimerAt(500, 'n1'),
       { atMs: 1000, do: 'release', ...sent, copy: 1 },
     ],
   })

@@ -16,7 +16,7 @@ import type {
   InvariantViolation,
 } from '../../../core/engine/protocol.ts'
 import { electionSafetyInvariant } from '../../../core/protocol-kit/election-safety.ts'
-import { findFirstLogDifference, getKeptOrDiscardedEntry } from './log-history.ts'
+import { findFirstLogDifference, getEntryEvenIfCompacted } from './log-history.ts'
 import { isSameRaftEntry, formatRaftCommand, type RaftEntry } from './log.ts'
 import type { RaftServerState } from './definitions.ts'
 
@@ -73,8 +73,8 @@ const leaderAppendOnly: Invariant<null, RaftServerState> = {
     const index = findFirstLogDifference(log, after.context.log)
     if (index > log.length) return { state }
     const [oldEntry, newEntry] = [
-      getKeptOrDiscardedEntry(log, index),
-      getKeptOrDiscardedEntry(after.context.log, index),
+      getEntryEvenIfCompacted(log, index),
+      getEntryEvenIfCompacted(after.context.log, index),
     ]
     const why = `While it was the leader, ${after.id} changed entry ${index} of its log from ${describeEntry(oldEntry)} to ${describeEntry(newEntry)}.`
     return { state, violation: { why, nodes: [after.id], entries: [`entry ${index}`] } }
@@ -110,9 +110,9 @@ function checkLogMatching(state: SeenEntries, { id, context }: RaftNode, from: n
   let seen = state
   let violation: InvariantViolation | undefined
   for (let index = from; index <= log.length; index++) {
-    const entry = getKeptOrDiscardedEntry(log, index)
+    const entry = getEntryEvenIfCompacted(log, index)
     if (!entry) break
-    const prevTerm = getKeptOrDiscardedEntry(log, index - 1)?.term ?? 0
+    const prevTerm = getEntryEvenIfCompacted(log, index - 1)?.term ?? 0
     const atIndex = chunkedListAt(seen, index - 1) ?? []
     const known = atIndex.find((other) => other.entry.term === entry.term)
     if (!known) {
@@ -187,7 +187,7 @@ function recordCommits(
 ): StepResult<CommitHistory> {
   let { entries } = state
   for (let index = entries.length + 1; index <= commitIndex; index++) {
-    const entry = getKeptOrDiscardedEntry(log, index)
+    const entry = getEntryEvenIfCompacted(log, index)
     if (entry) entries = chunkedListPush(entries, { entry, term })
   }
   if (entries === state.entries) return { state }
@@ -206,7 +206,7 @@ function findMissingEntry(
   { id, context: { log, currentTerm: term } }: RaftNode,
 ): InvariantViolation | undefined {
   for (let index = from; index <= entries.length; index++) {
-    const [committed, actual] = [chunkedListAt(entries, index - 1), getKeptOrDiscardedEntry(log, index)]
+    const [committed, actual] = [chunkedListAt(entries, index - 1), getEntryEvenIfCompacted(log, index)]
     if (!committed || committed.term >= term || isSameRaftEntry(committed.entry, actual)) continue
     return {
       why: `Entry ${index} was committed as ${describeEntry(committed.entry)}, but ${id}, the leader of the later term ${term}, had ${describeEntry(actual)} at that index.`,
@@ -230,7 +230,7 @@ const stateMachineSafety: Invariant<FirstApplied, RaftServerState> = {
     // A server whose applied entries are overwritten applies the new ones in the same step.
     const changed = before.context.log === log ? Infinity : findFirstLogDifference(before.context.log, log)
     for (let index = Math.min(before.context.commitIndex + 1, changed); index <= commitIndex; index++) {
-      const entry = getKeptOrDiscardedEntry(log, index)
+      const entry = getEntryEvenIfCompacted(log, index)
       if (!entry) break
       const first = chunkedListAt(applied, index - 1)
       if (!first) applied = chunkedListPush(applied, { node: id, entry })
@@ -330,7 +330,7 @@ const entriesWithoutClient: Metric<number, RaftServerState> = {
   step(count, _event, before, after) {
     const { log } = after.context
     if (log.length === before.context.log.length || !isLeader(after)) return count
-    return getKeptOrDiscardedEntry(log, log.length)?.command === null ? count + 1 : count
+    return getEntryEvenIfCompacted(log, log.length)?.command === null ? count + 1 : count
   },
   value: (count) => count,
 }

@@ -8,12 +8,12 @@ import { getRaftEntry, isSameRaftEntry, type RaftEntry, type RaftLog, type RaftS
  */
 const discardedEntries = new WeakMap<RaftSnapshot, ChunkedList<RaftEntry>>()
 
-export const getDiscardedRaftEntries = ({ snapshot }: RaftLog): ChunkedList<RaftEntry> =>
+export const getCompactedRaftEntries = ({ snapshot }: RaftLog): ChunkedList<RaftEntry> =>
   (snapshot && discardedEntries.get(snapshot)) ?? emptyChunkedList()
 
 /** Records for the checkers that a new snapshot replaces the beginning of `log`. */
-export function recordDiscardedRaftEntries(snapshot: RaftSnapshot, log: RaftLog): void {
-  let entries = getDiscardedRaftEntries(log)
+export function recordCompactedRaftEntries(snapshot: RaftSnapshot, log: RaftLog): void {
+  let entries = getCompactedRaftEntries(log)
   while (entries.length < snapshot.lastIncludedIndex) {
     const entry = getRaftEntry(log, entries.length + 1)
     if (!entry) break
@@ -23,8 +23,8 @@ export function recordDiscardedRaftEntries(snapshot: RaftSnapshot, log: RaftLog)
 }
 
 /** Returns the entry at `index`, even if the log's snapshot has replaced it. */
-export const getKeptOrDiscardedEntry = (log: RaftLog, index: number): RaftEntry | undefined =>
-  getRaftEntry(log, index) ?? chunkedListAt(getDiscardedRaftEntries(log), index - 1)
+export const getEntryEvenIfCompacted = (log: RaftLog, index: number): RaftEntry | undefined =>
+  getRaftEntry(log, index) ?? chunkedListAt(getCompactedRaftEntries(log), index - 1)
 
 /**
  * Returns the first index at which two versions of one server's log differ, or one past the shorter log. Searches
@@ -33,8 +33,8 @@ export const getKeptOrDiscardedEntry = (log: RaftLog, index: number): RaftEntry 
 export function findFirstLogDifference(before: RaftLog, after: RaftLog): number {
   let first = Math.min(before.length, after.length) + 1
   for (let index = first - 1; index > 0; index--) {
-    const old = getKeptOrDiscardedEntry(before, index)
-    const entry = getKeptOrDiscardedEntry(after, index)
+    const old = getEntryEvenIfCompacted(before, index)
+    const entry = getEntryEvenIfCompacted(after, index)
     if (old === entry) break
     if (!isSameRaftEntry(old, entry)) first = index
   }

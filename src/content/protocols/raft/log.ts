@@ -54,18 +54,18 @@ export const createRaftLog = (snapshot: RaftSnapshot | undefined, entries: Chunk
 export const getLastIncludedIndex = (log: RaftLog): number => log.snapshot?.lastIncludedIndex ?? 0
 
 /** Returns the entries after the log's snapshot. */
-export const getKeptRaftEntries = (log: RaftLog): ChunkedList<RaftEntry> => (log.snapshot ? log.entries : log)
+export const getEntriesAfterSnapshot = (log: RaftLog): ChunkedList<RaftEntry> => (log.snapshot ? log.entries : log)
 
 export const appendRaftEntry = (log: RaftLog, entry: RaftEntry): RaftLog =>
-  createRaftLog(log.snapshot, chunkedListPush(getKeptRaftEntries(log), entry))
+  createRaftLog(log.snapshot, chunkedListPush(getEntriesAfterSnapshot(log), entry))
 
 export const truncateRaftLog = (log: RaftLog, lastIndex: number): RaftLog =>
-  createRaftLog(log.snapshot, chunkedListTruncate(getKeptRaftEntries(log), lastIndex - getLastIncludedIndex(log)))
+  createRaftLog(log.snapshot, chunkedListTruncate(getEntriesAfterSnapshot(log), lastIndex - getLastIncludedIndex(log)))
 
 /** Returns the entry at `index`, unless it does not exist or the snapshot has replaced it. */
 export const getRaftEntry = (log: RaftLog, index: number): RaftEntry | undefined =>
   index > getLastIncludedIndex(log)
-    ? chunkedListAt(getKeptRaftEntries(log), index - getLastIncludedIndex(log) - 1)
+    ? chunkedListAt(getEntriesAfterSnapshot(log), index - getLastIncludedIndex(log) - 1)
     : undefined
 
 export const getTermAtLogIndex = (log: RaftLog, index: number): number =>

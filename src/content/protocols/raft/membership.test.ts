@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { protocol } from './protocol.ts'
-import { raftAppendTestOp, startElectionAt, raftTestScenario } from './testing/scenarios.ts'
+import { raftAppendTestOp, fireElectionTimerAt, raftTestScenario } from './testing/scenarios.ts'
 import { createTestLeader, RaftServerHarness, createTestRaftConfig } from './testing/server-harness.ts'
 import type { RaftRpc } from './definitions.ts'
 
@@ -88,7 +88,7 @@ test('grows from three to five servers and shrinks to one while a client writes'
   const scenario = raftTestScenario({
     nodes: parseIds('n1 n2 n3 n4 n5').map((id) => ({ id, disk })),
     script: [
-      startElectionAt(10, 'n1'),
+      fireElectionTimerAt(10, 'n1'),
       { atMs: 300, do: 'op', node: 'n1', op: 'reconfigure', value: 'n1 n2 n3 n4 n5' },
       { atMs: 900, do: 'op', node: 'n1', op: 'reconfigure', value: 'n1' },
     ],
@@ -105,7 +105,7 @@ test('replaces a server with a newly added one, and the replicas converge', () =
     nodes: 3,
     knobs: { preVote: true },
     script: [
-      startElectionAt(10, 'n1'),
+      fireElectionTimerAt(10, 'n1'),
       { atMs: 300, do: 'add', node: 'n4' },
       { atMs: 900, do: 'op', node: 'n1', op: 'reconfigure', value: 'n1 n2 n4' },
     ],

@@ -3,12 +3,12 @@ import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { partitionNetworkAt, crashAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import { raftAppendTestOp, startElectionAt, raftTestScenario } from './testing/scenarios.ts'
+import { raftAppendTestOp, fireElectionTimerAt, raftTestScenario } from './testing/scenarios.ts'
 
 const runMetrics = (overrides: Partial<Scenario>) => runScenarioHeadless(raftTestScenario(overrides), protocol).measures
 
 test('does not count successful elections as split votes', () => {
-  const script = [startElectionAt(10, 'n1'), startElectionAt(100, 'n2'), startElectionAt(200, 'n3')]
+  const script = [fireElectionTimerAt(10, 'n1'), fireElectionTimerAt(100, 'n2'), fireElectionTimerAt(200, 'n3')]
   expect(runMetrics({ script })).toMatchObject({
     termsSeen: 3,
     splitVotes: 0,
@@ -18,20 +18,23 @@ test('does not count successful elections as split votes', () => {
 })
 
 test('counts split votes and the rounds that an election takes', () => {
-  const tied = [startElectionAt(100, 'n2'), startElectionAt(100, 'n3')]
-  const script = [startElectionAt(10, 'n1'), partitionNetworkAt(50, 'n1', 'n2 n3'), ...tied]
+  const tied = [fireElectionTimerAt(100, 'n2'), fireElectionTimerAt(100, 'n3')]
+  const script = [fireElectionTimerAt(10, 'n1'), partitionNetworkAt(50, 'n1', 'n2 n3'), ...tied]
   expect(runMetrics({ script })).toMatchObject({ termsSeen: 2, splitVotes: 0, electionRounds: 1 })
-  const tiedAgain = [startElectionAt(200, 'n2'), startElectionAt(200, 'n3')]
+  const tiedAgain = [fireElectionTimerAt(200, 'n2'), fireElectionTimerAt(200, 'n3')]
   expect(runMetrics({ script: [...script, ...tiedAgain] })).toMatchObject({ splitVotes: 1, electionRounds: 2 })
-  const decided = [...script, ...tiedAgain, startElectionAt(300, 'n2')]
+  const decided = [...script, ...tiedAgain, fireElectionTimerAt(300, 'n2')]
   expect(runMetrics({ script: decided })).toMatchObject({ termsSeen: 4, splitVotes: 2, electionRounds: 3 })
 })
 
 test('measures how long a new leader takes to commit inherited entries', () => {
   const metrics = runMetrics({
-    script: [startElectionAt(10, 'n1'), crashAt(115, 'n1'), startElectionAt(200, 'n2')],
+    script: [fireElectionTimerAt(10, 'n1'), crashAt(115, 'n1'), fireElectionTimerAt(200, 'n2')],
     workload: [raftAppendTestOp(101, 'x')],
   })
   expect(metrics).toMatchObject({ oldEntryCommitMs: 20 })
-  expect(runMetrics({ script: [startElectionAt(10, 'n1')] })).toMatchObject({ oldEntryCommitMs: null, rejections: 0 })
+  expect(runMetrics({ script: [fireElectionTimerAt(10, 'n1')] })).toMatchObject({
+    oldEntryCommitMs: null,
+    rejections: 0,
+  })
 })

@@ -4,7 +4,7 @@ import { narrateEvent } from '../../../view-model/scene/narrate-events.ts'
 import { Run } from '../../../runtime/run.ts'
 import { crashAt, restartAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import { startElectionAt, raftTestScenario } from './testing/scenarios.ts'
+import { fireElectionTimerAt, raftTestScenario } from './testing/scenarios.ts'
 
 /** Tests that notes give the true cause of an event, including for added, removed and restarted servers. */
 
@@ -20,7 +20,7 @@ function narrateNotes(scenario: Partial<Scenario>, ...notes: readonly string[]):
 }
 
 test('an added server waits to join and does not start an election', () => {
-  const script = [startElectionAt(5, 'n1'), { atMs: 1500, do: 'add', node: 'n4' } as const]
+  const script = [fireElectionTimerAt(5, 'n1'), { atMs: 1500, do: 'add', node: 'n4' } as const]
   const scenario = { nodes: 3, clients: 0, knobs: { electionTimeoutMs }, script }
   expect(narrateNotes(scenario, 'waitsToJoin', 'electionStarted')).toEqual([
     'N4 is a new server and is not in the cluster yet. It waits until a leader adds it to the configuration.',
@@ -29,7 +29,7 @@ test('an added server waits to join and does not start an election', () => {
 
 test('thesis §4.2.3: a removed server deposes the leader unless pre-vote is on', () => {
   const script = [
-    startElectionAt(5, 'n1'),
+    fireElectionTimerAt(5, 'n1'),
     { atMs: 500, do: 'op', node: 'n1', op: 'reconfigure', value: 'n1 n2' } as const,
   ]
   const getDisruptions = (preVote: boolean) =>
@@ -41,7 +41,7 @@ test('thesis §4.2.3: a removed server deposes the leader unless pre-vote is on'
 })
 
 test('a restarted server cites its short uptime, not a leader, when denying a pre-vote', () => {
-  const script = [startElectionAt(5, 'n1'), crashAt(600, 'n2'), crashAt(700, 'n1'), restartAt(3000, 'n2')] as const
+  const script = [fireElectionTimerAt(5, 'n1'), crashAt(600, 'n2'), crashAt(700, 'n1'), restartAt(3000, 'n2')] as const
   const scenario = { nodes: 4, clients: 0, knobs: { electionTimeoutMs, preVote: true }, script }
   expect(narrateNotes(scenario, 'mayHaveHeardLeader', 'leaderAliveRefused')[0]).toMatch(
     /^S2 started only \d+ ms ago and may have received a heartbeat just before that, so it does not vote for S\d\.$/,

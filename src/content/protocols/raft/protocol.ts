@@ -47,7 +47,7 @@ const rules = {
   handleInstallSnapshot,
   handleAppendEntries: withLogCompaction(replication.handleAppendEntries),
   handleAppendEntriesReply: withLogCompaction(leaders.handleAppendEntriesReply),
-  sendHeartbeats: withLogCompaction(leaders.sendHeartbeats),
+  sendRaftHeartbeats: withLogCompaction(leaders.sendRaftHeartbeats),
 }
 
 /** Raft (Ongaro & Ousterhout, "In Search of an Understandable Consensus Algorithm", 2014, and Ongaro's 2014 thesis). */
@@ -182,7 +182,7 @@ export const protocol = defineProtocol(raftSpec, rules, {
         entry: 'becomeLeader',
         exit: 'stepDownAsLeader',
         on: {
-          heartbeatTimeout: [{ guard: 'hasLostQuorum', target: 'follower' }, { actions: 'sendHeartbeats' }],
+          heartbeatTimeout: [{ guard: 'hasLostQuorum', target: 'follower' }, { actions: 'sendRaftHeartbeats' }],
           requestVote: [discoversHigherTerm.requestVote, { actions: 'handleRequestVote' }],
           requestVoteReply: discoversHigherTerm.requestVoteReply,
           appendEntries: [discoversHigherTerm.appendEntries, { actions: 'rejectAppendEntries' }],

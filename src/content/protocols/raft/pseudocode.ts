@@ -9,7 +9,7 @@ import {
   getTermAtLogIndex,
   isCandidateLogUpToDate,
 } from './log.ts'
-import { getKeptOrDiscardedEntry } from './log-history.ts'
+import { getEntryEvenIfCompacted } from './log-history.ts'
 import { hasHigherTerm } from './rules/all-servers.ts'
 
 /** Follows Figure 2 of the Raft paper. The extensions are from Ongaro's thesis. */
@@ -42,7 +42,7 @@ on a client request                               @ on:request
   if not leader, redirect the client              @ do:redirectToLeader
   if already applied, repeat the response         @ note:answeredAgain rule:apply-once
   append to the log, send AppendEntries           @ note:appended eval:appended
-on heartbeat timeout, as leader                   @ do:sendHeartbeats routine
+on heartbeat timeout, as leader                   @ do:sendRaftHeartbeats routine
   send each follower AppendEntries with the entries from its nextIndex on   @ send:appendEntries routine
 on AppendEntries                                  @ on:appendEntries routine
   if term < currentTerm, reject                   @ note:oldLeaderRefused eval:staleLeader
@@ -223,7 +223,7 @@ const replicationEvaluators = {
     const index = getCommitCandidate(step) ?? 0
     if (index > getReplicatedIndex(step)) return undefined
     const { log, currentTerm } = step.after
-    const term = getKeptOrDiscardedEntry(log, index)?.term ?? 0
+    const term = getEntryEvenIfCompacted(log, index)?.term ?? 0
     return [term === currentTerm, `log[${index}].term is ${term}, currentTerm is ${currentTerm}`]
   },
   committed: describeCommit,

@@ -2,8 +2,8 @@ import { chunkedListAt, chunkedListSharedLength, type ChunkedList } from '../../
 import type { NodeState, ReplicaChange, ReplicaEntry } from '../../../core/engine/protocol.ts'
 import { findFirstCommitChange, findFirstLogChange } from '../../../core/protocol-kit/log-replica.ts'
 import type { RaftServerState } from './definitions.ts'
-import { getDiscardedRaftEntries } from './log-history.ts'
-import { getKeptRaftEntries, getLastIncludedIndex, type RaftEntry, type RaftLog } from './log.ts'
+import { getCompactedRaftEntries } from './log-history.ts'
+import { getEntriesAfterSnapshot, getLastIncludedIndex, type RaftEntry, type RaftLog } from './log.ts'
 import { getRaftWrittenValue } from './view.ts'
 
 /** Returns the writes in the snapshot and the log. Omits reads, no-ops and entries known to have had no effect. */
@@ -25,8 +25,8 @@ export function getRaftReplicaChange(
 function countUnchangedEntries(before: RaftLog, after: RaftLog): number {
   if (before === after) return Infinity
   return before.snapshot === after.snapshot
-    ? getLastIncludedIndex(before) + findFirstLogChange(getKeptRaftEntries(before), getKeptRaftEntries(after))
-    : chunkedListSharedLength(getDiscardedRaftEntries(before), getDiscardedRaftEntries(after))
+    ? getLastIncludedIndex(before) + findFirstLogChange(getEntriesAfterSnapshot(before), getEntriesAfterSnapshot(after))
+    : chunkedListSharedLength(getCompactedRaftEntries(before), getCompactedRaftEntries(after))
 }
 
 /** Returns the lowest log index that is in only one of two ascending lists, or Infinity. */
@@ -40,8 +40,8 @@ function findFirstDifferentIndex(before: readonly number[], after: readonly numb
 function getWritesAfter(server: RaftServerState, index: number): readonly ReplicaEntry[] {
   const { log } = server
   const writes: ReplicaEntry[] = []
-  if (log.snapshot) collectWrites(server, getDiscardedRaftEntries(log), 0, index, writes)
-  collectWrites(server, getKeptRaftEntries(log), getLastIncludedIndex(log), index, writes)
+  if (log.snapshot) collectWrites(server, getCompactedRaftEntries(log), 0, index, writes)
+  collectWrites(server, getEntriesAfterSnapshot(log), getLastIncludedIndex(log), index, writes)
   return writes
 }
 

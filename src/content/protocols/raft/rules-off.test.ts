@@ -4,7 +4,7 @@ import { expectViolationWithoutRule } from '../testing/rule-necessity-suite.ts'
 import { findViolatedChecks, workloadReadOp, workloadWriteOp } from '../testing/scenario-builders.ts'
 import { crashAndRestart, partitionNetworkAt, crashAt, healAt, cutLinkAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import { raftAppendTestOp, startElectionAt, raftTestScenario } from './testing/scenarios.ts'
+import { raftAppendTestOp, fireElectionTimerAt, raftTestScenario } from './testing/scenarios.ts'
 
 /** Asserts that the scenario passes all checks, then returns the checks that it violates with `rule` off. */
 function violationsWithout(scenario: Scenario, rule: string) {
@@ -16,13 +16,13 @@ function violationsWithout(scenario: Scenario, rule: string) {
 const LOST_COMMIT = ['leader-completeness', 'state-machine-safety', 'acked-writes-survive']
 
 test('`vote-once-per-term`: two candidates of one term both win', () => {
-  const scenario = raftTestScenario({ script: [startElectionAt(10, 'n1'), startElectionAt(11, 'n2')] })
+  const scenario = raftTestScenario({ script: [fireElectionTimerAt(10, 'n1'), fireElectionTimerAt(11, 'n2')] })
   expect(violationsWithout(scenario, 'vote-once-per-term')).toContain('one-leader-per-term')
 })
 
 test('`vote-is-durable`: a voter that restarts votes again in the same term', () => {
   const scenario = raftTestScenario({
-    script: [startElectionAt(10, 'n1'), startElectionAt(15, 'n2'), ...crashAndRestart(21, 'n3', 22)],
+    script: [fireElectionTimerAt(10, 'n1'), fireElectionTimerAt(15, 'n2'), ...crashAndRestart(21, 'n3', 22)],
   })
   expect(violationsWithout(scenario, 'vote-is-durable')).toContain('one-leader-per-term')
 })
@@ -30,13 +30,13 @@ test('`vote-is-durable`: a voter that restarts votes again in the same term', ()
 test('`log-is-durable`: a majority loses an acknowledged entry in a crash', () => {
   const scenario = raftTestScenario({
     script: [
-      startElectionAt(10, 'n1'),
+      fireElectionTimerAt(10, 'n1'),
       cutLinkAt(100, 'n1', 'n3'),
       crashAt(200, 'n1'),
       crashAt(200, 'n2'),
       { atMs: 210, do: 'heal', all: true },
-      startElectionAt(300, 'n3'),
-      startElectionAt(400, 'n2'),
+      fireElectionTimerAt(300, 'n3'),
+      fireElectionTimerAt(400, 'n2'),
     ],
     workload: [raftAppendTestOp(110, 'x')],
   })
@@ -46,11 +46,11 @@ test('`log-is-durable`: a majority loses an acknowledged entry in a crash', () =
 test('`up-to-date-log-wins`: a server that lacks a committed entry is elected', () => {
   const scenario = raftTestScenario({
     script: [
-      startElectionAt(10, 'n1'),
+      fireElectionTimerAt(10, 'n1'),
       partitionNetworkAt(100, 'n1 n2 c1', 'n3'),
       partitionNetworkAt(200, 'n1', 'n2 n3 c1'),
-      startElectionAt(210, 'n3'),
-      startElectionAt(400, 'n2'),
+      fireElectionTimerAt(210, 'n3'),
+      fireElectionTimerAt(400, 'n2'),
       healAt(600),
     ],
     workload: [raftAppendTestOp(110, 'x')],
@@ -61,9 +61,9 @@ test('`up-to-date-log-wins`: a server that lacks a committed entry is elected', 
 test('`majority-to-commit`: a write acknowledged by an isolated leader is lost', () => {
   const scenario = raftTestScenario({
     script: [
-      startElectionAt(10, 'n1'),
+      fireElectionTimerAt(10, 'n1'),
       partitionNetworkAt(100, 'n1 c1', 'n2 n3'),
-      startElectionAt(200, 'n2'),
+      fireElectionTimerAt(200, 'n2'),
       healAt(400),
     ],
     workload: [raftAppendTestOp(110, 'x')],
@@ -86,10 +86,10 @@ test('`count-only-current-term`: entries of an older term are applied, then over
     ],
     script: [
       partitionNetworkAt(5, 'n3', 'n1 n2 c1'),
-      startElectionAt(10, 'n1'),
+      fireElectionTimerAt(10, 'n1'),
       partitionNetworkAt(1455, 'n1', 'n2 n3 c1'),
-      startElectionAt(1500, 'n3'),
-      startElectionAt(1600, 'n3'),
+      fireElectionTimerAt(1500, 'n3'),
+      fireElectionTimerAt(1600, 'n3'),
     ],
   })
   expect(violationsWithout(scenario, 'count-only-current-term')).toEqual([
@@ -102,7 +102,7 @@ test('`count-only-current-term`: entries of an older term are applied, then over
 test('`noop-on-election`: a new leader has a stale commit index and serves a stale read', () => {
   const scenario = raftTestScenario({
     knobs: { readMode: 'local' },
-    script: [startElectionAt(10, 'n1'), crashAt(126, 'n1'), startElectionAt(200, 'n2')],
+    script: [fireElectionTimerAt(10, 'n1'), crashAt(126, 'n1'), fireElectionTimerAt(200, 'n2')],
     workload: [workloadWriteOp(101, 1), workloadReadOp(500, { to: 'n2' })],
   })
   expect(violationsWithout(scenario, 'noop-on-election')).toEqual(['linearizable', 'sequential', 'read-your-writes'])
@@ -112,9 +112,9 @@ test('`noop-on-election`: a new leader has a stale commit index and serves a sta
 test('`step-down-on-higher-term`: an old leader stays leader in the new term', () => {
   const scenario = raftTestScenario({
     script: [
-      startElectionAt(10, 'n1'),
+      fireElectionTimerAt(10, 'n1'),
       partitionNetworkAt(100, 'n1', 'n2 n3'),
-      startElectionAt(200, 'n2'),
+      fireElectionTimerAt(200, 'n2'),
       healAt(400),
     ],
   })
@@ -124,10 +124,10 @@ test('`step-down-on-higher-term`: an old leader stays leader in the new term', (
 test('`consistency-check`: a follower stores later entries in place of a missed one', () => {
   const scenario = raftTestScenario({
     script: [
-      startElectionAt(10, 'n1'),
+      fireElectionTimerAt(10, 'n1'),
       partitionNetworkAt(100, 'n1 n2 c1', 'n3'),
       healAt(200),
-      startElectionAt(200, 'n2'),
+      fireElectionTimerAt(200, 'n2'),
     ],
     workload: [raftAppendTestOp(101, 'x'), raftAppendTestOp(300, 'y', { to: 'n2' })],
   })
@@ -141,7 +141,7 @@ test('`consistency-check`: a follower stores later entries in place of a missed 
 test('`apply-once`: a request retried after a lost response is applied twice', () => {
   const scenario = raftTestScenario({
     knobs: { clientTimeoutMs: 100, clientRetries: 3 },
-    script: [startElectionAt(10, 'n1'), { atMs: 100, do: 'drop', from: 'n1', to: 'c1', type: 'response' }],
+    script: [fireElectionTimerAt(10, 'n1'), { atMs: 100, do: 'drop', from: 'n1', to: 'c1', type: 'response' }],
     workload: [raftAppendTestOp(101, 'x'), { atMs: 1000, op: 'read', key: 'list' }],
   })
   expect(violationsWithout(scenario, 'apply-once')).toEqual(['no-duplicate-effects', 'linearizable', 'sequential'])
@@ -153,11 +153,11 @@ test('`one-at-a-time`: disjoint old and new majorities each elect a leader', () 
   const scenario = raftTestScenario({
     nodes: ['n1', 'n2', 'n3', 'n4', 'n5'].map((id) => ({ id, disk })),
     script: [
-      startElectionAt(10, 'n3'),
+      fireElectionTimerAt(10, 'n3'),
       partitionNetworkAt(100, 'n1 n2', 'n3 n4 n5'),
       { atMs: 110, do: 'op', node: 'n3', op: 'reconfigure', value: 'n1 n2 n3 n4 n5' },
-      startElectionAt(200, 'n2'),
-      startElectionAt(200, 'n4'),
+      fireElectionTimerAt(200, 'n2'),
+      fireElectionTimerAt(200, 'n4'),
     ],
   })
   expect(violationsWithout(scenario, 'one-at-a-time')).toContain('one-leader-per-term')

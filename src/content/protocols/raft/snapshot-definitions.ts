@@ -1,6 +1,6 @@
 /** The settings, safety rules and notes of log compaction (§7 of the Raft paper). */
 
-export const onlyWithSnapshots = { compaction: ['snapshots'] } as const
+export const ONLY_WITH_SNAPSHOTS = { compaction: ['snapshots'] } as const
 
 export const raftSnapshotSettings = {
   compaction: {
@@ -19,11 +19,11 @@ export const raftSnapshotSettings = {
     unit: 'entries',
     help: 'With a shorter interval, logs stay shorter, but a slow follower needs a snapshot more often.',
     isFixed: true,
-    only: onlyWithSnapshots,
+    only: ONLY_WITH_SNAPSHOTS,
   },
 } as const
 
-const section7 = { source: 'Ongaro & Ousterhout 2014, §7', only: onlyWithSnapshots }
+const section7 = { source: 'Ongaro & Ousterhout 2014, §7', only: ONLY_WITH_SNAPSHOTS }
 
 export const raftSnapshotSafetyRules = {
   'snapshot-only-applied': {
@@ -35,13 +35,13 @@ export const raftSnapshotSafetyRules = {
     title: 'Include the client sessions in a snapshot',
     why: 'A server that loads the snapshot applies a retried operation a second time.',
     source: 'Ongaro 2014, chapter 5',
-    only: onlyWithSnapshots,
+    only: ONLY_WITH_SNAPSHOTS,
   },
   'ignore-stale-snapshots': {
     title: 'Ignore a snapshot that is not beyond the commit index',
     why: 'A delayed snapshot sets the state machine back.',
     source: 'etcd’s Raft library; compare Ongaro & Ousterhout 2014, Figure 13, step 6',
-    only: onlyWithSnapshots,
+    only: ONLY_WITH_SNAPSHOTS,
   },
   'keep-matching-suffix': {
     title: 'Keep the entries that follow a matching snapshot',
@@ -50,7 +50,7 @@ export const raftSnapshotSafetyRules = {
   },
 }
 
-export const raftSnapshotSentences = {
+export const raftSnapshotNoteTemplates = {
   snapshotTaken: '{node} has applied entry {applied}. It takes a snapshot and discards its log up to entry {index}.',
   snapshotSent: '{follower} needs entries that {node} has discarded, so {node} sends its snapshot up to entry {index}.',
   snapshotInstalled: '{node} installs the snapshot up to entry {index} and discards its entire log.',

@@ -5,9 +5,9 @@ import { getStepSends } from '../../../core/protocol-kit/step-effects.ts'
 import type { RaftEventOf, RaftServerState } from './definitions.ts'
 import { applyRaftCommand, EMPTY_KEY_VALUE_STORE, type RaftKeyValueStore } from './key-value-state-machine.ts'
 import { changesRaftLogOrRole as filter } from './invariants.ts'
-import { getKeptOrDiscardedEntry } from './log-history.ts'
-import { getKeptRaftEntries } from './log.ts'
-import { onlyWithSnapshots as only } from './snapshot-definitions.ts'
+import { getEntryEvenIfCompacted } from './log-history.ts'
+import { getEntriesAfterSnapshot } from './log.ts'
+import { ONLY_WITH_SNAPSHOTS as only } from './snapshot-definitions.ts'
 
 /** Serializes a store's data. A list is represented by its length and last value, so that the cost does not grow. */
 const serializeData = ({ registers, lists }: RaftKeyValueStore): string =>
@@ -27,7 +27,7 @@ const snapshotEqualsReplay: Invariant<ChunkedList<RaftKeyValueStore>, RaftServer
     let state = stores
     for (let index = state.length + 1; index <= last; index++) {
       const store = chunkedListLast(state) ?? EMPTY_KEY_VALUE_STORE
-      const command = getKeptOrDiscardedEntry(log, index)?.command
+      const command = getEntryEvenIfCompacted(log, index)?.command
       state = chunkedListPush(
         state,
         command ? applyRaftCommand(store, index, command, !!rules['apply-once']).store : store,
@@ -84,7 +84,7 @@ const createMetric = (
 export const raftSnapshotMetrics = [
   ...[
     createMetric('longestLog', 'Longest log', 'entries', (longest, _event, _before, { context }) =>
-      Math.max(longest, getKeptRaftEntries(context.log).length),
+      Math.max(longest, getEntriesAfterSnapshot(context.log).length),
     ),
     createMetric('snapshotsInstalled', 'Snapshots installed', 'snapshots', (count, { type }, before, after) =>
       type === 'installSnapshot' && before.context.log !== after.context.log ? count + 1 : count,

@@ -9,9 +9,9 @@ import { expectViolationWithoutRule } from '../testing/rule-necessity-suite.ts'
 import { findViolatedChecks, workloadReadOp } from '../testing/scenario-builders.ts'
 import type { RaftRpc, RaftServerState } from './definitions.ts'
 import { EMPTY_KEY_VALUE_STORE } from './key-value-state-machine.ts'
-import { getKeptRaftEntries, getLastIncludedIndex } from './log.ts'
+import { getEntriesAfterSnapshot, getLastIncludedIndex } from './log.ts'
 import { protocol } from './protocol.ts'
-import { raftTestScenario, startElectionAt } from './testing/scenarios.ts'
+import { raftTestScenario, fireElectionTimerAt } from './testing/scenarios.ts'
 import { createTestRaftConfig, raftMemberIds, RaftServerHarness } from './testing/server-harness.ts'
 
 const getServer = (run: TestRun, id: string, ms?: number) => run.node(id, ms).state.context as RaftServerState
@@ -33,7 +33,7 @@ const hundredEntries = (script: readonly Intervention[], overrides: Partial<Scen
     endMs: 1500,
     quietMs: 100,
     workload: [{ atMs: 20, every: 10, untilMs: 1001, op: 'write', key: 'x' }],
-    script: [startElectionAt(0, 'n1'), ...script],
+    script: [fireElectionTimerAt(0, 'n1'), ...script],
     ...overrides,
     knobs: { electionTimeoutMs: [5000, 6000], compaction: 'snapshots', snapshotEvery: 40, ...overrides.knobs },
   })
@@ -79,7 +79,7 @@ describe('a snapshot every 40 entries', () => {
     })
     const workload = [...(scenario.workload ?? []), workloadReadOp(2400, { to: 'n2' })]
     const run = runTestScenario({ ...scenario, workload }, protocol)
-    expect(getKeptRaftEntries(getServer(run, 'n2', 1200).log).length).toBe(0)
+    expect(getEntriesAfterSnapshot(getServer(run, 'n2', 1200).log).length).toBe(0)
     expect([run.view('n2').kind, run.responses().at(-1), getServer(run, 'n3').commitIndex]).toEqual(['leader', 99, 101])
   })
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Value } from '../../../core/engine/protocol.ts'
-import { ackWholeLog, createTestLeader, RaftServerHarness } from './testing/server-harness.ts'
+import { ackWholeRaftLog, createTestLeader, RaftServerHarness } from './testing/server-harness.ts'
 import { getRaftVisuals } from './view.ts'
 
 const getItems = ({ state }: RaftServerHarness, key: 'log' | 'store') =>
@@ -14,10 +14,10 @@ describe('the state machine visual', () => {
   test('§5.3 shows committed writes only', () => {
     const server = createTestLeader().request('c1', 'a', 'write', 'x', 1, 1)
     expect(describeStore(server)).toEqual([])
-    ackWholeLog(server)
+    ackWholeRaftLog(server)
     expect(describeStore(server)).toEqual(['x = 1 by a'])
     expect(describeStore(server.request('c1', 'b', 'write', 'x', 2, 2))).toEqual(['x = 1 by a'])
-    expect(getItems(ackWholeLog(server), 'store')).toEqual([
+    expect(getItems(ackWholeRaftLog(server), 'store')).toEqual([
       { at: 'x', text: '2', state: 'sure', description: 'x = 2, written by entry 3 (term 1); committed.', op: 'b' },
     ])
   })
@@ -25,7 +25,7 @@ describe('the state machine visual', () => {
   test('attributes a value to its write, not to a later read or failed cas', () => {
     const server = createTestLeader()
     const execute = (id: string, op: string, key: string, value: Value, serial: number) =>
-      ackWholeLog(server.request('c1', id, op, key, value, serial))
+      ackWholeRaftLog(server.request('c1', id, op, key, value, serial))
     execute('a', 'write', 'x', 1, 1)
     execute('b', 'cas', 'x', [1, 2], 2)
     execute('c', 'cas', 'x', [1, 3], 3)

@@ -8,7 +8,7 @@ import type { ClientServerMessage } from '../../../core/protocol-kit/client-mess
 import { notInClusterNodeView } from '../../../core/protocol-kit/unjoined-node.ts'
 import { countQuorumVotes, majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import {
-  getKeptRaftEntries,
+  getEntriesAfterSnapshot,
   isCandidateLogUpToDate,
   formatRaftCommand,
   formatRaftCommandValue,
@@ -16,7 +16,7 @@ import {
   type RaftEntry,
   type RaftLog,
 } from './log.ts'
-import { getKeptOrDiscardedEntry } from './log-history.ts'
+import { getEntryEvenIfCompacted } from './log-history.ts'
 import { isSelfOutsideClusterConfig } from './rules/all-servers.ts'
 import { parseCasArgs, readStateMachineKey, type RaftCommand } from './key-value-state-machine.ts'
 import type { RaftRpc, RaftServerState } from './definitions.ts'
@@ -79,7 +79,7 @@ function getStoreItems({ log, commitIndex, stateMachine }: RaftServerState): rea
   const noEffect = new Set(stateMachine.noEffectIndexes)
   const items: CollectionVisualItem[] = []
   for (let index = commitIndex; index > 0 && remainingKeys.size > 0; index--) {
-    const entry = getKeptOrDiscardedEntry(log, index)
+    const entry = getEntryEvenIfCompacted(log, index)
     if (!entry?.command || noEffect.has(index)) continue
     const { id, key, op } = entry.command
     const isList = stateMachine.lists[key] !== undefined
@@ -149,7 +149,7 @@ const itemCache = new WeakMap<readonly RaftEntry[], readonly CollectionVisualIte
 
 /** Returns the display items of a log. Caches each full chunk whose entries are all committed, as it never changes. */
 function getLogItemChunks({ log, commitIndex }: RaftServerState): readonly (readonly CollectionVisualItem[])[] {
-  const { full, tail, length } = getKeptRaftEntries(log)
+  const { full, tail, length } = getEntriesAfterSnapshot(log)
   let end = log.length - length
   return [...full, tail].map((chunk) => {
     const start = end

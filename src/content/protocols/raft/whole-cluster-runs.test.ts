@@ -7,10 +7,10 @@ import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { partitionNetworkAt, crashAt, restartAt, healAt, cutLinkAt } from '../testing/intervention-builders.ts'
 import { readEtcdRaftTestTable, testOwnAndThirdPartyCases } from '../../../testing/third-party-cases.ts'
-import { getKeptRaftEntries } from './log.ts'
+import { getEntriesAfterSnapshot } from './log.ts'
 import { protocol } from './protocol.ts'
 import type { RaftConfig, RaftServerState } from './definitions.ts'
-import { raftAppendTestOp, startElectionAt, raftTestScenario } from './testing/scenarios.ts'
+import { raftAppendTestOp, fireElectionTimerAt, raftTestScenario } from './testing/scenarios.ts'
 
 /** Cluster scenarios from the Raft paper and from the tests of etcd and HashiCorp Raft. */
 
@@ -20,7 +20,7 @@ function summarizeServers({ nodes }: WorldSnapshot) {
   const summarize = ({ leaf, context: { currentTerm, log, commitIndex } }: NodeState<RaftServerState>) => ({
     role: leaf.path,
     term: currentTerm,
-    terms: chunkedListSlice(getKeptRaftEntries(log)).map(({ term }) => term),
+    terms: chunkedListSlice(getEntriesAfterSnapshot(log)).map(({ term }) => term),
     commitIndex,
   })
   return Object.fromEntries(servers.map((server) => [server.id, summarize(server)]))
@@ -43,7 +43,7 @@ const nodesWithDisks = (...disks: (ReturnType<typeof diskOf> | undefined)[]): Sc
 
 describe('§5.2 elections', () => {
   test('the first candidate becomes leader and the others follow', () => {
-    const scenario = raftTestScenario({ script: [startElectionAt(10, 'n2')], endMs: 100 })
+    const scenario = raftTestScenario({ script: [fireElectionTimerAt(10, 'n2')], endMs: 100 })
     const summary = serversAfter(scenario)
     expect([summary['n1']?.role, summary['n2']?.role, summary['n3']?.role]).toEqual(['follower', 'leader', 'follower'])
     expect(summary['n2']).toMatchObject({ term: 1, terms: [1], commitIndex: 1 })
@@ -75,10 +75,10 @@ describe('§5.2 elections', () => {
       const last = `n${servers.length}`
       const script = [
         cutLinkAt(0, 'n1', last),
-        startElectionAt(10, 'n1'),
-        startElectionAt(50, last),
+        fireElectionTimerAt(10, 'n1'),
+        fireElectionTimerAt(50, last),
         healAt(101),
-        startElectionAt(102, last),
+        fireElectionTimerAt(102, last),
       ]
       // Just before the leader's next heartbeat could bring the missing entry.
       const scenario = raftTestScenario({ nodes: servers.length, script, knobs: { preVote } })
@@ -94,7 +94,7 @@ describe('§5.4.1 the election restriction', () => {
   test('a candidate that lacks entries stored on a majority is not elected', () => {
     const scenario = raftTestScenario({
       nodes: nodesWithDisks(undefined, diskOf([1]), diskOf([1]), diskOf([1, 1]), undefined),
-      script: [startElectionAt(10, 'n1')],
+      script: [fireElectionTimerAt(10, 'n1')],
       endMs: 100,
     })
     expect(serversAfter(scenario)['n1']).toMatchObject({ role: 'follower', term: 1 })
@@ -111,7 +111,7 @@ describe('§5.4.1 the election restriction', () => {
     ({ logs, final }) => {
       const scenario = raftTestScenario({
         nodes: nodesWithDisks(...logs.map((log, i) => (i < 2 ? diskOf(log) : diskOf(log, 2, 'n3')))),
-        script: [startElectionAt(10, 'n1'), startElectionAt(100, 'n1')],
+        script: [fireElectionTimerAt(10, 'n1'), fireElectionTimerAt(100, 'n1')],
         endMs: 500,
       })
       expect(serversAt(scenario, 90)['n1']).toMatchObject({ role: 'follower', term: 2 })
@@ -145,7 +145,7 @@ describe('§5.3 a new leader repairs a follower’s log (Figure 7)', () => {
       nodes: nodesWithDisks(diskOf(leader, leaderTerm - 1), diskOf(follower, leaderTerm - 1), undefined),
       script: [
         { atMs: 5, do: 'cut', from: 'n1', to: 'n3', oneWay: true, type: 'appendEntries' },
-        startElectionAt(10, 'n1'),
+        fireElectionTimerAt(10, 'n1'),
       ],
       endMs: 1000,
     })
@@ -178,11 +178,11 @@ test('§5.4.2 commits entries of earlier terms only with an entry of the current
     nodes: 5,
     clients: 2,
     script: [
-      startElectionAt(10, 'n1'),
+      fireElectionTimerAt(10, 'n1'),
       ...['n3', 'n4', 'n5'].map((to) => ({ atMs: 100, do: 'cut' as const, from: 'n1', to })),
       healAt(400),
       ...others.map((to) => ({ atMs: 401, do: 'cut' as const, from: 'n2', to, oneWay: true, type: 'appendEntries' })),
-      startElectionAt(405, 'n2'),
+      fireElectionTimerAt(405, 'n2'),
       healAt(600),
     ],
     workload: [
@@ -223,7 +223,7 @@ describe('§6 and thesis §6.2 partitioned servers', () => {
       raftTestScenario({
         nodes: 5,
         knobs: { ...knobs, checkQuorum },
-        script: [startElectionAt(200, 'n1'), partitionNetworkAt(500, 'n1', 'n2 n3 n4 n5')],
+        script: [fireElectionTimerAt(200, 'n1'), partitionNetworkAt(500, 'n1', 'n2 n3 n4 n5')],
         endMs: 1100,
       })
     expect(serversAt(isolatedLeader(true), 860)['n1']?.role).toBe('follower')
@@ -233,7 +233,7 @@ describe('§6 and thesis §6.2 partitioned servers', () => {
   test('a server in contact with the leader ignores a candidate and keeps its term', () => {
     const scenario = raftTestScenario({
       knobs: { checkQuorum: true },
-      script: [startElectionAt(10, 'n1'), startElectionAt(300, 'n2')],
+      script: [fireElectionTimerAt(10, 'n1'), fireElectionTimerAt(300, 'n2')],
       endMs: 315,
     })
     expect(serversAfter(scenario)).toMatchObject({ n2: { term: 2 }, n3: { term: 1 }, n1: { term: 1, role: 'leader' } })
@@ -243,10 +243,10 @@ describe('§6 and thesis §6.2 partitioned servers', () => {
     const scenario = raftTestScenario({
       knobs: { ...knobs, checkQuorum: true },
       script: [
-        startElectionAt(150, 'n1'),
+        fireElectionTimerAt(150, 'n1'),
         partitionNetworkAt(200, 'n1', 'n2 n3'),
-        startElectionAt(210, 'n3'),
-        startElectionAt(240, 'n3'),
+        fireElectionTimerAt(210, 'n3'),
+        fireElectionTimerAt(240, 'n3'),
         healAt(260),
       ],
       endMs: 2000,
@@ -260,7 +260,7 @@ describe('§6 and thesis §6.2 partitioned servers', () => {
     const oneBadLink = (preVote: boolean) =>
       raftTestScenario({
         knobs: { ...knobs, preVote },
-        script: [startElectionAt(10, 'n3'), cutLinkAt(300, 'n1', 'n3')],
+        script: [fireElectionTimerAt(10, 'n3'), cutLinkAt(300, 'n1', 'n3')],
         endMs: 4000,
       })
     expect(serversAfter(oneBadLink(true))['n3']).toMatchObject({ role: 'leader', term: 1 })
@@ -273,7 +273,11 @@ describe('thesis §6.4 reads from a stale leader', () => {
     raftTestScenario({
       clients: 2,
       knobs: { electionTimeoutMs: [150, 300], readMode },
-      script: [startElectionAt(10, 'n1'), partitionNetworkAt(500, 'n1 c1', 'n2 n3 c2'), startElectionAt(800, 'n2')],
+      script: [
+        fireElectionTimerAt(10, 'n1'),
+        partitionNetworkAt(500, 'n1 c1', 'n2 n3 c2'),
+        fireElectionTimerAt(800, 'n2'),
+      ],
       workload: [
         { atMs: 100, op: 'write', key: 'x', value: 1 },
         { atMs: 1200, op: 'write', key: 'x', value: 2, client: 'c2', to: 'n2' },
@@ -300,7 +304,7 @@ describe('thesis §6.4 reads from a stale leader', () => {
       knobs: { readMode: 'readIndex' },
       script: [
         ...others.map((to) => ({ atMs: 5, do: 'cut' as const, from: 'n1', to, oneWay: true, type: 'appendEntries' })),
-        startElectionAt(20, 'n1'),
+        fireElectionTimerAt(20, 'n1'),
         healAt(55),
       ],
       workload: [{ atMs: 45, op: 'read', key: 'list' }, raftAppendTestOp(58, 'z', { client: 'c2' })],
@@ -334,7 +338,7 @@ test('hashicorp: delayed RequestVote messages do not violate safety or lose requ
 test('a follower with a full disk acknowledges nothing, even in a burst after a pause', () => {
   const scenario = raftTestScenario({
     script: [
-      startElectionAt(10, 'n1'),
+      fireElectionTimerAt(10, 'n1'),
       cutLinkAt(100, 'n1', 'n3'),
       { atMs: 105, do: 'pause', node: 'n2' },
       { atMs: 105, do: 'diskFull', node: 'n2', on: true },

@@ -37,7 +37,7 @@ export const protocol = defineProtocol(recordAppendSpec, rules, {
       primary: {
         initial: 'idle',
         on: {
-          request: [{ guard: 'isReadRequest', actions: 'serveFileRead' }, { actions: 'handleRecordAppend' }],
+          request: [{ guard: 'isGfsReadRequest', actions: 'serveFileRead' }, { actions: 'handleRecordAppend' }],
         },
         states: {
           idle: { always: { guard: 'hasPendingAppends', target: 'replicating' } },
@@ -50,7 +50,7 @@ export const protocol = defineProtocol(recordAppendSpec, rules, {
       secondary: {
         on: {
           put: { actions: 'writeRecordAtOffset' },
-          request: [{ guard: 'isReadRequest', actions: 'serveFileRead' }, { actions: 'redirectToGfsPrimary' }],
+          request: [{ guard: 'isGfsReadRequest', actions: 'serveFileRead' }, { actions: 'redirectToGfsPrimary' }],
         },
       },
     },

@@ -13,7 +13,7 @@ const { note, send } = recordAppendSpec
 export const isPrimaryChunkserver = ({ self, members }: ChunkserverState): boolean => members[0] === self
 export const hasPendingAppends = ({ pending }: ChunkserverState): boolean => pending.length > 0
 export const hasNoPendingAppends = (server: ChunkserverState): boolean => !hasPendingAppends(server)
-export const isReadRequest = (_server: ChunkserverState, { message }: GfsEventOf<'request'>): boolean =>
+export const isGfsReadRequest = (_server: ChunkserverState, { message }: GfsEventOf<'request'>): boolean =>
   message.op === 'read'
 
 /**

@@ -64,7 +64,7 @@ export const protocol = defineProtocol(transactionIsolationSpec, rules, {
         initial: 'quiet',
         on: {
           statement: [
-            { guard: 'isBeginStatement', actions: 'beginTxn' },
+            { guard: 'isBeginStatement', actions: 'beginServerTxn' },
             { guard: 'isStatementForUnknownTxn', actions: 'replyUnknownTxn' },
             { guard: 'isNextTxnStatement', actions: 'handleTxnStatement' },
           ],
@@ -105,7 +105,7 @@ export const protocol = defineProtocol(transactionIsolationSpec, rules, {
         ],
       },
       states: {
-        idle: { on: { op: { target: 'asking', actions: 'beginTxn' } } },
+        idle: { on: { op: { target: 'asking', actions: 'beginClientTxn' } } },
         asking: {
           on: {
             result: [

@@ -7,7 +7,7 @@ import {
   getIsolationLevelInStep,
   type MvccPseudocodeStep as Step,
 } from './executed-statements.ts'
-import { levelReadsSnapshot, usesSnapshotIsolation } from './mvcc-store.ts'
+import { isolationLevelUsesSnapshot, usesSnapshotIsolation } from './mvcc-store.ts'
 
 const READS_SNAPSHOT = 'only:level=repeatable_read,snapshot,serializable'
 const SSI = 'only:level=serializable'
@@ -88,7 +88,7 @@ const describeReads = (step: Step, isLevel: (level: DatabaseIsolationLevel) => b
       .filter(({ isLocking, level }) => !isLocking && isLevel(level))
       .map(
         ({ txn, level, rows }) =>
-          `T${txn}${levelReadsSnapshot(level) ? ` (snapshot ${getSnapshot(step, txn)})` : ''} reads ${rows}`,
+          `T${txn}${isolationLevelUsesSnapshot(level) ? ` (snapshot ${getSnapshot(step, txn)})` : ''} reads ${rows}`,
       ),
   )
 
@@ -112,12 +112,15 @@ const statementEvaluators = {
     const [first] = getStepNotes(step, 'looks', 'writes', 'waits')
     const number = Number(first?.['txn'])
     if (!first || (step.before.txns.find((txn) => txn.number === number)?.snapshot ?? null) !== null) return false
-    return levelReadsSnapshot(getIsolationLevelInStep(step, number)) && `T${number}.snapshot is ${step.before.commits}`
+    return (
+      isolationLevelUsesSnapshot(getIsolationLevelInStep(step, number)) &&
+      `T${number}.snapshot is ${step.before.commits}`
+    )
   },
   hasRead: (step: Step) => getExecutedTxnStatements(step).some(({ isLocking }) => !isLocking),
   readLatest: (step: Step) => describeReads(step, (level) => level === 'read uncommitted'),
   readCommitted: (step: Step) => describeReads(step, (level) => level === 'read committed'),
-  readSnapshot: (step: Step) => describeReads(step, levelReadsSnapshot),
+  readSnapshot: (step: Step) => describeReads(step, isolationLevelUsesSnapshot),
   needsLock: (step: Step) =>
     getLockingStatements(step).length + getStepNotes(step, 'waits', 'abortsDeadlock', 'abortsChanged').length > 0,
   waitsFor: (step: Step) =>

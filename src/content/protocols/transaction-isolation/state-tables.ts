@@ -15,7 +15,7 @@ import type {
   TransactionMessage,
   TxnAbortReason,
 } from './definitions.ts'
-import { levelReadsSnapshot } from './mvcc-store.ts'
+import { isolationLevelUsesSnapshot } from './mvcc-store.ts'
 import { formatTxnStatement } from './view.ts'
 
 const MAX_ROWS = 40
@@ -65,7 +65,7 @@ function getTransactionTable({ txns, finished }: MvccDatabaseState, isSerializab
   const hasConflicts = isSerializable || txns.some(({ level }) => level === 'serializable')
   const getRow = (number: number, status: string): StateTableRow => {
     const txn = txns.find((other) => other.number === number)
-    const snapshot = txn && levelReadsSnapshot(txn.level) ? txn.snapshot : null
+    const snapshot = txn && isolationLevelUsesSnapshot(txn.level) ? txn.snapshot : null
     const conflicts = hasConflicts ? [formatTxns(txn?.outConflicts ?? [])] : []
     return { label: `T${number}`, cells: [txn?.client ?? '–', status, String(snapshot ?? '–'), ...conflicts] }
   }

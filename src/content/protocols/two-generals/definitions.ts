@@ -101,4 +101,4 @@ export const twoGeneralsSpec = defineProtocolSpec({
 export type TwoGeneralsConfig = ProtocolConfigOf<typeof twoGeneralsSpec>
 export type TwoGeneralsEvent = ProtocolEventOf<typeof twoGeneralsSpec>
 export type TwoGeneralsMessageEvent = Extract<TwoGeneralsEvent, { readonly type: 'attack' | 'ack' }>
-export type TwoGeneralsResult = HandlerResult<TwoGeneralsState>
+export type TwoGeneralsHandlerResult = HandlerResult<TwoGeneralsState>

@@ -4,7 +4,7 @@ import { twoGeneralsInvariants, twoGeneralsMetrics } from './invariants.ts'
 import * as rules from './rules.ts'
 import { getTwoGeneralsVisuals, labelTwoGeneralsMessage, viewTwoGeneralsNode } from './view.ts'
 
-const onMessageAtNight = { guard: 'isFromThisNight', actions: 'receiveGeneralsMessage' } as const
+const onMessageAtNight = { guard: 'isFromCurrentExchange', actions: 'receiveGeneralsMessage' } as const
 
 /**
  * One attempt at the Two Generals problem (Akkoyunlu, Ekanadham & Huber 1975; Gray 1978): k messages in turn, and a
@@ -50,19 +50,21 @@ export const protocol = defineProtocol(twoGeneralsSpec, rules, {
   chart: {
     initial: 'idle',
     on: {
-      op: { target: '.undecided', actions: 'beginNight' },
-      attack: { actions: 'ignoreLateMessage' },
-      ack: { actions: 'ignoreLateMessage' },
+      op: { target: '.undecided', actions: 'startTwoGeneralsExchange' },
+      attack: { actions: 'ignoreLateMessenger' },
+      ack: { actions: 'ignoreLateMessenger' },
     },
     states: {
-      idle: { on: { start: { guard: 'isFirstBoot', target: 'undecided', actions: 'beginNight' } } },
+      idle: {
+        on: { start: { guard: 'isFirstTwoGeneralsBoot', target: 'undecided', actions: 'startTwoGeneralsExchange' } },
+      },
       undecided: {
         on: {
           attack: onMessageAtNight,
           ack: onMessageAtNight,
           dawnTimeout: [
-            { guard: 'hasReceivedAll', target: 'attacking', actions: 'attackAtDawn' },
-            { target: 'notAttacking', actions: 'stayInCamp' },
+            { guard: 'hasAllGeneralsMessages', target: 'attacking', actions: 'attackAtDawn' },
+            { target: 'notAttacking', actions: 'decideNotToAttack' },
           ],
         },
       },

@@ -4,7 +4,7 @@ import type { TwoGeneralsMessageEvent, TwoGeneralsState } from './definitions.ts
 
 const text = `
 # At night
-when night falls                            @ do:beginNight
+when night falls                            @ do:startTwoGeneralsExchange
   set a timer for dawn                      @ eval:dawn
   the first general sends ATTACK            @ send:attack eval:copies
 on message i (ATTACK is message 1)          @ on:attack | on:ack
@@ -16,7 +16,7 @@ on message i (ATTACK is message 1)          @ on:attack | on:ack
 when the timer expires                      @ on:dawnTimeout
   if every expected message has arrived     @ eval:hasAll
     attack
-  otherwise do not attack                   @ do:stayInCamp
+  otherwise do not attack                   @ do:decideNotToAttack
 `
 
 type Step = PseudocodeStep<TwoGeneralsState, TwoGeneralsMessageEvent>

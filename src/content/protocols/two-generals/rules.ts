@@ -5,7 +5,12 @@ import {
   getMissingGeneralsMessages,
   twoGeneralsSpec,
 } from './definitions.ts'
-import type { TwoGeneralsEvent, TwoGeneralsMessageEvent, TwoGeneralsResult, TwoGeneralsState } from './definitions.ts'
+import type {
+  TwoGeneralsEvent,
+  TwoGeneralsMessageEvent,
+  TwoGeneralsHandlerResult,
+  TwoGeneralsState,
+} from './definitions.ts'
 
 const { note, send } = twoGeneralsSpec
 const startDeadline = createDeadlineStarter(twoGeneralsSpec)
@@ -15,9 +20,12 @@ const sendCopies = ({ other }: TwoGeneralsState, number: number, { mono, config 
     send(other, { type: number === 1 ? 'attack' : 'ack', number, sentAt: mono }),
   )
 
-export const isFirstBoot = ({ hasCrashed }: TwoGeneralsState): boolean => !hasCrashed
+export const isFirstTwoGeneralsBoot = ({ hasCrashed }: TwoGeneralsState): boolean => !hasCrashed
 
-export const beginNight = (general: TwoGeneralsState, event: TwoGeneralsEvent): TwoGeneralsResult => ({
+export const startTwoGeneralsExchange = (
+  general: TwoGeneralsState,
+  event: TwoGeneralsEvent,
+): TwoGeneralsHandlerResult => ({
   patch: { received: 0, nightStartedAt: event.mono },
   effects: [
     startDeadline('dawn', event.config.nightMs),
@@ -25,10 +33,15 @@ export const beginNight = (general: TwoGeneralsState, event: TwoGeneralsEvent): 
   ],
 })
 
-export const isFromThisNight = ({ nightStartedAt }: TwoGeneralsState, { message }: TwoGeneralsMessageEvent): boolean =>
-  message.sentAt >= nightStartedAt
+export const isFromCurrentExchange = (
+  { nightStartedAt }: TwoGeneralsState,
+  { message }: TwoGeneralsMessageEvent,
+): boolean => message.sentAt >= nightStartedAt
 
-export function receiveGeneralsMessage(general: TwoGeneralsState, event: TwoGeneralsMessageEvent): TwoGeneralsResult {
+export function receiveGeneralsMessage(
+  general: TwoGeneralsState,
+  event: TwoGeneralsMessageEvent,
+): TwoGeneralsHandlerResult {
   const { number } = event.message
   const name = getGeneralsMessageName(number)
   if (number <= general.received) return { effects: [note('ignoresCopy', { name }, 'routine')] }
@@ -42,19 +55,20 @@ export function receiveGeneralsMessage(general: TwoGeneralsState, event: TwoGene
   }
 }
 
-export const ignoreLateMessage = (
+export const ignoreLateMessenger = (
   _general: TwoGeneralsState,
   { message }: TwoGeneralsMessageEvent,
-): TwoGeneralsResult => ({
+): TwoGeneralsHandlerResult => ({
   effects: [note('tooLate', { name: getGeneralsMessageName(message.number) })],
 })
 
-export const hasReceivedAll = (general: TwoGeneralsState): boolean => getMissingGeneralsMessages(general).length === 0
+export const hasAllGeneralsMessages = (general: TwoGeneralsState): boolean =>
+  getMissingGeneralsMessages(general).length === 0
 
-export const attackAtDawn = ({ due }: TwoGeneralsState): TwoGeneralsResult => ({
+export const attackAtDawn = ({ due }: TwoGeneralsState): TwoGeneralsHandlerResult => ({
   effects: [note(due.length > 0 ? 'attacks' : 'attacksUnconfirmed')],
 })
 
-export const stayInCamp = (general: TwoGeneralsState): TwoGeneralsResult => ({
+export const decideNotToAttack = (general: TwoGeneralsState): TwoGeneralsHandlerResult => ({
   effects: [note('staysInCamp', { name: getGeneralsMessageName(getMissingGeneralsMessages(general)[0] ?? 1) })],
 })

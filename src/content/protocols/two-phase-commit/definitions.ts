@@ -2,8 +2,12 @@ import { emptyChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { NodeBootInfo, Micros, NodeId } from '../../../core/engine/protocol.ts'
 import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ProtocolConfigOf, HandlerResult, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
-import { onlyThreePhase, threePhaseSentences } from './three-phase/definitions.ts'
-import type { PreDecisionState, TerminationRound, ThreePhaseCommitMessage } from './three-phase/definitions.ts'
+import { ONLY_THREE_PHASE_COMMIT, threePhaseNoteTemplates } from './three-phase/definitions.ts'
+import type {
+  PreCommitOrAbortState,
+  TerminationProtocolState,
+  ThreePhaseCommitMessage,
+} from './three-phase/definitions.ts'
 import type { TxnRecords } from './txn-records.ts'
 
 /** Phase 1: the coordinator asks a participant to vote on its part of a transaction. */
@@ -99,7 +103,7 @@ interface PreparedRecord {
   /** The other banks that take part in the transaction. */
   readonly others: readonly NodeId[]
   /** Set in three-phase commit once the bank is no longer uncertain. */
-  readonly state?: PreDecisionState
+  readonly state?: PreCommitOrAbortState
 }
 
 export interface CommitVotingRound extends Transfer {
@@ -116,7 +120,7 @@ export interface TwoPhaseCommitServer {
   readonly queue: readonly Transfer[]
   /** In three-phase commit, the banks that have sent the coordinator an ACK, or that have asked it after a restart. */
   readonly responders?: readonly NodeId[]
-  readonly termination?: TerminationRound
+  readonly termination?: TerminationProtocolState
   /** Participant state: the reads that are waiting for the account's lock. */
   readonly blockedReaders: readonly BlockedBalanceRead[]
 }
@@ -136,7 +140,7 @@ export const nextTxnIdBlockStart = (lastTxn: number): number =>
   (Math.floor(lastTxn / TXN_BLOCK_SIZE) + 1) * TXN_BLOCK_SIZE
 
 /** Returns the transaction numbers after the last multiple of 100, up to `lastTxn`: 203 gives 201, 202, 203. */
-export function getTxnIdsSinceLastHundred(lastTxn: number): readonly number[] {
+export function getTxnIdsInCurrentBlock(lastTxn: number): readonly number[] {
   const first = nextTxnIdBlockStart(lastTxn) - TXN_BLOCK_SIZE + 1
   return Array.from({ length: Math.max(0, lastTxn - first + 1) }, (_, i) => first + i)
 }
@@ -208,7 +212,7 @@ export const twoPhaseCommitSpec = defineProtocolSpec({
       label: 'Majority termination',
       help: 'A new coordinator needs a majority of the participants. This keeps atomicity during a partition, but a minority blocks.',
       isFixed: true,
-      only: onlyThreePhase,
+      only: ONLY_THREE_PHASE_COMMIT,
     },
   },
   safety: {
@@ -234,7 +238,7 @@ export const twoPhaseCommitSpec = defineProtocolSpec({
       title: 'Wait for the ACKs of PRE-COMMIT before committing',
       why: 'One bank can commit while the others are uncertain. If it crashes together with the coordinator, the others abort.',
       source: 'Skeen 1981, Nonblocking Commit Protocols',
-      only: onlyThreePhase,
+      only: ONLY_THREE_PHASE_COMMIT,
     },
   },
   sentences: {
@@ -265,7 +269,7 @@ export const twoPhaseCommitSpec = defineProtocolSpec({
       '{node} receives Commit for T{txn} from {from}, but it has no record of voting yes. Its half of the transfer is not applied.',
     stillOwes: '{node} restarts and finds its yes vote for T{txn} on disk, so it asks for the decision.',
 
-    ...threePhaseSentences,
+    ...threePhaseNoteTemplates,
   },
 })
 

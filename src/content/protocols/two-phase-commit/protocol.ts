@@ -4,7 +4,7 @@ import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-f
 import { twoPhaseInvariants, twoPhaseMetrics } from './invariants.ts'
 import * as reads from './reads.ts'
 import * as twoPhase from './rules.ts'
-import { threePhaseCoordinatorState, threePhaseParticipantState } from './three-phase/chart.ts'
+import { threePhaseCoordinatorChart, threePhaseParticipantChart } from './three-phase/chart.ts'
 import * as coordinator from './three-phase/coordinator-rules.ts'
 import { threePhaseInvariants, threePhaseMetrics } from './three-phase/invariants.ts'
 import * as participant from './three-phase/participant-rules.ts'
@@ -102,10 +102,10 @@ export const protocol = defineProtocol(twoPhaseCommitSpec, rules, {
           start: [
             { guard: 'hasPreCommitRecord', target: 'threePhaseCoordinator.asking', actions: 'recoverPreCommitted' },
             { guard: 'isThreePhaseCoordinator', target: 'threePhaseCoordinator', actions: 'recoverCoordinator' },
-            { guard: 'canRejoin', target: 'threePhaseBank.undecided', actions: 'rejoinUndecidedTxn' },
+            { guard: 'canRejoinUndecidedTxn', target: 'threePhaseBank.undecided', actions: 'rejoinUndecidedTxn' },
             { guard: 'mustAskForDecision', target: 'threePhaseBank.recovering', actions: 'recoverInDoubt' },
-            { guard: 'isThreePhase', target: 'threePhaseBank' },
-            { guard: 'isCoordinator', target: 'coordinator', actions: 'recoverCoordinator' },
+            { guard: 'usesThreePhaseCommit', target: 'threePhaseBank' },
+            { guard: 'isTxnCoordinator', target: 'coordinator', actions: 'recoverCoordinator' },
             { guard: 'isInDoubt', target: 'bank.inDoubt', actions: 'recoverInDoubt' },
             { target: 'bank' },
           ],
@@ -133,8 +133,8 @@ export const protocol = defineProtocol(twoPhaseCommitSpec, rules, {
           },
         },
       },
-      threePhaseCoordinator: threePhaseCoordinatorState,
-      threePhaseBank: threePhaseParticipantState,
+      threePhaseCoordinator: threePhaseCoordinatorChart,
+      threePhaseBank: threePhaseParticipantChart,
       bank: {
         initial: 'free',
         on: { inquiry: { actions: 'answerPeerOutcomeInquiry' } },

@@ -3,10 +3,10 @@ import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../..
 import type { TwoPhaseCommitServer, TwoPhaseConfig, TwoPhaseEventOf, TwoPhaseInputEvent } from './definitions.ts'
 import { canVoteYes } from './rules.ts'
 import {
-  getThreePhaseModel,
-  threePhaseCommitText,
-  threePhaseEvaluators,
-  threePhaseRecoveryText,
+  getThreePhaseSystemModel,
+  threePhaseCommitPseudocode,
+  threePhasePseudocodeEvaluators,
+  threePhaseRecoveryPseudocode,
 } from './three-phase/pseudocode-parts.ts'
 import { formatBalanceChange } from './view.ts'
 import { findTxnRecord } from './txn-records.ts'
@@ -37,7 +37,7 @@ participant in doubt, on the decision             @ do:applyGlobalDecision only:
   on Abort, discard the change                    @ note:obeysAbort
   write the outcome to disk, unlock the account, serve waiting reads
 
-${threePhaseCommitText}
+${threePhaseCommitPseudocode}
 
 # Missing decision
 participant in doubt, on timeout                  @ on:doubtTimeout in:bank.inDoubt eval:waited only:algorithm=two-phase
@@ -62,7 +62,7 @@ participant, on restart with a yes vote on disk, keep the lock and ask for the d
 participant, on Prepare after it has voted or aborted, vote accordingly   @ do:voteNo send:vote !set:disk
 participant, on Commit for a transaction that is not prepared      @ do:handleLateTxnDecision send:done
   send Ack, apply nothing                         @ eval:lateCommit
-${threePhaseRecoveryText}
+${threePhaseRecoveryPseudocode}
 
 ## Client requests
 coordinator, queue a transfer while it is busy    @ do:handleTransferRequest set:queue !do:startCommitVoting
@@ -127,12 +127,12 @@ const participantEvaluators = {
 export const pseudocode: Pseudocode = {
   model: (config: TwoPhaseConfig) =>
     config.algorithm === 'three-phase'
-      ? getThreePhaseModel(config)
+      ? getThreePhaseSystemModel(config)
       : {
           timing: 'asynchronous; a timeout can abort a transaction but never commit it',
           links: 'may lose, duplicate and reorder messages',
           failures: 'crash-recovery; a coordinator crash can block the participants',
         },
   text,
-  evaluators: { ...coordinatorEvaluators, ...participantEvaluators, ...threePhaseEvaluators },
+  evaluators: { ...coordinatorEvaluators, ...participantEvaluators, ...threePhasePseudocodeEvaluators },
 }

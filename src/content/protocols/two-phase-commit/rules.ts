@@ -14,7 +14,7 @@ export const respondToBankClient = (
   value?: Value,
 ): EngineEffect => send(client, { type: 'response', id, outcome, ...(value !== undefined && { value }) })
 
-export const isCoordinator = (server: TwoPhaseCommitServer): boolean => getTxnCoordinator(server) === server.self
+export const isTxnCoordinator = (server: TwoPhaseCommitServer): boolean => getTxnCoordinator(server) === server.self
 
 // Phase 1: voting
 

@@ -6,9 +6,9 @@ import type {
   StateTableDefinition,
   StateTableInput,
 } from '../../../core/engine/state-table-types.ts'
-import { getTxnIdsSinceLastHundred } from './definitions.ts'
+import { getTxnIdsInCurrentBlock } from './definitions.ts'
 import type { TwoPhaseCommitMessage, TwoPhaseCommitServer, TwoPhaseConfig } from './definitions.ts'
-import { isCoordinator } from './rules.ts'
+import { isTxnCoordinator } from './rules.ts'
 import { formatBalanceChange } from './view.ts'
 import { findTxnRecord, getShownTxnRecords, MAX_SHOWN_TXNS } from './txn-records.ts'
 
@@ -17,7 +17,7 @@ type Input = StateTableInput<TwoPhaseCommitServer, TwoPhaseConfig>
 /** Returns the numbers of the transactions that a server knows. */
 const getKnownTxns = ({ disk, voting }: TwoPhaseCommitServer): readonly number[] => [
   ...[...getShownTxnRecords(disk.commits), ...getShownTxnRecords(disk.outcomes)].map(({ txn }) => txn),
-  ...getTxnIdsSinceLastHundred(disk.lastTxn),
+  ...getTxnIdsInCurrentBlock(disk.lastTxn),
   ...[voting, disk.prepared].flatMap((open) => open?.txn ?? []),
 ]
 
@@ -27,7 +27,7 @@ function getCoordinatorCell({ disk, voting }: TwoPhaseCommitServer, txn: number)
     return { text: 'voting', detail: `${voting.yesVoters.length} yes`, status: 'open' }
   }
   if (findTxnRecord(disk.commits, txn)) return { text: 'commit', status: 'sure' }
-  return getTxnIdsSinceLastHundred(disk.lastTxn).includes(txn) ? { text: 'abort', status: 'out' } : null
+  return getTxnIdsInCurrentBlock(disk.lastTxn).includes(txn) ? { text: 'abort', status: 'out' } : null
 }
 
 function getParticipantCell(
@@ -70,7 +70,7 @@ function getTransactionTable(input: Input): StateTable {
     ],
     rows: input.servers.map(({ id, context }) => {
       const { balance, prepared } = context.disk
-      const cells = isCoordinator(context)
+      const cells = isTxnCoordinator(context)
         ? [...txns.map((txn) => getCoordinatorCell(context, txn)), null, null]
         : [
             ...txns.map((txn) => getParticipantCell(context, txn, input.config)),

@@ -4,7 +4,11 @@ import { crashAndRestart, crashAt, healAt, partitionNetworkAt, restartAt } from 
 import { expectViolationWithoutRule } from '../testing/rule-necessity-suite.ts'
 import { findViolatedChecks } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
-import { crashCoordinatorReaching, createThreePhaseRun, getTestBankIds } from './testing/three-phase-scenario.ts'
+import {
+  crashCoordinatorMidBroadcast,
+  createThreePhaseScenario,
+  getTestBankIds,
+} from './testing/three-phase-scenario.ts'
 import { bankTransferScenario, runTwoPhaseTransferTest } from './testing/transfer-scenario.ts'
 
 /** Returns each bank's state at a time, such as `committed aborted uncertain`. A crashed bank is `down`. */
@@ -19,7 +23,7 @@ test.each([2, 3, 4, 7])(
   'with %i participants, it takes 2N more messages and 2T more than two-phase commit',
   (banks) => {
     const costs = ['two-phase', 'three-phase'].map((algorithm) => {
-      const run = runTwoPhaseTransferTest(createThreePhaseRun(banks, [], { algorithm }))
+      const run = runTwoPhaseTransferTest(createThreePhaseScenario(banks, [], { algorithm }))
       const { request: _, response: __, ...counts } = Object.fromEntries(run.worldAt(2000).sentByType)
       return [counts, run.notes('obeysCommit')[0]]
     })
@@ -33,23 +37,27 @@ test.each([2, 3, 4, 7])(
 
 describe('the termination protocol', () => {
   test.each([
-    ['aborts if a participant has not voted', [crashCoordinatorReaching(105, 'n2', 'n3')], 'aborted aborted aborted'],
-    ['aborts if all are uncertain', [crashCoordinatorReaching(125)], 'aborted aborted aborted'],
-    ['commits if one is pre-committed', [crashCoordinatorReaching(125, 'n4')], 'committed committed committed'],
-    ['commits if one has committed', [crashCoordinatorReaching(145, 'n3')], 'committed committed committed'],
+    [
+      'aborts if a participant has not voted',
+      [crashCoordinatorMidBroadcast(105, 'n2', 'n3')],
+      'aborted aborted aborted',
+    ],
+    ['aborts if all are uncertain', [crashCoordinatorMidBroadcast(125)], 'aborted aborted aborted'],
+    ['commits if one is pre-committed', [crashCoordinatorMidBroadcast(125, 'n4')], 'committed committed committed'],
+    ['commits if one has committed', [crashCoordinatorMidBroadcast(145, 'n3')], 'committed committed committed'],
     [
       'aborts if the only pre-committed one crashes',
-      [crashCoordinatorReaching(125, 'n2'), crashAt(140, 'n2')],
+      [crashCoordinatorMidBroadcast(125, 'n2'), crashAt(140, 'n2')],
       'down aborted aborted',
     ],
     [
       'survives the crash of the new coordinator',
-      [crashCoordinatorReaching(125, 'n4'), crashAt(325, 'n2')],
+      [crashCoordinatorMidBroadcast(125, 'n4'), crashAt(325, 'n2')],
       'down committed committed',
     ],
     [
       'ignores a pre-committed participant that restarts',
-      [crashCoordinatorReaching(125, 'n2'), ...crashAndRestart(140, 'n2', 150)],
+      [crashCoordinatorMidBroadcast(125, 'n2'), ...crashAndRestart(140, 'n2', 150)],
       'aborted aborted aborted',
     ],
     ['is not needed if a participant crashes after its vote', [crashAt(125, 'n3')], 'committed down committed'],
@@ -59,13 +67,15 @@ describe('the termination protocol', () => {
       'committed committed committed',
     ],
   ])('%s', (_name, script, states) => {
-    const fields = createThreePhaseRun(3, script)
+    const fields = createThreePhaseScenario(3, script)
     expect(getBankStates(fields)).toBe(states)
     expect(findViolatedChecks(bankTransferScenario(fields), protocol)).toEqual([])
   })
 
   test('runs on the lowest running participant', () => {
-    const run = runTwoPhaseTransferTest(createThreePhaseRun(4, [crashCoordinatorReaching(125), crashAt(130, 'n2')]))
+    const run = runTwoPhaseTransferTest(
+      createThreePhaseScenario(4, [crashCoordinatorMidBroadcast(125), crashAt(130, 'n2')]),
+    )
     expect(run.notes('takesOver')).toEqual(['takesOver n3@512'])
   })
 
@@ -73,19 +83,19 @@ describe('the termination protocol', () => {
     [[], 'failed'],
     [['n3'], 'ok'],
   ])('a restarted coordinator whose PRE-COMMIT reached %j reports the participants’ decision', (reaching, outcome) => {
-    const script = [crashCoordinatorReaching(125, ...reaching), restartAt(150, 'n1')]
-    expect(runTwoPhaseTransferTest(createThreePhaseRun(2, script)).outcomes()).toEqual([outcome])
+    const script = [crashCoordinatorMidBroadcast(125, ...reaching), restartAt(150, 'n1')]
+    expect(runTwoPhaseTransferTest(createThreePhaseScenario(2, script)).outcomes()).toEqual([outcome])
   })
 })
 
 describe('a partition that isolates the only pre-committed participant', () => {
-  const script = [crashCoordinatorReaching(125, 'n2'), partitionNetworkAt(140, 'n2', 'n3 n4'), healAt(1000)]
+  const script = [crashCoordinatorMidBroadcast(125, 'n2'), partitionNetworkAt(140, 'n2', 'n3 n4'), healAt(1000)]
 
   test('violates atomicity', () =>
-    expect(getBankStates(createThreePhaseRun(3, script))).toBe('committed aborted aborted'))
+    expect(getBankStates(createThreePhaseScenario(3, script))).toBe('committed aborted aborted'))
 
   test('blocks that participant if termination requires a majority', () => {
-    const fields = createThreePhaseRun(3, script, { requireMajority: true })
+    const fields = createThreePhaseScenario(3, script, { requireMajority: true })
     expect([999, 2000].map((ms) => getBankStates(fields, ms))).toEqual([
       'pre-committed aborted aborted',
       'aborted aborted aborted',
@@ -95,7 +105,7 @@ describe('a partition that isolates the only pre-committed participant', () => {
 
 test('without waiting for the ACKs, two crashes violate atomicity', () => {
   const scenario = bankTransferScenario(
-    createThreePhaseRun(3, [crashCoordinatorReaching(125, 'n2'), crashAt(140, 'n2')]),
+    createThreePhaseScenario(3, [crashCoordinatorMidBroadcast(125, 'n2'), crashAt(140, 'n2')]),
   )
   expectViolationWithoutRule(scenario, protocol, { 'wait-for-acks': 'no-commit-while-uncertain' })
   expectViolationWithoutRule(scenario, protocol, { 'wait-for-acks': 'all-or-nothing' })

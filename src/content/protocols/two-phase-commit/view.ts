@@ -7,9 +7,9 @@ import {
   type CollectionVisualItem,
 } from '../../../core/engine/protocol-visuals.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { isCoordinator } from './rules.ts'
-import { getUndecidedBankState } from './three-phase/participant-rules.ts'
-import { getTxnIdsSinceLastHundred, type TwoPhaseCommitMessage, type TwoPhaseCommitServer } from './definitions.ts'
+import { isTxnCoordinator } from './rules.ts'
+import { getUndecidedParticipantState } from './three-phase/participant-rules.ts'
+import { getTxnIdsInCurrentBlock, type TwoPhaseCommitMessage, type TwoPhaseCommitServer } from './definitions.ts'
 import { findTxnRecord, getShownTxnRecords, MAX_SHOWN_TXNS } from './txn-records.ts'
 
 const isThreePhaseBank = ({ leaf }: Pick<NodeState, 'leaf'>): boolean => leaf.path.startsWith('threePhaseBank')
@@ -21,7 +21,7 @@ function viewThreePhaseBank({ leaf, context }: NodeState<TwoPhaseCommitServer>):
     const label = last ? (last.committed ? 'committed' : 'aborted') : 'participant'
     return { kind: 'follower', label, detail: `balance ${balance}` }
   }
-  const label = getUndecidedBankState(context)
+  const label = getUndecidedParticipantState(context)
   if (leaf.path.includes('newCoordinator')) return { kind: 'candidate', label, badge: 'takes over', timer: 'votes' }
   const detail = leaf.path.endsWith('recovering') ? 'recovering' : `locked by T${prepared.txn}`
   return { kind: 'candidate', label, detail, timer: 'doubt' }
@@ -73,9 +73,9 @@ export const getTwoPhaseVisuals = ({
   createRowVisual(
     'transactions',
     'Transactions',
-    server.disk.lastTxn > 0 || isCoordinator(server) ? getCoordinatorItems(server) : getParticipantItems(server),
+    server.disk.lastTxn > 0 || isTxnCoordinator(server) ? getCoordinatorItems(server) : getParticipantItems(server),
   ),
-  ...(isCoordinator(server) ? [] : getAccountVisuals(server)),
+  ...(isTxnCoordinator(server) ? [] : getAccountVisuals(server)),
   ...(server.disk.prepared && !isThreePhaseBank({ leaf }) ? [IN_DOUBT_COUNTDOWN] : []),
 ]
 
@@ -83,7 +83,7 @@ export const getTwoPhaseVisuals = ({
 function getCoordinatorItems({ disk, voting }: TwoPhaseCommitServer): readonly CollectionVisualItem[] {
   const known = [
     ...getShownTxnRecords(disk.commits).map(({ txn }) => txn),
-    ...getTxnIdsSinceLastHundred(disk.lastTxn),
+    ...getTxnIdsInCurrentBlock(disk.lastTxn),
     ...(voting ? [voting.txn] : []),
   ]
   return [...new Set(known)]

@@ -96,7 +96,7 @@ export function initVrReplica({ self, members, config, ...boot }: NodeBootInfo<V
 }
 
 /** The primary of view v is replica v mod n, counting from 0. */
-export const getPrimaryOfView = ({ members, self }: VrReplicaState, view: number): NodeId =>
+export const getPrimaryOfVrView = ({ members, self }: VrReplicaState, view: number): NodeId =>
   members[view % members.length] ?? self
 
 const DURATION = { kind: 'number', min: 1, max: 60_000, step: 1, unit: 'ms' } as const

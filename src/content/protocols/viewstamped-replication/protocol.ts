@@ -5,7 +5,7 @@ import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-f
 import { initVrReplica, vrSpec, type VrReplicaState } from './definitions.ts'
 import { vrInvariants, vrMetrics } from './invariants.ts'
 import { parseInitialVrLogs } from './log.ts'
-import * as normal from './normal-rules.ts'
+import * as normal from './normal-case-rules.ts'
 import * as recovery from './recovery-rules.ts'
 import * as viewChange from './view-change-rules.ts'
 import { getVrReplicaVisuals, vrLogReplica, labelVrMessage, viewVrReplica, vrMessageNames } from './view.ts'
@@ -15,18 +15,18 @@ const rules = { ...normal, ...viewChange, ...recovery }
 /** A full disk crashes a replica, which could exceed the number of tolerated failures. */
 const tolerates = DEFAULT_TOLERATED_FAULTS.filter((kind) => kind !== 'diskFull')
 
-const earlierView = { guard: 'isFromEarlierView', actions: 'ignoreEarlierView' } as const
-const missedView = { guard: 'isFromLaterView', target: '#stateTransfer', actions: 'requestStateOfNewView' } as const
-const missedStartView = { ...missedView, guard: 'isFromOwnView' } as const
-const newView = { guard: 'isFromLaterView', target: '#backup', actions: 'enterStartedView' } as const
-const gapInLog = { guard: 'revealsGapInLog', actions: ['requestMissingEntries', 'learnCommitNumber'] } as const
-const primaryTimeout = { target: '#gathering', actions: ['suspectPrimary', 'sendStartViewChange'] } as const
+const earlierView = { guard: 'isFromEarlierVrView', actions: 'ignoreEarlierVrView' } as const
+const missedView = { guard: 'isFromLaterVrView', target: '#stateTransfer', actions: 'requestStateOfNewView' } as const
+const missedStartView = { ...missedView, guard: 'isFromCurrentVrView' } as const
+const newView = { guard: 'isFromLaterVrView', target: '#backup', actions: 'handleStartView' } as const
+const gapInLog = { guard: 'isMissingLogEntries', actions: ['requestMissingEntries', 'learnCommitNumber'] } as const
+const primaryTimeout = { target: '#gathering', actions: ['suspectVrPrimary', 'sendStartViewChange'] } as const
 const ignored = { actions: 'ignoreWhileRecovering' } as const
 const joinWith = <Count extends string>(count: Count) =>
   ({
-    guard: 'isFromLaterView',
+    guard: 'isFromLaterVrView',
     target: '#gathering',
-    actions: ['joinViewChange', 'sendStartViewChange', count],
+    actions: ['joinVrViewChange', 'sendStartViewChange', count],
   }) as const
 
 /** Viewstamped Replication (Liskov and Cowling, "Viewstamped Replication Revisited", 2012), without reconfiguration. */
@@ -39,16 +39,16 @@ export const protocol = defineProtocol(vrSpec, rules, {
     messages: { ...vrMessageNames, request: 'REQUEST', response: 'REPLY' },
     states: { viewChange: 'view-change', gathering: 'gathering replicas', awaitingView: 'awaiting new view' },
     guards: {
-      isFromOwnView: 'same view',
-      isFromLaterView: 'later view',
-      isFromEarlierView: 'earlier view',
+      isFromCurrentVrView: 'same view',
+      isFromLaterVrView: 'later view',
+      isFromEarlierVrView: 'earlier view',
       isPrimaryOfOwnView: 'is primary',
-      mustRecoverFirst: 'restarted',
+      mustRunVrRecovery: 'restarted',
       hasEnoughStartViewChanges: 'f others joined',
       hasEnoughDoViewChanges: 'f + 1 logs',
       hasEnoughRecoveryResponses: 'f + 1 responses',
       recoversIntoAbandonedView: 'later view on disk',
-      isUsableNewState: 'fits the log',
+      isUsableVrNewState: 'fits the log',
     },
   },
   operations: [
@@ -112,21 +112,21 @@ export const protocol = defineProtocol(vrSpec, rules, {
             on: {
               start: [
                 {
-                  guard: 'mustRecoverFirst',
+                  guard: 'mustRunVrRecovery',
                   target: '#recovering',
                   actions: ['chooseRecoveryNonce', 'sendRecoveryRequest'],
                 },
                 {
                   guard: 'isPrimaryOfOwnView',
                   target: 'primary',
-                  actions: ['skipRecoveryIfRestarted', 'startAsPrimary'],
+                  actions: ['skipRecoveryIfRestarted', 'startAsVrPrimary'],
                 },
-                { actions: ['skipRecoveryIfRestarted', 'startAsBackup'] },
+                { actions: ['skipRecoveryIfRestarted', 'startAsVrBackup'] },
               ],
-              request: { actions: 'redirectToPrimary' },
-              prepare: [gapInLog, { guard: 'isFromOwnView', actions: ['acknowledgePrepare', 'learnCommitNumber'] }],
-              commit: [gapInLog, { guard: 'isFromOwnView', actions: 'learnCommitNumber' }],
-              newState: { guard: 'isUsableNewState', actions: 'installNewState' },
+              request: { actions: 'redirectToVrPrimary' },
+              prepare: [gapInLog, { guard: 'isFromCurrentVrView', actions: ['sendPrepareOk', 'learnCommitNumber'] }],
+              commit: [gapInLog, { guard: 'isFromCurrentVrView', actions: 'learnCommitNumber' }],
+              newState: { guard: 'isUsableVrNewState', actions: 'installVrNewState' },
               viewChangeTimeout: primaryTimeout,
             },
           },
@@ -134,12 +134,12 @@ export const protocol = defineProtocol(vrSpec, rules, {
             id: 'primary',
             on: {
               request: [
-                { guard: 'isNewClientRequest', actions: 'prepareClientRequest' },
+                { guard: 'isNewClientRequest', actions: 'sendVrPrepare' },
                 { actions: 'answerRepeatedRequest' },
               ],
-              prepareOk: [{ guard: 'isFromOwnView', actions: 'countPrepareOk' }, earlierView],
+              prepareOk: [{ guard: 'isFromCurrentVrView', actions: 'countPrepareOk' }, earlierView],
               commitTimeout: { actions: 'sendCommitWhenIdle' },
-              getState: [{ guard: 'isFromOwnView', actions: 'sendNewState' }, earlierView],
+              getState: [{ guard: 'isFromCurrentVrView', actions: 'sendVrNewState' }, earlierView],
             },
           },
         },
@@ -147,40 +147,40 @@ export const protocol = defineProtocol(vrSpec, rules, {
       viewChange: {
         initial: 'gathering',
         on: {
-          request: { actions: 'dropRequestUnlessNormal' },
+          request: { actions: 'dropRequestWhileUnavailable' },
           prepare: [missedView, missedStartView, earlierView],
           commit: [missedView, missedStartView, earlierView],
           startViewChange: [
             joinWith('countStartViewChange'),
-            { guard: 'isFromOwnView', actions: 'countStartViewChange' },
+            { guard: 'isFromCurrentVrView', actions: 'countStartViewChange' },
             earlierView,
           ],
           doViewChange: [
             joinWith('countDoViewChange'),
-            { guard: 'isFromOwnView', actions: 'countDoViewChange' },
+            { guard: 'isFromCurrentVrView', actions: 'countDoViewChange' },
             earlierView,
           ],
-          startView: [newView, { ...newView, guard: 'isFromOwnView' }, earlierView],
+          startView: [newView, { ...newView, guard: 'isFromCurrentVrView' }, earlierView],
           recovery: { actions: 'ignoreRecoveryRequest' },
         },
         states: {
           gathering: {
             id: 'gathering',
             always: { guard: 'hasEnoughStartViewChanges', target: 'awaitingView', actions: 'sendDoViewChange' },
-            on: { viewChangeTimeout: { actions: ['noteTooFewReplicas', 'sendStartViewChange'] } },
+            on: { viewChangeTimeout: { actions: ['noteViewChangeLacksQuorum', 'sendStartViewChange'] } },
           },
           awaitingView: {
             always: {
               guard: 'hasEnoughDoViewChanges',
               target: '#primary',
-              actions: ['startViewWithBestLog', 'startAsPrimary'],
+              actions: ['startViewWithBestLog', 'startAsVrPrimary'],
             },
             on: { viewChangeTimeout: { target: 'gathering', actions: ['abandonViewChange', 'sendStartViewChange'] } },
           },
           stateTransfer: {
             id: 'stateTransfer',
             on: {
-              newState: { guard: 'isUsableNewState', target: '#backup', actions: 'installNewState' },
+              newState: { guard: 'isUsableVrNewState', target: '#backup', actions: 'installVrNewState' },
               viewChangeTimeout: primaryTimeout,
             },
           },
@@ -199,7 +199,7 @@ export const protocol = defineProtocol(vrSpec, rules, {
         on: {
           recoveryResponse: { actions: 'countRecoveryResponse' },
           recoveryTimeout: { actions: ['noteRecoveryIncomplete', 'sendRecoveryRequest'] },
-          request: { actions: 'dropRequestUnlessNormal' },
+          request: { actions: 'dropRequestWhileUnavailable' },
           recovery: { actions: 'ignoreRecoveryRequest' },
           prepare: ignored,
           commit: ignored,

@@ -1,7 +1,7 @@
 import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import { getStepNotes } from '../../../core/protocol-kit/step-effects.ts'
-import { getPrimaryOfView, type VrEvent, type VrEventOf, type VrReplicaState } from './definitions.ts'
+import { getPrimaryOfVrView, type VrEvent, type VrEventOf, type VrReplicaState } from './definitions.ts'
 
 /** Follows Liskov and Cowling 2012, §4.1 to §4.3 and §5.2. */
 const text = `
@@ -11,7 +11,7 @@ on REQUEST at the primary                   @ on:request in:normal.primary
     op-number += 1; append it to the log    @ eval:opNumber
     send PREPARE(v, request, n, k) to all   @ eval:numbers
   if it was executed, resend the REPLY      @ note:repeatsReply
-on PREPARE(v, request, n, k) at a backup    @ do:acknowledgePrepare
+on PREPARE(v, request, n, k) at a backup    @ do:sendPrepareOk
   if n = op-number + 1, append the request  @ eval:isNext
   send PREPARE-OK(v, op-number)             @ eval:opNumber
 on PREPARE-OK(v, n) at the primary          @ do:countPrepareOk
@@ -26,7 +26,7 @@ on PREPARE or COMMIT at a backup            @ do:learnCommitNumber routine
   execute the log up to commit-number k     @ note:learnsCommit eval:commitNumber
 
 # View change
-on a timeout or a later view change         @ do:suspectPrimary | do:abandonViewChange | do:joinViewChange
+on a timeout or a later view change         @ do:suspectVrPrimary | do:abandonViewChange | do:joinVrViewChange
   advance view-number; write it to disk     @ eval:viewNumber
   status := view-change
   send START-VIEW-CHANGE(v) to all
@@ -41,7 +41,7 @@ on DO-VIEW-CHANGE at the new primary        @ do:countDoViewChange | note:counts
     execute it up to the highest k          @ eval:commitNumber
     status := normal
     send START-VIEW(v, log, n, k) to all    @ eval:numbers
-on START-VIEW(v, log, n, k)                 @ do:enterStartedView
+on START-VIEW(v, log, n, k)                 @ do:handleStartView
   replace the log; status := normal         @ eval:numbers
   execute the log up to k
   if n > k, send PREPARE-OK(v, n)           @ send:prepareOk
@@ -67,9 +67,9 @@ if it is from a view that started without this replica   @ do:requestStateOfNewV
   view-number := v; write it to disk        @ eval:viewNumber
   status := view-change; keep the log
   send GET-STATE(v, commit-number)          @ eval:commitNumber
-on GET-STATE(v, n) at the primary           @ do:sendNewState
+on GET-STATE(v, n) at the primary           @ do:sendVrNewState
   send NEW-STATE with the log after n
-on NEW-STATE                                @ do:installNewState
+on NEW-STATE                                @ do:installVrNewState
   in a new view, truncate the log to commit-number   @ in:viewChange.stateTransfer
   append the entries; status := normal      @ eval:numbers
   execute the log up to k
@@ -77,11 +77,11 @@ on NEW-STATE                                @ do:installNewState
 
 ## Other cases
 at the start, the primary of view v is replica v mod (2f + 1), counting from 0   @ do:skipRecoveryIfRestarted routine eval:newPrimary
-ignore a message from an earlier view       @ do:ignoreEarlierView routine
-a backup refers a client to the primary     @ do:redirectToPrimary eval:newPrimary
-drop a REQUEST unless status = normal       @ do:dropRequestUnlessNormal
+ignore a message from an earlier view       @ do:ignoreEarlierVrView routine
+a backup refers a client to the primary     @ do:redirectToVrPrimary eval:newPrimary
+drop a REQUEST unless status = normal       @ do:dropRequestWhileUnavailable
 while recovering, take part in nothing      @ do:ignoreWhileRecovering routine
-on a timeout before f others have joined, resend START-VIEW-CHANGE   @ do:noteTooFewReplicas
+on a timeout before f others have joined, resend START-VIEW-CHANGE   @ do:noteViewChangeLacksQuorum
 on a timeout while recovering, resend RECOVERY   @ on:recoveryTimeout
 `
 
@@ -124,13 +124,13 @@ const evaluators = {
       return [true, `from ${getStepNotes(step, 'sendsLog', 'countsOwnLog')[0]?.['senders']}`]
     }
     const [count, needed] = [step.after.startViewChangeSenders.length, getQuorum(step) - 1]
-    if (step.has('in:viewChange.stateTransfer') && step.has('!do:joinViewChange'))
+    if (step.has('in:viewChange.stateTransfer') && step.has('!do:joinVrViewChange'))
       return [false, 'the view has started']
     return [false, count < needed ? `has ${count}, needs ${needed}` : 'it has already sent its log']
   },
   normalView: ({ before }: Step) => `v′ = ${before.lastNormalView}`,
   newPrimary({ after }: Step) {
-    const primary = getPrimaryOfView(after, after.viewNumber)
+    const primary = getPrimaryOfVrView(after, after.viewNumber)
     return `the primary of view ${after.viewNumber} is ${primary === after.self ? 'this replica' : primary}`
   },
   hasLogs(step: Step): PseudocodeLineEvaluation {

@@ -1,15 +1,15 @@
 import { chunkedListPush, chunkedListSlice, chunkedListTruncate } from '../../../core/engine/chunked-list.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { getPrimaryOfView, vrSpec } from './definitions.ts'
+import { getPrimaryOfVrView, vrSpec } from './definitions.ts'
 import type { VrEvent, VrEventOf, VrHandlerResult, VrReplicaState, VrViewMessageEvent } from './definitions.ts'
-import { isPrimaryOfOwnView } from './normal-rules.ts'
-import { installVrLog, moveToVrView, sendToOtherReplicas, waitForVrPrimary } from './replica-updates.ts'
+import { isPrimaryOfOwnView } from './normal-case-rules.ts'
+import { installVrLog, moveToVrView, multicastVrMessage, waitForVrPrimary } from './replica-updates.ts'
 
 const { note, send, startTimer, stopTimer } = vrSpec
 
 // Recovery (§4.3)
 
-export const mustRecoverFirst = ({ hasLostState }: VrReplicaState, { config }: VrEvent): boolean =>
+export const mustRunVrRecovery = ({ hasLostState }: VrReplicaState, { config }: VrEvent): boolean =>
   hasLostState && config.rules['recover-first']
 
 export const skipRecoveryIfRestarted = ({ hasLostState, viewNumber: view }: VrReplicaState): VrHandlerResult =>
@@ -28,7 +28,7 @@ export const noteRecoveryIncomplete = ({ recoveryResponses, members }: VrReplica
 
 export const sendRecoveryRequest = (state: VrReplicaState, { config }: VrEvent): VrHandlerResult => ({
   effects: [
-    ...sendToOtherReplicas(state, { type: 'recovery', nonce: state.disk.nonce }),
+    ...multicastVrMessage(state, { type: 'recovery', nonce: state.disk.nonce }),
     startTimer('recovery', config.viewChangeTimeoutMs),
   ],
 })
@@ -85,7 +85,7 @@ export function copyRecoveredState(replica: VrReplicaState, { config }: VrEvent)
   return {
     patch: { ...patch, recoveryResponses: {}, hasLostState: false },
     effects: [
-      note('recovers', { count, primary: getPrimaryOfView(replica, view), view, opNumber: state.log.length }),
+      note('recovers', { count, primary: getPrimaryOfVrView(replica, view), view, opNumber: state.log.length }),
       stopTimer('recovery'),
       ...waitForVrPrimary(config),
     ],
@@ -105,7 +105,7 @@ type PrimaryMessageEvent = VrEventOf<'prepare' | 'commit'>
 const getRequiredOpNumber = ({ message }: PrimaryMessageEvent): number =>
   message.type === 'prepare' ? message.opNumber - 1 : message.commitNumber
 
-export const revealsGapInLog = (state: VrReplicaState, event: PrimaryMessageEvent): boolean =>
+export const isMissingLogEntries = (state: VrReplicaState, event: PrimaryMessageEvent): boolean =>
   event.message.view === state.viewNumber && getRequiredOpNumber(event) > state.log.length
 
 export function requestMissingEntries({ log }: VrReplicaState, event: PrimaryMessageEvent): VrHandlerResult {
@@ -135,7 +135,7 @@ export const requestStateOfNewView = (
   ],
 })
 
-export function sendNewState(state: VrReplicaState, { from, message }: VrEventOf<'getState'>): VrHandlerResult {
+export function sendVrNewState(state: VrReplicaState, { from, message }: VrEventOf<'getState'>): VrHandlerResult {
   const { viewNumber: view, log, commitNumber } = state
   const entries = chunkedListSlice(log, message.opNumber)
   return { effects: [send(from, { type: 'newState', view, entries, opNumber: log.length, commitNumber })] }
@@ -145,13 +145,13 @@ export function sendNewState(state: VrReplicaState, { from, message }: VrEventOf
 const getValidLength = ({ lastNormalView, viewNumber, log, commitNumber }: VrReplicaState): number =>
   lastNormalView === viewNumber ? log.length : commitNumber
 
-export function isUsableNewState(state: VrReplicaState, { message }: VrEventOf<'newState'>): boolean {
+export function isUsableVrNewState(state: VrReplicaState, { message }: VrEventOf<'newState'>): boolean {
   const { view, entries, opNumber } = message
   const isNews = state.lastNormalView < view || opNumber > state.log.length
   return view === state.viewNumber && isNews && opNumber - entries.length <= getValidLength(state)
 }
 
-export function installNewState(state: VrReplicaState, event: VrEventOf<'newState'>): VrHandlerResult {
+export function installVrNewState(state: VrReplicaState, event: VrEventOf<'newState'>): VrHandlerResult {
   const { view, entries, opNumber, commitNumber } = event.message
   const kept = getValidLength(state)
   const log = entries

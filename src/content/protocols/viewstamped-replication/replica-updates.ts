@@ -1,6 +1,6 @@
 import type { EngineEffect } from '../../../core/engine/protocol.ts'
 import { getOtherMembers } from '../../../core/protocol-kit/quorum.ts'
-import { getPrimaryOfView, vrSpec } from './definitions.ts'
+import { getPrimaryOfVrView, vrSpec } from './definitions.ts'
 import type { VrConfig, VrHandlerResult, VrMessage, VrReplicaState } from './definitions.ts'
 import { findFirstDifferentOpNumber, formatVrLogEntry, getVrLogEntry, type VrLog } from './log.ts'
 
@@ -10,7 +10,7 @@ const { note, send, startTimer, stopTimer } = vrSpec
 
 type Update = Required<VrHandlerResult>
 
-export const sendToOtherReplicas = (state: VrReplicaState, message: VrMessage): readonly EngineEffect[] =>
+export const multicastVrMessage = (state: VrReplicaState, message: VrMessage): readonly EngineEffect[] =>
   getOtherMembers(state).map((to) => send(to, message))
 
 /** Makes a replica wait for a primary. It also stops the replica from sending COMMIT, if it was the primary. */
@@ -34,7 +34,7 @@ export const moveToVrView = ({ disk }: VrReplicaState, viewNumber: number): Upda
 export function executeCommittedOperations(state: VrReplicaState, committed: number): Update {
   const commitNumber = Math.min(committed, state.log.length)
   if (commitNumber <= state.commitNumber) return { patch: {}, effects: [] }
-  const isPrimary = getPrimaryOfView(state, state.viewNumber) === state.self
+  const isPrimary = getPrimaryOfVrView(state, state.viewNumber) === state.self
   const [store, clientTable] = [{ ...state.store }, { ...state.clientTable }]
   const effects: EngineEffect[] = []
   for (let opNumber = state.commitNumber + 1; opNumber <= commitNumber; opNumber++) {

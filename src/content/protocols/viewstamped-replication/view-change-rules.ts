@@ -1,15 +1,15 @@
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { getPrimaryOfView, vrSpec } from './definitions.ts'
+import { getPrimaryOfVrView, vrSpec } from './definitions.ts'
 import type { VrDoViewChangeMessage, VrEvent, VrEventOf, VrHandlerResult, VrReplicaState } from './definitions.ts'
-import { installVrLog, moveToVrView, sendToOtherReplicas, waitForVrPrimary } from './replica-updates.ts'
+import { installVrLog, moveToVrView, multicastVrMessage, waitForVrPrimary } from './replica-updates.ts'
 
 /** View changes (§4.2). A majority is f + 1 of 2f + 1 replicas. */
 
 const { note, send } = vrSpec
 
-export function suspectPrimary(state: VrReplicaState): VrHandlerResult {
+export function suspectVrPrimary(state: VrReplicaState): VrHandlerResult {
   const view = state.viewNumber + 1
-  const primary = getPrimaryOfView(state, state.viewNumber)
+  const primary = getPrimaryOfVrView(state, state.viewNumber)
   return { patch: moveToVrView(state, view), effects: [note('suspectsPrimary', { primary, view })] }
 }
 
@@ -18,13 +18,13 @@ export function abandonViewChange(state: VrReplicaState): VrHandlerResult {
   return { patch: moveToVrView(state, view), effects: [note('abandonsView', { old: state.viewNumber, view })] }
 }
 
-export const joinViewChange = (
+export const joinVrViewChange = (
   state: VrReplicaState,
   { from, message: { view } }: VrEventOf<'startViewChange' | 'doViewChange'>,
 ): VrHandlerResult => ({ patch: moveToVrView(state, view), effects: [note('joinsViewChange', { from, view })] })
 
-/** A replica that too few others have joined stays in its view, so an isolated one does not count through the views. */
-export const noteTooFewReplicas = ({ startViewChangeSenders, members }: VrReplicaState): VrHandlerResult => ({
+/** Notes that too few replicas have joined. The view-number stays, so an isolated replica does not keep raising it. */
+export const noteViewChangeLacksQuorum = ({ startViewChangeSenders, members }: VrReplicaState): VrHandlerResult => ({
   effects: [
     note('repeatsViewChange', { count: startViewChangeSenders.length + 1, needed: majorityOf(members.length) }),
   ],
@@ -32,7 +32,7 @@ export const noteTooFewReplicas = ({ startViewChangeSenders, members }: VrReplic
 
 export const sendStartViewChange = (state: VrReplicaState, { config }: VrEvent): VrHandlerResult => ({
   effects: [
-    ...sendToOtherReplicas(state, { type: 'startViewChange', view: state.viewNumber }),
+    ...multicastVrMessage(state, { type: 'startViewChange', view: state.viewNumber }),
     ...waitForVrPrimary(config),
   ],
 })
@@ -48,7 +48,7 @@ export const hasEnoughStartViewChanges = ({ startViewChangeSenders, members }: V
 export function sendDoViewChange(state: VrReplicaState, { config }: VrEvent): VrHandlerResult {
   const { self, viewNumber: view, log, lastNormalView, commitNumber } = state
   const message: VrDoViewChangeMessage = { type: 'doViewChange', view, log, lastNormalView, commitNumber }
-  const primary = getPrimaryOfView(state, view)
+  const primary = getPrimaryOfVrView(state, view)
   const senders = state.startViewChangeSenders.join(', ')
   const timers = waitForVrPrimary(config)
   if (primary !== self) {
@@ -86,13 +86,13 @@ export function startViewWithBestLog(state: VrReplicaState, { config }: VrEvent)
       chosen === offers[0]
         ? note('startsView', { count: offers.length, view, owner, normalView, opNumber: log.length })
         : note('startsViewWithLongest', { view, owner, normalView }, 'surprising'),
-      ...sendToOtherReplicas(state, { type: 'startView', view, log, commitNumber }),
+      ...multicastVrMessage(state, { type: 'startView', view, log, commitNumber }),
       ...effects,
     ],
   }
 }
 
-export function enterStartedView(state: VrReplicaState, event: VrEventOf<'startView'>): VrHandlerResult {
+export function handleStartView(state: VrReplicaState, event: VrEventOf<'startView'>): VrHandlerResult {
   const { view, log, commitNumber } = event.message
   const { patch, effects } = installVrLog(state, view, log, commitNumber)
   return {

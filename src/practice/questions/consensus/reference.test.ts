@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { protocol as paxosProtocol } from '../../../content/protocols/paxos/protocol.ts'
 import type { RaftServerState } from '../../../content/protocols/raft/definitions.ts'
-import { getKeptRaftEntries } from '../../../content/protocols/raft/log.ts'
+import { getEntriesAfterSnapshot } from '../../../content/protocols/raft/log.ts'
 import { protocol as raftProtocol } from '../../../content/protocols/raft/protocol.ts'
 import { protocol as commitProtocol } from '../../../content/protocols/two-phase-commit/protocol.ts'
 import { chunkedListSlice } from '../../../core/engine/chunked-list.ts'
@@ -20,7 +20,7 @@ const generateAll = <Given>(type: QuestionType<Given>): Given[] =>
   Array.from({ length: Number(process.env['SEEDS'] ?? 10) }, (_, seed) => generateQuestion(type, seed))
 
 const getTerms = (run: TestRun, server: number): number[] =>
-  chunkedListSlice(getKeptRaftEntries((run.node(`n${server + 1}`).state.context as RaftServerState).log)).map(
+  chunkedListSlice(getEntriesAfterSnapshot((run.node(`n${server + 1}`).state.context as RaftServerState).log)).map(
     ({ term }) => term,
   )
 

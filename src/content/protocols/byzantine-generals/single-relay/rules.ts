@@ -37,7 +37,7 @@ export function relayCommanderOrder(
   event: SingleRelayEventOf<'order'>,
 ): SingleRelayHandlerResult {
   const { from, message } = event
-  const { patch, effects = [] } = recordReceivedPlan(general, event)
+  const { patch, effects = [] } = recordReceivedBattlePlan(general, event)
   if (!patch) return {}
   const { number } = message
   const plan = getBattlePlan(message)
@@ -53,7 +53,7 @@ export function relayCommanderOrder(
 }
 
 /** Records another general's plan, and decides once all have arrived. Ignores a stale or repeated plan. */
-export function recordReceivedPlan(
+export function recordReceivedBattlePlan(
   general: SingleRelayState,
   event: SingleRelayEventOf<'order' | 'report'>,
 ): SingleRelayHandlerResult {

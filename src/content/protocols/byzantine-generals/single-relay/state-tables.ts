@@ -1,6 +1,6 @@
 import type { StateTable, StateTableCell, StateTableInput } from '../../../../core/engine/state-table-types.ts'
 import { getCommander, type SingleRelayState } from './definitions.ts'
-import { getReceivedPlanStatus } from './view.ts'
+import { getBattlePlanDisplayStatus } from './view.ts'
 
 /** With more generals than this, the orders are abbreviated so that the columns fit. */
 const MAX_GENERALS_UNABBREVIATED = 5
@@ -25,7 +25,7 @@ function describeLie(lieutenants: readonly SingleRelayState[]): string | undefin
 }
 
 /** Shows each lieutenant's vector v, as in §3 of the paper. */
-export function getSingleRelayTable({ servers }: StateTableInput<SingleRelayState>): StateTable {
+export function getSingleRelayStateTable({ servers }: StateTableInput<SingleRelayState>): StateTable {
   const lieutenants = servers.slice(1)
   const columns = lieutenants.slice(-MAX_COLUMNS)
   const isAbbreviated = servers.length > MAX_GENERALS_UNABBREVIATED
@@ -36,7 +36,7 @@ export function getSingleRelayTable({ servers }: StateTableInput<SingleRelayStat
     return {
       text: isAbbreviated ? plan.charAt(0).toUpperCase() : plan,
       ...(!isAbbreviated && { detail: `from ${sender}` }),
-      status: getReceivedPlanStatus(general, plan),
+      status: getBattlePlanDisplayStatus(general, plan),
       description: `${general.self} received “${plan}” from ${sender}.`,
     }
   }

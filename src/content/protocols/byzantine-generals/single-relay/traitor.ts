@@ -3,7 +3,7 @@ import { getLieutenants, type SingleRelayState } from './definitions.ts'
 import { isCommander } from './rules.ts'
 
 /** Returns the form for a traitor's order or relay. It always refers to the order that the traitor saw last. */
-export function getSingleRelayForm(general: SingleRelayState): ByzantineMessageForm {
+export function getSingleRelayTraitorForm(general: SingleRelayState): ByzantineMessageForm {
   const type = isCommander(general) ? 'order' : 'report'
   return {
     type,

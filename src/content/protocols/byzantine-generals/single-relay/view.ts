@@ -9,11 +9,11 @@ import { isCommander } from './rules.ts'
 import { isAttackRetreatTie, type SingleRelayState, type SingleRelayMessage } from './definitions.ts'
 import type { BattlePlan } from '../order-tree.ts'
 
-export const DECISION_LABELS = { attack: 'ATTACKS', retreat: 'RETREATS' } as const
+export const GENERAL_DECISION_LABELS = { attack: 'ATTACKS', retreat: 'RETREATS' } as const
 
 export const viewSingleRelayGeneral = ({ context }: NodeState<SingleRelayState>): NodeRoleDisplay => ({
   kind: isCommander(context) ? 'leader' : 'follower',
-  label: context.decision === null ? 'undecided' : DECISION_LABELS[context.decision],
+  label: context.decision === null ? 'undecided' : GENERAL_DECISION_LABELS[context.decision],
 })
 
 export const getSingleRelayVisuals = ({ context: general }: NodeState<SingleRelayState>): readonly ProtocolVisual[] => [
@@ -23,12 +23,14 @@ export const getSingleRelayVisuals = ({ context: general }: NodeState<SingleRela
     general.members.flatMap((id) => {
       const plan = general.receivedOrders[id]
       if (plan === undefined) return []
-      return [{ at: id, text: plan, state: getReceivedPlanStatus(general, plan), description: `${id} sent “${plan}”.` }]
+      return [
+        { at: id, text: plan, state: getBattlePlanDisplayStatus(general, plan), description: `${id} sent “${plan}”.` },
+      ]
     }),
   ),
 ]
 
-export function getReceivedPlanStatus(general: SingleRelayState, plan: BattlePlan): CollectionItemStatus {
+export function getBattlePlanDisplayStatus(general: SingleRelayState, plan: BattlePlan): CollectionItemStatus {
   if (general.decision === null) return 'open'
   if (isAttackRetreatTie(general)) return 'doubt'
   return plan === general.decision ? 'plain' : 'out'

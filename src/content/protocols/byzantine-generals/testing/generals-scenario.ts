@@ -9,7 +9,7 @@ export const declareTraitor = (node: string, strategy = 'manual'): Intervention 
 })
 
 /** Makes the last general of a path, such as `n1:n3`, send an ORDER. By default, it does so early in the path's round. */
-export function sendOrderByHand(path: string, value: string, to: string, atMs?: number): Intervention {
+export function sendTraitorOrder(path: string, value: string, to: string, atMs?: number): Intervention {
   const ids = path.split(':')
   const node = ids.at(-1) ?? ''
   return {
@@ -23,7 +23,7 @@ export function sendOrderByHand(path: string, value: string, to: string, atMs?: 
 }
 
 /** Returns the fields of one agreement among `nodes` generals, in which the commander orders an attack. */
-export const createGeneralsRun = (
+export const createGeneralsTestScenario = (
   algorithm: 'oral' | 'signed',
   nodes: number,
   m: number,

@@ -1,6 +1,6 @@
 import { crashAndRestart } from '../../testing/intervention-builders.ts'
 import type { PseudocodeTestRuns } from '../../testing/pseudocode-test-runs.ts'
-import { createGeneralsRun, declareTraitor, sendOrderByHand } from './generals-scenario.ts'
+import { createGeneralsTestScenario, declareTraitor, sendTraitorOrder } from './generals-scenario.ts'
 
 export const pseudocodeRuns: PseudocodeTestRuns = {
   golden: { scenario: 'Q1', variant: 'fixed', untilMs: 300 },
@@ -12,13 +12,17 @@ export const pseudocodeRuns: PseudocodeTestRuns = {
         { atMs: 500, op: 'retreat' },
       ],
     },
-    { ...createGeneralsRun('oral', 4, 2), rulesOff: ['majority-at-every-level'], network: { duplicatePct: 100 } },
-    createGeneralsRun(
+    {
+      ...createGeneralsTestScenario('oral', 4, 2),
+      rulesOff: ['majority-at-every-level'],
+      network: { duplicatePct: 100 },
+    },
+    createGeneralsTestScenario(
       'oral',
       4,
       1,
       declareTraitor('n1'),
-      sendOrderByHand('n1', 'attack', 'n2', 160),
+      sendTraitorOrder('n1', 'attack', 'n2', 160),
       { atMs: 1, do: 'op', node: 'n2', op: 'orderRetreat' },
       { atMs: 1, do: 'tamper', from: 'n2', to: 'n3', type: 'order', nth: 1, patch: { path: 7 } },
       ...crashAndRestart(200, 'n4', 220),

@@ -5,18 +5,18 @@ import type {
   CacheEvent,
   CacheEventOf,
   CacheNodeState,
-  CacheRequestInProgress,
-  CacheResult,
+  OpenCacheRequest,
+  CacheHandlerResult,
 } from '../definitions.ts'
 import {
-  addRequestInProgress,
-  createRequestInProgress,
-  getOriginId,
-  getRequestKey,
-  respondOk,
+  addOpenCacheRequest,
+  createOpenCacheRequest,
+  getOriginServerId,
+  getCacheRequestKey,
+  respondOkToCacheClient,
   setTimerToEarliest,
   toCacheWrite,
-  withoutKey,
+  withoutItemsForKey,
 } from './requests.ts'
 
 /** A write-through cache between the clients and the server. */
@@ -28,7 +28,7 @@ type RequestEvent = CacheEventOf<'request'>
 const isValid = ({ expiresAt }: CachedCopy, mono: Micros): boolean => expiresAt === null || mono < expiresAt
 
 const findValidCopy = ({ copies }: CacheNodeState, { message, mono }: RequestEvent): CachedCopy | undefined =>
-  copies.find((copy) => copy.key === getRequestKey(message) && isValid(copy, mono))
+  copies.find((copy) => copy.key === getCacheRequestKey(message) && isValid(copy, mono))
 
 const setExpiryTimer = (copies: readonly CachedCopy[], mono: Micros) =>
   setTimerToEarliest(
@@ -37,44 +37,47 @@ const setExpiryTimer = (copies: readonly CachedCopy[], mono: Micros) =>
     mono,
   )
 
-export const isWrite = (_: CacheNodeState, { message }: RequestEvent): boolean => message.op === 'write'
+export const isCacheWriteRequest = (_: CacheNodeState, { message }: RequestEvent): boolean => message.op === 'write'
 
-export const isHit = (state: CacheNodeState, event: RequestEvent): boolean =>
-  !isWrite(state, event) && findValidCopy(state, event) !== undefined
+export const isCacheHit = (state: CacheNodeState, event: RequestEvent): boolean =>
+  !isCacheWriteRequest(state, event) && findValidCopy(state, event) !== undefined
 
-export function answerFromCache(state: CacheNodeState, event: RequestEvent): CacheResult {
+export function answerFromCache(state: CacheNodeState, event: RequestEvent): CacheHandlerResult {
   const { key = '', value = null } = findValidCopy(state, event) ?? {}
   return {
-    effects: [note('hit', { key, value: formatCacheValue(value) }), respondOk(event.from, event.message.id, value)],
+    effects: [
+      note('hit', { key, value: formatCacheValue(value) }),
+      respondOkToCacheClient(event.from, event.message.id, value),
+    ],
   }
 }
 
-export function fetchValue(state: CacheNodeState, event: RequestEvent): CacheResult {
-  const request = createRequestInProgress(state, event, 'read')
+export function fetchOnCacheMiss(state: CacheNodeState, event: RequestEvent): CacheHandlerResult {
+  const request = createOpenCacheRequest(state, event, 'read')
   const { key, seq } = request
-  const server = getOriginId(state)
+  const server = getOriginServerId(state)
   return {
-    patch: addRequestInProgress(state, request),
+    patch: addOpenCacheRequest(state, request),
     effects: [note('miss', { key, server }), send(server, { type: 'read', key, seq })],
   }
 }
 
 /** Discards the copy of a key. A response to a request up to `seq` may still be in flight, and must not be cached. */
 const discard = ({ copies, requests }: CacheNodeState, key: string, seq: number) => ({
-  copies: withoutKey(copies, key),
+  copies: withoutItemsForKey(copies, key),
   requests: requests.map((request) =>
     request.key === key && request.seq <= seq ? { ...request, isCacheable: false } : request,
   ),
 })
 
-export function writeThrough(state: CacheNodeState, event: RequestEvent): CacheResult {
-  const request = createRequestInProgress(state, event, 'write')
+export function writeThrough(state: CacheNodeState, event: RequestEvent): CacheHandlerResult {
+  const request = createOpenCacheRequest(state, event, 'write')
   const write = toCacheWrite(event.message)
   const { key, seq, client } = request
   const discarded = discard(state, key, seq)
-  const server = getOriginId(state)
+  const server = getOriginServerId(state)
   return {
-    patch: { ...discarded, ...addRequestInProgress({ ...state, ...discarded }, request) },
+    patch: { ...discarded, ...addOpenCacheRequest({ ...state, ...discarded }, request) },
     effects: [
       note('writesThrough', { client, key, value: formatCacheValue(write.value), server }),
       send(server, { type: 'write', ...write, seq }),
@@ -87,10 +90,10 @@ type ResponseEvent = CacheEventOf<'value' | 'written'>
 
 function cacheValue(
   state: CacheNodeState,
-  { key, sentAt, isCacheable }: CacheRequestInProgress,
+  { key, sentAt, isCacheable }: OpenCacheRequest,
   value: Value,
   { message: { termMs }, mono, config }: ResponseEvent,
-): CacheResult {
+): CacheHandlerResult {
   const values = { key, value: formatCacheValue(value) }
   if (termMs === 0) return {}
   if (!isCacheable) return { effects: [note('overtaken', values)] }
@@ -98,7 +101,7 @@ function cacheValue(
   const start = config.mode === 'leases' && !config.rules['lease-from-request'] ? mono : sentAt
   const copy = { key, value, expiresAt: termMs === null ? null : start + msToMicros(termMs) }
   if (!isValid(copy, mono)) return { effects: [note('tooLate', values)] }
-  const copies = [...withoutKey(state.copies, key), copy]
+  const copies = [...withoutItemsForKey(state.copies, key), copy]
   const cached =
     copy.expiresAt === null
       ? note('cachesUntilInvalidated', values)
@@ -106,7 +109,7 @@ function cacheValue(
   return { patch: { copies }, effects: [cached, setExpiryTimer(copies, mono)] }
 }
 
-export function handleServerResponse(state: CacheNodeState, event: ResponseEvent): CacheResult {
+export function handleOriginResponse(state: CacheNodeState, event: ResponseEvent): CacheHandlerResult {
   const { message } = event
   const request = state.requests.find(({ seq }) => seq === message.seq)
   if (!request) return {}
@@ -114,10 +117,13 @@ export function handleServerResponse(state: CacheNodeState, event: ResponseEvent
   if (message.type === 'written' && message.isObsolete) return { patch: { requests } }
   const result = message.type === 'value' ? message.value : undefined
   const { patch, effects = [] } = cacheValue(state, request, result ?? request.write?.value ?? null, event)
-  return { patch: { ...patch, requests }, effects: [...effects, respondOk(request.client, request.id, result)] }
+  return {
+    patch: { ...patch, requests },
+    effects: [...effects, respondOkToCacheClient(request.client, request.id, result)],
+  }
 }
 
-export function handleInvalidate(state: CacheNodeState, event: CacheEventOf<'invalidate'>): CacheResult {
+export function handleCacheInvalidation(state: CacheNodeState, event: CacheEventOf<'invalidate'>): CacheHandlerResult {
   const { key, seq } = event.message
   const patch = discard(state, key, seq)
   return {
@@ -130,12 +136,12 @@ export function handleInvalidate(state: CacheNodeState, event: CacheEventOf<'inv
   }
 }
 
-export function discardExpiredCopies(state: CacheNodeState, { mono }: CacheEvent): CacheResult {
+export function discardExpiredCopies(state: CacheNodeState, { mono }: CacheEvent): CacheHandlerResult {
   const copies = state.copies.filter((copy) => isValid(copy, mono))
   const notes = state.copies.flatMap((copy) => (isValid(copy, mono) ? [] : [note('expires', { key: copy.key })]))
   return { patch: notes.length > 0 ? { copies } : {}, effects: [...notes, setExpiryTimer(copies, mono)] }
 }
 
-export const hasCopy = ({ copies }: CacheNodeState): boolean => copies.length > 0
+export const hasCachedCopies = ({ copies }: CacheNodeState): boolean => copies.length > 0
 
-export const hasNoCopy = (state: CacheNodeState): boolean => !hasCopy(state)
+export const isCacheEmpty = (state: CacheNodeState): boolean => !hasCachedCopies(state)

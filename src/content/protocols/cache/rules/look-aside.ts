@@ -1,13 +1,13 @@
 import { msToMicros, type EngineEffect, type NodeId } from '../../../../core/engine/protocol.ts'
-import { cacheSpec, formatCacheValue, getStoredValue } from '../definitions.ts'
-import type { CacheEvent, CacheEventOf, CacheNodeState, CacheRequestInProgress, CacheResult } from '../definitions.ts'
+import { cacheSpec, formatCacheValue, getOriginServerValue } from '../definitions.ts'
+import type { CacheEvent, CacheEventOf, CacheNodeState, OpenCacheRequest, CacheHandlerResult } from '../definitions.ts'
 import {
-  addRequestInProgress,
-  createRequestInProgress,
-  getOriginId,
-  respondOk,
+  addOpenCacheRequest,
+  createOpenCacheRequest,
+  getOriginServerId,
+  respondOkToCacheClient,
   setTimerToEarliest,
-  withoutKey,
+  withoutItemsForKey,
 } from './requests.ts'
 
 /**
@@ -20,22 +20,25 @@ const { note, send } = cacheSpec
 export const redirectToWebServer = (
   state: CacheNodeState,
   { from, message }: CacheEventOf<'request'>,
-): CacheResult => ({
+): CacheHandlerResult => ({
   effects: [send(from, { type: 'redirect', id: message.id, leader: state.members[2] ?? state.self })],
 })
 
 // The database. It stores writes with the handlers in `server.ts`.
 
-export function startQuery(state: CacheNodeState, { from, message, mono, config }: CacheEventOf<'read'>): CacheResult {
+export function startDatabaseQuery(
+  state: CacheNodeState,
+  { from, message, mono, config }: CacheEventOf<'read'>,
+): CacheHandlerResult {
   const { key, seq } = message
-  const value = getStoredValue(state, key)
+  const value = getOriginServerValue(state, key)
   return {
     patch: { queries: [...state.queries, { from, key, seq, value, dueAt: mono + msToMicros(config.fillMs) }] },
     effects: [note('queries', { from, key, value: formatCacheValue(value) })],
   }
 }
 
-export function finishQueries(state: CacheNodeState, { mono }: CacheEvent): CacheResult {
+export function finishDatabaseQueries(state: CacheNodeState, { mono }: CacheEvent): CacheHandlerResult {
   const queries = state.queries.filter(({ dueAt }) => dueAt > mono)
   const responses = state.queries.flatMap(({ from, key, seq, value, dueAt }) =>
     dueAt > mono ? [] : [send(from, { type: 'value', key, seq, value, termMs: 0 })],
@@ -47,7 +50,10 @@ export function finishQueries(state: CacheNodeState, { mono }: CacheEvent): Cach
 
 // The cache.
 
-export function answerGet(state: CacheNodeState, { from, message, mono, config }: CacheEventOf<'get'>): CacheResult {
+export function handleCacheGet(
+  state: CacheNodeState,
+  { from, message, mono, config }: CacheEventOf<'get'>,
+): CacheHandlerResult {
   const { key, seq } = message
   const copy = state.copies.find((other) => other.key === key)
   if (copy) {
@@ -63,42 +69,45 @@ export function answerGet(state: CacheNodeState, { from, message, mono, config }
     return { effects: [note('asksToWait', { key, from, token: issued.token }), send(from, { type: 'wait', key, seq })] }
   const token = state.counter + 1
   return {
-    patch: { counter: token, tokens: [...withoutKey(state.tokens, key), { key, token, issuedAt: mono }] },
+    patch: { counter: token, tokens: [...withoutItemsForKey(state.tokens, key), { key, token, issuedAt: mono }] },
     effects: [note('issuesToken', { key, from, token }), send(from, { type: 'miss', key, seq, token })],
   }
 }
 
-export function handleSet(
+export function handleCacheSet(
   { copies, tokens }: CacheNodeState,
   { from, message, config }: CacheEventOf<'set'>,
-): CacheResult {
+): CacheHandlerResult {
   const { key, value, token } = message
   const values = { from, key, value: formatCacheValue(value) }
   if (config.rules['fill-tokens'] && !tokens.some((issued) => issued.key === key && issued.token === token))
     return { effects: [note('rejectsSet', values)] }
   return {
-    patch: { copies: [...withoutKey(copies, key), { key, value, expiresAt: null }], tokens: withoutKey(tokens, key) },
+    patch: {
+      copies: [...withoutItemsForKey(copies, key), { key, value, expiresAt: null }],
+      tokens: withoutItemsForKey(tokens, key),
+    },
     effects: [note('fills', values)],
   }
 }
 
-export function handleDelete(
+export function handleCacheDelete(
   { copies, tokens }: CacheNodeState,
   { from, message }: CacheEventOf<'delete'>,
-): CacheResult {
+): CacheHandlerResult {
   const { key, seq } = message
   const canceled = tokens.flatMap((issued) =>
     issued.key === key ? [note('cancelsToken', { token: issued.token })] : [],
   )
   return {
-    patch: { copies: withoutKey(copies, key), tokens: withoutKey(tokens, key) },
+    patch: { copies: withoutItemsForKey(copies, key), tokens: withoutItemsForKey(tokens, key) },
     effects: [note('deletes', { key }), ...canceled, send(from, { type: 'ack', key, seq })],
   }
 }
 
 // A web server. It keeps reads in memory and writes on disk, because a forgotten DELETE would leave a stale value.
 
-type Request = CacheRequestInProgress
+type Request = OpenCacheRequest
 
 const getCacheId = ({ members, self }: CacheNodeState): NodeId => members[1] ?? self
 
@@ -107,16 +116,16 @@ function sendCurrent(state: CacheNodeState, { phase, key, seq, id, write }: Requ
   if (phase === 'wait') return []
   if (phase === 'get') return [send(getCacheId(state), { type: 'get', key, seq })]
   if (phase === 'delete') return [send(getCacheId(state), { type: 'delete', key, seq, id })]
-  return [send(getOriginId(state), write ? { type: 'write', ...write, seq } : { type: 'read', key, seq })]
+  return [send(getOriginServerId(state), write ? { type: 'write', ...write, seq } : { type: 'read', key, seq })]
 }
 
-export function startGet(state: CacheNodeState, event: CacheEventOf<'request'>): CacheResult {
-  const request = createRequestInProgress(state, event, 'get')
-  return { patch: addRequestInProgress(state, request), effects: sendCurrent(state, request) }
+export function startLookAsideRead(state: CacheNodeState, event: CacheEventOf<'request'>): CacheHandlerResult {
+  const request = createOpenCacheRequest(state, event, 'get')
+  return { patch: addOpenCacheRequest(state, request), effects: sendCurrent(state, request) }
 }
 
-export function startUpdate(state: CacheNodeState, event: CacheEventOf<'request'>): CacheResult {
-  const request = createRequestInProgress(state, event, 'write')
+export function startLookAsideWrite(state: CacheNodeState, event: CacheEventOf<'request'>): CacheHandlerResult {
+  const request = createOpenCacheRequest(state, event, 'write')
   return {
     patch: { counter: request.seq, disk: { ...state.disk, unfinished: [...state.disk.unfinished, request] } },
     effects: sendCurrent(state, request),
@@ -145,31 +154,37 @@ function replaceRequest({ requests, disk }: CacheNodeState, request: Request, ne
   return request.write ? { disk: { ...disk, unfinished: replace(disk.unfinished) } } : { requests: replace(requests) }
 }
 
-export function advanceRequest(state: CacheNodeState, event: ResponseEvent): CacheResult {
+export function advanceLookAsideRequest(state: CacheNodeState, event: ResponseEvent): CacheHandlerResult {
   const { message, mono } = event
   const request = findRequest(state, event)
   if (!request) return {}
   const { client, id, key, token } = request
-  const advance = (changes: Partial<Request>): CacheResult => {
+  const advance = (changes: Partial<Request>): CacheHandlerResult => {
     const next = { ...request, ...changes, sentAt: mono }
     return { patch: replaceRequest(state, request, next), effects: sendCurrent(state, next) }
   }
-  const finish = (...effects: EngineEffect[]): CacheResult => ({ patch: replaceRequest(state, request), effects })
+  const finish = (...effects: EngineEffect[]): CacheHandlerResult => ({
+    patch: replaceRequest(state, request),
+    effects,
+  })
   switch (message.type) {
     case 'hit':
-      return finish(respondOk(client, id, message.value))
+      return finish(respondOkToCacheClient(client, id, message.value))
     case 'miss':
       return advance({ phase: 'read', token: message.token })
     case 'wait':
       return advance({ phase: 'wait' })
     case 'value': {
       const { value } = message
-      return finish(send(getCacheId(state), { type: 'set', key, value, token }), respondOk(client, id, value))
+      return finish(
+        send(getCacheId(state), { type: 'set', key, value, token }),
+        respondOkToCacheClient(client, id, value),
+      )
     }
     case 'written':
       return advance({ phase: 'delete', isObsolete: message.isObsolete })
     case 'ack':
-      return request.isObsolete ? finish() : finish(respondOk(client, id))
+      return request.isObsolete ? finish() : finish(respondOkToCacheClient(client, id))
   }
 }
 
@@ -177,7 +192,7 @@ const getRetryTime = ({ write, phase, sentAt }: Request, { config }: CacheEvent)
   write ? sentAt + msToMicros(config.resendMs) : phase === 'wait' ? sentAt + msToMicros(config.waitMs) : null
 
 /** Repeats the GETs and the unacknowledged messages that are due. After a restart, all are due. */
-export function retryRequests(before: CacheNodeState, event: CacheEvent): CacheResult {
+export function retryLookAsideRequests(before: CacheNodeState, event: CacheEvent): CacheHandlerResult {
   const effects: EngineEffect[] = []
   const patch: Partial<CacheNodeState> = {}
   for (const request of [...before.requests, ...before.disk.unfinished]) {
@@ -191,7 +206,7 @@ export function retryRequests(before: CacheNodeState, event: CacheEvent): CacheR
   return { patch, effects }
 }
 
-export function setRetryTimer({ requests, disk }: CacheNodeState, event: CacheEvent): CacheResult {
+export function setLookAsideRetryTimer({ requests, disk }: CacheNodeState, event: CacheEvent): CacheHandlerResult {
   const deadlines = [...requests, ...disk.unfinished].map((request) => getRetryTime(request, event))
   return { effects: [setTimerToEarliest('retry', deadlines, event.mono)] }
 }

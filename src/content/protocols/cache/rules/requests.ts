@@ -1,27 +1,27 @@
 import type { EngineEffect, Micros, NodeId, Value } from '../../../../core/engine/protocol.ts'
 import type { ClientRequestMessage } from '../../../../core/protocol-kit/client-messages.ts'
 import { cacheSpec } from '../definitions.ts'
-import type { CacheEventOf, CacheNodeState, CacheRequestInProgress, CacheWrite } from '../definitions.ts'
+import type { CacheEventOf, CacheNodeState, OpenCacheRequest, CacheWrite } from '../definitions.ts'
 
 /** Helpers for the handlers of all roles. */
 
 const { send, startTimerUntil, stopTimer } = cacheSpec
 
-export const getRequestKey = ({ key = 'x' }: ClientRequestMessage): string => key
+export const getCacheRequestKey = ({ key = 'x' }: ClientRequestMessage): string => key
 
 export function toCacheWrite(request: ClientRequestMessage): CacheWrite {
   const { id, session, serial, value = null } = request
-  return { id, session, serial, key: getRequestKey(request), value }
+  return { id, session, serial, key: getCacheRequestKey(request), value }
 }
 
-export const createRequestInProgress = (
+export const createOpenCacheRequest = (
   { counter }: CacheNodeState,
   { from, message, mono }: CacheEventOf<'request'>,
-  phase: CacheRequestInProgress['phase'],
-): CacheRequestInProgress => ({
+  phase: OpenCacheRequest['phase'],
+): OpenCacheRequest => ({
   client: from,
   id: message.id,
-  key: getRequestKey(message),
+  key: getCacheRequestKey(message),
   seq: counter + 1,
   write: phase === 'write' ? toCacheWrite(message) : null,
   phase,
@@ -31,19 +31,21 @@ export const createRequestInProgress = (
 })
 
 /** Adds a request and forgets the same client's other ones, because a client has only one request open. */
-export const addRequestInProgress = ({ requests }: CacheNodeState, request: CacheRequestInProgress) => ({
+export const addOpenCacheRequest = ({ requests }: CacheNodeState, request: OpenCacheRequest) => ({
   counter: request.seq,
   requests: [...requests.filter(({ client, id }) => client !== request.client || id === request.id), request],
 })
 
-export const respondOk = (client: NodeId, id: string, value?: Value): EngineEffect =>
+export const respondOkToCacheClient = (client: NodeId, id: string, value?: Value): EngineEffect =>
   send(client, { type: 'response', id, outcome: 'ok', ...(value !== undefined && { value }) })
 
 /** Returns the server or database that stores the data. */
-export const getOriginId = ({ members, self }: CacheNodeState): NodeId => members[0] ?? self
+export const getOriginServerId = ({ members, self }: CacheNodeState): NodeId => members[0] ?? self
 
-export const withoutKey = <Item extends { readonly key: string }>(items: readonly Item[], key: string): Item[] =>
-  items.filter((item) => item.key !== key)
+export const withoutItemsForKey = <Item extends { readonly key: string }>(
+  items: readonly Item[],
+  key: string,
+): Item[] => items.filter((item) => item.key !== key)
 
 /** Sets a timer to the earliest deadline, or stops it if there is none. */
 export function setTimerToEarliest(

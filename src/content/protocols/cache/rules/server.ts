@@ -1,34 +1,40 @@
 import { msToMicros, type EngineEffect, type Micros } from '../../../../core/engine/protocol.ts'
-import { cacheSpec, formatCacheValue, getStoredValue } from '../definitions.ts'
+import { cacheSpec, formatCacheValue, getOriginServerValue } from '../definitions.ts'
 import type {
   CacheEvent,
   CacheEventOf,
-  CacheHolder,
+  CacheLeaseHolder,
   CacheNodeState,
-  CacheResult,
-  CacheTerm,
+  CacheHandlerResult,
+  CacheLeaseTermMs,
   CacheWrite,
   WaitingCacheWrite,
 } from '../definitions.ts'
-import { getRequestKey, respondOk, setTimerToEarliest, toCacheWrite, withoutKey } from './requests.ts'
+import {
+  getCacheRequestKey,
+  respondOkToCacheClient,
+  setTimerToEarliest,
+  toCacheWrite,
+  withoutItemsForKey,
+} from './requests.ts'
 
 /** The server that stores the data. With a TTL, and as the database of a look-aside cache, it has no holders. */
 
 const { note, send, startTimerUntil } = cacheSpec
 
 /** Returns a patch with these holders. Callbacks never expire, so they must survive a crash. */
-const setHolders = ({ mode, disk }: CacheNodeState, holders: readonly CacheHolder[]) => ({
+const setHolders = ({ mode, disk }: CacheNodeState, holders: readonly CacheLeaseHolder[]) => ({
   holders,
   disk: mode === 'callbacks' ? { ...disk, callbacks: holders } : disk,
 })
 
-const hasExpired = ({ expiresAt }: CacheHolder, mono: Micros): boolean => expiresAt !== null && expiresAt <= mono
+const hasExpired = ({ expiresAt }: CacheLeaseHolder, mono: Micros): boolean => expiresAt !== null && expiresAt <= mono
 
-type Request = Pick<CacheHolder, 'cache' | 'key' | 'seq'>
+type Request = Pick<CacheLeaseHolder, 'cache' | 'key' | 'seq'>
 
 interface Grant {
   readonly patch: Partial<CacheNodeState>
-  readonly termMs: CacheTerm
+  readonly termMs: CacheLeaseTermMs
   readonly notes: readonly EngineEffect[]
 }
 
@@ -48,27 +54,32 @@ function grant(state: CacheNodeState, { cache, key, seq }: Request, { config, mo
   return { patch: { ...patch, disk }, termMs, notes: [note('grantsLease', { cache, key, termMs })] }
 }
 
-export function answerRead(state: CacheNodeState, event: CacheEventOf<'read'>): CacheResult {
+export function answerCacheMiss(state: CacheNodeState, event: CacheEventOf<'read'>): CacheHandlerResult {
   const { key, seq } = event.message
   const { patch, termMs, notes } = grant(state, { cache: event.from, key, seq }, event)
-  const value = getStoredValue(state, key)
+  const value = getOriginServerValue(state, key)
   return { patch, effects: [...notes, send(event.from, { type: 'value', key, seq, value, termMs })] }
 }
 
-export const answerClientRead = (state: CacheNodeState, { from, message }: CacheEventOf<'request'>): CacheResult => ({
-  effects: [respondOk(from, message.id, getStoredValue(state, getRequestKey(message)))],
+export const answerUncachedRead = (
+  state: CacheNodeState,
+  { from, message }: CacheEventOf<'request'>,
+): CacheHandlerResult => ({
+  effects: [respondOkToCacheClient(from, message.id, getOriginServerValue(state, getCacheRequestKey(message)))],
 })
 
 /** Removes a holder, unless it got its lease or callback for a later request than `seq`. */
-function release(state: CacheNodeState, { cache, key, seq }: Request): Required<CacheResult> {
+function release(state: CacheNodeState, { cache, key, seq }: Request): Required<CacheHandlerResult> {
   const holder = state.holders.find((other) => other.cache === cache && other.key === key && other.seq <= seq)
   if (!holder) return { patch: {}, effects: [] }
   const others = state.holders.filter((other) => other !== holder)
   return { patch: setHolders(state, others), effects: [note('released', { cache, key }, 'routine')] }
 }
 
-export const handleAck = (state: CacheNodeState, { from, message }: CacheEventOf<'ack'>): CacheResult =>
-  release(state, { cache: from, ...message })
+export const handleInvalidationAck = (
+  state: CacheNodeState,
+  { from, message }: CacheEventOf<'ack'>,
+): CacheHandlerResult => release(state, { cache: from, ...message })
 
 type WriteEvent = CacheEventOf<'write' | 'request'>
 
@@ -80,12 +91,12 @@ function toWaitingWrite(event: WriteEvent): WaitingCacheWrite {
 
 const getLastSerial = ({ disk }: CacheNodeState, { session }: CacheWrite): number => disk.lastSerials[session] ?? 0
 
-const acknowledge = ({ from, id, key, seq }: WaitingCacheWrite, termMs: CacheTerm, isObsolete: boolean) =>
+const acknowledge = ({ from, id, key, seq }: WaitingCacheWrite, termMs: CacheLeaseTermMs, isObsolete: boolean) =>
   seq !== null
     ? [send(from, { type: 'written', key, seq, termMs, isObsolete })]
     : isObsolete
       ? []
-      : [respondOk(from, id)]
+      : [respondOkToCacheClient(from, id)]
 
 const describeWrite = ({ key, value }: CacheWrite) => ({ key, value: formatCacheValue(value) })
 
@@ -94,12 +105,12 @@ const skipDuplicate = (state: CacheNodeState, write: WaitingCacheWrite): EngineE
   ...acknowledge(write, 0, write.serial < getLastSerial(state, write)),
 ]
 
-const sendInvalidate = ({ cache, key, seq }: CacheHolder) => send(cache, { type: 'invalidate', key, seq })
+const sendInvalidate = ({ cache, key, seq }: CacheLeaseHolder) => send(cache, { type: 'invalidate', key, seq })
 
-const listCaches = (holders: readonly CacheHolder[]): string => holders.map(({ cache }) => cache).join(', ')
+const listCaches = (holders: readonly CacheLeaseHolder[]): string => holders.map(({ cache }) => cache).join(', ')
 
 /** Queues a write and invalidates the other copies. The writer's cache discarded its own copy when it sent the write. */
-export function queueWrite(before: CacheNodeState, event: WriteEvent): CacheResult {
+export function queueWriteAndInvalidate(before: CacheNodeState, event: WriteEvent): CacheHandlerResult {
   const write = toWaitingWrite(event)
   if (write.serial <= getLastSerial(before, write)) return { effects: skipDuplicate(before, write) }
   const released = release(before, { cache: write.from, key: write.key, seq: write.seq ?? 0 })
@@ -118,13 +129,13 @@ export function queueWrite(before: CacheNodeState, event: WriteEvent): CacheResu
   }
 }
 
-function store(before: CacheNodeState, write: WaitingCacheWrite, event: CacheEvent): Required<CacheResult> {
+function store(before: CacheNodeState, write: WaitingCacheWrite, event: CacheEvent): Required<CacheHandlerResult> {
   const waiting = before.waiting.filter((other) => other !== write)
   if (write.serial <= getLastSerial(before, write)) return { patch: { waiting }, effects: skipDuplicate(before, write) }
   const { id, key, value, session, serial, from, seq } = write
   const ignored = before.holders.filter((holder) => holder.key === key)
-  const { holders, disk } = setHolders(before, withoutKey(before.holders, key))
-  const data = [...withoutKey(disk.data, key), { id, key, value }]
+  const { holders, disk } = setHolders(before, withoutItemsForKey(before.holders, key))
+  const data = [...withoutItemsForKey(disk.data, key), { id, key, value }]
   const stored = { waiting, holders, disk: { ...disk, data, lastSerials: { ...disk.lastSerials, [session]: serial } } }
   const granted = seq === null ? undefined : grant({ ...before, ...stored }, { cache: from, key, seq }, event)
   return {
@@ -139,7 +150,7 @@ function store(before: CacheNodeState, write: WaitingCacheWrite, event: CacheEve
 }
 
 /** Forgets expired leases, and stores each waiting write whose key has no holders left. */
-export function completeWrites(before: CacheNodeState, event: CacheEvent): CacheResult {
+export function completeUnblockedWrites(before: CacheNodeState, event: CacheEvent): CacheHandlerResult {
   const { mono, config } = event
   const expired = before.holders.filter((holder) => hasExpired(holder, mono))
   const effects = expired.map(({ cache, key }) =>
@@ -169,10 +180,13 @@ export function completeWrites(before: CacheNodeState, event: CacheEvent): Cache
   return { patch: { holders, waiting, disk }, effects: [...effects, timer] }
 }
 
-const getResendTime = ({ invalidatedAt }: CacheHolder, { config }: CacheEvent): Micros | null =>
+const getResendTime = ({ invalidatedAt }: CacheLeaseHolder, { config }: CacheEvent): Micros | null =>
   invalidatedAt === null ? null : invalidatedAt + msToMicros(config.resendMs)
 
-export function resendInvalidations({ holders }: CacheNodeState, event: CacheEventOf<'retryTimeout'>): CacheResult {
+export function resendInvalidations(
+  { holders }: CacheNodeState,
+  event: CacheEventOf<'retryTimeout'>,
+): CacheHandlerResult {
   const due = holders.filter((holder) => (getResendTime(holder, event) ?? Infinity) <= event.mono)
   if (due.length === 0) return {}
   return {
@@ -189,7 +203,7 @@ export function resendInvalidations({ holders }: CacheNodeState, event: CacheEve
 export const mayHaveForgottenLeases = ({ disk }: CacheNodeState, { config }: CacheEvent): boolean =>
   disk.maxTermMs > 0 && config.rules['wait-after-restart']
 
-export function startRecovery({ disk }: CacheNodeState, { config, mono }: CacheEvent): CacheResult {
+export function startLeaseRecovery({ disk }: CacheNodeState, { config, mono }: CacheEvent): CacheHandlerResult {
   const waitMs = disk.maxTermMs + config.marginMs
   const recoversAt = mono + msToMicros(waitMs)
   return {
@@ -198,19 +212,19 @@ export function startRecovery({ disk }: CacheNodeState, { config, mono }: CacheE
   }
 }
 
-export function noteDelayedWrite({ waiting }: CacheNodeState, event: WriteEvent): CacheResult {
+export function noteWriteDelayedByRecovery({ waiting }: CacheNodeState, event: WriteEvent): CacheHandlerResult {
   const write = waiting.find(({ id }) => id === event.message.id)
   return { effects: write ? [note('delaysWrite', describeWrite(write))] : [] }
 }
 
-export const isRecoveryOver = ({ recoversAt }: CacheNodeState, { mono }: CacheEvent): boolean => mono >= recoversAt
+export const isLeaseRecoveryOver = ({ recoversAt }: CacheNodeState, { mono }: CacheEvent): boolean => mono >= recoversAt
 
 /** Restarts the recovery timer if it fired early. */
-export const continueRecovery = ({ recoversAt }: CacheNodeState, { mono }: CacheEvent): CacheResult => ({
+export const continueLeaseRecovery = ({ recoversAt }: CacheNodeState, { mono }: CacheEvent): CacheHandlerResult => ({
   effects: mono < recoversAt ? [startTimerUntil('recovery', recoversAt, mono)] : [],
 })
 
-export const finishRecovery = (): CacheResult => ({ effects: [note('recovered')] })
+export const finishLeaseRecovery = (): CacheHandlerResult => ({ effects: [note('recovered')] })
 
 export const hasWaitingWrite = ({ waiting }: CacheNodeState): boolean => waiting.length > 0
 

@@ -1,6 +1,6 @@
 import { crashAndRestart } from '../../testing/intervention-builders.ts'
 import type { PseudocodeTestRuns } from '../../testing/pseudocode-test-runs.ts'
-import { cacheReadAt as read, cacheTestFields, cacheWriteAt as write } from './scenarios.ts'
+import { cacheReadAt as read, withCacheMode, cacheWriteAt as write } from './scenarios.ts'
 
 const workload = [
   write(0, 1, 3, 1),
@@ -23,8 +23,8 @@ const script = [
 ] as const
 
 export const pseudocodeRuns: PseudocodeTestRuns = {
-  golden: { scenario: cacheTestFields('leases', { workload, script }), untilMs: 2000 },
+  golden: { scenario: withCacheMode('leases', { workload, script }), untilMs: 2000 },
   extraRuns: (['ttl', 'callbacks', 'leases', 'look-aside'] as const).map((mode) =>
-    cacheTestFields(mode, { workload, script }),
+    withCacheMode(mode, { workload, script }),
   ),
 }

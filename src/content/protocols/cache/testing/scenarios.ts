@@ -16,8 +16,7 @@ export const cacheWriteAt = (atMs: number, client: number, server: number, value
   value,
 })
 
-/** Adds the mode to the fields of a test scenario. */
-export const cacheTestFields = (mode: CacheConfig['mode'], fields: Partial<Scenario>): Partial<Scenario> => ({
+export const withCacheMode = (mode: CacheConfig['mode'], fields: Partial<Scenario>): Partial<Scenario> => ({
   ...fields,
   knobs: { mode, ...fields.knobs },
 })

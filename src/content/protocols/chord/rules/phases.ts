@@ -10,7 +10,7 @@ export const isStabilizing = ({ pending }: ChordNodeState): boolean => pending.s
 export const isFixingFinger = ({ self, pending }: ChordNodeState): boolean =>
   pending.some(({ lookup }) => lookup?.asker === self)
 
-export const isLookupHandedOver = (peer: ChordNodeState): boolean => !isRoutingLookup(peer)
-export const hasStabilized = (peer: ChordNodeState): boolean => !isStabilizing(peer)
-export const isFingerLookupHandedOver = (peer: ChordNodeState): boolean => !isFixingFinger(peer)
+export const hasNoUnackedLookup = (peer: ChordNodeState): boolean => !isRoutingLookup(peer)
+export const isStabilizeCallDone = (peer: ChordNodeState): boolean => !isStabilizing(peer)
+export const hasNoFingerLookup = (peer: ChordNodeState): boolean => !isFixingFinger(peer)
 export const hasLiveSuccessor = (peer: ChordNodeState): boolean => !hasLostAllSuccessors(peer)

@@ -21,7 +21,7 @@ export const startLockServer = ({ disk }: LockServerState, { mono }: LockEventOf
   effects: [resetLeaseTimer(disk.locks, mono)],
 })
 
-export function handleAcquire(server: LockServerState, event: LockEventOf<'acquire'>): LockHandlerResult {
+export function handleLockAcquire(server: LockServerState, event: LockEventOf<'acquire'>): LockHandlerResult {
   const { from: client, message, mono, config } = event
   const { id, key } = message
   const current = lockOf(server, key)

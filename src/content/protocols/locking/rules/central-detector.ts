@@ -7,11 +7,11 @@ import {
   getWaitForEdges,
   getYoungestTxn,
   hasTxnEdge,
-  type AttemptName,
+  type TxnAttemptName,
   type TxnEdge,
 } from '../lock-table.ts'
-import { getDetectorSite } from '../schedule.ts'
-import type { LockingSiteStep } from './site-step.ts'
+import { getDeadlockDetectorSite } from '../schedule.ts'
+import type { LockingStepBuilder } from './step-builder.ts'
 
 /** Every site reports its wait-for graph whenever it changes. One site looks for cycles in the union of the reports. */
 
@@ -19,19 +19,27 @@ const { note } = lockingSpec
 
 const MAX_REMEMBERED_VICTIMS = 100
 
-export function haveLocalEdgesChanged({ lockTable, reportedEdges }: LockingSiteState): boolean {
+export function haveWaitForEdgesChanged({ lockTable, reportedEdges }: LockingSiteState): boolean {
   const edges = getWaitForEdges(lockTable)
   return edges.length !== reportedEdges.length || edges.some(({ from, to }) => !hasTxnEdge(reportedEdges, from, to))
 }
 
-export function reportLocalEdges(step: LockingSiteStep, round?: number): void {
+export function sendLocalWaitForEdges(step: LockingStepBuilder, round?: number): void {
   const edges = getWaitForEdges(step.site.lockTable)
   step.update({ reportedEdges: edges })
   step.emit(note('reports', { edges: formatTxnEdges(edges) }))
-  step.send(getDetectorSite(step.site.placement), { type: 'edges', edges, ...(round !== undefined && { round }) })
+  step.send(getDeadlockDetectorSite(step.site.placement), {
+    type: 'edges',
+    edges,
+    ...(round !== undefined && { round }),
+  })
 }
 
-export function receiveEdges(step: LockingSiteStep, { edges, round }: LockingMessageOf<'edges'>, site: NodeId): void {
+export function receiveWaitForEdges(
+  step: LockingStepBuilder,
+  { edges, round }: LockingMessageOf<'edges'>,
+  site: NodeId,
+): void {
   const { reports, confirmation } = step.site
   const awaited = confirmation.awaited.filter((id) => id !== site || round !== confirmation.round)
   step.update({ reports: { ...reports, [site]: edges }, confirmation: { ...confirmation, awaited } })
@@ -42,20 +50,20 @@ export function receiveEdges(step: LockingSiteStep, { edges, round }: LockingMes
 const getMergedEdges = ({ reports, victims }: LockingSiteState): readonly TxnEdge[] =>
   Object.values(reports).flatMap((edges) => edges.filter(({ from }) => !victims.includes(from)))
 
-export const findReportedCycle = (site: LockingSiteState) => findTxnCycle(getMergedEdges(site))
+export const findReportedDeadlock = (site: LockingSiteState) => findTxnCycle(getMergedEdges(site))
 
-const getCycleEdges = (cycle: readonly AttemptName[]) =>
+const getCycleEdges = (cycle: readonly TxnAttemptName[]) =>
   cycle.map((from, i) => [from, cycle[(i + 1) % cycle.length]] as const)
 
-export function isSuspectedCycleReported(site: LockingSiteState): boolean {
+export function isDeadlockStillReported(site: LockingSiteState): boolean {
   const edges = getMergedEdges(site)
   return getCycleEdges(site.confirmation.cycle).every((edge) => hasTxnEdge(edges, ...edge))
 }
 
-/** An edge that is reported both before and after this request existed when the request was sent. */
-export function requestCycleConfirmation(step: LockingSiteStep): void {
+/** Asks the sites of a suspected cycle for their edges again. Edges in both reports existed at the same time. */
+export function requestFreshWaitForEdges(step: LockingStepBuilder): void {
   const { reports, confirmation } = step.site
-  const cycle = findReportedCycle(step.site) ?? []
+  const cycle = findReportedDeadlock(step.site) ?? []
   const round = confirmation.round + 1
   const awaited = Object.entries(reports).flatMap(([site, edges]) =>
     getCycleEdges(cycle).some((edge) => hasTxnEdge(edges, ...edge)) ? [site] : [],
@@ -65,7 +73,7 @@ export function requestCycleConfirmation(step: LockingSiteStep): void {
   for (const site of awaited) step.send(site, { type: 'confirm', round })
 }
 
-export function abortYoungestInCycle(step: LockingSiteStep, cycle: readonly AttemptName[]): void {
+export function abortYoungestInCycle(step: LockingStepBuilder, cycle: readonly TxnAttemptName[]): void {
   const txn = getYoungestTxn(cycle)
   step.update({ victims: [...step.site.victims, txn].slice(-MAX_REMEMBERED_VICTIMS) })
   step.emit(note('detects', { cycle: formatTxnCycle(cycle), txn, choice: 'the youngest in the cycle' }))

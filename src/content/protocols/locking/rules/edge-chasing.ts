@@ -1,8 +1,8 @@
 import { microsToMs } from '../../../../core/engine/protocol.ts'
-import { lockingSpec, type HomeTransaction, type LockingMessageOf } from '../definitions.ts'
+import { lockingSpec, type HomeSiteTxn, type LockingMessageOf } from '../definitions.ts'
 import { formatTxnCycle, getYoungestTxn } from '../lock-table.ts'
-import { isProbeInitiator } from '../schedule.ts'
-import type { LockingSiteStep } from './site-step.ts'
+import { isDeadlockProbeInitiator } from '../schedule.ts'
+import type { LockingStepBuilder } from './step-builder.ts'
 
 /** Chandy, Misra & Haas 1983, for the AND model. A probe also records its path, which determines the victim. */
 
@@ -10,36 +10,36 @@ const { note } = lockingSpec
 
 type Probe = LockingMessageOf<'probe'>
 
-function sendProbes(step: LockingSiteStep, txn: HomeTransaction, probe: Omit<Probe, 'type' | 'to'>): void {
+function sendProbes(step: LockingStepBuilder, txn: HomeSiteTxn, probe: Omit<Probe, 'type' | 'to'>): void {
   const path = [...probe.path, txn.name]
   const hasBranched = probe.hasBranched || txn.waitsFor.length > 1
   for (const to of txn.waitsFor) step.sendToHome(to, { type: 'probe', path, to, round: probe.round, hasBranched })
 }
 
-export function startProbe(step: LockingSiteStep, txn: HomeTransaction): void {
+export function startDeadlockProbe(step: LockingStepBuilder, txn: HomeSiteTxn): void {
   const round = txn.probeRound + 1
   step.emit(note('startsProbe', { txn: txn.name, blockers: txn.waitsFor.join(', ') }))
   sendProbes(step, step.updateTxn(txn, { probeRound: round }), { path: [], round, hasBranched: false })
 }
 
-/** A named initiator waits until the schedule has built the wait-for graph, because no other transaction will probe. */
-export function planProbe(step: LockingSiteStep, txn: HomeTransaction): void {
+/** Starts a probe after the probe delay. If `initiators` is set, it also waits for the schedule's last access. */
+export function scheduleDeadlockProbe(step: LockingStepBuilder, txn: HomeSiteTxn): void {
   const { initiators, probeDelayMs } = step.config
-  if (!isProbeInitiator(initiators, txn.number)) return
+  if (!isDeadlockProbeInitiator(initiators, txn.number)) return
   const delayMs = Math.max(probeDelayMs, initiators.trim() ? microsToMs(step.site.lastAccessEndsAt - step.now) : 0)
   step.cancelDeadlines(txn.number, 'probe')
-  if (delayMs === 0) startProbe(step, txn)
+  if (delayMs === 0) startDeadlockProbe(step, txn)
   else step.addDeadline('probe', txn.number, delayMs)
 }
 
-export function startProbesOnRequest(step: LockingSiteStep): void {
+export function startManualDeadlockProbes(step: LockingStepBuilder): void {
   const blocked = step.site.transactions.filter(({ status }) => status === 'blocked')
   if (step.config.algorithm !== 'edge-chasing') step.emit(note('rejects', { reason: 'only edge chasing uses probes' }))
   else if (blocked.length === 0) step.emit(note('rejects', { reason: 'none of its transactions is blocked' }))
-  else for (const txn of blocked) startProbe(step, txn)
+  else for (const txn of blocked) startDeadlockProbe(step, txn)
 }
 
-export function receiveProbe(step: LockingSiteStep, probe: Probe): void {
+export function receiveDeadlockProbe(step: LockingStepBuilder, probe: Probe): void {
   const { path, to, round } = probe
   const [initiator = to] = path
   const discard = (reason: string) => step.emit(note('discardsProbe', { initiator, txn: to, reason }))
@@ -54,7 +54,7 @@ export function receiveProbe(step: LockingSiteStep, probe: Probe): void {
   sendProbes(step, step.updateTxn(txn, { forwardedProbes: [...txn.forwardedProbes, search] }), probe)
 }
 
-function declareDeadlock(step: LockingSiteStep, initiator: HomeTransaction, { path, hasBranched }: Probe): void {
+function declareDeadlock(step: LockingStepBuilder, initiator: HomeSiteTxn, { path, hasBranched }: Probe): void {
   const isYoungest = step.config.rules['one-victim']
   const txn = isYoungest ? getYoungestTxn(path) : initiator.name
   const choice = isYoungest ? 'the youngest in the cycle' : 'the initiator'

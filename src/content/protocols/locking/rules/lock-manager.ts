@@ -4,22 +4,22 @@ import {
   getTxnNumber,
   isOlderTxn,
   withGrantedLock,
-  withoutLocks,
-  withoutWaitingRequest,
-  withQueuedRequest,
-  type AttemptName,
+  withoutTxnLocks,
+  withoutWaitingLockRequest,
+  withQueuedLockRequest,
+  type TxnAttemptName,
   type LockTable,
   type LockTableEntry,
 } from '../lock-table.ts'
-import type { LockingSiteStep } from './site-step.ts'
+import type { LockingStepBuilder } from './step-builder.ts'
 
 /** The part of a site that manages the locks on its own keys. */
 
 const { note } = lockingSpec
 
-export function receiveLockRequest(step: LockingSiteStep, request: LockingMessageOf<'lock'>): void {
+export function receiveLockRequest(step: LockingStepBuilder, request: LockingMessageOf<'lock'>): void {
   const { txn, key, mode } = request
-  const table = withQueuedRequest(step.site.lockTable, request)
+  const table = withQueuedLockRequest(step.site.lockTable, request)
   const entry = table.find((other) => !step.site.lockTable.includes(other)) as LockTableEntry
   const blockers = getLockBlockers(table, entry).join(', ')
   if (blockers !== '') step.emit(note('conflicts', { txn, key, mode, blockers }, 'routine'))
@@ -27,12 +27,12 @@ export function receiveLockRequest(step: LockingSiteStep, request: LockingMessag
   grantUnblockedRequests(step, table)
 }
 
-export function receiveRelease(step: LockingSiteStep, { txn, key }: LockingMessageOf<'release'>): void {
+export function receiveLockRelease(step: LockingStepBuilder, { txn, key }: LockingMessageOf<'release'>): void {
   step.emit(key === undefined ? note('releasesAll', { txn }, 'routine') : note('releases', { txn, key }, 'routine'))
-  grantUnblockedRequests(step, withoutLocks(step.site.lockTable, txn, key))
+  grantUnblockedRequests(step, withoutTxnLocks(step.site.lockTable, txn, key))
 }
 
-function grantUnblockedRequests(step: LockingSiteStep, table: LockTable): void {
+function grantUnblockedRequests(step: LockingStepBuilder, table: LockTable): void {
   const request = table.find((entry) => !entry.isHeld && getLockBlockers(table, entry).length === 0)
   if (!request) return step.update({ lockTable: table })
   const { txn, key, mode } = request
@@ -43,7 +43,7 @@ function grantUnblockedRequests(step: LockingSiteStep, table: LockTable): void {
 
 interface LockConflict {
   readonly request: LockTableEntry
-  readonly blockers: readonly AttemptName[]
+  readonly blockers: readonly TxnAttemptName[]
 }
 
 /** Finds a request that has just been queued, or that has a new blocker because an upgrade has passed it. */
@@ -55,7 +55,7 @@ export function findNewLockConflict({ lockTable }: LockingSiteState): LockConfli
   return undefined
 }
 
-export function makeRequesterWait(step: LockingSiteStep, { request, blockers }: LockConflict): void {
+export function blockLockRequester(step: LockingStepBuilder, { request, blockers }: LockConflict): void {
   const { txn, key } = request
   const waiting = { ...request, handledBlockers: blockers }
   step.update({ lockTable: step.site.lockTable.map((entry) => (entry === request ? waiting : entry)) })
@@ -66,22 +66,22 @@ export function makeRequesterWait(step: LockingSiteStep, { request, blockers }: 
 // Rosenkrantz, Stearns & Lewis 1978
 
 /** A transaction may wait only for younger ones. */
-export function applyWaitDie(step: LockingSiteStep, conflict: LockConflict): void {
+export function applyWaitDie(step: LockingStepBuilder, conflict: LockConflict): void {
   const { txn, key } = conflict.request
   const older = conflict.blockers.find((blocker) => isOlderTxn(blocker, txn))
-  if (older === undefined) return makeRequesterWait(step, conflict)
+  if (older === undefined) return blockLockRequester(step, conflict)
   step.emit(note('dies', { txn, key, older }))
   step.sendToHome(txn, { type: 'abort', txn, cause: 'died' })
-  grantUnblockedRequests(step, withoutWaitingRequest(step.site.lockTable, txn))
+  grantUnblockedRequests(step, withoutWaitingLockRequest(step.site.lockTable, txn))
 }
 
 /** A transaction aborts the younger ones that block it. It waits for the older ones, and for the aborts to complete. */
-export function applyWoundWait(step: LockingSiteStep, conflict: LockConflict): void {
+export function applyWoundWait(step: LockingStepBuilder, conflict: LockConflict): void {
   const { txn: older, key, handledBlockers } = conflict.request
   for (const txn of conflict.blockers) {
     if (!isOlderTxn(older, txn) || handledBlockers.includes(txn)) continue
     step.emit(note('wounds', { txn, key, older }))
     step.sendToHome(txn, { type: 'abort', txn, cause: 'wounded' })
   }
-  makeRequesterWait(step, conflict)
+  blockLockRequester(step, conflict)
 }

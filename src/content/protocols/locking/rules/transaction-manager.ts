@@ -1,8 +1,14 @@
 import { msToMicros } from '../../../../core/engine/protocol.ts'
-import { lockingSpec, type HomeTransaction, type LockingMessageOf } from '../definitions.ts'
-import { formatTxnOperation, getHomeSite, getKeySite, parseLockSchedule, type ScheduleStep } from '../schedule.ts'
-import { planProbe } from './edge-chasing.ts'
-import { getRequestedKey, isTxnUnfinished, type LockingSiteStep } from './site-step.ts'
+import { lockingSpec, type HomeSiteTxn, type LockingMessageOf } from '../definitions.ts'
+import {
+  formatTxnOperation,
+  getTxnHomeSite,
+  getSiteOfKey,
+  parseLockSchedule,
+  type ScheduledTxnOperation,
+} from '../schedule.ts'
+import { scheduleDeadlockProbe } from './edge-chasing.ts'
+import { getRequestedLockKey, isTxnUnfinished, type LockingStepBuilder } from './step-builder.ts'
 
 /** The home site's part: it runs a transaction's operations in order and requests their locks. */
 
@@ -12,10 +18,10 @@ const NOT_WAITING = { waitsFor: [], forwardedProbes: [] } as const
 const ABORT_REASONS = { died: 'it died', wounded: 'it was wounded', victim: 'it is the victim of a deadlock detection' }
 
 /** Creates the transactions of `steps` whose home is this site, and sets a deadline for each of their steps. */
-function planTransactions(step: LockingSiteStep, steps: readonly ScheduleStep[], firstSlot: number): void {
+function planTransactions(step: LockingStepBuilder, steps: readonly ScheduledTxnOperation[], firstSlot: number): void {
   const { self, placement, transactions, highestNumber } = step.site
-  const own = steps.filter(({ txnNumber }) => getHomeSite(placement, txnNumber) === self)
-  const planned = [...new Set(own.map(({ txnNumber }) => txnNumber))].map((number): HomeTransaction => ({
+  const own = steps.filter(({ txnNumber }) => getTxnHomeSite(placement, txnNumber) === self)
+  const planned = [...new Set(own.map(({ txnNumber }) => txnNumber))].map((number): HomeSiteTxn => ({
     number,
     attempt: 1,
     name: `T${number}`,
@@ -34,7 +40,7 @@ function planTransactions(step: LockingSiteStep, steps: readonly ScheduleStep[],
   for (const { txnNumber, slot } of own) step.addDeadline('step', txnNumber, (firstSlot + slot) * step.config.stepMs)
 }
 
-export function loadSchedule(step: LockingSiteStep): void {
+export function loadTxnSchedule(step: LockingStepBuilder): void {
   const steps = parseLockSchedule(step.config.schedule)
   if (step.site.hasCrashed) return step.emit(note('lostState'))
   if ('found' in steps) return
@@ -44,7 +50,7 @@ export function loadSchedule(step: LockingSiteStep): void {
 }
 
 /** Starts the transactions that the user entered on this site. Steps without a number form a new transaction. */
-export function submitTransactions(step: LockingSiteStep, text: string): void {
+export function submitTransactions(step: LockingStepBuilder, text: string): void {
   const { self, placement, transactions, highestNumber } = step.site
   const reject = (reason: string) => step.emit(note('rejects', { reason }))
   const candidates = Array.from(
@@ -53,12 +59,12 @@ export function submitTransactions(step: LockingSiteStep, text: string): void {
   )
   const steps = parseLockSchedule(
     text,
-    candidates.find((number) => getHomeSite(placement, number) === self),
+    candidates.find((number) => getTxnHomeSite(placement, number) === self),
   )
   if ('found' in steps) return reject(`it found ${steps.found} but expected ${steps.expected}`)
   if (steps.length === 0) return reject('a transaction needs steps, such as r(x) w(y)')
   for (const { txnNumber } of steps) {
-    const home = getHomeSite(placement, txnNumber)
+    const home = getTxnHomeSite(placement, txnNumber)
     if (home !== self)
       return reject(`the home of T${txnNumber} is ${home}. Enter steps for several sites in the Schedule setting`)
     if (transactions.some(({ number }) => number === txnNumber)) return reject(`T${txnNumber} already exists`)
@@ -66,7 +72,7 @@ export function submitTransactions(step: LockingSiteStep, text: string): void {
   planTransactions(step, steps, 0)
 }
 
-export function issueNextStep(step: LockingSiteStep): void {
+export function issueNextTxnOperation(step: LockingStepBuilder): void {
   const due = step.takeDueTxn('step')
   const operation = due?.operations[due.issued]
   if (!due || !operation) return
@@ -79,7 +85,7 @@ export function issueNextStep(step: LockingSiteStep): void {
 }
 
 /** Runs the issued operations, until one needs a lock that the transaction does not hold. */
-function runOperations(step: LockingSiteStep, txn: HomeTransaction): void {
+function runOperations(step: LockingStepBuilder, txn: HomeSiteTxn): void {
   const operation = txn.completed < txn.issued ? txn.operations[txn.completed] : undefined
   if (!operation) return
   const { name } = txn
@@ -93,17 +99,17 @@ function runOperations(step: LockingSiteStep, txn: HomeTransaction): void {
     return runOperations(step, releaseLocksEarly(step, step.updateTxn(txn, { completed: txn.completed + 1 })))
   }
   const mode = action === 'r' ? 'shared' : 'exclusive'
-  const site = getKeySite(step.site.placement, key)
+  const site = getSiteOfKey(step.site.placement, key)
   step.updateTxn(txn, { status: 'requesting' })
   step.emit(note('requests', { txn: name, key, mode, site, step: formatTxnOperation(operation, txn.number) }))
   step.send(site, { type: 'lock', txn: name, key, mode })
 }
 
-const hasLockFor = ({ locks }: HomeTransaction, { action, key }: ScheduleStep['operation']): boolean =>
+const hasLockFor = ({ locks }: HomeSiteTxn, { action, key }: ScheduledTxnOperation['operation']): boolean =>
   key === undefined || locks.some((lock) => lock.key === key && (action === 'r' || lock.mode === 'exclusive'))
 
 /** Releases the locks that the safety rules no longer require. With both rules on, there are none. */
-function releaseLocksEarly(step: LockingSiteStep, txn: HomeTransaction): HomeTransaction {
+function releaseLocksEarly(step: LockingStepBuilder, txn: HomeSiteTxn): HomeSiteTxn {
   const { strict, 'two-phase': isTwoPhase } = step.config.rules
   if (strict && isTwoPhase) return txn
   const remaining = txn.operations.slice(txn.completed)
@@ -113,21 +119,21 @@ function releaseLocksEarly(step: LockingSiteStep, txn: HomeTransaction): HomeTra
   )
   for (const { key } of released) {
     step.emit(note('unlocksEarly', { txn: txn.name, key }))
-    step.send(getKeySite(step.site.placement, key), { type: 'release', txn: txn.name, key })
+    step.send(getSiteOfKey(step.site.placement, key), { type: 'release', txn: txn.name, key })
   }
   return step.updateTxn(txn, { locks: txn.locks.filter((lock) => !released.includes(lock)) })
 }
 
 /** Returns the transaction that a `granted` or `wait` responds to, unless it has stopped waiting for that key. */
-function findRequester(step: LockingSiteStep, message: LockingMessageOf<'granted' | 'wait'>) {
+function findRequester(step: LockingStepBuilder, message: LockingMessageOf<'granted' | 'wait'>) {
   const txn = step.findAttempt(message.txn)
-  if (txn && txn.status !== 'running' && getRequestedKey(txn) === message.key) return txn
+  if (txn && txn.status !== 'running' && getRequestedLockKey(txn) === message.key) return txn
   const reason = txn ? 'is not waiting for that lock' : 'has ended'
   step.emit(note('ignores', { message: message.type.toUpperCase(), txn: message.txn, reason }))
   return undefined
 }
 
-export function receiveGrant(step: LockingSiteStep, message: LockingMessageOf<'granted'>): void {
+export function receiveLockGrant(step: LockingStepBuilder, message: LockingMessageOf<'granted'>): void {
   const txn = findRequester(step, message)
   if (!txn) return
   const { key, mode } = message
@@ -136,31 +142,31 @@ export function receiveGrant(step: LockingSiteStep, message: LockingMessageOf<'g
   runOperations(step, step.updateTxn(txn, { status: 'running', locks, ...NOT_WAITING }))
 }
 
-export function receiveWait(step: LockingSiteStep, message: LockingMessageOf<'wait'>): void {
+export function receiveLockWaitNotice(step: LockingStepBuilder, message: LockingMessageOf<'wait'>): void {
   const requester = findRequester(step, message)
   if (!requester) return
   const { algorithm, timeoutMs } = step.config
   const txn = step.updateTxn(requester, { status: 'blocked', waitsFor: message.waitsFor })
   step.emit(note('blocks', { txn: txn.name, blockers: txn.waitsFor.join(', ') }, 'routine'))
   if (algorithm === 'timeout' && requester.status !== 'blocked') step.addDeadline('lockWait', txn.number, timeoutMs)
-  if (algorithm === 'edge-chasing') planProbe(step, txn)
+  if (algorithm === 'edge-chasing') scheduleDeadlockProbe(step, txn)
 }
 
-export function abortOnTimeout(step: LockingSiteStep): void {
+export function abortTimedOutTxn(step: LockingStepBuilder): void {
   const txn = step.takeDueTxn('lockWait')
   if (!txn) return
-  step.emit(note('timesOut', { txn: txn.name, key: getRequestedKey(txn) }))
+  step.emit(note('timesOut', { txn: txn.name, key: getRequestedLockKey(txn) }))
   abortAttempt(step, txn, 'it timed out')
 }
 
-export function receiveAbort(step: LockingSiteStep, { txn: name, cause }: LockingMessageOf<'abort'>): void {
+export function receiveTxnAbort(step: LockingStepBuilder, { txn: name, cause }: LockingMessageOf<'abort'>): void {
   const txn = step.findAttempt(name)
   if (!txn) return step.emit(note('ignores', { message: 'ABORT', txn: name, reason: 'has ended' }))
   // The site that made the transaction die has already removed its request.
   abortAttempt(step, cause === 'died' ? { ...txn, status: 'running' } : txn, ABORT_REASONS[cause])
 }
 
-function abortAttempt(step: LockingSiteStep, txn: HomeTransaction, reason: string): void {
+function abortAttempt(step: LockingStepBuilder, txn: HomeSiteTxn, reason: string): void {
   const { restart } = step.config
   step.emit(note('aborts', { txn: txn.name, reason }))
   endAttempt(step, txn, restart ? 'restarting' : 'aborted')
@@ -168,13 +174,13 @@ function abortAttempt(step: LockingSiteStep, txn: HomeTransaction, reason: strin
   else step.emit(note('givesUp', { txn: txn.name }, 'routine'))
 }
 
-function abortForClient(step: LockingSiteStep, txn: HomeTransaction): void {
+function abortForClient(step: LockingStepBuilder, txn: HomeSiteTxn): void {
   step.emit(note('clientAborts', { txn: txn.name }))
   endAttempt(step, txn, 'aborted')
 }
 
 /** Aborts the transaction with the given number, or else the youngest one, as if its client had given up. */
-export function abortOnRequest(step: LockingSiteStep, txnNumber: number | undefined): void {
+export function abortTxnOnCommand(step: LockingStepBuilder, txnNumber: number | undefined): void {
   const unfinished = step.site.transactions.filter(isTxnUnfinished).toSorted((a, b) => b.number - a.number)
   const txn = unfinished.find(({ number }) => number === (txnNumber ?? number))
   if (txn) abortForClient(step, txn)
@@ -183,17 +189,17 @@ export function abortOnRequest(step: LockingSiteStep, txnNumber: number | undefi
 }
 
 /** Sends one `release` to every site on which the attempt holds or awaits a lock. */
-function endAttempt(step: LockingSiteStep, txn: HomeTransaction, status: HomeTransaction['status']): void {
+function endAttempt(step: LockingStepBuilder, txn: HomeSiteTxn, status: HomeSiteTxn['status']): void {
   const isWaiting = txn.status === 'requesting' || txn.status === 'blocked'
-  const keys = [...txn.locks.map(({ key }) => key), ...(isWaiting ? [getRequestedKey(txn)] : [])]
-  for (const site of new Set(keys.map((key) => getKeySite(step.site.placement, key))))
+  const keys = [...txn.locks.map(({ key }) => key), ...(isWaiting ? [getRequestedLockKey(txn)] : [])]
+  for (const site of new Set(keys.map((key) => getSiteOfKey(step.site.placement, key))))
     step.send(site, { type: 'release', txn: txn.name })
   step.cancelDeadlines(txn.number, 'lockWait', 'probe', 'restart')
   if (status !== 'restarting') step.cancelDeadlines(txn.number, 'step')
   step.updateTxn(txn, { status, locks: [], completed: 0, ...NOT_WAITING })
 }
 
-export function restartTransaction(step: LockingSiteStep): void {
+export function restartTransaction(step: LockingStepBuilder): void {
   const txn = step.takeDueTxn('restart')
   if (!txn) return
   const attempt = txn.attempt + 1

@@ -5,7 +5,7 @@ import type { ReportedPaxosSlot } from '../log.ts'
 import { formatPaxosSlotValue, formatSlotsWithNoun, getPaxosSlot, isSlotKnownChosen, listSlotNumbers } from '../log.ts'
 import type { PaxosSlotLog, PaxosSlotValue } from '../log.ts'
 import type { MultiPaxosServer } from '../server-state.ts'
-import { defineMultiPaxosAction, type MultiPaxosStep } from './server-step.ts'
+import { defineMultiPaxosAction, type MultiPaxosStepBuilder } from './step-builder.ts'
 
 /** The acceptor (§2.2) and the learner (§2.3) of every slot. */
 
@@ -21,12 +21,12 @@ export const isBelowPromisedBallot = (
   { message }: MultiPaxosEventOf<FromProposer>,
 ): boolean => message.ballot < promised
 
-export const sendNack = defineMultiPaxosAction<FromProposer>((step, { from, message: { ballot } }) => {
+export const sendPaxosNack = defineMultiPaxosAction<FromProposer>((step, { from, message: { ballot } }) => {
   const { promised } = step.server
   step.emit(send(from, { type: 'nack', ballot, promised }), note('rejects', { promised, ballot, from }))
 })
 
-function followBallot(step: MultiPaxosStep, ballot: number): void {
+function followBallot(step: MultiPaxosStepBuilder, ballot: number): void {
   if (ballot > step.server.promised) step.update({ promised: ballot })
   step.emit(startTimer('election', ...step.config.electionTimeoutMs))
 }
@@ -52,7 +52,7 @@ export const promiseBallot = defineMultiPaxosAction<'prepare'>((step, { from, me
 })
 
 /** Accepts a value, and returns the values for a note about it. A value that is known to be chosen stays. */
-export function acceptSlotValue(step: MultiPaxosStep, slot: number, ballot: number, value: PaxosSlotValue) {
+export function acceptSlotValue(step: MultiPaxosStepBuilder, slot: number, ballot: number, value: PaxosSlotValue) {
   if (!isSlotKnownChosen(step.server.log, slot)) step.setSlot(slot, { ballot, value, status: 'accepted' })
   return { slot, ballot, value: formatPaxosSlotValue(value), id: value.id }
 }
@@ -65,7 +65,7 @@ export const acceptProposal = defineMultiPaxosAction<'accept'>((step, { from, me
   step.emit(send(from, { type: 'accepted', ballot, slot }), note('accepts', accepted, step.slotTier))
 })
 
-export const followHeartbeat = defineMultiPaxosAction<'heartbeat'>((step, { message: { ballot, nextSlot } }) => {
+export const handlePaxosHeartbeat = defineMultiPaxosAction<'heartbeat'>((step, { message: { ballot, nextSlot } }) => {
   followBallot(step, ballot)
   // The leader's phase 1 found these slots free, so their older values were not chosen.
   for (const slot of listSlotNumbers(nextSlot, step.server.log.length)) {
@@ -107,30 +107,34 @@ export const learnAnnouncedSlots = defineMultiPaxosAction<'accept' | 'heartbeat'
   )
 })
 
-export const answerCatchUp = defineMultiPaxosAction<'catchUp'>((step, { from, message }) => {
+export const answerCatchUpRequest = defineMultiPaxosAction<'catchUp'>((step, { from, message }) => {
   const entries = reportPaxosSlots(step.server.log, message.slots).filter(({ isChosen }) => isChosen)
   if (entries.length > 0) step.emit(send(from, { type: 'chosen', entries }))
 })
 
 /** Stores the values that another server knows to be chosen. */
-export function learnReportedSlots(step: MultiPaxosStep, from: NodeId, entries: readonly ReportedPaxosSlot[]): void {
+export function learnReportedSlots(
+  step: MultiPaxosStepBuilder,
+  from: NodeId,
+  entries: readonly ReportedPaxosSlot[],
+): void {
   const learned = entries.filter(({ slot, isChosen }) => isChosen && !isSlotKnownChosen(step.server.log, slot))
   for (const { slot, ballot, value } of learned) step.setSlot(slot, { ballot, value, status: 'chosen' })
   const slots = formatSlotsWithNoun(learned.map(({ slot }) => slot))
   if (learned.length > 0) step.emit(note('learns', { from, slots }, step.slotTier))
 }
 
-/** Only a follower does this. A leader would announce the slot, although its ballot may have another value there. */
+/** Stores a catch-up response. Followers only: a leader would announce the slots as chosen in its own ballot. */
 export const learnChosenValues = defineMultiPaxosAction<'chosen'>((step, { from, message }) => {
   step.update({ catchUpAt: 0 })
   learnReportedSlots(step, from, message.entries)
 })
 
 /** Applies a chosen value to a state machine. Returns false if the value had no effect. */
-export type ApplySlotValue = (step: MultiPaxosStep, value: PaxosSlotValue, slot: number) => boolean
+export type ApplySlotValue = (step: MultiPaxosStepBuilder, value: PaxosSlotValue, slot: number) => boolean
 
 /** Executes the chosen slots in order, up to the first gap (§3). */
-export function executeChosenSlots(step: MultiPaxosStep, apply: ApplySlotValue): void {
+export function executeChosenSlots(step: MultiPaxosStepBuilder, apply: ApplySlotValue): void {
   const isInOrder = step.config.rules['execute-in-order'] || step.config.algorithm !== 'multi-paxos'
   for (let slot = step.server.firstUnchosen; slot <= step.server.log.length; slot++) {
     const { log, firstUnchosen: open, executedCount } = step.server

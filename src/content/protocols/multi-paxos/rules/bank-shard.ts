@@ -1,15 +1,15 @@
 import { multiPaxosSpec, type MultiPaxosMessage } from '../definitions.ts'
-import type { LeaderTxnEntry, MultiPaxosServer } from '../server-state.ts'
+import type { GroupLeaderTxn, MultiPaxosServer } from '../server-state.ts'
 import { formatAccountBalances, formatPaxosGroupNames, setInGroupTxnMap, sumAccountAmounts } from '../transactions.ts'
 import type { AmountsByAccount, GroupTxn } from '../transactions.ts'
 import { executeChosenSlots, type ApplySlotValue } from './acceptor.ts'
 import { decideTxnOutcome, finishCoordinatingTxn, repeatTxnDecision, startCoordinatingTxn } from './coordinator.ts'
-import { describeGroupTxn, findGroupLockHolder, findLoggedTxnOutcome } from './leader-transactions.ts'
+import { getGroupTxnNoteValues, findGroupLockHolder, findLoggedTxnOutcome } from './leader-transactions.ts'
 import { getNextTxnRetryTime, listOwnTxnAccounts } from './leader-transactions.ts'
-import { removeLeaderTxnEntry, setLeaderTxnEntry } from './leader-transactions.ts'
+import { removeGroupLeaderTxn, setGroupLeaderTxn } from './leader-transactions.ts'
 import { finishParticipatingInTxn, finishPreparingTxn, startPreparingTxn } from './participant.ts'
 import { advancePaxosLog } from './proposer.ts'
-import { defineMultiPaxosAction, type MultiPaxosStep } from './server-step.ts'
+import { defineMultiPaxosAction, type MultiPaxosStepBuilder } from './step-builder.ts'
 
 /** A bank's shard on a Multi-Paxos log: the state machine of every replica, and the main loop of the leader. */
 
@@ -23,13 +23,13 @@ const applyRecord: ApplySlotValue = (step, record) => {
   const others = shard.prepared.filter((other) => other.txn.id !== txn.id)
   if (kind === 'prepare') {
     step.update({ shard: { ...shard, prepared: [...others, record] } })
-    step.emit(note('appliesPrepare', describeGroupTxn(step, txn), 'routine'))
+    step.emit(note('appliesPrepare', getGroupTxnNoteValues(step, txn), 'routine'))
     return true
   }
   const balances = kind === 'commit' ? { ...shard.balances, ...writes } : shard.balances
   step.update({ shard: { balances, prepared: others, outcomes: setInGroupTxnMap(shard.outcomes, txn, kind) } })
   const change = sumAccountAmounts(balances) - sumAccountAmounts(shard.balances)
-  const values = { ...describeGroupTxn(step, txn, kind), balances: formatAccountBalances(balances), change }
+  const values = { ...getGroupTxnNoteValues(step, txn, kind), balances: formatAccountBalances(balances), change }
   step.emit(note('appliesOutcome', values, 'routine'))
   return true
 }
@@ -45,12 +45,12 @@ const applyRecordAsLeader: ApplySlotValue = (step, record, slot) => {
   return hasEffect
 }
 
-export const executeRecords = defineMultiPaxosAction((step) => executeChosenSlots(step, applyRecord))
+export const executeChosenTxnRecords = defineMultiPaxosAction((step) => executeChosenSlots(step, applyRecord))
 
-export const recoverRecords = defineMultiPaxosAction((step) => advancePaxosLog(step, applyRecord))
+export const recoverTxnRecords = defineMultiPaxosAction((step) => advancePaxosLog(step, applyRecord))
 
 /** A new leader knows its group's prepared transactions and decisions only after it has executed the open slots. */
-export const hasExecutedOpenSlots = ({ firstUnchosen, nextSlot }: MultiPaxosServer): boolean =>
+export const hasExecutedRecoveredSlots = ({ firstUnchosen, nextSlot }: MultiPaxosServer): boolean =>
   firstUnchosen >= nextSlot
 
 /** Returns the new balances of the group's accounts, or `undefined` if one of them would be negative. */
@@ -61,13 +61,13 @@ function computeWrites(server: MultiPaxosServer, txn: GroupTxn): AmountsByAccoun
   return writes.every(([, balance]) => balance >= 0) ? Object.fromEntries(writes) : undefined
 }
 
-function grantLock(step: MultiPaxosStep): void {
+function grantLock(step: MultiPaxosStepBuilder): void {
   for (const { txn, phase } of step.server.txns) {
     if (phase !== 'waiting') continue
     // A retried transfer may have been decided in a slot that the leader recovered in the meantime.
     const outcome = findLoggedTxnOutcome(step.server, txn)
     if (outcome) {
-      removeLeaderTxnEntry(step, txn)
+      removeGroupLeaderTxn(step, txn)
       repeatTxnDecision(step, txn, outcome, txn.client)
     } else if (!findGroupLockHolder(step.server)) {
       const start = txn.groups[0] === step.server.group ? startCoordinatingTxn : startPreparingTxn
@@ -79,29 +79,29 @@ function grantLock(step: MultiPaxosStep): void {
 const getNextDeadline = ({ txns }: MultiPaxosServer): number =>
   Math.min(...txns.map(({ retryAt = Infinity, abortAt = Infinity }) => Math.min(retryAt, abortAt)))
 
-export const advanceTransactions = defineMultiPaxosAction((step) => {
+export const advanceGroupTxns = defineMultiPaxosAction((step) => {
   advancePaxosLog(step, applyRecordAsLeader, grantLock)
   const deadline = getNextDeadline(step.server)
   step.emit(deadline === Infinity ? stopTimer('transaction') : startTimerUntil('transaction', deadline, step.now))
 })
 
-function getRetryMessage({ txn, phase }: LeaderTxnEntry): MultiPaxosMessage {
+function getRetryMessage({ txn, phase }: GroupLeaderTxn): MultiPaxosMessage {
   if (phase === 'announcing') return { type: 'decision', txn, outcome: 'commit' }
   return { type: phase === 'voting' ? 'txnPrepare' : 'inquiry', txn }
 }
 
-/** A retry goes to every server of the other group, because its leader may have changed. */
+/** Handles the transaction timer. A retry goes to every server of the other group, whose leader may have changed. */
 export const retryOrAbortTransactions = defineMultiPaxosAction<'transactionTimeout'>((step) => {
   // The user can fire the timer early.
   const now = Math.max(step.now, getNextDeadline(step.server))
   for (const entry of step.server.txns) {
     const { txn, phase, waitingFor, retryAt, abortAt } = entry
-    const values = { ...describeGroupTxn(step, txn), groups: formatPaxosGroupNames(waitingFor) }
+    const values = { ...getGroupTxnNoteValues(step, txn), groups: formatPaxosGroupNames(waitingFor) }
     if (abortAt !== undefined && abortAt <= now) {
       step.emit(note('abortsUnanswered', values))
       decideTxnOutcome(step, entry, 'abort')
     } else if (retryAt !== undefined && retryAt <= now) {
-      setLeaderTxnEntry(step, { ...entry, retryAt: getNextTxnRetryTime(step) })
+      setGroupLeaderTxn(step, { ...entry, retryAt: getNextTxnRetryTime(step) })
       if (phase === 'prepared') step.emit(note('inquires', values))
       const receivers = waitingFor.flatMap((group) => step.server.groups[group - 1] ?? [])
       step.emit(...receivers.map((id) => send(id, getRetryMessage(entry))))

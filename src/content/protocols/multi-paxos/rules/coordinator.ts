@@ -1,14 +1,14 @@
 import { msToMicros, type NodeId } from '../../../../core/engine/protocol.ts'
 import { multiPaxosSpec, type MultiPaxosEventOf } from '../definitions.ts'
-import type { LeaderTxnEntry, MultiPaxosServer } from '../server-state.ts'
+import type { GroupLeaderTxn, MultiPaxosServer } from '../server-state.ts'
 import { findTransferPayer, formatPaxosGroupNames, getGroupOfAccount } from '../transactions.ts'
 import { listAccountNames, parseTransferChanges } from '../transactions.ts'
 import type { AmountsByAccount, GroupTxn, GroupTxnOutcome } from '../transactions.ts'
-import { describeGroupTxn, findLeaderTxnEntry, findLoggedTxnOutcome } from './leader-transactions.ts'
+import { getGroupTxnNoteValues, findGroupLeaderTxn, findLoggedTxnOutcome } from './leader-transactions.ts'
 import { getNextTxnRetryTime, queueTxnForLock, rememberGroupLeader } from './leader-transactions.ts'
-import { removeLeaderTxnEntry, replicateTxnRecord } from './leader-transactions.ts'
-import { sendToGroupLeaders, setLeaderTxnEntry } from './leader-transactions.ts'
-import { defineMultiPaxosAction, type MultiPaxosStep } from './server-step.ts'
+import { removeGroupLeaderTxn, replicateTxnRecord } from './leader-transactions.ts'
+import { sendToGroupLeaders, setGroupLeaderTxn } from './leader-transactions.ts'
+import { defineMultiPaxosAction, type MultiPaxosStepBuilder } from './step-builder.ts'
 
 /** The leader of the coordinating group. It logs no PREPARE record, only the decision (Spanner, §4.2.1). */
 
@@ -44,7 +44,7 @@ export const rejectTransfer = defineMultiPaxosAction<'request'>((step, { from, m
 export const isCoordinatedByOtherGroup = (server: MultiPaxosServer, event: Request): boolean =>
   parseTransfer(server, event)?.groups[0] !== server.group
 
-export const redirectToCoordinator = defineMultiPaxosAction<'request'>((step, event) => {
+export const redirectToCoordinatorGroup = defineMultiPaxosAction<'request'>((step, event) => {
   const [group = 1] = parseTransfer(step.server, event)?.groups ?? []
   const leader = step.server.groupLeaders[group - 1]
   step.emit(send(event.from, { type: 'redirect', id: event.message.id, ...(leader !== undefined && { leader }) }))
@@ -55,12 +55,16 @@ export const queueTransfer = defineMultiPaxosAction<'request'>((step, event) => 
   if (!txn) return
   const outcome = findLoggedTxnOutcome(step.server, txn)
   if (outcome) repeatTxnDecision(step, txn, outcome, txn.client)
-  else if (!findLeaderTxnEntry(step.server, txn)) queueTxnForLock(step, txn)
+  else if (!findGroupLeaderTxn(step.server, txn)) queueTxnForLock(step, txn)
 })
 
 /** Starts a transaction whose lock is free. `writes` is undefined if it would overdraw an account. */
-export function startCoordinatingTxn(step: MultiPaxosStep, txn: GroupTxn, writes: AmountsByAccount | undefined): void {
-  const values = describeGroupTxn(step, txn)
+export function startCoordinatingTxn(
+  step: MultiPaxosStepBuilder,
+  txn: GroupTxn,
+  writes: AmountsByAccount | undefined,
+): void {
+  const values = getGroupTxnNoteValues(step, txn)
   const others = txn.groups.slice(1)
   if (!writes) {
     step.emit(note('abortsOverdraft', { ...values, accounts: findTransferPayer(txn) }))
@@ -70,69 +74,74 @@ export function startCoordinatingTxn(step: MultiPaxosStep, txn: GroupTxn, writes
     decideTxnOutcome(step, { txn, holdsLock: true, writes }, 'commit')
   } else {
     const times = { retryAt: getNextTxnRetryTime(step), abortAt: step.now + msToMicros(step.config.voteTimeoutMs) }
-    setLeaderTxnEntry(step, { txn, phase: 'voting', holdsLock: true, writes, waitingFor: others, ...times })
+    setGroupLeaderTxn(step, { txn, phase: 'voting', holdsLock: true, writes, waitingFor: others, ...times })
     step.emit(note('coordinates', { ...values, groups: formatPaxosGroupNames(others) }))
     sendToGroupLeaders(step, others, { type: 'txnPrepare', txn })
   }
 }
 
-export const countGroupVote = defineMultiPaxosAction<'vote'>((step, { from, message: { txn, yes } }) => {
+export const countParticipantGroupVote = defineMultiPaxosAction<'vote'>((step, { from, message: { txn, yes } }) => {
   const voter = rememberGroupLeader(step, from)
-  const entry = findLeaderTxnEntry(step.server, txn)
+  const entry = findGroupLeaderTxn(step.server, txn)
   if (entry?.phase !== 'voting') return
   const waitingFor = entry.waitingFor.filter((group) => group !== voter)
   if (yes && waitingFor.length > 0) {
-    setLeaderTxnEntry(step, { ...entry, waitingFor })
+    setGroupLeaderTxn(step, { ...entry, waitingFor })
     return
   }
-  const values = { ...describeGroupTxn(step, txn), groups: formatPaxosGroupNames([voter]) }
+  const values = { ...getGroupTxnNoteValues(step, txn), groups: formatPaxosGroupNames([voter]) }
   step.emit(yes ? note('decidesCommit', values) : note('abortsRefused', values))
   decideTxnOutcome(step, entry, yes ? 'commit' : 'abort')
 })
 
 export function decideTxnOutcome(
-  step: MultiPaxosStep,
-  entry: Pick<LeaderTxnEntry, 'txn' | 'holdsLock' | 'writes'>,
+  step: MultiPaxosStepBuilder,
+  entry: Pick<GroupLeaderTxn, 'txn' | 'holdsLock' | 'writes'>,
   outcome: GroupTxnOutcome,
 ): void {
   replicateTxnRecord(step, outcome, { ...entry, phase: 'deciding' })
   if (step.config.rules['replicate-before-announcing']) return
-  step.emit(note('announcesEarly', describeGroupTxn(step, entry.txn, outcome), 'surprising'))
+  step.emit(note('announcesEarly', getGroupTxnNoteValues(step, entry.txn, outcome), 'surprising'))
   announceDecision(step, entry.txn, outcome)
 }
 
 const respondToClient = ({ client, id }: GroupTxn, outcome: GroupTxnOutcome) =>
   send(client, { type: 'response', id, outcome: outcome === 'commit' ? 'ok' : 'failed' })
 
-function announceDecision(step: MultiPaxosStep, txn: GroupTxn, outcome: GroupTxnOutcome): void {
+function announceDecision(step: MultiPaxosStepBuilder, txn: GroupTxn, outcome: GroupTxnOutcome): void {
   sendToGroupLeaders(step, txn.groups.slice(1), { type: 'decision', txn, outcome })
   step.emit(respondToClient(txn, outcome))
 }
 
-/** Continues once the decision is chosen. Only a commit is resent until it is acknowledged. */
-export function finishCoordinatingTxn(step: MultiPaxosStep, txn: GroupTxn, outcome: GroupTxnOutcome): void {
+/** Announces the outcome once it is chosen in the log. Only a commit is resent until it is acknowledged. */
+export function finishCoordinatingTxn(step: MultiPaxosStepBuilder, txn: GroupTxn, outcome: GroupTxnOutcome): void {
   if (step.config.rules['replicate-before-announcing']) {
-    step.emit(note('announces', describeGroupTxn(step, txn, outcome)))
+    step.emit(note('announces', getGroupTxnNoteValues(step, txn, outcome)))
     announceDecision(step, txn, outcome)
   }
   const waitingFor = outcome === 'commit' ? txn.groups.slice(1) : []
   const retryAt = getNextTxnRetryTime(step)
-  if (waitingFor.length === 0) removeLeaderTxnEntry(step, txn)
-  else setLeaderTxnEntry(step, { txn, phase: 'announcing', holdsLock: false, writes: {}, waitingFor, retryAt })
+  if (waitingFor.length === 0) removeGroupLeaderTxn(step, txn)
+  else setGroupLeaderTxn(step, { txn, phase: 'announcing', holdsLock: false, writes: {}, waitingFor, retryAt })
 }
 
-export const countGroupAck = defineMultiPaxosAction<'ack'>((step, { from, message: { txn } }) => {
+export const countParticipantGroupAck = defineMultiPaxosAction<'ack'>((step, { from, message: { txn } }) => {
   const sender = rememberGroupLeader(step, from)
-  const entry = findLeaderTxnEntry(step.server, txn)
+  const entry = findGroupLeaderTxn(step.server, txn)
   if (entry?.phase !== 'announcing') return
   const waitingFor = entry.waitingFor.filter((group) => group !== sender)
-  if (waitingFor.length === 0) removeLeaderTxnEntry(step, txn)
-  else setLeaderTxnEntry(step, { ...entry, waitingFor })
+  if (waitingFor.length === 0) removeGroupLeaderTxn(step, txn)
+  else setGroupLeaderTxn(step, { ...entry, waitingFor })
 })
 
-export function repeatTxnDecision(step: MultiPaxosStep, txn: GroupTxn, outcome: GroupTxnOutcome, to: NodeId): void {
+export function repeatTxnDecision(
+  step: MultiPaxosStepBuilder,
+  txn: GroupTxn,
+  outcome: GroupTxnOutcome,
+  to: NodeId,
+): void {
   step.emit(
-    note('findsDecision', { ...describeGroupTxn(step, txn, outcome), to }),
+    note('findsDecision', { ...getGroupTxnNoteValues(step, txn, outcome), to }),
     to === txn.client ? respondToClient(txn, outcome) : send(to, { type: 'decision', txn, outcome }),
   )
 }
@@ -142,8 +151,8 @@ export const answerDecisionRequest = defineMultiPaxosAction<'inquiry'>((step, { 
   rememberGroupLeader(step, from)
   const outcome = findLoggedTxnOutcome(step.server, txn)
   if (outcome) repeatTxnDecision(step, txn, outcome, from)
-  else if ((findLeaderTxnEntry(step.server, txn)?.phase ?? 'waiting') === 'waiting') {
-    step.emit(note('abortsUnknown', { ...describeGroupTxn(step, txn), from }))
+  else if ((findGroupLeaderTxn(step.server, txn)?.phase ?? 'waiting') === 'waiting') {
+    step.emit(note('abortsUnknown', { ...getGroupTxnNoteValues(step, txn), from }))
     decideTxnOutcome(step, { txn, holdsLock: false, writes: {} }, 'abort')
   }
 })

@@ -2,13 +2,13 @@ import { multiPaxosSpec } from '../definitions.ts'
 import { getPaxosSlot, type KeyValueCommand } from '../log.ts'
 import { executeChosenSlots, type ApplySlotValue } from './acceptor.ts'
 import { advancePaxosLog } from './proposer.ts'
-import { defineMultiPaxosAction } from './server-step.ts'
+import { defineMultiPaxosAction } from './step-builder.ts'
 
 /** A key-value store on one Multi-Paxos log. Reads also go through the log, so a stale leader cannot answer them. */
 
 const { note, send } = multiPaxosSpec
 
-export const queueCommand = defineMultiPaxosAction<'request'>((step, { from: client, message }) => {
+export const queuePaxosCommand = defineMultiPaxosAction<'request'>((step, { from: client, message }) => {
   const { id, session, serial, op, key = 'x', value = null } = message
   if (op !== 'write' && op !== 'read') {
     step.emit(send(client, { type: 'response', id, outcome: 'failed' }))
@@ -49,6 +49,6 @@ const applyCommand =
 
 const [applyAsFollower, applyAsLeader] = [applyCommand(false), applyCommand(true)]
 
-export const executeCommands = defineMultiPaxosAction((step) => executeChosenSlots(step, applyAsFollower))
+export const executeChosenCommands = defineMultiPaxosAction((step) => executeChosenSlots(step, applyAsFollower))
 
 export const executeAndProposeCommands = defineMultiPaxosAction((step) => advancePaxosLog(step, applyAsLeader))

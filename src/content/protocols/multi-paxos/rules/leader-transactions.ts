@@ -1,15 +1,15 @@
 import { msToMicros, type Micros, type NodeId } from '../../../../core/engine/protocol.ts'
 import { multiPaxosSpec, type MultiPaxosMessage } from '../definitions.ts'
-import type { LeaderTxnEntry, MultiPaxosServer } from '../server-state.ts'
+import type { GroupLeaderTxn, MultiPaxosServer } from '../server-state.ts'
 import { formatPaxosGroupNames, getFromGroupTxnMap } from '../transactions.ts'
 import type { GroupTxn, GroupTxnOutcome, GroupTxnRecord } from '../transactions.ts'
-import type { MultiPaxosStep } from './server-step.ts'
+import type { MultiPaxosStepBuilder } from './step-builder.ts'
 
 /** The bookkeeping of a group's leader that coordinators and participants share. */
 
 const { note, send } = multiPaxosSpec
 
-export const findLeaderTxnEntry = ({ txns }: MultiPaxosServer, { id }: GroupTxn): LeaderTxnEntry | undefined =>
+export const findGroupLeaderTxn = ({ txns }: MultiPaxosServer, { id }: GroupTxn): GroupLeaderTxn | undefined =>
   txns.find(({ txn }) => txn.id === id)
 
 export const findLoggedTxnOutcome = ({ shard }: MultiPaxosServer, txn: GroupTxn): GroupTxnOutcome | undefined =>
@@ -18,12 +18,12 @@ export const findLoggedTxnOutcome = ({ shard }: MultiPaxosServer, txn: GroupTxn)
 export const listOwnTxnAccounts = ({ shard }: MultiPaxosServer, { changes }: GroupTxn): readonly string[] =>
   Object.keys(changes).filter((account) => account in shard.balances)
 
-/** Every transaction of a group uses all of the group's accounts, so a group needs only one lock. */
+/** Returns the transaction that holds the group's only lock. Every transaction uses all of the group's accounts. */
 export const findGroupLockHolder = ({ txns }: MultiPaxosServer): GroupTxn | undefined =>
   txns.find(({ holdsLock }) => holdsLock)?.txn
 
 /** Returns the values for a note about a transaction. The invariants identify it by `session` and `serial`. */
-export const describeGroupTxn = ({ server }: MultiPaxosStep, txn: GroupTxn, outcome?: GroupTxnOutcome) => ({
+export const getGroupTxnNoteValues = ({ server }: MultiPaxosStepBuilder, txn: GroupTxn, outcome?: GroupTxnOutcome) => ({
   txn: txn.name,
   session: txn.session,
   serial: txn.serial,
@@ -33,39 +33,44 @@ export const describeGroupTxn = ({ server }: MultiPaxosStep, txn: GroupTxn, outc
   record: outcome?.toUpperCase() ?? 'PREPARE',
 })
 
-export function setLeaderTxnEntry(step: MultiPaxosStep, entry: LeaderTxnEntry): void {
+export function setGroupLeaderTxn(step: MultiPaxosStepBuilder, entry: GroupLeaderTxn): void {
   const { txns } = step.server
   const index = txns.findIndex(({ txn }) => txn.id === entry.txn.id)
   step.update({ txns: index < 0 ? [...txns, entry] : txns.with(index, entry) })
 }
 
-export function removeLeaderTxnEntry(step: MultiPaxosStep, { id }: GroupTxn): void {
+export function removeGroupLeaderTxn(step: MultiPaxosStepBuilder, { id }: GroupTxn): void {
   step.update({ txns: step.server.txns.filter(({ txn }) => txn.id !== id) })
 }
 
 /** Adds a transaction to the lock's queue. It replaces the client's earlier one there, which the client has given up. */
-export function queueTxnForLock(step: MultiPaxosStep, txn: GroupTxn): void {
+export function queueTxnForLock(step: MultiPaxosStepBuilder, txn: GroupTxn): void {
   const kept = step.server.txns.filter(
     (other) => other.phase !== 'waiting' || other.txn.session !== txn.session || other.txn.serial > txn.serial,
   )
   step.update({ txns: [...kept, { txn, phase: 'waiting', holdsLock: false, writes: {}, waitingFor: [] }] })
   const holder = findGroupLockHolder(step.server)
-  if (holder) step.emit(note('waitsForLock', { ...describeGroupTxn(step, txn), holder: holder.name }))
+  if (holder) step.emit(note('waitsForLock', { ...getGroupTxnNoteValues(step, txn), holder: holder.name }))
 }
 
 /** Queues a record for the group's log. The transaction then waits only for that record. */
 export function replicateTxnRecord(
-  step: MultiPaxosStep,
+  step: MultiPaxosStepBuilder,
   kind: GroupTxnRecord['kind'],
-  { txn, phase, holdsLock, writes }: Omit<LeaderTxnEntry, 'waitingFor'>,
+  { txn, phase, holdsLock, writes }: Omit<GroupLeaderTxn, 'waitingFor'>,
 ): void {
-  setLeaderTxnEntry(step, { txn, phase, holdsLock, writes, waitingFor: [] })
+  setGroupLeaderTxn(step, { txn, phase, holdsLock, writes, waitingFor: [] })
   step.update({ queue: [...step.server.queue, { kind, id: `${kind} ${txn.id}`, txn, writes }] })
 }
 
-export const getNextTxnRetryTime = ({ now, config }: MultiPaxosStep): Micros => now + msToMicros(config.txnRetryMs)
+export const getNextTxnRetryTime = ({ now, config }: MultiPaxosStepBuilder): Micros =>
+  now + msToMicros(config.txnRetryMs)
 
-export function sendToGroupLeaders(step: MultiPaxosStep, groups: readonly number[], message: MultiPaxosMessage): void {
+export function sendToGroupLeaders(
+  step: MultiPaxosStepBuilder,
+  groups: readonly number[],
+  message: MultiPaxosMessage,
+): void {
   for (const group of groups) {
     const leader = step.server.groupLeaders[group - 1]
     if (leader !== undefined) step.emit(send(leader, message))
@@ -73,7 +78,7 @@ export function sendToGroupLeaders(step: MultiPaxosStep, groups: readonly number
 }
 
 /** Records that `sender` leads its group, and returns the number of that group. */
-export function rememberGroupLeader(step: MultiPaxosStep, sender: NodeId): number {
+export function rememberGroupLeader(step: MultiPaxosStepBuilder, sender: NodeId): number {
   const { groups, groupLeaders } = step.server
   const index = groups.findIndex((members) => members.includes(sender))
   if (groupLeaders[index] !== sender) step.update({ groupLeaders: groupLeaders.with(index, sender) })

@@ -1,30 +1,34 @@
 import { multiPaxosSpec } from '../definitions.ts'
 import type { AmountsByAccount, GroupTxn, GroupTxnOutcome, GroupTxnRecord } from '../transactions.ts'
-import { describeGroupTxn, findLeaderTxnEntry, findLoggedTxnOutcome } from './leader-transactions.ts'
+import { getGroupTxnNoteValues, findGroupLeaderTxn, findLoggedTxnOutcome } from './leader-transactions.ts'
 import { getNextTxnRetryTime, queueTxnForLock, rememberGroupLeader } from './leader-transactions.ts'
-import { removeLeaderTxnEntry, replicateTxnRecord } from './leader-transactions.ts'
-import { sendToGroupLeaders, setLeaderTxnEntry } from './leader-transactions.ts'
-import { defineMultiPaxosAction, type MultiPaxosStep } from './server-step.ts'
+import { removeGroupLeaderTxn, replicateTxnRecord } from './leader-transactions.ts'
+import { sendToGroupLeaders, setGroupLeaderTxn } from './leader-transactions.ts'
+import { defineMultiPaxosAction, type MultiPaxosStepBuilder } from './step-builder.ts'
 
 /** The leader of a group that does not coordinate. It logs a PREPARE record and the outcome (Spanner, §4.2.1). */
 
 const { note, send } = multiPaxosSpec
 
-const sendVote = (step: MultiPaxosStep, txn: GroupTxn, yes: boolean): void =>
+const sendVote = (step: MultiPaxosStepBuilder, txn: GroupTxn, yes: boolean): void =>
   sendToGroupLeaders(step, txn.groups.slice(0, 1), { type: 'vote', txn, yes })
 
 export const queueTxnPrepare = defineMultiPaxosAction<'txnPrepare'>((step, { from, message: { txn } }) => {
   rememberGroupLeader(step, from)
-  const entry = findLeaderTxnEntry(step.server, txn)
+  const entry = findGroupLeaderTxn(step.server, txn)
   if (entry?.phase === 'prepared') sendVote(step, txn, true)
   else if (!entry && !findLoggedTxnOutcome(step.server, txn)) queueTxnForLock(step, txn)
 })
 
 /** Prepares a transaction whose lock is free. `writes` is undefined if it would overdraw an account. */
-export function startPreparingTxn(step: MultiPaxosStep, txn: GroupTxn, writes: AmountsByAccount | undefined): void {
-  const values = describeGroupTxn(step, txn)
+export function startPreparingTxn(
+  step: MultiPaxosStepBuilder,
+  txn: GroupTxn,
+  writes: AmountsByAccount | undefined,
+): void {
+  const values = getGroupTxnNoteValues(step, txn)
   if (!writes) {
-    removeLeaderTxnEntry(step, txn)
+    removeGroupLeaderTxn(step, txn)
     step.emit(note('votesNo', values))
     sendVote(step, txn, false)
     return
@@ -36,45 +40,51 @@ export function startPreparingTxn(step: MultiPaxosStep, txn: GroupTxn, writes: A
   sendVote(step, txn, true)
 }
 
-function awaitDecision(step: MultiPaxosStep, { txn, writes }: GroupTxnRecord, holdsLock: boolean, retryAt: number) {
-  setLeaderTxnEntry(step, { txn, phase: 'prepared', holdsLock, writes, waitingFor: txn.groups.slice(0, 1), retryAt })
+function awaitDecision(
+  step: MultiPaxosStepBuilder,
+  { txn, writes }: GroupTxnRecord,
+  holdsLock: boolean,
+  retryAt: number,
+) {
+  setGroupLeaderTxn(step, { txn, phase: 'prepared', holdsLock, writes, waitingFor: txn.groups.slice(0, 1), retryAt })
 }
 
-/** Continues once the PREPARE record is chosen, unless the decision has already arrived. */
-export function finishPreparingTxn(step: MultiPaxosStep, record: GroupTxnRecord): void {
-  if (findLeaderTxnEntry(step.server, record.txn)?.phase !== 'preparing') return
+/** Votes yes once the PREPARE record is chosen, unless the decision has already arrived. */
+export function finishPreparingTxn(step: MultiPaxosStepBuilder, record: GroupTxnRecord): void {
+  if (findGroupLeaderTxn(step.server, record.txn)?.phase !== 'preparing') return
   awaitDecision(step, record, true, getNextTxnRetryTime(step))
   if (!step.config.rules['replicate-before-voting']) return
-  step.emit(note('votesYes', describeGroupTxn(step, record.txn)))
+  step.emit(note('votesYes', getGroupTxnNoteValues(step, record.txn)))
   sendVote(step, record.txn, true)
 }
 
-export const replicateDecision = defineMultiPaxosAction<'decision'>((step, { from, message: { txn, outcome } }) => {
+export const replicateTxnDecision = defineMultiPaxosAction<'decision'>((step, { from, message: { txn, outcome } }) => {
   rememberGroupLeader(step, from)
-  const entry = findLeaderTxnEntry(step.server, txn)
-  const values = describeGroupTxn(step, txn, outcome)
+  const entry = findGroupLeaderTxn(step.server, txn)
+  const values = getGroupTxnNoteValues(step, txn, outcome)
   if (entry?.phase === 'preparing' || entry?.phase === 'prepared') {
     step.emit(note('logsOutcome', values))
     replicateTxnRecord(step, outcome, { ...entry, phase: 'finishing' })
   } else if (outcome === 'abort') {
-    if (entry?.phase === 'waiting') removeLeaderTxnEntry(step, txn)
+    if (entry?.phase === 'waiting') removeGroupLeaderTxn(step, txn)
   } else if (findLoggedTxnOutcome(step.server, txn)) step.emit(send(from, { type: 'ack', txn }))
   // A stale leader may lack the record, so it must not acknowledge.
   else if (entry?.phase !== 'finishing') step.emit(note('hasNoRecord', values))
 })
 
-/** Continues once the record of the outcome is chosen. */
-export function finishParticipatingInTxn(step: MultiPaxosStep, txn: GroupTxn, outcome: GroupTxnOutcome): void {
-  if (findLeaderTxnEntry(step.server, txn)?.holdsLock) step.emit(note('unlocks', describeGroupTxn(step, txn, outcome)))
-  removeLeaderTxnEntry(step, txn)
+/** Releases the lock and acknowledges a commit, once the outcome is chosen in the group's log. */
+export function finishParticipatingInTxn(step: MultiPaxosStepBuilder, txn: GroupTxn, outcome: GroupTxnOutcome): void {
+  if (findGroupLeaderTxn(step.server, txn)?.holdsLock)
+    step.emit(note('unlocks', getGroupTxnNoteValues(step, txn, outcome)))
+  removeGroupLeaderTxn(step, txn)
   if (outcome === 'commit') sendToGroupLeaders(step, txn.groups.slice(0, 1), { type: 'ack', txn })
 }
 
-/** The lock table is only in the leader's memory, so a new leader rebuilds it from the log. */
+/** Rebuilds the lock table from the log on a new leader, because only the old leader's memory held it. */
 export const restorePreparedTxns = defineMultiPaxosAction((step) => {
   const holdsLock = step.config.rules['restore-locks']
   for (const record of step.server.shard.prepared) {
-    const values = describeGroupTxn(step, record.txn)
+    const values = getGroupTxnNoteValues(step, record.txn)
     step.emit(holdsLock ? note('restoresLock', values) : note('forgetsLock', values, 'surprising'))
     awaitDecision(step, record, holdsLock, getNextTxnRetryTime(step))
   }

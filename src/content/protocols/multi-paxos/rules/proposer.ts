@@ -8,14 +8,14 @@ import { isSlotKnownChosen, listSlotNumbers } from '../log.ts'
 import { IDLE_PROPOSER_STATE, type MultiPaxosServer } from '../server-state.ts'
 import { acceptSlotValue, executeChosenSlots, getChosenSlotNumbers, learnReportedSlots } from './acceptor.ts'
 import { reportPaxosSlots, type ApplySlotValue } from './acceptor.ts'
-import { defineMultiPaxosAction, type MultiPaxosStep } from './server-step.ts'
+import { defineMultiPaxosAction, type MultiPaxosStepBuilder } from './step-builder.ts'
 
 /** The proposer of every slot (§3). These rules know only the log's `members` and a function that applies a value. */
 
 const { note, send, startTimer, stopTimer } = multiPaxosSpec
 
 /** Returns true for the first member of a new cluster, which starts phase 1 without waiting for a timeout. */
-export const isFirstMemberWithEmptyDisk = ({ self, members, disk }: MultiPaxosServer): boolean =>
+export const isInitialPaxosProposer = ({ self, members, disk }: MultiPaxosServer): boolean =>
   members[0] === self && disk === null
 
 export const startElectionTimer = defineMultiPaxosAction((step) =>
@@ -33,7 +33,7 @@ export const startNewBallot = defineMultiPaxosAction((step) => {
   requestPromises(step)
 })
 
-function requestPromises(step: MultiPaxosStep): void {
+function requestPromises(step: MultiPaxosStepBuilder): void {
   const { self, log, promised: ballot, firstUnchosen: from } = step.server
   step.update({ promises: [{ from: self, entries: reportPaxosSlots(log, listSlotNumbers(from, log.length)) }] })
   step.sendToMembers({ type: 'prepare', ballot, from })
@@ -83,7 +83,7 @@ export const recoverOpenSlots = defineMultiPaxosAction((step) => {
   })
 })
 
-export const becomeLeader = defineMultiPaxosAction((step) => {
+export const becomePaxosLeader = defineMultiPaxosAction((step) => {
   const { promises, members, promised: ballot, nextSlot: slot } = step.server
   step.emit(
     note('becameLeader', { count: promises.length, members: members.length, ballot, slot }),
@@ -98,7 +98,7 @@ export const isNackForBallot = ({ promised }: MultiPaxosServer, { message }: Mul
   message.ballot === promised
 
 /** Gives up the ballot. Clients time out and retry the commands that had no slot yet. */
-export const stepDown = defineMultiPaxosAction<'prepare' | 'accept' | 'heartbeat' | 'nack'>((step, event) => {
+export const stepDownAsProposer = defineMultiPaxosAction<'prepare' | 'accept' | 'heartbeat' | 'nack'>((step, event) => {
   const { from, message } = event
   const higher = message.type === 'nack' ? message.promised : message.ballot
   step.update({ ...IDLE_PROPOSER_STATE, highestSeen: higher })
@@ -113,7 +113,7 @@ export function findPresumedPaxosLeader(server: MultiPaxosServer): NodeId | unde
   return owner === self ? undefined : owner
 }
 
-export const redirectToLeader = defineMultiPaxosAction<'request'>((step, { from, message: { id } }) => {
+export const redirectToPaxosLeader = defineMultiPaxosAction<'request'>((step, { from, message: { id } }) => {
   const leader = findPresumedPaxosLeader(step.server)
   step.emit(send(from, { type: 'redirect', id, ...(leader !== undefined && { leader }) }))
 })
@@ -131,13 +131,13 @@ const needsOwnPhase1 = ({ hasFreshPromises }: MultiPaxosServer, { algorithm, sta
 export const mustRepeatPhase1 = (server: MultiPaxosServer, { config }: MultiPaxosEvent): boolean =>
   needsOwnPhase1(server, config) && server.queue.length > 0 && server.proposals.length === 0
 
-/** Separate instances of Paxos can use the same ballot, so the leader keeps its own. */
+/** Runs phase 1 again with the same ballot, which separate instances of Paxos may share. */
 export const repeatPhase1 = defineMultiPaxosAction((step) => {
   step.emit(note('preparesAgain', { slot: step.server.firstUnchosen }), startTimer('resend', step.config.resendMs))
   requestPromises(step)
 })
 
-export const resendPrepare = defineMultiPaxosAction((step) => {
+export const resendPaxosPrepare = defineMultiPaxosAction((step) => {
   const { promised: ballot, firstUnchosen, promises } = step.server
   const promisers = promises.map(({ from }) => from)
   step.sendToMembers({ type: 'prepare', ballot, from: firstUnchosen }, promisers)
@@ -146,9 +146,9 @@ export const resendPrepare = defineMultiPaxosAction((step) => {
 
 /** Executes what is chosen and proposes what fits in the window. `afterExecuting` may add values to the queue. */
 export function advancePaxosLog(
-  step: MultiPaxosStep,
+  step: MultiPaxosStepBuilder,
   apply: ApplySlotValue,
-  afterExecuting?: (step: MultiPaxosStep) => void,
+  afterExecuting?: (step: MultiPaxosStepBuilder) => void,
 ): void {
   do {
     executeChosenSlots(step, apply)
@@ -157,7 +157,7 @@ export function advancePaxosLog(
 }
 
 /** Phase 2a. Returns false if there is nothing that the leader may propose. */
-function proposeNextSlot(step: MultiPaxosStep): boolean {
+function proposeNextSlot(step: MultiPaxosStepBuilder): boolean {
   const { server, config } = step
   const { self, promised: ballot, firstUnchosen, recovered, queue, nextSlot, proposals } = server
   const [old] = recovered
@@ -190,7 +190,7 @@ export const recordAcceptance = defineMultiPaxosAction<'accepted'>((step, { from
   countAcceptance(step, message.slot, from),
 )
 
-function countAcceptance(step: MultiPaxosStep, slot: number, acceptor: NodeId): void {
+function countAcceptance(step: MultiPaxosStepBuilder, slot: number, acceptor: NodeId): void {
   const { proposals, members, log, firstUnchosen: open } = step.server
   const index = proposals.findIndex((proposal) => proposal.slot === slot)
   const acceptedBy = [...(proposals[index]?.acceptedBy ?? []), acceptor]
@@ -218,7 +218,7 @@ export const resendAccepts = defineMultiPaxosAction((step) => {
   if (proposals.length > 0) step.emit(startTimer('resend', step.config.resendMs))
 })
 
-export const sendHeartbeats = defineMultiPaxosAction((step) => {
+export const sendPaxosHeartbeats = defineMultiPaxosAction((step) => {
   const { promised: ballot, nextSlot } = step.server
   step.sendToMembers({ type: 'heartbeat', ballot, chosen: getChosenSlotNumbers(step.server), nextSlot })
   step.emit(startTimer('heartbeat', step.config.heartbeatMs))

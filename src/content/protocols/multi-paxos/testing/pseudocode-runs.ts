@@ -1,15 +1,20 @@
 import { cutLinkAt, healAt } from '../../testing/intervention-builders.ts'
 import type { PseudocodeTestRuns } from '../../testing/pseudocode-test-runs.ts'
 import { workloadWriteOp } from '../../testing/scenario-builders.ts'
-import { createGroupCommitRun, participantFailoverRun, slotsChosenOutOfOrderRun, workloadTransferOp } from './runs.ts'
+import {
+  createReplicatedCommitScenario,
+  participantFailoverScenario,
+  outOfOrderSlotsScenario,
+  workloadTransferOp,
+} from './runs.ts'
 
 export const pseudocodeRuns: PseudocodeTestRuns = {
   golden: { scenario: 'F15', variant: 'fixed', untilMs: 120 },
   extraRuns: [
-    slotsChosenOutOfOrderRun,
-    participantFailoverRun,
-    { ...slotsChosenOutOfOrderRun, rulesOff: ['execute-in-order'] },
-    { ...participantFailoverRun, rulesOff: ['restore-locks', 'replicate-before-voting'] },
+    outOfOrderSlotsScenario,
+    participantFailoverScenario,
+    { ...outOfOrderSlotsScenario, rulesOff: ['execute-in-order'] },
+    { ...participantFailoverScenario, rulesOff: ['restore-locks', 'replicate-before-voting'] },
     // The old leader sends an ACCEPT before it learns of the new ballot.
     {
       endMs: 200,
@@ -28,9 +33,11 @@ export const pseudocodeRuns: PseudocodeTestRuns = {
         healAt(900),
       ],
     },
-    createGroupCommitRun(1, { workload: [workloadTransferOp(30, 'A>B'), workloadTransferOp(31, 'A>B', 9000, 'c2')] }),
+    createReplicatedCommitScenario(1, {
+      workload: [workloadTransferOp(30, 'A>B'), workloadTransferOp(31, 'A>B', 9000, 'c2')],
+    }),
     // Refused transfers, a lost vote, a lost Ack and a lost response, and then a vote timeout.
-    createGroupCommitRun(2, {
+    createReplicatedCommitScenario(2, {
       knobs: { clientTimeoutMs: 600, clientRetries: 1 },
       endMs: 3500,
       workload: [

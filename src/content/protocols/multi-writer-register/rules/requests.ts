@@ -25,10 +25,10 @@ import { ackWriteAfterCommitWait } from './commit-wait.ts'
 
 const { note, send } = multiWriterRegisterSpec
 
-export const isReadRequest = (_server: RegisterServerState, { message }: RegisterEventOf<'request'>): boolean =>
+export const isRegisterRead = (_server: RegisterServerState, { message }: RegisterEventOf<'request'>): boolean =>
   message.op === 'read'
 
-export const isWriteRequest = (_server: RegisterServerState, { message }: RegisterEventOf<'request'>): boolean =>
+export const isRegisterWrite = (_server: RegisterServerState, { message }: RegisterEventOf<'request'>): boolean =>
   message.op === 'write'
 
 const findStoredWrite = (

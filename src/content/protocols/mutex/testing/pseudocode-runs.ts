@@ -1,35 +1,35 @@
 import { crashAndRestart } from '../../testing/intervention-builders.ts'
 import type { PseudocodeTestRuns } from '../../testing/pseudocode-test-runs.ts'
-import { displacedRequestRun, requestAt } from './runs.ts'
+import { maekawaSandersScenario, requestMutexAt } from './runs.ts'
 
 export const pseudocodeRuns: PseudocodeTestRuns = {
-  golden: { scenario: displacedRequestRun, untilMs: 300 },
-  hiddenActions: ['startRingNode'],
+  golden: { scenario: maekawaSandersScenario, untilMs: 300 },
+  hiddenActions: ['startTokenRingNode'],
   extraRuns: [
-    { knobs: { algorithm: 'lamport' }, workload: [...requestAt(0, 1, 2), { node: 'n1', op: 'send', key: 'n1' }] },
-    { knobs: { algorithm: 'maekawa' }, rulesOff: ['one-vote'], workload: requestAt(0, 1, 2) },
-    displacedRequestRun,
+    { knobs: { algorithm: 'lamport' }, workload: [...requestMutexAt(0, 1, 2), { node: 'n1', op: 'send', key: 'n1' }] },
+    { knobs: { algorithm: 'maekawa' }, rulesOff: ['one-vote'], workload: requestMutexAt(0, 1, 2) },
+    maekawaSandersScenario,
     {
       knobs: { algorithm: 'central' },
-      workload: [...requestAt(0, 1, 2, 3), { atMs: 5, node: 'n2', op: 'send', key: 'n3' }],
+      workload: [...requestMutexAt(0, 1, 2, 3), { atMs: 5, node: 'n2', op: 'send', key: 'n3' }],
       script: crashAndRestart(12, 'n1', 15),
     },
     {
       knobs: { algorithm: 'token-ring' },
       endMs: 200,
-      workload: requestAt(0, 2),
+      workload: requestMutexAt(0, 2),
       script: [{ atMs: 0, do: 'duplicate', from: 'n1', to: 'n2', type: 'token' }],
     },
     {
       knobs: { algorithm: 'ricart-agrawala' },
-      workload: [...requestAt(0, 1), ...requestAt(15, 2), ...requestAt(25, 3)],
+      workload: [...requestMutexAt(0, 1), ...requestMutexAt(15, 2), ...requestMutexAt(25, 3)],
     },
     {
       knobs: { algorithm: 'maekawa', deadlockHandling: true, initialClocks: '9 0 0' },
       nodes: 3,
-      workload: [...requestAt(0, 1), ...requestAt(20, 3)],
+      workload: [...requestMutexAt(0, 1), ...requestMutexAt(20, 3)],
     },
-    { knobs: { algorithm: 'maekawa' }, workload: [...requestAt(0, 1), ...requestAt(20, 2)] },
+    { knobs: { algorithm: 'maekawa' }, workload: [...requestMutexAt(0, 1), ...requestMutexAt(20, 2)] },
     {
       knobs: { algorithm: 'maekawa', deadlockHandling: true },
       workload: [1, 2, 3, 4, 5, 6, 7].map((i) => ({

@@ -19,7 +19,7 @@ export const payCoinAt = (atMs: number, node: string, key: string): Intervention
 export const publishBranchAt = (atMs: number): Intervention => ({ atMs, do: 'op', node: 'n1', op: 'publish' })
 
 /** Makes the miners with these letters find one block each, 50 ms apart. */
-export const findBlocksFrom = (atMs: number, letters: string): Intervention[] =>
+export const mineBlocksInTurn = (atMs: number, letters: string): Intervention[] =>
   letters.split('').map((letter, i) => ({
     atMs: atMs + 50 * i,
     do: 'timeout',
@@ -28,7 +28,7 @@ export const findBlocksFrom = (atMs: number, letters: string): Intervention[] =>
   }))
 
 /** Returns the fields of a run with three miners, 10 ms apart, in which blocks are found only where the script says. */
-export const createScriptedMiningRun = (
+export const createScriptedMiningScenario = (
   knobs: NonNullable<Scenario['knobs']>,
   ...script: readonly (Intervention | readonly Intervention[])[]
 ): Partial<Scenario> => ({

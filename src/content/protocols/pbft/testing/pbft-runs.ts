@@ -4,7 +4,7 @@ import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
 import { healAt, partitionNetworkAt } from '../../testing/intervention-builders.ts'
 
 /** Returns a run in which every message takes 10 ms. The client submits one request per letter, 100 ms apart. */
-export const createPbftRun = (letters: string, ...script: readonly Intervention[]): Partial<Scenario> => ({
+export const createPbftTestScenario = (letters: string, ...script: readonly Intervention[]): Partial<Scenario> => ({
   knobs: { clientTimeoutMs: 80, statusMs: 60, viewTimeoutMs: 100 },
   network: { delayMs: [10, 10], clientDelayMs: [10, 10] },
   workload: letters.split('').map((value, i) => ({ atMs: 100 * i, client: 'c1', op: 'submit', value })),
@@ -19,7 +19,7 @@ export const makeByzantineAt = (atMs: number, node: string, strategy = 'manual')
   strategy,
 })
 
-export const composeMessageAt = (
+export const sendByzantineMessageAt = (
   atMs: number,
   node: string,
   type: string,
@@ -28,7 +28,7 @@ export const composeMessageAt = (
 ): Intervention => ({ atMs, do: 'send', node, type, parts, recipients: recipients.split(' ') })
 
 /** n1 is cut off before it can execute A. The others replace it with n2, which lies about A in NEW-VIEW. */
-export const lyingNewPrimaryRun = createPbftRun(
+export const lyingNewPrimaryScenario = createPbftTestScenario(
   'AB',
   makeByzantineAt(0, 'n2', 'lieInViewChange'),
   partitionNetworkAt(25, 'n1', 'n2 n3 n4 c1 c2'),

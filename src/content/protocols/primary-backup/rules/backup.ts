@@ -27,7 +27,7 @@ export const resetPrimaryFailureTimer = ({ detectMs, failover }: PrimaryBackupCo
 export const becomeBackup = (): PrimaryBackupHandlerResult => ({ patch: { primaryState: null, votes: [] } })
 
 /** Handles a failure detector timeout under manual failover: forgets the primary and waits for an operator. */
-export function suspectPrimary(
+export function suspectPrimaryAndWait(
   server: PrimaryBackupServer,
   event: PrimaryBackupEventOf<'detectTimeout'>,
 ): PrimaryBackupHandlerResult {

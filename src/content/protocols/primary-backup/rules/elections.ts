@@ -272,7 +272,7 @@ export const isInitialPrimary = (server: PrimaryBackupServer, event: PrimaryBack
   isFirstBoot(server, event) && server.members[0] === server.self
 
 /** Starts the first member as the primary of epoch 1, by configuration. */
-export const startAsPrimary = (
+export const startAsInitialPrimary = (
   server: PrimaryBackupServer,
   event: PrimaryBackupEventOf<'start'>,
 ): PrimaryBackupHandlerResult => becomePrimary(server, { ...initialDisk(server), isPrimary: true }, event)
@@ -289,7 +289,7 @@ export const resumePrimary = (
 ): PrimaryBackupHandlerResult =>
   becomePrimary(server, { ...server.disk }, event, note('resumed', { epoch: server.disk.epoch }))
 
-export function startAsBackup(
+export function startAsStandby(
   server: PrimaryBackupServer,
   event: PrimaryBackupEventOf<'start'>,
 ): PrimaryBackupHandlerResult {

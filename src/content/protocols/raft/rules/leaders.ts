@@ -53,7 +53,7 @@ export function becomeLeader(server: RaftServerState, event: RaftInputEvent): Ra
 const resetHeartbeatTimer = ({ heartbeatMs }: RaftConfig): EngineEffect => startTimer('heartbeat', heartbeatMs)
 
 /** Sends AppendEntries to all followers "during idle periods to prevent election timeouts" (§5.2). */
-export function sendHeartbeats(server: RaftServerState, event: RaftEventOf<'heartbeatTimeout'>): RaftHandlerResult {
+export function sendRaftHeartbeats(server: RaftServerState, event: RaftEventOf<'heartbeatTimeout'>): RaftHandlerResult {
   const effects = [resetHeartbeatTimer(event.config), ...broadcastAppendEntries(server, event)]
   if (!isSingleServer(server)) return { effects }
   const decision = acknowledgeOwnLog(server, event)

@@ -1,6 +1,6 @@
 import { chunkedListSlice } from '../../../../core/engine/chunked-list.ts'
 import type { EngineEffect, NodeId } from '../../../../core/engine/protocol.ts'
-import { appendRaftEntry, findLogConflictIndex, getKeptRaftEntries, getLastIncludedIndex } from '../log.ts'
+import { appendRaftEntry, findLogConflictIndex, getEntriesAfterSnapshot, getLastIncludedIndex } from '../log.ts'
 import { getTermAtLogIndex, truncateRaftLog, type RaftEntry, type RaftLog } from '../log.ts'
 import { raftSpec } from '../definitions.ts'
 import type { AppendEntries, RaftConfig, RaftEventOf, RaftInputEvent, RaftServerState } from '../definitions.ts'
@@ -161,7 +161,7 @@ function buildAppendEntries(leader: RaftServerState, next: number, { mono, confi
     entries:
       next > log.length || first < 0
         ? NO_ENTRIES
-        : chunkedListSlice(getKeptRaftEntries(log), first, first + Math.floor(config.maxEntriesPerMessage)),
+        : chunkedListSlice(getEntriesAfterSnapshot(log), first, first + Math.floor(config.maxEntriesPerMessage)),
     leaderCommit: commitIndex,
     sentAt: mono,
   }

@@ -1,8 +1,8 @@
 import { chunkedListSlice, toChunkedList } from '../../../../core/engine/chunked-list.ts'
 import { getStateAtSnapshot, raftSpec } from '../definitions.ts'
 import type { RaftEventOf, RaftHandlerResult, RaftInputEvent, RaftServerState } from '../definitions.ts'
-import { recordDiscardedRaftEntries } from '../log-history.ts'
-import { createRaftLog, findLatestClusterConfig, getKeptRaftEntries, getLastIncludedIndex } from '../log.ts'
+import { recordCompactedRaftEntries } from '../log-history.ts'
+import { createRaftLog, findLatestClusterConfig, getEntriesAfterSnapshot, getLastIncludedIndex } from '../log.ts'
 import { getTermAtLogIndex, type RaftLog, type RaftSnapshot } from '../log.ts'
 import { adoptLatestClusterConfig, applyLogUpTo, resetElectionTimer, withHigherTermAdoption } from './all-servers.ts'
 import { getRaftMessageBytes, rejectAppendEntries, replyToRaftLeader } from './replication.ts'
@@ -14,7 +14,7 @@ const { note, send } = raftSpec
 /** Returns the log that consists of `snapshot` and the entries of `log` after it. */
 function compactLog(log: RaftLog, snapshot: RaftSnapshot): RaftLog {
   const from = snapshot.lastIncludedIndex - getLastIncludedIndex(log)
-  return createRaftLog(snapshot, toChunkedList(chunkedListSlice(getKeptRaftEntries(log), from)))
+  return createRaftLog(snapshot, toChunkedList(chunkedListSlice(getEntriesAfterSnapshot(log), from)))
 }
 
 /** Wraps a handler so that the server takes a snapshot when it applies entry `snapshotEvery`, or a multiple of it. */
@@ -38,7 +38,7 @@ export const withLogCompaction =
       members: findLatestClusterConfig(log, 1, index) ?? server.initialMembers,
       stateMachine: config.rules['snapshot-has-sessions'] ? stateMachine : { ...stateMachine, sessions: {} },
     }
-    recordDiscardedRaftEntries(snapshot, log)
+    recordCompactedRaftEntries(snapshot, log)
     const takenNote = note('snapshotTaken', { index, applied })
     return { patch: { ...patch, log: compactLog(log, snapshot) }, effects: [...effects, takenNote] }
   }

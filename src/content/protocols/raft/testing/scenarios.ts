@@ -8,7 +8,7 @@ import { protocol } from '../protocol.ts'
 export const raftTestScenario = (overrides: Partial<Scenario> = {}): Scenario =>
   clusterTestScenario(protocol, { knobs: { electionTimeoutMs: [5000, 6000] }, endMs: 4000 }, overrides)
 
-export const startElectionAt = (atMs: number, node: string): Intervention => fireTimerAt(atMs, node, 'election')
+export const fireElectionTimerAt = (atMs: number, node: string): Intervention => fireTimerAt(atMs, node, 'election')
 
 export function raftAppendTestOp(
   atMs: number,

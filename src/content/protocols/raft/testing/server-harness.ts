@@ -1,7 +1,7 @@
 import { toChunkedList, chunkedListSlice } from '../../../../core/engine/chunked-list.ts'
 import type { EngineEffect, Message, NodeId, Op, NodeKind, Value } from '../../../../core/engine/protocol.ts'
 import { compileStatechart, type StatechartSnapshot } from '../../../../core/engine/compile-statechart.ts'
-import { getKeptRaftEntries } from '../log.ts'
+import { getEntriesAfterSnapshot } from '../log.ts'
 import { protocol } from '../protocol.ts'
 import { initRaftServer, type RaftConfig, type RaftRpc, type RaftServerState, type raftSpec } from '../definitions.ts'
 
@@ -58,7 +58,7 @@ export class RaftServerHarness {
   }
 
   get terms(): number[] {
-    return chunkedListSlice(getKeptRaftEntries(this.context.log)).map(({ term }) => term)
+    return chunkedListSlice(getEntriesAfterSnapshot(this.context.log)).map(({ term }) => term)
   }
 
   /** Sets the server's clock, in microseconds. */
@@ -134,9 +134,9 @@ export class RaftServerHarness {
   }
 }
 
-export const ackWholeLog = (server: RaftServerHarness): RaftServerHarness =>
+export const ackWholeRaftLog = (server: RaftServerHarness): RaftServerHarness =>
   server.receive('n2', server.successReply(server.context.log.length))
 
 /** Creates the leader of three servers, with its no-op entry committed. */
 export const createTestLeader = (readMode: RaftConfig['readMode'] = 'log', off: string[] = []): RaftServerHarness =>
-  ackWholeLog(new RaftServerHarness({ config: createTestRaftConfig({ readMode, off }) }).winElection())
+  ackWholeRaftLog(new RaftServerHarness({ config: createTestRaftConfig({ readMode, off }) }).winElection())

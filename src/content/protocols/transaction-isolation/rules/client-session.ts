@@ -24,7 +24,10 @@ import {
 const { note, reply, send, startTimer, startTimerUntil, stopTimer } = transactionIsolationSpec
 
 /** Starts a transaction on a client by sending its first statement to the database. */
-export function beginTxn({ self, servers, serial }: DbClientSession, event: MvccEventOf<'op'>): DbSessionHandlerResult {
+export function beginClientTxn(
+  { self, servers, serial }: DbClientSession,
+  event: MvccEventOf<'op'>,
+): DbSessionHandlerResult {
   const { op, config, mono } = event
   const current: ClientSideTxn = {
     op,

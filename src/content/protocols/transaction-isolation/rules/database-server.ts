@@ -62,7 +62,7 @@ export const isBeginStatement = (_server: MvccDatabaseState, { message }: MvccEv
  * Begins a transaction, ignoring a duplicated or outdated `begin` as a real connection would. The transaction number is
  * persisted first, so that none is reused after a crash.
  */
-export function beginTxn(server: MvccDatabaseState, event: MvccEventOf<'statement'>): MvccHandlerResult {
+export function beginServerTxn(server: MvccDatabaseState, event: MvccEventOf<'statement'>): MvccHandlerResult {
   const { message, from } = event
   const { run: attemptId, serial, value, whole } = message
   if (serial <= (server.serials[from] ?? 0)) return {}

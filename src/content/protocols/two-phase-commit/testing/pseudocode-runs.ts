@@ -1,28 +1,32 @@
 import type { PseudocodeTestRuns } from '../../testing/pseudocode-test-runs.ts'
 import { bankTransferAt, dropDecisionMessage } from './transfer-scenario.ts'
 import { crashAndRestart, crashAt, healAt, partitionNetworkAt, restartAt } from '../../testing/intervention-builders.ts'
-import { crashCoordinatorReaching, createThreePhaseRun } from './three-phase-scenario.ts'
+import { crashCoordinatorMidBroadcast, createThreePhaseScenario } from './three-phase-scenario.ts'
 
 const majority = { requireMajority: true }
 
 const threePhaseRuns = [
-  createThreePhaseRun(2),
-  ...[105, 125].map((atMs) => createThreePhaseRun(2, [crashAt(atMs, 'n3')])),
-  { ...createThreePhaseRun(2), workload: [bankTransferAt(100, 5000)] },
-  createThreePhaseRun(2, [crashCoordinatorReaching(105, 'n2')]),
-  createThreePhaseRun(2, [crashCoordinatorReaching(145, 'n2')]),
-  createThreePhaseRun(2, [crashCoordinatorReaching(125), restartAt(150, 'n1')]),
-  createThreePhaseRun(
+  createThreePhaseScenario(2),
+  ...[105, 125].map((atMs) => createThreePhaseScenario(2, [crashAt(atMs, 'n3')])),
+  { ...createThreePhaseScenario(2), workload: [bankTransferAt(100, 5000)] },
+  createThreePhaseScenario(2, [crashCoordinatorMidBroadcast(105, 'n2')]),
+  createThreePhaseScenario(2, [crashCoordinatorMidBroadcast(145, 'n2')]),
+  createThreePhaseScenario(2, [crashCoordinatorMidBroadcast(125), restartAt(150, 'n1')]),
+  createThreePhaseScenario(
     2,
     ['n1', 'n2', 'n3'].flatMap((node) => crashAndRestart(125, node, node === 'n1' ? 400 : 150)),
   ),
-  createThreePhaseRun(
+  createThreePhaseScenario(
     3,
     [partitionNetworkAt(125, 'n1', 'n2 n3 n4'), ...crashAndRestart(140, 'n4', 150), healAt(900)],
     majority,
   ),
-  createThreePhaseRun(3, [crashCoordinatorReaching(125, 'n2'), crashAt(345, 'n4'), crashAt(355, 'n3')], majority),
-  createThreePhaseRun(3, [crashCoordinatorReaching(125, 'n2')], majority),
+  createThreePhaseScenario(
+    3,
+    [crashCoordinatorMidBroadcast(125, 'n2'), crashAt(345, 'n4'), crashAt(355, 'n3')],
+    majority,
+  ),
+  createThreePhaseScenario(3, [crashCoordinatorMidBroadcast(125, 'n2')], majority),
 ]
 
 export const pseudocodeRuns: PseudocodeTestRuns = {

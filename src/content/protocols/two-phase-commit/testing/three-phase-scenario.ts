@@ -5,7 +5,7 @@ import { bankTransferAt } from './transfer-scenario.ts'
 export const getTestBankIds = (count: number): string[] => Array.from({ length: count }, (_, i) => `n${i + 2}`)
 
 /** Prepare is sent at 102 ms, PRE-COMMIT at 122 ms and Commit at 142 ms. Each takes 10 ms. */
-export const createThreePhaseRun = (
+export const createThreePhaseScenario = (
   banks: number,
   script: readonly Intervention[] = [],
   knobs: Scenario['knobs'] = {},
@@ -17,7 +17,7 @@ export const createThreePhaseRun = (
   script: script.toSorted((a, b) => a.atMs - b.atMs),
 })
 
-export const crashCoordinatorReaching = (atMs: number, ...reaching: string[]): Intervention => ({
+export const crashCoordinatorMidBroadcast = (atMs: number, ...reaching: string[]): Intervention => ({
   atMs,
   do: 'crash',
   node: 'n1',

@@ -1,6 +1,6 @@
 /** The top-level states of three-phase commit. Voting and the decision messages are those of two-phase commit. */
 
-export const threePhaseCoordinatorState = {
+export const threePhaseCoordinatorChart = {
   initial: 'idle',
   on: {
     request: { actions: 'handleTransferRequest' },
@@ -21,23 +21,23 @@ export const threePhaseCoordinatorState = {
       },
     },
     preCommitted: {
-      always: { guard: 'isDoneWaitingForAcks', target: 'idle', actions: 'commitAfterAcks' },
+      always: { guard: 'hasEnoughPreCommitAcks', target: 'idle', actions: 'commitAfterPreCommitAcks' },
       on: {
-        ack: { guard: 'isForUndecidedTxn', actions: 'recordResponder' },
+        ack: { guard: 'isForUndecidedTxn', actions: 'recordRespondingParticipant' },
         votesTimeout: [
           { guard: 'canCommitOnTimeout', target: 'idle', actions: 'commitOnAckTimeout' },
-          { target: 'asking', actions: 'noteTooFewAcks' },
+          { target: 'asking', actions: 'noteTooFewPreCommitAcks' },
         ],
       },
     },
     asking: {
-      entry: 'askBanksForDecision',
-      exit: 'stopAskingBanks',
-      always: { guard: 'haveAllResponded', target: 'idle', actions: 'commitAfterTotalFailure' },
+      entry: 'askParticipantsForDecision',
+      exit: 'stopAskingParticipants',
+      always: { guard: 'haveAllParticipantsResponded', target: 'idle', actions: 'commitAfterTotalFailure' },
       on: {
-        verdict: { guard: 'isForUndecidedTxn', target: 'idle', actions: 'adoptBanksDecision' },
-        inquiry: { guard: 'isForUndecidedTxn', actions: 'recordResponder' },
-        doubtTimeout: { actions: 'askBanksForDecision' },
+        verdict: { guard: 'isForUndecidedTxn', target: 'idle', actions: 'adoptParticipantDecision' },
+        inquiry: { guard: 'isForUndecidedTxn', actions: 'recordRespondingParticipant' },
+        doubtTimeout: { actions: 'askParticipantsForDecision' },
       },
     },
   },
@@ -53,35 +53,38 @@ const block = { target: '#waiting', actions: 'blockWithoutMajority' } as const
 /** The termination protocol, on the participant whose turn it is. */
 const newCoordinatorState = {
   initial: 'collecting',
-  exit: 'stopWaitingForBanks',
+  exit: 'stopWaitingForParticipants',
   states: {
     collecting: {
-      entry: 'requestBankStates',
-      always: { guard: 'haveAllReported', target: 'deciding' },
-      on: { stateReport: { actions: 'recordBankState' }, votesTimeout: { target: 'deciding' } },
+      entry: 'requestParticipantStates',
+      always: { guard: 'hasAllParticipantStates', target: 'deciding' },
+      on: { stateReport: { actions: 'recordParticipantState' }, votesTimeout: { target: 'deciding' } },
     },
     deciding: {
       always: [
-        { guard: 'isAnyAborted', target: '#free', actions: 'adoptReportedDecision' },
-        { guard: 'isAnyCommitted', target: '#free', actions: 'adoptReportedDecision' },
-        { guard: 'lacksMajority', ...block },
-        { guard: 'canPreCommit', target: 'awaitingAcks', actions: 'preCommitUncertainBanks' },
-        { guard: 'canAbortAtOnce', target: '#free', actions: 'abortAllUncertain' },
-        { guard: 'canPreAbort', target: 'awaitingAcks', actions: 'preAbortUncertainBanks' },
+        { guard: 'hasAbortedParticipant', target: '#free', actions: 'adoptReportedDecision' },
+        { guard: 'hasCommittedParticipant', target: '#free', actions: 'adoptReportedDecision' },
+        { guard: 'lacksParticipantMajority', ...block },
+        { guard: 'canPreCommit', target: 'awaitingAcks', actions: 'preCommitUncertainParticipants' },
+        { guard: 'canAbortWithoutPreAbort', target: '#free', actions: 'abortAllUncertain' },
+        { guard: 'canPreAbort', target: 'awaitingAcks', actions: 'preAbortUncertainParticipants' },
         block,
       ],
     },
     awaitingAcks: {
-      always: { guard: 'hasAllAcks', target: '#free', actions: 'decideAfterAcks' },
+      always: { guard: 'hasAllTerminationAcks', target: '#free', actions: 'decideAfterTerminationAcks' },
       on: {
-        ack: { actions: 'recordBankState' },
-        votesTimeout: [{ guard: 'hasQuorumOfAcks', target: '#free', actions: 'decideAfterAcks' }, block],
+        ack: { actions: 'recordParticipantState' },
+        votesTimeout: [
+          { guard: 'hasTerminationAckQuorum', target: '#free', actions: 'decideAfterTerminationAcks' },
+          block,
+        ],
       },
     },
   },
 } as const
 
-export const threePhaseParticipantState = {
+export const threePhaseParticipantChart = {
   initial: 'free',
   on: {
     prepare: { actions: 'voteNo' },
@@ -93,7 +96,7 @@ export const threePhaseParticipantState = {
     free: {
       id: 'free',
       on: {
-        prepare: { guard: 'canVoteYes', target: 'undecided', actions: ['voteYes', 'followFirstCoordinator'] },
+        prepare: { guard: 'canVoteYes', target: 'undecided', actions: ['voteYes', 'followOriginalCoordinator'] },
         request: { actions: 'serveBalanceRead' },
       },
     },
@@ -101,8 +104,8 @@ export const threePhaseParticipantState = {
       initial: 'waiting',
       on: {
         ...whileLocked,
-        preCommit: { guard: 'canEnterRequestedState', actions: 'enterRequestedState' },
-        preAbort: { guard: 'canEnterRequestedState', actions: 'enterRequestedState' },
+        preCommit: { guard: 'canAcceptPreDecision', actions: 'acceptPreDecision' },
+        preAbort: { guard: 'canAcceptPreDecision', actions: 'acceptPreDecision' },
         stateRequest: { guard: 'isForPreparedTxn', actions: 'reportUndecidedState' },
       },
       states: {

@@ -8,18 +8,18 @@ import type {
   TwoPhaseHandlerResult,
   TwoPhaseInputEvent,
 } from '../definitions.ts'
-import { abortAsCoordinator, commitAsCoordinator, getCommitResends, isCoordinator } from '../rules.ts'
+import { abortAsCoordinator, commitAsCoordinator, getCommitResends, isTxnCoordinator } from '../rules.ts'
 
 /** The coordinator of three-phase commit, from the last yes vote on. Voting is as in two-phase commit. */
 
 const { note, send, startTimer, stopTimer } = twoPhaseCommitSpec
 const startDeadline = createDeadlineStarter(twoPhaseCommitSpec)
 
-export const isThreePhase = (_server: TwoPhaseCommitServer, { config }: TwoPhaseInputEvent): boolean =>
+export const usesThreePhaseCommit = (_server: TwoPhaseCommitServer, { config }: TwoPhaseInputEvent): boolean =>
   config.algorithm === 'three-phase'
 
 export const isThreePhaseCoordinator = (server: TwoPhaseCommitServer, event: TwoPhaseInputEvent): boolean =>
-  isThreePhase(server, event) && isCoordinator(server)
+  usesThreePhaseCommit(server, event) && isTxnCoordinator(server)
 
 const getBanks = ({ voting }: TwoPhaseCommitServer): readonly NodeId[] => voting?.legs.map(({ bank }) => bank) ?? []
 
@@ -54,12 +54,13 @@ export const isForUndecidedTxn = (
   { message }: TwoPhaseEventOf<'ack' | 'verdict' | 'inquiry'>,
 ): boolean => voting?.txn === message.txn
 
-export const recordResponder = (
+export const recordRespondingParticipant = (
   { responders = [] }: TwoPhaseCommitServer,
   { from }: TwoPhaseEventOf<'ack' | 'inquiry'>,
 ): TwoPhaseHandlerResult => (responders.includes(from) ? {} : { patch: { responders: [...responders, from] } })
 
-export const haveAllResponded = (server: TwoPhaseCommitServer): boolean => getSilentBanks(server).length === 0
+export const haveAllParticipantsResponded = (server: TwoPhaseCommitServer): boolean =>
+  getSilentBanks(server).length === 0
 
 // Phase 3: commit
 
@@ -71,17 +72,20 @@ const withoutPreCommitRecord = (server: TwoPhaseCommitServer): TwoPhaseCommitSer
 const commit = (server: TwoPhaseCommitServer, { config }: TwoPhaseInputEvent, reason: EngineEffect) =>
   commitAsCoordinator(withoutPreCommitRecord(server), config, reason)
 
-export const isDoneWaitingForAcks = (server: TwoPhaseCommitServer, { config }: TwoPhaseInputEvent): boolean =>
-  haveAllResponded(server) || !config.rules['wait-for-acks']
+export const hasEnoughPreCommitAcks = (server: TwoPhaseCommitServer, { config }: TwoPhaseInputEvent): boolean =>
+  haveAllParticipantsResponded(server) || !config.rules['wait-for-acks']
 
-export const commitAfterAcks = (server: TwoPhaseCommitServer, event: TwoPhaseInputEvent): TwoPhaseHandlerResult =>
+export const commitAfterPreCommitAcks = (
+  server: TwoPhaseCommitServer,
+  event: TwoPhaseInputEvent,
+): TwoPhaseHandlerResult =>
   commit(
     server,
     event,
-    note(haveAllResponded(server) ? 'commitsAcked' : 'commitsEarly', { txn: server.voting?.txn ?? 0 }),
+    note(haveAllParticipantsResponded(server) ? 'commitsAcked' : 'commitsEarly', { txn: server.voting?.txn ?? 0 }),
   )
 
-/** In a synchronous system, a participant that has not acknowledged in time has crashed. */
+/** Returns true if a majority has acknowledged, or if the system is synchronous, where a timeout proves a crash. */
 export function canCommitOnTimeout(server: TwoPhaseCommitServer, { config }: TwoPhaseInputEvent): boolean {
   const { acks, size } = countAcks(server)
   return !config.requireMajority || acks >= majorityOf(size)
@@ -97,7 +101,7 @@ export function commitOnAckTimeout(server: TwoPhaseCommitServer, event: TwoPhase
 
 // Learning the participants' decision
 
-export const noteTooFewAcks = (server: TwoPhaseCommitServer): TwoPhaseHandlerResult => ({
+export const noteTooFewPreCommitAcks = (server: TwoPhaseCommitServer): TwoPhaseHandlerResult => ({
   patch: { responders: [] },
   effects: [note('asksAfterAcks', countAcks(server))],
 })
@@ -111,7 +115,7 @@ export const recoverPreCommitted = (
   effects: [note('asksAfterRestart', { txn: voting?.txn ?? 0 }), ...getCommitResends(disk, config)],
 })
 
-export const askBanksForDecision = (
+export const askParticipantsForDecision = (
   server: TwoPhaseCommitServer,
   { config }: TwoPhaseInputEvent,
 ): TwoPhaseHandlerResult => ({
@@ -121,9 +125,9 @@ export const askBanksForDecision = (
   ],
 })
 
-export const stopAskingBanks = (): TwoPhaseHandlerResult => ({ effects: [stopTimer('doubt')] })
+export const stopAskingParticipants = (): TwoPhaseHandlerResult => ({ effects: [stopTimer('doubt')] })
 
-export function adoptBanksDecision(
+export function adoptParticipantDecision(
   server: TwoPhaseCommitServer,
   event: TwoPhaseEventOf<'verdict'>,
 ): TwoPhaseHandlerResult {
@@ -134,7 +138,7 @@ export function adoptBanksDecision(
   return { patch: { ...patch, disk: withoutPreCommitRecord(server).disk }, effects }
 }
 
-/** Only a restarted participant asks for the decision, and it never decides. If all have asked, none has decided. */
+/** Commits once all participants have asked for the decision. Only restarted ones ask, so none of them has decided. */
 export const commitAfterTotalFailure = (
   server: TwoPhaseCommitServer,
   event: TwoPhaseInputEvent,

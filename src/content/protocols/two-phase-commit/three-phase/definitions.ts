@@ -2,30 +2,30 @@ import type { NodeId } from '../../../../core/engine/protocol.ts'
 
 /** The messages, state and notes that three-phase commit adds to two-phase commit. */
 
-export const onlyThreePhase = { algorithm: ['three-phase'] } as const
+export const ONLY_THREE_PHASE_COMMIT = { algorithm: ['three-phase'] } as const
 
 /** A participant's state between uncertain and decided. `pre-aborted` exists only with majority termination. */
-export type PreDecisionState = 'pre-committed' | 'pre-aborted'
-export type ThreePhaseParticipantState = 'uncertain' | PreDecisionState | 'committed' | 'aborted'
+export type PreCommitOrAbortState = 'pre-committed' | 'pre-aborted'
+export type ThreePhaseParticipantState = 'uncertain' | PreCommitOrAbortState | 'committed' | 'aborted'
 
 export type ThreePhaseCommitMessage =
   | { readonly type: 'preCommit'; readonly txn: number }
   | { readonly type: 'preAbort'; readonly txn: number }
-  | { readonly type: 'ack'; readonly txn: number; readonly state: PreDecisionState }
+  | { readonly type: 'ack'; readonly txn: number; readonly state: PreCommitOrAbortState }
   | { readonly type: 'stateRequest'; readonly txn: number }
   | { readonly type: 'stateReport'; readonly txn: number; readonly state: ThreePhaseParticipantState }
 
 /** An undecided participant's view of the termination protocol. */
-export interface TerminationRound {
+export interface TerminationProtocolState {
   /** The node that the participant regards as the coordinator. */
   readonly coordinator: NodeId
   /** On a new coordinator, the states that the other participants have reported or acknowledged. */
   readonly states: Readonly<Record<NodeId, ThreePhaseParticipantState>>
   /** On a new coordinator, the state that it has asked the uncertain participants to enter. */
-  readonly target?: PreDecisionState
+  readonly target?: PreCommitOrAbortState
 }
 
-export const threePhaseSentences = {
+export const threePhaseNoteTemplates = {
   // Coordinator
   preCommits: '{node} has received yes votes from all {votes} participants, so it sends PRE-COMMIT for T{txn}.',
   commitsAcked: '{node} has received an ACK from every participant, so it commits T{txn}.',

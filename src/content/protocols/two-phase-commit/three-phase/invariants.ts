@@ -2,7 +2,7 @@ import type { Invariant, Metric, NodeId } from '../../../../core/engine/protocol
 import { getStepSends } from '../../../../core/protocol-kit/step-effects.ts'
 import { omit } from '../../../../lib/omit.ts'
 import type { TwoPhaseCommitServer, TwoPhaseEventOf } from '../definitions.ts'
-import { onlyThreePhase as only } from './definitions.ts'
+import { ONLY_THREE_PHASE_COMMIT as only } from './definitions.ts'
 import { findTxnRecord } from '../txn-records.ts'
 
 type TxnByBank = Readonly<Record<NodeId, number>>

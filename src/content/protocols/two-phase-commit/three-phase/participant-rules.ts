@@ -5,7 +5,7 @@ import { getTxnCoordinator, twoPhaseCommitSpec } from '../definitions.ts'
 import type { TwoPhaseCommitDisk, TwoPhaseCommitServer, TwoPhaseEventOf } from '../definitions.ts'
 import type { TwoPhaseHandlerResult, TwoPhaseInputEvent } from '../definitions.ts'
 import { finishPreparedTxn, isInDoubt, withTxnOutcome } from '../rules.ts'
-import type { PreDecisionState, TerminationRound, ThreePhaseParticipantState } from './definitions.ts'
+import type { PreCommitOrAbortState, TerminationProtocolState, ThreePhaseParticipantState } from './definitions.ts'
 import { findTxnRecord } from '../txn-records.ts'
 
 /**
@@ -25,34 +25,34 @@ const getOthers = ({ disk }: Server): readonly NodeId[] => disk.prepared?.others
 const getSize = (server: Server): number => getOthers(server).length + 1
 const waitForCoordinator = ({ config }: Event): EngineEffect => startTimer('doubt', config.inDoubtMs)
 
-export const getUndecidedBankState = ({ disk }: Server): 'uncertain' | PreDecisionState =>
+export const getUndecidedParticipantState = ({ disk }: Server): 'uncertain' | PreCommitOrAbortState =>
   disk.prepared?.state ?? 'uncertain'
 
-const getRound = (server: Server): TerminationRound =>
+const getRound = (server: Server): TerminationProtocolState =>
   server.termination ?? { coordinator: getTxnCoordinator(server), states: {} }
 
-export const followFirstCoordinator = (server: Server): Result => ({
+export const followOriginalCoordinator = (server: Server): Result => ({
   patch: { termination: { coordinator: getTxnCoordinator(server), states: {} } },
 })
 
 // Phase 2: pre-commit
 
-export const isPreCommitted = (server: Server): boolean => getUndecidedBankState(server) === 'pre-committed'
-export const isPreAborted = (server: Server): boolean => getUndecidedBankState(server) === 'pre-aborted'
+export const isPreCommitted = (server: Server): boolean => getUndecidedParticipantState(server) === 'pre-committed'
+export const isPreAborted = (server: Server): boolean => getUndecidedParticipantState(server) === 'pre-aborted'
 
 type PreDecisionEvent = TwoPhaseEventOf<'preCommit' | 'preAbort'>
-const getRequestedState = ({ type }: PreDecisionEvent): PreDecisionState =>
+const getRequestedState = ({ type }: PreDecisionEvent): PreCommitOrAbortState =>
   type === 'preCommit' ? 'pre-committed' : 'pre-aborted'
 
 /** A participant never moves between pre-committed and pre-aborted, so at most one of the two can reach its quorum. */
-export const canEnterRequestedState = (server: Server, event: PreDecisionEvent): boolean =>
+export const canAcceptPreDecision = (server: Server, event: PreDecisionEvent): boolean =>
   getTxn(server) === event.message.txn &&
-  ['uncertain', getRequestedState(event)].includes(getUndecidedBankState(server))
+  ['uncertain', getRequestedState(event)].includes(getUndecidedParticipantState(server))
 
-const withState = (disk: TwoPhaseCommitDisk, state: PreDecisionState): TwoPhaseCommitDisk =>
+const withState = (disk: TwoPhaseCommitDisk, state: PreCommitOrAbortState): TwoPhaseCommitDisk =>
   disk.prepared && !disk.prepared.state ? { ...disk, prepared: { ...disk.prepared, state } } : disk
 
-export function enterRequestedState({ disk }: Server, event: PreDecisionEvent): Result {
+export function acceptPreDecision({ disk }: Server, event: PreDecisionEvent): Result {
   const {
     from,
     message: { txn },
@@ -76,7 +76,7 @@ export function getNextTxnCoordinator(server: Server): NodeId {
   return order[(order.indexOf(getRound(server).coordinator) + 1) % order.length] ?? server.self
 }
 
-/** A blocked coordinator keeps its turn, and tries again. */
+/** Returns true if this participant is next in line, or is already the coordinator and retries after being blocked. */
 export const isNextCoordinator = (server: Server): boolean =>
   [getNextTxnCoordinator(server), getRound(server).coordinator].includes(server.self)
 
@@ -97,7 +97,7 @@ export function reportUndecidedState(server: Server, event: TwoPhaseEventOf<'sta
   return {
     patch: { termination: { ...getRound(server), coordinator: from } },
     effects: [
-      send(from, { type: 'stateReport', txn, state: getUndecidedBankState(server) }),
+      send(from, { type: 'stateReport', txn, state: getUndecidedParticipantState(server) }),
       waitForCoordinator(event),
     ],
   }
@@ -117,7 +117,7 @@ export function reportDecidedState(
 
 // The new coordinator
 
-export function requestBankStates(server: Server, { config }: Event): Result {
+export function requestParticipantStates(server: Server, { config }: Event): Result {
   const txn = getTxn(server)
   return {
     patch: { termination: { coordinator: server.self, states: {} } },
@@ -129,16 +129,19 @@ export function requestBankStates(server: Server, { config }: Event): Result {
   }
 }
 
-export const stopWaitingForBanks = (): Result => ({ effects: [stopTimer('votes')] })
+export const stopWaitingForParticipants = (): Result => ({ effects: [stopTimer('votes')] })
 
-export function recordBankState(server: Server, { from, message }: TwoPhaseEventOf<'stateReport' | 'ack'>): Result {
+export function recordParticipantState(
+  server: Server,
+  { from, message }: TwoPhaseEventOf<'stateReport' | 'ack'>,
+): Result {
   const round = getRound(server)
   if (message.txn !== getTxn(server)) return {}
   return { patch: { termination: { ...round, states: { ...round.states, [from]: message.state } } } }
 }
 
-const getStates = (server: Server): TerminationRound['states'] => ({
-  [server.self]: getUndecidedBankState(server),
+const getStates = (server: Server): TerminationProtocolState['states'] => ({
+  [server.self]: getUndecidedParticipantState(server),
   ...getRound(server).states,
 })
 
@@ -146,37 +149,38 @@ const countStates = (server: Server, ...wanted: readonly (ThreePhaseParticipantS
   Object.values(getStates(server)).filter((state) => wanted.includes(state)).length
 
 /** Formats the states that a new coordinator knows: `n2 uncertain, n3 pre-committed`. */
-export const formatCollectedBankStates = (server: Server): string =>
+export const formatParticipantStates = (server: Server): string =>
   Object.entries(getStates(server))
     .map((entry) => entry.join(' '))
     .join(', ')
 
-const describeStates = (server: Server) => ({ txn: getTxn(server), states: formatCollectedBankStates(server) })
+const describeStates = (server: Server) => ({ txn: getTxn(server), states: formatParticipantStates(server) })
 
-export const haveAllReported = (server: Server): boolean => Object.keys(getStates(server)).length >= getSize(server)
+export const hasAllParticipantStates = (server: Server): boolean =>
+  Object.keys(getStates(server)).length >= getSize(server)
 
 /**
  * Returns how many participants must be in `state` before the decision. With majority termination, a commit needs a
  * majority and an abort needs half, so the two exclude each other and a tie cannot block forever.
  */
-function getQuorum(server: Server, { config }: Event, state: PreDecisionState | undefined): number {
+function getQuorum(server: Server, { config }: Event, state: PreCommitOrAbortState | undefined): number {
   if (!config.requireMajority) return 1
   return state === 'pre-committed' ? majorityOf(getSize(server)) : Math.ceil(getSize(server) / 2)
 }
 
-const canReachQuorum = (server: Server, event: Event, state: PreDecisionState): boolean =>
+const canReachQuorum = (server: Server, event: Event, state: PreCommitOrAbortState): boolean =>
   countStates(server, 'uncertain', state) >= getQuorum(server, event, state)
 
-export const isAnyAborted = (server: Server): boolean => countStates(server, 'aborted') > 0
-export const isAnyCommitted = (server: Server): boolean => countStates(server, 'committed') > 0
+export const hasAbortedParticipant = (server: Server): boolean => countStates(server, 'aborted') > 0
+export const hasCommittedParticipant = (server: Server): boolean => countStates(server, 'committed') > 0
 
-export const lacksMajority = (server: Server, { config }: Event): boolean =>
+export const lacksParticipantMajority = (server: Server, { config }: Event): boolean =>
   config.requireMajority && Object.keys(getStates(server)).length < majorityOf(getSize(server))
 
 export const canPreCommit = (server: Server, event: Event): boolean =>
   countStates(server, 'pre-committed') > 0 && canReachQuorum(server, event, 'pre-committed')
 
-export const canAbortAtOnce = (_server: Server, { config }: Event): boolean => !config.requireMajority
+export const canAbortWithoutPreAbort = (_server: Server, { config }: Event): boolean => !config.requireMajority
 
 export const canPreAbort = (server: Server, event: Event): boolean => canReachQuorum(server, event, 'pre-aborted')
 
@@ -187,7 +191,7 @@ function announceDecision(server: Server, commit: boolean, reason: EngineEffect)
 }
 
 export function adoptReportedDecision(server: Server): Result {
-  const outcome = isAnyAborted(server) ? 'aborted' : 'committed'
+  const outcome = hasAbortedParticipant(server) ? 'aborted' : 'committed'
   return announceDecision(
     server,
     outcome === 'committed',
@@ -198,7 +202,7 @@ export function adoptReportedDecision(server: Server): Result {
 export const abortAllUncertain = (server: Server): Result =>
   announceDecision(server, false, note('terminatesUncertain', describeStates(server)))
 
-function moveUncertainBanks(server: Server, { config }: Event, target: PreDecisionState): Result {
+function moveUncertainBanks(server: Server, { config }: Event, target: PreCommitOrAbortState): Result {
   const round = getRound(server)
   const isCommit = target === 'pre-committed'
   const message = { type: isCommit ? 'preCommit' : 'preAbort', txn: getTxn(server) } as const
@@ -212,22 +216,22 @@ function moveUncertainBanks(server: Server, { config }: Event, target: PreDecisi
   }
 }
 
-export const preCommitUncertainBanks = (server: Server, event: Event): Result =>
+export const preCommitUncertainParticipants = (server: Server, event: Event): Result =>
   moveUncertainBanks(server, event, 'pre-committed')
 
-export const preAbortUncertainBanks = (server: Server, event: Event): Result =>
+export const preAbortUncertainParticipants = (server: Server, event: Event): Result =>
   moveUncertainBanks(server, event, 'pre-aborted')
 
-export function hasQuorumOfAcks(server: Server, event: Event): boolean {
+export function hasTerminationAckQuorum(server: Server, event: Event): boolean {
   const { target } = getRound(server)
   return countStates(server, target) >= getQuorum(server, event, target)
 }
 
-export const hasAllAcks = (server: Server, event: Event): boolean =>
-  (countStates(server, 'uncertain') === 0 && hasQuorumOfAcks(server, event)) ||
+export const hasAllTerminationAcks = (server: Server, event: Event): boolean =>
+  (countStates(server, 'uncertain') === 0 && hasTerminationAckQuorum(server, event)) ||
   (getRound(server).target === 'pre-committed' && !event.config.rules['wait-for-acks'])
 
-export function decideAfterAcks(server: Server): Result {
+export function decideAfterTerminationAcks(server: Server): Result {
   const { target: state = 'pre-aborted' } = getRound(server)
   const outcome = state === 'pre-committed' ? 'committed' : 'aborted'
   const values = { txn: getTxn(server), count: countStates(server, state), size: getSize(server), state, outcome }
@@ -241,15 +245,18 @@ export const blockWithoutMajority = (server: Server, event: Event): Result => ({
 // Crash recovery
 
 /**
- * Without majority termination, the others may have decided against the state on a restarted participant's disk, so it
- * only asks for the decision. With it, that state still counts.
+ * Returns true if a restarted participant may only ask for the decision. Without majority termination, the others may
+ * have decided against the state on its disk.
  */
 export const mustAskForDecision = (server: Server, { config }: Event): boolean =>
   config.algorithm === 'three-phase' && !config.requireMajority && isInDoubt(server)
 
-export const canRejoin = (server: Server, { config }: Event): boolean =>
+export const canRejoinUndecidedTxn = (server: Server, { config }: Event): boolean =>
   config.algorithm === 'three-phase' && config.requireMajority && isInDoubt(server)
 
 export const rejoinUndecidedTxn = (server: Server, event: Event): Result => ({
-  effects: [waitForCoordinator(event), note('rejoins', { state: getUndecidedBankState(server), txn: getTxn(server) })],
+  effects: [
+    waitForCoordinator(event),
+    note('rejoins', { state: getUndecidedParticipantState(server), txn: getTxn(server) }),
+  ],
 })

@@ -1,6 +1,6 @@
 import type { BenchmarkMutant } from './benchmark-mutant.ts'
 
-export const tickMutantsE: readonly BenchmarkMutant[] = [
+export const raftTickMutantSetE: readonly BenchmarkMutant[] = [
   // S1 and S2 both get pre-votes from S3 and S4, and become candidates of term 1. S3 votes for S1 and S4 for S2.
   // Each candidate still counts its pre-votes, so term 1 has two leaders.
   {
@@ -69,7 +69,7 @@ export const tickMutantsE: readonly BenchmarkMutant[] = [
   },
 ]
 
-export const labMutantsE: readonly BenchmarkMutant[] = [
+export const raftLabMutantSetE: readonly BenchmarkMutant[] = [
   // S1 gets only S2's vote in term 1. In term 2, it gets S3's vote and wins.
   // S5 wins term 2 with S2 and S4, so term 2 has two leaders.
   {
@@ -146,7 +146,7 @@ export const labMutantsE: readonly BenchmarkMutant[] = [
   },
 ]
 
-export const prefixMutantsE: readonly BenchmarkMutant[] = [
+export const raftPrefixMutantSetE: readonly BenchmarkMutant[] = [
   // The votes of S2 and S3 for S1 in term 1 are delayed. S1 and S5 start term 2, and S5 wins with S3 and S4.
   // S1 counts the old votes, so term 2 has two leaders.
   {
@@ -220,7 +220,7 @@ export const prefixMutantsE: readonly BenchmarkMutant[] = [
   },
 ]
 
-export const pipelineMutantsE: readonly BenchmarkMutant[] = [
+export const raftPipelineMutantSetE: readonly BenchmarkMutant[] = [
   // S1 and S5 are candidates of term 1. S2's vote for S1 is duplicated, so S1 wins.
   // S5 wins with S3 and S4, so term 1 has two leaders.
   {

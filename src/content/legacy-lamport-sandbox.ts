@@ -6,7 +6,7 @@ import {
 } from './register-sandbox.ts'
 
 /** The register with Lamport timestamps. No page offers it, but links with an id such as `lamport-clocks-3` open it. */
-export const earlierLamportSandbox: AlgorithmSandbox = {
+export const legacyLamportSandbox: AlgorithmSandbox = {
   source: 'Lamport, 1978',
   sizes: [2, 3, 4, 5, 7],
   defaultSize: 3,

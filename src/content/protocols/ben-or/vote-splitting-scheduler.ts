@@ -8,7 +8,7 @@ const [FAST_MS, SLOW_MS] = [10, 15]
  * Returns the delay that the splitting scheduler gives a message to each receiver. The fast reports alternate between
  * the two values. While that succeeds, every estimate is an input or a coin, so the scheduler can compute them all.
  */
-export function getSplittingDelays(
+export function getVoteSplittingDelays(
   { self, members, seed }: BenOrState,
   { type, round }: BenOrMessage,
   config: BenOrConfig,

@@ -1,6 +1,6 @@
 import type { BenchmarkMutant } from './benchmark-mutant.ts'
 
-export const tickMutantsD: readonly BenchmarkMutant[] = [
+export const raftTickMutantSetD: readonly BenchmarkMutant[] = [
   // The votes of S2 and S3 for S1 in term 1 are delayed. S1 and S5 pass PreVote and start term 2.
   // S5 wins with S3 and S4. S1 counts the old votes, so term 2 has two leaders.
   {
@@ -82,7 +82,7 @@ export const tickMutantsD: readonly BenchmarkMutant[] = [
   },
 ]
 
-export const labMutantsD: readonly BenchmarkMutant[] = [
+export const raftLabMutantSetD: readonly BenchmarkMutant[] = [
   // S1 and S2 are candidates of term 1. S3 votes for S1, restarts and votes for S2.
   // S4 votes for S1 and S5 for S2, so term 1 has two leaders.
   {
@@ -169,7 +169,7 @@ export const labMutantsD: readonly BenchmarkMutant[] = [
   },
 ]
 
-export const prefixMutantsD: readonly BenchmarkMutant[] = [
+export const raftPrefixMutantSetD: readonly BenchmarkMutant[] = [
   // S1 and S5 are candidates of term 1. S2's vote for S1 is duplicated, so S1 wins. S5 wins with S3 and S4.
   {
     id: 'duplicate-votes',
@@ -240,7 +240,7 @@ export const prefixMutantsD: readonly BenchmarkMutant[] = [
   },
 ]
 
-export const pipelineMutantsD: readonly BenchmarkMutant[] = [
+export const raftPipelineMutantSetD: readonly BenchmarkMutant[] = [
   // S1 acknowledges X and crashes before the followers learn that X is committed. S2 is elected, and S5 asks it for a
   // read index before its no-op is committed. S5 gets the index before the new commit count, and answers without X.
   {

@@ -15,8 +15,8 @@ interface VoteWait {
 const isWaiting = (nodes: readonly Node[], id: NodeId): boolean =>
   nodes.some((node) => node.id === id && getMutexPhase(node) === 'wanted')
 
-/** Omits a vote that is in flight, because an edge for it could close a cycle that does not exist. */
-export const getVoteWaits = (nodes: readonly Node[]): readonly VoteWait[] =>
+/** Returns edges from waiting nodes to vote holders. A vote in flight is omitted, as it could close a false cycle. */
+export const getMaekawaWaitForEdges = (nodes: readonly Node[]): readonly VoteWait[] =>
   nodes.flatMap(({ id: voter, context: { votedFor, queue } }) => {
     const holder = votedFor && nodes.find(({ id }) => id === votedFor.node)
     return holder?.context.permissions.includes(voter)
@@ -27,7 +27,7 @@ export const getVoteWaits = (nodes: readonly Node[]): readonly VoteWait[] =>
   })
 
 /** Returns the edges of one cycle in order, or no edges. */
-export function findVoteCycle(waits: readonly VoteWait[]): readonly VoteWait[] {
+export function findMaekawaDeadlock(waits: readonly VoteWait[]): readonly VoteWait[] {
   const visited = new Set<NodeId>()
   const search = (node: NodeId, path: readonly VoteWait[]): readonly VoteWait[] => {
     const start = path.findIndex(({ from }) => from === node)
@@ -68,13 +68,13 @@ function describeWait({ context: node }: Node): string {
 
 const MAX_WAITS_DESCRIBED = 3
 
-/** Says which nodes are in state WANTED and why, or returns undefined if none is. */
-export function findWaitingRequests(nodes: readonly Node[]): InvariantViolation | undefined {
+/** Returns a violation that names the nodes in state WANTED and the reason, or undefined if there are none. */
+export function findStarvedMutexRequests(nodes: readonly Node[]): InvariantViolation | undefined {
   const waiting = nodes.filter((node) => getMutexPhase(node) === 'wanted')
   const [first] = waiting
   if (!first) return undefined
   // With deadlock handling, a cycle lasts only until a node relinquishes a vote.
-  const cycle = first.context.hasClock ? [] : findVoteCycle(getVoteWaits(nodes))
+  const cycle = first.context.hasClock ? [] : findMaekawaDeadlock(getMaekawaWaitForEdges(nodes))
   if (cycle.length > 0) {
     const steps = cycle.map(
       ({ from, voter, to }) =>

@@ -1,6 +1,6 @@
 import type { BenchmarkMutant } from './benchmark-mutant.ts'
 
-export const tickMutantsC: readonly BenchmarkMutant[] = [
+export const raftTickMutantSetC: readonly BenchmarkMutant[] = [
   // S1 and S2 are candidates of term 1. S3 votes for S1 and restarts in term 0. S2's request has a higher term, so S3
   // clears its vote and grants it. S4 votes for S1 and S5 for S2, so term 1 has two leaders.
   {
@@ -92,7 +92,7 @@ export const tickMutantsC: readonly BenchmarkMutant[] = [
   },
 ]
 
-export const labMutantsC: readonly BenchmarkMutant[] = [
+export const raftLabMutantSetC: readonly BenchmarkMutant[] = [
   // S1 and S2 are candidates of term 1. S1 wins with S3 and S4, and S5 votes for S2. S3 gets a heartbeat from S1 and
   // then grants S2's delayed request, so term 1 has two leaders.
   {
@@ -182,7 +182,7 @@ export const labMutantsC: readonly BenchmarkMutant[] = [
   },
 ]
 
-export const prefixMutantsC: readonly BenchmarkMutant[] = [
+export const raftPrefixMutantSetC: readonly BenchmarkMutant[] = [
   // S1 acknowledges X and crashes before the followers learn that X is committed. S2 is elected and gets a read before
   // its no-op is committed. It answers from its old commit length, without X.
   {
@@ -269,7 +269,7 @@ export const prefixMutantsC: readonly BenchmarkMutant[] = [
   },
 ]
 
-export const pipelineMutantsC: readonly BenchmarkMutant[] = [
+export const raftPipelineMutantSetC: readonly BenchmarkMutant[] = [
   // S1 and S2 are candidates of term 1. S3 saves the term, votes for S1, restarts and votes for S2.
   // S4 votes for S1 and S5 for S2, so term 1 has two leaders.
   {

@@ -8,8 +8,8 @@ import type { EngineEffect, NodeId } from '../../../core/engine/protocol.ts'
 import {
   countConfirmations,
   findSpendInChain,
-  getBranchOffChain,
-  setCoinEntry,
+  getForkBlocks,
+  setValueForCoin,
   type CoinPayment,
   type MinedBlock,
 } from './block-tree.ts'
@@ -23,7 +23,7 @@ const { note, send } = nakamotoSpec
 export const sendToOtherMiners = ({ self, members }: MinerState, message: NakamotoMessage): readonly EngineEffect[] =>
   members.filter((member) => member !== self).map((member) => send(member, message))
 
-/** The default payee is the next miner in the list. */
+/** Returns the next miner in the list of members, which is the default payee. */
 export const getNextMiner = ({ self, members }: MinerState): NodeId =>
   members[(members.indexOf(self) + 1) % members.length] ?? self
 
@@ -67,7 +67,7 @@ export const formatConfirmationCount = (count: number): string => `${count} conf
  * the miner accepts each payment to itself that now has enough confirmations.
  */
 export function switchChainToTip(miner: MinerState, before: MinerDisk, tip: MinedBlock, config: NakamotoConfig) {
-  const added = getBranchOffChain(before, tip)
+  const added = getForkBlocks(before, tip)
   const forkHeight = tip.height - added.length
   const removed = chunkedListSlice(before.chain, forkHeight + 1)
   const chain = added.reduce(
@@ -85,7 +85,7 @@ export function switchChainToTip(miner: MinerState, before: MinerDisk, tip: Mine
     if (!replacement && from === miner.self)
       effects.push(note('resendsPayment', { coin }), ...sendToOtherMiners(miner, { type: 'tx', payment }))
     if (to !== miner.self || replacement?.to === to || !chunkedListAt(accepted, coin)) continue
-    accepted = setCoinEntry(accepted, coin, null)
+    accepted = setValueForCoin(accepted, coin, null)
     effects.push(
       replacement
         ? note('paymentLost', { coin, to: replacement.to }, 'surprising')
@@ -96,7 +96,7 @@ export function switchChainToTip(miner: MinerState, before: MinerDisk, tip: Mine
   for (const block of chunkedListSlice(chain, Math.min(before.acceptedHeight, forkHeight) + 1, acceptedHeight + 1)) {
     for (const { coin, from, to } of block.payments) {
       if (to !== miner.self || from === to || chunkedListAt(accepted, coin)) continue
-      accepted = setCoinEntry(accepted, coin, true)
+      accepted = setValueForCoin(accepted, coin, true)
       const confirmations = formatConfirmationCount(countConfirmations(tree, block))
       effects.push(note('acceptsPayment', { coin, block: block.id, confirmations }))
     }

@@ -7,25 +7,25 @@ import type { SetupProblem } from '../../../core/engine/protocol-settings.ts'
  * `*` is a checkpoint.
  */
 
-export interface PlannedSend {
+export interface PlannedDiagramSend {
   readonly message: string
   readonly to: NodeId
   /** The delay that makes the message arrive at its place in the diagram. */
   readonly delayMs?: number
 }
 
-export interface PlannedEvent {
-  /** The event's name, or `PLANNED_CHECKPOINT`. */
+export interface PlannedDiagramEvent {
+  /** The event's name, or `DIAGRAM_CHECKPOINT_SYMBOL`. */
   readonly name: string
   readonly node: NodeId
   readonly atMs: number
   /** The message that the event receives. Such an event happens when the message arrives, even if that is not `atMs`. */
   readonly receives?: string
-  readonly sends: readonly PlannedSend[]
+  readonly sends: readonly PlannedDiagramSend[]
 }
 
-export const PLANNED_CHECKPOINT = '*'
-export const EXAMPLE_DIAGRAM = 'a b c; d e; f g; b>d e>g'
+export const DIAGRAM_CHECKPOINT_SYMBOL = '*'
+export const EXAMPLE_SPACE_TIME_DIAGRAM = 'a b c; d e; f g; b>d e>g'
 
 const COLUMN_MS = 100
 /** The processes are staggered by up to this time, so that no two events are simultaneous. */
@@ -53,10 +53,10 @@ function findProblem(
 ): SetupProblem | undefined {
   if (lanes.length > servers)
     return problem(`events for ${lanes.length} processes`, `at most ${servers}, the number of servers`)
-  const names = lanes.flat().filter((name) => name !== PLANNED_CHECKPOINT)
+  const names = lanes.flat().filter((name) => name !== DIAGRAM_CHECKPOINT_SYMBOL)
   const invalid = [...names, ...messages].find((name) => !/^[\p{L}\p{N}]{1,6}$/u.test(name))
   if (invalid !== undefined)
-    return problem(`"${invalid}"`, `a name of up to 6 letters or digits, as in "${EXAMPLE_DIAGRAM}"`)
+    return problem(`"${invalid}"`, `a name of up to 6 letters or digits, as in "${EXAMPLE_SPACE_TIME_DIAGRAM}"`)
   const repeated = names.find((name, i) => names.indexOf(name) < i)
   if (repeated !== undefined) return problem(`two events named ${repeated}`, 'a different name for each event')
   for (const [i, ends] of arrows.entries()) {
@@ -74,16 +74,16 @@ function findProblem(
 }
 
 /** Returns the events of all processes, or else the first mistake in the text. */
-export function planDiagram(
+export function parseSpaceTimeDiagram(
   text: string,
   servers: readonly NodeId[],
-): { readonly events: readonly PlannedEvent[]; readonly problem?: SetupProblem } {
+): { readonly events: readonly PlannedDiagramEvent[]; readonly problem?: SetupProblem } {
   const diagram = splitDiagram(text)
   const mistake = findProblem(diagram, servers.length)
   if (mistake) return { events: [], problem: mistake }
   const { lanes, arrows, messages } = diagram
   // Each column takes the next event of every process, unless that event receives a message that is not sent yet.
-  const placed: Pick<PlannedEvent, 'name' | 'node' | 'atMs'>[] = []
+  const placed: Pick<PlannedDiagramEvent, 'name' | 'node' | 'atMs'>[] = []
   const find = (event: string | undefined) => placed.find(({ name }) => name === event)
   for (let column = 1; lanes.some((lane) => lane.length > 0); column++) {
     const ready = lanes.filter(([name]) => name && arrows.every(([send, receive]) => receive !== name || find(send)))
@@ -97,7 +97,7 @@ export function planDiagram(
       placed.push({ name: lane.shift() ?? '', node: servers[i] ?? '', atMs })
     }
   }
-  const events = placed.map((event): PlannedEvent => {
+  const events = placed.map((event): PlannedDiagramEvent => {
     const receives = messages[arrows.findIndex(([, receive]) => receive === event.name)]
     const sends = arrows.flatMap(([send, receive], i) => {
       const target = send === event.name && find(receive)
@@ -109,11 +109,11 @@ export function planDiagram(
 }
 
 /** Returns the name at `index` in a, b, …, z, aa, ab, …. */
-export const getEventName = (index: number): string =>
-  (index < 26 ? '' : getEventName(Math.floor(index / 26) - 1)) + String.fromCodePoint(97 + (index % 26))
+export const getAlphabeticEventName = (index: number): string =>
+  (index < 26 ? '' : getAlphabeticEventName(Math.floor(index / 26) - 1)) + String.fromCodePoint(97 + (index % 26))
 
 /** Returns the index of the first name after all those that the diagram uses. */
-export const getFirstFreeNameIndex = (events: readonly PlannedEvent[]): number =>
+export const getUnusedEventNameIndex = (events: readonly PlannedDiagramEvent[]): number =>
   Math.max(
     0,
     ...events.map(({ name }) =>

@@ -7,7 +7,7 @@ import { setSparseListItem } from '../sparse-list.ts'
 import type { MultiPaxosServer } from '../server-state.ts'
 
 /** Collects the changes and effects of one action, so that each rule sees the result of the rules before it. */
-export class MultiPaxosStep {
+export class MultiPaxosStepBuilder {
   server: MultiPaxosServer
   patch: Partial<MultiPaxosServer> | undefined
   readonly effects: EngineEffect[] = []
@@ -43,13 +43,13 @@ export class MultiPaxosStep {
   }
 }
 
-/** Turns a rule that works on a `MultiPaxosStep` into a pure statechart action. */
+/** Turns a rule that works on a `MultiPaxosStepBuilder` into a pure statechart action. */
 export const defineMultiPaxosAction =
   <Type extends MultiPaxosEvent['type'] = MultiPaxosEvent['type']>(
-    rule: (step: MultiPaxosStep, event: MultiPaxosEventOf<Type>) => void,
+    rule: (step: MultiPaxosStepBuilder, event: MultiPaxosEventOf<Type>) => void,
   ) =>
   (server: MultiPaxosServer, event: MultiPaxosEventOf<Type>): HandlerResult<MultiPaxosServer> => {
-    const step = new MultiPaxosStep(server, event)
+    const step = new MultiPaxosStepBuilder(server, event)
     rule(step, event)
     const { patch, effects } = step
     return patch ? { patch, effects } : { effects }

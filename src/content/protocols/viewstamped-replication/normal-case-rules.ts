@@ -1,35 +1,35 @@
 import { chunkedListLast, chunkedListPush, chunkedListSlice } from '../../../core/engine/chunked-list.ts'
 import { getOtherMembers, highestReachedByMajority } from '../../../core/protocol-kit/quorum.ts'
-import { getPrimaryOfView, vrSpec } from './definitions.ts'
+import { getPrimaryOfVrView, vrSpec } from './definitions.ts'
 import type { VrEvent, VrEventOf, VrHandlerResult, VrReplicaState, VrViewMessageEvent } from './definitions.ts'
 import { formatVrLogEntry, type VrLogEntry } from './log.ts'
-import { executeCommittedOperations, sendToOtherReplicas, waitForVrPrimary } from './replica-updates.ts'
+import { executeCommittedOperations, multicastVrMessage, waitForVrPrimary } from './replica-updates.ts'
 
 /** Normal operation (§4.1). */
 
 const { note, send, startTimer, stopTimer } = vrSpec
 
 export const isPrimaryOfOwnView = (state: VrReplicaState): boolean =>
-  getPrimaryOfView(state, state.viewNumber) === state.self
+  getPrimaryOfVrView(state, state.viewNumber) === state.self
 
-export const isFromOwnView = ({ viewNumber }: VrReplicaState, { message }: VrViewMessageEvent): boolean =>
+export const isFromCurrentVrView = ({ viewNumber }: VrReplicaState, { message }: VrViewMessageEvent): boolean =>
   message.view === viewNumber
 
-export const isFromLaterView = ({ viewNumber }: VrReplicaState, { message }: VrViewMessageEvent): boolean =>
+export const isFromLaterVrView = ({ viewNumber }: VrReplicaState, { message }: VrViewMessageEvent): boolean =>
   message.view > viewNumber
 
-export const isFromEarlierView = ({ viewNumber }: VrReplicaState, { message }: VrViewMessageEvent): boolean =>
+export const isFromEarlierVrView = ({ viewNumber }: VrReplicaState, { message }: VrViewMessageEvent): boolean =>
   message.view < viewNumber
 
-export const ignoreEarlierView = (state: VrReplicaState, { from, message }: VrViewMessageEvent): VrHandlerResult => ({
+export const ignoreEarlierVrView = (state: VrReplicaState, { from, message }: VrViewMessageEvent): VrHandlerResult => ({
   effects: [note('ignoresOldView', { view: state.viewNumber, from, old: message.view }, 'routine')],
 })
 
-export const startAsBackup = (_state: VrReplicaState, { config }: VrEvent): VrHandlerResult => ({
+export const startAsVrBackup = (_state: VrReplicaState, { config }: VrEvent): VrHandlerResult => ({
   effects: waitForVrPrimary(config),
 })
 
-export function startAsPrimary({ log, commitNumber, members }: VrReplicaState, { config }: VrEvent): VrHandlerResult {
+export function startAsVrPrimary({ log, commitNumber, members }: VrReplicaState, { config }: VrEvent): VrHandlerResult {
   const uncommitted = chunkedListSlice(log, commitNumber)
   return {
     patch: {
@@ -40,9 +40,9 @@ export function startAsPrimary({ log, commitNumber, members }: VrReplicaState, {
   }
 }
 
-/** The paper's backups ignore a request, and its client then sends the request to all replicas. */
-export function redirectToPrimary(state: VrReplicaState, { from, message }: VrEventOf<'request'>): VrHandlerResult {
-  const primary = getPrimaryOfView(state, state.viewNumber)
+/** Redirects the client. In the paper, a backup ignores the request, and the client then sends it to all replicas. */
+export function redirectToVrPrimary(state: VrReplicaState, { from, message }: VrEventOf<'request'>): VrHandlerResult {
+  const primary = getPrimaryOfVrView(state, state.viewNumber)
   return {
     effects: [
       note('redirects', { client: from, primary, view: state.viewNumber }, 'routine'),
@@ -51,7 +51,10 @@ export function redirectToPrimary(state: VrReplicaState, { from, message }: VrEv
   }
 }
 
-export const dropRequestUnlessNormal = (_state: VrReplicaState, { from }: VrEventOf<'request'>): VrHandlerResult => ({
+export const dropRequestWhileUnavailable = (
+  _state: VrReplicaState,
+  { from }: VrEventOf<'request'>,
+): VrHandlerResult => ({
   effects: [note('dropsRequest', { client: from })],
 })
 
@@ -70,7 +73,7 @@ export function answerRepeatedRequest(state: VrReplicaState, { from, message }: 
   }
 }
 
-export function prepareClientRequest(state: VrReplicaState, event: VrEventOf<'request'>): VrHandlerResult {
+export function sendVrPrepare(state: VrReplicaState, event: VrEventOf<'request'>): VrHandlerResult {
   const { id, session, serial, op, key = 'x', value = null } = event.message
   const entry: VrLogEntry = { id, client: event.from, session, serial, op, key, value }
   const log = chunkedListPush(state.log, entry)
@@ -79,14 +82,14 @@ export function prepareClientRequest(state: VrReplicaState, event: VrEventOf<'re
     patch: { log, preparedRequests: { ...state.preparedRequests, [session]: serial } },
     effects: [
       note('prepares', { request: formatVrLogEntry(entry), opNumber: log.length }),
-      ...sendToOtherReplicas(state, { type: 'prepare', view, entry, opNumber: log.length, commitNumber }),
+      ...multicastVrMessage(state, { type: 'prepare', view, entry, opNumber: log.length, commitNumber }),
       startTimer('commit', event.config.commitIntervalMs),
     ],
   }
 }
 
 /** Appends the next operation and acknowledges the log. A repeated PREPARE is only acknowledged. */
-export function acknowledgePrepare(state: VrReplicaState, { from, message }: VrEventOf<'prepare'>): VrHandlerResult {
+export function sendPrepareOk(state: VrReplicaState, { from, message }: VrEventOf<'prepare'>): VrHandlerResult {
   const { view, entry, opNumber } = message
   if (opNumber <= state.log.length) {
     return { effects: [send(from, { type: 'prepareOk', view, opNumber: state.log.length })] }

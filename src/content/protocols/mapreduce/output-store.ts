@@ -1,16 +1,20 @@
 import { mapReduceSpec } from './definitions.ts'
-import type { MapReduceEventOf as EventOf, MapReduceResult as Result, MapReduceState as State } from './definitions.ts'
+import type {
+  MapReduceEventOf as EventOf,
+  MapReduceHandlerResult as Result,
+  MapReduceState as State,
+} from './definitions.ts'
 import { formatWordCounts } from './word-count.ts'
 
 const { note, send } = mapReduceSpec
 
-export const isSharedStore = ({ role }: State): boolean => role === 'store'
+export const isMapReduceOutputStore = ({ role }: State): boolean => role === 'store'
 
 /** The store keeps only the files of the latest job. */
-export const isOfLatestJob = ({ disk }: State, { message }: EventOf<'write' | 'commit'>): boolean =>
+export const isOutputOfLatestJob = ({ disk }: State, { message }: EventOf<'write' | 'commit'>): boolean =>
   message.job >= (disk?.job ?? 0)
 
-export function storeOutput({ disk }: State, { from, message, config }: EventOf<'write' | 'commit'>): Result {
+export function storeReduceOutput({ disk }: State, { from, message, config }: EventOf<'write' | 'commit'>): Result {
   const { type, job, reduce, execution, pairs } = message
   const writes = disk?.job === job ? disk.writes : []
   const values = { task: `R${reduce}`, worker: from }

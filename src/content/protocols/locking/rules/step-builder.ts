@@ -8,17 +8,17 @@ import {
 import { sampleUniform } from '../../../../core/engine/random.ts'
 import {
   lockingSpec,
-  type HomeTransaction,
+  type HomeSiteTxn,
   type LockingConfig,
   type LockingMessage,
   type LockingSiteState,
-  type LockingTimer,
+  type LockingTimerName,
 } from '../definitions.ts'
-import { getTxnNumber, type AttemptName } from '../lock-table.ts'
-import { getHomeSite } from '../schedule.ts'
+import { getTxnNumber, type TxnAttemptName } from '../lock-table.ts'
+import { getTxnHomeSite } from '../schedule.ts'
 
 /** Collects the changes and effects of one action. The state that it starts from is not modified. */
-export class LockingSiteStep {
+export class LockingStepBuilder {
   site: LockingSiteState
   readonly effects: EngineEffect[] = []
   readonly config: LockingConfig
@@ -47,37 +47,37 @@ export class LockingSiteStep {
     else this.emit(lockingSpec.send(to, message))
   }
 
-  sendToHome(txn: AttemptName, message: LockingMessage): void {
-    this.send(getHomeSite(this.site.placement, getTxnNumber(txn)), message)
+  sendToHome(txn: TxnAttemptName, message: LockingMessage): void {
+    this.send(getTxnHomeSite(this.site.placement, getTxnNumber(txn)), message)
   }
 
   /** Returns the transaction if this attempt of it is in progress. */
-  findAttempt(name: AttemptName): HomeTransaction | undefined {
+  findAttempt(name: TxnAttemptName): HomeSiteTxn | undefined {
     return this.site.transactions.find((txn) => txn.name === name && isAttemptInProgress(txn))
   }
 
-  updateTxn(txn: HomeTransaction, patch: Partial<HomeTransaction>): HomeTransaction {
+  updateTxn(txn: HomeSiteTxn, patch: Partial<HomeSiteTxn>): HomeSiteTxn {
     const next = { ...txn, ...patch }
     this.update({ transactions: this.site.transactions.map((other) => (other.number === txn.number ? next : other)) })
     return next
   }
 
-  drawRetryDelayMs({ name }: HomeTransaction): number {
+  drawRetryDelayMs({ name }: HomeSiteTxn): number {
     const [min, max] = this.config.restartMs
     return min + Math.floor((max - min) * sampleUniform(this.#event.random(), name))
   }
 
-  addDeadline(timer: LockingTimer, txnNumber: number, afterMs: number): void {
+  addDeadline(timer: LockingTimerName, txnNumber: number, afterMs: number): void {
     const deadline = { timer, txnNumber, at: this.now + msToMicros(afterMs) }
     this.#setDeadlines([...this.site.deadlines, deadline].toSorted((a, b) => a.at - b.at))
   }
 
-  cancelDeadlines(txnNumber: number, ...timers: readonly LockingTimer[]): void {
+  cancelDeadlines(txnNumber: number, ...timers: readonly LockingTimerName[]): void {
     this.#setDeadlines(this.site.deadlines.filter((one) => one.txnNumber !== txnNumber || !timers.includes(one.timer)))
   }
 
   /** Removes the earliest deadline of a timer that has fired, and returns its transaction. */
-  takeDueTxn(timer: LockingTimer): HomeTransaction | undefined {
+  takeDueTxn(timer: LockingTimerName): HomeSiteTxn | undefined {
     const due = this.site.deadlines.find((deadline) => deadline.timer === timer)
     this.#setDeadlines(this.site.deadlines.filter((deadline) => deadline !== due))
     return this.site.transactions.find(({ number }) => number === due?.txnNumber)
@@ -93,11 +93,10 @@ export class LockingSiteStep {
   }
 }
 
-const isAttemptInProgress = ({ status }: HomeTransaction): boolean =>
+const isAttemptInProgress = ({ status }: HomeSiteTxn): boolean =>
   status === 'running' || status === 'requesting' || status === 'blocked'
 
-export const isTxnUnfinished = (txn: HomeTransaction): boolean =>
-  isAttemptInProgress(txn) || txn.status === 'restarting'
+export const isTxnUnfinished = (txn: HomeSiteTxn): boolean => isAttemptInProgress(txn) || txn.status === 'restarting'
 
 /** Returns the key that a requesting or blocked transaction needs. */
-export const getRequestedKey = ({ operations, completed }: HomeTransaction): string => operations[completed]?.key ?? ''
+export const getRequestedLockKey = ({ operations, completed }: HomeSiteTxn): string => operations[completed]?.key ?? ''
