@@ -1,3 +1,4 @@
+import { countWithNoun } from '../../lib/format-text.ts'
 import type { NodeId, RunStepReducer } from '../engine/protocol.ts'
 import type { OperationRecord } from '../engine/world-snapshot-types.ts'
 import {
@@ -14,7 +15,7 @@ import {
 import { findWritesAtRiskFromDivergence, type DurabilityByWrite } from './write-durability.ts'
 import { isWriteAckedAfterTimeout, createOpKindLookup } from './operation-predicates.ts'
 import { whyNotQuiescent, omitStalledOperations } from './quiescence.ts'
-import { formatMicrosAsMs, countWithNoun, describeWriteLossEvents, describeOperationRecord } from './strings.ts'
+import { formatMicrosAsMs, describeWriteLossEvents, describeOperationRecord } from './strings.ts'
 
 /** Creates a checker that fails if an acknowledged write is lost. It passes only once the run has ended and settled. */
 export function createAckedWritesChecker(

@@ -1,3 +1,4 @@
+import { countWithNoun } from '../../lib/format-text.ts'
 import { lazy } from '../../lib/memoize.ts'
 import type { Value } from '../engine/protocol.ts'
 import type { HistoryCall, OperationHistory } from './history.ts'
@@ -18,7 +19,6 @@ import { recheckGuessedInitialValue } from './linearizability/guessed-initial-va
 import { checkMaelstromWorkload } from './maelstrom/check.ts'
 import type { MaelstromCheckResult } from './maelstrom/result.ts'
 import { describeCompletionTime } from './operation-strings.ts'
-import { countWithNoun } from './strings.ts'
 
 export type HistoryCheckResult = LinearizabilityResult | IsolationResult | MaelstromCheckResult
 

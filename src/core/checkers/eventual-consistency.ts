@@ -1,3 +1,4 @@
+import { countWithNoun } from '../../lib/format-text.ts'
 import type { Micros, Value } from '../engine/protocol.ts'
 import type { CheckerOperationNames } from '../engine/optional-check-types.ts'
 import type { OperationRecord } from '../engine/world-snapshot-types.ts'
@@ -16,7 +17,7 @@ import {
   getFullyConnectedIntervals,
   type LivenessCheckIntervals,
 } from './stable-fault-intervals.ts'
-import { formatMicrosAsMs, countWithNoun, describeOperationRecord } from './strings.ts'
+import { formatMicrosAsMs, describeOperationRecord } from './strings.ts'
 
 /** Checkers of eventual consistency: a read may be stale, but not once the servers have had time to sync. */
 

@@ -1,6 +1,6 @@
+import { countWithNoun } from '../../lib/format-text.ts'
 import type { ScenarioExpectation } from '../engine/scenario-schema.ts'
 import type { Verdict } from './verdict.ts'
-import { countWithNoun } from './strings.ts'
 
 export interface RunVerdictsAndMetrics {
   readonly verdicts: readonly Verdict[]

@@ -1,9 +1,10 @@
+import { joinWithAnd } from '../../lib/format-text.ts'
 import { chunkedListSlice } from '../engine/chunked-list.ts'
 import type { Micros, NodeId } from '../engine/protocol.ts'
 import { getLeadershipIntervals, startTimesToIntervals, type RoleChangeReducer } from '../engine/role-history.ts'
 import type { Checker } from './checker.ts'
 import { findMajorityGroup, whyNoStableInterval, type LivenessCheckIntervals } from './stable-fault-intervals.ts'
-import { formatMicrosAsMs, joinWithAnd } from './strings.ts'
+import { formatMicrosAsMs } from './strings.ts'
 
 /** Checkers of leader election other than election safety. They read role changes from the `roles` reducer. */
 

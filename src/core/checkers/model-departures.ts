@@ -1,3 +1,4 @@
+import { countWithNoun } from '../../lib/format-text.ts'
 import { getInterventionTraits, isFaultKind, type FaultKind, type Intervention } from '../engine/interventions.ts'
 import { msToMicros, type Micros } from '../engine/protocol.ts'
 import { getInitialServerIds } from '../engine/run-plan.ts'
@@ -6,7 +7,6 @@ import { usesManualDelivery } from '../engine/scheduler-moves.ts'
 import type { SystemAssumptions } from '../engine/system-model.ts'
 import type { Checker, CheckerInput } from './checker.ts'
 import { getSimultaneousFailuresReducer } from './reducers/simultaneous-failures.ts'
-import { countWithNoun } from './strings.ts'
 
 /** Finds the faults and network settings of a run that the algorithm's system model does not allow. */
 

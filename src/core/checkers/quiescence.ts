@@ -1,8 +1,9 @@
+import { countWithNoun } from '../../lib/format-text.ts'
 import { microsToMs } from '../engine/protocol.ts'
 import type { CheckerInput } from './checker.ts'
 import { isOpCarriedByMessage } from './write-durability.ts'
 import type { WriteGainLossLog } from './reducers/stored-write-changes.ts'
-import { formatMicrosAsMs, countWithNoun } from './strings.ts'
+import { formatMicrosAsMs } from './strings.ts'
 
 export const whyRunNotOver = ({ at, endsAt, awaitsScheduler }: CheckerInput): string | undefined => {
   if (endsAt === Infinity) return 'This guarantee is checked when a run ends, and a sandbox has no end.'

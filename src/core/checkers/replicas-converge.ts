@@ -1,3 +1,4 @@
+import { countWithNoun, joinWithAnd } from '../../lib/format-text.ts'
 import { groupBy } from '../../lib/lists.ts'
 import type { ReplicaEntry, RunStepReducer, NodeId, NodeState, Protocol } from '../engine/protocol.ts'
 import type { Checker, CheckerInput } from './checker.ts'
@@ -5,13 +6,7 @@ import { findLastWriteDiscards, type WriteGainLossLog } from './reducers/stored-
 import { isEntryLiveOnReplica } from './reducers/replica-diff.ts'
 import { whyNotQuiescent, omitStalledOperations } from './quiescence.ts'
 import type { VerdictEvidence } from './verdict.ts'
-import {
-  formatMicrosAsMs,
-  countWithNoun,
-  joinWithAnd,
-  describeOperationRecord,
-  formatValueForVerdict,
-} from './strings.ts'
+import { formatMicrosAsMs, describeOperationRecord, formatValueForVerdict } from './strings.ts'
 
 /**
  * Checks that all running servers store the same writes, in the same order per key, once the run has settled without a

@@ -1,3 +1,4 @@
+import { countWithNoun } from '../../lib/format-text.ts'
 import type { NodeId, Value } from '../engine/protocol.ts'
 import { groupBy } from '../../lib/lists.ts'
 import type { OperationRecord } from '../engine/world-snapshot-types.ts'
@@ -10,7 +11,7 @@ import {
   type LivenessCheckIntervals,
   type UnchangedFaultsInterval,
 } from './stable-fault-intervals.ts'
-import { formatMicrosAsMs, countWithNoun, describeOperationRecord } from './strings.ts'
+import { formatMicrosAsMs, describeOperationRecord } from './strings.ts'
 
 /** Checkers that use only clients' requests and responses. */
 

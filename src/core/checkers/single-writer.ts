@@ -1,7 +1,8 @@
+import { joinWithAnd } from '../../lib/format-text.ts'
 import type { RunStepReducer } from '../engine/protocol.ts'
 import type { Checker } from './checker.ts'
 import type { SplitBrainConflict, NodesAcceptingWrites } from './reducers/split-brain-writers.ts'
-import { formatMicrosAsMs, joinWithAnd } from './strings.ts'
+import { formatMicrosAsMs } from './strings.ts'
 
 export function createSingleWriterChecker(writers: RunStepReducer<NodesAcceptingWrites>): Checker {
   return {

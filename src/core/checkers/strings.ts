@@ -1,3 +1,4 @@
+import { joinWithAnd } from '../../lib/format-text.ts'
 import { groupBy } from '../../lib/lists.ts'
 import { microsToMs, type HandledNodeEvent, type Micros, type Value } from '../engine/protocol.ts'
 import type { OperationRecord } from '../engine/world-snapshot-types.ts'
@@ -23,8 +24,6 @@ export function describeOperationRecord({ client, op }: OperationRecord): string
   return `${client}’s ${op.op}${what}${where}`
 }
 
-export const countWithNoun = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`
-
 type NodeEvent = Pick<HandledNodeEvent, 'at' | 'node' | 'type' | 'from'>
 
 function verbOf(type: string, count: number): string {
@@ -43,8 +42,5 @@ export function describeWriteLossEvents(events: readonly NodeEvent[]): string {
   const { at = 0, from } = events[0] ?? {}
   return `${joinWithAnd(clauses)} at ${formatMicrosAsMs(at)}${from === undefined ? '' : `, after a message from ${from}`}`
 }
-
-export const joinWithAnd = (names: readonly string[]): string =>
-  names.length < 2 ? names.join() : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
 
 export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)

@@ -1,3 +1,4 @@
+import { countWithNoun } from '../../../lib/format-text.ts'
 import type { MessageLabel, NodeId, NodeState, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
 import {
   createRowVisual,
@@ -38,7 +39,7 @@ const getAssignments = ({ lease }: HeartbeatState): readonly TaskAssignment[] =>
 
 function formatTaskCount(context: HeartbeatState): string {
   const count = getAssignments(context).length
-  return count === 0 ? 'no task' : `${count} task${count === 1 ? '' : 's'}`
+  return count === 0 ? 'no task' : countWithNoun(count, 'task')
 }
 
 /** Draws what a node knows: its live peers or tasks, the task owners, and the work that it has done. */

@@ -1,3 +1,4 @@
+import { joinWithAnd } from '../../../lib/format-text.ts'
 import { emptyChunkedList, type ChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { NodeBootInfo, Micros, NodeId, Value } from '../../../core/engine/protocol.ts'
 import { hashId } from '../../../core/engine/random.ts'
@@ -286,10 +287,6 @@ export const signPaymentRequest = ({ id, account, amount, key = '' }: Omit<Charg
 export const formatDeliveryPayload = (value: Value): string =>
   Array.isArray(value) ? value.map(formatDeliveryPayload).join(',') : String(value)
 
-/** Formats a list as `a`, `a and b` or `a, b and c`. */
-export const joinWithAnd = (items: readonly string[]): string =>
-  items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`
-
 /** Formats sequence numbers as `number 2` or `numbers 2 and 3`. */
 export const formatSeqNumbers = (list: readonly number[]): string =>
-  `number${list.length === 1 ? '' : 's'} ${joinWithAnd(list.map(String))}`
+  `number${list.length === 1 ? '' : 's'} ${joinWithAnd(list)}`

@@ -1,3 +1,4 @@
+import { countWithNoun } from '../../../lib/format-text.ts'
 import { chunkedListSlice } from '../../../core/engine/chunked-list.ts'
 import type { MessageLabel, NodeState, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
 import {
@@ -36,7 +37,7 @@ function getServerLabel({ effects, charged }: DeliveryServerState['disk']): stri
   // A server cannot be identified as a bank until it has applied a charge.
   if (effects.length === 0) return 'nothing yet'
   if (accounts.length === 0) return `${effects.length} delivered`
-  return `${charges} charge${charges === 1 ? '' : 's'}`
+  return countWithNoun(charges, 'charge')
 }
 
 export function getDeliveryVisuals({ context }: NodeState<DeliveryServerState>): readonly ProtocolVisual[] {

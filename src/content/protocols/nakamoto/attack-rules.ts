@@ -1,3 +1,4 @@
+import { countWithNoun } from '../../../lib/format-text.ts'
 import type { EngineEffect } from '../../../core/engine/protocol.ts'
 import {
   addBlockToTree,
@@ -14,7 +15,6 @@ import type { MinerHandlerResult as Result, MinerState, NakamotoEvent, NakamotoE
 import {
   broadcastPayment,
   createMinedBlock,
-  formatConfirmationCount,
   getNextMiner,
   sendToOtherMiners,
   switchChainToTip,
@@ -147,7 +147,7 @@ export const publishDoubleSpend = (miner: MinerState, event: NakamotoEvent): Res
   publish(miner, event, miner.withheld, (values) =>
     note('publishesDoubleSpend', {
       ...values,
-      confirmations: formatConfirmationCount(countMerchantConfirmations(miner)),
+      confirmations: countWithNoun(countMerchantConfirmations(miner), 'confirmation'),
     }),
   )
 

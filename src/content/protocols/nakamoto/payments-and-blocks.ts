@@ -1,3 +1,4 @@
+import { countWithNoun } from '../../../lib/format-text.ts'
 import {
   chunkedListAt,
   chunkedListPush,
@@ -60,8 +61,6 @@ export function createMinedBlock(miner: MinerState, parent: MinedBlock, payments
   return { block, issued: { coins, blocks: blocks + 1, maxHeight: Math.max(maxHeight, height) } }
 }
 
-export const formatConfirmationCount = (count: number): string => `${count} confirmation${count === 1 ? '' : 's'}`
-
 /**
  * Makes `tip`, which must be in the tree, the end of the chain. The payments of abandoned blocks return to the pool, and
  * the miner accepts each payment to itself that now has enough confirmations.
@@ -97,7 +96,7 @@ export function switchChainToTip(miner: MinerState, before: MinerDisk, tip: Mine
     for (const { coin, from, to } of block.payments) {
       if (to !== miner.self || from === to || chunkedListAt(accepted, coin)) continue
       accepted = setValueForCoin(accepted, coin, true)
-      const confirmations = formatConfirmationCount(countConfirmations(tree, block))
+      const confirmations = countWithNoun(countConfirmations(tree, block), 'confirmation')
       effects.push(note('acceptsPayment', { coin, block: block.id, confirmations }))
     }
   }

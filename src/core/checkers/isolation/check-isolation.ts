@@ -1,3 +1,4 @@
+import { countWithNoun } from '../../../lib/format-text.ts'
 import type { Value } from '../../engine/protocol.ts'
 import type { OperationHistory } from '../history.ts'
 import { sortAnomaliesBySeverity, getViolatedIsolationLevels, type IsolationAnomaly } from './anomalies.ts'
@@ -15,7 +16,7 @@ import type { IsolationResult } from './result.ts'
 import { findAnomaliesAllowingAborts } from './indeterminate-rollbacks.ts'
 import { indexTxnHistory, type TxnHistoryIndex } from './txn-history-index.ts'
 import { findUnorderedVersions } from './unordered-versions.ts'
-import { countWithNoun, capitalize } from '../strings.ts'
+import { capitalize } from '../strings.ts'
 import { joinNamesAbbreviated } from './strings.ts'
 
 export interface IsolationCheckOptions {

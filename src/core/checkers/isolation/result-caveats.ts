@@ -1,4 +1,4 @@
-import { countWithNoun } from '../strings.ts'
+import { countWithNoun } from '../../../lib/format-text.ts'
 import type { IsolationAnomaly } from './anomalies.ts'
 import { formatTxnValue } from './strings.ts'
 import type { TxnHistoryIndex } from './txn-history-index.ts'

@@ -1,3 +1,4 @@
+import { countWithNoun } from '../../../lib/format-text.ts'
 import { groupBy } from '../../../lib/lists.ts'
 import { groupCallsByKey, type HistoryCall, type OperationHistory, type HistoryModelName } from '../history.ts'
 import { valueAsNumber } from '../linearizability/problem.ts'
@@ -9,7 +10,6 @@ import {
   describeCompletionTime,
   describeInvocationTime,
 } from '../operation-strings.ts'
-import { countWithNoun } from '../strings.ts'
 import { checkEventualCounter } from './counter.ts'
 import type { MaelstromKeyResult, MaelstromCheckResult } from './result.ts'
 import { checkEventualSet } from './set.ts'

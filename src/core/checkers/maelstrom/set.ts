@@ -1,9 +1,9 @@
+import { countWithNoun } from '../../../lib/format-text.ts'
 import type { Value } from '../../engine/protocol.ts'
 import type { HistoryCall } from '../history.ts'
 import { valueAsList, isReadCall } from '../linearizability/problem.ts'
 import { toJsonWithEdn } from '../edn-value-encoding.ts'
 import { describeCall, abbreviateValue, describeCompletionTime, describeInvocationTime } from '../operation-strings.ts'
-import { countWithNoun } from '../strings.ts'
 import type { MaelstromKeyResult } from './result.ts'
 
 interface Element {

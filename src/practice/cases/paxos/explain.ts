@@ -1,4 +1,4 @@
-import { joinWithAnd } from '../../../core/checkers/strings.ts'
+import { joinWithAnd } from '../../../lib/format-text.ts'
 import { MAX_LISTED_SOLUTIONS } from '../case-kind.ts'
 import type { WorksheetAnswer, WorksheetAnswerSection, WorksheetViewState } from '../case-kind.ts'
 import { findAcceptorWithHighestProposal, formatNumberedProposal, wouldPromise } from './acceptors.ts'

@@ -1,4 +1,4 @@
-import { joinWithAnd } from '../../../core/checkers/strings.ts'
+import { joinWithAnd } from '../../../lib/format-text.ts'
 import { groupBy } from '../../../lib/lists.ts'
 import type { WorksheetAnswer, WorksheetAnswerSection, WorksheetViewState } from '../case-kind.ts'
 import { getMajoritySize } from '../majorities.ts'

@@ -1,4 +1,4 @@
-import { joinWithAnd } from '../../../core/checkers/strings.ts'
+import { joinWithAnd } from '../../../lib/format-text.ts'
 import { iterateSubsets } from '../../cases/majorities.ts'
 import {
   applyPaxosSteps,

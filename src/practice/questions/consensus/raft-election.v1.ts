@@ -1,4 +1,4 @@
-import { joinWithAnd } from '../../../core/checkers/strings.ts'
+import { joinWithAnd } from '../../../lib/format-text.ts'
 import { drawRaftLogGrid, drawServerNotes, layOutRaftLogGrid } from '../../cases/raft/draw.ts'
 import { explainCandidacy } from '../../cases/raft/explain.ts'
 import { compareLogRecency, getLastLogTerm, type TermLog } from '../../cases/raft/logs.ts'

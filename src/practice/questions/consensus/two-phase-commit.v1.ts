@@ -1,4 +1,4 @@
-import { joinWithAnd } from '../../../core/checkers/strings.ts'
+import { joinWithAnd } from '../../../lib/format-text.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { serverIndexToNodeId } from '../../cases/runnable-servers.ts'

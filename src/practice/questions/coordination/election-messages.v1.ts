@@ -1,4 +1,4 @@
-import { joinWithAnd } from '../../../core/checkers/strings.ts'
+import { joinWithAnd } from '../../../lib/format-text.ts'
 import { createPracticeScenario } from '../../cases/practice-scenario.ts'
 import type { Figure, FigurePoint, FigureShape } from '../../figure/figure.ts'
 import { drawFigureLabel } from '../../figure/labels.ts'

@@ -1,4 +1,4 @@
-import { joinWithAnd } from '../../../core/checkers/strings.ts'
+import { joinWithAnd } from '../../../lib/format-text.ts'
 import { formatVectorTimestamp, type DiagramEvent } from '../../cases/space-time/diagram.ts'
 import { drawSpaceTimeDiagram } from '../../cases/space-time/draw-diagram.ts'
 import { createDiagramGrid } from '../../cases/space-time/grid.ts'

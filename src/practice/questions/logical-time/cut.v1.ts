@@ -1,4 +1,4 @@
-import { joinWithAnd } from '../../../core/checkers/strings.ts'
+import { joinWithAnd } from '../../../lib/format-text.ts'
 import { getCutFrontier, isInsideCut } from '../../cases/space-time/diagram.ts'
 import { explainCutCrossings } from '../../cases/space-time/explain.ts'
 import { createDiagramGrid, getCutColumns } from '../../cases/space-time/grid.ts'

@@ -1,4 +1,4 @@
-import { joinWithAnd } from '../../../core/checkers/strings.ts'
+import { joinWithAnd } from '../../../lib/format-text.ts'
 import { getTransferAmount, isInsideCut, isMarkerMessage, type DiagramEvent } from '../../cases/space-time/diagram.ts'
 import { getSnapshotOrRecoveryLine } from '../../cases/space-time/draw.ts'
 import { explainChannelRecording } from '../../cases/space-time/explain.ts'

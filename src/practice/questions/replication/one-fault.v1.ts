@@ -1,4 +1,5 @@
-import { capitalize, joinWithAnd } from '../../../core/checkers/strings.ts'
+import { joinWithAnd } from '../../../lib/format-text.ts'
+import { capitalize } from '../../../core/checkers/strings.ts'
 import { getClientCoordinatedQuorumKnobs } from '../../cases/quorum/scenario.ts'
 import { createPracticeScenario } from '../../cases/practice-scenario.ts'
 import type { FigureLayout, FigureShape } from '../../figure/figure.ts'

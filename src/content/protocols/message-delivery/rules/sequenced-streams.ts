@@ -1,6 +1,7 @@
+import { joinWithAnd } from '../../../../lib/format-text.ts'
 import { chunkedListPush } from '../../../../core/engine/chunked-list.ts'
 import { msToMicros, microsToMs, type EngineEffect, type Micros } from '../../../../core/engine/protocol.ts'
-import { formatSeqNumbers, messageDeliverySpec, joinWithAnd, formatDeliveryPayload } from '../definitions.ts'
+import { formatSeqNumbers, messageDeliverySpec, formatDeliveryPayload } from '../definitions.ts'
 import type {
   DeliveryClientState,
   DeliveryClientHandlerResult,

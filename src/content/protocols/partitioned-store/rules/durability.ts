@@ -1,3 +1,4 @@
+import { countWithNoun } from '../../../../lib/format-text.ts'
 import type { ClusterMembership } from '../membership-and-placement.ts'
 import { appendToCommandLog, snapshotDataPartitions, type VoltHostDisk } from '../snapshots-and-command-log.ts'
 import type { StoredProcedureCall } from '../stored-procedures.ts'
@@ -51,11 +52,9 @@ export function snapshotIfDue(
   const calls = Object.values(host.replicas).reduce((sum, replica) => sum + replica.calls, 0)
   return {
     state: withSaved(host, snapshotDataPartitions(host.replicas)),
-    effects: [note('saves', { calls: formatProcedureCallCount(calls) })],
+    effects: [note('saves', { calls: countWithNoun(calls, 'call') })],
   }
 }
-
-export const formatProcedureCallCount = (calls: number): string => (calls === 1 ? '1 call' : `${calls} calls`)
 
 /** Saves a new cluster membership to disk, and drops the saved partitions that the host no longer has. */
 export function persistMembership(host: VoltHostState, cluster: ClusterMembership, config: VoltConfig): VoltHostState {

@@ -1,3 +1,4 @@
+import { countWithNoun } from '../../../../lib/format-text.ts'
 import type { EngineEffect, NodeId } from '../../../../core/engine/protocol.ts'
 import {
   areSameHosts,
@@ -34,7 +35,7 @@ import {
   sendToHosts,
 } from './replication.ts'
 import { abortMultiPartitionCalls, resendFragmentMessages } from './multi-partition.ts'
-import { formatProcedureCallCount, persistMembership, snapshotIfDue } from './durability.ts'
+import { persistMembership, snapshotIfDue } from './durability.ts'
 
 const { note, startTimer, stopTimer } = partitionedStoreSpec
 
@@ -289,8 +290,8 @@ function recoveryNotes({ disk }: VoltHostState): readonly EngineEffect[] {
   const snapshot = saved.reduce((sum, partition) => sum + partition.snapshot.calls, 0)
   const logged = saved.reduce((sum, partition) => sum + partition.log.length, 0)
   return [
-    note('restores', { calls: formatProcedureCallCount(snapshot) }),
-    ...(logged > 0 ? [note('replays', { calls: formatProcedureCallCount(logged) })] : []),
+    note('restores', { calls: countWithNoun(snapshot, 'call') }),
+    ...(logged > 0 ? [note('replays', { calls: countWithNoun(logged, 'call') })] : []),
   ]
 }
 

@@ -1,3 +1,4 @@
+import { countWithNoun } from '../../../../lib/format-text.ts'
 import { microsToMs, type EngineEffect } from '../../../../core/engine/protocol.ts'
 import { maxCommonLogPrefix, getLogEntryEpoch, mergeLogEntries } from '../replicated-log.ts'
 import { primaryBackupSpec } from '../definitions.ts'
@@ -97,7 +98,7 @@ export function appendEntriesOnBackup(
   const undone = removed.filter(({ write }) => write !== null)
   const rollback = undone.length === 0 ? disk.rollback : [...disk.rollback, ...undone]
   const isKnownPrimary = server.knownPrimary === from && server.disk.epoch === epoch
-  const writes = formatPluralCount(undone.length, 'write', 'writes')
+  const writes = countWithNoun(undone.length, 'write')
   return {
     patch: {
       disk: log === disk.log ? disk : { ...disk, log, rollback },
@@ -119,6 +120,3 @@ export function appendEntriesOnBackup(
     ],
   }
 }
-
-export const formatPluralCount = (count: number, singular: string, plural: string): string =>
-  `${count} ${count === 1 ? singular : plural}`

@@ -1,3 +1,4 @@
+import { countWithNoun } from '../../../../lib/format-text.ts'
 import { chunkedListPush } from '../../../../core/engine/chunked-list.ts'
 import { msToMicros, type EngineEffect, type NodeId } from '../../../../core/engine/protocol.ts'
 import { getOtherMembers, majorityOf } from '../../../../core/protocol-kit/quorum.ts'
@@ -12,7 +13,7 @@ import type {
   PrimaryBackupEventOf,
   PrimaryBackupServer,
 } from '../definitions.ts'
-import { resetPrimaryFailureTimer, formatPluralCount, advanceEpoch, getMsSincePrimaryContact } from './backup.ts'
+import { resetPrimaryFailureTimer, advanceEpoch, getMsSincePrimaryContact } from './backup.ts'
 import { shipsLogImmediately, shipLogToAllBackups } from './primary.ts'
 
 const { note, send, startTimer, stopTimer } = primaryBackupSpec
@@ -168,7 +169,7 @@ export const recordFailoverVote = (
 export const hasVoteMajority = ({ votes, members }: PrimaryBackupServer): boolean =>
   votes.length >= majorityOf(members.length)
 
-const describeLogLength = ({ log }: PrimaryBackupDisk): string => formatPluralCount(log.length, 'entry', 'entries')
+const describeLogLength = ({ log }: PrimaryBackupDisk): string => countWithNoun(log.length, 'entry', 'entries')
 
 export function winPrimaryElection(
   server: PrimaryBackupServer,

@@ -1,7 +1,7 @@
+import { joinWithAnd } from '../../../../lib/format-text.ts'
 import { explainCollectionViolation } from './collection-violation.ts'
 import { explainQueueViolation } from './queue-violation.ts'
 import { explainRegisterViolation } from './register-violation.ts'
-import { joinWithAnd } from '../../strings.ts'
 import {
   describeCallResponse,
   describeCallWithoutKey,

@@ -1,3 +1,4 @@
+import { joinWithAnd } from '../../../../lib/format-text.ts'
 import type { Value } from '../../../engine/protocol.ts'
 import type { HistoryCall } from '../../history.ts'
 import {
@@ -12,7 +13,6 @@ import {
   isRejectedCasOrLockCall,
 } from '../problem.ts'
 import type { LinearizabilityProblem } from '../problem.ts'
-import { joinWithAnd } from '../../strings.ts'
 import { formatDifferingValues, abbreviateValue } from '../../operation-strings.ts'
 
 /**
