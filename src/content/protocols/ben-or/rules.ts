@@ -12,8 +12,8 @@ import type {
   BenOrEvent,
   BenOrMessage,
   BenOrMessageEvent,
-  BenOrHandlerResult,
-  BenOrState,
+  BenOrHandlerResult as Result,
+  BenOrState as State,
 } from './definitions.ts'
 import { getVoteSplittingDelays } from './vote-splitting-scheduler.ts'
 
@@ -21,19 +21,14 @@ const { note } = benOrSpec
 const RECENT_ROUNDS = 6
 
 /** Returns the values that the node has counted in this phase, and the more frequent bit among them. A tie gives 0. */
-function tally(node: BenOrState): { readonly values: string; readonly value: BenOrBit; readonly count: number } {
+function tally(node: State): { readonly values: string; readonly value: BenOrBit; readonly count: number } {
   const values = getBenOrPhaseMessages(node).map(({ value }) => value)
   const [zeros = 0, ones = 0] = [0, 1].map((bit) => values.filter((value) => value === bit).length)
   return { values: values.join(', '), value: ones > zeros ? 1 : 0, count: Math.max(zeros, ones) }
 }
 
 /** Ends the current phase and begins that of `message`, which the node sends to all and counts first. */
-function beginPhase(
-  node: BenOrState,
-  message: BenOrMessage,
-  { config }: BenOrEvent,
-  why: EngineEffect,
-): BenOrHandlerResult {
+function beginPhase(node: State, message: BenOrMessage, { config }: BenOrEvent, why: EngineEffect): Result {
   const { self, members, awaits, round } = node
   const later = node.received.filter((other) => other.type !== awaits || other.round !== round)
   const delayTo = config.scheduler === 'splitting' && getVoteSplittingDelays(node, message, config)
@@ -46,18 +41,18 @@ function beginPhase(
   }
 }
 
-export const isFirstBenOrBoot = ({ hasCrashed }: BenOrState): boolean => !hasCrashed
+export const isFirstBenOrBoot = ({ hasCrashed }: State): boolean => !hasCrashed
 
-export const abstainFromBenOr = (): BenOrHandlerResult => ({ effects: [note('staysOut')] })
+export const abstainFromBenOr = (): Result => ({ effects: [note('staysOut')] })
 
-export const shouldIgnoreBenOrMessage = (node: BenOrState, { message, from, config }: BenOrMessageEvent): boolean =>
+export const shouldIgnoreBenOrMessage = (node: State, { message, from, config }: BenOrMessageEvent): boolean =>
   isBenOrMessageUnneeded(node, { ...message, from }, config)
 
-export const ignoreBenOrMessage = (_node: BenOrState, { message, from }: BenOrMessageEvent): BenOrHandlerResult => ({
+export const ignoreBenOrMessage = (_node: State, { message, from }: BenOrMessageEvent): Result => ({
   effects: [note('ignoresMessage', { message: formatBenOrMessage(message), from }, 'routine')],
 })
 
-export function storeBenOrMessage(node: BenOrState, { message, from, config }: BenOrMessageEvent): BenOrHandlerResult {
+export function storeBenOrMessage(node: State, { message, from, config }: BenOrMessageEvent): Result {
   const patch = { received: [...node.received, { ...message, from }] }
   const about = { message: formatBenOrMessage(message), from }
   if (message.type !== node.awaits || message.round !== node.round)
@@ -66,12 +61,12 @@ export function storeBenOrMessage(node: BenOrState, { message, from, config }: B
   return { patch, effects: count < quorum ? [note('counts', { ...about, count, quorum }, 'routine')] : [] }
 }
 
-export const hasBenOrQuorum = (node: BenOrState, { config }: BenOrEvent): boolean =>
+export const hasBenOrQuorum = (node: State, { config }: BenOrEvent): boolean =>
   getBenOrPhaseMessages(node).length >= getBenOrQuorumSize(node.members.length, config)
 
 // Phase 1
 
-export function broadcastBenOrEstimate(node: BenOrState, event: BenOrEvent): BenOrHandlerResult {
+export function broadcastBenOrEstimate(node: State, event: BenOrEvent): Result {
   const report = { round: node.round + 1, value: node.estimate }
   const why = note('reports', report, node.round === 0 ? 'significant' : 'routine')
   const { patch, effects = [] } = beginPhase(node, { type: 'report', ...report }, event, why)
@@ -81,12 +76,12 @@ export function broadcastBenOrEstimate(node: BenOrState, event: BenOrEvent): Ben
   }
 }
 
-const hasMajority = (node: BenOrState): boolean => 2 * tally(node).count > node.members.length
+const hasMajority = (node: State): boolean => 2 * tally(node).count > node.members.length
 
-export const canProposeValue = (node: BenOrState, event: BenOrEvent): boolean =>
+export const canProposeValue = (node: State, event: BenOrEvent): boolean =>
   hasBenOrQuorum(node, event) && (hasMajority(node) || !event.config.rules['majority-to-propose'])
 
-export function proposeReportedValue(node: BenOrState, event: BenOrEvent): BenOrHandlerResult {
+export function proposeReportedValue(node: State, event: BenOrEvent): Result {
   const { values, value } = tally(node)
   const why = hasMajority(node)
     ? note('proposesValue', { values, value, n: node.members.length })
@@ -94,17 +89,17 @@ export function proposeReportedValue(node: BenOrState, event: BenOrEvent): BenOr
   return beginPhase(node, { type: 'propose', round: node.round, value }, event, why)
 }
 
-export function proposeNoValue(node: BenOrState, event: BenOrEvent): BenOrHandlerResult {
+export function proposeNoValue(node: State, event: BenOrEvent): Result {
   const why = note('proposesNothing', { values: tally(node).values, n: node.members.length })
   return beginPhase(node, { type: 'propose', round: node.round, value: '?' }, event, why)
 }
 
 // Phase 2
 
-export const canDecideValue = (node: BenOrState, event: BenOrEvent): boolean =>
+export const canDecideValue = (node: State, event: BenOrEvent): boolean =>
   hasBenOrQuorum(node, event) && tally(node).count > (event.config.rules['f-plus-one-to-decide'] ? event.config.f : 0)
 
-export function decideProposedValue(node: BenOrState, { config }: BenOrEvent): BenOrHandlerResult {
+export function decideProposedValue(node: State, { config }: BenOrEvent): Result {
   const { values, value, count } = tally(node)
   const decision = { value, round: node.round }
   return {
@@ -113,15 +108,15 @@ export function decideProposedValue(node: BenOrState, { config }: BenOrEvent): B
   }
 }
 
-export const canAdoptValue = (node: BenOrState, event: BenOrEvent): boolean =>
+export const canAdoptValue = (node: State, event: BenOrEvent): boolean =>
   hasBenOrQuorum(node, event) && tally(node).count > 0 && event.config.rules['adopt-proposed-value']
 
-export function adoptProposedValue(node: BenOrState, { config }: BenOrEvent): BenOrHandlerResult {
+export function adoptProposedValue(node: State, { config }: BenOrEvent): Result {
   const { values, value } = tally(node)
   return { patch: { estimate: value }, effects: [note('adopts', { values, value, needed: config.f + 1 })] }
 }
 
-export function adoptCoinFlip(node: BenOrState, { config }: BenOrEvent): BenOrHandlerResult {
+export function adoptCoinFlip(node: State, { config }: BenOrEvent): Result {
   const [{ values }, value] = [tally(node), getBenOrCoin(node.seed, node.self, node.round, config)]
   return {
     patch: { estimate: value },
@@ -130,9 +125,9 @@ export function adoptCoinFlip(node: BenOrState, { config }: BenOrEvent): BenOrHa
 }
 
 /** A node that has decided can halt one round later, because all correct nodes have decided by then. */
-export const hasBenOrNodeDecided = ({ decision }: BenOrState): boolean => decision !== null
+export const hasBenOrNodeDecided = ({ decision }: State): boolean => decision !== null
 
-export const haltAfterDeciding = (): BenOrHandlerResult => ({
+export const haltAfterDeciding = (): Result => ({
   patch: { awaits: null, received: [] },
   effects: [note('halts', {}, 'routine')],
 })

@@ -14,10 +14,10 @@ import type {
   BroadcastConfig,
   BroadcastDataMessage,
   BroadcastEvent,
-  BroadcastEventOf,
-  BroadcastHandlerResult,
+  BroadcastEventOf as EventOf,
+  BroadcastHandlerResult as Result,
   BroadcastMessage,
-  BroadcastNodeState,
+  BroadcastNodeState as State,
   HoldBackEntry,
   TotalOrderTimestamp,
 } from './definitions.ts'
@@ -33,30 +33,26 @@ const { note, send } = broadcastSpec
 
 /** A node's updated state and its accumulated effects while it handles one event. */
 interface Step {
-  readonly patch: BroadcastNodeState
+  readonly patch: State
   readonly effects: readonly EngineEffect[]
 }
 
-const begin = (node: BroadcastNodeState): Step => ({ patch: node, effects: [] })
+const begin = (node: State): Step => ({ patch: node, effects: [] })
 
-const update = (step: Step, change: Partial<BroadcastNodeState>, ...more: readonly EngineEffect[]): Step => ({
+const update = (step: Step, change: Partial<State>, ...more: readonly EngineEffect[]): Step => ({
   patch: { ...step.patch, ...change },
   effects: [...step.effects, ...more],
 })
 
-const sendToOthers = (node: BroadcastNodeState, message: BroadcastMessage): readonly EngineEffect[] =>
+const sendToOthers = (node: State, message: BroadcastMessage): readonly EngineEffect[] =>
   getOtherMembers(node).map((to) => send(to, message))
 
-const createStamp = (
-  { self, members }: BroadcastNodeState,
-  time: number,
-  config: BroadcastConfig,
-): TotalOrderTimestamp => ({
+const createStamp = ({ self, members }: State, time: number, config: BroadcastConfig): TotalOrderTimestamp => ({
   time,
   node: config.rules['tie-break'] ? members.indexOf(self) + 1 : 0,
 })
 
-const findEntry = ({ queue }: BroadcastNodeState, id: string) => queue.find((entry) => entry.id === id)
+const findEntry = ({ queue }: State, id: string) => queue.find((entry) => entry.id === id)
 
 /** Adds or replaces an entry. The queue is sorted by timestamp or priority, and otherwise by arrival. */
 function saveEntry(step: Step, entry: HoldBackEntry, ...effects: readonly EngineEffect[]): Step {
@@ -68,19 +64,19 @@ function saveEntry(step: Step, entry: HoldBackEntry, ...effects: readonly Engine
   return update(step, { queue: sorted }, ...effects)
 }
 
-const ignore = ({ type, from }: { readonly type: string; readonly from: NodeId }): BroadcastHandlerResult => ({
+const ignore = ({ type, from }: { readonly type: string; readonly from: NodeId }): Result => ({
   effects: [note('ignores', { type: type.toUpperCase(), from }, 'routine')],
 })
 
-export const usesFifoOrder = ({ order }: BroadcastNodeState): boolean => order === 'fifo'
-export const usesCausalOrder = ({ order }: BroadcastNodeState): boolean => order === 'causal'
-export const usesSequencer = ({ order }: BroadcastNodeState): boolean => order === 'sequencer'
-export const usesLamportTimestamps = ({ order }: BroadcastNodeState): boolean => order === 'lamport'
-export const usesIsis = ({ order }: BroadcastNodeState): boolean => order === 'isis'
+export const usesFifoOrder = ({ order }: State): boolean => order === 'fifo'
+export const usesCausalOrder = ({ order }: State): boolean => order === 'causal'
+export const usesSequencer = ({ order }: State): boolean => order === 'sequencer'
+export const usesLamportTimestamps = ({ order }: State): boolean => order === 'lamport'
+export const usesIsis = ({ order }: State): boolean => order === 'isis'
 
 // Broadcasting
 
-const toText = ({ self, members, disk }: BroadcastNodeState, value: Value | undefined): string =>
+const toText = ({ self, members, disk }: State, value: Value | undefined): string =>
   String(value ?? '') || `m${members.indexOf(self) + 1}-${disk.seq + 1}`
 
 function broadcast(step: Step, text: string, config: BroadcastConfig): Step {
@@ -100,19 +96,13 @@ function broadcast(step: Step, text: string, config: BroadcastConfig): Step {
   return enqueue(update(step, { disk: { ...disk, seq }, counter }, ...effects), data, self, config)
 }
 
-export const isBroadcastReplyCommand = (_node: BroadcastNodeState, { op }: BroadcastEventOf<'op'>): boolean =>
-  op.op === 'reply'
+export const isBroadcastReplyCommand = (_node: State, { op }: EventOf<'op'>): boolean => op.op === 'reply'
 
-export const startBroadcast = (
-  node: BroadcastNodeState,
-  { op, config }: BroadcastEventOf<'op'>,
-): BroadcastHandlerResult => broadcast(begin(node), toText(node, op.value), config)
+export const startBroadcast = (node: State, { op, config }: EventOf<'op'>): Result =>
+  broadcast(begin(node), toText(node, op.value), config)
 
 /** Broadcasts a reply once the message whose text is the operation's key has been delivered here. */
-export function broadcastReplyAfterDelivery(
-  node: BroadcastNodeState,
-  { op, config }: BroadcastEventOf<'op'>,
-): BroadcastHandlerResult {
+export function broadcastReplyAfterDelivery(node: State, { op, config }: EventOf<'op'>): Result {
   const [to, text] = [op.key || null, String(op.value ?? '') || 'reply']
   if (node.disk.delivered.some((message) => message.text === to)) return broadcast(begin(node), text, config)
   const waiting = to === null ? note('awaitsAnyMessage', { text }) : note('awaitsMessage', { text, to })
@@ -121,25 +111,19 @@ export function broadcastReplyAfterDelivery(
 
 // Best-effort, reliable and uniform broadcast (Cachin et al., Algorithms 3.1, 3.3 and 3.5)
 
-export function isNewBroadcastMessage(node: BroadcastNodeState, { message }: BroadcastEventOf<'data'>): boolean {
+export function isNewBroadcastMessage(node: State, { message }: EventOf<'data'>): boolean {
   const id = getBroadcastMessageId(message)
   return !findEntry(node, id) && !node.disk.delivered.some((delivered) => delivered.id === id)
 }
 
-export function receiveNewBroadcast(
-  node: BroadcastNodeState,
-  { from, message, config }: BroadcastEventOf<'data'>,
-): BroadcastHandlerResult {
+export function receiveNewBroadcast(node: State, { from, message, config }: EventOf<'data'>): Result {
   const isRelaying = node.reliability !== 'best-effort' && !isBroadcastRuleOff(config, 'relay')
   const effects = isRelaying ? [note('relays', { text: message.text }), ...sendToOthers(node, message)] : []
   return enqueue({ patch: node, effects }, omit(message, 'type'), from, config)
 }
 
 /** In uniform broadcast, a relayed copy is also an acknowledgement. */
-export function receiveDuplicateBroadcast(
-  node: BroadcastNodeState,
-  { from, message, config }: BroadcastEventOf<'data'>,
-): BroadcastHandlerResult {
+export function receiveDuplicateBroadcast(node: State, { from, message, config }: EventOf<'data'>): Result {
   if (isBroadcastRuleOff(config, 'discard-duplicates')) return enqueue(begin(node), omit(message, 'type'), from, config)
   const id = getBroadcastMessageId(message)
   const entry = findEntry(node, id)
@@ -175,10 +159,7 @@ function assignNumber(step: Step, { id, text }: HoldBackEntry): Step {
 }
 
 /** An ORDER can arrive before the message that it numbers. */
-export function recordSequencerOrder(
-  node: BroadcastNodeState,
-  event: BroadcastEventOf<'order'>,
-): BroadcastHandlerResult {
+export function recordSequencerOrder(node: State, event: EventOf<'order'>): Result {
   const { id, number } = event.message
   if (id in node.numbers || number <= node.disk.delivered.length) return ignore(event)
   return { patch: { numbers: { ...node.numbers, [id]: number } } }
@@ -186,7 +167,7 @@ export function recordSequencerOrder(
 
 // Total order by Lamport timestamps
 
-function observeTimestamp({ counter, latest }: BroadcastNodeState, sender: NodeId, stamp: TotalOrderTimestamp) {
+function observeTimestamp({ counter, latest }: State, sender: NodeId, stamp: TotalOrderTimestamp) {
   const isLatest = stamp.time > (latest[sender]?.time ?? 0)
   return { counter: Math.max(counter, stamp.time) + 1, latest: isLatest ? { ...latest, [sender]: stamp } : latest }
 }
@@ -203,10 +184,9 @@ function acknowledge(step: Step, entry: HoldBackEntry, stamp: TotalOrderTimestam
   )
 }
 
-export const recordBroadcastAck = (
-  node: BroadcastNodeState,
-  { from, message }: BroadcastEventOf<'ack'>,
-): BroadcastHandlerResult => ({ patch: observeTimestamp(node, from, message.stamp) })
+export const recordBroadcastAck = (node: State, { from, message }: EventOf<'ack'>): Result => ({
+  patch: observeTimestamp(node, from, message.stamp),
+})
 
 // Total order by agreed priorities: ISIS (Coulouris et al., §15.4)
 
@@ -221,10 +201,7 @@ function proposePriority(step: Step, received: HoldBackEntry, config: BroadcastC
     : saveEntry(proposed, entry, send(entry.origin, { type: 'propose', id: entry.id, stamp }))
 }
 
-export function collectProposedPriority(
-  node: BroadcastNodeState,
-  event: BroadcastEventOf<'propose'>,
-): BroadcastHandlerResult {
+export function collectProposedPriority(node: State, event: EventOf<'propose'>): Result {
   const { from, message } = event
   const entry = findEntry(node, message.id)
   return !entry || entry.proposals?.[from] ? ignore(event) : addProposal(begin(node), entry, from, message.stamp)
@@ -245,10 +222,7 @@ function addProposal(step: Step, earlier: HoldBackEntry, from: NodeId, proposal:
   return markAgreed(announced, entry, stamp)
 }
 
-export function adoptAgreedPriority(
-  node: BroadcastNodeState,
-  event: BroadcastEventOf<'agreed'>,
-): BroadcastHandlerResult {
+export function adoptAgreedPriority(node: State, event: EventOf<'agreed'>): Result {
   const entry = findEntry(node, event.message.id)
   return !entry || entry.isAgreed ? ignore(event) : markAgreed(begin(node), entry, event.message.stamp)
 }
@@ -258,11 +232,11 @@ const markAgreed = (step: Step, entry: HoldBackEntry, stamp: TotalOrderTimestamp
 
 // Delivery
 
-export const hasHeldBackMessages = ({ queue }: BroadcastNodeState): boolean => queue.length > 0
-export const isHoldBackQueueEmpty = ({ queue }: BroadcastNodeState): boolean => queue.length === 0
+export const hasHeldBackMessages = ({ queue }: State): boolean => queue.length > 0
+export const isHoldBackQueueEmpty = ({ queue }: State): boolean => queue.length === 0
 
 /** One delivery can unblock others, so the node checks its queue again after each. */
-export function deliverReadyMessages(node: BroadcastNodeState, { config }: BroadcastEvent): BroadcastHandlerResult {
+export function deliverReadyMessages(node: State, { config }: BroadcastEvent): Result {
   let step = begin(node)
   for (;;) {
     const { patch } = step

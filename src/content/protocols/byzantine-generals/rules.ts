@@ -4,8 +4,8 @@ import { formatSignedOrder, generalsSpec, getGeneralsRoundSchedule } from './def
 import type {
   GeneralsEvent,
   GeneralsEventOf,
-  GeneralsHandlerResult,
-  ByzantineGeneralState,
+  GeneralsHandlerResult as Result,
+  ByzantineGeneralState as State,
   OrderWithRelayPath,
 } from './definitions.ts'
 import {
@@ -30,15 +30,14 @@ type OrderEvent = GeneralsEventOf<'order'>
 
 const MAX_LISTED_PATHS = 3
 
-const getOtherLieutenants = ({ lieutenants, self }: ByzantineGeneralState): readonly NodeId[] =>
-  lieutenants.filter((id) => id !== self)
+const getOtherLieutenants = ({ lieutenants, self }: State): readonly NodeId[] => lieutenants.filter((id) => id !== self)
 
 /** Returns the paths of the messages that a lieutenant expects in the current round. */
-const listPathsOfRound = (general: ByzantineGeneralState): readonly RelayPath[] =>
+const listPathsOfRound = (general: State): readonly RelayPath[] =>
   general.round === 0 ? [] : listRelayPaths(general.commander, getOtherLieutenants(general), general.round)
 
 /** Adds the general to the order's path, and sends the order to every lieutenant that is not on that path. */
-function sendOrderOnward(general: ByzantineGeneralState, { path, value }: OrderWithRelayPath): readonly EngineEffect[] {
+function sendOrderOnward(general: State, { path, value }: OrderWithRelayPath): readonly EngineEffect[] {
   const { self, isSigned } = general
   const message = { type: 'order', path: [...path, self], value, ...(isSigned && { isSigned }) } as const
   return getOtherLieutenants(general).flatMap((id) => (path.includes(id) ? [] : send(id, message)))
@@ -46,48 +45,36 @@ function sendOrderOnward(general: ByzantineGeneralState, { path, value }: OrderW
 
 // Both algorithms
 
-export const usesOralMessages = (_general: ByzantineGeneralState, { config }: GeneralsEvent): boolean =>
-  config.algorithm === 'oral'
+export const usesOralMessages = (_general: State, { config }: GeneralsEvent): boolean => config.algorithm === 'oral'
 
-export const usesSignedMessages = (_general: ByzantineGeneralState, { config }: GeneralsEvent): boolean =>
-  config.algorithm === 'signed'
+export const usesSignedMessages = (_general: State, { config }: GeneralsEvent): boolean => config.algorithm === 'signed'
 
-export const isCommandingGeneral = ({ self, commander }: ByzantineGeneralState): boolean => self === commander
+export const isCommandingGeneral = ({ self, commander }: State): boolean => self === commander
 
-export const hasGeneralRestarted = ({ hasCrashed }: ByzantineGeneralState): boolean => hasCrashed
+export const hasGeneralRestarted = ({ hasCrashed }: State): boolean => hasCrashed
 
-export const abstainAsRestartedGeneral = (): GeneralsHandlerResult => ({ effects: [note('staysOut')] })
+export const abstainAsRestartedGeneral = (): Result => ({ effects: [note('staysOut')] })
 
-export const awaitFirstGeneralsRound = (
-  _general: ByzantineGeneralState,
-  event: GeneralsEvent,
-): GeneralsHandlerResult => ({
+export const awaitFirstGeneralsRound = (_general: State, event: GeneralsEvent): Result => ({
   effects: [startTimerForRound(getGeneralsRoundSchedule(event.config), 1, event)],
 })
 
-export const startNextGeneralsRound = (
-  { round }: ByzantineGeneralState,
-  event: GeneralsEvent,
-): GeneralsHandlerResult => ({
+export const startNextGeneralsRound = ({ round }: State, event: GeneralsEvent): Result => ({
   patch: { round: round + 1 },
   effects: [startTimerForRound(getGeneralsRoundSchedule(event.config), round + 2, event)],
 })
 
-export const isLastRelayRound = ({ round }: ByzantineGeneralState, { config }: GeneralsEvent): boolean =>
-  round > config.m
+export const isLastRelayRound = ({ round }: State, { config }: GeneralsEvent): boolean => round > config.m
 
-export function chooseCommanderOrder(
-  _general: ByzantineGeneralState,
-  { op }: GeneralsEventOf<'op'>,
-): GeneralsHandlerResult {
+export function chooseCommanderOrder(_general: State, { op }: GeneralsEventOf<'op'>): Result {
   const value = op.op === 'orderRetreat' ? 'retreat' : 'attack'
   return { patch: { order: value }, effects: [note('choosesOrder', { value })] }
 }
 
-export const ignoreBattleCommand = (): GeneralsHandlerResult => ({ effects: [note('ignoresCommand')] })
+export const ignoreBattleCommand = (): Result => ({ effects: [note('ignoresCommand')] })
 
 /** Step 1 of OM(m) and SM(m). */
-export function sendCommanderOrder(general: ByzantineGeneralState): GeneralsHandlerResult {
+export function sendCommanderOrder(general: State): Result {
   const value = general.order ?? 'retreat'
   const sends = sendOrderOnward(general, { path: [], value })
   return {
@@ -97,7 +84,7 @@ export function sendCommanderOrder(general: ByzantineGeneralState): GeneralsHand
 }
 
 /** The receiver knows the sender (assumption A2), so a traitor cannot pass a message off as another general's. */
-export function isBattleOrderMalformed(general: ByzantineGeneralState, { from, message, config }: OrderEvent): boolean {
+export function isBattleOrderMalformed(general: State, { from, message, config }: OrderEvent): boolean {
   const { path, value } = message
   if (!Array.isArray(path) || !['attack', 'retreat'].includes(value)) return true
   const [first, ...relayers] = path as RelayPath
@@ -106,36 +93,26 @@ export function isBattleOrderMalformed(general: ByzantineGeneralState, { from, m
   return first !== general.commander || path.at(-1) !== from || relayers.length > config.m || !relayers.every(isRelayer)
 }
 
-export const discardMalformedBattleOrder = (
-  _general: ByzantineGeneralState,
-  { from }: OrderEvent,
-): GeneralsHandlerResult => ({
+export const discardMalformedBattleOrder = (_general: State, { from }: OrderEvent): Result => ({
   effects: [note('discardsMalformed', { from }, 'surprising')],
 })
 
-export const isBattleOrderLate = ({ round }: ByzantineGeneralState, { message }: OrderEvent): boolean =>
-  message.path.length < round
+export const isBattleOrderLate = ({ round }: State, { message }: OrderEvent): boolean => message.path.length < round
 
-export const discardLateBattleOrder = (
-  _general: ByzantineGeneralState,
-  { from, message }: OrderEvent,
-): GeneralsHandlerResult => ({
+export const discardLateBattleOrder = (_general: State, { from, message }: OrderEvent): Result => ({
   effects: [note('discardsLate', { from, round: message.path.length }, 'surprising')],
 })
 
 // Oral messages, OM(m)
 
-export const hasOrderForRelayPath = ({ tree }: ByzantineGeneralState, { message }: OrderEvent): boolean =>
+export const hasOrderForRelayPath = ({ tree }: State, { message }: OrderEvent): boolean =>
   findOralTreeVertex(tree, message.path).value !== undefined
 
-export const discardRepeatedOralOrder = (
-  _general: ByzantineGeneralState,
-  { message }: OrderEvent,
-): GeneralsHandlerResult => ({
+export const discardRepeatedOralOrder = (_general: State, { message }: OrderEvent): Result => ({
   effects: [note('discardsRepeated', { path: formatRelayPath(message.path), value: message.value })],
 })
 
-export function recordOralOrder({ tree }: ByzantineGeneralState, { from, message }: OrderEvent): GeneralsHandlerResult {
+export function recordOralOrder({ tree }: State, { from, message }: OrderEvent): Result {
   const { path, value } = message
   const received =
     path.length === 1
@@ -145,7 +122,7 @@ export function recordOralOrder({ tree }: ByzantineGeneralState, { from, message
 }
 
 /** The absence of a message can be detected (assumption A3), and it counts as `retreat`. */
-export function assumeRetreatForMissingOrders(general: ByzantineGeneralState): GeneralsHandlerResult {
+export function assumeRetreatForMissingOrders(general: State): Result {
   const missing = listPathsOfRound(general).filter((path) => findOralTreeVertex(general.tree, path).value === undefined)
   if (missing.length === 0) return {}
   const tree = missing.reduce(
@@ -160,7 +137,7 @@ export function assumeRetreatForMissingOrders(general: ByzantineGeneralState): G
 }
 
 /** Step 2: the lieutenant acts as the commander of OM(m − 1) for each value of the round that has just ended. */
-export function relayOralOrders(general: ByzantineGeneralState): GeneralsHandlerResult {
+export function relayOralOrders(general: State): Result {
   const { round, tree } = general
   const sends = listPathsOfRound(general).flatMap((path) =>
     sendOrderOnward(general, { path, value: findOralTreeVertex(tree, path).value ?? 'retreat' }),
@@ -171,7 +148,7 @@ export function relayOralOrders(general: ByzantineGeneralState): GeneralsHandler
 }
 
 /** Step 3, for every level of the recursion. */
-export function decideByTreeMajority(general: ByzantineGeneralState, { config }: GeneralsEvent): GeneralsHandlerResult {
+export function decideByTreeMajority(general: State, { config }: GeneralsEvent): Result {
   const isRecursive = config.rules['majority-at-every-level']
   const tree = isRecursive ? withMajorityAtEveryLevel(general.tree) : general.tree
   const votes = isRecursive ? listOralVertexVotes(tree) : listOralTreeValues(tree)
@@ -190,21 +167,15 @@ export function decideByTreeMajority(general: ByzantineGeneralState, { config }:
 
 // Signed messages, SM(m)
 
-export const hasSignedOrder = ({ signedOrders }: ByzantineGeneralState, { message }: OrderEvent): boolean =>
+export const hasSignedOrder = ({ signedOrders }: State, { message }: OrderEvent): boolean =>
   signedOrders.some(({ value }) => value === message.value)
 
-export const ignoreKnownSignedOrder = (
-  _general: ByzantineGeneralState,
-  { message }: OrderEvent,
-): GeneralsHandlerResult => ({
+export const ignoreKnownSignedOrder = (_general: State, { message }: OrderEvent): Result => ({
   effects: [note('knowsOrder', { order: formatSignedOrder(message), value: message.value })],
 })
 
 /** Steps 2A(i) and 2B(i) of SM(m). */
-export function acceptSignedOrder(
-  { signedOrders }: ByzantineGeneralState,
-  { message }: OrderEvent,
-): GeneralsHandlerResult {
+export function acceptSignedOrder({ signedOrders }: State, { message }: OrderEvent): Result {
   const { path, value } = message
   return {
     patch: { signedOrders: [...signedOrders, { path, value }] },
@@ -213,7 +184,7 @@ export function acceptSignedOrder(
 }
 
 /** Steps 2A(ii) and 2B(ii) of SM(m). */
-export const relaySignedOrders = (general: ByzantineGeneralState): GeneralsHandlerResult => ({
+export const relaySignedOrders = (general: State): Result => ({
   effects: general.signedOrders.flatMap(({ path, value }) => {
     const others = getOtherLieutenants(general).filter((id) => !path.includes(id))
     if (path.length !== general.round || others.length === 0) return []
@@ -223,7 +194,7 @@ export const relaySignedOrders = (general: ByzantineGeneralState): GeneralsHandl
 })
 
 /** Step 3. choice(V) is the only order in V, and otherwise `retreat`. */
-export function decideBySignedOrders({ signedOrders, commander }: ByzantineGeneralState): GeneralsHandlerResult {
+export function decideBySignedOrders({ signedOrders, commander }: State): Result {
   const [first, second] = signedOrders
   if (first && !second)
     return { patch: { decision: first.value }, effects: [note('obeysSigned', { value: first.value })] }

@@ -1,12 +1,12 @@
 import type { EngineEffect, NodeId } from '../../../core/engine/protocol.ts'
 import { chandyLamportSpec } from './definitions.ts'
 import type {
-  BankNodeState,
+  BankNodeState as State,
   BankDisk,
   ChandyLamportConfig,
-  BankHandlerResult,
+  BankHandlerResult as Result,
   BankChannelMessage,
-  ChandyLamportEventOf,
+  ChandyLamportEventOf as EventOf,
   BankLocalSnapshot,
   PaymentOrMarker,
 } from './definitions.ts'
@@ -15,12 +15,12 @@ const { note, send } = chandyLamportSpec
 
 /** A bank's updated state and its accumulated effects while it handles one event. */
 interface Step {
-  readonly bank: BankNodeState
+  readonly bank: State
   readonly effects: readonly EngineEffect[]
 }
 
-const beginStep = (bank: BankNodeState): Step => ({ bank, effects: [] })
-const toDecision = ({ bank: { disk }, effects }: Step): BankHandlerResult => ({ patch: { disk }, effects })
+const beginStep = (bank: State): Step => ({ bank, effects: [] })
+const toDecision = ({ bank: { disk }, effects }: Step): Result => ({ patch: { disk }, effects })
 
 const update = ({ bank, effects }: Step, change: Partial<BankDisk>, ...more: readonly EngineEffect[]): Step => ({
   bank: { ...bank, disk: { ...bank.disk, ...change } },
@@ -38,9 +38,9 @@ function sendOnChannel(step: Step, to: NodeId, message: PaymentOrMarker): Step {
 
 /** Delivers messages in FIFO order, although the network may reorder, duplicate or drop them. */
 export function deliverBankMessagesInOrder(
-  bank: BankNodeState,
-  { from, message, config }: ChandyLamportEventOf<'payment' | 'marker'>,
-): BankHandlerResult {
+  bank: State,
+  { from, message, config }: EventOf<'payment' | 'marker'>,
+): Result {
   const incoming: BankChannelMessage = { from, nth: message.nth, message }
   if (!config.rules['in-order']) return toDecision(deliver(beginStep(bank), incoming, config))
   const next = bank.disk.delivered[from] ?? 0
@@ -54,10 +54,7 @@ export function deliverBankMessagesInOrder(
   return toDecision(deliverInOrder(beginStep(bank), incoming, config))
 }
 
-export const resendBankMessages = (
-  bank: BankNodeState,
-  { from, message: { nth, until } }: ChandyLamportEventOf<'missing'>,
-): BankHandlerResult => ({
+export const resendBankMessages = (bank: State, { from, message: { nth, until } }: EventOf<'missing'>): Result => ({
   effects: (bank.disk.sent[from] ?? []).slice(nth, until).map((message, i) => send(from, { ...message, nth: nth + i })),
 })
 
@@ -80,10 +77,7 @@ function deliver(step: Step, { from, message }: BankChannelMessage, config: Chan
 }
 
 /** Pays another bank. The recipient defaults to the next bank, and the amount to 1. */
-export function handleBankPayRequest(
-  bank: BankNodeState,
-  { from, message: { id, key, value } }: ChandyLamportEventOf<'request'>,
-): BankHandlerResult {
+export function handleBankPayRequest(bank: State, { from, message: { id, key, value } }: EventOf<'request'>): Result {
   const { others, disk } = bank
   const to = others.find((other) => other === key) ?? others.find((other) => other > bank.self) ?? others[0]
   const amount = typeof value === 'number' && value > 0 ? value : 1
@@ -109,20 +103,16 @@ function handlePayment(step: Step, from: NodeId, amount: number, { rules }: Chan
 
 // §3.2 The snapshot algorithm
 
-export const isSnapshotRequest = (_bank: BankNodeState, { message }: ChandyLamportEventOf<'request'>): boolean =>
-  message.op === 'count'
+export const isSnapshotRequest = (_bank: State, { message }: EventOf<'request'>): boolean => message.op === 'count'
 
 /** Returns true if the bank is still waiting for a marker of any snapshot. */
-export const isRecordingChannels = ({ disk }: BankNodeState): boolean =>
+export const isRecordingChannels = ({ disk }: State): boolean =>
   disk.localSnapshots.some(({ openChannels }) => openChannels.length > 0)
 
-export const hasFinishedRecording = (bank: BankNodeState): boolean =>
+export const hasFinishedRecording = (bank: State): boolean =>
   bank.disk.localSnapshots.length > 0 && !isRecordingChannels(bank)
 
-export function initiateSnapshot(
-  bank: BankNodeState,
-  { from, message, config }: ChandyLamportEventOf<'request'>,
-): BankHandlerResult {
+export function initiateSnapshot(bank: State, { from, message, config }: EventOf<'request'>): Result {
   const { self, others, disk } = bank
   const id = `${self}/${disk.globalSnapshots.length + 1}`
   const snapshot = { id, client: from, requestId: message.id, awaitedBanks: [self, ...others], sum: 0 }
@@ -176,10 +166,8 @@ function saveSnapshot(step: Step, snapshot: BankLocalSnapshot): Step {
   return update(saved, {}, send(snapshot.starter, { type: 'report', count: snapshot.id, sum }))
 }
 
-export const handleSnapshotReport = (
-  bank: BankNodeState,
-  { from, message: { count, sum } }: ChandyLamportEventOf<'report'>,
-): BankHandlerResult => toDecision(addReport(beginStep(bank), from, count, sum))
+export const handleSnapshotReport = (bank: State, { from, message: { count, sum } }: EventOf<'report'>): Result =>
+  toDecision(addReport(beginStep(bank), from, count, sum))
 
 function addReport(step: Step, from: NodeId, id: string, reported: number): Step {
   const { globalSnapshots } = step.bank.disk

@@ -3,10 +3,10 @@ import { getOtherMembers, majorityOf } from '../../../core/protocol-kit/quorum.t
 import { isDrone, droneSwarmSpec } from './definitions.ts'
 import type {
   DroneSwarmConfig,
-  SwarmHandlerResult,
+  SwarmHandlerResult as Result,
   SwarmInputEvent,
-  SwarmMemberState,
-  SwarmEventOf,
+  SwarmMemberState as State,
+  SwarmEventOf as EventOf,
   DroneOrderMessage,
 } from './definitions.ts'
 
@@ -16,19 +16,18 @@ const resetSilenceTimer = ({ electionTimeoutMs: [min, max] }: DroneSwarmConfig):
   startTimer('silence', min, max)
 
 /** Returns true if this node is the command centre and has seen no election, so it starts as the controller. */
-export const isInitialSwarmController = (member: SwarmMemberState): boolean =>
-  !isDrone(member) && member.disk.term === 1
+export const isInitialSwarmController = (member: State): boolean => !isDrone(member) && member.disk.term === 1
 
-export function startAsSwarmController(member: SwarmMemberState, event: SwarmEventOf<'start'>): SwarmHandlerResult {
+export function startAsSwarmController(member: State, event: EventOf<'start'>): Result {
   const { patch, effects } = becomeController(member, event)
   const values = { drones: getOtherMembers(member).length, everyMs: event.config.orderEveryMs }
   return { patch: { ...patch, ...rewriteDisk(member) }, effects: [...effects, note('commands', values)] }
 }
 
 /** Returns a state change that forces the node's disk contents to be written again. */
-const rewriteDisk = ({ disk }: SwarmMemberState): Partial<SwarmMemberState> => ({ disk: { ...disk } })
+const rewriteDisk = ({ disk }: State): Partial<State> => ({ disk: { ...disk } })
 
-function becomeController(member: SwarmMemberState, event: SwarmInputEvent): Required<SwarmHandlerResult> {
+function becomeController(member: State, event: SwarmInputEvent): Required<Result> {
   const { patch, effects } = broadcastDroneOrder({ ...member, round: 0 }, event)
   return {
     patch: { ...patch, lastQuorumAt: event.mono },
@@ -37,10 +36,7 @@ function becomeController(member: SwarmMemberState, event: SwarmInputEvent): Req
 }
 
 /** Sends a new order to all other members. A drone that is the controller also obeys its own order. */
-export function broadcastDroneOrder(
-  member: SwarmMemberState,
-  { mono, config }: SwarmInputEvent,
-): Required<SwarmHandlerResult> {
+export function broadcastDroneOrder(member: State, { mono, config }: SwarmInputEvent): Required<Result> {
   const { self } = member
   const obeysSelf = isDrone(member)
   const round = member.round + 1
@@ -57,7 +53,7 @@ export function broadcastDroneOrder(
   }
 }
 
-const createOrder = ({ disk, round }: SwarmMemberState, givenAt: Micros): DroneOrderMessage => ({
+const createOrder = ({ disk, round }: State, givenAt: Micros): DroneOrderMessage => ({
   type: 'order',
   term: disk.term,
   round,
@@ -65,10 +61,7 @@ const createOrder = ({ disk, round }: SwarmMemberState, givenAt: Micros): DroneO
 })
 
 /** Sends an order immediately, so that the drone need not wait for the next broadcast. */
-export const sendOrderToReadyDrone = (
-  member: SwarmMemberState,
-  { from, mono }: SwarmEventOf<'ready'>,
-): SwarmHandlerResult => ({
+export const sendOrderToReadyDrone = (member: State, { from, mono }: EventOf<'ready'>): Result => ({
   effects: [send(from, createOrder(member, mono))],
 })
 
@@ -76,9 +69,9 @@ const resetQuorumTimer = ({ electionTimeoutMs: [, max] }: DroneSwarmConfig): Eng
 
 /** Counts a drone's acknowledgement of the latest order. A majority keeps the controller from stepping down. */
 export function recordOrderAck(
-  { supporters, members, disk }: SwarmMemberState,
-  { from, message, mono, config }: SwarmEventOf<'ack'>,
-): SwarmHandlerResult {
+  { supporters, members, disk }: State,
+  { from, message, mono, config }: EventOf<'ack'>,
+): Result {
   if (message.term !== disk.term || supporters.includes(from)) return {}
   const acked = [...supporters, from]
   if (acked.length !== majorityOf(members.length)) return { patch: { supporters: acked } }
@@ -86,20 +79,17 @@ export function recordOrderAck(
 }
 
 /** Returns whether a controller that loses its majority steps down (CheckQuorum, Ongaro 2014, §6.2). */
-export const isSwarmCheckQuorumOn = (_member: SwarmMemberState, { config }: SwarmEventOf<'majorityTimeout'>): boolean =>
+export const isSwarmCheckQuorumOn = (_member: State, { config }: EventOf<'majorityTimeout'>): boolean =>
   config.withoutOrders === 'elect' && config.acks
 
-export const renewSwarmQuorumTimer = (
-  _member: SwarmMemberState,
-  { config }: SwarmEventOf<'majorityTimeout'>,
-): SwarmHandlerResult => ({
+export const renewSwarmQuorumTimer = (_member: State, { config }: EventOf<'majorityTimeout'>): Result => ({
   effects: [resetQuorumTimer(config)],
 })
 
 export const stepDownWithoutSwarmQuorum = (
-  { members, lastQuorumAt }: SwarmMemberState,
-  { mono, config }: SwarmEventOf<'majorityTimeout'>,
-): SwarmHandlerResult => ({
+  { members, lastQuorumAt }: State,
+  { mono, config }: EventOf<'majorityTimeout'>,
+): Result => ({
   patch: { supporters: [] },
   effects: [
     resetSilenceTimer(config),
@@ -111,44 +101,32 @@ export const stepDownWithoutSwarmQuorum = (
   ],
 })
 
-export const stopSwarmControllerTimers = (): SwarmHandlerResult => ({
+export const stopSwarmControllerTimers = (): Result => ({
   effects: [stopTimer('nextOrder'), stopTimer('majority')],
 })
 
 // Drones. An order's lifetime is measured from its arrival, on the drone's own clock.
 
-export const startAsSwarmFollower = (
-  member: SwarmMemberState,
-  { mono, config }: SwarmEventOf<'start'>,
-): SwarmHandlerResult => ({
+export const startAsSwarmFollower = (member: State, { mono, config }: EventOf<'start'>): Result => ({
   patch: { ...rewriteDisk(member), startedAt: mono },
   effects: [resetSilenceTimer(config)],
 })
 
 /** Returns true if the order is from a stale term or was overtaken by a newer order. */
-export function isStaleDroneOrder(
-  { disk, order }: SwarmMemberState,
-  { message, config }: SwarmEventOf<'order'>,
-): boolean {
+export function isStaleDroneOrder({ disk, order }: State, { message, config }: EventOf<'order'>): boolean {
   const { term, givenAt } = message
   if (term < disk.term) return config.rules['old-terms-are-refused']
   return order?.term === term && givenAt <= order.givenAt
 }
 
-export function rejectStaleDroneOrder(
-  { disk }: SwarmMemberState,
-  { from, message }: SwarmEventOf<'order'>,
-): SwarmHandlerResult {
+export function rejectStaleDroneOrder({ disk }: State, { from, message }: EventOf<'order'>): Result {
   const { term } = disk
   if (message.term === term) return {}
   const refusal = note('refusesOrder', { controller: from, old: message.term, term })
   return { effects: [send(from, { type: 'newerTerm', term }), refusal] }
 }
 
-export function acceptDroneOrder(
-  member: SwarmMemberState,
-  { from, message, mono, config }: SwarmEventOf<'order'>,
-): SwarmHandlerResult {
+export function acceptDroneOrder(member: State, { from, message, mono, config }: EventOf<'order'>): Result {
   const { term, round, givenAt } = message
   const expiresAt = mono + msToMicros(config.orderLastsMs)
   const isActing = isDrone(member)
@@ -166,15 +144,12 @@ export function acceptDroneOrder(
   }
 }
 
-export const isDroneActingOnOrder = ({ isActing }: SwarmMemberState): boolean => isActing
+export const isDroneActingOnOrder = ({ isActing }: State): boolean => isActing
 
-export const doDroneOrdersExpire = (_member: SwarmMemberState, { config }: SwarmEventOf<'expiryTimeout'>): boolean =>
+export const doDroneOrdersExpire = (_member: State, { config }: EventOf<'expiryTimeout'>): boolean =>
   config.rules['orders-expire']
 
-export function expireDroneOrder(
-  { order }: SwarmMemberState,
-  { mono, config }: SwarmEventOf<'expiryTimeout'>,
-): SwarmHandlerResult {
+export function expireDroneOrder({ order }: State, { mono, config }: EventOf<'expiryTimeout'>): Result {
   const ageMs = Math.round(microsToMs(mono - (order?.receivedAt ?? mono)))
   const noteId = config.withoutOrders === 'carry on' ? 'carriesOn' : 'stops'
   return { patch: { isActing: false }, effects: [note(noteId, { ageMs })] }
@@ -184,10 +159,7 @@ export function expireDroneOrder(
  * Lets a drone keep acting on an expired order. If elections were enabled after that order arrived, also starts the
  * election timer, but only once: a timer that is restarted at every expiry would never fire.
  */
-export function keepExpiredDroneOrder(
-  { order }: SwarmMemberState,
-  { config }: SwarmEventOf<'expiryTimeout'>,
-): SwarmHandlerResult {
+export function keepExpiredDroneOrder({ order }: State, { config }: EventOf<'expiryTimeout'>): Result {
   const effects = [startTimer('expiry', config.orderEveryMs)]
   if (!order?.stoppedSilenceTimer || config.withoutOrders !== 'elect') return { effects }
   return {
@@ -196,41 +168,29 @@ export function keepExpiredDroneOrder(
   }
 }
 
-export const awaitDroneOrders = (
-  _member: SwarmMemberState,
-  { config }: SwarmEventOf<'expiryTimeout'>,
-): SwarmHandlerResult => ({
+export const awaitDroneOrders = (_member: State, { config }: EventOf<'expiryTimeout'>): Result => ({
   effects: [resetSilenceTimer(config)],
 })
 
-export function askControllerForOrders(
-  member: SwarmMemberState,
-  { config }: SwarmEventOf<'silenceTimeout'>,
-): SwarmHandlerResult {
+export function askControllerForOrders(member: State, { config }: EventOf<'silenceTimeout'>): Result {
   const { self, order } = member
   const knowsController = isDrone(member) && order !== null && order.from !== self
   return { effects: [resetSilenceTimer(config), ...(knowsController ? [send(order.from, { type: 'ready' })] : [])] }
 }
 
-export const canDroneActWithoutOrders = (member: SwarmMemberState, { config }: SwarmInputEvent): boolean =>
+export const canDroneActWithoutOrders = (member: State, { config }: SwarmInputEvent): boolean =>
   isDrone(member) && member.order !== null && config.withoutOrders === 'carry on'
 
-export const reportDroneStatus = (
-  { isActing }: SwarmMemberState,
-  { from, message }: SwarmEventOf<'request'>,
-): SwarmHandlerResult => ({
+export const reportDroneStatus = ({ isActing }: State, { from, message }: EventOf<'request'>): Result => ({
   effects: [send(from, { type: 'response', id: message.id, outcome: 'ok', value: isActing ? 'acts' : 'idle' })],
 })
 
 // Elections follow Raft (Ongaro & Ousterhout 2014, §5.2). There is no log, so the first candidate gets the vote.
 
-export const canStartSwarmElection = (member: SwarmMemberState, { config }: SwarmEventOf<'silenceTimeout'>): boolean =>
+export const canStartSwarmElection = (member: State, { config }: EventOf<'silenceTimeout'>): boolean =>
   isDrone(member) && config.withoutOrders === 'elect'
 
-export function startSwarmElection(
-  member: SwarmMemberState,
-  { mono, config }: SwarmEventOf<'silenceTimeout'>,
-): SwarmHandlerResult {
+export function startSwarmElection(member: State, { mono, config }: EventOf<'silenceTimeout'>): Result {
   const { self, disk, order, members, startedAt } = member
   const term = disk.term + 1
   return {
@@ -248,18 +208,12 @@ export function startSwarmElection(
   }
 }
 
-export function canDroneGrantVote(
-  { disk }: SwarmMemberState,
-  { from, message, config }: SwarmEventOf<'candidacy'>,
-): boolean {
+export function canDroneGrantVote({ disk }: State, { from, message, config }: EventOf<'candidacy'>): boolean {
   if (message.term !== disk.term) return message.term > disk.term
   return disk.vote === null || disk.vote === from || !config.rules['one-vote-per-term']
 }
 
-export function grantSwarmVote(
-  { disk }: SwarmMemberState,
-  { from, message, config }: SwarmEventOf<'candidacy'>,
-): SwarmHandlerResult {
+export function grantSwarmVote({ disk }: State, { from, message, config }: EventOf<'candidacy'>): Result {
   const { term } = message
   const { vote } = disk
   const isSecondVote = term === disk.term && vote !== null && vote !== from
@@ -273,41 +227,35 @@ export function grantSwarmVote(
   }
 }
 
-export function denyDroneVote(
-  { self, disk }: SwarmMemberState,
-  { from, message }: SwarmEventOf<'candidacy'>,
-): SwarmHandlerResult {
+export function denyDroneVote({ self, disk }: State, { from, message }: EventOf<'candidacy'>): Result {
   const { term, vote } = disk
   if (message.term < term) return { effects: [send(from, { type: 'newerTerm', term })] }
   return vote === self ? {} : { effects: [note('hasVoted', { candidate: from, vote: vote ?? '', term })] }
 }
 
-const isNewVote = ({ disk, supporters }: SwarmMemberState, { from, message }: SwarmEventOf<'vote'>): boolean =>
+const isNewVote = ({ disk, supporters }: State, { from, message }: EventOf<'vote'>): boolean =>
   message.term === disk.term && !supporters.includes(from)
 
 /** Returns the number of votes needed to win an election: a majority, or just 2 with `majority-of-all` off. */
-const getVotesNeeded = ({ members }: SwarmMemberState, config: DroneSwarmConfig): number =>
+const getVotesNeeded = ({ members }: State, config: DroneSwarmConfig): number =>
   majorityOf(config.rules['majority-of-all'] ? members.length : 2)
 
-export const isElectionWinningVote = (member: SwarmMemberState, event: SwarmEventOf<'vote'>): boolean =>
+export const isElectionWinningVote = (member: State, event: EventOf<'vote'>): boolean =>
   isNewVote(member, event) && member.supporters.length + 1 >= getVotesNeeded(member, event.config)
 
-export const countSwarmVote = (member: SwarmMemberState, event: SwarmEventOf<'vote'>): SwarmHandlerResult =>
+export const countSwarmVote = (member: State, event: EventOf<'vote'>): Result =>
   isNewVote(member, event) ? { patch: { supporters: [...member.supporters, event.from] } } : {}
 
-export function becomeSwarmController(member: SwarmMemberState, event: SwarmEventOf<'vote'>): SwarmHandlerResult {
+export function becomeSwarmController(member: State, event: EventOf<'vote'>): Result {
   const { patch, effects } = becomeController(member, event)
   const values = { votes: member.supporters.length + 1, size: member.members.length, term: member.disk.term }
   return { patch, effects: [...effects, note('wins', values)] }
 }
 
-export const isNewerSwarmTerm = ({ disk }: SwarmMemberState, { message }: SwarmEventOf<'newerTerm'>): boolean =>
+export const isNewerSwarmTerm = ({ disk }: State, { message }: EventOf<'newerTerm'>): boolean =>
   message.term > disk.term
 
-export function stepDownForNewerSwarmTerm(
-  member: SwarmMemberState,
-  { from, message, config }: SwarmEventOf<'newerTerm'>,
-): SwarmHandlerResult {
+export function stepDownForNewerSwarmTerm(member: State, { from, message, config }: EventOf<'newerTerm'>): Result {
   const { term } = message
   return {
     patch: { ...adoptTerm(member, term), supporters: [] },
@@ -316,5 +264,5 @@ export function stepDownForNewerSwarmTerm(
 }
 
 /** Moves to `term` and clears the vote, if `term` is newer. */
-const adoptTerm = ({ disk }: SwarmMemberState, term: number): Partial<SwarmMemberState> =>
+const adoptTerm = ({ disk }: State, term: number): Partial<State> =>
   term > disk.term ? { disk: { term, vote: null } } : {}

@@ -4,7 +4,7 @@ import { electionSpec } from './definitions.ts'
 import type {
   ElectionConfig,
   ElectionEvent,
-  ElectionEventOf,
+  ElectionEventOf as EventOf,
   ElectionHandlerResult as Result,
   ElectionNodeState as State,
   ElectionRingMessage,
@@ -17,7 +17,7 @@ const { note, send, stopTimer } = electionSpec
 const startDeadline = createDeadlineStarter(electionSpec)
 
 type Effects = NonNullable<Result['effects']>
-type OnElection = ElectionEventOf<'election'>
+type OnElection = EventOf<'election'>
 
 /** Returns the next node on the ring that is not suspected, or undefined if there is none. */
 export function findRingSuccessor({ self, members, suspects }: State): NodeId | undefined {
@@ -51,12 +51,12 @@ const withPatch = (patch: Partial<State>, result: Result): Result => ({
 
 export const isChangRoberts = ({ algorithm }: State): boolean => algorithm === 'chang-roberts'
 
-export const isElectCommand = (_node: State, { op }: ElectionEventOf<'op'>): boolean => op.op === 'elect'
+export const isElectCommand = (_node: State, { op }: EventOf<'op'>): boolean => op.op === 'elect'
 
 export const isLargerCandidateId = (node: State, { message, config }: OnElection): boolean =>
   message.id > getElectionIdInUse(node, config)
 
-export const isOwnCandidateId = (node: State, { message, config }: ElectionEventOf<'election' | 'elected'>): boolean =>
+export const isOwnCandidateId = (node: State, { message, config }: EventOf<'election' | 'elected'>): boolean =>
   message.id === getElectionIdInUse(node, config)
 
 export const isAloneOnRing = (node: State): boolean => findRingSuccessor(node) === undefined
@@ -65,10 +65,10 @@ export const joinRingElection = (node: State, { config }: ElectionEvent): Result
   patch: { id: getElectionIdInUse(node, config), elected: null },
 })
 
-export const startRingElection = (node: State, { config }: ElectionEventOf<'op'>): Result =>
+export const startRingElection = (node: State, { config }: EventOf<'op'>): Result =>
   sendToSuccessor(node, [{ type: 'election', id: node.id }], config, note('startsRing', { id: node.id }))
 
-export const rejectRingElectionCommand = (node: State, event: ElectionEventOf<'op'>): Result => ({
+export const rejectRingElectionCommand = (node: State, event: EventOf<'op'>): Result => ({
   effects: [note(isElectCommand(node, event) ? 'alreadyElecting' : 'ringHasNoDetector')],
 })
 
@@ -96,20 +96,20 @@ export const electSelfOnEmptyRing = ({ id }: State): Result => ({
 
 // Announcement
 
-export const recordRingLeader = (node: State, { message, config }: ElectionEventOf<'elected'>): Result =>
+export const recordRingLeader = (node: State, { message, config }: EventOf<'elected'>): Result =>
   withPatch({ elected: message.id }, sendToSuccessor(node, [message], config, note('learnsLeader', { id: message.id })))
 
-export const endLeaderAnnouncement = (_node: State, { message: { id } }: ElectionEventOf<'elected'>): Result => ({
+export const endLeaderAnnouncement = (_node: State, { message: { id } }: EventOf<'elected'>): Result => ({
   effects: [note('announcementReturns', { id })],
 })
 
 // Crashed successors. The paper assumes that no node crashes.
 
-export const ackRingMessage = (_node: State, { from, config }: ElectionEventOf<'election' | 'elected'>): Result =>
+export const ackRingMessage = (_node: State, { from, config }: EventOf<'election' | 'elected'>): Result =>
   config.skipCrashed ? { effects: [send(from, { type: 'ack' })] } : {}
 
 /** Records an ACK. A late one does not end a suspicion, or a slow link would duplicate a message in every round. */
-export function recordRingAck({ unacknowledged }: State, { from, config }: ElectionEventOf<'ack'>): Result {
+export function recordRingAck({ unacknowledged }: State, { from, config }: EventOf<'ack'>): Result {
   const index = unacknowledged.findIndex(({ to }) => to === from)
   if (index < 0) return {}
   return {
@@ -127,12 +127,10 @@ const getUnacknowledged = ({ unacknowledged }: State) => unacknowledged.map(({ m
 const findOverdueId = (node: State): number | undefined =>
   findSuspectedId(node, [node.unacknowledged[0]?.to ?? ''], getUnacknowledged(node))
 
-export const carriesSuspectedId = (
-  node: State,
-  { message, config }: ElectionEventOf<'election' | 'elected'>,
-): boolean => config.discardSuspected && findSuspectedId(node, node.suspects, [message]) !== undefined
+export const carriesSuspectedId = (node: State, { message, config }: EventOf<'election' | 'elected'>): boolean =>
+  config.discardSuspected && findSuspectedId(node, node.suspects, [message]) !== undefined
 
-export const isCandidateUnresponsive = (node: State, { config }: ElectionEventOf<'ackTimeout'>): boolean =>
+export const isCandidateUnresponsive = (node: State, { config }: EventOf<'ackTimeout'>): boolean =>
   config.discardSuspected && findOverdueId(node) !== undefined
 
 export const isRestartedElection = (_node: State, { message }: OnElection): boolean => message.isRestart === true
@@ -154,23 +152,21 @@ function restart(node: State, discardedId: number, config: ElectionConfig): Resu
   )
 }
 
-export const skipCrashedSuccessor = (node: State, { config }: ElectionEventOf<'ackTimeout'>): Result =>
+export const skipCrashedSuccessor = (node: State, { config }: EventOf<'ackTimeout'>): Result =>
   skip(node, config, (skipping) => sendToSuccessor(skipping, getUnacknowledged(node), config))
 
-export const skipAndRestartElection = (node: State, { config }: ElectionEventOf<'ackTimeout'>): Result =>
+export const skipAndRestartElection = (node: State, { config }: EventOf<'ackTimeout'>): Result =>
   skip(node, config, (skipping) => restart(skipping, findOverdueId(node) ?? 0, config))
 
-export const discardAndRestartElection = (
-  node: State,
-  { message, config }: ElectionEventOf<'election' | 'elected'>,
-): Result => restart(node, message.id, config)
+export const discardAndRestartElection = (node: State, { message, config }: EventOf<'election' | 'elected'>): Result =>
+  restart(node, message.id, config)
 
-export const rejoinRing = ({ self, members, hasCrashed }: State, { config }: ElectionEventOf<'start'>): Result =>
+export const rejoinRing = ({ self, members, hasCrashed }: State, { config }: EventOf<'start'>): Result =>
   hasCrashed && config.skipCrashed
     ? { effects: members.flatMap(({ node }) => (node === self ? [] : send(node, { type: 'rejoin' }))) }
     : {}
 
-export const readmitRejoinedNode = ({ suspects }: State, { from }: ElectionEventOf<'rejoin'>): Result =>
+export const readmitRejoinedNode = ({ suspects }: State, { from }: EventOf<'rejoin'>): Result =>
   suspects.includes(from)
     ? {
         patch: { suspects: suspects.filter((suspect) => suspect !== from) },

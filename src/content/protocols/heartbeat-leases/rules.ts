@@ -5,10 +5,10 @@ import { updateArrivalWindow, getSuspicionDeadlines, getOverduePeers } from './f
 import { heartbeatLeasesSpec } from './definitions.ts'
 import type {
   HeartbeatConfig,
-  HeartbeatHandlerResult,
+  HeartbeatHandlerResult as Result,
   HeartbeatInputEvent,
-  HeartbeatState,
-  HeartbeatEventOf,
+  HeartbeatState as State,
+  HeartbeatEventOf as EventOf,
   TaskAssignment,
   LeasedTaskOwners,
   MonitoredPeer,
@@ -16,26 +16,23 @@ import type {
 
 const { note, send, startTimer, startTimerUntil, stopTimer } = heartbeatLeasesSpec
 
-export const isAllToAllMonitoring = (_node: HeartbeatState, { config }: HeartbeatInputEvent): boolean =>
+export const isAllToAllMonitoring = (_node: State, { config }: HeartbeatInputEvent): boolean =>
   config.watch === 'everyone'
 
-export const isHeartbeatMonitor = ({ self, members }: HeartbeatState): boolean => members[0] === self
+export const isHeartbeatMonitor = ({ self, members }: State): boolean => members[0] === self
 
 // Failure detection
 
-type Peers = HeartbeatState['peers']
+type Peers = State['peers']
 
 const sendHeartbeat = (to: NodeId, mono: Micros): EngineEffect => send(to, { type: 'beat', askedAt: mono })
 
-export const broadcastHeartbeat = (
-  state: HeartbeatState,
-  { mono, config }: HeartbeatInputEvent,
-): HeartbeatHandlerResult => ({
+export const broadcastHeartbeat = (state: State, { mono, config }: HeartbeatInputEvent): Result => ({
   effects: [...getOtherMembers(state).map((id) => sendHeartbeat(id, mono)), startTimer('beat', config.beatMs)],
 })
 
 /** Starts the failure detector, treating every peer as if it had just sent a heartbeat. */
-export function startFailureDetector(state: HeartbeatState, event: HeartbeatEventOf<'start'>): HeartbeatHandlerResult {
+export function startFailureDetector(state: State, event: EventOf<'start'>): Result {
   const { mono } = event
   const initial: MonitoredPeer = { status: 'trusted', lastHeartbeatAt: mono, via: null, probedAt: mono }
   const peers: Peers = Object.fromEntries(getOtherMembers(state).map((id) => [id, initial]))
@@ -49,12 +46,7 @@ function resetTimer(timer: 'silence' | 'probe', peers: Peers, { mono, config }: 
 }
 
 /** Records a direct heartbeat or, if `via` is set, a successful indirect probe. */
-function markAlive(
-  state: HeartbeatState,
-  id: NodeId,
-  via: NodeId | null,
-  event: HeartbeatInputEvent,
-): Required<HeartbeatHandlerResult> {
+function markAlive(state: State, id: NodeId, via: NodeId | null, event: HeartbeatInputEvent): Required<Result> {
   const { mono } = event
   const previous = state.peers[id]
   const peers: Peers = {
@@ -71,15 +63,11 @@ function markAlive(
   return { patch: { peers }, effects: [...notes, resetTimer('silence', peers, event)] }
 }
 
-export const markSenderAlive = (state: HeartbeatState, event: HeartbeatEventOf<'beat'>): HeartbeatHandlerResult =>
+export const markSenderAlive = (state: State, event: EventOf<'beat'>): Result =>
   markAlive(state, event.from, null, event)
 
 /** Declares the peers dead. The detector cannot distinguish a crash from a pause or a network fault. */
-function declareDead(
-  state: HeartbeatState,
-  ids: readonly NodeId[],
-  event: HeartbeatInputEvent,
-): Required<HeartbeatHandlerResult> {
+function declareDead(state: State, ids: readonly NodeId[], event: HeartbeatInputEvent): Required<Result> {
   const peers = { ...state.peers }
   const notes: EngineEffect[] = []
   for (const id of ids) {
@@ -95,25 +83,18 @@ function declareDead(
 
 // Indirect probes (SWIM, Das et al. 2002, §3.1)
 
-export function suspectOverduePeers(
-  state: HeartbeatState,
-  event: HeartbeatEventOf<'silenceTimeout'>,
-): HeartbeatHandlerResult {
+export function suspectOverduePeers(state: State, event: EventOf<'silenceTimeout'>): Result {
   const silent = getOverduePeers(state, 'trusted', event)
   return canProbe(state, event.config) ? probeIndirectly(state, silent, event) : declareDead(state, silent, event)
 }
 
-const canProbe = (state: HeartbeatState, { helpers }: HeartbeatConfig): boolean =>
+const canProbe = (state: State, { helpers }: HeartbeatConfig): boolean =>
   helpers > 0 && getTrustedPeers(state).length > 1
 
-const getTrustedPeers = ({ peers }: HeartbeatState): readonly NodeId[] =>
+const getTrustedPeers = ({ peers }: State): readonly NodeId[] =>
   Object.entries(peers).flatMap(([id, peer]) => (peer.status === 'trusted' ? [id] : []))
 
-function probeIndirectly(
-  state: HeartbeatState,
-  silent: readonly NodeId[],
-  event: HeartbeatInputEvent,
-): HeartbeatHandlerResult {
+function probeIndirectly(state: State, silent: readonly NodeId[], event: HeartbeatInputEvent): Result {
   const { mono, config } = event
   const random = event.random()
   const helpers = getTrustedPeers(state)
@@ -137,31 +118,22 @@ function probeIndirectly(
   }
 }
 
-const countProbeMessage = ({ probeCount }: HeartbeatState, effect: EngineEffect): HeartbeatHandlerResult => ({
+const countProbeMessage = ({ probeCount }: State, effect: EngineEffect): Result => ({
   patch: { probeCount: probeCount + 1 },
   effects: [effect],
 })
 
-export const relayIndirectProbe = (
-  state: HeartbeatState,
-  { from, message }: HeartbeatEventOf<'probe'>,
-): HeartbeatHandlerResult => countProbeMessage(state, send(message.target, { type: 'ping', asker: from }))
+export const relayIndirectProbe = (state: State, { from, message }: EventOf<'probe'>): Result =>
+  countProbeMessage(state, send(message.target, { type: 'ping', asker: from }))
 
-export const handleHeartbeatProbePing = (
-  state: HeartbeatState,
-  { from, message }: HeartbeatEventOf<'ping'>,
-): HeartbeatHandlerResult => countProbeMessage(state, send(from, { type: 'pong', asker: message.asker }))
+export const handleHeartbeatProbePing = (state: State, { from, message }: EventOf<'ping'>): Result =>
+  countProbeMessage(state, send(from, { type: 'pong', asker: message.asker }))
 
-export const relayPongToProber = (
-  state: HeartbeatState,
-  { from, message }: HeartbeatEventOf<'pong'>,
-): HeartbeatHandlerResult => countProbeMessage(state, send(message.asker, { type: 'reached', target: from }))
+export const relayPongToProber = (state: State, { from, message }: EventOf<'pong'>): Result =>
+  countProbeMessage(state, send(message.asker, { type: 'reached', target: from }))
 
 /** Marks a suspected peer as alive because another node reached it, and routes requests through that node. */
-export function handleIndirectProbeSuccess(
-  state: HeartbeatState,
-  event: HeartbeatEventOf<'reached'>,
-): HeartbeatHandlerResult {
+export function handleIndirectProbeSuccess(state: State, event: EventOf<'reached'>): Result {
   const { from, message } = event
   const { target } = message
   if (state.peers[target]?.status !== 'probed') return {}
@@ -170,17 +142,14 @@ export function handleIndirectProbeSuccess(
   return { patch, effects: [reached, ...effects, resetTimer('probe', patch.peers ?? state.peers, event)] }
 }
 
-export function handleHeartbeatProbeTimeout(
-  state: HeartbeatState,
-  event: HeartbeatEventOf<'probeTimeout'>,
-): HeartbeatHandlerResult {
+export function handleHeartbeatProbeTimeout(state: State, event: EventOf<'probeTimeout'>): Result {
   const { patch, effects } = declareDead(state, getOverduePeers(state, 'probed', event), event)
   return { patch, effects: [...effects, resetTimer('probe', patch.peers ?? state.peers, event)] }
 }
 
 // Monitor: assigns tasks and grants leases
 
-export function startHeartbeatMonitor(state: HeartbeatState, event: HeartbeatEventOf<'start'>): HeartbeatHandlerResult {
+export function startHeartbeatMonitor(state: State, event: EventOf<'start'>): Result {
   const { mono, config } = event
   const workers = getOtherMembers(state)
   const detector = startFailureDetector(state, event)
@@ -198,10 +167,10 @@ const assignRoundRobin = (workers: readonly NodeId[], tasks: number): LeasedTask
     ]),
   )
 
-const ownersOf = ({ disk }: HeartbeatState): LeasedTaskOwners => disk ?? {}
+const ownersOf = ({ disk }: State): LeasedTaskOwners => disk ?? {}
 
 /** Responds to a worker's heartbeat with a lease on its tasks. */
-export function grantWorkerTaskLease(state: HeartbeatState, event: HeartbeatEventOf<'beat'>): HeartbeatHandlerResult {
+export function grantWorkerTaskLease(state: State, event: EventOf<'beat'>): Result {
   const { from, message, mono } = event
   const { patch, effects } = markAlive(state, from, null, event)
   const loans = Object.entries(ownersOf(state)).flatMap(([task, { node, term }]) =>
@@ -213,29 +182,22 @@ export function grantWorkerTaskLease(state: HeartbeatState, event: HeartbeatEven
   }
 }
 
-export function dropOverdueWorkers(
-  state: HeartbeatState,
-  event: HeartbeatEventOf<'silenceTimeout'>,
-): HeartbeatHandlerResult {
+export function dropOverdueWorkers(state: State, event: EventOf<'silenceTimeout'>): Result {
   const { mono, config } = event
   const { patch, effects } = declareDead(state, getOverduePeers(state, 'trusted', event), event)
   return { patch, effects: [...effects, ...scheduleHandover({ ...state, ...patch }, mono, config)] }
 }
 
 /** Returns when a worker's tasks may be reassigned: once its lease has expired, plus a margin for clock drift. */
-export function getTaskReassignmentTime(
-  { grantedAt }: HeartbeatState,
-  worker: NodeId,
-  config: HeartbeatConfig,
-): Micros {
+export function getTaskReassignmentTime({ grantedAt }: State, worker: NodeId, config: HeartbeatConfig): Micros {
   if (!config.rules['leases']) return 0
   const durationUs = Math.ceil((msToMicros(config.leaseMs) * (100 + config.clockMarginPct)) / 100)
   return (grantedAt[worker] ?? 0) + durationUs
 }
 
-const isDropped = ({ peers }: HeartbeatState, id: NodeId): boolean => peers[id]?.status === 'dropped'
+const isDropped = ({ peers }: State, id: NodeId): boolean => peers[id]?.status === 'dropped'
 
-function scheduleHandover(state: HeartbeatState, mono: Micros, config: HeartbeatConfig): readonly EngineEffect[] {
+function scheduleHandover(state: State, mono: Micros, config: HeartbeatConfig): readonly EngineEffect[] {
   const times = Object.values(ownersOf(state)).flatMap(({ node }) =>
     isDropped(state, node) ? [getTaskReassignmentTime(state, node, config)] : [],
   )
@@ -243,10 +205,7 @@ function scheduleHandover(state: HeartbeatState, mono: Micros, config: Heartbeat
 }
 
 /** Moves tasks from dead workers whose leases have expired to the least loaded live workers, or retries later. */
-export function reassignDeadWorkerTasks(
-  state: HeartbeatState,
-  { mono, config }: HeartbeatEventOf<'handoverTimeout'>,
-): HeartbeatHandlerResult {
+export function reassignDeadWorkerTasks(state: State, { mono, config }: EventOf<'handoverTimeout'>): Result {
   const owners = { ...ownersOf(state) }
   const notes: EngineEffect[] = []
   const invited = new Set<NodeId>()
@@ -264,25 +223,19 @@ export function reassignDeadWorkerTasks(
   return { patch, effects: [...notes, ...invites, ...scheduleHandover({ ...state, ...patch }, mono, config)] }
 }
 
-function findLeastLoaded(state: HeartbeatState, owners: LeasedTaskOwners): NodeId | undefined {
+function findLeastLoaded(state: State, owners: LeasedTaskOwners): NodeId | undefined {
   const countTasks = (id: NodeId): number => Object.values(owners).filter(({ node }) => node === id).length
   return getTrustedPeers(state).toSorted((a, b) => countTasks(a) - countTasks(b))[0]
 }
 
 // Worker: renews its lease and works on its tasks
 
-export const requestWorkerTaskLease = (
-  state: HeartbeatState,
-  { mono, config }: HeartbeatInputEvent,
-): HeartbeatHandlerResult => ({
+export const requestWorkerTaskLease = (state: State, { mono, config }: HeartbeatInputEvent): Result => ({
   effects: [sendHeartbeat(state.members[0] ?? state.self, mono), startTimer('beat', config.beatMs)],
 })
 
 /** Accepts a lease, unless the grant was overtaken by a newer one or expired in flight. */
-export function acceptLeaseGrant(
-  state: HeartbeatState,
-  { message, mono, config }: HeartbeatEventOf<'grant'>,
-): HeartbeatHandlerResult {
+export function acceptLeaseGrant(state: State, { message, mono, config }: EventOf<'grant'>): Result {
   const { askedAt: requestedAt, loans: assignments } = message
   const since = config.rules['count-from-request'] ? requestedAt : mono
   const expiresAt = since + msToMicros(config.leaseMs)
@@ -307,20 +260,17 @@ function updateWorkTimer(total: number, added: number, { workMs }: HeartbeatConf
   return added === 0 ? [] : [startTimer('work', workMs)]
 }
 
-function recordWork({ work }: HeartbeatState, assignments: readonly TaskAssignment[]): HeartbeatState['work'] {
+function recordWork({ work }: State, assignments: readonly TaskAssignment[]): State['work'] {
   const done = { ...work }
   for (const { task, term } of assignments) done[task] = { pieces: (work[task]?.pieces ?? 0) + 1, term }
   return done
 }
 
-const isLeaseExpired = ({ lease }: HeartbeatState, mono: Micros, config: HeartbeatConfig): boolean =>
+const isLeaseExpired = ({ lease }: State, mono: Micros, config: HeartbeatConfig): boolean =>
   lease !== null && mono >= lease.expiresAt && config.rules['leases']
 
 /** Does one unit of work on each of a worker's tasks, or stops if its lease has expired. */
-export function workOnLeasedTasks(
-  state: HeartbeatState,
-  event: HeartbeatEventOf<'workTimeout'>,
-): HeartbeatHandlerResult {
+export function workOnLeasedTasks(state: State, event: EventOf<'workTimeout'>): Result {
   const { mono, config } = event
   const { lease } = state
   if (!lease || lease.assignments.length === 0) return {}
@@ -329,16 +279,13 @@ export function workOnLeasedTasks(
 }
 
 /** Stops working if the lease has expired. Restarts the timer if it fired early. */
-export function handleLeaseTimeout(
-  state: HeartbeatState,
-  { mono, config }: HeartbeatEventOf<'leaseTimeout'>,
-): HeartbeatHandlerResult {
+export function handleLeaseTimeout(state: State, { mono, config }: EventOf<'leaseTimeout'>): Result {
   if (isLeaseExpired(state, mono, config)) return stopWork(state)
   const { expiresAt = 0 } = state.lease ?? {}
   return expiresAt > mono ? { effects: [startTimerUntil('lease', expiresAt, mono)] } : {}
 }
 
-const stopWork = ({ lease }: HeartbeatState): HeartbeatHandlerResult => ({
+const stopWork = ({ lease }: State): Result => ({
   patch: { lease: lease && { ...lease, assignments: [] } },
   effects: [stopTimer('work'), ...(lease?.assignments ?? []).map(({ task }) => note('leaseOver', { task }))],
 })
@@ -351,10 +298,7 @@ export function getKeyOwner(key: string, members: readonly NodeId[]): NodeId {
   return members[(hashId(key) >>> 0) % members.length] ?? key
 }
 
-export function routeToKeyOwner(
-  state: HeartbeatState,
-  { from, message }: HeartbeatEventOf<'request'>,
-): HeartbeatHandlerResult {
+export function routeToKeyOwner(state: State, { from, message }: EventOf<'request'>): Result {
   const { id, key = '' } = message
   const owner = getKeyOwner(key, state.members)
   if (owner === state.self) return { effects: [send(from, { type: 'response', id, outcome: 'ok', value: owner })] }
@@ -367,10 +311,7 @@ export function routeToKeyOwner(
   return { effects: [send(next, { type: 'forward', id, owner, path: [from, state.self] })] }
 }
 
-export function handleForwardedRequest(
-  state: HeartbeatState,
-  { message }: HeartbeatEventOf<'forward'>,
-): HeartbeatHandlerResult {
+export function handleForwardedRequest(state: State, { message }: EventOf<'forward'>): Result {
   const { id, owner, path } = message
   if (owner !== state.self) return { effects: [send(owner, { ...message, path: [...path, state.self] })] }
   return { effects: [sendAnswer(path, id, owner)] }
@@ -382,10 +323,7 @@ function sendAnswer(path: readonly NodeId[], id: string, value: NodeId): EngineE
   return send(next, { type: 'answer', id, value, path: path.slice(0, -1) })
 }
 
-export function relayAnswerToClient(
-  _state: HeartbeatState,
-  { message }: HeartbeatEventOf<'answer'>,
-): HeartbeatHandlerResult {
+export function relayAnswerToClient(_state: State, { message }: EventOf<'answer'>): Result {
   const { id, value, path } = message
   const [client, ...nodes] = path
   if (client === undefined) return {}

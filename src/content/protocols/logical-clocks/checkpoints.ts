@@ -2,12 +2,12 @@ import type { EngineEffect, NodeId } from '../../../core/engine/protocol.ts'
 import { INITIAL_CHECKPOINT, logicalClocksSpec } from './definitions.ts'
 import type {
   LogicalClocksConfig,
-  LogicalClocksEventOf,
+  LogicalClocksEventOf as EventOf,
   LogicalClocksMessage,
   ProcessCheckpoint,
   ProcessDisk,
-  ProcessHandlerResult,
-  ClockProcessState,
+  ProcessHandlerResult as Result,
+  ClockProcessState as State,
   RolledBackEventRange,
 } from './definitions.ts'
 
@@ -18,20 +18,17 @@ const { note, send } = logicalClocksSpec
 export const getLatestCheckpoint = ({ checkpoints }: ProcessDisk): ProcessCheckpoint =>
   checkpoints.at(-1) ?? INITIAL_CHECKPOINT
 
-const sendToOthers = ({ self, members }: ClockProcessState, message: LogicalClocksMessage): readonly EngineEffect[] =>
+const sendToOthers = ({ self, members }: State, message: LogicalClocksMessage): readonly EngineEffect[] =>
   members.flatMap((id) => (id === self ? [] : send(id, message)))
 
 const isInRanges = (ranges: readonly RolledBackEventRange[] | undefined, serial: number): boolean =>
   ranges?.some(([after, upTo]) => after < serial && serial <= upTo) ?? false
 
-const addCheckpoint = ({ disk }: ClockProcessState, number: number): Partial<ClockProcessState> => ({
+const addCheckpoint = ({ disk }: State, number: number): Partial<State> => ({
   disk: { ...disk, checkpoints: [...disk.checkpoints, { number, serial: disk.serial }] },
 })
 
-export function takeProcessCheckpoint(
-  process: ClockProcessState,
-  { config }: { readonly config: LogicalClocksConfig },
-): ProcessHandlerResult {
+export function takeProcessCheckpoint(process: State, { config }: { readonly config: LogicalClocksConfig }): Result {
   if (config.checkpointing === 'off') return { effects: [note('checkpointingOff')] }
   const number = getLatestCheckpoint(process.disk).number + 1
   const values = { checkpoint: `C${number}` }
@@ -45,15 +42,13 @@ export function takeProcessCheckpoint(
 }
 
 /** Returns true if the sender has a newer checkpoint. A message that overtakes a marker thus acts as that marker. */
-export const hasNewCheckpointNumber = (
-  { disk }: ClockProcessState,
-  { message }: LogicalClocksEventOf<'marker' | 'msg'>,
-): boolean => (message.checkpoint ?? 0) > getLatestCheckpoint(disk).number
+export const hasNewCheckpointNumber = ({ disk }: State, { message }: EventOf<'marker' | 'msg'>): boolean =>
+  (message.checkpoint ?? 0) > getLatestCheckpoint(disk).number
 
 export function joinCoordinatedCheckpoint(
-  process: ClockProcessState,
-  { from, message: { checkpoint = 0 } }: LogicalClocksEventOf<'marker' | 'msg'>,
-): ProcessHandlerResult {
+  process: State,
+  { from, message: { checkpoint = 0 } }: EventOf<'marker' | 'msg'>,
+): Result {
   return {
     patch: addCheckpoint(process, checkpoint),
     effects: [
@@ -63,15 +58,12 @@ export function joinCoordinatedCheckpoint(
   }
 }
 
-export const ignoreCheckpointMarker = (
-  { disk }: ClockProcessState,
-  { from }: LogicalClocksEventOf<'marker'>,
-): ProcessHandlerResult => ({
+export const ignoreCheckpointMarker = ({ disk }: State, { from }: EventOf<'marker'>): Result => ({
   effects: [note('hasCheckpoint', { from, checkpoint: `C${getLatestCheckpoint(disk).number}` }, 'routine')],
 })
 
 /** Restores `checkpoint`. Returns the new disk, the values for a note, and the announcements to the other processes. */
-function rollBack(process: ClockProcessState, checkpoint: ProcessCheckpoint, isRestart: boolean) {
+function rollBack(process: State, checkpoint: ProcessCheckpoint, isRestart: boolean) {
   const { self, disk } = process
   const names = disk.events.flatMap(({ name, serial }) => (serial > checkpoint.serial ? name : []))
   const range: RolledBackEventRange = [checkpoint.serial, disk.serial]
@@ -92,12 +84,10 @@ function rollBack(process: ClockProcessState, checkpoint: ProcessCheckpoint, isR
   }
 }
 
-export const mustRestoreCheckpoint = (
-  { isRestart }: ClockProcessState,
-  { config }: LogicalClocksEventOf<'start'>,
-): boolean => isRestart && config.checkpointing !== 'off'
+export const mustRestoreCheckpoint = ({ isRestart }: State, { config }: EventOf<'start'>): boolean =>
+  isRestart && config.checkpointing !== 'off'
 
-export function restoreLatestCheckpoint(process: ClockProcessState): ProcessHandlerResult {
+export function restoreLatestCheckpoint(process: State): Result {
   const { disk, values, sends } = rollBack(process, getLatestCheckpoint(process.disk), true)
   return { patch: { disk }, effects: [note('restores', values), ...sends] }
 }
@@ -106,10 +96,7 @@ export function restoreLatestCheckpoint(process: ClockProcessState): ProcessHand
 const findOrphanReceive = ({ events }: ProcessDisk, from: NodeId, undone: readonly RolledBackEventRange[]) =>
   events.find(({ received }) => received?.from === from && isInRanges(undone, received.serial))
 
-export function handleRollbackMessage(
-  process: ClockProcessState,
-  { from, message, config }: LogicalClocksEventOf<'rollback'>,
-): ProcessHandlerResult {
+export function handleRollbackMessage(process: State, { from, message, config }: EventOf<'rollback'>): Result {
   // A process's list only grows, so a shorter one was overtaken.
   const known = process.disk.undone[from] ?? []
   const ranges = message.undone.length > known.length ? message.undone : known
@@ -131,14 +118,9 @@ export function handleRollbackMessage(
   }
 }
 
-export const isSendRolledBack = (
-  { disk }: ClockProcessState,
-  { from, message }: LogicalClocksEventOf<'msg'>,
-): boolean => isInRanges(disk.undone[from], message.serial)
+export const isSendRolledBack = ({ disk }: State, { from, message }: EventOf<'msg'>): boolean =>
+  isInRanges(disk.undone[from], message.serial)
 
-export const discardRolledBackMessage = (
-  _: ClockProcessState,
-  { from, message }: LogicalClocksEventOf<'msg'>,
-): ProcessHandlerResult => ({
+export const discardRolledBackMessage = (_: State, { from, message }: EventOf<'msg'>): Result => ({
   effects: [note('discards', { from, message: message.name })],
 })

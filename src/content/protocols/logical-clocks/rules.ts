@@ -6,8 +6,8 @@ import type {
   LogicalClocksEventOf,
   LogicalTimestamp,
   ProcessEvent,
-  ProcessHandlerResult,
-  ClockProcessState,
+  ProcessHandlerResult as Result,
+  ClockProcessState as State,
 } from './definitions.ts'
 import { getAlphabeticEventName, DIAGRAM_CHECKPOINT_SYMBOL, type PlannedDiagramSend } from './parse-diagram.ts'
 import {
@@ -24,7 +24,7 @@ const { note, startTimerUntil } = logicalClocksSpec
 type Receipt = LogicalClocksEventOf<'msg'>
 
 /** Rule IR1: a process increments its clock for every event. */
-const increment = ({ self, members }: ClockProcessState, { lamport, vector }: LogicalTimestamp): LogicalTimestamp => ({
+const increment = ({ self, members }: State, { lamport, vector }: LogicalTimestamp): LogicalTimestamp => ({
   lamport: lamport + 1,
   vector: vector.map((entry, i) => (members[i] === self ? entry + 1 : entry)),
 })
@@ -36,12 +36,7 @@ const merge = ({ lamport, vector }: LogicalTimestamp, { message }: Receipt): Log
 })
 
 /** Shows how a receive got its timestamp: `max(0, 2) + 1 = 3`. */
-function formatCalculation(
-  process: ClockProcessState,
-  receipt: Receipt,
-  time: LogicalTimestamp,
-  ticks: boolean,
-): string {
+function formatCalculation(process: State, receipt: Receipt, time: LogicalTimestamp, ticks: boolean): string {
   const { disk, members, self } = process
   const { message, config } = receipt
   const format = (own: string, received: string, step: string, result: string) =>
@@ -66,7 +61,7 @@ function formatCalculation(
 }
 
 /** The processes take turns at the free names, so each can name its events and messages without asking the others. */
-const getFreeIndex = ({ self, members }: ClockProcessState, first: number, taken: number): number =>
+const getFreeIndex = ({ self, members }: State, first: number, taken: number): number =>
   first + taken * members.length + members.indexOf(self)
 
 interface NewEvent {
@@ -76,11 +71,7 @@ interface NewEvent {
   readonly receipt?: Receipt
 }
 
-function executeEvent(
-  process: ClockProcessState,
-  config: LogicalClocksConfig,
-  { name, sends = [], receipt }: NewEvent,
-): ProcessHandlerResult {
+function executeEvent(process: State, config: LogicalClocksConfig, { name, sends = [], receipt }: NewEvent): Result {
   const { disk } = process
   const event = name ?? getAlphabeticEventName(getFreeIndex(process, process.firstFree.event, disk.addedEvents))
   const ticks = !receipt || config.receiveTicks || sends.length > 0
@@ -127,14 +118,13 @@ function executeEvent(
 
 type Command = LogicalClocksEventOf<'op'>
 
-export const isSendCommand = (_: ClockProcessState, { op }: Command): boolean => op.op === 'send'
-export const isCheckpointCommand = (_: ClockProcessState, { op }: Command): boolean => op.op === 'checkpoint'
+export const isSendCommand = (_: State, { op }: Command): boolean => op.op === 'send'
+export const isCheckpointCommand = (_: State, { op }: Command): boolean => op.op === 'checkpoint'
 
-export const executeLocalEvent = (process: ClockProcessState, { config }: Command): ProcessHandlerResult =>
-  executeEvent(process, config, {})
+export const executeLocalEvent = (process: State, { config }: Command): Result => executeEvent(process, config, {})
 
 /** Sends a message to the process in the command's key, or else to the next process. */
-export function sendTimestampedMessage(process: ClockProcessState, { op, config }: Command): ProcessHandlerResult {
+export function sendTimestampedMessage(process: State, { op, config }: Command): Result {
   const { self, members, firstFree, disk } = process
   const to = op.key ?? members[(members.indexOf(self) + 1) % members.length] ?? self
   if (to === self || !members.includes(to)) return { effects: [note('noReceiver')] }
@@ -142,7 +132,7 @@ export function sendTimestampedMessage(process: ClockProcessState, { op, config 
   return executeEvent(process, config, { sends: [{ message, to }] })
 }
 
-export function receiveTimestampedMessage(process: ClockProcessState, receipt: Receipt): ProcessHandlerResult {
+export function receiveTimestampedMessage(process: State, receipt: Receipt): Result {
   const planned = process.planned.find(({ receives }) => receives === receipt.message.name)
   // A duplicate is a new event.
   const isFirst = planned && !process.disk.events.some(({ name }) => name === planned.name)
@@ -154,29 +144,20 @@ export function receiveTimestampedMessage(process: ClockProcessState, receipt: R
 
 // The typed diagram
 
-const findNextPlannedEvent = ({ planned, plannedUntilMs }: ClockProcessState) =>
+const findNextPlannedEvent = ({ planned, plannedUntilMs }: State) =>
   planned.find(({ atMs, receives }) => receives === undefined && atMs > plannedUntilMs)
 
 /** Skips the events whose time passed while the process was down. */
-export const skipEventsMissedWhileDown = (
-  _: ClockProcessState,
-  { mono }: { readonly mono: Micros },
-): ProcessHandlerResult => ({
+export const skipEventsMissedWhileDown = (_: State, { mono }: { readonly mono: Micros }): Result => ({
   patch: { plannedUntilMs: microsToMs(mono) },
 })
 
-export function scheduleNextDiagramEvent(
-  process: ClockProcessState,
-  { mono }: { readonly mono: Micros },
-): ProcessHandlerResult {
+export function scheduleNextDiagramEvent(process: State, { mono }: { readonly mono: Micros }): Result {
   const next = findNextPlannedEvent(process)
   return next ? { effects: [startTimerUntil('nextEvent', msToMicros(next.atMs), mono)] } : {}
 }
 
-export function executeDiagramEvent(
-  process: ClockProcessState,
-  timeout: LogicalClocksEventOf<'nextEventTimeout'>,
-): ProcessHandlerResult {
+export function executeDiagramEvent(process: State, timeout: LogicalClocksEventOf<'nextEventTimeout'>): Result {
   const next = findNextPlannedEvent(process)
   if (!next) return {}
   const result =

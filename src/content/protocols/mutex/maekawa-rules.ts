@@ -1,7 +1,7 @@
 import type { EngineEffect, NodeId } from '../../../core/engine/protocol.ts'
 import { mutexSpec } from './definitions.ts'
-import type { MutexConfig, MutexEvent, MutexEventOf, MutexHandlerResult } from './definitions.ts'
-import type { MutexMessage, MutexNodeState, MutexRequest } from './definitions.ts'
+import type { MutexConfig, MutexEvent, MutexEventOf, MutexHandlerResult as Result } from './definitions.ts'
+import type { MutexMessage, MutexNodeState as State, MutexRequest } from './definitions.ts'
 import { formatMutexRequest, formatNodeList, insertRequestByTimestamp, isOlderMutexRequest } from './requests.ts'
 import { getMaekawaVotingSet } from './setup.ts'
 
@@ -18,7 +18,7 @@ const { note, send } = mutexSpec
 
 type VotingEvent = MutexEventOf<'request' | 'grant' | 'release' | 'failed' | 'inquire' | 'relinquish'>
 
-export function requestMaekawaVotes(node: MutexNodeState, { config }: MutexEvent): MutexHandlerResult {
+export function requestMaekawaVotes(node: State, { config }: MutexEvent): Result {
   const votingSet = getMaekawaVotingSet(node.self, node.members, config)
   const request: MutexMessage = { type: 'request', ...(node.hasClock && { timestamp: node.clock }) }
   return handleOwnMessages(node, config, {
@@ -27,22 +27,20 @@ export function requestMaekawaVotes(node: MutexNodeState, { config }: MutexEvent
   })
 }
 
-export const hasAllMaekawaVotes = ({ permissions, votingSet }: MutexNodeState): boolean =>
+export const hasAllMaekawaVotes = ({ permissions, votingSet }: State): boolean =>
   permissions.length === votingSet.length
 
-export const releaseMaekawaVotes = (node: MutexNodeState, { config }: MutexEvent): MutexHandlerResult =>
+export const releaseMaekawaVotes = (node: State, { config }: MutexEvent): Result =>
   handleOwnMessages(node, config, {
     patch: { inquirers: [] },
     effects: node.votingSet.map((to) => send(to, { type: 'release' })),
   })
 
-export const handleMaekawaMessage = (
-  node: MutexNodeState,
-  { from, message, config }: VotingEvent,
-): MutexHandlerResult => handleOwnMessages(node, config, handleMessage(node, from, message, config))
+export const handleMaekawaMessage = (node: State, { from, message, config }: VotingEvent): Result =>
+  handleOwnMessages(node, config, handleMessage(node, from, message, config))
 
 /** Handles the messages that the node addresses to itself in the same step and in order, instead of sending them. */
-function handleOwnMessages(node: MutexNodeState, config: MutexConfig, first: MutexHandlerResult): MutexHandlerResult {
+function handleOwnMessages(node: State, config: MutexConfig, first: Result): Result {
   const patch = { ...first.patch }
   const pending = [...(first.effects ?? [])]
   const effects: EngineEffect[] = []
@@ -65,12 +63,7 @@ function referToItself(effect: EngineEffect, self: NodeId): EngineEffect {
   return { type: 'note', params: { ...effect.params, values: Object.fromEntries(values) } }
 }
 
-function handleMessage(
-  node: MutexNodeState,
-  from: NodeId,
-  message: MutexMessage,
-  config: MutexConfig,
-): MutexHandlerResult {
+function handleMessage(node: State, from: NodeId, message: MutexMessage, config: MutexConfig): Result {
   const { type } = message
   const { votedFor } = node
   const awaitsVote = node.request !== null && node.votingSet.includes(from) && !node.permissions.includes(from)
@@ -92,13 +85,13 @@ const voteFor = (request: MutexRequest, ...notes: readonly EngineEffect[]) => ({
   effects: [...notes, send(request.node, { type: 'grant' })],
 })
 
-function voteForHead([head, ...queue]: readonly MutexRequest[], cause: EngineEffect): MutexHandlerResult {
+function voteForHead([head, ...queue]: readonly MutexRequest[], cause: EngineEffect): Result {
   if (!head) return { patch: { votedFor: null }, effects: [cause] }
   const { patch, effects } = voteFor(head, cause, note('votesNext', { candidate: head.node }))
   return { patch: { ...patch, queue }, effects }
 }
 
-function onRequest(node: MutexNodeState, request: MutexRequest, config: MutexConfig): MutexHandlerResult {
+function onRequest(node: State, request: MutexRequest, config: MutexConfig): Result {
   const { votedFor } = node
   const candidate = request.node
   if (!votedFor) return voteFor(request, note('votes', { candidate }))
@@ -125,17 +118,17 @@ function onRequest(node: MutexNodeState, request: MutexRequest, config: MutexCon
 
 // The requester
 
-const onGrant = ({ permissions, failedAt, votingSet }: MutexNodeState, voter: NodeId): MutexHandlerResult => ({
+const onGrant = ({ permissions, failedAt, votingSet }: State, voter: NodeId): Result => ({
   patch: { permissions: [...permissions, voter], failedAt: failedAt.filter((id) => id !== voter) },
   effects: [note('getsVote', { voter, count: permissions.length + 1, needed: votingSet.length })],
 })
 
-function onFailed(node: MutexNodeState, voter: NodeId): MutexHandlerResult {
+function onFailed(node: State, voter: NodeId): Result {
   const { patch, effects } = relinquish({ ...node, failedAt: [...node.failedAt, voter] }, node.inquirers)
   return { patch, effects: [note('getsFailed', { voter }), ...effects] }
 }
 
-function onInquire(node: MutexNodeState, voter: NodeId): MutexHandlerResult {
+function onInquire(node: State, voter: NodeId): Result {
   // An INQUIRE can cross the RELEASE. Links are FIFO, so it then arrives before the voter's next GRANT.
   if (!node.permissions.includes(voter) || hasAllMaekawaVotes(node))
     return { effects: [note('answersWithRelease', { voter })] }
@@ -143,7 +136,7 @@ function onInquire(node: MutexNodeState, voter: NodeId): MutexHandlerResult {
   return { patch: { inquirers: [...node.inquirers, voter] }, effects: [note('keepsVote', { voter })] }
 }
 
-const relinquish = ({ permissions, failedAt }: MutexNodeState, voters: readonly NodeId[]) => ({
+const relinquish = ({ permissions, failedAt }: State, voters: readonly NodeId[]) => ({
   patch: {
     permissions: permissions.filter((id) => !voters.includes(id)),
     failedAt: [...failedAt, ...voters],

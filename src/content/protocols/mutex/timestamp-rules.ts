@@ -1,30 +1,33 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import { mutexSpec } from './definitions.ts'
-import type { MutexEvent, MutexEventOf, MutexHandlerResult, MutexNodeState, MutexRequest } from './definitions.ts'
+import type {
+  MutexEvent,
+  MutexEventOf as EventOf,
+  MutexHandlerResult as Result,
+  MutexNodeState as State,
+  MutexRequest,
+} from './definitions.ts'
 import { formatMutexRequest, insertRequestByTimestamp, isOlderMutexRequest } from './requests.ts'
 
 /** The two algorithms that ask every node. Every send and receive advances the clock; a multicast is one send. */
 
 const { note, send } = mutexSpec
 
-const getIncomingRequest = ({ from, message }: MutexEventOf<'request'>): MutexRequest => ({
+const getIncomingRequest = ({ from, message }: EventOf<'request'>): MutexRequest => ({
   node: from,
   timestamp: message.timestamp ?? 0,
 })
 
-export const multicastMutexRequest = ({ others, clock: timestamp }: MutexNodeState): MutexHandlerResult => ({
+export const multicastMutexRequest = ({ others, clock: timestamp }: State): Result => ({
   effects: [note('multicasts', { timestamp }), ...others.map((to) => send(to, { type: 'request', timestamp }))],
 })
 
 // Lamport, "Time, Clocks, and the Ordering of Events in a Distributed System", 1978
 
-export const enqueueOwnMutexRequest = (
-  { queue, request }: MutexNodeState,
-  { config }: MutexEvent,
-): MutexHandlerResult =>
+export const enqueueOwnMutexRequest = ({ queue, request }: State, { config }: MutexEvent): Result =>
   request ? { patch: { queue: insertRequestByTimestamp(queue, request, config.rules['tie-break']) } } : {}
 
-export function enqueueAndAckRequest(node: MutexNodeState, event: MutexEventOf<'request'>): MutexHandlerResult {
+export function enqueueAndAckRequest(node: State, event: EventOf<'request'>): Result {
   const request = getIncomingRequest(event)
   const queue = insertRequestByTimestamp(node.queue, request, event.config.rules['tie-break'])
   const clock = node.clock + 1
@@ -37,15 +40,12 @@ export function enqueueAndAckRequest(node: MutexNodeState, event: MutexEventOf<'
   }
 }
 
-export const receiveMutexAck = (_node: MutexNodeState, { from, message }: MutexEventOf<'ack'>): MutexHandlerResult => ({
+export const receiveMutexAck = (_node: State, { from, message }: EventOf<'ack'>): Result => ({
   effects: [note('getsAck', { from, timestamp: message.timestamp })],
 })
 
 /** Records the nodes that have sent any message, not only an ACK, later than the request in (timestamp, node) order. */
-export function recordLaterTimestamps(
-  { request, others, latest, permissions }: MutexNodeState,
-  { config }: MutexEvent,
-): MutexHandlerResult {
+export function recordLaterTimestamps({ request, others, latest, permissions }: State, { config }: MutexEvent): Result {
   if (!request) return {}
   const hasSentLater = (node: NodeId) =>
     isOlderMutexRequest(request, { node, timestamp: latest[node] ?? 0 }, config.rules['tie-break'])
@@ -53,30 +53,27 @@ export function recordLaterTimestamps(
   return later.length === permissions.length ? {} : { patch: { permissions: later } }
 }
 
-export const canEnterLamportMutex = (node: MutexNodeState): boolean =>
+export const canEnterLamportMutex = (node: State): boolean =>
   node.queue[0]?.node === node.self && hasAllMutexReplies(node)
 
-export const noteLamportMutexEntry = ({ request }: MutexNodeState): MutexHandlerResult => ({
+export const noteLamportMutexEntry = ({ request }: State): Result => ({
   effects: request ? [note('isFirst', { request: formatMutexRequest(request) })] : [],
 })
 
-export const multicastMutexRelease = ({ self, others, queue, clock }: MutexNodeState): MutexHandlerResult => ({
+export const multicastMutexRelease = ({ self, others, queue, clock }: State): Result => ({
   patch: { queue: queue.filter(({ node }) => node !== self), clock: clock + 1 },
   effects: others.map((to) => send(to, { type: 'release', timestamp: clock + 1 })),
 })
 
 /** Keeps a newer request of the same node, which can overtake the RELEASE if the links are not FIFO. */
-export const dequeueReleasedRequest = (
-  { queue }: MutexNodeState,
-  { from, message }: MutexEventOf<'release'>,
-): MutexHandlerResult => ({
+export const dequeueReleasedRequest = ({ queue }: State, { from, message }: EventOf<'release'>): Result => ({
   patch: { queue: queue.filter(({ node, timestamp }) => node !== from || timestamp > (message.timestamp ?? 0)) },
   effects: [note('dequeues', { from })],
 })
 
 // Ricart and Agrawala, "An Optimal Algorithm for Mutual Exclusion in Computer Networks", 1981
 
-export const isOwnRequestOlder = ({ request }: MutexNodeState, event: MutexEventOf<'request'>): boolean =>
+export const isOwnRequestOlder = ({ request }: State, event: EventOf<'request'>): boolean =>
   request !== null && isOlderMutexRequest(request, getIncomingRequest(event), event.config.rules['tie-break'])
 
 const describeRequests = (own: MutexRequest, other: MutexRequest) => ({
@@ -85,7 +82,7 @@ const describeRequests = (own: MutexRequest, other: MutexRequest) => ({
   request: formatMutexRequest(other),
 })
 
-export function sendMutexReply({ request, clock }: MutexNodeState, event: MutexEventOf<'request'>): MutexHandlerResult {
+export function sendMutexReply({ request, clock }: State, event: EventOf<'request'>): Result {
   const other = getIncomingRequest(event)
   return {
     patch: { clock: clock + 1 },
@@ -96,7 +93,7 @@ export function sendMutexReply({ request, clock }: MutexNodeState, event: MutexE
   }
 }
 
-export function deferMutexReply(node: MutexNodeState, event: MutexEventOf<'request'>): MutexHandlerResult {
+export function deferMutexReply(node: State, event: EventOf<'request'>): Result {
   const other = getIncomingRequest(event)
   return {
     patch: { queue: [...node.queue, other] },
@@ -108,23 +105,17 @@ export function deferMutexReply(node: MutexNodeState, event: MutexEventOf<'reque
   }
 }
 
-export const isNewMutexReply = (
-  { request, permissions }: MutexNodeState,
-  { from, message }: MutexEventOf<'reply'>,
-): boolean => message.request === request?.timestamp && !permissions.includes(from)
+export const isNewMutexReply = ({ request, permissions }: State, { from, message }: EventOf<'reply'>): boolean =>
+  message.request === request?.timestamp && !permissions.includes(from)
 
-export const recordMutexReply = (
-  { permissions, others }: MutexNodeState,
-  { from }: MutexEventOf<'reply'>,
-): MutexHandlerResult => ({
+export const recordMutexReply = ({ permissions, others }: State, { from }: EventOf<'reply'>): Result => ({
   patch: { permissions: [...permissions, from] },
   effects: [note('getsReply', { from, count: permissions.length + 1, needed: others.length })],
 })
 
-export const hasAllMutexReplies = ({ permissions, others }: MutexNodeState): boolean =>
-  permissions.length === others.length
+export const hasAllMutexReplies = ({ permissions, others }: State): boolean => permissions.length === others.length
 
-export function sendDeferredReplies({ queue, clock }: MutexNodeState): MutexHandlerResult {
+export function sendDeferredReplies({ queue, clock }: State): Result {
   if (queue.length === 0) return {}
   return {
     patch: { queue: [], clock: clock + 1 },

@@ -4,9 +4,9 @@ import { findHighestReportedProposal, getFirstProposalNumber, paxosSpec } from '
 import type {
   PaxosWaitingClient,
   PaxosConfig,
-  PaxosHandlerResult,
+  PaxosHandlerResult as Result,
   PaxosInputEvent,
-  PaxosEventOf,
+  PaxosEventOf as EventOf,
   PaxosMessage,
   PaxosProposal,
   PaxosServer,
@@ -19,27 +19,24 @@ const broadcast = (server: PaxosServer, message: PaxosMessage): readonly EngineE
 
 // Client requests
 
-const toWaitingClient = ({ from: client, message: { id } }: PaxosEventOf<'request'>): PaxosWaitingClient => ({
+const toWaitingClient = ({ from: client, message: { id } }: EventOf<'request'>): PaxosWaitingClient => ({
   client,
   id,
 })
 
-export const handleProposeRequest = (_server: PaxosServer, event: PaxosEventOf<'request'>): PaxosHandlerResult => ({
+export const handleProposeRequest = (_server: PaxosServer, event: EventOf<'request'>): Result => ({
   patch: { waitingClients: [toWaitingClient(event)], preferredValue: event.message.value ?? event.message.key ?? null },
 })
 
 /** Adds a client to the proposal in progress. All waiting clients get the same chosen value. */
-export const addClientToProposal = (
-  { waitingClients }: PaxosServer,
-  event: PaxosEventOf<'request'>,
-): PaxosHandlerResult => ({
+export const addClientToProposal = ({ waitingClients }: PaxosServer, event: EventOf<'request'>): Result => ({
   patch: { waitingClients: [...waitingClients.filter(({ id }) => id !== event.message.id), toWaitingClient(event)] },
 })
 
 const respond = ({ client, id }: PaxosWaitingClient, value: Value): EngineEffect =>
   send(client, { type: 'response', id, outcome: 'ok', value })
 
-export const respondWithChosenValue = ({ chosen }: PaxosServer, event: PaxosEventOf<'request'>): PaxosHandlerResult =>
+export const respondWithChosenValue = ({ chosen }: PaxosServer, event: EventOf<'request'>): Result =>
   chosen ? { effects: [respond(toWaitingClient(event), chosen.value)] } : {}
 
 // Phase 1 (§2.2)
@@ -61,7 +58,7 @@ function nextProposalNumber(server: PaxosServer): number {
  * Phase 1a: "A proposer selects a proposal number n and sends a prepare request with number n to a majority of
  * acceptors." Sends it to all of them, since some may be down. The proposer also makes the promise itself.
  */
-export function sendPaxosPrepare(server: PaxosServer, event: PaxosInputEvent): PaxosHandlerResult {
+export function sendPaxosPrepare(server: PaxosServer, event: PaxosInputEvent): Result {
   const { self, disk, preferredValue } = server
   const [min, max] = event.config.retryMs
   const n = nextProposalNumber(server)
@@ -86,10 +83,7 @@ export function sendPaxosPrepare(server: PaxosServer, event: PaxosInputEvent): P
  * it has already responded, then it responds to the request with a promise not to accept any more proposals numbered
  * less than n and with the highest-numbered proposal (if any) that it has accepted."
  */
-export function handlePrepare(
-  server: PaxosServer,
-  { from, message: { n }, config }: PaxosEventOf<'prepare'>,
-): PaxosHandlerResult {
+export function handlePrepare(server: PaxosServer, { from, message: { n }, config }: EventOf<'prepare'>): Result {
   const { disk, highestSeen } = server
   const { promised, accepted } = disk
   if (n < promised && config.rules['keep-promises']) return sendNack(from, n, promised)
@@ -103,16 +97,16 @@ export function handlePrepare(
 }
 
 /** Rejects a proposal: an acceptor "should probably inform the proposer, who should then abandon its proposal" (§2.4). */
-const sendNack = (from: NodeId, n: number, promised: number): PaxosHandlerResult => ({
+const sendNack = (from: NodeId, n: number, promised: number): Result => ({
   effects: [send(from, { type: 'refuse', n, promised }), note('refuses', { from, n, promised })],
 })
 
 const isForCurrentProposal = (
   { proposal }: PaxosServer,
-  { message }: PaxosEventOf<'promise' | 'accepted' | 'refuse'>,
+  { message }: EventOf<'promise' | 'accepted' | 'refuse'>,
 ): boolean => proposal?.n === message.n
 
-export function handlePromise(server: PaxosServer, event: PaxosEventOf<'promise'>): PaxosHandlerResult {
+export function handlePromise(server: PaxosServer, event: EventOf<'promise'>): Result {
   const { from, message } = event
   if (!isForCurrentProposal(server, event) || server.promises.some((response) => response.from === from)) return {}
   return { patch: { promises: [...server.promises, { from, accepted: message.accepted }] } }
@@ -131,7 +125,7 @@ export const hasPromiseQuorum = (server: PaxosServer, { config }: PaxosInputEven
  * where v is the value of the highest-numbered proposal among the responses, or is any value if the responses reported
  * no proposals."
  */
-export function sendAccept(server: PaxosServer, { config }: PaxosInputEvent): PaxosHandlerResult {
+export function sendAccept(server: PaxosServer, { config }: PaxosInputEvent): Result {
   const { proposal, preferredValue, disk, self } = server
   if (!proposal) return {}
   const { n } = proposal
@@ -171,8 +165,8 @@ function noteProposedValue(
  */
 export function handleAcceptRequest(
   server: PaxosServer,
-  { from, message: { proposal }, config }: PaxosEventOf<'accept'>,
-): PaxosHandlerResult {
+  { from, message: { proposal }, config }: EventOf<'accept'>,
+): Result {
   const { disk, highestSeen } = server
   const { n, value } = proposal
   const { promised } = disk
@@ -192,7 +186,7 @@ export function handleAcceptRequest(
   }
 }
 
-export function recordAcceptedReply(server: PaxosServer, event: PaxosEventOf<'accepted'>): PaxosHandlerResult {
+export function recordAcceptedReply(server: PaxosServer, event: EventOf<'accepted'>): Result {
   const { from } = event
   if (!isForCurrentProposal(server, event) || server.acceptedBy.includes(from)) return {}
   return { patch: { acceptedBy: [...server.acceptedBy, from] } }
@@ -202,16 +196,13 @@ export const hasAcceptQuorum = (server: PaxosServer, { config }: PaxosInputEvent
   server.acceptedBy.length >= quorumSize(server, config)
 
 /** Records the acceptor's promised number, so that the next proposal exceeds it. */
-export const handleProposalNack = (
-  { highestSeen }: PaxosServer,
-  { message }: PaxosEventOf<'refuse'>,
-): PaxosHandlerResult => ({
+export const handleProposalNack = ({ highestSeen }: PaxosServer, { message }: EventOf<'refuse'>): Result => ({
   patch: { highestSeen: Math.max(highestSeen, message.promised) },
 })
 
 // Learning a chosen value (§2.3)
 
-export function announceChosenValue(server: PaxosServer): PaxosHandlerResult {
+export function announceChosenValue(server: PaxosServer): Result {
   const { proposal, acceptedBy, members } = server
   if (!proposal) return {}
   const { n, value } = proposal
@@ -220,16 +211,13 @@ export function announceChosenValue(server: PaxosServer): PaxosHandlerResult {
   return { patch, effects: [...effects, ...broadcast(server, { type: 'chosen', value }), note('chosen', values)] }
 }
 
-export function learnChosenValue(
-  server: PaxosServer,
-  { from, message: { value } }: PaxosEventOf<'chosen'>,
-): PaxosHandlerResult {
+export function learnChosenValue(server: PaxosServer, { from, message: { value } }: EventOf<'chosen'>): Result {
   if (server.chosen) return {}
   const { patch, effects } = learnValue(server, value)
   return { patch, effects: [...effects, note('learns', { from, value: String(value) }, 'routine')] }
 }
 
-const learnValue = ({ waitingClients }: PaxosServer, value: Value): Required<PaxosHandlerResult> => ({
+const learnValue = ({ waitingClients }: PaxosServer, value: Value): Required<Result> => ({
   patch: { chosen: { value }, waitingClients: [], proposal: null },
   effects: [stopTimer('retry'), ...waitingClients.map((client) => respond(client, value))],
 })

@@ -1,5 +1,5 @@
 import { pbftSpec } from './definitions.ts'
-import type { PbftEvent, PbftEventOf, PbftHandlerResult, PbftReplicaState } from './definitions.ts'
+import type { PbftEvent, PbftEventOf, PbftHandlerResult as Result, PbftReplicaState } from './definitions.ts'
 import type { PbftCheckpointMessage, StableCheckpointProof } from './messages.ts'
 import {
   adoptStableCheckpoint,
@@ -23,7 +23,7 @@ const MAX_CHECKPOINTS_PER_SENDER = 3
 export const isCheckpointDue = ({ service: { seq }, snapshots, stable }: Replica, { config }: PbftEvent): boolean =>
   seq > stable.seq && seq % config.checkpointInterval === 0 && snapshots.at(-1)?.seq !== seq
 
-export function takePbftCheckpoint(replica: Replica): PbftHandlerResult {
+export function takePbftCheckpoint(replica: Replica): Result {
   const { self, service, snapshots, checkpoints } = replica
   const message = { type: 'checkpoint', seq: service.seq, digest: getPbftStateDigest(service), replica: self } as const
   return {
@@ -42,10 +42,7 @@ const collectProof = (
 })
 
 /** Logs a CHECKPOINT. A replica that is behind a quorum waits, because the messages it lacks may still be in flight. */
-export function recordCheckpointMessage(
-  replica: Replica,
-  { message, config }: PbftEventOf<'checkpoint'>,
-): PbftHandlerResult {
+export function recordCheckpointMessage(replica: Replica, { message, config }: PbftEventOf<'checkpoint'>): Result {
   const ofSender = replica.checkpoints.filter((other) => other.replica === message.replica)
   if (message.seq <= replica.stable.seq || ofSender.some(({ seq }) => seq === message.seq)) return {}
   const evicted = ofSender.at(-MAX_CHECKPOINTS_PER_SENDER)
@@ -68,23 +65,17 @@ function findNewProof(replica: Replica, { config }: PbftEvent): StableCheckpoint
 export const hasCheckpointQuorum = (replica: Replica, event: PbftEvent): boolean =>
   findNewProof(replica, event) !== undefined
 
-export const garbageCollectPbftLog = (replica: Replica, event: PbftEvent): PbftHandlerResult =>
+export const garbageCollectPbftLog = (replica: Replica, event: PbftEvent): Result =>
   adoptStableCheckpoint(replica, findNewProof(replica, event) ?? replica.stable, event.config)
 
 export const stateMatchesDigest = (_replica: Replica, { message }: PbftEventOf<'state'>): boolean =>
   getPbftStateDigest(message.state) === message.checkpoint.digest
 
-export const rejectTransferredState = (
-  _replica: Replica,
-  { from, message }: PbftEventOf<'state'>,
-): PbftHandlerResult => ({
+export const rejectTransferredState = (_replica: Replica, { from, message }: PbftEventOf<'state'>): Result => ({
   effects: [note('rejectsState', { from, seq: message.checkpoint.seq }, 'surprising')],
 })
 
-export function installTransferredState(
-  replica: Replica,
-  { from, message, config }: PbftEventOf<'state'>,
-): PbftHandlerResult {
+export function installTransferredState(replica: Replica, { from, message, config }: PbftEventOf<'state'>): Result {
   const { checkpoint, state } = message
   const lastExecuted = replica.service.seq
   const adopted = adoptStableCheckpoint(replica, checkpoint, config)

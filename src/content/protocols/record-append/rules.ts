@@ -1,29 +1,25 @@
 import { recordAppendSpec } from './definitions.ts'
 import type {
-  GfsHandlerResult,
+  GfsHandlerResult as Result,
   GfsRecord,
   GfsFileReplica,
-  GfsEventOf,
-  ChunkserverState,
+  GfsEventOf as EventOf,
+  ChunkserverState as State,
   PendingGfsAppend,
 } from './definitions.ts'
 
 const { note, send } = recordAppendSpec
 
-export const isPrimaryChunkserver = ({ self, members }: ChunkserverState): boolean => members[0] === self
-export const hasPendingAppends = ({ pending }: ChunkserverState): boolean => pending.length > 0
-export const hasNoPendingAppends = (server: ChunkserverState): boolean => !hasPendingAppends(server)
-export const isGfsReadRequest = (_server: ChunkserverState, { message }: GfsEventOf<'request'>): boolean =>
-  message.op === 'read'
+export const isPrimaryChunkserver = ({ self, members }: State): boolean => members[0] === self
+export const hasPendingAppends = ({ pending }: State): boolean => pending.length > 0
+export const hasNoPendingAppends = (server: State): boolean => !hasPendingAppends(server)
+export const isGfsReadRequest = (_server: State, { message }: EventOf<'request'>): boolean => message.op === 'read'
 
 /**
  * Appends a record at the next offset and forwards it to the secondaries (§3.3). The primary does not deduplicate:
  * every retry gets a new offset, and earlier attempts stay in the replicas that they reached.
  */
-export function handleRecordAppend(
-  server: ChunkserverState,
-  { from, message, config }: GfsEventOf<'request'>,
-): GfsHandlerResult {
+export function handleRecordAppend(server: State, { from, message, config }: EventOf<'request'>): Result {
   const { self, members, disk } = server
   const { id, value = null } = message
   const entry: GfsRecord = { id, value }
@@ -44,22 +40,19 @@ export function handleRecordAppend(
   }
 }
 
-export function handleSecondaryAck(
-  server: ChunkserverState,
-  { from, message: { place } }: GfsEventOf<'stored'>,
-): GfsHandlerResult {
+export function handleSecondaryAck(server: State, { from, message: { place } }: EventOf<'stored'>): Result {
   const record = server.pending.find((pending) => pending.offset === place)
   if (record === undefined) return {}
   return finishOrWait(server, { ...record, awaiting: record.awaiting.filter((other) => other !== from) })
 }
 
-const finishOrWait = (server: ChunkserverState, record: PendingGfsAppend): GfsHandlerResult =>
+const finishOrWait = (server: State, record: PendingGfsAppend): Result =>
   record.awaiting.length === 0
     ? acknowledge(server, record)
     : { patch: { pending: [...server.pending.filter(({ offset }) => offset !== record.offset), record] } }
 
 /** Acknowledges an append to its client, and drops other pending attempts for the same record. */
-function acknowledge(server: ChunkserverState, record: PendingGfsAppend): GfsHandlerResult {
+function acknowledge(server: State, record: PendingGfsAppend): Result {
   const { offset, id, client } = record
   const value = server.disk.file[offset - 1]?.value ?? null
   return {
@@ -71,18 +64,12 @@ function acknowledge(server: ChunkserverState, record: PendingGfsAppend): GfsHan
   }
 }
 
-export function redirectToGfsPrimary(
-  { members, self }: ChunkserverState,
-  { from, message }: GfsEventOf<'request'>,
-): GfsHandlerResult {
+export function redirectToGfsPrimary({ members, self }: State, { from, message }: EventOf<'request'>): Result {
   return { effects: [send(from, { type: 'redirect', id: message.id, leader: members[0] ?? self })] }
 }
 
 /** Writes a record at the offset chosen by the primary, leaving gaps for earlier records that have not arrived. */
-export function writeRecordAtOffset(
-  { disk }: ChunkserverState,
-  { from, message: { place, entry } }: GfsEventOf<'put'>,
-): GfsHandlerResult {
+export function writeRecordAtOffset({ disk }: State, { from, message: { place, entry } }: EventOf<'put'>): Result {
   const { file } = disk
   const ack = send(from, { type: 'stored', place })
   if (file[place - 1]) return { effects: [ack] }
@@ -94,10 +81,7 @@ export function writeRecordAtOffset(
   }
 }
 
-export function serveFileRead(
-  { disk: { file } }: ChunkserverState,
-  { from, message: { id } }: GfsEventOf<'request'>,
-): GfsHandlerResult {
+export function serveFileRead({ disk: { file } }: State, { from, message: { id } }: EventOf<'request'>): Result {
   const value = file.map((entry) => (entry === null ? '–' : String(entry.value))).join(' ')
   return { effects: [send(from, { type: 'response', id, outcome: 'ok', value, file })] }
 }

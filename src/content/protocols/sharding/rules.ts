@@ -3,26 +3,26 @@ import { getMigrationRoutes, nextShardMap, getShardForKey } from './placement/sh
 import { groupRowsByShard, countShardRows, applyRowWrite, type ShardRows } from './rows.ts'
 import { shardingSpec } from './definitions.ts'
 import type {
-  ShardHandlerResult,
+  ShardHandlerResult as Result,
   ShardDisk,
-  ShardEventOf,
-  ShardServerState,
+  ShardEventOf as EventOf,
+  ShardServerState as State,
   BlockedShardRequest,
 } from './definitions.ts'
 
 const { note, send, startTimer, stopTimer } = shardingSpec
 
 /** Writes the initial state to disk, so that a restart does not rebuild it from settings that changed since. */
-export const persistInitialDisk = ({ disk }: ShardServerState): ShardHandlerResult => ({ patch: { disk: { ...disk } } })
+export const persistInitialDisk = ({ disk }: State): Result => ({ patch: { disk: { ...disk } } })
 
 // The controller makes one map change at a time, and resends it until all affected shards have finished.
 
-export const isShardController = ({ self, members }: ShardServerState): boolean => members[0] === self
+export const isShardController = ({ self, members }: State): boolean => members[0] === self
 
-const getTargetShard = ({ op }: ShardEventOf<'op'>): NodeId => op.key ?? ''
+const getTargetShard = ({ op }: EventOf<'op'>): NodeId => op.key ?? ''
 
 /** Returns true if a resharding command is valid: only a spare server can join, and the last shard cannot leave. */
-export function canChangeShardMap({ members, disk: { map } }: ShardServerState, event: ShardEventOf<'op'>): boolean {
+export function canChangeShardMap({ members, disk: { map } }: State, event: EventOf<'op'>): boolean {
   const shard = getTargetShard(event)
   switch (event.op.op) {
     case 'join':
@@ -34,7 +34,7 @@ export function canChangeShardMap({ members, disk: { map } }: ShardServerState, 
   }
 }
 
-export function changeShardMap({ disk }: ShardServerState, event: ShardEventOf<'op'>): ShardHandlerResult {
+export function changeShardMap({ disk }: State, event: EventOf<'op'>): Result {
   const { map } = disk
   const shard = getTargetShard(event)
   const { shards, name } = applyChange(event.op.op, map.shards, shard)
@@ -60,26 +60,21 @@ function applyChange(op: string, shards: readonly NodeId[], shard: NodeId) {
 const announceMap = ({ map, previous, unsettled }: ShardDisk): readonly EngineEffect[] =>
   previous ? unsettled.map((shard) => send(shard, { type: 'map', map, previous })) : []
 
-export const rejectShardMapChange = (_server: ShardServerState, event: ShardEventOf<'op'>): ShardHandlerResult => ({
+export const rejectShardMapChange = (_server: State, event: EventOf<'op'>): Result => ({
   effects: [note('refuses', { op: event.op.op, shard: getTargetShard(event) || 'the cluster' })],
 })
 
-export const isAwaitedMigrationReport = (
-  { disk }: ShardServerState,
-  { from, message }: ShardEventOf<'settled'>,
-): boolean => message.epoch === disk.map.epoch && disk.unsettled.includes(from)
+export const isAwaitedMigrationReport = ({ disk }: State, { from, message }: EventOf<'settled'>): boolean =>
+  message.epoch === disk.map.epoch && disk.unsettled.includes(from)
 
-export const isLastMigrationReport = (server: ShardServerState, event: ShardEventOf<'settled'>): boolean =>
+export const isLastMigrationReport = (server: State, event: EventOf<'settled'>): boolean =>
   isAwaitedMigrationReport(server, event) && server.disk.unsettled.length === 1
 
-export const recordMigrationDone = (
-  { disk }: ShardServerState,
-  { from }: ShardEventOf<'settled'>,
-): ShardHandlerResult => ({
+export const recordMigrationDone = ({ disk }: State, { from }: EventOf<'settled'>): Result => ({
   patch: { disk: { ...disk, unsettled: disk.unsettled.filter((shard) => shard !== from) } },
 })
 
-export function finishShardMapChange({ disk }: ShardServerState): ShardHandlerResult {
+export function finishShardMapChange({ disk }: State): Result {
   const { epoch, shards } = disk.map
   return {
     patch: { disk: { ...disk, unsettled: [] } },
@@ -87,33 +82,24 @@ export function finishShardMapChange({ disk }: ShardServerState): ShardHandlerRe
   }
 }
 
-export const isShardMapChangePending = (server: ShardServerState): boolean =>
+export const isShardMapChangePending = (server: State): boolean =>
   isShardController(server) && server.disk.unsettled.length > 0
 
-export const resendShardMap = (
-  { disk }: ShardServerState,
-  { config }: ShardEventOf<'resendTimeout' | 'start'>,
-): ShardHandlerResult => ({
+export const resendShardMap = ({ disk }: State, { config }: EventOf<'resendTimeout' | 'start'>): Result => ({
   effects: [...announceMap(disk), startTimer('resend', config.resendMs)],
 })
 
-export function redirectToOwningShard(
-  { disk }: ShardServerState,
-  { from, message }: ShardEventOf<'request'>,
-): ShardHandlerResult {
+export function redirectToOwningShard({ disk }: State, { from, message }: EventOf<'request'>): Result {
   const owner = getShardForKey(disk.map, message.key ?? '')
   return { effects: [send(from, { type: 'redirect', id: message.id, ...(owner !== undefined && { leader: owner }) })] }
 }
 
 // On a map change, a shard sends away the rows that it no longer owns and waits for those that it now owns.
 
-export const isNewerShardMap = ({ disk }: ShardServerState, { message }: ShardEventOf<'map'>): boolean =>
+export const isNewerShardMap = ({ disk }: State, { message }: EventOf<'map'>): boolean =>
   message.map.epoch > disk.map.epoch
 
-export function adoptShardMap(
-  { self, disk }: ShardServerState,
-  { message, config }: ShardEventOf<'map'>,
-): ShardHandlerResult {
+export function adoptShardMap({ self, disk }: State, { message, config }: EventOf<'map'>): Result {
   const { map, previous } = message
   const routes = getMigrationRoutes(previous, map)
   const { [self]: rows = {}, ...others } = groupRowsByShard(disk.rows, (key) => getShardForKey(map, key))
@@ -140,21 +126,15 @@ const sendRows = ({ map, outgoing }: Pick<ShardDisk, 'map' | 'outgoing'>): reado
     send(to, { type: 'move', epoch: map.epoch, rows }, MOVE_BYTES + ROW_BYTES * countShardRows(rows)),
   )
 
-export const resendMigratingRows = (
-  { disk }: ShardServerState,
-  { config }: ShardEventOf<'resendTimeout' | 'start'>,
-) => ({
+export const resendMigratingRows = ({ disk }: State, { config }: EventOf<'resendTimeout' | 'start'>) => ({
   effects: [...sendRows(disk), startTimer('resend', config.resendMs)],
 })
 
-export const isAwaitedRowTransfer = ({ disk }: ShardServerState, { from, message }: ShardEventOf<'move'>): boolean =>
+export const isAwaitedRowTransfer = ({ disk }: State, { from, message }: EventOf<'move'>): boolean =>
   message.epoch === disk.map.epoch && disk.awaited.includes(from)
 
 /** Stores the received rows, acknowledges them and serves the requests that waited for them. */
-export function installMigratedRows(
-  server: ShardServerState,
-  { from, message }: ShardEventOf<'move'>,
-): ShardHandlerResult {
+export function installMigratedRows(server: State, { from, message }: EventOf<'move'>): Result {
   const { self, disk } = server
   const awaited = disk.awaited.filter((shard) => shard !== from)
   const arrived = { ...disk, awaited, rows: { ...disk.rows, ...message.rows } }
@@ -186,42 +166,37 @@ const isBetweenExistingShards = ({ map, previous }: ShardDisk, from: NodeId, to:
   map.shards.includes(from) && previous !== null && previous.shards.includes(to)
 
 /** Returns true if a row transfer has the current shard map's epoch. Check `isAwaitedRowTransfer` first. */
-export const isCurrentRowTransfer = ({ disk }: ShardServerState, { message }: ShardEventOf<'move'>): boolean =>
+export const isCurrentRowTransfer = ({ disk }: State, { message }: EventOf<'move'>): boolean =>
   message.epoch === disk.map.epoch
 
-export const resendRowTransferAck = (
-  _server: ShardServerState,
-  { from, message }: ShardEventOf<'move'>,
-): ShardHandlerResult => ({
+export const resendRowTransferAck = (_server: State, { from, message }: EventOf<'move'>): Result => ({
   effects: [send(from, { type: 'moved', epoch: message.epoch })],
 })
 
-export const isExpectedRowTransferAck = (
-  { disk }: ShardServerState,
-  { from, message }: ShardEventOf<'moved'>,
-): boolean => message.epoch === disk.map.epoch && disk.outgoing[from] !== undefined
+export const isExpectedRowTransferAck = ({ disk }: State, { from, message }: EventOf<'moved'>): boolean =>
+  message.epoch === disk.map.epoch && disk.outgoing[from] !== undefined
 
-export function deleteMovedRows({ disk }: ShardServerState, { from }: ShardEventOf<'moved'>): ShardHandlerResult {
+export function deleteMovedRows({ disk }: State, { from }: EventOf<'moved'>): Result {
   const { [from]: _, ...outgoing } = disk.outgoing
   return { patch: { disk: { ...disk, outgoing } } }
 }
 
-export const hasShardFinishedMigrating = ({ disk: { outgoing, awaited } }: ShardServerState): boolean =>
+export const hasShardFinishedMigrating = ({ disk: { outgoing, awaited } }: State): boolean =>
   awaited.length === 0 && Object.keys(outgoing).length === 0
 
-export const isShardMigrating = (server: ShardServerState): boolean => !hasShardFinishedMigrating(server)
+export const isShardMigrating = (server: State): boolean => !hasShardFinishedMigrating(server)
 
-const sendMigrationDone = ({ members, disk }: ShardServerState): readonly EngineEffect[] =>
+const sendMigrationDone = ({ members, disk }: State): readonly EngineEffect[] =>
   members.slice(0, 1).map((controller) => send(controller, { type: 'settled', epoch: disk.map.epoch }))
 
-export const finishShardMigration = (server: ShardServerState): ShardHandlerResult => ({
+export const finishShardMigration = (server: State): Result => ({
   effects: [stopTimer('resend'), ...sendMigrationDone(server)],
 })
 
-export const isCurrentShardMap = ({ disk }: ShardServerState, { message }: ShardEventOf<'map'>): boolean =>
+export const isCurrentShardMap = ({ disk }: State, { message }: EventOf<'map'>): boolean =>
   message.map.epoch === disk.map.epoch
 
-export const resendMigrationDone = (server: ShardServerState): ShardHandlerResult => ({
+export const resendMigrationDone = (server: State): Result => ({
   effects: sendMigrationDone(server),
 })
 
@@ -233,7 +208,7 @@ function hasArrived(self: NodeId, { previous, awaited }: ShardDisk, key: string)
   return before === self || !awaited.includes(before ?? '')
 }
 
-export function serveShardRequest(server: ShardServerState, event: ShardEventOf<'request'>): ShardHandlerResult {
+export function serveShardRequest(server: State, event: EventOf<'request'>): Result {
   const { self, disk } = server
   const { from, message, config } = event
   const { key = '' } = message
@@ -245,10 +220,7 @@ export function serveShardRequest(server: ShardServerState, event: ShardEventOf<
 }
 
 /** Queues a request until its key arrives. Drops it if it is a duplicate or the queue is full. */
-function blockRequest(
-  { blockedRequests, disk }: ShardServerState,
-  { from, message }: ShardEventOf<'request'>,
-): ShardHandlerResult {
+function blockRequest({ blockedRequests, disk }: State, { from, message }: EventOf<'request'>): Result {
   const isDuplicate = blockedRequests.some((request) => request.message.id === message.id)
   if (isDuplicate || blockedRequests.length >= MAX_BLOCKED_REQUESTS) return {}
   const { key = '' } = message

@@ -8,24 +8,21 @@ import {
 import type {
   TwoGeneralsEvent,
   TwoGeneralsMessageEvent,
-  TwoGeneralsHandlerResult,
-  TwoGeneralsState,
+  TwoGeneralsHandlerResult as Result,
+  TwoGeneralsState as State,
 } from './definitions.ts'
 
 const { note, send } = twoGeneralsSpec
 const startDeadline = createDeadlineStarter(twoGeneralsSpec)
 
-const sendCopies = ({ other }: TwoGeneralsState, number: number, { mono, config }: TwoGeneralsEvent) =>
+const sendCopies = ({ other }: State, number: number, { mono, config }: TwoGeneralsEvent) =>
   Array.from({ length: config.copies }, () =>
     send(other, { type: number === 1 ? 'attack' : 'ack', number, sentAt: mono }),
   )
 
-export const isFirstTwoGeneralsBoot = ({ hasCrashed }: TwoGeneralsState): boolean => !hasCrashed
+export const isFirstTwoGeneralsBoot = ({ hasCrashed }: State): boolean => !hasCrashed
 
-export const startTwoGeneralsExchange = (
-  general: TwoGeneralsState,
-  event: TwoGeneralsEvent,
-): TwoGeneralsHandlerResult => ({
+export const startTwoGeneralsExchange = (general: State, event: TwoGeneralsEvent): Result => ({
   patch: { received: 0, nightStartedAt: event.mono },
   effects: [
     startDeadline('dawn', event.config.nightMs),
@@ -33,15 +30,10 @@ export const startTwoGeneralsExchange = (
   ],
 })
 
-export const isFromCurrentExchange = (
-  { nightStartedAt }: TwoGeneralsState,
-  { message }: TwoGeneralsMessageEvent,
-): boolean => message.sentAt >= nightStartedAt
+export const isFromCurrentExchange = ({ nightStartedAt }: State, { message }: TwoGeneralsMessageEvent): boolean =>
+  message.sentAt >= nightStartedAt
 
-export function receiveGeneralsMessage(
-  general: TwoGeneralsState,
-  event: TwoGeneralsMessageEvent,
-): TwoGeneralsHandlerResult {
+export function receiveGeneralsMessage(general: State, event: TwoGeneralsMessageEvent): Result {
   const { number } = event.message
   const name = getGeneralsMessageName(number)
   if (number <= general.received) return { effects: [note('ignoresCopy', { name }, 'routine')] }
@@ -55,20 +47,16 @@ export function receiveGeneralsMessage(
   }
 }
 
-export const ignoreLateMessenger = (
-  _general: TwoGeneralsState,
-  { message }: TwoGeneralsMessageEvent,
-): TwoGeneralsHandlerResult => ({
+export const ignoreLateMessenger = (_general: State, { message }: TwoGeneralsMessageEvent): Result => ({
   effects: [note('tooLate', { name: getGeneralsMessageName(message.number) })],
 })
 
-export const hasAllGeneralsMessages = (general: TwoGeneralsState): boolean =>
-  getMissingGeneralsMessages(general).length === 0
+export const hasAllGeneralsMessages = (general: State): boolean => getMissingGeneralsMessages(general).length === 0
 
-export const attackAtDawn = ({ due }: TwoGeneralsState): TwoGeneralsHandlerResult => ({
+export const attackAtDawn = ({ due }: State): Result => ({
   effects: [note(due.length > 0 ? 'attacks' : 'attacksUnconfirmed')],
 })
 
-export const decideNotToAttack = (general: TwoGeneralsState): TwoGeneralsHandlerResult => ({
+export const decideNotToAttack = (general: State): Result => ({
   effects: [note('staysInCamp', { name: getGeneralsMessageName(getMissingGeneralsMessages(general)[0] ?? 1) })],
 })

@@ -3,7 +3,7 @@ import type { ClientResponseMessage } from '../../../core/protocol-kit/client-me
 import { getTxnCoordinator, nextTxnIdBlockStart, twoPhaseCommitSpec } from './definitions.ts'
 import type { BlockedBalanceRead, UnackedCommit, CommitVotingRound } from './definitions.ts'
 import type { TwoPhaseCommitDisk, TwoPhaseCommitServer, TwoPhaseConfig } from './definitions.ts'
-import type { TwoPhaseInputEvent, TwoPhaseEventOf, TwoPhaseHandlerResult } from './definitions.ts'
+import type { TwoPhaseInputEvent, TwoPhaseEventOf as EventOf, TwoPhaseHandlerResult as Result } from './definitions.ts'
 import { findTxnRecord, withTxnRecord } from './txn-records.ts'
 
 const { note, send, startTimer, stopTimer } = twoPhaseCommitSpec
@@ -21,7 +21,7 @@ export const isTxnCoordinator = (server: TwoPhaseCommitServer): boolean => getTx
 export function startCommitVoting(
   { disk, queue: [next, ...queue] }: TwoPhaseCommitServer,
   { config }: TwoPhaseInputEvent,
-): TwoPhaseHandlerResult {
+): Result {
   if (!next) return {}
   const txn = disk.lastTxn + 1
   const [payer] = next.legs
@@ -42,14 +42,14 @@ export function startCommitVoting(
 }
 
 /** Returns true if the account is unlocked and has enough funds, and the transaction has not already ended. */
-export const canVoteYes = ({ disk }: TwoPhaseCommitServer, { message }: TwoPhaseEventOf<'prepare'>): boolean =>
+export const canVoteYes = ({ disk }: TwoPhaseCommitServer, { message }: EventOf<'prepare'>): boolean =>
   disk.prepared === null && !findTxnRecord(disk.outcomes, message.txn) && disk.balance + message.change >= 0
 
 /** Prepares and votes yes. The participant can no longer abort, and its account stays locked until the decision. */
 export function voteYes(
   { self, disk }: TwoPhaseCommitServer,
-  { from, message, mono, config }: TwoPhaseEventOf<'prepare'>,
-): TwoPhaseHandlerResult {
+  { from, message, mono, config }: EventOf<'prepare'>,
+): Result {
   const { txn, change, banks } = message
   const others = banks.filter((bank) => bank !== self)
   return {
@@ -66,10 +66,7 @@ export function voteYes(
 }
 
 /** Votes no, which aborts the transaction unilaterally. Never contradicts an earlier vote. */
-export function voteNo(
-  { disk }: TwoPhaseCommitServer,
-  { from, message }: TwoPhaseEventOf<'prepare'>,
-): TwoPhaseHandlerResult {
+export function voteNo({ disk }: TwoPhaseCommitServer, { from, message }: EventOf<'prepare'>): Result {
   const { txn, change } = message
   // The prepare request may be a duplicate for a committed or already prepared transaction.
   const outcome = findTxnRecord(disk.outcomes, txn)
@@ -94,13 +91,13 @@ export function withTxnOutcome(
 
 // Phase 2: decision
 
-export const isVoteForCurrentTxn = ({ voting }: TwoPhaseCommitServer, { message }: TwoPhaseEventOf<'vote'>): boolean =>
+export const isVoteForCurrentTxn = ({ voting }: TwoPhaseCommitServer, { message }: EventOf<'vote'>): boolean =>
   voting?.txn === message.txn
 
-export const isNoVote = (server: TwoPhaseCommitServer, event: TwoPhaseEventOf<'vote'>): boolean =>
+export const isNoVote = (server: TwoPhaseCommitServer, event: EventOf<'vote'>): boolean =>
   isVoteForCurrentTxn(server, event) && !event.message.yes
 
-export const isLastYesVote = (server: TwoPhaseCommitServer, event: TwoPhaseEventOf<'vote'>): boolean =>
+export const isLastYesVote = (server: TwoPhaseCommitServer, event: EventOf<'vote'>): boolean =>
   server.voting !== null &&
   isVoteForCurrentTxn(server, event) &&
   event.message.yes &&
@@ -109,17 +106,11 @@ export const isLastYesVote = (server: TwoPhaseCommitServer, event: TwoPhaseEvent
 const addYesVote = ({ yesVoters }: CommitVotingRound, bank: NodeId): readonly NodeId[] =>
   yesVoters.includes(bank) ? yesVoters : [...yesVoters, bank]
 
-export function recordYesVote(
-  { voting }: TwoPhaseCommitServer,
-  { from }: TwoPhaseEventOf<'vote'>,
-): TwoPhaseHandlerResult {
+export function recordYesVote({ voting }: TwoPhaseCommitServer, { from }: EventOf<'vote'>): Result {
   return { patch: { voting: voting && { ...voting, yesVoters: addYesVote(voting, from) } } }
 }
 
-export const decideCommit = (
-  server: TwoPhaseCommitServer,
-  { config, message }: TwoPhaseEventOf<'vote'>,
-): TwoPhaseHandlerResult =>
+export const decideCommit = (server: TwoPhaseCommitServer, { config, message }: EventOf<'vote'>): Result =>
   commitAsCoordinator(server, config, note('commits', { txn: message.txn, votes: server.voting?.legs.length ?? 0 }))
 
 /** Commits the transaction. The commit point is the write of the commit record to disk. */
@@ -127,7 +118,7 @@ export function commitAsCoordinator(
   { voting, disk }: TwoPhaseCommitServer,
   config: TwoPhaseConfig,
   reason: EngineEffect,
-): TwoPhaseHandlerResult {
+): Result {
   if (!voting) return {}
   const { txn, id, session, serial, legs } = voting
   const unacked = { txn, banks: legs.map(({ bank }) => bank) }
@@ -152,7 +143,7 @@ const sendCommit = ({ txn, banks }: UnackedCommit): readonly EngineEffect[] =>
   banks.map((bank) => send(bank, { type: 'verdict', txn, commit: true }))
 
 /** Aborts without a log record: under presumed abort, a missing record means aborted. */
-export function abortAsCoordinator({ voting }: TwoPhaseCommitServer, reason: EngineEffect): TwoPhaseHandlerResult {
+export function abortAsCoordinator({ voting }: TwoPhaseCommitServer, reason: EngineEffect): Result {
   if (!voting) return {}
   const { txn, legs } = voting
   return {
@@ -166,12 +157,10 @@ export function abortAsCoordinator({ voting }: TwoPhaseCommitServer, reason: Eng
   }
 }
 
-export const abortOnNoVote = (
-  server: TwoPhaseCommitServer,
-  { from, message }: TwoPhaseEventOf<'vote'>,
-): TwoPhaseHandlerResult => abortAsCoordinator(server, note('abortsRefused', { txn: message.txn, bank: from }))
+export const abortOnNoVote = (server: TwoPhaseCommitServer, { from, message }: EventOf<'vote'>): Result =>
+  abortAsCoordinator(server, note('abortsRefused', { txn: message.txn, bank: from }))
 
-export function abortOnVoteTimeout(server: TwoPhaseCommitServer): TwoPhaseHandlerResult {
+export function abortOnVoteTimeout(server: TwoPhaseCommitServer): Result {
   const { voting } = server
   const missing = voting?.legs.filter(({ bank }) => !voting.yesVoters.includes(bank)).map(({ bank }) => bank) ?? []
   return abortAsCoordinator(server, note('abortsUnanswered', { txn: voting?.txn ?? 0, banks: missing.join(' and ') }))
@@ -179,13 +168,10 @@ export function abortOnVoteTimeout(server: TwoPhaseCommitServer): TwoPhaseHandle
 
 export const isForPreparedTxn = (
   { disk }: TwoPhaseCommitServer,
-  { message }: TwoPhaseEventOf<'verdict' | 'stateRequest'>,
+  { message }: EventOf<'verdict' | 'stateRequest'>,
 ): boolean => disk.prepared?.txn === message.txn
 
-export function applyGlobalDecision(
-  server: TwoPhaseCommitServer,
-  { from, message, mono }: TwoPhaseEventOf<'verdict'>,
-): TwoPhaseHandlerResult {
+export function applyGlobalDecision(server: TwoPhaseCommitServer, { from, message, mono }: EventOf<'verdict'>): Result {
   const { txn, commit: isCommit } = message
   const { patch, effects } = finishPreparedTxn(server, isCommit)
   return {
@@ -199,10 +185,7 @@ export function applyGlobalDecision(
 }
 
 /** Commits or aborts the prepared transaction, releases the lock, and responds to blocked reads. */
-export function finishPreparedTxn(
-  { disk, blockedReaders }: TwoPhaseCommitServer,
-  isCommit: boolean,
-): Required<TwoPhaseHandlerResult> {
+export function finishPreparedTxn({ disk, blockedReaders }: TwoPhaseCommitServer, isCommit: boolean): Required<Result> {
   if (!disk.prepared) return { patch: {}, effects: [] }
   const { txn, change } = disk.prepared
   const balance = isCommit ? disk.balance + change : disk.balance
@@ -213,10 +196,7 @@ export function finishPreparedTxn(
 }
 
 /** Handles a decision for a transaction that is not, or is no longer, prepared here. */
-export function handleLateTxnDecision(
-  server: TwoPhaseCommitServer,
-  { from, message }: TwoPhaseEventOf<'verdict'>,
-): TwoPhaseHandlerResult {
+export function handleLateTxnDecision(server: TwoPhaseCommitServer, { from, message }: EventOf<'verdict'>): Result {
   const { txn, commit: isCommit } = message
   if (!isCommit) return {}
   const { disk } = server
@@ -231,10 +211,7 @@ export function handleLateTxnDecision(
 }
 
 /** Records that a bank acknowledged a commit. Not forced to disk: losing it only causes a resend. */
-export function recordCommitAck(
-  { disk }: TwoPhaseCommitServer,
-  { from, message }: TwoPhaseEventOf<'done'>,
-): TwoPhaseHandlerResult {
+export function recordCommitAck({ disk }: TwoPhaseCommitServer, { from, message }: EventOf<'done'>): Result {
   const acked = disk.unackedCommits.find(({ txn, banks }) => txn === message.txn && banks.includes(from))
   if (!acked) return {}
   const unackedCommits = disk.unackedCommits
@@ -243,10 +220,7 @@ export function recordCommitAck(
   return { patch: { disk: { ...disk, unackedCommits } } }
 }
 
-export const resendUnackedCommits = (
-  { disk }: TwoPhaseCommitServer,
-  { config }: TwoPhaseEventOf<'resendTimeout'>,
-): TwoPhaseHandlerResult => ({
+export const resendUnackedCommits = ({ disk }: TwoPhaseCommitServer, { config }: EventOf<'resendTimeout'>): Result => ({
   effects: getCommitResends(disk, config),
 })
 
@@ -272,10 +246,7 @@ function describeWait(server: TwoPhaseCommitServer, mono: Micros) {
   }
 }
 
-export function handleInDoubtTimeout(
-  server: TwoPhaseCommitServer,
-  { mono, config }: TwoPhaseEventOf<'doubtTimeout'>,
-): TwoPhaseHandlerResult {
+export function handleInDoubtTimeout(server: TwoPhaseCommitServer, { mono, config }: EventOf<'doubtTimeout'>): Result {
   return { effects: [...sendInquiries(server, config), note('wonders', describeWait(server, mono))] }
 }
 
@@ -294,10 +265,7 @@ export const canAbortUnilaterally = (_server: TwoPhaseCommitServer, { config }: 
   !config.rules['yes-is-binding']
 
 /** Aborts a prepared transaction without the coordinator. Possible only with `yes-is-binding` off. */
-export function abortUnilaterally(
-  server: TwoPhaseCommitServer,
-  { mono }: TwoPhaseEventOf<'doubtTimeout'>,
-): TwoPhaseHandlerResult {
+export function abortUnilaterally(server: TwoPhaseCommitServer, { mono }: EventOf<'doubtTimeout'>): Result {
   const { patch, effects } = finishPreparedTxn(server, false)
   return { patch, effects: [...effects, note('givesUp', describeWait(server, mono), 'surprising')] }
 }
@@ -305,8 +273,8 @@ export function abortUnilaterally(
 /** Tells an in-doubt bank the outcome: commit if that is on record, else abort. Silent during the vote. */
 export function answerOutcomeInquiry(
   { voting, disk }: TwoPhaseCommitServer,
-  { from, message }: TwoPhaseEventOf<'inquiry'>,
-): TwoPhaseHandlerResult {
+  { from, message }: EventOf<'inquiry'>,
+): Result {
   const { txn } = message
   if (voting?.txn === txn) return {}
   const commit = findTxnRecord(disk.commits, txn) !== undefined
@@ -317,8 +285,8 @@ export function answerOutcomeInquiry(
 /** Responds to a participant's inquiry, and aborts if this bank has not voted yet (Bernstein et al. 1987, §7.4). */
 export function answerPeerOutcomeInquiry(
   { disk }: TwoPhaseCommitServer,
-  { from, message }: TwoPhaseEventOf<'inquiry'>,
-): TwoPhaseHandlerResult {
+  { from, message }: EventOf<'inquiry'>,
+): Result {
   const { txn } = message
   if (disk.prepared?.txn === txn) return {}
   const outcome = findTxnRecord(disk.outcomes, txn)
@@ -329,10 +297,7 @@ export function answerPeerOutcomeInquiry(
 // Crash recovery
 
 /** Restarts the coordinator: skips transaction numbers that it may have used, and resends pending commits. */
-export function recoverCoordinator(
-  { disk }: TwoPhaseCommitServer,
-  { mono, config }: TwoPhaseEventOf<'start'>,
-): TwoPhaseHandlerResult {
+export function recoverCoordinator({ disk }: TwoPhaseCommitServer, { mono, config }: EventOf<'start'>): Result {
   if (mono === 0) return {}
   return {
     patch: { disk: { ...disk, lastTxn: nextTxnIdBlockStart(disk.lastTxn) } },
@@ -343,10 +308,7 @@ export function recoverCoordinator(
 /** Returns true if the participant has a prepared transaction whose outcome it does not know. */
 export const isInDoubt = ({ disk }: TwoPhaseCommitServer): boolean => disk.prepared !== null
 
-export function recoverInDoubt(
-  server: TwoPhaseCommitServer,
-  { config }: TwoPhaseEventOf<'start'>,
-): TwoPhaseHandlerResult {
+export function recoverInDoubt(server: TwoPhaseCommitServer, { config }: EventOf<'start'>): Result {
   const txn = server.disk.prepared?.txn ?? 0
   return { effects: [note('stillOwes', { txn }), ...sendInquiries(server, config)] }
 }

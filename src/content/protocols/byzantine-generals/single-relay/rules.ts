@@ -1,16 +1,18 @@
 import { getCommander, singleRelaySpec, isAttackRetreatTie, getLieutenants, getBattlePlan } from './definitions.ts'
-import type { SingleRelayHandlerResult, SingleRelayEvent, SingleRelayState, SingleRelayEventOf } from './definitions.ts'
+import type {
+  SingleRelayHandlerResult as Result,
+  SingleRelayEvent,
+  SingleRelayState as State,
+  SingleRelayEventOf as EventOf,
+} from './definitions.ts'
 import type { BattlePlan } from '../order-tree.ts'
 
 const { note, send } = singleRelaySpec
 
-export const isCommander = (general: SingleRelayState): boolean => getCommander(general) === general.self
+export const isCommander = (general: State): boolean => getCommander(general) === general.self
 
 /** Sends the commander's order to every lieutenant (step 1 of the oral messages algorithm). */
-export function sendOrderToLieutenants(
-  general: SingleRelayState,
-  { from, message: { id, op } }: SingleRelayEventOf<'request'>,
-): SingleRelayHandlerResult {
+export function sendOrderToLieutenants(general: State, { from, message: { id, op } }: EventOf<'request'>): Result {
   const plan: BattlePlan = op === 'attack' ? 'attack' : 'retreat'
   const number = general.disk.number + 1
   const lieutenants = getLieutenants(general)
@@ -24,18 +26,12 @@ export function sendOrderToLieutenants(
   }
 }
 
-export const redirectToCommandingGeneral = (
-  general: SingleRelayState,
-  { from, message: { id } }: SingleRelayEventOf<'request'>,
-): SingleRelayHandlerResult => ({
+export const redirectToCommandingGeneral = (general: State, { from, message: { id } }: EventOf<'request'>): Result => ({
   effects: [send(from, { type: 'redirect', id, leader: getCommander(general) })],
 })
 
 /** Relays the commander's order to every other lieutenant (step 2 of the oral messages algorithm). */
-export function relayCommanderOrder(
-  general: SingleRelayState,
-  event: SingleRelayEventOf<'order'>,
-): SingleRelayHandlerResult {
+export function relayCommanderOrder(general: State, event: EventOf<'order'>): Result {
   const { from, message } = event
   const { patch, effects = [] } = recordReceivedBattlePlan(general, event)
   if (!patch) return {}
@@ -53,10 +49,7 @@ export function relayCommanderOrder(
 }
 
 /** Records another general's plan, and decides once all have arrived. Ignores a stale or repeated plan. */
-export function recordReceivedBattlePlan(
-  general: SingleRelayState,
-  event: SingleRelayEventOf<'order' | 'report'>,
-): SingleRelayHandlerResult {
+export function recordReceivedBattlePlan(general: State, event: EventOf<'order' | 'report'>): Result {
   const updated = recordOrder(general, event)
   if (updated === general) return {}
   const { patch, effects = [] } = decideByMajority(updated, event)
@@ -64,10 +57,7 @@ export function recordReceivedBattlePlan(
 }
 
 /** Records the first plan that each general sends. A newer order resets the state; an older one is ignored. */
-function recordOrder(
-  general: SingleRelayState,
-  { from, message }: SingleRelayEventOf<'order' | 'report'>,
-): SingleRelayState {
+function recordOrder(general: State, { from, message }: EventOf<'order' | 'report'>): State {
   const { number } = message
   const plan = getBattlePlan(message)
   if (number < general.number) return general
@@ -78,7 +68,7 @@ function recordOrder(
 }
 
 /** Follows the majority once all other generals have sent a plan (step 3 of the oral messages algorithm). */
-function decideByMajority(general: SingleRelayState, { config }: SingleRelayEvent): SingleRelayHandlerResult {
+function decideByMajority(general: State, { config }: SingleRelayEvent): Result {
   const { members, self, receivedOrders } = general
   if (members.some((id) => id !== self && receivedOrders[id] === undefined)) return {}
   const plans = Object.values(receivedOrders)

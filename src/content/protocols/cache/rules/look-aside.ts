@@ -1,6 +1,12 @@
 import { msToMicros, type EngineEffect, type NodeId } from '../../../../core/engine/protocol.ts'
 import { cacheSpec, formatCacheValue, getOriginServerValue } from '../definitions.ts'
-import type { CacheEvent, CacheEventOf, CacheNodeState, OpenCacheRequest, CacheHandlerResult } from '../definitions.ts'
+import type {
+  CacheEvent,
+  CacheEventOf as EventOf,
+  CacheNodeState as State,
+  OpenCacheRequest,
+  CacheHandlerResult as Result,
+} from '../definitions.ts'
 import {
   addOpenCacheRequest,
   createOpenCacheRequest,
@@ -17,19 +23,13 @@ import {
 
 const { note, send } = cacheSpec
 
-export const redirectToWebServer = (
-  state: CacheNodeState,
-  { from, message }: CacheEventOf<'request'>,
-): CacheHandlerResult => ({
+export const redirectToWebServer = (state: State, { from, message }: EventOf<'request'>): Result => ({
   effects: [send(from, { type: 'redirect', id: message.id, leader: state.members[2] ?? state.self })],
 })
 
 // The database. It stores writes with the handlers in `server.ts`.
 
-export function startDatabaseQuery(
-  state: CacheNodeState,
-  { from, message, mono, config }: CacheEventOf<'read'>,
-): CacheHandlerResult {
+export function startDatabaseQuery(state: State, { from, message, mono, config }: EventOf<'read'>): Result {
   const { key, seq } = message
   const value = getOriginServerValue(state, key)
   return {
@@ -38,7 +38,7 @@ export function startDatabaseQuery(
   }
 }
 
-export function finishDatabaseQueries(state: CacheNodeState, { mono }: CacheEvent): CacheHandlerResult {
+export function finishDatabaseQueries(state: State, { mono }: CacheEvent): Result {
   const queries = state.queries.filter(({ dueAt }) => dueAt > mono)
   const responses = state.queries.flatMap(({ from, key, seq, value, dueAt }) =>
     dueAt > mono ? [] : [send(from, { type: 'value', key, seq, value, termMs: 0 })],
@@ -50,10 +50,7 @@ export function finishDatabaseQueries(state: CacheNodeState, { mono }: CacheEven
 
 // The cache.
 
-export function handleCacheGet(
-  state: CacheNodeState,
-  { from, message, mono, config }: CacheEventOf<'get'>,
-): CacheHandlerResult {
+export function handleCacheGet(state: State, { from, message, mono, config }: EventOf<'get'>): Result {
   const { key, seq } = message
   const copy = state.copies.find((other) => other.key === key)
   if (copy) {
@@ -74,10 +71,7 @@ export function handleCacheGet(
   }
 }
 
-export function handleCacheSet(
-  { copies, tokens }: CacheNodeState,
-  { from, message, config }: CacheEventOf<'set'>,
-): CacheHandlerResult {
+export function handleCacheSet({ copies, tokens }: State, { from, message, config }: EventOf<'set'>): Result {
   const { key, value, token } = message
   const values = { from, key, value: formatCacheValue(value) }
   if (config.rules['fill-tokens'] && !tokens.some((issued) => issued.key === key && issued.token === token))
@@ -91,10 +85,7 @@ export function handleCacheSet(
   }
 }
 
-export function handleCacheDelete(
-  { copies, tokens }: CacheNodeState,
-  { from, message }: CacheEventOf<'delete'>,
-): CacheHandlerResult {
+export function handleCacheDelete({ copies, tokens }: State, { from, message }: EventOf<'delete'>): Result {
   const { key, seq } = message
   const canceled = tokens.flatMap((issued) =>
     issued.key === key ? [note('cancelsToken', { token: issued.token })] : [],
@@ -109,22 +100,22 @@ export function handleCacheDelete(
 
 type Request = OpenCacheRequest
 
-const getCacheId = ({ members, self }: CacheNodeState): NodeId => members[1] ?? self
+const getCacheId = ({ members, self }: State): NodeId => members[1] ?? self
 
 /** Returns the message of a request's current phase. */
-function sendCurrent(state: CacheNodeState, { phase, key, seq, id, write }: Request): EngineEffect[] {
+function sendCurrent(state: State, { phase, key, seq, id, write }: Request): EngineEffect[] {
   if (phase === 'wait') return []
   if (phase === 'get') return [send(getCacheId(state), { type: 'get', key, seq })]
   if (phase === 'delete') return [send(getCacheId(state), { type: 'delete', key, seq, id })]
   return [send(getOriginServerId(state), write ? { type: 'write', ...write, seq } : { type: 'read', key, seq })]
 }
 
-export function startLookAsideRead(state: CacheNodeState, event: CacheEventOf<'request'>): CacheHandlerResult {
+export function startLookAsideRead(state: State, event: EventOf<'request'>): Result {
   const request = createOpenCacheRequest(state, event, 'get')
   return { patch: addOpenCacheRequest(state, request), effects: sendCurrent(state, request) }
 }
 
-export function startLookAsideWrite(state: CacheNodeState, event: CacheEventOf<'request'>): CacheHandlerResult {
+export function startLookAsideWrite(state: State, event: EventOf<'request'>): Result {
   const request = createOpenCacheRequest(state, event, 'write')
   return {
     patch: { counter: request.seq, disk: { ...state.disk, unfinished: [...state.disk.unfinished, request] } },
@@ -132,7 +123,7 @@ export function startLookAsideWrite(state: CacheNodeState, event: CacheEventOf<'
   }
 }
 
-type ResponseEvent = CacheEventOf<'hit' | 'miss' | 'wait' | 'value' | 'written' | 'ack'>
+type ResponseEvent = EventOf<'hit' | 'miss' | 'wait' | 'value' | 'written' | 'ack'>
 
 const AWAITED_IN_PHASE = {
   hit: 'get',
@@ -143,27 +134,27 @@ const AWAITED_IN_PHASE = {
   ack: 'delete',
 } as const
 
-const findRequest = ({ requests, disk }: CacheNodeState, { message }: ResponseEvent): Request | undefined =>
+const findRequest = ({ requests, disk }: State, { message }: ResponseEvent): Request | undefined =>
   [...requests, ...disk.unfinished].find(
     ({ seq, phase }) => seq === message.seq && phase === AWAITED_IN_PHASE[message.type],
   )
 
 /** Returns a patch that replaces a request, or removes it if `next` is omitted. */
-function replaceRequest({ requests, disk }: CacheNodeState, request: Request, next?: Request): Partial<CacheNodeState> {
+function replaceRequest({ requests, disk }: State, request: Request, next?: Request): Partial<State> {
   const replace = (list: readonly Request[]) => list.flatMap((other) => (other === request ? (next ?? []) : other))
   return request.write ? { disk: { ...disk, unfinished: replace(disk.unfinished) } } : { requests: replace(requests) }
 }
 
-export function advanceLookAsideRequest(state: CacheNodeState, event: ResponseEvent): CacheHandlerResult {
+export function advanceLookAsideRequest(state: State, event: ResponseEvent): Result {
   const { message, mono } = event
   const request = findRequest(state, event)
   if (!request) return {}
   const { client, id, key, token } = request
-  const advance = (changes: Partial<Request>): CacheHandlerResult => {
+  const advance = (changes: Partial<Request>): Result => {
     const next = { ...request, ...changes, sentAt: mono }
     return { patch: replaceRequest(state, request, next), effects: sendCurrent(state, next) }
   }
-  const finish = (...effects: EngineEffect[]): CacheHandlerResult => ({
+  const finish = (...effects: EngineEffect[]): Result => ({
     patch: replaceRequest(state, request),
     effects,
   })
@@ -192,9 +183,9 @@ const getRetryTime = ({ write, phase, sentAt }: Request, { config }: CacheEvent)
   write ? sentAt + msToMicros(config.resendMs) : phase === 'wait' ? sentAt + msToMicros(config.waitMs) : null
 
 /** Repeats the GETs and the unacknowledged messages that are due. After a restart, all are due. */
-export function retryLookAsideRequests(before: CacheNodeState, event: CacheEvent): CacheHandlerResult {
+export function retryLookAsideRequests(before: State, event: CacheEvent): Result {
   const effects: EngineEffect[] = []
-  const patch: Partial<CacheNodeState> = {}
+  const patch: Partial<State> = {}
   for (const request of [...before.requests, ...before.disk.unfinished]) {
     if (event.type !== 'start' && (getRetryTime(request, event) ?? Infinity) > event.mono) continue
     const { write, phase, key } = request
@@ -206,7 +197,7 @@ export function retryLookAsideRequests(before: CacheNodeState, event: CacheEvent
   return { patch, effects }
 }
 
-export function setLookAsideRetryTimer({ requests, disk }: CacheNodeState, event: CacheEvent): CacheHandlerResult {
+export function setLookAsideRetryTimer({ requests, disk }: State, event: CacheEvent): Result {
   const deadlines = [...requests, ...disk.unfinished].map((request) => getRetryTime(request, event))
   return { effects: [setTimerToEarliest('retry', deadlines, event.mono)] }
 }

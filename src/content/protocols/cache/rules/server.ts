@@ -2,10 +2,10 @@ import { msToMicros, type EngineEffect, type Micros } from '../../../../core/eng
 import { cacheSpec, formatCacheValue, getOriginServerValue } from '../definitions.ts'
 import type {
   CacheEvent,
-  CacheEventOf,
+  CacheEventOf as EventOf,
   CacheLeaseHolder,
-  CacheNodeState,
-  CacheHandlerResult,
+  CacheNodeState as State,
+  CacheHandlerResult as Result,
   CacheLeaseTermMs,
   CacheWrite,
   WaitingCacheWrite,
@@ -23,7 +23,7 @@ import {
 const { note, send, startTimerUntil } = cacheSpec
 
 /** Returns a patch with these holders. Callbacks never expire, so they must survive a crash. */
-const setHolders = ({ mode, disk }: CacheNodeState, holders: readonly CacheLeaseHolder[]) => ({
+const setHolders = ({ mode, disk }: State, holders: readonly CacheLeaseHolder[]) => ({
   holders,
   disk: mode === 'callbacks' ? { ...disk, callbacks: holders } : disk,
 })
@@ -33,13 +33,13 @@ const hasExpired = ({ expiresAt }: CacheLeaseHolder, mono: Micros): boolean => e
 type Request = Pick<CacheLeaseHolder, 'cache' | 'key' | 'seq'>
 
 interface Grant {
-  readonly patch: Partial<CacheNodeState>
+  readonly patch: Partial<State>
   readonly termMs: CacheLeaseTermMs
   readonly notes: readonly EngineEffect[]
 }
 
 /** Decides for how long a cache may keep the value that it is about to receive, and records the holder. */
-function grant(state: CacheNodeState, { cache, key, seq }: Request, { config, mono }: CacheEvent): Grant {
+function grant(state: State, { cache, key, seq }: Request, { config, mono }: CacheEvent): Grant {
   const { mode, termMs, marginMs } = config
   if (mode === 'ttl' || mode === 'look-aside') return { patch: {}, termMs: mode === 'ttl' ? termMs : 0, notes: [] }
   // New holders could delay a waiting write forever.
@@ -54,34 +54,29 @@ function grant(state: CacheNodeState, { cache, key, seq }: Request, { config, mo
   return { patch: { ...patch, disk }, termMs, notes: [note('grantsLease', { cache, key, termMs })] }
 }
 
-export function answerCacheMiss(state: CacheNodeState, event: CacheEventOf<'read'>): CacheHandlerResult {
+export function answerCacheMiss(state: State, event: EventOf<'read'>): Result {
   const { key, seq } = event.message
   const { patch, termMs, notes } = grant(state, { cache: event.from, key, seq }, event)
   const value = getOriginServerValue(state, key)
   return { patch, effects: [...notes, send(event.from, { type: 'value', key, seq, value, termMs })] }
 }
 
-export const answerUncachedRead = (
-  state: CacheNodeState,
-  { from, message }: CacheEventOf<'request'>,
-): CacheHandlerResult => ({
+export const answerUncachedRead = (state: State, { from, message }: EventOf<'request'>): Result => ({
   effects: [respondOkToCacheClient(from, message.id, getOriginServerValue(state, getCacheRequestKey(message)))],
 })
 
 /** Removes a holder, unless it got its lease or callback for a later request than `seq`. */
-function release(state: CacheNodeState, { cache, key, seq }: Request): Required<CacheHandlerResult> {
+function release(state: State, { cache, key, seq }: Request): Required<Result> {
   const holder = state.holders.find((other) => other.cache === cache && other.key === key && other.seq <= seq)
   if (!holder) return { patch: {}, effects: [] }
   const others = state.holders.filter((other) => other !== holder)
   return { patch: setHolders(state, others), effects: [note('released', { cache, key }, 'routine')] }
 }
 
-export const handleInvalidationAck = (
-  state: CacheNodeState,
-  { from, message }: CacheEventOf<'ack'>,
-): CacheHandlerResult => release(state, { cache: from, ...message })
+export const handleInvalidationAck = (state: State, { from, message }: EventOf<'ack'>): Result =>
+  release(state, { cache: from, ...message })
 
-type WriteEvent = CacheEventOf<'write' | 'request'>
+type WriteEvent = EventOf<'write' | 'request'>
 
 function toWaitingWrite(event: WriteEvent): WaitingCacheWrite {
   if (event.type === 'request') return { ...toCacheWrite(event.message), from: event.from, seq: null }
@@ -89,7 +84,7 @@ function toWaitingWrite(event: WriteEvent): WaitingCacheWrite {
   return { ...write, from: event.from }
 }
 
-const getLastSerial = ({ disk }: CacheNodeState, { session }: CacheWrite): number => disk.lastSerials[session] ?? 0
+const getLastSerial = ({ disk }: State, { session }: CacheWrite): number => disk.lastSerials[session] ?? 0
 
 const acknowledge = ({ from, id, key, seq }: WaitingCacheWrite, termMs: CacheLeaseTermMs, isObsolete: boolean) =>
   seq !== null
@@ -100,7 +95,7 @@ const acknowledge = ({ from, id, key, seq }: WaitingCacheWrite, termMs: CacheLea
 
 const describeWrite = ({ key, value }: CacheWrite) => ({ key, value: formatCacheValue(value) })
 
-const skipDuplicate = (state: CacheNodeState, write: WaitingCacheWrite): EngineEffect[] => [
+const skipDuplicate = (state: State, write: WaitingCacheWrite): EngineEffect[] => [
   note('duplicateWrite', describeWrite(write), 'routine'),
   ...acknowledge(write, 0, write.serial < getLastSerial(state, write)),
 ]
@@ -110,7 +105,7 @@ const sendInvalidate = ({ cache, key, seq }: CacheLeaseHolder) => send(cache, { 
 const listCaches = (holders: readonly CacheLeaseHolder[]): string => holders.map(({ cache }) => cache).join(', ')
 
 /** Queues a write and invalidates the other copies. The writer's cache discarded its own copy when it sent the write. */
-export function queueWriteAndInvalidate(before: CacheNodeState, event: WriteEvent): CacheHandlerResult {
+export function queueWriteAndInvalidate(before: State, event: WriteEvent): Result {
   const write = toWaitingWrite(event)
   if (write.serial <= getLastSerial(before, write)) return { effects: skipDuplicate(before, write) }
   const released = release(before, { cache: write.from, key: write.key, seq: write.seq ?? 0 })
@@ -129,7 +124,7 @@ export function queueWriteAndInvalidate(before: CacheNodeState, event: WriteEven
   }
 }
 
-function store(before: CacheNodeState, write: WaitingCacheWrite, event: CacheEvent): Required<CacheHandlerResult> {
+function store(before: State, write: WaitingCacheWrite, event: CacheEvent): Required<Result> {
   const waiting = before.waiting.filter((other) => other !== write)
   if (write.serial <= getLastSerial(before, write)) return { patch: { waiting }, effects: skipDuplicate(before, write) }
   const { id, key, value, session, serial, from, seq } = write
@@ -150,7 +145,7 @@ function store(before: CacheNodeState, write: WaitingCacheWrite, event: CacheEve
 }
 
 /** Forgets expired leases, and stores each waiting write whose key has no holders left. */
-export function completeUnblockedWrites(before: CacheNodeState, event: CacheEvent): CacheHandlerResult {
+export function completeUnblockedWrites(before: State, event: CacheEvent): Result {
   const { mono, config } = event
   const expired = before.holders.filter((holder) => hasExpired(holder, mono))
   const effects = expired.map(({ cache, key }) =>
@@ -183,10 +178,7 @@ export function completeUnblockedWrites(before: CacheNodeState, event: CacheEven
 const getResendTime = ({ invalidatedAt }: CacheLeaseHolder, { config }: CacheEvent): Micros | null =>
   invalidatedAt === null ? null : invalidatedAt + msToMicros(config.resendMs)
 
-export function resendInvalidations(
-  { holders }: CacheNodeState,
-  event: CacheEventOf<'retryTimeout'>,
-): CacheHandlerResult {
+export function resendInvalidations({ holders }: State, event: EventOf<'retryTimeout'>): Result {
   const due = holders.filter((holder) => (getResendTime(holder, event) ?? Infinity) <= event.mono)
   if (due.length === 0) return {}
   return {
@@ -200,10 +192,10 @@ export function resendInvalidations(
   }
 }
 
-export const mayHaveForgottenLeases = ({ disk }: CacheNodeState, { config }: CacheEvent): boolean =>
+export const mayHaveForgottenLeases = ({ disk }: State, { config }: CacheEvent): boolean =>
   disk.maxTermMs > 0 && config.rules['wait-after-restart']
 
-export function startLeaseRecovery({ disk }: CacheNodeState, { config, mono }: CacheEvent): CacheHandlerResult {
+export function startLeaseRecovery({ disk }: State, { config, mono }: CacheEvent): Result {
   const waitMs = disk.maxTermMs + config.marginMs
   const recoversAt = mono + msToMicros(waitMs)
   return {
@@ -212,20 +204,20 @@ export function startLeaseRecovery({ disk }: CacheNodeState, { config, mono }: C
   }
 }
 
-export function noteWriteDelayedByRecovery({ waiting }: CacheNodeState, event: WriteEvent): CacheHandlerResult {
+export function noteWriteDelayedByRecovery({ waiting }: State, event: WriteEvent): Result {
   const write = waiting.find(({ id }) => id === event.message.id)
   return { effects: write ? [note('delaysWrite', describeWrite(write))] : [] }
 }
 
-export const isLeaseRecoveryOver = ({ recoversAt }: CacheNodeState, { mono }: CacheEvent): boolean => mono >= recoversAt
+export const isLeaseRecoveryOver = ({ recoversAt }: State, { mono }: CacheEvent): boolean => mono >= recoversAt
 
 /** Restarts the recovery timer if it fired early. */
-export const continueLeaseRecovery = ({ recoversAt }: CacheNodeState, { mono }: CacheEvent): CacheHandlerResult => ({
+export const continueLeaseRecovery = ({ recoversAt }: State, { mono }: CacheEvent): Result => ({
   effects: mono < recoversAt ? [startTimerUntil('recovery', recoversAt, mono)] : [],
 })
 
-export const finishLeaseRecovery = (): CacheHandlerResult => ({ effects: [note('recovered')] })
+export const finishLeaseRecovery = (): Result => ({ effects: [note('recovered')] })
 
-export const hasWaitingWrite = ({ waiting }: CacheNodeState): boolean => waiting.length > 0
+export const hasWaitingWrite = ({ waiting }: State): boolean => waiting.length > 0
 
-export const hasNoWaitingWrite = (state: CacheNodeState): boolean => !hasWaitingWrite(state)
+export const hasNoWaitingWrite = (state: State): boolean => !hasWaitingWrite(state)

@@ -5,11 +5,11 @@ import type {
   UnappliedCharge,
   ChargeRequest,
   DeliveryConfig,
-  DeliveryHandlerResult,
+  DeliveryHandlerResult as Result,
   DeliveryInputEvent,
   IdempotencyRecord,
-  DeliveryEventOf,
-  DeliveryServerState,
+  DeliveryEventOf as EventOf,
+  DeliveryServerState as State,
   DeliveryServerDisk,
 } from '../definitions.ts'
 
@@ -22,31 +22,21 @@ const getUnexpiredKeys = (
   { mono, config }: DeliveryInputEvent,
 ): readonly IdempotencyRecord[] => keys.filter(({ storedAt }) => mono - storedAt < msToMicros(config.keepKeyMs))
 
-export const hasInvalidChargeSignature = (
-  _server: DeliveryServerState,
-  { message, config }: DeliveryEventOf<'charge'>,
-): boolean => config.signed && message.seal !== signPaymentRequest(message)
+export const hasInvalidChargeSignature = (_server: State, { message, config }: EventOf<'charge'>): boolean =>
+  config.signed && message.seal !== signPaymentRequest(message)
 
 /** Ignores a charge with an invalid signature, so that the client times out and resends the original. */
-export const ignoreBadlySignedCharge = (
-  _server: DeliveryServerState,
-  { from }: DeliveryEventOf<'charge'>,
-): DeliveryHandlerResult => ({
+export const ignoreBadlySignedCharge = (_server: State, { from }: EventOf<'charge'>): Result => ({
   effects: [note('forged', { from }, 'surprising')],
 })
 
-const findKeyRecord = (
-  { keys }: DeliveryServerState,
-  event: DeliveryEventOf<'charge'>,
-): IdempotencyRecord | undefined => getUnexpiredKeys(keys, event).find(({ key }) => key === event.message.key)
+const findKeyRecord = ({ keys }: State, event: EventOf<'charge'>): IdempotencyRecord | undefined =>
+  getUnexpiredKeys(keys, event).find(({ key }) => key === event.message.key)
 
-export const hasKnownIdempotencyKey = (server: DeliveryServerState, event: DeliveryEventOf<'charge'>): boolean =>
+export const hasKnownIdempotencyKey = (server: State, event: EventOf<'charge'>): boolean =>
   findKeyRecord(server, event) !== undefined
 
-export function replayStoredResponse(
-  server: DeliveryServerState,
-  event: DeliveryEventOf<'charge'>,
-): DeliveryHandlerResult {
+export function replayStoredResponse(server: State, event: EventOf<'charge'>): Result {
   const record = findKeyRecord(server, event)
   if (!record) return {}
   const { from, config } = event
@@ -59,15 +49,14 @@ type IncomingCharge = Pick<UnappliedCharge, 'from' | 'message'>
 const respond = ({ from, message }: IncomingCharge, balance: number): EngineEffect =>
   send(from, { type: 'response', id: message.id, outcome: 'ok', value: balance })
 
-export const handleCharge = (server: DeliveryServerState, event: DeliveryEventOf<'charge'>): DeliveryHandlerResult =>
-  applyCharge(server, event, event)
+export const handleCharge = (server: State, event: EventOf<'charge'>): Result => applyCharge(server, event, event)
 
 /** Charges an account and responds with the new balance. For simplicity, overdrafts are allowed. */
 function applyCharge(
-  { disk, keys, liveCount }: DeliveryServerState,
+  { disk, keys, liveCount }: State,
   request: IncomingCharge,
   event: DeliveryInputEvent,
-): Required<DeliveryHandlerResult> {
+): Required<Result> {
   const { from, message } = request
   const { id, account, amount } = message
   const { config } = event
@@ -114,15 +103,10 @@ const CHARGE_DELAY = msToMicros(500)
 
 const isKeyFirst = ({ rules, keyComes }: DeliveryConfig): boolean => !rules['key-with-charge'] && keyComes === 'before'
 
-export const mustStoreIdempotencyKeyFirst = (
-  _server: DeliveryServerState,
-  { message, config }: DeliveryEventOf<'charge'>,
-): boolean => message.key !== undefined && isKeyFirst(config)
+export const mustStoreIdempotencyKeyFirst = (_server: State, { message, config }: EventOf<'charge'>): boolean =>
+  message.key !== undefined && isKeyFirst(config)
 
-export function storeIdempotencyKey(
-  server: DeliveryServerState,
-  event: DeliveryEventOf<'charge'>,
-): DeliveryHandlerResult {
+export function storeIdempotencyKey(server: State, event: EventOf<'charge'>): Result {
   const { from, message, mono, config } = event
   const { account, amount } = message
   const balance = config.openingBalance - getTotalAfter(server.disk, message)
@@ -141,22 +125,14 @@ export function storeIdempotencyKey(
 const scheduleCharge = ([next]: readonly UnappliedCharge[], mono: Micros): readonly EngineEffect[] =>
   next ? [startTimerUntil('charge', next.startedAt + CHARGE_DELAY, mono)] : []
 
-export const isChargeInProgress = (
-  { pendingCharges }: DeliveryServerState,
-  { message }: DeliveryEventOf<'charge'>,
-): boolean => pendingCharges.some((other) => other.message.id === message.id)
+export const isChargeInProgress = ({ pendingCharges }: State, { message }: EventOf<'charge'>): boolean =>
+  pendingCharges.some((other) => other.message.id === message.id)
 
-export const ignoreInProgressRetry = (
-  _server: DeliveryServerState,
-  { from }: DeliveryEventOf<'charge'>,
-): DeliveryHandlerResult => ({
+export const ignoreInProgressRetry = (_server: State, { from }: EventOf<'charge'>): Result => ({
   effects: [note('stillAtIt', { from })],
 })
 
-export function applyNextPaymentCharge(
-  server: DeliveryServerState,
-  event: DeliveryEventOf<'chargeTimeout'>,
-): DeliveryHandlerResult {
+export function applyNextPaymentCharge(server: State, event: EventOf<'chargeTimeout'>): Result {
   const [next, ...pendingCharges] = server.pendingCharges
   if (!next) return {}
   const { patch, effects } = applyCharge(server, next, event)
@@ -165,20 +141,14 @@ export function applyNextPaymentCharge(
 
 // Charges are counted in memory, which a crash resets, and are periodically recounted from disk.
 
-export const isChargeCountingEnabled = (_server: DeliveryServerState, { config }: DeliveryEventOf<'start'>): boolean =>
+export const isChargeCountingEnabled = (_server: State, { config }: EventOf<'start'>): boolean =>
   config.recountEveryMs > 0
 
-export const scheduleChargeRecount = (
-  _server: DeliveryServerState,
-  { config }: DeliveryEventOf<'start'>,
-): DeliveryHandlerResult => ({
+export const scheduleChargeRecount = (_server: State, { config }: EventOf<'start'>): Result => ({
   effects: [startTimer('recount', config.recountEveryMs)],
 })
 
-export function recountPaymentCharges(
-  { disk, liveCount }: DeliveryServerState,
-  { config }: DeliveryEventOf<'recountTimeout'>,
-): DeliveryHandlerResult {
+export function recountPaymentCharges({ disk, liveCount }: State, { config }: EventOf<'recountTimeout'>): Result {
   const charges = chunkedListSlice(disk.effects).filter(({ kind }) => kind === 'charge').length
   return {
     patch: { liveCount: charges },

@@ -6,9 +6,9 @@ import type {
   DeliveryClientState,
   DeliveryClientHandlerResult,
   DeliveryConfig,
-  DeliveryHandlerResult,
+  DeliveryHandlerResult as Result,
   AppliedDeliveryOrCharge,
-  DeliveryEventOf,
+  DeliveryEventOf as EventOf,
   OutgoingStreamMessage,
   DeliveryServerState,
   DeliveryServerDisk,
@@ -20,13 +20,12 @@ const { note, reply, send, startTimerUntil, stopTimer } = messageDeliverySpec
 
 // Sender
 
-export const isSendMessageOp = (_client: DeliveryClientState, { op }: DeliveryEventOf<'op'>): boolean =>
-  op.op === 'send'
+export const isSendMessageOp = (_client: DeliveryClientState, { op }: EventOf<'op'>): boolean => op.op === 'send'
 
 /** Sends a message without waiting. Its outcome is `unknown` until an acknowledgement arrives. */
 export function sendSequencedMessage(
   client: DeliveryClientState,
-  { op, mono, config }: DeliveryEventOf<'op'>,
+  { op, mono, config }: EventOf<'op'>,
 ): DeliveryClientHandlerResult {
   const { disk, servers, self, transmissions } = client
   const to = op.to ?? servers[0] ?? self
@@ -65,7 +64,7 @@ export const resetResendTimer = (
 
 export function handleSequencedMessageAck(
   { disk }: DeliveryClientState,
-  { from, message, mono, config }: DeliveryEventOf<'ack'>,
+  { from, message, mono, config }: EventOf<'ack'>,
 ): DeliveryClientHandlerResult {
   const acked = disk.unacked.find(({ id }) => id === message.id)
   if (!acked) return {}
@@ -83,7 +82,7 @@ export function handleSequencedMessageAck(
 /** Retransmits the oldest unacknowledged message and moves it to the end of the queue. */
 export function retransmitOldestUnacked(
   { disk, transmissions }: DeliveryClientState,
-  { mono, config }: DeliveryEventOf<'resendTimeout'>,
+  { mono, config }: EventOf<'resendTimeout'>,
 ): DeliveryClientHandlerResult {
   const [oldest, ...others] = disk.unacked
   if (!oldest || !config.acks) return {}
@@ -103,42 +102,33 @@ export function retransmitOldestUnacked(
 
 const EMPTY_STREAM: ReceiverStreamState = { highest: 0, missing: [], buffered: [] }
 
-const streamOf = ({ disk }: DeliveryServerState, { from }: DeliveryEventOf<'data'>): ReceiverStreamState =>
+const streamOf = ({ disk }: DeliveryServerState, { from }: EventOf<'data'>): ReceiverStreamState =>
   disk.streams[from] ?? EMPTY_STREAM
 
-export const lacksSequenceNumber = (_server: DeliveryServerState, { message }: DeliveryEventOf<'data'>): boolean =>
+export const lacksSequenceNumber = (_server: DeliveryServerState, { message }: EventOf<'data'>): boolean =>
   message.n === undefined
 
-export function isDuplicateMessage(server: DeliveryServerState, event: DeliveryEventOf<'data'>): boolean {
+export function isDuplicateMessage(server: DeliveryServerState, event: EventOf<'data'>): boolean {
   const { n } = event.message
   const { highest, missing } = streamOf(server, event)
   return n !== undefined && n <= highest && !missing.includes(n)
 }
 
 /** Delivers the message. Without sequence numbers, duplicates and gaps cannot be detected. */
-export const deliverUnsequencedMessage = (
-  server: DeliveryServerState,
-  event: DeliveryEventOf<'data'>,
-): DeliveryHandlerResult =>
+export const deliverUnsequencedMessage = (server: DeliveryServerState, event: EventOf<'data'>): Result =>
   withAck(server, event, {
     patch: { disk: append(server.disk, [toEffect(event)]) },
     effects: [note('shown', { what: formatDeliveryPayload(event.message.value), from: event.from }, 'routine')],
   })
 
 /** Acknowledges a duplicate again, because the first acknowledgement may have been lost. */
-export const reackDuplicateMessage = (
-  server: DeliveryServerState,
-  event: DeliveryEventOf<'data'>,
-): DeliveryHandlerResult =>
+export const reackDuplicateMessage = (server: DeliveryServerState, event: EventOf<'data'>): Result =>
   withAck(server, event, {
     patch: {},
     effects: [note('repetition', { what: formatDeliveryPayload(event.message.value), from: event.from })],
   })
 
-export function deliverSequencedMessage(
-  server: DeliveryServerState,
-  event: DeliveryEventOf<'data'>,
-): DeliveryHandlerResult {
+export function deliverSequencedMessage(server: DeliveryServerState, event: EventOf<'data'>): Result {
   const arrived = toEffect(event)
   const before = streamOf(server, event)
   const updated = recordArrival(before, arrived)
@@ -150,7 +140,7 @@ export function deliverSequencedMessage(
   })
 }
 
-const toEffect = ({ from, message: { id, value, n } }: DeliveryEventOf<'data'>): AppliedDeliveryOrCharge => ({
+const toEffect = ({ from, message: { id, value, n } }: EventOf<'data'>): AppliedDeliveryOrCharge => ({
   id,
   from,
   kind: 'message',
@@ -167,9 +157,9 @@ const append = (disk: DeliveryServerDisk, effects: readonly AppliedDeliveryOrCha
 /** Adds an acknowledgement to the handling of a message, if acks are on. Buffered messages get one too. */
 function withAck(
   { transmissions }: DeliveryServerState,
-  { from, message, config }: DeliveryEventOf<'data'>,
-  { patch, effects }: Required<DeliveryHandlerResult>,
-): DeliveryHandlerResult {
+  { from, message, config }: EventOf<'data'>,
+  { patch, effects }: Required<Result>,
+): Result {
   if (!config.acks) return { patch, effects }
   return {
     patch: { ...patch, transmissions: transmissions + 1 },

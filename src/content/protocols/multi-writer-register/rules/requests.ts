@@ -11,12 +11,12 @@ import {
   usesServerTimestamps,
   type PendingRegisterWrite,
   type RegisterConfig,
-  type RegisterHandlerResult,
+  type RegisterHandlerResult as Result,
   type RegisterDisk,
-  type RegisterEventOf,
+  type RegisterEventOf as EventOf,
   type RegisterOpRequest,
   type CausalContext,
-  type RegisterServerState,
+  type RegisterServerState as State,
 } from '../definitions.ts'
 import { formatVersionClock, getWriteCausalHistory, highestTimestamp, formatRegisterValue } from '../versions.ts'
 import type { RegisterVersion } from '../versions.ts'
@@ -25,26 +25,21 @@ import { ackWriteAfterCommitWait } from './commit-wait.ts'
 
 const { note, send } = multiWriterRegisterSpec
 
-export const isRegisterRead = (_server: RegisterServerState, { message }: RegisterEventOf<'request'>): boolean =>
-  message.op === 'read'
+export const isRegisterRead = (_server: State, { message }: EventOf<'request'>): boolean => message.op === 'read'
 
-export const isRegisterWrite = (_server: RegisterServerState, { message }: RegisterEventOf<'request'>): boolean =>
-  message.op === 'write'
+export const isRegisterWrite = (_server: State, { message }: EventOf<'request'>): boolean => message.op === 'write'
 
 const findStoredWrite = (
-  { disk }: RegisterServerState,
+  { disk }: State,
   { id, key = DEFAULT_REGISTER_KEY }: RegisterOpRequest,
 ): RegisterVersion | undefined => (disk.store[key] ?? []).find(({ op }) => op === id)
 
 /** Returns true for a retried write that is already stored, and so must not get a new timestamp. */
-export const isRetryOfStoredWrite = (server: RegisterServerState, { message }: RegisterEventOf<'request'>): boolean =>
+export const isRetryOfStoredWrite = (server: State, { message }: EventOf<'request'>): boolean =>
   message.op === 'write' && findStoredWrite(server, message) !== undefined
 
 /** Replies to a read with the local value: `null`, one value, or a list of concurrently written values. */
-export function handleRegisterRead(
-  { disk }: RegisterServerState,
-  { from, message }: RegisterEventOf<'request'>,
-): RegisterHandlerResult {
+export function handleRegisterRead({ disk }: State, { from, message }: EventOf<'request'>): Result {
   const stored = disk.store[message.key ?? DEFAULT_REGISTER_KEY] ?? []
   const values = stored.map(({ value }) => value)
   const value = values.length > 1 ? values : (values[0] ?? null)
@@ -60,7 +55,7 @@ const toCausalContext = (versions: readonly RegisterVersion[]): CausalContext =>
     .reduce((history, version) => mergeCausalHistories(history, getWriteCausalHistory(version)), emptyCausalHistory),
 })
 
-export function ackRetriedWrite(server: RegisterServerState, event: RegisterEventOf<'request'>): RegisterHandlerResult {
+export function ackRetriedWrite(server: State, event: EventOf<'request'>): Result {
   const { from, message } = event
   const stored = findStoredWrite(server, message)
   const { patch, effects = [] } = ackWriteAfterCommitWait(
@@ -73,26 +68,20 @@ export function ackRetriedWrite(server: RegisterServerState, event: RegisterEven
   return { ...(patch && { patch }), effects: [...effects, note('recognised', { client: from }, 'routine')] }
 }
 
-export const rejectUnknownOp = (
-  _: RegisterServerState,
-  { from, message }: RegisterEventOf<'request'>,
-): RegisterHandlerResult => ({
+export const rejectUnknownOp = (_: State, { from, message }: EventOf<'request'>): Result => ({
   effects: [send(from, { type: 'response', id: message.id, outcome: 'failed' })],
 })
 
 /** Returns the servers to contact before a write, for a sequence number, their timestamps or a clock skew check. */
-function getPeersToQuery(server: RegisterServerState, config: RegisterConfig): readonly NodeId[] {
+function getPeersToQuery(server: State, config: RegisterConfig): readonly NodeId[] {
   if (config.order === 'sequencer') return isSequencer(server) ? [] : server.members.slice(0, 1)
   const mustQuery = isClockSkewCheckEnabled(config) || (config.after === 'servers' && usesServerTimestamps(config))
   return mustQuery ? getOtherMembers(server) : []
 }
 
-const isSequencer = ({ self, members }: RegisterServerState): boolean => self === members[0]
+const isSequencer = ({ self, members }: State): boolean => self === members[0]
 
-export function handleRegisterWrite(
-  server: RegisterServerState,
-  event: RegisterEventOf<'request'>,
-): RegisterHandlerResult {
+export function handleRegisterWrite(server: State, event: EventOf<'request'>): Result {
   const { from: client, message: request, config } = event
   const awaiting = getPeersToQuery(server, config)
   if (awaiting.length === 0) return acceptWrite(server, client, request, null, event)
@@ -110,10 +99,7 @@ export function handleRegisterWrite(
   }
 }
 
-export function handleTimestampRequest(
-  server: RegisterServerState,
-  event: RegisterEventOf<'ask'>,
-): RegisterHandlerResult {
+export function handleTimestampRequest(server: State, event: EventOf<'ask'>): Result {
   const { from, message, config } = event
   const { id, key, stamp } = message
   const aheadMs = stamp === null ? 0 : getSkewMs(stamp, event)
@@ -131,13 +117,10 @@ export function handleTimestampRequest(
 }
 
 /** Returns how far a timestamp is ahead of the local clock, or 0 for a counter timestamp. */
-const getSkewMs = ({ kind, time }: WriteTimestamp, { wall }: RegisterEventOf<'ask'>): number =>
+const getSkewMs = ({ kind, time }: WriteTimestamp, { wall }: EventOf<'ask'>): number =>
   kind === 'clock' ? (msToMicros(time) - wall) / 1000 : 0
 
-function issueSequenceNumber(
-  server: RegisterServerState,
-  { from, message }: RegisterEventOf<'ask'>,
-): RegisterHandlerResult {
+function issueSequenceNumber(server: State, { from, message }: EventOf<'ask'>): Result {
   const sequence = server.disk.sequence + 1
   const stamp = logicalCounterTimestamp(sequence)
   return {
@@ -149,10 +132,7 @@ function issueSequenceNumber(
   }
 }
 
-export function handleTimestampResponse(
-  server: RegisterServerState,
-  event: RegisterEventOf<'tell'>,
-): RegisterHandlerResult {
+export function handleTimestampResponse(server: State, event: EventOf<'tell'>): Result {
   const { from, message } = event
   const pending = server.pendingWrites.find(
     ({ request, awaiting }) => request.id === message.id && awaiting.includes(from),
@@ -179,12 +159,12 @@ export function handleTimestampResponse(
 
 /** Timestamps a write, then stores and replicates it unless a stored version wins. Acknowledges it either way. */
 function acceptWrite(
-  server: RegisterServerState,
+  server: State,
   client: NodeId,
   request: RegisterOpRequest,
   peerTimestamp: WriteTimestamp | null,
   event: NodeEventBase<RegisterConfig>,
-): RegisterHandlerResult {
+): Result {
   const { config } = event
   const { key = DEFAULT_REGISTER_KEY } = request
   const stamp = getNextWriteTimestamp(server, request, peerTimestamp, event)
@@ -211,7 +191,7 @@ function acceptWrite(
 }
 
 export const createRegisterVersion = (
-  { self }: RegisterServerState,
+  { self }: State,
   client: NodeId,
   { id, value = null, lot = 0, stamp: clientTimestamp, seen }: RegisterOpRequest,
   stamp: WriteTimestamp,
@@ -227,7 +207,7 @@ export const createRegisterVersion = (
 
 /** Returns a write's timestamp. `peerTimestamp` is the peers' highest timestamp or the sequencer's number. */
 export function getNextWriteTimestamp(
-  { self, disk }: RegisterServerState,
+  { self, disk }: State,
   request: RegisterOpRequest,
   peerTimestamp: WriteTimestamp | null,
   { wall, config }: NodeEventBase<RegisterConfig>,

@@ -3,13 +3,13 @@ import type { ClusterMembership } from '../membership-and-placement.ts'
 import { appendToCommandLog, snapshotDataPartitions, type VoltHostDisk } from '../snapshots-and-command-log.ts'
 import type { StoredProcedureCall } from '../stored-procedures.ts'
 import { partitionedStoreSpec } from '../definitions.ts'
-import type { VoltConfig, VoltHostState, VoltEventOf, VoltStateWithEffects } from '../definitions.ts'
+import type { VoltConfig, VoltHostState as State, VoltEventOf, VoltStateWithEffects } from '../definitions.ts'
 
 const { note, startTimer } = partitionedStoreSpec
 
 /** Buffers a call for the command log, so that calls are flushed in batches (group commit). */
 export function bufferForCommandLog(
-  host: VoltHostState,
+  host: State,
   partition: number,
   call: StoredProcedureCall,
   config: VoltConfig,
@@ -23,26 +23,19 @@ export function bufferForCommandLog(
   }
 }
 
-const withSaved = (
-  host: VoltHostState,
-  saved: VoltHostDisk['saved'],
-  { epoch, catalog } = host.cluster,
-): VoltHostState => ({
+const withSaved = (host: State, saved: VoltHostDisk['saved'], { epoch, catalog } = host.cluster): State => ({
   ...host,
   disk: { epoch, catalog, saved },
   unlogged: {},
 })
 
-export const flushCommandLog = (host: VoltHostState, { commandLog }: VoltConfig): VoltHostState =>
+export const flushCommandLog = (host: State, { commandLog }: VoltConfig): State =>
   commandLog === 'off'
     ? host
     : withSaved(host, appendToCommandLog(host.disk?.saved ?? {}, host.replicas, host.unlogged))
 
 /** Takes a snapshot on the first heartbeat of each snapshot interval, so all hosts do so at about the same time. */
-export function snapshotIfDue(
-  host: VoltHostState,
-  { mono, config }: VoltEventOf<'heartbeatTimeout'>,
-): VoltStateWithEffects {
+export function snapshotIfDue(host: State, { mono, config }: VoltEventOf<'heartbeatTimeout'>): VoltStateWithEffects {
   const { snapshotEveryMs, heartbeatMs } = config
   const isDue = snapshotEveryMs > 0 && mono % (snapshotEveryMs * 1000) < heartbeatMs * 1000
   const hasChanged = Object.entries(host.replicas).some(
@@ -57,7 +50,7 @@ export function snapshotIfDue(
 }
 
 /** Saves a new cluster membership to disk, and drops the saved partitions that the host no longer has. */
-export function persistMembership(host: VoltHostState, cluster: ClusterMembership, config: VoltConfig): VoltHostState {
+export function persistMembership(host: State, cluster: ClusterMembership, config: VoltConfig): State {
   if (config.snapshotEveryMs === 0 && config.commandLog === 'off') return host
   const { disk, replicas } = flushCommandLog(host, config)
   const retained = Object.entries(disk?.saved ?? {}).filter(([partition]) => replicas[Number(partition)])

@@ -22,10 +22,10 @@ import {
   getVoltHostPeers,
   getVoltReplicaProgress,
   type VoltConfig,
-  type VoltHandlerResult,
+  type VoltHandlerResult as Result,
   type VoltInputEvent,
-  type VoltHostState,
-  type VoltEventOf,
+  type VoltHostState as State,
+  type VoltEventOf as EventOf,
   type VoltStateWithEffects,
 } from '../definitions.ts'
 import {
@@ -40,12 +40,9 @@ import { persistMembership, snapshotIfDue } from './durability.ts'
 const { note, startTimer, stopTimer } = partitionedStoreSpec
 
 /** Returns whether the run is just starting. Hosts that boot at time 0 form the cluster; later ones must join. */
-export const isBootAtTimeZero = (_host: VoltHostState, { mono }: VoltEventOf<'start'>): boolean => mono === 0
+export const isBootAtTimeZero = (_host: State, { mono }: EventOf<'start'>): boolean => mono === 0
 
-export function formInitialCluster(
-  { self, members }: VoltHostState,
-  { config }: VoltEventOf<'start'>,
-): VoltHandlerResult {
+export function formInitialCluster({ self, members }: State, { config }: EventOf<'start'>): Result {
   const { stock, splitBy } = config
   const catalog = { homes: assignDataPartitionsToHosts(members, config), stock, ...(splitBy !== 'key' && { splitBy }) }
   const cluster: ClusterMembership = {
@@ -64,7 +61,7 @@ export function formInitialCluster(
 
 const startHeartbeatTimer = ({ heartbeatMs }: VoltConfig): EngineEffect => startTimer('heartbeat', heartbeatMs)
 
-function sendHeartbeats(host: VoltHostState): readonly EngineEffect[] {
+function sendHeartbeats(host: State): readonly EngineEffect[] {
   const { cluster, proposal } = host
   const standings = Object.fromEntries(
     getHostedPartitions(host).map((partition) => [partition, getVoltReplicaProgress(host, partition)]),
@@ -72,12 +69,12 @@ function sendHeartbeats(host: VoltHostState): readonly EngineEffect[] {
   return sendToHosts(getVoltHostPeers(host), { type: 'heartbeat', cluster, next: proposal, standings })
 }
 
-export function handleHeartbeatTimeout(host: VoltHostState, event: VoltEventOf<'heartbeatTimeout'>): VoltHandlerResult {
+export function handleHeartbeatTimeout(host: State, event: EventOf<'heartbeatTimeout'>): Result {
   const { state, effects } = applyVoltHostUpdates(snapshotIfDue(host, event), (saved) => detectFailures(saved, event))
   return { patch: state, effects: [...effects, startHeartbeatTimer(event.config)] }
 }
 
-function detectFailures(host: VoltHostState, event: VoltEventOf<'heartbeatTimeout'>): VoltStateWithEffects {
+function detectFailures(host: State, event: EventOf<'heartbeatTimeout'>): VoltStateWithEffects {
   const { mono, config } = event
   const peers = getVoltHostPeers(host)
   // A newly invited host has no contact time yet, so its timeout starts now.
@@ -100,13 +97,13 @@ function detectFailures(host: VoltHostState, event: VoltEventOf<'heartbeatTimeou
   )
 }
 
-export const stopVoltHeartbeats = (): VoltHandlerResult => ({ effects: [stopTimer('heartbeat')] })
+export const stopVoltHeartbeats = (): Result => ({ effects: [stopTimer('heartbeat')] })
 
 /** Returns true if a heartbeat is from this host's cluster. Ignoring others keeps two clusters from merging. */
-export const isHeartbeatFromOwnCluster = (host: VoltHostState, { from }: VoltEventOf<'heartbeat'>): boolean =>
+export const isHeartbeatFromOwnCluster = (host: State, { from }: EventOf<'heartbeat'>): boolean =>
   getVoltHostPeers(host).includes(from)
 
-export function handleHostHeartbeat(host: VoltHostState, event: VoltEventOf<'heartbeat'>): VoltHandlerResult {
+export function handleHostHeartbeat(host: State, event: EventOf<'heartbeat'>): Result {
   const { from, message, mono } = event
   const state = { ...host, lastContactAt: { ...host.lastContactAt, [from]: mono } }
   const update = applyVoltHostUpdates(catchUpEpoch(state, event), (current) =>
@@ -121,7 +118,7 @@ export function handleHostHeartbeat(host: VoltHostState, event: VoltEventOf<'hea
 }
 
 /** Adopts a newer membership from a heartbeat. If it excludes this host, proposes a cluster without its members. */
-function catchUpEpoch(host: VoltHostState, event: VoltEventOf<'heartbeat'>): VoltStateWithEffects {
+function catchUpEpoch(host: State, event: EventOf<'heartbeat'>): VoltStateWithEffects {
   const { cluster } = event.message
   if (cluster.epoch <= host.cluster.epoch) return { state: host, effects: [] }
   if (cluster.hosts.includes(host.id)) return enterEpoch(host, cluster, event)
@@ -130,7 +127,7 @@ function catchUpEpoch(host: VoltHostState, event: VoltEventOf<'heartbeat'>): Vol
     : { state: host, effects: [] }
 }
 
-const recordAllProgress = (host: VoltHostState, event: VoltEventOf<'heartbeat'>): VoltStateWithEffects =>
+const recordAllProgress = (host: State, event: EventOf<'heartbeat'>): VoltStateWithEffects =>
   Object.entries(event.message.standings).reduce<VoltStateWithEffects>(
     (update, [partition, progress]) =>
       applyVoltHostUpdates(update, (state) =>
@@ -145,7 +142,7 @@ const isDiskRestart = ({ savedIn }: ClusterMembership): boolean => savedIn !== u
  * Joins `cluster` and drops the host's data. If the whole cluster restarts from disk, the host keeps each partition for
  * which its disk has the latest saved epoch.
  */
-export const joinClusterAndResetData = (host: VoltHostState, cluster: ClusterMembership): VoltHostState => ({
+export const joinClusterAndResetData = (host: State, cluster: ClusterMembership): State => ({
   ...host,
   cluster,
   replicas: Object.fromEntries(
@@ -153,32 +150,32 @@ export const joinClusterAndResetData = (host: VoltHostState, cluster: ClusterMem
   ),
 })
 
-export const createJoinRequest = ({ id, disk }: VoltHostState): ClusterJoinRequest => ({
+export const createJoinRequest = ({ id, disk }: State): ClusterJoinRequest => ({
   type: 'join',
   host: id,
   ...(disk && { saved: { epoch: disk.epoch, partitions: Object.keys(disk.saved).map(Number) } }),
 })
 
 /** Returns whether this host is in the cluster that it knows. An invited host is not a member yet. */
-export const isClusterMember = ({ cluster, id }: VoltHostState): boolean => cluster.hosts.includes(id)
+export const isClusterMember = ({ cluster, id }: State): boolean => cluster.hosts.includes(id)
 
-export const isHostStopped = (host: VoltHostState): boolean => host.isStopped
+export const isHostStopped = (host: State): boolean => host.isStopped
 
-export const leadsFirstDataPartition = (host: VoltHostState): boolean => isPartitionLeader(host, 0)
+export const leadsFirstDataPartition = (host: State): boolean => isPartitionLeader(host, 0)
 
-export const isOnlyHost = ({ cluster }: VoltHostState): boolean => cluster.hosts.length === 1
+export const isOnlyHost = ({ cluster }: State): boolean => cluster.hosts.length === 1
 
-export const hasOtherHosts = (host: VoltHostState): boolean => !isOnlyHost(host)
+export const hasOtherHosts = (host: State): boolean => !isOnlyHost(host)
 
 // Membership agreement: each host proposes the members of the next epoch and may only shrink its proposal. The epoch
 // starts when all proposed members have made the same proposal.
 
-const hostsWithout = (host: VoltHostState, lost: readonly NodeId[]): readonly HostIncarnationId[] =>
+const hostsWithout = (host: State, lost: readonly NodeId[]): readonly HostIncarnationId[] =>
   (host.proposal ?? host.cluster.hosts).filter((id) => !lost.includes(hostIdToNodeId(id)))
 
 /** Proposes the next cluster membership. Stops the host if the members may be a minority or lack some data. */
 export function proposeMembership(
-  host: VoltHostState,
+  host: State,
   proposal: readonly HostIncarnationId[],
   event: VoltInputEvent,
 ): VoltStateWithEffects {
@@ -200,7 +197,7 @@ export function proposeMembership(
 }
 
 function stopAsMinority(
-  host: VoltHostState,
+  host: State,
   before: readonly HostIncarnationId[],
   next: readonly HostIncarnationId[],
 ): VoltStateWithEffects {
@@ -215,7 +212,7 @@ function stopAsMinority(
 
 /** Intersects this host's membership proposal with a peer's. If the peer's omits this host, excludes the peer. */
 function mergeProposal(
-  host: VoltHostState,
+  host: State,
   from: NodeId,
   proposed: readonly HostIncarnationId[],
   event: VoltInputEvent,
@@ -231,7 +228,7 @@ function mergeProposal(
     : proposeMembership(state, remaining, event)
 }
 
-function enterIfAgreed(host: VoltHostState, event: VoltInputEvent): VoltStateWithEffects {
+function enterIfAgreed(host: State, event: VoltInputEvent): VoltStateWithEffects {
   const { proposal, peerProposals, cluster } = host
   if (proposal === null || !getVoltHostPeers(host).every((peer) => areSameHosts(proposal, peerProposals[peer])))
     return { state: host, effects: [] }
@@ -239,7 +236,7 @@ function enterIfAgreed(host: VoltHostState, event: VoltInputEvent): VoltStateWit
 }
 
 /** Switches to a newly agreed membership. From now on, the host ignores hosts outside `cluster`. */
-function enterEpoch(host: VoltHostState, cluster: ClusterMembership, event: VoltInputEvent): VoltStateWithEffects {
+function enterEpoch(host: State, cluster: ClusterMembership, event: VoltInputEvent): VoltStateWithEffects {
   const { mono } = event
   const lastContactAt = Object.fromEntries(cluster.hosts.map((id) => [hostIdToNodeId(id), mono]))
   const leaderState = Object.fromEntries(
@@ -261,30 +258,28 @@ function enterEpoch(host: VoltHostState, cluster: ClusterMembership, event: Volt
   )
 }
 
-function membershipNote(before: VoltHostState, { epoch, hosts }: ClusterMembership): EngineEffect {
+function membershipNote(before: State, { epoch, hosts }: ClusterMembership): EngineEffect {
   if (isDiskRestart(before.cluster)) return note('startsFromDisks', { hosts: hosts.length, epoch })
   if (!isClusterMember(before)) return note('isTakenIn', { hosts: hosts.length, epoch })
   return hosts.length === 1 ? note('goesOnAlone', { epoch }) : note('goesOn', { hosts: hosts.length, epoch })
 }
 
 /** Returns true if this host may admit a joining node: it has the lowest id, and the node is not a member. */
-export const canAdmitHost = (
-  { cluster: { hosts }, id, proposal }: VoltHostState,
-  { from }: VoltEventOf<'join'>,
-): boolean => hosts[0] === id && proposal === null && !hosts.some((hostId) => hostIdToNodeId(hostId) === from)
+export const canAdmitHost = ({ cluster: { hosts }, id, proposal }: State, { from }: EventOf<'join'>): boolean =>
+  hosts[0] === id && proposal === null && !hosts.some((hostId) => hostIdToNodeId(hostId) === from)
 
-export function admitHost(host: VoltHostState, event: VoltEventOf<'join'>): VoltHandlerResult {
+export function admitHost(host: State, event: EventOf<'join'>): Result {
   const update = proposeMembership(host, [...host.cluster.hosts, event.message.host], event)
   return { patch: update.state, effects: [note('admits', { peer: event.from }), ...update.effects] }
 }
 
 /** Restores a restarted host from disk and asks to join. The restored data is used only if all hosts restarted. */
-export function recoverHost(host: VoltHostState, event: VoltEventOf<'start'>): VoltHandlerResult {
+export function recoverHost(host: State, event: EventOf<'start'>): Result {
   const { state, effects } = rejoinWithNewId(host, event)
   return { patch: state, effects: [...recoveryNotes(state), ...effects, startHeartbeatTimer(event.config)] }
 }
 
-function recoveryNotes({ disk }: VoltHostState): readonly EngineEffect[] {
+function recoveryNotes({ disk }: State): readonly EngineEffect[] {
   if (!disk) return [note('comesBack')]
   const saved = Object.values(disk.saved)
   const snapshot = saved.reduce((sum, partition) => sum + partition.snapshot.calls, 0)
@@ -296,7 +291,7 @@ function recoveryNotes({ disk }: VoltHostState): readonly EngineEffect[] {
 }
 
 /** Handles the operator's `rejoin` command: discards all data and asks to join. */
-export function wipeAndRejoin({ self, members }: VoltHostState, event: VoltEventOf<'op'>): VoltHandlerResult {
+export function wipeAndRejoin({ self, members }: State, event: EventOf<'op'>): Result {
   const { state, effects } = rejoinWithNewId(createEmptyVoltHost(self, members), event)
   return {
     patch: state,
@@ -305,19 +300,19 @@ export function wipeAndRejoin({ self, members }: VoltHostState, event: VoltEvent
 }
 
 /** Asks to join under a new id, because messages sent under the old one may still be in flight. */
-function rejoinWithNewId(host: VoltHostState, { mono, config }: VoltInputEvent): VoltStateWithEffects {
+function rejoinWithNewId(host: State, { mono, config }: VoltInputEvent): VoltStateWithEffects {
   const state = { ...initVoltHost({ ...host, config }), id: createHostIncarnationId(host.self, mono) }
   return { state, effects: sendJoinRequests(state) }
 }
 
-const sendJoinRequests = (host: VoltHostState): readonly EngineEffect[] =>
+const sendJoinRequests = (host: State): readonly EngineEffect[] =>
   sendToHosts(
     host.members.filter((member) => member !== host.self),
     createJoinRequest(host),
   )
 
 /** Repeats the join attempt, under a new id if the inviting hosts have stopped responding. */
-export function retryClusterJoin(host: VoltHostState, event: VoltEventOf<'heartbeatTimeout'>): VoltHandlerResult {
+export function retryClusterJoin(host: State, event: EventOf<'heartbeatTimeout'>): Result {
   const { mono, config } = event
   const isAlive = (peer: NodeId): boolean => mono - (host.lastContactAt[peer] ?? -Infinity) <= config.timeoutMs * 1000
   const peers = getVoltHostPeers(host)
@@ -330,10 +325,10 @@ export function retryClusterJoin(host: VoltHostState, event: VoltEventOf<'heartb
   return { patch: update.state, effects: [...update.effects, startHeartbeatTimer(config)] }
 }
 
-export const isClusterInvitation = ({ id, cluster }: VoltHostState, { message }: VoltEventOf<'heartbeat'>): boolean =>
+export const isClusterInvitation = ({ id, cluster }: State, { message }: EventOf<'heartbeat'>): boolean =>
   message.cluster.epoch > cluster.epoch && !message.cluster.hosts.includes(id) && message.next?.includes(id) === true
 
-export function acceptClusterInvitation(host: VoltHostState, event: VoltEventOf<'heartbeat'>): VoltHandlerResult {
+export function acceptClusterInvitation(host: State, event: EventOf<'heartbeat'>): Result {
   const { from, message, mono } = event
   const { cluster, next } = message
   const contacts = isDiskRestart(cluster) ? (next ?? []).map(hostIdToNodeId) : [from]

@@ -4,34 +4,27 @@ import { maxCommonLogPrefix, getLogEntryEpoch, mergeLogEntries } from '../replic
 import { primaryBackupSpec } from '../definitions.ts'
 import type {
   PrimaryBackupConfig,
-  PrimaryBackupHandlerResult,
+  PrimaryBackupHandlerResult as Result,
   PrimaryBackupDisk,
   PrimaryBackupInputEvent,
-  PrimaryBackupEventOf,
+  PrimaryBackupEventOf as EventOf,
   PrimaryBackupServer,
 } from '../definitions.ts'
 
 const { note, send, startTimer } = primaryBackupSpec
 
 /** A message from the primary to a backup: log entries or a heartbeat. */
-type AppendEvent = PrimaryBackupEventOf<'ship'> | PrimaryBackupEventOf<'heartbeat'>
-type ServerEvent =
-  | AppendEvent
-  | PrimaryBackupEventOf<'shipAck'>
-  | PrimaryBackupEventOf<'requestVote'>
-  | PrimaryBackupEventOf<'vote'>
+type AppendEvent = EventOf<'ship'> | EventOf<'heartbeat'>
+type ServerEvent = AppendEvent | EventOf<'shipAck'> | EventOf<'requestVote'> | EventOf<'vote'>
 
 /** Restarts the failure detector. Automatic failover randomizes the timeout to avoid split votes (Raft §5.2). */
 export const resetPrimaryFailureTimer = ({ detectMs, failover }: PrimaryBackupConfig): EngineEffect =>
   startTimer('detect', detectMs, failover === 'automatic' ? detectMs * 1.5 : detectMs)
 
-export const becomeBackup = (): PrimaryBackupHandlerResult => ({ patch: { primaryState: null, votes: [] } })
+export const becomeBackup = (): Result => ({ patch: { primaryState: null, votes: [] } })
 
 /** Handles a failure detector timeout under manual failover: forgets the primary and waits for an operator. */
-export function suspectPrimaryAndWait(
-  server: PrimaryBackupServer,
-  event: PrimaryBackupEventOf<'detectTimeout'>,
-): PrimaryBackupHandlerResult {
+export function suspectPrimaryAndWait(server: PrimaryBackupServer, event: EventOf<'detectTimeout'>): Result {
   const { knownPrimary: leader } = server
   const silentMs = getMsSincePrimaryContact(server, event)
   const notes = leader === null ? [] : [note('waitsForOperator', { leader, silentMs })]
@@ -54,17 +47,14 @@ export const advanceEpoch = (disk: PrimaryBackupDisk, epoch: number): PrimaryBac
 /** Adopts the higher epoch of a response. The primary of that epoch is not known yet. */
 export const adoptEpoch = (
   { disk }: PrimaryBackupServer,
-  { message, config }: PrimaryBackupEventOf<'shipAck'> | PrimaryBackupEventOf<'vote'>,
-): PrimaryBackupHandlerResult => ({
+  { message, config }: EventOf<'shipAck'> | EventOf<'vote'>,
+): Result => ({
   patch: { disk: advanceEpoch(disk, message.epoch), knownPrimary: null },
   effects: [resetPrimaryFailureTimer(config)],
 })
 
 /** Steps down on seeing a higher epoch. Starts the failure detector, because the sender may never become primary. */
-export const yieldToHigherEpoch = (
-  { disk }: PrimaryBackupServer,
-  { from, message, config }: ServerEvent,
-): PrimaryBackupHandlerResult => ({
+export const yieldToHigherEpoch = ({ disk }: PrimaryBackupServer, { from, message, config }: ServerEvent): Result => ({
   effects: [note('gaveWay', { by: from, epoch: message.epoch, old: disk.epoch }), resetPrimaryFailureTimer(config)],
 })
 
@@ -72,10 +62,7 @@ export const hasStaleEpoch = ({ disk }: PrimaryBackupServer, { message, config }
   message.epoch < disk.epoch && config.rules['fencing']
 
 /** Rejects a message from a stale epoch (`fencing`) and tells the sender the current epoch. */
-export const rejectStalePrimary = (
-  { disk }: PrimaryBackupServer,
-  { from, message }: AppendEvent,
-): PrimaryBackupHandlerResult => ({
+export const rejectStalePrimary = ({ disk }: PrimaryBackupServer, { from, message }: AppendEvent): Result => ({
   effects: [
     send(from, { type: 'shipAck', epoch: disk.epoch, answer: 'refused', length: 0, lastEpoch: 0 }),
     note('fenced', { from, old: message.epoch, epoch: disk.epoch }),
@@ -86,7 +73,7 @@ export const rejectStalePrimary = (
 export function appendEntriesOnBackup(
   server: PrimaryBackupServer,
   { from, message, mono, config }: AppendEvent,
-): PrimaryBackupHandlerResult {
+): Result {
   const { epoch, length, lastEpoch } = message
   const entries = message.type === 'ship' ? message.entries : []
   const disk = advanceEpoch(server.disk, epoch)

@@ -6,11 +6,11 @@ import { getLogEnd, isSameLogEnd, isLogUpToDate, rebuildStoreFromLog } from '../
 import { primaryBackupSpec } from '../definitions.ts'
 import type {
   PrimaryBackupConfig,
-  PrimaryBackupHandlerResult,
+  PrimaryBackupHandlerResult as Result,
   PrimaryBackupDisk,
   PrimaryBackupInputEvent,
   PrimaryVolatileState,
-  PrimaryBackupEventOf,
+  PrimaryBackupEventOf as EventOf,
   PrimaryBackupServer,
 } from '../definitions.ts'
 import { resetPrimaryFailureTimer, advanceEpoch, getMsSincePrimaryContact } from './backup.ts'
@@ -23,15 +23,12 @@ const { note, send, startTimer, stopTimer } = primaryBackupSpec
  * dry run (pre-vote) comes first, so that a server returning from a partition does not depose the primary.
  */
 
-type VoteRequest = PrimaryBackupEventOf<'requestVote'>
+type VoteRequest = EventOf<'requestVote'>
 
 export const isAutomaticFailover = (_server: PrimaryBackupServer, { config }: PrimaryBackupInputEvent): boolean =>
   config.failover === 'automatic'
 
-export function startPrimaryPreVote(
-  server: PrimaryBackupServer,
-  event: PrimaryBackupInputEvent,
-): PrimaryBackupHandlerResult {
+export function startPrimaryPreVote(server: PrimaryBackupServer, event: PrimaryBackupInputEvent): Result {
   const epoch = server.disk.epoch + 1
   const leader = server.knownPrimary ?? 'a primary'
   return {
@@ -45,29 +42,19 @@ export function startPrimaryPreVote(
 }
 
 /** Starts a real election after a successful pre-vote. */
-export function startPrimaryElection(
-  server: PrimaryBackupServer,
-  { config }: PrimaryBackupInputEvent,
-): PrimaryBackupHandlerResult {
+export function startPrimaryElection(server: PrimaryBackupServer, { config }: PrimaryBackupInputEvent): Result {
   const { votes, members, disk } = server
   const values = { votes: votes.length, members: members.length, epoch: disk.epoch + 1 }
   return campaign(server, config, note('stands', values))
 }
 
-export const isPromoteCommand = (_server: PrimaryBackupServer, { op }: PrimaryBackupEventOf<'op'>): boolean =>
-  op.op === 'promote'
+export const isPromoteCommand = (_server: PrimaryBackupServer, { op }: EventOf<'op'>): boolean => op.op === 'promote'
 
 /** Starts an election at an operator's request, even if the primary is healthy. */
-export const forceFailoverElection = (
-  server: PrimaryBackupServer,
-  { config }: PrimaryBackupEventOf<'op'>,
-): PrimaryBackupHandlerResult => campaign(server, config, note('standsAsTold', { epoch: server.disk.epoch + 1 }))
+export const forceFailoverElection = (server: PrimaryBackupServer, { config }: EventOf<'op'>): Result =>
+  campaign(server, config, note('standsAsTold', { epoch: server.disk.epoch + 1 }))
 
-function campaign(
-  server: PrimaryBackupServer,
-  config: PrimaryBackupConfig,
-  reason: EngineEffect,
-): PrimaryBackupHandlerResult {
+function campaign(server: PrimaryBackupServer, config: PrimaryBackupConfig, reason: EngineEffect): Result {
   const { self } = server
   const disk = { ...advanceEpoch(server.disk, server.disk.epoch + 1), votedFor: self }
   return {
@@ -81,7 +68,7 @@ function requestVotes(server: PrimaryBackupServer, epoch: number, dryRun: boolea
   return getOtherMembers(server).map((id) => send(id, message))
 }
 
-export function handlePrimaryVoteRequest(server: PrimaryBackupServer, event: VoteRequest): PrimaryBackupHandlerResult {
+export function handlePrimaryVoteRequest(server: PrimaryBackupServer, event: VoteRequest): Result {
   if (event.message.dryRun) return respondToPreVote(server, event)
   const { from, message, config } = event
   const advanced = advanceEpoch(server.disk, message.epoch)
@@ -112,7 +99,7 @@ const checkLog = ({ log }: PrimaryBackupDisk, { from, message, config }: VoteReq
     ? note('refusesBehind', { candidate: from })
     : null
 
-function respondToPreVote(server: PrimaryBackupServer, event: VoteRequest): PrimaryBackupHandlerResult {
+function respondToPreVote(server: PrimaryBackupServer, event: VoteRequest): Result {
   const rejection = checkPreVote(server, event)
   return { effects: [sendVote(event, server.disk.epoch, rejection === null), ...(rejection ? [rejection] : [])] }
 }
@@ -121,7 +108,7 @@ export const shouldWithdrawCandidacy = (server: PrimaryBackupServer, event: Vote
   event.message.dryRun && checkPreVote(server, event) === null
 
 /** Withdraws from an election in favour of a rival candidate, and grants the rival's pre-vote. */
-export const withdrawCandidacy = ({ disk }: PrimaryBackupServer, event: VoteRequest): PrimaryBackupHandlerResult => ({
+export const withdrawCandidacy = ({ disk }: PrimaryBackupServer, event: VoteRequest): Result => ({
   effects: [
     sendVote(event, disk.epoch, true),
     resetPrimaryFailureTimer(event.config),
@@ -153,28 +140,21 @@ const getLivePrimary = (
 const sendVote = ({ from, message }: VoteRequest, epoch: number, granted: boolean): EngineEffect =>
   send(from, { type: 'vote', epoch, granted, asked: message.epoch, dryRun: message.dryRun })
 
-export const isFailoverPreVoteGranted = (
-  { disk }: PrimaryBackupServer,
-  { message }: PrimaryBackupEventOf<'vote'>,
-): boolean => message.granted && message.dryRun && message.asked === disk.epoch + 1
+export const isFailoverPreVoteGranted = ({ disk }: PrimaryBackupServer, { message }: EventOf<'vote'>): boolean =>
+  message.granted && message.dryRun && message.asked === disk.epoch + 1
 
-export const isVoteGranted = ({ disk }: PrimaryBackupServer, { message }: PrimaryBackupEventOf<'vote'>): boolean =>
+export const isVoteGranted = ({ disk }: PrimaryBackupServer, { message }: EventOf<'vote'>): boolean =>
   message.granted && !message.dryRun && message.asked === disk.epoch
 
-export const recordFailoverVote = (
-  { votes }: PrimaryBackupServer,
-  { from }: PrimaryBackupEventOf<'vote'>,
-): PrimaryBackupHandlerResult => (votes.includes(from) ? {} : { patch: { votes: [...votes, from] } })
+export const recordFailoverVote = ({ votes }: PrimaryBackupServer, { from }: EventOf<'vote'>): Result =>
+  votes.includes(from) ? {} : { patch: { votes: [...votes, from] } }
 
 export const hasVoteMajority = ({ votes, members }: PrimaryBackupServer): boolean =>
   votes.length >= majorityOf(members.length)
 
 const describeLogLength = ({ log }: PrimaryBackupDisk): string => countWithNoun(log.length, 'entry', 'entries')
 
-export function winPrimaryElection(
-  server: PrimaryBackupServer,
-  event: PrimaryBackupInputEvent,
-): PrimaryBackupHandlerResult {
+export function winPrimaryElection(server: PrimaryBackupServer, event: PrimaryBackupInputEvent): Result {
   const { disk, members, votes } = server
   const values = { votes: votes.length, members: members.length, entries: describeLogLength(disk), epoch: disk.epoch }
   return beginEpoch(server, disk.epoch, event, note('elected', values))
@@ -184,23 +164,17 @@ export const canSelfPromote = (_server: PrimaryBackupServer, { config }: Primary
   config.failover === 'automatic' && !config.rules['majority-to-promote']
 
 /** Becomes primary without an election. Used only when the `majority-to-promote` rule is off. */
-export function selfPromoteToPrimary(
-  server: PrimaryBackupServer,
-  event: PrimaryBackupInputEvent,
-): PrimaryBackupHandlerResult {
+export function selfPromoteToPrimary(server: PrimaryBackupServer, event: PrimaryBackupInputEvent): Result {
   const epoch = server.disk.epoch + 1
   const leader = server.knownPrimary ?? 'a primary'
   const silentMs = getMsSincePrimaryContact(server, event)
   return beginEpoch(server, epoch, event, note('tookOver', { leader, silentMs, epoch }))
 }
 
-export const isForcedPromotion = (server: PrimaryBackupServer, event: PrimaryBackupEventOf<'op'>): boolean =>
+export const isForcedPromotion = (server: PrimaryBackupServer, event: EventOf<'op'>): boolean =>
   isPromoteCommand(server, event) && (event.config.failover === 'manual' || !event.config.rules['majority-to-promote'])
 
-export function promoteByOperator(
-  server: PrimaryBackupServer,
-  event: PrimaryBackupEventOf<'op'>,
-): PrimaryBackupHandlerResult {
+export function promoteByOperator(server: PrimaryBackupServer, event: EventOf<'op'>): Result {
   const epoch = nextOwnEpoch(server)
   return beginEpoch(server, epoch, event, note('promoted', { entries: describeLogLength(server.disk), epoch }))
 }
@@ -221,7 +195,7 @@ function beginEpoch(
   epoch: number,
   event: PrimaryBackupInputEvent,
   reason: EngineEffect,
-): PrimaryBackupHandlerResult {
+): Result {
   const { disk, self } = server
   const log = chunkedListPush(disk.log, { epoch, write: null })
   return becomePrimary(server, { ...disk, epoch, votedFor: self, isPrimary: true, log }, event, reason)
@@ -232,7 +206,7 @@ function becomePrimary(
   disk: PrimaryBackupDisk,
   { config, mono }: PrimaryBackupInputEvent,
   ...reasons: EngineEffect[]
-): PrimaryBackupHandlerResult {
+): Result {
   const isBatching = !shipsLogImmediately(config)
   // Assume that the backups have this server's log. A backup that does not will report a mismatch.
   const others = getOtherMembers(server)
@@ -260,7 +234,7 @@ function becomePrimary(
 }
 
 /** Returns true at cluster setup, but not for a server that restarts with an empty disk. */
-const isFirstBoot = ({ disk }: PrimaryBackupServer, { mono }: PrimaryBackupEventOf<'start'>): boolean =>
+const isFirstBoot = ({ disk }: PrimaryBackupServer, { mono }: EventOf<'start'>): boolean =>
   mono === 0 && disk.epoch === 0
 
 const initialDisk = ({ disk, members }: PrimaryBackupServer): PrimaryBackupDisk => ({
@@ -269,31 +243,21 @@ const initialDisk = ({ disk, members }: PrimaryBackupServer): PrimaryBackupDisk 
   votedFor: members[0] ?? null,
 })
 
-export const isInitialPrimary = (server: PrimaryBackupServer, event: PrimaryBackupEventOf<'start'>): boolean =>
+export const isInitialPrimary = (server: PrimaryBackupServer, event: EventOf<'start'>): boolean =>
   isFirstBoot(server, event) && server.members[0] === server.self
 
 /** Starts the first member as the primary of epoch 1, by configuration. */
-export const startAsInitialPrimary = (
-  server: PrimaryBackupServer,
-  event: PrimaryBackupEventOf<'start'>,
-): PrimaryBackupHandlerResult => becomePrimary(server, { ...initialDisk(server), isPrimary: true }, event)
+export const startAsInitialPrimary = (server: PrimaryBackupServer, event: EventOf<'start'>): Result =>
+  becomePrimary(server, { ...initialDisk(server), isPrimary: true }, event)
 
-export const shouldResumePrimary = (
-  { disk }: PrimaryBackupServer,
-  { config }: PrimaryBackupEventOf<'start'>,
-): boolean => disk.isPrimary && config.failover === 'manual'
+export const shouldResumePrimary = ({ disk }: PrimaryBackupServer, { config }: EventOf<'start'>): boolean =>
+  disk.isPrimary && config.failover === 'manual'
 
 /** Resumes as primary after a restart under manual failover, unaware of any later promotion. */
-export const resumePrimary = (
-  server: PrimaryBackupServer,
-  event: PrimaryBackupEventOf<'start'>,
-): PrimaryBackupHandlerResult =>
+export const resumePrimary = (server: PrimaryBackupServer, event: EventOf<'start'>): Result =>
   becomePrimary(server, { ...server.disk }, event, note('resumed', { epoch: server.disk.epoch }))
 
-export function startAsStandby(
-  server: PrimaryBackupServer,
-  event: PrimaryBackupEventOf<'start'>,
-): PrimaryBackupHandlerResult {
+export function startAsStandby(server: PrimaryBackupServer, event: EventOf<'start'>): Result {
   const { members } = server
   const isFirst = isFirstBoot(server, event)
   return {

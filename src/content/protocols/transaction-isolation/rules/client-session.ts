@@ -4,9 +4,9 @@ import { transactionIsolationSpec } from '../definitions.ts'
 import type {
   MvccConfig,
   MvccInputEvent,
-  MvccEventOf,
+  MvccEventOf as EventOf,
   DbClientSession,
-  DbSessionHandlerResult,
+  DbSessionHandlerResult as Result,
   TxnStatementMessage,
   ClientSideTxn,
   TxnMicroOp,
@@ -24,10 +24,7 @@ import {
 const { note, reply, send, startTimer, startTimerUntil, stopTimer } = transactionIsolationSpec
 
 /** Starts a transaction on a client by sending its first statement to the database. */
-export function beginClientTxn(
-  { self, servers, serial }: DbClientSession,
-  event: MvccEventOf<'op'>,
-): DbSessionHandlerResult {
+export function beginClientTxn({ self, servers, serial }: DbClientSession, event: EventOf<'op'>): Result {
   const { op, config, mono } = event
   const current: ClientSideTxn = {
     op,
@@ -52,7 +49,7 @@ const getStartIndex = (op: Op, { sentAs }: MvccConfig): number =>
 const isSentAsOneMessage = ({ op, stepIndex, sentCount }: ClientSideTxn): boolean =>
   sentCount === 0 && stepIndex !== getFirstTxnStepIndex(op)
 
-const sendStatement = (current: ClientSideTxn, { mono, config }: MvccInputEvent): Required<DbSessionHandlerResult> => ({
+const sendStatement = (current: ClientSideTxn, { mono, config }: MvccInputEvent): Required<Result> => ({
   patch: { current: { ...current, sentAt: mono, sentCount: current.sentCount + 1 }, serial: current.serial },
   effects: [
     send(current.database, isSentAsOneMessage(current) ? createWholeStatement(current) : createStatement(current)),
@@ -77,15 +74,15 @@ const createWholeStatement = (current: ClientSideTxn): TxnStatementMessage => ({
 
 export const isAwaitedStatementReply = (
   { current }: DbClientSession,
-  { message }: MvccEventOf<'result' | 'aborted' | 'unknown'>,
+  { message }: EventOf<'result' | 'aborted' | 'unknown'>,
 ): boolean => message.run === current?.attemptId && (message.type === 'aborted' || message.n === current.sentCount - 1)
 
-export const isCommitOrAbortResult = (session: DbClientSession, event: MvccEventOf<'result'>): boolean =>
+export const isCommitOrAbortResult = (session: DbClientSession, event: EventOf<'result'>): boolean =>
   isAwaitedStatementReply(session, event) &&
   session.current !== null &&
   isCommitOrAbortStep(getCurrentTxnStep(session.current))
 
-function applyResult(current: ClientSideTxn, { message }: MvccEventOf<'result'>) {
+function applyResult(current: ClientSideTxn, { message }: EventOf<'result'>) {
   const { next, skipped } = advanceTxnStep(current, message)
   const { txn } = message
   return { next: { ...next, txn }, notes: skipped.map((step) => note('skips', { txn, step: formatTxnStep(step) })) }
@@ -94,35 +91,33 @@ function applyResult(current: ClientSideTxn, { message }: MvccEventOf<'result'>)
 /** Returns the time at which the current step is due, on the session's clock. */
 const getStepTime = (current: ClientSideTxn): Micros => msToMicros(getCurrentTxnStep(current).atMs ?? 0)
 
-export const mustDelayNextTxnStep = (session: DbClientSession, event: MvccEventOf<'result'>): boolean =>
+export const mustDelayNextTxnStep = (session: DbClientSession, event: EventOf<'result'>): boolean =>
   isAwaitedStatementReply(session, event) &&
   session.current !== null &&
   getStepTime(applyResult(session.current, event).next) > event.mono
 
-export function sendNextStatement({ current }: DbClientSession, event: MvccEventOf<'result'>): DbSessionHandlerResult {
+export function sendNextStatement({ current }: DbClientSession, event: EventOf<'result'>): Result {
   if (!current) return {}
   const { next, notes } = applyResult(current, event)
   const { patch, effects } = sendStatement(next, event)
   return { patch, effects: [...notes, ...effects] }
 }
 
-export function delayNextTxnStep({ current }: DbClientSession, event: MvccEventOf<'result'>): DbSessionHandlerResult {
+export function delayNextTxnStep({ current }: DbClientSession, event: EventOf<'result'>): Result {
   if (!current) return {}
   const { next, notes } = applyResult(current, event)
   const stepTimer = startTimerUntil('step', getStepTime(next), event.mono)
   return { patch: { current: next }, effects: [...notes, stopTimer('request'), stepTimer] }
 }
 
-export const sendDelayedStatement = (
-  { current }: DbClientSession,
-  event: MvccEventOf<'stepTimeout'>,
-): DbSessionHandlerResult => (current ? sendStatement(current, event) : {})
+export const sendDelayedStatement = ({ current }: DbClientSession, event: EventOf<'stepTimeout'>): Result =>
+  current ? sendStatement(current, event) : {}
 
-export const canRetryTxn = (session: DbClientSession, event: MvccEventOf<'aborted'>): boolean =>
+export const canRetryTxn = (session: DbClientSession, event: EventOf<'aborted'>): boolean =>
   isAwaitedStatementReply(session, event) && session.current !== null && session.current.retriesLeft > 0
 
 /** Restarts the transaction from its first step, because the values that it read may have changed. */
-export function retryTxn({ current }: DbClientSession, event: MvccEventOf<'aborted'>): DbSessionHandlerResult {
+export function retryTxn({ current }: DbClientSession, event: EventOf<'aborted'>): Result {
   if (!current) return {}
   const { op, retriesLeft } = current
   const retries = event.config.runsAgain - retriesLeft + 1
@@ -146,7 +141,7 @@ const endOperation = (
   { op, txn, results }: ClientSideTxn,
   outcome: OpOutcome,
   ...effects: readonly EngineEffect[]
-): DbSessionHandlerResult => ({
+): Result => ({
   patch: { current: null },
   effects: [
     stopTimer('request'),
@@ -156,23 +151,17 @@ const endOperation = (
   ],
 })
 
-export function finishSessionTxn(
-  { current }: DbClientSession,
-  { message }: MvccEventOf<'result'>,
-): DbSessionHandlerResult {
+export function finishSessionTxn({ current }: DbClientSession, { message }: EventOf<'result'>): Result {
   if (!current) return {}
   const results = [...current.results, ...message.told]
   return endOperation({ ...current, results }, getCurrentTxnStep(current).do === 'commit' ? 'ok' : 'failed')
 }
 
-export const handleTxnAborted = ({ current }: DbClientSession): DbSessionHandlerResult =>
+export const handleTxnAborted = ({ current }: DbClientSession): Result =>
   current ? endOperation(current, 'failed') : {}
 
 /** Handles a timeout. An unanswered commit has an unknown outcome; any other statement aborts the transaction. */
-export function handleStatementTimeout(
-  { current }: DbClientSession,
-  { mono }: MvccEventOf<'requestTimeout'>,
-): DbSessionHandlerResult {
+export function handleStatementTimeout({ current }: DbClientSession, { mono }: EventOf<'requestTimeout'>): Result {
   if (!current) return {}
   const isInDoubt = getCurrentTxnStep(current).do === 'commit'
   const waitedMs = Math.round(microsToMs(mono - current.sentAt))
@@ -184,7 +173,7 @@ export function handleStatementTimeout(
 }
 
 /** Ends a transaction that the database no longer knows, usually because it restarted. */
-export function endTxnUnknownToDatabase({ current }: DbClientSession): DbSessionHandlerResult {
+export function endTxnUnknownToDatabase({ current }: DbClientSession): Result {
   if (!current) return {}
   const isInDoubt = getCurrentTxnStep(current).do === 'commit'
   const reason = note('isForgotten', { server: current.database, txn: current.txn })

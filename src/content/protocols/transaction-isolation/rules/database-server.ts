@@ -16,14 +16,14 @@ import {
   mvccIsolationLevels,
   transactionIsolationSpec,
   formatRowValue,
-  type MvccHandlerResult,
+  type MvccHandlerResult as Result,
   type MvccDatabaseDisk,
   type DatabaseIsolationLevel,
-  type MvccEventOf,
+  type MvccEventOf as EventOf,
   type TxnProgress,
   type TxnAbortReason,
   type StatementResultMessage,
-  type MvccDatabaseState,
+  type MvccDatabaseState as State,
   type TxnStatement,
   type TxnMicroOp,
   type ServerSideTxn,
@@ -42,27 +42,25 @@ import {
 
 const { note, send, startTimer, startTimerUntil } = transactionIsolationSpec
 
-export const hasTxnWaitingForLock = ({ txns }: MvccDatabaseState): boolean =>
-  txns.some(({ waiting }) => waiting !== null)
+export const hasTxnWaitingForLock = ({ txns }: State): boolean => txns.some(({ waiting }) => waiting !== null)
 
-export const hasNoActiveTxns = ({ txns }: MvccDatabaseState): boolean => !txns.some(isTxnActive)
+export const hasNoActiveTxns = ({ txns }: State): boolean => !txns.some(isTxnActive)
 
-export const hasOnlyUnblockedTxns = (server: MvccDatabaseState): boolean =>
+export const hasOnlyUnblockedTxns = (server: State): boolean =>
   !hasNoActiveTxns(server) && !hasTxnWaitingForLock(server)
 
-export function noteDatabaseRecovery({ disk }: MvccDatabaseState): MvccHandlerResult {
+export function noteDatabaseRecovery({ disk }: State): Result {
   const { begun, commits } = disk
   return begun === 0 ? {} : { effects: [note('comesBack', { begun, commits })] }
 }
 
-export const isBeginStatement = (_server: MvccDatabaseState, { message }: MvccEventOf<'statement'>): boolean =>
-  message.do === 'begin'
+export const isBeginStatement = (_server: State, { message }: EventOf<'statement'>): boolean => message.do === 'begin'
 
 /**
  * Begins a transaction, ignoring a duplicated or outdated `begin` as a real connection would. The transaction number is
  * persisted first, so that none is reused after a crash.
  */
-export function beginServerTxn(server: MvccDatabaseState, event: MvccEventOf<'statement'>): MvccHandlerResult {
+export function beginServerTxn(server: State, event: EventOf<'statement'>): Result {
   const { message, from } = event
   const { run: attemptId, serial, value, whole } = message
   if (serial <= (server.serials[from] ?? 0)) return {}
@@ -112,28 +110,25 @@ const createTxn = (
   doomed: false,
 })
 
-const findTxn = ({ txns }: MvccDatabaseState, { message, from }: MvccEventOf<'statement'>): ServerSideTxn | undefined =>
+const findTxn = ({ txns }: State, { message, from }: EventOf<'statement'>): ServerSideTxn | undefined =>
   txns.find((txn) => txn.number === message.txn && txn.client === from && isTxnActive(txn))
 
 /** Returns true if a statement names a transaction that is neither active nor recently finished. */
-export const isStatementForUnknownTxn = (server: MvccDatabaseState, event: MvccEventOf<'statement'>): boolean =>
+export const isStatementForUnknownTxn = (server: State, event: EventOf<'statement'>): boolean =>
   findTxn(server, event) === undefined && !server.finished.some(({ number }) => number === event.message.txn)
 
 /** Returns whether the statement is next in sequence and the previous one is done. `abort` is always accepted. */
-export const isNextTxnStatement = (server: MvccDatabaseState, event: MvccEventOf<'statement'>): boolean => {
+export const isNextTxnStatement = (server: State, event: EventOf<'statement'>): boolean => {
   const txn = findTxn(server, event)
   const { message } = event
   return txn !== undefined && (message.do === 'abort' || (message.n === txn.n + 1 && txn.waiting === null))
 }
 
-export const replyUnknownTxn = (
-  _server: MvccDatabaseState,
-  { from, message }: MvccEventOf<'statement'>,
-): MvccHandlerResult => ({
+export const replyUnknownTxn = (_server: State, { from, message }: EventOf<'statement'>): Result => ({
   effects: [send(from, { type: 'unknown', run: message.run, txn: message.txn, n: message.n })],
 })
 
-export function handleTxnStatement(server: MvccDatabaseState, event: MvccEventOf<'statement'>): MvccHandlerResult {
+export function handleTxnStatement(server: State, event: EventOf<'statement'>): Result {
   const store = createMvccWorkingCopy(server, event)
   const txn = findTxn(server, event)
   if (!txn) return {}
@@ -308,7 +303,7 @@ function finishTxn(store: MvccWorkingCopy, { number, op }: ServerSideTxn, commit
 }
 
 /** Aborts the transactions that have been idle for `idleMs`. Waiting for a lock does not count as idle. */
-export function abortIdleTxns(server: MvccDatabaseState, event: MvccEventOf<'idleTimeout'>): MvccHandlerResult {
+export function abortIdleTxns(server: State, event: EventOf<'idleTimeout'>): Result {
   const store = createMvccWorkingCopy(server, event)
   const { mono, config } = event
   const idleAt = ({ waiting, lastActiveAt }: ServerSideTxn): Micros =>

@@ -4,8 +4,8 @@ import { majorityOf } from '../../../../core/protocol-kit/quorum.ts'
 import { twoPhaseCommitSpec } from '../definitions.ts'
 import type {
   TwoPhaseCommitServer,
-  TwoPhaseEventOf,
-  TwoPhaseHandlerResult,
+  TwoPhaseEventOf as EventOf,
+  TwoPhaseHandlerResult as Result,
   TwoPhaseInputEvent,
 } from '../definitions.ts'
 import { abortAsCoordinator, commitAsCoordinator, getCommitResends, isTxnCoordinator } from '../rules.ts'
@@ -34,10 +34,7 @@ function countAcks(server: TwoPhaseCommitServer) {
 // Phase 2: pre-commit
 
 /** Logs that PRE-COMMIT is sent. From here on, the coordinator must not presume an abort. */
-export function sendPreCommits(
-  server: TwoPhaseCommitServer,
-  { message: { txn }, config }: TwoPhaseEventOf<'vote'>,
-): TwoPhaseHandlerResult {
+export function sendPreCommits(server: TwoPhaseCommitServer, { message: { txn }, config }: EventOf<'vote'>): Result {
   const banks = getBanks(server)
   return {
     patch: { disk: { ...server.disk, preCommitted: server.voting }, responders: [] },
@@ -51,13 +48,13 @@ export function sendPreCommits(
 
 export const isForUndecidedTxn = (
   { voting }: TwoPhaseCommitServer,
-  { message }: TwoPhaseEventOf<'ack' | 'verdict' | 'inquiry'>,
+  { message }: EventOf<'ack' | 'verdict' | 'inquiry'>,
 ): boolean => voting?.txn === message.txn
 
 export const recordRespondingParticipant = (
   { responders = [] }: TwoPhaseCommitServer,
-  { from }: TwoPhaseEventOf<'ack' | 'inquiry'>,
-): TwoPhaseHandlerResult => (responders.includes(from) ? {} : { patch: { responders: [...responders, from] } })
+  { from }: EventOf<'ack' | 'inquiry'>,
+): Result => (responders.includes(from) ? {} : { patch: { responders: [...responders, from] } })
 
 export const haveAllParticipantsResponded = (server: TwoPhaseCommitServer): boolean =>
   getSilentBanks(server).length === 0
@@ -75,10 +72,7 @@ const commit = (server: TwoPhaseCommitServer, { config }: TwoPhaseInputEvent, re
 export const hasEnoughPreCommitAcks = (server: TwoPhaseCommitServer, { config }: TwoPhaseInputEvent): boolean =>
   haveAllParticipantsResponded(server) || !config.rules['wait-for-acks']
 
-export const commitAfterPreCommitAcks = (
-  server: TwoPhaseCommitServer,
-  event: TwoPhaseInputEvent,
-): TwoPhaseHandlerResult =>
+export const commitAfterPreCommitAcks = (server: TwoPhaseCommitServer, event: TwoPhaseInputEvent): Result =>
   commit(
     server,
     event,
@@ -91,7 +85,7 @@ export function canCommitOnTimeout(server: TwoPhaseCommitServer, { config }: Two
   return !config.requireMajority || acks >= majorityOf(size)
 }
 
-export function commitOnAckTimeout(server: TwoPhaseCommitServer, event: TwoPhaseInputEvent): TwoPhaseHandlerResult {
+export function commitOnAckTimeout(server: TwoPhaseCommitServer, event: TwoPhaseInputEvent): Result {
   const counts = countAcks(server)
   const reason = event.config.requireMajority
     ? note('commitsOnMajority', counts)
@@ -101,36 +95,27 @@ export function commitOnAckTimeout(server: TwoPhaseCommitServer, event: TwoPhase
 
 // Learning the participants' decision
 
-export const noteTooFewPreCommitAcks = (server: TwoPhaseCommitServer): TwoPhaseHandlerResult => ({
+export const noteTooFewPreCommitAcks = (server: TwoPhaseCommitServer): Result => ({
   patch: { responders: [] },
   effects: [note('asksAfterAcks', countAcks(server))],
 })
 
 export const hasPreCommitRecord = ({ voting }: TwoPhaseCommitServer): boolean => voting !== null
 
-export const recoverPreCommitted = (
-  { voting, disk }: TwoPhaseCommitServer,
-  { config }: TwoPhaseEventOf<'start'>,
-): TwoPhaseHandlerResult => ({
+export const recoverPreCommitted = ({ voting, disk }: TwoPhaseCommitServer, { config }: EventOf<'start'>): Result => ({
   effects: [note('asksAfterRestart', { txn: voting?.txn ?? 0 }), ...getCommitResends(disk, config)],
 })
 
-export const askParticipantsForDecision = (
-  server: TwoPhaseCommitServer,
-  { config }: TwoPhaseInputEvent,
-): TwoPhaseHandlerResult => ({
+export const askParticipantsForDecision = (server: TwoPhaseCommitServer, { config }: TwoPhaseInputEvent): Result => ({
   effects: [
     ...getBanks(server).map((bank) => send(bank, { type: 'inquiry', txn: server.voting?.txn ?? 0 })),
     startTimer('doubt', config.inDoubtMs),
   ],
 })
 
-export const stopAskingParticipants = (): TwoPhaseHandlerResult => ({ effects: [stopTimer('doubt')] })
+export const stopAskingParticipants = (): Result => ({ effects: [stopTimer('doubt')] })
 
-export function adoptParticipantDecision(
-  server: TwoPhaseCommitServer,
-  event: TwoPhaseEventOf<'verdict'>,
-): TwoPhaseHandlerResult {
+export function adoptParticipantDecision(server: TwoPhaseCommitServer, event: EventOf<'verdict'>): Result {
   const { from, message } = event
   const reason = note('learnsDecision', { from, txn: message.txn, outcome: message.commit ? 'committed' : 'aborted' })
   if (message.commit) return commit(server, event, reason)
@@ -139,7 +124,5 @@ export function adoptParticipantDecision(
 }
 
 /** Commits once all participants have asked for the decision. Only restarted ones ask, so none of them has decided. */
-export const commitAfterTotalFailure = (
-  server: TwoPhaseCommitServer,
-  event: TwoPhaseInputEvent,
-): TwoPhaseHandlerResult => commit(server, event, note('commitsAfterTotalFailure', { txn: server.voting?.txn ?? 0 }))
+export const commitAfterTotalFailure = (server: TwoPhaseCommitServer, event: TwoPhaseInputEvent): Result =>
+  commit(server, event, note('commitsAfterTotalFailure', { txn: server.voting?.txn ?? 0 }))
