@@ -8,6 +8,7 @@ import { benchCaseSolvers, benchQuestionGeneration } from './bench/practice.ts'
 import { benchParallelGrading } from './bench/parallel-grading.ts'
 import { benchLongLogs } from './bench/long-logs.ts'
 import { benchTimelineSeek } from './bench/timeline-seek.ts'
+import { benchRunnerThroughput } from './bench/runner-throughput.ts'
 import { benchScript } from './bench/run-script.ts'
 import { runCli, parseCliIntegerOption } from './args-and-output.ts'
 import { formatCountWithNoun } from './text-formatting.ts'
@@ -31,6 +32,7 @@ const sections: readonly Section[] = [
   ['Grading 24 submissions of challenge 7', benchParallelGrading],
   ['600 s of five-node Raft with all checkers, over the bare engine', benchScript('checker-overhead')],
   ['Time until the first gesture takes effect on a slow connection', benchScript('first-gesture')],
+  ['Running, recording and checking five real processes', benchRunnerThroughput],
 ]
 
 async function runSection([heading, benchmark]: Section): Promise<readonly BenchResult[]> {

@@ -9,8 +9,8 @@ type RequestGenerator = (rng: SequentialRng) => (n: number) => Request
 
 /** Old keys are retired, because the cost of a check grows quickly with the number of timeouts on one key. */
 const REQUESTS_PER_NEW_KEY = 60
-const pickKey = (rng: SequentialRng, n: number, activeKeys: number): number =>
-  Math.floor(n / REQUESTS_PER_NEW_KEY) + rng.integer(0, activeKeys - 1)
+const pickKey = (rng: SequentialRng, n: number, activeKeys: number): string =>
+  `k${Math.floor(n / REQUESTS_PER_NEW_KEY) + rng.integer(0, activeKeys - 1)}`
 
 const readOrUpdate =
   (update: (n: number, rng: SequentialRng) => Request): RequestGenerator =>
@@ -22,7 +22,7 @@ const readOrUpdate =
 const keyValueRequests: RequestGenerator = (rng) => {
   const lastWritten = new Map<string, number>()
   return (n) => {
-    const key = String(pickKey(rng, n, 2))
+    const key = pickKey(rng, n, 2)
     const last = lastWritten.get(key)
     if (n > 0 && rng.chance(0.5)) return { op: 'read', key }
     lastWritten.set(key, n)
@@ -36,7 +36,7 @@ const transactions =
   (write: 'w' | 'append'): RequestGenerator =>
   (rng) => {
     let value = 0
-    const createStep = (key: number) => (rng.chance(0.5) ? ['r', key, null] : [write, key, ++value])
+    const createStep = (key: string) => (rng.chance(0.5) ? ['r', key, null] : [write, key, ++value])
     return (n) => ({
       op: 'txn',
       value: Array.from({ length: rng.integer(1, 4) }, () => createStep(pickKey(rng, n, 3))),

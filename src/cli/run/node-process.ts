@@ -15,19 +15,23 @@ export interface NodeProcessListener {
   onFailure(problem: string): void
 }
 
-/** Returns the descendants of a process on Linux. They include those that have left its process group. */
-function listDescendants(root: number): readonly number[] {
-  const parents = (existsSync('/proc/self/stat') ? readdirSync('/proc') : []).filter(Number).flatMap((pid) => {
+/** Returns the processes in the session that `root` started, and their descendants. Finds them only on Linux. */
+function listProcessTree(root: number): readonly number[] {
+  const processes = (existsSync('/proc/self/stat') ? readdirSync('/proc') : []).filter(Number).flatMap((pid) => {
     try {
       const stat = readFileSync(`/proc/${pid}/stat`, 'latin1')
-      return { pid: Number(pid), parent: Number(stat.slice(stat.lastIndexOf(')')).split(' ')[2]) }
+      const [, , parent, , session] = stat.slice(stat.lastIndexOf(')')).split(' ').map(Number)
+      return { pid: Number(pid), parent, session }
     } catch {
       return []
     }
   })
-  const found = [root]
-  for (const ancestor of found) found.push(...parents.flatMap(({ pid, parent }) => (parent === ancestor ? pid : [])))
-  return found.slice(1)
+  const tree = new Set([root])
+  for (const member of tree) {
+    for (const { pid, parent, session } of processes) if (parent === member || session === member) tree.add(pid)
+  }
+  tree.delete(root)
+  return [...tree]
 }
 
 /** A program that runs as one node, without a shell. Signals also reach the processes that it starts. */
@@ -98,7 +102,7 @@ export class NodeProcess {
     const { pid } = this.child
     if (pid === undefined || this.isKilled) return
     if (isWindows) return void spawnSync('taskkill', ['/pid', `${pid}`, '/t', '/f'])
-    for (const target of [-pid, ...listDescendants(pid)]) {
+    for (const target of [-pid, ...listProcessTree(pid)]) {
       try {
         process.kill(target, name)
       } catch {

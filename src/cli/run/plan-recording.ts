@@ -114,9 +114,7 @@ export function planRecording(settings: RecordingSettings): RecordRunOptions {
     durationMs,
     ...settings.script.map(({ atMs, withinMs = 0 }) => Math.ceil(atMs + withinMs)),
   )
-  // The last updates get time to complete, so that the final reads must include them.
-  const finalReadsAtMs = quietFromMs + Math.min(knobs.clientTimeoutMs, recoveryMs) + recoveryMs
-  const finalReads = hasFinalReads ? routes.map((route) => ({ atMs: finalReadsAtMs, ...route, op: 'read' })) : []
+  const finalReads = hasFinalReads ? routes.map((route) => ({ ...route, op: 'read' })) : []
   const finalHeal =
     hasFinalReads && settings.script.length > 0 ? [{ atMs: quietFromMs, do: 'heal', all: true } as const] : []
   const source = truncate(command.map((part) => basename(part)).join(' '), 100)
@@ -136,8 +134,8 @@ export function planRecording(settings: RecordingSettings): RecordRunOptions {
     clients: routes.map(({ client: id }, i) => ({ id, name: id, at: placeOnEllipse(getClientTurns(i), 0.48, 0.5) })),
     network: { delayMs: [latencyMs / 2, latencyMs * 1.5], clientDelayMs: [latencyMs / 5, latencyMs / 5] },
     seed,
-    endMs: (hasFinalReads ? finalReadsAtMs : quietFromMs) + knobs.clientTimeoutMs + 1,
-    workload: [...generateRequests({ workload, routes, seed, count, untilMs: durationMs }), ...finalReads],
+    endMs: quietFromMs + recoveryMs + 10 * knobs.clientTimeoutMs,
+    workload: generateRequests({ workload, routes, seed, count, untilMs: durationMs }),
     script: [...settings.script, ...finalHeal],
     ...(optionalCheck && { checks: { also: [optionalCheck.check], patienceMs: recoveryMs } }),
     expect: [],
@@ -155,6 +153,8 @@ export function planRecording(settings: RecordingSettings): RecordRunOptions {
     source,
     command,
     faults,
+    dropQueuedRequestsAtMs: durationMs,
+    finalRequests: { delayMs: recoveryMs, requests: finalReads },
     ...(workload === 'broadcast' && { topology: createGridTopology(servers) }),
   }
 }

@@ -4,7 +4,7 @@ import type { Intervention } from '../../core/engine/interventions.ts'
 import { microsToMs, msToMicros, type Micros, type NodeId } from '../../core/engine/protocol.ts'
 import { defaultRunBudget, getStepLimit, unlimitedRunBudget } from '../../core/engine/run-budget.ts'
 import { createRunPlan, planWithInterventions, type RunPlan } from '../../core/engine/run-plan.ts'
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario, WorkloadOpSpec } from '../../core/engine/scenario-schema.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
 import {
@@ -34,6 +34,13 @@ export interface RecordRunOptions {
   readonly faults?: readonly PlannedFault[]
   /** The neighbors of each server, if the nodes must get a `topology` request. */
   readonly topology?: Readonly<Record<NodeId, readonly NodeId[]>>
+  /** At this time, the requests that are still waiting for a busy client are removed from the workload. */
+  readonly dropQueuedRequestsAtMs?: number | undefined
+  /**
+   * If set, `endMs` is only a limit. When the script has ended and all requests have completed, the clients wait for
+   * `delayMs` and send these requests. The run ends when those have completed too.
+   */
+  readonly finalRequests?: { readonly delayMs: number; readonly requests: readonly WorkloadOpSpec[] }
   readonly initTimeoutMs?: number
   /** Ends the run early. */
   readonly signal?: AbortSignal
@@ -47,12 +54,16 @@ export interface RecordedRun {
   /** The trace and the checksum of the live simulation. */
   readonly trace: readonly TraceEvent[]
   readonly checksum: string
+  readonly droppedRequests: number
   /** The error that ended the run. It names the node. */
   readonly failure?: { readonly node: NodeId; readonly message: string }
 }
 
 /** The most time that passes in one tick. If the runner is held up for longer, clients must not time out. */
 const MAX_TICK_US = 50_000
+
+/** The services are in the middle of the stage. */
+const SERVICE_POSITIONS = [0.44, 0.56, 0.32, 0.68].map((y) => [0.5, y] as const)
 
 /**
  * Runs real processes in real time, with the simulator as their network, clients and fault injector. No process is left
@@ -81,6 +92,8 @@ class Recorder {
   private readonly responses: Omit<RecordedLine, 'at'>[] = []
   private readonly bytesByNode = new Map<NodeId, number>()
   private tapeBytes = 0
+  private droppedRequests: number | undefined
+  private hasFinalRequests = false
   private trace: TraceEvent[] = []
   private handledEvents = 0
   private simulation: Simulation
@@ -115,7 +128,8 @@ class Recorder {
       const elapsed = msToMicros(performance.now() - lastTickMs)
       lastTickMs += microsToMs(elapsed)
       this.advanceTo(Math.min(at + Math.max(1, Math.min(elapsed, MAX_TICK_US)), plan.endsAt))
-      if (this.simulation.at === plan.endsAt) return this.failIfNeverReady()
+      this.dropQueuedRequests()
+      if (this.simulation.at === plan.endsAt || this.endWorkload()) return this.failIfNeverReady()
       this.recordLines()
       await this.waitForEvent()
     }
@@ -139,8 +153,8 @@ class Recorder {
       recording: { source, workload, tape: encodeTape(this.tape.lines.filter(({ at }) => at <= end)) },
     })
     const plan = createRunPlan(scenario, protocol, undefined, unlimitedRunBudget)
-    const { trace, failure } = this
-    return { scenario, plan, trace, checksum: this.simulation.checksum(), ...(failure && { failure }) }
+    const { trace, failure, droppedRequests = 0 } = this
+    return { scenario, plan, trace, checksum: this.simulation.checksum(), droppedRequests, ...(failure && { failure }) }
   }
 
   /** Returns the end of the recording. After a failure such as a flood, that is the last time that the page can reach. */
@@ -193,7 +207,15 @@ class Recorder {
     if (!node && !service) return
     const line = message[ORIGINAL_LINE] ?? JSON.stringify({ src: from, dest: to, body: message })
     node?.deliver(line, this.services.has(from))
-    if (service) this.responses.push({ node: to, stream: 'stdout', text: service(line) })
+    if (!service) return
+    const { dest, text } = service(line)
+    if (this.simulation.plan.nodes.some(({ id }) => id === dest))
+      this.responses.push({ node: to, stream: 'stdout', text })
+    else
+      this.fail(
+        from,
+        `sent ${to} a request whose "src" is not a node. Use the "node_id" from init. The line is: ${truncate(line, 200)}`,
+      )
   }
 
   /** Appends the new lines to the tape, just after the current time. A paused node's lines wait until it resumes. */
@@ -238,25 +260,59 @@ class Recorder {
 
   /** Returns true if a node exists. A service joins on first use, so that a recording shows only those that were used. */
   private readonly findOrAddNode = (id: NodeId): boolean => {
-    const { plan, at } = this.simulation
+    const { plan } = this.simulation
     if (plan.nodes.some((node) => node.id === id)) return true
     if (!serviceIds.includes(id)) return false
-    const service = {
-      id,
-      name: id,
-      role: 'service',
-      at: [0.5, 0.5 + 0.12 * [0, 1, -1, 2][this.services.size]!] as const,
-    }
-    const scenario = { ...plan.scenario, nodes: [...toNodeSpecs('n', plan.scenario.nodes), service] }
+    const service = { id, name: id, role: 'service', at: SERVICE_POSITIONS[this.services.size] }
     this.services.set(id, createService(id, plan.seed))
-    // The past is simulated again with the service in it, which changes nothing for the other nodes.
+    this.replan({ nodes: [...toNodeSpecs('n', plan.scenario.nodes), service] })
+    return true
+  }
+
+  /** Without this, a slow program would still get updates when it should be converging. */
+  private dropQueuedRequests(): void {
+    const { simulation } = this
+    const nowMs = microsToMs(simulation.at)
+    if (this.droppedRequests !== undefined || nowMs < (this.options.dropQueuedRequestsAtMs ?? Infinity)) return
+    // A client's queue is in time order. Its first request stays, because others may have the same time.
+    const queuedAfterMs = new Map(
+      simulation
+        .snapshot()
+        .nodes.map(({ planned, pendingOps: [first] }) => [
+          planned.id,
+          Number.parseInt(first?.id.split('@')[1] ?? '') + 1,
+        ]),
+    )
+    const { workload: all } = simulation.plan
+    const workload = all.filter(
+      ({ client = '', atMs = 0 }) => !(atMs >= (queuedAfterMs.get(client) ?? NaN) && atMs <= nowMs),
+    )
+    this.droppedRequests = all.length - workload.length
+    if (this.droppedRequests > 0) this.replan({ workload })
+  }
+
+  /** Adds the final requests when the clients are done. Returns true when those have completed too. */
+  private endWorkload(): boolean {
+    const { finalRequests } = this.options
+    const { at, plan, operations } = this.simulation
+    const lastMs = Math.max(plan.workload.at(-1)?.atMs ?? 0, plan.script.at(-1)?.atMs ?? 0)
+    if (!finalRequests || this.faults.length > 0 || at <= msToMicros(lastMs)) return false
+    if (operations.some(({ outcome }) => outcome === 'open')) return false
+    if (this.hasFinalRequests || finalRequests.requests.length === 0) return true
+    const atMs = Math.ceil(microsToMs(at)) + finalRequests.delayMs
+    this.hasFinalRequests = true
+    this.replan({ workload: [...plan.workload, ...finalRequests.requests.map((request) => ({ ...request, atMs }))] })
+    return false
+  }
+
+  /** Simulates the past again with a changed scenario. The change must not affect what the processes have received. */
+  private replan(change: Partial<Scenario>): void {
+    const { plan, at } = this.simulation
+    const changed = createRunPlan({ ...plan.scenario, ...change }, plan.protocol, undefined, plan.budget)
     this.trace = []
-    this.simulation = new Simulation(createRunPlan(scenario, plan.protocol, undefined, plan.budget), {
-      trace: this.trace,
-    })
+    this.simulation = new Simulation(changed, { trace: this.trace })
     this.simulation.runTo(at)
     this.handledEvents = this.trace.length
-    return true
   }
 
   /** Adds interventions that are later than the current time. */

@@ -1,7 +1,7 @@
 import { untrustedInputLimits } from '../../core/engine/input-limits.ts'
 import { microsToMs } from '../../core/engine/protocol.ts'
 import { defaultRunBudget, getStepLimit } from '../../core/engine/run-budget.ts'
-import type { OperationRecord } from '../../core/engine/world-snapshot-types.ts'
+import type { TraceEvent } from '../../core/engine/trace.ts'
 import { getRequiredCheckId } from '../../core/recording/checkers.ts'
 import { maelstromWorkloads, type MaelstromWorkloadName } from '../../core/recording/workloads.ts'
 import { groupBy } from '../../lib/lists.ts'
@@ -27,12 +27,22 @@ export function describeExceededPageLimit({ plan, trace }: RecordedRun, fileByte
   return `The page cannot open this recording: it has ${formatNumber(size)} ${unit}, and the limit is ${formatNumber(limit)}. Reduce ${remedy}.`
 }
 
-function describeInvalidResponses({ plan, trace }: RecordedRun): readonly string[] {
-  const notes = trace.filter((event) => event.kind === 'note' && event.note === 'invalidResponse')
-  if (!notes[0]) return []
-  const first = narrateEvent(notes[0], { plan, trace })
+function listWarnings({ plan, trace, droppedRequests }: RecordedRun): readonly string[] {
+  const narrate = (event: TraceEvent) => narrateEvent(event, { plan, trace })
+  const invalid = trace.filter((event) => event.kind === 'note' && event.note === 'invalidResponse')
   return [
-    `${formatCountWithNoun(notes.length, 'response was', 'responses were')} invalid, so the outcome of the request is unknown. The first: ${first}`,
+    ...invalid
+      .slice(0, 1)
+      .map(
+        (first) =>
+          `${formatCountWithNoun(invalid.length, 'response was', 'responses were')} invalid. The first: ${narrate(first)}`,
+      ),
+    ...trace.filter((event) => event.kind === 'script' && !event.applied).map(narrate),
+    ...(droppedRequests > 0
+      ? [
+          `${formatCountWithNoun(droppedRequests, 'request was', 'requests were')} not sent, because the clients were still waiting for earlier responses.`,
+        ]
+      : []),
   ]
 }
 
@@ -43,7 +53,7 @@ export function buildRunReport(run: RecordedRun, workload: MaelstromWorkloadName
   const required = verdicts.find(({ check }) => check === getRequiredCheckId(maelstromWorkloads[workload], plan.config))
   const violated = verdicts.find(({ holds, isNotGuaranteed }) => holds === false && !isNotGuaranteed)
   const { holds = null, why = '' } = (required?.holds === false ? required : (violated ?? required)) ?? {}
-  const byName = [...groupBy(world.operations, ({ op }: OperationRecord) => op.op)]
+  const byName = [...groupBy(world.operations, ({ op }) => op.op)]
   return {
     holds,
     why,
@@ -54,7 +64,7 @@ export function buildRunReport(run: RecordedRun, workload: MaelstromWorkloadName
     messages: world.messagesSent,
     operations: Object.fromEntries(byName.map(([name, records]) => [name, countOutcomes(records)])),
     verdicts: verdicts.map(toVerdictJson),
-    warnings: describeInvalidResponses(run),
+    warnings: listWarnings(run),
   }
 }
 

@@ -28,8 +28,8 @@ recording that the page can play. The program is not sandboxed. See docs/real-pr
   --workload NAME      ${maelstromWorkloadNames.join(', ')}
   --nodes N            The number of servers, named n0, n1, … Default: 3.
   --clients N          The number of clients. Each uses one server. Default: one per server.
-  --seconds S          How long the clients send requests. Default: 10, or 30 with --faults.
-  --rate N             Requests per second, from all clients together. Default: 20.
+  --seconds S          How long the clients send requests. Default: 10, 30 with --faults, or until after --script.
+  --rate N             Requests per second, from all clients together. A client sends one at a time. Default: 20.
   --latency MS         The mean delay between servers. Default: 10.
   --timeout MS         How long a client waits for a response. Default: 1000.
   --faults KINDS       Random faults: ${randomFaultKinds.join(', ')}, or several separated by commas.
@@ -93,7 +93,11 @@ async function parseSettings(values: CliValues, command: readonly string[]): Pro
     parseCliEnumOption('faults', kind, randomFaultKinds),
   )
   const nodes = parseCliIntegerOption('nodes', values.nodes ?? `${scriptNodes}`, 1, MAX_SERVERS_OR_CLIENTS)
-  const durationMs = parseSecondsAsMs('seconds', values.seconds ?? (values.faults ? '30' : '10'))
+  const scriptSeconds = Math.ceil(Math.max(0, ...script.map(({ atMs }) => atMs)) / 1000)
+  const durationMs = parseSecondsAsMs(
+    'seconds',
+    values.seconds ?? `${values.faults ? 30 : Math.max(10, scriptSeconds + 4)}`,
+  )
   const requestsPerSecond = parseCliIntegerOption('rate', values.rate ?? '20', 1, 10_000)
   const maxRequests = untrustedInputLimits.listItems - MAX_SERVERS_OR_CLIENTS
   const pauses = faultKinds.includes('pause') || script.some((entry) => entry.do === 'pause')
@@ -150,7 +154,10 @@ async function recordUntilSignal(options: RecordRunOptions): Promise<[RecordedRu
   const controller = new AbortController()
   const stop = (name: NodeJS.Signals) => controller.abort(name)
   const parent = process.ppid
-  const watch = setInterval(() => process.ppid !== parent && stop('SIGTERM'), 100)
+  const watch = setInterval(
+    () => process.env['npm_lifecycle_event'] === 'run' && process.ppid !== parent && stop('SIGTERM'),
+    100,
+  )
   for (const name of stopSignals) process.on(name, stop)
   try {
     return [await recordRun({ ...options, signal: controller.signal }), controller.signal.reason]
@@ -171,7 +178,7 @@ export async function runProgramCommand(args: readonly string[]): Promise<ExitSt
   const { out = 'run.json' } = values
   assertWritable(out)
   const options = { ...planRecording(settings), initTimeoutMs }
-  if (process.stderr.isTTY) printError(`Running for ${Math.round(options.scenario.endMs / 1000)} s…`)
+  if (process.stderr.isTTY) printError(`Sending requests for ${settings.durationMs / 1000} s…`)
   const [run, signal] = await recordUntilSignal(options)
   const file = `${JSON.stringify(run.scenario)}\n`
   writeFileSync(out, file)

@@ -98,13 +98,12 @@ const protectNumbers = (json: string): string =>
   replaceJsonNumbers(json, (token) => (String(Number(token)) === token ? token : `"\\u0000number ${token}"`))
 const restoreNumbers = (json: string): string => json.replaceAll(/"\\u0000number ([\d.eE+-]+)"/g, '$1')
 
-/** Creates a service: a function from a request line to its response line. */
-export function createService(id: string, seed: number): (line: string) => string {
+/** Creates a service: a function from a request line to its response line and the receiver of that line. */
+export function createService(id: string, seed: number): (line: string) => { dest: string; text: string } {
   const handle = handlerFactories[id]?.(createSequentialRng(seed, id)) ?? notSupported
   return (line) => {
     const { src, body } = JSON.parse(protectNumbers(line)) as { src: string; body: Body }
-    return restoreNumbers(
-      JSON.stringify({ src: id, dest: src, body: { ...handle(body, src), in_reply_to: body['msg_id'] } }),
-    )
+    const response = { src: id, dest: src, body: { ...handle(body, src), in_reply_to: body['msg_id'] } }
+    return { dest: src, text: restoreNumbers(JSON.stringify(response)) }
   }
 }

@@ -1,4 +1,4 @@
-import { canonicalJson } from '../../lib/is-same-json-value.ts'
+import { canonicalJson, isSameJsonValue } from '../../lib/is-same-json-value.ts'
 import type { OptionalCheckSpec } from '../engine/optional-check-types.ts'
 import type { Op, Value } from '../engine/protocol.ts'
 import type { ProtocolOperationSpec } from '../engine/protocol-operations.ts'
@@ -59,8 +59,10 @@ const update = (op: string, toFields: (op: Op) => object) =>
 const readAll = (result: NonNullable<MaelstromOperation['result']>) =>
   operation('read', [], noFields, { changes: false, result })
 
-/** Maelstrom's keys are integers, and programs rely on that. */
-const toKey = ({ key = '0' }: Op) => ({ key: /^\d{1,15}$/.test(key) ? Number(key) : key })
+/** Maelstrom's keys are integers, and programs rely on that. The key `k3` is sent as 3, and explanations say `k3`. */
+const toSentKey = (key: Value = 'k0'): Value =>
+  typeof key === 'string' && /^k?\d{1,15}$/.test(key) ? Number(key.replace('k', '')) : key
+const toKey = ({ key }: Op) => ({ key: toSentKey(key) })
 const toList = (value: unknown): readonly Value[] => (Array.isArray(value) ? value : [])
 
 const growOnlySet = (change: string, field: string, resultField: string): MaelstromWorkload => ({
@@ -74,19 +76,19 @@ const counter = (...more: MaelstromOperation[]): MaelstromWorkload => ({
 })
 
 function transactions(isListAppend: boolean): MaelstromWorkload {
+  const toSteps = ({ value }: Op) => toList(value).map(toList)
+  const toSentSteps = (op: Op) => toSteps(op).map(([kind, key, value]) => [kind, toSentKey(key), value])
   const parse = (json: unknown, op: Op): Value | undefined => {
-    const [requested, steps] = [toList(op.value), toList(toValue(json))]
-    const isCompleted = (step: Value, i: number): boolean => {
-      const [kind, key, value] = toList(step)
-      if (kind !== 'r') return canonicalJson(step) === canonicalJson(requested[i])
-      const isResult = isListAppend ? value === null || Array.isArray(value) : value !== undefined
-      return isResult && canonicalJson([kind, key, null]) === canonicalJson(requested[i])
-    }
-    return steps.length === requested.length && steps.every(isCompleted) ? steps : undefined
+    const steps = toList(toValue(json)).map(toList)
+    const isResult = (value: Value | undefined) =>
+      isListAppend ? value === null || Array.isArray(value) : value !== undefined
+    const withoutResults = steps.map((step) => (step[0] === 'r' && isResult(step[2]) ? step.with(2, null) : step))
+    if (!isSameJsonValue(withoutResults, toSentSteps(op))) return undefined
+    return toSteps(op).map((step, i) => step.toSpliced(2, 1, steps[i]?.[2] ?? null))
   }
   const result = { field: 'txn', expected: 'the steps of the request, with the results of the reads', parse }
   const more = { semantics: 'txn', result, ...(isListAppend && { txnModel: 'list-append' as const }) } as const
-  return { operations: [operation('txn', ['value'], ({ value }) => ({ txn: value }), more)] }
+  return { operations: [operation('txn', ['value'], (op) => ({ txn: toSentSteps(op) }), more)] }
 }
 
 export const maelstromWorkloads = {
