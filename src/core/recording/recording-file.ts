@@ -111,7 +111,7 @@ export function sealRecording(scenario: Scenario): Scenario {
 
 let lastLoaded: { readonly digest: string; readonly protocol: Protocol } | undefined
 
-/** Returns the protocol that plays a scenario's recording. Throws a `ScenarioError` if it is invalid or was changed. */
+/** Returns the protocol that replays a scenario's recording. Throws a `ScenarioError` if it is invalid or was changed. */
 export function loadRecording(input: Pick<Scenario, 'recording'>): Protocol {
   const { workload, tape: pieces, sha256: digest } = parseWithSchema(recordingSchema, input.recording, 'recording')
   const scenario = parseScenario(input)
