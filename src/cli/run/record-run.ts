@@ -117,8 +117,8 @@ class Recorder {
 
   async run(): Promise<void> {
     for (const id of this.servers) this.startNode(id)
-    // The clock starts when all programs are running, however long they take to load.
-    while (!this.isStopped && [...this.nodes.values()].some((node) => !node.needsNetwork)) {
+    // The clock starts when all programs are running, however long they take to load, or when one needs a service.
+    while (!this.isStopped && this.services.size === 0 && [...this.nodes.values()].some((node) => !node.needsNetwork)) {
       await sleep(2)
       this.recordLines()
     }
