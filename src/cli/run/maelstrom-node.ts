@@ -9,6 +9,12 @@ export const SETUP_CLIENT_ID = 'c0'
 const MAX_LINES_PER_SECOND = 25_000
 const MAX_MIB_PER_SECOND = 16
 
+let nextLineId = 0
+
+/** Formats a message from a client or a service. Maelstrom also sends an undocumented `id`, which some programs require. */
+export const formatMessageLine = (src: NodeId, dest: NodeId, body: object): string =>
+  JSON.stringify({ id: nextLineId++, src, dest, body })
+
 type Line = Pick<RecordedLine, 'stream' | 'text'>
 
 export interface MaelstromNodeOptions {
@@ -100,9 +106,7 @@ export class MaelstromNode {
     const request = setupRequests[this.setupIndex]
     this.restartSetupTimer()
     if (request) {
-      this.process.send(
-        JSON.stringify({ src: SETUP_CLIENT_ID, dest: id, body: { ...request, msg_id: this.setupIndex + 1 } }),
-      )
+      this.process.send(formatMessageLine(SETUP_CLIENT_ID, id, { ...request, msg_id: this.setupIndex + 1 }))
     } else {
       this.needsNetwork = true
       for (const line of this.held.splice(0)) this.process.send(line)

@@ -6,6 +6,7 @@ import { withScenarioFileDefaults } from '../../core/engine/scenario-defaults.ts
 import { invalidValueError, isRecord } from '../../core/engine/scenario-errors.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { RECORDED_PROTOCOL_ID } from '../../core/engine/tape.ts'
+import type { RecordedConfig } from '../../core/recording/definitions.ts'
 import {
   maelstromWorkloads,
   type MaelstromWorkload,
@@ -31,7 +32,7 @@ export interface RecordingSettings {
   readonly script: readonly Intervention[]
   /** The time without faults and updates before the final reads. */
   readonly recoveryMs: number
-  readonly knobs: { readonly clientTimeoutMs: number; readonly lenient?: boolean; readonly isolation?: string }
+  readonly knobs: Partial<RecordedConfig> & Pick<RecordedConfig, 'clientTimeoutMs'>
 }
 
 /** The interventions that need no control over a process's clock, disk or code. */
@@ -153,7 +154,6 @@ export function planRecording(settings: RecordingSettings): RecordRunOptions {
     source,
     command,
     faults,
-    dropQueuedRequestsAtMs: durationMs,
     finalRequests: { delayMs: recoveryMs, requests: finalReads },
     ...(workload === 'broadcast' && { topology: createGridTopology(servers) }),
   }

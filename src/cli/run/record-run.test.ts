@@ -107,13 +107,13 @@ describe.skipIf(process.platform === 'win32').concurrent('a program that breaks 
     expect(run.failure?.message).toMatch(/^n0 could not start '.\/no-such-program'/)
   })
 
-  test('is undecided if it answers nothing, and the clients drop their queued requests', async () => {
-    const run = await recordShell(
-      `${answerInit}; sleep 60`,
-      { knobs: { clientTimeoutMs: 80 } },
-      { dropQueuedRequestsAtMs: 100 },
-    )
-    expect(await checkRun(run, 'echo')).toMatchObject({ holds: null, warnings: [expect.stringContaining('not sent')] })
+  test('is undecided if it answers nothing, and its client skips requests', async () => {
+    const run = await recordShell(`${answerInit}; sleep 60`, { knobs: { clientTimeoutMs: 200, skipsRequests: true } })
+    expect(await checkRun(run, 'echo')).toMatchObject({
+      holds: null,
+      operations: { echo: { unknown: 2 } },
+      skipped: 28,
+    })
     expect(describeExceededPageLimit(run, 1000)).toBeUndefined()
     expect(describeExceededPageLimit(run, 2 ** 25)).toMatch(/^The page cannot open .* Reduce --seconds/)
   })

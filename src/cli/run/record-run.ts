@@ -3,7 +3,7 @@ import { toNodeSpecs } from '../../core/engine/display-names.ts'
 import type { Intervention } from '../../core/engine/interventions.ts'
 import { microsToMs, msToMicros, type Micros, type NodeId } from '../../core/engine/protocol.ts'
 import { defaultRunBudget, getStepLimit, unlimitedRunBudget } from '../../core/engine/run-budget.ts'
-import { createRunPlan, planWithInterventions, type RunPlan } from '../../core/engine/run-plan.ts'
+import { createRunPlan, listPlannedNodes, planWithInterventions, type RunPlan } from '../../core/engine/run-plan.ts'
 import type { Scenario, WorkloadOpSpec } from '../../core/engine/scenario-schema.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
@@ -19,7 +19,7 @@ import { RecordedTape } from '../../core/recording/recorded-tape.ts'
 import { encodeTape, sealRecording, tapeLimits } from '../../core/recording/recording-file.ts'
 import type { MaelstromWorkloadName } from '../../core/recording/workloads.ts'
 import { truncate } from '../../lib/truncate.ts'
-import { MaelstromNode, SETUP_CLIENT_ID } from './maelstrom-node.ts'
+import { formatMessageLine, MaelstromNode, SETUP_CLIENT_ID } from './maelstrom-node.ts'
 import { findLikelyLeader, type PlannedFault } from './random-faults.ts'
 import { createService, serviceIds } from './services.ts'
 
@@ -34,8 +34,6 @@ export interface RecordRunOptions {
   readonly faults?: readonly PlannedFault[]
   /** The neighbors of each server, if the nodes must get a `topology` request. */
   readonly topology?: Readonly<Record<NodeId, readonly NodeId[]>>
-  /** At this time, the requests that are still waiting for a busy client are removed from the workload. */
-  readonly dropQueuedRequestsAtMs?: number | undefined
   /**
    * If set, `endMs` is only a limit. When the script has ended and all requests have completed, the clients wait for
    * `delayMs` and send these requests. The run ends when those have completed too.
@@ -54,7 +52,6 @@ export interface RecordedRun {
   /** The trace and the checksum of the live simulation. */
   readonly trace: readonly TraceEvent[]
   readonly checksum: string
-  readonly droppedRequests: number
   /** The error that ended the run. It names the node. */
   readonly failure?: { readonly node: NodeId; readonly message: string }
 }
@@ -92,7 +89,6 @@ class Recorder {
   private readonly responses: Omit<RecordedLine, 'at'>[] = []
   private readonly bytesByNode = new Map<NodeId, number>()
   private tapeBytes = 0
-  private droppedRequests: number | undefined
   private hasFinalRequests = false
   private trace: TraceEvent[] = []
   private handledEvents = 0
@@ -128,7 +124,6 @@ class Recorder {
       const elapsed = msToMicros(performance.now() - lastTickMs)
       lastTickMs += microsToMs(elapsed)
       this.advanceTo(Math.min(at + Math.max(1, Math.min(elapsed, MAX_TICK_US)), plan.endsAt))
-      this.dropQueuedRequests()
       if (this.simulation.at === plan.endsAt || this.endWorkload()) return this.failIfNeverReady()
       this.recordLines()
       await this.waitForEvent()
@@ -153,8 +148,8 @@ class Recorder {
       recording: { source, workload, tape: encodeTape(this.tape.lines.filter(({ at }) => at <= end)) },
     })
     const plan = createRunPlan(scenario, protocol, undefined, unlimitedRunBudget)
-    const { trace, failure, droppedRequests = 0 } = this
-    return { scenario, plan, trace, checksum: this.simulation.checksum(), droppedRequests, ...(failure && { failure }) }
+    const { trace, failure } = this
+    return { scenario, plan, trace, checksum: this.simulation.checksum(), ...(failure && { failure }) }
   }
 
   /** Returns the end of the recording. After a failure such as a flood, that is the last time that the page can reach. */
@@ -205,7 +200,7 @@ class Recorder {
   private deliver(from: NodeId, to: NodeId, message: MaelstromBody): void {
     const [node, service] = [this.nodes.get(to), this.services.get(to)]
     if (!node && !service) return
-    const line = message[ORIGINAL_LINE] ?? JSON.stringify({ src: from, dest: to, body: message })
+    const line = message[ORIGINAL_LINE] ?? formatMessageLine(from, to, message)
     node?.deliver(line, this.services.has(from))
     if (!service) return
     const { dest, text } = service(line)
@@ -269,28 +264,6 @@ class Recorder {
     return true
   }
 
-  /** Without this, a slow program would still get updates when it should be converging. */
-  private dropQueuedRequests(): void {
-    const { simulation } = this
-    const nowMs = microsToMs(simulation.at)
-    if (this.droppedRequests !== undefined || nowMs < (this.options.dropQueuedRequestsAtMs ?? Infinity)) return
-    // A client's queue is in time order. Its first request stays, because others may have the same time.
-    const queuedAfterMs = new Map(
-      simulation
-        .snapshot()
-        .nodes.map(({ planned, pendingOps: [first] }) => [
-          planned.id,
-          Number.parseInt(first?.id.split('@')[1] ?? '') + 1,
-        ]),
-    )
-    const { workload: all } = simulation.plan
-    const workload = all.filter(
-      ({ client = '', atMs = 0 }) => !(atMs >= (queuedAfterMs.get(client) ?? NaN) && atMs <= nowMs),
-    )
-    this.droppedRequests = all.length - workload.length
-    if (this.droppedRequests > 0) this.replan({ workload })
-  }
-
   /** Adds the final requests when the clients are done. Returns true when those have completed too. */
   private endWorkload(): boolean {
     const { finalRequests } = this.options
@@ -306,9 +279,16 @@ class Recorder {
   }
 
   /** Simulates the past again with a changed scenario. The change must not affect what the processes have received. */
-  private replan(change: Partial<Scenario>): void {
+  private replan(change: Partial<Pick<Scenario, 'nodes' | 'workload'>>): void {
     const { plan, at } = this.simulation
-    const changed = createRunPlan({ ...plan.scenario, ...change }, plan.protocol, undefined, plan.budget)
+    const scenario = { ...plan.scenario, ...change }
+    // The processes are waiting, and validating a long workload again would take too long.
+    const changed = {
+      ...plan,
+      scenario,
+      nodes: listPlannedNodes(scenario, plan.protocol),
+      workload: change.workload ?? plan.workload,
+    }
     this.trace = []
     this.simulation = new Simulation(changed, { trace: this.trace })
     this.simulation.runTo(at)

@@ -27,7 +27,7 @@ export function describeExceededPageLimit({ plan, trace }: RecordedRun, fileByte
   return `The page cannot open this recording: it has ${formatNumber(size)} ${unit}, and the limit is ${formatNumber(limit)}. Reduce ${remedy}.`
 }
 
-function listWarnings({ plan, trace, droppedRequests }: RecordedRun): readonly string[] {
+function listWarnings({ plan, trace }: RecordedRun): readonly string[] {
   const narrate = (event: TraceEvent) => narrateEvent(event, { plan, trace })
   const invalid = trace.filter((event) => event.kind === 'note' && event.note === 'invalidResponse')
   return [
@@ -38,11 +38,6 @@ function listWarnings({ plan, trace, droppedRequests }: RecordedRun): readonly s
           `${formatCountWithNoun(invalid.length, 'response was', 'responses were')} invalid. The first: ${narrate(first)}`,
       ),
     ...trace.filter((event) => event.kind === 'script' && !event.applied).map(narrate),
-    ...(droppedRequests > 0
-      ? [
-          `${formatCountWithNoun(droppedRequests, 'request was', 'requests were')} not sent, because the clients were still waiting for earlier responses.`,
-        ]
-      : []),
   ]
 }
 
@@ -53,6 +48,7 @@ export function buildRunReport(run: RecordedRun, workload: MaelstromWorkloadName
   const required = verdicts.find(({ check }) => check === getRequiredCheckId(maelstromWorkloads[workload], plan.config))
   const violated = verdicts.find(({ holds, isNotGuaranteed }) => holds === false && !isNotGuaranteed)
   const { holds = null, why = '' } = (required?.holds === false ? required : (violated ?? required)) ?? {}
+  const scriptedRequests = plan.script.filter((entry) => entry.do === 'op').length
   const byName = [...groupBy(world.operations, ({ op }) => op.op)]
   return {
     holds,
@@ -63,6 +59,7 @@ export function buildRunReport(run: RecordedRun, workload: MaelstromWorkloadName
     checksum,
     messages: world.messagesSent,
     operations: Object.fromEntries(byName.map(([name, records]) => [name, countOutcomes(records)])),
+    skipped: plan.workload.length + scriptedRequests - world.operations.length,
     verdicts: verdicts.map(toVerdictJson),
     warnings: listWarnings(run),
   }
@@ -72,7 +69,7 @@ export function formatRunReport(
   { plan, trace }: RecordedRun,
   report: ReturnType<typeof buildRunReport>,
 ): readonly string[] {
-  const { seed, endMs, messages, checksum, holds, why } = report
+  const { seed, endMs, messages, checksum, skipped, holds, why } = report
   return [
     plan.scenario.title,
     `seed ${seed}, ${formatNumber(endMs)} ms, ${formatCountWithNoun(messages, 'message')}, checksum ${checksum}`,
@@ -91,6 +88,7 @@ export function formatRunReport(
         `${ok} ok, ${failed} failed, ${unknown + open} unknown`,
       ]),
     ),
+    ...(skipped > 0 ? [`  ${formatNumber(skipped)} skipped, because a client was still waiting for a response`] : []),
     ...formatTableSection(
       'Verdicts',
       report.verdicts.map((verdict) => [

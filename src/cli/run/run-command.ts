@@ -31,7 +31,7 @@ recording that the page can play. The program is not sandboxed. See docs/real-pr
   --seconds S          How long the clients send requests. Default: 10, 30 with --faults, or until after --script.
   --rate N             Requests per second, from all clients together. A client sends one at a time. Default: 20.
   --latency MS         The mean delay between servers. Default: 10.
-  --timeout MS         How long a client waits for a response. Default: 1000.
+  --timeout MS         How long a client waits for a response. Default: 5000, or 1000 for lin-kv.
   --faults KINDS       Random faults: ${randomFaultKinds.join(', ')}, or several separated by commas.
   --fault-seconds S    How long each random fault lasts. Default: 6.
   --script SCENARIO    Takes the faults from a scenario (file or id), or from a JSON list of interventions.
@@ -126,7 +126,13 @@ async function parseSettings(values: CliValues, command: readonly string[]): Pro
     script,
     recoveryMs: parseSecondsAsMs('recovery', values.recovery ?? '10'),
     knobs: {
-      clientTimeoutMs: parseCliIntegerOption('timeout', values.timeout ?? '1000', 1, 60_000),
+      clientTimeoutMs: parseCliIntegerOption(
+        'timeout',
+        values.timeout ?? (workload === 'lin-kv' ? '1000' : '5000'),
+        1,
+        60_000,
+      ),
+      skipsRequests: true,
       ...(values.lenient && { lenient: true }),
       ...(values.isolation !== undefined && {
         isolation: parseCliEnumOption('isolation', values.isolation, recordedIsolationLevels),

@@ -1,6 +1,7 @@
 import { createSequentialRng, type SequentialRng } from '../../core/engine/keyed-rng.ts'
 import { replaceJsonNumbers } from '../../core/recording/maelstrom-lines.ts'
 import { canonicalJson, isSameJsonValue } from '../../lib/is-same-json-value.ts'
+import { formatMessageLine } from './maelstrom-node.ts'
 
 /** Maelstrom's services (`doc/services.md` in github.com/jepsen-io/maelstrom). */
 
@@ -103,7 +104,7 @@ export function createService(id: string, seed: number): (line: string) => { des
   const handle = handlerFactories[id]?.(createSequentialRng(seed, id)) ?? notSupported
   return (line) => {
     const { src, body } = JSON.parse(protectNumbers(line)) as { src: string; body: Body }
-    const response = { src: id, dest: src, body: { ...handle(body, src), in_reply_to: body['msg_id'] } }
-    return { dest: src, text: restoreNumbers(JSON.stringify(response)) }
+    const response = { ...handle(body, src), in_reply_to: body['msg_id'] }
+    return { dest: src, text: restoreNumbers(formatMessageLine(id, src, response)) }
   }
 }

@@ -291,6 +291,8 @@ export interface Protocol {
   clientClockFaults?(config: Config): readonly ('skew' | 'drift')[]
   /** Returns true if clients choose the server themselves and ignore a request's `to`. Default: false. */
   clientsPickServer?(config: Config): boolean
+  /** Returns true if a busy client queues only the newest request of the workload. Default: it queues all. */
+  clientsSkipRequests?(config: Config): boolean
   /** The protocol's word for its leader, such as `primary`. Null if the leader is fixed and there is no failover. */
   readonly leaderTitle?: string | null
   /** Returns true if a restarted server still counts as crashed for `maxCrashes`. Default: false. */

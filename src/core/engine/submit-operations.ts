@@ -121,6 +121,7 @@ export function issueWorkloadRequest(sim: SimulationState, { specIndex, round }:
   const takesValue = sim.plan.protocol.operations.some(({ op, takes }) => op === spec.op && takes.includes('value'))
   const isNumbered = repeats && spec.value === undefined && takesValue
   const op = createOpWithUniqueId(sim, node, isNumbered ? { ...spec, value: round + 1 } : spec)
+  if (sim.plan.protocol.clientsSkipRequests?.(sim.config)) node.pendingOps = []
   if (node.planned.client) submitClientOp(sim, node, op, -1)
   else submitOperatorCommand(sim, node, op, -1)
 }

@@ -9,7 +9,6 @@ import {
   getLivenessCheckIntervals,
 } from '../checkers/stable-fault-intervals.ts'
 import { formatMicrosAsMs } from '../checkers/strings.ts'
-import { memoizeWeak } from '../../lib/memoize.ts'
 import type { Config, Micros } from '../engine/protocol.ts'
 import { recordedIsolationLevels, type RecordedConfig } from './definitions.ts'
 import type { MaelstromWorkload } from './workloads.ts'
@@ -57,25 +56,28 @@ function whyNoTransactionPair({ operations }: CheckerInput): string | undefined 
 
 const LENIENT_SEARCH_LIMIT = 50_000
 
-/** Says if a violation depends on errors 20 and 22, which Maelstrom's checker does not see. */
+/** Says if the run is linearizable without the requests that returned error 20 or 22, as Maelstrom checks it. */
 function reportStrictErrors(checker: Checker): Checker {
-  // The key is the offending operation, so that the second search runs once and not for every moment of the run.
-  const holdsWithoutErrors = memoizeWeak((culprit: CheckerInput['operations'][number], input: CheckerInput) => {
-    const history = runToOperationHistory(input.operations, input.protocol)
-    const calls = history.calls.filter(
-      ({ does, outcome, output, start }) =>
-        start < (culprit.returnId ?? Infinity) && !(outcome === 'ok' && output === (does === 'read' ? null : false)),
-    )
-    return checkLinearizability({ ...history, calls }, { limit: LENIENT_SEARCH_LIMIT }).holds === true
-  })
+  // A recording has only one run, so the number of successful operations identifies the history.
+  const results = new Map<number, boolean>()
+  function holdsWithoutErrors({ operations, protocol }: CheckerInput): boolean {
+    const okCount = operations.filter(({ outcome }) => outcome === 'ok').length
+    if (!results.has(okCount)) {
+      const history = runToOperationHistory(operations, protocol)
+      const calls = history.calls.filter(
+        ({ does, outcome, output }) => !(outcome === 'ok' && output === (does === 'read' ? null : false)),
+      )
+      results.set(okCount, checkLinearizability({ ...history, calls }, { limit: LENIENT_SEARCH_LIMIT }).holds === true)
+    }
+    return results.get(okCount) === true
+  }
   return {
     ...checker,
     check(input) {
       const finding = checker.check(input)
-      const culprit = input.operations.find(({ op }) => op.id === finding.evidence?.operations?.[0])
-      if (!culprit || input.config?.['lenient'] || !holdsWithoutErrors(culprit, input)) return finding
+      if (finding.holds !== false || input.config?.['lenient'] || !holdsWithoutErrors(input)) return finding
       const note =
-        'This violation depends on a response that reports a missing key or a failed comparison (errors 20 and 22). Maelstrom ignores such responses, and so does --lenient.'
+        'This verdict depends on responses that report a missing key or a failed comparison (errors 20 and 22). Maelstrom ignores such responses, and so does --lenient.'
       return { ...finding, why: `${finding.why} ${note}` }
     },
   }

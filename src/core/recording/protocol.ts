@@ -78,6 +78,7 @@ export function createRecordedProtocol(
     tape,
     roles: { server: serverKind, service: serverKind, client: createMaelstromClientKind(workload) },
     knobs: settings,
+    clientsSkipRequests: (config) => config['skipsRequests'] === true,
     rules: [],
     timers,
     noteTemplates: sentences,

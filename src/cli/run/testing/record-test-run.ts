@@ -35,7 +35,6 @@ export const recordTestRun = (
       knobs: { clientTimeoutMs: 50_000 },
       ...settings,
     }),
-    dropQueuedRequestsAtMs: undefined,
     initTimeoutMs: 50_000,
     ...options,
   })
