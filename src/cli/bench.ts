@@ -31,6 +31,8 @@ const sections: readonly Section[] = [
   ['Consensus protocols with a short and a long log, invariants on', benchLongLogs],
   ['Grading 24 submissions of challenge 7', benchParallelGrading],
   ['600 s of five-node Raft with all checkers, over the bare engine', benchScript('checker-overhead')],
+  ['Cost per event at 1,000 nodes, over the cost at 25', benchScript('cluster-growth')],
+  ['Busy Raft at 128 nodes, within the limits of the page', benchScript('large-run')],
   ['Time until the first gesture takes effect on a slow connection', benchScript('first-gesture')],
   ['Running, recording and checking five real processes', benchRunnerThroughput],
 ]

@@ -260,8 +260,8 @@ function findCopyHolders({ protocol, nodes }: CheckerInput): ReadonlyMap<string,
   for (const node of nodes) {
     for (const copy of protocol.replica(node)) {
       if (copy.op === undefined) continue
-      const held = holders.get(copy.op) ?? { live: [], inactiveOn: [], mayReturn: false }
-      holders.set(copy.op, held)
+      let held = holders.get(copy.op)
+      if (!held) holders.set(copy.op, (held = { live: [], inactiveOn: [], mayReturn: false }))
       const side = isEntryLiveOnReplica(node, copy) ? held.live : held.inactiveOn
       if (side.at(-1) !== node.id) side.push(node.id)
       held.mayReturn ||= node.up === 'down' && copy.state !== 'undone'

@@ -127,7 +127,7 @@ const linkHandler =
     affected.push(from.planned.id, to.planned.id)
     const addFault = (sender: NodeRuntime, receiver: NodeRuntime): void => {
       const link = sim.links.get(sender.index, receiver.index, sim.nodes)
-      link.fault = withLinkFaultChange(link.fault, sim.at, toChange(intervention))
+      sim.links.edit(link).fault = withLinkFaultChange(link.fault, sim.at, toChange(intervention))
     }
     addFault(from, to)
     if (!oneWay) addFault(to, from)

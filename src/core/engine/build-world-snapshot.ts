@@ -1,8 +1,9 @@
+import { groupBy } from '../../lib/lists.ts'
 import { interventionAwaitsMessage } from './apply-intervention.ts'
 import { readMonotonicClock, readWallClock } from './node-clock.ts'
-import { msToMicros, type Message, type Micros } from './protocol.ts'
+import { msToMicros, type Micros } from './protocol.ts'
 import { getTimerDeadline } from './timers.ts'
-import type { MessageEnvelope, SimulationState, NodeRuntime } from './simulation-state.ts'
+import type { MessageEnvelope, ScheduledEvent, SimulationState, NodeRuntime } from './simulation-state.ts'
 import type { Intervention } from './interventions.ts'
 import { getMessageId } from './message-id.ts'
 import type {
@@ -17,10 +18,15 @@ import type {
 export function buildWorldSnapshot(sim: SimulationState, at: Micros): WorldSnapshot {
   const { partition } = sim
   const script = sim.plan.script.map((intervention) => getInterventionStatus(sim, intervention, at))
+  // Sort into handling order, because the heap's internal order depends on earlier removals.
+  const slowed = sim.eventQueue.items.filter((event) => event.slowed).sort((a, b) => a.at - b.at || a.seq - b.seq)
+  const slowedByNode = groupBy(slowed, ({ nodeIndex }) => nodeIndex)
   return {
     at,
     step: sim.steps,
-    nodes: sim.nodes.filter((node) => !node.removed).map((node) => buildNodeView(sim, node, at)),
+    nodes: sim.nodes
+      .filter((node) => !node.removed)
+      .map((node) => buildNodeView(node, slowedByNode.get(node.index) ?? [], at)),
     inFlight: getInFlightMessages(sim),
     links: sim.links.listFaulty().map(({ from, to, fault }): FaultyLinkSnapshot => {
       const { lossPct } = sim.links.get(from, to, sim.nodes).params
@@ -57,7 +63,7 @@ const isIdle = ({ eventQueue, heldMessages, nodes }: SimulationState): boolean =
   eventQueue.items.every(({ kind }) => kind === 'timer') &&
   nodes.every(({ deferred, timers }) => deferred.length === 0 && timers.every(({ running }) => !running))
 
-function buildNodeView(sim: SimulationState, node: NodeRuntime, at: Micros): NodeSnapshot {
+function buildNodeView(node: NodeRuntime, slowed: readonly ScheduledEvent[], at: Micros): NodeSnapshot {
   const { clock, planned } = node
   return {
     state: node.state,
@@ -79,16 +85,8 @@ function buildNodeView(sim: SimulationState, node: NodeRuntime, at: Micros): Nod
     noFsync: node.noFsync,
     disk: node.syncedDisk,
     deferredCount: node.deferred.length,
-    inbox: getInbox(sim, node),
+    inbox: [...node.deferred, ...slowed].flatMap(({ envelope }) => (envelope ? [envelope.message] : [])),
   }
-}
-
-function getInbox(sim: SimulationState, node: NodeRuntime): readonly Message[] {
-  // Sort into handling order, because the heap's internal order depends on earlier removals.
-  const queued = sim.eventQueue.items
-    .filter(({ slowed, nodeIndex }) => slowed && sim.nodeAt(nodeIndex) === node)
-    .toSorted((a, b) => a.at - b.at || a.seq - b.seq)
-  return [...node.deferred, ...queued].flatMap(({ envelope }) => (envelope ? [envelope.message] : []))
 }
 
 function getInFlightMessages(sim: SimulationState): readonly InFlightMessage[] {

@@ -71,11 +71,10 @@ function getNeighbors({ nodes, scenario }: RunPlan, id: NodeId): readonly NodeId
 /** Returns the state that a node has after booting from its current disk. */
 export function createNodeBootState(sim: SimulationState, node: NodeRuntime, up: NodeState['up']): NodeState {
   const role = sim.plan.protocol.roles[node.planned.role]
-  const present = sim.nodes.filter((peer) => !peer.removed)
   const boot: NodeBootInfo = {
     self: node.planned.id,
     members: getInitialServerIds(sim.plan.nodes),
-    clients: present.filter((peer) => peer.planned.client).map((peer) => peer.planned.id),
+    clients: sim.nodes.filter((peer) => peer.planned.client && !peer.removed).map((peer) => peer.planned.id),
     neighbors: getNeighbors(sim.plan, node.planned.id),
     disk: node.disk,
     previousContext: node.state.context,

@@ -99,7 +99,7 @@ export function enforceLinkGuarantees(sim: SimulationState, cause: number): void
     if (!waitsFor) {
       const ahead = previous !== 'held' && isFifoLink(sim, link) ? previous : undefined
       const scheduled = scheduleAfter(sim, event, held, ahead)
-      if (isFifoLink(sim, link)) link.lastArrival = Math.max(link.lastArrival, scheduled.at)
+      if (isFifoLink(sim, link)) sim.links.edit(link).lastArrival = Math.max(link.lastArrival, scheduled.at)
       previousOnLink.set(link, scheduled)
     } else if (!held) {
       sim.eventQueue.remove((other) => other === event)

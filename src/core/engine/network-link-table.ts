@@ -1,15 +1,17 @@
 import type { Micros } from './protocol.ts'
 import { PerLinkMessageSequence, type ActiveLinkFaults, type NetworkLinkParams } from './network.ts'
 import { getRunPlanLinkParams, type RunPlan, type RunPlanNode } from './run-plan.ts'
-import { memoizeWeak } from '../../lib/memoize.ts'
 
+/** The state of a directed link. Change it through `NetworkLinkTable.edit`. */
 export interface MutableLinkState {
+  readonly from: number
+  readonly to: number
   readonly params: NetworkLinkParams
-  fault: ActiveLinkFaults | null
+  readonly fault: ActiveLinkFaults | null
   /** The latest arrival time so far. On a FIFO link, no later message arrives before it. */
-  lastArrival: Micros
+  readonly lastArrival: Micros
   /** On a link with limited bandwidth, the time when the last transmission ends. */
-  wireFreeAt: Micros
+  readonly wireFreeAt: Micros
   readonly flows: PerLinkMessageSequence[]
 }
 
@@ -27,74 +29,60 @@ export function getOrCreateMessageFlow(
 }
 
 /** A network link's state as saved in a checkpoint: its faults and the timing of its last message. */
-export interface NetworkLinkCheckpoint extends Readonly<
-  Pick<MutableLinkState, 'fault' | 'lastArrival' | 'wireFreeAt'>
-> {
-  readonly from: number
-  readonly to: number
-}
-
-/** Returns the cache of link parameters that all runs with the same nodes share. */
-const getParamsCache = memoizeWeak((_nodes: RunPlan['nodes']) => new Map<number, NetworkLinkParams>())
-const STRIDE = 4096
+export type NetworkLinkCheckpoint = Readonly<Omit<MutableLinkState, 'params' | 'flows'>>
 
 export class NetworkLinkTable {
   private readonly plan: RunPlan
   private readonly rows: MutableLinkState[][] = []
-  private readonly params: Map<number, NetworkLinkParams>
+  /** The links that a checkpoint must save. A large cluster uses many links, but changes few. */
+  private readonly changed = new Set<MutableLinkState>()
 
   constructor(plan: RunPlan) {
     this.plan = plan
-    this.params = getParamsCache(plan.nodes)
   }
 
   get(from: number, to: number, nodes: readonly { readonly planned: RunPlanNode }[]): MutableLinkState {
-    const cached = this.rows[from]?.[to]
+    const row = (this.rows[from] ??= [])
+    const cached = row[to]
     if (cached) return cached
-    const params = this.getParams(from, to, nodes)
-    const link: MutableLinkState = { params, fault: null, lastArrival: 0, wireFreeAt: 0, flows: [] }
-    const row = this.rows[from] ?? []
+    const [a, b] = [nodes[from]?.planned, nodes[to]?.planned]
+    if (!a || !b) throw new RangeError(`no link ${from} → ${to}`)
+    const params = getRunPlanLinkParams(this.plan, a, b)
+    const link: MutableLinkState = { from, to, params, fault: null, lastArrival: 0, wireFreeAt: 0, flows: [] }
     row[to] = link
-    this.rows[from] = row
+    return link
+  }
+
+  /** Returns the link in a form whose faults and times can be set. */
+  edit(link: MutableLinkState): {
+    -readonly [Field in 'fault' | 'lastArrival' | 'wireFreeAt']: MutableLinkState[Field]
+  } {
+    this.changed.add(link)
     return link
   }
 
   snapshot(): readonly NetworkLinkCheckpoint[] {
-    const changed: NetworkLinkCheckpoint[] = []
-    this.rows.forEach((row, from) =>
-      row.forEach(({ fault, lastArrival, wireFreeAt }, to) => {
-        if (fault || lastArrival > 0 || wireFreeAt > 0) changed.push({ from, to, fault, lastArrival, wireFreeAt })
-      }),
-    )
-    return changed
+    return Array.from(this.changed, ({ from, to, fault, lastArrival, wireFreeAt }) => ({
+      from,
+      to,
+      fault,
+      lastArrival,
+      wireFreeAt,
+    }))
   }
 
   restore(snapshots: readonly NetworkLinkCheckpoint[], nodes: readonly { readonly planned: RunPlanNode }[]): void {
-    for (const { from, to, ...rest } of snapshots) Object.assign(this.get(from, to, nodes), rest)
+    for (const saved of snapshots) Object.assign(this.edit(this.get(saved.from, saved.to, nodes)), saved)
   }
 
+  /** Returns the links that have a fault, ordered by sender and then by receiver. */
   listFaulty(): readonly { readonly from: number; readonly to: number; readonly fault: ActiveLinkFaults }[] {
-    return this.snapshot().flatMap(({ from, to, fault }) => (fault ? [{ from, to, fault }] : []))
+    const faulty = []
+    for (const { from, to, fault } of this.changed) if (fault) faulty.push({ from, to, fault })
+    return faulty.sort((a, b) => a.from - b.from || a.to - b.to)
   }
 
   heal(shouldHeal: (from: number, to: number) => boolean): void {
-    this.rows.forEach((row, from) =>
-      row.forEach((link, to) => {
-        if (link.fault && shouldHeal(from, to)) link.fault = null
-      }),
-    )
-  }
-
-  private getParams(from: number, to: number, nodes: readonly { readonly planned: RunPlanNode }[]): NetworkLinkParams {
-    const a = nodes[from]?.planned
-    const b = nodes[to]?.planned
-    if (!a || !b) throw new RangeError(`no link ${from} → ${to}`)
-    if (a !== this.plan.nodes[from] || b !== this.plan.nodes[to]) return getRunPlanLinkParams(this.plan, a, b)
-    const key = from * STRIDE + to
-    const cached = this.params.get(key)
-    if (cached) return cached
-    const params = getRunPlanLinkParams(this.plan, a, b)
-    this.params.set(key, params)
-    return params
+    for (const link of this.changed) if (link.fault && shouldHeal(link.from, link.to)) this.edit(link).fault = null
   }
 }

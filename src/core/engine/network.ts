@@ -45,6 +45,8 @@ interface NetworkIndex {
   /** The connected pairs, or undefined if all nodes are connected. */
   readonly linked: ReadonlySet<string> | undefined
   readonly regions: ReadonlyMap<string, readonly [number, number]>
+  /** The shared parameters of the links between servers and of those with a client, if no link differs. */
+  readonly uniform: NetworkLinkParams[]
 }
 const indexNetwork = memoizeWeak((network: NetworkSpec): NetworkIndex => {
   const links = new Map<string, Partial<NetworkLinkSpec>>()
@@ -63,11 +65,18 @@ const indexNetwork = memoizeWeak((network: NetworkSpec): NetworkIndex => {
     links,
     linked: network.topology && new Set(network.topology.flatMap(([a, b]) => [linkKey(a, b), linkKey(b, a)])),
     regions,
+    uniform: [],
   }
 })
 
 /** Resolves a link's parameters. Per-link settings override region delays, which override the defaults. */
 export function getNetworkLinkParams(network: NetworkSpec, from: Endpoint, to: Endpoint): NetworkLinkParams {
+  const { links, linked, regions, uniform } = indexNetwork(network)
+  if (links.size > 0 || linked || regions.size > 0) return resolveLinkParams(network, from, to)
+  return (uniform[Number(from.client || to.client)] ??= resolveLinkParams(network, from, to))
+}
+
+function resolveLinkParams(network: NetworkSpec, from: Endpoint, to: Endpoint): NetworkLinkParams {
   const { links, linked, regions } = indexNetwork(network)
   const override = links.get(linkKey(from.id, to.id))
   const merged = { ...network, ...override }

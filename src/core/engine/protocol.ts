@@ -281,6 +281,8 @@ export interface Protocol {
   readonly source?: ProgramSource
   /** The recorded output of real processes, which replaces the servers' decisions. Undefined for simulated protocols. */
   readonly tape?: Tape
+  /** Set if a step costs about the same in a cluster of any size. Runs of large clusters may then be longer. */
+  readonly isScalable?: true
   /** If set, one virtual second represents one day, and times are displayed in days. */
   readonly timeUnit?: 'day'
   /** The operations that depend on the wall clock. If omitted, clock skew has no effect on the protocol. */

@@ -111,11 +111,23 @@ export const randomFromKey = (
 ): number => randomFromKeyPrefix(hashRngKeyPrefix(seed, purpose, a, b, kind), at, k, copy)
 
 /** Derives an independent number in [0, 1) for `label` from an event's `random` value. */
-export function sampleUniform(random: number, label: string): number {
+export const sampleUniform = (random: number, label: string): number => sampleUniformByHash(random, hashId(label))
+
+const idHashes = new Map<string, number>()
+
+/** Returns `sampleUniform` for each node id, and hashes each id only once. */
+export const sampleUniformPerId = (random: number, ids: readonly string[]): readonly number[] =>
+  ids.map((id) => {
+    let hash = idHashes.get(id)
+    if (hash === undefined) idHashes.set(id, (hash = hashId(id)))
+    return sampleUniformByHash(random, hash)
+  })
+
+function sampleUniformByHash(random: number, labelHash: number): number {
   const bits = random * TWO_53
   const low = scramble(bits | 0)
   const high = scramble((bits / TWO_32) | 0)
-  const name = scramble(hashId(label))
+  const name = scramble(labelHash)
   return toUnitFloat(
     murmurFinalize(combine(combine(combine(LANE_A, low), high), name)),
     murmurFinalize(combine(combine(combine(LANE_B, low), high), name)),

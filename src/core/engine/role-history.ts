@@ -39,6 +39,8 @@ export function createBatchRoleChangeReducer(protocol: Protocol): RoleChangeRedu
 function createRoleReducer(protocol: Protocol): RoleChangeReducer {
   const viewOf = (node: NodeState): NodeRoleDisplay =>
     node.role === 'client' ? { kind: 'client', label: '' } : protocol.view(node)
+  // A step's `before` is usually the `after` of the node's previous step.
+  const lastViews = new Map<NodeId, { readonly node: NodeState; readonly view: NodeRoleDisplay }>()
   type When = Pick<RoleChange, 'at' | 'step' | 'event'>
   function toChange(
     { id, up, byzantine }: NodeState,
@@ -66,8 +68,12 @@ function createRoleReducer(protocol: Protocol): RoleChangeReducer {
     step(changes, { at, step, traceId: event }, before, after) {
       if (before === after) return changes
       const view = viewOf(after)
+      const last = lastViews.get(after.id)
+      lastViews.set(after.id, { node: after, view })
       const isUnchanged =
-        before.up === after.up && !before.byzantine === !after.byzantine && isSameRole(viewOf(before), view)
+        before.up === after.up &&
+        !before.byzantine === !after.byzantine &&
+        isSameRole(last?.node === before ? last.view : viewOf(before), view)
       return isUnchanged ? changes : chunkedListPush(changes, toChange(after, view, { at, step, event }))
     },
   }

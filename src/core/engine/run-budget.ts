@@ -1,7 +1,7 @@
 import { nonYieldingScheduler, type CooperativeScheduler } from './cooperative-scheduler.ts'
 import { InputLimitExceededError } from './scenario-errors.ts'
 import { untrustedInputLimits } from './input-limits.ts'
-import { microsToMs, type Micros } from './protocol.ts'
+import { microsToMs, type Micros, type Protocol } from './protocol.ts'
 import type { Intervention } from './interventions.ts'
 import type { Scenario, WorkloadOpSpec } from './scenario-schema.ts'
 
@@ -34,18 +34,26 @@ export const extendedRunBudget: RunBudget = { ...headlessRunBudget, maxSteps: un
 export const unlimitedRunBudget: RunBudget = { ...defaultRunBudget, maxSteps: Infinity, maxNodes: Infinity }
 
 interface RunSize {
-  readonly scenario?: Pick<Scenario, 'sandbox'>
+  readonly scenario?: Pick<Scenario, 'sandbox' | 'checks'>
+  readonly protocol?: Pick<Protocol, 'isScalable'>
   readonly nodes: readonly { readonly id: string }[]
   readonly workload: readonly WorkloadOpSpec[]
   readonly script: readonly Intervention[]
   readonly endsAt: Micros
 }
 
-/** Returns a run's step limit. Throws an `InputLimitExceededError` if the run has too many nodes or requests. */
+/**
+ * Returns the steps that a run may take in any case. A large run may take more: see `hasLargeRunRoom`. Throws an
+ * `InputLimitExceededError` if the run has too many nodes or requests.
+ */
 export function getStepLimit(plan: RunSize, budget: RunBudget): number {
   assertNodeCount(plan, budget.maxNodes)
   // The timeline of a sandbox stops automatically, so this limit only leaves room to finish the last instant.
-  if (plan.scenario?.sandbox !== undefined) return Math.max(budget.maxSteps, 2 * untrustedInputLimits.sandboxSteps)
+  if (plan.scenario?.sandbox !== undefined)
+    return Math.max(
+      budget.maxSteps,
+      Math.max(untrustedInputLimits.sandboxSteps, getLargeRunSteps(plan)) + untrustedInputLimits.sandboxSteps,
+    )
   const { maxSteps } = budget
   const scale = Math.max(1, maxSteps / untrustedInputLimits.steps)
   assertRequestCount(plan, Math.floor(scale * untrustedInputLimits.requests))
@@ -54,18 +62,67 @@ export function getStepLimit(plan: RunSize, budget: RunBudget): number {
   return Math.floor(Math.min(maxSteps, stepsForNodes))
 }
 
+/** Returns the most steps that a run may take as a large run, or 0. The optional checks keep a copy of every log. */
+export function getLargeRunSteps({ protocol, scenario, nodes }: RunSize): number {
+  if (!protocol?.isScalable || scenario?.checks) return 0
+  return untrustedInputLimits.largeRun.stepsPerNode * Math.min(nodes.length, untrustedInputLimits.nodes)
+}
+
+/** The resources that a run has used so far. */
+export interface RunUsage extends SandboxProgress {
+  readonly at: Micros
+  readonly traceCount: number
+  readonly bytesSent: number
+  readonly eventQueue: { readonly items: readonly unknown[] }
+  readonly heldMessages: readonly unknown[]
+  readonly nodes: readonly { readonly pendingOps: readonly unknown[]; readonly deferred: readonly unknown[] }[]
+}
+
+/** Returns true if a run is within all of `untrustedInputLimits.largeRun`, and so may go on past its step limit. */
+export function hasLargeRunRoom(plan: RunSize, usage: RunUsage): boolean {
+  const { largeRun } = untrustedInputLimits
+  const { steps, eventQueue, heldMessages, nodes } = usage
+  // Later requests do not count, so that a new intervention never moves the limit into the past.
+  const keys = new Set(
+    [...plan.workload, ...plan.script].flatMap((entry) =>
+      'key' in entry && (entry.atMs ?? 0) < microsToMs(usage.at) ? entry.key : [],
+    ),
+  )
+  const pending = nodes.reduce(
+    (sum, { deferred }) => sum + deferred.length,
+    eventQueue.items.length + heldMessages.length,
+  )
+  return (
+    steps * Math.max(1, keys.size / largeRun.keys) < getLargeRunSteps(plan) &&
+    usage.traceCount < largeRun.traceEvents &&
+    usage.bytesSent < largeRun.bytesSent &&
+    pending < largeRun.pendingEvents &&
+    countRequestsSoFar(usage) < untrustedInputLimits.requests
+  )
+}
+
+const countRequestsSoFar = ({ operations, nodes }: SandboxProgress): number =>
+  nodes.reduce((sum, { pendingOps }) => sum + pendingOps.length, operations.length)
+
 interface SandboxProgress {
   readonly steps: number
   readonly operations: readonly unknown[]
   readonly nodes: readonly { readonly pendingOps: readonly unknown[] }[]
 }
 
-/** Returns true if a sandbox has used up its steps or requests. Every budget has the same limit, so any link opens. */
-export function isSandboxAtLimit({ steps, operations, nodes }: SandboxProgress): boolean {
+/**
+ * Returns true if a sandbox has used up its steps or requests, unless it `hasLargeRunRoom`. Every budget has the same
+ * limit, so any link opens.
+ */
+export function isSandboxAtLimit(progress: SandboxProgress): boolean {
   const { sandboxSteps, nodeSteps, requests } = untrustedInputLimits
-  const requestCount = nodes.reduce((sum, { pendingOps }) => sum + pendingOps.length, operations.length)
-  return steps >= sandboxSteps || steps * nodes.length >= 5 * nodeSteps || requestCount >= requests
+  const { steps, nodes } = progress
+  return steps >= sandboxSteps || steps * nodes.length >= 5 * nodeSteps || countRequestsSoFar(progress) >= requests
 }
+
+/** Returns true if a run of a plan may exceed its step limit. A budget below the default one is meant literally. */
+export const mayBeLargeRun = (plan: RunSize, budget: RunBudget): boolean =>
+  budget.maxSteps >= untrustedInputLimits.steps && getLargeRunSteps(plan) > getStepLimit(plan, budget)
 
 export function createStepLimitError({ endsAt }: RunSize, limit: number): InputLimitExceededError {
   const found = `${microsToMs(endsAt)}, which takes more than ${limit} steps to reach`

@@ -164,8 +164,10 @@ const validateIntervention = (intervention: Intervention, path: string, scope: N
 
 /** Returns the parameters of the link between two nodes, including nodes that the script adds. */
 export function getRunPlanLinkParams(plan: RunPlan, from: RunPlanNode, to: RunPlanNode): NetworkLinkParams {
-  return getNetworkLinkParams(plan.scenario.network ?? {}, from, to)
+  return getNetworkLinkParams(plan.scenario.network ?? DEFAULT_NETWORK, from, to)
 }
+
+const DEFAULT_NETWORK = {}
 
 /** Describes a node that the script adds. It has no position, region or initial disk. */
 export const planAddedNode = (id: NodeId, role: string): RunPlanNode => ({

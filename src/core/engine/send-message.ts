@@ -93,7 +93,7 @@ const midpoint = (from: number, to: number): number => from + Math.floor((to - f
 function reserveBandwidth(sim: SimulationState, link: MutableLinkState, bytes: number): number {
   const kbps = link.fault?.kbps ?? link.params.kbps
   if (kbps === undefined) return sim.at
-  link.wireFreeAt = Math.max(sim.at, link.wireFreeAt) + getTransmissionTime(bytes, kbps)
+  sim.links.edit(link).wireFreeAt = Math.max(sim.at, link.wireFreeAt) + getTransmissionTime(bytes, kbps)
   return link.wireFreeAt
 }
 
@@ -107,7 +107,7 @@ function computeArrival(
   const delay = delayMs === undefined ? sampleMessageDelay(link.params, key, copy) : msToMicros(delayMs)
   const arrivesAt = leavesAt + delay + getSlowLinkDelay(link.fault, message.type)
   if (!isFifoLink(sim, link)) return arrivesAt
-  link.lastArrival = Math.max(arrivesAt, link.lastArrival)
+  sim.links.edit(link).lastArrival = Math.max(arrivesAt, link.lastArrival)
   return link.lastArrival
 }
 

@@ -15,7 +15,7 @@ import {
   type NodeRuntime,
   type NodeTimerState,
 } from './simulation-state.ts'
-import { createStepLimitError, getStepLimit } from './run-budget.ts'
+import { createStepLimitError, getStepLimit, hasLargeRunRoom, mayBeLargeRun, type RunUsage } from './run-budget.ts'
 import { InputLimitExceededError } from './scenario-errors.ts'
 import { deliverMessage, dispatchTapeOutput, dispatchTimer } from './dispatch.ts'
 import type { Intervention } from './interventions.ts'
@@ -44,6 +44,9 @@ export interface SimulationOptions {
   /** Called for each event that a node handles, unless a full disk discards the step. */
   readonly onDispatch?: SimulationState['onDispatch']
 }
+
+/** A large run checks its usage at fixed step counts, so that every replay decides alike. */
+const STEPS_PER_USAGE_CHECK = 512
 
 /** Guards against runs in which time never advances. No protocol needs this many steps in one instant. */
 const MAX_STEPS_PER_INSTANT = 100_000
@@ -95,6 +98,7 @@ export class Simulation {
   readonly plan: RunPlan
   private readonly sim: SimulationState
   private readonly stepLimit: number
+  private readonly mayBeLarge: boolean
   private readonly fuelUsage: Readonly<ProgramFuelUsage> | undefined
   private readonly tape: Tape | undefined
   private scriptIndex = 0
@@ -110,6 +114,7 @@ export class Simulation {
     this.tape = plan.protocol.tape
     this.tape?.assertRecorded(plan)
     this.stepLimit = getStepLimit(plan, plan.budget)
+    this.mayBeLarge = mayBeLargeRun(plan, plan.budget)
     this.fuelUsage = plan.protocol.source?.fuelUsage
     this.sim = new SimulationState(plan, options.reducers ?? [], options.trace ?? null, snapshot?.events)
     this.sim.onDispatch = options.onDispatch
@@ -127,6 +132,10 @@ export class Simulation {
 
   get traceCount(): number {
     return this.sim.traceCount
+  }
+
+  get usage(): RunUsage {
+    return this.sim
   }
 
   /** The live client history. Unlike `world().operations`, it is not a copy and changes with each step. */
@@ -192,7 +201,7 @@ export class Simulation {
     const { sim, nextOutputAt: at } = this
     if (this.takeStep(Math.min(until, at - 1))) return true
     if (at > until) return false
-    if (sim.steps > this.stepLimit) throw createStepLimitError(this.plan, this.stepLimit)
+    if (sim.steps > this.stepLimit) this.assertLargeRunRoom()
     this.beginInstant(at)
     sim.steps++
     sim.lastStepAt = at
@@ -208,7 +217,7 @@ export class Simulation {
       const { nextInterventionAt } = this
       const at = next && next.at <= nextInterventionAt ? next.at : nextInterventionAt
       if (at > until || at === Infinity) return false
-      if (sim.steps > this.stepLimit) throw createStepLimitError(this.plan, this.stepLimit)
+      if (sim.steps > this.stepLimit) this.assertLargeRunRoom()
       if (at > sim.at || sim.steps === 0) this.beginInstant(at)
       else if (sim.steps - this.stepsAtInstantStart > MAX_STEPS_PER_INSTANT) throw createLivelockError(at)
       if (next && next.at <= nextInterventionAt) {
@@ -258,6 +267,13 @@ export class Simulation {
     const { sim } = this
     const [events, nodes] = [sim.eventQueue.items.slice(), sim.nodes.map(cloneNodeRuntime)]
     return Object.assign(copyProgress(sim), { events, nodes, links: sim.links.snapshot() })
+  }
+
+  private assertLargeRunRoom(): void {
+    const { sim, plan } = this
+    if (!this.mayBeLarge) throw createStepLimitError(plan, this.stepLimit)
+    if (sim.steps % STEPS_PER_USAGE_CHECK === 0 && !hasLargeRunRoom(plan, sim))
+      throw createStepLimitError(plan, sim.steps)
   }
 
   private initialize(): void {

@@ -1,4 +1,4 @@
-import type { RunStepReducer, Micros } from './protocol.ts'
+import { msToMicros, type RunStepReducer, type Micros } from './protocol.ts'
 import type { Intervention } from './interventions.ts'
 import {
   planWithInterventions,
@@ -9,7 +9,7 @@ import {
 import { Simulation, type SimulationOptions, type SimulationSnapshot } from './simulation.ts'
 import type { TraceEvent } from './trace.ts'
 import type { WorldSnapshot } from './world-snapshot-types.ts'
-import { extendStepBudget, isSandboxAtLimit } from './run-budget.ts'
+import { extendStepBudget, hasLargeRunRoom, isSandboxAtLimit } from './run-budget.ts'
 import { isEndlessRun } from './extend-run.ts'
 import { binarySearchPartitionPoint } from '../../lib/lists.ts'
 
@@ -24,6 +24,8 @@ type Reducers = readonly RunStepReducer<any>[]
 
 /** Steps between checkpoints. Replaying this many takes well under a frame. */
 const CHECKPOINT_STEPS = 512
+/** A checkpoint copies every node, so a large cluster skips checkpoints until it has taken this many steps per node. */
+const CHECKPOINT_STEPS_PER_NODE = 16
 /** The most computation (fuel) that a student program does between checkpoints. About 512 ordinary steps. */
 const CHECKPOINT_FUEL = 6_000_000
 
@@ -50,6 +52,10 @@ export class Timeline {
   private finalChecksum: string | null = null
   private totalSteps = 0
   private fuelSinceCheckpoint = 0
+  /** The step at which the last checkpoint was taken or skipped. */
+  private lastDueStep: number
+  /** The checkpoint at which a sandbox first was at its ordinary limit. Only a large run continues from there. */
+  private limitCheckpoint: SimulationSnapshot | undefined
   private isFull = false
 
   constructor(plan: RunPlan, reducers: Reducers, shared?: SharedPrefix) {
@@ -59,6 +65,8 @@ export class Timeline {
     this.stepTimes = shared?.stepTimes ?? []
     this.traceCounts = shared?.traceCounts ?? []
     this.checkpoints = shared?.checkpoints ?? []
+    this.lastDueStep = this.checkpoints.at(-1)?.steps ?? 0
+    if (isEndlessRun(plan)) this.limitCheckpoint = this.checkpoints.find(isSandboxAtLimit)
     this.worldCursor = new ReplayCursor(plan, [])
     this.reducerCursor = new ReplayCursor(plan, reducers)
     this.head = new Simulation(plan, { reducers, trace: this.events }, this.checkpoints.at(-1))
@@ -140,7 +148,13 @@ export class Timeline {
     const { endsAt } = this.plan
     if (isEndlessRun(this.plan)) {
       // Only the recording simulation stops at the step limit.
-      for (let step = 0; step < steps; step++) if (!this.recordStep(endsAt)) return this.completeChecksum(this.head)
+      for (let step = 0; step < steps; step++) {
+        // Every sandbox used to stop at its ordinary limit. Links keep that checksum, unless the script goes on.
+        const { limitCheckpoint: limit } = this
+        if (limit && msToMicros(this.plan.script.at(-1)?.atMs ?? 0) <= limit.at)
+          return this.completeChecksum(new Simulation(this.plan, {}, limit))
+        if (!this.recordStep(endsAt)) return this.completeChecksum(this.head)
+      }
       return false
     }
     this.lookahead ??= new Simulation(
@@ -201,13 +215,8 @@ export class Timeline {
 
   private recordStep(until: Micros): boolean {
     const { head } = this
-    const nextCheckpoint = (this.checkpoints.at(-1)?.steps ?? 0) + CHECKPOINT_STEPS
-    if ((head.steps >= nextCheckpoint || this.fuelSinceCheckpoint >= CHECKPOINT_FUEL) && head.isInstantDone) {
-      const checkpoint = head.snapshot()
-      this.checkpoints.push(checkpoint)
-      this.fuelSinceCheckpoint = 0
-      this.isFull = isEndlessRun(this.plan) && isSandboxAtLimit(checkpoint)
-    }
+    const isDue = head.steps >= this.lastDueStep + CHECKPOINT_STEPS || this.fuelSinceCheckpoint >= CHECKPOINT_FUEL
+    if (isDue && head.isInstantDone) this.takeDueCheckpoint()
     if (this.isFull) return false
     const fuelUsage = this.plan.protocol.source?.fuelUsage
     const before = fuelUsage?.total ?? 0
@@ -217,6 +226,17 @@ export class Timeline {
     this.traceCounts.push(this.events.length)
     this.plan.budget.scheduler.afterRecordedStep()
     return true
+  }
+
+  private takeDueCheckpoint(): void {
+    const { head, plan } = this
+    const isAtLimit = isEndlessRun(plan) && isSandboxAtLimit(head.usage)
+    const isLate = head.steps >= (this.checkpoints.at(-1)?.steps ?? 0) + CHECKPOINT_STEPS_PER_NODE * plan.nodes.length
+    if (isLate || plan.protocol.source || (isAtLimit && !this.limitCheckpoint)) this.checkpoints.push(head.snapshot())
+    if (isAtLimit) this.limitCheckpoint ??= this.checkpoints.at(-1)
+    this.isFull = isAtLimit && !hasLargeRunRoom(plan, head.usage)
+    this.lastDueStep = head.steps
+    this.fuelSinceCheckpoint = 0
   }
 
   private simulationAt(moment: RunMoment, cursor: ReplayCursor): Simulation {

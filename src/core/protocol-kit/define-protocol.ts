@@ -27,6 +27,7 @@ type PassThroughKey =
   | 'version'
   | 'title'
   | 'idLabels'
+  | 'isScalable'
   | 'timeUnit'
   | 'wallClockOps'
   | 'adjustsClocks'

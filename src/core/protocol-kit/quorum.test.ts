@@ -3,6 +3,8 @@ import { describe, expect, test } from 'vitest'
 import { readEtcdRaftTestTable, testOwnAndThirdPartyCases } from '../../testing/third-party-cases.ts'
 import {
   getMajorityVoteResult,
+  indexOfMember,
+  isMajorityAbove,
   majorityOf,
   highestReachedByMajority,
   type QuorumVote,
@@ -117,4 +119,15 @@ describe('majority', () => {
       }),
     )
   })
+})
+
+test('the shortcuts for large clusters agree with sorting and searching', () => {
+  fc.assert(
+    fc.property(fc.array(fc.nat(20), { minLength: 1, maxLength: 40, size: 'max' }), fc.nat(20), (values, value) => {
+      const reached = values.toSorted((a, b) => b - a)[majorityOf(values.length) - 1] ?? NaN
+      expect(highestReachedByMajority(values)).toBe(reached)
+      expect(isMajorityAbove(values, value)).toBe(reached > value)
+      expect(indexOfMember(values.map(String), String(value))).toBe(values.indexOf(value))
+    }),
+  )
 })

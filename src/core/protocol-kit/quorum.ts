@@ -1,12 +1,26 @@
 import type { NodeId } from '../engine/protocol.ts'
+import { memoizeWeak } from '../../lib/memoize.ts'
 
 interface ClusterMember {
   readonly self: NodeId
   readonly members: readonly NodeId[]
 }
 
-export const getOtherMembers = ({ self, members }: ClusterMember): readonly NodeId[] =>
-  members.filter((member) => member !== self)
+export function getOtherMembers({ self, members }: ClusterMember): readonly NodeId[] {
+  const index = indexOfMember(members, self)
+  return index < 0 ? members : members.toSpliced(index, 1)
+}
+
+/** Up to this size, scanning a cluster's members is faster than a cache. */
+const SMALL_CLUSTER = 16
+
+const indexMembers = memoizeWeak(
+  (members: readonly NodeId[]) => new Map([...members.entries()].toReversed().map(([index, id]) => [id, index])),
+)
+
+/** Like `members.indexOf(id)`, but in constant time. */
+export const indexOfMember = (members: readonly NodeId[], id: NodeId): number =>
+  members.length <= SMALL_CLUSTER ? members.indexOf(id) : (indexMembers(members).get(id) ?? -1)
 
 export const majorityOf = (clusterSize: number): number => Math.floor(clusterSize / 2) + 1
 
@@ -22,25 +36,43 @@ export const getEvenClusterWarnings = (clusterSize: number): readonly string[] =
 export function highestReachedByMajority(values: readonly number[]): number {
   const needed = majorityOf(values.length)
   let best = values.length === 0 ? Infinity : -Infinity
+  let tooHigh: number | undefined
   // For a small cluster, counting is faster than sorting and allocates nothing. Index loops are used because the arrays
   // have mixed element kinds, so V8 would allocate an iterator for each value.
   for (let i = 0; i < values.length; i++) {
     const value = values[i] as number
-    if (value <= best) continue
+    if (value <= best || (tooHigh !== undefined && value >= tooHigh)) continue
     let reached = 0
     for (let j = 0; j < values.length; j++) if ((values[j] as number) >= value) reached++
     if (reached >= needed) best = value
+    else tooHigh = value
   }
   return best
+}
+
+/** Returns true if `highestReachedByMajority(values)` is above `threshold`, in at most one pass. */
+export function isMajorityAbove(values: readonly number[], threshold: number): boolean {
+  let missing = majorityOf(values.length)
+  for (let i = 0; i < values.length && missing > 0; i++) if ((values[i] as number) > threshold) missing--
+  return missing === 0 || values.length === 0
 }
 
 /** A member's vote: granted, denied, or `null` if it has not responded. */
 export type QuorumVote = boolean | null
 
-export function countQuorumVotes(votes: readonly QuorumVote[], granted: boolean): number {
-  let count = 0
-  for (const vote of votes) if (vote === granted) count++
-  return count
+/** The last count, because guards and views ask about the same votes several times per step. */
+let tally = { votes: [] as readonly QuorumVote[], granted: 0, denied: 0 }
+
+export function countQuorumVotes(votes: readonly QuorumVote[], isGranted: boolean): number {
+  if (votes !== tally.votes) {
+    let [granted, denied] = [0, 0]
+    for (let i = 0; i < votes.length; i++) {
+      if (votes[i] === true) granted++
+      else if (votes[i] === false) denied++
+    }
+    tally = { votes, granted, denied }
+  }
+  return isGranted ? tally.granted : tally.denied
 }
 
 export type MajorityVoteResult = 'won' | 'lost' | 'pending'

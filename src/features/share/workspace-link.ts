@@ -4,17 +4,27 @@ import { ShareLinkError } from '../../runtime/share-link/error.ts'
 import { computeRunChecksum } from '../../ui/state/time-slicing.ts'
 import { getShownRunSource, type Workspace } from '../../ui/state/workspace.ts'
 import { toShareLinkMoment } from '../../ui/state/share-link-moment.ts'
-import { createStepLimitError, defaultRunBudget, getStepLimit } from '../../core/engine/run-budget.ts'
-import { type Timeline } from '../../core/engine/timeline.ts'
+import {
+  createStepLimitError,
+  defaultRunBudget,
+  getLargeRunSteps,
+  getStepLimit,
+  mayBeLargeRun,
+} from '../../core/engine/run-budget.ts'
+import { Timeline } from '../../core/engine/timeline.ts'
 
 /** Returns the URL hash for the displayed run and moment. Throws `ShareLinkError`, also if the run is too long. */
 export async function createWorkspaceLink(workspace: Workspace): Promise<string> {
   const { timeline, plan } = workspace.player.run()
   try {
     // A run that the user extended has a larger step budget than the page that opens the link.
-    const limit = getStepLimit(plan, defaultRunBudget)
+    const budget = { ...defaultRunBudget, scheduler: plan.budget.scheduler }
+    const limit = mayBeLargeRun(plan, budget) ? getLargeRunSteps(plan) : getStepLimit(plan, budget)
     if (timeline.simulatedSteps <= limit) await computeRunChecksum(timeline)
     if (timeline.simulatedSteps > limit) throw createStepLimitError(plan, limit)
+    // Whether a large run fits depends on more than its steps.
+    if (plan.budget.maxSteps > budget.maxSteps && timeline.simulatedSteps > getStepLimit(plan, budget))
+      await computeRunChecksum(new Timeline({ ...plan, budget }, []))
   } catch (error) {
     if (!(error instanceof InputLimitExceededError)) throw error
     throw new ShareLinkError(

@@ -1,6 +1,7 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { SetupProblem } from '../../../core/engine/protocol-settings.ts'
 import { hashId } from '../../../core/engine/random.ts'
+import { indexOfMember } from '../../../core/protocol-kit/quorum.ts'
 
 /** Peers and keys are points on a ring modulo `size`, which is 2^`bits` (m in §4.2). */
 export interface ChordRing {
@@ -37,7 +38,7 @@ export const clockwiseDistance = ({ size }: ChordRing, from: number, to: number)
 
 /** Returns a peer's position on the ring. By default peers are evenly spaced; the Chord paper hashes addresses. */
 export function getPeerRingPoint({ size, ids }: ChordRing, members: readonly NodeId[], peer: NodeId): number {
-  const index = members.indexOf(peer)
+  const index = indexOfMember(members, peer)
   return ids?.[index] ?? (Math.floor((index * size) / members.length) + size) % size
 }
 

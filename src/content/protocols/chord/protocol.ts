@@ -26,6 +26,7 @@ export const protocol = defineProtocol(
   {
     id: 'chord',
     version: 1,
+    isScalable: true,
     title: 'Chord',
     idLabels: {
       messages: { find: 'lookup', found: 'lookup result', got: 'ack', check: 'stabilize', about: 'successors' },

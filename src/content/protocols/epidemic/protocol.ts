@@ -11,6 +11,7 @@ import { labelEpidemicMessage, getEpidemicVisuals, viewEpidemicNode } from './vi
 export const protocol = defineProtocol(epidemicSpec, rules, {
   id: 'epidemic',
   version: 1,
+  isScalable: true,
   title: 'Rumor mongering',
   idLabels: { messages: { share: 'rumor' }, states: { quiet: 'not infective' } },
   operations: [

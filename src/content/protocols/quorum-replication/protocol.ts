@@ -57,6 +57,7 @@ const client = defineNodeKind(quorumSpec, rules, {
 export const protocol = defineProtocol(quorumSpec, rules, {
   id: 'quorum',
   version: 2,
+  isScalable: true,
   title: 'Read and write quorums',
   idLabels: {
     messages: { got: 'get reply', kept: 'put ack' },

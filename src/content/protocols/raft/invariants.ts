@@ -18,7 +18,7 @@ import type {
 import { electionSafetyInvariant } from '../../../core/protocol-kit/election-safety.ts'
 import { findFirstLogDifference, getEntryEvenIfCompacted } from './log-history.ts'
 import { isSameRaftEntry, formatRaftCommand, type RaftEntry } from './log.ts'
-import type { RaftServerState } from './definitions.ts'
+import type { RaftEventOf, RaftServerState } from './definitions.ts'
 
 /** This file checks the five safety properties in Figure 3 of the Raft paper. They cover discarded entries too. */
 
@@ -313,8 +313,10 @@ const rejections: Metric<number, RaftServerState> = {
   unit: 'replies',
   filter: (_event, before, after) => before.context.nextIndex !== after.context.nextIndex,
   start: () => 0,
-  step(count, { type }, before, after) {
+  step(count, { type, message }, before, after) {
     if (type !== 'appendEntriesReply' || !isLeader(before) || !isLeader(after)) return count
+    const isSuccess = (message as RaftEventOf<typeof type>['message'] | undefined)?.success
+    if (isSuccess && before.context.members === after.context.members) return count
     const [old, current] = [before.context.nextIndex, after.context.nextIndex]
     return old !== current && current.some((next, member) => next < (old[member] ?? 0)) ? count + 1 : count
   },

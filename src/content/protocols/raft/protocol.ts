@@ -54,6 +54,7 @@ const rules = {
 export const protocol = defineProtocol(raftSpec, rules, {
   id: 'raft',
   version: 2,
+  isScalable: true,
   title: 'Raft',
   idLabels: {
     guards: {

@@ -23,16 +23,22 @@ import type { RaftRpc, RaftServerState } from './definitions.ts'
 
 export function viewRaftNode({ leaf, context }: NodeState<RaftServerState>): NodeRoleDisplay {
   const { currentTerm: term, votes, members } = context
-  const common = { epoch: term, detail: `term ${term}`, isDetailEssential: true, timer: 'election' }
-  if (leaf.path === 'leader') return { ...common, kind: 'leader', label: `LEADER T${term}` }
+  // The page calls this after every step, and spreading the common fields would cost more than the step.
+  const toView = (kind: NodeRoleDisplay['kind'], role: string): NodeRoleDisplay => ({
+    epoch: term,
+    detail: `term ${term}`,
+    isDetailEssential: true,
+    timer: 'election',
+    kind,
+    label: `${role} T${term}`,
+  })
+  if (leaf.path === 'leader') return toView('leader', 'LEADER')
   if (leaf.path === 'candidate' || leaf.path === 'preCandidate') {
     const role = leaf.path === 'candidate' ? 'candidate' : 'pre-candidate'
     const badge = `${countQuorumVotes(votes, true)}/${majorityOf(members.length)}`
-    return { ...common, kind: 'candidate', label: `${role} T${term}`, badge }
+    return { ...toView('candidate', role), badge }
   }
-  return isSelfOutsideClusterConfig(context)
-    ? notInClusterNodeView
-    : { ...common, kind: 'follower', label: `follower T${term}` }
+  return isSelfOutsideClusterConfig(context) ? notInClusterNodeView : toView('follower', 'follower')
 }
 
 export const getRaftVisuals = ({ context }: NodeState<RaftServerState>): readonly ProtocolVisual[] => [

@@ -1,5 +1,6 @@
 import type { NodeBootInfo, Micros, NodeId } from '../../../core/engine/protocol.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
+import { getOtherMembers, indexOfMember } from '../../../core/protocol-kit/quorum.ts'
 import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { HandlerResult, ProtocolConfigOf, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 
@@ -65,9 +66,14 @@ export interface SwimNodeState {
   /** The nodes that this member has a link to, if the network has a topology. It probes no others. */
   readonly neighbors?: readonly NodeId[]
   readonly incarnation: number
-  readonly membership: Readonly<Record<NodeId, SwimMembershipEntry>>
-  /** The members still to be probed in this round-robin pass, in order (§4.3). */
+  /**
+   * The entries of the membership list that were added or updated after boot, in the order of the list. Every other
+   * initial member is alive. Use `getSwimEntry` to read the list.
+   */
+  readonly changedEntries: Readonly<Record<NodeId, SwimMembershipEntry>>
+  /** The members to probe in this round-robin pass, in order (§4.3), and how many of them have been probed. */
   readonly probeOrder: readonly NodeId[]
+  readonly probedCount: number
   readonly target: NodeId | null
   readonly gossip: readonly PiggybackedUpdate[]
   /** Set once a joining member has received the membership list. */
@@ -77,33 +83,66 @@ export interface SwimNodeState {
 const INITIAL_ENTRY: SwimMembershipEntry = { is: 'alive', life: 0, since: 0 }
 
 export function initSwimNode({ self, members, neighbors }: NodeBootInfo<never>): SwimNodeState {
-  const membership: Record<NodeId, SwimMembershipEntry> = {}
-  for (const id of members) if (id !== self) membership[id] = INITIAL_ENTRY
   return {
     self,
     members,
     ...(neighbors && { neighbors }),
     incarnation: 0,
-    membership,
+    changedEntries: {},
     probeOrder: [],
+    probedCount: 0,
     target: null,
     gossip: [],
   }
 }
 
-const listLivePeers = memoizeWeak((membership: SwimNodeState['membership']) =>
-  Object.keys(membership).filter((id) => membership[id]?.is !== 'dead'),
+type MembershipList = Pick<SwimNodeState, 'self' | 'members' | 'changedEntries'>
+
+export const isInitialSwimMember = ({ members }: MembershipList, id: NodeId): boolean => indexOfMember(members, id) >= 0
+
+/** Returns the entry for another member in a membership list, or undefined if the list does not have that member. */
+export function getSwimEntry(list: MembershipList, id: NodeId): SwimMembershipEntry | undefined {
+  if (Object.hasOwn(list.changedEntries, id)) return list.changedEntries[id]
+  return id !== list.self && isInitialSwimMember(list, id) ? INITIAL_ENTRY : undefined
+}
+
+/** Returns the changed entries with `added`. The initial members come first, then the others as they became known. */
+export function withSwimEntries(
+  { members, changedEntries }: MembershipList,
+  added: SwimNodeState['changedEntries'],
+): SwimNodeState['changedEntries'] {
+  const merged = { ...changedEntries, ...added }
+  if (Object.keys(added).every((id) => Object.hasOwn(changedEntries, id))) return merged
+  const positionOf = (id: NodeId) => (indexOfMember(members, id) + members.length + 1) % (members.length + 1)
+  return Object.fromEntries(Object.entries(merged).sort(([a], [b]) => positionOf(a) - positionOf(b)))
+}
+
+/** Returns the other members in a membership list, including the dead ones. */
+export const getKnownSwimPeers = (list: MembershipList): readonly NodeId[] =>
+  getOtherMembers(list).concat(Object.keys(list.changedEntries).filter((id) => !isInitialSwimMember(list, id)))
+
+export const getDeadSwimPeers = memoizeWeak((changedEntries: SwimNodeState['changedEntries']): readonly NodeId[] =>
+  Object.keys(changedEntries).filter((id) => changedEntries[id]?.is === 'dead'),
 )
 
 /** Returns the other members that are alive or only suspected. */
-export const getLivePeers = ({ membership }: SwimNodeState): readonly NodeId[] => listLivePeers(membership)
+export function getLivePeers(list: MembershipList): readonly NodeId[] {
+  const peers = getKnownSwimPeers(list)
+  const { changedEntries } = list
+  return getDeadSwimPeers(changedEntries).length === 0 ? peers : peers.filter((id) => changedEntries[id]?.is !== 'dead')
+}
 
-/** Returns the entries of a membership list that were added or updated after boot. */
+const countLive = memoizeWeak((changedEntries: SwimNodeState['changedEntries'], list: MembershipList): number => {
+  const joined = [list.self, ...Object.keys(changedEntries)].filter((id) => !isInitialSwimMember(list, id))
+  return list.members.length + joined.length - getDeadSwimPeers(changedEntries).length
+})
+
+/** Counts the members that are alive or only suspected, including the owner of the list. */
+export const countLiveSwimMembers = (list: MembershipList): number => countLive(list.changedEntries, list)
+
 export const getChangedSwimEntries = memoizeWeak(
-  (membership: SwimNodeState['membership']): readonly MembershipUpdate[] =>
-    Object.entries(membership).flatMap(([about, entry]) =>
-      entry === INITIAL_ENTRY ? [] : [{ about, is: entry.is, life: entry.life }],
-    ),
+  (changedEntries: SwimNodeState['changedEntries']): readonly MembershipUpdate[] =>
+    Object.entries(changedEntries).map(([about, { is, life }]) => ({ about, is, life })),
 )
 
 export const isSwimNeighbor = ({ neighbors }: SwimNodeState, id: NodeId): boolean => neighbors?.includes(id) ?? true

@@ -1,15 +1,18 @@
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { Invariant, Metric, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import { falseSuspicionMetric } from '../../../core/protocol-kit/failure-detection-metrics.ts'
-import { getLivePeers, type SwimNodeState } from './definitions.ts'
+import { indexOfMember } from '../../../core/protocol-kit/quorum.ts'
+import { countLiveSwimMembers, getDeadSwimPeers, getSwimEntry, type SwimNodeState } from './definitions.ts'
 
 function getNewlyDead(before: NodeState<SwimNodeState>, after: NodeState<SwimNodeState>): readonly NodeId[] {
-  if (before.context.membership === after.context.membership) return []
-  const { membership } = before.context
-  return Object.entries(after.context.membership).flatMap(([id, { is }]) =>
-    is === 'dead' && membership[id] !== undefined && membership[id].is !== 'dead' ? [id] : [],
+  if (before.context.changedEntries === after.context.changedEntries) return []
+  return getDeadSwimPeers(after.context.changedEntries).filter(
+    (id) => (getSwimEntry(before.context, id)?.is ?? 'dead') !== 'dead',
   )
 }
+
+const changesListOrUp = (_event: unknown, before: NodeState<SwimNodeState>, after: NodeState<SwimNodeState>): boolean =>
+  before.up !== after.up || before.context.changedEntries !== after.context.changedEntries
 
 /** Checks that a member is always suspected before it is declared dead, so that it can refute the claim. */
 const suspectedBeforeDead: Invariant<readonly NodeId[], SwimNodeState> = {
@@ -21,13 +24,13 @@ const suspectedBeforeDead: Invariant<readonly NodeId[], SwimNodeState> = {
     const state = before.up === after.up ? down : after.up === 'down' ? [...others, after.id] : others
     // Check only a member's own declarations. Deaths learned from gossip are merely forwarded.
     if (!type.endsWith('Timeout') && type !== 'op') return { state }
-    const unsuspected = getNewlyDead(before, after).find((id) => before.context.membership[id]?.is !== 'suspect')
+    const unsuspected = getNewlyDead(before, after).find((id) => getSwimEntry(before.context, id)?.is !== 'suspect')
     if (unsuspected === undefined) return { state }
     const why = `${after.id} declared ${unsuspected} dead without suspecting it first, so ${unsuspected} had no chance to refute the claim.`
     return { state, violation: { why, nodes: [after.id, ...(state.includes(unsuspected) ? [] : [unsuspected])] } }
   },
   isResolved: ({ nodes: [accuser, accused = ''] }, _before, after) =>
-    after.id === accuser ? after.context.membership[accused]?.is !== 'dead' : after.up === 'down',
+    after.id === accuser ? getSwimEntry(after.context, accused)?.is !== 'dead' : after.up === 'down',
 }
 
 export const swimInvariants = [suspectedBeforeDead]
@@ -74,10 +77,29 @@ const firstDetection: Metric<Crash | null, SwimNodeState> = {
   lowerBound: (state, at) => (state?.detectedAfter === null ? microsToMs(at - state.at) : null),
 }
 
+/** A value for each member that is not down. Arrays are much faster to copy than a record with many keys. */
+interface PerMember<T> {
+  readonly ids: readonly NodeId[]
+  readonly values: readonly (T | undefined)[]
+}
+
+const mapMembers = <T>(
+  nodes: readonly NodeState<SwimNodeState>[],
+  valueOf: (context: SwimNodeState) => T,
+): PerMember<T> => ({
+  ids: nodes.map(({ id }) => id),
+  values: nodes.map(({ context }) => valueOf(context)),
+})
+
+function withMemberValue<T>({ ids, values }: PerMember<T>, { id, up }: NodeState, value: T): PerMember<T> {
+  const index = indexOfMember(ids, id)
+  const current = up === 'down' ? undefined : value
+  return index < 0 ? { ids: [...ids, id], values: [...values, current] } : { ids, values: values.with(index, current) }
+}
+
 interface Dissemination {
   readonly crash: Crash | null
-  /** The membership lists of the members that are not down. */
-  readonly lists: Readonly<Record<NodeId, SwimNodeState['membership']>>
+  readonly lists: PerMember<SwimNodeState>
 }
 
 /** The time from the latest crash until all other members list the node as dead. Members that are cut off never do. */
@@ -87,17 +109,18 @@ const fullDissemination: Metric<Dissemination, SwimNodeState> = {
   unit: 'ms',
   start: (nodes) => ({
     crash: null,
-    lists: Object.fromEntries(nodes.map(({ id, context }) => [id, context.membership])),
+    lists: mapMembers(nodes, (context) => context),
   }),
-  step(state, { at, node, type }, before, after) {
-    if (before.up === after.up && before.context.membership === after.context.membership) return state
-    const { [node]: _, ...others } = state.lists
-    const lists = after.up === 'down' ? others : { ...others, [node]: after.context.membership }
+  step(state, event, before, after) {
+    if (!changesListOrUp(event, before, after)) return state
+    const { at, node, type } = event
+    const lists = withMemberValue(state.lists, after, after.context)
     const crash = type === 'crash' ? { node, at, detectedAfter: null } : state.crash
     if (crash?.detectedAfter !== null) return { crash, lists }
     if (type === 'restart' && node === crash.node) return { crash: null, lists }
-    const entries = Object.values(lists).flatMap((list) => list[crash.node] ?? [])
-    const isKnown = entries.length > 0 && entries.every(({ is }) => is === 'dead')
+    const statusIn = (list?: SwimNodeState) => list && getSwimEntry(list, crash.node)?.is
+    const isKnown =
+      lists.values.every((list) => (statusIn(list) ?? 'dead') === 'dead') && lists.values.some((list) => statusIn(list))
     return { crash: isKnown ? { ...crash, detectedAfter: at - crash.at } : crash, lists }
   },
   value: ({ crash }, at) => firstDetection.value(crash, at),
@@ -130,18 +153,15 @@ const falsePositives: Metric<Probes, SwimNodeState> = {
 }
 
 /** The mean group size as seen by the running members (§5.3). */
-const groupSize: Metric<Readonly<Record<NodeId, number>>, SwimNodeState> = {
+const groupSize: Metric<PerMember<number>, SwimNodeState> = {
   id: 'groupSize',
   title: 'Average membership list size',
   unit: 'members',
-  start: (nodes) => Object.fromEntries(nodes.map(({ id }) => [id, nodes.length])),
-  step(state, _event, before, after) {
-    if (before.up === after.up && before.context.membership === after.context.membership) return state
-    const { [after.id]: _, ...others } = state
-    return after.up === 'down' ? others : { ...others, [after.id]: getLivePeers(after.context).length + 1 }
-  },
-  value(state) {
-    const counts = Object.values(state)
+  start: (nodes) => mapMembers(nodes, () => nodes.length),
+  step: (state, event, before, after) =>
+    changesListOrUp(event, before, after) ? withMemberValue(state, after, countLiveSwimMembers(after.context)) : state,
+  value({ values }) {
+    const counts = values.filter((count) => count !== undefined)
     return counts.length === 0 ? null : counts.reduce((sum, count) => sum + count, 0) / counts.length
   },
 }

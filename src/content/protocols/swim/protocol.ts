@@ -14,6 +14,7 @@ const onAck = [
 export const protocol = defineProtocol(swimSpec, rules, {
   id: 'swim',
   version: 1,
+  isScalable: true,
   title: 'SWIM gossip membership',
   idLabels: {
     messages: { pingReq: 'ping-req' },

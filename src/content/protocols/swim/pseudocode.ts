@@ -1,6 +1,6 @@
 import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
 import { getStepNotes } from '../../../core/protocol-kit/step-effects.ts'
-import { getSwimMessageUpdates, isSwimNeighbor } from './definitions.ts'
+import { getKnownSwimPeers, getSwimEntry, getSwimMessageUpdates, isSwimNeighbor } from './definitions.ts'
 import type { SwimConfig, SwimEventOf, SwimInputEvent, SwimMemberStatus, SwimNodeState } from './definitions.ts'
 
 /** Follows §3.1 and §4 of the SWIM paper. */
@@ -61,9 +61,9 @@ const getSends = ({ effects }: Step) => effects.flatMap((effect) => (effect.type
 
 /** Returns the received update to explain: the first one that was stored, or else the first about a known member. */
 function findUpdate({ before, after, event }: ProbeStep) {
-  if (event.config.deathIsFinal && before.membership[event.from]?.is === 'dead') return undefined
+  if (event.config.deathIsFinal && getSwimEntry(before, event.from)?.is === 'dead') return undefined
   const updates = getSwimMessageUpdates(event.message).flatMap((update) => {
-    const [old, now] = [before.membership[update.about], after.membership[update.about]]
+    const [old, now] = [getSwimEntry(before, update.about), getSwimEntry(after, update.about)]
     return old ? [{ update, old, isStored: now !== old && now?.is === update.is && now.life === update.life }] : []
   })
   return updates.find(({ isStored }) => isStored) ?? updates[0]
@@ -72,11 +72,11 @@ function findUpdate({ before, after, event }: ProbeStep) {
 const evaluators = {
   unacked: ({ before }: Step) => {
     if (before.target === null) return undefined
-    const is = before.membership[before.target]?.is
+    const is = getSwimEntry(before, before.target)?.is
     return `no ack from ${before.target}${is === 'alive' ? '' : `, which is already ${is}`}`
   },
   nextTarget: ({ after }: Step) => `the target is ${after.target}`,
-  isTargetDead: ({ after }: Step) => after.membership[after.target ?? '']?.is === 'dead',
+  isTargetDead: ({ after }: Step) => getSwimEntry(after, after.target ?? '')?.is === 'dead',
   helpers: (step: Step) =>
     `target ${step.before.target}; sent to ${getSends(step)
       .map(({ to }) => to)
@@ -112,8 +112,7 @@ const evaluators = {
   },
   refuted: ({ before, after }: Step) => `incarnation goes from ${before.incarnation} to ${after.incarnation}`,
   neighbors: ({ before }: Step) =>
-    before.neighbors &&
-    `neighbors: ${Object.keys(before.membership).filter((id) => isSwimNeighbor(before, id)).length}`,
+    before.neighbors && `neighbors: ${getKnownSwimPeers(before).filter((id) => isSwimNeighbor(before, id)).length}`,
   unreachableTarget: ({ node, event }: Step<'pingReq'>) => `${node} has no link to ${event.message.target}`,
   isSparse: ({ before }: Step) => before.neighbors !== undefined,
   accused: (step: Step) =>

@@ -1,6 +1,17 @@
 import { msToMicros, type EngineEffect, type NodeId } from '../../../core/engine/protocol.ts'
-import { sampleUniform } from '../../../core/engine/random.ts'
-import { getChangedSwimEntries, getLivePeers, getSwimMessageUpdates, isSwimNeighbor, swimSpec } from './definitions.ts'
+import { sampleUniform, sampleUniformPerId } from '../../../core/engine/random.ts'
+import {
+  countLiveSwimMembers,
+  getChangedSwimEntries,
+  getDeadSwimPeers,
+  getLivePeers,
+  getSwimEntry,
+  getSwimMessageUpdates,
+  isInitialSwimMember,
+  isSwimNeighbor,
+  swimSpec,
+  withSwimEntries,
+} from './definitions.ts'
 import type {
   SwimHandlerResult,
   SwimInputEvent,
@@ -47,8 +58,12 @@ export const startSwimProbeTimer = (
  */
 export function probeNextMember(member: SwimNodeState, event: SwimEventOf<'periodTimeout'>): SwimHandlerResult {
   const { config } = event
-  const [target = null, ...rest] = member.probeOrder.length > 0 ? member.probeOrder : createProbeOrder(member, event)
-  const next = { ...member, probeOrder: rest, target }
+  const isPassOver = member.probedCount >= member.probeOrder.length
+  const [probeOrder, probed] = isPassOver
+    ? [createProbeOrder(member, event), 0]
+    : [member.probeOrder, member.probedCount]
+  const target = probeOrder[probed] ?? null
+  const next = { ...member, probeOrder, probedCount: target === null ? 0 : probed + 1, target }
   const period = startTimer('period', config.periodMs)
   if (target === null) return { patch: next, effects: [period] }
   const wantsList = config.listOnJoin && hasJoined(member) && !member.hasList
@@ -60,20 +75,34 @@ export function probeNextMember(member: SwimNodeState, event: SwimEventOf<'perio
 function createProbeOrder(member: SwimNodeState, { config, random }: SwimInputEvent): readonly NodeId[] {
   const dead = config.deathIsFinal
     ? []
-    : (member.neighbors ?? Object.keys(member.membership)).filter((id) => isDead(member, id))
-  return shuffle([...getLiveNeighbors(member), ...shuffle(dead, random()).slice(0, 1)], random())
+    : (member.neighbors?.filter((id) => isDead(member, id)) ?? getDeadSwimPeers(member.changedEntries))
+  return shuffle(getLiveNeighbors(member).concat(shuffle(dead, random()).slice(0, 1)), random())
 }
 
 const getLiveNeighbors = (member: SwimNodeState): readonly NodeId[] =>
-  member.neighbors?.filter((id) => member.membership[id] && !isDead(member, id)) ?? getLivePeers(member)
+  member.neighbors?.filter((id) => getSwimEntry(member, id) && !isDead(member, id)) ?? getLivePeers(member)
 
-const shuffle = (ids: readonly NodeId[], random: number): readonly NodeId[] =>
-  ids
-    .map((id) => ({ id, rank: sampleUniform(random, id) }))
-    .toSorted((a, b) => a.rank - b.rank)
-    .map(({ id }) => id)
+/** Orders `ids` by a random rank. The ranks are uniform, so a bucket sort takes linear time. */
+function shuffle(ids: readonly NodeId[], random: number): readonly NodeId[] {
+  const { length } = ids
+  const ranks = sampleUniformPerId(random, ids)
+  const rankOf = (index: number) => ranks[index] as number
+  // Each bucket is a sorted linked list. Slot `length + b` of `next` is the head of bucket b.
+  const next = Array<number>(2 * length).fill(-1)
+  for (let index = 0; index < length; index++) {
+    let slot = length + Math.floor(rankOf(index) * length)
+    for (let other = next[slot] ?? -1; other >= 0 && rankOf(other) <= rankOf(index); other = next[slot] ?? -1)
+      slot = other
+    next[index] = next[slot] ?? -1
+    next[slot] = index
+  }
+  const shuffled: NodeId[] = []
+  for (let head = length; head < 2 * length; head++)
+    for (let index = next[head] ?? -1; index >= 0; index = next[index] ?? -1) shuffled.push(ids[index] as NodeId)
+  return shuffled
+}
 
-const isDead = ({ membership }: SwimNodeState, id: NodeId): boolean => membership[id]?.is === 'dead'
+const isDead = ({ changedEntries }: SwimNodeState, id: NodeId): boolean => changedEntries[id]?.is === 'dead'
 
 /** Asks random neighbors to probe the target, in case only the direct path is faulty. */
 export function sendPingReqs(member: SwimNodeState, { config, random }: SwimEventOf<'ackTimeout'>): SwimHandlerResult {
@@ -105,7 +134,7 @@ export function handlePing(member: SwimNodeState, event: SwimEventOf<'ping'>): S
   const step = mergePiggyback(member, event)
   const { asker } = message
   const list = message.wantsList && { list: getMembershipList(step.member) }
-  const changes = member.neighbors && { changes: getChangedSwimEntries(step.member.membership) }
+  const changes = member.neighbors && { changes: getChangedSwimEntries(step.member.changedEntries) }
   const ack = { type: 'ack', of: member.self, asker, ...list, ...changes } as const
   return toDecision(sendWithGossip(step, from, (news) => ({ ...ack, news })))
 }
@@ -127,27 +156,27 @@ export function handlePingAck(member: SwimNodeState, event: SwimEventOf<'ack'>):
 
 // §3.2 Joining
 
-const hasJoined = ({ self, members }: SwimNodeState): boolean => !members.includes(self)
+const hasJoined = (member: SwimNodeState): boolean => !isInitialSwimMember(member, member.self)
 
 /** Adds a joining member on first contact and gossips the join. */
 function admitSender(member: SwimNodeState, { from, message, mono }: ProbeEvent): Step {
-  if (!message.joined || member.membership[from]) return startStep(member)
+  if (!message.joined || getSwimEntry(member, from)) return startStep(member)
   const admitted = applyUpdate(member, { about: from, is: 'alive', life: 0 }, mono)
   return addEffects(startStep(admitted), note('joins', { peer: from }))
 }
 
 /** Returns the membership list to send to a joining member. Suspected members are listed as alive. */
-const getMembershipList = ({ membership }: SwimNodeState): readonly MembershipUpdate[] =>
-  Object.entries(membership).flatMap(([about, { is, life }]) => (is === 'dead' ? [] : [{ about, is: 'alive', life }]))
+const getMembershipList = (member: SwimNodeState): readonly MembershipUpdate[] =>
+  getLivePeers(member).map((about) => ({ about, is: 'alive', life: getSwimEntry(member, about)?.life ?? 0 }))
 
 /** Adds the unknown members from a received list, without gossiping them: the rest of the group knows them. */
 function mergeList(step: Step, { from, message: { list }, mono }: SwimEventOf<'ack'>): Step {
   if (!list) return step
-  const { self, membership } = step.member
-  const unknown = list.filter(({ about }) => about !== self && !membership[about])
+  const { member } = step
+  const unknown = list.filter(({ about }) => about !== member.self && !getSwimEntry(member, about))
   const entries = unknown.map(({ about, is, life }) => [about, { is, life, since: mono }] as const)
-  const merged = { ...membership, ...Object.fromEntries(entries) }
-  const next: Step = { ...step, member: { ...step.member, membership: merged, hasList: true } }
+  const changedEntries = withSwimEntries(member, Object.fromEntries(entries))
+  const next: Step = { ...step, member: { ...member, changedEntries, hasList: true } }
   return unknown.length > 0 ? addEffects(next, note('getsList', { from, count: unknown.length })) : next
 }
 
@@ -155,9 +184,9 @@ function mergeList(step: Step, { from, message: { list }, mono }: SwimEventOf<'a
 
 /** Suspects the target if the period ended without an ack, or declares it dead if `suspect-first` is off. */
 export function suspectProbeTarget(member: SwimNodeState, event: SwimEventOf<'periodTimeout'>): SwimHandlerResult {
-  const { target, membership } = member
+  const { target } = member
   const { mono, config } = event
-  const entry = target === null ? undefined : membership[target]
+  const entry = target === null ? undefined : getSwimEntry(member, target)
   if (target === null || entry?.is !== 'alive') return {}
   const is = config.rules['suspect-first'] ? 'suspect' : 'dead'
   const after = applyUpdate(member, { about: target, is, life: entry.life }, mono)
@@ -170,12 +199,12 @@ export function suspectProbeTarget(member: SwimNodeState, event: SwimEventOf<'pe
 /** Treats a random neighbor as if its probe had failed, to show how a member refutes a false suspicion. */
 export function suspectRandomNeighbor(member: SwimNodeState, event: SwimEventOf<'op'>): SwimHandlerResult {
   const [about] = shuffle(
-    getLiveNeighbors(member).filter((id) => member.membership[id]?.is === 'alive'),
+    getLiveNeighbors(member).filter((id) => getSwimEntry(member, id)?.is === 'alive'),
     event.random(),
   )
   if (about === undefined) return {}
   const is = event.config.rules['suspect-first'] ? 'suspect' : 'dead'
-  const after = applyUpdate(member, { about, is, life: member.membership[about]?.life ?? 0 }, event.mono)
+  const after = applyUpdate(member, { about, is, life: getSwimEntry(member, about)?.life ?? 0 }, event.mono)
   const what = is === 'dead' ? 'dead' : 'suspected'
   return { patch: after, effects: [note('accuses', { peer: about, what }), ...resetSuspicionTimer(after, event)] }
 }
@@ -198,7 +227,7 @@ export function declareSuspectsDead(member: SwimNodeState, event: SwimEventOf<'s
 
 /** Returns the suspected neighbors, oldest first. A distant member's refutation can take any time to arrive. */
 const getSuspects = (member: SwimNodeState): readonly (readonly [NodeId, SwimMembershipEntry])[] =>
-  Object.entries(member.membership)
+  Object.entries(member.changedEntries)
     .filter(([id, { is }]) => is === 'suspect' && isSwimNeighbor(member, id))
     .toSorted(([, a], [, b]) => a.since - b.since)
 
@@ -222,8 +251,9 @@ function overrides(update: SwimMemberStatus, current: SwimMemberStatus, deathIsF
 /** Records a change in a member's status and queues it for gossip. */
 function applyUpdate(member: SwimNodeState, { about, is, life }: MembershipUpdate, since: number): SwimNodeState {
   const others = member.gossip.filter((entry) => entry.about !== about)
-  const membership = about === member.self ? member.membership : { ...member.membership, [about]: { is, life, since } }
-  return { ...member, membership, gossip: [{ about, is, life, sendCount: 0 }, ...others] }
+  const changedEntries =
+    about === member.self ? member.changedEntries : withSwimEntries(member, { [about]: { is, life, since } })
+  return { ...member, changedEntries, gossip: [{ about, is, life, sendCount: 0 }, ...others] }
 }
 
 /** Applies the membership updates attached to a message, unless its sender is permanently dead. */
@@ -248,7 +278,7 @@ function receiveUpdate(step: Step, update: MembershipUpdate, { from, mono, confi
     const what = is === 'dead' ? 'declared dead' : 'suspected'
     return addEffects({ ...step, member: refuted }, note('objects', { what }))
   }
-  const known = member.membership[peer]
+  const known = getSwimEntry(member, peer)
   const isJoin = !known && is === 'alive' && life === 0
   if (known ? !overrides(update, known, config.deathIsFinal) : !isJoin) return step
   const updated = { ...step, member: applyUpdate(member, update, mono) }
@@ -269,7 +299,7 @@ function sendWithGossip(
   buildMessage: (news: readonly MembershipUpdate[]) => SwimMessage,
 ): Step {
   const chosen = member.gossip.toSorted((a, b) => a.sendCount - b.sendCount).slice(0, MAX_PIGGYBACK)
-  const known = member.membership[to]
+  const known = getSwimEntry(member, to)
   const accusation: readonly MembershipUpdate[] =
     known && known.is !== 'alive' && !chosen.some(({ about }) => about === to)
       ? [{ about: to, is: known.is, life: known.life }]
@@ -292,5 +322,5 @@ export const replyWithLiveMemberCount = (
   member: SwimNodeState,
   { from, message }: SwimEventOf<'request'>,
 ): SwimHandlerResult => ({
-  effects: [send(from, { type: 'response', id: message.id, outcome: 'ok', value: getLivePeers(member).length + 1 })],
+  effects: [send(from, { type: 'response', id: message.id, outcome: 'ok', value: countLiveSwimMembers(member) })],
 })

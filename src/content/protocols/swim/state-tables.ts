@@ -6,7 +6,7 @@ import type {
   StateTableDefinition,
   StateTableInput,
 } from '../../../core/engine/state-table-types.ts'
-import { getChangedSwimEntries, type MembershipUpdate, type SwimMessage, type SwimNodeState } from './definitions.ts'
+import { getSwimEntry, type MembershipUpdate, type SwimMessage, type SwimNodeState } from './definitions.ts'
 
 const MAX_COLUMNS = 6
 const CELL_STATUS = { alive: 'plain', suspect: 'doubt', dead: 'out' } as const
@@ -14,9 +14,9 @@ const CELL_STATUS = { alive: 'plain', suspect: 'doubt', dead: 'out' } as const
 /** Returns the members to show as columns. In a large group, prefers those whose entries changed most recently. */
 function getColumnMembers(servers: readonly NodeState<SwimNodeState>[]): readonly NodeId[] {
   const changedAt = new Map(servers.map(({ id }) => [id, -1]))
-  for (const { membership } of servers.map(({ context }) => context)) {
-    for (const { about } of getChangedSwimEntries(membership)) {
-      changedAt.set(about, Math.max(changedAt.get(about) ?? 0, membership[about]?.since ?? 0))
+  for (const { context } of servers) {
+    for (const [about, { since }] of Object.entries(context.changedEntries)) {
+      changedAt.set(about, Math.max(changedAt.get(about) ?? 0, since))
     }
   }
   const shown = new Set(
@@ -31,7 +31,7 @@ function getColumnMembers(servers: readonly NodeState<SwimNodeState>[]): readonl
 function getEntryCell({ id, up, context }: NodeState<SwimNodeState>, about: NodeId): StateTableCell | null {
   if (up === 'down') return null
   if (about === id) return { text: 'self', detail: `inc ${context.incarnation}` }
-  const entry = context.membership[about]
+  const entry = getSwimEntry(context, about)
   if (!entry) return null
   const description = `${id} lists ${about} as ${entry.is}, with incarnation number ${entry.life}.`
   return { text: entry.is, detail: `inc ${entry.life}`, status: CELL_STATUS[entry.is], description }

@@ -5,17 +5,17 @@ import {
   type ProtocolVisual,
 } from '../../../core/engine/protocol-visuals.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { getLivePeers, type SwimNodeState, type MembershipUpdate, type SwimMessage } from './definitions.ts'
+import { countLiveSwimMembers, type SwimNodeState, type MembershipUpdate, type SwimMessage } from './definitions.ts'
 
 export const viewSwimNode = ({ context }: NodeState<SwimNodeState>): NodeRoleDisplay => ({
   kind: 'other',
-  label: `members: ${getLivePeers(context).length + 1}`,
+  label: `members: ${countLiveSwimMembers(context)}`,
   detail: `inc ${context.incarnation}`,
   timer: 'period',
 })
 
-export function getSwimVisuals({ context: { membership } }: NodeState<SwimNodeState>): readonly ProtocolVisual[] {
-  const items = Object.entries(membership).flatMap(([id, { is }]): CollectionVisualItem[] => {
+export function getSwimVisuals({ context: { changedEntries } }: NodeState<SwimNodeState>): readonly ProtocolVisual[] {
+  const items = Object.entries(changedEntries).flatMap(([id, { is }]): CollectionVisualItem[] => {
     if (is === 'alive') return []
     const claim = is === 'suspect' ? `suspects that ${id} has failed` : `has marked ${id} as dead`
     return [{ at: id, text: id, state: is === 'suspect' ? 'doubt' : 'out', description: `This node ${claim}.` }]

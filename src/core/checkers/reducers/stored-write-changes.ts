@@ -9,6 +9,8 @@ export interface StoredWritesChangeStep {
   readonly removed: readonly string[]
   readonly added: readonly AddedCopy[]
   readonly previous: StoredWritesChangeStep | undefined
+  /** The latest earlier step in which a node lost writes. Most steps only add some. */
+  readonly previousRemoval: StoredWritesChangeStep | undefined
 }
 
 export interface WriteGainLossLog {
@@ -34,6 +36,7 @@ export function createWriteGainLossReducer(diffReplica: StoredWritesDiffFn): Run
           removed: removed.length === 0 ? NONE : removed.map(({ op }) => op),
           added: added.length === 0 ? NONE : added.map(({ op, key }) => ({ op, key })),
           previous: log.latest,
+          previousRemoval: log.latest?.removed.length === 0 ? log.latest.previousRemoval : log.latest,
         }
         return { changedAt: at, latest }
       }
@@ -61,7 +64,7 @@ export function listStoredWriteChanges({ latest }: WriteGainLossLog): readonly S
  */
 export function getWriteDiscardCauses({ latest }: WriteGainLossLog): ReadonlyMap<string, number | 'stopped'> {
   const found = new Map<string, number | 'stopped'>()
-  for (let change = latest; change !== undefined; change = change.previous) {
+  for (let change = latest; change !== undefined; change = change.previousRemoval) {
     const cause = STOP_EVENTS.has(change.event.type) ? 'stopped' : change.event.traceId
     for (const op of change.removed) if (typeof found.get(op) !== 'number') found.set(op, cause)
   }
@@ -74,7 +77,7 @@ export function findLastWriteDiscards(
 ): ReadonlyMap<string, StoredWritesChangeStep['event']> {
   const wanted = new Set(ops)
   const found = new Map<string, StoredWritesChangeStep['event']>()
-  for (let change = log.latest; change !== undefined && wanted.size > 0; change = change.previous) {
+  for (let change = log.latest; change !== undefined && wanted.size > 0; change = change.previousRemoval) {
     for (const op of change.removed) if (wanted.delete(op)) found.set(op, change.event)
   }
   return found

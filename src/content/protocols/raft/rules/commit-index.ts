@@ -1,5 +1,5 @@
 import type { EngineEffect } from '../../../../core/engine/protocol.ts'
-import { highestReachedByMajority } from '../../../../core/protocol-kit/quorum.ts'
+import { highestReachedByMajority, isMajorityAbove } from '../../../../core/protocol-kit/quorum.ts'
 import { getTermAtLogIndex, type RaftLog } from '../log.ts'
 import { raftSpec, type RaftConfig, type RaftInputEvent, type RaftServerState } from '../definitions.ts'
 import { sendClientResponse } from './reads.ts'
@@ -22,6 +22,7 @@ export function advanceCommitIndex(
 ): Omit<LogApplyResult, 'responses'> {
   const { commitIndex, stateMachine, currentTerm, members } = server
   const needsMajority = config.rules['majority-to-commit']
+  if (needsMajority && !isMajorityAbove(matchIndex, commitIndex)) return { commitIndex, stateMachine, effects: [] }
   const index = needsMajority ? highestReachedByMajority(matchIndex) : log.length
   const term = getTermAtLogIndex(log, index)
   if (index <= commitIndex || (config.rules['count-only-current-term'] && term !== currentTerm)) {

@@ -1,5 +1,10 @@
 import type { EngineEffect } from '../../../../core/engine/protocol.ts'
-import { countQuorumVotes, getOtherMembers, getMajorityVoteResult } from '../../../../core/protocol-kit/quorum.ts'
+import {
+  countQuorumVotes,
+  getOtherMembers,
+  getMajorityVoteResult,
+  indexOfMember,
+} from '../../../../core/protocol-kit/quorum.ts'
 import { isCandidateLogUpToDate, getTermAtLogIndex } from '../log.ts'
 import { raftSpec } from '../definitions.ts'
 import type { RaftHandlerResult, RaftInputEvent, RaftEventOf, RequestVote, RaftServerState } from '../definitions.ts'
@@ -136,12 +141,13 @@ export const isCurrentPreVoteReply = (
 ): boolean => message.preVote && (!message.granted || message.term === currentTerm + 1)
 
 /** Records a member's vote. A duplicated reply counts only once. */
-export const handleRequestVoteReply = (
+export function handleRequestVoteReply(
   { votes, members }: RaftServerState,
   { from, message }: RaftEventOf<'requestVoteReply'>,
-): RaftHandlerResult => ({
-  patch: { votes: votes.map((vote, member) => (members[member] === from ? message.granted : vote)) },
-})
+): RaftHandlerResult {
+  const member = indexOfMember(members, from)
+  return { patch: { votes: member >= 0 && member < votes.length ? votes.with(member, message.granted) : votes } }
+}
 
 /** "If votes received from majority of servers: become leader" (§5.2). */
 export const hasMajority = ({ votes }: RaftServerState): boolean =>

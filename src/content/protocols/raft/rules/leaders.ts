@@ -1,5 +1,5 @@
 import type { EngineEffect, Micros } from '../../../../core/engine/protocol.ts'
-import { countQuorumVotes } from '../../../../core/protocol-kit/quorum.ts'
+import { countQuorumVotes, indexOfMember } from '../../../../core/protocol-kit/quorum.ts'
 import { appendRaftEntry, formatRaftCommand, getLastIncludedIndex } from '../log.ts'
 import type { RaftCommand } from '../key-value-state-machine.ts'
 import { raftSpec } from '../definitions.ts'
@@ -165,7 +165,7 @@ export function handleAppendEntriesReply(
   event: RaftEventOf<'appendEntriesReply'>,
 ): RaftHandlerResult {
   const { from, message } = event
-  const member = server.members.indexOf(from)
+  const member = indexOfMember(server.members, from)
   if (message.term < server.currentTerm || member < 0) return {}
   const ackedSendTimes = raiseAt(server.ackedSendTimes, member, message.sentAt)
   const handler = message.success ? handleSuccess : handleRejection

@@ -1,0 +1,96 @@
+import { afterAll, describe, expect, test } from 'vitest'
+import { loadProtocolById } from '../content/protocol-registry.ts'
+import { clusterTestScenario } from '../content/protocols/testing/scenario-builders.ts'
+import { untrustedInputLimits } from '../core/engine/input-limits.ts'
+import type { Protocol } from '../core/engine/protocol.ts'
+import { defaultRunBudget, getLargeRunSteps, unlimitedRunBudget } from '../core/engine/run-budget.ts'
+import { createRunPlan } from '../core/engine/run-plan.ts'
+import type { Scenario } from '../core/engine/scenario-schema.ts'
+import { Simulation } from '../core/engine/simulation.ts'
+import { omit } from '../lib/omit.ts'
+import { Run } from './run.ts'
+
+const raft = await loadProtocolById('raft')
+const unscalableRaft: Protocol = omit(raft, 'isScalable')
+const busy = clusterTestScenario(raft, {
+  nodes: 63,
+  clients: 1,
+  seed: 1,
+  endMs: 60_000,
+  knobs: { heartbeatMs: 50 },
+  network: { delayMs: [10, 15] },
+  script: [{ atMs: 1, do: 'timeout', node: 'n1', timer: 'election' }],
+  workload: [{ atMs: 100, every: 100, op: 'write', key: 'x', value: 1 }],
+})
+
+// Smaller limits keep the runs short: 1,000 steps for any protocol, and 6,400 for a large run.
+const limits = { ...untrustedInputLimits }
+const largeRun = { ...limits.largeRun, stepsPerNode: 100 }
+const setLimits = (changes: object = {}) =>
+  Object.assign(untrustedInputLimits, { nodeSteps: 64_000, sandboxSteps: 2000, largeRun: { ...largeRun, ...changes } })
+afterAll(() => void Object.assign(untrustedInputLimits, limits))
+
+function countStepsUntilLimit(scenario: Scenario, protocol = raft, budget = defaultRunBudget): number {
+  const simulation = new Simulation(createRunPlan(scenario, protocol, undefined, budget))
+  expect(() => simulation.runTo(simulation.plan.endsAt)).toThrow(/takes more than \d+ steps/)
+  return simulation.steps
+}
+
+test('the limits leave room for a minute of busy Raft at 128 nodes', () => {
+  const plan = createRunPlan({ ...busy, nodes: 127 }, raft, undefined, unlimitedRunBudget)
+  const simulation = new Simulation(plan)
+  simulation.runTo(1_000_000)
+  const { steps, traceCount, bytesSent } = simulation.usage
+  expect(60 * steps).toBeLessThan(getLargeRunSteps(plan))
+  expect(60 * traceCount).toBeLessThan(limits.largeRun.traceEvents)
+  expect(60 * bytesSent).toBeLessThan(limits.largeRun.bytesSent)
+})
+
+describe('a large run', () => {
+  test('continues past the ordinary step limit', () => {
+    setLimits()
+    expect(countStepsUntilLimit(busy)).toBe(6656)
+  })
+
+  test('needs a scalable protocol, no optional checks and at least the default budget', () => {
+    setLimits()
+    expect(countStepsUntilLimit(busy, unscalableRaft)).toBe(1001)
+    expect(countStepsUntilLimit({ ...busy, checks: { also: [] } })).toBe(1001)
+    expect(countStepsUntilLimit(busy, raft, { ...defaultRunBudget, maxSteps: 500 })).toBe(501)
+  })
+
+  test.each(['traceEvents', 'bytesSent', 'pendingEvents'])('ends at the next check once it has too many %s', (name) => {
+    setLimits({ [name]: 10 })
+    expect(countStepsUntilLimit(busy)).toBe(1024)
+  })
+
+  test('gets fewer steps with many keys', () => {
+    setLimits()
+    const workload = Array.from({ length: 40 }, (_, i) => ({ atMs: 100, op: 'write', key: `k${i}`, value: 1 }))
+    expect(countStepsUntilLimit({ ...busy, workload })).toBe(2048)
+  })
+})
+
+describe('a large sandbox', () => {
+  const record = (protocol: Protocol) => {
+    setLimits()
+    const run = Run.create({ ...busy, sandbox: 'raft' }, protocol)
+    run.timeline.advanceTo(run.plan.endsAt)
+    return run
+  }
+
+  test('continues past the ordinary limit, and keeps the checksum that links have stored', () => {
+    const [run, ordinary] = [record(raft), record(unscalableRaft)]
+    expect(run.timeline.limitAt).toBeGreaterThan(2 * ordinary.timeline.limitAt)
+    expect(run.timeline.limitAt).toBeLessThan(run.plan.endsAt)
+    expect(run.timeline.checksum()).toBe(ordinary.timeline.checksum())
+    expect(run.annotate({ title: 'Forked at its end' }).timeline.checksum()).toBe(ordinary.timeline.checksum())
+  })
+
+  test('has another checksum after a later intervention, also when it is simulated again', () => {
+    const run = record(raft)
+    const crashed = run.intervene(run.timeline.momentOfStep(5000), { atMs: 0, do: 'crash', node: 'n2' })
+    expect(crashed.timeline.checksum()).not.toBe(run.timeline.checksum())
+    expect(run.derive(crashed.plan.scenario).timeline.checksum()).toBe(crashed.timeline.checksum())
+  })
+})
