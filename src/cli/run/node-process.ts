@@ -2,7 +2,7 @@ import { spawn, spawnSync, type ChildProcess } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import type { RecordedLine } from '../../core/recording/maelstrom-lines.ts'
 
-export const MAX_LINE_CHARS = 4 * 1024 * 1024
+const MAX_LINE_CHARS = 4 * 1024 * 1024
 
 /** How long to wait for the last output of a process that has exited, if its children keep the pipes open. */
 const DRAIN_MS = 200
