@@ -67,7 +67,7 @@ export async function buildCli() {
   if (existsSync(folder)) return folder
 
   const programs = readdirSync(join(root, 'src/cli')).filter((name) =>
-    /^(sim|check|study|judge|link|solve|run|bench)\.ts$/.test(name),
+    /^(sim|check|study|judge|link|solve|run|record-etcd|bench)\.ts$/.test(name),
   )
   const tempFolder = `${folder}.${process.pid}`
   await buildForNode(

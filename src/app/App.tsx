@@ -25,7 +25,13 @@ import { TimelineOrLessonPrompt } from './TimelineOrLessonPrompt.tsx'
 import { skipOnboardingFlag } from '../features/onboarding/skip-onboarding-flag.ts'
 import { isUneditedRun } from '../core/engine/user-script-edits.ts'
 import { tickWhilePlaying } from '../ui/state/tick-while-playing.ts'
-import { WorkspaceOpenerContext, useSandboxSlug, useWorkspace, WorkspaceContext } from '../ui/state/usePlayer.ts'
+import {
+  useIsRecording,
+  WorkspaceOpenerContext,
+  useSandboxSlug,
+  useWorkspace,
+  WorkspaceContext,
+} from '../ui/state/usePlayer.ts'
 import type { Workspace } from '../ui/state/workspace.ts'
 import { strings } from '../ui/strings.ts'
 import { Icon } from '../ui/components/Icon.tsx'
@@ -48,6 +54,7 @@ const CompareView = lazyComponent(() => import('../features/runs/compare/Compare
 const FixBanner = lazyComponent(() => import('../features/runs/compare/FixBanner.tsx'), 'FixBanner')
 const TimelineRunLabel = lazyComponent(() => import('../features/runs/compare/CompareView.tsx'), 'TimelineRunLabel')
 const FaultToolbar = lazyComponent(() => import('../ui/stage/tools/FaultToolbar.tsx'), 'FaultToolbar')
+const RecordingDock = lazyComponent(() => import('../features/recording/RecordingDock.tsx'), 'RecordingDock')
 const SandboxRequestButtons = lazyComponent(
   () => import('../features/sandbox/SandboxRequestButtons.tsx'),
   'SandboxRequestButtons',
@@ -136,6 +143,7 @@ function Simulator({ setWorkspace }: { setWorkspace: (workspace: Workspace) => v
   const workspace = useWorkspace()
   const sandbox = useSandboxSlug()
   const isSandbox = sandbox !== undefined
+  const isRecording = useIsRecording()
   useEffect(() => {
     if (sandbox !== undefined && useUiStore.getState().tab !== 'script') useUiStore.getState().openTab('algorithm')
   }, [sandbox])
@@ -159,7 +167,7 @@ function Simulator({ setWorkspace }: { setWorkspace: (workspace: Workspace) => v
   const tableSize = useStateTableSize()
   // Server logs replace the state: an operator sees nothing else.
   const showsLogs = useDiagnosticLogOrder() !== null
-  const canShowTable = isWide && !program && !isOnboarding && !isComparing && !showsLogs
+  const canShowTable = isWide && !program && !isRecording && !isOnboarding && !isComparing && !showsLogs
   const hasTable = canShowTable && tableSize !== 'closed'
   // The title comes from the run, because the user can edit it.
   const title = useSyncExternalStore(workspace.player.subscribe, () => workspace.player.run().plan.scenario.title)
@@ -203,7 +211,8 @@ function Simulator({ setWorkspace }: { setWorkspace: (workspace: Workspace) => v
         )}
         {!isComparing && onboardingStep !== 'stage' && (
           <>
-            {hasTools && (
+            {isRecording && <RecordingDock />}
+            {hasTools && !isRecording && (
               <FaultToolbar trailing={canShowTable && <StateTableToggle isOpen={hasTable} />}>
                 {isSandbox && <SandboxRequestButtons />}
                 {hasRounds && <NextRoundButton className="tool max-laptop:hidden!" />}

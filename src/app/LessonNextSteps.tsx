@@ -23,6 +23,8 @@ import { useOpenInSandbox } from '../features/sandbox/useOpenInSandbox.ts'
 import { strings } from '../features/lesson/strings.ts'
 import '../features/lesson/lesson.css'
 import { useOpenInFullAppLinkProps } from '../features/share/useShareLink.ts'
+import { useMatchingRecordings } from '../features/recording/RecordingLinks.tsx'
+import { strings as recordingStrings } from '../features/recording/strings.ts'
 
 /** Text longer than this gets a smaller font, so that it fits. */
 const LONG_TEXT_LENGTH = 90
@@ -47,6 +49,7 @@ export function LessonNextSteps({ onBack }: { onBack: () => void }) {
   const next = opener && !isInLecture ? getNextScenario(origin.id) : undefined
   const sandbox = useOpenInSandbox()
   const goal = getExerciseOrScenarioGoal(workspace)?.say
+  const [recording] = useMatchingRecordings()
   const [showsSources, setShowsSources] = useState(false)
   const id = useId()
   return (
@@ -101,6 +104,11 @@ export function LessonNextSteps({ onBack }: { onBack: () => void }) {
         {sandbox && !isInLecture && (
           <Button variant="link" onClick={sandbox.open}>
             {sandbox.label}
+          </Button>
+        )}
+        {recording && opener && !isInLecture && (
+          <Button variant="link" onClick={() => navigate(getScenarioPath(recording.id))}>
+            {recordingStrings.sameInEtcd()}
           </Button>
         )}
         <Button variant="link" onClick={onBack}>

@@ -17,6 +17,10 @@ const HistoryCheckerPage = lazyComponent<'HistoryCheckerPage', { title: string; 
   () => import('../features/history-checker/HistoryCheckerPage.tsx'),
   'HistoryCheckerPage',
 )
+const RecordingsPage = lazyComponent<'RecordingsPage', { title: string; description: string }>(
+  () => import('../features/recording/RecordingsPage.tsx'),
+  'RecordingsPage',
+)
 const ValidationPage = lazyComponent(() => import('../features/validation/ValidationPage.tsx'), 'ValidationPage')
 const PracticePage = lazyComponent<'PracticePage', { title: string; description: string }>(
   () => import('../features/practice/PracticePage.tsx'),
@@ -56,6 +60,9 @@ export const SitePages = () => (
     <Route path="/challenges/" component={ChallengesPage} />
     <Route path="/check/">
       <HistoryCheckerPage {...getTopLevelPage('check')} />
+    </Route>
+    <Route path="/recordings/">
+      <RecordingsPage {...getTopLevelPage('recordings')} />
     </Route>
     <Route path="/practice/">
       <PracticePage {...getTopLevelPage('practice')} />

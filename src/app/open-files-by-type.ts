@@ -11,6 +11,7 @@ import { closeTraceViewer } from '../features/trace-viewer/trace-store.ts'
 import { FileOpenError } from '../features/saved-work/file-open-error.ts'
 import { strings as headerStrings } from '../ui/header-strings.ts'
 import { isChallengeFile, isLectureFile, isWorkspaceOrScenario } from '../features/saved-work/workspace-file.ts'
+import { strings as savedWorkStrings } from '../features/saved-work/strings.ts'
 
 /** Opens files by type: submissions, saved work, scenario, lecture, challenge, chapter, vector-clock log or else history. */
 export async function openFiles(files: readonly File[], opener: WorkspaceOpener): Promise<void> {
@@ -31,6 +32,10 @@ export async function openFiles(files: readonly File[], opener: WorkspaceOpener)
     // The trace viewer would cover the run.
     closeTraceViewer()
     return openWorkFile(content, first.name, opener)
+  }
+  if (files.length === 1 && (await isOversizedWorkFile(first))) {
+    const limitMiB = untrustedInputLimits.workFileBytes / 1024 / 1024
+    return setNotice({ text: savedWorkStrings.tooLarge({ file: first.name, limitMiB }), actions: [] })
   }
   if (files.length === 1 && isChapterFile(first)) return openChapter(first)
   if (contents.every((text) => text !== undefined))
@@ -64,11 +69,14 @@ function showCheckerPage(): void {
   if (useNavigation.getState().path !== '/check/') navigate('/check/')
 }
 
-async function mayBeHistory(file: File): Promise<boolean> {
-  const head = await file
+const readFileHead = (file: File): Promise<string> =>
+  file
     .slice(0, 20_000)
     .text()
     .catch(() => '')
+
+async function mayBeHistory(file: File): Promise<boolean> {
+  const head = await readFileHead(file)
   return /[:"](?:invoke|ok)\b|"(?:ops|call|Call|Kind)"/.test(head)
 }
 
@@ -79,6 +87,9 @@ async function readWorkFile(file: File): Promise<string | undefined> {
   const content = await file.text().catch(() => '')
   return isWorkspaceOrScenario(content) || isLectureFile(content) || isChallengeFile(content) ? content : undefined
 }
+
+const isOversizedWorkFile = async (file: File): Promise<boolean> =>
+  file.size > untrustedInputLimits.workFileBytes && isWorkspaceOrScenario(await readFileHead(file))
 
 async function openChapter(file: File): Promise<void> {
   const problem = await openChapterFile(file)
@@ -100,7 +111,8 @@ async function openWorkFile(content: string, name: string, opener: WorkspaceOpen
       throw error
     })
   })
-  if (isInvalid && !/"faultline"\s*:/.test(content)) await offerJsonEditor(content)
+  if (isInvalid && !/"(?:faultline|recording)"\s*:|"recorded"|"id":\s*"recording"/.test(content))
+    await offerJsonEditor(content)
 }
 
 /** Adds a button to the error notice, which opens the invalid scenario file in the JSON editor. */

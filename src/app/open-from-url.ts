@@ -20,6 +20,8 @@ export async function openWorkspaceFromUrl({ pathname, searchParams, hash }: URL
     const { openSandboxFromUrl } = await import('../features/sandbox/open-sandbox.ts')
     return openSandboxFromUrl(slug)
   }
+  if (searchParams.has('recording'))
+    return (await import('../features/recording/open-without-file.ts')).openInPlaceOfRecordingFile()
   if (section === 'editor') return (await import('../features/sandbox/open-sandbox.ts')).openSandboxWithSetup()
   const program = searchParams.get('workshop') ?? (section === 'challenges' ? pathname : null)
   if (program !== null) return lazyOpenChallengeOrProgram(program)
@@ -29,8 +31,8 @@ export async function openWorkspaceFromUrl({ pathname, searchParams, hash }: URL
 /** Returns true if `path` has the form of a scenario's, sandbox's or challenge's path, but no such page exists. */
 export async function isUnknownRunPath(path: string): Promise<boolean> {
   if (path.startsWith('/scenarios/')) {
-    const { scenarioIds, getScenarioPath } = await import('../content/scenario-registry.ts')
-    return scenarioIds.every((id) => getScenarioPath(id) !== path)
+    const { scenarioIds, recordingIds, getScenarioPath } = await import('../content/scenario-registry.ts')
+    return [...scenarioIds, ...recordingIds].every((id) => getScenarioPath(id) !== path)
   }
   if (/^\/algorithms\/./.test(path)) {
     const { algorithmCatalog } = await import('../content/algorithms.ts')

@@ -61,7 +61,7 @@ function isAsOpened({ player, pristine }: Workspace): boolean {
  * alone opens. Returns `undefined` if the run is too large for a link (the share panel then offers a file).
  */
 async function getWorkspacePage(workspace: Workspace, createLink = createWorkspaceLink): Promise<string | undefined> {
-  const { variant } = getShownRunSource(workspace)
+  const { origin, variant } = getShownRunSource(workspace)
   const path = await getWorkspacePath(workspace)
   try {
     const lecture = await getLectureUrlHash(workspace)
@@ -69,8 +69,9 @@ async function getWorkspacePage(workspace: Workspace, createLink = createWorkspa
     if (isPristine) return variant === undefined ? path : `${path}?variant=${variant}`
     return `${path}${lecture ?? (await createLink(workspace))}`
   } catch (error) {
-    if (error instanceof ShareLinkError) return undefined
-    throw error
+    if (!(error instanceof ShareLinkError)) throw error
+    // The parameter makes the page explain why it cannot open the run again.
+    return origin.recording && '/simulator/?recording'
   }
 }
 

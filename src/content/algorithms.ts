@@ -176,7 +176,6 @@ const absentRows: readonly (readonly [name: string, closest: string, aliases?: s
   ['AFS', 'cache-invalidation', 'Andrew File System'],
   ['Frangipani', 'fencing-tokens'],
   ['ZooKeeper', 'fencing-tokens'],
-  ['etcd', 'raft'],
   ['Kafka', 'record-append'],
 ]
 

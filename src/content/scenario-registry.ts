@@ -8,6 +8,11 @@ const scenarios = import.meta.glob<Scenario>(['./scenarios/*.ts', '!./scenarios/
   import: 'scenario',
 })
 
+const recordings = import.meta.glob<Scenario>('./recordings/*.json', { import: 'default' })
+
+/** The ids of the built-in recordings of real systems. They have pages like scenarios, but are not part of the course. */
+export const recordingIds: readonly string[] = Object.keys(recordings).map((file) => file.split(/[/.]/)[3] ?? file)
+
 /** File paths by scenario id. The id is taken from the file name (`e3-…` is E3), so nothing has to be loaded. */
 const scenarioFiles = indexFilesById(Object.keys(scenarios).map((file) => [file, file.split(/[/-]/)[2] ?? file]))
 
@@ -17,11 +22,12 @@ export const scenarioIds: readonly string[] = [...scenarioFiles.keys()]
   .toSorted((a, b) => (getSortKey(a) < getSortKey(b) ? -1 : 1))
 
 /**
- * Loads a scenario by its case-insensitive id, or a sandbox by an id such as `raft-5`. Throws a `ScenarioError` listing
+ * Loads a scenario or recording by its case-insensitive id, or a sandbox by an id such as `raft-5`. Throws a `ScenarioError` listing
  * the valid ids if it is unknown.
  */
 export async function loadScenario(id: string): Promise<Scenario> {
-  const load = scenarios[scenarioFiles.get(id.toLowerCase()) ?? '']
+  const load =
+    scenarios[scenarioFiles.get(id.toLowerCase()) ?? ''] ?? recordings[`./recordings/${id.toLowerCase()}.json`]
   if (load) return load()
   const sandbox = await (await import('./sandbox-registry.ts')).loadSandboxScenario(id, loadScenario)
   if (!sandbox) throw createUnknownIdError('scenario', id, scenarioIds)
@@ -30,7 +36,7 @@ export async function loadScenario(id: string): Promise<Scenario> {
 
 /** Returns the path of a built-in scenario's page, such as `/scenarios/paxos-two-proposers/` for F7. */
 export const getScenarioPath = (id: string): string =>
-  `/scenarios/${(scenarioFiles.get(id.toLowerCase()) ?? '').replaceAll(/^[^-]*-|\.ts$/g, '')}/`
+  `/scenarios/${scenarioFiles.get(id.toLowerCase())?.replaceAll(/^[^-]*-|\.ts$/g, '') ?? id}/`
 
 /** Suggests an existing scenario id for an unknown one, such as E6 for E7. */
 export function findNearestScenarioId(id: string): string | undefined {

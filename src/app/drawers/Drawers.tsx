@@ -1,9 +1,12 @@
+import { useEffect } from 'react'
 import { lazyComponent } from '../../ui/components/lazy-component.tsx'
 import { CloseDialogContext } from '../../ui/components/error-boundary/ErrorBoundary.tsx'
 import { useUiStore, type DrawerId } from '../../ui/state/ui-store.ts'
 import { startTalkTimer } from '../../features/presentation/speaker/talk-timer.ts'
 import { useClassroomRoleStore } from '../../features/classroom/room-config.ts'
 import type { ExerciseSubmitFormProps } from '../../features/lecture/exercise/ExerciseSubmitForm.tsx'
+import { canOpenDrawer, showRecordingReadOnlyToast } from '../../ui/state/read-only-recording.ts'
+import { usePlayer } from '../../ui/state/usePlayer.ts'
 
 const FaultsPanel = lazyComponent(() => import('../../ui/stage/menu/FaultsPanel.tsx'), 'FaultsPanel')
 const BatchPanel = lazyComponent(() => import('../../features/batch/BatchPanel.tsx'), 'BatchPanel')
@@ -61,6 +64,12 @@ const drawers = {
 const close = () => useUiStore.getState().openDrawer(null)
 
 /** Renders the side panel named by `open`, such as Share or Help. Its code is loaded on first use. */
-export const Drawers = ({ open }: { open: DrawerId }) => (
-  <CloseDialogContext value={close}>{drawers[open]}</CloseDialogContext>
-)
+export function Drawers({ open }: { open: DrawerId }) {
+  const isAvailable = canOpenDrawer(usePlayer(), open)
+  useEffect(() => {
+    if (isAvailable) return
+    close()
+    showRecordingReadOnlyToast()
+  }, [isAvailable])
+  return isAvailable && <CloseDialogContext value={close}>{drawers[open]}</CloseDialogContext>
+}

@@ -12,6 +12,8 @@ import { usePlayer } from '../../ui/state/usePlayer.ts'
 import { mqttBrokerConfig, useClassroomRoleStore } from '../../features/classroom/room-config.ts'
 import { toggleDiagnosticLog, useDiagnosticLogOrder } from '../../features/diagnostic-log/view-state.ts'
 import { strings } from '../../ui/header-strings.ts'
+import { IfEditable } from '../../ui/components/IfEditable.tsx'
+import { canOpenDrawer } from '../../ui/state/read-only-recording.ts'
 
 interface ToolsMenuProps {
   readonly button: RefObject<HTMLButtonElement | null>
@@ -43,13 +45,16 @@ export function ToolsMenu({ button, onClose }: ToolsMenuProps) {
       {/* oxlint-disable-next-line jsx-a11y/no-autofocus -- opening a menu should move the focus into it */}
       <Menu aria-label={strings.tools()} autoFocus="first" onClose={onClose} className="outline-none">
         <SandboxMenuItems />
-        <Item
-          title={isManual ? actionStrings.automaticDelivery() : actionStrings.manualDelivery()}
-          onAction={() => toggleManualDelivery(player)}
-        />
-        <Item title={strings.editSetup()} onAction={() => openInspector('script')} />
+        <IfEditable>
+          {' '}
+          <Item
+            title={isManual ? actionStrings.automaticDelivery() : actionStrings.manualDelivery()}
+            onAction={() => toggleManualDelivery(player)}
+          />
+          <Item title={strings.editSetup()} onAction={() => openInspector('script')} />
+        </IfEditable>
         {drawers
-          .filter(({ isNarrowOnly }) => !isWide || !isNarrowOnly)
+          .filter(({ id, isNarrowOnly }) => (!isWide || !isNarrowOnly) && canOpenDrawer(player, id))
           .map(({ id, title }) => (
             <Item key={id} title={title()} onAction={() => openDrawer(id)} />
           ))}
@@ -60,7 +65,9 @@ export function ToolsMenu({ button, onClose }: ToolsMenuProps) {
         {mqttBrokerConfig && role === null && (
           <Item title={strings.join()} onAction={() => useClassroomRoleStore.setState({ role: 'phone' })} />
         )}
-        {theme === 'projector' && <Item title={strings.stops()} onAction={() => openDrawer('stops')} />}
+        {theme === 'projector' && canOpenDrawer(player, 'stops') && (
+          <Item title={strings.stops()} onAction={() => openDrawer('stops')} />
+        )}
         {!isWide && <Item title={strings.details()} onAction={() => openInspector('evidence')} />}
         {!isWide && <Item title={strings.present()} onAction={() => setTheme('projector')} />}
       </Menu>

@@ -135,6 +135,8 @@ export function planRecording(settings: RecordingSettings): RecordRunOptions {
     clients: routes.map(({ client: id }, i) => ({ id, name: id, at: placeOnEllipse(getClientTurns(i), 0.48, 0.5) })),
     network: { delayMs: [latencyMs / 2, latencyMs * 1.5], clientDelayMs: [latencyMs / 5, latencyMs / 5] },
     seed,
+    // A typical message is visible for 200 ms. At the default pace, a run of 20 s would play for 23 minutes.
+    pace: 5 * Math.max(latencyMs, 1),
     endMs: quietFromMs + recoveryMs + 10 * knobs.clientTimeoutMs,
     workload: generateRequests({ workload, routes, seed, count, untilMs: durationMs }),
     script: [...settings.script, ...finalHeal],

@@ -39,3 +39,11 @@ export class RecordingEditError extends ScenarioError {
     this.message = 'A recording cannot be changed, because its processes are no longer running and cannot react.'
   }
 }
+
+export class AlteredRecordingError extends ScenarioError {
+  constructor() {
+    super('recording', 'a file that was changed or cut short', 'the file as it was recorded')
+    this.message =
+      'The recording was changed or cut short after it was made. Use the original file, or record it again.'
+  }
+}

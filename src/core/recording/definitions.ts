@@ -27,8 +27,9 @@ export const recordedSpec = defineProtocolSpec({
   },
   safety: {},
   sentences: {
-    clientTimedOut: '{node} got no response from {server} within {waitedMs} ms, so the outcome of its {op} is unknown.',
-    invalidResponse: '{node} got an invalid response from {server}: {problem}.',
+    clientTimedOut:
+      'No response from {server} reached {node} within {waitedMs} ms, so the outcome of its {op} is unknown.',
+    invalidResponse: 'The response from {server} to {node} is invalid: {problem}.',
   },
 })
 

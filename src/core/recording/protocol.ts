@@ -53,14 +53,19 @@ const serverKind = defineNodeKind(recordedSpec, serverRules, {
 
 function view({ role: nodeKind, context }: NodeState): NodeRoleDisplay {
   if (nodeKind === 'client') return { kind: 'client', label: '' }
-  const { role = nodeKind === 'service' ? 'service' : '', term } = context as ReportedRole
+  if (nodeKind === 'service') return { kind: 'other', label: 'service', tint: 'service' }
+  const { role = '', term } = context as ReportedRole
   const kind = role === 'leader' || role === 'candidate' || role === 'follower' ? role : 'other'
-  return { kind, label: role, ...(term !== undefined && { epoch: term, detail: `term ${term}` }) }
+  const name = kind === 'leader' ? role.toUpperCase() : role
+  if (term === undefined) return { kind, label: name }
+  return { kind, label: `${name} T${term}`.trim(), epoch: term, detail: `term ${term}`, isDetailEssential: true }
 }
 
-function label({ type, value, message, element, delta, code }: MaelstromBody): MessageLabel {
+function label({ type, value, message, element, delta, code, term }: MaelstromBody): MessageLabel {
+  const routine = /heartbeat/i.test(type)
+  if (typeof term === 'number') return { text: `${type}, term ${term}`, routine }
   const number = [value, message, element, delta, code].find((field) => typeof field === 'number')
-  return { text: number === undefined ? type : `${type} ${number}`, routine: false }
+  return { text: number === undefined ? type : `${type} ${number}`, routine }
 }
 
 export function createRecordedProtocol(

@@ -104,7 +104,7 @@ describe('opening a recording', () => {
     ['an earlier end', { endMs: 60 }],
     ['a shorter tape', { recording: { ...recording.recording, tape: encodeTape(lines.slice(0, -1)) } }],
   ])('rejects a file with %s', (_name, change) => {
-    expect(() => loadRecording({ ...recording, ...change })).toThrow('a file that was changed or cut short')
+    expect(() => loadRecording({ ...recording, ...change })).toThrow('The recording was changed or cut short')
   })
 
   test.each([

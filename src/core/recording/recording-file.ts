@@ -12,7 +12,7 @@ import { createRunPlan } from '../engine/run-plan.ts'
 import { formatAllowedValues, InputLimitExceededError, ScenarioError } from '../engine/scenario-errors.ts'
 import type { Scenario } from '../engine/scenario-schema.ts'
 import { boundedListSchema, objectSchema, textSchema } from '../engine/schema-primitives.ts'
-import { RecordingEditError } from '../engine/tape.ts'
+import { AlteredRecordingError, RecordingEditError } from '../engine/tape.ts'
 import { InvalidLineError, type RecordedLine } from './maelstrom-lines.ts'
 import { createRecordedProtocol } from './protocol.ts'
 import { RecordedTape } from './recorded-tape.ts'
@@ -115,10 +115,7 @@ let lastLoaded: { readonly digest: string; readonly protocol: Protocol } | undef
 export function loadRecording(input: Pick<Scenario, 'recording'>): Protocol {
   const { workload, tape: pieces, sha256: digest } = parseWithSchema(recordingSchema, input.recording, 'recording')
   const scenario = parseScenario(input)
-  if (computeDigest(scenario) !== digest) {
-    const expected = 'the file exactly as it was recorded. Use the original file, or record the run again'
-    throw new ScenarioError('recording', 'a file that was changed or cut short after it was recorded', expected)
-  }
+  if (computeDigest(scenario) !== digest) throw new AlteredRecordingError()
   if (lastLoaded?.digest === digest) return lastLoaded.protocol
   const tape = new RecordedTape((plan) => {
     if (computeDigest(plan.scenario) !== digest) throw new RecordingEditError()

@@ -48,7 +48,7 @@ export const AlgorithmsPage = () => (
       ))}
     </div>
     <div className="flex flex-wrap items-center gap-x-7 rounded-card bg-panel px-5 py-1 text-15">
-      {(['check', 'editor', 'validation'] as const).map(getTopLevelPage).map(({ path, title }) => (
+      {(['check', 'editor', 'recordings', 'validation'] as const).map(getTopLevelPage).map(({ path, title }) => (
         <Link key={path} href={path} className="site-link">
           {title}
         </Link>

@@ -9,10 +9,10 @@ import { strings } from './strings.ts'
  * scenario id, if any) and falls back to the default scenario or the base variant.
  */
 export async function openScenarioFromUrl(idOrSlug: string, variant?: string): Promise<Workspace> {
-  const { loadScenario, findNearestScenarioId, getScenarioPath, scenarioIds } =
+  const { loadScenario, findNearestScenarioId, getScenarioPath, recordingIds, scenarioIds } =
     await import('../../content/scenario-registry.ts')
   const id = scenarioIds.find((known) => getScenarioPath(known) === `/scenarios/${idOrSlug}/`) ?? idOrSlug
-  if (scenarioIds.every((knownId) => knownId.toLowerCase() !== id.toLowerCase())) {
+  if ([...scenarioIds, ...recordingIds].every((knownId) => knownId.toLowerCase() !== id.toLowerCase())) {
     const nearestId = findNearestScenarioId(id)
     if (nearestId === undefined) showNotice(strings.noScenario({ id }))
     else

@@ -9,6 +9,7 @@ import { strings as headerStrings } from '../../ui/header-strings.ts'
 import { chapterCardSummaries } from '../../view-model/essay/chapter-card-summaries.ts'
 import { curriculumChapters } from '../lesson/curriculum.ts'
 import { strings } from './strings.ts'
+import { recordingCatalog } from '../../content/recording-catalog.ts'
 
 /** A page of the site, as the search lists it and the build prerenders it. */
 export interface SitePage {
@@ -42,6 +43,7 @@ const fixedPages = {
   search: ['section', headerStrings.search, strings.searchDescription],
   simulator: ['tool', strings.simulator, strings.simulatorDescription],
   check: ['tool', strings.checker, strings.checkerDescription],
+  recordings: ['tool', strings.recordings, strings.recordingsDescription],
   validation: ['tool', strings.validation, strings.validationDescription],
   accessibility: ['tool', strings.accessibility, strings.accessibilityDescription],
   editor: ['tool', headerStrings.build, strings.editorDescription],
@@ -80,6 +82,7 @@ export const getSitePages = (): readonly SitePage[] => [
   ...[...scenarioCards.values()].map(({ id, title, question }) =>
     createPage('scenario', getScenarioPath(id), title, question, id),
   ),
+  ...recordingCatalog.map(({ id, title, question }) => createPage('scenario', getScenarioPath(id), title, question)),
   ...codingChallenges.map(({ path, number, title, intro }) =>
     createPage('challenge', path, strings.challengeTitle({ number, title }), intro),
   ),

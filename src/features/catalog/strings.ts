@@ -23,6 +23,8 @@ export const strings = defineStrings('library', {
   simulatorDescription: 'Inject faults into a simulated cluster and see which guarantees still hold.',
   checker: 'Linearizability checker',
   checkerDescription: 'Paste a history of operations and find out whether it is linearizable.',
+  recordings: 'Recordings of real programs',
+  recordingsDescription: 'Watch a real etcd cluster, or record your own Maelstrom program and inspect its run here.',
   validation: 'Validation against papers',
   validationDescription: 'Compare the simulator’s results with published results.',
   editorDescription: 'Choose a protocol, the servers, the network and the requests in a sandbox’s Setup tab.',

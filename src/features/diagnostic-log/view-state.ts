@@ -2,6 +2,8 @@ import type { DiagnosticLogOrder } from '../../core/engine/scenario-schema.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { usePlayer } from '../../ui/state/usePlayer.ts'
+import { isRecordingShown } from '../../ui/state/read-only-recording.ts'
+import { openNodeInInspector } from '../../ui/state/inspector-actions.ts'
 
 /** Returns the log view's sort order, or `null` if the log view is closed. The scenario sets the default. */
 const getLogOrder = (player: Player, logs: ReturnType<typeof useUiStore.getState>['logs']): DiagnosticLogOrder | null =>
@@ -17,5 +19,7 @@ export const showDiagnosticLog = (player: Player, order: DiagnosticLogOrder | nu
   useUiStore.setState({ logs: { player, order } })
 
 export function toggleDiagnosticLog(player: Player): void {
+  // The view would show simulated log lines. A recorded server has a real log, in the Node tab.
+  if (isRecordingShown(player)) return openNodeInInspector(player.run().plan.nodes[0]?.id ?? '')
   showDiagnosticLog(player, getLogOrder(player, useUiStore.getState().logs) === null ? 'clock' : null)
 }

@@ -8,6 +8,7 @@ export const strings = defineStrings('inspector', {
   state: 'State',
   node: 'Node',
   script: 'Setup',
+  recording: 'Recording',
   allHold: 'No guarantee is violated',
   violated: 'A guarantee is violated',
   close: 'Close',

@@ -15,6 +15,7 @@ import {
   openSpeakerWindow,
 } from './shortcuts.ts'
 import { strings } from './strings.ts'
+import { canOpenDrawer } from '../../ui/state/read-only-recording.ts'
 import '../../ui/components/stage-menu.css'
 
 interface MenuEntry {
@@ -22,15 +23,17 @@ interface MenuEntry {
   readonly key?: string
   /** Hides the entry on a title or text slide. */
   readonly needsRun?: boolean
-  readonly action: () => void
+  /** A function to call, or the drawer to open. */
+  readonly action: (() => void) | DrawerId
 }
 
-const drawerAction = (drawer: DrawerId) => () => useUiStore.getState().openDrawer(drawer)
+const toFunction = (action: MenuEntry['action']) =>
+  typeof action === 'string' ? () => useUiStore.getState().openDrawer(action) : action
 const endPresentation = () => useUiStore.getState().setTheme('system')
 
 const presentationEntries: readonly MenuEntry[] = [
-  { title: strings.liveVoting, action: drawerAction('room') },
-  { title: strings.qrCode, key: 'E', action: drawerAction('qr') },
+  { title: strings.liveVoting, action: 'room' },
+  { title: strings.qrCode, key: 'E', action: 'qr' },
   { title: strings.algorithm, needsRun: true, key: 'Shift + A', action: toggleAlgorithmPanel },
   { title: strings.blackout, key: 'B', action: toggleBlackout },
   { title: strings.spotlight, needsRun: true, key: 'O', action: toggleSpotlight },
@@ -41,19 +44,19 @@ const presentationEntries: readonly MenuEntry[] = [
 ]
 
 const appEntries: readonly MenuEntry[] = [
-  { title: strings.stopsAndDemo, needsRun: true, action: drawerAction('stops') },
+  { title: strings.stopsAndDemo, needsRun: true, action: 'stops' },
   { title: strings.library, action: () => navigate('/course/') },
-  { title: strings.share, needsRun: true, action: drawerAction('share') },
-  { title: strings.manyRuns, needsRun: true, action: drawerAction('many') },
-  { title: strings.saved, needsRun: true, action: drawerAction('saved') },
-  { title: strings.runs, needsRun: true, key: 'R', action: drawerAction('runs') },
+  { title: strings.share, needsRun: true, action: 'share' },
+  { title: strings.manyRuns, needsRun: true, action: 'many' },
+  { title: strings.saved, needsRun: true, action: 'saved' },
+  { title: strings.runs, needsRun: true, key: 'R', action: 'runs' },
   {
     title: strings.inspector,
     needsRun: true,
     key: 'I',
     action: () => useUiStore.setState(({ isInspectorOpen }) => ({ isInspectorOpen: !isInspectorOpen })),
   },
-  { title: strings.help, key: '?', action: drawerAction('help') },
+  { title: strings.help, key: '?', action: 'help' },
   { title: strings.end, action: endPresentation },
 ]
 
@@ -63,8 +66,10 @@ const appEntries: readonly MenuEntry[] = [
  */
 export function PresentationMenu({ isSimulator }: { isSimulator: boolean }) {
   const { isOpen, setOpen, wrapperRef, choose } = useStageDropdownState()
-  const slide = useTextSlide(useWorkspace())
-  const isAvailable = ({ needsRun }: MenuEntry) => !(needsRun && slide)
+  const workspace = useWorkspace()
+  const slide = useTextSlide(workspace)
+  const isAvailable = ({ needsRun, action }: MenuEntry) =>
+    typeof action === 'string' && !canOpenDrawer(workspace.player, action) ? false : !(needsRun && slide)
   useEffect(
     () => () => {
       document.documentElement.removeAttribute('data-dim')
@@ -90,11 +95,11 @@ export function PresentationMenu({ isSimulator }: { isSimulator: boolean }) {
         <Popover placement="bottom start" className="hall-list">
           <Menu aria-label={strings.menu()} className="outline-none">
             {presentationEntries.filter(isAvailable).map((entry) => (
-              <Item key={entry.title()} entry={entry} onAction={choose(entry.action)} />
+              <Item key={entry.title()} entry={entry} onAction={choose(toFunction(entry.action))} />
             ))}
             <Separator className="my-1 border-t border-line" />
             {appEntries.filter(isAvailable).map((entry) => (
-              <Item key={entry.title()} entry={entry} onAction={choose(entry.action)} />
+              <Item key={entry.title()} entry={entry} onAction={choose(toFunction(entry.action))} />
             ))}
           </Menu>
         </Popover>

@@ -55,7 +55,10 @@ export async function openWorkspaceOrScenarioText(content: string, file: string)
     const run = createTimeSlicedRun(parsed, protocol, withoutLessonStops(parsed))
     await simulateRunWithProgress(run)
     const player = createPlayer({ run, at: 0 })
-    return { origin: parsed, isPreset: false, protocol, player }
+    const workspace = { origin: parsed, isPreset: false, protocol, player }
+    // No URL can hold a recording, so a reload needs an autosave.
+    if (parsed.recording) markWorkspaceSaved(workspace)
+    return workspace
   })
 }
 

@@ -72,6 +72,8 @@ export const strings = defineStrings('saved', {
   newerFile:
     '“{file}” was saved by a newer version of Faultline (format {found}). This version reads formats up to {newest}. Reload the page or update Faultline, then open the file again.',
   notJson: '“{file}” is not valid JSON and may be corrupted. Export it again, or use another copy.',
+  tooLarge: '“{file}” cannot be opened because it is larger than {limitMiB} MiB. Use a shorter run.',
+  cannotOpen: '“{file}” cannot be opened. {problem}',
   invalidFile:
     '“{file}” cannot be opened because of an invalid value at {place}. Expected {expected}, but found {found}. Fix the file, or use another copy.',
   rootPath: 'the top level',

@@ -20,6 +20,8 @@ import { FileOpenError } from './file-open-error.ts'
 import { strings } from './strings.ts'
 import type { LessonStopAnswer } from '../../runtime/player/session.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
+import { AlteredRecordingError } from '../../core/engine/tape.ts'
+import { translate } from '../../lib/i18n.ts'
 
 /**
  * The JSON format of a saved workspace, in IndexedDB and in files: `{ "faultline": 1, … }`. A run is stored as a share
@@ -119,6 +121,8 @@ function withFileErrors<Result>(file: string, parse: () => Result): Result {
 /** Converts a `ScenarioError` to a `FileOpenError`. `basePath` is the scenario's JSON path in the file. */
 export function scenarioErrorToFileError(file: string, error: unknown, basePath = ''): unknown {
   if (!(error instanceof ScenarioError)) return error
+  if (error instanceof AlteredRecordingError)
+    return new FileOpenError(strings.cannotOpen({ file, problem: translate(error.message) }))
   const { path, found, expected } = error
   const fullPath = [basePath, path].filter((part) => part !== '').join('.') || strings.rootPath()
   return new FileOpenError(strings.invalidFile({ file, place: fullPath, found, expected }))
@@ -166,7 +170,10 @@ export function isWorkspaceOrScenario(content: string): boolean {
   if (/^\uFEFF?\s*\{\s*"faultline"/.test(content)) return true
   const json = tryParseFileContent(content)
   if (json === undefined)
-    return /^\uFEFF?\s*\{/.test(content) && /"protocol"\s*:/.test(content) && /"nodes"\s*:/.test(content)
+    return (
+      /^\uFEFF?\s*\{\s*"v"\s*:\s*1\s*,\s*"id"/.test(content) ||
+      (/^\uFEFF?\s*\{/.test(content) && /"protocol"\s*:/.test(content) && /"nodes"\s*:/.test(content))
+    )
   return isRecord(json) && !('ops' in json) && ('faultline' in json || 'protocol' in json || 'script' in json)
 }
 

@@ -19,6 +19,7 @@ import { strings } from './strings.ts'
 import type { Lecture } from '../../runtime/lecture/lecture-schema.ts'
 import { openQrDialog } from './qr-dialog-store.ts'
 import { getRunChecksumIfCheap } from './workspace-link.ts'
+import { IfEditable } from '../../ui/components/IfEditable.tsx'
 
 const MediaExportForm = lazyComponent(() => import('./media/MediaExportForm.tsx'), 'MediaExportForm')
 
@@ -29,6 +30,7 @@ export function SharePanel() {
   const { at } = usePlayerState()
   const { plan, timeline } = workspace.player.run()
   const result = useShareLink(workspace)
+  const isFileOnly = plan.scenario.recording !== undefined && result !== null && 'problem' in result
 
   return (
     <SideDrawer title={strings.share()} onClose={() => openDrawer(null)}>
@@ -37,27 +39,32 @@ export function SharePanel() {
         {result && 'link' in result && <ShareLinkBox link={result.link} title={translate(plan.scenario.title)} />}
         {result && 'problem' in result && <p className="text-14">{result.problem}</p>}
         <p className="mt-4 text-14">
-          {strings.checksumHint()}{' '}
+          {isFileOnly ? strings.fileChecksumHint() : strings.checksumHint()}{' '}
           <output aria-label={strings.checksum()} className="font-mono text-20 font-bold">
             {getRunChecksumIfCheap(timeline)}
           </output>
         </p>
         <div className="mt-4 flex flex-col items-start gap-2">
-          <Button variant="outline" onClick={() => openQrDialog(null)}>
-            {strings.showQrCode()}
-          </Button>
+          {!isFileOnly && (
+            <Button variant="outline" onClick={() => openQrDialog(null)}>
+              {strings.showQrCode()}
+            </Button>
+          )}
           <Button variant="link" className="text-14" onClick={() => downloadScenario(workspace)}>
-            {strings.saveRun()}
+            {plan.scenario.recording ? strings.saveRecording() : strings.saveRun()}
           </Button>
         </div>
       </TitledSection>
       {result && 'link' in result && <EmbedSection link={result.link} />}
-      <TitledSection title={strings.allRuns()}>
-        <p className="mb-2 text-14 text-muted">{strings.allRunsHint()}</p>
-        <Button variant="outline" onClick={() => openDrawer('saved')}>
-          {strings.openSaved()}
-        </Button>
-      </TitledSection>
+      <IfEditable>
+        {' '}
+        <TitledSection title={strings.allRuns()}>
+          <p className="mb-2 text-14 text-muted">{strings.allRunsHint()}</p>
+          <Button variant="outline" onClick={() => openDrawer('saved')}>
+            {strings.openSaved()}
+          </Button>
+        </TitledSection>
+      </IfEditable>{' '}
       <MediaExportForm />
       <OperationHistoryExport />
       <OpenLink />

@@ -8,6 +8,7 @@ export const strings = defineStrings('share', {
   wholeLecture: 'Whole lecture, for the audience',
   pausedAt: 'This run, paused at {time}',
   lecture: 'Untitled lecture',
+  fileChecksumHint: 'Everyone who opens the file sees the same run and the same checksum:',
   checksumHint: 'Everyone who opens the link sees the same run and the same checksum:',
   checksum: 'Run checksum',
   link: 'Link',
@@ -32,6 +33,7 @@ export const strings = defineStrings('share', {
   copied: 'Link copied.',
   notCopied: 'The browser blocked access to the clipboard. Select the link and copy it manually.',
   showQrCode: 'Show QR code',
+  saveRecording: 'Download the recording',
   saveRun: 'Download this run for the command-line tool',
   allRuns: 'All runs',
   allRunsHint:

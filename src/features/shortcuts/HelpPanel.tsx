@@ -5,6 +5,8 @@ import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
 import { useUiStore, type Theme } from '../../ui/state/ui-store.ts'
 import { skipLinkTargets } from './skip-link-panels.ts'
 import { strings } from './strings.ts'
+import { useIsRecording } from '../../ui/state/usePlayer.ts'
+import { getRecordingReadOnlyReason } from '../../ui/state/read-only-recording.ts'
 
 type Text = () => string
 type KeyRow = readonly [key: string | Text, description: Text]
@@ -89,11 +91,13 @@ const themes: readonly { readonly id: Theme; readonly title: Text }[] = [
 
 export function HelpPanel() {
   const openDrawer = useUiStore((ui) => ui.openDrawer)
+  const isRecording = useIsRecording()
   // Assume that touch devices have no keyboard.
   const hasKeyboard = !useMediaQuery('(pointer: coarse)')
   const { letterKeys: isOn, setLetterKeys, theme, setTheme } = useUiStore()
   return (
     <SideDrawer title={strings.help()} onClose={() => openDrawer(null)}>
+      {isRecording && <p className="mb-6 text-14 font-semibold">{getRecordingReadOnlyReason()}</p>}
       <TitledSection title={strings.pointerSection()}>
         <ul className="list-disc space-y-1.5 ps-5 text-14">
           {pointerTips.map((tip) => (

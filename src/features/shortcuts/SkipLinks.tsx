@@ -1,7 +1,7 @@
 import { useEffect, useMemo } from 'react'
 import { isTextField, listenForShortcuts } from '../../ui/browser/keyboard-shortcuts.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
-import { usePlayerSelector, useWorkspace } from '../../ui/state/usePlayer.ts'
+import { useIsRecording, usePlayerSelector, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { focusSimulatorPanel, skipLinkTargets, type SkipLinkTarget } from './skip-link-panels.ts'
 import { strings } from './strings.ts'
 
@@ -31,10 +31,16 @@ function useAvailablePanels(): readonly SkipLinkTarget[] {
   const hasProgram = useWorkspace().origin.program !== undefined
   const singleRun = usePlayerSelector((player) => player.getState().beside === undefined)
   const hasRules = usePlayerSelector((player) => player.run().plan.protocol.rules.length > 0)
+  const isRecording = useIsRecording()
   return useMemo(() => {
-    const has = { singleRun, program: singleRun && hasProgram, rules: singleRun && hasRules }
+    const has = {
+      singleRun,
+      editable: singleRun && !isRecording,
+      program: singleRun && hasProgram,
+      rules: singleRun && hasRules,
+    }
     return skipLinkTargets.filter(({ needs }) => needs === undefined || has[needs])
-  }, [hasProgram, singleRun, hasRules])
+  }, [hasProgram, singleRun, isRecording, hasRules])
 }
 
 /** Listens for the Shift+letter keys that focus a panel. Unlike other letter keys, they work in the inspector. */

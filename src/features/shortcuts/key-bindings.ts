@@ -23,6 +23,7 @@ import { stepToSignificantEvent } from '../../ui/timeline/stepping/next-violatio
 import { strings } from './strings.ts'
 import type { StageClickTarget } from '../../ui/state/stage-target-and-tool-types.ts'
 import { getFocusedOrSelectedNode } from '../../ui/stage/input/focused-node.ts'
+import { isRecordingShown, showRecordingReadOnlyToast } from '../../ui/state/read-only-recording.ts'
 
 /** Handler for a presentation clicker's back and forward buttons. */
 type Navigate = (direction: 1 | -1) => void
@@ -45,15 +46,12 @@ const playbackKeys: Readonly<Record<string, Handler>> = {
 const letterShortcuts: Readonly<Record<string, Handler>> = {
   '.': (player) => player.toggle(),
   h: () => toggleTimelineView('calls'),
-  x: toggleRunComparison,
   t: () => toggleTimelineView('messages'),
   g: () => toggleTimelineView('charts'),
   j: toggleDiagnosticLog,
   i: () => useUiStore.setState(({ isInspectorOpen }) => ({ isInspectorOpen: !isInspectorOpen })),
   '?': () => useUiStore.getState().openDrawer('help'),
   e: () => useUiStore.getState().openDrawer('qr'),
-  u: (player) => player.undo(),
-  a: openNewLessonStopForm,
   f: () => void (document.fullscreenElement ? document.exitFullscreen() : document.documentElement.requestFullscreen()),
   r: () => useUiStore.getState().openDrawer('runs'),
   m: (player) => player.step(1, 'message'),
@@ -71,6 +69,13 @@ const letterShortcuts: Readonly<Record<string, Handler>> = {
     useUiStore.getState().showToast({ text: strings.loopCleared() })
   },
   ...presentationKeyBindings,
+}
+
+/** The single-key shortcuts that change the run or need several runs. */
+const editingShortcuts: Readonly<Record<string, Handler>> = {
+  x: toggleRunComparison,
+  u: (player) => player.undo(),
+  a: openNewLessonStopForm,
   ...Object.fromEntries(
     faultTools.map((tool) => [faultToolShortcuts[tool], (player: Player) => toggleFaultTool(player, tool)]),
   ),
@@ -129,7 +134,10 @@ function findHandler(event: KeyboardEvent, focused: Element): Handler | undefine
   if (theme === 'projector' && name === 'Escape' && isInStageArea(focused)) return () => setTheme('system')
   const playbackHandler = playbackKeys[name]
   if (playbackHandler && !focusedControlHandlesKey(focused, event.key)) return playbackHandler
-  return isInStageArea(focused) && useUiStore.getState().letterKeys ? letterShortcuts[name] : undefined
+  if (!isInStageArea(focused) || !useUiStore.getState().letterKeys) return undefined
+  const edit = editingShortcuts[name]
+  if (!edit) return letterShortcuts[name]
+  return (player, navigate) => (isRecordingShown(player) ? showRecordingReadOnlyToast() : edit(player, navigate))
 }
 
 /** Regions where letter shortcuts work: everywhere that focus may land after a click or after a menu closes. */

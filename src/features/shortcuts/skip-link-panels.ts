@@ -11,7 +11,7 @@ export interface SkipLinkTarget {
   readonly letter: string
   readonly title: () => string
   /** The condition under which the panel exists. A comparison of two runs has no `singleRun` panels. */
-  readonly needs?: 'program' | 'singleRun' | 'rules'
+  readonly needs?: 'program' | 'singleRun' | 'editable' | 'rules'
   readonly tab?: InspectorTab
   readonly find: () => Element | null | undefined
 }
@@ -41,10 +41,10 @@ export const skipLinkTargets: readonly SkipLinkTarget[] = [
   { letter: 'Q', title: strings.captionPanel, needs: 'singleRun', find: firstOf('.answer', '.page-caption') },
   { letter: 'T', title: strings.timelinePanel, find: firstOf('.timeline-time', '.page-timeline') },
   { letter: 'R', title: strings.rulesPanel, needs: 'rules', tab: 'script', find: firstOf('.page-side [data-rule]') },
-  { letter: 'F', title: strings.toolsPanel, needs: 'singleRun', find: firstOf('.page-tools [tabindex="0"]') },
+  { letter: 'F', title: strings.toolsPanel, needs: 'editable', find: firstOf('.page-tools [tabindex="0"]') },
   tabPanel('C', 'evidence'),
   tabPanel('I', 'node'),
-  tabPanel('U', 'script'),
+  { ...tabPanel('U', 'script'), needs: 'editable' },
 ]
 
 const LOAD_TIMEOUT_MS = 5000

@@ -12,6 +12,7 @@ import { messageCardStrings as strings } from './strings.ts'
 import { useStateTableDefinition } from './useStateTableDefinition.ts'
 import { MESSAGE_HOVER_PAUSE_MS, watchPointedMessage, type HoveredOrSelectedMessage } from './watch-pointed-message.ts'
 import { messageWaitLabels } from '../../view-model/scene/strings.ts'
+import { IfEditable } from '../../ui/components/IfEditable.tsx'
 import './message-card.css'
 
 /** Shows the fields of the message that the user points at, with buttons to hold or drop it. */
@@ -69,12 +70,15 @@ function OpenCard({ messageId, isLow }: HoveredOrSelectedMessage) {
             })}
           </span>
         </p>
-        {toggle && <Button onClick={apply(toggle)}>{strings[status === 'scheduler' ? 'deliver' : toggle]()}</Button>}
-        {(toggle || status === 'onCutLink' || status === 'link') && (
-          <Button variant="outline" onClick={apply('drop')}>
-            {strings.drop()}
-          </Button>
-        )}
+        <IfEditable>
+          {' '}
+          {toggle && <Button onClick={apply(toggle)}>{strings[status === 'scheduler' ? 'deliver' : toggle]()}</Button>}
+          {(toggle || status === 'onCutLink' || status === 'link') && (
+            <Button variant="outline" onClick={apply('drop')}>
+              {strings.drop()}
+            </Button>
+          )}
+        </IfEditable>{' '}
         <Button variant="bare" data-close aria-label={strings.close()}>
           <Icon name="close" size={18} />
         </Button>

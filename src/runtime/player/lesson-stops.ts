@@ -136,6 +136,7 @@ export function findAdjacentLessonStop(
 
 /** Converts a run to the scenario that is stored in links, files, saved work and lectures. */
 export const runToSharedScenario = ({ plan, timeline }: Run): ScenarioWithUserEdits => ({
-  scenario: { ...plan.scenario, stops: getLessonStopsForExport(timeline) },
+  // A recording's digest covers every field, even an empty list.
+  scenario: plan.protocol.tape ? plan.scenario : { ...plan.scenario, stops: getLessonStopsForExport(timeline) },
   hasStaleText: !isUneditedRun(plan),
 })

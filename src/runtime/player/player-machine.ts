@@ -1,7 +1,7 @@
 import { assign, setup } from 'xstate'
 import {
   answerLessonStopQuestion,
-  extendShownRunDuration,
+  continueAfterRunEnd,
   isWaitingAtLessonStop,
   isPlayheadAtEnd,
   isPlayheadAtStepLimit,
@@ -85,7 +85,7 @@ export const playerMachine = setup({
       },
     },
     ended: {
-      on: { play: { target: 'playing', actions: assign(({ context }) => extendShownRunDuration(context)) } },
+      on: { play: { target: 'playing', actions: assign(({ context }) => continueAfterRunEnd(context)) } },
     },
   },
 })

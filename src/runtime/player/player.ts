@@ -38,7 +38,7 @@ import type { SteppingEventFilter } from './stepping.ts'
 import { getPlaybackAdvance } from './caption-cue-pacing.ts'
 import {
   createPlayerSession,
-  extendShownRunDuration,
+  continueAfterRunEnd,
   advancePlayhead,
   stepPlayhead,
   stepToLessonStop,
@@ -344,7 +344,7 @@ export function createPlayer(options: PlayerOptions): Player {
 function previewEvent(session: PlayerSession, status: PlayerStatus, event: PlayerMachineEvent): PlayerSession {
   if (event.type === 'move' || event.type === 'change') return event.change(session)
   if (event.type === 'tick') return advancePlayhead(session, event.us)
-  return event.type === 'play' && status === 'ended' ? extendShownRunDuration(session) : session
+  return event.type === 'play' && status === 'ended' ? continueAfterRunEnd(session) : session
 }
 
 function toPlayerState(session: PlayerSession, status: PlayerStatus, version: number): PlayerState {

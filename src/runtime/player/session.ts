@@ -310,6 +310,10 @@ function askAgain(session: PlayerSession, { index, stop, at }: ShownLessonStop):
   return { ...session, answers, stop: { index, stop, at } }
 }
 
+/** Prepares to play on from the end of the shown run. A recording cannot continue, so it starts again. */
+export const continueAfterRunEnd = (session: PlayerSession): PlayerSession =>
+  getShownRunEntry(session).run.plan.protocol.tape ? seekToTime(session, 0) : extendShownRunDuration(session)
+
 export function extendShownRunDuration(session: PlayerSession): PlayerSession {
   const entry = getShownRunEntry(session)
   return replaceRunListEntry(session, { ...entry, run: entry.run.extend() })

@@ -18,6 +18,7 @@ import { applyScenarioEdits, diffScenarios, type ScenarioEdits } from './scenari
 import { toShareLinkError, ShareLinkError, RELOAD_PAGE_HINT } from './error.ts'
 import { decodeRunLink, encodeRunLink } from './run-link.ts'
 import { applyLessonStopsDiff, diffLessonStops } from './lesson-stop-diff.ts'
+import { RecordingEditError } from '../../core/engine/tape.ts'
 
 /** A fingerprint stored in a link, used on opening to detect whether the run still plays the same. */
 export interface RunFingerprint {
@@ -61,6 +62,8 @@ export const MAX_CONVENIENT_LINK_LENGTH = 1800
 /** Creates a share link for a run. Throws `ShareLinkError` if the run is too large. */
 export function createShareLink(run: RunToShare, protocol: Protocol): string {
   const { origin, isPreset, variant, moment, movedNodes, protocolVersion, checksum, hasStaleText = false } = run
+  if (origin.recording && !isPreset)
+    throw new ShareLinkError('A recording does not fit in a link.', 'Send its file instead.')
   const base = resolveScenario(origin, variant, protocol)
   // Keep the built-in stops, so that the opened run can tell that they were written for a different run.
   const keepsBaseStops = isPreset && hasStaleText && !run.scenario.stops?.length
@@ -86,8 +89,8 @@ export async function openShareLink(text: string, loader: ScenarioLoader): Promi
   const { base, variant, moment, movedNodes, handedIn, protocolVersion, checksum } = document
   const isPreset = 'preset' in base
   const isListed = (preset: string) => loader.ids.some((id) => id.toLowerCase() === preset.toLowerCase())
-  // The ids of sandboxes, such as `raft-5`, are not listed.
-  if (isPreset && !isListed(base.preset) && !(await loader.loadScenario(base.preset).catch(() => undefined))?.sandbox) {
+  // The ids of sandboxes, such as `raft-5`, and of recordings are not listed.
+  if (isPreset && !isListed(base.preset) && !(await loader.loadScenario(base.preset).catch(() => undefined))) {
     throw new ShareLinkError(
       `The link refers to a scenario that this version of Faultline does not have: ${formatValueForError(base.preset)}.`,
       RELOAD_PAGE_HINT,
@@ -100,6 +103,7 @@ export async function openShareLink(text: string, loader: ScenarioLoader): Promi
     const original = resolveScenario(origin, variant, protocol)
     const edits = expandEdits(document, original)
     const { scenario } = createRunPlan(applyScenarioEdits(original, edits), protocol)
+    protocol.tape?.assertRecorded({ scenario })
     // Custom stops were written for the run in the link. An empty list does not count as custom stops.
     const annotated = scenariosProduceSameRun(scenario, original) ? scenario : scenarioWithoutLesson(scenario)
     const annotatedFor = edits.stops?.length ? { ...withoutCaptions(annotated), endMs: original.endMs } : original
@@ -119,6 +123,7 @@ export async function openShareLink(text: string, loader: ScenarioLoader): Promi
       ...(protocolVersion > 1 && { shared: { protocolVersion, checksum } }),
     }
   } catch (error) {
+    if (error instanceof RecordingEditError) throw new ShareLinkError('The link edits a recording.', error.message)
     throw toShareLinkError(error)
   }
 }

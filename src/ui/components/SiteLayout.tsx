@@ -25,7 +25,7 @@ const sections = [
     href: '/algorithms/',
     title: strings.algorithms,
     icon: 'graph',
-    paths: /^\/(algorithms|check|validation|editor)\//,
+    paths: /^\/(algorithms|check|recordings|validation|editor)\//,
   },
   { href: '/challenges/', title: strings.challenges, icon: 'code', paths: /^\/challenges\// },
   { href: '/practice/', title: strings.practice, icon: 'write', paths: /^\/practice\// },

@@ -4,6 +4,7 @@ import { useStableCallback } from '../hooks/useStableCallback.ts'
 import { subscribeToPlayerThrottled } from './throttled-subscribe.ts'
 import type { Player, PlayerState } from '../../runtime/player/player.ts'
 import type { WorkspaceOpener, Workspace } from './workspace.ts'
+import { isRecordingShown } from './read-only-recording.ts'
 
 export const WorkspaceContext = createContext<Workspace | null>(null)
 
@@ -27,6 +28,11 @@ export const usePlayer = (): Player => useWorkspace().player
 export function useSandboxSlug(): string | undefined {
   const player = usePlayer()
   return useSyncExternalStore(player.subscribe, () => player.run().plan.scenario.sandbox)
+}
+
+export function useIsRecording(): boolean {
+  const player = usePlayer()
+  return useSyncExternalStore(player.subscribe, () => isRecordingShown(player))
 }
 
 /** Returns the player's state. Re-renders after a pause, seek or edit, but not as playback time advances. */

@@ -58,6 +58,8 @@ function buildRow(
   plan: RunPlan,
   { down, isOver }: { readonly down: ReadonlySet<string>; readonly isOver: boolean },
 ): OperationTableRow {
+  // A real server may report a failure and apply the request anyway.
+  const noEffect = plan.protocol.tape ? '' : strings.noEffect()
   const semantics = plan.protocol.operations.find(({ op }) => op === record.op.op)?.semantics
   // Whether an operation took effect is irrelevant if it is read-only.
   const isRead = isReadOnlyOp(record.op, plan.protocol)
@@ -77,7 +79,7 @@ function buildRow(
         ...row,
         outcome: 'failed',
         outcomeText: (semantics === 'txn' ? strings.rolledBack : strings.refused)(),
-        detail: row.detail || (semantics === 'txn' || isRead ? '' : strings.noEffect()),
+        detail: row.detail || (semantics === 'txn' || isRead ? '' : noEffect),
       }
     case 'unknown': {
       const { late } = record
@@ -91,7 +93,7 @@ function buildRow(
         ...row,
         outcome: late.outcome === 'ok' ? 'answered' : 'failed',
         outcomeText: formatLateResponse(record, late.at, plan),
-        detail: row.detail || (hadNoEffect ? strings.noEffect() : isGone ? strings.noLongerStored() : ''),
+        detail: row.detail || (hadNoEffect ? noEffect : isGone ? strings.noLongerStored() : ''),
       }
     }
     case 'ok': {
@@ -99,7 +101,7 @@ function buildRow(
       if (semantics === 'txn')
         return { ...acknowledged, outcomeText: strings.committed(), detail: formatTransactionSteps(record.value) }
       if (isNoEffectResponse(record, semantics))
-        return { ...row, outcome: 'failed', outcomeText: strings.refused(), detail: strings.noEffect() }
+        return { ...row, outcome: 'failed', outcomeText: strings.refused(), detail: noEffect }
       // An operation with no replicated write and no return value is shown as a plain OK.
       if (!durability && record.value === undefined) return acknowledged
       if (!durability) return { ...row, outcome: 'answered', outcomeText: formatResponseValue(record.value) }

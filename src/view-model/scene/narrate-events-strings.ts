@@ -1,3 +1,4 @@
+import type { RunPlan } from '../../core/engine/run-plan.ts'
 import { defineStrings } from '../../lib/i18n.ts'
 
 /** UI strings that narrate a run, one sentence per trace event. */
@@ -84,3 +85,17 @@ export const strings = defineStrings('narrate', {
   unknown: '{client} does not know whether {request} took effect.',
   noResponse: '{client} gets no response to {request}.',
 })
+
+/** A recording shows only what a process wrote, so its sentences claim nothing about the process's state. */
+const recordingStrings = {
+  ...strings,
+  ...defineStrings('narrateRecording', {
+    restarts: '{node} restarts as a new process.',
+    resumes: '{node} resumes.',
+    rolledBack: '{client} gets an error for a transaction.',
+    rejected: '{client}’s request {request} is rejected.',
+    failed: '{client}’s request {request} fails.',
+  }),
+}
+
+export const getEventNarrationStrings = ({ protocol }: RunPlan) => (protocol.tape ? recordingStrings : strings)

@@ -30,7 +30,7 @@ import {
   getDownOrPausedAtEvent,
 } from './fault-intervals.ts'
 import { narrateIntervention, narrateFaultOnInactiveNode } from './intervention-sentences.ts'
-import { strings } from './narrate-events-strings.ts'
+import { getEventNarrationStrings, strings } from './narrate-events-strings.ts'
 import { describeIntervention, isCrashWhileSending } from './intervention-labels.ts'
 import { formatDuration } from './format-duration.ts'
 import { strings as sceneStrings } from './strings.ts'
@@ -148,7 +148,7 @@ export function narrateEvent(event: TraceEvent, context: NarrationContext): stri
   const name = (id: string) => getNodeName(plan, id)
   switch (event.kind) {
     case 'start':
-      return strings[event.again ? 'restarts' : 'starts']({ node: name(event.node) })
+      return getEventNarrationStrings(plan)[event.again ? 'restarts' : 'starts']({ node: name(event.node) })
     case 'send':
     case 'deliver':
     case 'gone': {
@@ -257,7 +257,7 @@ function narrateScriptEvent(
     case 'pause':
       return strings.isPaused({ node })
     case 'resume':
-      return strings.resumes({ node })
+      return getEventNarrationStrings(plan).resumes({ node })
     case 'partition': {
       const groups = intervention.sides
         .map((members, i) => {
@@ -335,14 +335,16 @@ function narrateResponse(event: TraceEventOf<'return'>, plan: RunPlan, trace: re
       const value = formatResponseValue(event.value)
       if (semantics === 'txn') return strings.committed({ client, steps: formatTransactionSteps(event.value) })
       if (semantics === 'read') return strings.reads({ client, key: call?.op.key ?? '', value })
-      if (isNoEffectResponse(event, semantics)) return strings.rejected({ client, request })
+      if (isNoEffectResponse(event, semantics)) return getEventNarrationStrings(plan).rejected({ client, request })
       if (semantics === undefined && event.value !== undefined)
         return strings.response({ client, request, value: withNodeDisplayNames(value, plan) })
       return strings.done({ client, request })
     }
     case 'failed':
-      if (semantics === 'txn') return strings.rolledBack({ client })
-      return semantics === 'read' ? strings.readFailed({ client, request }) : strings.failed({ client, request })
+      if (semantics === 'txn') return getEventNarrationStrings(plan).rolledBack({ client })
+      return semantics === 'read'
+        ? strings.readFailed({ client, request })
+        : getEventNarrationStrings(plan).failed({ client, request })
     case 'unknown':
       return strings[call && isReadOnlyOp(call.op, plan.protocol) ? 'noResponse' : 'unknown']({ client, request })
   }

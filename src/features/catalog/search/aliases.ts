@@ -10,6 +10,7 @@ export const pageSearchAliases: Readonly<Record<string, string>> = {
   '/practice/worksheet/#schedule': 'conflict-serializable, view-serializable, precedence graph, two-phase locking, 2PL',
   '/practice/worksheet/#raft': 'election restriction',
   '/practice/worksheet/#quorum': 'quorum intersection',
+  '/recordings/': 'Maelstrom, Gossip Glomers, etcd',
   '/algorithms/raft/': 'Raft consensus, AppendEntries, RequestVote, election restriction',
   '/algorithms/paxos/': 'consensus, Synod, basic Paxos, single-decree Paxos',
   '/algorithms/pbft/': 'practical BFT, Castro and Liskov, water marks',

@@ -100,6 +100,11 @@ test.each([
   expect(found).not.toContain(excluded)
 })
 
+test('“etcd” finds the three recordings, and “Maelstrom” the page that explains how to record a program', () => {
+  expect(searchScenarios('etcd').ids.slice(0, 3)).toEqual(Array(3).fill(expect.stringContaining('/scenarios/etcd-')))
+  expect(searchSite('Maelstrom').hits[0]?.path).toBe('/recordings/')
+})
+
 test('searching for a title finds only that scenario', () => {
   expect(searchScenarios('figure 8').ids).toEqual(['F3'])
 })
@@ -134,7 +139,6 @@ test.each([
   ['circuit breaker', 'E4'],
   ['retry storm', 'B2'],
   ['kafka', 'K8'],
-  ['etcd', 'F1'],
   ['saga', 'I6'],
   ['outbox', 'B2'],
   // A typo, and a query of which only one word matches.

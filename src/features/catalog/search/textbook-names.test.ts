@@ -141,7 +141,6 @@ test.each(
     'Merkle tree synchronization': 'Merkle trees',
     Kademlia: 'Kademlia, kademila',
     ZooKeeper: 'ZooKeeper',
-    etcd: 'etcd',
   }),
 )('“%s” reports that %s is not included', (query, name) => {
   expect(searchSite(query).absence?.split(' is not')[0]).toBe(name)

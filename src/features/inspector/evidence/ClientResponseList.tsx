@@ -86,7 +86,7 @@ function Row({ group, showsClient }: { group: SameOutcomeRequestGroup; showsClie
           </span>
         </span>
         <span className="max-w-[55%] shrink-0">
-          <span className={`block font-bold ${tone}`}>
+          <span className={`font-bold ${isSelected ? 'block' : 'line-clamp-3'} ${tone}`}>
             {risk === undefined && <span aria-hidden="true">{outcomeSymbols[outcome]}</span>}
             {outcomeText}
           </span>

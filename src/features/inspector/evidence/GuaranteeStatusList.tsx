@@ -17,6 +17,7 @@ import { formatHistoryOp, formatRequest } from '../../../view-model/scene/format
 import { Button } from '../../../ui/components/Button.tsx'
 import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { IfEditable } from '../../../ui/components/IfEditable.tsx'
 
 export function GuaranteeStatusList() {
   const { primary, rest, hasStarted, showsStatus, hasEnded } = usePlayerSelector(getGroupedGuaranteeStatuses)
@@ -26,7 +27,11 @@ export function GuaranteeStatusList() {
       title={showsStatus || primary.length === 0 ? strings.guarantees() : strings.atStake({ count: primary.length })}
     >
       <GuaranteeList guarantees={primary} showsStatus={showsStatus} isOver={hasEnded} />
-      {!hasStarted && <p className="border-t border-line pt-4 text-muted">{strings.startHint()}</p>}
+      {!hasStarted && (
+        <IfEditable>
+          <p className="border-t border-line pt-4 text-muted">{strings.startHint()}</p>
+        </IfEditable>
+      )}
       {showsStatus && rest.length > 0 && (
         <Collapsible id="promises" title={strings.moreGuarantees({ count: rest.length })}>
           <GuaranteeList guarantees={rest} showsStatus isOver={hasEnded} />

@@ -11,6 +11,7 @@ import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { strings } from './strings.ts'
 import { messageWaitLabels } from '../../../view-model/scene/strings.ts'
+import { IfEditable } from '../../../ui/components/IfEditable.tsx'
 
 const MAX_MESSAGES = 40
 
@@ -53,22 +54,25 @@ function MessageRow({ messageId, status, label }: MessageModel) {
       <span className="min-w-0 flex-1">
         {route} <span className="text-muted">{status}</span>
       </span>
-      <Button
-        aria-label={strings.dropMessage({ message })}
-        onClick={() => applyUserInterventions(player, buildDropIntervention(messageId))}
-      >
-        {strings.drop()}
-      </Button>
-      <Button
-        aria-label={strings.moreFor({ message })}
-        aria-haspopup="menu"
-        onClick={(event) => {
-          const { left, bottom } = event.currentTarget.getBoundingClientRect()
-          openMenu({ kind: 'message', messageId }, { x: left, y: bottom })
-        }}
-      >
-        <Icon name="more" />
-      </Button>
+      <IfEditable>
+        {' '}
+        <Button
+          aria-label={strings.dropMessage({ message })}
+          onClick={() => applyUserInterventions(player, buildDropIntervention(messageId))}
+        >
+          {strings.drop()}
+        </Button>
+        <Button
+          aria-label={strings.moreFor({ message })}
+          aria-haspopup="menu"
+          onClick={(event) => {
+            const { left, bottom } = event.currentTarget.getBoundingClientRect()
+            openMenu({ kind: 'message', messageId }, { x: left, y: bottom })
+          }}
+        >
+          <Icon name="more" />
+        </Button>
+      </IfEditable>
     </li>
   )
 }

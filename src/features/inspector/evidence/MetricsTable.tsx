@@ -7,6 +7,7 @@ import { useFixCost } from '../../runs/compare/fix-cost.ts'
 import { getRunWithFixApplied, findBrokenAndFixedRuns } from '../../../ui/state/runs-with-fix-applied.ts'
 import { getMetricLabel, formatNumber } from '../../../view-model/narration/format-metrics.ts'
 import { strings } from './strings.ts'
+import { IfEditable } from '../../../ui/components/IfEditable.tsx'
 
 export function MetricsTable() {
   const openDrawer = useUiStore((ui) => ui.openDrawer)
@@ -28,9 +29,12 @@ export function MetricsTable() {
         </tbody>
       </table>
       <FixCostLine />
-      <Button variant="outline" className="mt-3 text-14" onClick={() => openDrawer('many')}>
-        {strings.openBatch()}
-      </Button>
+      <IfEditable>
+        {' '}
+        <Button variant="outline" className="mt-3 text-14" onClick={() => openDrawer('many')}>
+          {strings.openBatch()}
+        </Button>
+      </IfEditable>
     </>
   )
 }

@@ -82,6 +82,8 @@ function selectKeyCues(plan: RunPlan) {
   const questionCue = typeof askedAt === 'number' ? cues.findLast(({ at }) => at <= msToMicros(askedAt)) : undefined
   const weight = (cue: (typeof cues)[number]): number =>
     cue.isBroken ? 3 : scriptTimes.has(cue.at) ? 2 : cue === questionCue ? 1 : 0
-  const selected = new Set(cues.toSorted((a, b) => weight(b) - weight(a)).slice(0, MAX_CUES))
+  // A recording starts with the cluster's boot, which matters least.
+  const candidates = plan.protocol.tape ? cues.toReversed() : cues
+  const selected = new Set(candidates.toSorted((a, b) => weight(b) - weight(a)).slice(0, MAX_CUES))
   return cues.filter((cue) => selected.has(cue))
 }

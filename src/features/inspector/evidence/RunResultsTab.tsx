@@ -10,6 +10,7 @@ import { ClientResponseList } from './ClientResponseList.tsx'
 import { RunEndSummaryView } from './RunEndSummaryView.tsx'
 import { WritesByReplicaSection } from './WritesByReplicaSection.tsx'
 import { strings } from './strings.ts'
+import { MatchingRecordingLinks } from '../../recording/RecordingLinks.tsx'
 
 const InFlightMessageList = lazyComponent(() => import('./InFlightMessageList.tsx'), 'InFlightMessageList')
 const MetricsTable = lazyComponent(() => import('./MetricsTable.tsx'), 'MetricsTable')
@@ -25,6 +26,7 @@ export function RunResultsTab() {
       <ClientResponseList />
       <WritesByReplicaSection />
       <GuaranteeStatusList />
+      <MatchingRecordingLinks />
       <Collapsible id="flights" title={strings.inFlight()}>
         <InFlightMessageList />
       </Collapsible>

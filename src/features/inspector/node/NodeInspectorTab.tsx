@@ -5,7 +5,7 @@ import { Button } from '../../../ui/components/Button.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { TitledSection } from '../../../ui/components/TitledSection.tsx'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
-import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
+import { useIsRecording, usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { Collapsible } from '../../../ui/components/Collapsible.tsx'
 import { getNodeBeliefs } from './beliefs.ts'
 import {
@@ -19,8 +19,15 @@ import { strings } from './strings.ts'
 import { buildNodeModels } from '../../../view-model/scene/node-model.ts'
 import { planHasClients } from '../../../core/engine/applicable-settings.ts'
 import type { InterventionMenuAction } from '../../../ui/stage/input/actions/menu-action.ts'
+import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
+
+const RecordedNodeLog = lazyComponent<'RecordedNodeLog', { node: string }>(
+  () => import('../../recording/RecordedNodeLog.tsx'),
+  'RecordedNodeLog',
+)
 
 export function NodeInspectorTab() {
+  const isRecording = useIsRecording()
   const player = usePlayer()
   const select = useUiStore((ui) => ui.select)
   const selected = useUiStore(({ selection }) => (selection?.kind === 'node' ? selection.id : undefined))
@@ -43,26 +50,38 @@ export function NodeInspectorTab() {
           </Button>
         ))}
       </fieldset>
-      {summary ? <SelectedNode summary={summary} /> : <p className="mb-6 text-muted">{strings.choose()}</p>}
+      {summary ? (
+        <>
+          <NodeHeading summary={summary} hasClock={!isRecording} />
+          {isRecording ? <RecordedNodeLog node={summary.id} /> : <SimulatedNode summary={summary} />}
+        </>
+      ) : (
+        <p className="mb-6 text-muted">{isRecording ? strings.chooseRecorded() : strings.choose()}</p>
+      )}
       <Collapsible id="everyNode" title={strings.everyNode()}>
-        <NodeList />
+        <NodeList hasDetails={!isRecording} />
       </Collapsible>
     </>
   )
 }
 
-function SelectedNode({ summary }: { summary: InspectorNodeSummary }) {
-  const { id, name, label, up, clock, faults, rows, isProgram } = summary
-  const beliefs = usePlayerSelector((player) => getNodeBeliefs(player, id))
+function NodeHeading({ summary, hasClock }: { summary: InspectorNodeSummary; hasClock: boolean }) {
+  const { name, label, up, clock, faults } = summary
   const state = up === 'down' ? strings.down() : up === 'paused' ? strings.paused({ state: label }) : label
   return (
+    <div className="mb-2">
+      <h2 className="text-20 font-bold">
+        {name} <span className="text-16 text-muted">{state}</span>
+      </h2>
+      <p className="text-14 text-muted">{[...(hasClock ? [strings.clock({ clock })] : []), ...faults].join(' · ')}</p>
+    </div>
+  )
+}
+
+function SimulatedNode({ summary: { id, name, rows, isProgram } }: { summary: InspectorNodeSummary }) {
+  const beliefs = usePlayerSelector((player) => getNodeBeliefs(player, id))
+  return (
     <>
-      <div className="mb-2">
-        <h2 className="text-20 font-bold">
-          {name} <span className="text-16 text-muted">{state}</span>
-        </h2>
-        <p className="text-14 text-muted">{[strings.clock({ clock }), ...faults].join(' · ')}</p>
-      </div>
       <div className="mb-3 grid gap-2 text-14 empty:hidden">
         <ActionButtons node={id} isShown={({ isNodeOperation }) => isNodeOperation === true} />
       </div>
@@ -157,7 +176,7 @@ function FaultButtons({ node, name }: { node: string; name: string }) {
 const emptyMap = new Map<string, never>()
 
 /** Describes every node in text, including clients, as an alternative to the drawing of the cluster. */
-function NodeList() {
+function NodeList({ hasDetails }: { hasDetails: boolean }) {
   const nodes = usePlayerSelector((player) => {
     const { plan } = player.run()
     const models = buildNodeModels(player.world(), plan.protocol, (id) => getNodeName(plan, id), emptyMap)
@@ -172,7 +191,7 @@ function NodeList() {
         <li key={id} className="border-t border-line py-2">
           <p className="font-semibold">{title}</p>
           <p>{timers.join(' · ')}</p>
-          <p className="text-muted">{details.join(' · ')}</p>
+          {hasDetails && <p className="text-muted">{details.join(' · ')}</p>}
         </li>
       ))}
     </ul>

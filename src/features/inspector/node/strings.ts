@@ -2,6 +2,7 @@ import { defineStrings } from '../../../lib/i18n.ts'
 
 export const strings = defineStrings('node', {
   nodes: 'Select a node',
+  chooseRecorded: 'Select a node to see its log and its messages.',
   choose: 'Select a node here or in the graph.',
   roleAndEpoch: '{role} · {epoch}',
   term: 'term {term}',

@@ -11,6 +11,8 @@ import { adaptGesturesForFirstVisit } from './first-visit-gestures.ts'
 import { attachStageKeyboardInput } from './keyboard.ts'
 import { highlightFaultToolTargets } from '../tools/target-markers.ts'
 import { attachStagePointerInput } from './pointer.ts'
+import { isRecordingShown, showRecordingReadOnlyToast } from '../../state/read-only-recording.ts'
+import { type StageClickTarget } from '../../state/stage-target-and-tool-types.ts'
 
 const isIntroShown = ({ onboardingStep }: ReturnType<typeof useUiStore.getState>) => onboardingStep === 'stage'
 
@@ -27,7 +29,10 @@ export function attachStageInput(svg: SVGSVGElement, renderer: StageRenderer, pl
     ]
   }
   let detachers = attachHandlers()
+  const markRecording = () => void svg.toggleAttribute('data-recording', isRecordingShown(player))
+  markRecording()
   const cleanups = [
+    player.subscribe(markRecording),
     highlightFaultToolTargets(svg, renderer, player),
     useUiStore.subscribe((ui, before) => {
       if (isIntroShown(ui) === isIntroShown(before)) return
@@ -55,12 +60,20 @@ function createAppGestures(player: Player): StageGestureHandlers {
   const faultGestures = createFaultGestures(player, (...interventions) =>
     applyUserInterventions(player, ...interventions),
   )
+  const isReadOnly = () => isRecordingShown(player)
+  const select = (target: StageClickTarget | null) =>
+    target?.kind === 'node' ? openNodeInInspector(target.id) : useUiStore.getState().select(target)
   return {
     ...faultGestures,
-    openMenu: (target, pointer) => useUiStore.getState().openMenu(target, pointer),
-    select: (target) =>
-      target?.kind === 'node' ? openNodeInInspector(target.id) : useUiStore.getState().select(target),
-    selectsMessages: () => isEndlessRun(player.run().plan),
+    isReadOnly,
+    select,
+    openMenu(target, pointer) {
+      if (!isReadOnly()) return useUiStore.getState().openMenu(target, pointer)
+      // Every entry of a menu changes the run, so a recording shows the target's details instead.
+      return target.kind === 'node' || target.kind === 'message' ? select({ ...target }) : showRecordingReadOnlyToast()
+    },
+    canKill: (target) => !isReadOnly() && faultGestures.canKill(target),
+    selectsMessages: () => isReadOnly() || isEndlessRun(player.run().plan),
     applyTool: (target, pointer) => applyActiveFaultTool(player, target, pointer),
     isIntro: () => false,
     getActiveTool: () => useUiStore.getState().tool,

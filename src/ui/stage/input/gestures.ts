@@ -9,6 +9,8 @@ import type { Point } from '../../../view-model/scene/layout/geometry.ts'
 
 /** The actions that stage input can trigger, whether by mouse, touch or keyboard. */
 export interface StageGestureHandlers {
+  /** Whether the run rejects faults, so that a dragged message must stay on its link. */
+  isReadOnly?(): boolean
   /** Opens the target's context menu at `pointer`, in viewport pixels. */
   openMenu(target: StageClickTarget, pointer: Point): void
   select(target: StageClickTarget | null): void

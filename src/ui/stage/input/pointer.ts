@@ -90,7 +90,7 @@ export function attachStagePointerInput(
     press.isDrag = true
     clearTimeout(longPressTimer)
     pressEffect.end()
-    if (press.target?.kind === 'message' && !canCut)
+    if (press.target?.kind === 'message' && !canCut && !handlers.isReadOnly?.())
       renderer.dragMessage(press.target.messageId, { x: event.clientX - press.from.x, y: event.clientY - press.from.y })
     if (!canCut) return
     if (!press.stroke) {
@@ -120,7 +120,8 @@ export function attachStagePointerInput(
       handlers.openMenu(target, pointer)
     else if (!isClick) {
       if (target.kind !== 'message') return
-      renderer.flingMessage(target.messageId, { x: pointer.x - from.x, y: pointer.y - from.y }, velocity)
+      if (!handlers.isReadOnly?.())
+        renderer.flingMessage(target.messageId, { x: pointer.x - from.x, y: pointer.y - from.y }, velocity)
       handlers.toggleFault(target)
     } else if (target.kind === 'node') handlers.select(target)
     else if (target.kind === 'message' && handlers.deliverByHand(target.messageId)) return

@@ -1,0 +1,37 @@
+import { readFileSync } from 'node:fs'
+import { expect, test } from '@playwright/test'
+import { dropFile, heading, laptop, notice, openApp, openDrawer, press, toast } from './pages/app-shell.ts'
+import { findAxeViolations } from './pages/layout-checks.ts'
+
+test.use(laptop)
+
+const file = readFileSync(new URL('../src/content/recordings/etcd-serializable-reads.json', import.meta.url), 'utf8')
+
+test('a recording opens from a Raft scenario and from a file, shows its logs, and cannot be edited', async ({
+  page,
+}) => {
+  await openApp(page, 'scenarios/raft-leader-election/')
+  await page.getByRole('link', { name: 'etcd: the leader is killed' }).click()
+  await expect(page.getByText(/^Recording of etcd \d/)).toBeVisible()
+  await expect(page).toHaveURL(/scenarios\/etcd-leader-crash\/$/)
+
+  await dropFile(page, 'cut.json', file.slice(0, file.length / 2))
+  await expect(notice(page)).toContainText('“cut.json” is not valid JSON')
+  await dropFile(page, 'run.json', file)
+  await expect(heading(page)).toContainText('serializable reads')
+  await press(page, 'End')
+  await expect(page.locator('.page-caption')).toContainText('Linearizability · violated')
+  await page.locator('.stage .node[aria-label*="S1"]').click({ button: 'right' })
+  await expect(page.getByText('S1 stepped down to follower since quorum is not active')).toBeAttached()
+  await expect(page.getByRole('menu')).toHaveCount(0)
+  expect(await findAxeViolations(page, '.page-side')).toEqual([])
+
+  await expect(page.getByRole('toolbar', { name: 'Fault tools' })).toHaveCount(0)
+  await heading(page).click()
+  await press(page, 'k')
+  await expect(toast(page)).toContainText('A recording cannot be changed')
+  await expect(await openDrawer(page, 'Share')).toContainText('Send its file instead')
+
+  await page.reload()
+  await expect(heading(page)).toContainText('serializable reads')
+})

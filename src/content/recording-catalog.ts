@@ -1,0 +1,29 @@
+/** A built-in recording of a real system. Its file in `recordings` is written by `npm run record-etcd`. */
+export interface RecordingCatalogEntry {
+  readonly id: 'etcd-leader-crash' | 'etcd-linearizable-reads' | 'etcd-serializable-reads'
+  readonly title: string
+  readonly question: string
+  /** The ids of the simulated scenarios that link to the recording. The recording links back to the first. */
+  readonly scenarios: readonly [string, ...string[]]
+}
+
+export const recordingCatalog: readonly RecordingCatalogEntry[] = [
+  {
+    id: 'etcd-leader-crash',
+    title: 'etcd: the leader is killed',
+    question: 'The leader of a real etcd cluster is killed just after a write. Does the write survive?',
+    scenarios: ['F1', 'F12'],
+  },
+  {
+    id: 'etcd-linearizable-reads',
+    title: 'etcd: linearizable reads in a partition',
+    question: 'A partition separates Ana and the leader from the majority. What does Ana’s read return?',
+    scenarios: ['F2', 'F5'],
+  },
+  {
+    id: 'etcd-serializable-reads',
+    title: 'etcd: serializable reads in a partition',
+    question: 'A partition separates Ana and the leader from the majority. What does a serializable read return?',
+    scenarios: ['F2'],
+  },
+]

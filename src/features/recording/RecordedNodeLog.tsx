@@ -1,0 +1,59 @@
+import { useState } from 'react'
+import { TitledSection } from '../../ui/components/TitledSection.tsx'
+import { usePlayer, usePlayerSelector } from '../../ui/state/usePlayer.ts'
+import { formatTime } from '../../view-model/scene/format-names-and-times.ts'
+import { getNodeLogRows, MAX_NODE_LOG_ROWS, type NodeLogRow } from './node-log-rows.ts'
+import { strings } from './strings.ts'
+
+const rowClassNames: Readonly<Record<NodeLogRow['kind'], string>> = {
+  stderr: 'font-mono whitespace-pre-wrap',
+  message: 'font-semibold',
+  heartbeats: 'text-muted',
+  restart: 'italic',
+}
+
+/** Shows what a recorded node wrote to stderr, between the messages that it sent and received, up to the playhead. */
+export function RecordedNodeLog({ node }: { node: string }) {
+  const player = usePlayer()
+  const { plan, timeline } = player.run()
+  const isProcess = plan.nodes.some(({ id, role }) => id === node && role === 'server')
+  const [wantsMessages, setWantsMessages] = useState(true)
+  const rows = usePlayerSelector(() => {
+    const { moment, at } = player.getState()
+    return getNodeLogRows(timeline, { ...moment, at }, node, wantsMessages || !isProcess)
+  })
+  return (
+    <TitledSection title={isProcess ? strings.log() : strings.messages()}>
+      {isProcess && (
+        <label className="-mt-2 flex min-h-11 items-center gap-2 text-14">
+          <input
+            type="checkbox"
+            className="size-5 accent-ink"
+            checked={wantsMessages}
+            onChange={({ target }) => setWantsMessages(target.checked)}
+          />
+          {strings.showMessages()}
+        </label>
+      )}
+      {/* The reversed column keeps the newest line in view until the user scrolls up. */}
+      <div
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling area must be reachable by keyboard
+        tabIndex={0}
+        className="flex max-h-[max(9rem,100dvh-33rem)] flex-col-reverse overflow-y-auto rounded-card border border-line bg-bg text-13"
+      >
+        <ol dir="ltr">
+          {rows.length === 0 && <li className="p-2 text-muted">{strings.noLines()}</li>}
+          {rows.length === MAX_NODE_LOG_ROWS && <li className="p-2 text-muted">{strings.earlierLines()}</li>}
+          {rows.map(({ key, at, kind, text, detail }) => (
+            <li key={key} className={`flex gap-2 px-2 py-0.5 ${kind === 'stderr' ? 'bg-panel' : ''}`}>
+              <time className="min-w-[4.2em] shrink-0 text-muted tabular-nums">{formatTime(at, plan)}</time>
+              <span className="min-w-0 wrap-anywhere">
+                <span className={rowClassNames[kind]}>{text}</span> <span className="text-muted">{detail}</span>
+              </span>
+            </li>
+          ))}
+        </ol>
+      </div>
+    </TitledSection>
+  )
+}

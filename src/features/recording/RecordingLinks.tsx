@@ -1,0 +1,37 @@
+import { Link } from 'wouter'
+import { recordingCatalog, type RecordingCatalogEntry } from '../../content/recording-catalog.ts'
+import { getScenarioPath } from '../../content/scenario-registry.ts'
+import { translate } from '../../lib/i18n.ts'
+import { TitledSection } from '../../ui/components/TitledSection.tsx'
+import { useWorkspace } from '../../ui/state/usePlayer.ts'
+import { strings } from './strings.ts'
+
+/** Returns the built-in recordings that show the subject of the open scenario or sandbox in a real system. */
+export function useMatchingRecordings(): readonly RecordingCatalogEntry[] {
+  const { origin, isPreset } = useWorkspace()
+  if (origin.sandbox === 'raft') return recordingCatalog
+  return recordingCatalog.filter(({ scenarios }) => isPreset && scenarios.includes(origin.id))
+}
+
+export function MatchingRecordingLinks() {
+  const recordings = useMatchingRecordings()
+  return (
+    recordings.length > 0 && (
+      <TitledSection title={strings.sameInEtcd()}>
+        <RecordingLinks recordings={recordings} />
+      </TitledSection>
+    )
+  )
+}
+
+export const RecordingLinks = ({ recordings }: { recordings: readonly RecordingCatalogEntry[] }) => (
+  <ul>
+    {recordings.map(({ id, title }) => (
+      <li key={id}>
+        <Link href={getScenarioPath(id)} className="site-link">
+          {translate(title)}
+        </Link>
+      </li>
+    ))}
+  </ul>
+)

@@ -1,0 +1,19 @@
+import { RecordingEditError } from '../../core/engine/tape.ts'
+import { translate } from '../../lib/i18n.ts'
+import type { Player } from '../../runtime/player/player.ts'
+import { useUiStore, type DrawerId } from './ui-store.ts'
+
+/** The engine rejects every change to a recording. These helpers keep the page from offering one. */
+
+export const isRecordingShown = (player: Player): boolean => player.run().plan.protocol.tape !== undefined
+
+export const getRecordingReadOnlyReason = (): string => translate(new RecordingEditError().message)
+
+export const showRecordingReadOnlyToast = (): void =>
+  useUiStore.getState().showToast({ text: getRecordingReadOnlyReason() })
+
+const editingDrawers: ReadonlySet<DrawerId> = new Set(['faults', 'many', 'runs', 'compare', 'stops'])
+
+/** Returns false if the drawer changes the shown run or derives others from it, and that run is a recording. */
+export const canOpenDrawer = (player: Player, drawer: DrawerId): boolean =>
+  !editingDrawers.has(drawer) || !isRecordingShown(player)
