@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
+import { deflateRawSync } from 'node:zlib'
 import { toNodeSpecs } from '../../core/engine/display-names.ts'
 import type { Intervention } from '../../core/engine/interventions.ts'
 import { microsToMs, msToMicros, type Micros, type NodeId } from '../../core/engine/protocol.ts'
@@ -58,6 +59,7 @@ export interface RecordedRun {
 
 /** The most time that passes in one tick. If the runner is held up for longer, clients must not time out. */
 const MAX_TICK_US = 50_000
+const BUSY_TICK_EVENTS = 40
 
 /** The services are in the middle of the stage. */
 const SERVICE_POSITIONS = [0.44, 0.56, 0.32, 0.68].map((y) => [0.5, y] as const)
@@ -123,10 +125,12 @@ class Recorder {
       const { at, plan } = this.simulation
       const elapsed = msToMicros(performance.now() - lastTickMs)
       lastTickMs += microsToMs(elapsed)
+      const eventsBefore = this.handledEvents
       this.advanceTo(Math.min(at + Math.max(1, Math.min(elapsed, MAX_TICK_US)), plan.endsAt))
       if (this.simulation.at === plan.endsAt || this.endWorkload()) return this.failIfNeverReady()
       this.recordLines()
-      await this.waitForEvent()
+      // A busy run handles its messages in larger batches, which need fewer system calls.
+      await (this.handledEvents - eventsBefore > BUSY_TICK_EVENTS ? sleep(3) : this.waitForEvent())
     }
   }
 
@@ -145,7 +149,14 @@ class Recorder {
       endMs,
       workload: (planned.workload ?? []).filter(isPast),
       script: planned.script.filter(isPast),
-      recording: { source, workload, tape: encodeTape(this.tape.lines.filter(({ at }) => at <= end)) },
+      recording: {
+        source,
+        workload,
+        tape: encodeTape(
+          this.tape.lines.filter(({ at }) => at <= end),
+          deflateRawSync,
+        ),
+      },
     })
     const plan = createRunPlan(scenario, protocol, undefined, unlimitedRunBudget)
     const { trace, failure } = this
@@ -167,7 +178,7 @@ class Recorder {
     const waitMs = microsToMs(Math.min(nextAt - at, MAX_TICK_US / 2))
     return new Promise((resolve) => {
       const timer = setTimeout(resolve, Math.ceil(waitMs))
-      // Lines wait for the timer if it is about to fire, so that a busy run handles them in batches.
+      // Lines wait for the timer if it is about to fire.
       this.wake = () => {
         this.wake = () => {}
         if (waitMs <= 1) return

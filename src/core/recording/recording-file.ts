@@ -37,12 +37,16 @@ const PIECE_BYTES = (untrustedInputLimits.paragraphChars / 4) * 3
 /** Every runtime has these globals, but the types of `src/core` omit them. */
 const base64 = globalThis as unknown as Record<'atob' | 'btoa', (text: string) => string>
 
-export function encodeTape(lines: readonly RecordedLine[]): string[] {
+/** Pass a native `deflate` where there is one, because it is several times faster. */
+export function encodeTape(
+  lines: readonly RecordedLine[],
+  deflate: (bytes: Uint8Array) => Uint8Array = deflateSync,
+): string[] {
   const rows = lines.map(
     ({ at, node, stream, text }, i) =>
       `${at - (lines[i - 1]?.at ?? 0)} ${node} ${stream === 'stdout' ? 1 : 2} ${text}\n`,
   )
-  const bytes = deflateSync(strToU8(rows.join('')))
+  const bytes = deflate(strToU8(rows.join('')))
   return Array.from({ length: Math.ceil(bytes.length / PIECE_BYTES) }, (_, i) =>
     base64.btoa(strFromU8(bytes.subarray(i * PIECE_BYTES, (i + 1) * PIECE_BYTES), true)),
   )
