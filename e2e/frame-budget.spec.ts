@@ -90,7 +90,8 @@ const sampleFrames = (page: Page, seconds: number) =>
     })
     const elapsedSeconds = (performance.now() - startedAt) / 1000
     observer.disconnect()
-    packets = document.querySelectorAll('.stage .packet[visibility="inherit"]').length
+    const dots = document.querySelector('.stage .dot-targets')?.getAttribute('d')?.match(/M/g) ?? []
+    packets = document.querySelectorAll('.stage .packet[visibility="inherit"]').length + dots.length
     return { fps: frames / elapsedSeconds, churn: changes / frames, packets }
   }, seconds)
 

@@ -35,6 +35,7 @@ const sections: readonly Section[] = [
   ['Busy Raft at 128 nodes, within the limits of the page', benchScript('large-run')],
   ['Time until the first gesture takes effect on a slow connection', benchScript('first-gesture')],
   ['Running, recording and checking five real processes', benchRunnerThroughput],
+  ['CPU time of a frame of busy Raft, 128 nodes vs. 5 servers', benchScript('frames')],
 ]
 
 async function runSection([heading, benchmark]: Section): Promise<readonly BenchResult[]> {

@@ -1,4 +1,5 @@
 import { groupBy } from '../../lib/lists.ts'
+import { memoizeWeak } from '../../lib/memoize.ts'
 import { interventionAwaitsMessage } from './apply-intervention.ts'
 import { readMonotonicClock, readWallClock } from './node-clock.ts'
 import { msToMicros, type Micros } from './protocol.ts'
@@ -89,9 +90,12 @@ function buildNodeView(node: NodeRuntime, slowed: readonly ScheduledEvent[], at:
   }
 }
 
+/** Returns the same object in every snapshot, so that views can cache by it. */
+const getStableMessageId = memoizeWeak((envelope: MessageEnvelope, sim: SimulationState) => getMessageId(sim, envelope))
+
 function getInFlightMessages(sim: SimulationState): readonly InFlightMessage[] {
   const describe = (envelope: MessageEnvelope, arrivesAt: Micros): InFlightMessage => ({
-    messageId: getMessageId(sim, envelope),
+    messageId: getStableMessageId(envelope, sim),
     message: envelope.message,
     arrivesAt,
     sendId: envelope.sendId,

@@ -1,17 +1,13 @@
-import { memo, useId, useRef, useState, type UIEvent } from 'react'
+import { memo, useId, useRef } from 'react'
 import type { StateTableCell } from '../../core/engine/state-table-types.ts'
 import { withNbspAroundOperators } from '../../ui/browser/non-breaking-spaces.ts'
+import { useRowBatches } from '../../ui/hooks/useRowBatches.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { usePlayerState } from '../../ui/state/usePlayer.ts'
 import { withNewestSeriesColumns, type StateTableModel, type StateTableRowModel } from './state-table-model.ts'
 import { strings } from './strings.ts'
 import { useChangedCellHighlights, useHighlightOnChange } from './useChangedCellHighlights.ts'
 import { useScrollToNewestColumns } from './useScrollToNewestColumns.ts'
-
-/** With more rows than this, a table scrolls. */
-const MAX_ROWS_OF_SHORT_TABLE = 20
-/** A long table renders this many rows, and as many again each time that the user scrolls near its end. */
-const ROW_BATCH = 12
 
 const MAX_VALUE_CHARS = 24
 
@@ -23,17 +19,12 @@ export function StateTableView({ table, selected }: { table: StateTableModel; se
   // During playback, leave out the columns that are scrolled out of view.
   const seriesLimit = usePlayerState().status === 'playing' ? neededColumns : Infinity
   const { title, columns, rows, legend, footnote } = withNewestSeriesColumns(table, seriesLimit)
-  const isLong = rows.length > MAX_ROWS_OF_SHORT_TABLE
+  const { isLong, rowLimit, onScroll } = useRowBatches(rows.length)
   // Spread the columns out if there is room. A series needs all of it, and so does a single column of sentences.
   const hasSentence =
     columns.length === 1 && rows.some(({ cells }) => cells.some((cell) => (cell?.text.length ?? 0) > MAX_VALUE_CHARS))
   const width = fixedCount === 0 ? (hasSentence ? '100%' : `min(100%, ${6 + columns.length * 8}em)`) : undefined
-  const [rowLimit, setRowLimit] = useState(ROW_BATCH)
   useChangedCellHighlights(scroller, `${rowLimit} ${seriesLimit}`)
-  const onScroll = ({ currentTarget: { scrollTop, scrollHeight, clientHeight } }: UIEvent) => {
-    if (scrollTop > 0 && scrollHeight - scrollTop < 1.5 * clientHeight && rowLimit < rows.length)
-      setRowLimit(rowLimit + ROW_BATCH)
-  }
   return (
     <div
       className="state-table"
@@ -56,7 +47,7 @@ export function StateTableView({ table, selected }: { table: StateTableModel; se
             </tr>
           </thead>
           <tbody>
-            {getUniqueKeys(isLong ? rows.slice(0, rowLimit) : rows).map((key, index) => {
+            {getUniqueKeys(rows.slice(0, rowLimit)).map((key, index) => {
               const row = rows[index] as StateTableRowModel
               const isSelected = selected !== undefined && row.node?.id === selected
               return <Row key={key} {...{ row, columns, legend, fixedCount, isSelected }} />

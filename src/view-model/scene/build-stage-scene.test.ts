@@ -109,3 +109,31 @@ describe('buildStageScene on scenario E3', () => {
     for (const [i, node] of two.nodes.entries()) expect(node.model).toBe(one.nodes[i]?.model)
   })
 })
+
+test('a scene is the same whether or not earlier scenes were built', () => {
+  const script = [
+    { atMs: 1000, do: 'slow', node: 'n2', delayMs: 30 },
+    { atMs: 1500, do: 'pause', node: 'n3' },
+    { atMs: 2500, do: 'resume', node: 'n3' },
+    ...e3.script,
+  ] as const
+  const faulty = Run.create({ ...e3, script }, primaryBackup)
+  const layout = layOutSmallCluster(plan.nodes, [], box)
+  faulty.timeline.advanceTo(8_000_000)
+  for (let at = 0; at < 8_000_000; at += 20_000) {
+    const moment = faulty.timeline.momentAt(at)
+    const { trace } = faulty.timeline
+    const input = {
+      at,
+      plan: faulty.plan,
+      trace,
+      eventCount: faulty.timeline.traceCount(moment),
+      risks: NO_RISKS,
+      layout,
+      motion: true,
+    }
+    const cached = { world: faulty.timeline.worldAt(moment), positions: layout.positions }
+    // The caches go by object identity, so they have nothing for a copy.
+    expect(buildStageScene({ ...input, ...cached })).toEqual(buildStageScene({ ...input, ...structuredClone(cached) }))
+  }
+})

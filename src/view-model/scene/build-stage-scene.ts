@@ -4,6 +4,7 @@ import type { RunPlan } from '../../core/engine/run-plan.ts'
 import type { CaptionFocusTarget } from '../../core/engine/scenario-schema.ts'
 import type { MessageId, TraceEvent } from '../../core/engine/trace.ts'
 import type { WorldSnapshot } from '../../core/engine/world-snapshot-types.ts'
+import { createWeakCache, memoizeWeak } from '../../lib/memoize.ts'
 import { getNodeName, formatTime, type NodeNameLookup } from './format-names-and-times.ts'
 import type { Point } from './layout/geometry.ts'
 import type { StageLayout } from './layout/stage-layout.ts'
@@ -112,16 +113,20 @@ export interface StageSceneInput {
 /** How long the icon for an undelivered message stays visible, in real seconds at 1× speed. */
 const MARKER_SECONDS = 1.8
 
+/** The paths of messages by sender and receiver. */
+const flightPaths = createWeakCache<Map<NodeId, Map<NodeId, MessageFlightPath | undefined>>>()
+
 export function buildStageScene(input: StageSceneInput): StageScene {
   const { world, at, plan, layout, positions } = input
-  const stepData = getStepData(input)
+  const stepData = stepDataCache(world, [input.risks, input.hidden, input.hidesRows], () => buildStepData(input))
   const { undelivered, nameOf, clients } = stepData
   const radiusOf = (id: NodeId) => (clients.has(id) ? layout.sizes.client : layout.sizes.radius)
-  const paths = new Map<string, MessageFlightPath | undefined>()
+  const paths = flightPaths(positions, [layout], () => new Map())
   const getPath = (from: NodeId, to: NodeId): MessageFlightPath | undefined => {
-    const key = `${from}>${to}`
-    if (!paths.has(key)) paths.set(key, getMessageFlightPath(from, to, positions, layout, radiusOf))
-    return paths.get(key)
+    const fromSender = paths.get(from) ?? new Map<NodeId, MessageFlightPath | undefined>()
+    if (!fromSender.has(to))
+      paths.set(from, fromSender.set(to, getMessageFlightPath(from, to, positions, layout, radiusOf)))
+    return fromSender.get(to)
   }
   const { since } = getEffectivePartition(world, plan)
   return {
@@ -178,8 +183,8 @@ function getScenePackets(
         : pillHalfSize
     const progress = getPacketProgress(model, at)
     const shown = waiting.get(model) ?? (motion ? easePacketProgress(progress) : getQueuedProgress(model, progress))
-    const position = getPacketPosition(path, shown, model.isBlocked, half)
-    return { model, path, ...position, isDimmed: isOutsideSpotlight(focus, from, to) }
+    const { x, y } = getPacketPosition(path, shown, model.isBlocked, half)
+    return { model, path, x, y, isDimmed: isOutsideSpotlight(focus, from, to) }
   })
 }
 
@@ -200,16 +205,11 @@ interface StepData {
   readonly undelivered: readonly UndeliveredEvent[]
   readonly receipts: readonly AtRiskWritesCard[]
   readonly nameOf: NodeNameLookup
-  readonly risks: AckedWriteRiskByOp
-  readonly hidden: StageSceneInput['hidden']
-  readonly hidesRows: boolean
 }
 
-const stepDataCache = new WeakMap<WorldSnapshot, StepData>()
+const stepDataCache = createWeakCache<StepData>()
 
-function getStepData({ world, plan, trace, eventCount, risks, hidden, hidesRows = false }: StageSceneInput): StepData {
-  const cached = stepDataCache.get(world)
-  if (cached && cached.risks === risks && cached.hidden === hidden && cached.hidesRows === hidesRows) return cached
+function buildStepData({ world, plan, trace, eventCount, risks, hidden, hidesRows }: StageSceneInput): StepData {
   const names = new Map(world.nodes.map(({ state }) => [state.id, getNodeName(plan, state.id)]))
   const nameOf: NodeNameLookup = (id) => names.get(id) ?? id
   const clients = new Set(world.nodes.filter((view) => view.client).map((view) => view.state.id))
@@ -228,12 +228,12 @@ function getStepData({ world, plan, trace, eventCount, risks, hidden, hidesRows 
   const downNodes = new Set(
     world.nodes.flatMap(({ state }) => (state.up === 'down' && !hidden?.has(state.id) ? state.id : [])),
   )
-  const stepData: StepData = {
+  return {
     nodes: buildNodeModels(world, plan.protocol, nameOf, risks, plan.scenario.stage).map((model) =>
       hidden?.has(model.id)
         ? toHiddenStateNodeModel(model, isCovered ? strings.covered() : strings.silent())
         : hidesRows
-          ? { ...model, store: model.store.filter(({ as }) => as !== 'row') }
+          ? { ...model, store: withoutRows(model.store) }
           : model,
     ),
     links,
@@ -251,13 +251,10 @@ function getStepData({ world, plan, trace, eventCount, risks, hidden, hidesRows 
     ),
     receipts: buildWriteReceipts(world.operations, risks, trace, plan),
     nameOf,
-    risks,
-    hidden,
-    hidesRows,
   }
-  stepDataCache.set(world, stepData)
-  return stepData
 }
+
+const withoutRows = memoizeWeak((store: NodeViewModel['store']) => store.filter(({ as }) => as !== 'row'))
 
 /** Returns the groups of nodes to join with a line, such as a shard's replicas, as running nodes report them. */
 function getNodeGroups(

@@ -1,17 +1,20 @@
 import { microsToMs, type Micros, type NodeId, type Protocol } from '../../core/engine/protocol.ts'
 import type { RunPlan } from '../../core/engine/run-plan.ts'
 import { translate } from '../../lib/i18n.ts'
+import { memoizeWeak } from '../../lib/memoize.ts'
 import { strings } from './strings.ts'
 
 export type NodeNameLookup = (id: NodeId) => string
 
 /** Returns a node's display name, such as `S1` or `Ana`. An unknown id is returned unchanged. */
 export function getNodeName(plan: RunPlan, id: string): string {
-  const planned = plan.nodes.find((node) => node.id === id)
-  if (planned) return planned.name
+  const name = getPlannedNames(plan).get(id)
+  if (name !== undefined) return name
   const isAdded = plan.script.some((intervention) => intervention.do === 'add' && intervention.node === id)
   return isAdded ? id.toUpperCase() : id
 }
+
+const getPlannedNames = memoizeWeak(({ nodes }: RunPlan) => new Map(nodes.map(({ id, name }) => [id, name])))
 
 /** Node names that are common nouns and so need an article in a sentence. */
 const COMMON_NOUNS =

@@ -56,6 +56,13 @@ export function buildNetworkLinkViewModels(
   getLastContacted: (client: NodeId) => readonly NodeId[],
   hasNodeGroups = false,
 ): readonly NetworkLinkViewModel[] {
+  const successors = new Map<NodeId, NodeId>()
+  for (const { state, client } of world.nodes) {
+    const successor = client ? undefined : getNodeRoleDisplay(plan.protocol, state).successor
+    if (successor !== undefined) successors.set(state.id, successor)
+  }
+  const pairs = getCandidatePairs(world, plan, successors)
+  if (pairs.length === 0) return NO_LINKS
   const busy = new Set(world.inFlight.map(({ messageId }) => unorderedNodePairKey(messageId.from, messageId.to)))
   for (const { state, client } of world.nodes) {
     if (client) for (const server of getLastContacted(state.id)) busy.add(unorderedNodePairKey(state.id, server))
@@ -63,13 +70,7 @@ export function buildNetworkLinkViewModels(
   const partition = getEffectivePartition(world, plan)
   const isDense = world.nodes.filter(({ client }) => !client).length > MAX_SERVERS_WITHOUT_FADING
   const isMesh = hasNodeGroups || (isDense && !usesForceLayout(plan))
-  const successors = new Map(
-    world.nodes.flatMap(({ state, client }) => {
-      const successor = client ? undefined : getNodeRoleDisplay(plan.protocol, state).successor
-      return successor === undefined ? [] : [[state.id, successor] as const]
-    }),
-  )
-  const models = getCandidatePairs(world, plan, successors).map(([a, b]) => {
+  const models = pairs.map(([a, b]) => {
     const severed = arePartitioned(a.state.id, b.state.id, partition)
     const model = buildLinkModel(a.state.id, b.state.id, a.client || b.client, severed, world, nameOf)
     const isQuiet = model.faultLabel === '' && !busy.has(model.key)
@@ -89,6 +90,8 @@ export function buildNetworkLinkViewModels(
   return usesForceLayout(plan) && active.length <= limit ? active : models.filter((model) => model.faultLabel !== '')
 }
 
+const NO_LINKS: readonly NetworkLinkViewModel[] = []
+
 type Pair = readonly [NodeSnapshot, NodeSnapshot]
 
 /** Returns the pairs of nodes whose link may be drawn. */
@@ -98,18 +101,21 @@ function getCandidatePairs(
   successors: ReadonlyMap<NodeId, NodeId>,
 ): readonly Pair[] {
   const allowed = getTopology(plan)
-  // In a large cluster, checking every pair takes longer than a frame, so consider only modified and ring links.
-  const onlyModified = allowed === null && usesRingLayout(nodes.length)
-  const ends = [...links.map(({ from, to }) => [from, to] as const), ...successors]
-  const modified = onlyModified ? new Set(ends.map(([from, to]) => unorderedNodePairKey(from, to))) : undefined
-  if (modified?.size === 0) return []
-  return nodes.flatMap((a, i) =>
-    nodes.slice(i + 1).flatMap((b): readonly Pair[] => {
-      const key = unorderedNodePairKey(a.state.id, b.state.id)
-      if (modified && !modified.has(key)) return []
-      return (allowed ? allowed.has(key) : !a.client || !b.client) ? [[a, b]] : []
-    }),
-  )
+  const isLinked = ([a, b]: Pair) => allowed !== null || !a.client || !b.client
+  if (!allowed && !usesRingLayout(nodes.length))
+    return nodes.flatMap((a, i) => nodes.slice(i + 1).map((b): Pair => [a, b])).filter(isLinked)
+  // A large cluster has too many pairs to check in a frame, so without a topology use only modified and ring links.
+  const ends = allowed ? allowed.values() : [...links.map(({ from, to }) => [from, to] as const), ...successors]
+  const indexes = new Map(nodes.map(({ state }, i) => [state.id, i]))
+  const ranks = new Set<number>()
+  for (const [from, to] of ends) {
+    const [i, j] = [indexes.get(from), indexes.get(to)]
+    if (i !== undefined && j !== undefined && i !== j) ranks.add(Math.min(i, j) * nodes.length + Math.max(i, j))
+  }
+  return [...ranks]
+    .toSorted((a, b) => a - b)
+    .map((rank) => [nodes[Math.floor(rank / nodes.length)], nodes[rank % nodes.length]] as Pair)
+    .filter(isLinked)
 }
 
 /** A network partition, either explicit or the result of individually cut links. */
@@ -177,9 +183,14 @@ export const unorderedNodePairKey = (a: NodeId, b: NodeId): string => (a < b ? `
 
 /** Returns true if `a` and `b` are on different sides of the partition, and false if either is on no side. */
 export function arePartitioned(a: NodeId, b: NodeId, { sides }: Pick<WorldSnapshot, 'sides'>): boolean {
-  const [p = -1, q = -1] = [a, b].map((id) => sides.findIndex((side) => side.includes(id)))
-  return p >= 0 && q >= 0 && p !== q
+  if (sides.length === 0) return false
+  const sideOf = getSideIndexes(sides)
+  return sideOf.has(a) && sideOf.has(b) && sideOf.get(a) !== sideOf.get(b)
 }
+
+const getSideIndexes = memoizeWeak(
+  (sides: WorldSnapshot['sides']) => new Map(sides.flatMap((side, i) => side.map((id) => [id, i] as const))),
+)
 
 /** Returns true if a partition or a cut link currently blocks messages from `from` to `to`. */
 export const isLinkBlocked = (from: NodeId, to: NodeId, world: WorldSnapshot): boolean =>
@@ -206,12 +217,15 @@ export const usesForceLayout = memoizeWeak((plan: RunPlan): boolean => {
   return links > 0 && links <= pairs.length * MAX_SPARSE_DENSITY
 })
 
-const getTopology = memoizeWeak(({ scenario, nodes }: RunPlan): ReadonlySet<string> | null => {
-  const ids = new Map(nodes.map(({ id }) => [id.toLowerCase(), id]))
-  const resolveId = (id: string): NodeId => ids.get(id.toLowerCase()) ?? id
-  const pairs = scenario.network?.topology
-  return pairs ? new Set(pairs.map(([a, b]) => unorderedNodePairKey(resolveId(a), resolveId(b)))) : null
-})
+/** Returns the ends of the scenario's links by key, or `null` if every pair of nodes is linked. */
+const getTopology = memoizeWeak(
+  ({ scenario, nodes }: RunPlan): ReadonlyMap<string, readonly [NodeId, NodeId]> | null => {
+    const ids = new Map(nodes.map(({ id }) => [id.toLowerCase(), id]))
+    const resolveId = (id: string): NodeId => ids.get(id.toLowerCase()) ?? id
+    const pairs = scenario.network?.topology?.map(([a, b]) => [resolveId(a), resolveId(b)] as const)
+    return pairs ? new Map(pairs.map((pair) => [unorderedNodePairKey(...pair), pair])) : null
+  },
+)
 
 function buildLinkModel(
   a: NodeId,

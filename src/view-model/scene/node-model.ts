@@ -1,10 +1,11 @@
 import { readWallClock, restoreNodeClock } from '../../core/engine/node-clock.ts'
 import type { NodeRoleDisplay, Micros, NodeId, NodeState, Protocol } from '../../core/engine/protocol.ts'
-import type { ProtocolVisual, CollectionVisual } from '../../core/engine/protocol-visuals.ts'
+import type { ProtocolVisual } from '../../core/engine/protocol-visuals.ts'
 import { onOffNodeFaultKinds, type OnOffNodeFaultKind } from '../../core/engine/interventions.ts'
 import { getHighestEpochLeader } from '../../core/engine/highest-epoch-leader.ts'
 import type { StageDisplayOptions } from '../../core/engine/scenario-schema.ts'
 import type { NodeSnapshot, TimerSnapshot, WorldSnapshot } from '../../core/engine/world-snapshot-types.ts'
+import { createWeakCache } from '../../lib/memoize.ts'
 import { fillTemplate, translate } from '../../lib/i18n.ts'
 import {
   getNodeRoleDisplay,
@@ -13,12 +14,8 @@ import {
   replaceNodeIdsWithNames,
 } from './protocol-view-cache.ts'
 import { onOffNodeFaultStrings } from './toggle-fault-strings.ts'
-import {
-  buildCollectionModels,
-  type StoredItemCell,
-  type NodeCollectionViewModel,
-  type AckedWriteRiskByOp,
-} from './stored-item-cells.ts'
+import { getNodeStoreModels, getStorageWarning, getStoredAtRiskOps } from './node-store-model.ts'
+import type { NodeCollectionViewModel, AckedWriteRiskByOp } from './stored-item-cells.ts'
 import { joinWithCommas, formatTime, type NodeNameLookup, type TimeFormatContext } from './format-names-and-times.ts'
 import { formatDuration, formatTimeOffset } from './format-duration.ts'
 import { strings } from './strings.ts'
@@ -38,14 +35,14 @@ export interface NodeViewModel {
   readonly detail: string
   /** True if a detail that does not fit goes beside the node, as it does while nodes are in different epochs. */
   readonly isDetailEssential: boolean
-  readonly isByzantine?: true
+  readonly isByzantine?: true | undefined
   readonly tint?: NodeRoleDisplay['tint']
   readonly related?: NodeRoleDisplay['related']
   readonly badge: string
   readonly isBadgeError: boolean
   readonly store: readonly NodeCollectionViewModel[]
   /** True if the node's first row of stored items may wrap onto more lines. */
-  readonly wraps?: true
+  readonly wraps?: true | undefined
   /** Warning about stored writes that are at risk or lost, or an empty string. */
   readonly storageWarning: string
   /** Short description of the node's faults, or an empty string. */
@@ -62,54 +59,54 @@ export interface NodeViewModel {
   readonly title: string
 }
 
-const STATIC_KEYS = [
-  'id',
-  'name',
-  'up',
-  'kind',
-  'stale',
-  'label',
-  'detail',
-  'isDetailEssential',
-  'isByzantine',
-  'tint',
-  'badge',
-  'isBadgeError',
-  'store',
-  'storageWarning',
-  'faultLabel',
-  'title',
-] as const
-
 /** Returns true if two view models of a node look the same, apart from their timers and clock values. */
 export const isSameNodeIgnoringTime = (a: NodeViewModel, b: NodeViewModel | undefined): boolean =>
-  b !== undefined &&
-  (a === b || ((a.clock === undefined) === (b.clock === undefined) && STATIC_KEYS.every((key) => a[key] === b[key])))
+  a === b ||
+  (b !== undefined &&
+    (a.clock === undefined) === (b.clock === undefined) &&
+    a.id === b.id &&
+    a.name === b.name &&
+    a.up === b.up &&
+    a.kind === b.kind &&
+    a.stale === b.stale &&
+    a.label === b.label &&
+    a.detail === b.detail &&
+    a.isDetailEssential === b.isDetailEssential &&
+    a.isByzantine === b.isByzantine &&
+    a.tint === b.tint &&
+    a.badge === b.badge &&
+    a.isBadgeError === b.isBadgeError &&
+    a.store === b.store &&
+    a.storageWarning === b.storageWarning &&
+    a.faultLabel === b.faultLabel &&
+    a.title === b.title)
+
+const NO_OPTIONS: StageDisplayOptions = {}
 
 export function buildNodeModels(
   world: WorldSnapshot,
   protocol: Protocol,
   nameOf: NodeNameLookup,
   risks: AckedWriteRiskByOp,
-  options: StageDisplayOptions = {},
+  options = NO_OPTIONS,
 ): readonly NodeViewModel[] {
-  const leaders = findLeaders(world, protocol)
-  const epochs = new Set(
-    world.nodes.flatMap(({ state }) => (state.up === 'down' ? [] : (getNodeRoleDisplay(protocol, state).epoch ?? []))),
-  )
-  const stores = new Map(
-    world.nodes.map((view) => [view, getStoreModels(getCachedNodeCollections(protocol, view.state), risks, nameOf)]),
-  )
-  const atRiskOn = (isDown: boolean): readonly string[] =>
-    world.nodes
-      .filter(({ state }) => (state.up === 'down') === isDown)
-      .flatMap((view) => [...new Set(getAtRiskOps(stores.get(view) ?? []))])
-  const onRunningNodes = atRiskOn(false)
-  const onDisks = new Set(atRiskOn(true))
-  const shared = new Set(onRunningNodes.filter((op, i) => onRunningNodes.indexOf(op) < i))
+  const leaders: Leader[] = []
+  const epochs = new Set<number>()
+  const [onRunningNodes, onDisks, shared] = [new Set<string>(), new Set<string>(), new Set<string>()]
+  const stores = world.nodes.map(({ state }) => {
+    const store = getNodeStoreModels(getCachedNodeCollections(protocol, state), risks, nameOf)
+    const isDown = state.up === 'down'
+    for (const op of getStoredAtRiskOps(store))
+      (isDown ? onDisks : onRunningNodes.has(op) ? shared : onRunningNodes).add(op)
+    if (isDown) return store
+    const role = getNodeRoleDisplay(protocol, state)
+    if (role.epoch !== undefined) epochs.add(role.epoch)
+    if (role.kind === 'leader') leaders.push({ id: state.id, ...role })
+    return store
+  })
   const { at, config } = world
   const context = { leaders, hasEpochConflict: epochs.size > 1, at, config, nameOf, onDisks, shared, options }
-  return world.nodes.map((view) => buildNodeModel(view, protocol, stores.get(view) ?? [], context))
+  return world.nodes.map((view, i) => buildNodeModel(view, protocol, stores[i] ?? [], context))
 }
 
 /** Returns a model that shows only the node's name, for a node whose state is hidden from the viewer. */
@@ -139,12 +136,6 @@ export const toHiddenStateNodeModel = (
 })
 
 type Leader = Pick<NodeRoleDisplay, 'epoch' | 'group'> & { readonly id: NodeId }
-
-function findLeaders({ nodes }: WorldSnapshot, protocol: Protocol): readonly Leader[] {
-  const running = nodes.filter(({ state }) => state.up !== 'down')
-  const views = running.map(({ state }) => ({ id: state.id, ...getNodeRoleDisplay(protocol, state) }))
-  return views.filter(({ kind }) => kind === 'leader')
-}
 
 /** Matches the epoch at the end of a role label, such as `T4` or `E1?`. */
 const EPOCH_SUFFIX = / ([A-Z])\d+(\??)$/
@@ -184,23 +175,16 @@ function buildNodeModel(
   const isDown = state.up === 'down'
   const role = getNodeRoleDisplay(protocol, state)
   const countdown = findCountdown(getCachedNodeVisuals(protocol, state), view, config)
-  const leader = getHighestEpochLeader(leaders, role.group)
-  const stale =
-    !isDown && role.kind === 'leader' && leader?.epoch !== undefined && leader.epoch > (role.epoch ?? Infinity)
-  const label = formatNodeStatus(state.up) || (client ? '' : getScenarioRoleName(options, formatRoleLabel(role)))
-  // A crashed node's state is rebuilt from its disk, so without a disk nothing has survived.
-  // A figure that renames the roles uses simpler terms than the protocol.
-  const hasDetail = !client && !options.roles && (!isDown || view.disk !== undefined)
-  const detail = hasDetail ? replaceNodeIdsWithNames(translate(role.detail ?? ''), nameOf) : ''
+  const leader = role.kind === 'leader' ? getHighestEpochLeader(leaders, role.group) : undefined
+  const stale = !isDown && leader?.epoch !== undefined && leader.epoch > (role.epoch ?? Infinity)
   const isRingTimer = (timer: TimerSnapshot) =>
     role.timer === undefined ? timer !== countdown?.timer : timer.name === role.timer
-  // A node that has not written anything has no unsaved data.
-  const hasWritten = view.disk !== undefined || view.noFsync
-  const unsaved = !isDown && hasWritten && !isSaved(state, view.disk)
-  const takeover = stale ? [strings.stale({ leader: nameOf(leader.id) })] : []
-  const faultLabel = [...takeover, ...describeNodeFaults(view)].join(' · ')
-  const parts = [label || formatRoleLabel(role), detail, role.badge ?? '', faultLabel, unsaved ? strings.unsaved() : '']
   const name = nameOf(state.id)
+  const newerLeader = stale ? nameOf(leader.id) : undefined
+  const inputs = [name, newerLeader, options, view.disk, ...faultKeys.map((key) => view[key])]
+  const { label, detail, faultLabel, title } = nodeTexts(state, inputs, () =>
+    describeNode(view, role, newerLeader, nameOf, options),
+  )
   return {
     id: state.id,
     name,
@@ -211,13 +195,13 @@ function buildNodeModel(
     label,
     detail,
     isDetailEssential: !isDown && (hasEpochConflict || role.isDetailEssential === true),
-    ...(view.byzantine && { isByzantine: true }),
+    isByzantine: view.byzantine && true,
     tint: isDown ? undefined : role.tint,
     related: role.related,
     badge: isDown ? '' : (role.badge ?? ''),
     isBadgeError: role.isBadgeError ?? false,
     store,
-    ...(options.wraps && { wraps: true }),
+    wraps: options.wraps ? true : undefined,
     storageWarning: isDown ? '' : getStorageWarning(store, onDisks, shared),
     faultLabel,
     timer: isDown ? undefined : timers.find(isRingTimer),
@@ -227,7 +211,38 @@ function buildNodeModel(
       clock.offset === 0 && clock.driftPpm === 0 && !clock.slewing && (client || !options.clocks)
         ? undefined
         : { ...clock, at },
-    title: joinWithCommas([name, ...parts.filter((part) => part !== '')]),
+    title,
+  }
+}
+
+/** A step changes only one node, so the texts of the others are reused. */
+const nodeTexts = createWeakCache<ReturnType<typeof describeNode>>()
+
+function describeNode(
+  view: NodeSnapshot,
+  role: NodeRoleDisplay,
+  newerLeader: string | undefined,
+  nameOf: NodeNameLookup,
+  options: StageDisplayOptions,
+) {
+  const { state, client } = view
+  const isDown = state.up === 'down'
+  const label = formatNodeStatus(state.up) || (client ? '' : getScenarioRoleName(options, formatRoleLabel(role)))
+  // A crashed node's state is rebuilt from its disk, so without a disk nothing has survived.
+  // A figure that renames the roles uses simpler terms than the protocol.
+  const hasDetail = !client && !options.roles && (!isDown || view.disk !== undefined)
+  const detail = hasDetail ? replaceNodeIdsWithNames(translate(role.detail ?? ''), nameOf) : ''
+  // A node that has not written anything has no unsaved data.
+  const hasWritten = view.disk !== undefined || view.noFsync
+  const unsaved = !isDown && hasWritten && !isSaved(state, view.disk)
+  const takeover = newerLeader === undefined ? [] : [strings.stale({ leader: newerLeader })]
+  const faultLabel = [...takeover, ...describeNodeFaults(view)].join(' · ')
+  const parts = [label || formatRoleLabel(role), detail, role.badge ?? '', faultLabel, unsaved ? strings.unsaved() : '']
+  return {
+    label,
+    detail,
+    faultLabel,
+    title: joinWithCommas([nameOf(state.id), ...parts.filter((part) => part !== '')]),
   }
 }
 
@@ -271,73 +286,18 @@ const faultFormatters: Readonly<
     state.up === 'paused' && deferredCount > 0 ? strings.waiting({ count: deferredCount }) : '',
 }
 
+const faultKeys = Object.keys(faultFormatters) as (keyof typeof faultFormatters)[]
+
 /** Returns a short label for each active fault of a node, such as "slow" or "disk full". */
 export const describeNodeFaults = (view: NodeSnapshot): readonly string[] =>
   Object.values(faultFormatters)
     .map((format) => format(view))
     .filter((text) => text !== '')
 
-const getAtRiskOps = (store: readonly NodeCollectionViewModel[]): readonly string[] =>
-  store.flatMap(({ groups }) => groups.flatMap(({ state, ops }) => (state === 'risk' ? ops : [])))
-
-/** Returns a warning such as `only copy` if a node stores writes that are at risk or lost, or else ''. */
-function getStorageWarning(
-  store: readonly NodeCollectionViewModel[],
-  onDisks: ReadonlySet<string>,
-  shared: ReadonlySet<string>,
-): string {
-  const describe = (
-    wanted: StoredItemCell['state'],
-    generic: () => string,
-    specific: (values: { readonly what: string }) => string,
-    collections = store,
-  ): string => {
-    const collection = collections.find(({ groups }) => groups.some(({ state }) => state === wanted))
-    if (!collection) return ''
-    const matching = collection.groups.filter(({ state }) => state === wanted)
-    return collection.groups.at(-1)?.state === wanted
-      ? generic()
-      : specific({ what: joinWithCommas(matching.map(({ text }) => text)) })
-  }
-  // A box already labels its lost items.
-  const rows = store.filter(({ as }) => as === 'row')
-  const atRiskOps = getAtRiskOps(store)
-  const atRisk = atRiskOps.some((op) => onDisks.has(op))
-    ? describe('risk', strings.copiesDown, strings.copiesDownOf)
-    : atRiskOps.some((op) => shared.has(op))
-      ? ''
-      : describe('risk', strings.onlyCopy, strings.onlyCopyOf)
-  return atRisk || describe('lost', strings.lostWrite, strings.lostWriteOf, rows)
-}
-
-type StoreCacheEntry = { readonly risks: AckedWriteRiskByOp; readonly collections: NodeViewModel['store'] }
-const storeCache = new WeakMap<readonly CollectionVisual[], StoreCacheEntry>()
-
-function getStoreModels(
-  rawCollections: readonly CollectionVisual[],
-  risks: AckedWriteRiskByOp,
-  nameOf: NodeNameLookup,
-): readonly NodeCollectionViewModel[] {
-  const cached = storeCache.get(rawCollections)
-  if (cached?.risks === risks) return cached.collections
-  const built = buildCollectionModels(rawCollections, risks, nameOf)
-  const collections =
-    cached !== undefined && JSON.stringify(cached.collections) === JSON.stringify(built) ? cached.collections : built
-  storeCache.set(rawCollections, { risks, collections })
-  return collections
-}
-
-const savedCache = new WeakMap<NodeState, { readonly disk: unknown; readonly same: boolean }>()
-
 /** Returns true if the node's durable state matches its disk. Always true for roles without a disk. */
 function isSaved(state: NodeState, disk: unknown): boolean {
   const memory = (state.context as { readonly disk?: unknown } | null)?.disk
-  if (memory === undefined || memory === disk) return true
-  const cached = savedCache.get(state)
-  if (cached && cached.disk === disk) return cached.same
-  const same = JSON.stringify(memory) === JSON.stringify(disk)
-  savedCache.set(state, { disk, same })
-  return same
+  return memory === undefined || memory === disk || JSON.stringify(memory) === JSON.stringify(disk)
 }
 
 /** Returns the remaining fraction of the node's next timer, from 1 to 0. A paused node's timer is frozen. */

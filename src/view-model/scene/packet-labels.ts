@@ -54,7 +54,7 @@ export function placePacketLabels(
   const overlapsLabel = (dot: Rect) => occupied.slice(fixed.length).some((area) => rectsOverlap(dot, area))
   const label = (packet: ScenePacket): LabeledPacket => {
     const { model, path } = packet
-    const dot = getDotRadius(model.routine, sizes)
+    const dot = getMessageDotRadius(model.routine, sizes)
     const unlabeled = { ...packet, text: '', labelOffset: NO_OFFSET, halfSize: { x: dot, y: dot } }
     // In a ring layout, the label is shown only on hover.
     if (sizes.crowded)
@@ -132,7 +132,7 @@ export function placePacketNumbers(
 
 const NO_OFFSET: Point = { x: 0, y: 0 }
 
-const getDotRadius = (isRoutine: boolean, { unit }: StageElementSizes): number =>
+export const getMessageDotRadius = (isRoutine: boolean, { unit }: StageElementSizes): number =>
   Math.max(5.5 * unit, 4) + (isRoutine ? 0 : 2)
 
 /** Directions to try for a label: above, below, right, left, then the corners. */

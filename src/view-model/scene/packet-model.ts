@@ -6,6 +6,7 @@ import { getNodeRoleDisplay, getMessageLabel, formatMessageLabel } from './proto
 import { joinWithCommas, type NodeNameLookup } from './format-names-and-times.ts'
 import { arePartitioned, getEffectivePartition } from './link-model.ts'
 import { strings, messageWaitLabels } from './strings.ts'
+import { createWeakCache } from '../../lib/memoize.ts'
 import { groupBy } from '../../lib/lists.ts'
 import { clamp } from './layout/geometry.ts'
 import { easePacketProgress } from './link-geometry.ts'
@@ -65,12 +66,18 @@ export function buildPacketModels(world: WorldSnapshot, plan: RunPlan, nameOf: N
   )
   return drawn.map((inFlight) => {
     const { messageId, message, heldAt, waitsFor } = inFlight
-    const { routine, carries = [] } = getMessageLabel(protocol, message)
-    const text = bundleSizes.has(inFlight) ? getText(inFlight) : formatMessageLabel(protocol, message, nameOf)
-    const name = strings.message({ message: text, from: nameOf(messageId.from), to: nameOf(messageId.to) })
+    const { routine, carries } = getMessageLabel(protocol, message)
+    const inputs = [message, heldAt, waitsFor, bundleSizes.get(inFlight), plan]
+    const { key, text, name, title } = packetTexts(messageId, inputs, () =>
+      describePacket(
+        inFlight,
+        bundleSizes.has(inFlight) ? getText(inFlight) : formatMessageLabel(protocol, message, nameOf),
+        nameOf,
+      ),
+    )
     const queue = (waitsFor && queues.get(toLinkKey(inFlight))) ?? []
     return {
-      key: messageIdToKey(messageId),
+      key,
       messageId,
       sentAt: messageId.sentAt,
       arrivesAt: inFlight.arrivesAt,
@@ -80,16 +87,25 @@ export function buildPacketModels(world: WorldSnapshot, plan: RunPlan, nameOf: N
       isBlocked: arePartitioned(messageId.from, messageId.to, partition),
       text: queue.length > 1 && queue[0] === inFlight ? strings.waiting({ count: queue.length }) : text,
       routine,
-      carriesItems: carries.length > 0,
+      carriesItems: carries !== undefined && carries.length > 0,
       isRepeated: waitsFor ? queue[0] !== inFlight : !labeled.has(inFlight),
       tone: tones.get(messageId.to) === 'client' ? 'client' : (tones.get(messageId.from) ?? 'other'),
       order: orders.get(inFlight) ?? 0,
       name,
-      title: waitsFor
-        ? joinWithCommas([name, messageWaitLabels[waitsFor]()])
-        : strings[heldAt === undefined ? 'inFlight' : 'held']({ message: name }),
+      title,
     }
   })
+}
+
+/** A message stays in flight for many steps, so its texts are reused. */
+const packetTexts = createWeakCache<ReturnType<typeof describePacket>>()
+
+function describePacket({ messageId, heldAt, waitsFor }: InFlightMessage, text: string, nameOf: NodeNameLookup) {
+  const name = strings.message({ message: text, from: nameOf(messageId.from), to: nameOf(messageId.to) })
+  const title = waitsFor
+    ? joinWithCommas([name, messageWaitLabels[waitsFor]()])
+    : strings[heldAt === undefined ? 'inFlight' : 'held']({ message: name })
+  return { key: messageIdToKey(messageId), text, name, title }
 }
 
 /** Returns the size of each bundle for the message that arrives last, which stands for it, and 0 for the others. */
@@ -119,17 +135,18 @@ function pickLabeledMessages(
   getText: (inFlight: InFlightMessage) => string,
   isClient: (id: NodeId) => boolean,
 ): ReadonlySet<InFlightMessage> {
-  const labeled = new Map<string, InFlightMessage>()
+  const byClient = new Map<NodeId, Map<string, InFlightMessage>>()
   for (const inFlight of flights) {
     const { sentAt, from, to } = inFlight.messageId
-    const client = [from, to].find(isClient) ?? ''
-    const key = `${client}: ${getText(inFlight)}`
-    const other = labeled.get(key)
+    const client = isClient(from) ? from : isClient(to) ? to : ''
+    const labeled = byClient.get(client) ?? new Map<string, InFlightMessage>()
+    const text = getText(inFlight)
+    const other = labeled.get(text)
     const isFirst = !other || sentAt < other.messageId.sentAt
     if (isFirst || (sentAt === other.messageId.sentAt && inFlight.arrivesAt > other.arrivesAt))
-      labeled.set(key, inFlight)
+      byClient.set(client, labeled.set(text, inFlight))
   }
-  return new Set(labeled.values())
+  return new Set([...byClient.values()].flatMap((labeled) => [...labeled.values()]))
 }
 
 /** Returns how far a message has traveled at time `at`, from 0 to 1. */

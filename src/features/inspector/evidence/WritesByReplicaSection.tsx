@@ -1,5 +1,6 @@
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { TitledSection } from '../../../ui/components/TitledSection.tsx'
+import { useRowBatches } from '../../../ui/hooks/useRowBatches.ts'
 import { openNodeInInspector } from '../../../ui/state/inspector-actions.ts'
 import { usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import {
@@ -23,9 +24,10 @@ export function WritesByReplicaSection() {
 
 function SpanTable({ spans, replicas }: WritesByReplicaTable) {
   const total = spans.reduce((sum, { ops }) => sum + ops.length, 0)
+  const { isLong, rowLimit, onScroll } = useRowBatches(replicas.length)
   return (
-    <div dir="ltr" className="relative -mx-1 overflow-x-auto">
-      <table className="w-full border-separate border-spacing-1">
+    <div dir="ltr" className={`relative -mx-1 overflow-x-auto ${isLong ? 'max-h-80' : ''}`} onScroll={onScroll}>
+      <table aria-rowcount={replicas.length} className="w-full border-separate border-spacing-1">
         <caption className="sr-only">{strings.replicaContents()}</caption>
         <colgroup>
           <col />
@@ -34,7 +36,7 @@ function SpanTable({ spans, replicas }: WritesByReplicaTable) {
           ))}
         </colgroup>
         <tbody>
-          {replicas.map((replica) => (
+          {replicas.slice(0, rowLimit).map((replica) => (
             <tr key={replica.id}>
               <th scope="row" className="text-start font-semibold whitespace-nowrap">
                 <button

@@ -61,12 +61,13 @@ export function getWritesByReplica(player: Player): WritesByReplicaTable | undef
     if (!durability || durability.liveOn.length + durability.inactiveOn.length === 0) continue
     // Hide the at-risk status while a question is pending, because it could reveal the answer.
     const fate = durability.fate === 'atRisk' && isPausedAtQuestion(player) ? 'kept' : durability.fate
+    const [liveOn, inactiveOn] = [new Set(durability.liveOn), new Set(durability.inactiveOn)]
     const states = logs.map(({ node, byOp }): CollectionItemStatus | undefined => {
-      if (!durability.liveOn.includes(node.id) && !durability.inactiveOn.includes(node.id)) return undefined
-      return byOp.get(op.id) ?? (durability.liveOn.includes(node.id) || node.up === 'down' ? 'plain' : 'out')
+      if (!liveOn.has(node.id) && !inactiveOn.has(node.id)) return undefined
+      return byOp.get(op.id) ?? (liveOn.has(node.id) || node.up === 'down' ? 'plain' : 'out')
     })
     const match = (isSharded ? spans : spans.slice(-1)).find(
-      (span) => span.fate === fate && span.states.join() === states.join(),
+      (span) => span.fate === fate && span.states.every((state, i) => state === states[i]),
     )
     if (isRequestTooNewToShow(calledAt, player) && !match) continue
     const text = formatRequest(op, plan)

@@ -24,7 +24,8 @@ export class ClockSkewDial {
   /** Draws the clock for a skew of `offset`, or hides it. `cornerOffset` is the x and y distance from the node. */
   draw(offset: Micros | undefined, cornerOffset: number, unit: number, isLive: boolean): void {
     const next = offset === undefined ? 0 : skewToDegrees(offset)
-    this.group.show(offset !== undefined).set('transform', `translate(${-cornerOffset},${cornerOffset}) scale(${unit})`)
+    this.group.show(offset !== undefined)
+    if (offset !== undefined) this.group.set('transform', `translate(${-cornerOffset},${cornerOffset}) scale(${unit})`)
     if (next === this.degrees) return
     const interpolate = interpolateNumber(this.degrees, next)
     this.degrees = next

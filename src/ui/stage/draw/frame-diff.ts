@@ -1,8 +1,6 @@
 import type { MovedNode } from '../../../core/engine/moved-node.ts'
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
-import type { RunPlan } from '../../../core/engine/run-plan.ts'
-import { memoizeWeak } from '../../../lib/memoize.ts'
 import type { RunMoment } from '../../../core/engine/timeline.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { getMessageLabel } from '../../../view-model/scene/protocol-view-cache.ts'
@@ -61,7 +59,11 @@ export function diffStageFrames(
     } else if (event?.kind === 'call' && !event.operator) callers.push(event.node)
   }
   const elapsedUs = isPlaying && before?.isPlaying ? Math.max(0, at - before.at) : 0
-  return { isLive, deliveries, callers, elapsedUs, isTooFast: elapsedUs * MIN_MESSAGE_FLIGHT_FRAMES > getHopTime(plan) }
+  return {
+    isLive,
+    deliveries,
+    callers,
+    elapsedUs,
+    isTooFast: elapsedUs * MIN_MESSAGE_FLIGHT_FRAMES > (getMedianServerDelay(plan) || Infinity),
+  }
 }
-
-const getHopTime = memoizeWeak((plan: RunPlan): Micros => getMedianServerDelay(plan) || Infinity)

@@ -26,6 +26,9 @@ export class KeyedJoin<Datum, View extends { readonly element: SVGElement }> {
   join(data: readonly Datum[], update: (view: View, datum: Datum) => void): void {
     const { views } = this
     const { key, enter, exit } = this.options
+    // In most frames no datum enters or exits.
+    if (data.length === views.size && data.every((datum) => views.has(key(datum))))
+      return data.forEach((datum) => update(views.get(key(datum)) as View, datum))
     const bound = this.selection.data(data, key)
     bound.exit<Datum>().each((datum) => {
       const view = views.get(key(datum))

@@ -17,7 +17,7 @@ import type { SceneNode } from '../../../view-model/scene/build-stage-scene.ts'
 import { setElementStageTarget } from '../input/element-target-map.ts'
 import type { NodeTextLayout } from '../../../view-model/scene/layout/node-text.ts'
 import { ClientSvgShape, ServerSvgShape, type NodeSvgShape } from './node-shapes.ts'
-import { roundToTenth, CachedSvgElement } from './cached-svg-element.ts'
+import { formatSvgPoint, roundToTenth, CachedSvgElement } from './cached-svg-element.ts'
 import { ClockSkewDial } from './clock-skew-dial.ts'
 import { allocateRingNodeDetails, getLabelBesideNode } from './crowded-ring-node-details.ts'
 import { CountdownRenderer } from './countdown-renderer.ts'
@@ -75,7 +75,7 @@ export class NodeLayer {
     this.sceneNodes = nodes
     this.layout = layout
     if (!isSame) this.updateDetails()
-    const countdownNodes = nodes.flatMap(({ model, countdown }) => (countdown ? model.id : []))
+    const countdownNodes = nodes.filter(({ countdown }) => countdown).map(({ model }) => model.id)
     if (countdownNodes.join() !== this.countdownNodes.join()) this.countdownNodes = countdownNodes
     const occupied = [...reserved]
     this.renderers.join(nodes, (renderer, node) =>
@@ -146,7 +146,7 @@ export class NodeLayer {
 class NodeRenderer {
   private readonly group: CachedSvgElement<'g'>
   /** The node's click area in a large cluster. Covers its share of the ring of nodes, however small the node. */
-  private readonly hit: CachedSvgElement<'rect'>
+  private readonly hit: CachedSvgElement<'path'>
   private readonly shape: NodeSvgShape
   private readonly labels: NodeLabels
   /** The node's stored data. Kept outside the button element, whose centre must stay on the node for clicks. */
@@ -157,8 +157,10 @@ class NodeRenderer {
   private readonly clockFace: ClockSkewDial
   private readonly diffBadge: NodeDiffersBadge
   private differs = false
+  private isRelated: boolean | undefined
   readonly collections: NodeCollectionsRenderer
-  private model: NodeViewModel | undefined
+  private last: SceneNode | undefined
+  private areLabelsStale = true
   private layout: StageLayout | undefined
   private slots: NodeAttachmentSlots | undefined
   private collectionLayouts: readonly CollectionCellsLayout[] = []
@@ -167,7 +169,7 @@ class NodeRenderer {
 
   constructor(labelLayer: CachedSvgElement, model: NodeViewModel, createAnimator: () => SingleAnimationRunner) {
     this.group = new CachedSvgElement('g', 'thing node').setAll({ role: 'button', tabindex: -1 })
-    this.hit = this.group.addLazy('rect', 'hit')
+    this.hit = this.group.addLazy('path', 'hit')
     this.timerRing = new TimerRing(this.group, model.client)
     this.pulse = new MessageArrivalPulse(this.group, createAnimator())
     this.shape = model.client ? new ClientSvgShape(this.group) : new ServerSvgShape(this.group, createAnimator)
@@ -185,7 +187,7 @@ class NodeRenderer {
   }
 
   get name(): string | undefined {
-    return this.model?.name
+    return this.last?.model.name
   }
 
   remove(): void {
@@ -193,31 +195,39 @@ class NodeRenderer {
   }
 
   setRelated(isRelated: boolean): void {
-    this.group.set('data-related', String(isRelated))
+    if (isRelated !== this.isRelated) this.group.set('data-related', String(isRelated))
+    this.isRelated = isRelated
   }
 
   setDiffering(differs: boolean): void {
     this.differs = differs
-    const { model, layout } = this
-    if (model && layout) this.diffBadge.draw(differs, model.client, layout.sizes)
+    const { last, layout } = this
+    if (last && layout) this.diffBadge.draw(differs, last.model.client, layout.sizes)
     this.group.set('aria-description', differs ? strings.differs() : '')
   }
 
   /** Draws the node and returns the areas that it covers. `detail` overrides where its labels and data go. */
   draw(
-    { model, x, y, timerFractionLeft, isDimmed, isStoreDimmed }: SceneNode,
+    node: SceneNode,
     layout: StageLayout,
     detail: NodeAttachmentSlots | undefined,
     { isLive, deliveries }: Pick<StageFrameDiff, 'isLive' | 'deliveries'> = NO_CHANGES,
   ): readonly OccupiedStageArea[] {
+    const { model, x, y, clock, timerFractionLeft, isDimmed, isStoreDimmed } = node
     const { sizes } = layout
     const position = layout.positions.get(model.id)
     const slots = detail ?? layout.slots.get(model.id)
     if (!position || !slots) return []
-    this.group.moveTo(x, y)
-    this.store.moveTo(x, y)
-    this.group.set('data-back', String(isDimmed))
-    for (const part of [this.store, this.labels.group]) part.set('data-back', String(isStoreDimmed))
+    const { last } = this
+    const isChanged = !isSameNodeIgnoringTime(model, last?.model) || layout !== this.layout || slots !== this.slots
+    const isMoved = x !== last?.x || y !== last.y
+    if (isChanged || isMoved || clock !== last.clock) this.areLabelsStale = true
+    if (isMoved) for (const part of [this.group, this.store]) part.moveTo(x, y)
+    if (isDimmed !== last?.isDimmed || isStoreDimmed !== last.isStoreDimmed) {
+      this.group.set('data-back', String(isDimmed))
+      for (const part of [this.store, this.labels.group]) part.set('data-back', String(isStoreDimmed))
+    }
+    this.last = node
     const rim = model.client ? sizes.client : sizes.radius
     // Rings on many small nodes would slow down every frame, so a large cluster shows them only when zoomed in.
     const hasRing = !sizes.crowded || detail !== undefined || (model.isMainTimer && rim > 2.2 * sizes.small)
@@ -225,13 +235,13 @@ class NodeRenderer {
     const offset = model.clock && model.clock.wall - model.clock.at
     this.clockFace.draw(sizes.crowded ? undefined : offset, rim * (model.detail ? 0.82 : 0.74), sizes.unit, isLive)
     const deliveredOps = isLive ? deliveries.get(model.id) : undefined
-    if (deliveredOps) this.pulse.play(rim, !model.client, sizes)
-    if (!isSameNodeIgnoringTime(model, this.model) || layout !== this.layout || slots !== this.slots) {
+    // A pulse would cover the neighbours of a node that is smaller than the text.
+    if (deliveredOps && (!sizes.crowded || detail || rim >= sizes.small)) this.pulse.play(rim, !model.client, sizes)
+    if (isChanged) {
       const layOut = model.wraps ? layOutWrappedCollections : layOutNodeCollections
-      if (model.store !== this.model?.store || slots !== this.slots)
+      if (model.store !== last?.model.store || slots !== this.slots)
         this.collectionLayouts = layOut(model.store, slots.cells, position, sizes)
       const { collectionLayouts } = this
-      this.model = model
       this.layout = layout
       this.slots = slots
       this.group.setAll({
@@ -245,7 +255,7 @@ class NodeRenderer {
       })
       const ringSlot = layout.ringSlots?.get(model.id)
       this.hit.show(ringSlot !== undefined)
-      if (ringSlot) this.hit.setAll(getRingHitRect(ringSlot, sizes))
+      if (ringSlot) this.hit.set('d', getRingHitPath(ringSlot, sizes))
       const { left, right, top } = getStageBounds(layout.box)
       const bounds = { left: left - position.x, right: right - position.x, top: top - position.y }
       this.occupancy = [
@@ -273,8 +283,11 @@ class NodeRenderer {
     arrows: readonly OccupiedStageArea[],
   ): OccupiedStageArea | undefined {
     const { sizes } = layout
+    // In a large cluster, labels have fixed slots, so they change only with their node.
+    if (sizes.crowded && !this.areLabelsStale) return undefined
     const [position, slot] = [layout.positions.get(model.id), this.slots?.text]
     if (!position || !slot) return undefined
+    this.areLabelsStale = false
     const lines = getLabelLines(model, this.shape.text, clock, sizes, sizes.crowded && !isDetailed)
     if (sizes.crowded) {
       const fitting = lines
@@ -295,11 +308,13 @@ class NodeRenderer {
 
 const MIN_HIT_SIZE = 44
 
-function getRingHitRect({ inward, arcLength }: RingLayoutNodeSlot, { radius }: StageElementSizes) {
+/** Returns a rectangle that points to the ring's centre. It is a path, because each transform makes painting slower. */
+function getRingHitPath({ inward, arcLength }: RingLayoutNodeSlot, { radius }: StageElementSizes): string {
   const height = Math.max(radius * 2, MIN_HIT_SIZE)
   const width = Math.min(arcLength, Math.max(height, radius * 2.4))
-  const angle = (Math.atan2(inward.x, -inward.y) * 180) / Math.PI
-  return { x: -width / 2, y: -height / 2, width, height, transform: `rotate(${roundToTenth(angle)})` }
+  const corner = (along: number, across: number) =>
+    formatSvgPoint({ x: (inward.x * across - inward.y * along) / 2, y: (inward.y * across + inward.x * along) / 2 })
+  return `M${corner(width, height)} ${corner(-width, height)} ${corner(-width, -height)} ${corner(width, -height)}Z`
 }
 
 /** Text lines beside a node: labels that do not fit on its disc, its fault or storage warning, and its clock. */
@@ -313,7 +328,8 @@ class NodeLabels {
 
   draw(model: NodeViewModel, placed: NodeCaption | undefined, { small }: StageElementSizes, isDetailed: boolean): void {
     const lines = placed?.lines ?? []
-    if (placed) this.group.moveTo(placed.slot.x, placed.slot.y).set('text-anchor', placed.slot.anchor)
+    if (placed && lines.length > 0)
+      this.group.moveTo(placed.slot.x, placed.slot.y).set('text-anchor', placed.slot.anchor)
     this.group.set('data-kind', model.kind).set('data-detailed', String(isDetailed))
     this.group.set('data-risk', String(model.faultLabel === '' && model.storageWarning !== ''))
     while (this.lines.length < lines.length) this.lines.push(this.group.add('text', ''))

@@ -62,7 +62,10 @@ export class PacketLayer {
 /** Minimum size of a packet's touch target, in pixels. */
 const MIN_HIT_SIZE = 44
 /** A smaller touch target for crowded stages, where a large one would cover its neighbours. */
-const CROWDED_HIT_SIZE = 24
+export const CROWDED_PACKET_HIT_SIZE = 24
+/** Returns the length of a message's tail beyond its edge. */
+export const getPacketTailLength = (isRoutine: boolean, { unit }: StageElementSizes): number =>
+  (isRoutine ? 16 : 30) * unit
 const FALL_MS = 900
 interface Fling {
   readonly from: Point
@@ -138,7 +141,7 @@ export class PacketRenderer {
     const [ux, uy] = [dx / travelled, dy / travelled]
     const { width, height } = this.size
     const toEdge = Math.min(width / 2 / Math.max(Math.abs(ux), 0.01), height / 2 / Math.max(Math.abs(uy), 0.01))
-    const length = Math.min(travelled, toEdge + (model.routine ? 16 : 30) * sizes.unit)
+    const length = Math.min(travelled, toEdge + getPacketTailLength(model.routine, sizes))
     this.tail.setAll({ x2: Math.round(ux * length), y2: Math.round(uy * length) })
   }
 
@@ -163,7 +166,7 @@ export class PacketRenderer {
     })
     const rx = model.carriesItems ? Math.min(6, height * 0.2) : height / 2
     this.body.setAll({ x: -width / 2, y: -height / 2, width, height, rx })
-    const minSize = sizes.crowded ? CROWDED_HIT_SIZE : MIN_HIT_SIZE
+    const minSize = sizes.crowded ? CROWDED_PACKET_HIT_SIZE : MIN_HIT_SIZE
     const hitSize = { width: Math.max(width, minSize), height: Math.max(height, minSize) }
     this.hit.setAll({ x: -hitSize.width / 2, y: -hitSize.height / 2, ...hitSize })
     this.pauseIcon

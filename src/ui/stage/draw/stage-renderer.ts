@@ -65,6 +65,9 @@ export class StageRenderer {
   faultEffects: FaultAnimations | undefined
   /** The queues of manual delivery. Loaded when a run first needs them. */
   waitingMessages: WaitingMessageLayer | undefined
+  /** Draws the messages of a large cluster in bulk, and returns those that need an element. Set by a later module. */
+  drawMessageDots: ((packets: readonly ScenePacket[], sizes: StageElementSizes) => readonly ScenePacket[]) | undefined
+  readonly packetLayer: CachedSvgElement<'g'>
   readonly linkLayer: CachedSvgElement<'g'>
   readonly crownLayer: CachedSvgElement<'g'>
   readonly conflictLayer: CachedSvgElement<'g'>
@@ -76,6 +79,8 @@ export class StageRenderer {
   private readonly svg: SVGSVGElement
   /** The parent of all layers. Panning translates it. */
   private readonly content = new CachedSvgElement('g', 'graph')
+  /** The zoom factor for which the graph is laid out. */
+  private layoutZoom = 1
   private previewedMovedNodes: readonly MovedNode[] | undefined
   private readonly nodes: NodeLayer
   private readonly packets: PacketLayer
@@ -110,7 +115,8 @@ export class StageRenderer {
     this.conflictLayer = layer('threads')
     this.regions = new RegionLabelLayer(layer('regions'))
     this.protocolOverlay = new ProtocolOverlayLayer(layer('picture'))
-    this.packets = new PacketLayer(layer('packets'), this.createAnimator)
+    this.packetLayer = layer('packets')
+    this.packets = new PacketLayer(this.packetLayer, this.createAnimator)
     const nodeLabels = layer('under')
     this.nodes = new NodeLayer(layer('nodes'), nodeLabels, this.createAnimator)
     this.crownLayer = layer('crowns')
@@ -155,12 +161,17 @@ export class StageRenderer {
     this.updateLayout(diff)
   }
 
-  /** Zooms and pans. Zooming lays out the graph again, so that text keeps its size. */
-  setView({ x, y, k }: StageRenderer['view']): void {
-    const isZooming = k !== this.view.k
+  /**
+   * Zooms and pans. Zooming lays out the graph again, so that text keeps its size. That takes too long for each step
+   * of a gesture in a large cluster, so its graph is only scaled while `isInGesture`.
+   */
+  setView({ x, y, k }: StageRenderer['view'], isInGesture = false): void {
     this.view = { x, y, k }
-    this.content.moveTo(x, y)
-    if (isZooming) this.updateLayout()
+    const zoom = isInGesture && this.sizes?.crowded ? this.layoutZoom : k
+    this.content.moveTo(x, y, zoom === k ? '' : ` scale(${k / zoom})`)
+    if (zoom === this.layoutZoom) return
+    this.layoutZoom = zoom
+    this.updateLayout()
   }
 
   /** Overrides the frame's moved nodes during a drag. `undefined` ends the preview. */
@@ -173,7 +184,7 @@ export class StageRenderer {
   private updateLayout(diff?: StageFrameDiff): void {
     if (!this.frame) return
     const { world, plan, overlay, movedNodes } = this.frame
-    const adjustments = { zoom: this.view.k, movedNodes: this.previewedMovedNodes ?? movedNodes }
+    const adjustments = { zoom: this.layoutZoom, movedNodes: this.previewedMovedNodes ?? movedNodes }
     this.layoutController.update(
       world,
       plan,
@@ -281,7 +292,8 @@ export class StageRenderer {
     const visible = scene.packets.filter(
       (packet) => isVisible(packet) && queued.every(({ model }) => model !== packet.model),
     )
-    const packets = placePacketLabels(visible, occupied, layout, textWidth, !this.frame?.isPlaying)
+    const single = this.drawMessageDots?.(visible, sizes) ?? visible
+    const packets = placePacketLabels(single, occupied, layout, textWidth, !this.frame?.isPlaying)
     const numbered = this.isMotionReduced() ? placePacketNumbers(packets, occupied, layout, textWidth) : packets
     this.packets.draw([...numbered, ...queued], sizes, isFalling)
     this.waitingMessages?.decorate(queued, this.packets, sizes.pill)

@@ -7,6 +7,7 @@ import type { Player } from '../../../runtime/player/player.ts'
 import { clamp, distance, type Point } from '../../../view-model/scene/layout/geometry.ts'
 import { useUiStore } from '../../state/ui-store.ts'
 import type { StageRenderer } from '../draw/stage-renderer.ts'
+import { attachMessageDots } from '../draw/message-dots.ts'
 import { findEnclosingStageTarget } from '../input/element-target-map.ts'
 import { TARGET_DRAG_THRESHOLD_PX } from '../input/pointer.ts'
 import { addStageZoomControls } from './zoom-controls.ts'
@@ -59,6 +60,7 @@ export function attachStageNavigation(svg: SVGSVGElement, renderer: StageRendere
     renderer.previewMovedNodes(undefined)
   }
 
+  const endZoom = () => renderer.setView(zoomTransform(svg))
   const zooming = zoom<SVGSVGElement, unknown>()
     .scaleExtent([1, MAX_ZOOM])
     .extent(getExtent)
@@ -73,7 +75,8 @@ export function attachStageNavigation(svg: SVGSVGElement, renderer: StageRendere
       clamp(-deltaY * (deltaMode ? 0.05 : ctrlKey ? 0.02 : 0.003), -0.4, 0.4),
     )
     .on('start', endDrag)
-    .on('zoom', ({ transform }: D3ZoomEvent<SVGSVGElement, unknown>) => renderer.setView(transform))
+    .on('zoom', ({ transform }: D3ZoomEvent<SVGSVGElement, unknown>) => renderer.setView(transform, true))
+    .on('end', endZoom)
 
   type NodeDragEvent = D3DragEvent<SVGSVGElement, unknown, DraggedNode>
   const dragging = drag<SVGSVGElement, unknown, DraggedNode | undefined>()
@@ -163,6 +166,9 @@ export function attachStageNavigation(svg: SVGSVGElement, renderer: StageRendere
   // Zoom comes first, so that a second finger takes over from a node drag.
   stage.call(zooming).on('dblclick.zoom', null).call(dragging)
   svg.addEventListener('keydown', onKey, { signal, capture: true })
+  // A wheel gesture ends after a delay, and a press before that needs the final positions.
+  svg.addEventListener('pointerdown', endZoom, { signal, capture: true })
+  attachMessageDots(svg, renderer, player, signal)
   document.addEventListener('focusin', onFocus, { signal })
   observer.observe(svg)
   renderer.addDrawHook(() => {
@@ -173,6 +179,7 @@ export function attachStageNavigation(svg: SVGSVGElement, renderer: StageRendere
     controller.abort()
     observer.disconnect()
     controls.remove()
+    endZoom()
     stage.on('.zoom .drag', null).property('__zoom', null)
   }
 }

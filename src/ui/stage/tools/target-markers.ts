@@ -43,7 +43,12 @@ export function highlightFaultToolTargets(svg: SVGSVGElement, renderer: StageRen
       // The run is paused while a tool is active, so resuming playback deactivates the tool.
       if (useUiStore.getState().tool && player.getState().status === 'playing') useUiStore.setState({ tool: null })
     }),
-    useUiStore.subscribe((ui, before) => ui.tool !== before.tool && mark()),
+    useUiStore.subscribe((ui, before) => {
+      if (ui.tool === before.tool) return
+      // In a large cluster, painting gives each message an element.
+      renderer.paint()
+      mark()
+    }),
   ]
   return () => {
     cleanups.forEach((cleanup) => cleanup())

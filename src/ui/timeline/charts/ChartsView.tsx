@@ -70,7 +70,7 @@ export function ChartsView() {
   const sizes = isLarge ? largeSizes : isNarrow ? narrowSizes : defaultSizes
   const time = useTimeAxisZoom([0, plan.endsAt], sizes.labelWidth)
   const { view, zoom, visibleWidth, width, scale, left, right, repeatLabelX, isMeasured, reveal } = time
-  const medianDelay = useMemo(() => getMedianServerDelay(plan), [plan])
+  const medianDelay = getMedianServerDelay(plan)
   const binUs = getBinWidth(plan.endsAt / zoom, getBinCount(visibleWidth), medianDelay)
   const series = useChartSeries(binUs, left / scale, right / scale)
   const { player, version, now, frontierAt, bins, leadership, faults, selectedOpId, selectedCall } = series

@@ -1,0 +1,68 @@
+import type { CollectionVisual } from '../../core/engine/protocol-visuals.ts'
+import { memoizeWeak } from '../../lib/memoize.ts'
+import { joinWithCommas, type NodeNameLookup } from './format-names-and-times.ts'
+import {
+  buildCollectionModels,
+  type AckedWriteRiskByOp,
+  type NodeCollectionViewModel,
+  type StoredItemCell,
+} from './stored-item-cells.ts'
+import { strings } from './strings.ts'
+
+/** Returns the ids of the at-risk writes that a node stores. */
+export const getStoredAtRiskOps = memoizeWeak((store: readonly NodeCollectionViewModel[]): readonly string[] => [
+  ...new Set(store.flatMap(({ groups }) => groups.flatMap(({ state, ops }) => (state === 'risk' ? ops : [])))),
+])
+
+const hasEndangeredWrites = memoizeWeak((store: readonly NodeCollectionViewModel[]): boolean =>
+  store.some(({ groups }) => groups.some(({ state }) => state === 'risk' || state === 'lost')),
+)
+
+/** Returns a warning such as `only copy` if a node stores writes that are at risk or lost, or else ''. */
+export function getStorageWarning(
+  store: readonly NodeCollectionViewModel[],
+  onDisks: ReadonlySet<string>,
+  shared: ReadonlySet<string>,
+): string {
+  if (!hasEndangeredWrites(store)) return ''
+  const describe = (
+    wanted: StoredItemCell['state'],
+    generic: () => string,
+    specific: (values: { readonly what: string }) => string,
+    collections = store,
+  ): string => {
+    const collection = collections.find(({ groups }) => groups.some(({ state }) => state === wanted))
+    if (!collection) return ''
+    const matching = collection.groups.filter(({ state }) => state === wanted)
+    return collection.groups.at(-1)?.state === wanted
+      ? generic()
+      : specific({ what: joinWithCommas(matching.map(({ text }) => text)) })
+  }
+  // A box already labels its lost items.
+  const rows = store.filter(({ as }) => as === 'row')
+  const atRiskOps = getStoredAtRiskOps(store)
+  const atRisk = atRiskOps.some((op) => onDisks.has(op))
+    ? describe('risk', strings.copiesDown, strings.copiesDownOf)
+    : atRiskOps.some((op) => shared.has(op))
+      ? ''
+      : describe('risk', strings.onlyCopy, strings.onlyCopyOf)
+  return atRisk || describe('lost', strings.lostWrite, strings.lostWriteOf, rows)
+}
+
+type StoreCacheEntry = { readonly risks: AckedWriteRiskByOp; readonly collections: readonly NodeCollectionViewModel[] }
+const storeCache = new WeakMap<readonly CollectionVisual[], StoreCacheEntry>()
+
+/** Returns the view models of a node's collections, as the same array while they look the same. */
+export function getNodeStoreModels(
+  rawCollections: readonly CollectionVisual[],
+  risks: AckedWriteRiskByOp,
+  nameOf: NodeNameLookup,
+): readonly NodeCollectionViewModel[] {
+  const cached = storeCache.get(rawCollections)
+  if (cached?.risks === risks) return cached.collections
+  const built = buildCollectionModels(rawCollections, risks, nameOf)
+  const collections =
+    cached !== undefined && JSON.stringify(cached.collections) === JSON.stringify(built) ? cached.collections : built
+  storeCache.set(rawCollections, { risks, collections })
+  return collections
+}
