@@ -32,11 +32,16 @@ export function labelHistoryKeysAndValues(history: OperationHistory): {
     labelled: {
       ...history,
       initial: initial === 'any' ? initial : { value: labelInitial(initial.value) },
-      calls: calls.map((call) => mapCall(call, labelKey, labelValue)),
+      calls: calls.map((call) => (needsLabels(call) ? mapCall(call, labelKey, labelValue) : call)),
     },
     keyOf: (label) => keys.get(label) ?? label,
   }
 }
+
+const hasString = (value: Value): boolean => (Array.isArray(value) ? value.some(hasString) : typeof value === 'string')
+
+const needsLabels = ({ key, input, output }: HistoryCall): boolean =>
+  key !== '' || hasString(input) || hasString(output)
 
 function quote(value: Value): Value {
   if (Array.isArray(value)) return value.map(quote)

@@ -1,6 +1,7 @@
 import { groupBy } from '../../lib/lists.ts'
 import type { HistoryCall, OperationHistory } from '../checkers/history.ts'
 import {
+  canNullReadMatchAny,
   createLinearizabilityProblem,
   doesReadRevealState,
   getMultiRegisterOps,
@@ -73,6 +74,7 @@ const hasReadStep = (steps: Value): boolean =>
 function uncheckedNilReads({ model, initial, calls }: OperationHistory): readonly HistoryCall[] {
   const hasWildcards = initial === 'any' ? ['kv', 'list', 'set'] : []
   if (!['register', 'cas-register', 'multi-register', 'counter', ...hasWildcards].includes(model)) return []
+  if (model !== 'multi-register' && !canNullReadMatchAny(initial, false)) return []
   const objects = groupBy(calls, ({ key }) => (model === 'multi-register' ? '' : key))
   return [...objects.values()]
     .flatMap((keyCalls) => {

@@ -14,7 +14,7 @@ import { JepsenEventPairer } from './jepsen-event-pairer.ts'
 import { quoteSourceAtOffset, splitSourceLines, type NamedSourceText } from './source-text.ts'
 
 /** Jepsen's logger prefix: `jepsen.util - `, `jepsen.print ` or `jepsen.util: [ 1350999542 ] `. */
-const loggerPrefix = /jepsen\.(?:util|print)\S*\s+(?:-\s+|\[[^\]]*\]\s+)?/
+const loggerPrefix = /jepsen\.(?:util|print)\S*\s+(?:-\s+|\[[^\]]*\]\s+)?/g
 const opAfterPrefix = /(?:\d{1,12}|:[^\s:]+|"[^"]*")\s+:[\w-]+|[^\s,;:"\\()[\]{}]+\s+:(?:invoke|ok|fail|info)\s/y
 /** Matches a process number or quoted name at the start of a log line that has no logger prefix. */
 const bareProcess = /^\s*(?:\d{1,12}|"[^"]*")\s+(?=\S)/
@@ -50,9 +50,9 @@ function hasPrefixedLines(source: NamedSourceText): boolean {
 }
 
 function findOpStart(text: string): { readonly at: number; readonly hasPrefix: boolean } | undefined {
-  const prefix = loggerPrefix.exec(text)
-  if (prefix) {
-    const at = prefix.index + prefix[0].length
+  loggerPrefix.lastIndex = 0
+  if (loggerPrefix.test(text)) {
+    const at = loggerPrefix.lastIndex
     opAfterPrefix.lastIndex = at
     if (opAfterPrefix.test(text)) return { at, hasPrefix: true }
   }
@@ -83,7 +83,7 @@ function locateOp(line: NamedSourceText, hasPrefix: boolean): number | undefined
   const [process] = (!hasPrefix && bareProcess.exec(text)) || []
   if (process !== undefined) throw unexpectedTextError(line, process.length, `one of ${jepsenEventTypesText}`)
   const at = text.search(typeKeyword)
-  if (at < 0 || (hasPrefix && !loggerPrefix.test(text))) return undefined
+  if (at < 0 || (hasPrefix && text.search(loggerPrefix) < 0)) return undefined
   const found = `found ${quoteSourceAtOffset(text, 0)} before ${text.slice(at).trim().split(/\s/, 1).join('')}`
   throw historyErrorAt(line, text.search(/\S/), found, 'a process (a number, a keyword or a quoted string)')
 }

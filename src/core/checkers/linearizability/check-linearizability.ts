@@ -95,7 +95,7 @@ function checkObject(
     result = check(Infinity)
   }
   if (result.holds === null) return { holds: null, why: describeLimitExceeded(problem, limit) }
-  if (result.holds) return { holds: true, order: result.order.map((i) => (calls[i] as HistoryCall).id) }
+  if (result.holds) return { holds: true, order: result.getOrder().map((i) => (calls[i] as HistoryCall).id) }
   const first = findFirstViolatingResponse(check, result, calls)
   if (first === null) return { holds: null, why: describeLimitExceeded(problem, limit) }
   return {

@@ -19,7 +19,7 @@ export function createFastLinearizableCheck(problem: LinearizabilityProblem): Hi
   return (until) => {
     const layout = layoutAt(until)
     const result = 'knownAt' in layout ? { conflict: layout } : checkLinearizableByZones(layout)
-    if ('order' in result) return { holds: true, order: result.order }
+    if ('order' in result) return { holds: true, getOrder: () => result.order }
     // An unknown initial value is inferred from other responses, so the conflict's position is unreliable.
     const isInitialKnown = problem.initial !== 'any'
     const { knownAt, calls } = result.conflict
@@ -47,14 +47,9 @@ export function createWingGongChecker(
 ): HistoryPrefixChecker {
   const model = createSequentialModel(problem)
   return (until) => {
-    const result = findLinearization(buildLinearizationInput(problem.calls, model, until), bounds)
-    if (result.holds !== false) return result
-    return {
-      holds: false,
-      from: problem.calls[result.stuckAt]?.end ?? -Infinity,
-      to: Infinity,
-      order: result.order,
-    }
+    const { holds, getOrder, stuckAt } = findLinearization(buildLinearizationInput(problem.calls, model, until), bounds)
+    if (holds !== false) return { holds, getOrder }
+    return { holds, from: problem.calls[stuckAt]?.end ?? -Infinity, to: Infinity, getOrder }
   }
 }
 

@@ -19,7 +19,7 @@ export interface LinearizabilityProblem {
 
 /** The result of checking a prefix of the history. Calls are identified by their index in the problem. */
 export type HistoryPrefixResult =
-  | { readonly holds: true; readonly order: readonly number[] }
+  | { readonly holds: true; readonly getOrder: () => readonly number[] }
   | {
       readonly holds: false
       /** Inclusive bounds on the position of the first response that makes the history non-linearizable. */
@@ -27,10 +27,10 @@ export type HistoryPrefixResult =
       readonly to: number
       /** Calls that cannot be linearized together, if the checker identified them. */
       readonly conflict?: readonly number[]
-      /** The longest partial linearization that was found, if any. */
-      readonly order?: readonly number[]
+      /** Returns the longest partial linearization that was found, if any. */
+      readonly getOrder?: () => readonly number[]
     }
-  | { readonly holds: null; readonly order?: readonly number[] }
+  | { readonly holds: null; readonly getOrder?: () => readonly number[] }
 
 /** Checks the history up to and including position `until`. Calls that complete later count as pending. */
 export type HistoryPrefixChecker = (until: number) => HistoryPrefixResult

@@ -39,7 +39,7 @@ export function createQueueHistoryChecker(problem: LinearizabilityProblem): Hist
     const elements = matchElements(started, spans, initialItems)
     const found =
       'conflict' in elements ? elements : linearize(elements, findEmptyDequeues(started, spans), model === 'fifo-queue')
-    if (!('conflict' in found)) return { holds: true, order: found }
+    if (!('conflict' in found)) return { holds: true, getOrder: () => found }
     const ends = found.conflict.map((index) => started[index]?.end ?? Infinity).filter((end) => end <= until)
     return {
       holds: false,

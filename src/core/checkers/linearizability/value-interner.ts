@@ -2,25 +2,25 @@ import type { Value } from '../../engine/protocol.ts'
 
 /** Assigns consecutive integer ids to values. Equal values get the same id. */
 export class ValueInterner {
-  readonly #primitives = new Map<Value, number>()
-  readonly #lists = new Map<string, number>()
-  #size = 0
+  private readonly primitives = new Map<Value, number>()
+  private readonly lists = new Map<string, number>()
+  private count = 0
 
   idOf(value: Value): number {
     const known = this.find(value)
     if (known !== undefined) return known
-    const id = this.#size++
-    if (Array.isArray(value)) this.#lists.set(JSON.stringify(value), id)
-    else this.#primitives.set(value, id)
+    const id = this.count++
+    if (Array.isArray(value)) this.lists.set(JSON.stringify(value), id)
+    else this.primitives.set(value, id)
     return id
   }
 
   find(value: Value): number | undefined {
-    return Array.isArray(value) ? this.#lists.get(JSON.stringify(value)) : this.#primitives.get(value)
+    return Array.isArray(value) ? this.lists.get(JSON.stringify(value)) : this.primitives.get(value)
   }
 
   get size(): number {
-    return this.#size
+    return this.count
   }
 }
 

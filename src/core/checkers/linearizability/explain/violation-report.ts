@@ -56,7 +56,7 @@ const getPrefix = (problem: LinearizabilityProblem, until: number): Linearizabil
 function findLongestOrder(problem: LinearizabilityProblem): readonly HistoryCall[] {
   const byZones = problem.initial === 'any' ? null : createFastLinearizableCheck(problem)?.(Infinity)
   const result = byZones?.holds === true ? byZones : createWingGongChecker(problem, { limit: LIMIT })(Infinity)
-  return (result.order ?? []).map((i) => problem.calls[i] as HistoryCall)
+  return (result.getOrder?.() ?? []).map((i) => problem.calls[i] as HistoryCall)
 }
 
 const MAX_POSITIONS = 40

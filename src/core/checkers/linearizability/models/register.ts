@@ -27,9 +27,9 @@ export function createRegisterModel(problem: LinearizabilityProblem): Sequential
   const ops = new ModelOpInterner()
   const opsByResult = new Map<number, number[]>()
   const updateOp = (call: HistoryCall): number => {
-    const [expected, next] = call.does === 'cas' ? getCasArgs(call) : [null, call.input]
-    const result = stateOf(next)
-    const op = call.does === 'cas' ? ops.idOf(CAS, stateOf(expected), result) : ops.idOf(WRITE, result)
+    const casArgs = call.does === 'cas' ? getCasArgs(call) : undefined
+    const result = stateOf(casArgs ? casArgs[1] : call.input)
+    const op = casArgs ? ops.idOf(CAS, stateOf(casArgs[0]), result) : ops.idOf(WRITE, result)
     const known = opsByResult.get(result)
     if (known === undefined) opsByResult.set(result, [op])
     else if (!known.includes(op)) known.push(op)

@@ -30,17 +30,17 @@ export class ModelOpInterner {
   readonly kinds: number[] = []
   readonly arg1: number[] = []
   readonly arg2: number[] = []
-  readonly #ids = new Map<number, number>()
+  private readonly ids = new Map<number, number>()
 
   idOf(kind: number, arg1 = 0, arg2 = 0): number {
     const key = (arg2 * 33_554_432 + arg1) * 8 + kind
-    const known = this.#ids.get(key)
+    const known = this.ids.get(key)
     if (known !== undefined) return known
     const id = this.kinds.length
     this.kinds.push(kind)
     this.arg1.push(arg1)
     this.arg2.push(arg2)
-    this.#ids.set(key, id)
+    this.ids.set(key, id)
     return id
   }
 }

@@ -1,22 +1,18 @@
-import { ILLEGAL_MODEL_STATE } from '../models/sequential-model.ts'
+import { ILLEGAL_MODEL_STATE, type SequentialModel } from '../models/sequential-model.ts'
 import { VisitedLinearizationStates } from './visited-search-states.ts'
 import { LinearizationPruner } from './linearization-pruner.ts'
 import { PendingCallCountInterner } from './pending-call-count-interner.ts'
 import type { PendingCallGroup, LinearizationSearchInput } from './search-input.ts'
 
 /** The result of a linearization search. Calls are identified by their index in the problem. */
-export type LinearizationSearchResult = {
-  /** A full linearization if `holds` is true, otherwise the longest partial one. */
-  readonly order: readonly number[]
+export interface LinearizationSearchResult {
+  readonly holds: boolean | null
+  /** Returns a full linearization if `holds` is true, otherwise the longest partial one. */
+  readonly getOrder: () => readonly number[]
   readonly visited: number
-} & (
-  | { readonly holds: true | null }
-  | {
-      readonly holds: false
-      /** The first call whose response cannot be explained by any linearization. */
-      readonly stuckAt: number
-    }
-)
+  /** If `holds` is false, the first call whose response cannot be explained by any linearization. */
+  readonly stuckAt: number
+}
 
 export interface LinearizationSearchLimits {
   readonly limit: number
@@ -53,161 +49,158 @@ export function findLinearization(
 }
 
 class Search {
-  readonly #input: LinearizationSearchInput
-  readonly #pendingCounts: PendingCallCountInterner
-  readonly #configurations: VisitedLinearizationStates
-  readonly #deadEnds: LinearizationPruner
+  private readonly input: LinearizationSearchInput
+  private readonly pendingCounts: PendingCallCountInterner
+  private readonly configurations: VisitedLinearizationStates
+  private readonly deadEnds: LinearizationPruner
   /** The search steps left to try, as pairs: the search state to start from, then the encoded step. */
-  readonly #stack: number[] = []
-  /** The completed calls that may be linearized next, in invocation order. Those before `#top` are called gaps. */
-  #candidates = new Int32Array(64)
-  #candidateCount = 0
+  private readonly stack: number[] = []
+  /** The completed calls that may be linearized next, in invocation order. Those before `top` are called gaps. */
+  private candidates = new Int32Array(16)
+  private candidateCount = 0
   /** One more than the highest index of a linearized completed call. */
-  #top = 0
+  private top = 0
   /** The index of the first completed call that starts too late to be linearized next. */
-  #frontier = 0
+  private frontier = 0
   /** The earliest end of a call that is not linearized yet. A call that starts later cannot be next. */
-  #deadline = Infinity
-  #deadlineCall = -1
-  #longest = -1
-  #longestLength = -1
-  #maxDeadline = -Infinity
-  #stuckAt = -1
+  private deadline = Infinity
+  private deadlineCall = -1
+  private longest = -1
+  private longestLength = -1
+  private maxDeadline = -Infinity
+  private stuckAt = -1
 
   constructor(input: LinearizationSearchInput) {
-    this.#input = input
-    this.#pendingCounts = new PendingCallCountInterner(input.pending.length)
-    this.#configurations = new VisitedLinearizationStates((a, b) => this.#pendingCounts.isAtMost(a, b))
-    this.#deadEnds = new LinearizationPruner(input)
+    this.input = input
+    this.pendingCounts = new PendingCallCountInterner(input.pending.length)
+    this.configurations = new VisitedLinearizationStates((a, b) => this.pendingCounts.isAtMost(a, b))
+    this.deadEnds = new LinearizationPruner(input)
   }
 
   run({ limit, onProgress }: LinearizationSearchLimits): LinearizationSearchResult {
-    const { model, completed } = this.#input
+    const { model, completed } = this.input
     const count = completed.calls.length
     for (const root of model.initialStates.toReversed()) {
-      this.#candidateCount = 0
-      this.#top = 0
-      const ref = this.#visit(-1, NO_CALL, 0, root)
-      if (ref !== -1 && this.#isComplete()) return this.#result(true, ref)
+      this.candidateCount = 0
+      this.top = 0
+      const ref = this.visit(-1, NO_CALL, 0, root)
+      if (ref !== -1 && this.isComplete()) return this.result(true, ref)
     }
-    while (this.#stack.length > 0) {
-      const move = this.#stack.pop() as number
-      const ref = this.#applyMove(this.#stack.pop() as number, move)
+    while (this.stack.length > 0) {
+      const move = this.stack.pop() as number
+      const ref = this.applyMove(this.stack.pop() as number, move)
       if (ref === -1) continue
-      if (this.#isComplete()) return this.#result(true, ref)
-      const work = this.#configurations.count + this.#configurations.comparisons / COMPARISONS_PER_STEP
-      if (work > limit || this.#configurations.size > STORE_LIMIT) {
-        return this.#result(null, this.#longest)
+      if (this.isComplete()) return this.result(true, ref)
+      const work = this.configurations.count + this.configurations.comparisons / COMPARISONS_PER_STEP
+      if (work > limit || this.configurations.size > STORE_LIMIT) {
+        return this.result(null, this.longest)
       }
-      if (onProgress && this.#configurations.count % PROGRESS_EVERY === 0) onProgress(this.#longestLength / count)
+      if (onProgress && this.configurations.count % PROGRESS_EVERY === 0) onProgress(this.longestLength / count)
     }
-    const stuckAt = completed.calls[this.#stuckAt] as number
-    return { ...this.#result(null, this.#longest), holds: false, stuckAt }
+    return this.result(false, this.longest)
   }
 
-  #result<H extends true | null>(holds: H, ref: number) {
-    return { holds, order: this.#orderTo(ref), visited: this.#configurations.count }
+  private result(holds: boolean | null, ref: number): LinearizationSearchResult {
+    const stuckAt = this.input.completed.calls[this.stuckAt] as number
+    return { holds, getOrder: () => this.orderTo(ref), visited: this.configurations.count, stuckAt }
   }
 
-  #isComplete(): boolean {
-    return this.#top === this.#input.completed.calls.length && this.#candidateCount === 0
+  private isComplete(): boolean {
+    return this.top === this.input.completed.calls.length && this.candidateCount === 0
   }
 
   /** Takes one search step and returns the resulting search state, or -1 if that was already visited. */
-  #applyMove(from: number, move: number): number {
-    const { model, completed, pending, freeOps } = this.#input
-    const configurations = this.#configurations
+  private applyMove(from: number, move: number): number {
+    const { model, completed, pending, freeOps } = this.input
+    const configurations = this.configurations
     const state = configurations.state(from)
     const countsId = configurations.pending(from)
-    this.#top = configurations.top(from)
-    this.#candidateCount = 0
-    for (let i = 0; i < configurations.gapCount(from); i++) this.#push(configurations.gap(from, i))
+    this.top = configurations.top(from)
+    this.candidateCount = 0
+    for (let i = 0, count = configurations.gapCount(from); i < count; i++) this.push(configurations.gap(from, i))
     if (move >= 0) {
-      while (this.#top <= move) this.#push(this.#top++)
-      this.#remove(move)
-      return this.#visit(from, move, countsId, model.step(state, completed.ops[move] as number))
+      while (this.top <= move) this.push(this.top++)
+      this.remove(move)
+      return this.visit(from, move, countsId, model.step(state, completed.ops[move] as number))
     }
     const group = -2 - move
     if (group < pending.length) {
       const { op } = pending[group] as PendingCallGroup
-      return this.#visit(from, move, this.#pendingCounts.increment(countsId, group), model.step(state, op))
+      return this.visit(from, move, this.pendingCounts.increment(countsId, group), model.step(state, op))
     }
     const op = freeOps[group - pending.length] as number
-    return this.#visit(from, NO_CALL, countsId, model.step(state, op))
+    return this.visit(from, NO_CALL, countsId, model.step(state, op))
   }
 
   /** Linearizes all legal reads, stores the search state and queues its next steps. Returns -1 if already visited. */
-  #visit(from: number, move: number, countsId: number, state: number): number {
-    this.#linearizeReads(state)
-    let gapCount = this.#candidateCount
-    while (gapCount > 0 && (this.#candidates[gapCount - 1] as number) >= this.#top) gapCount--
-    const ref = this.#configurations.add(from, move, countsId, state, this.#top, this.#candidates, gapCount)
+  private visit(from: number, move: number, countsId: number, state: number): number {
+    this.linearizeReads(state)
+    let gapCount = this.candidateCount
+    while (gapCount > 0 && (this.candidates[gapCount - 1] as number) >= this.top) gapCount--
+    const ref = this.configurations.add(from, move, countsId, state, this.top, this.candidates, gapCount)
     if (ref === -1) return -1
-    const length = this.#top - gapCount
-    if (length > this.#longestLength) {
-      this.#longestLength = length
-      this.#longest = ref
+    const length = this.top - gapCount
+    if (length > this.longestLength) {
+      this.longestLength = length
+      this.longest = ref
     }
-    if (this.#deadline > this.#maxDeadline) {
-      this.#maxDeadline = this.#deadline
-      this.#stuckAt = this.#deadlineCall
+    if (this.deadline > this.maxDeadline) {
+      this.maxDeadline = this.deadline
+      this.stuckAt = this.deadlineCall
     }
-    if (!this.#isDeadEnd(countsId, state)) this.#pushMoves(ref, countsId, state)
+    if (!this.isDeadEnd(countsId, state)) this.pushMoves(ref, countsId, state)
     return ref
   }
 
-  #linearizeReads(state: number): void {
-    const { model, completed } = this.#input
+  private linearizeReads(state: number): void {
+    const { model, completed } = this.input
     const { ops, starts } = completed
-    const fits = (call: number): boolean => {
-      const op = ops[call] as number
-      return model.isReadOnly(op) && model.step(state, op) === state
-    }
-    const gaps = this.#candidateCount
-    this.#candidateCount = 0
-    this.#deadline = Infinity
-    this.#deadlineCall = -1
+    const gaps = this.candidateCount
+    this.candidateCount = 0
+    this.deadline = Infinity
+    this.deadlineCall = -1
     for (let i = 0; i < gaps; i++) {
-      const call = this.#candidates[i] as number
-      if (!fits(call)) this.#addCandidate(call)
+      const call = this.candidates[i] as number
+      if (!isLegalRead(model, state, ops[call] as number)) this.addCandidate(call)
     }
-    let call = this.#top
-    for (; call < ops.length && (starts[call] as number) < this.#deadline; call++) {
-      if (fits(call)) this.#top = call + 1
-      else this.#addCandidate(call)
+    let call = this.top
+    for (; call < ops.length && (starts[call] as number) < this.deadline; call++) {
+      if (isLegalRead(model, state, ops[call] as number)) this.top = call + 1
+      else this.addCandidate(call)
     }
-    this.#frontier = call
+    this.frontier = call
   }
 
-  #isDeadEnd(countsId: number, state: number): boolean {
-    const counts = this.#pendingCounts.counts(countsId)
-    const until = Math.min(this.#frontier + LOOK_AHEAD, this.#input.completed.calls.length)
-    const isStuck = (call: number): boolean =>
-      this.#deadEnds.isDeadEnd(call, state, this.#candidates, this.#candidateCount, this.#frontier, counts)
-    for (let i = 0; i < this.#candidateCount; i++) if (isStuck(this.#candidates[i] as number)) return true
-    for (let call = this.#frontier; call < until; call++) if (isStuck(call)) return true
+  private isDeadEnd(countsId: number, state: number): boolean {
+    const counts = this.pendingCounts.counts(countsId)
+    const { deadEnds, candidates, candidateCount, frontier } = this
+    const lookAhead = Math.min(LOOK_AHEAD, this.input.completed.calls.length - frontier)
+    for (let i = 0; i < candidateCount + lookAhead; i++) {
+      const call = i < candidateCount ? (candidates[i] as number) : frontier + i - candidateCount
+      if (deadEnds.isDeadEnd(call, state, candidates, candidateCount, frontier, counts)) return true
+    }
     return false
   }
 
-  #addCandidate(call: number): void {
-    this.#push(call)
-    const end = this.#input.completed.ends[call] as number
-    if (end < this.#deadline) {
-      this.#deadline = end
-      this.#deadlineCall = call
+  private addCandidate(call: number): void {
+    this.push(call)
+    const end = this.input.completed.ends[call] as number
+    if (end < this.deadline) {
+      this.deadline = end
+      this.deadlineCall = call
     }
   }
 
   /** Pushes the legal next search steps onto the stack, so that the most promising one is tried first. */
-  #pushMoves(ref: number, countsId: number, state: number): void {
-    const { model, completed, pending, freeOps } = this.#input
-    for (const [i, op] of freeOps.entries()) {
-      if (changesState(model.step(state, op), state)) this.#stack.push(ref, -2 - pending.length - i)
+  private pushMoves(ref: number, countsId: number, state: number): void {
+    const { model, completed, pending, freeOps } = this.input
+    for (let i = 0; i < freeOps.length; i++) {
+      if (changesState(model.step(state, freeOps[i] as number), state)) this.stack.push(ref, -2 - pending.length - i)
     }
-    this.#pushPendingMoves(ref, countsId, state)
+    this.pushPendingMoves(ref, countsId, state)
     const moves: Move[] = []
-    for (let i = 0; i < this.#candidateCount; i++) {
-      const call = this.#candidates[i] as number
+    for (let i = 0; i < this.candidateCount; i++) {
+      const call = this.candidates[i] as number
       const op = completed.ops[call] as number
       if (model.isReadOnly(op)) continue
       const next = model.step(state, op)
@@ -217,55 +210,58 @@ class Search {
       if (duplicate === -1) moves.push(move)
       else if ((moves[duplicate] as Move).end > move.end) moves[duplicate] = move
     }
-    moves.sort((a, b) => Number(b.isUnobserved) - Number(a.isUnobserved) || b.end - a.end)
-    for (const { call } of moves) this.#stack.push(ref, call)
+    if (moves.length > 1) moves.sort(byAscendingPriority)
+    for (let i = 0; i < moves.length; i++) this.stack.push(ref, (moves[i] as Move).call)
   }
 
-  #pushPendingMoves(ref: number, countsId: number, state: number): void {
-    const { model, pending } = this.#input
-    const counts = this.#pendingCounts.counts(countsId)
-    for (const [group, { op, starts }] of pending.entries()) {
-      const start = starts[counts[group] as number]
-      if (start === undefined || start >= this.#deadline) continue
+  private pushPendingMoves(ref: number, countsId: number, state: number): void {
+    const { model, pending } = this.input
+    const counts = this.pendingCounts.counts(countsId)
+    for (let group = 0; group < pending.length; group++) {
+      const { op, starts } = pending[group] as PendingCallGroup
+      const used = counts[group] as number
+      if (used === starts.length || (starts[used] as number) >= this.deadline) continue
       const next = model.step(state, op)
-      if (changesState(next, state) && !model.isUnobserved(next)) this.#stack.push(ref, -2 - group)
+      if (changesState(next, state) && !model.isUnobserved(next)) this.stack.push(ref, -2 - group)
     }
   }
 
-  #push(call: number): void {
-    if (this.#candidateCount === this.#candidates.length) {
-      const larger = new Int32Array(this.#candidates.length * 2)
-      larger.set(this.#candidates)
-      this.#candidates = larger
+  private push(call: number): void {
+    if (this.candidateCount === this.candidates.length) {
+      const larger = new Int32Array(this.candidates.length * 2)
+      larger.set(this.candidates)
+      this.candidates = larger
     }
-    this.#candidates[this.#candidateCount++] = call
+    this.candidates[this.candidateCount++] = call
   }
 
-  #remove(call: number): void {
-    const index = this.#candidates.indexOf(call)
-    this.#candidates.copyWithin(index, index + 1, this.#candidateCount--)
+  private remove(call: number): void {
+    const { candidates } = this
+    this.candidateCount--
+    for (let i = 0; i < this.candidateCount; i++)
+      if ((candidates[i] as number) >= call) candidates[i] = candidates[i + 1] as number
   }
 
-  #orderTo(ref: number): readonly number[] {
+  private orderTo(ref: number): readonly number[] {
     const path: number[] = []
-    for (let node = ref; node !== -1; node = this.#configurations.parent(node)) path.push(node)
-    const { completed, pending } = this.#input
+    for (let node = ref; node !== -1; node = this.configurations.parent(node)) path.push(node)
+    const { completed, pending } = this.input
     const order: number[] = []
     let previousGaps: ReadonlySet<number> = new Set()
     let top = 0
     for (const node of path.toReversed()) {
-      const move = this.#configurations.move(node)
+      const move = this.configurations.move(node)
       if (move >= 0) order.push(completed.calls[move] as number)
       else if (move <= -2) {
         const { calls } = pending[-2 - move] as PendingCallGroup
         order.push(
-          calls[(this.#pendingCounts.counts(this.#configurations.pending(node))[-2 - move] as number) - 1] as number,
+          calls[(this.pendingCounts.counts(this.configurations.pending(node))[-2 - move] as number) - 1] as number,
         )
       }
       const gaps = new Set<number>()
-      for (let i = 0; i < this.#configurations.gapCount(node); i++) gaps.add(this.#configurations.gap(node, i))
+      for (let i = 0; i < this.configurations.gapCount(node); i++) gaps.add(this.configurations.gap(node, i))
       for (const gap of previousGaps) if (gap !== move && !gaps.has(gap)) order.push(completed.calls[gap] as number)
-      const nextTop = this.#configurations.top(node)
+      const nextTop = this.configurations.top(node)
       for (let call = top; call < nextTop; call++) {
         if (call !== move && !gaps.has(call)) order.push(completed.calls[call] as number)
       }
@@ -282,6 +278,12 @@ interface Move {
   readonly isUnobserved: boolean
   readonly end: number
 }
+
+const byAscendingPriority = (a: Move, b: Move): number =>
+  Number(b.isUnobserved) - Number(a.isUnobserved) || b.end - a.end
+
+const isLegalRead = (model: SequentialModel, state: number, op: number): boolean =>
+  model.isReadOnly(op) && model.step(state, op) === state
 
 /** Returns true if an operation is legal and changes the state. Only such pending calls are worth linearizing. */
 const changesState = (next: number, state: number): boolean => next !== ILLEGAL_MODEL_STATE && next !== state

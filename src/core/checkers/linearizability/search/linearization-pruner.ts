@@ -1,22 +1,32 @@
-import { binarySearchPartitionPoint, groupBy } from '../../../../lib/lists.ts'
 import type { LinearizationSearchInput } from './search-input.ts'
+
+/** The calls that do one operation. */
+interface OpSupply {
+  /** True if the operation may take effect at any time and any number of times. */
+  isFree: boolean
+  /** The indexes of the completed calls, in ascending order. */
+  readonly completed: number[]
+  /** The index of the group of pending calls, or -1. */
+  group: number
+}
 
 /**
  * Detects dead ends in the linearization search. For example, a read of 1 is a dead end if the register holds 2 and no
  * remaining write of 1 starts before the read ends.
  */
 export class LinearizationPruner {
-  readonly #input: LinearizationSearchInput
-  readonly #callsByOp: ReadonlyMap<number | undefined, readonly number[]>
-  readonly #groupByOp: ReadonlyMap<number, number>
-  readonly #freeOps: ReadonlySet<number>
-  readonly #enablers = new Map<number, readonly number[]>()
+  private readonly input: LinearizationSearchInput
+  /** These two lists are indexed by operation. */
+  private readonly supplies: (OpSupply | undefined)[] = []
+  private readonly enablers: (readonly number[] | undefined)[] = []
 
   constructor(input: LinearizationSearchInput) {
-    this.#input = input
-    this.#freeOps = new Set(input.freeOps)
-    this.#callsByOp = groupBy(input.completed.ops.keys(), (index) => input.completed.ops[index])
-    this.#groupByOp = new Map(input.pending.map(({ op }, group) => [op, group]))
+    this.input = input
+    const { completed, pending, freeOps } = input
+    const supplyOf = (op: number) => (this.supplies[op] ??= { isFree: false, completed: [], group: -1 })
+    for (let call = 0; call < completed.ops.length; call++) supplyOf(completed.ops[call] as number).completed.push(call)
+    for (const [group, { op }] of pending.entries()) supplyOf(op).group = group
+    for (const op of freeOps) supplyOf(op).isFree = true
   }
 
   /**
@@ -31,33 +41,37 @@ export class LinearizationPruner {
     frontier: number,
     pendingCounts: Int32Array,
   ): boolean {
-    const { model, completed } = this.#input
-    const op = completed.ops[call] as number
+    const { model, completed, pending } = this.input
+    const { ops, starts } = completed
+    const op = ops[call] as number
     if (model.mayEnable(state, op)) return false
     const end = completed.ends[call] as number
-    for (const enabler of this.#enablersOf(op)) {
-      if (this.#freeOps.has(enabler)) return false
+    const enablers = (this.enablers[op] ??= model.enablersOf(op))
+    for (let e = 0; e < enablers.length; e++) {
+      const enabler = enablers[e] as number
+      const supply = this.supplies[enabler]
+      if (supply === undefined) continue
+      const { isFree, group } = supply
+      if (isFree) return false
+      if (group !== -1 && (pending[group]?.starts[pendingCounts[group] as number] ?? Infinity) < end) return false
       for (let i = 0; i < count; i++) {
         const other = candidates[i] as number
-        if (completed.ops[other] === enabler && other !== call && (completed.starts[other] as number) < end)
-          return false
+        if (ops[other] === enabler && other !== call && (starts[other] as number) < end) return false
       }
-      const indexes = this.#callsByOp.get(enabler) ?? []
-      const later = indexes[binarySearchPartitionPoint(indexes, (index) => index < frontier)]
-      if (later !== undefined && (completed.starts[later] as number) < end) return false
-      const group = this.#groupByOp.get(enabler)
-      const pendingStart =
-        group === undefined ? undefined : this.#input.pending[group]?.starts[pendingCounts[group] as number]
-      if (pendingStart !== undefined && pendingStart < end) return false
+      const later = findFirstAtLeast(supply.completed, frontier)
+      if (later !== -1 && (starts[later] as number) < end) return false
     }
     return true
   }
+}
 
-  #enablersOf(op: number): readonly number[] {
-    const known = this.#enablers.get(op)
-    if (known !== undefined) return known
-    const enablers = this.#input.model.enablersOf(op)
-    this.#enablers.set(op, enablers)
-    return enablers
+/** Returns the first number that is at least `min`, or -1. */
+function findFirstAtLeast(ascending: readonly number[], min: number): number {
+  let low = 0
+  for (let high = ascending.length; low < high;) {
+    const middle = (low + high) >>> 1
+    if ((ascending[middle] as number) < min) low = middle + 1
+    else high = middle
   }
+  return low < ascending.length ? (ascending[low] as number) : -1
 }

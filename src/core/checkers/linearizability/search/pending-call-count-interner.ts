@@ -3,29 +3,28 @@
  * invocation order, so one count per group is enough. Each list of counts gets an integer id; id 0 is all zeros.
  */
 export class PendingCallCountInterner {
-  readonly #counts: Int32Array[]
-  readonly #ids = new Map<string, number>()
-  readonly #transitions = new Map<number, number>()
+  private readonly lists: Int32Array[]
+  private readonly ids = new Map<string, number>()
+  private readonly transitions = new Map<number, number>()
 
   constructor(groupCount: number) {
-    this.#counts = [new Int32Array(groupCount)]
-    this.#ids.set(this.counts(0).join(), 0)
+    this.lists = [new Int32Array(groupCount)]
   }
 
   counts(id: number): Int32Array {
-    return this.#counts[id] as Int32Array
+    return this.lists[id] as Int32Array
   }
 
   increment(id: number, group: number): number {
     const transition = id * 1_048_576 + group
-    const known = this.#transitions.get(transition)
+    const known = this.transitions.get(transition)
     if (known !== undefined) return known
     const counts = this.counts(id).slice()
     counts[group] = (counts[group] as number) + 1
     const key = counts.join()
-    const nextId = this.#ids.get(key) ?? this.#counts.push(counts) - 1
-    this.#ids.set(key, nextId)
-    this.#transitions.set(transition, nextId)
+    const nextId = this.ids.get(key) ?? this.lists.push(counts) - 1
+    this.ids.set(key, nextId)
+    this.transitions.set(transition, nextId)
     return nextId
   }
 
@@ -33,6 +32,9 @@ export class PendingCallCountInterner {
   isAtMost(a: number, b: number): boolean {
     if (a === b) return true
     const limits = this.counts(b)
-    return this.counts(a).every((count, group) => count <= (limits[group] as number))
+    const counts = this.counts(a)
+    for (let group = 0; group < counts.length; group++)
+      if ((counts[group] as number) > (limits[group] as number)) return false
+    return true
   }
 }

@@ -13,10 +13,10 @@ export interface LinearizationSearchInput {
 }
 
 interface CompletedCalls {
-  readonly calls: Int32Array
-  readonly ops: Int32Array
-  readonly starts: Float64Array
-  readonly ends: Float64Array
+  readonly calls: number[]
+  readonly ops: number[]
+  readonly starts: number[]
+  readonly ends: number[]
 }
 
 export interface PendingCallGroup {
@@ -32,13 +32,15 @@ export function buildLinearizationInput(
   until: number,
   freeOps: readonly number[] = [],
 ): LinearizationSearchInput {
-  const completed: number[] = []
+  const completed: CompletedCalls = { calls: [], ops: [], starts: [], ends: [] }
   const pending = new Map<number, { op: number; calls: number[]; starts: number[] }>()
   for (let index = 0; index < calls.length; index++) {
     const call = calls[index] as HistoryCall
     if (call.start > until) break
     if (call.end <= until && call.end !== Infinity) {
-      completed.push(index)
+      completed.calls.push(index)
+      completed.starts.push(call.start)
+      completed.ends.push(call.end)
       continue
     }
     const op = model.pendingOp(call)
@@ -48,23 +50,6 @@ export function buildLinearizationInput(
     group.calls.push(index)
     group.starts.push(call.start)
   }
-  return { model, completed: indexCompletedCalls(calls, completed, model), pending: [...pending.values()], freeOps }
-}
-
-function indexCompletedCalls(
-  calls: readonly HistoryCall[],
-  indexes: readonly number[],
-  model: SequentialModel,
-): CompletedCalls {
-  const { length } = indexes
-  const ops = new Int32Array(length)
-  const starts = new Float64Array(length)
-  const ends = new Float64Array(length)
-  for (let i = 0; i < length; i++) {
-    const call = calls[indexes[i] as number] as HistoryCall
-    ops[i] = model.completedOp(call)
-    starts[i] = call.start
-    ends[i] = call.end
-  }
-  return { calls: new Int32Array(indexes), ops, starts, ends }
+  for (const index of completed.calls) completed.ops.push(model.completedOp(calls[index] as HistoryCall))
+  return { model, completed, pending: [...pending.values()], freeOps }
 }
