@@ -36,6 +36,7 @@ const sections: readonly Section[] = [
   ['Time until the first gesture takes effect on a slow connection', benchScript('first-gesture')],
   ['Running, recording and checking five real processes', benchRunnerThroughput],
   ['CPU time of a frame of busy Raft, 128 nodes vs. 5 servers', benchScript('frames')],
+  ['The check command on a hundred Jepsen logs, from a cold start', benchScript('check-command')],
 ]
 
 async function runSection([heading, benchmark]: Section): Promise<readonly BenchResult[]> {
