@@ -1,7 +1,8 @@
 /** Bundles the command-line tools and other code that runs in Node. */
-import { existsSync, readdirSync, renameSync, rmSync } from 'node:fs'
-import { join, parse } from 'node:path'
+import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { join, parse, relative } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { checkCommandFile, formatCheckCommandHeader } from './check-command-cache.mjs'
 import { inlineQuickJsPlugin } from './config/inline-quickjs.js'
 import { protocolIdsPlugin } from './config/protocol-ids.js'
 import { root } from './process.mjs'
@@ -58,7 +59,7 @@ export async function importForNode(name, files) {
 }
 
 /**
- * Builds the command-line tools if the sources have changed. The output folder is named after the source digest and
+ * Builds the command-line tools other than `check` if the sources have changed. The output folder is named after the source digest and
  * renamed into place atomically, so that concurrent commands are safe.
  * @returns {Promise<string>} the folder with one `.js` file for each program
  */
@@ -67,7 +68,7 @@ export async function buildCli() {
   if (existsSync(folder)) return folder
 
   const programs = readdirSync(join(root, 'src/cli')).filter((name) =>
-    /^(sim|check|study|judge|link|solve|run|record-etcd|bench)\.ts$/.test(name),
+    /^(sim|study|judge|link|solve|run|record-etcd|bench)\.ts$/.test(name),
   )
   const tempFolder = `${folder}.${process.pid}`
   await buildForNode(
@@ -85,4 +86,35 @@ export async function buildCli() {
     rmSync(tempFolder, { recursive: true, force: true })
   }
   return folder
+}
+
+/**
+ * Builds `check` as one file, which is renamed into place so that concurrent commands are safe. It must not use
+ * `import.meta.glob`, whose result also depends on files that are not among its inputs.
+ * @returns {Promise<string>} the file
+ */
+export async function buildCheckCommand() {
+  const sourcesBefore = hashSources()
+  const inputs = ['package-lock.json', 'tsconfig.json', 'scripts/build-cli.mjs']
+  /** @type {import('vite').Plugin} */
+  const listInputs = {
+    name: 'list-inputs',
+    enforce: 'pre',
+    transform(code, id) {
+      const file = relative(root, id)
+      if (!file.startsWith('src')) return
+      if (code.includes('import.meta.glob'))
+        throw new Error(`check must not import ${file}, which uses import.meta.glob.`)
+      inputs.push(file)
+    },
+  }
+  const folder = `${checkCommandFile}.${process.pid}`
+  await buildForNode([join(root, 'src/cli/check.ts')], folder, [listInputs], { codeSplitting: false, comments: false })
+  const built = join(folder, 'check.js')
+  const header = formatCheckCommandHeader(inputs)
+  // If a file was edited during the build, the header is omitted, so that the next command builds again.
+  if (hashSources() === sourcesBefore) writeFileSync(built, header + readFileSync(built, 'utf8'))
+  renameSync(built, checkCommandFile)
+  rmSync(folder, { recursive: true })
+  return checkCommandFile
 }

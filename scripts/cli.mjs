@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { buildCli } from './build-cli.mjs'
+import { checkCommandFile, isCheckCommandCached } from './check-command-cache.mjs'
 import { version } from './version.mjs'
 
 const [, , name = '', ...args] = process.argv
@@ -13,7 +13,14 @@ if (args.slice(0, args.includes('--') ? args.indexOf('--') : undefined).includes
   process.exit()
 }
 
-const program = join(await buildCli(), `${name}.js`)
+async function buildProgram() {
+  // In this process, because starting Node again takes longer than many commands.
+  await import('./install.mjs')
+  const { buildCheckCommand, buildCli } = await import('./build-cli.mjs')
+  return name === 'check' ? buildCheckCommand() : join(await buildCli(), `${name}.js`)
+}
+
+const program = name === 'check' && isCheckCommandCached() ? checkCommandFile : await buildProgram()
 if (!existsSync(program)) {
   console.error(`Unknown command '${name}': src/cli/${name}.ts does not exist.`)
   process.exit(2)

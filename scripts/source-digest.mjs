@@ -22,13 +22,17 @@ export const listFiles = (folder) =>
 
 /** Returns a hash of every file that a build can depend on. */
 export function hashSources() {
-  const hash = createHash('sha256')
   const inFolders = folders.flatMap((folder) => listFiles(join(root, folder)).map((file) => `${folder}/${file}`))
-  for (const file of [...files, ...inFolders]) {
+  return hashFiles([...files, ...inFolders])
+}
+
+/** Returns a hash of the names and contents of files. Throws if one is missing. @param {string[]} names relative to the project */
+export function hashFiles(names) {
+  const hash = createHash('sha256')
+  for (const name of names)
     hash
-      .update(`${file}\0`)
-      .update(readFileSync(join(root, file)))
+      .update(`${name}\0`)
+      .update(readFileSync(root + name))
       .update('\0')
-  }
   return hash.digest('hex').slice(0, 16)
 }
