@@ -87,7 +87,7 @@ export async function runCheckHistoryCommand(args: readonly string[]): Promise<E
     only = rows.length === 1 ? decided : undefined
   }
   // Print only after reading everything, so that a parse error later in a file produces no partial output.
-  if (only) printSingleHistory(only, json, all)
+  if (only) printSingleHistoryCheck(only, json, all)
   else if (json) printEscapedLines(jsonLines)
   else printHistoryCheckList(rows, all)
   const skips = skipped.map(({ why }) => `Skipped: ${why}.`)
@@ -117,7 +117,11 @@ function decideAndTime(imported: ImportedHistory, withReason: boolean): CheckedH
 }
 
 /** Prints the full report. As text, the verdict is printed before the explanation is computed. */
-function printSingleHistory(decided: CheckedHistory<HistoryVerdict>, json: boolean, showAll: boolean): void {
+export function printSingleHistoryCheck(
+  decided: CheckedHistory<HistoryVerdict>,
+  json: boolean,
+  showAll: boolean,
+): void {
   if (!json) printEscapedLines([formatHistoryVerdictLine(decided)])
   const startMs = performance.now()
   const verdict = explainCheckVerdict(decided.verdict)

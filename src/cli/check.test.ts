@@ -9,8 +9,10 @@ import {
   titleWithSkipReason,
 } from '../testing/test-data.ts'
 import { buildSequentialEdnHistory } from '../core/history-formats/testing/history-helpers.ts'
-import * as counterexample from '../core/checkers/linearizability/explain/counterexample.ts'
-import { runCheckHistoryCommand } from './check-history-command.ts'
+import { readHistories } from '../core/history-formats/read-history.ts'
+import type { ImportedHistory } from '../core/history-formats/raw-history.ts'
+import { printSingleHistoryCheck, runCheckHistoryCommand } from './check-history-command.ts'
+import { printHistoryCheckList, summarizeHistoryCheck } from './history-check-text-output.ts'
 import { runSimCommand } from './sim-command.ts'
 import { createTestTempFolder, getTestCommandError } from '../testing/cli-helpers.ts'
 
@@ -125,17 +127,20 @@ describe('text output', () => {
     expect(out).toContain('→  line 4 – 5  process 1  read → nothing')
   })
 
-  test('prints a verdict before it searches for the explanation', async () => {
-    const search = counterexample.findMinimalCounterexample
-    vi.spyOn(counterexample, 'findMinimalCounterexample').mockImplementation((...args) => {
-      out += 'searching\n'
-      return search(...args)
-    })
-    const inversion = historyFixturePath('cas-stale.log')
-    await check(inversion)
-    expect(out).toMatch(/^✗ cas-stale\.log: not linearizable\nsearching\n/)
-    await check(tempFile(fresh), inversion)
-    expect(out).toMatch(/^✓ .+\n✗ cas-stale\.log .+\nsearching\n/)
+  test('prints a verdict before it computes the explanation', () => {
+    const verdict = {
+      holds: false,
+      key: '',
+      culprit: '3',
+      describe: () => (out += 'explaining\n') && 'The read is stale.',
+      findEvidence: () => ({ part: [], order: [], places: [] }),
+    } as const
+    const decided = { imported: readHistories(stale, 'a.edn')[0] as ImportedHistory, verdict, ms: 1 }
+    printSingleHistoryCheck(decided, false, false)
+    expect(out).toMatch(/^✗ a\.edn: not linearizable\nexplaining\nThe read is stale\.\n/)
+    out = ''
+    printHistoryCheckList([summarizeHistoryCheck(decided, true)], false)
+    expect(out).toMatch(/^✗ a\.edn .+ ms\nexplaining\n {4}The read is stale\.\n/)
   })
 
   test('truncates a long order to its last rows', async () => {
