@@ -1,4 +1,4 @@
-import { binarySearchPartitionPoint } from '../../../lib/lists.ts'
+import { binarySearchPartitionPoint, groupBy } from '../../../lib/lists.ts'
 import type { NodeId, Micros } from '../../../core/engine/protocol.ts'
 import type { RunPlan } from '../../../core/engine/run-plan.ts'
 import { getRoleChanges, type RoleChange } from '../../../core/engine/role-history.ts'
@@ -128,8 +128,9 @@ export function getEventMarkersAroundTime(
   at: Micros,
   limit: number,
 ): readonly { readonly node: string; readonly marks: readonly SpaceTimeEventMarker[] }[] {
+  const byNode = groupBy(diagram.marksBetween(0, Infinity), ({ node }) => node)
   return diagram.lanes.map((node) => {
-    const marks = getSpaceTimeEventMarkers(diagram, node)
+    const marks = byNode.get(node) ?? []
     const after = marks.findIndex(({ event }) => event.at > at)
     const middle = after < 0 ? marks.length : after
     return { node, marks: marks.slice(Math.max(0, middle - limit), middle + limit) }
