@@ -1,5 +1,5 @@
 /**
- * Measures the cost per event at 1,000 nodes over the cost at 25, for the protocols with `isScalable`. An argument
+ * Measures the cost per event at 1,000 nodes over the cost at 25, for the protocols with `estimateStepCost`. An argument
  * selects the cases whose name contains it.
  */
 import { createBenchScenario, getRaftBenchFields, loadEngineVersions, measureMs, report } from './engine-versions.mjs'

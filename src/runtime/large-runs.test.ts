@@ -11,7 +11,7 @@ import { omit } from '../lib/omit.ts'
 import { Run } from './run.ts'
 
 const raft = await loadProtocolById('raft')
-const unscalableRaft: Protocol = omit(raft, 'isScalable')
+const unscalableRaft: Protocol = omit(raft, 'estimateStepCost')
 const busy = clusterTestScenario(raft, {
   nodes: 63,
   clients: 1,
@@ -64,10 +64,19 @@ describe('a large run', () => {
     expect(countStepsUntilLimit(busy)).toBe(1024)
   })
 
-  test('gets fewer steps with many keys', () => {
+  test('gets fewer steps if they cost more', () => {
     setLimits()
-    const workload = Array.from({ length: 40 }, (_, i) => ({ atMs: 100, op: 'write', key: `k${i}`, value: 1 }))
-    expect(countStepsUntilLimit({ ...busy, workload })).toBe(2048)
+    expect(countStepsUntilLimit(busy, { ...raft, estimateStepCost: () => 4 })).toBe(2048)
+  })
+
+  test.each(['swim', 'epidemic', 'chord', 'quorum'])('of %s ends too', async (protocol) => {
+    setLimits({ stepsPerNode: 25 })
+    const workload =
+      { epidemic: [{ op: 'plant', node: 'n1' }], quorum: [{ op: 'write', key: 'x', every: 100 }] }[protocol] ?? []
+    const knobs = protocol === 'epidemic' ? { losesInterest: 'never' } : {}
+    const script = [{ atMs: 1, do: 'add', node: 'extra' }] as const
+    const scenario = { ...busy, protocol, knobs, script, workload }
+    expect(countStepsUntilLimit(scenario, await loadProtocolById(protocol))).toBeGreaterThan(1024)
   })
 })
 

@@ -43,13 +43,12 @@ export const untrustedInputLimits = {
   /** Maximum steps × nodes per run, because in many protocols a step visits every node. */
   nodeSteps: 2_000_000,
   /**
-   * Limits for a large cluster of a protocol with `isScalable`, which may exceed `steps` and `nodeSteps` while it stays
+   * Limits for a large cluster of a protocol with `estimateStepCost`, which may exceed `steps` and `nodeSteps` while it stays
    * within all of them. They allow 75 s of Raft with 128 nodes and 10 writes per second.
    */
   largeRun: {
+    /** Divided by the servers' average step cost. */
     stepsPerNode: 4500,
-    /** A step costs more with more keys, so `stepsPerNode` shrinks in proportion above this number. */
-    keys: 10,
     /** The trace takes most of a run's memory: about 200 bytes per event, plus the contents of messages. */
     traceEvents: 1_400_000,
     bytesSent: 200_000_000,

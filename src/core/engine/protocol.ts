@@ -281,8 +281,11 @@ export interface Protocol {
   readonly source?: ProgramSource
   /** The recorded output of real processes, which replaces the servers' decisions. Undefined for simulated protocols. */
   readonly tape?: Tape
-  /** Set if a step costs about the same in a cluster of any size. Runs of large clusters may then be longer. */
-  readonly isScalable?: true
+  /**
+   * Estimates the time and memory of a server's steps, as a multiple of a Raft heartbeat's. Define it only if that cost
+   * does not grow with the size of the cluster. Runs of large clusters may then be longer.
+   */
+  estimateStepCost?(this: void, server: NodeState): number
   /** If set, one virtual second represents one day, and times are displayed in days. */
   readonly timeUnit?: 'day'
   /** The operations that depend on the wall clock. If omitted, clock skew has no effect on the protocol. */

@@ -1,7 +1,7 @@
 import { nonYieldingScheduler, type CooperativeScheduler } from './cooperative-scheduler.ts'
 import { InputLimitExceededError } from './scenario-errors.ts'
 import { untrustedInputLimits } from './input-limits.ts'
-import { microsToMs, type Micros, type Protocol } from './protocol.ts'
+import { microsToMs, type Micros, type NodeState, type Protocol } from './protocol.ts'
 import type { Intervention } from './interventions.ts'
 import type { Scenario, WorkloadOpSpec } from './scenario-schema.ts'
 
@@ -35,7 +35,7 @@ export const unlimitedRunBudget: RunBudget = { ...defaultRunBudget, maxSteps: In
 
 interface RunSize {
   readonly scenario?: Pick<Scenario, 'sandbox' | 'checks'>
-  readonly protocol?: Pick<Protocol, 'isScalable'>
+  readonly protocol?: Pick<Protocol, 'estimateStepCost'>
   readonly nodes: readonly { readonly id: string }[]
   readonly workload: readonly WorkloadOpSpec[]
   readonly script: readonly Intervention[]
@@ -64,36 +64,37 @@ export function getStepLimit(plan: RunSize, budget: RunBudget): number {
 
 /** Returns the most steps that a run may take as a large run, or 0. The optional checks keep a copy of every log. */
 export function getLargeRunSteps({ protocol, scenario, nodes }: RunSize): number {
-  if (!protocol?.isScalable || scenario?.checks) return 0
+  if (!protocol?.estimateStepCost || scenario?.checks) return 0
   return untrustedInputLimits.largeRun.stepsPerNode * Math.min(nodes.length, untrustedInputLimits.nodes)
 }
 
 /** The resources that a run has used so far. */
 export interface RunUsage extends SandboxProgress {
-  readonly at: Micros
   readonly traceCount: number
   readonly bytesSent: number
   readonly eventQueue: { readonly items: readonly unknown[] }
   readonly heldMessages: readonly unknown[]
-  readonly nodes: readonly { readonly pendingOps: readonly unknown[]; readonly deferred: readonly unknown[] }[]
+  readonly nodes: readonly {
+    readonly pendingOps: readonly unknown[]
+    readonly deferred: readonly unknown[]
+    readonly state: NodeState
+  }[]
 }
 
 /** Returns true if a run is within all of `untrustedInputLimits.largeRun`, and so may go on past its step limit. */
 export function hasLargeRunRoom(plan: RunSize, usage: RunUsage): boolean {
   const { largeRun } = untrustedInputLimits
   const { steps, eventQueue, heldMessages, nodes } = usage
-  // Later requests do not count, so that a new intervention never moves the limit into the past.
-  const keys = new Set(
-    [...plan.workload, ...plan.script].flatMap((entry) =>
-      'key' in entry && (entry.atMs ?? 0) < microsToMs(usage.at) ? entry.key : [],
-    ),
+  const costs = nodes.flatMap(({ state }) =>
+    state.role === 'client' ? [] : (plan.protocol?.estimateStepCost?.(state) ?? 1),
   )
+  const stepCost = costs.reduce((sum, cost) => sum + cost, 0) / costs.length
   const pending = nodes.reduce(
     (sum, { deferred }) => sum + deferred.length,
     eventQueue.items.length + heldMessages.length,
   )
   return (
-    steps * Math.max(1, keys.size / largeRun.keys) < getLargeRunSteps(plan) &&
+    steps * stepCost < getLargeRunSteps(plan) &&
     usage.traceCount < largeRun.traceEvents &&
     usage.bytesSent < largeRun.bytesSent &&
     pending < largeRun.pendingEvents &&

@@ -27,7 +27,6 @@ type PassThroughKey =
   | 'version'
   | 'title'
   | 'idLabels'
-  | 'isScalable'
   | 'timeUnit'
   | 'wallClockOps'
   | 'adjustsClocks'
@@ -44,6 +43,7 @@ type PassThroughKey =
 type NodeQueryKey =
   | 'visuals'
   | 'replicaChange'
+  | 'estimateStepCost'
   | 'isReplica'
   | 'replicationFactor'
   | 'pendingPeers'

@@ -56,6 +56,7 @@ const DEFAULT_RESULTS = {
   visuals: [],
   replica: [],
   replicaChange: undefined,
+  estimateStepCost: 1,
   replicationFactor: 0,
   pendingPeers: [],
   acceptsWrites: false,

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../core/engine/protocol.ts'
+import type { NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import type { DefaultClientHooks } from '../../../core/protocol-kit/default-client.ts'
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { validateChordRing } from './identifier-ring.ts'
@@ -7,7 +7,7 @@ import { chordInvariants, chordMetrics } from './invariants.ts'
 import * as stabilization from './rules/stabilization.ts'
 import * as lookup from './rules/lookup.ts'
 import * as phases from './rules/phases.ts'
-import { chordSpec, type ChordLookupResponse } from './definitions.ts'
+import { chordSpec, type ChordLookupResponse, type ChordNodeState } from './definitions.ts'
 import { labelChordMessage, getChordVisuals, viewChordNode } from './view.ts'
 
 /** A client extension that stores the path of the last lookup. */
@@ -26,7 +26,6 @@ export const protocol = defineProtocol(
   {
     id: 'chord',
     version: 1,
-    isScalable: true,
     title: 'Chord',
     idLabels: {
       messages: { find: 'lookup', found: 'lookup result', got: 'ack', check: 'stabilize', about: 'successors' },
@@ -48,6 +47,9 @@ export const protocol = defineProtocol(
     validateSetup: validateChordRing,
     invariants: chordInvariants,
     metrics: chordMetrics,
+    // Without fingers, a lookup carries a path around the ring.
+    estimateStepCost: ({ context: { suspected, pending, rules, members } }: NodeState<ChordNodeState>) =>
+      1 + (suspected.length + pending.length) / 16 + (rules.fingers ? 0 : members.length / 64),
     view: viewChordNode,
     label: labelChordMessage,
     visuals: getChordVisuals,

@@ -1,7 +1,8 @@
+import type { NodeState } from '../../../core/engine/protocol.ts'
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { epidemicMetrics } from './metrics.ts'
 import * as rules from './rules.ts'
-import { initEpidemicSite, epidemicSpec } from './definitions.ts'
+import { initEpidemicSite, epidemicSpec, type EpidemicSiteState } from './definitions.ts'
 import { labelEpidemicMessage, getEpidemicVisuals, viewEpidemicNode } from './view.ts'
 
 /**
@@ -11,7 +12,6 @@ import { labelEpidemicMessage, getEpidemicVisuals, viewEpidemicNode } from './vi
 export const protocol = defineProtocol(epidemicSpec, rules, {
   id: 'epidemic',
   version: 1,
-  isScalable: true,
   title: 'Rumor mongering',
   idLabels: { messages: { share: 'rumor' }, states: { quiet: 'not infective' } },
   operations: [
@@ -20,6 +20,7 @@ export const protocol = defineProtocol(epidemicSpec, rules, {
   ],
   invariants: [],
   metrics: epidemicMetrics,
+  estimateStepCost: ({ context }: NodeState<EpidemicSiteState>) => 1 + context.disk.known.length / 10,
   view: viewEpidemicNode,
   label: labelEpidemicMessage,
   visuals: getEpidemicVisuals,

@@ -1,10 +1,12 @@
+import type { NodeState } from '../../../core/engine/protocol.ts'
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { defineNodeKind } from '../../../core/protocol-kit/define-node-kind.ts'
 import { quorumInvariants } from './invariants.ts'
 import { quorumMetrics } from './metrics.ts'
 import * as coordinator from './rules/coordinator.ts'
 import * as replicaRules from './rules/replica-and-repair.ts'
-import { initQuorumClient, initQuorumServer, quorumSpec } from './definitions.ts'
+import { initQuorumClient, initQuorumServer, quorumSpec, type QuorumNodeState } from './definitions.ts'
+import { formatQuorumValue } from './versioned-values.ts'
 import {
   labelQuorumMessage,
   getQuorumVisuals,
@@ -57,7 +59,6 @@ const client = defineNodeKind(quorumSpec, rules, {
 export const protocol = defineProtocol(quorumSpec, rules, {
   id: 'quorum',
   version: 2,
-  isScalable: true,
   title: 'Read and write quorums',
   idLabels: {
     messages: { got: 'get reply', kept: 'put ack' },
@@ -78,6 +79,12 @@ export const protocol = defineProtocol(quorumSpec, rules, {
   /** Warns unless R + W > N, which guarantees that read and write quorums overlap (Gifford 1979). */
   configWarnings: ({ readQuorum: r, writeQuorum: w }, n) =>
     r + w > n ? [] : [`R + W = ${r} + ${w} is not greater than N = ${n}, so a read may miss the latest write.`],
+  // A step copies the keys, and its note contains a value as text.
+  estimateStepCost: ({ context }: NodeState<QuorumNodeState>) =>
+    Object.values(context.disk?.copies ?? {}).reduce(
+      (cost, { value }) => cost + (20 + formatQuorumValue(value).length) / 250,
+      1,
+    ),
   view: viewQuorumNode,
   visuals: getQuorumVisuals,
   replica: getQuorumReplicaEntries,

@@ -54,7 +54,6 @@ const rules = {
 export const protocol = defineProtocol(raftSpec, rules, {
   id: 'raft',
   version: 2,
-  isScalable: true,
   title: 'Raft',
   idLabels: {
     guards: {
@@ -113,6 +112,14 @@ export const protocol = defineProtocol(raftSpec, rules, {
           `The heartbeat interval is ${heartbeatMs} ms, but a follower can time out after ${minTimeoutMs} ms, so it may replace a healthy leader.`,
         ]),
   ],
+  // A write copies the keys, and each term adds a role change per server to the timeline.
+  estimateStepCost: ({
+    context: {
+      stateMachine: { registers, lists },
+      currentTerm,
+    },
+  }: NodeState<RaftServerState>) =>
+    Math.max(1, (Object.keys(registers).length + Object.keys(lists).length) / 20, currentTerm / 100),
   view: viewRaftNode,
   label: labelRaftMessage,
   visuals: getRaftVisuals,

@@ -1,7 +1,8 @@
+import type { NodeState } from '../../../core/engine/protocol.ts'
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { swimInvariants, swimMetrics } from './invariants.ts'
 import * as rules from './rules.ts'
-import { initSwimNode, swimSpec } from './definitions.ts'
+import { getChangedSwimEntries, initSwimNode, swimSpec, type SwimNodeState } from './definitions.ts'
 import { labelSwimMessage, getSwimVisuals, viewSwimNode } from './view.ts'
 
 const onUnackedPeriod = { actions: ['suspectProbeTarget', 'probeNextMember'], target: 'pinging' } as const
@@ -14,7 +15,6 @@ const onAck = [
 export const protocol = defineProtocol(swimSpec, rules, {
   id: 'swim',
   version: 1,
-  isScalable: true,
   title: 'SWIM gossip membership',
   idLabels: {
     messages: { pingReq: 'ping-req' },
@@ -28,6 +28,8 @@ export const protocol = defineProtocol(swimSpec, rules, {
   ],
   invariants: swimInvariants,
   metrics: swimMetrics,
+  estimateStepCost: ({ context }: NodeState<SwimNodeState>) =>
+    1 + getChangedSwimEntries(context.changedEntries).length / 16,
   view: viewSwimNode,
   label: labelSwimMessage,
   visuals: getSwimVisuals,
