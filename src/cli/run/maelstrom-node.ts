@@ -15,12 +15,16 @@ let nextLineId = 0
 export const formatMessageLine = (src: NodeId, dest: NodeId, body: object): string =>
   JSON.stringify({ id: nextLineId++, src, dest, body })
 
+/** Adds the `id` to a message from a server, unless it has one. The rest of the line is unchanged. */
+export const addMessageId = (line: string): string =>
+  line.includes('"id"') && 'id' in JSON.parse(line) ? line : line.replace('{', `{"id":${nextLineId++},`)
+
 type Line = Pick<RecordedLine, 'stream' | 'text'>
 
 export interface MaelstromNodeOptions {
   readonly id: NodeId
   readonly command: readonly string[]
-  /** The requests that the node must answer, in order, before it gets messages from clients and other servers. */
+  /** The requests that the node must answer, in order, before it gets requests from clients and other servers. */
   readonly setupRequests: readonly MaelstromBody[]
   readonly initTimeoutMs: number
   readonly now: () => Micros
@@ -61,9 +65,9 @@ export class MaelstromNode {
     return this.options.setupRequests[this.setupIndex]?.type
   }
 
-  /** Holds a message until the setup is done, unless it is from a service, which an `init` handler may wait for. */
-  deliver(line: string, isFromService: boolean): void {
-    if (this.unansweredSetup && !isFromService) this.held.push(line)
+  /** Holds a message until the setup is done, unless it is a response, which a setup handler may wait for. */
+  deliver(line: string, isResponse: boolean): void {
+    if (this.unansweredSetup && !isResponse) this.held.push(line)
     else this.process.send(line)
   }
 

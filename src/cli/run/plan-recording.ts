@@ -56,7 +56,7 @@ const supportedInterventions = [
 
 /**
  * Returns the script of a scenario, or of a list of interventions. A scenario with its own `nodes` is mapped by position,
- * so its first server becomes `n0`. Throws a `ScenarioError`.
+ * so its first server becomes `n0`, and its first key `k0`. Throws a `ScenarioError`.
  */
 export function extractScript(input: unknown): { readonly script: readonly Intervention[]; readonly nodes?: number } {
   const fields = isRecord(input) ? input : { script: input }
@@ -80,9 +80,13 @@ export function extractScript(input: unknown): { readonly script: readonly Inter
   const rename = (ref: unknown): unknown =>
     Array.isArray(ref) ? ref.map(rename) : (ids.get(String(ref).toLowerCase()) ?? ref)
   const nodeFields = ['node', 'client', 'from', 'to', 'sides', 'reaching']
+  // Programs rely on integer keys.
+  const keys: unknown[] = [...new Set(scenario.script.flatMap((entry) => (entry.do === 'op' ? (entry.key ?? []) : [])))]
+  const renameField = (field: string, value: unknown) =>
+    field === 'key' ? `k${keys.indexOf(value)}` : nodeFields.includes(field) ? rename(value) : value
   const renameFields = (intervention: Intervention) =>
     Object.fromEntries(
-      Object.entries(intervention).map(([field, value]) => [field, nodeFields.includes(field) ? rename(value) : value]),
+      Object.entries(intervention).map(([field, value]) => [field, renameField(field, value)]),
     ) as Intervention
   return { script: scenario.script.map(renameFields), nodes: servers.length }
 }

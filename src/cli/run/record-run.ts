@@ -20,7 +20,7 @@ import { RecordedTape } from '../../core/recording/recorded-tape.ts'
 import { encodeTape, sealRecording, tapeLimits } from '../../core/recording/recording-file.ts'
 import type { MaelstromWorkloadName } from '../../core/recording/workloads.ts'
 import { truncate } from '../../lib/truncate.ts'
-import { formatMessageLine, MaelstromNode, SETUP_CLIENT_ID } from './maelstrom-node.ts'
+import { addMessageId, formatMessageLine, MaelstromNode, SETUP_CLIENT_ID } from './maelstrom-node.ts'
 import { findLikelyLeader, type PlannedFault } from './random-faults.ts'
 import { createService, serviceIds } from './services.ts'
 
@@ -212,7 +212,8 @@ class Recorder {
     const [node, service] = [this.nodes.get(to), this.services.get(to)]
     if (!node && !service) return
     const line = message[ORIGINAL_LINE] ?? formatMessageLine(from, to, message)
-    node?.deliver(line, this.services.has(from))
+    const isResponse = this.services.has(from) || typeof message['in_reply_to'] === 'number'
+    node?.deliver(this.servers.includes(from) ? addMessageId(line) : line, isResponse)
     if (!service) return
     const { dest, text } = service(line)
     if (this.simulation.plan.nodes.some(({ id }) => id === dest))

@@ -27,10 +27,14 @@ export function describeExceededPageLimit({ plan, trace }: RecordedRun, fileByte
   return `The page cannot open this recording: it has ${formatNumber(size)} ${unit}, and the limit is ${formatNumber(limit)}. Reduce ${remedy}.`
 }
 
-function listWarnings({ plan, trace }: RecordedRun): readonly string[] {
+function listWarnings({ plan, trace }: RecordedRun, sentByType: ReadonlyMap<string, number>): readonly string[] {
   const narrate = (event: TraceEvent) => narrateEvent(event, { plan, trace })
   const invalid = trace.filter((event) => event.kind === 'note' && event.note === 'invalidResponse')
+  const scriptedTypes = new Set(plan.script.flatMap((entry) => ('type' in entry ? (entry.type ?? []) : [])))
   return [
+    ...[...scriptedTypes]
+      .filter((type) => !sentByType.has(type))
+      .map((type) => `No message had the type “${type}”, so the script’s faults for that type had no effect.`),
     ...invalid
       .slice(0, 1)
       .map(
@@ -50,6 +54,15 @@ export function buildRunReport(run: RecordedRun, workload: MaelstromWorkloadName
   const { holds = null, why = '' } = (required?.holds === false ? required : (violated ?? required)) ?? {}
   const scriptedRequests = plan.script.filter((entry) => entry.do === 'op').length
   const byName = [...groupBy(world.operations, ({ op }) => op.op)]
+  const operations = byName.map(([name, records]) => {
+    // A missing key and a failed comparison are results, so `ok` includes them.
+    const negative =
+      workload === 'lin-kv' ? records.filter(({ value }) => value === (name === 'read' ? null : false)) : []
+    return [name, { ...countOutcomes(records), ...(negative.length > 0 && { negative: negative.length }) }] as const
+  })
+  const untested = operations.flatMap(([name, { ok }]) =>
+    holds && ok === 0 ? `No ${name} request succeeded, so the verdict does not show that ${name} works.` : [],
+  )
   return {
     holds,
     why,
@@ -58,10 +71,10 @@ export function buildRunReport(run: RecordedRun, workload: MaelstromWorkloadName
     endMs: microsToMs(plan.endsAt),
     checksum,
     messages: world.messagesSent,
-    operations: Object.fromEntries(byName.map(([name, records]) => [name, countOutcomes(records)])),
+    operations: Object.fromEntries(operations),
     skipped: plan.workload.length + scriptedRequests - world.operations.length,
     verdicts: verdicts.map(toVerdictJson),
-    warnings: listWarnings(run),
+    warnings: [...listWarnings(run, world.sentByType), ...untested],
   }
 }
 
@@ -83,9 +96,9 @@ export function formatRunReport(
     ),
     ...formatTableSection(
       'Requests',
-      Object.entries(report.operations).map(([name, { ok, failed, unknown, open }]) => [
+      Object.entries(report.operations).map(([name, { ok, negative = 0, failed, unknown, open }]) => [
         name,
-        `${ok} ok, ${failed} failed, ${unknown + open} unknown`,
+        `${ok - negative} ok, ${negative > 0 ? `${negative} ${name === 'cas' ? 'did not match' : 'found no value'}, ` : ''}${failed} failed, ${unknown + open} unknown`,
       ]),
     ),
     ...(skipped > 0 ? [`  ${formatNumber(skipped)} skipped, because a client was still waiting for a response`] : []),

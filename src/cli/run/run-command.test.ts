@@ -43,6 +43,7 @@ test.each([
   ['--workload echo --faults partition --nodes 1', 'needs at least 2 nodes'],
   ['--workload echo --seconds soon', "--seconds: found 'soon'"],
   ['--workload echo --rate 10000', 'Reduce --rate or --seconds'],
+  ['--workload echo --script A6', 'has no faults'],
   ['--workload echo --lenient', 'only to the lin-kv workload'],
   ['--workload echo --out no-such-folder/run.json', '--out: cannot write'],
 ])('%s is rejected before the program starts', async (options, message) => {
@@ -52,6 +53,8 @@ test.each([
 test('the servers of a scenario’s script are renamed by position, and those of a plain list are not', () => {
   const crash = (node: string) => [{ atMs: 5, do: 'crash', node }]
   expect(extractScript({ nodes: 5, script: crash('S1') })).toEqual({ nodes: 5, script: crash('n0') })
+  const read = { atMs: 5, do: 'op', client: 'c1', op: 'read' }
+  expect(extractScript({ nodes: 1, script: [{ ...read, key: 'x' }] }).script).toEqual([{ ...read, key: 'k0' }])
   expect(extractScript(crash('n1'))).toEqual({ script: crash('n1') })
   expect(() => extractScript([{ atMs: 5, do: 'wipe', node: 'n1' }])).toThrow('script[0].do: found "wipe"')
 })

@@ -103,6 +103,9 @@ async function parseSettings(values: CliValues, command: readonly string[]): Pro
   const pauses = faultKinds.includes('pause') || script.some((entry) => entry.do === 'pause')
   const conflicts = [
     values.faults && values.script && 'Pass either --faults or --script, not both.',
+    values.script &&
+      script.length === 0 &&
+      `--script: '${values.script}' has no faults. Pass another, or use --faults.`,
     nodes < 2 && faultKinds.includes('partition') && '--faults partition needs at least 2 nodes. Raise --nodes.',
     pauses && process.platform === 'win32' && 'Windows cannot pause a process. Use another fault, or use WSL.',
     values.isolation && !workload.startsWith('txn-') && '--isolation applies only to the txn workloads. Remove it.',

@@ -1,7 +1,10 @@
-import type { Checker, CheckerInput } from '../checkers/checker.ts'
+import type { Checker, CheckerFinding, CheckerInput } from '../checkers/checker.ts'
+import { getOpResultAsList } from '../checkers/eventual-consistency.ts'
 import { impliesIsolationLevel, type IsolationLevel } from '../checkers/isolation/levels.ts'
 import { checkLinearizability } from '../checkers/linearizability/check-linearizability.ts'
+import { listPossibleCounterSums } from '../checkers/maelstrom/counter.ts'
 import { vacuousIfNoAckedWrites } from '../checkers/nothing-to-check-reasons.ts'
+import { createBadResponseFinding, getOkOperations, quoteValue } from '../checkers/response-checkers.ts'
 import { runToOperationHistory } from '../checkers/run-to-history.ts'
 import {
   faultIntervalContains,
@@ -9,7 +12,8 @@ import {
   getLivenessCheckIntervals,
 } from '../checkers/stable-fault-intervals.ts'
 import { formatMicrosAsMs } from '../checkers/strings.ts'
-import type { Config, Micros } from '../engine/protocol.ts'
+import type { Config, Micros, OpOutcome } from '../engine/protocol.ts'
+import type { OperationRecord } from '../engine/world-snapshot-types.ts'
 import { recordedIsolationLevels, type RecordedConfig } from './definitions.ts'
 import type { MaelstromWorkload } from './workloads.ts'
 
@@ -26,26 +30,73 @@ const withVacuity = (checker: Checker, whyVacuous: NonNullable<Checker['whyVacuo
   whyVacuous: (input) => checker.whyVacuous?.(input) ?? whyVacuous(input),
 })
 
-/** Returns a reason unless every server answered a final read, because earlier reads may miss any update. */
-function whyNoFinalRead({ operations, plan }: CheckerInput, gracePeriod: Micros): string | undefined {
-  const updates = operations.filter(({ op }) => op.op !== 'read')
-  const firstAckAt = updates.find(({ outcome }) => outcome === 'ok')?.returnedAt
-  if (firstAckAt === undefined) return 'No update has been acknowledged.'
-  const from = Math.max(firstAckAt + gracePeriod, updates.at(-1)?.calledAt ?? 0)
+/** Returns the successful reads that started `gracePeriod` without faults after the last update had ended. */
+function listFinalReads({ operations, plan }: CheckerInput, gracePeriod: Micros): readonly OperationRecord[] {
+  const updatesEndAt = operations.reduce(
+    (latest, { op, returnedAt = Infinity }) => (op.op === 'read' ? latest : Math.max(latest, returnedAt)),
+    0,
+  )
   const intervals = getFullyConnectedIntervals(getLivenessCheckIntervals(plan, gracePeriod))
-  const finalReads = operations.filter(
-    ({ op, outcome, calledAt, returnedAt = Infinity }) =>
-      op.op === 'read' &&
-      outcome === 'ok' &&
-      calledAt >= from &&
+  return getOkOperations({ operations }, 'read').filter(
+    ({ calledAt, returnedAt = Infinity }) =>
+      calledAt - gracePeriod >= updatesEndAt &&
       intervals.some((interval) => faultIntervalContains(interval, calledAt - gracePeriod, returnedAt)),
   )
-  const unread = plan.nodes.find(({ id, role }) => role === 'server' && !finalReads.some(({ op }) => op.to === id))
+}
+
+/** Returns a reason unless every server answered a final read, because earlier reads may miss any update. */
+function whyNoFinalRead(input: CheckerInput, gracePeriod: Micros): string | undefined {
+  if (!input.operations.some(({ op, outcome }) => op.op !== 'read' && outcome === 'ok'))
+    return 'No update has been acknowledged.'
+  const finalReads = listFinalReads(input, gracePeriod)
+  const unread = input.plan.nodes.find(
+    ({ id, role }) => role === 'server' && !finalReads.some(({ op }) => op.to === id),
+  )
   return (
     unread &&
-    `${unread.id} has not answered a final read: a read after the last update, and after ${formatMicrosAsMs(gracePeriod)} without faults.`
+    `${unread.id} has not answered a final read: a read after ${formatMicrosAsMs(gracePeriod)} without updates and faults.`
   )
 }
+
+/** Finds a violation that involves updates with an unknown outcome, which the checkers of simulated runs allow. */
+type FinalReadRule = (input: CheckerInput, finalReads: readonly OperationRecord[]) => CheckerFinding | undefined
+
+/** As in Maelstrom, a value that an earlier read returned must be in the final reads, even if it was not acknowledged. */
+const findLostValue: FinalReadRule = ({ operations }, finalReads) => {
+  const has = (read: OperationRecord, { op }: OperationRecord) => getOpResultAsList(read).includes(op.value ?? null)
+  const earlierReads = getOkOperations({ operations }, 'read').filter((read) => !finalReads.includes(read))
+  for (const update of operations.filter(({ op, outcome }) => op.op !== 'read' && outcome === 'unknown')) {
+    const final = finalReads.find((read) => !has(read, update))
+    const earlier = final && earlierReads.find((read) => has(read, update))
+    if (!final || !earlier) continue
+    const why = `${earlier.op.to} returned ${quoteValue(update.op.value)} to ${earlier.client}, so the ${update.op.op} of that value took effect although it was not acknowledged. But ${final.client}’s final read from ${final.op.to} did not return that value.`
+    return createBadResponseFinding(why, final, earlier, update)
+  }
+  return undefined
+}
+
+/** As in Maelstrom, an update with an unknown outcome must count either fully or not at all. */
+const findImpossibleCount: FinalReadRule = ({ operations }, finalReads) => {
+  const getDeltas = (outcome: OpOutcome) =>
+    operations
+      .filter((record) => record.op.op !== 'read' && record.outcome === outcome)
+      .map(({ op }) => Number(op.value) * (op.op === 'subtract' ? -1 : 1))
+  const sum = getDeltas('ok').reduce((total, delta) => total + delta, 0)
+  const ranges = finalReads.length > 0 && listPossibleCounterSums(sum, getDeltas('unknown'))
+  const wrong =
+    ranges && finalReads.find(({ value }) => !ranges.some(([from, to]) => from <= Number(value) && Number(value) <= to))
+  if (!wrong) return undefined
+  const why = `${wrong.op.to} returned ${quoteValue(wrong.value)} to ${wrong.client} in a final read. The acknowledged updates sum to ${sum}, and no subset of the updates with an unknown outcome explains the difference.`
+  return createBadResponseFinding(why, wrong)
+}
+
+const withFinalReads = (checker: Checker, rule: FinalReadRule, gracePeriod: Micros): Checker => ({
+  ...withVacuity(checker, (input) => whyNoFinalRead(input, gracePeriod)),
+  check(input) {
+    const finding = checker.check(input)
+    return (finding.holds && rule(input, listFinalReads(input, gracePeriod))) || finding
+  },
+})
 
 function whyNoTransactionPair({ operations }: CheckerInput): string | undefined {
   const steps = operations.flatMap(({ value }) => (Array.isArray(value) ? (value as unknown[][]) : []))
@@ -77,7 +128,7 @@ function reportStrictErrors(checker: Checker): Checker {
       const finding = checker.check(input)
       if (finding.holds !== false || input.config?.['lenient'] || !holdsWithoutErrors(input)) return finding
       const note =
-        'This verdict depends on responses that report a missing key or a failed comparison (errors 20 and 22). Maelstrom ignores such responses, and so does --lenient.'
+        'This verdict depends on responses that report a missing key or a failed comparison (errors 20 and 22, or a read of null). Maelstrom ignores such responses, and so does --lenient.'
       return { ...finding, why: `${finding.why} ${note}` }
     },
   }
@@ -101,8 +152,8 @@ export const adaptCheckersToRecording = (checkers: readonly Checker[], gracePeri
       const { id } = checker
       if (id === 'linearizable') return reportStrictErrors(withVacuity(checker, vacuousIfNoAckedWrites))
       if (id === 'sequential') return withVacuity(checker, vacuousIfNoAckedWrites)
-      if (id === 'all-know-in-the-end' || id === 'counts-add-up')
-        return withVacuity(checker, (input) => whyNoFinalRead(input, gracePeriod))
+      if (id === 'all-know-in-the-end') return withFinalReads(checker, findLostValue, gracePeriod)
+      if (id === 'counts-add-up') return withFinalReads(checker, findImpossibleCount, gracePeriod)
       const isIsolationLevel = recordedIsolationLevels.some((level) => level === id)
       return isIsolationLevel ? markUnlessRequired(withVacuity(checker, whyNoTransactionPair)) : checker
     })

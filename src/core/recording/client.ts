@@ -48,6 +48,8 @@ function parseResponse(
   if (!spec.result) return ['ok']
   const { field, expected } = spec.result
   const value = spec.result.parse(body[field], op)
+  // Maelstrom's checker accepts a read of null at any time, so that response says no more than error 20.
+  if (isLenient && spec.semantics === 'read' && value === null) return ['failed']
   return value === undefined ? `the field "${field}" of ${type} must have ${expected}` : ['ok', value]
 }
 

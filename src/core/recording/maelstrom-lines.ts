@@ -12,7 +12,7 @@ export interface RecordedLine {
   readonly text: string
 }
 
-/** The key of the line that a message came from. The receiver gets that line unchanged, including its `src`. */
+/** The key of the line that a message came from. The receiver gets that text, including its `src` and its numbers. */
 export const ORIGINAL_LINE = Symbol('original line')
 
 export interface MaelstromBody extends Message {
@@ -70,10 +70,10 @@ function parseMessage(text: string): NonNullable<RecordedOutput['send']> {
   const { src, dest, body } = parsed
   if (typeof src !== 'string' || typeof dest !== 'string' || !isRecord(body))
     throw new InvalidLineError('is not a message. A message has the strings "src" and "dest", and the object "body"')
-  // Only the messages for clients must have a type.
-  const { type = 'message' } = body
+  // Only the messages for clients must have a string as their type.
+  const type = typeof body['type'] === 'string' ? body['type'] : 'message'
   const { lineChars, depth } = untrustedInputLimits
-  if (typeof type !== 'string' || type.length > lineChars)
+  if (type.length > lineChars)
     throw new InvalidLineError(`has an invalid "type". Use a string of at most ${lineChars} characters`)
   if (isDeeperThan(body, depth)) throw new InvalidLineError(`has more than ${depth} levels of nesting. Use fewer`)
   return { to: dest, message: Object.assign(body, { type, [ORIGINAL_LINE]: text }), bytes: text.length }

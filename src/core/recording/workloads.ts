@@ -27,6 +27,9 @@ const toValue = (json: unknown): Value =>
   Array.isArray(json) ? json.map(toValue) : typeof json === 'object' && json ? canonicalJson(json) : (json as Value)
 
 const anyValue = (field: string) => ({ field, expected: 'a value', parse: toValue })
+/** A response without the payload does not match its request. */
+const echoed = { ...anyValue('echo'), parse: (json: unknown) => toValue(json ?? null) }
+const generatedId = { field: 'id', expected: 'an ID', parse: (json: unknown) => toValue(json) ?? undefined }
 const integer = {
   field: 'value',
   expected: 'an integer',
@@ -93,13 +96,11 @@ function transactions(isListAppend: boolean): MaelstromWorkload {
 
 export const maelstromWorkloads = {
   echo: {
-    operations: [
-      operation('echo', ['value'], ({ value }) => ({ echo: value }), { changes: false, result: anyValue('echo') }),
-    ],
+    operations: [operation('echo', ['value'], ({ value }) => ({ echo: value }), { changes: false, result: echoed })],
     optionalCheck: { check: 'answers-say-what-was-asked' },
   },
   'unique-ids': {
-    operations: [operation('generate', [], noFields, { changes: false, result: anyValue('id') })],
+    operations: [operation('generate', [], noFields, { changes: false, result: generatedId })],
     optionalCheck: { check: 'answers-differ', requests: { change: 'generate', read: 'read' } },
   },
   broadcast: growOnlySet('broadcast', 'message', 'messages'),

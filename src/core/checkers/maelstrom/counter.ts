@@ -24,7 +24,7 @@ export function checkEventualCounter(calls: readonly HistoryCall[], initial: num
     )
   const sum = adds.reduce((total, add) => total + (add.outcome === 'ok' ? valueAsNumber(add.input) : 0), initial)
   const unknown = adds.filter(({ outcome }) => outcome === 'unknown').map(({ input }) => valueAsNumber(input))
-  const ranges = possibleSums(sum, unknown)
+  const ranges = listPossibleCounterSums(sum, unknown)
   if (!ranges) return undecided(`The ${unknown.length} adds with an unknown outcome have too many possible sums.`)
   const allowed =
     unknown.length === 0
@@ -61,7 +61,7 @@ export function inferFinalCounterReads<T extends Pick<HistoryCall, 'does' | 'pro
 }
 
 /** Returns the ascending ranges of `sum` plus any subset of `deltas`, or undefined if there are too many. */
-function possibleSums(sum: number, deltas: readonly number[]): readonly Range[] | undefined {
+export function listPossibleCounterSums(sum: number, deltas: readonly number[]): readonly Range[] | undefined {
   let ranges: readonly Range[] = [[sum, sum]]
   for (const delta of deltas) {
     const shifted = ranges.map(([from, to]): Range => [from + delta, to + delta])

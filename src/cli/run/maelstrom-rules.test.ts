@@ -1,0 +1,89 @@
+import { describe, expect, test } from 'vitest'
+import { buildRunReport, formatRunReport } from './report.ts'
+import { recordTestRun } from './testing/record-test-run.ts'
+
+type Settings = Omit<Parameters<typeof recordTestRun>[0], 'command'>
+
+/** Runs a node whose handler is `code`. The handler can use `ok`, `error`, `send` and the object `state`. */
+async function runHandler(code: string, settings: Settings, onInit = 'ok()') {
+  const program = `const state = {}
+    require('node:readline').createInterface(process.stdin).on('line', (line) => {
+      const { id, src, dest: self, body } = JSON.parse(line)
+      const send = (dest, body) => console.log(JSON.stringify({ src: self, dest, body }))
+      const ok = (fields) => send(src, { type: body.type + '_ok', in_reply_to: body.msg_id, ...fields })
+      const error = (code) => ok({ type: 'error', code })
+      if (id === undefined) process.exit(1)
+      if (body.type === 'init') { ${onInit} } else { ${code} }
+    })`
+  const run = await recordTestRun({ nodes: 1, ...settings, command: [process.execPath, '-e', program] })
+  expect(run.failure).toBeUndefined()
+  const report = buildRunReport(run, settings.workload)
+  return { ...report, text: formatRunReport(run, report).join('\n') }
+}
+
+describe.concurrent('as in Maelstrom', () => {
+  test('a message between servers has an id and any type, and a response arrives during init', async () => {
+    const onInit = `if (self === 'n1') ok(); else { state.finishInit = ok; send('n1', { type: 7, msg_id: 1 }) }`
+    const code = `if (body.in_reply_to) state.finishInit(); else ok({ echo: body.echo })`
+    expect(await runHandler(code, { workload: 'echo', nodes: 2 }, onInit)).toMatchObject({ holds: true })
+  })
+
+  test('an echo response without the payload is a violation', async () => {
+    const code = 'ok(body.msg_id === 2 ? {} : { echo: body.echo })'
+    expect(await runHandler(code, { workload: 'echo' })).toMatchObject({ holds: false })
+  })
+
+  test.each([
+    ['all', true],
+    ['half', false],
+  ])('an add with an unknown outcome of which %s counts gives %s', async (part, holds) => {
+    const code = `state.sum ??= 0
+      if (body.type === 'read') return ok({ value: state.sum })
+      if (state.hasFailed || body.delta < 2) { state.sum += body.delta; return ok() }
+      state.hasFailed = true; state.sum += ${part === 'all' ? 'body.delta' : 'body.delta >> 1'}; error(13)`
+    expect(await runHandler(code, { workload: 'g-counter' })).toMatchObject({ holds })
+  })
+
+  test('a value that was read must not disappear, even if it was not acknowledged', async () => {
+    const code = `state.set ??= []
+      if (body.type === 'read') { ok({ value: state.set }); state.set = state.set.filter(Boolean); return }
+      state.set.push(body.element); body.element === 0 ? error(13) : ok()`
+    const why = expect.stringContaining('although it was not acknowledged')
+    expect(await runHandler(code, { workload: 'g-set' })).toMatchObject({ holds: false, why })
+  })
+
+  test('--lenient ignores a read of null, and the report separates failed comparisons from successes', async () => {
+    const code = `body.type === 'cas' ? error(22) : ok({ value: null })`
+    const knobs = { clientTimeoutMs: 50_000, lenient: true }
+    const [strict, lenient] = await Promise.all([
+      runHandler(code, { workload: 'lin-kv' }),
+      runHandler(code, { workload: 'lin-kv', knobs }),
+    ])
+    expect([strict.holds, lenient.holds]).toEqual([false, null])
+    expect(strict.text).toMatch(/cas +0 ok, \d+ did not match, 0 failed/)
+  })
+})
+
+test.concurrent('a read just after the last update does not replace the final read', async () => {
+  // The node answers the 30 generated requests, and rejects the final read.
+  const code = `state.sum = (state.sum ?? 0) + (body.delta ?? 0); body.msg_id > 30 ? error(11) : ok({ value: state.sum })`
+  const why = expect.stringContaining('n0 has not answered a final read')
+  const report = await runHandler(code, {
+    workload: 'g-counter',
+    durationMs: 1000,
+    requestsPerSecond: 30,
+    recoveryMs: 300,
+  })
+  expect(report).toMatchObject({ holds: null, why })
+})
+
+test.concurrent('the report warns of a request that never succeeded, and of a fault that matched no message', async () => {
+  const code = `if (body.type === 'cas') return error(10)
+    if (body.type === 'write') state[body.key] = body.value
+    ok({ value: state[body.key] ?? null })`
+  const script = [{ atMs: 1, do: 'drop', from: 'n0', to: 'c1', type: 'prepare' }] as const
+  expect(await runHandler(code, { workload: 'lin-kv', script })).toMatchObject({
+    holds: true,
+    warnings: [expect.stringContaining('“prepare”'), expect.stringContaining('No cas request succeeded')],
+  })
+})
