@@ -1,6 +1,16 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from '@playwright/test'
-import { dropFile, heading, laptop, notice, openApp, openDrawer, press, toast } from './pages/app-shell.ts'
+import {
+  dropFile,
+  heading,
+  laptop,
+  notice,
+  openApp,
+  openDrawer,
+  press,
+  toast,
+  waitUntilReady,
+} from './pages/app-shell.ts'
 import { findAxeViolations } from './pages/layout-checks.ts'
 
 test.use(laptop)
@@ -12,12 +22,16 @@ test('a recording opens from a Raft scenario and from a file, shows its logs, an
 }) => {
   await openApp(page, 'scenarios/raft-leader-election/')
   await page.getByRole('link', { name: 'etcd: the leader is killed' }).click()
-  await expect(page.getByText(/^Recording of etcd \d/)).toBeVisible()
+  await expect(page.getByText(/^Recording of etcd \d/).first()).toBeVisible()
   await expect(page).toHaveURL(/scenarios\/etcd-leader-crash\/$/)
 
   await dropFile(page, 'cut.json', file.slice(0, file.length / 2))
   await expect(notice(page)).toContainText('“cut.json” is not valid JSON')
+  // An essay is a separate document, which hands the file over to the simulator.
+  await page.goto('/course/consensus/read/')
   await dropFile(page, 'run.json', file)
+  await page.waitForURL(/simulator/)
+  await waitUntilReady(page)
   await expect(heading(page)).toContainText('serializable reads')
   await press(page, 'End')
   await expect(page.locator('.page-caption')).toContainText('Linearizability · violated')
@@ -33,5 +47,6 @@ test('a recording opens from a Raft scenario and from a file, shows its logs, an
   await expect(await openDrawer(page, 'Share')).toContainText('Send its file instead')
 
   await page.reload()
+  await waitUntilReady(page)
   await expect(heading(page)).toContainText('serializable reads')
 })

@@ -17,7 +17,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 const [etcd = 'etcd', dataFolder = '.', readMode] = process.argv.slice(2)
 const CLUSTER_TOKEN = 'faultline'
 /** The other members start this much later, so that the first member usually wins the first election. */
-const HEAD_START_MS = 900
+const HEAD_START_MS = 700
 /** The names of `raftpb.MessageType`, by number. */
 const MESSAGE_TYPES = `Hup Beat Prop App AppResp Vote VoteResp Snap Heartbeat HeartbeatResp Unreachable SnapStatus
   CheckQuorum TransferLeader TimeoutNow ReadIndex ReadIndexResp PreVote PreVoteResp`.split(/\s+/)

@@ -12,13 +12,15 @@ import { FileOpenError } from '../features/saved-work/file-open-error.ts'
 import { strings as headerStrings } from '../ui/header-strings.ts'
 import { isChallengeFile, isLectureFile, isWorkspaceOrScenario } from '../features/saved-work/workspace-file.ts'
 import { strings as savedWorkStrings } from '../features/saved-work/strings.ts'
+import { isRecordingFile } from '../features/recording/hand-over-recording.ts'
 
 /** Opens files by type: submissions, saved work, scenario, lecture, challenge, chapter, vector-clock log or else history. */
 export async function openFiles(files: readonly File[], opener: WorkspaceOpener): Promise<void> {
   const { openDrawer, setNotice } = useUiStore.getState()
   // Close any drawer, which would cover any notice.
   openDrawer(null)
-  if (isGradebookShown() || (await areForGrading(files))) {
+  const isRecording = files.length === 1 && (await Promise.all(files.map(isRecordingFile))).includes(true)
+  if (!isRecording && (isGradebookShown() || (await areForGrading(files)))) {
     closeTraceViewer()
     return openGradebookFiles(files)
   }
@@ -111,8 +113,7 @@ async function openWorkFile(content: string, name: string, opener: WorkspaceOpen
       throw error
     })
   })
-  if (isInvalid && !/"(?:faultline|recording)"\s*:|"recorded"|"id":\s*"recording"/.test(content))
-    await offerJsonEditor(content)
+  if (isInvalid && !/"(?:faultline|recording)"\s*:|"recorded"/.test(content)) await offerJsonEditor(content)
 }
 
 /** Adds a button to the error notice, which opens the invalid scenario file in the JSON editor. */

@@ -21,7 +21,7 @@ export async function openWorkspaceFromUrl({ pathname, searchParams, hash }: URL
     return openSandboxFromUrl(slug)
   }
   if (searchParams.has('recording'))
-    return (await import('../features/recording/open-without-file.ts')).openInPlaceOfRecordingFile()
+    return (await import('../features/recording/open-handed-over-recording.ts')).openHandedOverRecording()
   if (section === 'editor') return (await import('../features/sandbox/open-sandbox.ts')).openSandboxWithSetup()
   const program = searchParams.get('workshop') ?? (section === 'challenges' ? pathname : null)
   if (program !== null) return lazyOpenChallengeOrProgram(program)

@@ -20,6 +20,7 @@ import { useTraceViewerStore } from '../features/trace-viewer/trace-store.ts'
 import { createLinkWithoutChecksum, createWorkspaceLink } from '../features/share/workspace-link.ts'
 import { markOwnLinkInBrowserHistory } from '../features/share/link-trust-and-errors.ts'
 import { isUnknownRunPath, openWorkspaceFromUrl } from './open-from-url.ts'
+import { RECORDING_FILE_PAGE } from '../features/recording/hand-over-recording.ts'
 
 const DEBOUNCE_MS = 400
 
@@ -70,8 +71,7 @@ async function getWorkspacePage(workspace: Workspace, createLink = createWorkspa
     return `${path}${lecture ?? (await createLink(workspace))}`
   } catch (error) {
     if (!(error instanceof ShareLinkError)) throw error
-    // The parameter makes the page explain why it cannot open the run again.
-    return origin.recording && '/simulator/?recording'
+    return origin.recording && RECORDING_FILE_PAGE
   }
 }
 

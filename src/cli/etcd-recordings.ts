@@ -52,12 +52,12 @@ export const planEtcdRecording = ({ id, title, question }: RecordingCatalogEntry
   protocol: RECORDED_PROTOCOL_ID,
   knobs: { clientTimeoutMs: 1500 },
   nodes: [
-    { id: 'n1', at: [0.3, 0.5], upright: [0.5, 0.3] },
-    { id: 'n2', at: [0.68, 0.16], upright: [0.2, 0.68] },
-    { id: 'n3', at: [0.68, 0.84], upright: [0.8, 0.68] },
+    { id: 'n1', at: [0.3, 0.5], upright: [0.7, 0.14] },
+    { id: 'n2', at: [0.68, 0.16], upright: [0.2, 0.66] },
+    { id: 'n3', at: [0.68, 0.84], upright: [0.8, 0.66] },
   ],
   clients: [
-    { id: 'c1', at: [0.02, 0.5], upright: [0.5, 0.02] },
+    { id: 'c1', at: [0.02, 0.5], upright: [0.2, 0.14] },
     { id: 'c2', at: [0.98, 0.5], upright: [0.5, 0.98] },
   ],
   network: { delayMs: [20, 24], clientDelayMs: [10, 10], fifo: true },

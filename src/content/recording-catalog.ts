@@ -16,13 +16,13 @@ export const recordingCatalog: readonly RecordingCatalogEntry[] = [
   },
   {
     id: 'etcd-linearizable-reads',
-    title: 'etcd: linearizable reads in a partition',
+    title: 'etcd: linearizable reads',
     question: 'A partition separates Ana and the leader from the majority. What does Ana’s read return?',
     scenarios: ['F2', 'F5'],
   },
   {
     id: 'etcd-serializable-reads',
-    title: 'etcd: serializable reads in a partition',
+    title: 'etcd: serializable reads',
     question: 'A partition separates Ana and the leader from the majority. What does a serializable read return?',
     scenarios: ['F2'],
   },

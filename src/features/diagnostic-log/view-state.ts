@@ -3,7 +3,7 @@ import type { Player } from '../../runtime/player/player.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { usePlayer } from '../../ui/state/usePlayer.ts'
 import { isRecordingShown } from '../../ui/state/read-only-recording.ts'
-import { openNodeInInspector } from '../../ui/state/inspector-actions.ts'
+import { revealInspectorTab } from '../../ui/state/inspector-actions.ts'
 
 /** Returns the log view's sort order, or `null` if the log view is closed. The scenario sets the default. */
 const getLogOrder = (player: Player, logs: ReturnType<typeof useUiStore.getState>['logs']): DiagnosticLogOrder | null =>
@@ -20,6 +20,10 @@ export const showDiagnosticLog = (player: Player, order: DiagnosticLogOrder | nu
 
 export function toggleDiagnosticLog(player: Player): void {
   // The view would show simulated log lines. A recorded server has a real log, in the Node tab.
-  if (isRecordingShown(player)) return openNodeInInspector(player.run().plan.nodes[0]?.id ?? '')
+  if (isRecordingShown(player)) {
+    const { selection, select } = useUiStore.getState()
+    if (selection?.kind !== 'node') select({ kind: 'node', id: player.run().plan.nodes[0]?.id ?? '' })
+    return revealInspectorTab('node')
+  }
   showDiagnosticLog(player, getLogOrder(player, useUiStore.getState().logs) === null ? 'clock' : null)
 }

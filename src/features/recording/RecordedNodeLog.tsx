@@ -1,5 +1,4 @@
 import { useState } from 'react'
-import { TitledSection } from '../../ui/components/TitledSection.tsx'
 import { usePlayer, usePlayerSelector } from '../../ui/state/usePlayer.ts'
 import { formatTime } from '../../view-model/scene/format-names-and-times.ts'
 import { getNodeLogRows, MAX_NODE_LOG_ROWS, type NodeLogRow } from './node-log-rows.ts'
@@ -23,23 +22,26 @@ export function RecordedNodeLog({ node }: { node: string }) {
     return getNodeLogRows(timeline, { ...moment, at }, node, wantsMessages || !isProcess)
   })
   return (
-    <TitledSection title={isProcess ? strings.log() : strings.messages()}>
-      {isProcess && (
-        <label className="-mt-2 flex min-h-11 items-center gap-2 text-14">
-          <input
-            type="checkbox"
-            className="size-5 accent-ink"
-            checked={wantsMessages}
-            onChange={({ target }) => setWantsMessages(target.checked)}
-          />
-          {strings.showMessages()}
-        </label>
-      )}
+    <section className="mb-6">
+      <div className="-mt-2 flex min-h-11 items-center justify-between gap-3">
+        <h3 className="text-14 font-semibold text-muted">{isProcess ? strings.log() : strings.messages()}</h3>
+        {isProcess && (
+          <label className="flex min-h-11 items-center gap-2 text-14">
+            <input
+              type="checkbox"
+              className="size-5 accent-ink"
+              checked={wantsMessages}
+              onChange={({ target }) => setWantsMessages(target.checked)}
+            />
+            {strings.showMessages()}
+          </label>
+        )}
+      </div>
       {/* The reversed column keeps the newest line in view until the user scrolls up. */}
       <div
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling area must be reachable by keyboard
         tabIndex={0}
-        className="flex max-h-[max(9rem,100dvh-33rem)] flex-col-reverse overflow-y-auto rounded-card border border-line bg-bg text-13"
+        className="flex max-h-[max(8.5rem,50dvh-13.5rem)] laptop:max-h-[max(9rem,100dvh-28rem)] flex-col-reverse overflow-y-auto rounded-card border border-line bg-bg text-13"
       >
         <ol dir="ltr">
           {rows.length === 0 && <li className="p-2 text-muted">{strings.noLines()}</li>}
@@ -54,6 +56,6 @@ export function RecordedNodeLog({ node }: { node: string }) {
           ))}
         </ol>
       </div>
-    </TitledSection>
+    </section>
   )
 }

@@ -6,7 +6,7 @@ import { FilePickerButton } from '../../ui/components/FilePickerButton.tsx'
 import { PageHeading } from '../../ui/components/PageHeading.tsx'
 import { strings } from './strings.ts'
 
-const COMMAND = 'npm run -s run -- --workload lin-kv --faults partition,kill --out run.json -- ./my-node'
+const COMMAND = 'npm run -s run -- --workload lin-kv \\\n  --faults partition,kill \\\n  --out run.json -- ./my-node'
 
 /** The page that lists the built-in recordings, and explains how to record and open one's own. */
 export const RecordingsPage = (heading: { title: string; description: string }) => (

@@ -11,7 +11,7 @@ export const strings = defineStrings('recording', {
   sameInEtcd: 'The same in etcd',
   otherRecordings: 'Other recordings',
 
-  log: 'Log (stderr) and messages',
+  log: 'Log (stderr)',
   messages: 'Messages',
   showMessages: 'Show messages',
   noLines: 'Nothing has been recorded for this node yet.',
@@ -28,5 +28,5 @@ export const strings = defineStrings('recording', {
   dropHint: 'Then drop run.json on any page, or open it here. The file docs/real-programs.md has a tutorial.',
   open: 'Open a recording',
   file: 'Recording file',
-  missingFile: 'This address showed a recording from a file, which the page no longer has. Open the file again.',
+  missingFile: 'The page does not have the file of this recording. Open the file again.',
 })

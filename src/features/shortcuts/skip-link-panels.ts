@@ -1,6 +1,6 @@
 import { moveFocusTo } from '../../ui/browser/move-focus.ts'
 import { setCollapsibleOpen } from '../../ui/components/Collapsible.tsx'
-import { openInspector } from '../../ui/state/inspector-actions.ts'
+import { revealInspectorTab } from '../../ui/state/inspector-actions.ts'
 import { useUiStore, type InspectorTab } from '../../ui/state/ui-store.ts'
 import { strings as tabStrings } from '../inspector/strings.ts'
 import { showProgramOrRunPane } from '../challenge-editor/ui-state.ts'
@@ -53,10 +53,9 @@ let pendingFrame = 0
 export function focusSimulatorPanel({ needs, tab, find }: SkipLinkTarget): void {
   const { theme, hasProgramEditor } = useUiStore.getState()
   if (hasProgramEditor) showProgramOrRunPane(needs === 'program' ? 'program' : 'run')
-  if (tab) openInspector(tab)
+  if (tab) revealInspectorTab(tab)
   if (needs === 'rules') setCollapsibleOpen('rules', true)
-  // A presentation hides the inspector by default. Elsewhere, an open inspector may cover the other panels.
-  if (tab && theme === 'projector') useUiStore.setState({ isInspectorOpen: true })
+  // Outside a presentation, an open inspector may cover the other panels.
   if (!tab && theme !== 'projector') useUiStore.setState({ isInspectorOpen: false })
   const deadline = performance.now() + LOAD_TIMEOUT_MS
   const tryFocus = () => {

@@ -38,3 +38,9 @@ export function openNodeInInspector(id: NodeId): void {
   useUiStore.getState().select({ kind: 'node', id })
   openInspector('node')
 }
+
+/** Opens a tab even in a presentation, which hides the inspector by default. */
+export function revealInspectorTab(tab: InspectorTab): void {
+  openInspector(tab)
+  if (useUiStore.getState().theme === 'projector') useUiStore.setState({ isInspectorOpen: true })
+}

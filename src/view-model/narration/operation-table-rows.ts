@@ -78,7 +78,7 @@ function buildRow(
       return {
         ...row,
         outcome: 'failed',
-        outcomeText: (semantics === 'txn' ? strings.rolledBack : strings.refused)(),
+        outcomeText: (semantics === 'txn' && !plan.protocol.tape ? strings.rolledBack : strings.refused)(),
         detail: row.detail || (semantics === 'txn' || isRead ? '' : noEffect),
       }
     case 'unknown': {

@@ -1,7 +1,9 @@
-/** Opens a file that is dropped or picked on an essay page as a custom chapter. */
+/** Opens a file that is dropped or picked on an essay page as a custom chapter, unless it is a recording. */
 export function listenForChapterFileDrops(): void {
   const openFile = async (file: File | undefined) => {
     if (!file) return
+    const { isRecordingFile, handOverRecording } = await import('../../recording/hand-over-recording.ts')
+    if (await isRecordingFile(file)) return handOverRecording(file)
     const { openChapterFile } = await import('./custom-chapter-storage.ts')
     const problem = await openChapterFile(file)
     if (problem !== undefined) alert(problem)

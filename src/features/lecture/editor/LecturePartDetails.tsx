@@ -19,6 +19,8 @@ import { useUiStore } from '../../../ui/state/ui-store.ts'
 import type { WorkspaceOpener, Workspace } from '../../../ui/state/workspace.ts'
 import { preloadLecturePartInfo } from '../part-info.ts'
 import { openLecturePart } from '../open-part.ts'
+import { IfEditable } from '../../../ui/components/IfEditable.tsx'
+import { isRecordingShown } from '../../../ui/state/read-only-recording.ts'
 
 interface PartDetailsProps {
   readonly item: LectureEditorListItem
@@ -40,9 +42,12 @@ export function LecturePartDetails({ item, title, onCollapse }: PartDetailsProps
         <TextSlideForm itemKey={key} slide={part.slide} />
       ) : workspace ? (
         <WorkspaceContext value={workspace}>
-          <LessonStopList isStandalone />
-          <StopRange item={item} />
-          <ExerciseEditor item={item} />
+          <IfEditable>
+            {' '}
+            <LessonStopList isStandalone />
+            <StopRange item={item} />
+            <ExerciseEditor item={item} />
+          </IfEditable>
         </WorkspaceContext>
       ) : (
         <p className="py-3 text-14 text-muted">{strings.loading()}</p>
@@ -55,7 +60,7 @@ export function LecturePartDetails({ item, title, onCollapse }: PartDetailsProps
         onChange={setNote}
       />
       <div className="mt-3 flex flex-wrap items-center justify-between gap-2">
-        {!part.slide && (
+        {!part.slide && !(workspace && isRecordingShown(workspace.player)) && (
           <Button variant="link" className="text-14" onClick={() => void editOnStage(item, title, opener)}>
             {strings.editOnStage()}
           </Button>

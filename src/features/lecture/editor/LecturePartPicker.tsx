@@ -24,6 +24,7 @@ import type { Workspace } from '../../../ui/state/workspace.ts'
 import { showFileOrLinkError } from '../../share/link-trust-and-errors.ts'
 import { ChallengePicker } from './ChallengePicker.tsx'
 import { LecturePartNumberBadge } from './LecturePartRow.tsx'
+import { isRecordingShown } from '../../../ui/state/read-only-recording.ts'
 
 export function LecturePartPicker({ field }: { field: RefObject<HTMLInputElement | null> }) {
   const [query, setQuery] = useState('')
@@ -143,7 +144,8 @@ function UserWorkspaces() {
   }
   const openTitle = translate(getWorkspaceTitle(workspace))
   const entries = [
-    ...(hasUserChanges(workspace)
+    // The course's list has no recordings.
+    ...(hasUserChanges(workspace) || isRecordingShown(workspace.player)
       ? [{ key: '', title: openTitle, kind: strings.openNow(), load: async () => workspace }]
       : []),
     ...named.map((record) => ({
