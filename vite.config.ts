@@ -48,6 +48,8 @@ export default defineConfig(({ mode }) => ({
     target: 'es2022',
     // Browsers without `modulepreload` just load the same files a little later.
     modulePreload: { polyfill: false },
+    // `scripts/check-bundle-size.mjs` has the limits.
+    chunkSizeWarningLimit: Infinity,
     // Read by the bundle size check.
     manifest: true,
     rolldownOptions: {

@@ -10,6 +10,7 @@ import {
   phone,
   waitUntilReady,
   tabTo,
+  toast,
   visitedStorageState,
 } from './pages/app-shell.ts'
 import { clickNoticeButton } from './pages/share.ts'
@@ -43,6 +44,19 @@ async function openWithScriptsBlocked(page: Page, path = '/'): Promise<() => voi
   return releaseScripts
 }
 
+/** Holds back React and everything else that a first gesture must not need. Returns a function that releases them. */
+async function holdBackApp(page: Page): Promise<() => void> {
+  let releaseApp = () => {}
+  const app = new Promise<void>((resolve) => (releaseApp = resolve))
+  await page.route(/\/assets\/(app|controls|lessons|inspector)-/, async (route) => {
+    await app
+    await route.continue()
+  })
+  return releaseApp
+}
+
+const playingStage = (page: Page) => page.locator('.stage:not([data-resting]):visible')
+
 for (const [name, screen] of Object.entries({ laptop, phone })) {
   test.describe(`on a ${name}`, () => {
     test.use(screen)
@@ -54,6 +68,7 @@ for (const [name, screen] of Object.entries({ laptop, phone })) {
       await expect(node(page, 'S1').filter({ visible: true })).toBeVisible()
       await expect(page.getByRole('link', { name: 'Course', exact: true })).toBeInViewport()
       await drawPartitionLine(page)
+      await expect(page.locator('.recorded-strokes polyline')).toBeVisible()
       releaseScripts()
       await waitUntilReady(page)
       await expect(crack(page)).toBeVisible()
@@ -89,11 +104,68 @@ test('hydrates without layout shift, and a later visit skips the intro', async (
   const secondTab = await page.context().newPage()
   const releaseScripts = await openWithScriptsBlocked(secondTab)
   await expect(secondTab.locator('#opening')).toBeVisible()
+  await expect(secondTab.getByRole('heading', { name: /Why distribute/ })).toBeVisible()
   await expect(welcome(secondTab)).toHaveCount(0)
   releaseScripts()
   await waitUntilReady(secondTab)
   await expect(secondTab).toHaveURL('/course/')
 })
+
+test('a line partitions the first screen before the app loads, and Start over removes it', async ({ page }) => {
+  const releaseApp = await holdBackApp(page)
+  await page.goto('/', { waitUntil: 'commit' })
+  await playingStage(page).and(page.locator('.early-stage')).waitFor()
+  await drawPartitionLine(page)
+  await expect(crack(page)).toBeVisible()
+  releaseApp()
+  await waitUntilReady(page)
+  await expect(crack(page)).toBeVisible()
+  await button(page, 'Start over').click()
+  await expect(crack(page)).toBeHidden()
+})
+
+for (const path of ['/scenarios/raft-log-replication/', '/#ABpjBM-soWmqN']) {
+  test(`Play on ${path} is recorded before any script loads, and takes effect before the app`, async ({ page }) => {
+    const releaseScripts = await openWithScriptsBlocked(page, path)
+    const releaseApp = await holdBackApp(page)
+    await button(page, 'Play').dblclick()
+    await expect(button(page, 'Play')).toHaveAttribute('aria-busy', 'true')
+    releaseScripts()
+    await expect(playingStage(page)).toBeVisible()
+    await expect(heading(page)).toHaveText('Raft: log replication')
+    releaseApp()
+    await waitUntilReady(page)
+    await expect(scrubber(page)).not.toHaveAttribute('aria-valuenow', '0')
+  })
+}
+
+test('a fault added before the app loads does not count as a different replay of the link', async ({ page }) => {
+  const releaseApp = await holdBackApp(page)
+  await page.goto('/#ABpjBM-soWmqN', { waitUntil: 'commit' })
+  const { x = 0, y = 0, width = 0, height = 0 } = (await page.locator('.early-stage').boundingBox()) ?? {}
+  await drag(page, { x: x + width * 0.6, y: y + 2 }, { x: x + width * 0.6, y: y + height - 2 })
+  await expect(crack(page)).toBeVisible()
+  releaseApp()
+  await waitUntilReady(page)
+  await expect(toast(page)).toContainText('Partition')
+  await expect(notice(page)).toHaveCount(0)
+})
+
+test('a button clicked before the scripts load takes effect in the app', async ({ page }) => {
+  const releaseScripts = await openWithScriptsBlocked(page)
+  await button(page, /^Show me/).click()
+  releaseScripts()
+  await waitUntilReady(page)
+  await expect(crack(page)).toBeVisible()
+})
+
+for (const chunk of ['index', 'app', 'protocol-raft']) {
+  test(`shows an error if the script ${chunk} cannot be downloaded`, async ({ page }) => {
+    await page.route(`**/assets/${chunk}-*.js`, (route) => route.abort())
+    await page.goto('/algorithms/raft/')
+    await expect(notice(page)).toContainText(/reload/i)
+  })
+}
 
 test('Space pressed before the scripts load starts the simulator', async ({ page }) => {
   const releaseScripts = await openWithScriptsBlocked(page, '/simulator/')
@@ -101,6 +173,7 @@ test('Space pressed before the scripts load starts the simulator', async ({ page
   await expect(welcome(page)).toHaveCount(0)
   await page.keyboard.press('Space')
   releaseScripts()
+  await waitUntilReady(page)
   await expect(pauseButton(page)).toBeVisible()
   await expect(heading(page)).toHaveText('The primary is cut off')
 })

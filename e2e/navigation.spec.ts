@@ -52,9 +52,11 @@ for (const path of [chapter, 'algorithms/', 'teach/', raftElection, 'challenges/
   test(`the app takes over ${path} with the same title, heading and scroll position`, async ({ page }) => {
     let release = () => {}
     const isReleased = new Promise<void>((resolve) => (release = resolve))
-    await page.route('**/*.js', (route) => isReleased.then(() => route.continue()))
+    await page.route('**/assets/app-*.js', (route) => isReleased.then(() => route.continue()))
     await page.goto(host.url + path, { waitUntil: 'domcontentloaded' })
     await expect(heading(page)).toBeVisible()
+    // A page of the simulator requests its fonts together with the app.
+    await page.waitForFunction(() => [...document.fonts].some(({ status }) => status === 'loaded'))
     await page.evaluate(() => document.fonts.ready.then(() => scrollTo(0, 40)))
     const describe = async () => [
       await page.title(),

@@ -8,14 +8,20 @@ import { root } from './process.mjs'
 
 const dist = join(root, 'dist')
 
-const { getPrerenderedPages, renderSitePage } = await importForNode('pages', ['src/app/render-site-page.tsx'])
+const { getPrerenderedPages, getRunSourceFiles, renderSitePage } = await importForNode('pages', [
+  'src/app/render-site-page.tsx',
+])
 /** @type {(import('./config/page-head.js').Page & { kind: string, shownTitle: string })[]} */
 const pages = getPrerenderedPages()
 const thumbnails = JSON.parse(readFileSync(join(dist, 'pictures.json'), 'utf8'))
 const renderDocument = loadPageTemplate(dist)
 for (const page of pages.filter(({ kind }) => kind !== 'essay')) {
   mkdirSync(join(dist, page.path), { recursive: true })
-  const html = renderDocument({ ...page, title: page.shownTitle }, renderSitePage(page, thumbnails))
+  const html = renderDocument(
+    { ...page, title: page.shownTitle },
+    renderSitePage(page, thumbnails),
+    await getRunSourceFiles(page),
+  )
   writeFileSync(join(dist, page.path, 'index.html'), html)
 }
 

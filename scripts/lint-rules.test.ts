@@ -73,13 +73,13 @@ const cases: readonly Case[] = [
   ['src/ui/components/b.tsx', `import '../../content/protocols/raft/index.ts'`, layers],
   ['src/ui/components/c.tsx', `import '../../content/scenarios/f1-a.ts'`, layers],
   ['src/ui/components/d.tsx', `import '../../cli/sim.ts'`, layers],
-  ['src/ui/components/e.tsx', `import '../../main.tsx'`, layers],
+  ['src/ui/components/e.tsx', `import '../../main.ts'`, layers],
   ['src/ui/stage/a.ts', `import '../state/ui-store.ts'`, 'fine'],
   ['src/ui/stage/b.ts', `import '../timeline/a.ts'`, layers],
   ['src/ui/timeline/a.ts', `import '../stage/a.ts'`, 'fine'],
   ['src/ui/timeline/b.ts', `import '../../app/a.tsx'`, layers],
   ['src/app/a.tsx', `import '../ui/timeline/a.ts'; import '../ui/stage/a.ts'`, 'fine'],
-  ['src/main.tsx', `import './app/a.tsx'`, 'fine'],
+  ['src/main.ts', `import './app/a.tsx'`, 'fine'],
   ['src/attic/a.ts', `export const a = 1`, layers],
 
   // A feature or a part of the UI imports only those listed before it, by any kind of import.

@@ -3,6 +3,7 @@ import { execFile } from 'node:child_process'
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
+import { importForNode } from './build-cli.mjs'
 import { firstScreenFile, loadPageTemplate, templateFile } from './page-template.mjs'
 import { root } from './process.mjs'
 
@@ -24,6 +25,7 @@ async function renderScreen({ name, window, stage }) {
   const markup = html
     .replaceAll(/ (id|aria-controls|aria-labelledby)="/g, ` $1="${name}-`)
     .replaceAll('url(#', `url(#${name}-`)
+    .replace('class="page-stage"', '$& data-stage-slot=""')
     .replace('<svg class="stage"', `$& viewBox="0 0 ${stage.join(' ')}"`)
   return { title, markup: `<div class="opening-${name}">${markup}</div>` }
 }
@@ -32,12 +34,16 @@ async function renderScreen({ name, window, stage }) {
 export async function prerenderFirstScreen(folder) {
   const file = join(folder, 'index.html')
   copyFileSync(file, join(folder, templateFile))
-  const rendered = await Promise.all(screens.map(renderScreen))
+  const [{ renderLinkPlaceholder }, ...rendered] = await Promise.all([
+    importForNode('placeholder', ['src/app/simulator-placeholder.tsx']),
+    ...screens.map(renderScreen),
+  ])
   const page = {
     path: '/',
     title: rendered[0]?.title.replace(/ · Faultline$/, '') ?? '',
     description: /name="description" content="([^"]*)"/.exec(readFileSync(file, 'utf8'))?.[1] ?? '',
   }
   writeFileSync(join(folder, firstScreenFile), JSON.stringify(page))
-  writeFileSync(file, loadPageTemplate(folder)(page, rendered.map(({ markup }) => markup).join('')))
+  const html = `${rendered.map(({ markup }) => markup).join('')}<div class="opening-link">${renderLinkPlaceholder()}</div>`
+  writeFileSync(file, loadPageTemplate(folder)(page, html))
 }

@@ -8,10 +8,11 @@ import { fileURLToPath } from 'node:url'
 
 const protocolsFolder = fileURLToPath(new URL('../../src/content/protocols', import.meta.url))
 
-/** Returns the first `id` property in a file. Throws if there is none. @param {string} file */
-function readId(file) {
-  const id = /^\s*id: '([\w-]+)',/m.exec(readFileSync(file, 'utf8'))?.[1]
-  if (id === undefined) throw new Error(`${file} declares no id. Add \`id: 'my-protocol',\` to its protocol.`)
+/** Returns the first value of a property in a file. Throws if there is none. @param {string} file */
+function readId(file, property = 'id') {
+  const id = new RegExp(`^\\s*${property}: '([\\w-]+)',`, 'm').exec(readFileSync(file, 'utf8'))?.[1]
+  if (id === undefined)
+    throw new Error(`${file} declares no ${property}. Add the line \`${property}: 'my-protocol',\`.`)
   return id
 }
 
@@ -25,7 +26,7 @@ export function findProtocolFolder(id) {
 }
 
 /**
- * A Vite plugin. Importing any file of a protocol's folder with `?protocol-id` gives that protocol's id as `id`.
+ * A Vite plugin. Importing a scenario or any file of a protocol's folder with `?protocol-id` gives the protocol's id as `id`.
  * @returns {import('vite').Plugin}
  */
 export const protocolIdsPlugin = () => ({
@@ -34,9 +35,13 @@ export const protocolIdsPlugin = () => ({
   load: {
     filter: { id: /\?protocol-id$/ },
     handler(id) {
-      const file = join(id, '../protocol.ts')
+      const isScenario = /\/scenarios\/[^/]+$/.test(id)
+      const file = isScenario ? id.replace(/\?.*/, '') : join(id, '../protocol.ts')
       this.addWatchFile(file)
-      return { code: `export const id = ${JSON.stringify(readId(file))}`, moduleType: 'js' }
+      return {
+        code: `export const id = ${JSON.stringify(readId(file, isScenario ? 'protocol' : 'id'))}`,
+        moduleType: 'js',
+      }
     },
   },
 })

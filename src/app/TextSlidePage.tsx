@@ -15,7 +15,8 @@ import { useLecturePosition } from '../ui/state/lecture-position.ts'
 import { useUiStore } from '../ui/state/ui-store.ts'
 import { useWorkspace, useWorkspaceOpener } from '../ui/state/usePlayer.ts'
 import { strings as pageStrings } from '../ui/strings.ts'
-import { PresentButton, TitleBarBackLinkAndHeading } from './header/TitleBar.tsx'
+import { PresentButton } from './header/TitleBar.tsx'
+import { TitleBarBackLinkAndHeading } from './header/TitleBarBackLinkAndHeading.tsx'
 
 const LiveVotingStatusView = lazyComponent(
   () => import('../features/classroom/lecturer/LiveVotingStatusView.tsx'),

@@ -1,3 +1,5 @@
+import { getScenarioPath, recordingIds, scenarioIds } from '../content/scenario-registry.ts'
+import { openScenarioFromUrl } from '../features/catalog/open-from-url.ts'
 import { openRunOrLectureLink } from '../features/lecture/open-run-or-lecture-link.ts'
 import { isTraceLink } from '../features/trace-viewer/trace-store.ts'
 import { lazyOpenChallengeOrProgram } from '../features/challenge-editor/open-challenge-editor.ts'
@@ -12,12 +14,9 @@ export async function openWorkspaceFromUrl({ pathname, searchParams, hash }: URL
     return trustIfBookLink(await openRunOrLectureLink(hash), searchParams.get('figure-of'))
   const [, section, slug = null] = pathname.split('/')
   const scenario = searchParams.get('scenario') ?? (section === 'scenarios' ? slug : null)
-  if (scenario !== null) {
-    const { openScenarioFromUrl } = await import('../features/catalog/open-from-url.ts')
-    return openScenarioFromUrl(scenario, searchParams.get('variant') ?? undefined)
-  }
+  if (scenario !== null) return openScenarioFromUrl(scenario, searchParams.get('variant') ?? undefined)
   if (section === 'algorithms' && slug) {
-    const { openSandboxFromUrl } = await import('../features/sandbox/open-sandbox.ts')
+    const { openSandboxFromUrl } = await import('../features/sandbox/open-from-url.ts')
     return openSandboxFromUrl(slug)
   }
   if (searchParams.has('recording'))
@@ -30,10 +29,8 @@ export async function openWorkspaceFromUrl({ pathname, searchParams, hash }: URL
 
 /** Returns true if `path` has the form of a scenario's, sandbox's or challenge's path, but no such page exists. */
 export async function isUnknownRunPath(path: string): Promise<boolean> {
-  if (path.startsWith('/scenarios/')) {
-    const { scenarioIds, recordingIds, getScenarioPath } = await import('../content/scenario-registry.ts')
+  if (path.startsWith('/scenarios/'))
     return [...scenarioIds, ...recordingIds].every((id) => getScenarioPath(id) !== path)
-  }
   if (/^\/algorithms\/./.test(path)) {
     const { algorithmCatalog } = await import('../content/algorithms.ts')
     return algorithmCatalog.every(({ slug }) => `/algorithms/${slug}/` !== path)

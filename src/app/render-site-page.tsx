@@ -1,6 +1,8 @@
 import type { ReactNode } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { codingChallenges } from '../content/challenges/registry.ts'
+import { getProtocolFolder } from '../content/protocol-registry.ts'
+import { loadScenario } from '../content/scenario-registry.ts'
 import { scenarioCards } from '../content/scenario-cards.ts'
 import { courseChapters, getSitePages, type SitePage } from '../features/catalog/site-pages.ts'
 import {
@@ -10,8 +12,9 @@ import {
 } from '../features/catalog/thumbnails/ScenarioThumbnail.tsx'
 import { isSimulatorPath } from '../ui/browser/page-url.ts'
 import { PageHeading } from '../ui/components/PageHeading.tsx'
-import { SiteLayout, SiteNav, SiteRouter } from '../ui/components/SiteLayout.tsx'
-import { getAlgorithmIndexPage, getScenarioListingPage, TitleBarBackLinkAndHeading } from './header/TitleBar.tsx'
+import { SiteLayout, SiteRouter } from '../ui/components/SiteLayout.tsx'
+import { getAlgorithmIndexPage, getScenarioListingPage } from './header/TitleBar.tsx'
+import { SimulatorPlaceholder } from './simulator-placeholder.tsx'
 import { SitePages } from './SitePages.tsx'
 
 interface PrerenderedPage extends SitePage {
@@ -42,7 +45,7 @@ export function renderSitePage(page: PrerenderedPage, thumbnails: ThumbnailsBySc
         <SiteRouter ssrPath={page.path}>{content}</SiteRouter>
       </PrerenderedThumbnailsContext>,
     )
-  if (isSimulatorPath(page.path)) return render(<SimulatorPlaceholder {...page} />)
+  if (isSimulatorPath(page.path)) return render(<SimulatorPage {...page} />)
   const html = render(
     <SiteLayout>
       <SitePages />
@@ -59,32 +62,42 @@ export function renderSitePage(page: PrerenderedPage, thumbnails: ThumbnailsBySc
   )
 }
 
-/** The simulator's layout, with the scenario's thumbnail in place of the stage. */
-function SimulatorPlaceholder({ kind, shownTitle, description, picture = '' }: PrerenderedPage) {
+/** The simulator's layout, with the scenario's thumbnail in place of the stage. A sandbox has no picture of its run. */
+function SimulatorPage({ kind, path, shownTitle, description, picture = '' }: PrerenderedPage) {
   const card = scenarioCards.get(picture)
   const isChallenge = kind === 'challenge'
   return (
-    <div className="page page-lab">
-      <header className="page-header">
-        <SiteNav />
-        <TitleBarBackLinkAndHeading
-          title={shownTitle}
-          subtitle={kind === 'scenario' && shownTitle === card?.title ? card.subtitle : undefined}
-          parent={
-            kind === 'algorithm' ? getAlgorithmIndexPage() : getScenarioListingPage(card?.chapter ?? '', isChallenge)
-          }
-        />
-      </header>
-      <main className="contents">
-        <div className="page-stage flex items-center justify-center overflow-hidden p-4">
-          {card && !isChallenge && (
-            <ScenarioThumbnail id={card.id} className="w-full max-w-[min(40rem,80dvh)] border-0!" />
-          )}
-        </div>
-        <p className="page-caption px-4 py-3 text-18 laptop:px-6 laptop:text-20">{description}</p>
-        {!isChallenge && <div className="page-side bg-panel" />}
-        <div className="page-timeline border-t border-line" />
-      </main>
-    </div>
+    <SimulatorPlaceholder
+      kind={
+        kind === 'algorithm'
+          ? 'sandbox'
+          : (kind === 'scenario' && card) || path === '/simulator/'
+            ? 'scenario'
+            : 'other'
+      }
+      title={shownTitle}
+      subtitle={kind === 'scenario' && shownTitle === card?.title ? card.subtitle : undefined}
+      parent={kind === 'algorithm' ? getAlgorithmIndexPage() : getScenarioListingPage(card?.chapter ?? '', isChallenge)}
+      caption={description}
+    >
+      {card && kind === 'scenario' && (
+        <ScenarioThumbnail id={card.id} className="w-full max-w-[min(40rem,80dvh)] border-0!" />
+      )}
+    </SimulatorPlaceholder>
   )
+}
+
+/** Returns the paths (or their beginnings) of the source files that a scenario's or algorithm's page loads for its run. */
+export async function getRunSourceFiles({ kind, path, picture = '' }: SitePage): Promise<string[] | undefined> {
+  if (!isSimulatorPath(path) || path === '/simulator/') return undefined
+  // Challenges and recordings load their runs together with the app.
+  if (kind !== 'algorithm' && !(kind === 'scenario' && picture)) return []
+  const [, , slug = ''] = path.split('/')
+  const { protocol } = await loadScenario(kind === 'scenario' ? picture : slug)
+  return [
+    `src/content/protocols/${getProtocolFolder(protocol)}/protocol.ts`,
+    ...(kind === 'scenario'
+      ? [`src/content/scenarios/${picture.toLowerCase()}-`]
+      : ['src/features/sandbox/open-from-url.ts', `src/content/sandboxes/${slug}.ts`]),
+  ]
 }

@@ -13,6 +13,12 @@ const recordings = import.meta.glob<Scenario>('./recordings/*.json', { import: '
 /** The ids of the built-in recordings of real systems. They have pages like scenarios, but are not part of the course. */
 export const recordingIds: readonly string[] = Object.keys(recordings).map((file) => file.split(/[/.]/)[3] ?? file)
 
+const protocolIdsByFile = import.meta.glob<string>(['./scenarios/*.ts', '!./scenarios/*.test.ts'], {
+  query: '?protocol-id',
+  import: 'id',
+  eager: true,
+})
+
 /** File paths by scenario id. The id is taken from the file name (`e3-…` is E3), so nothing has to be loaded. */
 const scenarioFiles = indexFilesById(Object.keys(scenarios).map((file) => [file, file.split(/[/-]/)[2] ?? file]))
 
@@ -33,6 +39,10 @@ export async function loadScenario(id: string): Promise<Scenario> {
   if (!sandbox) throw createUnknownIdError('scenario', id, scenarioIds)
   return sandbox
 }
+
+/** Returns the id of a built-in scenario's protocol, without loading the scenario. */
+export const getScenarioProtocolId = (id: string): string | undefined =>
+  protocolIdsByFile[scenarioFiles.get(id.toLowerCase()) ?? '']
 
 /** Returns the path of a built-in scenario's page, such as `/scenarios/paxos-two-proposers/` for F7. */
 export const getScenarioPath = (id: string): string =>

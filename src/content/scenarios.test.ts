@@ -1,6 +1,5 @@
 import { describe, expect, it, vi } from 'vitest'
 import { loadScenario, scenarioIds } from './scenario-registry.ts'
-import { loadDefaultScenario } from './default-scenario.ts'
 import { indexFilesById, loadProtocolById } from './protocol-registry.ts'
 import { checkBatchExpectations } from '../core/checkers/expectations.ts'
 import { gradeExerciseSolution } from '../runtime/exercise-grading/grade.ts'
@@ -40,7 +39,7 @@ describe('scenario and protocol registries', () => {
   })
 
   it("gives the start page's variant a different title from the full scenario", async () => {
-    const { scenario } = await loadDefaultScenario()
+    const scenario = await loadScenario('E3')
     expect(applyScenarioVariant(scenario, 'opening').title).not.toBe(scenario.title)
   })
 

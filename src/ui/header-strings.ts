@@ -29,4 +29,5 @@ export const strings = defineStrings('header', {
   logs: 'Show server logs',
   stage: 'Show the graph',
   help: 'Help and settings',
+  loading: 'Loading …',
 })

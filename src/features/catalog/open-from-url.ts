@@ -1,16 +1,26 @@
+import {
+  findNearestScenarioId,
+  getScenarioPath,
+  loadScenario,
+  recordingIds,
+  scenarioIds,
+} from '../../content/scenario-registry.ts'
 import { translate } from '../../lib/i18n.ts'
 import { navigate } from '../../ui/state/navigation.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
-import { openDefaultScenario, openPresetScenario, type Workspace } from '../../ui/state/workspace.ts'
-import { strings } from './strings.ts'
+import {
+  loadScenarioForRun,
+  openDefaultScenario,
+  openPresetScenario,
+  type Workspace,
+} from '../../ui/state/workspace.ts'
+import { strings } from './open-from-url-strings.ts'
 
 /**
  * Opens the scenario and variant named in the URL, ignoring case. For an unknown id, shows a notice (with the closest
  * scenario id, if any) and falls back to the default scenario or the base variant.
  */
 export async function openScenarioFromUrl(idOrSlug: string, variant?: string): Promise<Workspace> {
-  const { loadScenario, findNearestScenarioId, getScenarioPath, recordingIds, scenarioIds } =
-    await import('../../content/scenario-registry.ts')
   const id = scenarioIds.find((known) => getScenarioPath(known) === `/scenarios/${idOrSlug}/`) ?? idOrSlug
   if ([...scenarioIds, ...recordingIds].every((knownId) => knownId.toLowerCase() !== id.toLowerCase())) {
     const nearestId = findNearestScenarioId(id)
@@ -22,7 +32,7 @@ export async function openScenarioFromUrl(idOrSlug: string, variant?: string): P
       )
     return openDefaultScenario()
   }
-  const { title, variants = [] } = await loadScenario(id)
+  const { title, variants = [] } = await loadScenarioForRun(id)
   const variantIds = variants.map((candidate) => candidate.id)
   const found = variantIds.find((variantId) => variantId.toLowerCase() === variant?.toLowerCase())
   if (variant !== undefined && found === undefined) {

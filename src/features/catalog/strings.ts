@@ -43,11 +43,6 @@ export const strings = defineStrings('library', {
   noResults: 'No scenarios match your search.',
   found: { one: '{count} scenario', other: '{count} scenarios' },
 
-  noScenario: 'There is no scenario “{id}”. The Course page lists all scenarios.',
-  noScenarioButNearest: 'There is no scenario “{id}”. The closest match is {near}, “{title}”.',
-  openNearest: 'Open it',
-  noVariant: '“{scenario}” has no variant “{id}”. Its variants are: {variants}.',
-
   chapters: 'Chapters',
   allChapters: 'All {count} chapters',
   resume: 'Continue',

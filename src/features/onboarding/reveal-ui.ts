@@ -1,6 +1,7 @@
 import { msToMicros } from '../../core/engine/protocol.ts'
 import { getUserScriptEdits } from '../../core/engine/user-script-edits.ts'
 import type { Player } from '../../runtime/player/player.ts'
+import type { PlayerSession } from '../../runtime/player/session.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { skipOnboardingFlag } from './skip-onboarding-flag.ts'
 
@@ -8,6 +9,15 @@ import { skipOnboardingFlag } from './skip-onboarding-flag.ts'
 const IDLE_RESTART_TIME = msToMicros(15_000)
 /** Once the visitor adds a fault, the home page's demo plays on by itself until this time. */
 const MAX_UNATTENDED_TIME = msToMicros(120_000)
+
+const firstSessions = new WeakMap<Player, PlayerSession>()
+
+/** Returns the session with which onboarding began, which may be earlier than the app's first render. */
+export function getOnboardingStart(player: Player): PlayerSession {
+  const session = firstSessions.get(player) ?? player.session()
+  firstSessions.set(player, session)
+  return session
+}
 
 /** Keeps the welcome run playing, and reveals the tools and the side panel when needed. Returns a cleanup function. */
 export function startOnboarding(player: Player): () => void {
@@ -25,7 +35,7 @@ export function startOnboarding(player: Player): () => void {
     // Resume automatically, because the Play button is not shown yet.
     if (growth !== 0 || (status === 'ended' && at < MAX_UNATTENDED_TIME)) player.play()
   }
-  const start = player.session()
+  const start = getOnboardingStart(player)
   player.play()
   const unsubscribes = [
     player.onFrame((at) => {

@@ -8,17 +8,9 @@ import { createPlayer, type Player } from '../../runtime/player/player.ts'
 import { setCollapsibleOpen } from '../../ui/components/Collapsible.tsx'
 import { openInspector } from '../../ui/state/inspector-actions.ts'
 import { createTimeSlicedRun } from '../../ui/state/time-slicing.ts'
-import { openPresetScenario, type Workspace } from '../../ui/state/workspace.ts'
+import type { Workspace } from '../../ui/state/workspace.ts'
 import { applySandboxSettings, getCurrentRunSetup } from './sandbox-settings.ts'
-import { preloadAlgorithmSandbox } from './useAlgorithmSandbox.ts'
-
-/** Opens an algorithm's default sandbox, running. */
-export async function openSandboxFromUrl(slug: string): Promise<Workspace> {
-  await preloadAlgorithmSandbox(slug)
-  // The settings hold the inputs of a homework question, such as the ids of a ring.
-  setCollapsibleOpen('settings', true)
-  return openPresetScenario(slug)
-}
+import { openSandboxFromUrl } from './open-from-url.ts'
 
 /** Opens the page `/editor/`: the Raft sandbox, with the cluster's form in the Setup tab. */
 export async function openSandboxWithSetup(): Promise<Workspace> {

@@ -1,18 +1,10 @@
 import { useEffect, useState } from 'react'
 import type { AlgorithmSandbox, AlgorithmSandboxRequest } from '../../content/algorithm-sandbox.ts'
-import { loadAlgorithmSandbox, sandboxSlugs } from '../../content/sandbox-registry.ts'
+import { sandboxSlugs } from '../../content/sandbox-registry.ts'
 import { usePlayer, useSandboxSlug } from '../../ui/state/usePlayer.ts'
 import { loadSandboxRequests } from './load-sandbox-requests.ts'
+import { getPreloadedSandbox, preloadAlgorithmSandbox } from './open-from-url.ts'
 import { canSendSandboxRequest } from './send-request.ts'
-
-const loaded = new Map<string, AlgorithmSandbox>()
-
-/** Loads a sandbox's definition and keeps it, so that the controls appear with the first render. */
-export async function preloadAlgorithmSandbox(slug: string): Promise<AlgorithmSandbox> {
-  const sandbox = await loadAlgorithmSandbox(slug)
-  loaded.set(slug, sandbox)
-  return sandbox
-}
 
 /** Returns the definition of the shown sandbox, or `undefined` in a scenario and while it loads. */
 export function useAlgorithmSandbox(): AlgorithmSandbox | undefined {
@@ -21,7 +13,7 @@ export function useAlgorithmSandbox(): AlgorithmSandbox | undefined {
   useEffect(() => {
     if (sandboxSlugs.includes(slug)) void preloadAlgorithmSandbox(slug).then(setLast)
   }, [slug])
-  return loaded.get(slug)
+  return getPreloadedSandbox(slug)
 }
 
 /** Returns the one-click requests that the shown sandbox can send now. */

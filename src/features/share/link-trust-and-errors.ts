@@ -8,9 +8,13 @@ export async function showFileOrLinkError(error: unknown): Promise<void> {
   reportWorkspaceOpenError(error)
 }
 
-/** Tells the user whether a link reproduced the run that was shared. */
-export async function verifySharedRun(workspace: Workspace): Promise<void> {
-  if (workspace.shared || workspace.origin.deletedServers) (await loadNotices()).reportLinkChecksumMatch(workspace)
+/** Returns a function that tells the user whether a link reproduced the shared run, even if they have edited it since. */
+export function createLinkVerifier(workspace: Workspace): () => Promise<void> {
+  const opened = workspace.player.run()
+  return async () => {
+    if (workspace.shared || workspace.origin.deletedServers)
+      (await loadNotices()).reportLinkChecksumMatch(workspace, opened)
+  }
 }
 
 /** Marks `history.state` if the URL holds the user's own run, whose text is trusted. A link cannot forge it. */

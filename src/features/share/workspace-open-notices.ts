@@ -1,4 +1,5 @@
 import { ScenarioError } from '../../core/engine/scenario-errors.ts'
+import type { Run } from '../../runtime/run.ts'
 import { ShareLinkError } from '../../runtime/share-link/error.ts'
 import { translate } from '../../lib/i18n.ts'
 import { FileOpenError } from '../saved-work/file-open-error.ts'
@@ -42,24 +43,29 @@ export function reportWorkspaceOpenError(error: unknown): void {
 }
 
 /** Tells the user, asynchronously, whether a shared link reproduced the sender's run exactly. */
-export function reportLinkChecksumMatch(workspace: Workspace): void {
+export function reportLinkChecksumMatch(workspace: Workspace, opened: Run): void {
   setTimeout(() => {
     const { setNotice, showToast } = useUiStore.getState()
-    const mismatch = describeMismatch(workspace) ?? describeDeletedServers(workspace)
+    const mismatch = describeMismatch(workspace, opened) ?? describeDeletedServers(workspace, opened)
     if (mismatch !== undefined) setNotice({ text: mismatch, actions: [] })
-    else if (workspace.shared && !workspace.isRevisited && !isLectureWorkspace(workspace))
+    else if (
+      workspace.shared &&
+      !workspace.isRevisited &&
+      !workspace.player.getState().canUndo &&
+      !isLectureWorkspace(workspace)
+    )
       showToast({ text: strings.sameRun({ checksum: workspace.shared.checksum }) })
   })
 }
 
-function describeDeletedServers({ origin, player }: Workspace): string | undefined {
-  const { nodes } = player.run().plan
+function describeDeletedServers({ origin }: Workspace, opened: Run): string | undefined {
+  const { nodes } = opened.plan
   const missing = origin.deletedServers?.filter((id) => nodes.every((node) => node.id !== id)) ?? []
   return missing.length === 0 ? undefined : strings.deletedServers({ servers: missing.join(', ') })
 }
 
 /** Returns a warning if the protocol version or checksum differs from the link's. Simulates the full run. */
-function describeMismatch({ shared, protocol, player }: Workspace): string | undefined {
+function describeMismatch({ shared, protocol }: Workspace, opened: Run): string | undefined {
   if (!shared) return undefined
   if (shared.protocolVersion !== protocol.version) {
     const present = protocol.version
@@ -69,7 +75,7 @@ function describeMismatch({ shared, protocol, player }: Workspace): string | und
       present,
     })
   }
-  const checksum = player.run().timeline.checksum()
+  const checksum = opened.timeline.checksum()
   return checksum === shared.checksum
     ? undefined
     : strings.checksumMismatch({ shared: shared.checksum, present: checksum })

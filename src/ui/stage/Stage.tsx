@@ -5,6 +5,7 @@ import { markPagePartLoading } from '../browser/page-ready-marker.ts'
 import { useUiStore } from '../state/ui-store.ts'
 import { bindStageToPlayer } from './bind-player.ts'
 import { strings } from './draw/strings.ts'
+import { attachStageInput } from './input/attach-input.ts'
 import './stage.css'
 
 /** Shows the cluster as an SVG that fills its container. React only mounts it, and `StageRenderer` draws each frame. */
@@ -50,8 +51,7 @@ function mountStage(svg: SVGSVGElement, player: Player, onError: (error: unknown
   let isUnmounted = false
   const loadDeferredParts = async (): Promise<void> => {
     const markLoaded = markPagePartLoading()
-    const [input, callout, conflictLine, faultEffects, responseCards] = await Promise.all([
-      import('./input/attach-input.ts'),
+    const [callout, conflictLine, faultEffects, responseCards] = await Promise.all([
       import('./draw/callout.ts'),
       import('./draw/conflict-line.ts'),
       import('./draw/fault-animations.ts'),
@@ -61,7 +61,7 @@ function mountStage(svg: SVGSVGElement, player: Player, onError: (error: unknown
     if (!isUnmounted) {
       responseCards.addResponseCards(renderer)
       cleanups.push(
-        input.attachStageInput(svg, renderer, player),
+        attachStageInput(svg, renderer, player),
         conflictLine.attachConflictLine(renderer, player),
         callout.attachPredictionCallout(renderer, player),
       )

@@ -3,6 +3,13 @@ import { useUiStore } from './ui-store.ts'
 import { strings } from '../strings.ts'
 import { startAnimationLoop } from './animation-loop.ts'
 
-/** Starts the app's animation loop. Shows a notice if the run cannot continue. */
-export const tickWhilePlaying = (player: Player): (() => void) =>
-  startAnimationLoop(player, () => useUiStore.getState().setNotice({ text: strings.playbackFailed(), actions: [] }))
+let stopLoop: (() => void) | undefined
+
+/** Starts the page's animation loop, in place of an earlier one. Shows a notice if the run cannot continue. */
+export function tickWhilePlaying(player: Player): () => void {
+  stopLoop?.()
+  stopLoop = startAnimationLoop(player, () =>
+    useUiStore.getState().setNotice({ text: strings.playbackFailed(), actions: [] }),
+  )
+  return stopLoop
+}

@@ -5,7 +5,9 @@ import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import type { RunFingerprint, RunOpenedFromLink } from '../../runtime/share-link/create-and-open-link.ts'
 import type { RunSourceScenario } from '../../runtime/player/run-list.ts'
 import { createPlayer, type Player } from '../../runtime/player/player.ts'
-import { loadDefaultScenario } from '../../content/default-scenario.ts'
+import { loadProtocolById, loadProtocolFor } from '../../content/protocol-registry.ts'
+import { getScenarioProtocolId, loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
+import { toShareLinkError } from '../../runtime/share-link/error.ts'
 import type { Run } from '../../runtime/run.ts'
 import type { PageNotice } from './ui-store.ts'
 import { createTimeSlicedRun, simulateRunWithProgress } from './time-slicing.ts'
@@ -75,26 +77,28 @@ export interface WorkspaceOpener {
 
 // Loaded lazily: not needed for the first paint unless the URL contains a share link.
 const importShareLink = () => import('../../runtime/share-link/create-and-open-link.ts')
-const importScenarios = () => import('../../content/scenario-registry.ts')
-const importProtocols = () => import('../../content/protocol-registry.ts')
+
+/** Loads a scenario, and starts to download its protocol in the same round trip. */
+export function loadScenarioForRun(id: string): Promise<Scenario> {
+  const protocolId = getScenarioProtocolId(id)
+  // The caller loads the protocol again, and reports a failure.
+  if (protocolId !== undefined) loadProtocolById(protocolId).catch(() => undefined)
+  return loadScenario(id)
+}
 
 export async function openPresetScenario(id: string, variant?: string): Promise<Workspace> {
-  const [{ loadScenario }, { loadProtocolFor }] = await Promise.all([importScenarios(), importProtocols()])
-  const origin = await loadScenario(id)
+  const origin = await loadScenarioForRun(id)
   return createPresetWorkspace(origin, await loadProtocolFor(origin), variant)
 }
 
-export const openDefaultScenario = (): Promise<Workspace> => openDefaultVariant('opening')
+const DEFAULT_SCENARIO_ID = 'E3'
+
+export const openDefaultScenario = (): Promise<Workspace> => openPresetScenario(DEFAULT_SCENARIO_ID, 'opening')
 
 export const openWelcomeWorkspace = async (): Promise<Workspace> => ({
-  ...(await openDefaultVariant('welcome')),
+  ...(await openPresetScenario(DEFAULT_SCENARIO_ID, 'welcome')),
   isWelcome: true,
 })
-
-async function openDefaultVariant(variant: string): Promise<Workspace> {
-  const { scenario, protocol } = await loadDefaultScenario()
-  return createPresetWorkspace(scenario, protocol, variant)
-}
 
 function createPresetWorkspace(origin: Scenario, protocol: Protocol, variant?: string): Workspace {
   const scenario = variant === undefined ? origin : applyScenarioVariant(origin, variant)
@@ -109,11 +113,10 @@ async function createValidatedRun(
   protocol: Protocol,
   task?: LongTaskContext,
 ): Promise<Run> {
-  const { toShareLinkError } = await import('../../runtime/share-link/error.ts')
-  // Imported lazily because it pulls in all checkers, which the first paint does not need.
-  const { assertKnownCheckIds } = await import('../../runtime/verdicts.ts')
+  // Imported lazily because it pulls in all checkers, which the first gesture does not need.
+  const verdicts = isPreset ? undefined : await import('../../runtime/verdicts.ts')
   try {
-    if (!isPreset) assertKnownCheckIds(origin, protocol)
+    verdicts?.assertKnownCheckIds(origin, protocol)
     const run = createTimeSlicedRun(scenario, protocol, authored)
     await simulateRunWithProgress(run, task)
     return run
@@ -124,12 +127,8 @@ async function createValidatedRun(
 
 /** Opens a share link, paused at the linked moment. Throws a user-readable `ShareLinkError`, without side effects. */
 export async function openShareLinkAsWorkspace(text: string, task?: LongTaskContext): Promise<Workspace> {
-  const [
-    { openShareLink, shareLinkHasCustomText, isOnlySandboxText },
-    { scenarioIds, loadScenario },
-    { loadProtocolFor },
-  ] = await Promise.all([importShareLink(), importScenarios(), importProtocols()])
-  const opened = await openShareLink(text, { ids: scenarioIds, loadScenario, loadProtocolFor })
+  const { openShareLink, shareLinkHasCustomText, isOnlySandboxText } = await importShareLink()
+  const opened = await openShareLink(text, { ids: scenarioIds, loadScenario: loadScenarioForRun, loadProtocolFor })
   const { origin, isPreset, variant, scenario, moment, movedNodes, shared } = opened
   const protocol = await loadProtocolFor(scenario)
   const run = await createValidatedRun(opened, protocol, task)

@@ -1,5 +1,6 @@
 import { Component, createContext, use, useCallback, useEffect, useRef, useState, type ReactNode } from 'react'
 import { WorkspaceContext } from '../../state/usePlayer.ts'
+import { removePrerenderedPage } from '../../browser/early-input.ts'
 import { toPageHref } from '../../browser/page-url.ts'
 import { Button } from '../Button.tsx'
 import { strings } from '../strings.ts'
@@ -100,7 +101,7 @@ export function useThrowToBoundary(): (error: unknown) => void {
 /** Replaces the whole page after an uncaught render error. `onReset` clears the work that this tab would resume. */
 export function FatalErrorPage({ onReset }: { onReset: () => void }) {
   // Remove the prerendered page, which would hide this message.
-  useEffect(() => document.getElementById('opening')?.remove(), [])
+  useEffect(removePrerenderedPage, [])
   return (
     <main role="alert" className="m-auto grid max-w-160 gap-4 p-6">
       <h1 className="text-24 font-bold">{strings.pageFailed()}</h1>

@@ -16,8 +16,13 @@ import { type StageClickTarget } from '../../state/stage-target-and-tool-types.t
 
 const isIntroShown = ({ onboardingStep }: ReturnType<typeof useUiStore.getState>) => onboardingStep === 'stage'
 
-/** Attaches pointer and keyboard input to the stage. Loaded after the first paint. Returns a cleanup function. */
-export function attachStageInput(svg: SVGSVGElement, renderer: StageRenderer, player: Player): () => void {
+/** Attaches pointer and keyboard input to the stage. Returns a cleanup function. */
+export function attachStageInput(
+  svg: SVGSVGElement,
+  renderer: StageRenderer,
+  player: Player,
+  { hasNavigation = true } = {},
+): () => void {
   const attachHandlers = () => {
     const app = createAppGestures(player)
     const isIntro = isIntroShown(useUiStore.getState())
@@ -25,7 +30,7 @@ export function attachStageInput(svg: SVGSVGElement, renderer: StageRenderer, pl
     return [
       attachStagePointerInput(svg, renderer, handlers),
       attachStageKeyboardInput(svg, renderer, handlers),
-      ...(isIntro ? [] : [loadNavigation(svg, renderer, player)]),
+      ...(isIntro || !hasNavigation ? [] : [loadNavigation(svg, renderer, player)]),
     ]
   }
   let detachers = attachHandlers()

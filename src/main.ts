@@ -1,15 +1,6 @@
-import '@fontsource-variable/atkinson-hyperlegible-next'
-import '@fontsource-variable/atkinson-hyperlegible-mono'
-import { startTransition, StrictMode, type ReactNode } from 'react'
-import { createRoot } from 'react-dom/client'
-import { App } from './app/App.tsx'
-import {
-  saveTabAutosaveSlot,
-  loadTabAutosaveSlot,
-  loadThemeAndLecturePosition,
-} from './features/saved-work/tab-reload-state.ts'
+import { loadTabAutosaveSlot, loadThemeAndLecturePosition } from './features/saved-work/tab-reload-state.ts'
 import { readStartupLinkMetaTag } from './features/saved-work/offline/startup-link-meta-tag.ts'
-import { verifySharedRun, showFileOrLinkError } from './features/share/link-trust-and-errors.ts'
+import { createLinkVerifier, showFileOrLinkError } from './features/share/link-trust-and-errors.ts'
 import { isUnknownRunPath, openWorkspaceFromUrl } from './app/open-from-url.ts'
 import { isTraceLink } from './features/trace-viewer/trace-store.ts'
 import { skipOnboardingFlag } from './features/onboarding/skip-onboarding-flag.ts'
@@ -22,15 +13,16 @@ import {
   readPagePath,
   toHrefWithSiteParams,
 } from './ui/browser/page-url.ts'
-import { SiteRouter } from './ui/components/SiteLayout.tsx'
 import { lastVisitedTeachFlag, useNavigation } from './ui/state/navigation.ts'
-import { BaseErrorBoundary, FatalErrorPage } from './ui/components/error-boundary/ErrorBoundary.tsx'
 import { useUiStore } from './ui/state/ui-store.ts'
 import { parseThemeParam } from './ui/state/theme.ts'
 import { loadLocaleFromQuery } from './ui/locale/load-locale.ts'
-import './ui/theme.css'
 import { openDefaultScenario, type Workspace } from './ui/state/workspace.ts'
-import { LongTaskProgress } from './ui/components/LongTaskProgress.tsx'
+import { startEarlyStage } from './app/early-stage.ts'
+import { WIDE_SCREEN_QUERY } from './ui/state/inspector-actions.ts'
+
+/** Reports whether the opened link reproduced its run. Called once the app can show the result. */
+let verifyLink: (() => Promise<void>) | undefined
 
 /** Returns the path of the page to show. For `/`, returning visitors skip the start page. */
 async function resolvePath(): Promise<string> {
@@ -69,7 +61,7 @@ async function openFromUrl(): Promise<Workspace> {
     const workspace = await openWorkspaceFromUrl(parsePageUrl(`${path}${search}${hash}`))
     if (workspace.isWelcome) useUiStore.setState({ onboardingStep: 'stage' })
     // Do not repeat the check after a reload.
-    if (!savedPresentation) void verifySharedRun(workspace)
+    if (!savedPresentation) verifyLink = createLinkVerifier(workspace)
     return workspace
   } catch (error) {
     await showFileOrLinkError(error)
@@ -99,49 +91,53 @@ async function restoreTabWorkspace(): Promise<Workspace | undefined> {
   }
 }
 
-/** Loads the page that the URL asks for: the speaker window, an essay, an embed or the main app. */
-async function loadPage(): Promise<ReactNode> {
-  const query = new URLSearchParams(location.search)
-  const lecture = query.get('speaker')
-  if (lecture) {
-    const { SpeakerWindow } = await import('./features/presentation/speaker/SpeakerWindow.tsx')
-    return <SpeakerWindow lectureId={lecture} />
-  }
-  if (query.has('essay') || isEssayPath(readPagePath())) {
-    const essay = await (await import('./features/essays/route.ts')).renderOrRedirectToEssay(query.get('essay'))
-    if (essay !== undefined) return essay
-  }
-  const isEmbedded = query.get('embed') === '1'
-  if (isEmbedded) return (await import('./app/embedded-page.tsx')).loadEmbeddedPage(location)
+async function openWorkspace(): Promise<Workspace> {
   const workspace = await openFromUrl()
-  if (savedPresentation?.going)
-    await (
-      await import('./features/lecture/playback/position-sync.ts')
-    ).restoreLecturePosition(workspace, savedPresentation.going)
-  return <App initial={workspace} />
+  if (savedPresentation?.going) {
+    const { restoreLecturePosition } = await import('./features/lecture/playback/position-sync.ts')
+    await restoreLecturePosition(workspace, savedPresentation.going)
+  }
+  return workspace
 }
 
-const errorPage = <FatalErrorPage onReset={() => saveTabAutosaveSlot(undefined)} />
+/** Downloads the parts that the app would otherwise request one round trip later, after its first render. */
+async function preloadAppParts(): Promise<void> {
+  const path = readPagePath()
+  const isPastIntro = isSimulatorPath(path) && useUiStore.getState().onboardingStep === null
+  const hasInspector = isPastIntro && (path.startsWith('/algorithms/') || matchMedia(WIDE_SCREEN_QUERY).matches)
+  await Promise.all([
+    import('./ui/timeline/transport/PlaybackBar.tsx'),
+    import('./app/GlobalEffects.tsx'),
+    isPastIntro && import('./ui/stage/navigation/attach-navigation.ts'),
+    hasInspector && import('./features/inspector/Inspector.tsx'),
+    !isSimulatorPath(path) && import('./app/SitePages.tsx'),
+  ])
+}
+
+/** Opens the run and makes the prerendered page interactive, and only then loads React and the rest of the app. */
+async function start(root: HTMLElement): Promise<void> {
+  await loadLocaleFromQuery(location.search)
+  // The speaker window, essays and embeds open their own runs.
+  const isMainApp = !/[?&](?:speaker=[^&]|essay\b|embed=1\b)/.test(location.search) && !isEssayPath(readPagePath())
+  const opening = isMainApp ? openWorkspace() : undefined
+  // The app reports the errors of the run and of its own parts.
+  const onAppRendered = opening && (await startEarlyStage(opening.catch(() => undefined)))
+  const [{ renderApp }] = await Promise.all([
+    import('./app/render-app.tsx'),
+    isMainApp && preloadAppParts().catch(() => undefined),
+  ])
+  loadError?.remove()
+  await renderApp(root, () => opening ?? openWorkspace(), onAppRendered)
+  await verifyLink?.()
+}
+
 const savedPresentation = loadThemeAndLecturePosition()
 useUiStore.setState({ theme: savedPresentation?.theme ?? parseThemeParam(location.search) })
+const loadError = document.getElementById('load-error')
 const root = document.getElementById('root')
-if (root) {
-  await loadLocaleFromQuery(location.search)
-  const reactRoot = createRoot(root)
-  const render = (content?: ReactNode) =>
-    reactRoot.render(
-      <StrictMode>
-        <BaseErrorBoundary renderFallback={() => errorPage}>
-          <LongTaskProgress />
-          <SiteRouter>{content}</SiteRouter>
-        </BaseErrorBoundary>
-      </StrictMode>,
-    )
-  render()
-  const content = await loadPage().catch((error: unknown) => {
+// A top-level `await` would make the bundler write a re-export file for each lazily imported module in a chunk.
+if (root)
+  start(root).catch((error: unknown) => {
     reportError(error)
-    return errorPage
+    loadError?.removeAttribute('hidden')
   })
-  // A transition renders in time slices, so that clicks are handled meanwhile.
-  startTransition(() => render(content))
-}

@@ -1,0 +1,54 @@
+import type { ReactNode } from 'react'
+import { renderToStaticMarkup } from 'react-dom/server'
+import { SiteNav, SiteRouter } from '../ui/components/SiteLayout.tsx'
+import { strings } from '../ui/header-strings.ts'
+import { BigPlayButtonView } from '../ui/timeline/transport/BigPlayButtonView.tsx'
+import { TitleBarBackLinkAndHeading, type ParentPage } from './header/TitleBarBackLinkAndHeading.tsx'
+
+interface SimulatorPlaceholderProps {
+  /** A scenario waits for Play, and a sandbox plays automatically. Other runs appear only with the app. */
+  readonly kind: 'scenario' | 'sandbox' | 'other'
+  readonly title: string
+  readonly subtitle?: string | undefined
+  readonly parent: ParentPage
+  readonly caption?: string
+  /** The picture that is shown until `startEarlyStage` draws the run. */
+  readonly children?: ReactNode
+}
+
+/** The simulator's layout on a prerendered page. */
+export function SimulatorPlaceholder({ kind, caption, children, ...heading }: SimulatorPlaceholderProps) {
+  return (
+    <div className="page page-lab placeholder" data-kind={kind} data-told>
+      <header className="page-header">
+        <SiteNav />
+        <TitleBarBackLinkAndHeading subtitle={undefined} {...heading} />
+      </header>
+      <main className="contents">
+        <div className="page-stage" data-stage-slot={kind === 'other' ? undefined : ''}>
+          <div className="placeholder-picture">{children}</div>
+        </div>
+        <section className="page-caption said-band">
+          <div className="said">
+            <p className={kind === 'scenario' ? 'said-text' : 'text-18'}>{caption}</p>
+          </div>
+          {kind === 'scenario' && (
+            <div className="said-action">
+              <BigPlayButtonView />
+            </div>
+          )}
+        </section>
+        {kind !== 'other' && <div className="page-side bg-panel" />}
+        <output className="page-timeline loading-note border-t border-line">{strings.loading()}</output>
+      </main>
+    </div>
+  )
+}
+
+/** Renders the layout that the home page shows while it opens a link. Called by `scripts/prerender.mjs`. */
+export const renderLinkPlaceholder = (): string =>
+  renderToStaticMarkup(
+    <SiteRouter ssrPath="/simulator/">
+      <SimulatorPlaceholder kind="scenario" title="" parent={{ href: '/course/', title: strings.course() }} />
+    </SiteRouter>,
+  )
