@@ -93,8 +93,9 @@ function findFirstViolation(
   const culprit = completed[high] as HistoryCall
   if (evidence !== 'no order') return { holds: false, culprit, ...describeEvidence(evidence, culprit) }
   const subset = shrinkCalls(objects, completed.slice(0, high + 1), limit)
-  const named = subset.length > MAX_NAMED_CALLS ? [culprit] : subset
-  const why = `No order of the operations both respects each client’s program order and explains ${joinWithAnd(named.map(formatCall))}.`
+  const canNameAll = high < MAX_SHRINK_CALLS && subset.length <= MAX_NAMED_CALLS
+  const named = canNameAll ? subset.map(formatCall) : [formatCall(culprit), 'the earlier responses']
+  const why = `No order of the operations both respects each client’s program order and explains ${joinWithAnd(named)}.`
   return { holds: false, culprit, why, operations: subset.map(({ id }) => id) }
 }
 
