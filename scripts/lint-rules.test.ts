@@ -129,7 +129,7 @@ const cases: readonly Case[] = [
 
   // Code that affects a run uses only exactly specified arithmetic.
   ['src/core/engine/i.ts', `export const a = (b: number) => b ** 2`, exactArithmetic],
-  ['src/core/engine/j.ts', `export let a = 2; a **= 2`, exactArithmetic],
+  ['src/core/engine/j.ts', `export const a = (b: number) => (b **= 2)`, exactArithmetic],
   ['src/core/checkers/e.ts', `export const a = Math.pow(2, 3)`, exactArithmetic],
   ['src/content/protocols/raft/h.ts', `export const a = Math.log(2)`, exactArithmetic],
   ['src/runtime/share-link/d.ts', `export const { sin } = Math`, exactArithmetic],

@@ -1,7 +1,7 @@
 import type { ReplicaChange, ReplicaEntry, NodeId, NodeState, Protocol } from '../../engine/protocol.ts'
 
 /** How one simulation step changed the writes that a node stores. A node that is down counts as empty. */
-export interface StoredWritesStepDiff {
+interface StoredWritesStepDiff {
   /** The stored entries that the step removed or replaced. `added` holds those that took their place. */
   readonly removed: readonly ReplicaEntry[]
   readonly added: readonly ReplicaEntry[]
