@@ -90,7 +90,11 @@ export async function openShareLink(text: string, loader: ScenarioLoader): Promi
   const isPreset = 'preset' in base
   const isListed = (preset: string) => loader.ids.some((id) => id.toLowerCase() === preset.toLowerCase())
   // The ids of sandboxes, such as `raft-5`, and of recordings are not listed.
-  if (isPreset && !isListed(base.preset) && !(await loader.loadScenario(base.preset).catch(() => undefined))) {
+  const isUnlistedKind = async (preset: string) => {
+    const scenario = await loader.loadScenario(preset).catch(() => undefined)
+    return (scenario?.sandbox ?? scenario?.recording) !== undefined
+  }
+  if (isPreset && !isListed(base.preset) && !(await isUnlistedKind(base.preset))) {
     throw new ShareLinkError(
       `The link refers to a scenario that this version of Faultline does not have: ${formatValueForError(base.preset)}.`,
       RELOAD_PAGE_HINT,
