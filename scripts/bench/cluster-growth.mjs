@@ -4,9 +4,9 @@
  */
 import { createBenchScenario, getRaftBenchFields, loadEngineVersions, measureMs, report } from './engine-versions.mjs'
 
-const EVENTS = 50_000
-/** A slower run is measured over fewer events. */
-const MAX_MS_PER_RUN = 600
+const EVENTS = 100_000
+/** The baseline takes minutes for some of these runs, so it stops after this time and its label gives the events. */
+const BASELINE_MS_PER_RUN = 700
 const EVENTS_PER_CLOCK_READ = 1000
 
 const cases = {
@@ -43,15 +43,15 @@ const modes = /** @satisfies {Record<string, (engine: any, scenario: object) => 
   },
 })
 
-/** @param {() => unknown} step */
-function measureMicrosPerEvent(step) {
+/** @param {() => unknown} step @param {number} maxMs */
+function measureRun(step, maxMs) {
   let [events, ms] = [0, 0]
-  for (; events < EVENTS && ms < MAX_MS_PER_RUN; events += EVENTS_PER_CLOCK_READ) {
+  for (; events < EVENTS && ms < maxMs; events += EVENTS_PER_CLOCK_READ) {
     ms += measureMs(() => {
       for (let i = 0; i < EVENTS_PER_CLOCK_READ; i++) if (!step()) throw new Error('The run ended too early.')
     })
   }
-  return (1000 * ms) / events
+  return { events, micros: (1000 * ms) / events }
 }
 
 const engines = await loadEngineVersions()
@@ -59,15 +59,18 @@ for (const [name, fields] of Object.entries(cases)) {
   if (!name.includes(process.argv[2] ?? '')) continue
   for (const [mode, start] of Object.entries(modes)) {
     for (const engine of engines) {
-      /** @param {number} nodes includes the client @param {number} rounds */
+      /** Returns the fastest round. @param {number} nodes includes the client @param {number} rounds */
       const measure = (nodes, rounds) => {
         const scenario = createBenchScenario({ ...fields, nodes: nodes - 1, endMs: 3_600_000 })
-        return Math.min(...Array.from({ length: rounds }, () => measureMicrosPerEvent(start(engine, scenario))))
+        const maxMs = engine.isCurrent ? Infinity : BASELINE_MS_PER_RUN
+        return Array.from({ length: rounds }, () => measureRun(start(engine, scenario), maxMs)).reduce((a, b) =>
+          a.micros <= b.micros ? a : b,
+        )
       }
-      // The baseline gets fewer rounds, because it takes seconds to set up a large cluster.
-      const [small, large] = engine.isCurrent ? [measure(25, 3), measure(1000, 2)] : [measure(25, 2), measure(1000, 1)]
-      const label = `${name}, ${mode}, ${engine.name} (${large.toFixed(1)}/${small.toFixed(1)} µs)`
-      report(label, large / small, '×', engine.isCurrent ? { atMost: 4 } : {})
+      const [small, large] = [measure(25, 2), measure(1000, 1)]
+      const shortened = large.events < EVENTS ? `, first ${large.events / 1000}k` : ''
+      const label = `${name}, ${mode}, ${engine.name} (${large.micros.toFixed(1)}/${small.micros.toFixed(1)} µs${shortened})`
+      report(label, large.micros / small.micros, '×', engine.isCurrent ? { atMost: 4 } : {})
     }
   }
 }

@@ -6,13 +6,14 @@ export interface EventQueueEntry {
   readonly seq: number
 }
 
-const precedes = (a: EventQueueEntry, b: EventQueueEntry): boolean => a.at < b.at || (a.at === b.at && a.seq < b.seq)
-
 export class EventQueue<T extends EventQueueEntry> {
   private readonly heap: T[]
+  /** The times of the events in `heap`. Comparing them here avoids a cache miss per event in a long queue. */
+  private readonly times: Micros[]
 
   constructor(items: readonly T[] = []) {
     this.heap = items.slice()
+    this.times = items.map(({ at }) => at)
   }
 
   get next(): T | undefined {
@@ -25,24 +26,28 @@ export class EventQueue<T extends EventQueueEntry> {
   }
 
   push(item: T): void {
-    const heap = this.heap
+    const { heap, times } = this
+    const { at } = item
     let child = heap.length
     heap.push(item)
+    times.push(at)
     while (child > 0) {
       const parent = (child - 1) >> 1
-      const parentItem = heap[parent] as T
-      if (!precedes(item, parentItem)) break
-      heap[child] = parentItem
+      if (this.precedes(parent, at, item)) break
+      heap[child] = heap[parent] as T
+      times[child] = times[parent] as Micros
       child = parent
     }
     heap[child] = item
+    times[child] = at
   }
 
   pop(): T | undefined {
     const heap = this.heap
     const first = heap[0]
     const last = heap.pop()
-    if (last !== undefined && heap.length > 0) this.siftDown(0, last)
+    this.times.pop()
+    if (last !== undefined && heap.length > 0) this.siftDown(last)
     return first
   }
 
@@ -52,23 +57,33 @@ export class EventQueue<T extends EventQueueEntry> {
     if (removed.length === 0) return removed
     const remaining = this.heap.filter((item) => !predicate(item))
     this.heap.length = 0
+    this.times.length = 0
     for (const item of remaining) this.push(item)
     return removed.sort((a, b) => a.at - b.at || a.seq - b.seq)
   }
 
-  private siftDown(from: number, item: T): void {
-    const heap = this.heap
+  /** Returns true if `item`, which is due at `at`, does not come before the event at `index`. */
+  private precedes(index: number, at: Micros, item: T): boolean {
+    const time = this.times[index] as Micros
+    return time < at || (time === at && (this.heap[index] as T).seq <= item.seq)
+  }
+
+  private siftDown(item: T): void {
+    const { heap, times } = this
+    const { at } = item
     const size = heap.length
-    let parent = from
+    let parent = 0
     for (;;) {
       let child = 2 * parent + 1
       if (child >= size) break
-      if (child + 1 < size && precedes(heap[child + 1] as T, heap[child] as T)) child++
-      const childItem = heap[child] as T
-      if (!precedes(childItem, item)) break
-      heap[parent] = childItem
+      if (child + 1 < size && !this.precedes(child, times[child + 1] as Micros, heap[child + 1] as T)) child++
+      const time = times[child] as Micros
+      if (time > at || (time === at && (heap[child] as T).seq >= item.seq)) break
+      heap[parent] = heap[child] as T
+      times[parent] = time
       parent = child
     }
     heap[parent] = item
+    times[parent] = at
   }
 }

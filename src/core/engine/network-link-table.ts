@@ -12,7 +12,8 @@ export interface MutableLinkState {
   readonly lastArrival: Micros
   /** On a link with limited bandwidth, the time when the last transmission ends. */
   readonly wireFreeAt: Micros
-  readonly flows: PerLinkMessageSequence[]
+  /** The first of the link's flows, which are linked by `sibling`. */
+  flows: PerLinkMessageSequence | null
 }
 
 export function getOrCreateMessageFlow(
@@ -22,10 +23,9 @@ export function getOrCreateMessageFlow(
   from: RunPlanNode,
   to: RunPlanNode,
 ): PerLinkMessageSequence {
-  for (const flow of link.flows) if (flow.type === type) return flow
-  const flow = new PerLinkMessageSequence(type, seed, from.hash, to.hash)
-  link.flows.push(flow)
-  return flow
+  for (let flow = link.flows; flow; flow = flow.sibling) if (flow.type === type) return flow
+  link.flows = new PerLinkMessageSequence(type, seed, from.hash, to.hash, link.flows)
+  return link.flows
 }
 
 /** A network link's state as saved in a checkpoint: its faults and the timing of its last message. */
@@ -48,7 +48,7 @@ export class NetworkLinkTable {
     const [a, b] = [nodes[from]?.planned, nodes[to]?.planned]
     if (!a || !b) throw new RangeError(`no link ${from} → ${to}`)
     const params = getRunPlanLinkParams(this.plan, a, b)
-    const link: MutableLinkState = { from, to, params, fault: null, lastArrival: 0, wireFreeAt: 0, flows: [] }
+    const link: MutableLinkState = { from, to, params, fault: null, lastArrival: 0, wireFreeAt: 0, flows: null }
     row[to] = link
     return link
   }

@@ -116,18 +116,25 @@ const getTypicalExtraDelay = memoizeWeak((extraDelays: NonNullable<NetworkLinkPa
 export class PerLinkMessageSequence {
   readonly type: string
   readonly typeHash: number
-  private readonly prefixFor: (purpose: number) => RandomKeyPrefixHash
-  /** Cached partial hashes for random draws, one per purpose (delay, loss, …) in `randomStreamIds`. */
-  private readonly prefixes: RandomKeyPrefixHash[] = []
+  /** The flow of another message type on the same link. */
+  readonly sibling: PerLinkMessageSequence | null
+  private readonly seed: number
+  private readonly from: number
+  private readonly to: number
+  /** Cached partial hashes for random draws. Most flows only draw delays, and a large cluster has very many flows. */
+  private delayPrefix: RandomKeyPrefixHash | undefined
+  private otherPrefixes: RandomKeyPrefixHash[] | undefined
   private lastSentAt: Micros = -1
   private sentAtSameTime = 0
 
   /** `from` and `to` are the hashes of the two node ids. */
-  constructor(type: string, seed: number, from: number, to: number) {
-    const typeHash = hashId(type)
+  constructor(type: string, seed: number, from: number, to: number, sibling: PerLinkMessageSequence | null = null) {
     this.type = type
-    this.typeHash = typeHash
-    this.prefixFor = (purpose) => hashRngKeyPrefix(seed, purpose, from, to, typeHash)
+    this.typeHash = hashId(type)
+    this.sibling = sibling
+    this.seed = seed
+    this.from = from
+    this.to = to
   }
 
   /** Returns the key for the next message, which is sent at `at`. */
@@ -138,7 +145,15 @@ export class PerLinkMessageSequence {
   }
 
   draw(purpose: number, { sentAt, k }: MessageRandomKey, copy: number): number {
-    return randomFromKeyPrefix((this.prefixes[purpose] ??= this.prefixFor(purpose)), sentAt, k, copy)
+    const prefix =
+      purpose === randomStreamIds.delay
+        ? (this.delayPrefix ??= this.prefixFor(purpose))
+        : ((this.otherPrefixes ??= [])[purpose] ??= this.prefixFor(purpose))
+    return randomFromKeyPrefix(prefix, sentAt, k, copy)
+  }
+
+  private prefixFor(purpose: number): RandomKeyPrefixHash {
+    return hashRngKeyPrefix(this.seed, purpose, this.from, this.to, this.typeHash)
   }
 }
 
