@@ -171,6 +171,8 @@ export interface RunStepReducer<State, S = unknown> {
    * with the same filter share one call, which also gets the steps of clients.
    */
   filter?(this: void, event: HandledNodeEvent, before: NodeState<S>, after: NodeState<S>): boolean
+  /** Returns false if the reducer gets no steps while these settings apply. */
+  isActive?(config: Config): boolean
 }
 
 /** One step of one node. `effects` is what the node did, such as its sends and notes. A crash has none. */

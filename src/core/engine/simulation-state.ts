@@ -1,4 +1,3 @@
-import { groupBy } from '../../lib/lists.ts'
 import type { ByzantineServerState } from './byzantine-types.ts'
 import { EventQueue } from './event-queue.ts'
 import type { NodeClock } from './node-clock.ts'
@@ -20,7 +19,7 @@ import type { RunPlan, RunPlanNode } from './run-plan.ts'
 import type { RandomKeyPrefixHash } from './random.ts'
 import type { CompiledStatechart } from './compile-statechart.ts'
 import type { PastDelivery } from './tape.ts'
-import { skipsEveryStep } from './step-filters.ts'
+import { groupReducersByFilter, type ReducerGroup } from './step-filters.ts'
 import type { MessageLossReason, TraceEvent } from './trace.ts'
 import type { InterventionStatus, MessageWaitReason, OperationRecord } from './world-snapshot-types.ts'
 
@@ -70,8 +69,9 @@ export class SimulationState extends CheckpointedSimState {
   readonly nodes: NodeRuntime[] = []
   readonly indexById = new Map<string, number>()
   readonly reducers: readonly RunStepReducer<unknown>[]
-  /** The indexes of the reducers, by their filter. */
-  private readonly reducerGroups: readonly { filter: RunStepReducer<unknown>['filter']; indexes: number[] }[]
+  /** The reducers that are active with the settings `groupedConfig`. */
+  private reducerGroups: readonly ReducerGroup[] = []
+  private groupedConfig: Config | undefined
   readonly trace: TraceEvent[] | null
   onDispatch: ((dispatched: DispatchedEvent) => void) | undefined
 
@@ -84,9 +84,6 @@ export class SimulationState extends CheckpointedSimState {
     super()
     this.plan = plan
     this.reducers = reducers
-    const byFilter = groupBy(reducers.keys(), (index) => reducers[index]?.filter)
-    byFilter.delete(skipsEveryStep)
-    this.reducerGroups = Array.from(byFilter, ([filter, indexes]) => ({ filter, indexes }))
     this.trace = trace
     this.config = plan.config
     this.isManual = plan.scenario.network?.manual === true
@@ -130,16 +127,20 @@ export class SimulationState extends CheckpointedSimState {
 
   /** Passes a step to every reducer. A reducer that throws is marked as failed, and the others continue. */
   stepReducers(event: HandledNodeEvent, before: NodeState, after: NodeState, effects?: readonly EngineEffect[]): void {
-    const { reducers, reducerStates, config } = this
-    for (const { filter, indexes } of this.reducerGroups) {
+    const { reducerStates, config } = this
+    if (config !== this.groupedConfig) {
+      const isWorking = (index: number) => !(reducerStates[index] instanceof ReducerErrorState)
+      this.reducerGroups = groupReducersByFilter(this.reducers, config, isWorking)
+      this.groupedConfig = config
+    }
+    for (const { filter, members } of this.reducerGroups) {
       if (filter && !filter(event, before, after)) continue
-      for (const i of indexes) {
-        const state = reducerStates[i]
-        if (state instanceof ReducerErrorState) continue
+      for (const { index, step } of members) {
         try {
-          reducerStates[i] = (reducers[i] as RunStepReducer<unknown>).step(state, event, before, after, config, effects)
+          reducerStates[index] = step(reducerStates[index], event, before, after, config, effects)
         } catch (error) {
-          reducerStates[i] = new ReducerErrorState(error)
+          reducerStates[index] = new ReducerErrorState(error)
+          this.groupedConfig = undefined
         }
       }
     }

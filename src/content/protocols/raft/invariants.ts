@@ -43,6 +43,10 @@ export const changesRaftLogOrRole = (event: HandledNodeEvent, before: RaftNode, 
   before.context.commitIndex !== after.context.commitIndex ||
   changesRoleOrTerm(event, before, after)
 
+/** Steps in which a leader's log or its `nextIndex` changes. */
+const changesLeaderProgress = (_event: HandledNodeEvent, before: RaftNode, after: RaftNode): boolean =>
+  isLeader(after) && (before.context.log !== after.context.log || before.context.nextIndex !== after.context.nextIndex)
+
 function describeEntry(entry: RaftEntry | undefined): string {
   if (!entry) return 'nothing'
   const { term, command, members } = entry
@@ -65,7 +69,7 @@ const oneLeaderPerTerm = electionSafetyInvariant<RaftServerState>({
 const leaderAppendOnly: Invariant<null, RaftServerState> = {
   id: 'leader-append-only',
   title: 'Leader Append-Only: a leader never overwrites or deletes entries in its log',
-  filter: changesRaftLogOrRole,
+  filter: changesLeaderProgress,
   start: () => null,
   step(state, _event, before, after) {
     const { log } = before.context
@@ -311,7 +315,7 @@ const rejections: Metric<number, RaftServerState> = {
   id: 'rejections',
   title: 'AppendEntries rejections (log mismatch)',
   unit: 'replies',
-  filter: (_event, before, after) => before.context.nextIndex !== after.context.nextIndex,
+  filter: changesLeaderProgress,
   start: () => 0,
   step(count, { type, message }, before, after) {
     if (type !== 'appendEntriesReply' || !isLeader(before) || !isLeader(after)) return count
@@ -327,7 +331,7 @@ const entriesWithoutClient: Metric<number, RaftServerState> = {
   id: 'entriesWithoutClient',
   title: 'No-op and configuration entries',
   unit: 'entries',
-  filter: changesRaftLogOrRole,
+  filter: changesLeaderProgress,
   start: () => 0,
   step(count, _event, before, after) {
     const { log } = after.context

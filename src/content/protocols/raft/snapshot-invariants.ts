@@ -1,6 +1,6 @@
 import { chunkedListAt, chunkedListLast, chunkedListPush, emptyChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { ChunkedList } from '../../../core/engine/chunked-list.ts'
-import type { Invariant, Metric, NodeId } from '../../../core/engine/protocol.ts'
+import type { Invariant, Metric, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import { getStepSends } from '../../../core/protocol-kit/step-effects.ts'
 import type { RaftEventOf, RaftServerState } from './definitions.ts'
 import { applyRaftCommand, EMPTY_KEY_VALUE_STORE, type RaftKeyValueStore } from './key-value-state-machine.ts'
@@ -78,27 +78,30 @@ const createMetric = (
   id: string,
   title: string,
   unit: string,
-  step: Metric<number, RaftServerState>['step'],
-): Metric<number, RaftServerState> => ({ id, title, unit, only, start: () => 0, step, value: (value) => value })
+  stepping: Pick<Metric<number, RaftServerState>, 'filter' | 'step'>,
+): Metric<number, RaftServerState> => ({ id, title, unit, only, start: () => 0, ...stepping, value: (value) => value })
+
+/** A client has no log. */
+const hasSnapshot = (_event: unknown, _before: unknown, { context }: NodeState<Partial<RaftServerState>>): boolean =>
+  context.log?.snapshot !== undefined
 
 export const raftSnapshotMetrics = [
-  ...[
-    createMetric('longestLog', 'Longest log', 'entries', (longest, _event, _before, { context }) =>
-      Math.max(longest, getEntriesAfterSnapshot(context.log).length),
-    ),
-    createMetric('snapshotsInstalled', 'Snapshots installed', 'snapshots', (count, { type }, before, after) =>
+  createMetric('longestLog', 'Longest log', 'entries', {
+    filter,
+    step: (longest, _event, _before, { context }) => Math.max(longest, getEntriesAfterSnapshot(context.log).length),
+  }),
+  createMetric('snapshotsInstalled', 'Snapshots installed', 'snapshots', {
+    filter: hasSnapshot,
+    step: (count, { type }, before, after) =>
       type === 'installSnapshot' && before.context.log !== after.context.log ? count + 1 : count,
-    ),
-  ].map((metric) => ({ ...metric, filter })),
-  createMetric(
-    'snapshotBytes',
-    'Snapshot data sent',
-    'bytes',
-    (total, _event, _before, _after, _config, effects = []) =>
+  }),
+  createMetric('snapshotBytes', 'Snapshot data sent', 'bytes', {
+    filter: hasSnapshot,
+    step: (total, _event, _before, _after, _config, effects = []) =>
       effects.reduce(
         (sum, { type, params }) =>
           type === 'send' && params.message.type === 'installSnapshot' ? sum + (params.bytes ?? 0) : sum,
         total,
       ),
-  ),
+  }),
 ]

@@ -1,4 +1,4 @@
-import type { Config, InvariantViolation, RunStepReducer, Invariant, Micros } from '../../engine/protocol.ts'
+import type { InvariantViolation, RunStepReducer, Invariant, Micros } from '../../engine/protocol.ts'
 import { appliesWithSettings } from '../../engine/protocol-settings.ts'
 
 interface DetectedViolation extends InvariantViolation {
@@ -20,15 +20,12 @@ export interface InvariantMonitorState {
 /** Wraps an invariant in a reducer that records its first violation and tracks the unresolved ones. */
 // oxlint-disable-next-line no-explicit-any -- each invariant has its own state type
 export function createInvariantMonitor(invariant: Invariant<any>): RunStepReducer<InvariantMonitorState> {
-  let lastConfig: Config | undefined
-  let applies = true
   return {
     id: `invariant/${invariant.id}`,
     ...(invariant.filter && { filter: invariant.filter }),
+    isActive: (config) => appliesWithSettings(invariant, config),
     start: (nodes, config) => ({ state: invariant.start(nodes, config), unresolved: [] }),
     step(monitor, event, before, after, config, effects) {
-      if (config !== lastConfig) [lastConfig, applies] = [config, appliesWithSettings(invariant, config)]
-      if (!applies) return monitor
       const { violation: first, unresolved } = monitor
       // If violations cannot be resolved, the first one is final.
       if (first !== undefined && !invariant.isResolved) return monitor

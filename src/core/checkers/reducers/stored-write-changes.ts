@@ -47,8 +47,7 @@ export function createWriteGainLossReducer(diffReplica: StoredWritesDiffFn): Run
 
 const NONE: readonly never[] = []
 
-const diskOf = ({ context }: NodeState): unknown =>
-  typeof context === 'object' && context !== null && 'disk' in context ? context.disk : undefined
+const diskOf = ({ context }: NodeState): unknown => (context as { readonly disk?: unknown } | undefined)?.disk
 
 const STOP_EVENTS: ReadonlySet<string> = new Set(['crash', 'wipe', 'restart'])
 
