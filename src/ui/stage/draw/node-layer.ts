@@ -242,6 +242,7 @@ class NodeRenderer {
       if (model.store !== last?.model.store || slots !== this.slots)
         this.collectionLayouts = layOut(model.store, slots.cells, position, sizes)
       const { collectionLayouts } = this
+      this.store.show(!sizes.crowded || collectionLayouts.length > 0)
       this.layout = layout
       this.slots = slots
       this.group.setAll({
@@ -328,8 +329,8 @@ class NodeLabels {
 
   draw(model: NodeViewModel, placed: NodeCaption | undefined, { small }: StageElementSizes, isDetailed: boolean): void {
     const lines = placed?.lines ?? []
-    if (placed && lines.length > 0)
-      this.group.moveTo(placed.slot.x, placed.slot.y).set('text-anchor', placed.slot.anchor)
+    this.group.show(lines.length > 0)
+    if (placed) this.group.moveTo(placed.slot.x, placed.slot.y).set('text-anchor', placed.slot.anchor)
     this.group.set('data-kind', model.kind).set('data-detailed', String(isDetailed))
     this.group.set('data-risk', String(model.faultLabel === '' && model.storageWarning !== ''))
     while (this.lines.length < lines.length) this.lines.push(this.group.add('text', ''))
