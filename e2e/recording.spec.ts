@@ -27,11 +27,7 @@ test('a recording opens from a Raft scenario and from a file, shows its logs, an
 
   await dropFile(page, 'cut.json', file.slice(0, file.length / 2))
   await expect(notice(page)).toContainText('“cut.json” is not valid JSON')
-  // An essay is a separate document, which hands the file over to the simulator.
-  await page.goto('/course/consensus/read/')
   await dropFile(page, 'run.json', file)
-  await page.waitForURL(/simulator/)
-  await waitUntilReady(page)
   await expect(heading(page)).toContainText('serializable reads')
   await press(page, 'End')
   await expect(page.locator('.page-caption')).toContainText('Linearizability · violated')
@@ -45,6 +41,15 @@ test('a recording opens from a Raft scenario and from a file, shows its logs, an
   await press(page, 'k')
   await expect(toast(page)).toContainText('A recording cannot be changed')
   await expect(await openDrawer(page, 'Share')).toContainText('Send its file instead')
+})
+
+test('a recording that is dropped on an essay opens, and a reload restores it', async ({ page }) => {
+  // An essay is a separate document, which hands the file over to the simulator.
+  await page.goto('/course/consensus/read/')
+  await dropFile(page, 'run.json', file)
+  await page.waitForURL(/simulator/)
+  await waitUntilReady(page)
+  await expect(heading(page)).toContainText('serializable reads')
 
   await page.reload()
   await waitUntilReady(page)

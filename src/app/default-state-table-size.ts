@@ -11,6 +11,7 @@ const MAX_NODES_BESIDE_TABLE = 7
 export const ROOM_FOR_TABLE_QUERY = '(min-width: 1400px)'
 
 export function getDefaultStateTableSize({ scenario, protocol, nodes }: RunPlan, hasRoom: boolean): StateTableSize {
+  if (protocol.tape) return 'closed'
   if (scenario.stage?.table) return scenario.stage.table
   if (scenario.sandbox) return 'open'
   const hasManyNames = nodes.length > MAX_NODES_BESIDE_TABLE && !usesRingLayout(nodes.length)
