@@ -1,4 +1,4 @@
-import type { ReplicaEntry, RunStepReducer, Micros, NodeId, Protocol } from '../../engine/protocol.ts'
+import type { ReplicaEntry, RunStepReducer, Micros, NodeId, NodeState, Protocol } from '../../engine/protocol.ts'
 import { getServedEntries, type StoredWritesDiffFn } from './replica-diff.ts'
 
 export interface DuplicateExecutionState {
@@ -17,24 +17,22 @@ export function createDuplicateEffectsReducer(
   hasTransactions: boolean,
 ): RunStepReducer<DuplicateExecutionState> {
   const effectOf = ({ op, key }: ReplicaEntry) => (hasTransactions && op !== undefined ? `${op} ${key}` : op)
-  // The committed effects on each node as of `cachedState`. Every change creates a new state object, so another state
-  // means that a different simulation is stepping.
-  const cache = new Map<NodeId, Set<string | undefined>>()
-  let cachedState: DuplicateExecutionState | undefined
+  // The committed effects of each node in the state `node`. After a seek, that is not the state before the step.
+  const cache = new Map<NodeId, { node: NodeState; readonly effects: Set<string | undefined> }>()
   return {
     id: 'checks/duplicates',
     start: () => ({}),
     step(state, { at, traceId }, before, after) {
       if (state.found !== undefined) return state
+      const cached = cache.get(after.id)
+      const isCached = cached?.node === before
+      if (isCached) cached.node = after
       const diff = diffReplica(before, after)
-      if (!diff || !(diff.added.some(isCommitted) || diff.removed.some(isCommitted))) return state
-      if (state !== cachedState) cache.clear()
-      let effects = cache.get(after.id)
-      if (!effects) {
-        effects = new Set(getServedEntries(protocol, before).filter(isCommitted).map(effectOf))
-        cache.set(after.id, effects)
-      }
-      cachedState = {}
+      if (!diff) return state
+      const effects = isCached
+        ? cached.effects
+        : new Set(getServedEntries(protocol, before).filter(isCommitted).map(effectOf))
+      if (!isCached) cache.set(after.id, { node: after, effects })
       for (const copy of diff.removed) if (isCommitted(copy)) effects.delete(effectOf(copy))
       for (const copy of diff.added) {
         if (copy.op === undefined || !isCommitted(copy)) continue
@@ -42,7 +40,7 @@ export function createDuplicateEffectsReducer(
         if (effects.add(effectOf(copy)).size === size)
           return { found: { node: after.id, op: copy.op, at, trace: traceId } }
       }
-      return cachedState
+      return state
     },
   }
 }
