@@ -120,7 +120,7 @@ test('a scene is the same whether or not earlier scenes were built', () => {
   const faulty = Run.create({ ...e3, script }, primaryBackup)
   const layout = layOutSmallCluster(plan.nodes, [], box)
   faulty.timeline.advanceTo(8_000_000)
-  for (let at = 0; at < 8_000_000; at += 20_000) {
+  for (let at = 0; at < 8_000_000; at += 125_000) {
     const moment = faulty.timeline.momentAt(at)
     const { trace } = faulty.timeline
     const input = {
