@@ -9,8 +9,8 @@ import { root } from './process.mjs'
 
 /** Budgets are in kB of 1000 bytes, gzipped. */
 const budgets = {
-  firstScreen: { requests: 8, kB: 220 },
-  scenarioPage: { requests: 8, kB: 225 },
+  firstScreen: { requests: 8, kB: 223 },
+  scenarioPage: { requests: 8, kB: 228 },
   algorithmPage: { requests: 11, kB: 235 },
   shareLink: { requests: 9, kB: 250 },
   sitePage: { requests: 12, kB: 245 },

@@ -17,10 +17,10 @@ import { getDefaultStateTableSize, ROOM_FOR_TABLE_QUERY } from './default-state-
 
 /** If a link's run takes longer to simulate, the app is loaded meanwhile, for its progress bar and Cancel button. */
 const LONG_TASK_MS = 1000
-/** The app is requested after this many frames, so that it does not delay the effect of a recorded gesture. */
-const FRAMES_BEFORE_APP = 3
+/** The app is requested after this many frames without a pressed pointer, so that it does not delay a gesture's effect. */
+const FRAMES_BEFORE_APP = 5
 /** A hidden tab gets no frames. */
-const FRAME_TIMEOUT_MS = 100
+const FRAME_TIMEOUT_MS = 1000
 
 /**
  * Runs the stage inside the prerendered page, without React, until the app replaces that page. Resolves when the app
@@ -42,7 +42,7 @@ export async function startEarlyStage(opening: Promise<Workspace | undefined>): 
     // The app's stage has an error boundary, which shows the failure.
     reportError(error)
   }
-  for (let frame = 0; frame < FRAMES_BEFORE_APP && !document.hidden; frame++)
+  for (let frame = 0; frame < FRAMES_BEFORE_APP && !document.hidden; frame = input.isPressed ? 0 : frame + 1)
     await new Promise((resolve) => {
       requestAnimationFrame(resolve)
       setTimeout(resolve, FRAME_TIMEOUT_MS)

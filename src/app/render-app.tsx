@@ -33,7 +33,7 @@ function MountEffect({ onMount }: { onMount: () => void }) {
   return null
 }
 
-/** Renders the page into `root`, or an error page if it cannot be opened. */
+/** Renders the page into `root`, or an error page if it cannot be opened. An early stage passes `onRendered`. */
 export async function renderApp(
   root: HTMLElement,
   openWorkspace: () => Promise<Workspace>,
@@ -56,6 +56,7 @@ export async function renderApp(
     reportError(error)
     return errorPage
   })
-  // A transition renders in time slices, so that clicks are handled meanwhile.
-  startTransition(() => render(content))
+  // A transition renders in time slices, so that clicks are handled meanwhile. The frames of an early stage would starve it.
+  if (onRendered) render(content)
+  else startTransition(() => render(content))
 }

@@ -12,6 +12,9 @@ export interface EarlyInput {
 
 export const getEarlyInput = (): EarlyInput | undefined => (window as { early?: EarlyInput }).early
 
+export const isBehindPrerenderedPage = (element: Element): boolean =>
+  document.getElementById('opening')?.contains(element) === false
+
 export function removePrerenderedPage(): void {
   getEarlyInput()?.controller.abort()
   document.getElementById('opening')?.remove()

@@ -9,6 +9,7 @@ import { buildStageFrame } from './draw/frame-diff.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
 import { usesManualDelivery } from '../../core/engine/scheduler-moves.ts'
 import type { ProtocolVisual } from '../../core/engine/protocol-visuals.ts'
+import { isBehindPrerenderedPage } from '../browser/early-input.ts'
 import { markPagePartLoading } from '../browser/page-ready-marker.ts'
 import { hasProtocolOverlay, loadProtocolOverlay, getProtocolOverlayShapes } from './overlay/registry.ts'
 
@@ -76,7 +77,7 @@ export function bindStageToPlayer(
   const refreshAtRisk = guarded(() => atRisk.refresh())
   const size = observeStageSize(svg, resize)
   const cleanups = [
-    player.onFrame(redraw),
+    player.onFrame(() => isBehindPrerenderedPage(svg) || redraw()),
     player.subscribe(redraw),
     subscribeToPlayerThrottled(player, refreshAtRisk),
     size.stop,
