@@ -113,7 +113,7 @@ async function compareClusters(name, checkout, activities, atMost) {
   const [small, large] = [await measureCluster(url, 5, activities), await measureCluster(url, 126, activities)]
   server.close()
   for (const [i, activity] of activities.entries()) {
-    const [smallMs, largeMs] = [small[i], large[i]]
+    const [smallMs = NaN, largeMs = NaN] = [small[i], large[i]]
     const label = `${name}, ${activity}: ${largeMs.toFixed(1)} ms ÷ ${smallMs.toFixed(1)} ms`
     console.log(JSON.stringify({ label, value: largeMs / smallMs, unit: '×', atMost }))
   }

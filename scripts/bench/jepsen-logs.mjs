@@ -41,7 +41,7 @@ export function generateJepsenLog(seed) {
     // An operation that has started is likely to continue, so most operations are short.
     const busy = clients.filter(({ open }) => open)
     const choices = random(3) === 0 || busy.length === 0 ? clients : busy
-    const client = choices[random(choices.length)]
+    const client = /** @type {(typeof clients)[number]} */ (choices[random(choices.length)])
     const { process, open } = client
     if (open?.type) {
       log += formatLine(process, open.type, open.f, open.value)
