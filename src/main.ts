@@ -1,7 +1,7 @@
 import { loadTabAutosaveSlot, loadThemeAndLecturePosition } from './features/saved-work/tab-reload-state.ts'
 import { readStartupLinkMetaTag } from './features/saved-work/offline/startup-link-meta-tag.ts'
 import { createLinkVerifier, showFileOrLinkError } from './features/share/link-trust-and-errors.ts'
-import { isUnknownRunPath, openWorkspaceFromUrl } from './app/open-from-url.ts'
+import { isUnknownScenarioPath, openWorkspaceFromUrl } from './app/open-from-url.ts'
 import { isTraceLink } from './features/trace-viewer/trace-store.ts'
 import { skipOnboardingFlag } from './features/onboarding/skip-onboarding-flag.ts'
 import {
@@ -13,12 +13,12 @@ import {
   readPagePath,
   toHrefWithSiteParams,
 } from './ui/browser/page-url.ts'
-import { lastVisitedTeachFlag, useNavigation } from './ui/state/navigation.ts'
+import { preferTeachSectionFlag, useNavigation } from './ui/state/navigation.ts'
 import { useUiStore } from './ui/state/ui-store.ts'
 import { parseThemeParam } from './ui/state/theme.ts'
 import { loadLocaleFromQuery } from './ui/locale/load-locale.ts'
 import { openDefaultScenario, type Workspace } from './ui/state/workspace.ts'
-import { startEarlyStage } from './app/early-stage.ts'
+import { startStageBeforeReact } from './app/early-stage.ts'
 import { WIDE_SCREEN_QUERY } from './ui/state/inspector-actions.ts'
 
 /** Reports whether the opened link reproduced its run. Called once the app can show the result. */
@@ -30,13 +30,13 @@ async function resolvePath(): Promise<string> {
   const query = new URLSearchParams(location.search)
   const hasAny = (...names: string[]) => names.some((name) => query.has(name))
   const hasLink = location.hash.length > 1
-  if (!hasLink && (await isUnknownRunPath(path))) return '/not-found/'
+  if (!hasLink && (await isUnknownScenarioPath(path))) return '/not-found/'
   if (hasAny('is-it-true')) return '/validation/'
   if (path !== '/' || hasAny('welcome')) return path
   if (hasLink || hasAny('scenario', 'workshop', 'room') || useUiStore.getState().theme === 'projector')
     return '/simulator/'
   if (skipOnboardingFlag.read() === null) return path
-  return lastVisitedTeachFlag.read() === null ? '/course/' : '/teach/'
+  return preferTeachSectionFlag.read() === null ? '/course/' : '/teach/'
 }
 
 /** Opens the page that the URL names. Falls back to the default run for non-simulator pages and for broken links. */
@@ -121,7 +121,7 @@ async function start(root: HTMLElement): Promise<void> {
   const isMainApp = !/[?&](?:speaker=[^&]|essay\b|embed=1\b)/.test(location.search) && !isEssayPath(readPagePath())
   const opening = isMainApp ? openWorkspace() : undefined
   // The app reports the errors of the run and of its own parts.
-  const onAppRendered = opening && (await startEarlyStage(opening.catch(() => undefined)))
+  const onAppRendered = opening && (await startStageBeforeReact(opening.catch(() => undefined)))
   const [{ renderApp }] = await Promise.all([
     import('./app/render-app.tsx'),
     isMainApp && preloadAppParts().catch(() => undefined),

@@ -26,7 +26,9 @@ const FRAME_TIMEOUT_MS = 1000
  * Runs the stage inside the prerendered page, without React, until the app replaces that page. Resolves when the app
  * should be loaded. If the stage has started, the result is a function to call after the app's first render.
  */
-export async function startEarlyStage(opening: Promise<Workspace | undefined>): Promise<(() => void) | undefined> {
+export async function startStageBeforeReact(
+  opening: Promise<Workspace | undefined>,
+): Promise<(() => void) | undefined> {
   const input = getEarlyInput()
   const slot = [...document.querySelectorAll('#opening [data-stage-slot]')].find(
     (element) => element.getClientRects().length > 0,

@@ -13,7 +13,7 @@ import { createWorkspaceLink } from '../features/share/workspace-link.ts'
 import { openPresetScenario, openShareLinkAsWorkspace, type Workspace } from '../ui/state/workspace.ts'
 import { addFixRun } from '../features/lesson/compare-fix.tsx'
 import { listLessonStopsInTimeOrder } from '../features/stop-editor/stop-order-and-anchors.ts'
-import { createRewoundWorkspace, getWorkspaceTitle } from '../ui/state/workspace-title-and-demo-copy.ts'
+import { createRewoundWorkspaceCopy, getWorkspaceTitle } from '../ui/state/workspace-title-and-demo-copy.ts'
 
 /** Tests that a run's custom title and stops survive links, saved work, files and further edits. */
 
@@ -113,7 +113,7 @@ const stopsOf = ({ player }: Workspace) => listLessonStopsInTimeOrder(player.run
 const roundTrips: Readonly<Record<string, (workspace: Workspace) => Promise<Workspace>>> = {
   'its link': async (workspace) => openShareLinkAsWorkspace(await createWorkspaceLink(workspace)),
   'a lecture': async (workspace) =>
-    openLecturePart({ run: await createWorkspaceLink(createRewoundWorkspace(workspace)) }),
+    openLecturePart({ run: await createWorkspaceLink(createRewoundWorkspaceCopy(workspace)) }),
   'saved work': (workspace) => restoreWorkspace(serializeWorkspace(workspace), 'slot'),
   'a scenario file': ({ player, isPreset }) =>
     openWorkspaceOrScenarioText(
@@ -148,7 +148,7 @@ test('a link pauses at a question before an intervention added at the same time'
   player.intervene({ do: 'heal' })
   player.seek(400_000)
   player.intervene({ do: 'restart', node: 'n3' })
-  const opened = await openShareLinkAsWorkspace(await createWorkspaceLink(createRewoundWorkspace(workspace)))
+  const opened = await openShareLinkAsWorkspace(await createWorkspaceLink(createRewoundWorkspaceCopy(workspace)))
   opened.player.seekToEnd()
   expect(opened.player.getState()).toMatchObject({ status: 'asking', at: 330_000 })
   expect(opened.player.world().sides).not.toEqual([])

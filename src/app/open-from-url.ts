@@ -28,7 +28,7 @@ export async function openWorkspaceFromUrl({ pathname, searchParams, hash }: URL
 }
 
 /** Returns true if `path` has the form of a scenario's, sandbox's or challenge's path, but no such page exists. */
-export async function isUnknownRunPath(path: string): Promise<boolean> {
+export async function isUnknownScenarioPath(path: string): Promise<boolean> {
   if (path.startsWith('/scenarios/'))
     return [...scenarioIds, ...recordingIds].every((id) => getScenarioPath(id) !== path)
   if (/^\/algorithms\/./.test(path)) {

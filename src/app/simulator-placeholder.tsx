@@ -12,7 +12,7 @@ interface SimulatorPlaceholderProps {
   readonly subtitle?: string | undefined
   readonly parent: ParentPage
   readonly caption?: string
-  /** The picture that is shown until `startEarlyStage` draws the run. */
+  /** The picture that is shown until `startStageBeforeReact` draws the run. */
   readonly children?: ReactNode
 }
 

@@ -13,13 +13,13 @@ import {
   readPagePath,
   toHrefWithSiteParams,
 } from '../ui/browser/page-url.ts'
-import { isSimulatorShown, lastVisitedTeachFlag, saveLastScenario, useNavigation } from '../ui/state/navigation.ts'
+import { isSimulatorShown, preferTeachSectionFlag, saveLastScenario, useNavigation } from '../ui/state/navigation.ts'
 import { useUiStore } from '../ui/state/ui-store.ts'
 import { getShownRunSource, type WorkspaceOpener, type Workspace } from '../ui/state/workspace.ts'
 import { useTraceViewerStore } from '../features/trace-viewer/trace-store.ts'
 import { createLinkWithoutChecksum, createWorkspaceLink } from '../features/share/workspace-link.ts'
 import { markOwnLinkInBrowserHistory } from '../features/share/link-trust-and-errors.ts'
-import { isUnknownRunPath, openWorkspaceFromUrl } from './open-from-url.ts'
+import { isUnknownScenarioPath, openWorkspaceFromUrl } from './open-from-url.ts'
 import { RECORDING_FILE_PAGE } from '../features/recording/hand-over-recording.ts'
 
 const DEBOUNCE_MS = 400
@@ -39,7 +39,7 @@ async function getWorkspacePath(workspace: Workspace): Promise<string> {
   if (getLecturePosition(workspace)?.lecture) return '/simulator/'
   if (origin.sandbox !== undefined) {
     const path = `/algorithms/${origin.sandbox}/`
-    return (await isUnknownRunPath(path)) ? '/simulator/' : path
+    return (await isUnknownScenarioPath(path)) ? '/simulator/' : path
   }
   if (isPreset) return getScenarioPath(origin.id)
   if (!origin.program) return '/simulator/'
@@ -131,7 +131,7 @@ export function showPageFromUrl(): void {
   const path = readPagePath()
   currentAddress = location.href
   document.documentElement.toggleAttribute('data-navigated', true)
-  if (/^\/(teach|course)\//.test(path)) lastVisitedTeachFlag.write(path.startsWith('/teach/') ? 'yes' : undefined)
+  if (/^\/(teach|course)\//.test(path)) preferTeachSectionFlag.write(path.startsWith('/teach/') ? 'yes' : undefined)
   useNavigation.setState({ path })
 }
 
@@ -169,7 +169,8 @@ async function openOwnRunAt(url: URL): Promise<Workspace> {
 
 /** Opens the run of the history entry that Back or Forward has reached. */
 async function reopenRun(url: URL, opener: WorkspaceOpener): Promise<void> {
-  if (url.hash === '' && (await isUnknownRunPath(url.pathname))) return useNavigation.setState({ path: '/not-found/' })
+  if (url.hash === '' && (await isUnknownScenarioPath(url.pathname)))
+    return useNavigation.setState({ path: '/not-found/' })
   return opener.workspace(() => openOwnRunAt(url), 'popstate')
 }
 

@@ -5,7 +5,7 @@ import { loadScenario, recordingIds } from '../content/scenario-registry.ts'
 import { sealRecording } from '../core/recording/recording-file.ts'
 import { Run } from '../runtime/run.ts'
 import { runScenarioHeadless } from '../runtime/verdicts.ts'
-import { describeEtcdRecording, planEtcdRecording, UnmetClaimError } from './etcd-recordings.ts'
+import { describeEtcdRecording, planEtcdRecording, UntrueRecordingCaptionError } from './etcd-recordings.ts'
 
 async function loadRun(id: string, changes = {}) {
   const scenario = sealRecording({ ...(await loadScenario(id)), ...changes })
@@ -57,5 +57,5 @@ test.each([
   ['etcd-leader-crash', 'etcd-linearizable-reads'],
 ])('the run of %s does not get the text of %s', async (recorded, id) => {
   const run = await loadRun(recorded, { id })
-  expect(() => describeEtcdRecording(run)).toThrow(UnmetClaimError)
+  expect(() => describeEtcdRecording(run)).toThrow(UntrueRecordingCaptionError)
 })

@@ -16,12 +16,12 @@ import {
 } from './args-and-output.ts'
 import type { LoadedCliScenario } from './load-scenario-argument.ts'
 import { getApplicableSafetyRules } from '../core/engine/applicable-settings.ts'
-import { planConfig } from '../core/engine/run-plan.ts'
+import { resolveInitialConfig } from '../core/engine/run-plan.ts'
 
 export function disableSafetyRules(input: LoadedCliScenario, ruleIds: readonly string[]): LoadedCliScenario {
   if (ruleIds.length === 0) return input
   const { shared: _, protocol, ...rest } = input
-  const known = getApplicableSafetyRules(protocol, planConfig(input.scenario, protocol)).map(({ id }) => id)
+  const known = getApplicableSafetyRules(protocol, resolveInitialConfig(input.scenario, protocol)).map(({ id }) => id)
   if (known.length === 0) throw new CliUsageError(`--without: ${protocol.id} has no safety rule that can be turned off`)
   const off = ruleIds.map((rule) => disabledRuleUnderTest(parseCliEnumOption('without', rule, known)).current)
   return { ...rest, protocol, scenario: off.reduce(scenarioWithSetting, input.scenario), isEdited: true }

@@ -15,7 +15,7 @@ import {
   printEscapedText,
   runCli,
 } from './args-and-output.ts'
-import { describeEtcdRecording, planEtcdRecording, UnmetClaimError } from './etcd-recordings.ts'
+import { describeEtcdRecording, planEtcdRecording, UntrueRecordingCaptionError } from './etcd-recordings.ts'
 import { recordRun } from './run/record-run.ts'
 import { formatRunFailure } from './run/report.ts'
 
@@ -60,7 +60,7 @@ async function recordUntilClaimsHold(...args: Parameters<typeof recordOnce>): Pr
     try {
       return await recordOnce(...args)
     } catch (error) {
-      if (!(error instanceof UnmetClaimError)) throw error
+      if (!(error instanceof UntrueRecordingCaptionError)) throw error
       printError(`${args[0].id}, attempt ${attempt} of ${MAX_ATTEMPTS}: ${error.message}`)
     }
   }

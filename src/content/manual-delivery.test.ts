@@ -8,7 +8,7 @@ import { simulateToTime } from '../runtime/player/session.ts'
 import { Run } from '../runtime/run.ts'
 import { runScenarioHeadless } from '../runtime/verdicts.ts'
 import { narrateEvent } from '../view-model/scene/narrate-events.ts'
-import { buildSchedulerChoices } from '../view-model/scene/scheduler-choices.ts'
+import { buildManualDeliveryChoices } from '../view-model/scene/scheduler-choices.ts'
 import { loadStateTables } from './protocol-displays.ts'
 import { loadProtocolFor } from './protocol-registry.ts'
 import { sandboxSlugs } from './sandbox-registry.ts'
@@ -53,7 +53,7 @@ describe.each(sandboxSlugs)('the sandbox %s under manual delivery', (slug) => {
       for (let i = 1; i <= MOVES; i++) {
         const rng = createKeyedRng(seed).scope(i)
         const moment = simulateToTime(run.timeline, Math.floor((run.plan.endsAt * i) / (MOVES + 1)))
-        const { messages, timers } = buildSchedulerChoices(
+        const { messages, timers } = buildManualDeliveryChoices(
           run.timeline.worldAt(moment),
           run.plan,
           definition,

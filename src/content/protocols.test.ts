@@ -3,7 +3,7 @@ import { getCollectionVisuals } from '../core/engine/testing/format-collection-i
 import { loadProtocolById, protocolIds } from './protocol-registry.ts'
 import { createCheckerReducers } from '../core/checkers/checker-reducers.ts'
 import type { NodeState, Protocol } from '../core/engine/protocol.ts'
-import { describeModelDeparture } from '../core/checkers/model-departures.ts'
+import { describeBrokenAssumption } from '../core/checkers/model-departures.ts'
 import { getSimultaneousFailuresReducer } from '../core/checkers/reducers/simultaneous-failures.ts'
 import { createRunPlan, type RunPlan } from '../core/engine/run-plan.ts'
 import { Simulation } from '../core/engine/simulation.ts'
@@ -99,7 +99,9 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
       simulation.runTo(plan.endsAt)
       const stateOf = simulation.getReducerState.bind(simulation)
       const input = { protocol, plan, config: plan.config, network: plan.scenario.network, stateOf }
-      expect(describeModelDeparture({ ...input, scriptStatuses: simulation.world().script }, Infinity)).toBeUndefined()
+      expect(
+        describeBrokenAssumption({ ...input, scriptStatuses: simulation.world().script }, Infinity),
+      ).toBeUndefined()
       expect(trace.filter((event) => event.kind === 'send' && event.birth.to === event.node)).toEqual([])
     }
   })

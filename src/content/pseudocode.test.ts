@@ -9,7 +9,7 @@ import type { DispatchedEvent } from '../core/engine/simulation-state.ts'
 import { Simulation } from '../core/engine/simulation.ts'
 import { getDescendantStates } from '../core/engine/statechart/traversal.ts'
 import { withNodeDisplayNames } from '../view-model/scene/narrate-events.ts'
-import { evaluatePseudocodeStep, getPseudocodeStepFacts } from '../view-model/scene/pseudocode/evaluate-step.ts'
+import { evaluatePseudocodeStep, getPseudocodeStepTags } from '../view-model/scene/pseudocode/evaluate-step.ts'
 import { getPseudocodeLines, parseSettingCondition } from '../view-model/scene/pseudocode/parse-pseudocode.ts'
 import { loadPseudocode, loadStateTables } from './protocol-displays.ts'
 import { getProtocolFolder, loadProtocolById, protocolIds } from './protocol-registry.ts'
@@ -63,7 +63,7 @@ describe.each(loaded.map((one) => [one.id, one] as const))('%s:', (id, { protoco
     const isEffect = (fact: string) =>
       /^(send|note|to):/.test(fact) || (fact.startsWith('set:') && !runs.hiddenFields?.includes(fact.slice(4)))
     for (const dispatched of scenarios.flatMap((scenario) => getDispatchedEvents(scenario, protocol))) {
-      const facts = [...getPseudocodeStepFacts(protocol, dispatched)]
+      const facts = [...getPseudocodeStepTags(protocol, dispatched)]
       const firing = evaluatePseudocodeStep(pseudocode, protocol, dispatched)
       for (const fact of facts) seen.facts.add(fact)
       for (const [line, { result, values = '' }] of firing.lines) {

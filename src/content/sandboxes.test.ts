@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { msToMicros } from '../core/engine/protocol.ts'
-import { isSandboxAtLimit } from '../core/engine/run-budget.ts'
+import { isEndlessRunAtLimit } from '../core/engine/run-budget.ts'
 import { createRunPlan } from '../core/engine/run-plan.ts'
 import { createPlayer, type Player } from '../runtime/player/player.ts'
 import { Run } from '../runtime/run.ts'
@@ -103,7 +103,7 @@ describe.each(sandboxSlugs)('the sandbox %s', (slug) => {
       operations: Array.from({ length: afterAnHour('requests') }),
       nodes: plan.nodes.map(() => ({ pendingOps: [] })),
     }
-    expect(isSandboxAtLimit(progress), `${progress.steps} steps, ${progress.operations.length} requests`).toBe(false)
+    expect(isEndlessRunAtLimit(progress), `${progress.steps} steps, ${progress.operations.length} requests`).toBe(false)
   })
 
   it('takes the cluster of each of its scenarios, with all rules on', async () => {

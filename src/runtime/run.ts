@@ -12,7 +12,7 @@ import { isUneditedRun } from '../core/engine/user-script-edits.ts'
 import {
   getEndTimesBeforeExtension,
   getExtendedRunEnd,
-  getExtendedSandboxEnd,
+  getNextEndlessRunEnd,
   isEndlessRun,
 } from '../core/engine/extend-run.ts'
 import {
@@ -102,7 +102,7 @@ export class Run {
   extend(): Run {
     const { timeline, plan } = this
     const [from, endsAt] = isEndlessRun(plan)
-      ? [timeline.frontier.at, getExtendedSandboxEnd(plan)]
+      ? [timeline.frontier.at, getNextEndlessRunEnd(plan)]
       : [0, getExtendedRunEnd(plan)]
     this.extended ??= new Run(timeline.fork(from, plan.script, endsAt), this.suite)
     this.extended.timeline.advanceTo(this.timeline.frontier.at)

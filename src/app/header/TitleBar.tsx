@@ -36,10 +36,10 @@ export function TitleBar({ title }: { title: string }) {
       subtitle={isSandbox ? <SandboxSubtitle /> : !isInLecture && title === origin.title ? origin.subtitle : undefined}
       parent={
         isSandbox
-          ? getAlgorithmIndexPage()
-          : (parentPage ?? getScenarioListingPage(origin.chapter, origin.program !== undefined))
+          ? getAlgorithmsParentLink()
+          : (parentPage ?? getScenarioParentLink(origin.chapter, origin.program !== undefined))
       }
-      grandparent={parentPage?.href.startsWith('/algorithms/') ? getAlgorithmIndexPage() : undefined}
+      grandparent={parentPage?.href.startsWith('/algorithms/') ? getAlgorithmsParentLink() : undefined}
     >
       <ThirdPartyTextWarning />
       {isSandbox ? <DisabledRulesBadge /> : <RunSwitcher />}
@@ -62,10 +62,10 @@ export function TitleBar({ title }: { title: string }) {
   )
 }
 
-export const getAlgorithmIndexPage = (): ParentPage => ({ href: '/algorithms/', title: strings.algorithms() })
+export const getAlgorithmsParentLink = (): ParentPage => ({ href: '/algorithms/', title: strings.algorithms() })
 
 /** Returns the page that lists a scenario: its chapter, the challenges, or else the course. */
-export function getScenarioListingPage(chapter: string, hasProgram: boolean): ParentPage {
+export function getScenarioParentLink(chapter: string, hasProgram: boolean): ParentPage {
   const cover = findChapterCardSummary(chapter)
   if (hasProgram) return { href: '/challenges/', title: strings.challenges() }
   if (!cover) return { href: '/course/', title: strings.course() }

@@ -19,7 +19,7 @@ export function readGradescopeStudentIds(file: string): readonly string[] {
 }
 
 /** The results if the grader is set up wrongly. The error goes to the lecturer only, since it may contain the seed. */
-export const gradescopeFailure = {
+export const gradescopeSetupErrorResult = {
   score: 0,
   output: 'The submission could not be graded, because the autograder failed. Tell your lecturer.',
   stdout_visibility: 'hidden',

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { gradeSubmission } from '../../grading/assignment.ts'
 import { createTestTempFolder, getTestCommandError } from '../../testing/cli-helpers.ts'
 import { runJudgeCommand } from './judge-command.ts'
-import { gradeInWorkers, type GradeJobs, type GradingJob } from './worker-pool.ts'
+import { gradeInWorkers, type GradingJobRunner, type GradingJob } from './worker-pool.ts'
 
 const folder = createTestTempFolder()
 const write = (name: string, text: string): string => {
@@ -20,7 +20,7 @@ beforeEach(() => {
 })
 afterEach(() => vi.restoreAllMocks())
 
-const gradeInProcess: GradeJobs = (jobs) =>
+const gradeInProcess: GradingJobRunner = (jobs) =>
   Promise.all(jobs.map(({ assignment, submission, options }) => gradeSubmission(assignment, submission, options)))
 const judge = (...args: readonly string[]) => {
   out = ''
@@ -96,7 +96,7 @@ describe('--format gradescope', () => {
 
   test('takes the student’s ids from the metadata', async () => {
     const metadata = write('metadata.json', JSON.stringify({ users: [{ email: 'ana@example.org', sid: 17 }] }))
-    const grade = vi.fn<GradeJobs>(gradeInProcess)
+    const grade = vi.fn<GradingJobRunner>(gradeInProcess)
     await runJudgeCommand(['1', right, ...gradescope, '--metadata', metadata], grade)
     expect(grade.mock.calls[0]?.[0][0]?.submission.studentIds).toEqual(['ana@example.org', '17'])
   })

@@ -17,11 +17,11 @@ import {
   type ExitStatus,
 } from '../args-and-output.ts'
 import { formatCountWithNoun, formatTableSection } from '../text-formatting.ts'
-import { buildGradescopeResults, gradescopeFailure, readGradescopeStudentIds } from './gradescope.ts'
+import { buildGradescopeResults, gradescopeSetupErrorResult, readGradescopeStudentIds } from './gradescope.ts'
 import { assertHasGradeColumn, printGradebook, writeOutputFile, type OutputOptions } from './print-gradebook.ts'
-import { loadAssignment, readClass, readOneSubmission } from './read-inputs.ts'
-import { joinShards, serializeShard } from './shards.ts'
-import type { GradeJobs } from './worker-pool.ts'
+import { loadAssignment, readClassFromPaths, readOneSubmission } from './read-inputs.ts'
+import { mergeGradingShards, serializeGradingShard } from './shards.ts'
+import type { GradingJobRunner } from './worker-pool.ts'
 
 const DEFAULT_TIMEOUT_SECONDS = 1800
 
@@ -120,11 +120,11 @@ interface GradingSetup {
   readonly assignment: GradingAssignment
   readonly options: GradingOptions
   readonly studentIds: readonly string[]
-  readonly pool: Parameters<GradeJobs>[1]
-  readonly grade: GradeJobs
+  readonly pool: Parameters<GradingJobRunner>[1]
+  readonly grade: GradingJobRunner
 }
 
-async function parseSetup(name: string, flags: Flags, grade: GradeJobs): Promise<GradingSetup> {
+async function parseSetup(name: string, flags: Flags, grade: GradingJobRunner): Promise<GradingSetup> {
   return {
     assignment: await loadAssignment(name, parseInteger(flags, 'part', 1, 1000)),
     options: {
@@ -145,14 +145,14 @@ async function parseSetup(name: string, flags: Flags, grade: GradeJobs): Promise
 }
 
 /** Runs the `judge` command. With `--format gradescope`, it writes valid results even if it then throws. */
-export async function runJudgeCommand(args: readonly string[], grade: GradeJobs): Promise<ExitStatus> {
+export async function runJudgeCommand(args: readonly string[], grade: GradingJobRunner): Promise<ExitStatus> {
   try {
     return await runCommand(args, grade)
   } catch (error) {
     // The arguments may be the problem, so they are read without validation.
     const words = args.flatMap((arg) => arg.split(/(?<=^--[a-z]+)=/))
     const getValue = (option: string) => words.find((_, i) => words[i - 1] === option)
-    if (getValue('--format') === 'gradescope') writeGradescopeResults(gradescopeFailure, getValue('--out'))
+    if (getValue('--format') === 'gradescope') writeGradescopeResults(gradescopeSetupErrorResult, getValue('--out'))
     throw error
   }
 }
@@ -163,7 +163,7 @@ function writeGradescopeResults(results: object, out: string | undefined): void 
   else writeOutputFile(out, `${json}\n`)
 }
 
-async function runCommand(args: readonly string[], grade: GradeJobs): Promise<ExitStatus> {
+async function runCommand(args: readonly string[], grade: GradingJobRunner): Promise<ExitStatus> {
   const { values: flags, positionals } = parseJudgeArgs(args)
   const [name, ...paths] = positionals
   const output = parseOutputOptions(flags)
@@ -180,7 +180,7 @@ async function runCommand(args: readonly string[], grade: GradeJobs): Promise<Ex
   }
   if (name === 'join') {
     rejectOptions(flags, Object.keys(gradingOptions), 'join. Pass it to every shard instead.')
-    const { submissions, results, title } = joinShards(paths)
+    const { submissions, results, title } = mergeGradingShards(paths)
     assertHasGradeColumn(submissions, title, output)
     return printGradebook(submissions, results, title, output)
   }
@@ -213,7 +213,7 @@ async function gradeClass(setup: GradingSetup, paths: readonly string[], flags: 
   const shard = flags.shard === undefined ? undefined : parseCliShardOption(flags.shard, 10_000)
   const joinOptions = Object.keys(outputOptions).filter((option) => option !== 'json')
   if (shard) rejectOptions(flags, joinOptions, '--shard. Pass it to join instead.')
-  const submissions = readClass(paths)
+  const submissions = readClassFromPaths(paths)
   assertHasGradeColumn(submissions, title, output)
 
   const isTextOnly = !shard && output.format === 'text' && output.out === undefined && output.report === undefined
@@ -233,6 +233,6 @@ async function gradeClass(setup: GradingSetup, paths: readonly string[], flags: 
   const results = submissions.rows.map((row) => graded[rows.indexOf(row)])
 
   if (!shard) return printGradebook(submissions, results, title, output)
-  printEscapedText(serializeShard({ shard, title, submissions, results }, [assignment, options, studentIds]))
+  printEscapedText(serializeGradingShard({ shard, title, submissions, results }, [assignment, options, studentIds]))
   return 0
 }

@@ -87,7 +87,7 @@ function readArgument(path: string): readonly InputFile[] {
 }
 
 /** Reads the files of a class. A submission that cannot be read gets its own row. Throws `CliUsageError`. */
-export function readClass(paths: readonly string[]): ClassSubmissions {
+export function readClassFromPaths(paths: readonly string[]): ClassSubmissions {
   const files = paths.flatMap(readArgument)
   // A unique placeholder stands in for each unreadable file, so that the file is matched to its student as usual.
   const problems = new Map<string, string>()

@@ -22,7 +22,7 @@ interface GradingShard {
 const hash = (value: unknown): string => createHash('sha256').update(JSON.stringify(value)).digest('hex')
 
 /** Formats a shard's results. `inputs` is everything besides the submissions that determines them. */
-export function serializeShard(part: Omit<GradingShard, 'job'>, inputs: unknown): string {
+export function serializeGradingShard(part: Omit<GradingShard, 'job'>, inputs: unknown): string {
   const rows = part.submissions.rows.map((row) => ({ ...row, submission: { ...row.submission, texts: [] } }))
   const content = { ...part, job: hash([inputs, part.submissions]), submissions: { ...part.submissions, rows } }
   return JSON.stringify({ format: FORMAT, checksum: hash(content), content })
@@ -38,7 +38,7 @@ function readShard(name: string): GradingShard & { readonly name: string } {
 }
 
 /** Merges shard files. Throws `CliUsageError` unless they are all the shards of one job, each once. */
-export function joinShards(names: readonly string[]) {
+export function mergeGradingShards(names: readonly string[]) {
   const parts = names.map(readShard)
   const [first] = parts
   if (!first) throw new CliUsageError('Pass the files that judge --shard printed: judge join part-*.json')

@@ -22,7 +22,10 @@ interface PoolOptions {
 }
 
 /** Returns one result for each job, in the order of the jobs. Never rejects. */
-export type GradeJobs = (jobs: readonly GradingJob[], options: PoolOptions) => Promise<readonly SubmissionResult[]>
+export type GradingJobRunner = (
+  jobs: readonly GradingJob[],
+  options: PoolOptions,
+) => Promise<readonly SubmissionResult[]>
 
 /** Grades the jobs that the parent thread sends, one at a time. */
 export function serveGradingJobs(): void {
@@ -50,7 +53,7 @@ function runJob(worker: Worker, job: GradingJob, timeoutMs: number): Promise<Sub
   })
 }
 
-/** Implements `GradeJobs` with threads that run `script`. A worker that crashes or hangs is replaced. */
+/** Implements `GradingJobRunner` with threads that run `script`. A worker that crashes or hangs is replaced. */
 export async function gradeInWorkers(
   script: URL,
   jobs: readonly GradingJob[],

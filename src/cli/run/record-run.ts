@@ -17,12 +17,12 @@ import {
 } from '../../core/recording/maelstrom-lines.ts'
 import { createRecordedProtocol } from '../../core/recording/protocol.ts'
 import { RecordedTape } from '../../core/recording/recorded-tape.ts'
-import { encodeTape, sealRecording, tapeLimits } from '../../core/recording/recording-file.ts'
+import { encodeTape, sealRecording, recordingSizeLimits } from '../../core/recording/recording-file.ts'
 import type { MaelstromWorkloadName } from '../../core/recording/workloads.ts'
 import { truncate } from '../../lib/truncate.ts'
 import { addMessageId, formatMessageLine, MaelstromNode, SETUP_CLIENT_ID } from './maelstrom-node.ts'
 import { findLikelyLeader, type PlannedFault } from './random-faults.ts'
-import { createService, serviceIds } from './services.ts'
+import { createMaelstromService, maelstromServiceIds } from './services.ts'
 
 export interface RecordRunOptions {
   /** The nodes, clients, requests, script and network, with the protocol `recorded`. Services are added on first use. */
@@ -87,7 +87,7 @@ class Recorder {
   private readonly servers: readonly NodeId[]
   private readonly faults: PlannedFault[]
   private readonly nodes = new Map<NodeId, MaelstromNode>()
-  private readonly services = new Map<NodeId, ReturnType<typeof createService>>()
+  private readonly services = new Map<NodeId, ReturnType<typeof createMaelstromService>>()
   private readonly responses: Omit<RecordedLine, 'at'>[] = []
   private readonly bytesByNode = new Map<NodeId, number>()
   private tapeBytes = 0
@@ -255,9 +255,9 @@ class Recorder {
     const bytes = Buffer.byteLength(text) + node.length + 16
     this.bytesByNode.set(node, (this.bytesByNode.get(node) ?? 0) + bytes)
     this.tapeBytes += bytes
-    if (this.tapeBytes <= tapeLimits.bytes && this.tape.lines.length < tapeLimits.lines) return true
+    if (this.tapeBytes <= recordingSizeLimits.bytes && this.tape.lines.length < recordingSizeLimits.lines) return true
     const [[largest] = [node]] = [...this.bytesByNode].toSorted((a, b) => b[1] - a[1])
-    const limits = `${tapeLimits.bytes / 1024 / 1024} MiB or ${tapeLimits.lines} lines`
+    const limits = `${recordingSizeLimits.bytes / 1024 / 1024} MiB or ${recordingSizeLimits.lines} lines`
     this.fail(
       largest,
       `wrote the most output, and together the nodes exceeded ${limits}. Write less, or reduce --seconds or --rate.`,
@@ -269,9 +269,9 @@ class Recorder {
   private readonly findOrAddNode = (id: NodeId): boolean => {
     const { plan } = this.simulation
     if (plan.nodes.some((node) => node.id === id)) return true
-    if (!serviceIds.includes(id)) return false
+    if (!maelstromServiceIds.includes(id)) return false
     const service = { id, name: id, role: 'service', at: SERVICE_POSITIONS[this.services.size] }
-    this.services.set(id, createService(id, plan.seed))
+    this.services.set(id, createMaelstromService(id, plan.seed))
     this.replan({ nodes: [...toNodeSpecs('n', plan.scenario.nodes), service] })
     return true
   }

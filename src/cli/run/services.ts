@@ -92,7 +92,7 @@ const handlerFactories: Readonly<Record<string, (rng: SequentialRng) => Handler>
   'lin-tso': createTimestampOracle,
 }
 
-export const serviceIds: readonly string[] = Object.keys(handlerFactories)
+export const maelstromServiceIds: readonly string[] = Object.keys(handlerFactories)
 
 /** Numbers that JavaScript would change, such as 64-bit integers and `1.0`, are stored as marked strings. */
 const protectNumbers = (json: string): string =>
@@ -100,7 +100,7 @@ const protectNumbers = (json: string): string =>
 const restoreNumbers = (json: string): string => json.replaceAll(/"\\u0000number ([\d.eE+-]+)"/g, '$1')
 
 /** Creates a service: a function from a request line to its response line and the receiver of that line. */
-export function createService(id: string, seed: number): (line: string) => { dest: string; text: string } {
+export function createMaelstromService(id: string, seed: number): (line: string) => { dest: string; text: string } {
   const handle = handlerFactories[id]?.(createSequentialRng(seed, id)) ?? notSupported
   return (line) => {
     const { src, body } = JSON.parse(protectNumbers(line)) as { src: string; body: Body }

@@ -10,7 +10,7 @@ import type { Checker, CheckerInput, CheckerFinding } from './checker.ts'
 import {
   listStoredWriteChanges,
   type StoredWritesChangeStep,
-  type WriteGainLossLog,
+  type StoredWritesHistory,
 } from './reducers/stored-write-changes.ts'
 import { findWritesAtRiskFromDivergence, type DurabilityByWrite } from './write-durability.ts'
 import { isWriteAckedAfterTimeout, createOpKindLookup } from './operation-predicates.ts'
@@ -19,7 +19,7 @@ import { formatMicrosAsMs, describeWriteLossEvents, describeOperationRecord } fr
 
 /** Creates a checker that fails if an acknowledged write is lost. It passes only once the run has ended and settled. */
 export function createAckedWritesChecker(
-  changeReducer: RunStepReducer<WriteGainLossLog>,
+  changeReducer: RunStepReducer<StoredWritesHistory>,
   durabilityOf: (input: CheckerInput) => DurabilityByWrite,
 ): Checker {
   return {
@@ -82,7 +82,7 @@ function atRiskFinding(writes: readonly string[], acked: number, durability: Dur
 function simultaneousWith(
   event: StoredWritesChangeStep['event'],
   op: string,
-  changeLog: WriteGainLossLog,
+  changeLog: StoredWritesHistory,
 ): readonly StoredWritesChangeStep['event'][] {
   if (event.type !== 'crash') return [event]
   const changes = listStoredWriteChanges(changeLog).filter((change) => change.event.at === event.at)
@@ -101,7 +101,7 @@ function lostFinding(
   input: CheckerInput,
   lost: readonly OperationRecord[],
   durability: DurabilityByWrite,
-  changeLog: WriteGainLossLog,
+  changeLog: StoredWritesHistory,
 ): CheckerFinding {
   const timeOf = ({ op }: OperationRecord, field: 'lostAt' | 'discardedAt'): number =>
     durability.get(op.id)?.[field] ?? input.endsAt

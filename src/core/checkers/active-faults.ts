@@ -38,7 +38,7 @@ export function nextActiveFaults(intervention: Intervention, faults: ActiveFault
     case 'remove':
     case 'tamper':
     case 'byzantine':
-      return addLastingActiveFault(faults, intervention)
+      return addActiveFault(faults, intervention)
     case 'partition':
       return { ...faults, sides: intervention.sides }
     case 'heal':
@@ -60,7 +60,7 @@ export function nextActiveFaults(intervention: Intervention, faults: ActiveFault
   }
 }
 
-export const addLastingActiveFault = (faults: ActiveFaults, intervention: Intervention): ActiveFaults => ({
+export const addActiveFault = (faults: ActiveFaults, intervention: Intervention): ActiveFaults => ({
   ...faults,
   lasting: [...faults.lasting, intervention],
 })

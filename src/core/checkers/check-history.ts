@@ -2,7 +2,7 @@ import { countWithNoun } from '../../lib/format-text.ts'
 import { lazy } from '../../lib/memoize.ts'
 import type { Value } from '../engine/protocol.ts'
 import type { HistoryCall, OperationHistory } from './history.ts'
-import { describeIncrementCaveat, describeInitialValueCaveats } from './isolation/result-caveats.ts'
+import { describeAmbiguousIncrement, describeInitialValueCaveats } from './isolation/result-caveats.ts'
 import { checkIsolation } from './isolation/check-isolation.ts'
 import type { IsolationResult } from './isolation/result.ts'
 import { labelHistoryKeysAndValues, unquoteHistoryValue } from './imported-history-labels.ts'
@@ -76,7 +76,7 @@ function checkTransactions(history: OperationHistory, options: Options): Isolati
     isInitialAssumed,
     describeAssumptions: (anomalies, survey) => [
       ...(isInitialAssumed ? describeInitialValueCaveats(anomalies, survey) : []),
-      ...describeIncrementCaveat(survey),
+      ...describeAmbiguousIncrement(survey),
     ],
   })
   const whyVacuous = whyHistoryIsVacuous(history)

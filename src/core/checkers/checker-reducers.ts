@@ -7,7 +7,7 @@ import { skipsEveryStep } from '../engine/step-filters.ts'
 import type { CheckerInput } from './checker.ts'
 import { getWriteDurability, type DurabilityByWrite, type WriteDurability } from './write-durability.ts'
 import { whyServerDataUnreadable } from './unreadable-program-data.ts'
-import { createWriteGainLossReducer, type WriteGainLossLog } from './reducers/stored-write-changes.ts'
+import { createStoredWritesReducer, type StoredWritesHistory } from './reducers/stored-write-changes.ts'
 import { createDuplicateEffectsReducer, type DuplicateExecutionState } from './reducers/duplicate-effects.ts'
 import { createVersionOrderReducer, type InstalledVersionsByKey } from './reducers/version-order.ts'
 import { lastServerMessageReducer } from './reducers/last-server-message.ts'
@@ -26,7 +26,7 @@ export interface CheckerReducers {
   /** The part of `reducers` that the checkers of the protocol's invariants need. */
   // oxlint-disable-next-line no-explicit-any
   readonly invariantReducers: readonly RunStepReducer<any>[]
-  readonly copyChanges: ReturnType<typeof createWriteGainLossReducer>
+  readonly copyChanges: ReturnType<typeof createStoredWritesReducer>
   readonly duplicates: RunStepReducer<DuplicateExecutionState>
   readonly writers: RunStepReducer<NodesAcceptingWrites>
   readonly initialData: RunStepReducer<readonly ReplicaEntry[]>
@@ -47,7 +47,7 @@ export function createCheckerReducers(
   roles: RoleChangeReducer = createBatchRoleChangeReducer(protocol),
 ): CheckerReducers {
   const diffReplica = createReplicaDiffer(protocol)
-  const copyChanges = createWriteGainLossReducer(diffReplica)
+  const copyChanges = createStoredWritesReducer(diffReplica)
   const writers = createActiveWritersReducer(protocol)
   const initialData = createInitialDataReducer(protocol)
   const hasTransactions = protocol.operations.some(({ semantics }) => semantics === 'txn')
@@ -107,7 +107,7 @@ function createInitialDataReducer(protocol: Protocol): RunStepReducer<readonly R
 /** Wraps `getDurability` so that a write lost at the run's planned end stays lost until a server has it again. */
 function withPersistentLosses(
   getDurability: WriteDurabilityGetter,
-  changeReducer: RunStepReducer<WriteGainLossLog>,
+  changeReducer: RunStepReducer<StoredWritesHistory>,
 ): WriteDurabilityGetter {
   const durabilityAtEnd = memoizeWeak(getPersistent)
   return getPersistent
@@ -132,7 +132,7 @@ function stillLost(write: WriteDurability, atEnd: WriteDurability): WriteDurabil
   return write.fate === 'lost' && atEnd.lostAt !== undefined ? { ...write, lostAt: atEnd.lostAt } : write
 }
 
-function servedSince(at: Micros, { latest }: WriteGainLossLog): ReadonlySet<string> {
+function servedSince(at: Micros, { latest }: StoredWritesHistory): ReadonlySet<string> {
   const served = new Set<string>()
   for (let change = latest; change !== undefined && change.event.at > at; change = change.previous)
     for (const { op } of change.added) served.add(op)

@@ -9,7 +9,7 @@ import type { Checker, CheckerInput, ProtocolWithOwnCheckers } from './checker.t
 import { getRequestedCheckers } from './optional-checkers.ts'
 import { createRunOpHistoryGetter, createHistoryChecker } from './history-checker.ts'
 import {
-  restrictCheckerToOpAndSettings,
+  restrictCheckerToSettings,
   createInvariantChecker,
   reportUnguaranteedConsistency,
 } from './invariant-checker.ts'
@@ -29,12 +29,12 @@ import {
   createNoDataPlaceholderChecker,
   skipCheckerIfUnreadable,
   skipCheckerIfCounter,
-  whyProgramLooksLikeCounter,
+  detectCounterProgram,
   whyServerDataUnreadable,
 } from './unreadable-program-data.ts'
 import { createDuplicateEffectsChecker } from './no-duplicate-effects.ts'
 import { createGarbageReadsChecker } from './garbage-reads-checker.ts'
-import { reportModelDepartures } from './model-departures.ts'
+import { reportBrokenAssumptions } from './model-departures.ts'
 import { createSingleWriterChecker } from './single-writer.ts'
 import { opKindObservesState } from './operation-predicates.ts'
 import { createConvergenceChecker } from './replicas-converge.ts'
@@ -95,7 +95,7 @@ function toRunMetric(spec: CheckerReducers['metrics'][number]): RunMetric {
   const metric: RunMetric = {
     id: spec.id,
     unit: spec.unit,
-    ...restrictCheckerToOpAndSettings(spec),
+    ...restrictCheckerToSettings(spec),
     read: (input) => spec.value(input.stateOf(spec), input.at),
   }
   if (spec.lowerBound)
@@ -157,7 +157,7 @@ export function createCheckersAndMetrics(suite: CheckerReducers): CheckersAndMet
   }
   const checkLinearizability = createRunLinearizabilityCheck(protocol, initialData)
   const linearizability = memoizeWeak((input: CheckerInput): LinearizabilityResult => {
-    const why = whyProgramLooksLikeCounter(input)
+    const why = detectCounterProgram(input)
     return why === undefined ? checkLinearizability(input) : { holds: null, why }
   })
   const kinds = protocol.operations.flatMap((operation) => operation.semantics ?? [])
@@ -201,7 +201,7 @@ export function createCheckersAndMetrics(suite: CheckerReducers): CheckersAndMet
         ({ id, title }) => createNoDataPlaceholderChecker(id, title),
       ),
       ...getRequestedCheckers(suite),
-    ]).map((checker) => reportModelDepartures(skipCheckerIfUnreadable(checker))),
+    ]).map((checker) => reportBrokenAssumptions(skipCheckerIfUnreadable(checker))),
     metrics: [
       ...forAwaitedOps(
         countOutcome('ok'),

@@ -1,4 +1,4 @@
-import { isJsonEqual } from '../engine/user-script-edits.ts'
+import { hasSameJsonText } from '../engine/user-script-edits.ts'
 import type { InterventionKind } from '../engine/interventions.ts'
 import { usesManualDelivery } from '../engine/scheduler-moves.ts'
 import type { LearnerGoalSpec, LearnerGoalCondition } from '../engine/scenario-schema.ts'
@@ -143,7 +143,7 @@ export function evaluateGoal(
   const unset = Object.entries(goal.settings ?? {}).filter(
     ([name, value]) =>
       value !== null &&
-      (!isJsonEqual(getSettingAtRunStart(run, authored, name), value) || scriptChangesSetting(run, name, value)),
+      (!hasSameJsonText(getSettingAtRunStart(run, authored, name), value) || scriptChangesSetting(run, name, value)),
   )
   const atRisk = result.verdicts.find(({ isAtRisk }) => isAtRisk)
   const unmet: readonly UnmetGoalCondition[] = [

@@ -1,6 +1,6 @@
 import { countWithNoun } from '../../lib/format-text.ts'
 import type { Micros, Value } from '../engine/protocol.ts'
-import type { CheckerOperationNames } from '../engine/optional-check-types.ts'
+import type { CheckedOperationNames } from '../engine/optional-check-types.ts'
 import type { OperationRecord } from '../engine/world-snapshot-types.ts'
 import {
   getOkOperations,
@@ -56,7 +56,7 @@ export const getOpResultAsList = ({ value }: Pick<OperationRecord, 'value'>): re
   Array.isArray(value) ? value : []
 
 /** Checks Maelstrom's `broadcast` workload: reads eventually list every value that was not removed. */
-export const broadcastChecker = (requests: CheckerOperationNames, stable: LivenessCheckIntervals): Checker => ({
+export const broadcastChecker = (requests: CheckedOperationNames, stable: LivenessCheckIntervals): Checker => ({
   id: 'all-know-in-the-end',
   title: 'Eventual delivery',
   whyVacuous: vacuousUnlessAnswered(requests.read),
@@ -93,7 +93,7 @@ export const sumCounterAdds = (adds: readonly OperationRecord[]): number =>
   adds.reduce((sum, { op }) => sum + Number(op.value ?? 1), 0)
 
 /** Checks that counter reads converge (Maelstrom's `g-counter`, `pn-counter`). A timed-out add may count. */
-export const eventualCounterChecker = (requests: CheckerOperationNames, stable: LivenessCheckIntervals): Checker => ({
+export const eventualCounterChecker = (requests: CheckedOperationNames, stable: LivenessCheckIntervals): Checker => ({
   id: 'counts-add-up',
   title: 'Counter convergence',
   whyVacuous: vacuousUnlessAnswered(requests.read),

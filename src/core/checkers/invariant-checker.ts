@@ -7,7 +7,7 @@ import { formatMicrosAsMs } from './strings.ts'
 type MonitoredInvariant = CheckerReducers['invariants'][number]
 
 /** Makes a checker or metric apply only with its settings, and only if a client requests the operation `of`. */
-export const restrictCheckerToOpAndSettings = (
+export const restrictCheckerToSettings = (
   spec: SettingDependent & { readonly of?: string },
 ): Pick<Checker, 'appliesTo'> =>
   spec.of === undefined && spec.only === undefined
@@ -23,7 +23,7 @@ export function createInvariantChecker(invariant: MonitoredInvariant): Checker {
   return {
     id,
     title,
-    ...restrictCheckerToOpAndSettings(invariant),
+    ...restrictCheckerToSettings(invariant),
     ...(invariant.whyVacuous && { whyVacuous: (input) => invariant.whyVacuous?.(input.stateOf(monitor).state) }),
     check(input) {
       const { config } = input

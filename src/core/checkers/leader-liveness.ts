@@ -8,16 +8,16 @@ import { formatMicrosAsMs } from './strings.ts'
 
 /** Checkers of leader election other than election safety. They read role changes from the `roles` reducer. */
 
-export const MIN_LEADER_TENURE: Micros = 1_000_000
+export const MIN_LEADER_TENURE_US: Micros = 1_000_000
 
-/** Checks that a stable, connected majority eventually has a single leader for `MIN_LEADER_TENURE` (Raft, §5.6). */
+/** Checks that a stable, connected majority eventually has a single leader for `MIN_LEADER_TENURE_US` (Raft, §5.6). */
 export const eventualLeaderChecker = (roles: RoleChangeReducer, stable: LivenessCheckIntervals): Checker => ({
   id: 'somebody-leads',
   title: 'A leader is eventually elected',
   whyVacuous: ({ at }) =>
     whyNoStableInterval(
       stable.intervals.filter((interval) => findMajorityGroup(interval, stable)),
-      stable.gracePeriod + MIN_LEADER_TENURE,
+      stable.gracePeriod + MIN_LEADER_TENURE_US,
       at,
     ),
   check({ stateOf, at }) {
@@ -29,7 +29,7 @@ export const eventualLeaderChecker = (roles: RoleChangeReducer, stable: Liveness
     for (const interval of stable.intervals) {
       const group = findMajorityGroup(interval, stable)
       const end = Math.min(interval.to, at)
-      if (!group || end - interval.from < stable.gracePeriod + MIN_LEADER_TENURE) continue
+      if (!group || end - interval.from < stable.gracePeriod + MIN_LEADER_TENURE_US) continue
       const inGroup = leaderships.map(({ from, leaders }) => ({
         from,
         leaderIds: leaders.filter((id) => group.includes(id)),
@@ -37,14 +37,14 @@ export const eventualLeaderChecker = (roles: RoleChangeReducer, stable: Liveness
       const within = startTimesToIntervals(inGroup, (a, b) => a.leaderIds.join() === b.leaderIds.join())
         .map(({ from, to, leaderIds }) => ({ leaderIds, length: Math.min(to, end) - Math.max(from, interval.from) }))
         .filter(({ length }) => length > 0)
-      if (within.some(({ leaderIds, length }) => leaderIds.length === 1 && length >= MIN_LEADER_TENURE)) continue
+      if (within.some(({ leaderIds, length }) => leaderIds.length === 1 && length >= MIN_LEADER_TENURE_US)) continue
       const how = within.some(({ leaderIds }) => leaderIds.length > 0)
-        ? `none of them stayed the only leader for ${formatMicrosAsMs(MIN_LEADER_TENURE)}`
+        ? `none of them stayed the only leader for ${formatMicrosAsMs(MIN_LEADER_TENURE_US)}`
         : 'none of them was the leader'
       const problem =
         group.length > 1
           ? `were running and connected, but ${how}`
-          : `was running but did not stay leader for ${formatMicrosAsMs(MIN_LEADER_TENURE)}`
+          : `was running but did not stay leader for ${formatMicrosAsMs(MIN_LEADER_TENURE_US)}`
       const why = `From ${formatMicrosAsMs(interval.from)} to ${formatMicrosAsMs(end)}, ${joinWithAnd(group.toSorted())} ${problem}.`
       return { holds: false, at: end, why, evidence: { nodes: group } }
     }

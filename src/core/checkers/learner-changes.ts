@@ -1,11 +1,11 @@
-import { subtractInterventions, isJsonEqual } from '../engine/user-script-edits.ts'
+import { subtractInterventions, hasSameJsonText } from '../engine/user-script-edits.ts'
 import {
   interventionKinds,
   getInterventionTraits,
   type Intervention,
   type InterventionKind,
 } from '../engine/interventions.ts'
-import { findSchedulerMoves } from '../engine/scheduler-moves.ts'
+import { findManualDeliveries } from '../engine/scheduler-moves.ts'
 import type { Scenario } from '../engine/scenario-schema.ts'
 
 /** Compares a scenario as a learner edited it with the original ("authored") scenario. */
@@ -32,7 +32,7 @@ export function interventionStartsFault(intervention: Intervention): boolean {
 
 /** Returns the script without the moves of manual delivery, which a learner may always change. */
 function omitSchedulerMoves(scenario: LearnerEditableFields): Script {
-  const moves = findSchedulerMoves(scenario)
+  const moves = findManualDeliveries(scenario)
   return scenario.script.filter((entry) => !moves.has(entry))
 }
 
@@ -61,7 +61,7 @@ function faultsAdded(script: Script, base: Script): readonly InterventionKind[] 
 
 export function getChangedSettings(run: LearnerEditableFields, authored: LearnerEditableFields): ReadonlySet<string> {
   const knobs = Object.keys({ ...authored.knobs, ...run.knobs }).filter(
-    (knob) => !isJsonEqual(run.knobs?.[knob], authored.knobs?.[knob]),
+    (knob) => !hasSameJsonText(run.knobs?.[knob], authored.knobs?.[knob]),
   )
   const [off = [], authoredOff = []] = [run.rulesOff, authored.rulesOff]
   const rules = [...off, ...authoredOff].filter((rule) => off.includes(rule) !== authoredOff.includes(rule))
@@ -97,8 +97,8 @@ export function scriptChangesSetting({ script }: LearnerEditableFields, name: st
   const values = script.flatMap((entry) =>
     entry.do === 'set' && settingName(entry) === name ? [entry.rule === undefined ? entry.value : entry.on] : [],
   )
-  const first = values.findIndex((other) => isJsonEqual(other, value))
-  return values.slice(first + 1).some((other) => !isJsonEqual(other, value))
+  const first = values.findIndex((other) => hasSameJsonText(other, value))
+  return values.slice(first + 1).some((other) => !hasSameJsonText(other, value))
 }
 
 /** A learner's change to the authored script, other than adding a fault or changing a setting. */
@@ -128,7 +128,7 @@ export function getNonFaultScriptEdits(
     return index >= 0
   }
   const isNear = (a: Intervention, b: Intervention) => Math.abs(a.atMs - b.atMs) <= NEAR_FRACTION * authored.endMs
-  const isMoved = (a: Intervention, b: Intervention) => isJsonEqual({ ...a, atMs: b.atMs }, b)
+  const isMoved = (a: Intervention, b: Intervention) => hasSameJsonText({ ...a, atMs: b.atMs }, b)
   const shifted = missing.filter((entry) => takeMatch(entry, (other) => isMoved(other, entry) && isNear(other, entry)))
   const far = missing.filter((entry) => !shifted.includes(entry) && takeMatch(entry, (other) => isMoved(other, entry)))
   const moved = [...shifted, ...far]
@@ -164,7 +164,7 @@ export function keepsAuthoredPartitions(
   return partitionsIn(script).every(({ atMs, sides }) => {
     const latestMs = Math.min(...requestTimesMs.filter((ms) => ms >= atMs))
     return partitionsIn(run.script).some(
-      (entry) => entry.atMs <= latestMs && isJsonEqual(peersBySide(entry.sides), peersBySide(sides)),
+      (entry) => entry.atMs <= latestMs && hasSameJsonText(peersBySide(entry.sides), peersBySide(sides)),
     )
   })
 }

@@ -11,8 +11,8 @@ import {
   type LinearizabilityResult,
   type LinearizabilityViolation,
 } from './linearizability/result.ts'
-import { checkWithoutSiblingReads } from './sibling-version-reads.ts'
-import { isSameJson } from './linearizability/problem.ts'
+import { checkIgnoringSiblingReads } from './sibling-version-reads.ts'
+import { isSameCallValue } from './linearizability/problem.ts'
 
 /** The most search states per key before the check gives up. Low, because the check runs during playback. */
 const MAX_CONFIGURATIONS = 50_000
@@ -35,7 +35,7 @@ export function createRunLinearizabilityCheck(
       const before = cache.get(key)
       const isCached = before !== undefined && isStillValid(before, completed)
       const check = () =>
-        checkWithoutSiblingReads(keyCalls, (rest) =>
+        checkIgnoringSiblingReads(keyCalls, (rest) =>
           checkKey(key, rest, inferHistoryModel(keyCalls, protocol), onDisks.has(key)),
         )
       byKey.set(key, isCached ? before : { completed, result: check() })
@@ -60,7 +60,7 @@ function isStillValid({ completed, result }: KeyResult, now: readonly HistoryCal
 }
 
 const isSameCall = (a: HistoryCall, b: HistoryCall): boolean =>
-  a.id === b.id && a.start === b.start && a.end === b.end && isSameJson(a.output, b.output)
+  a.id === b.id && a.start === b.start && a.end === b.end && isSameCallValue(a.output, b.output)
 
 function checkKey(
   key: string,

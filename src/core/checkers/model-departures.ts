@@ -37,7 +37,7 @@ const faultDescriptions: Readonly<Record<FaultKind | 'restart', string>> = {
 type ModelInput = Pick<CheckerInput, 'protocol' | 'plan' | 'config' | 'scriptStatuses' | 'network' | 'stateOf'>
 
 /** Returns a sentence on how the run left the system model by the time `until`, or undefined if it did not. */
-export function describeModelDeparture(input: ModelInput, until: Micros): string | undefined {
+export function describeBrokenAssumption(input: ModelInput, until: Micros): string | undefined {
   const { protocol, plan, config, scriptStatuses = [], network = {} } = input
   const model = config && protocol.assumes?.(config, getInitialServerIds(plan.nodes).length)
   const applied = plan.script.filter((_, i) => {
@@ -150,11 +150,11 @@ function countMostDownAtOnce(applied: readonly Intervention[], until: Micros, se
 }
 
 /** Makes a checker say so if it finds a violation in a run that is outside the system model. */
-export const reportModelDepartures = (checker: Checker): Checker => ({
+export const reportBrokenAssumptions = (checker: Checker): Checker => ({
   ...checker,
   check(input) {
     const finding = checker.check(input)
-    const departure = finding.holds === false && describeModelDeparture(input, finding.at ?? input.at)
+    const departure = finding.holds === false && describeBrokenAssumption(input, finding.at ?? input.at)
     return departure ? { ...finding, isOutsideModel: true, why: `${finding.why} ${departure}` } : finding
   },
 })

@@ -1,5 +1,5 @@
 import { msToMicros } from '../engine/protocol.ts'
-import type { OptionalCheckId, CheckerOperationNames } from '../engine/optional-check-types.ts'
+import type { OptionalCheckId, CheckedOperationNames } from '../engine/optional-check-types.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import {
   uniqueIdsChecker,
@@ -29,7 +29,7 @@ export interface OptionalCheckerContext {
   /** The run's reducers, including the extra ones that `withOptionalCheckReducers` adds. */
   readonly suite: CheckerReducers
   readonly stable: LivenessCheckIntervals
-  readonly requests: CheckerOperationNames
+  readonly requests: CheckedOperationNames
   readonly availability: AvailabilityRequirement
 }
 
@@ -59,7 +59,7 @@ const deferToEnd = (checker: Checker): Checker => ({
 })
 
 export const DEFAULT_GRACE_PERIOD_MS = 3000
-const DEFAULT_OPERATIONS: CheckerOperationNames = { change: 'write', read: 'read' }
+const DEFAULT_OPERATIONS: CheckedOperationNames = { change: 'write', read: 'read' }
 
 const withManualStart = ({ nodes, script }: CheckerInput['plan']): CheckerInput['plan'] => ({
   nodes,

@@ -1,6 +1,6 @@
 import type { NodeId } from '../engine/protocol.ts'
 import type { OperationRecord } from '../engine/world-snapshot-types.ts'
-import { listStoredWriteChanges, type WriteGainLossLog } from './reducers/stored-write-changes.ts'
+import { listStoredWriteChanges, type StoredWritesHistory } from './reducers/stored-write-changes.ts'
 
 /** A write that servers discarded. `discardTrace` is the id of the trace event in which the last one did. */
 export interface DiscardedWrite {
@@ -14,7 +14,7 @@ export interface DiscardedWrite {
  */
 export function findOverwrittenWrites(
   writes: readonly DiscardedWrite[],
-  changeLog: WriteGainLossLog,
+  changeLog: StoredWritesHistory,
   registers: ReadonlyMap<string, OperationRecord>,
 ): ReadonlySet<string> {
   const held = new Map<NodeId, Set<string>>()

@@ -2,7 +2,7 @@ import { countWithNoun } from '../../lib/format-text.ts'
 import { microsToMs } from '../engine/protocol.ts'
 import type { CheckerInput } from './checker.ts'
 import { isOpCarriedByMessage } from './write-durability.ts'
-import type { WriteGainLossLog } from './reducers/stored-write-changes.ts'
+import type { StoredWritesHistory } from './reducers/stored-write-changes.ts'
 import { formatMicrosAsMs } from './strings.ts'
 
 export const whyRunNotOver = ({ at, endsAt, awaitsScheduler }: CheckerInput): string | undefined => {
@@ -12,7 +12,7 @@ export const whyRunNotOver = ({ at, endsAt, awaitsScheduler }: CheckerInput): st
 }
 
 /** Returns why the run has not settled (still running, requests open, recent disk writes), or undefined. */
-export function whyNotQuiescent(input: CheckerInput, { changedAt }: WriteGainLossLog): string | undefined {
+export function whyNotQuiescent(input: CheckerInput, { changedAt }: StoredWritesHistory): string | undefined {
   const { at, endsAt, quietUs, operations } = input
   if (at < endsAt || input.awaitsScheduler) return whyRunNotOver(input)
   const open = operations.filter(({ outcome }) => outcome === 'open').length

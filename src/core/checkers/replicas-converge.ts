@@ -2,7 +2,7 @@ import { countWithNoun, joinWithAnd } from '../../lib/format-text.ts'
 import { groupBy } from '../../lib/lists.ts'
 import type { ReplicaEntry, RunStepReducer, NodeId, NodeState, Protocol } from '../engine/protocol.ts'
 import type { Checker, CheckerInput } from './checker.ts'
-import { findLastWriteDiscards, type WriteGainLossLog } from './reducers/stored-write-changes.ts'
+import { findLastWriteDiscards, type StoredWritesHistory } from './reducers/stored-write-changes.ts'
 import { isEntryLiveOnReplica } from './reducers/replica-diff.ts'
 import { whyNotQuiescent, omitStalledOperations } from './quiescence.ts'
 import type { VerdictEvidence } from './verdict.ts'
@@ -12,7 +12,7 @@ import { formatMicrosAsMs, describeOperationRecord, formatValueForVerdict } from
  * Checks that all running servers store the same writes, in the same order per key, once the run has settled without a
  * partition. Commit status may differ, because replicas learn it only with the next message.
  */
-export function createConvergenceChecker(changeReducer: RunStepReducer<WriteGainLossLog>): Checker {
+export function createConvergenceChecker(changeReducer: RunStepReducer<StoredWritesHistory>): Checker {
   return {
     id: 'replicas-converge',
     title: 'Replica convergence',
@@ -52,7 +52,7 @@ const isSettled = (input: CheckerInput): boolean => input.at >= input.endsAt && 
 function whyStillReplicating(
   { holders, lacking }: Gap,
   { nodes, protocol, timers }: CheckerInput,
-  { changedAt }: WriteGainLossLog,
+  { changedAt }: StoredWritesHistory,
 ): string | undefined {
   const prefix = 'The system had not settled:'
   for (const node of nodes) {
@@ -143,7 +143,11 @@ function describeGap({ copy, holders, lacking }: Gap, count: number, { operation
   return `${joinWithAnd(lacking)} ${lack} ${subject}, which ${joinWithAnd(holders)} ${hold}${others}.`
 }
 
-function evidenceOf(gaps: readonly Gap[], { operations }: CheckerInput, changeLog: WriteGainLossLog): VerdictEvidence {
+function evidenceOf(
+  gaps: readonly Gap[],
+  { operations }: CheckerInput,
+  changeLog: StoredWritesHistory,
+): VerdictEvidence {
   const ops = [...new Set(gaps.flatMap(({ copy }) => copy.op ?? []))]
   const records = operations.filter(({ op }) => ops.includes(op.id))
   const [first] = records

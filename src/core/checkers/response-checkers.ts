@@ -9,7 +9,7 @@ import {
   faultIntervalContains,
   findMajorityGroup,
   type LivenessCheckIntervals,
-  type UnchangedFaultsInterval,
+  type StableFaultInterval,
 } from './stable-fault-intervals.ts'
 import { formatMicrosAsMs, describeOperationRecord } from './strings.ts'
 
@@ -157,7 +157,7 @@ const isAnswered = ({ outcome }: OperationRecord): boolean => outcome === 'ok'
 
 function requiresResponse(
   { op, calledAt, returnedAt }: OperationRecord,
-  interval: UnchangedFaultsInterval,
+  interval: StableFaultInterval,
   stable: LivenessCheckIntervals,
   { ops, needs }: AvailabilityRequirement,
 ): boolean {

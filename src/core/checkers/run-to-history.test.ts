@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { requestsToDisplayCalls, runToOperationHistory } from './run-to-history.ts'
+import { requestsToHistoryCalls, runToOperationHistory } from './run-to-history.ts'
 import { FakeRun } from './testing/fake-run.ts'
 
 const historyFrom = (setUp: (run: FakeRun) => void) => {
@@ -79,7 +79,7 @@ test('omits a non-client operation from the history, but keeps it for display', 
   run.addOperation({ id: 'w', op: 'write', value: 1, from: 1, to: 2 })
   const operations = run.inputAt(9).operations.map((record) => ({ ...record, op: { ...record.op, op: 'reconfigure' } }))
   expect(runToOperationHistory(operations, run.protocol).calls).toEqual([])
-  expect(requestsToDisplayCalls(operations, run.protocol)).toMatchObject([
+  expect(requestsToHistoryCalls(operations, run.protocol)).toMatchObject([
     { id: 'w', outcome: 'ok', when: { end: 2000 } },
   ])
 })

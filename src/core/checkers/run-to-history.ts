@@ -15,13 +15,13 @@ export function runToOperationHistory(
 ): OperationHistory {
   const kindOf = createOpKindLookup(protocol)
   const checked = operations.filter((record) => kindOf(record) !== undefined)
-  const calls = requestsToDisplayCalls(checked, protocol)
+  const calls = requestsToHistoryCalls(checked, protocol)
   const model = inferHistoryModel(calls, protocol)
   return { model, initial: { value: ['list', 'set', 'list-append'].includes(model) ? [] : null }, calls, faults }
 }
 
 /** Converts all of a run's requests to history calls for display. Those that checkers ignore become reads. */
-export function requestsToDisplayCalls(
+export function requestsToHistoryCalls(
   operations: readonly OperationRecord[],
   protocol: Protocol,
 ): readonly HistoryCall[] {

@@ -3,7 +3,7 @@ import { createHistoryChecker } from './history-checker.ts'
 import type { OperationHistory } from './history.ts'
 import type { LinearizabilityResult } from './linearizability/result.ts'
 import { checkSequentialConsistency } from './sequential/check.ts'
-import { checkWithoutSiblingReads } from './sibling-version-reads.ts'
+import { checkIgnoringSiblingReads } from './sibling-version-reads.ts'
 
 /** The maximum number of search states to visit. It is low because the check runs during playback. */
 const MAX_CONFIGURATIONS = 20_000
@@ -18,7 +18,7 @@ export function createSeqConsistencyChecker(
     const linearizability = history.calls.some(({ does }) => does === 'txn')
       ? { holds: null }
       : getLinearizability(input)
-    return checkWithoutSiblingReads(history.calls, (calls) =>
+    return checkIgnoringSiblingReads(history.calls, (calls) =>
       checkSequentialConsistency({ ...history, calls }, MAX_CONFIGURATIONS, linearizability),
     )
   })

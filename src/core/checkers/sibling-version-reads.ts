@@ -19,7 +19,7 @@ export function parseSiblingVersions(
 }
 
 /** Runs `check` without the reads that returned concurrent versions. If any were omitted, it can fail but not pass. */
-export function checkWithoutSiblingReads<Result extends { readonly holds: boolean | null }>(
+export function checkIgnoringSiblingReads<Result extends { readonly holds: boolean | null }>(
   calls: readonly HistoryCall[],
   check: (calls: readonly HistoryCall[]) => Result,
 ): Result | { readonly holds: null; readonly why: string } {

@@ -1,7 +1,7 @@
 import { msToMicros, type Micros, type NodeId } from '../engine/protocol.ts'
 import { getInterventionTraits, type Intervention } from '../engine/interventions.ts'
 import type { RunPlan } from '../engine/run-plan.ts'
-import { nextActiveFaults, NO_FAULTS, getConnectedGroups, addLastingActiveFault } from './active-faults.ts'
+import { nextActiveFaults, NO_FAULTS, getConnectedGroups, addActiveFault } from './active-faults.ts'
 import { formatMicrosAsMs } from './strings.ts'
 
 /**
@@ -9,7 +9,7 @@ import { formatMicrosAsMs } from './strings.ts'
  * guaranteed while faults continue (Fischer, Lynch and Paterson 1985), only once the system has been stable for long
  * enough (Dwork, Lynch and Stockmeyer 1988).
  */
-export interface UnchangedFaultsInterval {
+export interface StableFaultInterval {
   readonly from: Micros
   /** `Infinity` if the interval lasts to the end of the run. */
   readonly to: Micros
@@ -19,7 +19,7 @@ export interface UnchangedFaultsInterval {
 /** The intervals of a run in which liveness checkers may require progress. */
 export interface LivenessCheckIntervals {
   readonly servers: readonly NodeId[]
-  readonly intervals: readonly UnchangedFaultsInterval[]
+  readonly intervals: readonly StableFaultInterval[]
   /** The time that the servers get to recover, from the start of an interval. */
   readonly gracePeriod: Micros
 }
@@ -41,7 +41,7 @@ export function getLivenessCheckIntervals(
     if (intervention.do === 'replay') lastReplayMs = intervention.atMs
     faults =
       canReconfigure && intervention.do === 'op'
-        ? addLastingActiveFault(faults, intervention)
+        ? addActiveFault(faults, intervention)
         : nextActiveFaults(intervention, faults)
     // A replayed message can cross the partition, so its sides are no longer known to be separate.
     const isCrossed = intervention.atMs === lastReplayMs && faults.sides.length > 0
@@ -60,16 +60,16 @@ export const getFullyConnectedIntervals = ({ intervals, servers }: LivenessCheck
   intervals.filter(({ groups }) => groups.some(({ length }) => length === servers.length))
 
 export const findMajorityGroup = (
-  { groups }: UnchangedFaultsInterval,
+  { groups }: StableFaultInterval,
   { servers }: LivenessCheckIntervals,
 ): readonly NodeId[] | undefined => groups.find(({ length }) => length > servers.length / 2)
 
-export const faultIntervalContains = ({ from, to }: UnchangedFaultsInterval, start: Micros, end: Micros): boolean =>
+export const faultIntervalContains = ({ from, to }: StableFaultInterval, start: Micros, end: Micros): boolean =>
   from <= start && end < to
 
 /** Explains that progress is not required yet if no interval has lasted for `length` by `at`, else `undefined`. */
 export const whyNoStableInterval = (
-  intervals: readonly UnchangedFaultsInterval[],
+  intervals: readonly StableFaultInterval[],
   length: Micros,
   at: Micros,
 ): string | undefined =>

@@ -19,7 +19,7 @@ export function whyServerDataUnreadable(
  * Returns a reason if a learner's program seems to be a counter, so that the checkers for sets do not apply. As in
  * Maelstrom, both types have an `add` operation, and only the read results tell them apart.
  */
-export function whyProgramLooksLikeCounter({ protocol, operations }: CheckerInput): string | undefined {
+export function detectCounterProgram({ protocol, operations }: CheckerInput): string | undefined {
   if (!getDataCheckabilityReducer(protocol)) return undefined
   const changes = protocol.operations.filter(({ semantics }) => semantics !== undefined && semantics !== 'read')
   const isAdd = ({ op }: { readonly op: string }) => op === 'add'
@@ -36,7 +36,7 @@ export function whyProgramLooksLikeCounter({ protocol, operations }: CheckerInpu
 export const skipCheckerIfCounter = (checker: Checker): Checker => ({
   ...checker,
   check(input) {
-    const why = whyProgramLooksLikeCounter(input)
+    const why = detectCounterProgram(input)
     return why === undefined ? checker.check(input) : undecidedForMissingData(why)
   },
 })

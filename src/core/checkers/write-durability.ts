@@ -3,7 +3,7 @@ import type { OperationRecord } from '../engine/world-snapshot-types.ts'
 import type { WriteDurabilityStatus } from '../../lib/write-durability-labels.ts'
 import type { CheckerInput } from './checker.ts'
 import { findLastWriteDiscards, getWriteDiscardCauses } from './reducers/stored-write-changes.ts'
-import type { StoredWritesChangeStep, WriteGainLossLog } from './reducers/stored-write-changes.ts'
+import type { StoredWritesChangeStep, StoredWritesHistory } from './reducers/stored-write-changes.ts'
 import { isAcknowledgedWrite, isOverwritingOpKind, createOpKindLookup } from './operation-predicates.ts'
 import { isEntryLiveOnReplica } from './reducers/replica-diff.ts'
 import { findOverwrittenWrites, mayOverwriteWrite, precedesInRealTime } from './overwritten-writes.ts'
@@ -61,7 +61,10 @@ export type DurabilityByWrite = ReadonlyMap<string, WriteDurability>
 export const findWritesAtRiskFromDivergence = (writes: DurabilityByWrite): readonly string[] =>
   [...writes].flatMap(([op, { fate, threat }]) => (fate === 'atRisk' && threat ? [op] : []))
 
-export function getWriteDurability(input: CheckerInput, reducer: RunStepReducer<WriteGainLossLog>): DurabilityByWrite {
+export function getWriteDurability(
+  input: CheckerInput,
+  reducer: RunStepReducer<StoredWritesHistory>,
+): DurabilityByWrite {
   const { operations, protocol } = input
   const changeLog = input.stateOf(reducer)
   const kindOf = createOpKindLookup(protocol)
@@ -123,7 +126,7 @@ interface Recovery {
 /** Returns a memoized function that simulates recovery from all faults, or `undefined` if the run has not ended. */
 function createLazyRecovery(
   { at, endsAt, afterRecovery }: CheckerInput,
-  reducer: RunStepReducer<WriteGainLossLog>,
+  reducer: RunStepReducer<StoredWritesHistory>,
 ): (() => Recovery) | undefined {
   if (at < endsAt || !afterRecovery) return undefined
   let recovery: Recovery | undefined
@@ -175,7 +178,7 @@ const LATEST = Number.MAX_SAFE_INTEGER
 /** Returns the ids of acknowledged writes that were replaced by a later write or deleted by a client. */
 function findReplacedWrites(
   input: CheckerInput,
-  changeLog: WriteGainLossLog,
+  changeLog: StoredWritesHistory,
   holders: ReadonlyMap<string, CopyHolders>,
   discardCauses: ReturnType<typeof getWriteDiscardCauses>,
 ): ReadonlySet<string> {

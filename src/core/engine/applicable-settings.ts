@@ -16,8 +16,8 @@ export const getApplicableSafetyRules = ({ rules }: Protocol, config: Config): r
   rules.filter((rule) => appliesWithSettings(rule, config))
 
 /** Returns the names of the knobs that can select one of the protocol's algorithms. */
-export const getFixedChoiceKnobNames = ({ knobs }: Protocol): readonly string[] =>
+export const getAlgorithmKnobNames = ({ knobs }: Protocol): readonly string[] =>
   Object.entries(knobs).flatMap(([name, { kind, isFixed }]) => (kind === 'choice' && isFixed ? name : []))
 
 /** Returns true if the protocol's operator commands are the nodes' own actions, such as requesting a lock. */
-export const hasNodeOperations = ({ typicalCluster }: Protocol): boolean => typicalCluster !== undefined
+export const areCommandsNodeActions = ({ typicalCluster }: Protocol): boolean => typicalCluster !== undefined

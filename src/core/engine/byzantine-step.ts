@@ -63,7 +63,7 @@ function addWithheld(earlier: readonly WithheldMessage[], added: readonly Withhe
 }
 
 /** Returns a step's effects with other sends. The notes describe a correct server, so one about the lie replaces them. */
-export function replaceSendsAndNotes(
+export function withByzantineSends(
   protocol: Protocol,
   effects: readonly EngineEffect[],
   sends: readonly SendMessageParams[],

@@ -3,8 +3,8 @@ import type {
   ByzantineKnowledge,
   ByzantineMessageForm,
   ByzantineStrategy,
-  MessageParts,
-  MessagePartValue,
+  ForgedMessageFields,
+  ForgedFieldValue,
 } from './byzantine-types.ts'
 import type { KeyedRng } from './keyed-rng.ts'
 import { appliesWithSettings } from './protocol-settings.ts'
@@ -12,14 +12,14 @@ import type { Config, Message, NodeId, Protocol, SendMessageParams } from './pro
 
 /** The strategies and message forms that a Byzantine server has in every protocol. */
 
-const getScalarParts = (message: Message): MessageParts =>
+const getScalarParts = (message: Message): ForgedMessageFields =>
   Object.fromEntries(
     Object.entries(message).filter(
       ([name, value]) => name !== 'type' && !['object', 'undefined'].includes(typeof value),
     ),
   )
 
-const getNearbyValues = (value: MessagePartValue): readonly MessagePartValue[] =>
+const getNearbyValues = (value: ForgedFieldValue): readonly ForgedFieldValue[] =>
   typeof value === 'number' ? [value, value + 1, value - 1] : typeof value === 'boolean' ? [value, !value] : [value]
 
 type MessageExamples = Readonly<Record<string, { readonly message: Message; readonly isForClient: boolean }>>
@@ -55,7 +55,7 @@ export const getByzantineCapabilities = ({ byzantine }: Protocol): ByzantineCapa
 /** Returns the message that `parts` describe, or why the server cannot send it to `to`. */
 export function buildByzantineMessage(
   form: ByzantineMessageForm,
-  parts: MessageParts,
+  parts: ForgedMessageFields,
   to: NodeId,
   withheld?: Message,
 ): Message | string {
@@ -70,7 +70,12 @@ export function buildByzantineMessage(
   return form.build(parts, to, withheld)
 }
 
-function buildSends(form: ByzantineMessageForm, parts: MessageParts, to: NodeId, base?: Message): SendMessageParams[] {
+function buildSends(
+  form: ByzantineMessageForm,
+  parts: ForgedMessageFields,
+  to: NodeId,
+  base?: Message,
+): SendMessageParams[] {
   const message = form.build(parts, to, base)
   return typeof message === 'string' ? [] : [{ to, message }]
 }

@@ -16,9 +16,9 @@ export interface ByzantineCapabilities<State = unknown, Memory = unknown, C = Co
   /** Returns one form for each type of message that the server can compose now. */
   getForms(this: void, knowledge: ByzantineKnowledge<State, Memory, C>): readonly ByzantineMessageForm[]
   /** The fields of the forms, by message type. A scenario is invalid if it gives such a message any other part. */
-  readonly partTypes?: Readonly<Record<string, MessagePartTypes>>
+  readonly partTypes?: Readonly<Record<string, ForgeableFieldTypes>>
   /** Returns the values that describe a message in its form, with the parts that identify the message first. */
-  toParts(this: void, message: never): MessageParts
+  toParts(this: void, message: never): ForgedMessageFields
   /** The protocol's own strategies by id, in addition to `manual`, `silent`, `random` and `honest`. */
   readonly strategies?: Readonly<Record<string, ByzantineStrategy<State, Memory, C>>>
 }
@@ -61,26 +61,26 @@ export interface ByzantineStrategy<State = unknown, Memory = unknown, C = Config
   ): readonly SendMessageParams[]
 }
 
-export type MessagePartValue = string | number | boolean
-export type MessageParts = Readonly<Record<string, MessagePartValue>>
-export type MessagePartTypes = Readonly<Record<string, 'string' | 'number' | 'boolean'>>
+export type ForgedFieldValue = string | number | boolean
+export type ForgedMessageFields = Readonly<Record<string, ForgedFieldValue>>
+export type ForgeableFieldTypes = Readonly<Record<string, 'string' | 'number' | 'boolean'>>
 
 export interface ByzantineMessageForm {
   readonly type: string
   readonly recipients: readonly NodeId[]
-  readonly fields: readonly MessagePartField[]
+  readonly fields: readonly ForgeableMessageField[]
   /**
    * Returns the message, or why the server cannot build it, such as `n1 does not have c1’s signature on B`. `withheld`
    * is the most similar message that a correct server would have sent to `to`.
    */
-  build(this: void, parts: MessageParts, to: NodeId, withheld?: Message): Message | string
+  build(this: void, parts: ForgedMessageFields, to: NodeId, withheld?: Message): Message | string
 }
 
-export interface MessagePartField {
+export interface ForgeableMessageField {
   readonly name: string
   readonly label: string
   /** At least one value. The first is the default. Node ids in a label are displayed as names. */
-  readonly choices: readonly { readonly value: MessagePartValue; readonly label?: string }[]
+  readonly choices: readonly { readonly value: ForgedFieldValue; readonly label?: string }[]
   /** Also accepts any other value of the same type as the choices. */
   readonly isOpen?: true
 }
@@ -89,7 +89,7 @@ export interface MessagePartField {
 export interface WithheldMessage {
   readonly to: NodeId
   readonly message: Message
-  readonly parts: MessageParts
+  readonly parts: ForgedMessageFields
   readonly at: Micros
 }
 

@@ -10,7 +10,7 @@ import {
 } from './protocol.ts'
 import type { SimulationState, NodeRuntime } from './simulation-state.ts'
 import { addEventToRunChecksum } from './run-checksum.ts'
-import { hashEventType } from './machine-events.ts'
+import { hashEventTypeName } from './machine-events.ts'
 import { getInitialServerIds, type RunPlan } from './run-plan.ts'
 import type { NetworkSpec } from './scenario-schema.ts'
 import { recordMessageLoss } from './send-message.ts'
@@ -97,7 +97,7 @@ export function applyNodeLifecycleChange(
 ): void {
   const before = node.state
   node.state = after
-  addEventToRunChecksum(sim, node, hashEventType(type))
+  addEventToRunChecksum(sim, node, hashEventTypeName(type))
   const mono = readMonotonicClock(node.clock, sim.at)
   const wall = monotonicToWallTime(node.clock, mono)
   const event: HandledNodeEvent = { at: sim.at, mono, wall, step: sim.steps, node: after.id, type, traceId }

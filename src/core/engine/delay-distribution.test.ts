@@ -2,16 +2,16 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { protocol as quorum } from '../../content/protocols/quorum-replication/protocol.ts'
 import { clusterTestScenario } from '../../content/protocols/testing/scenario-builders.ts'
-import { sampleDelayMs, delayMixtureSchema, type DelayMixture } from './delay-distribution.ts'
+import { sampleDelayMs, delayMixtureSchema, type MixedDelayDistribution } from './delay-distribution.ts'
 import { PerLinkMessageSequence, getNetworkLinkParams, sampleMessageDelay, getTypicalLinkDelay } from './network.ts'
 import { createRunPlan } from './run-plan.ts'
 import { parseWithSchema } from './parse-scenario.ts'
 import type { NetworkSpec } from './scenario-schema.ts'
 
 const uniformValues = fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true })
-const exponential: DelayMixture = [{ is: 'exponential', meanMs: 5 }]
-const pareto: DelayMixture = [{ is: 'pareto', minMs: 3, alpha: 3.35 }]
-const table = (...quantiles: [number, number][]): DelayMixture => [{ is: 'measured', quantiles }]
+const exponential: MixedDelayDistribution = [{ is: 'exponential', meanMs: 5 }]
+const pareto: MixedDelayDistribution = [{ is: 'pareto', minMs: 3, alpha: 3.35 }]
+const table = (...quantiles: [number, number][]): MixedDelayDistribution => [{ is: 'measured', quantiles }]
 
 describe('sampleDelayMs', () => {
   test('matches the closed-form quantiles to five digits, even far in the tail', () => {

@@ -48,10 +48,10 @@ export const delayMixtureSchema = v.pipe(
 )
 
 type Distribution = DeepReadonly<v.InferOutput<typeof distributionSchema>>
-export type DelayMixture = readonly Distribution[]
+export type MixedDelayDistribution = readonly Distribution[]
 
 /** Maps a uniform `u` in [0, 1) to a delay. `u` selects both the component and its quantile. */
-export function sampleDelayMs(mix: DelayMixture, u: number): number {
+export function sampleDelayMs(mix: MixedDelayDistribution, u: number): number {
   let rest = u * mix.reduce((sum, { weight = 1 }) => sum + weight, 0)
   for (const component of mix) {
     const { weight = 1 } = component

@@ -2,9 +2,9 @@ import type { EngineEffect, NodeEventBase, HandledNodeEvent, Op } from './protoc
 import type { SimulationState, NodeRuntime, MessageEnvelope, NodeTimerState } from './simulation-state.ts'
 import { handleDiskFull } from './crash-node.ts'
 import { addEventToRunChecksum } from './run-checksum.ts'
-import { chooseByzantineSends, replaceSendsAndNotes } from './byzantine-step.ts'
+import { chooseByzantineSends, withByzantineSends } from './byzantine-step.ts'
 import { createKeyedRng } from './keyed-rng.ts'
-import { createMachineEvent, createMessageEvent, hashEventType } from './machine-events.ts'
+import { createMachineEvent, createMessageEvent, hashEventTypeName } from './machine-events.ts'
 import { transmitMessage, recordMessageLoss } from './send-message.ts'
 import { getMessageId } from './message-id.ts'
 import { recordClientOpOutcome } from './complete-client-requests.ts'
@@ -43,7 +43,7 @@ export function dispatchEvent(
   }
   const sends = node.byzantine && chooseByzantineSends(sim, node, node.byzantine, event, effects as EngineEffect[])
   if (sends) {
-    const actual = replaceSendsAndNotes(
+    const actual = withByzantineSends(
       sim.plan.protocol,
       effects as EngineEffect[],
       sends,
@@ -70,12 +70,12 @@ export function dispatchEvent(
 }
 
 /** Tells the statechart of a Byzantine server its strategy. Does nothing for a correct server. */
-export function dispatchStrategyChange(sim: SimulationState, node: NodeRuntime, cause: number): void {
+export function dispatchByzantineStrategy(sim: SimulationState, node: NodeRuntime, cause: number): void {
   if (!node.byzantine || !sim.plan.protocol.byzantine) return
   const { strategy, seed } = node.byzantine
   const random = () => createKeyedRng((seed ^ sim.plan.seed ^ node.planned.hash) >>> 0).fraction(`${sim.at}`)
   const event = { ...createMachineEvent(sim, node, random, 'strategyChange'), strategy }
-  dispatchEvent(sim, node, event, hashEventType(event.type), cause)
+  dispatchEvent(sim, node, event, hashEventTypeName(event.type), cause)
 }
 
 const createStepInfo = (
@@ -209,5 +209,5 @@ export function dispatchTapeOutput(sim: SimulationState, tape: Tape): void {
     createMachineEvent(sim, node, () => 0, 'output'),
     { output },
   )
-  dispatchEvent(sim, node, event, hashEventType('output'), tape.findCause(output, node.lastDelivery))
+  dispatchEvent(sim, node, event, hashEventTypeName('output'), tape.findCause(output, node.lastDelivery))
 }

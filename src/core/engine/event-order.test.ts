@@ -16,7 +16,7 @@ import {
   scriptedSendCmd,
   startTimerCmd,
   scriptedServerIntervention,
-  onEventCmd,
+  scriptOnEventCmd,
 } from './testing/scripted-test-protocol.ts'
 import { unlimitedRunBudget } from './run-budget.ts'
 
@@ -83,7 +83,7 @@ describe('events within one instant run in the order in which they were queued',
           5,
           'n1',
           startTimerCmd('a', 5),
-          onEventCmd('aTimeout', scriptedSendCmd('n3', 'x', [scriptedSendCmd('n2', 'y')])),
+          scriptOnEventCmd('aTimeout', scriptedSendCmd('n3', 'x', [scriptedSendCmd('n2', 'y')])),
         ),
         scriptedServerIntervention(5, 'n3', startTimerCmd('b', 5)),
       ],
@@ -100,9 +100,9 @@ describe('events within one instant run in the order in which they were queued',
           6,
           'n1',
           startTimerCmd('a', 4),
-          onEventCmd('aTimeout', scriptedSendCmd('n2', 'x'), persistCmd({ data: 'k' })),
+          scriptOnEventCmd('aTimeout', scriptedSendCmd('n2', 'x'), persistCmd({ data: 'k' })),
         ),
-        scriptedClientOp(6, 'c1', startTimerCmd('a', 4), onEventCmd('aTimeout', replyCmd('c1@6', 'ok'))),
+        scriptedClientOp(6, 'c1', startTimerCmd('a', 4), scriptOnEventCmd('aTimeout', replyCmd('c1@6', 'ok'))),
         scriptedClientOp(7, 'c1', replyCmd('c1@7', 'ok')),
         scriptedServerIntervention(7, 'n2', startTimerCmd('b', 3)),
       ],
@@ -154,7 +154,12 @@ describe('order of interventions within an instant', () => {
 
   test('only message selectors are armed before the instant’s first event', () => {
     const run = runScriptedTestProtocol([
-      scriptedServerIntervention(5, 'n1', startTimerCmd('a', 5), onEventCmd('aTimeout', scriptedSendCmd('n2', 'x'))),
+      scriptedServerIntervention(
+        5,
+        'n1',
+        startTimerCmd('a', 5),
+        scriptOnEventCmd('aTimeout', scriptedSendCmd('n2', 'x')),
+      ),
       { atMs: 10, do: 'cut', from: 'n1', to: 'n3' },
       { atMs: 10, do: 'drop', from: 'n1', to: 'n2' },
     ])
@@ -266,7 +271,7 @@ test('throws with the time if an instant never finishes', () => {
   const forever = scriptedServerIntervention(
     10,
     'n1',
-    onEventCmd('aTimeout', startTimerCmd('a', 0)),
+    scriptOnEventCmd('aTimeout', startTimerCmd('a', 0)),
     startTimerCmd('a', 0),
   )
   const simulation = new Simulation(

@@ -15,7 +15,7 @@ export const getExtendedRunEnd = ({ endsAt, pace }: Pick<RunPlan, 'endsAt' | 'pa
   endsAt + Math.max(Math.ceil(endsAt / 4_000) * 1000, Math.round(MIN_EXTENSION_SECONDS * pace) * 1000)
 
 /** Returns the next end of a sandbox's timeline: 50% later, and at most ten minutes of playback. */
-export const getExtendedSandboxEnd = ({ endsAt, pace }: Pick<RunPlan, 'endsAt' | 'pace'>): Micros =>
+export const getNextEndlessRunEnd = ({ endsAt, pace }: Pick<RunPlan, 'endsAt' | 'pace'>): Micros =>
   endsAt + Math.ceil(Math.min(endsAt / 2_000, MAX_SANDBOX_EXTENSION_SECONDS * pace)) * 1000
 
 /**

@@ -16,7 +16,7 @@ import {
   scriptedSendCmd,
   startTimerCmd,
   scriptedServerIntervention,
-  onEventCmd,
+  scriptOnEventCmd,
 } from './testing/scripted-test-protocol.ts'
 
 const withDisk = (data: string): object => ({ nodes: [{ id: 'n1' }, { id: 'n2', disk: { data } }] })
@@ -126,7 +126,7 @@ describe('`diskFull` with `whenDiskIsFull: refuse`', () => {
   })
 
   test('retries an expired timer every 100 ms, even if its duration is 0', () => {
-    const persistOnTimeout = onEventCmd('aTimeout', persistCmd({ data: 'new' }))
+    const persistOnTimeout = scriptOnEventCmd('aTimeout', persistCmd({ data: 'new' }))
     const run = runRefusing([
       fillDisk,
       scriptedServerIntervention(10, 'n2', persistOnTimeout, startTimerCmd('a', 0)),

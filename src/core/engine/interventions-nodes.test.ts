@@ -7,7 +7,7 @@ import {
   startTimerCmd,
   stopTimerCmd,
   scriptedServerIntervention,
-  onEventCmd,
+  scriptOnEventCmd,
   type ScriptedNodeDisk,
 } from './testing/scripted-test-protocol.ts'
 
@@ -61,7 +61,7 @@ describe('crash', () => {
         scriptedServerIntervention(
           10,
           'n2',
-          onEventCmd('hello', scriptedSendCmd('n1', 'hi')),
+          scriptOnEventCmd('hello', scriptedSendCmd('n1', 'hi')),
           persistCmd({ data: 'new' }),
         ),
         { atMs: 20, do: 'crash', node: 'n2' },
@@ -160,7 +160,7 @@ describe('pause', () => {
 
   test('a deferred timer does not fire if an earlier deferred event stops it', () => {
     const run = runScriptedTestProtocol([
-      scriptedServerIntervention(0, 'n2', startTimerCmd('a', 30), onEventCmd('stop', stopTimerCmd('a'))),
+      scriptedServerIntervention(0, 'n2', startTimerCmd('a', 30), scriptOnEventCmd('stop', stopTimerCmd('a'))),
       pause,
       scriptedSendIntervention(10, 'n1', 'n2', 'stop'),
       resume,
@@ -170,7 +170,7 @@ describe('pause', () => {
 
   test('a deferred timer that an earlier event restarts fires only at its new deadline', () => {
     const run = runScriptedTestProtocol([
-      scriptedServerIntervention(0, 'n2', startTimerCmd('a', 30), onEventCmd('again', startTimerCmd('a', 25))),
+      scriptedServerIntervention(0, 'n2', startTimerCmd('a', 30), scriptOnEventCmd('again', startTimerCmd('a', 25))),
       pause,
       scriptedSendIntervention(10, 'n1', 'n2', 'again'),
       resume,
@@ -180,7 +180,7 @@ describe('pause', () => {
 
   test('a deferred timer fires before a later message that would have stopped it', () => {
     const run = runScriptedTestProtocol([
-      scriptedServerIntervention(0, 'n2', startTimerCmd('a', 10), onEventCmd('stop', stopTimerCmd('a'))),
+      scriptedServerIntervention(0, 'n2', startTimerCmd('a', 10), scriptOnEventCmd('stop', stopTimerCmd('a'))),
       pause,
       scriptedSendIntervention(10, 'n1', 'n2', 'stop'),
       resume,
@@ -279,7 +279,7 @@ describe('slow', () => {
 
   test('a queued timer does not fire if it is stopped first', () => {
     const run = runScriptedTestProtocol([
-      scriptedServerIntervention(0, 'n2', startTimerCmd('a', 21), onEventCmd('stop', stopTimerCmd('a'))),
+      scriptedServerIntervention(0, 'n2', startTimerCmd('a', 21), scriptOnEventCmd('stop', stopTimerCmd('a'))),
       slow,
       scriptedSendIntervention(10, 'n1', 'n2', 'stop'),
     ])

@@ -12,7 +12,7 @@ import {
   scriptedSendCmd,
   startTimerCmd,
   scriptedServerIntervention,
-  onEventCmd,
+  scriptOnEventCmd,
 } from './testing/scripted-test-protocol.ts'
 
 const history = (run: TestRun): readonly string[] =>
@@ -20,7 +20,10 @@ const history = (run: TestRun): readonly string[] =>
 /** Returns a client operation that ends as soon as it starts. */
 const instantOp = (atMs: number, outcome: OpOutcome = 'ok', client = 'c1') =>
   scriptedClientOp(atMs, client, replyCmd(`${client}@${atMs}`, outcome))
-const replyAfter = (ms: number, id: string) => [startTimerCmd('a', ms), onEventCmd('aTimeout', replyCmd(id, 'ok'))]
+const replyAfter = (ms: number, id: string) => [
+  startTimerCmd('a', ms),
+  scriptOnEventCmd('aTimeout', replyCmd(id, 'ok')),
+]
 
 describe('client operations', () => {
   test('stay open until the client ends them as ok, failed or unknown', () => {

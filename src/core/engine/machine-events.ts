@@ -35,7 +35,7 @@ export function createMachineEvent(
 
 const typeHashes = new Map<string, number>()
 /** Returns the hash of an event or message type, memoized because it is needed on every step. */
-export function hashEventType(type: string): number {
+export function hashEventTypeName(type: string): number {
   let hash = typeHashes.get(type)
   if (hash === undefined) {
     hash = hashId(type)

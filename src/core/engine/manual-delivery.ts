@@ -8,7 +8,7 @@ import { resumeOverdueTimers } from './timers.ts'
  */
 
 /** Queues a message that has just arrived, unless it was already released. Returns true if it now waits. */
-export function queueForScheduler(sim: SimulationState, event: ScheduledEvent): boolean {
+export function queueForManualDelivery(sim: SimulationState, event: ScheduledEvent): boolean {
   const { kind, envelope, slowed } = event
   if (kind !== 'message' || slowed || !envelope || envelope.loss || envelope.isReleased) return false
   stallMessage(sim, event, 'scheduler', event.cause)
@@ -23,7 +23,7 @@ export const getDeliverableMessages = (sim: SimulationState): readonly Scheduled
   ].sort((a, b) => a.cause - b.cause)
 
 /** Delivers a message at once. On a FIFO link, the earlier messages are delivered first. */
-export function deliverByHand(sim: SimulationState, event: ScheduledEvent): void {
+export function deliverMessageManually(sim: SimulationState, event: ScheduledEvent): void {
   const isAhead = (other: ScheduledEvent) =>
     other.cause < event.cause && other.envelope && isOnSameLink(event, other.envelope) && isFifoMessage(sim, event)
   deliverAtOnce(sim, [...getDeliverableMessages(sim).filter(isAhead), event])

@@ -9,7 +9,7 @@ import {
 import type { MessageIntervention } from './interventions.ts'
 import { recordInterventionStart, recordInterventionResult } from './intervention-trace.ts'
 import { enforceLinkGuarantees, isFifoMessage, isMessageBlocked, isOnSameLink } from './link-guarantees.ts'
-import { deliverByHand } from './manual-delivery.ts'
+import { deliverMessageManually } from './manual-delivery.ts'
 import { omit } from '../../lib/omit.ts'
 import { isMessageDuplicated } from './network.ts'
 import {
@@ -96,7 +96,7 @@ export function applyMessageFault(
 
 function releaseByHand(sim: SimulationState, event: ScheduledEvent, envelope: MessageEnvelope): string | null {
   if (isMessageBlocked(sim, envelope)) return 'the link carrying the message is cut'
-  deliverByHand(sim, event)
+  deliverMessageManually(sim, event)
   return null
 }
 

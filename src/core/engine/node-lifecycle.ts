@@ -1,9 +1,9 @@
 import { createNodeClock } from './node-clock.ts'
 import type { SimulationState, NodeRuntime } from './simulation-state.ts'
 import { createNodeBootState, applyNodeLifecycleChange, crashNode } from './crash-node.ts'
-import { hashEventType, createMachineEvent } from './machine-events.ts'
+import { hashEventTypeName, createMachineEvent } from './machine-events.ts'
 import { isFifoMessage } from './link-guarantees.ts'
-import { dispatchEvent, dispatchStrategyChange } from './dispatch.ts'
+import { dispatchEvent, dispatchByzantineStrategy } from './dispatch.ts'
 import { NO_ON_OFF_NODE_FAULTS } from './interventions.ts'
 import type { RunPlanNode } from './run-plan.ts'
 import { randomFromKey, randomStreamIds } from './random.ts'
@@ -70,7 +70,7 @@ export function dispatchNodeStartEvent(sim: SimulationState, node: NodeRuntime, 
   sim.trace?.push({ id, at, step: sim.steps, cause, kind: 'start', node: node.planned.id, again })
   const { bootCount, planned } = node
   const random = () => randomFromKey(sim.plan.seed, randomStreamIds.randomOfStart, planned.hash, 0, 0, at, bootCount, 0)
-  dispatchEvent(sim, node, createMachineEvent(sim, node, random, 'start'), hashEventType('start'), id)
+  dispatchEvent(sim, node, createMachineEvent(sim, node, random, 'start'), hashEventTypeName('start'), id)
 }
 
 /** Crashes a node, if it is not already down, and erases its disk. */
@@ -84,7 +84,7 @@ export function wipeNode(sim: SimulationState, node: NodeRuntime, causeId: numbe
 export function restartNode(sim: SimulationState, node: NodeRuntime, causeId: number): void {
   applyNodeLifecycleChange(sim, node, createNodeBootState(sim, node, 'up'), 'restart', causeId)
   dispatchNodeStartEvent(sim, node, causeId)
-  if (node.state.up === 'up') dispatchStrategyChange(sim, node, causeId)
+  if (node.state.up === 'up') dispatchByzantineStrategy(sim, node, causeId)
   if (node.pendingOps.length > 0) sim.scheduleNextOp(node, causeId)
 }
 

@@ -1,5 +1,5 @@
 /** Display names by id. Links and checksums contain the ids, so an id cannot be renamed. */
-export type IdLabels = Readonly<Record<string, string>>
+export type DisplayNamesById = Readonly<Record<string, string>>
 
 /** A part of a protocol, such as a rule or an operation, that exists only with some settings. */
 export interface SettingDependent {
@@ -20,7 +20,7 @@ export type ProtocolKnob =
 
 interface KnobChoices {
   readonly choices: readonly string[]
-  readonly choiceLabels?: IdLabels
+  readonly choiceLabels?: DisplayNamesById
   /** Set if `default` exists only so that old links replay unchanged. It is then not offered, and this replaces it. */
   readonly defaultForNewRuns?: string
 }
@@ -29,7 +29,7 @@ export const getOfferedKnobChoices = (knob: KnobChoices & { readonly default: st
   knob.choices.filter((choice) => knob.defaultForNewRuns === undefined || choice !== knob.default)
 
 /** Returns the values that a new run must use in place of those in `values` that exist only for old links. */
-export const getReplacementsForRetiredChoices = (
+export const getDeprecatedKnobReplacements = (
   knobs: Readonly<Record<string, ProtocolKnob>>,
   values: Readonly<Record<string, unknown>>,
 ): Readonly<Record<string, string>> =>
@@ -62,7 +62,7 @@ export interface SwitchableSafetyRule extends SettingDependent {
 }
 
 /** Why a knob's value does not fit the cluster. The error reads `knobs.<knob>: found <found>; expected <expected>`. */
-export interface SetupProblem {
+export interface InvalidKnobReason {
   /** Omit it if the number of servers is wrong. */
   readonly knob?: string
   readonly found: string

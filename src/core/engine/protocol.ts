@@ -4,13 +4,13 @@ import type { OptionalCheckSpec } from './optional-check-types.ts'
 import type { AnyStateMachine } from 'xstate'
 import type { GenericSchema } from 'valibot'
 import type {
-  IdLabels,
+  DisplayNamesById,
   ProtocolKnob,
   SettingDependent,
-  SetupProblem,
+  InvalidKnobReason,
   SwitchableSafetyRule,
 } from './protocol-settings.ts'
-import type { RoundSchedule, SystemAssumptions, TypicalCluster } from './system-model.ts'
+import type { RoundSchedule, SystemAssumptions, RandomRunSetup } from './system-model.ts'
 import type { ProtocolOperationSpec } from './protocol-operations.ts'
 import type { ByzantineCapabilities } from './byzantine-types.ts'
 import type { Tape } from './tape.ts'
@@ -52,7 +52,7 @@ export interface NodeEventBase<C = Config> {
 
 export type NodeStartEvent<C = Config> = NodeEventBase<C> & { readonly type: 'start' }
 /** Tells a Byzantine server's statechart its strategy. Sent only if the protocol declares `byzantine`. */
-export type StrategyChangeEvent<C = Config> = NodeEventBase<C> & {
+export type ByzantineStrategyEvent<C = Config> = NodeEventBase<C> & {
   readonly type: 'strategyChange'
   readonly strategy: string
 }
@@ -313,17 +313,17 @@ export interface Protocol {
   /** Returns one-sentence warnings about unsafe or useless settings. `disks` has the servers' initial disks. */
   configWarnings?(config: Config, servers: number, disks?: ReadonlyMap<NodeId, unknown>): readonly string[]
   /** Returns why a run cannot start with these fixed settings and servers, or undefined if it can. */
-  validateSetup?(config: Config, servers: readonly NodeId[]): SetupProblem | undefined
+  validateSetup?(config: Config, servers: readonly NodeId[]): InvalidKnobReason | undefined
   /** Returns the system model for these settings and this number of servers. If it returns one, it replaces `tolerates`. */
   assumes?(this: void, config: Config, servers: number): SystemAssumptions | undefined
-  typicalCluster?(this: void, config: Config): TypicalCluster
+  typicalCluster?(this: void, config: Config): RandomRunSetup
   /** The messages and strategies of a Byzantine server. Default: it can change any simple field of a message. */
   readonly byzantine?: ByzantineCapabilities
   /** Returns the rounds of a synchronous algorithm, which the timeline draws. */
   rounds?(this: void, config: Config): RoundSchedule | undefined
   readonly timers: readonly string[]
   /** Display names of message types, timers, states and guards. Default: the id, split into words. */
-  readonly idLabels?: Readonly<Partial<Record<'messages' | 'timers' | 'states' | 'guards', IdLabels>>>
+  readonly idLabels?: Readonly<Partial<Record<'messages' | 'timers' | 'states' | 'guards', DisplayNamesById>>>
   readonly operations: readonly ProtocolOperationSpec[]
   /** The faults under which, in any combination, the invariants hold if all safety rules are on. */
   readonly tolerates: SystemAssumptions['tolerates']

@@ -20,7 +20,7 @@ interface SystemModel {
 }
 
 /** One event that one node handled. `before` and `after` are the node's state. */
-export interface PseudocodeStep<State = unknown, Event = NodeEventBase & { readonly type: string }> {
+export interface PseudocodeHandledEvent<State = unknown, Event = NodeEventBase & { readonly type: string }> {
   readonly node: NodeId
   readonly before: State
   readonly after: State

@@ -139,13 +139,13 @@ export function getFaultPeerCandidates(
 }
 
 /** Returns the strategies for random Byzantine faults. `random` makes up about half of the list. */
-export function getRandomFaultStrategies(protocol: Protocol, config: Config): readonly string[] {
+export function getRandomByzantineStrategies(protocol: Protocol, config: Config): readonly string[] {
   const ids = [...getByzantineStrategies(protocol, config).keys()].filter((id) => id !== 'manual' && id !== 'honest')
   return ids.flatMap((id) => [id, 'random'])
 }
 
 /** Removes the restarts, crashes and Byzantine faults that the model does not allow, and makes some crashes interrupt a broadcast. The faults in `existing` count against the model's limits. */
-export function fitFaultsToModel(
+export function restrictFaultsToSystemModel(
   faults: readonly Intervention[],
   { tolerates, maxCrashes = Infinity, maxFaulty = Infinity, maxDriftPpm: max = Infinity }: SystemAssumptions,
   { servers, clients }: Omit<FaultTargets, 'timers'>,
@@ -172,7 +172,10 @@ export function fitFaultsToModel(
 }
 
 /** Removes the loss, duplication and long delays that the model does not allow. */
-export function fitNetworkToModel(network: NetworkSpec, { tolerates, maxDelayMs }: SystemAssumptions): NetworkSpec {
+export function restrictNetworkToSystemModel(
+  network: NetworkSpec,
+  { tolerates, maxDelayMs }: SystemAssumptions,
+): NetworkSpec {
   let fitted = network
   if (!tolerates.includes('drop')) fitted = omit(fitted, 'lossPct')
   if (!tolerates.includes('duplicate')) fitted = omit(fitted, 'duplicatePct')

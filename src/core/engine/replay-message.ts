@@ -2,7 +2,7 @@ import type { InterventionOf } from './interventions.ts'
 import { duplicateMessage } from './message-faults.ts'
 import { isMessageDuplicated } from './network.ts'
 import { msToMicros, type Message, type Micros, type NodeId } from './protocol.ts'
-import type { PastMessage, SimulationState } from './simulation-state.ts'
+import type { MessageHistoryEntry, SimulationState } from './simulation-state.ts'
 
 /**
  * The `replay` intervention. An asynchronous network can delay and duplicate a message without limit. Unlike `hold` and
@@ -18,13 +18,13 @@ export interface ReplayableMessage {
   readonly isLost: boolean
 }
 
-function listPastMessages(sim: SimulationState): readonly PastMessage[] {
-  const list: PastMessage[] = []
+function listPastMessages(sim: SimulationState): readonly MessageHistoryEntry[] {
+  const list: MessageHistoryEntry[] = []
   for (let past = sim.pastMessages; past; past = past.earlier) list.push(past)
   return list.sort((a, b) => a.envelope.sendId - b.envelope.sendId)
 }
 
-function isStillLost(sim: SimulationState, { envelope: { from, to, key }, isLost }: PastMessage): boolean {
+function isStillLost(sim: SimulationState, { envelope: { from, to, key }, isLost }: MessageHistoryEntry): boolean {
   return isLost && !sim.duplicateCounts.has(key) && !isMessageDuplicated(sim.links.get(from, to, sim.nodes).params, key)
 }
 
@@ -44,7 +44,7 @@ export function replayMessage(
   cause: number,
 ): string | null {
   if (!sim.plan.protocol.source) return 'only the messages of a program can be replayed'
-  let last: PastMessage | undefined
+  let last: MessageHistoryEntry | undefined
   for (let past = sim.pastMessages; past; past = past.earlier) {
     const { envelope } = past
     const matches = envelope.from === from && envelope.to === to && envelope.message.type === type

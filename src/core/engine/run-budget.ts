@@ -115,7 +115,7 @@ interface SandboxProgress {
  * Returns true if a sandbox has used up its steps or requests, unless it `hasLargeRunRoom`. Every budget has the same
  * limit, so any link opens.
  */
-export function isSandboxAtLimit(progress: SandboxProgress): boolean {
+export function isEndlessRunAtLimit(progress: SandboxProgress): boolean {
   const { sandboxSteps, nodeSteps, requests } = untrustedInputLimits
   const { steps, nodes } = progress
   return steps >= sandboxSteps || steps * nodes.length >= 5 * nodeSteps || countRequestsSoFar(progress) >= requests

@@ -94,7 +94,7 @@ export function createRunPlan(
   validateNetwork(scenario, scope)
   validateCaptions(scenario, scope)
   validateGoal(scenario, scope)
-  const config = planConfig(scenario, protocol)
+  const config = resolveInitialConfig(scenario, protocol)
   const problem = protocol.validateSetup?.(config, getInitialServerIds(nodes))
   if (problem)
     throw new ScenarioError(problem.knob ? `knobs.${problem.knob}` : 'nodes', problem.found, problem.expected)
@@ -276,7 +276,7 @@ export const getSystemAssumptions = (protocol: Protocol, config: Config, servers
   protocol.assumes?.(config, servers) ?? { tolerates: protocol.tolerates }
 
 /** Returns the value of every knob and safety rule at the start of a run. Throws a `ScenarioError` if one is invalid. */
-export function planConfig(scenario: Pick<Scenario, 'knobs' | 'rulesOff'>, protocol: Protocol): Config {
+export function resolveInitialConfig(scenario: Pick<Scenario, 'knobs' | 'rulesOff'>, protocol: Protocol): Config {
   const config: Record<string, unknown> = {}
   for (const [name, knob] of Object.entries(protocol.knobs)) config[name] = knob.default
   for (const [name, value] of Object.entries(scenario.knobs ?? {}))

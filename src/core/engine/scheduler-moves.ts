@@ -24,12 +24,12 @@ function listEntriesDuringManualDelivery({ script, network }: ScriptAndNetwork):
   })
 }
 
-export const findSchedulerMoves = (scenario: ScriptAndNetwork): ReadonlySet<Intervention> =>
+export const findManualDeliveries = (scenario: ScriptAndNetwork): ReadonlySet<Intervention> =>
   new Set(listEntriesDuringManualDelivery(scenario).filter(isDeliveryOrTimeout))
 
-const getMovesOfPlan = memoizeWeak(({ script, scenario }: RunPlan) => findSchedulerMoves({ ...scenario, script }))
+const getMovesOfPlan = memoizeWeak(({ script, scenario }: RunPlan) => findManualDeliveries({ ...scenario, script }))
 
-export const isSchedulerMove = (plan: RunPlan, entry: Intervention | undefined): boolean =>
+export const isManualDelivery = (plan: RunPlan, entry: Intervention | undefined): boolean =>
   entry !== undefined && getMovesOfPlan(plan).has(entry)
 
 const namesSendTime = (entry: Intervention): boolean => 'sentAtMs' in entry && entry.sentAtMs !== undefined
@@ -51,8 +51,8 @@ export function withAutomaticDelivery(scenario: Scenario): Scenario {
  * Returns the scenario to run with other seeds or settings. A manual schedule is kept only if it picks its messages by
  * link and type, because send times change with the seed.
  */
-export function withScheduleForOtherSeeds(scenario: Scenario): Scenario {
-  const moves = [...findSchedulerMoves(scenario)]
+export function withoutSeedSpecificDeliveries(scenario: Scenario): Scenario {
+  const moves = [...findManualDeliveries(scenario)]
   const isRepeatable = moves.some((move) => move.do === 'release') && !moves.some(namesSendTime)
   return isRepeatable ? scenario : withAutomaticDelivery(scenario)
 }

@@ -46,7 +46,7 @@ export class CheckpointedSimState {
   /** For each message copied by a `duplicate` intervention, the number of copies made so far. */
   duplicateCounts: ReadonlyMap<MessageRandomKey, number> = new Map()
   /** The messages that a `replay` can deliver. Only runs of programs keep them, because their length is limited. */
-  pastMessages: PastMessage | null = null
+  pastMessages: MessageHistoryEntry | null = null
   /** The number of outputs of the protocol's tape that have been played. */
   tapeIndex = 0
   statuses = new Map<Intervention, InterventionStatus>()
@@ -221,10 +221,10 @@ export interface MessageEnvelope {
 }
 
 /** An entry in a linked list of messages, which checkpoints can share. */
-export interface PastMessage {
+export interface MessageHistoryEntry {
   readonly envelope: MessageEnvelope
   readonly isLost: boolean
-  readonly earlier: PastMessage | null
+  readonly earlier: MessageHistoryEntry | null
 }
 
 export interface HeldMessage {

@@ -24,7 +24,7 @@ import * as lifecycle from './node-lifecycle.ts'
 import type { NetworkLinkCheckpoint } from './network-link-table.ts'
 import type { RunPlan } from './run-plan.ts'
 import { enforceLinkGuarantees, isFifoMessage } from './link-guarantees.ts'
-import { queueForScheduler } from './manual-delivery.ts'
+import { queueForManualDelivery } from './manual-delivery.ts'
 import { releaseHeldMessage } from './message-faults.ts'
 import { listReplayableMessages, type ReplayableMessage } from './replay-message.ts'
 import { issueWorkloadRequest, startNextClientOp, runOperatorCommand, scheduleWorkload } from './submit-operations.ts'
@@ -333,7 +333,7 @@ export class Simulation {
     }
     sim.steps++
     sim.lastStepAt = sim.at
-    if (sim.isManual && queueForScheduler(sim, event)) return true
+    if (sim.isManual && queueForManualDelivery(sim, event)) return true
     if (this.deferIfBusy(node, event)) return true
     switch (event.kind) {
       case 'timer':

@@ -10,16 +10,16 @@ export interface StateTableDefinition {
   /** Returns the tables to show beside the graph, the most important first. Must also work before any node starts. */
   tables(input: never): readonly StateTable[]
   /** Returns a message's fields under the paper's names, or `undefined` to list its properties as they are. */
-  messageFields?(message: never): readonly MessageTableField[] | undefined
+  messageFields?(message: never): readonly MessageCardField[] | undefined
   /** Returns the textbook's message complexity, which is shown beside the counts of the messages sent. */
-  messageCost?(input: never): MessageCost | undefined
+  messageCost?(input: never): MessageComplexity | undefined
   /** Returns directed graphs to draw with the tables, such as a wait-for graph. */
-  graphs?(input: never): readonly StateGraph[]
-  /** Returns hints for the user as the scheduler, in manual delivery. `input` is a `SchedulerAdviceInput`. */
-  schedulerAdvice?(input: never): SchedulerAdvice | undefined
+  graphs?(input: never): readonly StateTableGraph[]
+  /** Returns hints for the user as the scheduler, in manual delivery. `input` is a `ManualDeliveryHintInput`. */
+  schedulerAdvice?(input: never): ManualDeliveryHint | undefined
 }
 
-export interface MessageCost {
+export interface MessageComplexity {
   /** The unit that the formulas count, such as `per entry`. */
   readonly per: string
   /** The formula and its value for this cluster, by message type: `{ request: 'n − 1 = 3' }`. */
@@ -29,12 +29,12 @@ export interface MessageCost {
   readonly footnote?: string
 }
 
-export interface StateGraph {
+export interface StateTableGraph {
   readonly title: string
   /** A `tree` grows from left to right, and its edges lead from parent to child. Default: vertices on a circle. */
   readonly layout?: 'tree'
   /** A string is both the id and the label of a vertex. A node's id is displayed as its name. */
-  readonly vertices: readonly (string | StateGraphVertex)[]
+  readonly vertices: readonly (string | StateTableGraphVertex)[]
   /** The meaning of each vertex status. Only the statuses that occur in the graph are shown. */
   readonly legend?: StateTable['legend']
   readonly edges: readonly {
@@ -48,7 +48,7 @@ export interface StateGraph {
 }
 
 /** `text` and `detail` share one line in a tree, so keep them short. */
-export interface StateGraphVertex extends StateTableCell {
+export interface StateTableGraphVertex extends StateTableCell {
   readonly id: string
   /** Short labels below the vertex, such as the miners whose chains end in this block. */
   readonly tags?: readonly string[]
@@ -58,11 +58,11 @@ export interface StateGraphVertex extends StateTableCell {
   readonly isFaulty?: boolean
 }
 
-export interface SchedulerAdviceInput<State = unknown, C = Config> extends StateTableInput<State, C> {
+export interface ManualDeliveryHintInput<State = unknown, C = Config> extends StateTableInput<State, C> {
   readonly inFlight: readonly InFlightMessage[]
 }
 
-export interface SchedulerAdvice {
+export interface ManualDeliveryHint {
   /** One sentence on the current configuration, such as `Bivalent: both decisions are still possible.` */
   readonly status: string
   /** The label of the switch that shows the hints, such as `Mark the deliveries that stay bivalent`. */
@@ -89,7 +89,7 @@ export interface StateTableInput<State = unknown, C = Config> {
   readonly selected: NodeId | undefined
 }
 
-export type MessageTableField = readonly [name: string, value: string]
+export type MessageCardField = readonly [name: string, value: string]
 
 export interface StateTable {
   readonly title: string

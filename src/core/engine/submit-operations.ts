@@ -1,6 +1,6 @@
 import { msToMicros, type Op } from './protocol.ts'
 import { ScheduledEvent, type SimulationState, type WorkloadCursor, type NodeRuntime } from './simulation-state.ts'
-import { hashEventType, createMachineEvent } from './machine-events.ts'
+import { hashEventTypeName, createMachineEvent } from './machine-events.ts'
 import { dispatchEvent } from './dispatch.ts'
 import { isEndlessRun } from './extend-run.ts'
 import { MAX_NODES_PER_RUN } from './run-plan.ts'
@@ -91,7 +91,7 @@ function handleOp(sim: SimulationState, node: NodeRuntime, op: Op, traceId: numb
   const random = () =>
     randomFromKey(sim.plan.seed, randomStreamIds.randomOfOperation, hashId(op.id), node.planned.hash, 0, at, 0, 0)
   const event = Object.assign(createMachineEvent(sim, node, random, 'op'), { op })
-  dispatchEvent(sim, node, event, hashEventType('op'), traceId)
+  dispatchEvent(sim, node, event, hashEventTypeName('op'), traceId)
 }
 
 /** Schedules the first request of each workload entry, in scenario order. */

@@ -9,7 +9,7 @@ import {
 import { Simulation, type SimulationOptions, type SimulationSnapshot } from './simulation.ts'
 import type { TraceEvent } from './trace.ts'
 import type { WorldSnapshot } from './world-snapshot-types.ts'
-import { extendStepBudget, hasLargeRunRoom, isSandboxAtLimit } from './run-budget.ts'
+import { extendStepBudget, hasLargeRunRoom, isEndlessRunAtLimit } from './run-budget.ts'
 import { isEndlessRun } from './extend-run.ts'
 import { binarySearchPartitionPoint } from '../../lib/lists.ts'
 
@@ -66,7 +66,7 @@ export class Timeline {
     this.traceCounts = shared?.traceCounts ?? []
     this.checkpoints = shared?.checkpoints ?? []
     this.lastDueStep = this.checkpoints.at(-1)?.steps ?? 0
-    if (isEndlessRun(plan)) this.limitCheckpoint = this.checkpoints.find(isSandboxAtLimit)
+    if (isEndlessRun(plan)) this.limitCheckpoint = this.checkpoints.find(isEndlessRunAtLimit)
     this.worldCursor = new ReplayCursor(plan, [])
     this.reducerCursor = new ReplayCursor(plan, reducers)
     this.head = new Simulation(plan, { reducers, trace: this.events }, this.checkpoints.at(-1))
@@ -230,7 +230,7 @@ export class Timeline {
 
   private takeDueCheckpoint(): void {
     const { head, plan } = this
-    const isAtLimit = isEndlessRun(plan) && isSandboxAtLimit(head.usage)
+    const isAtLimit = isEndlessRun(plan) && isEndlessRunAtLimit(head.usage)
     const isLate = head.steps >= (this.checkpoints.at(-1)?.steps ?? 0) + CHECKPOINT_STEPS_PER_NODE * plan.nodes.length
     if (isLate || plan.protocol.source || (isAtLimit && !this.limitCheckpoint)) this.checkpoints.push(head.snapshot())
     if (isAtLimit) this.limitCheckpoint ??= this.checkpoints.at(-1)

@@ -22,7 +22,7 @@ export const getEditInterventions = ({
 }: Pick<UserScriptEdit, 'intervention' | 'grouped'>): readonly Intervention[] => [intervention, ...grouped]
 
 /** Compares plain data by its JSON text, so key order matters. */
-export const isJsonEqual = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b)
+export const hasSameJsonText = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b)
 
 /** Returns the interventions of `script` that are not in `other` (a multiset difference). */
 export function subtractInterventions(
@@ -31,7 +31,7 @@ export function subtractInterventions(
 ): readonly Intervention[] {
   const unmatched = [...other]
   return script.filter((intervention) => {
-    const index = unmatched.findIndex((candidate) => isJsonEqual(candidate, intervention))
+    const index = unmatched.findIndex((candidate) => hasSameJsonText(candidate, intervention))
     if (index >= 0) unmatched.splice(index, 1)
     return index < 0
   })
@@ -78,14 +78,14 @@ function joinSimultaneous(edits: readonly UserScriptEdit[]): readonly UserScript
   )
 }
 
-export const isSameInterventionLater = (a: Intervention, b: Intervention): boolean =>
-  a.atMs > b.atMs && isJsonEqual({ ...a, atMs: b.atMs }, b)
+export const isPostponedIntervention = (a: Intervention, b: Intervention): boolean =>
+  a.atMs > b.atMs && hasSameJsonText({ ...a, atMs: b.atMs }, b)
 
 /** Overrides for every value field, so that two interventions can be compared by kind and target alone. */
 const BLANK_VALUES = { sides: 0, reaching: 0, offsetMs: 0, driftPpm: 0, delayMs: 0, pct: 0, kbps: 0, value: 0, on: 0 }
 
 const hasSameTarget = (a: Intervention, b: Intervention): boolean =>
-  isJsonEqual({ ...a, ...BLANK_VALUES, atMs: 0 }, { ...b, ...BLANK_VALUES, atMs: 0 })
+  hasSameJsonText({ ...a, ...BLANK_VALUES, atMs: 0 }, { ...b, ...BLANK_VALUES, atMs: 0 })
 
 /**
  * Links an added intervention to the removed one that it replaces, such as the same crash at a later time. The pair
@@ -94,7 +94,7 @@ const hasSameTarget = (a: Intervention, b: Intervention): boolean =>
 function withReplaced(edit: UserScriptEdit, removed: readonly Intervention[]): UserScriptEdit {
   const { intervention } = edit
   const replaced =
-    removed.find((old) => isSameInterventionLater(old, intervention)) ??
+    removed.find((old) => isPostponedIntervention(old, intervention)) ??
     removed.find((old) => old.atMs >= intervention.atMs && hasSameTarget(old, intervention))
   return replaced ? { ...edit, replaced } : edit
 }
@@ -133,10 +133,10 @@ const getRunSettings = ({ protocol, knobs, rulesOff, nodes, clients, network, wo
 
 /** Returns true if two scenarios produce the same events, ignoring their text and end time. */
 export const scenariosProduceSameRun = (a: Scenario, b: Scenario): boolean =>
-  isJsonEqual([getRunSettings(a), a.script], [getRunSettings(b), b.script])
+  hasSameJsonText([getRunSettings(a), a.script], [getRunSettings(b), b.script])
 
 const hasAuthoredSettings = memoizeWeak(({ scenario, authored }: RunPlan) =>
-  isJsonEqual(getRunSettings(scenario), getRunSettings(authored)),
+  hasSameJsonText(getRunSettings(scenario), getRunSettings(authored)),
 )
 
 export const isUneditedRun = (plan: RunPlan): boolean =>

@@ -11,7 +11,7 @@ import { toCanonicalEdn } from '../checkers/edn-value-encoding.ts'
 import type { Value } from '../engine/protocol.ts'
 import { getEdnMapEntries, getEdnSetMembers, getEdnName } from './edn-value.ts'
 import { createHistoryKeyNamer } from './jepsen-independent-keys.ts'
-import { buildImportNote, getReinterpretedValueNotes } from './import-notes.ts'
+import { buildHistoryImportNote, getReinterpretedValueNotes } from './import-notes.ts'
 import { historyErrorAtOp, type ClassifiedHistoryOp, type RawFaultInterval } from './raw-operation.ts'
 import {
   getOpKindInModel,
@@ -74,7 +74,7 @@ export function buildImportedHistory(
       ...(hasTimes && !isTimed
         ? ['The timestamps are not shown because their differences are too small for the unit to be nanoseconds.']
         : []),
-      ...buildImportNote(
+      ...buildHistoryImportNote(
         isSetModel(model) ? drafts.filter(({ does }) => does === 'write').map(({ raw }) => raw) : [],
         'A write adds its value to a set instead of replacing the previous value',
       ),

@@ -1,7 +1,12 @@
 import type { OpOutcome, Value } from '../engine/protocol.ts'
 import { getEdnName } from './edn-value.ts'
 import { isRecord } from '../engine/scenario-errors.ts'
-import { lowercaseJsonKeys, porcupineOpError, type LowercasedJson, type PorcupineOp } from './porcupine-operations.ts'
+import {
+  lowercaseJsonKeys,
+  porcupineOpError,
+  type JsonWithLowercaseKeys,
+  type PorcupineOp,
+} from './porcupine-operations.ts'
 
 /**
  * Converts the requests of etcd's robustness tests (`tests/robustness/model`) to reads and writes. Each write gets the
@@ -29,7 +34,8 @@ export function convertEtcdRequests(operations: readonly PorcupineOp[]): readonl
   return operations.map((operation) => store.convert(operation))
 }
 
-const parseList = (json: unknown): readonly LowercasedJson[] => (Array.isArray(json) ? json.map(lowercaseJsonKeys) : [])
+const parseList = (json: unknown): readonly JsonWithLowercaseKeys[] =>
+  Array.isArray(json) ? json.map(lowercaseJsonKeys) : []
 const parseString = (json: unknown): string => (typeof json === 'string' ? json : '')
 const parseNumber = (json: unknown): number =>
   json === undefined || json === null ? 0 : Number(getEdnName(json) ?? json)
@@ -46,21 +52,21 @@ interface Change {
   readonly lease: number
 }
 
-function parseChange(step: LowercasedJson): Change | undefined {
+function parseChange(step: JsonWithLowercaseKeys): Change | undefined {
   const [put, deleted] = [lowercaseJsonKeys(step['put']), lowercaseJsonKeys(step['delete'])]
   if (step['type'] === 'delete-operation') return { key: parseString(deleted['key']), value: null, lease: 0 }
   if (step['type'] !== 'put-operation') return undefined
   return { key: parseString(put['key']), value: parseValue(put['value']), lease: parseNumber(put['leaseid']) }
 }
 
-const parseChanges = (steps: readonly LowercasedJson[]) => steps.flatMap((step) => parseChange(step) ?? [])
+const parseChanges = (steps: readonly JsonWithLowercaseKeys[]) => steps.flatMap((step) => parseChange(step) ?? [])
 
-const getBranches = (input: LowercasedJson): readonly (readonly LowercasedJson[])[] => {
+const getBranches = (input: JsonWithLowercaseKeys): readonly (readonly JsonWithLowercaseKeys[])[] => {
   const txn = lowercaseJsonKeys(input['txn'])
   return [parseList(txn['operationsonsuccess']), parseList(txn['operationsonfailure'])]
 }
 
-const hasError = (output: LowercasedJson): boolean => parseString(output['error']) !== ''
+const hasError = (output: JsonWithLowercaseKeys): boolean => parseString(output['error']) !== ''
 
 /** The keys, revisions and leases of the etcd store, reconstructed from all requests. */
 class Store {
@@ -88,7 +94,7 @@ class Store {
     }
   }
 
-  #recordRows(result: LowercasedJson): void {
+  #recordRows(result: JsonWithLowercaseKeys): void {
     for (const row of parseList(result['kvs'])) {
       const key = parseString(row['key'])
       this.#keys.add(key)
@@ -122,7 +128,11 @@ class Store {
     }
   }
 
-  #convertTxn(operation: PorcupineOp, request: LowercasedJson, response: LowercasedJson): readonly EtcdTxn[] {
+  #convertTxn(
+    operation: PorcupineOp,
+    request: JsonWithLowercaseKeys,
+    response: JsonWithLowercaseKeys,
+  ): readonly EtcdTxn[] {
     const [onSuccess = [], onFailure = []] = getBranches(request)
     const hasFailed = response['failure'] === true
     const results = parseList(response['results'])
@@ -152,8 +162,8 @@ class Store {
   /** Converts a range result to one read per known key in the range. Missing keys read as `null`. */
   #convertRange(
     operation: PorcupineOp,
-    { start, end, limit, keysonly }: LowercasedJson,
-    result: LowercasedJson,
+    { start, end, limit, keysonly }: JsonWithLowercaseKeys,
+    result: JsonWithLowercaseKeys,
   ): readonly Step[] {
     const rows = new Map(parseList(result['kvs']).map((row) => [parseString(row['key']), row]))
     for (const [key, row] of rows) this.#assertWriteKnown(operation, key, row)
@@ -171,7 +181,7 @@ class Store {
   }
 
   /** Throws if a row was not written by any request, which suggests that a client's file is missing. */
-  #assertWriteKnown(operation: PorcupineOp, key: string, row: LowercasedJson): void {
+  #assertWriteKnown(operation: PorcupineOp, key: string, row: JsonWithLowercaseKeys): void {
     const revision = parseNumber(row['modrevision'])
     const value = parseValue(row['value'])
     if (revision === 0 || this.#revisions.has(revision) || this.#writes.has(JSON.stringify([key, value]))) return
@@ -183,7 +193,7 @@ class Store {
   }
 }
 
-const getRangeResults = (output: LowercasedJson): readonly LowercasedJson[] => [
+const getRangeResults = (output: JsonWithLowercaseKeys): readonly JsonWithLowercaseKeys[] => [
   lowercaseJsonKeys(output['range']),
   ...parseList(lowercaseJsonKeys(output['txn'])['results']),
 ]
@@ -192,7 +202,7 @@ const committedTxn = (steps: readonly Step[]): readonly EtcdTxn[] =>
   steps.length === 0 ? [] : [{ steps, outcome: 'ok' }]
 
 /** For an etcd transaction with no response, returns the writes of each branch, with an unknown outcome. */
-const indeterminateTxns = (request: LowercasedJson): readonly EtcdTxn[] =>
+const indeterminateTxns = (request: JsonWithLowercaseKeys): readonly EtcdTxn[] =>
   getBranches(request).flatMap((branch): readonly EtcdTxn[] => {
     const steps = parseChanges(branch).map(({ key, value }): Step => ['write', key, value])
     return steps.length === 0 ? [] : [{ steps, outcome: 'unknown' }]

@@ -20,7 +20,7 @@ function buildNote(affected: readonly Pick<HistoryCall, 'when' | 'location'>[], 
   return [`${text} (${count} ${describeInvocationTime(first)}).`]
 }
 
-export const buildImportNote = (affected: readonly RawHistoryOp[], text: string): readonly string[] =>
+export const buildHistoryImportNote = (affected: readonly RawHistoryOp[], text: string): readonly string[] =>
   buildNote(
     affected.toSorted((a, b) => a.number - b.number).map(({ location }) => ({ when: location })),
     text,

@@ -14,7 +14,7 @@ import { historyErrorAt, type HistoryParseError } from './history-parse-error.ts
 import { classifyOps } from './classify-operations.ts'
 import { splitJepsenKeyValuePairs } from './jepsen-independent-keys.ts'
 import { NemesisTracker } from './nemesis-tracker.ts'
-import { buildImportNote } from './import-notes.ts'
+import { buildHistoryImportNote } from './import-notes.ts'
 import { assertSameTxnSteps, looksLikeTxn } from './txn-steps.ts'
 
 const outcomes = { ok: 'ok', fail: 'failed', info: 'unknown' } as const satisfies Record<string, OpOutcome>
@@ -68,19 +68,19 @@ export class JepsenEventPairer {
       drafts,
       bands: this.nemesis.getBands(),
       notes: [
-        ...buildImportNote(
+        ...buildHistoryImportNote(
           pending,
           'An operation with no recorded response may take effect at any later time, or not at all',
         ),
-        ...buildImportNote(
+        ...buildHistoryImportNote(
           unpaired,
           'The file has no invocation events, so each operation may have started as soon as the previous operation of the same process ended',
         ),
-        ...buildImportNote(
+        ...buildHistoryImportNote(
           unpaired.length > 0 ? [] : all.filter(({ process, number }) => process === callerName(number)),
           'A completion without a :process is paired with the earliest open invocation that matches it',
         ),
-        ...buildImportNote(
+        ...buildHistoryImportNote(
           this.altered,
           'The value of an :info completion differs from the value of its invocation and is ignored',
         ),

@@ -4,7 +4,7 @@ import { toCanonicalEdn } from '../checkers/edn-value-encoding.ts'
 import type { Value } from '../engine/protocol.ts'
 import { getEdnMapEntries, getEdnName, isSameEdnValue, asListOrEmpty } from './edn-value.ts'
 import { getOpKindByName } from './operation-names.ts'
-import { buildImportNote } from './import-notes.ts'
+import { buildHistoryImportNote } from './import-notes.ts'
 import { completionMismatchError, type RawHistoryOp } from './raw-operation.ts'
 import { looksLikeTxn } from './txn-steps.ts'
 
@@ -139,8 +139,8 @@ export function splitJepsenKeyValuePairs(rawOps: readonly RawHistoryOp[]): {
   return {
     ops: qualifyStepKeys(ops),
     notes: [
-      ...buildImportNote([...keyed], 'Each :value is interpreted as a [key value] pair'),
-      ...buildImportNote(
+      ...buildHistoryImportNote([...keyed], 'Each :value is interpreted as a [key value] pair'),
+      ...buildHistoryImportNote(
         isAmbiguous ? candidates.filter(isUpdate) : [],
         'Each :value is read as one value, not as a key and a value. For keys, invoke each read with [key nil] or add a :key field',
       ),

@@ -2,7 +2,7 @@ import { toCanonicalEdn } from '../checkers/edn-value-encoding.ts'
 import type { Value } from '../engine/protocol.ts'
 import { getEdnMapEntries, getEdnName, isSameEdnValue } from './edn-value.ts'
 import { isIncrementOrDecrement } from './operation-names.ts'
-import { buildImportNote } from './import-notes.ts'
+import { buildHistoryImportNote } from './import-notes.ts'
 import { completionMismatchError, type ClassifiedHistoryOp, type RawHistoryOp } from './raw-operation.ts'
 
 const isAcknowledgement = (value: Value): boolean =>
@@ -52,13 +52,16 @@ export function interpretOkCompletions(ops: readonly ClassifiedHistoryOp[]): {
   return {
     drafts,
     notes: [
-      ...buildImportNote(adopted, 'An invocation without a value takes the value of its completion'),
-      ...buildImportNote(
+      ...buildHistoryImportNote(adopted, 'An invocation without a value takes the value of its completion'),
+      ...buildHistoryImportNote(
         acknowledged,
         'A completion value such as true or "ok" is treated as an acknowledgement, so the invocation’s value is used',
       ),
-      ...buildImportNote(ignoredArguments, 'The value in the invocation of a read or a lock operation is ignored'),
-      ...buildImportNote(
+      ...buildHistoryImportNote(
+        ignoredArguments,
+        'The value in the invocation of a read or a lock operation is ignored',
+      ),
+      ...buildHistoryImportNote(
         ignoredResults,
         'The value in the completion of a counter, lock or delete operation is ignored',
       ),

@@ -25,12 +25,12 @@ export interface PorcupineOp {
 }
 
 /** A JSON object with lowercased keys. Go capitalizes field names by default. */
-export type LowercasedJson = Readonly<Record<string, unknown>>
-export const lowercaseJsonKeys = (json: unknown): LowercasedJson =>
+export type JsonWithLowercaseKeys = Readonly<Record<string, unknown>>
+export const lowercaseJsonKeys = (json: unknown): JsonWithLowercaseKeys =>
   isRecord(json) ? Object.fromEntries(Object.entries(json).map(([name, value]) => [name.toLowerCase(), value])) : {}
 
 interface ParsedObject extends Pick<PorcupineOp, 'source' | 'at' | 'line'> {
-  readonly fields: LowercasedJson
+  readonly fields: JsonWithLowercaseKeys
 }
 
 /** Parses the files as one history, since each client may have its own file. Throws `HistoryParseError`. */

@@ -3,13 +3,13 @@ import type { RawHistoryOp } from './raw-operation.ts'
 import { convertEtcdRequests, isEtcdRequest, type EtcdTxn } from './etcd-requests.ts'
 import { classifyOps } from './classify-operations.ts'
 import { normalizeOpName } from './operation-names.ts'
-import { buildImportNote } from './import-notes.ts'
+import { buildHistoryImportNote } from './import-notes.ts'
 import {
   lowercaseJsonKeys,
   parsePorcupineOps,
   porcupineOpError,
   type PorcupineOp,
-  type LowercasedJson,
+  type JsonWithLowercaseKeys,
 } from './porcupine-operations.ts'
 import type { RawHistory } from './raw-history.ts'
 import type { NamedSourceText } from './source-text.ts'
@@ -25,11 +25,11 @@ export function readPorcupineHistory(sources: readonly NamedSourceText[], id: st
   const where = (predicate: (operation: PorcupineOp, raw: RawHistoryOp) => boolean) =>
     rawOps.filter((raw, i) => predicate(operations[i] as PorcupineOp, raw))
   const notes = [
-    ...buildImportNote(
+    ...buildHistoryImportNote(
       where(({ input }) => ['number', 'boolean'].includes(typeof getFunctionField(lowercaseJsonKeys(input)))),
       'Operation codes are interpreted as in Porcupine’s tests: 0, 1 and 2 mean get, put and append if there is a key, and read, write and cas otherwise; true means read',
     ),
-    ...buildImportNote(
+    ...buildHistoryImportNote(
       where(({ output }, { outcome }) => output !== undefined && outcome === 'unknown'),
       'An operation that returned an error may or may not have taken effect',
     ),
@@ -149,10 +149,10 @@ function parseContent(operation: PorcupineOp): OpContent {
   return { f, key, input, ...parseOutput(operation.output, f) }
 }
 
-const getFunctionField = (request: LowercasedJson): unknown =>
+const getFunctionField = (request: JsonWithLowercaseKeys): unknown =>
   aliases.f.map((name) => request[name]).find((value) => value !== undefined && value !== null)
 
-function parseFunction(request: LowercasedJson): string | undefined {
+function parseFunction(request: JsonWithLowercaseKeys): string | undefined {
   const field = getFunctionField(request)
   if (typeof field === 'number') return opCodes['key' in request ? 'keyValue' : 'register'][field]
   if (typeof field === 'boolean') return field ? 'read' : 'write'
@@ -191,5 +191,5 @@ function parseOutput(output: unknown, f: string): Pick<OpContent, 'output' | 'ou
 const opsWithResult = ['read', 'get', 'dequeue', 'drain', 'echo', 'generate']
 const statusFields = ['ok', 'found', 'exists', 'err', 'error', 'unknown', 'timeout', 'timedout']
 
-const getFirstValue = (fields: LowercasedJson, keys: readonly string[]): Value =>
+const getFirstValue = (fields: JsonWithLowercaseKeys, keys: readonly string[]): Value =>
   jsonToHistoryValue(keys.map((name) => fields[name]).find((value) => value !== undefined))

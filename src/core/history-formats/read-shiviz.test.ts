@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { happensBefore, isShivizLog, readShivizLog, splitShivizRuns } from './read-shiviz.ts'
+import { shivizEventHappensBefore, isShivizLog, readShivizLog, splitShivizRuns } from './read-shiviz.ts'
 
 const summarize = (text: string) =>
   readShivizLog(text).events.map(({ host, text: label, from, depth }) => [host, label, from, depth])
@@ -83,8 +83,8 @@ test('extracts host names from bracketed actor paths', () => {
 
 test('derives happens-before from the vector clocks', () => {
   const [start, other, sent, received] = readShivizLog(entries.map((entry) => entry.join(' ')).join('\n')).events
-  expect(start && received && happensBefore(start, received)).toBe(true)
-  expect(other && sent && (happensBefore(other, sent) || happensBefore(sent, other))).toBe(false)
+  expect(start && received && shivizEventHappensBefore(start, received)).toBe(true)
+  expect(other && sent && (shivizEventHappensBefore(other, sent) || shivizEventHappensBefore(sent, other))).toBe(false)
 })
 
 test('reports invalid lines and does not mistake JSON in event text for a clock', () => {

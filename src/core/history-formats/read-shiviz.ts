@@ -246,7 +246,7 @@ function parseDelimiter(pattern = ''): RegExp {
   }
 }
 
-export const happensBefore = (a: ShivizEvent, b: ShivizEvent): boolean =>
+export const shivizEventHappensBefore = (a: ShivizEvent, b: ShivizEvent): boolean =>
   a !== b && (b.clock[a.host] ?? 0) >= (a.clock[a.host] ?? 0)
 
 export const countVectorClockEntries = (events: readonly Pick<ShivizEvent, 'clock'>[]): number =>
@@ -274,7 +274,10 @@ export function inferShivizMessages(
     // Drop transitive edges: an event that precedes another newly learned event is not a direct sender.
     const from = learned.filter((index) => {
       const event = events[index]
-      return event && !learned.some((other) => other !== index && events[other] && happensBefore(event, events[other]))
+      return (
+        event &&
+        !learned.some((other) => other !== index && events[other] && shivizEventHappensBefore(event, events[other]))
+      )
     })
     const causes = last === undefined ? from : [last, ...from]
     const depth = Math.max(-1, ...causes.map((index) => events[index]?.depth ?? -1)) + 1

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { happensBefore, readShivizLog, splitShivizRuns, type ShivizEvent } from './read-shiviz.ts'
+import { shivizEventHappensBefore, readShivizLog, splitShivizRuns, type ShivizEvent } from './read-shiviz.ts'
 import { findVectorClockConflict, hideShivizHosts } from './shiviz-clock-analysis.ts'
 
 const hosts = ['a', 'b', 'c', 'd']
@@ -39,7 +39,9 @@ test('hiding hosts preserves happens-before among the remaining events', () => {
           (j) => j >= 0,
         )
         ancestors.push(new Set(parents.flatMap((j) => [j, ...(ancestors[j] ?? [])])))
-        const expected = visible.flatMap((other, j) => (happensBefore(other, visible[i] as ShivizEvent) ? [j] : []))
+        const expected = visible.flatMap((other, j) =>
+          shivizEventHappensBefore(other, visible[i] as ShivizEvent) ? [j] : [],
+        )
         expect(ancestors[i]).toEqual(new Set(expected))
         expect(expected.every((j) => (events[j]?.depth ?? 0) < depth)).toBe(true)
       }
@@ -54,7 +56,11 @@ test('without a conflict, happens-before is a strict partial order', () => {
       const { events } = readShivizLog(entries.map(([host, clock]) => `${host} ${JSON.stringify(clock)} x`).join('\n'))
       if (findVectorClockConflict(events)) return true
       return events.every((a) =>
-        events.every((b) => !happensBefore(a, b) || events.every((c) => !happensBefore(b, c) || happensBefore(a, c))),
+        events.every(
+          (b) =>
+            !shivizEventHappensBefore(a, b) ||
+            events.every((c) => !shivizEventHappensBefore(b, c) || shivizEventHappensBefore(a, c)),
+        ),
       )
     }),
     { numRuns: 1000 },

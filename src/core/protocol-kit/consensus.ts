@@ -1,5 +1,5 @@
 import type { EngineEffect, Invariant, Metric, NodeId, NodeState } from '../engine/protocol.ts'
-import type { SetupProblem } from '../engine/protocol-settings.ts'
+import type { InvalidKnobReason } from '../engine/protocol-settings.ts'
 import { getStepNotes } from './step-effects.ts'
 
 /** Single-value consensus with crash-stop failures. A node has an `input`, and emits the note `decides` with a `value`. */
@@ -11,7 +11,7 @@ export const parseConsensusInputs = (text: string): readonly number[] =>
     .map((word) => (/^\d+$/.test(word) ? Number(word) : Number.NaN))
 
 /** Checks the text knob `inputs`, which is empty or has one whole number up to `max` per server. */
-export function validateConsensusInputs(text: string, servers: number, max: number): SetupProblem | undefined {
+export function validateConsensusInputs(text: string, servers: number, max: number): InvalidKnobReason | undefined {
   const inputs = parseConsensusInputs(text)
   if (inputs.length === 0 || (inputs.length === servers && inputs.every((input) => input <= max))) return undefined
   const range = max === 1 ? '0 or 1' : `a whole number from 0 to ${max}`

@@ -8,8 +8,8 @@ import type {
   NodeRoleDisplay,
 } from '../engine/protocol.ts'
 import type { ByzantineCapabilities } from '../engine/byzantine-types.ts'
-import type { RoundSchedule, SystemAssumptions, TypicalCluster } from '../engine/system-model.ts'
-import type { ProtocolKnob, SetupProblem } from '../engine/protocol-settings.ts'
+import type { RoundSchedule, SystemAssumptions, RandomRunSetup } from '../engine/system-model.ts'
+import type { ProtocolKnob, InvalidKnobReason } from '../engine/protocol-settings.ts'
 import { labelClientMessage, type ClientServerMessage } from './client-messages.ts'
 import {
   defaultClientSpec,
@@ -75,9 +75,9 @@ interface ProtocolDefinition<Spec extends ProtocolSpec, Rules>
     servers: number,
     disks?: ReadonlyMap<string, unknown>,
   ): readonly string[]
-  validateSetup?(config: ProtocolConfigOf<Spec>, servers: readonly string[]): SetupProblem | undefined
+  validateSetup?(config: ProtocolConfigOf<Spec>, servers: readonly string[]): InvalidKnobReason | undefined
   assumes?(this: void, config: ProtocolConfigOf<Spec>, servers: number): SystemAssumptions | undefined
-  typicalCluster?(this: void, config: ProtocolConfigOf<Spec>): TypicalCluster
+  typicalCluster?(this: void, config: ProtocolConfigOf<Spec>): RandomRunSetup
   // oxlint-disable-next-line no-explicit-any -- each protocol has its own type of memory
   readonly byzantine?: ByzantineCapabilities<ProtocolStateOf<Spec>, any, ProtocolConfigOf<Spec>>
   rounds?(this: void, config: ProtocolConfigOf<Spec>): RoundSchedule | undefined

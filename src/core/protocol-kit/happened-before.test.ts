@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { happenedBefore, recordCausalEvent, type CausalEvent, type CausalHistory } from './happened-before.ts'
+import { happenedBefore, recordCausalEvent, type CausalEvent, type LatestEventByNode } from './happened-before.ts'
 
 test('an event follows the earlier events of its node and the past of the message that it receives', () => {
-  let history: CausalHistory = {}
+  let history: LatestEventByNode = {}
   const record = (step: number, node: string, received?: { from: string; sentInStep: number }) => {
     history = recordCausalEvent(history, { at: 0, mono: 0, wall: 0, traceId: 0, type: 'x', step, node, ...received })
     return history[node] as CausalEvent

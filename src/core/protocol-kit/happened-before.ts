@@ -15,13 +15,13 @@ export interface CausalEvent {
 }
 
 /** The latest event of each node. A run starts with `{}`. */
-export type CausalHistory = Readonly<Record<NodeId, CausalEvent>>
+export type LatestEventByNode = Readonly<Record<NodeId, CausalEvent>>
 
 /** Returns the history with one more step, which becomes the latest event of its node. Pass every step of the run. */
 export function recordCausalEvent(
-  history: CausalHistory,
+  history: LatestEventByNode,
   { node, step, from, sentInStep = 0 }: HandledNodeEvent,
-): CausalHistory {
+): LatestEventByNode {
   const previous = history[node]
   let send = from === undefined ? undefined : history[from]
   while (send && send.step > sentInStep) send = send.previous

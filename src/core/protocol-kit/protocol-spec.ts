@@ -10,7 +10,7 @@ import type {
   OpRequestEvent,
   OpOutcome,
   NodeStartEvent,
-  StrategyChangeEvent,
+  ByzantineStrategyEvent,
   Value,
 } from '../engine/protocol.ts'
 import type { ProtocolKnob, SwitchableSafetyRule } from '../engine/protocol-settings.ts'
@@ -112,7 +112,7 @@ type TimeoutOf<Timer extends string, C> = Timer extends string
 /** Any event that a node of this protocol can receive. `op` is a client operation or an operator command. */
 export type ProtocolEventOf<Spec extends ProtocolSpec> =
   | NodeStartEvent<ProtocolConfigOf<Spec>>
-  | StrategyChangeEvent<ProtocolConfigOf<Spec>>
+  | ByzantineStrategyEvent<ProtocolConfigOf<Spec>>
   | OpRequestEvent<ProtocolConfigOf<Spec>>
   | MessageEventOf<Incoming<Spec['definitions']['types']['messages']>, ProtocolConfigOf<Spec>>
   | TimeoutOf<Spec['definitions']['timers'][number], ProtocolConfigOf<Spec>>

@@ -1,7 +1,7 @@
 import type { Message, NodeId } from '../engine/protocol.ts'
-import type { PseudocodeStep } from '../engine/pseudocode-types.ts'
+import type { PseudocodeHandledEvent } from '../engine/pseudocode-types.ts'
 
-type StepEffects = Pick<PseudocodeStep, 'effects'>
+type StepEffects = Pick<PseudocodeHandledEvent, 'effects'>
 
 /** Returns the values of the notes with these names that a step emitted, in order. `note` is the note's name. */
 export const getStepNotes = (

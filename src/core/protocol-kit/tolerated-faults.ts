@@ -24,7 +24,7 @@ export const DEFAULT_TOLERATED_FAULTS: Protocol['tolerates'] = [
 ]
 
 /** The faults that only delay messages and nodes. An asynchronous model with reliable links allows all of them. */
-export const ASYNCHRONY_FAULTS: Protocol['tolerates'] = [
+export const DELAY_ONLY_FAULTS: Protocol['tolerates'] = [
   'pause',
   'slow',
   'skew',

@@ -29,7 +29,10 @@ const recordingSchema = objectSchema({
 export type Recording = v.InferOutput<typeof recordingSchema>
 
 /** The limits of a tape after decompression. */
-export const tapeLimits = { bytes: untrustedInputLimits.logFileBytes, lines: untrustedInputLimits.values } as const
+export const recordingSizeLimits = {
+  bytes: untrustedInputLimits.logFileBytes,
+  lines: untrustedInputLimits.values,
+} as const
 
 /** The Base64 text of this many bytes is the longest string that a scenario may contain. */
 const PIECE_BYTES = (untrustedInputLimits.paragraphChars / 4) * 3
@@ -66,8 +69,12 @@ function inflateTape(pieces: readonly string[]): string {
     } catch {
       throw new ScenarioError(`recording.tape[${i}]`, 'invalid data', 'DEFLATE data in Base64')
     }
-    if (size > tapeLimits.bytes)
-      throw new InputLimitExceededError('recording.tape', `more than ${tapeLimits.bytes} bytes of output`, 'fewer')
+    if (size > recordingSizeLimits.bytes)
+      throw new InputLimitExceededError(
+        'recording.tape',
+        `more than ${recordingSizeLimits.bytes} bytes of output`,
+        'fewer',
+      )
   }
   const bytes = new Uint8Array(size)
   chunks.reduce((offset, chunk) => (bytes.set(chunk, offset), offset + chunk.length), 0)
@@ -77,10 +84,10 @@ function inflateTape(pieces: readonly string[]): string {
 function decodeTape(pieces: readonly string[], scenario: Scenario, tape: RecordedTape): void {
   const servers = new Set(toNodeSpecs('n', scenario.nodes).map(({ id }) => id))
   const nodes = new Set([...servers, ...toNodeSpecs('c', scenario.clients ?? 1).map(({ id }) => id)])
-  const rows = inflateTape(pieces).split('\n', tapeLimits.lines + 2)
+  const rows = inflateTape(pieces).split('\n', recordingSizeLimits.lines + 2)
   if (rows.at(-1) === '') rows.pop()
-  if (rows.length > tapeLimits.lines)
-    throw new InputLimitExceededError('recording.tape', `more than ${tapeLimits.lines} lines`, 'fewer')
+  if (rows.length > recordingSizeLimits.lines)
+    throw new InputLimitExceededError('recording.tape', `more than ${recordingSizeLimits.lines} lines`, 'fewer')
   let at = 0
   for (const [i, row] of rows.entries()) {
     const [prefix = '', delay, node = '', fd] = /^(\d{1,15}) (\S+) ([12]) /.exec(row) ?? []

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { toXmlSafeText } from '../engine/xml-safe-text.ts'
 import { Run } from '../../runtime/run.ts'
-import { sandboxLimits } from './limits.ts'
+import { programResourceLimits } from './limits.ts'
 import { loadProgram } from './load-program.ts'
 import { createProgramTestScenario } from './testing/program-scenario.ts'
 import { runTestProgram } from './testing/run-program.ts'
-import { UNREADABLE_OUTPUT_ERROR, vmHaltMessages, sandboxLimitMessages } from './error-messages.ts'
+import { UNREADABLE_OUTPUT_ERROR, vmHaltMessages, programLimitMessages } from './error-messages.ts'
 
 /** Wraps `attack` in a start handler, on line 3. */
 const atStart = (attack: string) => `on('start', () => {\n  note('before')\n  ${attack}\n  note('after')\n})`
@@ -45,9 +45,9 @@ describe('stops a hostile program and reports the error with its line', () => {
     ['a getter that never ends', 'state.x = { get y() { for (;;); } }', `3: ${vmHaltMessages.fuel}`],
     ['a toJSON that never ends', 'state.x = { toJSON() { for (;;); } }', `3: ${vmHaltMessages.fuel}`],
     ['circular state', 'state.me = [state]', '1: state, disk and messages must not contain circular references'],
-    ['huge state', `state.x = 'x'.repeat(${sandboxLimits.dataLength})`, `1: ${sandboxLimitMessages.data}`],
-    ['a huge note', `note('x'.repeat(${sandboxLimits.dataLength}))`, `1: ${sandboxLimitMessages.effects}`],
-    ['deep state', 'for (let i = 0; i < 40; i++) state.x = [state.x]', `1: ${sandboxLimitMessages.depth}`],
+    ['huge state', `state.x = 'x'.repeat(${programResourceLimits.dataLength})`, `1: ${programLimitMessages.data}`],
+    ['a huge note', `note('x'.repeat(${programResourceLimits.dataLength}))`, `1: ${programLimitMessages.effects}`],
+    ['deep state', 'for (let i = 0; i < 40; i++) state.x = [state.x]', `1: ${programLimitMessages.depth}`],
     ['very deep state', 'for (let i = 0; i < 9999; i++) state.x = [state.x]', `1: ${vmHaltMessages.fuel}`],
     [
       'an array referenced a billion times',
@@ -89,14 +89,14 @@ describe('stops a hostile program and reports the error with its line', () => {
       2,
       expect.stringContaining('is not a valid name'),
     ],
-    ['too many handlers', `for (let i = 0; i < 101; i++) on('m' + i, () => {})`, 1, sandboxLimitMessages.names],
+    ['too many handlers', `for (let i = 0; i < 101; i++) on('m' + i, () => {})`, 1, programLimitMessages.names],
   ])('rejects %s at load time', async (_name, program, line, text) => {
     await expect(loadProgram(program)).rejects.toMatchObject({ line, text })
   })
 })
 
 describe('per-run budgets', () => {
-  const actionsMessage = (servers: number) => sandboxLimitMessages.actions(sandboxLimits.runActions / servers)
+  const actionsMessage = (servers: number) => programLimitMessages.actions(programResourceLimits.runActions / servers)
 
   test('stops an endless zero-delay message exchange; a restart does not reset the budget', async () => {
     const program = `on('start', () => send(peers, 'ping'))\non('ping', () => send(peers, 'ping'))`
@@ -106,7 +106,7 @@ describe('per-run budgets', () => {
     ] as const
     const { errors, simulation } = await runTestProgram(program, { nodes: 5, network: { delayMs: [0, 0] }, script })
     expect(errors).toEqual([...Array<string>(5).fill(`2: ${actionsMessage(5)}`), `1: ${actionsMessage(5)}`])
-    expect(simulation.steps).toBeLessThan(sandboxLimits.runActions)
+    expect(simulation.steps).toBeLessThan(programResourceLimits.runActions)
   })
 
   test('charges fuel for a large output that was cheap to produce', async () => {
@@ -120,9 +120,9 @@ describe('per-run budgets', () => {
       nodes: 3,
       endMs: 60_000,
     })
-    expect(errors).toEqual(Array(3).fill(`1: ${sandboxLimitMessages.fuel}`))
+    expect(errors).toEqual(Array(3).fill(`1: ${programLimitMessages.fuel}`))
     // Cached results are charged too.
-    const spent = { fuel: Math.floor(sandboxLimits.runFuel / 3) }
+    const spent = { fuel: Math.floor(programResourceLimits.runFuel / 3) }
     expect(simulation.snapshot().nodes[0]?.state.context).toMatchObject({ spent })
   })
 })

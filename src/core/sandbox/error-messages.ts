@@ -1,6 +1,6 @@
 import { untrustedInputLimits } from '../engine/input-limits.ts'
 import { toXmlSafeText } from '../engine/xml-safe-text.ts'
-import { sandboxLimits } from './limits.ts'
+import { programResourceLimits } from './limits.ts'
 import type { VmHaltReason } from './quickjs-vm.ts'
 
 /** Truncates text from a program and reduces it to one line that is safe in SVG. */
@@ -11,26 +11,26 @@ export function sanitizeProgramText(text: string, maxLength: number = untrustedI
 
 export const vmHaltMessages: Readonly<Record<VmHaltReason, string>> = {
   fuel: 'an event took too long. Check for an infinite loop',
-  memory: `the program needs more than ${sandboxLimits.memoryBytes / 1024 / 1024} MB of memory`,
+  memory: `the program needs more than ${programResourceLimits.memoryBytes / 1024 / 1024} MB of memory`,
   stack: 'stack overflow. Check for infinite recursion or deeply nested data',
 }
 
-const dataKb = sandboxLimits.dataLength / 1024
+const dataKb = programResourceLimits.dataLength / 1024
 
-export const sandboxLimitMessages = {
+export const programLimitMessages = {
   fuel: 'the server exceeded its computation limit',
   actions: (share: number) =>
     `the server exceeded its limit of ${share} events and messages. Check for a message loop or a very short timer`,
   data: `state and disk contain more than ${dataKb} KB`,
   effects: `an event produced more than ${dataKb} KB of output`,
-  depth: `data is nested more than ${sandboxLimits.depth} levels deep`,
-  names: `the program has more than ${sandboxLimits.names} declarations of one kind`,
+  depth: `data is nested more than ${programResourceLimits.depth} levels deep`,
+  names: `the program has more than ${programResourceLimits.names} declarations of one kind`,
 }
 
 export const UNREADABLE_OUTPUT_ERROR = 'the program’s output could not be read'
 
 export const formatProgramNameError = (name: string): string =>
-  `'${sanitizeProgramText(name, sandboxLimits.nameLength)}' is not a valid name. Use another name of at most ${sandboxLimits.nameLength} characters`
+  `'${sanitizeProgramText(name, programResourceLimits.nameLength)}' is not a valid name. Use another name of at most ${programResourceLimits.nameLength} characters`
 
 const friendlyMessages: readonly (readonly [RegExp, string])[] = [
   [/^RangeError: Maximum call stack|^\w+Error: stack overflow/, vmHaltMessages.stack],

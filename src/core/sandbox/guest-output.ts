@@ -1,13 +1,13 @@
 import * as v from 'valibot'
 import { isRecord } from '../engine/scenario-errors.ts'
-import { sandboxLimits } from './limits.ts'
+import { programResourceLimits } from './limits.ts'
 import type { DecodedQuickJsValue } from './quickjs-decoder.ts'
-import { isValidDeclaredName, parseProgramEffect, type ProgramEffect } from './program-effects.ts'
+import { isValidProgramName, parseProgramEffect, type ProgramEffect } from './program-effects.ts'
 import {
   formatProgramNameError,
   UNREADABLE_OUTPUT_ERROR,
   formatProgramError,
-  sandboxLimitMessages,
+  programLimitMessages,
 } from './error-messages.ts'
 
 /** The fields of a student program's `state` or `disk` object. */
@@ -53,13 +53,13 @@ function parseJson(text: string, depth = 0): unknown {
   } catch {
     throwGarbled()
   }
-  if (isTooDeep(value, depth)) throw new SandboxGuestError(sandboxLimitMessages.depth)
+  if (isTooDeep(value, depth)) throw new SandboxGuestError(programLimitMessages.depth)
   return value
 }
 
 function isTooDeep(value: unknown, depth: number): boolean {
   if (typeof value !== 'object' || value === null) return false
-  return depth >= sandboxLimits.depth || Object.values(value).some((child) => isTooDeep(child, depth + 1))
+  return depth >= programResourceLimits.depth || Object.values(value).some((child) => isTooDeep(child, depth + 1))
 }
 
 function validate<T>(schema: v.GenericSchema<unknown, T>, value: unknown): T {
@@ -79,16 +79,16 @@ function assertNoException(returned: string): void {
 /** Parses the declarations and initial data from a program's top-level code. Throws `SandboxGuestError`. */
 export function parseProgramManifest(returned: string): ProgramManifest {
   assertNoException(returned)
-  if (returned.length > 2 * sandboxLimits.dataLength) throw new SandboxGuestError(sandboxLimitMessages.data)
+  if (returned.length > 2 * programResourceLimits.dataLength) throw new SandboxGuestError(programLimitMessages.data)
   const manifest = validate(manifestSchema, parseJson(returned))
   const counts = new Map<string, number>()
   for (const declaration of manifest.declared) {
     const count = (counts.get(declaration.kind) ?? 0) + 1
     counts.set(declaration.kind, count)
-    if (count > sandboxLimits.names) throw new SandboxGuestError(sandboxLimitMessages.names, declaration.stack)
+    if (count > programResourceLimits.names) throw new SandboxGuestError(programLimitMessages.names, declaration.stack)
     // `rules` is already a key of the run's configuration.
     const isReserved = declaration.kind === 'setting' && declaration.name === 'rules'
-    if (!isValidDeclaredName(declaration.name) || isReserved)
+    if (!isValidProgramName(declaration.name) || isReserved)
       throw new SandboxGuestError(formatProgramNameError(declaration.name), declaration.stack)
   }
   return manifest
@@ -155,9 +155,9 @@ export function parseProgramHandlerResult(
   const last = outputs.at(-1)
   if (returned !== 'done' || !last) throwGarbled()
   const emitted = outputs.slice(0, -1)
-  if (sumQuickJsValueLengths(emitted) > sandboxLimits.dataLength)
-    throw new SandboxGuestError(sandboxLimitMessages.effects)
-  if (last.length > 2 * sandboxLimits.dataLength) throw new SandboxGuestError(sandboxLimitMessages.data)
+  if (sumQuickJsValueLengths(emitted) > programResourceLimits.dataLength)
+    throw new SandboxGuestError(programLimitMessages.effects)
+  if (last.length > 2 * programResourceLimits.dataLength) throw new SandboxGuestError(programLimitMessages.data)
   const effects = emitted.map((output) => parseProgramEffect(toData(output, 1)) ?? throwGarbled())
   const memory = toData(last, -2)
   if (!Array.isArray(memory)) throwGarbled()

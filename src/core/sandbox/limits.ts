@@ -5,7 +5,7 @@ const KiB = 1024
  * point on every machine. They are part of version 1 of the program API: changing one changes the outcome of shared
  * links that reach it.
  */
-export const sandboxLimits = {
+export const programResourceLimits = {
   /** Fuel per event, in iterations of the interpreter's loops (see `wasm-fuel-meter.ts`). Equals about 30 ms. */
   eventFuel: 5_000_000,
   /** Fuel per run, divided equally among the servers. */

@@ -248,7 +248,7 @@ function findUnreadableRoles(seen: Observations, run: NodesAndClientHistory, man
 }
 
 /** Creates a reducer that detects when checkers cannot interpret a program's log, roles or terms. */
-export function createCheckabilityReducer(manifest: ProgramManifest): ProgramCheckabilityReducer<Observations> {
+export function createProgramCheckabilityReducer(manifest: ProgramManifest): ProgramCheckabilityReducer<Observations> {
   const holds = getProgramDeclarations(manifest, 'holds')
   const explain = (found: string | undefined, requirement: string) => found && `${found}. ${requirement}`
   const problems: Readonly<

@@ -1,7 +1,7 @@
 import type { Message } from '../engine/protocol.ts'
 import { toXmlSafeText } from '../engine/xml-safe-text.ts'
 import { isRecord } from '../engine/scenario-errors.ts'
-import { sandboxLimits } from './limits.ts'
+import { programResourceLimits } from './limits.ts'
 
 /** Program effects are validated by hand, because a schema library took a tenth of the time per event. */
 
@@ -32,16 +32,16 @@ export type ProgramEffect =
 const PLAIN_NAME = /^[\w -]+$/
 
 /** Whether a name is short, printable and safe as an object key (not inherited from `Object.prototype`). */
-export const isValidDeclaredName = (name: unknown): name is string =>
+export const isValidProgramName = (name: unknown): name is string =>
   typeof name === 'string' &&
-  name.length <= sandboxLimits.nameLength &&
+  name.length <= programResourceLimits.nameLength &&
   (PLAIN_NAME.test(name) || (/^[^\t\n\r]+$/.test(name) && toXmlSafeText(name) === name)) &&
   !(name in {})
 
 const RESERVED_TYPES = new Set(['start', 'op', 'request', 'response', 'redirect'])
 
 const isMessage = (message: unknown): message is Message =>
-  isRecord(message) && isValidDeclaredName(message['type']) && !RESERVED_TYPES.has(message['type'])
+  isRecord(message) && isValidProgramName(message['type']) && !RESERVED_TYPES.has(message['type'])
 
 const isTime = (ms: unknown): ms is number => Number.isFinite(ms)
 
@@ -61,11 +61,11 @@ export function parseProgramEffect(list: unknown): ProgramEffect | undefined {
       return { do: kind, stack, id: second, client: third, value, leader }
     }
     case 'start':
-      return isValidDeclaredName(first) && isTime(second) && isTime(third)
+      return isValidProgramName(first) && isTime(second) && isTime(third)
         ? { do: kind, timer: first, ms: second, maxMs: third }
         : undefined
     case 'stop':
-      return isValidDeclaredName(first) ? { do: kind, timer: first } : undefined
+      return isValidProgramName(first) ? { do: kind, timer: first } : undefined
     case 'note':
       return typeof first === 'string' ? { do: kind, text: first } : undefined
     default:

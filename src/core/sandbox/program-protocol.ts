@@ -5,8 +5,8 @@ import { PROGRAM_PROTOCOL_ID } from '../engine/user-program.ts'
 import { defineProtocol } from '../protocol-kit/define-protocol.ts'
 import type { ProgramStateFields } from './guest-output.ts'
 import { getProgramOptionalChecks, noProgramErrorsInvariant, programElectionSafety } from './built-in-program-checks.ts'
-import { createCheckabilityReducer } from './program-checkability-reducer.ts'
-import { getSendCallSite, createSandboxHandler } from './run-program-handler.ts'
+import { createProgramCheckabilityReducer } from './program-checkability-reducer.ts'
+import { getSendCallSite, createProgramEventHandler } from './run-program-handler.ts'
 import type { ProgramSandbox } from './sandbox.ts'
 import {
   getProgramDeclarations,
@@ -109,12 +109,16 @@ export function createProgramProtocol(sandbox: ProgramSandbox): UserProgramProto
     ...(hasRoles && servesWrites && { acceptsWrites: isPrimary }),
   }
   // Event names are known only at run time, so the statechart cannot be type-checked.
-  const protocol = defineProtocol(spec, { react: createSandboxHandler(sandbox, spec), ...guards }, definition as never)
+  const protocol = defineProtocol(
+    spec,
+    { react: createProgramEventHandler(sandbox, spec), ...guards },
+    definition as never,
+  )
   const getSendLine = (message: Message) => sandbox.getStackLines(getSendCallSite(message).stack)[0]
   const hasOverwrittenType = (message: Message) => getSendCallSite(message).overwritesType === true
   return {
     ...protocol,
     source: { text, handlers, getSendLine, hasOverwrittenType, fuelUsage },
-    readability: createCheckabilityReducer(manifest),
+    readability: createProgramCheckabilityReducer(manifest),
   }
 }

@@ -1,4 +1,4 @@
-import { sandboxLimits } from './limits.ts'
+import { programResourceLimits } from './limits.ts'
 import { injectWasmFuelMeter } from './wasm-fuel-meter.ts'
 import { QuickJsDecoder, type DecodedQuickJsValue } from './quickjs-decoder.ts'
 import { platformGlobals } from './platform-globals.ts'
@@ -77,7 +77,7 @@ export interface QuickJsVmHost {
 const hostFunctions = { fetch: 'fetch', give: 'give' } as const
 
 /** The depth and size limits of the binary decoder. Larger data falls back to JSON, and is checked there. */
-const DECODE_LIMITS = { depth: sandboxLimits.depth - 2, length: 2 * sandboxLimits.dataLength }
+const DECODE_LIMITS = { depth: programResourceLimits.depth - 2, length: 2 * programResourceLimits.dataLength }
 
 export type VmHaltReason = 'fuel' | 'memory' | 'stack'
 
@@ -114,15 +114,15 @@ export class QuickJsVm {
     exports.fuel.value = UNLIMITED
     exports['_initialize']()
     // Grow the heap to its final size now. The allocator keeps the memory after `free`.
-    exports.free(exports.malloc(sandboxLimits.memoryBytes))
+    exports.free(exports.malloc(programResourceLimits.memoryBytes))
     exports.sealed.value = 1
     this.#bytes = new Uint8Array(exports.memory.buffer)
     this.#view = new DataView(exports.memory.buffer)
     this.#reserve = exports.malloc(RESERVE_BYTES)
     this.#slot = exports.malloc(8)
     exports.qjs_init2(INTRINSICS)
-    exports.qjs_set_max_stack_size(sandboxLimits.stackBytes)
-    exports.qjs_set_gc_threshold(sandboxLimits.memoryBytes / 2)
+    exports.qjs_set_max_stack_size(programResourceLimits.stackBytes)
+    exports.qjs_set_gc_threshold(programResourceLimits.memoryBytes / 2)
     this.#context = exports.qjs_get_context_ptr()
     this.#valueDecoder = new QuickJsDecoder(this.#bytes, this.#readBuiltinAtoms(), DECODE_LIMITS)
   }
@@ -149,7 +149,7 @@ export class QuickJsVm {
     exports.fuel.value = UNLIMITED
     try {
       // A block this large fits only at the end of the used heap, so its address marks that end.
-      const top = exports.malloc(sandboxLimits.memoryBytes / 2)
+      const top = exports.malloc(programResourceLimits.memoryBytes / 2)
       exports.free(top)
       return this.#bytes.slice(this.#stackTop + CONSTANT_BYTES, top + HEADER_BYTES)
     } catch {
@@ -226,7 +226,7 @@ export class QuickJsVm {
   revive(fuel: number): void {
     this.#exports.fuel.value = fuel
     this.#exports.qjs_set_gc_threshold(UNLIMITED)
-    this.#exports.qjs_set_max_stack_size(2 * sandboxLimits.stackBytes)
+    this.#exports.qjs_set_max_stack_size(2 * programResourceLimits.stackBytes)
     this.#exports.free(this.#reserve)
   }
 

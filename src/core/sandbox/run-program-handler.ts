@@ -3,11 +3,11 @@ import type { ProgramErrorDetails } from '../engine/user-program.ts'
 import { deduplicateRequests } from '../protocol-kit/duplicate-requests.ts'
 import type { ClientRequestMessage } from '../protocol-kit/client-messages.ts'
 import type { HandlerResult } from '../protocol-kit/protocol-spec.ts'
-import { sandboxLimits } from './limits.ts'
+import { programResourceLimits } from './limits.ts'
 import type { ProgramHandlerInput, ProgramSandbox } from './sandbox.ts'
 import { programDataToValue, type ProgramServerState, type ProgramProtocolSpec } from './program-state.ts'
 import type { ProgramEffect } from './program-effects.ts'
-import { sanitizeProgramText, sandboxLimitMessages } from './error-messages.ts'
+import { sanitizeProgramText, programLimitMessages } from './error-messages.ts'
 
 /** An event for a student's program to handle: a boot, a timeout or a message. */
 
@@ -72,7 +72,7 @@ function toEngineEffects(
 const isIgnored = (server: object, event: ProgramEvent, decision: HandlerResult<ProgramServerState>): boolean =>
   event.type === 'request' && deduplicateRequests(server, event, decision).patch === undefined
 
-export function createSandboxHandler(sandbox: ProgramSandbox, spec: ProgramProtocolSpec) {
+export function createProgramEventHandler(sandbox: ProgramSandbox, spec: ProgramProtocolSpec) {
   const die = (died: ProgramErrorDetails, spent: ProgramServerState['spent']): HandlerResult<ProgramServerState> => ({
     patch: { died, spent },
     effects: [spec.note('diedOfMistake', { line: died.line, text: died.text }, 'surprising')],
@@ -82,9 +82,9 @@ export function createSandboxHandler(sandbox: ProgramSandbox, spec: ProgramProto
     if (server.died || isIgnored(server, event, { patch: {} })) return {}
     const input = buildInput(server, event)
     const perServer = (total: number) => Math.floor(total / (server.peers.length + 1))
-    const fuelLeft = perServer(sandboxLimits.runFuel) - server.spent.fuel
+    const fuelLeft = perServer(programResourceLimits.runFuel) - server.spent.fuel
     if (fuelLeft <= 0)
-      return die({ line: sandbox.getHandlerLine(input), text: sandboxLimitMessages.fuel }, server.spent)
+      return die({ line: sandbox.getHandlerLine(input), text: programLimitMessages.fuel }, server.spent)
 
     const output = sandbox.handle(input, fuelLeft)
     const fuel = server.spent.fuel + output.fuel
@@ -95,9 +95,9 @@ export function createSandboxHandler(sandbox: ProgramSandbox, spec: ProgramProto
       for (const effect of toEngineEffects(spec, server, requested)) effects.push(effect)
     const counted = effects.filter(({ type }) => type === 'send' || type === 'note')
     const spent = { fuel, actions: server.spent.actions + 1 + counted.length }
-    const share = perServer(sandboxLimits.runActions)
+    const share = perServer(programResourceLimits.runActions)
     if (spent.actions > share)
-      return die({ line: sandbox.getHandlerLine(input), text: sandboxLimitMessages.actions(share) }, spent)
+      return die({ line: sandbox.getHandlerLine(input), text: programLimitMessages.actions(share) }, spent)
     const { state, disk } = output
     const decision = { patch: { state, ...(disk !== server.disk && { disk }), spent }, effects }
     return isIgnored(server, event, decision) ? { patch: { spent } } : decision

@@ -17,12 +17,12 @@ import {
   type SandboxGuestInputs,
 } from './guest-channel.ts'
 import { getProgramApiAliasCode } from './api-aliases.ts'
-import { sandboxLimits } from './limits.ts'
+import { programResourceLimits } from './limits.ts'
 import { findInfiniteLoop, LOOP_COUNTER_NAME, addLoopCounters, type LoopIterationsByLine } from './infinite-loops.ts'
 import { QuickJsVm, type VmValueHandle, type VmSnapshot } from './quickjs-vm.ts'
 import { InputTrackingMemoCache } from './input-tracking-cache.ts'
 import type { ProgramEffect } from './program-effects.ts'
-import { UNREADABLE_OUTPUT_ERROR, vmHaltMessages, sandboxLimitMessages, formatCompileError } from './error-messages.ts'
+import { UNREADABLE_OUTPUT_ERROR, vmHaltMessages, programLimitMessages, formatCompileError } from './error-messages.ts'
 import world from './world.js?raw'
 import type { ProgramFuelUsage } from '../engine/cooperative-scheduler.ts'
 
@@ -171,7 +171,7 @@ export class ProgramSandbox {
     const prepared = this.#prepareCached(input)
     const { kind, name, from, message } = input
     const event = JSON.stringify({ kind, name, from, message })
-    const fuel = Math.min(sandboxLimits.eventFuel, fuelLeft - prepared.fuel)
+    const fuel = Math.min(programResourceLimits.eventFuel, fuelLeft - prepared.fuel)
     const [state, disk] = [getSerializedProgramData(input.state), getSerializedProgramData(input.disk)]
     // The key includes the fuel, because a smaller budget can stop the handler earlier.
     const key = `${prepared.serial} ${fuel} ${state.summaryId} ${disk.summaryId}${event}`
@@ -210,7 +210,8 @@ export class ProgramSandbox {
       vm.resume(prepared.snapshot ?? this.#compiled, fuel, channel)
       returned = vm.call(handle, serializeInput(input, event, prepared.snapshot === undefined))
     } catch {
-      if (vm.fuel < 0 && fuel < sandboxLimits.eventFuel) return failed(fuel, { line, text: sandboxLimitMessages.fuel })
+      if (vm.fuel < 0 && fuel < programResourceLimits.eventFuel)
+        return failed(fuel, { line, text: programLimitMessages.fuel })
       // Charge for the two replays that locate the error.
       const call = { entry: handle, input: serializeInput(input, event, true), createChannel }
       return failed(3 * fuel, this.#diagnoseHalt(call, line))
@@ -229,7 +230,7 @@ export class ProgramSandbox {
     const { vm, emptySnapshot, load, told } = this.#interpreter
     let returned = ''
     try {
-      vm.resume(emptySnapshot, 4 * sandboxLimits.eventFuel, new SandboxGuestChannel(SAMPLE_SERVER))
+      vm.resume(emptySnapshot, 4 * programResourceLimits.eventFuel, new SandboxGuestChannel(SAMPLE_SERVER))
       const { value, isThrown } = vm.evaluate(wrapProgram(text), 'program.js')
       returned = vm.call(isThrown ? told : load, value)
       const snapshot = isThrown ? undefined : vm.snapshot()
@@ -257,7 +258,7 @@ export class ProgramSandbox {
     const createChannel = () => new SandboxGuestChannel(SAMPLE_SERVER)
     let returned: string
     try {
-      vm.resume(this.#compiled, sandboxLimits.eventFuel, createChannel())
+      vm.resume(this.#compiled, programResourceLimits.eventFuel, createChannel())
       returned = vm.call(prepare, input)
     } catch {
       throw new ProgramLoadError(this.#diagnoseHalt({ entry: prepare, input, createChannel }, 1))
@@ -291,15 +292,15 @@ export class ProgramSandbox {
   #prepare(server: ServerConfig, channel: SandboxGuestChannel): Omit<Prepared, 'serial'> {
     const { vm, prepare } = this.#interpreter
     try {
-      vm.resume(this.#compiled, sandboxLimits.eventFuel, channel)
+      vm.resume(this.#compiled, programResourceLimits.eventFuel, channel)
       const returned = vm.call(prepare, JSON.stringify(getTopLevelArgs(server)))
       const isReusable = returned === 'ready' && !channel.dependencies.has(CLOCK_INPUT)
-      const fuel = sandboxLimits.eventFuel - vm.fuel
+      const fuel = programResourceLimits.eventFuel - vm.fuel
       const snapshot = isReusable ? vm.snapshot() : undefined
       return { fuel, snapshot: snapshot && snapshot.length <= MAX_SNAPSHOT_BYTES ? snapshot : undefined }
     } catch {
       // The event will rerun the top-level code, fail the same way and report the error.
-      return { fuel: sandboxLimits.eventFuel, snapshot: undefined }
+      return { fuel: programResourceLimits.eventFuel, snapshot: undefined }
     }
   }
 
@@ -341,8 +342,8 @@ export class ProgramSandbox {
     try {
       const snapshot = this.#compile(addLoopCounters(this.text))
       const line = findInfiniteLoop(
-        countLoops(snapshot, sandboxLimits.eventFuel / 2),
-        countLoops(snapshot, sandboxLimits.eventFuel),
+        countLoops(snapshot, programResourceLimits.eventFuel / 2),
+        countLoops(snapshot, programResourceLimits.eventFuel),
       )
       return typeof line === 'number' ? this.getStackLines(`program.js:${line}`)[0] : undefined
     } catch {

@@ -5,9 +5,9 @@ import {
   type ProgramStateFields,
   type ProgramFieldChanges,
 } from './guest-output.ts'
-import { sandboxLimits } from './limits.ts'
+import { programResourceLimits } from './limits.ts'
 import { BoundedCache } from './bounded-cache.ts'
-import { UNREADABLE_OUTPUT_ERROR, sandboxLimitMessages } from './error-messages.ts'
+import { UNREADABLE_OUTPUT_ERROR, programLimitMessages } from './error-messages.ts'
 
 /** Caches the JSON of a program's `state` and `disk`, which is passed to the sandbox with each event. */
 
@@ -95,7 +95,7 @@ export function applyStateAndDiskChanges(
   changed: Readonly<Record<keyof ProgramStateAndDisk, ProgramFieldChanges>>,
 ) {
   const [state, disk] = [applyChanges(before.state, changed.state), applyChanges(before.disk, changed.disk)]
-  if (getSerializedProgramData(state).length + getSerializedProgramData(disk).length > sandboxLimits.dataLength)
-    throw new SandboxGuestError(sandboxLimitMessages.data)
+  if (getSerializedProgramData(state).length + getSerializedProgramData(disk).length > programResourceLimits.dataLength)
+    throw new SandboxGuestError(programLimitMessages.data)
   return { state, disk }
 }

@@ -8,7 +8,7 @@ import { openBatchRun } from './open-run.ts'
 import type { BatchSeries } from './store.ts'
 import { strings } from './strings.ts'
 import { pluralCountParams, formatVerdictCounts } from './format-batch-stats.ts'
-import { planConfig } from '../../core/engine/run-plan.ts'
+import { resolveInitialConfig } from '../../core/engine/run-plan.ts'
 import { appliesWithSettings } from '../../core/engine/protocol-settings.ts'
 import { formatVerdictTitle } from '../../view-model/narration/verdict-summary.ts'
 
@@ -30,7 +30,7 @@ interface CheckRow {
 /** Shows how often each guarantee was violated. Those that always held or were never decided are only listed. */
 export function ViolationRateBars({ workspace, series, columns }: VerdictBarsProps) {
   const seriesCounts = series.map(({ outcomes }) => countVerdicts(outcomes, columns.checks.length))
-  const configs = series.map(({ scenario }) => planConfig(scenario, workspace.protocol))
+  const configs = series.map(({ scenario }) => resolveInitialConfig(scenario, workspace.protocol))
   const rows = columns.checks.flatMap(({ id, title }, index): readonly CheckRow[] => {
     const invariant = workspace.protocol.invariants.find((other) => other.id === id)
     if (invariant && !configs.some((config) => appliesWithSettings(invariant, config))) return []

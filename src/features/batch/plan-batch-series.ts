@@ -1,7 +1,7 @@
 import { scenariosProduceSameRun } from '../../core/engine/user-script-edits.ts'
 import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
 import { createRunPlan, type RunPlan } from '../../core/engine/run-plan.ts'
-import { withScheduleForOtherSeeds } from '../../core/engine/scheduler-moves.ts'
+import { withoutSeedSpecificDeliveries } from '../../core/engine/scheduler-moves.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import { omit } from '../../lib/omit.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
@@ -17,12 +17,12 @@ import { strings } from './strings.ts'
 export const getScenarioForBatch = ({ player }: Workspace): Scenario => toBatchScenario(player.run().plan.scenario)
 
 const toBatchScenario = memoizeWeak((scenario: Scenario) =>
-  withScheduleForOtherSeeds(scenario.sandbox ? omit(scenario, 'sandbox') : scenario),
+  withoutSeedSpecificDeliveries(scenario.sandbox ? omit(scenario, 'sandbox') : scenario),
 )
 
 /** Returns the plan that a batch runs. It omits a manual delivery schedule that fits only one seed. */
 export const getSweepableRunPlan = memoizeWeak((plan: RunPlan): RunPlan => {
-  const scenario = withScheduleForOtherSeeds(plan.scenario)
+  const scenario = withoutSeedSpecificDeliveries(plan.scenario)
   return scenario === plan.scenario ? plan : createRunPlan(scenario, plan.protocol)
 })
 
@@ -91,7 +91,7 @@ export function planBatchSeries(
   const fix = withFix ? getScenarioWithFix(workspace) : undefined
   return [
     createSeries('current', getScenarioForBatch(workspace)),
-    ...(fix ? [createSeries('fixed', withScheduleForOtherSeeds(fix))] : []),
+    ...(fix ? [createSeries('fixed', withoutSeedSpecificDeliveries(fix))] : []),
   ]
 }
 

@@ -7,13 +7,13 @@ import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { Checkbox } from '../../ui/components/Select.tsx'
 import { ManualDeliverySwitch } from '../../ui/stage/tools/ManualDeliverySwitch.tsx'
-import { makeSchedulerMoves } from '../../ui/state/make-scheduler-moves.ts'
-import { getShownSchedulerAdvice, schedulerChoiceStore } from '../../ui/state/scheduler-choice-store.ts'
+import { applyManualDeliveries } from '../../ui/state/make-scheduler-moves.ts'
+import { getShownDeliveryHint, manualDeliveryStore } from '../../ui/state/scheduler-choice-store.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { usePlayer, usePlayerState } from '../../ui/state/usePlayer.ts'
 import { formatDuration } from '../../view-model/scene/format-duration.ts'
 import { getNodeName } from '../../view-model/scene/format-names-and-times.ts'
-import type { SchedulerChoice } from '../../view-model/scene/scheduler-choices.ts'
+import type { ManualDeliveryChoice } from '../../view-model/scene/scheduler-choices.ts'
 import { DELIVER_OLDEST_KEY, deliverOldestMessage, findOldestAllowedMessage } from './scheduler-keys.ts'
 import { strings } from './strings.ts'
 import { useSchedulerChoices } from './useSchedulerChoices.ts'
@@ -21,15 +21,15 @@ import './manual-delivery.css'
 
 const MAX_MESSAGES = 100
 
-const pointAt = (pointedId?: string) => schedulerChoiceStore.setState({ pointedId })
+const pointAt = (pointedId?: string) => manualDeliveryStore.setState({ pointedId })
 const listChoiceButtons = (list: Element | null) => [...(list?.querySelectorAll<HTMLElement>('.delivery-pick') ?? [])]
 
 async function restartWithManualDelivery(player: Player): Promise<void> {
-  const [{ changeRunSetup }, { getCurrentRunSetup }] = await Promise.all([
+  const [{ changeRunSetup }, { getScenarioWithCurrentSettings }] = await Promise.all([
     import('../setup/change-setup.ts'),
     import('../sandbox/sandbox-settings.ts'),
   ])
-  const setup = getCurrentRunSetup(player.run().plan, player.world())
+  const setup = getScenarioWithCurrentSettings(player.run().plan, player.world())
   changeRunSetup(player, () => ({ ...setup, network: { ...setup.network, manual: true } }))
   player.play()
 }
@@ -86,11 +86,11 @@ export function DeliveryQueue({ isAboveTabs = false }: { isAboveTabs?: boolean }
         {isAboveTabs && status !== undefined && <p className="font-bold">{status}</p>}
         {hintLabel !== undefined && (
           <div className="delivery-advice">
-            <Checkbox checked={showsHints} onChange={(isOn) => schedulerChoiceStore.setState({ showsHints: isOn })}>
+            <Checkbox checked={showsHints} onChange={(isOn) => manualDeliveryStore.setState({ showsHints: isOn })}>
               {hintLabel}
             </Checkbox>
             {irrelevant.length > 0 && (
-              <Button variant="outline" onClick={() => makeSchedulerMoves(player, irrelevant)}>
+              <Button variant="outline" onClick={() => applyManualDeliveries(player, irrelevant)}>
                 {strings.deliverIrrelevant({ count: irrelevant.length })}
               </Button>
             )}
@@ -139,14 +139,14 @@ function useQueueFocus() {
   }
 }
 
-function describeAdvice(choice: SchedulerChoice): readonly string[] {
-  const advice = getShownSchedulerAdvice(choice)
+function describeAdvice(choice: ManualDeliveryChoice): readonly string[] {
+  const advice = getShownDeliveryHint(choice)
   return advice ? [strings[advice.kind](advice)] : []
 }
 
 interface NodeChoicesProps {
   readonly node: NodeId
-  readonly group: readonly SchedulerChoice[]
+  readonly group: readonly ManualDeliveryChoice[]
   readonly keys: ReadonlyMap<string, string>
 }
 
@@ -168,11 +168,11 @@ function NodeChoices({ node, group, keys }: NodeChoicesProps) {
   )
 }
 
-function ChoiceItem({ choice, shortcut }: { choice: SchedulerChoice; shortcut: string | undefined }) {
+function ChoiceItem({ choice, shortcut }: { choice: ManualDeliveryChoice; shortcut: string | undefined }) {
   const player = usePlayer()
   const { plan } = player.run()
   const { id, node, text, move, messageId, dueAt = 0 } = choice
-  const advice = getShownSchedulerAdvice(choice)?.kind
+  const advice = getShownDeliveryHint(choice)?.kind
   const route = { message: text, from: getNodeName(plan, messageId?.from ?? node), to: getNodeName(plan, node) }
   const leftUs = dueAt - player.getState().at
   const due = leftUs > 0 ? strings.dueIn({ time: formatDuration(leftUs, plan.protocol) }) : strings.overdue()
@@ -187,7 +187,7 @@ function ChoiceItem({ choice, shortcut }: { choice: SchedulerChoice; shortcut: s
         aria-label={label}
         aria-keyshortcuts={shortcut}
         aria-disabled={advice === 'forbidden'}
-        onClick={() => makeSchedulerMoves(player, [move])}
+        onClick={() => applyManualDeliveries(player, [move])}
         onPointerEnter={() => pointAt(id)}
         onPointerLeave={() => pointAt()}
         onFocus={() => pointAt(id)}

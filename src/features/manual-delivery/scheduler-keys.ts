@@ -1,19 +1,19 @@
 import type { Player } from '../../runtime/player/player.ts'
 import { isEventInEditor } from '../../ui/browser/is-event-in-editor.ts'
 import { isTextField } from '../../ui/browser/keyboard-shortcuts.ts'
-import { makeSchedulerMoves } from '../../ui/state/make-scheduler-moves.ts'
-import { getSchedulerChoices } from '../../ui/state/scheduler-choice-store.ts'
+import { applyManualDeliveries } from '../../ui/state/make-scheduler-moves.ts'
+import { getManualDeliveryChoices } from '../../ui/state/scheduler-choice-store.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
-import type { SchedulerChoice, SchedulerChoices } from '../../view-model/scene/scheduler-choices.ts'
+import type { ManualDeliveryChoice, ManualDeliveryChoices } from '../../view-model/scene/scheduler-choices.ts'
 
 export const DELIVER_OLDEST_KEY = 'Z'
 
-export const findOldestAllowedMessage = ({ messages }: SchedulerChoices): SchedulerChoice | undefined =>
+export const findOldestAllowedMessage = ({ messages }: ManualDeliveryChoices): ManualDeliveryChoice | undefined =>
   messages.find(({ advice }) => advice?.kind !== 'forbidden')
 
 export function deliverOldestMessage(player: Player): void {
-  const oldest = findOldestAllowedMessage(getSchedulerChoices(player))
-  if (oldest) makeSchedulerMoves(player, [oldest.move])
+  const oldest = findOldestAllowedMessage(getManualDeliveryChoices(player))
+  if (oldest) applyManualDeliveries(player, [oldest.move])
 }
 
 function acceptsSchedulerKeys(event: KeyboardEvent): boolean {
@@ -31,7 +31,7 @@ export function listenForSchedulerKeys(player: Player): () => void {
     // Some layouts need Shift for the digits.
     if ((event.shiftKey && !/^\d$/.test(event.key)) || !acceptsSchedulerKeys(event)) return
     const key = event.key.toUpperCase()
-    const choices = getSchedulerChoices(player)
+    const choices = getManualDeliveryChoices(player)
     const choice =
       key === DELIVER_OLDEST_KEY
         ? findOldestAllowedMessage(choices)
@@ -39,7 +39,7 @@ export function listenForSchedulerKeys(player: Player): () => void {
     if (!choice) return
     event.preventDefault()
     event.stopPropagation()
-    if (!event.repeat || key === DELIVER_OLDEST_KEY) makeSchedulerMoves(player, [choice.move])
+    if (!event.repeat || key === DELIVER_OLDEST_KEY) applyManualDeliveries(player, [choice.move])
   }
   addEventListener('keydown', onKey, true)
   return () => removeEventListener('keydown', onKey, true)

@@ -15,7 +15,7 @@ import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { usePlayer, usePlayerState, usePlayerSelector, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { getRunWithFixApplied } from '../../ui/state/runs-with-fix-applied.ts'
-import { getOnboardingStart, startOnboarding } from './reveal-ui.ts'
+import { getOnboardingStartSession, startOnboarding } from './reveal-ui.ts'
 import { strings } from './strings.ts'
 import './welcome.css'
 
@@ -66,7 +66,7 @@ export function WelcomeCaption() {
   const workspace = useWorkspace()
   const { player } = workspace
   const { step, text, detail, count } = useWelcomeMessage()
-  const start = getOnboardingStart(player)
+  const start = getOnboardingStartSession(player)
   const [prediction, setPrediction] = useState<'predictedKept' | 'predictedLost'>()
   const section = useRef<HTMLElement>(null)
   const isPlaying = usePlayerState().status === 'playing'

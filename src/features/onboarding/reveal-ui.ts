@@ -13,7 +13,7 @@ const MAX_UNATTENDED_TIME = msToMicros(120_000)
 const firstSessions = new WeakMap<Player, PlayerSession>()
 
 /** Returns the session with which onboarding began, which may be earlier than the app's first render. */
-export function getOnboardingStart(player: Player): PlayerSession {
+export function getOnboardingStartSession(player: Player): PlayerSession {
   const session = firstSessions.get(player) ?? player.session()
   firstSessions.set(player, session)
   return session
@@ -35,7 +35,7 @@ export function startOnboarding(player: Player): () => void {
     // Resume automatically, because the Play button is not shown yet.
     if (growth !== 0 || (status === 'ended' && at < MAX_UNATTENDED_TIME)) player.play()
   }
-  const start = getOnboardingStart(player)
+  const start = getOnboardingStartSession(player)
   player.play()
   const unsubscribes = [
     player.onFrame((at) => {

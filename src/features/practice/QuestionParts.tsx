@@ -25,12 +25,12 @@ export function focusEmptyInputOnEnter(event: KeyboardEvent<HTMLFormElement>): v
   next.focus()
 }
 
-export const getCorrectness = ({ score }: QuestionFeedback) =>
+export const getFeedbackCorrectness = ({ score }: QuestionFeedback) =>
   score === 1 ? 'correct' : score > 0 ? 'partlyCorrect' : 'wrong'
 
 export const QuestionFeedbackText = ({ feedback }: { readonly feedback: QuestionFeedback }) => (
   <>
-    <strong>{strings[getCorrectness(feedback)]()}</strong>
+    <strong>{strings[getFeedbackCorrectness(feedback)]()}</strong>
     {[...new Set(feedback.notes)].map((note, at) => (
       <span key={note} className={at === 0 && feedback.misconceptions.length ? 'font-bold' : ''}>
         {translate(note)}{' '}

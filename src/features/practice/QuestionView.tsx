@@ -26,7 +26,7 @@ import {
   describeUnansweredPart,
   focusEmptyInputOnEnter,
   getFieldsOutsideFigure,
-  getCorrectness,
+  getFeedbackCorrectness,
   QuestionContent,
 } from './QuestionParts.tsx'
 import { strings } from './strings.ts'
@@ -95,7 +95,12 @@ export function QuestionView({ address, loaded }: QuestionViewProps) {
         </div>
         <QuestionContent {...{ type, given, answer, isChecked, onChange }} controlsRef={controls} />
       </div>
-      <div ref={footer} tabIndex={-1} className="question-footer" data-verdict={feedback && getCorrectness(feedback)}>
+      <div
+        ref={footer}
+        tabIndex={-1}
+        className="question-footer"
+        data-verdict={feedback && getFeedbackCorrectness(feedback)}
+      >
         <output className="question-feedback">
           {missingPart !== undefined && <b>{translate(missingPart)}</b>}
           {feedback && <QuestionFeedbackText feedback={feedback} />}

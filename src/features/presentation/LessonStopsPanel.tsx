@@ -15,7 +15,7 @@ import { toShareUrl } from '../share/share-url.ts'
 import { useShareLink } from '../share/useShareLink.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
-import { createRewoundWorkspace } from '../../ui/state/workspace-title-and-demo-copy.ts'
+import { createRewoundWorkspaceCopy } from '../../ui/state/workspace-title-and-demo-copy.ts'
 import { openSpeakerWindow } from './shortcuts.ts'
 
 /** Lets a lecturer edit a run's title and pause points (stops), then share or present it. */
@@ -58,7 +58,7 @@ function ShareDemo() {
   const { player } = workspace
   const run = player.run()
   // oxlint-disable-next-line react-hooks/exhaustive-deps -- the rewound workspace also depends on the run
-  const rewound = useMemo(() => createRewoundWorkspace(workspace), [workspace, run])
+  const rewound = useMemo(() => createRewoundWorkspaceCopy(workspace), [workspace, run])
   const result = useShareLink(rewound)
   const bytes = result && 'link' in result ? utf8ByteLength(toShareUrl(result.link)) : 0
   const tooLong = run.plan.scenario.stops?.length ? strings.tooLongWithStops : strings.tooLongForCode

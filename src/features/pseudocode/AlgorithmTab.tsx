@@ -16,7 +16,7 @@ import { usePlayer, usePlayerSelector, usePlayerState } from '../../ui/state/use
 import { strings as pageStrings } from '../../ui/strings.ts'
 import { getNodeName } from '../../view-model/scene/format-names-and-times.ts'
 import type { PseudocodeLineOutcome } from '../../view-model/scene/pseudocode/evaluate-step.ts'
-import { isLineSwitchedOff, type PseudocodeLine } from '../../view-model/scene/pseudocode/parse-pseudocode.ts'
+import { isPseudocodeLineDisabled, type PseudocodeLine } from '../../view-model/scene/pseudocode/parse-pseudocode.ts'
 import { getPseudocodeOutline } from '../../view-model/scene/pseudocode/pseudocode-outline.ts'
 import {
   getSpoilerSafetyRules,
@@ -29,7 +29,7 @@ import {
 import { PseudocodeListing } from './PseudocodeListing.tsx'
 import { PseudocodeRow, type PseudocodeLineActions } from './PseudocodeRow.tsx'
 import { strings } from './strings.ts'
-import { describeModelDeparture } from '../../core/checkers/model-departures.ts'
+import { describeBrokenAssumption } from '../../core/checkers/model-departures.ts'
 import { getSpoilerHiddenNodes } from '../../runtime/player/spoilers.ts'
 import { getNodesWithHiddenState } from '../../view-model/scene/scenario-hidden-nodes.ts'
 import './pseudocode.css'
@@ -87,7 +87,7 @@ function Algorithm({ pseudocode }: { pseudocode: Pseudocode }) {
   if (search && search.settings !== settings) setSearch(undefined)
   const isCovered = (line: PseudocodeLine | undefined) =>
     covered.some((rule) => line?.rule === rule || line?.settingConditions.includes(`!${rule}`))
-  const isOff = (line: PseudocodeLine) => isLineSwitchedOff(line, config) && !isCovered(line)
+  const isOff = (line: PseudocodeLine) => isPseudocodeLineDisabled(line, config) && !isCovered(line)
   const lines = outline.flatMap(({ handlers }) => handlers.flatMap((handler) => handler.lines))
   const offLines = lines.filter(isOff)
   const actions: PseudocodeLineActions = {
@@ -191,7 +191,7 @@ function ModelDepartureNotice() {
     const isSecret = (getNodesWithHiddenState(run.plan) ?? getSpoilerHiddenNodes(player).nodes).size > 0
     if (!run.plan.protocol.assumes || isSecret) return undefined
     const { moment } = player.getState()
-    return describeModelDeparture(run.checkInputAt(moment), moment.at)
+    return describeBrokenAssumption(run.checkInputAt(moment), moment.at)
   })
   return departure !== undefined && <p className="pseudocode-departure">{translate(departure)}</p>
 }

@@ -10,7 +10,7 @@ import { getSpoilerHiddenNodes, hasQuestionAhead } from '../../runtime/player/sp
 import type { useUiStore } from '../../ui/state/ui-store.ts'
 import { formatTime, getNodeName } from '../../view-model/scene/format-names-and-times.ts'
 import { withNodeDisplayNames } from '../../view-model/scene/narrate-events.ts'
-import type { PseudocodeFiring, PseudocodeLineOutcome } from '../../view-model/scene/pseudocode/evaluate-step.ts'
+import type { ExecutedPseudocodeLines, PseudocodeLineOutcome } from '../../view-model/scene/pseudocode/evaluate-step.ts'
 import type { PseudocodeLine } from '../../view-model/scene/pseudocode/parse-pseudocode.ts'
 import { getPseudocodeHandlerLine } from '../../view-model/scene/pseudocode/pseudocode-outline.ts'
 import { getPseudocodeTracker } from '../../view-model/scene/pseudocode/pseudocode-tracker.ts'
@@ -45,7 +45,7 @@ export function getPseudocodeHighlight(player: Player, pseudocode: Pseudocode, n
   const { timeline, plan } = player.run()
   const { status, at, moment } = player.getState()
   const isShown = createNodeFilter(player, node)
-  const isPausedOn = (firing: PseudocodeFiring) =>
+  const isPausedOn = (firing: ExecutedPseudocodeLines) =>
     status !== 'playing' && firing.step === moment.step && firing.at === at && firing.lines.size > 0
   const firings = getPseudocodeTracker(timeline, pseudocode).findRecent(
     moment.step,
@@ -76,7 +76,7 @@ export function createPseudocodeHighlightSelector(pseudocode: Pseudocode, node: 
   }
 }
 
-const getHandlerRuns = memoizeWeak((firing: PseudocodeFiring, plan: RunPlan): PseudocodeHighlight['runs'] => {
+const getHandlerRuns = memoizeWeak((firing: ExecutedPseudocodeLines, plan: RunPlan): PseudocodeHighlight['runs'] => {
   const { step, from, lines } = firing
   const names = formatFiringNodeAndTime(firing, plan)
   const label =
@@ -96,7 +96,7 @@ const getHandlerRuns = memoizeWeak((firing: PseudocodeFiring, plan: RunPlan): Ps
   return runs
 })
 
-export const formatFiringNodeAndTime = ({ node, at }: PseudocodeFiring, plan: RunPlan) => ({
+export const formatFiringNodeAndTime = ({ node, at }: ExecutedPseudocodeLines, plan: RunPlan) => ({
   node: getNodeName(plan, node),
   time: formatTime(at, plan),
 })
@@ -113,7 +113,7 @@ function getHiddenNodes(player: Player): ReadonlySet<NodeId> {
   ])
 }
 
-function createNodeFilter(player: Player, selected: NodeId | undefined): (firing: PseudocodeFiring) => boolean {
+function createNodeFilter(player: Player, selected: NodeId | undefined): (firing: ExecutedPseudocodeLines) => boolean {
   const hidden = getHiddenNodes(player)
   return ({ node }) => !hidden.has(node) && (selected === undefined || node === selected)
 }
@@ -125,7 +125,7 @@ export const getSpoilerSafetyRules = (player: Player): readonly string[] =>
 /** The result of searching for a line that does not run again. */
 export interface UnreachedPseudocodeLine {
   readonly message: string
-  readonly previous: PseudocodeFiring | undefined
+  readonly previous: ExecutedPseudocodeLines | undefined
 }
 
 /** How far to search in a sandbox, in seconds of playback. */
@@ -141,7 +141,7 @@ export function runToPseudocodeLine(
   const { at, moment } = player.getState()
   const { plan, timeline } = player.run()
   const isShown = createNodeFilter(player, node)
-  const matches = (firing: PseudocodeFiring) => firing.lines.has(line) && isShown(firing)
+  const matches = (firing: ExecutedPseudocodeLines) => firing.lines.has(line) && isShown(firing)
   const tracker = getPseudocodeTracker(timeline, pseudocode)
   const horizon = Math.min(timeline.limitAt, at + msToMicros(plan.pace * ENDLESS_SEARCH_SECONDS))
   const next = tracker.findNext(moment.step, matches, isEndlessRun(plan) ? horizon : plan.endsAt)
@@ -162,7 +162,7 @@ export function runToPseudocodeLine(
 }
 
 /** Pauses right after a handler has run. Extends the timeline of a sandbox if the firing is beyond its end. */
-export function seekToPseudocodeFiring(player: Player, { at, step }: PseudocodeFiring): void {
+export function seekToPseudocodeFiring(player: Player, { at, step }: ExecutedPseudocodeLines): void {
   let session = player.session()
   const { plan } = player.run()
   while (isEndlessRun(plan) && getShownRunEntry(session).run.plan.endsAt <= at)

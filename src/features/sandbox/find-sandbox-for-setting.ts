@@ -1,5 +1,5 @@
 import { sandboxSlugs } from '../../content/sandbox-registry.ts'
-import { getFixedChoiceKnobNames } from '../../core/engine/applicable-settings.ts'
+import { getAlgorithmKnobNames } from '../../core/engine/applicable-settings.ts'
 import type { Config } from '../../core/engine/protocol.ts'
 import { appliesWithSettings } from '../../core/engine/protocol-settings.ts'
 import type { RunPlan } from '../../core/engine/run-plan.ts'
@@ -15,7 +15,7 @@ export async function findSandboxForSetting(plan: RunPlan, knob: string, value: 
   const siblings = await loadSandboxesOfProtocol(protocol)
   const applies = (name: string, config: Config) => appliesWithSettings(protocol.knobs[name] ?? {}, config)
   // A knob selects the algorithm if two sandboxes that have it differ in its value.
-  const selectors = getFixedChoiceKnobNames(protocol).filter((name) => {
+  const selectors = getAlgorithmKnobNames(protocol).filter((name) => {
     const values = siblings.flatMap(({ config }) => (applies(name, config) ? [config[name]] : []))
     return name === 'algorithm' || new Set(values).size > 1
   })

@@ -2,8 +2,8 @@ import type { AlgorithmSandboxRequest } from '../../content/algorithm-sandbox.ts
 import { algorithmGroups } from '../../content/algorithms.ts'
 import { loadAlgorithmSandbox, sandboxSlugs } from '../../content/sandbox-registry.ts'
 import { scenarioCards } from '../../content/scenario-cards.ts'
-import { getFixedChoiceKnobNames } from '../../core/engine/applicable-settings.ts'
-import { planConfig, type RunPlan } from '../../core/engine/run-plan.ts'
+import { getAlgorithmKnobNames } from '../../core/engine/applicable-settings.ts'
+import { resolveInitialConfig, type RunPlan } from '../../core/engine/run-plan.ts'
 
 /** Loads the sandboxes that run a protocol, each with the settings of its default cluster. */
 export async function loadSandboxesOfProtocol(protocol: RunPlan['protocol']) {
@@ -19,7 +19,9 @@ export async function loadSandboxesOfProtocol(protocol: RunPlan['protocol']) {
       .map(async ({ slug }) => {
         const { setup, defaultSize, requests } = await loadAlgorithmSandbox(slug)
         const cluster = setup(defaultSize)
-        return cluster.protocol === protocol.id ? [{ slug, requests, config: planConfig(cluster, protocol) }] : []
+        return cluster.protocol === protocol.id
+          ? [{ slug, requests, config: resolveInitialConfig(cluster, protocol) }]
+          : []
       }),
   )
   return loaded.flat()
@@ -36,7 +38,7 @@ export async function loadSandboxRequests(plan: RunPlan): Promise<readonly Algor
     countEqual(names, b) - countEqual(names, a)
   const [closest] = (await loadSandboxesOfProtocol(protocol)).toSorted(
     ({ config: a }, { config: b }) =>
-      compareBy(getFixedChoiceKnobNames(protocol), a, b) || compareBy(Object.keys(protocol.knobs), a, b),
+      compareBy(getAlgorithmKnobNames(protocol), a, b) || compareBy(Object.keys(protocol.knobs), a, b),
   )
   return closest?.requests ?? []
 }

@@ -1,7 +1,7 @@
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { convertToSandbox, getSandboxScenarioId } from '../../content/sandbox-registry.ts'
 import { loadScenario } from '../../content/scenario-registry.ts'
-import { getReplacementsForRetiredChoices } from '../../core/engine/protocol-settings.ts'
+import { getDeprecatedKnobReplacements } from '../../core/engine/protocol-settings.ts'
 import { getInitialServerIds } from '../../core/engine/run-plan.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { createPlayer, type Player } from '../../runtime/player/player.ts'
@@ -9,7 +9,7 @@ import { setCollapsibleOpen } from '../../ui/components/Collapsible.tsx'
 import { openInspector } from '../../ui/state/inspector-actions.ts'
 import { createTimeSlicedRun } from '../../ui/state/time-slicing.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
-import { applySandboxSettings, getCurrentRunSetup } from './sandbox-settings.ts'
+import { applySandboxSettings, getScenarioWithCurrentSettings } from './sandbox-settings.ts'
 import { openSandboxFromUrl } from './open-from-url.ts'
 
 /** Opens the page `/editor/`: the Raft sandbox, with the cluster's form in the Setup tab. */
@@ -43,20 +43,26 @@ export const resetSandbox = async (player: Player): Promise<Workspace> => openSa
 /** Opens the shown sandbox from the start, with its current cluster, settings and rules. */
 export async function restartSandbox(player: Player): Promise<Workspace> {
   const origin = await loadBuiltInSandbox(player)
-  return openSandbox(origin, { ...getCurrentRunSetup(player.run().plan, player.world()), endMs: origin.endMs })
+  return openSandbox(origin, {
+    ...getScenarioWithCurrentSettings(player.run().plan, player.world()),
+    endMs: origin.endMs,
+  })
 }
 
 /** Opens the built-in sandbox `id` with the settings and rules that the user has changed in the shown one. */
 export async function switchSandboxCluster(player: Player, id: string): Promise<Workspace> {
   const [before, next] = await Promise.all([loadBuiltInSandbox(player), loadScenario(id)])
-  return openSandbox(next, applySandboxSettings(next, before, getCurrentRunSetup(player.run().plan, player.world())))
+  return openSandbox(
+    next,
+    applySandboxSettings(next, before, getScenarioWithCurrentSettings(player.run().plan, player.world())),
+  )
 }
 
 /** Opens the cluster of the shown scenario, which must be built in, in the sandbox of the algorithm `slug`. */
 export async function openScenarioInSandbox(player: Player, slug: string): Promise<Workspace> {
   const { scenario, protocol, config, nodes } = player.run().plan
   // The scenario runs a simplified algorithm, so the sandbox keeps only its size.
-  if (Object.keys(getReplacementsForRetiredChoices(protocol.knobs, config)).length > 0) {
+  if (Object.keys(getDeprecatedKnobReplacements(protocol.knobs, config)).length > 0) {
     const id = getSandboxScenarioId(slug, getInitialServerIds(nodes).length)
     return openSandbox(await loadScenario(id).catch(() => loadScenario(slug)))
   }

@@ -3,7 +3,7 @@ import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { loadScenario } from '../../content/scenario-registry.ts'
 import { createPlayer } from '../../runtime/player/player.ts'
 import { Run } from '../../runtime/run.ts'
-import { applySandboxSettings, getCurrentRunSetup } from './sandbox-settings.ts'
+import { applySandboxSettings, getScenarioWithCurrentSettings } from './sandbox-settings.ts'
 
 it('a new cluster size keeps the settings and rule switches, but not the faults', async () => {
   const [five, seven] = await Promise.all([loadScenario('raft-5'), loadScenario('raft-7')])
@@ -14,7 +14,7 @@ it('a new cluster size keeps the settings and rule switches, but not the faults'
     { do: 'set', knob: 'heartbeatMs', value: 30 },
     { do: 'set', rule: 'one-at-a-time', on: false },
   )
-  expect(applySandboxSettings(seven, five, getCurrentRunSetup(player.run().plan, player.world()))).toEqual({
+  expect(applySandboxSettings(seven, five, getScenarioWithCurrentSettings(player.run().plan, player.world()))).toEqual({
     ...seven,
     seed: 9,
     knobs: { ...seven.knobs, heartbeatMs: 30 },

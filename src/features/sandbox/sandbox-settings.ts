@@ -10,7 +10,7 @@ import { isSameJsonValue } from '../../lib/is-same-json-value.ts'
 const getRulesOff = ({ rules }: Config): readonly string[] => Object.keys(rules).filter((id) => !rules[id])
 
 /** Returns a run's scenario without its script, and with the settings and rules that apply in `world` from the start. */
-export function getCurrentRunSetup({ scenario, config, nodes }: RunPlan, world: WorldSnapshot): Scenario {
+export function getScenarioWithCurrentSettings({ scenario, config, nodes }: RunPlan, world: WorldSnapshot): Scenario {
   const changed = omit(createMergePatch(config, world.config), 'rules')
   const rulesOff = getRulesOff(world.config)
   const isInitialNode = (id?: string) => id === undefined || nodes.some((node) => node.id === id)

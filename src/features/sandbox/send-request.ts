@@ -43,14 +43,14 @@ function describeQueueing(player: Player, request: AlgorithmSandboxRequest): str
 }
 
 async function restartWithRequest(player: Player, request: AlgorithmSandboxRequest): Promise<void> {
-  const [{ changeRunSetup }, { getCurrentRunSetup }] = await Promise.all([
+  const [{ changeRunSetup }, { getScenarioWithCurrentSettings }] = await Promise.all([
     import('../setup/change-setup.ts'),
     import('./sandbox-settings.ts'),
   ])
   const world = player.world()
   const workload = request.create(1, world).map((operation) => Object.assign({ atMs: 2 }, operation))
   const { plan } = player.run()
-  const setup = getCurrentRunSetup(plan, world)
+  const setup = getScenarioWithCurrentSettings(plan, world)
   const traitors = new Map(plan.script.flatMap((entry) => (entry.do === 'byzantine' ? [[entry.node, entry]] : [])))
   const faults = request.createFaults?.(1, world) ?? [...traitors.values()]
   changeRunSetup(player, () => ({

@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import { untrustedInputLimits } from '../../core/engine/input-limits.ts'
-import { MOVED_NODE_RANGE } from '../../core/engine/moved-node.ts'
+import { MAX_NODE_COORDINATE } from '../../core/engine/moved-node.ts'
 import { isRecord, ScenarioError, formatValueForError } from '../../core/engine/scenario-errors.ts'
 import { parseWithSchema } from '../../core/engine/parse-scenario.ts'
 import { withScenarioFileDefaults } from '../../core/engine/scenario-defaults.ts'
@@ -65,7 +65,7 @@ const answerSchema = objectSchema({
   given: v.union([naturalSchema, v.literal('skip')], 'a number (0 or more) or "skip"'),
 })
 
-const coordinateSchema = integerRangeSchema(0, MOVED_NODE_RANGE)
+const coordinateSchema = integerRangeSchema(0, MAX_NODE_COORDINATE)
 
 const workspaceSchema = objectSchema({
   faultline: v.picklist([1, LATEST_VERSION], `format version 1 or ${LATEST_VERSION}`),

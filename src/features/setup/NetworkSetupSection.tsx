@@ -20,7 +20,7 @@ import { getScenarioRegions } from './edits/node-spec-queries.ts'
 import { strings } from './strings.ts'
 import { selectSetupNode, toNodeOption, useRunSetup, useSelectedSetupNode } from './useRunSetup.ts'
 import { planHasClients } from '../../core/engine/applicable-settings.ts'
-import { isJsonEqual } from '../../core/engine/user-script-edits.ts'
+import { hasSameJsonText } from '../../core/engine/user-script-edits.ts'
 
 /** Edits the default delay and loss, the delays between regions, and single links. */
 export function NetworkSetupSection() {
@@ -99,7 +99,7 @@ function LinkForm({ from }: { from: RunPlanNode }) {
   if (!to) return null
   const isLinked = hasNetworkLink(scenario, from.id, to.id)
   const overrides = getLinkOverrides(scenario, from.id, to.id)
-  const isAsymmetric = !isJsonEqual(overrides, getLinkOverrides(scenario, to.id, from.id))
+  const isAsymmetric = !hasSameJsonText(overrides, getLinkOverrides(scenario, to.id, from.id))
   const isOneWay = prefersOneWay || isAsymmetric
   const override = (next: LinkDelayLossOverrides, onlyOneWay = isOneWay) =>
     change((current) => setLinkOverrides(current, from.id, to.id, next, onlyOneWay))

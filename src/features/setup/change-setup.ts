@@ -3,7 +3,7 @@ import { withDeletedServersListed } from '../../core/engine/deleted-server-refer
 import { toStandaloneScenario } from '../../core/engine/parse-scenario.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
 import type { RunPlan } from '../../core/engine/run-plan.ts'
-import { isJsonEqual } from '../../core/engine/user-script-edits.ts'
+import { hasSameJsonText } from '../../core/engine/user-script-edits.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { assertXmlSafeText } from '../../core/engine/xml-safe-text.ts'
 import { omit } from '../../lib/omit.ts'
@@ -23,7 +23,7 @@ import {
 import { addWorkloadOp } from './edits/workload.ts'
 import { strings } from './strings.ts'
 import { ScenarioError } from '../../core/engine/scenario-errors.ts'
-import { getFixedChoiceKnobNames, hasNodeOperations } from '../../core/engine/applicable-settings.ts'
+import { getAlgorithmKnobNames, areCommandsNodeActions } from '../../core/engine/applicable-settings.ts'
 import { expandNodeCounts } from './edits/node-spec-queries.ts'
 import { addNodeToScenario } from './edits/nodes.ts'
 import { describeSetupError } from './setup-error.ts'
@@ -78,7 +78,7 @@ export async function createSetupWorkspace(input: Scenario, previous: Workspace)
   const isOtherAlgorithm =
     input.sandbox !== undefined &&
     input.sandbox === before.scenario.sandbox &&
-    (protocol.id !== before.protocol.id || getFixedChoiceKnobNames(protocol).some(isChanged))
+    (protocol.id !== before.protocol.id || getAlgorithmKnobNames(protocol).some(isChanged))
   const scenario = withDeletedServersListed(
     isOtherAlgorithm ? { ...input, sandbox: CUSTOM_SANDBOX_ID } : input,
     protocol,
@@ -93,7 +93,7 @@ export async function createSetupWorkspace(input: Scenario, previous: Workspace)
 
 const isSameCluster = (a: RunPlan, b: RunPlan): boolean =>
   a.nodes.length === b.nodes.length &&
-  a.nodes.every(({ id, at }, i) => isJsonEqual([id, at], [b.nodes[i]?.id, b.nodes[i]?.at]))
+  a.nodes.every(({ id, at }, i) => hasSameJsonText([id, at], [b.nodes[i]?.id, b.nodes[i]?.at]))
 
 /** Opens the workspace that `load` returns, with a toast whose Undo button returns to `previous`. */
 export async function replaceWorkspaceUndoably(
@@ -120,13 +120,13 @@ export async function getScenarioWithProtocol({ player }: Workspace, id: string)
   const endMs = scenario.sandbox === undefined ? scenario.endMs : authored.endMs
   const title = scenario.title === translate(previous.title) ? translate(protocol.title) : scenario.title
   const switched = switchScenarioProtocol({ ...scenario, title, endMs }, protocol)
-  if (hasNodeOperations(protocol)) return switched
-  const lacksClient = hasNodeOperations(previous) && expandNodeCounts(switched).clients.length === 0
+  if (areCommandsNodeActions(protocol)) return switched
+  const lacksClient = areCommandsNodeActions(previous) && expandNodeCounts(switched).clients.length === 0
   return addWorkloadOp(lacksClient ? addNodeToScenario(switched, 'c') : switched, protocol)
 }
 
 export function getNewClusterScenario({ player }: Workspace): Scenario {
   const { protocol, config } = player.run().plan
-  const knobs = Object.fromEntries(getFixedChoiceKnobNames(protocol).map((name) => [name, config[name]]))
+  const knobs = Object.fromEntries(getAlgorithmKnobNames(protocol).map((name) => [name, config[name]]))
   return createStarterScenario(protocol, knobs)
 }

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import type { StateGraph, StateTableDefinition } from '../../core/engine/state-table-types.ts'
+import type { StateTableGraph, StateTableDefinition } from '../../core/engine/state-table-types.ts'
 import { defineStrings } from '../../lib/i18n.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import { getSpoilerHiddenNodes } from '../../runtime/player/spoilers.ts'
@@ -51,7 +51,7 @@ export function StateGraphs(props: { definition: StateTableDefinition; selected:
   )
 }
 
-const describeEdge = ({ from, to, label, isInCycle }: StateGraph['edges'][number]): string =>
+const describeEdge = ({ from, to, label, isInCycle }: StateTableGraph['edges'][number]): string =>
   `${strings[isInCycle ? 'edgeInCycle' : 'edge']({ from, to })} ${label ? strings.label({ label }) : ''}`
 
 function StateGraphView({ graph }: { graph: StateGraphModel }) {

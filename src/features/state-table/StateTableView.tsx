@@ -1,7 +1,7 @@
 import { memo, useId, useRef } from 'react'
 import type { StateTableCell } from '../../core/engine/state-table-types.ts'
 import { withNbspAroundOperators } from '../../ui/browser/non-breaking-spaces.ts'
-import { useRowBatches } from '../../ui/hooks/useRowBatches.ts'
+import { useIncrementalTableRows } from '../../ui/hooks/useRowBatches.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { usePlayerState } from '../../ui/state/usePlayer.ts'
 import { withNewestSeriesColumns, type StateTableModel, type StateTableRowModel } from './state-table-model.ts'
@@ -19,7 +19,7 @@ export function StateTableView({ table, selected }: { table: StateTableModel; se
   // During playback, leave out the columns that are scrolled out of view.
   const seriesLimit = usePlayerState().status === 'playing' ? neededColumns : Infinity
   const { title, columns, rows, legend, footnote } = withNewestSeriesColumns(table, seriesLimit)
-  const { isLong, rowLimit, onScroll } = useRowBatches(rows.length)
+  const { isLong, rowLimit, onScroll } = useIncrementalTableRows(rows.length)
   // Spread the columns out if there is room. A series needs all of it, and so does a single column of sentences.
   const hasSentence =
     columns.length === 1 && rows.some(({ cells }) => cells.some((cell) => (cell?.text.length ?? 0) > MAX_VALUE_CHARS))

@@ -1,4 +1,4 @@
-import type { MessageCost, StateTable } from '../../core/engine/state-table-types.ts'
+import type { MessageComplexity, StateTable } from '../../core/engine/state-table-types.ts'
 import { getProtocolIdentifierLabel } from '../../view-model/scene/format-names-and-times.ts'
 import { getNodesWithHiddenState } from '../../view-model/scene/scenario-hidden-nodes.ts'
 import { buildStateTableModels, type StateTableModel, type StateTableSource } from './state-table-model.ts'
@@ -8,7 +8,7 @@ import { strings } from './strings.ts'
 export function buildMessageCountTables(source: StateTableSource): readonly StateTableModel[] {
   const { definition, world, plan, spoilers } = source
   if ((getNodesWithHiddenState(plan) ?? spoilers).size > 0) return []
-  const toTable = (cost: MessageCost | undefined): StateTable => {
+  const toTable = (cost: MessageComplexity | undefined): StateTable => {
     const types = [...new Set([...Object.keys(cost?.byType ?? {}), ...world.sentByType.keys()])]
     const toRow = (label: string, count: number, formula: string | undefined) => ({
       label,

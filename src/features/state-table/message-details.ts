@@ -1,5 +1,5 @@
 import type { Message, NodeId } from '../../core/engine/protocol.ts'
-import type { MessageTableField, StateTableDefinition } from '../../core/engine/state-table-types.ts'
+import type { MessageCardField, StateTableDefinition } from '../../core/engine/state-table-types.ts'
 import type { RunMoment, Timeline } from '../../core/engine/timeline.ts'
 import type { MessageId, MessageLossReason } from '../../core/engine/trace.ts'
 import { translate } from '../../lib/i18n.ts'
@@ -27,7 +27,7 @@ export interface MessageDetails {
   readonly from: string
   readonly to: string
   readonly status: MessageStatus
-  readonly fields: readonly MessageTableField[]
+  readonly fields: readonly MessageCardField[]
 }
 
 const MAX_FIELDS = 12
@@ -40,7 +40,7 @@ function formatValue(value: unknown): string {
   return `{${entries.join(', ')}}`
 }
 
-const listProperties = (message: Message): readonly MessageTableField[] =>
+const listProperties = (message: Message): readonly MessageCardField[] =>
   Object.entries(message).flatMap(([name, value]: [string, unknown]) =>
     name === 'type' || value === undefined ? [] : [[name, formatValue(value)] as const],
   )
@@ -50,7 +50,7 @@ const CLIENT_MESSAGE_TYPES: ReadonlySet<string> = new Set(['request', 'response'
 const CLIENT_BOOKKEEPING_FIELDS: ReadonlySet<string> = new Set(['id', 'session', 'serial', 'attempt'])
 
 /** Lists the operation and its result, for a message from or to a client. */
-const listClientProperties = (message: Message): readonly MessageTableField[] =>
+const listClientProperties = (message: Message): readonly MessageCardField[] =>
   listProperties(message)
     .filter(([name]) => !CLIENT_BOOKKEEPING_FIELDS.has(name))
     .map(([name, value]) => [name === 'op' ? 'operation' : name, value])

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import type { StateGraph } from '../../core/engine/state-table-types.ts'
+import type { StateTableGraph } from '../../core/engine/state-table-types.ts'
 import { groupBy } from '../../lib/lists.ts'
 import { momentAtMs, runDefaultScenarioForTest } from '../../view-model/narration/testing/sample-runs.ts'
 import { buildStateGraphs, layOutStateGraph, STATE_GRAPH_VERTEX_HEIGHT_PX } from './state-graph-model.ts'
 
-const graph: StateGraph = {
+const graph: StateTableGraph = {
   title: 'Wait-for graph',
   vertices: ['n1', 'n2', 'n3'],
   edges: [

@@ -1,5 +1,5 @@
 import type { CollectionItemStatus } from '../../core/engine/protocol-visuals.ts'
-import type { StateGraph, StateGraphVertex } from '../../core/engine/state-table-types.ts'
+import type { StateTableGraph, StateTableGraphVertex } from '../../core/engine/state-table-types.ts'
 import { groupBy } from '../../lib/lists.ts'
 import { translate } from '../../lib/i18n.ts'
 import { getNodeName } from '../../view-model/scene/format-names-and-times.ts'
@@ -7,8 +7,8 @@ import { replaceNodeIdsWithNames } from '../../view-model/scene/protocol-view-ca
 import { getNodesWithHiddenState } from '../../view-model/scene/scenario-hidden-nodes.ts'
 import type { StateTableModel, StateTableSource } from './state-table-model.ts'
 
-export interface StateGraphModel extends Omit<StateGraph, 'vertices' | 'legend'>, Pick<StateTableModel, 'legend'> {
-  readonly vertices: readonly StateGraphVertex[]
+export interface StateGraphModel extends Omit<StateTableGraph, 'vertices' | 'legend'>, Pick<StateTableModel, 'legend'> {
+  readonly vertices: readonly StateTableGraphVertex[]
 }
 
 /** Returns the protocol's graphs, translated and with node names. There are none while a node's state is hidden. */
@@ -19,7 +19,7 @@ export function buildStateGraphs({ definition, world, plan, spoilers, selected }
   const names = new Map(nodes.map(({ state }) => [state.id, getNodeName(plan, state.id)]))
   const format = (text: string) => replaceNodeIdsWithNames(translate(text), (id) => names.get(id) ?? id)
   return (definition?.graphs?.({ servers, nodes, config, at, selected } as never) ?? []).map((graph) => {
-    const vertices = graph.vertices.map((vertex): StateGraphVertex =>
+    const vertices = graph.vertices.map((vertex): StateTableGraphVertex =>
       typeof vertex === 'string' ? { id: vertex, text: vertex } : vertex,
     )
     return {
@@ -79,11 +79,11 @@ const getBorderPoint = (vertex: Point & { readonly width: number }, direction: P
 
 type Graph = Pick<StateGraphModel, 'layout' | 'vertices' | 'edges'>
 
-const getVertexWidth = ({ text, detail }: StateGraphVertex): number =>
+const getVertexWidth = ({ text, detail }: StateTableGraphVertex): number =>
   Math.max(30, 12 + CHARACTER_WIDTH * text.length + (detail ? 4 + SMALL_CHARACTER_WIDTH * detail.length : 0))
 
 /** Places the vertices clockwise on an ellipse, so that they stay in place while the edges change. */
-function placeOnEllipse({ vertices }: Graph): readonly (StateGraphVertex & Point)[] {
+function placeOnEllipse({ vertices }: Graph): readonly (StateTableGraphVertex & Point)[] {
   const count = vertices.length
   const radius = { x: count <= 4 ? 90 : 135, y: count <= 2 ? 0 : Math.min(130, 18 + 9 * count) }
   const firstAngle = count === 2 ? Math.PI : count % 2 === 0 ? -Math.PI / 2 - Math.PI / count : -Math.PI / 2
@@ -94,11 +94,11 @@ function placeOnEllipse({ vertices }: Graph): readonly (StateGraphVertex & Point
 }
 
 /** Gives each depth a column and each leaf a row. A vertex shares its first child's row, so a chain is straight. */
-function placeAsTree({ vertices, edges }: Graph): readonly (StateGraphVertex & Point)[] {
+function placeAsTree({ vertices, edges }: Graph): readonly (StateTableGraphVertex & Point)[] {
   const parents = new Map(edges.map(({ from, to }) => [to, from]))
   const ids = new Set(vertices.map(({ id }) => id))
   const children = groupBy(vertices, ({ id }) => (ids.has(parents.get(id) ?? '') ? parents.get(id) : undefined))
-  const cells: { vertex: StateGraphVertex; column: number; row: number }[] = []
+  const cells: { vertex: StateTableGraphVertex; column: number; row: number }[] = []
   const visit = (parent: string | undefined, depth: number, firstRow: number): number =>
     (children.get(parent) ?? []).reduce((row, vertex) => {
       const { column = depth } = vertex

@@ -17,7 +17,7 @@ import { transitionExitsState } from '../../view-model/scene/statechart/handled-
 import {
   buildStatechartModel,
   formatTransitionTrigger,
-  getConnectedStatechart,
+  getReachableStatechart,
   type StatechartModel,
   type StatechartTransition,
 } from '../../view-model/scene/statechart/statechart-model.ts'
@@ -29,7 +29,7 @@ export function NodeStatechart({ node }: { node: string }) {
   const algorithmState = status?.algorithmState
   const chart = useMemo(() => {
     const whole = machine && buildStatechartModel(machine, protocol)
-    return whole && algorithmState !== undefined ? getConnectedStatechart(whole, algorithmState) : whole
+    return whole && algorithmState !== undefined ? getReachableStatechart(whole, algorithmState) : whole
   }, [machine, protocol, algorithmState])
   const layout = useMemo(() => chart && layOutStatechart(chart), [chart])
   const [isEnlarged, setEnlarged] = useState(false)

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { openPresetScenario } from '../../ui/state/workspace.ts'
-import { buildStatechartModel, getConnectedStatechart } from '../../view-model/scene/statechart/statechart-model.ts'
+import { buildStatechartModel, getReachableStatechart } from '../../view-model/scene/statechart/statechart-model.ts'
 import { getStatechartStatus } from './node-statechart-status.ts'
 
 test.each([
@@ -12,7 +12,7 @@ test.each([
   const getTopStates = () => {
     const { protocol } = player.run().plan
     const { role = '', algorithmState = '' } = getStatechartStatus(player, 'n1') ?? {}
-    const chart = getConnectedStatechart(buildStatechartModel(protocol.roles[role]!.machine, protocol), algorithmState)
+    const chart = getReachableStatechart(buildStatechartModel(protocol.roles[role]!.machine, protocol), algorithmState)
     return chart.states.flatMap(({ id, parent }) => (parent === null ? id.split('.').slice(1) : []))
   }
   player.pause()

@@ -16,7 +16,7 @@ import {
   getRecentHandledEvents,
 } from '../../view-model/scene/statechart/handled-events.ts'
 import { formatDuration } from '../../view-model/scene/format-duration.ts'
-import { getFixedChoiceKnobNames } from '../../core/engine/applicable-settings.ts'
+import { getAlgorithmKnobNames } from '../../core/engine/applicable-settings.ts'
 import type { NodeRoleDisplay, NodeId, NodeState } from '../../core/engine/protocol.ts'
 import type { RunPlan } from '../../core/engine/run-plan.ts'
 import type { NodeSnapshot } from '../../core/engine/world-snapshot-types.ts'
@@ -82,7 +82,7 @@ export function getStatechartStatus(player: Player, nodeId: NodeId | undefined):
 
 function findAlgorithmState(player: Player, chart: StatechartModel, { id, up, leaf }: NodeState): string | undefined {
   const { plan, timeline } = player.run()
-  if (getFixedChoiceKnobNames(plan.protocol).length === 0) return undefined
+  if (getAlgorithmKnobNames(plan.protocol).length === 0) return undefined
   // A crashed node is back in its initial state, so use the state that it entered when it first started.
   const started = up === 'down' && timeline.trace.find((event) => event.kind === 'start' && event.node === id)
   const first =

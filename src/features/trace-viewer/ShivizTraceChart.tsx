@@ -1,5 +1,5 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'react'
-import { happensBefore, type ShivizLog, type ShivizEvent } from '../../core/history-formats/read-shiviz.ts'
+import { shivizEventHappensBefore, type ShivizLog, type ShivizEvent } from '../../core/history-formats/read-shiviz.ts'
 import { strings } from './strings.ts'
 
 interface TraceChartProps {
@@ -51,7 +51,10 @@ export function ShivizTraceChart({ log, isIndirect, selected, isMatch, onSelect 
   const isNear = (event: ShivizEvent) =>
     isWithin(xOf(event), view.left, view.width) && isWithin(yOf(event), view.top, view.height)
   const isRelated = (event: ShivizEvent) =>
-    !selected || event === selected || happensBefore(event, selected) || happensBefore(selected, event)
+    !selected ||
+    event === selected ||
+    shivizEventHappensBefore(event, selected) ||
+    shivizEventHappensBefore(selected, event)
   const visible = events.filter(isNear)
   const lanes = hosts
     .map((host, row) => ({ host, row }))

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react'
-import { happensBefore, type ShivizLog, type ShivizEvent } from '../../core/history-formats/read-shiviz.ts'
+import { shivizEventHappensBefore, type ShivizLog, type ShivizEvent } from '../../core/history-formats/read-shiviz.ts'
 import { hideShivizHosts } from '../../core/history-formats/shiviz-clock-analysis.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { CheckboxGroup } from '../../ui/components/CheckboxGroup.tsx'
@@ -133,8 +133,8 @@ function EventDetails({ event, open }: { event: ShivizEvent | undefined; open: O
   const { log, files } = open
   if (!event) return <p className="text-14 text-muted">{strings.choose()}</p>
   const file = files?.[event.file ?? -1]
-  const before = log.events.filter((other) => happensBefore(other, event)).length
-  const after = log.events.filter((other) => happensBefore(event, other)).length
+  const before = log.events.filter((other) => shivizEventHappensBefore(other, event)).length
+  const after = log.events.filter((other) => shivizEventHappensBefore(event, other)).length
   return (
     <div aria-live="polite">
       <h2 className="text-18 font-bold [overflow-wrap:anywhere]">

@@ -1,5 +1,5 @@
 import { useState, type ReactNode } from 'react'
-import type { MessagePartField, MessageParts, MessagePartValue } from '../../core/engine/byzantine-types.ts'
+import type { ForgeableMessageField, ForgedMessageFields, ForgedFieldValue } from '../../core/engine/byzantine-types.ts'
 import { translate } from '../../lib/i18n.ts'
 import { groupBy } from '../../lib/lists.ts'
 import { Button } from '../../ui/components/Button.tsx'
@@ -31,7 +31,7 @@ function useNames() {
 export function TraitorTurnForm({ traitor }: { traitor: TraitorModel }) {
   const player = usePlayer()
   const { withNames, getTypeLabel } = useNames()
-  const [edits, setEdits] = useState<Readonly<Record<number, { parts?: MessageParts; isSkipped?: boolean }>>>({})
+  const [edits, setEdits] = useState<Readonly<Record<number, { parts?: ForgedMessageFields; isSkipped?: boolean }>>>({})
   const rows = traitor.turn.flatMap(({ to, message: { type }, parts }, index) => {
     const form = traitor.forms.find((other) => other.type === type)
     const edit = edits[index]
@@ -112,7 +112,7 @@ export function TraitorTurnForm({ traitor }: { traitor: TraitorModel }) {
 export function TraitorMessageComposer({ traitor }: { traitor: TraitorModel }) {
   const { withNames, getTypeLabel } = useNames()
   const [type, setType] = useState('')
-  const [values, setValues] = useState<MessageParts>({})
+  const [values, setValues] = useState<ForgedMessageFields>({})
   const [skipped, setSkipped] = useState<readonly string[]>([])
   const { forms, node } = traitor
   const form = forms.find((other) => other.type === type) ?? forms[0]
@@ -195,11 +195,11 @@ function SendForm({ traitor, sends, label, onSent, secondary, children }: SendFo
 }
 
 interface PartInputProps {
-  readonly field: MessagePartField
+  readonly field: ForgeableMessageField
   readonly label: string
-  readonly value: MessagePartValue | undefined
+  readonly value: ForgedFieldValue | undefined
   readonly isChanged?: boolean
-  readonly onChange: (value: MessagePartValue) => void
+  readonly onChange: (value: ForgedFieldValue) => void
 }
 
 function PartInput({ field: { choices, isOpen }, label, value, isChanged = false, onChange }: PartInputProps) {

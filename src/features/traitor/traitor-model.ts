@@ -1,4 +1,4 @@
-import { findSimilarWithheldMessage } from '../../core/engine/byzantine-interventions.ts'
+import { findSimilarUnsentMessage } from '../../core/engine/byzantine-interventions.ts'
 import {
   buildByzantineMessage,
   getByzantineCapabilities,
@@ -7,7 +7,7 @@ import {
 import type {
   ByzantineMessageForm,
   ByzantineServerState,
-  MessageParts,
+  ForgedMessageFields,
   WithheldMessage,
 } from '../../core/engine/byzantine-types.ts'
 import type { InterventionOf } from '../../core/engine/interventions.ts'
@@ -44,7 +44,10 @@ export function getTraitorModels(protocol: Protocol, world: WorldSnapshot, at: M
 }
 
 /** Returns a value for each field of the form: the given one if the field accepts it, or else the field's default. */
-export const fitValuesToMessageForm = ({ fields }: ByzantineMessageForm, parts: MessageParts): MessageParts =>
+export const fitValuesToMessageForm = (
+  { fields }: ByzantineMessageForm,
+  parts: ForgedMessageFields,
+): ForgedMessageFields =>
   Object.fromEntries(
     fields.map(({ name, choices, isOpen }) => {
       const given = parts[name]
@@ -61,7 +64,7 @@ export function explainInvalidTraitorSend(
   const form = forms.find(({ type }) => type === send.type)
   return send.recipients
     .map((to) => {
-      const similar = findSimilarWithheldMessage(withheld, { ...send, to })
+      const similar = findSimilarUnsentMessage(withheld, { ...send, to })
       return form && buildByzantineMessage(form, send.parts, to, similar?.message)
     })
     .find((result) => typeof result === 'string')
@@ -70,7 +73,7 @@ export function explainInvalidTraitorSend(
 /** Returns one `send` for each distinct message, addressed to all of its recipients. */
 export const groupIntoTraitorSends = (
   node: NodeId,
-  messages: readonly { readonly to: NodeId; readonly type: string; readonly parts: MessageParts }[],
+  messages: readonly { readonly to: NodeId; readonly type: string; readonly parts: ForgedMessageFields }[],
 ): readonly TraitorSendAction[] =>
   [...groupBy(messages, ({ type, parts }) => JSON.stringify([type, parts])).values()].flatMap(([first, ...others]) =>
     first

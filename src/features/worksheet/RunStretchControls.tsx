@@ -25,7 +25,7 @@ export function openRunStretchInWorksheet(player: Player): void {
 }
 
 /** Sliders that choose the stretch of a run. They disappear once the user edits the case. */
-export function RunStretchControls() {
+export function RunExcerptControls() {
   const opened = useStretch()
   const text = useWorksheet((state) => state.text)
   if (opened?.text !== text) return null

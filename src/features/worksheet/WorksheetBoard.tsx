@@ -5,10 +5,10 @@ import { parseWorksheetCase, type EditableWorksheetCase } from '../../practice/c
 import { worksheetKindTitles } from '../../practice/cases/kind-ids.ts'
 import type { Figure, FigureLayout } from '../../practice/figure/figure.ts'
 import { InteractiveFigure } from '../case-figure/InteractiveFigure.tsx'
-import { WorksheetButtons } from './WorksheetButtons.tsx'
+import { OpenRunAndCopyLinkButtons } from './WorksheetButtons.tsx'
 import { AnswerWithReason, WorksheetAnswerSections, SolverStatus } from './CaseAnswers.tsx'
 import { WorksheetToolbar, WorksheetSelectionControls } from './WorksheetToolbar.tsx'
-import { RunStretchControls } from './RunStretchControls.tsx'
+import { RunExcerptControls } from './RunStretchControls.tsx'
 import { strings } from './strings.ts'
 import type { WorksheetSolver } from './useWorksheetSolver.ts'
 import { applyWorksheetAction, useWorksheet } from './worksheet-store.ts'
@@ -42,7 +42,13 @@ function focusTargetAfterGesture(id: string | undefined): void {
 }
 
 /** The toolbar, the figure and the answers. The figure and the answers always belong to the same text. */
-export function WorksheetBoard({ valid, solver }: { valid: EditableWorksheetCase; solver: WorksheetSolver }) {
+export function WorksheetFigureAndAnswers({
+  valid,
+  solver,
+}: {
+  valid: EditableWorksheetCase
+  solver: WorksheetSolver
+}) {
   const { error, view, message, showsAnswers, cause } = useWorksheet()
   const solution = showsAnswers ? solver.solution : undefined
   const current = useMemo(() => ({ ...valid, view, solution }), [valid, view, solution])
@@ -69,7 +75,7 @@ export function WorksheetBoard({ valid, solver }: { valid: EditableWorksheetCase
     <>
       <div className="worksheet-board">
         <WorksheetToolbar onAction={onAction} />
-        <RunStretchControls />
+        <RunExcerptControls />
         <InteractiveFigure
           label={translate(worksheetKindTitles[shown.id])}
           className={error ? 'opacity-35' : ''}
@@ -90,7 +96,7 @@ export function WorksheetBoard({ valid, solver }: { valid: EditableWorksheetCase
             shown.editor.gestureHints.map((hint) => <li key={hint}>{translate(hint)}</li>)
           )}
         </ul>
-        <WorksheetButtons solution={solver.solution} className="justify-center laptop:hidden" />
+        <OpenRunAndCopyLinkButtons solution={solver.solution} className="justify-center laptop:hidden" />
       </div>
       {showsAnswers && (
         <section className="worksheet-answers" aria-label={strings.answers()}>

@@ -9,7 +9,7 @@ import { writeWorksheetToUrl } from './useWorksheetInUrl.ts'
 import { useWorksheet } from './worksheet-store.ts'
 
 /** The buttons "Open as a run" and "Copy link". If the case has no run, the first one says why. */
-export function WorksheetButtons({
+export function OpenRunAndCopyLinkButtons({
   solution,
   className,
 }: {

@@ -4,8 +4,8 @@ import { worksheetKindIds, worksheetKindTitles, type WorksheetKindId } from '../
 import { Button } from '../../ui/components/Button.tsx'
 import { PageHeading } from '../../ui/components/PageHeading.tsx'
 import { strings as headerStrings } from '../../ui/header-strings.ts'
-import { WorksheetButtons } from './WorksheetButtons.tsx'
-import { WorksheetBoard } from './WorksheetBoard.tsx'
+import { OpenRunAndCopyLinkButtons } from './WorksheetButtons.tsx'
+import { WorksheetFigureAndAnswers } from './WorksheetBoard.tsx'
 import { WorksheetTextPanel, openWorksheetExample } from './WorksheetTextPanel.tsx'
 import { FigureExportDialog } from './FigureExportDialog.tsx'
 import { strings } from './strings.ts'
@@ -56,7 +56,7 @@ export function WorksheetPage() {
             </option>
           ))}
         </select>
-        <WorksheetButtons solution={solver.solution} className="max-laptop:hidden" />
+        <OpenRunAndCopyLinkButtons solution={solver.solution} className="max-laptop:hidden" />
         <button
           type="button"
           className="site-chip laptop:hidden"
@@ -75,7 +75,7 @@ export function WorksheetPage() {
           <WorksheetTextPanel kindId={kindId} />
         </div>
       </div>
-      {valid && <WorksheetBoard valid={valid} solver={solver} />}
+      {valid && <WorksheetFigureAndAnswers valid={valid} solver={solver} />}
       {!valid && error && <p className="worksheet-board text-muted">{strings.noFigure({ line: error.line })}</p>}
       {isExporting && valid && (
         <FigureExportDialog {...{ valid, view }} solution={solver.solution} onClose={() => setExporting(false)} />

@@ -7,7 +7,7 @@ import type { CodingChallenge } from '../../content/challenges/challenge.ts'
 import { codingChallenges } from '../../content/challenges/registry.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
-import { sandboxLimits } from '../../core/sandbox/limits.ts'
+import { programResourceLimits } from '../../core/sandbox/limits.ts'
 import { buildChallengeScenario } from '../../runtime/challenge-grading/base-scenario.ts'
 import { parseCustomChallenge } from '../../runtime/challenge-grading/custom-challenge.ts'
 import { gradeChallengeScenario } from '../../runtime/challenge-grading/grade.ts'
@@ -114,8 +114,8 @@ describe('the work limit', () => {
         }
         return 'finished'
       })
-    const infiniteLoop = 3 * sandboxLimits.eventFuel
-    expect(runEvents(50, sandboxLimits.eventFuel)).toBeUndefined()
+    const infiniteLoop = 3 * programResourceLimits.eventFuel
+    expect(runEvents(50, programResourceLimits.eventFuel)).toBeUndefined()
     expect(runEvents(50, infiniteLoop)).toBe('finished')
     expect(runEvents(Infinity, infiniteLoop)).toBeUndefined()
     expect(runEvents(Infinity, 0)).toBeUndefined()

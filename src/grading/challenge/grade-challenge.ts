@@ -16,7 +16,7 @@ import { getProgramFingerprint } from './program-fingerprint.ts'
 import { scoreRequirements } from './score-requirements.ts'
 import { publishedSolutionFingerprints } from './published-solution-fingerprints.ts'
 import { strings } from './strings.ts'
-import { testProgram } from './test-program.ts'
+import { runProgramTests } from './test-program.ts'
 import { getTestWeights } from './weights.ts'
 import { ProgramWorkMeter } from './work-meter.ts'
 
@@ -63,7 +63,7 @@ async function gradeProgram(
 ): Promise<SubmissionResult> {
   const plan = { challenge, seed, runs, searchEvents: canSearchForBugs(challenge) ? searchEvents : 0 }
   const meter = new ProgramWorkMeter(protocol)
-  const results = testProgram(plan, meter)
+  const results = runProgramTests(plan, meter)
   if (!results) return createUngradedResult('not-graded', strings.tooSlow())
   const weights = await getTestWeights(challenge, plan.searchEvents > 0)
   const { requirements, summary } = scoreRequirements(plan, results, weights, meter, counterexamples)

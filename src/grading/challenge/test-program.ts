@@ -37,7 +37,7 @@ export interface ProgramTestResults {
 }
 
 /** Runs the test cases and, if they pass, the search. Returns undefined if the test cases exceed the work limit. */
-export function testProgram(plan: ProgramTestPlan, meter: ProgramWorkMeter): ProgramTestResults | undefined {
+export function runProgramTests(plan: ProgramTestPlan, meter: ProgramWorkMeter): ProgramTestResults | undefined {
   const { challenge, seed, runs, searchEvents } = plan
   const { protocol } = meter
   const firstRun = seed === 0 ? 1 : createKeyedRng(seed).integer('first run', 1_000_000, 2_000_000_000)

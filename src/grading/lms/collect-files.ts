@@ -8,7 +8,7 @@ import { recognizeLmsTable, type ParsedLmsTable } from './lms-table.ts'
 import { strings } from './strings.ts'
 import { readStudentFiles, withoutSystemFiles, type StudentFiles } from './student-files.ts'
 import { decodeText } from './text.ts'
-import { listZip, type LazyFile } from './zip.ts'
+import { listZipEntries, type LazyFile } from './zip.ts'
 
 const MAX_ARCHIVE_ENTRIES = 50_000
 const MAX_STUDENTS = 5000
@@ -59,7 +59,7 @@ function readTable(file: LazyFile): ParsedLmsTable | undefined {
 function openArchive(file: LazyFile): LazyFile[] {
   const name = file.path
   const bytes = file.read(MAX_ARCHIVE_BYTES)
-  const entries = typeof bytes === 'string' ? bytes : listZip(bytes, MAX_ARCHIVE_ENTRIES)
+  const entries = typeof bytes === 'string' ? bytes : listZipEntries(bytes, MAX_ARCHIVE_ENTRIES)
   if (entries === 'tooLarge')
     throw new LmsFileError(
       strings.archiveTooLarge({ name, megabytes: MAX_ARCHIVE_BYTES / MEGABYTE, count: MAX_ARCHIVE_ENTRIES }),

@@ -2,7 +2,7 @@ import type { SubmittedText } from '../submission.ts'
 import { isZipName, MEGABYTE } from './file-names.ts'
 import { strings } from './strings.ts'
 import { decodeText, htmlToText } from './text.ts'
-import { listZip, type LazyFile } from './zip.ts'
+import { listZipEntries, type LazyFile } from './zip.ts'
 
 const limits = { textBytes: MEGABYTE, zipBytes: 20 * MEGABYTE, totalTextBytes: 3 * MEGABYTE, files: 100, zipDepth: 2 }
 
@@ -44,7 +44,7 @@ export function readStudentFiles(files: readonly LazyFile[]): StudentFiles {
       problems.push(strings[bytes]({ name }))
     } else if (isZip) {
       left.zipBytes -= bytes.length
-      const entries = listZip(bytes, 20_000)
+      const entries = listZipEntries(bytes, 20_000)
       if (typeof entries === 'string') problems.push(strings[entries]({ name }))
       else for (const entry of withoutSystemFiles(entries)) read(entry, `${name}/${entry.path}`, depth + 1)
     } else {

@@ -42,7 +42,7 @@ function inflate(data: Uint8Array, size: number): Uint8Array {
 }
 
 /** Lists the files in an archive. Returns `tooLarge` if it has more than `maxEntries` entries. */
-export function listZip(bytes: Uint8Array, maxEntries: number): LazyFile[] | ReadFailure {
+export function listZipEntries(bytes: Uint8Array, maxEntries: number): LazyFile[] | ReadFailure {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
   const u16 = (at: number): number => view.getUint16(at, true)
   const u32 = (at: number): number => view.getUint32(at, true)

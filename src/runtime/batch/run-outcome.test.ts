@@ -6,7 +6,7 @@ import { scenario as f1 } from '../../content/scenarios/f1-raft-leader-election.
 import { protocol as election } from '../../content/protocols/election/protocol.ts'
 import { scenario as bully } from '../../content/scenarios/n10-bully-election.ts'
 import { appliesWithSettings } from '../../core/engine/protocol-settings.ts'
-import { planConfig } from '../../core/engine/run-plan.ts'
+import { resolveInitialConfig } from '../../core/engine/run-plan.ts'
 import { getPlottableMetricIds } from './plottable-metrics.ts'
 import { runScenarioHeadless } from '../verdicts.ts'
 import {
@@ -89,7 +89,9 @@ test('only the metrics of the selected algorithm can be plotted', () => {
     [runWithSeed(1, bully, election)],
     getBatchChecksAndMetrics(election),
   )
-  const ofOthers = election.metrics.filter((metric) => !appliesWithSettings(metric, planConfig(bully, election)))
+  const ofOthers = election.metrics.filter(
+    (metric) => !appliesWithSettings(metric, resolveInitialConfig(bully, election)),
+  )
   expect(ofOthers).not.toEqual([])
   expect(constant).toContain('messagesSent')
   for (const id of ['ok', ...ofOthers.map((metric) => metric.id)]) expect([...varying, ...constant]).not.toContain(id)

@@ -1,4 +1,4 @@
-import { MIN_LEADER_TENURE } from '../../core/checkers/leader-liveness.ts'
+import { MIN_LEADER_TENURE_US } from '../../core/checkers/leader-liveness.ts'
 import { toNodeSpecs } from '../../core/engine/display-names.ts'
 import {
   microsToMs,
@@ -150,6 +150,6 @@ export class GradingClusterDriver {
       )
         return
     }
-    nemesis.waitUntil(isSettled, this.challenge.gracePeriodMs + microsToMs(MIN_LEADER_TENURE) + 1)
+    nemesis.waitUntil(isSettled, this.challenge.gracePeriodMs + microsToMs(MIN_LEADER_TENURE_US) + 1)
   }
 }

@@ -6,7 +6,7 @@ import { createRunPlan, type RunPlan } from '../../core/engine/run-plan.ts'
 import { ignoreScenarioError } from '../../core/engine/scenario-errors.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { Simulation, type SimulationSnapshot } from '../../core/engine/simulation.ts'
-import { isJsonEqual } from '../../core/engine/user-script-edits.ts'
+import { hasSameJsonText } from '../../core/engine/user-script-edits.ts'
 import type { CodingChallenge } from '../../content/challenges/challenge.ts'
 import { ddmin } from '../fault-search/ddmin.ts'
 import { shrinkScenario } from '../fault-search/shrink.ts'
@@ -150,9 +150,9 @@ const hasForbiddenLoss = ({ faults, links }: CodingChallenge, { script }: Scenar
 /** Returns the snapshots of an earlier run that are also valid for `plan`, and a plan that can continue from them. */
 function reuseCheckpoints(plan: RunPlan, earlier: CheckpointedRun | undefined): CheckpointedRun {
   const getSetup = ({ scenario }: RunPlan) => ({ ...scenario, program: undefined, script: [], endMs: 0 })
-  if (!earlier || !isJsonEqual(getSetup(plan), getSetup(earlier.plan))) return { plan, snapshots: [] }
+  if (!earlier || !hasSameJsonText(getSetup(plan), getSetup(earlier.plan))) return { plan, snapshots: [] }
   const [script, old] = [plan.script, earlier.plan.script]
-  const found = script.findIndex((line, i) => !isJsonEqual(line, old[i]))
+  const found = script.findIndex((line, i) => !hasSameJsonText(line, old[i]))
   const same = found < 0 ? script.length : found
   const differsAt = msToMicros(
     Math.min(plan.scenario.endMs, ...[script[same], old[same]].flatMap((line) => line?.atMs ?? [])),

@@ -1,10 +1,10 @@
 import { toNodeSpecs } from '../../core/engine/display-names.ts'
 import { microsToMs, type NodeId, type Protocol } from '../../core/engine/protocol.ts'
 import type { OpSemantics } from '../../core/engine/op-semantics.ts'
-import { getRandomFaultStrategies, type FaultTargets } from '../../core/engine/random-faults.ts'
+import { getRandomByzantineStrategies, type FaultTargets } from '../../core/engine/random-faults.ts'
 import { appliesWithSettings } from '../../core/engine/protocol-settings.ts'
-import { getSystemAssumptions, planConfig } from '../../core/engine/run-plan.ts'
-import type { SystemAssumptions, TypicalCluster } from '../../core/engine/system-model.ts'
+import { getSystemAssumptions, resolveInitialConfig } from '../../core/engine/run-plan.ts'
+import type { SystemAssumptions, RandomRunSetup } from '../../core/engine/system-model.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
 
@@ -15,7 +15,7 @@ export interface FaultSearchBaseline extends FaultTargets {
   readonly model: SystemAssumptions
   /** The protocol's operations that exist with the scenario's settings. */
   readonly operations: Protocol['operations']
-  readonly typicalCluster: TypicalCluster | undefined
+  readonly typicalCluster: RandomRunSetup | undefined
   readonly keys: readonly string[]
   /** The keys that the workload adds or appends to, with the operation used. */
   readonly collections: ReadonlyMap<string, OpSemantics>
@@ -50,7 +50,7 @@ export function buildFaultSearchBaseline(
   const keys = new Set(
     dataRequests.flatMap(({ key, txn = [] }) => [key, ...txn.map((step) => step.key)].flatMap((name) => name ?? [])),
   )
-  const config = planConfig(scenario, protocol)
+  const config = resolveInitialConfig(scenario, protocol)
   return {
     protocol,
     scenario,
@@ -60,7 +60,7 @@ export function buildFaultSearchBaseline(
     servers,
     clients: toNodeSpecs('c', scenario.clients ?? 1).map(({ id }) => id),
     timers: protocol.timers.filter((timer) => timer !== 'request'),
-    strategies: getRandomFaultStrategies(protocol, config),
+    strategies: getRandomByzantineStrategies(protocol, config),
     keys: keys.size > 0 ? [...keys] : ['x', 'y'],
     collections: new Map(
       dataRequests.flatMap(({ op, key }) => {

@@ -3,8 +3,8 @@ import type { ProtocolKnob } from '../../core/engine/protocol-settings.ts'
 import type { KeyedRng } from '../../core/engine/keyed-rng.ts'
 import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
-import { fitNetworkToModel } from '../../core/engine/random-faults.ts'
-import { getSystemAssumptions, planConfig } from '../../core/engine/run-plan.ts'
+import { restrictNetworkToSystemModel } from '../../core/engine/random-faults.ts'
+import { getSystemAssumptions, resolveInitialConfig } from '../../core/engine/run-plan.ts'
 import type { SystemAssumptions } from '../../core/engine/system-model.ts'
 import { stripNarration } from './trial-runner.ts'
 import { getTimeoutKnobValuesMs } from './baseline.ts'
@@ -48,7 +48,7 @@ export function randomBaseScenario(protocol: Protocol, template: Scenario, rng: 
       .map(([name, knob]) => [name, randomKnobValue(knob, knob.default, rng.scope(name))]),
   )
   const knobs = { ...changed, ...getFixedChoiceKnobValues(protocol, template) }
-  const config = planConfig({ knobs }, protocol)
+  const config = resolveInitialConfig({ knobs }, protocol)
   const typical = protocol.typicalCluster?.(config)
   const nodes = rng.pick('nodes', typical?.sizes ?? [3, 3, 3, 3, 2, 4, 5])
   const longestMs = Math.max(0, ...getTimeoutKnobValuesMs(protocol, knobs).filter((ms) => 4 * ms <= MAX_RUN_MS))
@@ -77,7 +77,7 @@ function randomNetwork(model: SystemAssumptions, rng: KeyedRng): Pick<Scenario, 
   const profile = rng.pick('weather', ['default', 'default', 'default', 'jitter', 'lossy', 'lossy'])
   if (profile === 'default') return {}
   const faults = profile === 'lossy' && { ...(rng.chance('loses', 0.7) && { lossPct: 10 }), duplicatePct: 15 }
-  return { network: fitNetworkToModel({ delayMs: [1, 30], clientDelayMs: [1, 20], ...faults }, model) }
+  return { network: restrictNetworkToSystemModel({ delayMs: [1, 30], clientDelayMs: [1, 20], ...faults }, model) }
 }
 
 /** Unitless integers below this are treated as counts (replicas, retries), where a difference of 1 matters. */

@@ -2,9 +2,9 @@ import { interventionStartsFault } from '../../core/checkers/learner-changes.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
 import { createKeyedRng, type KeyedRng } from '../../core/engine/keyed-rng.ts'
 import type { Intervention } from '../../core/engine/interventions.ts'
-import { fitFaultsToModel } from '../../core/engine/random-faults.ts'
-import { isJsonEqual } from '../../core/engine/user-script-edits.ts'
-import { sortInterventionsByTime, planConfig } from '../../core/engine/run-plan.ts'
+import { restrictFaultsToSystemModel } from '../../core/engine/random-faults.ts'
+import { hasSameJsonText } from '../../core/engine/user-script-edits.ts'
+import { sortInterventionsByTime, resolveInitialConfig } from '../../core/engine/run-plan.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { scenarioWithSetting } from '../../core/engine/knob-or-rule-setting.ts'
 import { SIM_STEPS_PER_CPU_SECOND, type FaultSearchTrialRunner } from './trial-runner.ts'
@@ -71,7 +71,7 @@ export function* generateFaultSearchRounds(
   if (!underTest) return yield* roundsUntil(Infinity, () => own)
 
   const sameAlgorithm = libraryRuns.filter(({ scenario }) =>
-    isJsonEqual(getFixedChoiceKnobValues(protocol, scenario), getFixedChoiceKnobValues(protocol, original)),
+    hasSameJsonText(getFixedChoiceKnobValues(protocol, scenario), getFixedChoiceKnobValues(protocol, original)),
   )
   const libraryConfigs = sameAlgorithm.map(({ id, scenario }): BaseConfig => ({
     origin: { is: 'library', id },
@@ -173,8 +173,8 @@ function addRandomFaults(fullBaseline: FaultSearchBaseline, kinds: ToleratedFaul
     rng.scope('requests'),
   )
   const reads = randomFollowUpReads(baseline, faults.flat(), rng.scope('looks'))
-  const added = protocol.assumes?.(planConfig(scenario, protocol), baseline.servers.length)
-    ? fitFaultsToModel(faults.flat(), baseline.model, baseline, rng.scope('model'), scenario.script)
+  const added = protocol.assumes?.(resolveInitialConfig(scenario, protocol), baseline.servers.length)
+    ? restrictFaultsToSystemModel(faults.flat(), baseline.model, baseline, rng.scope('model'), scenario.script)
     : faults.flat()
   return {
     ...scenario,

@@ -1,6 +1,6 @@
 import { interventionStartsFault } from '../../core/checkers/learner-changes.ts'
 import type { Verdict } from '../../core/checkers/verdict.ts'
-import { isJsonEqual } from '../../core/engine/user-script-edits.ts'
+import { hasSameJsonText } from '../../core/engine/user-script-edits.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
 import { createRunPlan } from '../../core/engine/run-plan.ts'
 import { withAutomaticDelivery } from '../../core/engine/scheduler-moves.ts'
@@ -201,7 +201,7 @@ function buildCounterexample(
 
 function hasTestedSetting({ rulesOff = [], knobs = {} }: Scenario, { current }: SettingUnderTest): boolean {
   const { rule, knob = '', value } = current
-  return rule === undefined ? isJsonEqual(knobs[knob], value) : rulesOff.includes(rule)
+  return rule === undefined ? hasSameJsonText(knobs[knob], value) : rulesOff.includes(rule)
 }
 
 /** Counts the faults, operator commands, membership changes and setting changes in a scenario. */

@@ -1,6 +1,6 @@
 import { isEndlessRun } from '../../core/engine/extend-run.ts'
 import { omit } from '../../lib/omit.ts'
-import { isJsonEqual } from '../../core/engine/user-script-edits.ts'
+import { hasSameJsonText } from '../../core/engine/user-script-edits.ts'
 import type { Config } from '../../core/engine/protocol.ts'
 import type { RunPlan } from '../../core/engine/run-plan.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
@@ -37,7 +37,7 @@ function getStartOfSandbox({ scenario, pace }: RunPlan): Scenario {
 export function withSettingsFixedForWholeRun(plan: RunPlan, { rules, ...values }: Config): Scenario {
   const { protocol } = plan
   const scenario = isEndlessRun(plan) ? getStartOfSandbox(plan) : plan.scenario
-  const isNonDefault = ([name, value]: [string, unknown]) => !isJsonEqual(value, protocol.knobs[name]?.default)
+  const isNonDefault = ([name, value]: [string, unknown]) => !hasSameJsonText(value, protocol.knobs[name]?.default)
   return {
     ...scenario,
     knobs: Object.fromEntries(Object.entries(values).filter(isNonDefault)),

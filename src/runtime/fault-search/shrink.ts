@@ -1,5 +1,5 @@
 import { interventionStartsFault, getInterventionTarget } from '../../core/checkers/learner-changes.ts'
-import { isJsonEqual } from '../../core/engine/user-script-edits.ts'
+import { hasSameJsonText } from '../../core/engine/user-script-edits.ts'
 import { toNodeSpecs } from '../../core/engine/display-names.ts'
 import { microsToMs, type Protocol } from '../../core/engine/protocol.ts'
 import { getInterventionTraits, type Intervention } from '../../core/engine/interventions.ts'
@@ -171,7 +171,7 @@ function restoreSettings(scenario: Scenario, { protocol, original, reproduces }:
   return changes.reduce((best, change) => {
     const changed = change(best)
     const isSimpler =
-      !isJsonEqual(runSettings(changed), runSettings(best)) && (hasRandomLoss(best) || !hasRandomLoss(changed))
+      !hasSameJsonText(runSettings(changed), runSettings(best)) && (hasRandomLoss(best) || !hasRandomLoss(changed))
     return isSimpler && reproduces(changed) ? changed : best
   }, scenario)
 }
@@ -201,7 +201,7 @@ function simplifyFaults(scenario: Scenario, context: ShrinkContext): Scenario {
     const isSameFault = (other: Intervention) =>
       other.do === entry.do && getInterventionTarget(other) === getInterventionTarget(entry)
     const script = best.script.map((other) => (isSameFault(other) ? toBasicFault(other) : other))
-    if (!isJsonEqual(script, best.script)) best = firstReproducing(best, [{ ...best, script }], context.reproduces)
+    if (!hasSameJsonText(script, best.script)) best = firstReproducing(best, [{ ...best, script }], context.reproduces)
   }
   return createListPass('script', shrinkEach(getSimplerForms))(best, context)
 }

@@ -2,14 +2,14 @@ import { isUneditedRun } from '../../core/engine/user-script-edits.ts'
 import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
 import type { RunPlan } from '../../core/engine/run-plan.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
-import type { CaptionFocusTarget } from '../../core/engine/scenario-schema.ts'
+import type { CaptionHighlightTarget } from '../../core/engine/scenario-schema.ts'
 import { getFaultAndCaptionSlowMotion, type SlowMotionInterval } from './slow-motion.ts'
 
 interface Cue {
   readonly at: Micros
   readonly text: string
   readonly isBroken: boolean
-  readonly focus: CaptionFocusTarget | undefined
+  readonly focus: CaptionHighlightTarget | undefined
 }
 
 /** Returns a run's captions with their times, or none if the user has edited the run. */
@@ -102,7 +102,7 @@ function paceAt(plan: RunPlan, at: number, idleFrom: Micros): { readonly usPerMs
  * A `speed` above 1 shortens the `slowIntervals`, but a speed below 1 does not lengthen them. `idleFrom` is the time
  * after which nothing of interest happens, so playback may speed up.
  */
-export function getPlaybackAdvance(
+export function getPlaybackStepUs(
   plan: RunPlan,
   at: number,
   elapsedMs: number,

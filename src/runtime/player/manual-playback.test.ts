@@ -4,10 +4,10 @@ import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import { findDisallowedChanges } from '../../core/checkers/evaluate-learner-goal.ts'
 import type { Intervention } from '../../core/engine/interventions.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
-import { withAutomaticDelivery, withScheduleForOtherSeeds } from '../../core/engine/scheduler-moves.ts'
+import { withAutomaticDelivery, withoutSeedSpecificDeliveries } from '../../core/engine/scheduler-moves.ts'
 import { omit } from '../../lib/omit.ts'
 import { getStageCaption } from '../../view-model/narration/caption.ts'
-import { assignSchedulerChoiceKeys, buildSchedulerChoices } from '../../view-model/scene/scheduler-choices.ts'
+import { assignDeliveryChoiceHotkeys, buildManualDeliveryChoices } from '../../view-model/scene/scheduler-choices.ts'
 import { Run } from '../run.ts'
 import { createShareLink, openShareLink } from '../share-link/create-and-open-link.ts'
 import { createPlayer, type Player } from './player.ts'
@@ -26,7 +26,8 @@ async function openManualRaft(change = (scenario: Scenario) => scenario): Promis
   return playUntilPaused(player)
 }
 
-const getChoices = (player: Player) => buildSchedulerChoices(player.world(), player.run().plan, undefined, new Set())
+const getChoices = (player: Player) =>
+  buildManualDeliveryChoices(player.world(), player.run().plan, undefined, new Set())
 const listMoves = (player: Player) => player.run().plan.script.map((entry) => ('to' in entry ? entry.to : entry.do))
 const getCaption = (player: Player) => getStageCaption(player.run(), player.getState().moment).text
 
@@ -67,13 +68,13 @@ describe('playback under manual delivery', () => {
 
   it('keeps the order of quick moves, and the keys of the other choices', async () => {
     const player = startElection(await openManualRaft())
-    const keys = assignSchedulerChoiceKeys(getChoices(player), new Map())
+    const keys = assignDeliveryChoiceHotkeys(getChoices(player), new Map())
     playUntilPaused(deliver(deliver(player, 'requestVote', 'n2'), 'requestVote', 'n1'))
     expect(player.run().timeline.trace.flatMap((event) => (event.kind === 'deliver' ? event.node : []))).toEqual([
       'n2',
       'n1',
     ])
-    expect(assignSchedulerChoiceKeys(getChoices(player), keys).get('n3 election')).toBe(keys.get('n3 election'))
+    expect(assignDeliveryChoiceHotkeys(getChoices(player), keys).get('n3 election')).toBe(keys.get('n3 election'))
   })
 
   it('drops the later moves after a rewind, and keeps them in the earlier run', async () => {
@@ -130,8 +131,8 @@ describe('the moves of manual delivery', () => {
     const crash: Intervention = { atMs: 3, do: 'crash', node: 'n1' }
     const scenario = { ...(await loadScenario('raft-3')), script: [...switched, crash] }
     expect(withAutomaticDelivery(scenario).script).toEqual([crash])
-    expect(withScheduleForOtherSeeds(scenario)).toBe(scenario)
+    expect(withoutSeedSpecificDeliveries(scenario)).toBe(scenario)
     const timed = { ...scenario, script: [...scenario.script, { ...release, atMs: 4, sentAtMs: 1 }] }
-    expect(withScheduleForOtherSeeds(timed).script).toEqual([crash])
+    expect(withoutSeedSpecificDeliveries(timed).script).toEqual([crash])
   })
 })

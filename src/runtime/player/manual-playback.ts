@@ -2,7 +2,7 @@ import { isEndlessRun } from '../../core/engine/extend-run.ts'
 import type { Intervention } from '../../core/engine/interventions.ts'
 import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
 import type { RunPlan } from '../../core/engine/run-plan.ts'
-import { isDeliveryOrTimeout, isSchedulerMove, usesManualDelivery } from '../../core/engine/scheduler-moves.ts'
+import { isDeliveryOrTimeout, isManualDelivery, usesManualDelivery } from '../../core/engine/scheduler-moves.ts'
 import { getEditInterventions, getUserScriptEdits, isUneditedRun } from '../../core/engine/user-script-edits.ts'
 import type { WorldSnapshot } from '../../core/engine/world-snapshot-types.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
@@ -22,7 +22,7 @@ const getUserEntries = (plan: RunPlan): ReadonlySet<Intervention> =>
   new Set(getUserScriptEdits(plan).flatMap(getEditInterventions))
 
 const isScheduling = (plan: RunPlan, entry: Intervention): boolean =>
-  entry.do === 'manual' || isSchedulerMove(plan, entry)
+  entry.do === 'manual' || isManualDelivery(plan, entry)
 
 /** Returns when the last moving message arrives, or a slow node handles its next one. At least `world.at`. */
 const getLastArrival = ({ at, inFlight, nodes }: WorldSnapshot): Micros =>
@@ -64,7 +64,7 @@ export function findManualDeliveryPause(
  * Returns the run without the later entries that `added` makes stale. The user's later entries belong to the schedule
  * that the user has left. The author's later moves stay until the user takes over as the scheduler.
  */
-export function withoutStaleSchedulerMoves(
+export function withoutStaleManualDeliveries(
   run: Run,
   world: WorldSnapshot,
   added: readonly Pick<Intervention, 'do'>[],

@@ -1,4 +1,4 @@
-import type { MovedNode } from '../../core/engine/moved-node.ts'
+import type { DraggedNodePosition } from '../../core/engine/moved-node.ts'
 import { createActor } from 'xstate'
 import { microsToMs, type Micros } from '../../core/engine/protocol.ts'
 import type { Intervention, InterventionKind, InterventionOf } from '../../core/engine/interventions.ts'
@@ -35,7 +35,7 @@ import { findNextByzantineTurn, findPauseAfterLastRound } from './adversary-turn
 import { PlayerCommandQueue } from './command-queue.ts'
 import { playerMachine, type PlayerMachineEvent } from './player-machine.ts'
 import type { SteppingEventFilter } from './stepping.ts'
-import { getPlaybackAdvance } from './caption-cue-pacing.ts'
+import { getPlaybackStepUs } from './caption-cue-pacing.ts'
 import {
   createPlayerSession,
   continueAfterRunEnd,
@@ -51,9 +51,9 @@ import {
   type ShownLessonStop,
 } from './session.ts'
 import { getLessonStopAnswerKey, type LessonStopPausingMode } from './lesson-stops.ts'
-import { findManualDeliveryPause, withoutStaleSchedulerMoves, withTimeForNextMove } from './manual-playback.ts'
+import { findManualDeliveryPause, withoutStaleManualDeliveries, withTimeForNextMove } from './manual-playback.ts'
 import { findIdleStartTime } from './notable-moments.ts'
-import { getMessageSlowMotion, getFaultAndCaptionSlowMotion, SPEED_DURING_ANIMATION } from './slow-motion.ts'
+import { getMessageSlowMotionIntervals, getFaultAndCaptionSlowMotion, SPEED_DURING_ANIMATION } from './slow-motion.ts'
 
 export type UntimedIntervention = {
   [K in InterventionKind]: Omit<InterventionOf<K>, 'atMs'>
@@ -135,7 +135,7 @@ export interface Player {
   restore(runIndex: number): void
   loop(interval: PlaybackLoopInterval | null): void
   /** Sets the nodes that the user has moved in the graph. This is not an edit of the run, so it is not undone. */
-  moveNodes(movedNodes: readonly MovedNode[]): void
+  moveNodes(movedNodes: readonly DraggedNodePosition[]): void
   answer(option: LessonStopAnswer): void
   /** Records the user's answer to a lesson question that is no longer asked, because the run was edited. */
   answerAuthored(stop: LessonStop, answer: LessonStopAnswer): void
@@ -225,10 +225,10 @@ export function createPlayer(options: PlayerOptions): Player {
     const { speed } = state
     // Simulate ahead first: a message sent during this frame may add a slow interval and shorten the advance.
     const idleFrom = isPreparedDemo ? findIdleStartTime(run) : Infinity
-    const us = getPlaybackAdvance(plan, exactAt, elapsedMs, { speed, idleFrom })
+    const us = getPlaybackStepUs(plan, exactAt, elapsedMs, { speed, idleFrom })
     timeline.advanceTo(Math.min(Math.floor(exactAt + us), plan.endsAt))
-    const slowIntervals = [...getFaultAndCaptionSlowMotion(plan), ...getMessageSlowMotion(timeline)]
-    return getPlaybackAdvance(plan, exactAt, elapsedMs, { speed, slowIntervals, idleFrom })
+    const slowIntervals = [...getFaultAndCaptionSlowMotion(plan), ...getMessageSlowMotionIntervals(timeline)]
+    return getPlaybackStepUs(plan, exactAt, elapsedMs, { speed, slowIntervals, idleFrom })
   }
 
   /** Returns the shown run and drops pending commands, so that an edit applies to the visible playhead. */
@@ -292,7 +292,7 @@ export function createPlayer(options: PlayerOptions): Player {
       const placed = interventions.map((intervention) => ({ ...intervention, atMs: microsToMs(at) }))
       const run = placed.reduce(
         (before, intervention) => before.intervene({ ...state.moment, at }, intervention),
-        withoutStaleSchedulerMoves(getRunForEdit(), world(), interventions),
+        withoutStaleManualDeliveries(getRunForEdit(), world(), interventions),
       )
       const isManual = world().isManual === true || placed.some((entry) => entry.do === 'manual')
       if (!isManual) return change((session) => showRunWithIntervention(session, run))

@@ -17,7 +17,7 @@ import {
   type RunListEntryMetadata,
 } from './run-list.ts'
 import { isMomentAfter } from './stepping.ts'
-import { simulateToTime, updateStopAfterSeek, seekToTime, type UndoEntry, type PlayerSession } from './session.ts'
+import { simulateToTime, updateLessonStopAfterSeek, seekToTime, type UndoEntry, type PlayerSession } from './session.ts'
 import { getUserAddedLessonStops } from './lesson-stops.ts'
 
 /** Returns the letter of the run at `index`: A to Z, then AA, AB, … */
@@ -133,7 +133,7 @@ export function addRunToSession(session: PlayerSession, run: Run, added: RunList
 /** Shows `run` from its start. A run that the user has watched stays in the list, unless it is a sandbox. */
 export function showRunWithNewSetup(session: PlayerSession, run: Run): PlayerSession {
   const replaces = isEndlessRun(run.plan) || getShownRunEntry(session).frontier.at === 0
-  return updateStopAfterSeek({ ...showFork(session, run, 0, replaces), loop: null, beside: null })
+  return updateLessonStopAfterSeek({ ...showFork(session, run, 0, replaces), loop: null, beside: null })
 }
 
 /** Shows the run at `index`, no later than the user has watched it. If it is the compared run, the two runs swap. */
@@ -143,11 +143,11 @@ export function switchShownRun(session: PlayerSession, index: number): PlayerSes
   const current = getComparedRunAtPlayhead(session, session.beside)
   if (current?.index === index) {
     const { moment } = current
-    return updateStopAfterSeek({ ...session, shown: index, moment, beside: getShownRunEntry(session).id })
+    return updateLessonStopAfterSeek({ ...session, shown: index, moment, beside: getShownRunEntry(session).id })
   }
   const exactAt = Math.min(session.exactAt, entry.frontier.at)
   const moment = simulateToTime(entry.run.timeline, Math.floor(exactAt))
-  return updateStopAfterSeek({ ...session, shown: index, exactAt, moment })
+  return updateLessonStopAfterSeek({ ...session, shown: index, exactAt, moment })
 }
 
 /** Compares the run at `index` with the shown run under one playhead. `null` ends the comparison. */
@@ -155,7 +155,7 @@ export function compareWithRun(session: PlayerSession, index: number | null): Pl
   const entry = index === null ? undefined : session.runs[index]
   if (!entry) return { ...session, beside: null }
   if (entry.isHidden || index === session.shown) return session
-  return updateStopAfterSeek({ ...session, beside: entry.id })
+  return updateLessonStopAfterSeek({ ...session, beside: entry.id })
 }
 
 export const renameRun = (session: PlayerSession, index: number, name: string): PlayerSession =>
@@ -208,5 +208,5 @@ function restoreUndoEntry(
   const [before, now] = [getShownRunEntry(session).run, getShownRunEntry(restored).run]
   const isAnnotationChange = before !== now && before.plan.script === now.plan.script
   if (isAnnotationChange) return { ...restored, stop: null }
-  return to.stop?.answer === undefined ? updateStopAfterSeek(restored) : restored
+  return to.stop?.answer === undefined ? updateLessonStopAfterSeek(restored) : restored
 }

@@ -1,6 +1,6 @@
 import { isEndlessRun } from '../../core/engine/extend-run.ts'
 import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
-import type { MovedNode } from '../../core/engine/moved-node.ts'
+import type { DraggedNodePosition } from '../../core/engine/moved-node.ts'
 import type { LessonStop } from '../../core/engine/scenario-schema.ts'
 import type { RunMoment, Timeline } from '../../core/engine/timeline.ts'
 import type { Run } from '../run.ts'
@@ -54,7 +54,7 @@ export interface PlayerSession extends UndoablePlayerState {
   /** The id of the run shown side by side with the current one, or `null`. */
   readonly beside: string | null
   readonly loop: PlaybackLoopInterval | null
-  readonly movedNodes: readonly MovedNode[]
+  readonly movedNodes: readonly DraggedNodePosition[]
   /** True while the run is a demo that someone prepared for the viewer, who has not edited it yet. */
   readonly isPreparedDemo: boolean
   readonly past: readonly UndoEntry[]
@@ -80,7 +80,7 @@ export interface PlayerOptions {
   readonly answers?: ReadonlyMap<string, LessonStopAnswer> | undefined
   /** True if the run is a demo that someone prepared for the viewer. */
   readonly isPreparedDemo?: boolean | undefined
-  readonly movedNodes?: readonly MovedNode[] | undefined
+  readonly movedNodes?: readonly DraggedNodePosition[] | undefined
 }
 
 /** Creates a session that is paused at the given moment, skipping any stops before it. */
@@ -187,7 +187,7 @@ function moveFromStop(session: PlayerSession, moment: RunMoment, exactAt: number
 }
 
 /** Hides the current stop after a jump, and shows any unanswered stop at the new position. */
-export const updateStopAfterSeek = (session: PlayerSession): PlayerSession =>
+export const updateLessonStopAfterSeek = (session: PlayerSession): PlayerSession =>
   moveForward({ ...session, stop: null }, session.moment, session.exactAt, true)
 
 /** Simulates up to time `at` and returns the moment after all steps at that time. */

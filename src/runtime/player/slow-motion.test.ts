@@ -6,7 +6,7 @@ import { scenario } from '../../content/scenarios/e3-write-concern.ts'
 import { scenario as e1 } from '../../content/scenarios/e1-asynchronous-replication.ts'
 import { Run } from '../run.ts'
 import { createPlayer, type Player } from './player.ts'
-import { getMessageSlowMotion, FAULT_ANIMATION_MS, getFaultAndCaptionSlowMotion } from './slow-motion.ts'
+import { getMessageSlowMotionIntervals, FAULT_ANIMATION_MS, getFaultAndCaptionSlowMotion } from './slow-motion.ts'
 
 const FRAME_MS = 16
 const opening = () => Run.create(applyScenarioVariant(scenario, 'opening'), protocol)
@@ -40,7 +40,7 @@ describe('slow motion', () => {
     expect(playUntil(player, 2)).toBeGreaterThanOrEqual(450)
     playUntil(player, 2000)
     expect(playUntil(player, 2002)).toBeLessThan(100)
-    const slowedMessages = getMessageSlowMotion(run.timeline).map(({ from }) => from)
+    const slowedMessages = getMessageSlowMotionIntervals(run.timeline).map(({ from }) => from)
     expect(slowedMessages.length).toBeLessThan(20)
   })
 

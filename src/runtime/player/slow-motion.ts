@@ -2,7 +2,7 @@ import { getUserScriptEdits, isUneditedRun } from '../../core/engine/user-script
 import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
 import type { InterventionKind } from '../../core/engine/interventions.ts'
 import type { RunPlan } from '../../core/engine/run-plan.ts'
-import { isSchedulerMove } from '../../core/engine/scheduler-moves.ts'
+import { isManualDelivery } from '../../core/engine/scheduler-moves.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { Timeline } from '../../core/engine/timeline.ts'
 import type { TraceEventOf } from '../../core/engine/trace.ts'
@@ -52,7 +52,7 @@ export const getFaultAndCaptionSlowMotion = memoizeWeak((plan: RunPlan): readonl
   const afterEdits = getUserScriptEdits(plan).flatMap(({ intervention, isRemoved }): readonly SlowMotionInterval[] => {
     const { durationMs, speedFactor } = AFTER_EDIT
     const from = msToMicros(intervention.atMs)
-    return isRemoved || intervention.do === 'manual' || isSchedulerMove(plan, intervention)
+    return isRemoved || intervention.do === 'manual' || isManualDelivery(plan, intervention)
       ? []
       : [{ from, to: from + Math.ceil(durationMs * speedFactor * plan.pace), minDurationMs: durationMs }]
   })
@@ -71,7 +71,7 @@ const NO_INTERVALS: readonly SlowMotionInterval[] = []
  * Returns when playback slows down to show a message: the first of each type, and any that arrives as a caption
  * appears. Applies only to an unedited run with captions.
  */
-export function getMessageSlowMotion(timeline: Timeline): readonly SlowMotionInterval[] {
+export function getMessageSlowMotionIntervals(timeline: Timeline): readonly SlowMotionInterval[] {
   const { trace, plan } = timeline
   if (!isUneditedRun(plan) || !plan.scenario.beats) return NO_INTERVALS
   const cache = getMessageCache(timeline)

@@ -1,4 +1,4 @@
-import type { MovedNode } from '../../core/engine/moved-node.ts'
+import type { DraggedNodePosition } from '../../core/engine/moved-node.ts'
 import { scenariosProduceSameRun } from '../../core/engine/user-script-edits.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
 import { withDeletedServersListed } from '../../core/engine/deleted-server-references.ts'
@@ -37,7 +37,7 @@ export interface RunToShare extends RunFingerprint {
   /** True if the scenario's narration was written for a different run and must not be shown to the recipient. */
   readonly hasStaleText?: boolean
   readonly moment?: ShareLinkMoment
-  readonly movedNodes?: readonly MovedNode[]
+  readonly movedNodes?: readonly DraggedNodePosition[]
 }
 
 export interface RunOpenedFromLink extends Omit<RunToShare, keyof RunFingerprint | 'hasStaleText'> {

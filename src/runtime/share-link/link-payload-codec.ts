@@ -1,4 +1,4 @@
-import { MOVED_NODE_RANGE, type MovedNode } from '../../core/engine/moved-node.ts'
+import { MAX_NODE_COORDINATE, type DraggedNodePosition } from '../../core/engine/moved-node.ts'
 import type { Micros } from '../../core/engine/protocol.ts'
 import { parseScenario } from '../../core/engine/parse-scenario.ts'
 import type { Scenario, LessonStop } from '../../core/engine/scenario-schema.ts'
@@ -20,7 +20,7 @@ export interface ShareLinkPayload {
   /** The student's details if this link is an exercise submission. Only in link version C. */
   readonly handedIn?: StudentNameAndExplanation
   readonly moment?: ShareLinkMoment
-  readonly movedNodes?: readonly MovedNode[]
+  readonly movedNodes?: readonly DraggedNodePosition[]
   readonly protocolVersion: number
   /** The run's four-character checksum. */
   readonly checksum: string
@@ -97,11 +97,14 @@ export function encodeOrDecodeLinkPayload(
 
 const POSITION_BITS = 10
 
-const codeMovedNodes = (fields: ShareLinkFieldCoder, nodes?: readonly MovedNode[]): readonly MovedNode[] =>
+const codeMovedNodes = (
+  fields: ShareLinkFieldCoder,
+  nodes?: readonly DraggedNodePosition[],
+): readonly DraggedNodePosition[] =>
   fields.list('moved', nodes, (node) => ({
     id: fields.word('node', node?.id),
-    x: Math.min(fields.evenSymbol(POSITION_BITS, node?.x), MOVED_NODE_RANGE),
-    y: Math.min(fields.evenSymbol(POSITION_BITS, node?.y), MOVED_NODE_RANGE),
+    x: Math.min(fields.evenSymbol(POSITION_BITS, node?.x), MAX_NODE_COORDINATE),
+    y: Math.min(fields.evenSymbol(POSITION_BITS, node?.y), MAX_NODE_COORDINATE),
   }))
 
 function codeBase(

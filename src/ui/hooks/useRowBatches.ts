@@ -6,7 +6,7 @@ const MAX_ROWS_OF_SHORT_TABLE = 20
 const ROW_BATCH = 12
 
 /** Returns how many rows of a table to render. If the table `isLong`, it needs a scroll container with `onScroll`. */
-export function useRowBatches(rowCount: number) {
+export function useIncrementalTableRows(rowCount: number) {
   const [limit, setLimit] = useState(ROW_BATCH)
   const isLong = rowCount > MAX_ROWS_OF_SHORT_TABLE
   const onScroll = ({ currentTarget: { scrollTop, scrollHeight, clientHeight } }: UIEvent) => {

@@ -62,7 +62,7 @@ function mountStage(svg: SVGSVGElement, player: Player, onError: (error: unknown
       responseCards.addResponseCards(renderer)
       cleanups.push(
         attachStageInput(svg, renderer, player),
-        conflictLine.attachConflictLine(renderer, player),
+        conflictLine.attachViolationLine(renderer, player),
         callout.attachPredictionCallout(renderer, player),
       )
     }

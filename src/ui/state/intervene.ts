@@ -24,8 +24,8 @@ export function tryScenarioEdit(edit: () => void): boolean {
 /** Adds the user's interventions to the script and shows a toast with an Undo button. */
 export function applyUserInterventions(player: Player, ...interventions: readonly UntimedIntervention[]): void {
   if (player.world().isManual && interventions.every(isDeliveryOrTimeout))
-    return void import('./make-scheduler-moves.ts').then(({ makeSchedulerMoves }) =>
-      makeSchedulerMoves(player, interventions),
+    return void import('./make-scheduler-moves.ts').then(({ applyManualDeliveries }) =>
+      applyManualDeliveries(player, interventions),
     )
   const previousRun = player.run()
   const runCount = player.getState().runs.length

@@ -1,7 +1,7 @@
-import { isJsonEqual } from '../../core/engine/user-script-edits.ts'
+import { hasSameJsonText } from '../../core/engine/user-script-edits.ts'
 import { defineStrings } from '../../lib/i18n.ts'
 import type { Player, UntimedIntervention } from '../../runtime/player/player.ts'
-import { getSchedulerChoices } from './scheduler-choice-store.ts'
+import { getManualDeliveryChoices } from './scheduler-choice-store.ts'
 import { useUiStore } from './ui-store.ts'
 
 const strings = defineStrings('schedulerMoves', {
@@ -10,10 +10,10 @@ const strings = defineStrings('schedulerMoves', {
 })
 
 /** Delivers messages or fires timers as one undo step. The graph shows a move, so it normally gets no toast. */
-export function makeSchedulerMoves(player: Player, moves: readonly UntimedIntervention[]): void {
+export function applyManualDeliveries(player: Player, moves: readonly UntimedIntervention[]): void {
   const { showToast, dismissToast } = useUiStore.getState()
-  const forbidden = getSchedulerChoices(player).messages.find(
-    ({ advice, move }) => advice?.kind === 'forbidden' && moves.some((other) => isJsonEqual(other, move)),
+  const forbidden = getManualDeliveryChoices(player).messages.find(
+    ({ advice, move }) => advice?.kind === 'forbidden' && moves.some((other) => hasSameJsonText(other, move)),
   )
   if (forbidden?.advice) return showToast({ text: strings.forbidden(forbidden.advice), hasExtraInfo: true })
   const runCount = player.getState().runs.length

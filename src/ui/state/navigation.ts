@@ -35,4 +35,4 @@ export function loadLastScenario(): { readonly id: string; readonly page: string
 }
 
 /** Set if the user last visited the Teach section, not the course. The site then opens on Teach. */
-export const lastVisitedTeachFlag = webStorageItem('localStorage', 'faultline.teach')
+export const preferTeachSectionFlag = webStorageItem('localStorage', 'faultline.teach')

@@ -5,15 +5,15 @@ import type { StateTableDefinition } from '../../core/engine/state-table-types.t
 import type { Player } from '../../runtime/player/player.ts'
 import { getSpoilerHiddenNodes } from '../../runtime/player/spoilers.ts'
 import {
-  assignSchedulerChoiceKeys,
-  buildSchedulerChoices,
-  type SchedulerChoice,
-  type SchedulerChoices,
+  assignDeliveryChoiceHotkeys,
+  buildManualDeliveryChoices,
+  type ManualDeliveryChoice,
+  type ManualDeliveryChoices,
 } from '../../view-model/scene/scheduler-choices.ts'
 import { markPagePartLoading } from '../browser/page-ready-marker.ts'
 
 /** The state of manual delivery that the graph and the list share. */
-export const schedulerChoiceStore = createStore(() => ({
+export const manualDeliveryStore = createStore(() => ({
   /** The protocols' state tables, which contain their advice. `undefined` while they load. */
   definitions: new Map<string, StateTableDefinition | undefined>() as ReadonlyMap<
     string,
@@ -33,33 +33,36 @@ function getDefinition({ id, source }: Protocol): StateTableDefinition | undefin
     void loadStateTables(id)
       .then(
         (loaded) =>
-          schedulerChoiceStore.setState(({ definitions }) => ({ definitions: new Map(definitions).set(id, loaded) })),
+          manualDeliveryStore.setState(({ definitions }) => ({ definitions: new Map(definitions).set(id, loaded) })),
         () => requested.delete(id),
       )
       .finally(markPagePartLoading())
   }
-  return schedulerChoiceStore.getState().definitions.get(id)
+  return manualDeliveryStore.getState().definitions.get(id)
 }
 
-export interface KeyedSchedulerChoices extends SchedulerChoices {
+export interface DeliveryChoicesWithHotkeys extends ManualDeliveryChoices {
   /** The keyboard key of each choice, by id. */
   readonly keys: ReadonlyMap<string, string>
 }
 
-const cache = new WeakMap<Player, { readonly inputs: readonly unknown[]; readonly choices: KeyedSchedulerChoices }>()
+const cache = new WeakMap<
+  Player,
+  { readonly inputs: readonly unknown[]; readonly choices: DeliveryChoicesWithHotkeys }
+>()
 
 /** Returns the user's choices at the playhead. The same object is returned until the next simulation step. */
-export function getSchedulerChoices(player: Player): KeyedSchedulerChoices {
+export function getManualDeliveryChoices(player: Player): DeliveryChoicesWithHotkeys {
   const { plan } = player.run()
   const inputs = [player.world(), plan, getDefinition(plan.protocol), getSpoilerHiddenNodes(player).nodes] as const
   const last = cache.get(player)
   if (last?.inputs.every((input, i) => input === inputs[i])) return last.choices
-  const built = buildSchedulerChoices(...inputs)
-  const choices = { ...built, keys: assignSchedulerChoiceKeys(built, last?.choices.keys ?? new Map()) }
+  const built = buildManualDeliveryChoices(...inputs)
+  const choices = { ...built, keys: assignDeliveryChoiceHotkeys(built, last?.choices.keys ?? new Map()) }
   cache.set(player, { inputs, choices })
   return choices
 }
 
 /** Returns a choice's advice, unless it is a hint and the hints are off. */
-export const getShownSchedulerAdvice = ({ advice }: SchedulerChoice): SchedulerChoice['advice'] =>
-  advice?.kind === 'recommended' && !schedulerChoiceStore.getState().showsHints ? undefined : advice
+export const getShownDeliveryHint = ({ advice }: ManualDeliveryChoice): ManualDeliveryChoice['advice'] =>
+  advice?.kind === 'recommended' && !manualDeliveryStore.getState().showsHints ? undefined : advice

@@ -1,7 +1,7 @@
 import type { Micros, NodeId } from '../../core/engine/protocol.ts'
 import type { NodeGroupVisual } from '../../core/engine/protocol-visuals.ts'
 import type { RunPlan } from '../../core/engine/run-plan.ts'
-import type { CaptionFocusTarget } from '../../core/engine/scenario-schema.ts'
+import type { CaptionHighlightTarget } from '../../core/engine/scenario-schema.ts'
 import type { MessageId, TraceEvent } from '../../core/engine/trace.ts'
 import type { WorldSnapshot } from '../../core/engine/world-snapshot-types.ts'
 import { createWeakCache, memoizeWeak } from '../../lib/memoize.ts'
@@ -22,7 +22,7 @@ import {
   buildUndeliveredMarkers,
   getUndeliveredEvents,
   type UndeliveredMarker,
-  type UndeliveredEvent,
+  type UndeliveredMessageEvent,
 } from './undelivered-markers.ts'
 import { getCachedNodeVisuals } from './protocol-view-cache.ts'
 import {
@@ -69,7 +69,7 @@ export interface SceneNode extends Point {
 }
 
 /** The elements to highlight on the stage. `stores` also highlights the stored items of every server. */
-export type StageSpotlight = CaptionFocusTarget & { readonly stores?: boolean }
+export type StageSpotlight = CaptionHighlightTarget & { readonly stores?: boolean }
 
 export interface ScenePacket extends Point {
   readonly model: PacketModel
@@ -189,7 +189,7 @@ function getScenePackets(
 }
 
 /** Returns true if some nodes are highlighted and at least one of `ids` is not among them. */
-export const isOutsideSpotlight = (focus: CaptionFocusTarget | undefined, ...ids: readonly NodeId[]): boolean =>
+export const isOutsideSpotlight = (focus: CaptionHighlightTarget | undefined, ...ids: readonly NodeId[]): boolean =>
   focus !== undefined && !ids.every((id) => focus.nodes?.includes(id))
 
 const markerLifetimeUs = ({ pace }: RunPlan): Micros => MARKER_SECONDS * pace * 1000
@@ -202,7 +202,7 @@ interface StepData {
   readonly clients: ReadonlySet<NodeId>
   readonly isUp: (id: NodeId) => boolean
   readonly packets: readonly PacketModel[]
-  readonly undelivered: readonly UndeliveredEvent[]
+  readonly undelivered: readonly UndeliveredMessageEvent[]
   readonly receipts: readonly AtRiskWritesCard[]
   readonly nameOf: NodeNameLookup
 }
@@ -223,7 +223,7 @@ function buildStepData({ world, plan, trace, eventCount, risks, hidden, hidesRow
   )
   // Hide the markers of blocked messages once their link is healed.
   const intact = new Set(links.flatMap(({ a, b, state }) => (state === 'whole' ? [unorderedNodePairKey(a, b)] : [])))
-  const isHealed = ({ why, birth }: UndeliveredEvent) =>
+  const isHealed = ({ why, birth }: UndeliveredMessageEvent) =>
     why === 'blocked' && intact.has(unorderedNodePairKey(birth.from, birth.to))
   const downNodes = new Set(
     world.nodes.flatMap(({ state }) => (state.up === 'down' && !hidden?.has(state.id) ? state.id : [])),

@@ -45,7 +45,7 @@ export function describeIntervention(intervention: Intervention, plan: RunPlan):
       return times > 1 ? strings.timeoutRepeated({ node, timer, times }) : strings.timeout({ node, timer })
     }
     case 'byzantine':
-      return strings.byzantine({ node, strategy: getStrategyLabel(intervention.strategy, plan) })
+      return strings.byzantine({ node, strategy: getByzantineStrategyLabel(intervention.strategy, plan) })
     case 'send':
       return strings.send({ node, ...formatComposedMessage(intervention, plan) })
     case 'manual':
@@ -118,7 +118,7 @@ export function describeIntervention(intervention: Intervention, plan: RunPlan):
   }
 }
 
-export const getStrategyLabel = (strategy: string, { protocol }: RunPlan): string =>
+export const getByzantineStrategyLabel = (strategy: string, { protocol }: RunPlan): string =>
   translate(getByzantineStrategies(protocol).get(strategy)?.label ?? strategy)
 
 /** Formats a message that the user composed, such as `PREPARE(0, 1, A)`, and its recipients. */

@@ -10,10 +10,15 @@ import { getProtocolIdentifierLabel } from './format-names-and-times.ts'
 import type { DownOrPaused } from './fault-intervals.ts'
 import { onOffNodeFaultStrings } from './toggle-fault-strings.ts'
 import { strings as narrateStrings } from './narrate-events-strings.ts'
-import { formatComposedMessage, getKnobName, getStrategyLabel, formatKnobValueWithUnit } from './intervention-labels.ts'
+import {
+  formatComposedMessage,
+  getKnobName,
+  getByzantineStrategyLabel,
+  formatKnobValueWithUnit,
+} from './intervention-labels.ts'
 import { formatRequest } from './format-requests.ts'
 import { strings as sceneStrings } from './strings.ts'
-import { hasNodeOperations } from '../../core/engine/applicable-settings.ts'
+import { areCommandsNodeActions } from '../../core/engine/applicable-settings.ts'
 
 /** Sentence templates that describe a fault or other scripted action as it happens. */
 const strings = defineStrings('happened', {
@@ -109,7 +114,7 @@ export function narrateIntervention(
         timer: getProtocolIdentifierLabel(plan.protocol, 'timers', intervention.timer),
       })
     case 'byzantine':
-      return strings.byzantine({ node, strategy: getStrategyLabel(intervention.strategy, plan) })
+      return strings.byzantine({ node, strategy: getByzantineStrategyLabel(intervention.strategy, plan) })
     case 'send':
       return strings.send({ node, ...formatComposedMessage(intervention, plan) })
     case 'manual':
@@ -141,7 +146,7 @@ export function narrateIntervention(
     case 'op': {
       const values = { node, request: formatRequest(intervention, plan) }
       return intervention.client === undefined
-        ? narrateStrings[hasNodeOperations(plan.protocol) ? 'nodeOperation' : 'operatorRequest'](values)
+        ? narrateStrings[areCommandsNodeActions(plan.protocol) ? 'nodeOperation' : 'operatorRequest'](values)
         : narrateStrings.clientRequest(values)
     }
     case 'set': {

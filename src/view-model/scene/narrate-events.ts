@@ -1,7 +1,7 @@
 import { msToMicros, type Message, type NodeId } from '../../core/engine/protocol.ts'
 import type { Intervention, InterventionOf } from '../../core/engine/interventions.ts'
 import type { RunPlan } from '../../core/engine/run-plan.ts'
-import { isSchedulerMove } from '../../core/engine/scheduler-moves.ts'
+import { isManualDelivery } from '../../core/engine/scheduler-moves.ts'
 import { engineFailureNoteNames, type TraceEvent, type TraceEventOf } from '../../core/engine/trace.ts'
 import { isLifecycleIntervention } from '../../core/engine/user-script-edits.ts'
 import { translate } from '../../lib/i18n.ts'
@@ -34,7 +34,7 @@ import { getEventNarrationStrings, strings } from './narrate-events-strings.ts'
 import { describeIntervention, isCrashWhileSending } from './intervention-labels.ts'
 import { formatDuration } from './format-duration.ts'
 import { strings as sceneStrings } from './strings.ts'
-import { hasNodeOperations } from '../../core/engine/applicable-settings.ts'
+import { areCommandsNodeActions } from '../../core/engine/applicable-settings.ts'
 
 // This module is pure, so that the CLI can use it too.
 
@@ -170,7 +170,7 @@ export function narrateEvent(event: TraceEvent, context: NarrationContext): stri
     case 'call': {
       const values = { node: name(event.node), request: formatRequest(event.op, plan) }
       if (!event.operator) return strings.clientRequest(values)
-      return hasNodeOperations(plan.protocol) ? strings.nodeOperation(values) : strings.operatorRequest(values)
+      return areCommandsNodeActions(plan.protocol) ? strings.nodeOperation(values) : strings.operatorRequest(values)
     }
     case 'return':
       return narrateResponse(event, plan, trace)
@@ -193,7 +193,7 @@ export function narrateEvent(event: TraceEvent, context: NarrationContext): stri
     case 'script': {
       const intervention = plan.script[event.line]
       if (!intervention) return strings.unknownIntervention({ number: event.line })
-      const effect = event.applied && isSchedulerMove(plan, intervention) ? findEffectOfMove(event, trace) : undefined
+      const effect = event.applied && isManualDelivery(plan, intervention) ? findEffectOfMove(event, trace) : undefined
       if (effect) return narrateEvent(effect, context)
       if (event.applied) return narrateScriptEvent(intervention, event, context)
       const reason = translate(humanizeIdsAndTimes(event.reason ?? '', plan))
@@ -220,7 +220,7 @@ export function narrateSimultaneousEvents(event: TraceEvent, context: NarrationC
   const intervention = event.kind === 'script' && event.applied ? plan.script[event.line] : undefined
   if (!intervention || intervention.do === 'op' || intervention.do === 'set' || intervention.do === 'partition')
     return text
-  if (isSchedulerMove(plan, intervention)) return text
+  if (isManualDelivery(plan, intervention)) return text
   const group: TraceEventOf<'script'>[] = []
   for (let id = event.id; trace[id]?.at === event.at; id--) {
     const other = trace[id]

@@ -8,7 +8,7 @@ import { rectAround } from './layout/geometry.ts'
 import { circularOccupiedArea, overlapsOccupiedArea, type OccupiedStageArea } from './layout/occupied-areas.ts'
 import { getStageElementSizes } from './layout/stage-sizes.ts'
 import { testStageViewports } from './layout/testing/find-layout-overlaps.ts'
-import { routeConflictLine } from './layout/violation-conflict-line.ts'
+import { routeViolationLine } from './layout/violation-conflict-line.ts'
 import type { ScenePacket } from './build-stage-scene.ts'
 
 const [laptop, phone] = [testStageViewports.laptop, testStageViewports.phone].map((box) => ({
@@ -82,7 +82,7 @@ test('routes the conflict line directly from the receipt to the lost write', () 
     { ...rectAround({ x: 220, y: 220 }, 30, 13), kind: 'lost', nodeId: 'n1' },
   ]
   const [from, control, to] =
-    routeConflictLine(['c1', 'n1'], occupied, { ...laptop, positions: new Map() })?.curve ?? []
+    routeViolationLine(['c1', 'n1'], occupied, { ...laptop, positions: new Map() })?.curve ?? []
   expect([from?.y, to?.y]).toEqual([375, 233])
   expect(Math.abs((control?.x ?? 0) - 220)).toBeLessThan(20)
 })

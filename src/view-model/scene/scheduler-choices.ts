@@ -2,8 +2,8 @@ import { microsToMs, type Micros, type NodeId } from '../../core/engine/protocol
 import type { InterventionOf } from '../../core/engine/interventions.ts'
 import type { RunPlan } from '../../core/engine/run-plan.ts'
 import type {
-  SchedulerAdvice,
-  SchedulerAdviceInput,
+  ManualDeliveryHint,
+  ManualDeliveryHintInput,
   StateTableDefinition,
 } from '../../core/engine/state-table-types.ts'
 import type { MessageId } from '../../core/engine/trace.ts'
@@ -16,7 +16,7 @@ import { formatMessageLabel, replaceNodeIdsWithNames } from './protocol-view-cac
 import { getNodesWithHiddenState } from './scenario-hidden-nodes.ts'
 
 /** An event that the user can pick in manual delivery: a message to deliver or a timer to fire. */
-export interface SchedulerChoice {
+export interface ManualDeliveryChoice {
   /** Stays the same while the message waits or the timer runs. */
   readonly id: string
   /** The node that handles the event. */
@@ -25,22 +25,22 @@ export interface SchedulerChoice {
   readonly move: Omit<InterventionOf<'release'>, 'atMs'> | Omit<InterventionOf<'timeout'>, 'atMs'>
   readonly messageId?: MessageId
   readonly dueAt?: Micros
-  readonly advice?: NonNullable<ReturnType<SchedulerAdvice['deliveries']['get']>>
+  readonly advice?: NonNullable<ReturnType<ManualDeliveryHint['deliveries']['get']>>
 }
 
-export interface SchedulerChoices extends Partial<Pick<SchedulerAdvice, 'status' | 'hintLabel'>> {
+export interface ManualDeliveryChoices extends Partial<Pick<ManualDeliveryHint, 'status' | 'hintLabel'>> {
   /** Oldest first. */
-  readonly messages: readonly SchedulerChoice[]
-  readonly timers: readonly SchedulerChoice[]
+  readonly messages: readonly ManualDeliveryChoice[]
+  readonly timers: readonly ManualDeliveryChoice[]
 }
 
 /** Lists the messages that can be delivered and the timers that can fire. `spoilers` are nodes whose state is hidden. */
-export function buildSchedulerChoices(
+export function buildManualDeliveryChoices(
   world: WorldSnapshot,
   plan: RunPlan,
   definition: StateTableDefinition | undefined,
   spoilers: ReadonlySet<NodeId>,
-): SchedulerChoices {
+): ManualDeliveryChoices {
   if (!world.isManual) return { messages: [], timers: [] }
   const { nodes, inFlight, config, at } = world
   const names = new Map(nodes.map(({ state }) => [state.id, getNodeName(plan, state.id)]))
@@ -48,11 +48,11 @@ export function buildSchedulerChoices(
   const format = (text: string) => replaceNodeIdsWithNames(translate(text), nameOf)
   const secret = getNodesWithHiddenState(plan) ?? spoilers
   const servers = nodes.flatMap(({ state, client }) => (client || state.role === 'newcomer' ? [] : [state]))
-  const input: SchedulerAdviceInput = { servers, nodes, config, at, inFlight, selected: undefined }
+  const input: ManualDeliveryHintInput = { servers, nodes, config, at, inFlight, selected: undefined }
   const advice = secret.size === 0 && servers.length > 0 ? definition?.schedulerAdvice?.(input as never) : undefined
   return {
     ...(advice && { status: format(advice.status), hintLabel: format(advice.hintLabel) }),
-    messages: inFlight.flatMap(({ messageId, message, sendId, isBlocked, waitsFor }): SchedulerChoice[] => {
+    messages: inFlight.flatMap(({ messageId, message, sendId, isBlocked, waitsFor }): ManualDeliveryChoice[] => {
       const { from, to, type, sentAt, k, copy } = messageId
       if (isBlocked || waitsFor === 'link' || isLinkBlocked(from, to, world) || spoilers.has(from)) return []
       const delivery = advice?.deliveries.get(sendId)
@@ -71,7 +71,7 @@ export function buildSchedulerChoices(
     timers: nodes.flatMap(({ state: { id, up }, timers }) =>
       (up === 'up' && !secret.has(id) ? timers : [])
         .toSorted((a, b) => (a.name < b.name ? -1 : 1))
-        .map(({ name, dueAt }): SchedulerChoice => ({
+        .map(({ name, dueAt }): ManualDeliveryChoice => ({
           id: `${id} ${name}`,
           node: id,
           text: getProtocolIdentifierLabel(plan.protocol, 'timers', name),
@@ -86,8 +86,8 @@ export function buildSchedulerChoices(
 const CHOICE_KEYS = '123456789ABCEFGHIJLMNOQRVXT0'.split('')
 
 /** Gives each choice a keyboard key, as far as they last. A choice keeps the key that it had `before`. */
-export function assignSchedulerChoiceKeys(
-  { messages, timers }: SchedulerChoices,
+export function assignDeliveryChoiceHotkeys(
+  { messages, timers }: ManualDeliveryChoices,
   before: ReadonlyMap<string, string>,
 ): ReadonlyMap<string, string> {
   const ids = [...messages, ...timers].map(({ id }) => id)

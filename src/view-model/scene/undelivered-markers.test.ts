@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { TraceEvent } from '../../core/engine/trace.ts'
-import { buildUndeliveredMarkers, getUndeliveredEvents, type UndeliveredEvent } from './undelivered-markers.ts'
+import { buildUndeliveredMarkers, getUndeliveredEvents, type UndeliveredMessageEvent } from './undelivered-markers.ts'
 import { stubUndeliveredEvent, stubProtocol } from './testing/world-builders.ts'
 import type { MessageFlightPath } from './link-geometry.ts'
 
@@ -12,7 +12,7 @@ const path: MessageFlightPath = {
   barrier: { x: 180, y: 0 },
 }
 const nameOf = (id: string) => id.replace(/^n(?=\d)/, 'N')
-const markersFor = (events: readonly UndeliveredEvent[], atMs = 100) =>
+const markersFor = (events: readonly UndeliveredMessageEvent[], atMs = 100) =>
   buildUndeliveredMarkers(events, atMs * 1000, 100_000, stubProtocol, nameOf, () => path)
 
 test.each([
@@ -30,7 +30,7 @@ test.each([
 })
 
 test('puts the label beyond the crack, or toward the farther node', () => {
-  const side = (reason: UndeliveredEvent['why'], progress: number) =>
+  const side = (reason: UndeliveredMessageEvent['why'], progress: number) =>
     markersFor([stubUndeliveredEvent('n1', 'n2', 100, reason, { progress })])[0]?.side
   expect(side('blocked', 0.5)).toBe('right')
   expect(side('lost', 0.2)).toBe('right')

@@ -7,7 +7,7 @@ import { messageIdToKey } from './packet-model.ts'
 import { strings } from './strings.ts'
 import { getPacketPosition, easePacketProgress, type MessageFlightPath } from './link-geometry.ts'
 
-export type UndeliveredEvent = TraceEventOf<'gone'>
+export type UndeliveredMessageEvent = TraceEventOf<'gone'>
 
 /** Limit on how far back the trace is scanned. Enough for a busy cluster. */
 const MAX_SCANNED_EVENTS = 3000
@@ -17,8 +17,8 @@ export function getUndeliveredEvents(
   trace: readonly TraceEvent[],
   count: number,
   since: Micros,
-): readonly UndeliveredEvent[] {
-  const undelivered: UndeliveredEvent[] = []
+): readonly UndeliveredMessageEvent[] {
+  const undelivered: UndeliveredMessageEvent[] = []
   for (let i = count - 1; i >= 0 && i >= count - MAX_SCANNED_EVENTS; i--) {
     const event = trace[i]
     if (!event || event.at < since) break
@@ -46,7 +46,7 @@ const FADE_START = 0.6
 
 /** Builds markers for the newest undelivered messages, at most one per position. */
 export function buildUndeliveredMarkers(
-  events: readonly UndeliveredEvent[],
+  events: readonly UndeliveredMessageEvent[],
   at: Micros,
   lifetimeUs: Micros,
   protocol: Protocol,
@@ -71,7 +71,7 @@ export function buildUndeliveredMarkers(
 }
 
 /** Returns a key that merges icons: messages blocked on one link, or refused by one node, share the same key. */
-function getMarkerKey({ why, birth }: UndeliveredEvent): string {
+function getMarkerKey({ why, birth }: UndeliveredMessageEvent): string {
   if (why === 'blocked') return `blocked:${[birth.from, birth.to].toSorted().join('|')}`
   if (why === 'refused') return `refused:${birth.to}`
   return messageIdToKey(birth)
@@ -79,7 +79,7 @@ function getMarkerKey({ why, birth }: UndeliveredEvent): string {
 
 /** Returns the side for an undelivered message's label: toward the receiver if blocked, else the farther node. */
 function getLabelSide(
-  { why, progress }: UndeliveredEvent,
+  { why, progress }: UndeliveredMessageEvent,
   { start, end }: MessageFlightPath,
 ): UndeliveredMarker['side'] {
   const isBackwards = why === 'refused' || (why !== 'blocked' && progress >= 0.5)
@@ -96,7 +96,7 @@ const lossTexts = {
 /** Returns a short label for why a message was not delivered, such as `not received`. */
 export const formatLossReason = (reason: MessageLossReason): string => lossTexts[reason].label()
 
-function getMarkerPosition({ why, progress }: UndeliveredEvent, path: MessageFlightPath): Point {
+function getMarkerPosition({ why, progress }: UndeliveredMessageEvent, path: MessageFlightPath): Point {
   if (why === 'blocked') return path.barrier
   return why === 'refused' ? path.nearReceiver : getPacketPosition(path, easePacketProgress(progress), false)
 }

@@ -8,7 +8,7 @@ import {
   findMiniReceiptSlot,
   getReceiptCardBounds,
   RECEIPT_CARD_SIZES,
-  placeClientWritesCard,
+  placeAtRiskWritesCard,
   MINI_RECEIPT_CARD_SIZE,
 } from './layout/write-receipt-slots.ts'
 import type { NodeViewModel } from './node-model.ts'
@@ -44,7 +44,7 @@ export function placeWriteReceipts(
     if (!node || placed.has(client)) continue
     const others = [...taken, ...nodes.map((other) => getNodeRect(other, sizes))]
     const beside = [...RECEIPT_CARD_SIZES, NARROW_RECEIPT_CARD_SIZE, MINI_RECEIPT_CARD_SIZE].map((size) =>
-      placeClientWritesCard(node, size, nodes, others, box, sizes),
+      placeAtRiskWritesCard(node, size, nodes, others, box, sizes),
     )
     place(client, beside.find(isFree) ?? findMiniReceiptSlot(node, isFree, sizes))
   }

@@ -1,6 +1,6 @@
 import { validateConsensusInputs } from '../../../core/protocol-kit/consensus.ts'
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
-import { ASYNCHRONY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
+import { DELAY_ONLY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { benOrSpec, initBenOrNode } from './definitions.ts'
 import { benOrInvariants, benOrMetrics } from './invariants.ts'
 import * as rules from './rules.ts'
@@ -31,7 +31,7 @@ export const protocol = defineProtocol(benOrSpec, rules, {
     takesFixedCoin: 'coin 0',
     flipsCoin: 'coin {value}',
   },
-  assumes: ({ f }) => ({ tolerates: [...ASYNCHRONY_FAULTS, 'crash', 'duplicate'], reliable: true, maxCrashes: f }),
+  assumes: ({ f }) => ({ tolerates: [...DELAY_ONLY_FAULTS, 'crash', 'duplicate'], reliable: true, maxCrashes: f }),
   validateSetup: ({ f, inputs }, { length }) =>
     length > 2 * f && Number.isInteger(f)
       ? validateConsensusInputs(inputs, length, 1)

@@ -1,4 +1,8 @@
-import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  Pseudocode,
+  PseudocodeLineEvaluation,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import { getStepNotes } from '../../../core/protocol-kit/step-effects.ts'
 import { formatBenOrMessage, type BenOrConfig, type BenOrMessageEvent, type BenOrState } from './definitions.ts'
 
@@ -34,7 +38,7 @@ on REPORT or PROPOSE                        @ on:report | on:propose routine
 after a restart, take no part               @ do:abstainFromBenOr
 `
 
-type Step = PseudocodeStep<BenOrState, BenOrMessageEvent>
+type Step = PseudocodeHandledEvent<BenOrState, BenOrMessageEvent>
 
 const PHASE_1_NOTES = ['proposesValue', 'proposesWithoutMajority', 'proposesNothing']
 const PHASE_2_NOTES = ['decides', 'adopts', 'takesFixedCoin', 'flipsCoin']

@@ -1,4 +1,4 @@
-import type { SchedulerAdvice, SchedulerAdviceInput } from '../../../core/engine/state-table-types.ts'
+import type { ManualDeliveryHint, ManualDeliveryHintInput } from '../../../core/engine/state-table-types.ts'
 import type { InFlightMessage } from '../../../core/engine/world-snapshot-types.ts'
 import { isUnfairBenOrDelivery } from './bivalent-rounds.ts'
 import { isBenOrMessageUnneeded } from './definitions.ts'
@@ -6,7 +6,7 @@ import type { BenOrBit, BenOrConfig, BenOrMessage, BenOrState } from './definiti
 import { explainUnknownValency, findReachableDecisions } from './valency.ts'
 import type { BenOrGlobalState, UndeliveredBenOrMessage } from './valency.ts'
 
-type Input = Pick<SchedulerAdviceInput<BenOrState, BenOrConfig>, 'servers' | 'nodes' | 'inFlight' | 'config'>
+type Input = Pick<ManualDeliveryHintInput<BenOrState, BenOrConfig>, 'servers' | 'nodes' | 'inFlight' | 'config'>
 
 const toUndelivered = ({ message, messageId: { from, to } }: InFlightMessage): UndeliveredBenOrMessage => ({
   ...(message as BenOrMessage),
@@ -57,7 +57,7 @@ export function summarizeBenOrValency(input: Input): BenOrValencySummary {
     : { decisions, name: `${value}-valent`, meaning: `Only ${value} can be decided.` }
 }
 
-export function adviseBenOrScheduler(input: Input): SchedulerAdvice {
+export function getBenOrDeliveryHint(input: Input): ManualDeliveryHint {
   const { inFlight, config } = input
   const { decisions, name, meaning } = summarizeBenOrValency(input)
   const configuration = getConfiguration(input)

@@ -1,6 +1,6 @@
 import type { StateTable, StateTableDefinition, StateTableInput } from '../../../core/engine/state-table-types.ts'
 import { getBenOrPhaseMessages, type BenOrConfig, type BenOrMessage, type BenOrState } from './definitions.ts'
-import { adviseBenOrScheduler } from './scheduler-advice.ts'
+import { getBenOrDeliveryHint } from './scheduler-advice.ts'
 
 type Input = StateTableInput<BenOrState, BenOrConfig>
 
@@ -56,5 +56,5 @@ export const stateTables: StateTableDefinition = {
       footnote: 'Without crashes. A node that decides takes part in one more round.',
     }
   },
-  schedulerAdvice: adviseBenOrScheduler,
+  schedulerAdvice: getBenOrDeliveryHint,
 }

@@ -2,13 +2,13 @@ import { describe, expect, test } from 'vitest'
 import { compileStatechart, type StatechartSnapshot } from '../../../core/engine/compile-statechart.ts'
 import { createKeyedRng } from '../../../core/engine/keyed-rng.ts'
 import type { EngineEffect, NodeKind, NodeState } from '../../../core/engine/protocol.ts'
-import { planConfig } from '../../../core/engine/run-plan.ts'
+import { resolveInitialConfig } from '../../../core/engine/run-plan.ts'
 import type { InFlightMessage } from '../../../core/engine/world-snapshot-types.ts'
 import { consecutiveTestSeeds } from '../testing/random-test-seeds.ts'
 import { getBenOrPhaseIndex, initBenOrNode } from './definitions.ts'
 import type { BenOrConfig, BenOrMessage, BenOrState } from './definitions.ts'
 import { protocol } from './protocol.ts'
-import { adviseBenOrScheduler, summarizeBenOrValency } from './scheduler-advice.ts'
+import { getBenOrDeliveryHint, summarizeBenOrValency } from './scheduler-advice.ts'
 import type { UndeliveredBenOrMessage } from './valency.ts'
 
 /** Compares the valency with a search that delivers single messages to the real statechart, in every order. */
@@ -40,7 +40,7 @@ function deliver(cluster: Cluster, delivered: UndeliveredBenOrMessage): Cluster 
 }
 
 function startCluster(inputs: string, knobs: object = {}): Cluster {
-  const config = planConfig({ knobs: { coin: 'fixed', inputs, ...knobs } }, protocol) as BenOrConfig
+  const config = resolveInitialConfig({ knobs: { coin: 'fixed', inputs, ...knobs } }, protocol) as BenOrConfig
   const members = inputs.split(' ').map((_, i) => `n${i + 1}`)
   const boot = { members, config, clients: [], disk: undefined, run: { seed: 1 } }
   const nodes = members.map((self) => ({ leaf: chart.initial, context: initBenOrNode({ ...boot, self }) }))
@@ -158,7 +158,7 @@ describe('valency', () => {
     ['0 1 1', { coin: 'local' }, 'Valency is not computed for random coins.'],
     ['0 0 1 1 1 1', {}, 'Valency is not computed for more than 5 nodes.'],
   ])('is not computed for the inputs %s with %o', (inputs, knobs, status) => {
-    expect(adviseBenOrScheduler(toAdviceInput(startCluster(inputs, knobs))).status).toBe(status)
+    expect(getBenOrDeliveryHint(toAdviceInput(startCluster(inputs, knobs))).status).toBe(status)
   })
 })
 
@@ -172,7 +172,7 @@ test.each([
     let cluster = startCluster(inputs)
     for (let step = 0; cluster.messages.some(({ round }) => round <= (walks > 1 ? 3 : 1)); step++) {
       const before = cluster
-      const { deliveries } = adviseBenOrScheduler(toAdviceInput(cluster))
+      const { deliveries } = getBenOrDeliveryHint(toAdviceInput(cluster))
       const advised = cluster.messages.map((message, i) => ({ message, kind: deliveries.get(i)?.kind }))
       const safe = advised.filter(({ kind }) => kind === 'recommended' || kind === 'irrelevant')
       const unmarked = advised.filter(({ kind }) => kind === undefined)

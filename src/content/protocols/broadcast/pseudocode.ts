@@ -1,4 +1,8 @@
-import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  Pseudocode,
+  PseudocodeLineEvaluation,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-effects.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import {
@@ -107,7 +111,7 @@ on a request to reply to a message                @ do:broadcastReplyAfterDelive
   broadcast the reply once that message is delivered
 `
 
-type Step<Event = BroadcastEvent> = PseudocodeStep<BroadcastNodeState, Event>
+type Step<Event = BroadcastEvent> = PseudocodeHandledEvent<BroadcastNodeState, Event>
 
 function handleEvent(node: BroadcastNodeState, event: BroadcastEvent): BroadcastHandlerResult {
   switch (event.type) {

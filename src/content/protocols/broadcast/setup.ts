@@ -1,9 +1,9 @@
 import type { NodeBootInfo, NodeId } from '../../../core/engine/protocol.ts'
-import type { SetupProblem } from '../../../core/engine/protocol-settings.ts'
+import type { InvalidKnobReason } from '../../../core/engine/protocol-settings.ts'
 import type { WorkloadOpSpec } from '../../../core/engine/scenario-schema.ts'
-import type { SystemAssumptions, TypicalCluster } from '../../../core/engine/system-model.ts'
+import type { SystemAssumptions, RandomRunSetup } from '../../../core/engine/system-model.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { ASYNCHRONY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
+import { DELAY_ONLY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { broadcastToleratesCrashes, isTotalOrder } from './definitions.ts'
 import type { BroadcastConfig, BroadcastDisk, BroadcastNodeState } from './definitions.ts'
 
@@ -13,7 +13,10 @@ const findSequencer = ({ sequencer }: BroadcastConfig, servers: readonly NodeId[
 const parseCounters = ({ order, counters }: BroadcastConfig): readonly number[] =>
   order === 'lamport' || order === 'isis' ? (counters.match(/[^\s,]+/g) ?? []).map(Number) : []
 
-export function validateBroadcastSetup(config: BroadcastConfig, servers: readonly NodeId[]): SetupProblem | undefined {
+export function validateBroadcastSetup(
+  config: BroadcastConfig,
+  servers: readonly NodeId[],
+): InvalidKnobReason | undefined {
   if (config.order === 'sequencer' && findSequencer(config, servers) === undefined) {
     const expected = `the position of a node, from 1 to ${servers.length}`
     return { knob: 'sequencer', found: JSON.stringify(config.sequencer), expected }
@@ -63,7 +66,7 @@ export function initBroadcastNode({ self, members, config, ...boot }: NodeBootIn
 export function getBroadcastAssumptions(config: BroadcastConfig, servers: number): SystemAssumptions {
   const mayCrash = broadcastToleratesCrashes(config)
   return {
-    tolerates: [...ASYNCHRONY_FAULTS, 'duplicate', ...(mayCrash ? (['crash'] as const) : [])],
+    tolerates: [...DELAY_ONLY_FAULTS, 'duplicate', ...(mayCrash ? (['crash'] as const) : [])],
     reliable: true,
     fifo: config.order === 'lamport' && config.rules['fifo-links'],
     ...(mayCrash && config.reliability === 'uniform' && { maxCrashes: servers - majorityOf(servers) }),
@@ -76,7 +79,7 @@ export const getBroadcastWarnings = (config: BroadcastConfig): readonly string[]
     : []
 
 /** A few bursts of broadcasts, close enough to overtake each other. Some broadcasts get a reply. */
-export const typicalBroadcastCluster: TypicalCluster = {
+export const typicalBroadcastCluster: RandomRunSetup = {
   sizes: [3, 2, 4, 5],
   clients: 0,
   createWorkload: ({ servers }, untilMs, rng) =>

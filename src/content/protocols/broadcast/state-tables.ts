@@ -1,6 +1,6 @@
 import type {
-  MessageCost,
-  MessageTableField,
+  MessageComplexity,
+  MessageCardField,
   StateTable,
   StateTableDefinition,
   StateTableInput,
@@ -73,7 +73,7 @@ function getQueueTable({ servers, config }: Input): StateTable {
   }
 }
 
-function getMessageFields(message: BroadcastMessage): readonly MessageTableField[] | undefined {
+function getMessageFields(message: BroadcastMessage): readonly MessageCardField[] | undefined {
   switch (message.type) {
     case 'data': {
       const stamp = formatBroadcastTimestamp(message)
@@ -117,7 +117,7 @@ const orderingCounts: Partial<Record<BroadcastConfig['order'], Readonly<Record<s
   isis: { propose: [0, 1], agreed: [0, 1] },
 }
 
-function getMessageCost({ servers: { length: n }, config }: Input): MessageCost {
+function getMessageCost({ servers: { length: n }, config }: Input): MessageComplexity {
   const isRelaying = config.reliability !== 'best-effort' && !isBroadcastRuleOff(config, 'relay')
   const counts = Object.entries<Count>({ data: isRelaying ? [1, 0] : [0, 1], ...orderingCounts[config.order] })
   const total = counts.reduce<Count>(([a, b], [, count]) => [a + count[0], b + count[1]], [0, 0])

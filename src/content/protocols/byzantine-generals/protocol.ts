@@ -1,6 +1,6 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
-import type { SetupProblem } from '../../../core/engine/protocol-settings.ts'
-import type { SystemAssumptions, TypicalCluster } from '../../../core/engine/system-model.ts'
+import type { InvalidKnobReason } from '../../../core/engine/protocol-settings.ts'
+import type { SystemAssumptions, RandomRunSetup } from '../../../core/engine/system-model.ts'
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
@@ -43,7 +43,10 @@ const spec = defineProtocolSpec({
 
 const MAX_ORAL_MESSAGES = 20_000
 
-function validateGeneralsSetup({ algorithm, m }: GeneralsConfig, servers: readonly string[]): SetupProblem | undefined {
+function validateGeneralsSetup(
+  { algorithm, m }: GeneralsConfig,
+  servers: readonly string[],
+): InvalidKnobReason | undefined {
   if (!Number.isInteger(m)) return { knob: 'm', found: String(m), expected: 'a whole number' }
   const messages = countOralMessagesByRound(servers.length, m).reduce((sum, count) => sum + count)
   if (algorithm !== 'oral' || messages <= MAX_ORAL_MESSAGES) return undefined
@@ -62,7 +65,7 @@ function getAssumptions({ algorithm, m, roundMs }: GeneralsConfig, n: number): S
   return { tolerates: ['byzantine', 'crash', 'restart'], reliable: true, maxDelayMs: roundMs, maxFaulty }
 }
 
-const getTypicalCluster = ({ algorithm }: GeneralsConfig): TypicalCluster =>
+const getTypicalCluster = ({ algorithm }: GeneralsConfig): RandomRunSetup =>
   algorithm === 'relay'
     ? {
         sizes: [3, 4, 7],

@@ -1,4 +1,8 @@
-import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  Pseudocode,
+  PseudocodeLineEvaluation,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-effects.ts'
 import {
   formatSignedOrder,
@@ -59,7 +63,7 @@ start round 1 at the agreed time                 @ do:awaitFirstGeneralsRound | 
 after a crash, take no further part              @ do:abstainAsRestartedGeneral only:algorithm=oral,signed
 `
 
-type Step = PseudocodeStep<ByzantineGeneralState, GeneralsEventOf<'order'>>
+type Step = PseudocodeHandledEvent<ByzantineGeneralState, GeneralsEventOf<'order'>>
 
 function formatVotes(votes: readonly BattlePlan[]): string {
   const { attack, retreat } = countBattlePlans(votes)

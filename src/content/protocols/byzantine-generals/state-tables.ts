@@ -1,9 +1,9 @@
 import type { NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import type {
-  MessageCost,
-  MessageTableField,
-  StateGraph,
-  StateGraphVertex,
+  MessageComplexity,
+  MessageCardField,
+  StateTableGraph,
+  StateTableGraphVertex,
   StateTable,
   StateTableCell,
   StateTableDefinition,
@@ -96,7 +96,7 @@ function getOrderSetTable({ servers }: Input): StateTable {
   }
 }
 
-function toGraphVertex({ value, isMissing, majority }: OralMessageTree, path: RelayPath): StateGraphVertex {
+function toGraphVertex({ value, isMissing, majority }: OralMessageTree, path: RelayPath): StateTableGraphVertex {
   const id = formatRelayPath(path)
   const received = value === undefined ? 'nothing yet' : isMissing ? 'nothing, so retreat' : value
   return {
@@ -109,7 +109,7 @@ function toGraphVertex({ value, isMissing, majority }: OralMessageTree, path: Re
 }
 
 /** Draws the tree of the selected lieutenant, or else of the first loyal one. */
-function getOrderTreeGraphs({ servers, selected, config }: Input): readonly StateGraph[] {
+function getOrderTreeGraphs({ servers, selected, config }: Input): readonly StateTableGraph[] {
   const loyal = servers.slice(1).filter(({ byzantine, up }) => !byzantine && up !== 'down')
   const general = loyal.find(({ id }) => id === selected) ?? loyal[0]
   if (config.algorithm !== 'oral' || !general) return []
@@ -143,7 +143,7 @@ function getOrderTreeGraphs({ servers, selected, config }: Input): readonly Stat
   ]
 }
 
-function getMessageCost({ servers: { length: n }, config: { algorithm, m } }: Input): MessageCost | undefined {
+function getMessageCost({ servers: { length: n }, config: { algorithm, m } }: Input): MessageComplexity | undefined {
   if (algorithm === 'relay' || n < 2) return undefined
   const counts = countOralMessagesByRound(n, algorithm === 'signed' ? Math.min(m, 1) : m)
   const total = counts.reduce((sum, count) => sum + count)
@@ -159,9 +159,7 @@ function getMessageCost({ servers: { length: n }, config: { algorithm, m } }: In
   }
 }
 
-function getMessageFields(
-  message: GeneralsOrderMessage | SingleRelayMessage,
-): readonly MessageTableField[] | undefined {
+function getMessageFields(message: GeneralsOrderMessage | SingleRelayMessage): readonly MessageCardField[] | undefined {
   if ('path' in message) {
     const path = [message.path].flat()
     return [

@@ -1,5 +1,5 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
-import type { TypicalCluster } from '../../../core/engine/system-model.ts'
+import type { RandomRunSetup } from '../../../core/engine/system-model.ts'
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { cacheSpec, initCacheNode, type CacheNodeState } from './definitions.ts'
@@ -18,7 +18,7 @@ const roleGuards = {
 
 /** Returns reads and writes of two keys. Each client mostly uses one cache or web server. */
 const createWorkload =
-  (firstEntry: number): TypicalCluster['createWorkload'] =>
+  (firstEntry: number): RandomRunSetup['createWorkload'] =>
   ({ servers, clients }, untilMs, rng) => {
     const entries = servers.length > firstEntry ? servers.slice(firstEntry) : servers
     return Array.from({ length: clients.length > 0 ? 40 : 0 }, (_, i) => {

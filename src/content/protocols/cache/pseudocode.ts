@@ -1,5 +1,9 @@
 import { microsToMs } from '../../../core/engine/protocol.ts'
-import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  Pseudocode,
+  PseudocodeLineEvaluation,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-effects.ts'
 import type { CacheConfig, CacheEvent, CacheEventOf, CacheMessage, CacheNodeState } from './definitions.ts'
 import { formatCacheEntry } from './view.ts'
@@ -83,7 +87,7 @@ web server: keep a write on disk, and resend its WRITE or DELETE until it is ack
 redirect a client to a web server            @ do:redirectToWebServer ${ASIDE}
 `
 
-type Step<Event = CacheEvent> = PseudocodeStep<CacheNodeState, Event>
+type Step<Event = CacheEvent> = PseudocodeHandledEvent<CacheNodeState, Event>
 type Values = Readonly<Record<string, string | number>>
 type Sent<Type> = Extract<CacheMessage, { readonly type: Type }>
 

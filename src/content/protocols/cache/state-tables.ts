@@ -1,7 +1,7 @@
 import { microsToMs, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
 import type {
-  MessageCost,
-  MessageTableField,
+  MessageComplexity,
+  MessageCardField,
   StateTable,
   StateTableCell,
   StateTableDefinition,
@@ -98,7 +98,7 @@ function getTables(all: Input): readonly StateTable[] {
 const formatTerm = (termMs: CacheLeaseTermMs): string =>
   termMs === null ? 'until invalidated' : formatCacheDuration(termMs)
 
-function getMessageFields(message: CacheMessage | ClientServerMessage): readonly MessageTableField[] | undefined {
+function getMessageFields(message: CacheMessage | ClientServerMessage): readonly MessageCardField[] | undefined {
   if (message.type === 'request' || message.type === 'response' || message.type === 'redirect') return undefined
   return Object.entries({
     key: message.key,
@@ -108,7 +108,7 @@ function getMessageFields(message: CacheMessage | ClientServerMessage): readonly
   })
 }
 
-function getMessageCost({ config: { mode }, servers }: Input): MessageCost {
+function getMessageCost({ config: { mode }, servers }: Input): MessageComplexity {
   const per = 'per write'
   if (mode === 'look-aside') {
     const footnote =

@@ -1,4 +1,8 @@
-import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  Pseudocode,
+  PseudocodeLineEvaluation,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import { microsToMs, type Message } from '../../../core/engine/protocol.ts'
 import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-effects.ts'
 import { formatChainUpdate } from './definitions.ts'
@@ -58,7 +62,7 @@ on a repeated update, do not store it again    @ eval:isRepeated
 ignore an update that would leave a gap or is from another chain   @ on:append eval:ignored
 `
 
-type Step<Type extends ChainInputEvent['type'] = ChainInputEvent['type']> = PseudocodeStep<
+type Step<Type extends ChainInputEvent['type'] = ChainInputEvent['type']> = PseudocodeHandledEvent<
   ChainNodeState,
   ChainEventOf<Type>
 >

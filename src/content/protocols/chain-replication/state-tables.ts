@@ -1,5 +1,5 @@
 import type {
-  MessageTableField,
+  MessageCardField,
   StateTable,
   StateTableCell,
   StateTableDefinition,
@@ -48,12 +48,12 @@ function getHistTable({ servers }: StateTableInput<ChainNodeState>): StateTable 
   }
 }
 
-function getMessageFields(message: ChainMessage): readonly MessageTableField[] | undefined {
-  const configuration: MessageTableField = ['configuration', String(message.epoch)]
+function getMessageFields(message: ChainMessage): readonly MessageCardField[] | undefined {
+  const configuration: MessageCardField = ['configuration', String(message.epoch)]
   switch (message.type) {
     case 'append': {
       const { updates } = message
-      const listed = updates.map((update): MessageTableField => [`r${update.index}`, formatUpdate(update)])
+      const listed = updates.map((update): MessageCardField => [`r${update.index}`, formatUpdate(update)])
       return [...(updates.length > 4 ? [['updates', String(updates.length)] as const] : listed), configuration]
     }
     case 'stored':

@@ -1,4 +1,8 @@
-import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  Pseudocode,
+  PseudocodeLineEvaluation,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import type { BankLocalSnapshot, BankNodeState, ChandyLamportEventOf } from './definitions.ts'
 
 /** Follows the Marker-Sending Rule and the Marker-Receiving Rule in §3.2 of the paper. */
@@ -33,7 +37,7 @@ deliver in FIFO order: buffer an early message and request the missing ones   @ 
 on a resend request, send the messages again      @ do:resendBankMessages
 `
 
-type Step = PseudocodeStep<BankNodeState, ChandyLamportEventOf<'payment' | 'marker' | 'report'>>
+type Step = PseudocodeHandledEvent<BankNodeState, ChandyLamportEventOf<'payment' | 'marker' | 'report'>>
 
 const findEarlier = ({ before }: Step, { id }: BankLocalSnapshot) =>
   before.disk.localSnapshots.find((snapshot) => snapshot.id === id)
@@ -93,7 +97,7 @@ const evaluators = {
     has('note:pays')
       ? [true, `the balance goes from ${before.disk.balance} to ${after.disk.balance}`]
       : has('note:refuses') && [false, `the balance is only ${before.disk.balance}`],
-  gap: ({ before, event: { from, message } }: PseudocodeStep<BankNodeState, ChandyLamportEventOf<'marker'>>) =>
+  gap: ({ before, event: { from, message } }: PseudocodeHandledEvent<BankNodeState, ChandyLamportEventOf<'marker'>>) =>
     `message ${message.nth + 1} from ${from} arrived before message ${(before.disk.delivered[from] ?? 0) + 1}`,
 }
 

@@ -1,5 +1,5 @@
 import type {
-  MessageTableField,
+  MessageCardField,
   StateTable,
   StateTableDefinition,
   StateTableInput,
@@ -56,7 +56,7 @@ function getSnapshotTable(input: Input): StateTable {
   }
 }
 
-function getMessageFields(message: ChandyLamportMessage): readonly MessageTableField[] | undefined {
+function getMessageFields(message: ChandyLamportMessage): readonly MessageCardField[] | undefined {
   switch (message.type) {
     case 'payment':
       return [

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { SetupProblem } from '../../../core/engine/protocol-settings.ts'
+import type { InvalidKnobReason } from '../../../core/engine/protocol-settings.ts'
 import { hashId } from '../../../core/engine/random.ts'
 import { indexOfMember } from '../../../core/protocol-kit/quorum.ts'
 
@@ -23,7 +23,7 @@ export function parseChordRing(text: string): ChordRing {
   return { bits: (size - 1).toString(2).length, size, ids: (list.match(/\d+/g) ?? []).map(Number) }
 }
 
-export function validateChordRing({ ring }: { ring: string }, peers: readonly NodeId[]): SetupProblem | undefined {
+export function validateChordRing({ ring }: { ring: string }, peers: readonly NodeId[]): InvalidKnobReason | undefined {
   const { bits, size, ids } = parseChordRing(ring)
   const areIdsValid = ids?.length === peers.length && ids.every((id, i) => id < (ids[i + 1] ?? size))
   if (ring.trim() === '' || (areIdsValid && bits <= 32 && size === powerOfTwo(bits))) return undefined

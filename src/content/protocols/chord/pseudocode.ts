@@ -1,4 +1,8 @@
-import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  Pseudocode,
+  PseudocodeLineEvaluation,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import { countLookupHops } from './definitions.ts'
 import type { ChordEventOf, ChordInputEvent, ChordLookup, ChordMessage, ChordNodeState } from './definitions.ts'
@@ -49,7 +53,7 @@ on an ack, stop waiting for that peer        @ on:got routine
 on timeout, route any overdue lookups again  @ on:answerTimeout routine
 `
 
-type Step<Type extends ChordInputEvent['type'] = ChordInputEvent['type']> = PseudocodeStep<
+type Step<Type extends ChordInputEvent['type'] = ChordInputEvent['type']> = PseudocodeHandledEvent<
   ChordNodeState,
   ChordEventOf<Type>
 >

@@ -1,6 +1,6 @@
 import type { NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import type {
-  MessageTableField,
+  MessageCardField,
   StateTable,
   StateTableCell,
   StateTableDefinition,
@@ -72,7 +72,7 @@ const getRingTable = ({ servers }: StateTableInput<ChordNodeState>): StateTable 
   })),
 })
 
-function getMessageFields(message: ChordMessage): readonly MessageTableField[] | undefined {
+function getMessageFields(message: ChordMessage): readonly MessageCardField[] | undefined {
   switch (message.type) {
     case 'find': {
       const { point, way, asker, of } = message.search

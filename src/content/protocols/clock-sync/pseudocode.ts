@@ -1,4 +1,8 @@
-import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  Pseudocode,
+  PseudocodeLineEvaluation,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-effects.ts'
 import type { ClockSyncConfig, ClockSyncEvent, ClockSyncMessage, ClockSyncState } from './definitions.ts'
 import { formatMsWithoutUnit, formatSignedMs, getMinOneWayDelaysMs } from './offset-estimates.ts'
@@ -62,7 +66,7 @@ start no round while one is running          @ do:skipBerkeleyRound only:algorit
 refuse to synchronize in any other role      @ do:rejectClockSyncCommand
 `
 
-type Step = PseudocodeStep<ClockSyncState, ClockSyncEvent>
+type Step = PseudocodeHandledEvent<ClockSyncState, ClockSyncEvent>
 
 const getSampleValues = (step: Step) => getStepNotes(step, 'measures', 'measuresNtp')[0] ?? {}
 const getCorrection = ({ after }: Step) => after.correction?.byUs ?? 0

@@ -1,6 +1,6 @@
 import type {
-  MessageCost,
-  MessageTableField,
+  MessageComplexity,
+  MessageCardField,
   StateTable,
   StateTableDefinition,
   StateTableInput,
@@ -78,7 +78,7 @@ function getRoundTable({ servers }: Input): StateTable {
   }
 }
 
-function getMessageFields(message: ClockSyncMessage): readonly MessageTableField[] {
+function getMessageFields(message: ClockSyncMessage): readonly MessageCardField[] {
   if (message.type === 'adjust') return [['Δ (ms)', formatSignedMs(message.byUs)]]
   if (message.type !== 'time') return []
   if (message.t2 === undefined) return [['t (ms)', formatMsWithoutUnit(message.t3)]]
@@ -88,7 +88,7 @@ function getMessageFields(message: ClockSyncMessage): readonly MessageTableField
   ]
 }
 
-function getMessageCost({ servers, config }: Input): MessageCost {
+function getMessageCost({ servers, config }: Input): MessageComplexity {
   if (config.algorithm !== 'berkeley')
     return { per: 'per synchronization', byType: { timeRequest: '1', time: '1' }, total: '2' }
   const each = `n − 1 = ${servers.length - 1}`

@@ -1,4 +1,8 @@
-import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  Pseudocode,
+  PseudocodeLineEvaluation,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import { formatCopysetMachineList, getLastPowerOutage, type CopysetsState } from './definitions.ts'
 
 /** Follows §2 and §4 of the Copysets paper, with N machines, R replicas and the scatter width S. */
@@ -25,7 +29,7 @@ on a power outage                            @ note:survives | note:loses
 on a client request, count the losses        @ on:request
 `
 
-type Step = PseudocodeStep<CopysetsState>
+type Step = PseudocodeHandledEvent<CopysetsState>
 
 const evaluators = {
   parameters({ after: { disk } }: Step): PseudocodeLineEvaluation {

@@ -1,4 +1,8 @@
-import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  Pseudocode,
+  PseudocodeLineEvaluation,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import type { Message } from '../../../core/engine/protocol.ts'
 import type { ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { getStepSends } from '../../../core/protocol-kit/step-effects.ts'
@@ -60,7 +64,7 @@ on a retried or invalid update, only reply     @ on:request !set:disk eval:isUpd
 delete tombstones after their lifetime         @ note:collected only:tombstoneMs
 `
 
-type Step = PseudocodeStep<CrdtNodeState, CrdtEventOf<'request'>>
+type Step = PseudocodeHandledEvent<CrdtNodeState, CrdtEventOf<'request'>>
 
 const MAX_LISTED = 4
 

@@ -1,5 +1,5 @@
 import type {
-  MessageTableField,
+  MessageCardField,
   StateTable,
   StateTableCell,
   StateTableDefinition,
@@ -96,21 +96,21 @@ const formatEntries = (side: PnCounter['plus']): string =>
     .toSorted()
     .join(', ')}}`
 
-function getMessageFields(message: CrdtMessage): readonly MessageTableField[] | undefined {
+function getMessageFields(message: CrdtMessage): readonly MessageCardField[] | undefined {
   if (message.type === 'gossipAck') return [['delta', String(message.receipt.upTo)]]
   if (message.type !== 'gossip') return undefined
   const { state, receipt } = message
-  const fields: readonly MessageTableField[] = [
+  const fields: readonly MessageCardField[] = [
     ['payload', receipt ? `delta ${receipt.upTo}` : 'full state'],
-    ...Object.entries(state.counters).flatMap(([key, { plus, minus }]): MessageTableField[] => [
+    ...Object.entries(state.counters).flatMap(([key, { plus, minus }]): MessageCardField[] => [
       [`${key}.P`, formatEntries(plus)],
       [`${key}.N`, formatEntries(minus)],
     ]),
-    ...readCrdtValues({ ...state, counters: {} }).map(([key, value]): MessageTableField => [
+    ...readCrdtValues({ ...state, counters: {} }).map(([key, value]): MessageCardField => [
       key,
       formatCrdtValue(value),
     ]),
-    ...Object.entries(state.sets).map(([key, { removed }]): MessageTableField => [
+    ...Object.entries(state.sets).map(([key, { removed }]): MessageCardField => [
       `${key} tombstones`,
       String(Object.keys(removed).length),
     ]),

@@ -1,4 +1,8 @@
-import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  Pseudocode,
+  PseudocodeLineEvaluation,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import { getStepNotes } from '../../../core/protocol-kit/step-effects.ts'
 import type { DroneSwarmConfig, SwarmEventOf, SwarmInputEvent, SwarmMemberState } from './definitions.ts'
@@ -49,7 +53,7 @@ on start, load currentTerm and votedFor           @ do:startAsSwarmFollower rout
 on a status request, respond                      @ do:reportDroneStatus
 `
 
-type Step<Type extends SwarmInputEvent['type'] = SwarmInputEvent['type']> = PseudocodeStep<
+type Step<Type extends SwarmInputEvent['type'] = SwarmInputEvent['type']> = PseudocodeHandledEvent<
   SwarmMemberState,
   SwarmEventOf<Type>
 >

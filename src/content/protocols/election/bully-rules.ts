@@ -1,5 +1,5 @@
 import { msToMicros, type NodeId } from '../../../core/engine/protocol.ts'
-import { createDeadlineStarter } from '../../../core/protocol-kit/deadline-timer.ts'
+import { createDeadlineTimerStarter } from '../../../core/protocol-kit/deadline-timer.ts'
 import { electionSpec } from './definitions.ts'
 import type {
   ElectionEvent,
@@ -11,7 +11,7 @@ import type {
 /** The bully algorithm (Garcia-Molina 1982), in the form of Coulouris et al., §15.3. */
 
 const { note, send, startTimer, stopTimer } = electionSpec
-const startDeadline = createDeadlineStarter(electionSpec)
+const startDeadline = createDeadlineTimerStarter(electionSpec)
 
 /** Returns the nodes that receive this node's ELECTION: those with a higher id, except for a suspected coordinator. */
 const getBullyHigherNodes = ({ id: own, members, suspects }: State): readonly NodeId[] =>

@@ -1,6 +1,6 @@
 import { createKeyedRng } from '../../../core/engine/keyed-rng.ts'
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { SetupProblem } from '../../../core/engine/protocol-settings.ts'
+import type { InvalidKnobReason } from '../../../core/engine/protocol-settings.ts'
 
 interface IdSettings {
   readonly ids: string
@@ -14,7 +14,7 @@ export interface ElectionMember {
 
 const splitIds = (text: string): readonly string[] => text.split(/[\s,]+/).filter((word) => word !== '')
 
-export function validateElectionIds({ ids }: IdSettings, servers: readonly NodeId[]): SetupProblem | undefined {
+export function validateElectionIds({ ids }: IdSettings, servers: readonly NodeId[]): InvalidKnobReason | undefined {
   const words = splitIds(ids)
   const areValid = words.every((word) => /^\d{1,4}$/.test(word)) && new Set(words.map(Number)).size === words.length
   if (words.length === 0 || (areValid && words.length === servers.length)) return undefined

@@ -1,7 +1,7 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import type { SystemAssumptions } from '../../../core/engine/system-model.ts'
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
-import { ASYNCHRONY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
+import { DELAY_ONLY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import * as bullyRules from './bully-rules.ts'
 import { electionSpec, initElectionNode, type ElectionConfig } from './definitions.ts'
 import { validateElectionIds } from './ids.ts'
@@ -15,7 +15,7 @@ function getAssumptions({ algorithm, skipCrashed, ackTimeoutMs, answerTimeoutMs 
   const links = { fifo: true, reliable: true }
   return skipCrashed
     ? { ...links, tolerates: ['skew'], maxDelayMs: ackTimeoutMs / 2 }
-    : { ...links, tolerates: ASYNCHRONY_FAULTS }
+    : { ...links, tolerates: DELAY_ONLY_FAULTS }
 }
 
 /** The leader is a non-participant too. */

@@ -1,4 +1,8 @@
-import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  Pseudocode,
+  PseudocodeLineEvaluation,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-effects.ts'
 import type { ElectionConfig, ElectionEventOf, ElectionMessage, ElectionNodeState } from './definitions.ts'
 
@@ -77,7 +81,7 @@ on HEARTBEAT(id)                            @ ${BULLY} only:detection=heartbeat 
 if that timer expires, suspect the coordinator   @ ${BULLY} only:detection=heartbeat on:detectorTimeout
 `
 
-type Step = PseudocodeStep<ElectionNodeState, ElectionEventOf<'election'>>
+type Step = PseudocodeHandledEvent<ElectionNodeState, ElectionEventOf<'election'>>
 
 const listNodes = (nodes: readonly string[]): string => (nodes.length > 6 ? `${nodes.length} nodes` : nodes.join(', '))
 const getReceivers = (step: Step, type: ElectionMessage['type']) => getStepSends(step, type).map(({ to }) => to)

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { createDeadlineStarter } from '../../../core/protocol-kit/deadline-timer.ts'
+import { createDeadlineTimerStarter } from '../../../core/protocol-kit/deadline-timer.ts'
 import { electionSpec } from './definitions.ts'
 import type {
   ElectionConfig,
@@ -14,7 +14,7 @@ import { getElectionIdInUse } from './ids.ts'
 /** Chang–Roberts with a participant flag and an announcement round, as in Coulouris et al., §15.3. */
 
 const { note, send, stopTimer } = electionSpec
-const startDeadline = createDeadlineStarter(electionSpec)
+const startDeadline = createDeadlineTimerStarter(electionSpec)
 
 type Effects = NonNullable<Result['effects']>
 type OnElection = EventOf<'election'>

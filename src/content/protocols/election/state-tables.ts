@@ -1,7 +1,7 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import type {
-  MessageCost,
-  MessageTableField,
+  MessageComplexity,
+  MessageCardField,
   StateTable,
   StateTableDefinition,
   StateTableInput,
@@ -38,14 +38,14 @@ function getTable({ servers, config }: Input): StateTable {
   }
 }
 
-const getRingCost = (n: number): MessageCost => ({
+const getRingCost = (n: number): MessageComplexity => ({
   per: 'per election',
   byType: { election: `≤ n(n + 1)/2 = ${(n * (n + 1)) / 2}`, elected: `n = ${n}` },
   total: `≤ n(n + 3)/2 = ${(n * (n + 3)) / 2}`,
   footnote: `Without crashes or ACKs. One initiator needs 2n to 3n − 1 = ${2 * n} to ${3 * n - 1} messages. If all start, there are at least 2n − 1 = ${2 * n - 1} ELECTION messages.`,
 })
 
-function getBullyCost(servers: Input['servers']): MessageCost {
+function getBullyCost(servers: Input['servers']): MessageComplexity {
   const n = servers.length
   if (servers.every(({ up }) => up !== 'down')) {
     const pairs = `n(n − 1)/2 = ${(n * (n - 1)) / 2}`
@@ -68,7 +68,7 @@ function getBullyCost(servers: Input['servers']): MessageCost {
   }
 }
 
-function getMessageFields(message: ElectionMessage): readonly MessageTableField[] {
+function getMessageFields(message: ElectionMessage): readonly MessageCardField[] {
   if (!('id' in message)) return []
   const id = ['id', String(message.id)] as const
   return 'isRestart' in message ? [id, ['restart', 'yes']] : [id]

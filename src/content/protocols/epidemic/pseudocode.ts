@@ -1,4 +1,8 @@
-import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  Pseudocode,
+  PseudocodeLineEvaluation,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import type { EpidemicEventOf, EpidemicInputEvent, EpidemicSiteState, HotRumour } from './definitions.ts'
 
 /** Follows §1.4 of Demers et al. 1987. */
@@ -37,7 +41,7 @@ on feedback, keep it for the next cycle      @ do:handleRumourFeedback eval:feed
 on start, load the known rumors, as removed  @ on:start routine
 `
 
-type Step<Type extends EpidemicInputEvent['type'] = EpidemicInputEvent['type']> = PseudocodeStep<
+type Step<Type extends EpidemicInputEvent['type'] = EpidemicInputEvent['type']> = PseudocodeHandledEvent<
   EpidemicSiteState,
   EpidemicEventOf<Type>
 >

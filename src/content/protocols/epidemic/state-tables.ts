@@ -1,5 +1,5 @@
 import type {
-  MessageTableField,
+  MessageCardField,
   StateTable,
   StateTableCell,
   StateTableDefinition,
@@ -45,7 +45,7 @@ function getRumorTable({ servers, config }: StateTableInput<EpidemicSiteState, E
   }
 }
 
-function getMessageFields(message: EpidemicMessage): readonly MessageTableField[] | undefined {
+function getMessageFields(message: EpidemicMessage): readonly MessageCardField[] | undefined {
   const list = (names: readonly string[]) => (names.length > 8 ? `${names.length} rumors` : names.join(', ') || 'none')
   if (message.type === 'share') return [['rumors', list(message.names)]]
   if (message.type !== 'feedback') return undefined

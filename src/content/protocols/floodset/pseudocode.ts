@@ -1,4 +1,8 @@
-import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  Pseudocode,
+  PseudocodeLineEvaluation,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import { formatFloodSetValues, getFloodSetRoundSchedule } from './definitions.ts'
 import type { FloodSetConfig, FloodSetMessageEvent, FloodSetState } from './definitions.ts'
 
@@ -21,7 +25,7 @@ when round r ends                           @ do:recordFloodSetRound
 after a restart, take no part               @ do:abstainFromFloodSet
 `
 
-type Step = PseudocodeStep<FloodSetState, FloodSetMessageEvent>
+type Step = PseudocodeHandledEvent<FloodSetState, FloodSetMessageEvent>
 
 const evaluators = {
   input: ({ after }: Step) => `the input is ${after.input}`,

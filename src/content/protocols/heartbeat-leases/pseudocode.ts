@@ -1,4 +1,8 @@
-import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  Pseudocode,
+  PseudocodeLineEvaluation,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import { getStepNotes } from '../../../core/protocol-kit/step-effects.ts'
 import { microsToMs, type Micros } from '../../../core/engine/protocol.ts'
 import { getPhiWindowIfReady } from './definitions.ts'
@@ -57,7 +61,7 @@ on a forwarded request, answer or pass it on @ on:forward
 on its response, pass it back                @ on:answer
 `
 
-type Step<Type extends HeartbeatInputEvent['type'] = HeartbeatInputEvent['type']> = PseudocodeStep<
+type Step<Type extends HeartbeatInputEvent['type'] = HeartbeatInputEvent['type']> = PseudocodeHandledEvent<
   HeartbeatState,
   HeartbeatEventOf<Type>
 >

@@ -1,6 +1,6 @@
 import { microsToMs, type Micros, type NodeId, type NodeState } from '../../../core/engine/protocol.ts'
 import type {
-  MessageTableField,
+  MessageCardField,
   StateTable,
   StateTableCell,
   StateTableDefinition,
@@ -84,7 +84,7 @@ function getTables(input: Input): readonly StateTable[] {
   return [getDetectorTable(servers.find(({ id }) => id === selected) ?? first, input)]
 }
 
-function getMessageFields(message: HeartbeatMessage): readonly MessageTableField[] | undefined {
+function getMessageFields(message: HeartbeatMessage): readonly MessageCardField[] | undefined {
   if (message.type === 'beat') return [['sentAt', formatMs(message.askedAt)]]
   if (message.type !== 'grant') return undefined
   return [

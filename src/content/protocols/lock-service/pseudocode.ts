@@ -1,5 +1,9 @@
 import { microsToMs } from '../../../core/engine/protocol.ts'
-import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  Pseudocode,
+  PseudocodeLineEvaluation,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import { getStepNotes } from '../../../core/protocol-kit/step-effects.ts'
 import type { LockClientState, LockEventOf, LockInputEvent, LockServerState } from './definitions.ts'
 
@@ -50,9 +54,9 @@ lock service, on start, load the last token and the locks from disk   @ do:start
 `
 
 type Type = LockInputEvent['type']
-type ServerStep<T extends Type = Type> = PseudocodeStep<LockServerState, LockEventOf<T>>
+type ServerStep<T extends Type = Type> = PseudocodeHandledEvent<LockServerState, LockEventOf<T>>
 type StorageStep = ServerStep<'fetch' | 'store'>
-type ClientStep = PseudocodeStep<LockClientState, LockInputEvent>
+type ClientStep = PseudocodeHandledEvent<LockClientState, LockInputEvent>
 
 const getMaxToken = ({ disk }: LockServerState, key: string): number => disk.files[key]?.maxToken ?? 0
 

@@ -1,6 +1,6 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import type {
-  MessageTableField,
+  MessageCardField,
   StateTable,
   StateTableDefinition,
   StateTableInput,
@@ -65,7 +65,7 @@ function getTokenTable({ servers, nodes, selected }: StateTableInput<LockServerS
   }
 }
 
-function getMessageFields(message: LockMessage): readonly MessageTableField[] {
+function getMessageFields(message: LockMessage): readonly MessageCardField[] {
   const hasToken = message.type === 'fetch' ? message.shown : message.type !== 'contents'
   const fields = {
     key: message.key,

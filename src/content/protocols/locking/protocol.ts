@@ -1,7 +1,7 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
-import type { TypicalCluster } from '../../../core/engine/system-model.ts'
+import type { RandomRunSetup } from '../../../core/engine/system-model.ts'
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
-import { ASYNCHRONY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
+import { DELAY_ONLY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { initLockingSite, lockingSpec, type LockingSiteState } from './definitions.ts'
 import { lockingInvariants, lockingMetrics } from './invariants.ts'
 import * as rules from './rules.ts'
@@ -12,7 +12,7 @@ import { getLockingVisuals, labelLockingMessage, viewLockingSite } from './view.
 const getTransactions = (node: NodeState) => (node.context as Partial<LockingSiteState>).transactions ?? []
 
 /** A few transactions on four keys. They start close together, so that they conflict. */
-const createWorkload: TypicalCluster['createWorkload'] = ({ servers }, untilMs, rng) =>
+const createWorkload: RandomRunSetup['createWorkload'] = ({ servers }, untilMs, rng) =>
   Array.from({ length: 6 }, (_, i) => {
     const { pick, integer, chance } = rng.scope(i)
     const steps = Array.from(
@@ -72,7 +72,7 @@ export const protocol = defineProtocol(lockingSpec, rules, {
     },
   ],
   validateSetup: validateLockingSetup,
-  assumes: () => ({ tolerates: ASYNCHRONY_FAULTS, fifo: true, reliable: true }),
+  assumes: () => ({ tolerates: DELAY_ONLY_FAULTS, fifo: true, reliable: true }),
   typicalCluster: () => ({ sizes: [3, 2, 4], clients: 0, createWorkload }),
   invariants: lockingInvariants,
   metrics: lockingMetrics,

@@ -1,4 +1,8 @@
-import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  Pseudocode,
+  PseudocodeLineEvaluation,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import { getStepNotes } from '../../../core/protocol-kit/step-effects.ts'
 import type { LockingConfig } from './definitions.ts'
 
@@ -59,7 +63,7 @@ type NoteValues = ReturnType<typeof getStepNotes>[number]
 /** Creates an evaluator for a line that runs if the step has one of these notes, and shows the notes' values. */
 const showNotes =
   (names: string, format: (values: NoteValues) => string) =>
-  (step: PseudocodeStep): string | undefined =>
+  (step: PseudocodeHandledEvent): string | undefined =>
     [...new Set(getStepNotes(step, ...names.split(' ')).map(format))].join('; ') || undefined
 
 const showGrants = showNotes('grants', ({ txn, key, mode }) => `${txn} gets ${key}, ${mode}`)
@@ -82,16 +86,17 @@ const evaluators = {
   commit: showNotes('commits', ({ txn }) => `${txn}`),
   abort: showNotes('aborts clientAborts', ({ txn, reason }) => `${txn}, because ${reason ?? 'its client aborted it'}`),
   restart: showNotes('restarts', ({ txn, timestamp }) => `${txn} has timestamp ${timestamp}`),
-  release: (step: PseudocodeStep) => showNotes('releases releasesAll', ({ txn }) => `${txn} releases`)(step) ?? true,
-  grant: (step: PseudocodeStep) => toCondition(showGrants(step), showConflicts(step)),
+  release: (step: PseudocodeHandledEvent) =>
+    showNotes('releases releasesAll', ({ txn }) => `${txn} releases`)(step) ?? true,
+  grant: (step: PseudocodeHandledEvent) => toCondition(showGrants(step), showConflicts(step)),
   wait: showWaits,
-  isOldest: (step: PseudocodeStep) => toCondition(showWaits(step), showDeaths(step)),
+  isOldest: (step: PseudocodeHandledEvent) => toCondition(showWaits(step), showDeaths(step)),
   die: showNotes('dies', ({ txn }) => `${txn} dies`),
-  wound: (step: PseudocodeStep) => toCondition(showWounds(step), 'no new blocker is younger'),
+  wound: (step: PseudocodeHandledEvent) => toCondition(showWounds(step), 'no new blocker is younger'),
   timeout: showNotes('timesOut', ({ txn, key }) => `${txn} is waiting for ${key}`),
   report: showNotes('reports', ({ edges }) => `${edges}`),
   merge: showNotes('merges', ({ site, edges }) => `${site}: ${edges}`),
-  cycle: (step: PseudocodeStep) => toCondition(showCycles(step), undefined),
+  cycle: (step: PseudocodeHandledEvent) => toCondition(showCycles(step), undefined),
   confirm: showNotes('suspects', ({ sites }) => `${sites}`),
   victim: showNotes('detects', ({ txn }) => `${txn}`),
   dismiss: showNotes('dismisses', ({ cycle }) => `${cycle}`),

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { SetupProblem } from '../../../core/engine/protocol-settings.ts'
+import type { InvalidKnobReason } from '../../../core/engine/protocol-settings.ts'
 
 /** Parses the text settings: the schedule, the placement of keys and transactions, and the initiators of probes. */
 
@@ -14,7 +14,7 @@ export interface ScheduledTxnOperation {
   readonly slot: number
 }
 
-type TextProblem = Omit<SetupProblem, 'knob'>
+type TextProblem = Omit<InvalidKnobReason, 'knob'>
 
 const MAX_SCHEDULE_STEPS = 100
 const STEP_PATTERN = /^(?:([rwsx])(\d{0,4})[([](\w{1,12})[)\]]|([ca])(\d{0,4}))$/i
@@ -100,7 +100,7 @@ export const isDeadlockProbeInitiator = (initiators: string, txnNumber: number):
 export function validateLockingSetup(
   { schedule, placement, initiators }: Readonly<Record<'schedule' | 'placement' | 'initiators', string>>,
   sites: readonly NodeId[],
-): SetupProblem | undefined {
+): InvalidKnobReason | undefined {
   const steps = parseLockSchedule(schedule)
   if ('found' in steps) return { knob: 'schedule', ...steps }
   const placed = parseSitePlacement(placement, sites)

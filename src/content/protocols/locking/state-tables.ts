@@ -1,7 +1,7 @@
 import type {
-  MessageCost,
-  MessageTableField,
-  StateGraph,
+  MessageComplexity,
+  MessageCardField,
+  StateTableGraph,
   StateTable,
   StateTableDefinition,
   StateTableInput,
@@ -70,7 +70,7 @@ function toGraph(
   edges: readonly (TxnEdge & { readonly label?: string })[],
   others: readonly string[],
   footnote: string,
-): StateGraph {
+): StateTableGraph {
   const vertices = new Set([...others, ...edges.flatMap(({ from, to }) => [from, to])])
   return {
     title,
@@ -80,7 +80,7 @@ function toGraph(
   }
 }
 
-function getGraphs(input: Input): readonly StateGraph[] {
+function getGraphs(input: Input): readonly StateTableGraph[] {
   const sites = getRunningSites(input)
   const active = getShownTransactions(input).flatMap((txn) =>
     isTxnUnfinished(txn) || txn.status === 'planned' ? txn.name : [],
@@ -96,7 +96,7 @@ function getGraphs(input: Input): readonly StateGraph[] {
   return [...graphs, toGraph(`Reports on the detector, ${detector.self}`, reported, active, '')]
 }
 
-function getMessageFields(message: LockingMessage): readonly MessageTableField[] | undefined {
+function getMessageFields(message: LockingMessage): readonly MessageCardField[] | undefined {
   switch (message.type) {
     case 'lock':
     case 'granted':
@@ -118,7 +118,7 @@ function getMessageFields(message: LockingMessage): readonly MessageTableField[]
   }
 }
 
-function getMessageCost({ config }: Input): MessageCost {
+function getMessageCost({ config }: Input): MessageComplexity {
   if (config.algorithm === 'edge-chasing') {
     return {
       per: 'per initiator, for a cycle of k transactions on k sites',

@@ -11,7 +11,7 @@ import {
   happenedBefore,
   recordCausalEvent,
   type CausalEvent,
-  type CausalHistory,
+  type LatestEventByNode,
 } from '../../../core/protocol-kit/happened-before.ts'
 import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-effects.ts'
 import {
@@ -35,7 +35,7 @@ interface ObservedEvent extends ProcessEvent {
 }
 
 interface Observations {
-  readonly history: CausalHistory
+  readonly history: LatestEventByNode
   readonly events: readonly ObservedEvent[]
 }
 

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { SetupProblem } from '../../../core/engine/protocol-settings.ts'
+import type { InvalidKnobReason } from '../../../core/engine/protocol-settings.ts'
 
 /**
  * Reads a typed space-time diagram, such as `a b c; d e; f g; b>d e>g`, and gives every event a time. Semicolons separate
@@ -31,7 +31,7 @@ const COLUMN_MS = 100
 /** The processes are staggered by up to this time, so that no two events are simultaneous. */
 const STAGGER_MS = 60
 
-const problem = (found: string, expected: string): SetupProblem => ({ knob: 'diagram', found, expected })
+const problem = (found: string, expected: string): InvalidKnobReason => ({ knob: 'diagram', found, expected })
 
 function splitDiagram(text: string) {
   const groups = text
@@ -50,7 +50,7 @@ function splitDiagram(text: string) {
 function findProblem(
   { lanes, arrows, messages }: ReturnType<typeof splitDiagram>,
   servers: number,
-): SetupProblem | undefined {
+): InvalidKnobReason | undefined {
   if (lanes.length > servers)
     return problem(`events for ${lanes.length} processes`, `at most ${servers}, the number of servers`)
   const names = lanes.flat().filter((name) => name !== DIAGRAM_CHECKPOINT_SYMBOL)
@@ -77,7 +77,7 @@ function findProblem(
 export function parseSpaceTimeDiagram(
   text: string,
   servers: readonly NodeId[],
-): { readonly events: readonly PlannedDiagramEvent[]; readonly problem?: SetupProblem } {
+): { readonly events: readonly PlannedDiagramEvent[]; readonly problem?: InvalidKnobReason } {
   const diagram = splitDiagram(text)
   const mistake = findProblem(diagram, servers.length)
   if (mistake) return { events: [], problem: mistake }

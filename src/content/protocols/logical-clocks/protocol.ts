@@ -1,5 +1,5 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
-import { ASYNCHRONY_FAULTS, DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
+import { DELAY_ONLY_FAULTS, DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import * as checkpointRules from './checkpoints.ts'
 import {
   CHECKPOINT_NOTE_NAMES,
@@ -49,7 +49,7 @@ export const protocol = defineProtocol(logicalClocksSpec, rules, {
   assumes: ({ checkpointing }) =>
     checkpointing === 'off'
       ? { tolerates: DEFAULT_TOLERATED_FAULTS }
-      : { tolerates: [...ASYNCHRONY_FAULTS, 'crash', 'restart'], reliable: true },
+      : { tolerates: [...DELAY_ONLY_FAULTS, 'crash', 'restart'], reliable: true },
   typicalCluster: ({ checkpointing }) => ({
     sizes: [3, 2, 4, 5],
     clients: 0,

@@ -1,4 +1,8 @@
-import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  Pseudocode,
+  PseudocodeLineEvaluation,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import { getStepNotes } from '../../../core/protocol-kit/step-effects.ts'
 import { getLatestCheckpoint } from './checkpoints.ts'
 import {
@@ -55,7 +59,7 @@ on ROLLBACK(undone events) from j       @ on:rollback only:!checkpointing=off
 on a request for a checkpoint, ignore it   @ note:checkpointingOff only:checkpointing=off
 `
 
-type Step = PseudocodeStep<ClockProcessState, LogicalClocksEventOf<'msg'>>
+type Step = PseudocodeHandledEvent<ClockProcessState, LogicalClocksEventOf<'msg'>>
 
 /** Returns `values`, unless the timestamps are hidden for practice. */
 const unlessHidden = ({ after }: Step, values: string): PseudocodeLineEvaluation => !showsTimestamps(after) || values

@@ -1,7 +1,7 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import type {
-  MessageCost,
-  MessageTableField,
+  MessageComplexity,
+  MessageCardField,
   StateTable,
   StateTableDefinition,
   StateTableInput,
@@ -72,21 +72,21 @@ function getTotalOrderTable(input: Input): StateTable {
   }
 }
 
-function getMessageFields(message: LogicalClocksMessage): readonly MessageTableField[] | undefined {
+function getMessageFields(message: LogicalClocksMessage): readonly MessageCardField[] | undefined {
   if (message.type === 'rollback') {
     const ranges = message.undone.map(([after, upTo]) => (after + 1 === upTo ? `${upTo}` : `${after + 1} to ${upTo}`))
     return [['undone event numbers', ranges.join(', ') || 'none']]
   }
-  const checkpoint: MessageTableField[] = message.checkpoint === undefined ? [] : [['k', String(message.checkpoint)]]
+  const checkpoint: MessageCardField[] = message.checkpoint === undefined ? [] : [['k', String(message.checkpoint)]]
   if (message.type === 'marker') return checkpoint
   if (message.type !== 'msg') return undefined
-  const fields: MessageTableField[] = [['event number', String(message.serial)]]
+  const fields: MessageCardField[] = [['event number', String(message.serial)]]
   if (message.lamport !== undefined) fields.push(['L', String(message.lamport)])
   if (message.vector) fields.push(['V', formatProcessVectorClock(message.vector)])
   return [...fields, ...checkpoint]
 }
 
-function getMessageCost({ servers: { length: n }, config }: Input): MessageCost {
+function getMessageCost({ servers: { length: n }, config }: Input): MessageComplexity {
   if (config.checkpointing === 'coordinated') {
     const markers = `n(n − 1) = ${n * (n - 1)}`
     return { per: 'per checkpoint', byType: { marker: markers }, total: markers, footnote: 'Without faults.' }

@@ -1,4 +1,8 @@
-import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  Pseudocode,
+  PseudocodeLineEvaluation,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import { getStepNotes } from '../../../core/protocol-kit/step-effects.ts'
 import { getRackServices, type RackState } from './definitions.ts'
 
@@ -29,7 +33,7 @@ on a request, pick a random service               @ on:request
 when the rack restarts, resume from disk          @ on:start eval:isRestart
 `
 
-type Step = PseudocodeStep<RackState>
+type Step = PseudocodeHandledEvent<RackState>
 
 const NOTES = ['goesDown', 'moves', 'losesAll', 'spareBreaks', 'spareBreaksUnseen', 'hasMoved', 'isBack', 'spareIsBack']
 

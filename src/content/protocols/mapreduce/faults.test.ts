@@ -1,6 +1,6 @@
 import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { crashAndRestart } from '../testing/intervention-builders.ts'
-import { ASYNCHRONY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
+import { DELAY_ONLY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { testRulesAreNecessary } from '../testing/rule-necessity-suite.ts'
 import { protocol } from './protocol.ts'
 
@@ -11,7 +11,7 @@ const options: FaultToleranceTestOptions = {
   overrides: ({ pick, integer }) => ({
     nodes: pick('nodes', [4, 5, 6]),
     knobs: { nondeterministic: false, reduceTasks: pick('R', [1, 2, 3]), stragglerMs: pick('straggler', [0, 0, 150]) },
-    kinds: [...ASYNCHRONY_FAULTS, 'timeout'],
+    kinds: [...DELAY_ONLY_FAULTS, 'timeout'],
     untilMs: 1000,
     endMs: 8000,
     script: [

@@ -1,5 +1,5 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
-import { ASYNCHRONY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
+import { DELAY_ONLY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { initMapReduceNode, mapReduceSpec, MAX_MAP_TASKS, type MapReduceState } from './definitions.ts'
 import { mapReduceInvariants, mapReduceMetrics } from './invariants.ts'
 import * as coordinatorRules from './coordinator.ts'
@@ -43,7 +43,7 @@ export const protocol = defineProtocol(mapReduceSpec, rules, {
     if (splits.length <= MAX_MAP_TASKS) return undefined
     return { knob: 'input', found: `${splits.length} splits`, expected: `at most ${MAX_MAP_TASKS}` }
   },
-  assumes: () => ({ tolerates: [...ASYNCHRONY_FAULTS, 'crash', 'restart', 'timeout'], fifo: true, reliable: true }),
+  assumes: () => ({ tolerates: [...DELAY_ONLY_FAULTS, 'crash', 'restart', 'timeout'], fifo: true, reliable: true }),
   usesDisk: ({ context }) => context.role === 'store',
   typicalCluster: () => ({
     sizes: [5, 3, 4, 6],

@@ -1,4 +1,8 @@
-import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  Pseudocode,
+  PseudocodeLineEvaluation,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import { getStepNotes } from '../../../core/protocol-kit/step-effects.ts'
 import type { MapReduceEvent, MapReduceState } from './definitions.ts'
 
@@ -57,7 +61,7 @@ ignore a message that is no longer needed      @ do:ignoreStaleJobMessage
 only an idle coordinator starts a job          @ do:rejectMapReduceJob
 `
 
-type Step = PseudocodeStep<MapReduceState, MapReduceEvent>
+type Step = PseudocodeHandledEvent<MapReduceState, MapReduceEvent>
 type Values = Readonly<Record<string, string | number>>
 
 /** Returns an evaluator that lists the step's notes with these names. The line runs only if `format` returns a string. */

@@ -1,6 +1,6 @@
 import type {
-  MessageCost,
-  MessageTableField,
+  MessageComplexity,
+  MessageCardField,
   StateTable,
   StateTableDefinition,
   StateTableInput,
@@ -56,7 +56,7 @@ function getTaskTable(input: Input): StateTable {
   }
 }
 
-function getMessageFields(message: MapReduceMessage): readonly MessageTableField[] {
+function getMessageFields(message: MapReduceMessage): readonly MessageCardField[] {
   switch (message.type) {
     case 'assign':
       return [
@@ -91,7 +91,7 @@ function getMessageFields(message: MapReduceMessage): readonly MessageTableField
   }
 }
 
-function getMessageCost({ config }: Input): MessageCost {
+function getMessageCost({ config }: Input): MessageComplexity {
   const [m, r] = [getInputSplits(config).length, config.reduceTasks]
   const [tasks, shuffle, commits] = [`M + R = ${m + r}`, `≤ M × R = ${m * r}`, `R = ${r}`]
   return {

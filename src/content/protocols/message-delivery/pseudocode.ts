@@ -1,4 +1,8 @@
-import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  Pseudocode,
+  PseudocodeLineEvaluation,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import { chunkedListLast, chunkedListSlice } from '../../../core/engine/chunked-list.ts'
 import { getStepNotes } from '../../../core/protocol-kit/step-effects.ts'
 import { formatDeliveryPayload } from './definitions.ts'
@@ -54,8 +58,8 @@ server: periodically recount the charges       @ on:recountTimeout | do:schedule
 `
 
 type Type = DeliveryInputEvent['type']
-type ServerStep<T extends Type = Type> = PseudocodeStep<DeliveryServerState, DeliveryEventOf<T>>
-type ClientStep = PseudocodeStep<DeliveryClientState, DeliveryInputEvent>
+type ServerStep<T extends Type = Type> = PseudocodeHandledEvent<DeliveryServerState, DeliveryEventOf<T>>
+type ClientStep = PseudocodeHandledEvent<DeliveryClientState, DeliveryInputEvent>
 
 /** Returns an evaluator that shows one value of a note. */
 const showNoteValue = (note: string, name: string) => (step: ServerStep) => String(getStepNotes(step, note)[0]?.[name])

@@ -1,5 +1,5 @@
 import type {
-  MessageTableField,
+  MessageCardField,
   StateTable,
   StateTableCell,
   StateTableDefinition,
@@ -115,7 +115,7 @@ function getTables(input: Input): readonly StateTable[] {
   return [stream ?? { title: 'Servers', columns: [{ label: 'received' }], rows }]
 }
 
-function getMessageFields(message: DeliveryMessage): readonly MessageTableField[] | undefined {
+function getMessageFields(message: DeliveryMessage): readonly MessageCardField[] | undefined {
   switch (message.type) {
     case 'data':
       return [

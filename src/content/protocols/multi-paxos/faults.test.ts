@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
-import { planConfig } from '../../../core/engine/run-plan.ts'
+import { resolveInitialConfig } from '../../../core/engine/run-plan.ts'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { defineFaultToleranceTests } from '../testing/fault-tolerance-suite.ts'
 import { crashAndRestart, crashAt, cutLinkAt, fireTimerAt, healAt } from '../testing/intervention-builders.ts'
@@ -15,7 +15,7 @@ const TIMEOUTS = { clientTimeoutMs: 250, clientRetries: 1, heartbeatMs: 150, ele
 
 /** Returns a run with a part of the typical workload. Its last request ends within about 3 s, even after elections. */
 function createShortRun(knobs: Readonly<Record<string, unknown>>, rng: KeyedRng, skipsEvery: number) {
-  const typical = protocol.typicalCluster?.(planConfig({ knobs }, protocol))
+  const typical = protocol.typicalCluster?.(resolveInitialConfig({ knobs }, protocol))
   const clients = ['c1', 'c2', 'c3'].slice(0, typical?.clients)
   const requests = typical?.createWorkload({ servers: [], clients }, 1000, rng.scope('workload')) ?? []
   return { knobs, workload: requests.filter((_, i) => (i + 1) % skipsEvery !== 0), untilMs: 1000, endMs: 4500 }

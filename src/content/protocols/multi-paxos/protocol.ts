@@ -1,4 +1,4 @@
-import type { TypicalCluster } from '../../../core/engine/system-model.ts'
+import type { RandomRunSetup } from '../../../core/engine/system-model.ts'
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { ONLY_REPLICATED_2PC, ONLY_PLAIN_MULTI_PAXOS, multiPaxosSpec, type MultiPaxosConfig } from './definitions.ts'
@@ -26,7 +26,7 @@ const rules = {
 }
 
 const createWorkload =
-  ({ algorithm, groups }: MultiPaxosConfig): TypicalCluster['createWorkload'] =>
+  ({ algorithm, groups }: MultiPaxosConfig): RandomRunSetup['createWorkload'] =>
   ({ clients }, untilMs, rng) =>
     Array.from({ length: clients.length === 0 ? 0 : algorithm === 'multi-paxos' ? 24 : 8 }, (_, i) => {
       const { chance, integer, pick } = rng.scope(i)

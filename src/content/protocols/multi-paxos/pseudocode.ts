@@ -1,4 +1,8 @@
-import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  Pseudocode,
+  PseudocodeLineEvaluation,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import { getStepNotes } from '../../../core/protocol-kit/step-effects.ts'
 import type { MultiPaxosConfig, MultiPaxosEvent, MultiPaxosEventOf } from './definitions.ts'
@@ -112,7 +116,7 @@ a follower redirects a client                 @ do:redirectToPaxosLeader
 a leader needs no new ballot                  @ do:noteAlreadyLeader
 `
 
-type Step<Type extends MultiPaxosEvent['type'] = MultiPaxosEvent['type']> = PseudocodeStep<
+type Step<Type extends MultiPaxosEvent['type'] = MultiPaxosEvent['type']> = PseudocodeHandledEvent<
   MultiPaxosServer,
   MultiPaxosEventOf<Type>
 >

@@ -1,4 +1,4 @@
-import type { MessageCost, MessageTableField, StateTable } from '../../../core/engine/state-table-types.ts'
+import type { MessageComplexity, MessageCardField, StateTable } from '../../../core/engine/state-table-types.ts'
 import type { StateTableCell, StateTableDefinition, StateTableInput } from '../../../core/engine/state-table-types.ts'
 import type { ChosenSlotNumbers, MultiPaxosConfig, MultiPaxosMessage } from './definitions.ts'
 import type { ReportedPaxosSlot } from './log.ts'
@@ -76,7 +76,7 @@ function formatEntries(entries: readonly ReportedPaxosSlot[]): string {
   return entries.map(format).join('; ') || 'none'
 }
 
-function getMessageFields(message: MultiPaxosMessage): readonly MessageTableField[] | undefined {
+function getMessageFields(message: MultiPaxosMessage): readonly MessageCardField[] | undefined {
   const list = (fields: Readonly<Record<string, string | number>>) =>
     Object.entries(fields).map(([name, value]) => [name, String(value)] as const)
   switch (message.type) {
@@ -107,7 +107,7 @@ function getMessageFields(message: MultiPaxosMessage): readonly MessageTableFiel
   }
 }
 
-function getMessageCost({ servers: { length: n }, config }: Input): MessageCost | undefined {
+function getMessageCost({ servers: { length: n }, config }: Input): MessageComplexity | undefined {
   const byType = (types: string, formula: string) => Object.fromEntries(types.split(' ').map((type) => [type, formula]))
   if (config.algorithm === 'multi-paxos') {
     const [types, factor] = config.stableLeader ? ['accept accepted', 2] : ['prepare promise accept accepted', 4]

@@ -1,4 +1,8 @@
-import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  Pseudocode,
+  PseudocodeLineEvaluation,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import type { ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
 import type { DefaultClientState } from '../../../core/protocol-kit/default-client.ts'
 import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-effects.ts'
@@ -95,8 +99,8 @@ on receiving them, merge each one              @ on:sync routine
 on a retry of a stored write, only acknowledge it again   @ do:ackRetriedWrite
 `
 
-type Step = PseudocodeStep<RegisterServerState, RegisterEventOf<'request' | 'tell' | 'replicate' | 'sync'>>
-type ClientStep = PseudocodeStep<DefaultClientState, RegisterEventOf<'op'>>
+type Step = PseudocodeHandledEvent<RegisterServerState, RegisterEventOf<'request' | 'tell' | 'replicate' | 'sync'>>
+type ClientStep = PseudocodeHandledEvent<DefaultClientState, RegisterEventOf<'op'>>
 
 const formatStamp = (stamp: WriteTimestamp | null | undefined): string => (stamp ? formatWriteTimestamp(stamp) : 'none')
 const formatVersion = (version: RegisterVersion): string =>
@@ -196,7 +200,7 @@ const requestEvaluators = {
   isInCommitWait: ({
     before: { disk, commitWaits },
     event,
-  }: PseudocodeStep<RegisterServerState, RegisterEventOf<'request'>>) =>
+  }: PseudocodeHandledEvent<RegisterServerState, RegisterEventOf<'request'>>) =>
     disk.store[event.message.key ?? DEFAULT_REGISTER_KEY]?.some(({ op }) =>
       commitWaits.some(({ requestId }) => requestId === op),
     ),

@@ -1,5 +1,5 @@
 import type {
-  MessageTableField,
+  MessageCardField,
   StateTable,
   StateTableCell,
   StateTableDefinition,
@@ -88,7 +88,7 @@ function getReplicaTable(input: Input): StateTable {
   }
 }
 
-const getContextFields = (context: CausalContext | undefined): readonly MessageTableField[] =>
+const getContextFields = (context: CausalContext | undefined): readonly MessageCardField[] =>
   context?.stamp
     ? [
         [
@@ -98,9 +98,9 @@ const getContextFields = (context: CausalContext | undefined): readonly MessageT
       ]
     : []
 
-function getMessageFields(message: RegisterMessage): readonly MessageTableField[] | undefined {
-  const value: MessageTableField[] = 'value' in message ? [['value', formatRegisterValue(message.value ?? null)]] : []
-  const stamp: MessageTableField[] =
+function getMessageFields(message: RegisterMessage): readonly MessageCardField[] | undefined {
+  const value: MessageCardField[] = 'value' in message ? [['value', formatRegisterValue(message.value ?? null)]] : []
+  const stamp: MessageCardField[] =
     'stamp' in message && message.stamp ? [['t', formatWriteTimestamp(message.stamp)]] : []
   switch (message.type) {
     case 'request':

@@ -1,6 +1,6 @@
 import type { Invariant, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import { happenedBefore, recordCausalEvent } from '../../../core/protocol-kit/happened-before.ts'
-import type { CausalEvent, CausalHistory } from '../../../core/protocol-kit/happened-before.ts'
+import type { CausalEvent, LatestEventByNode } from '../../../core/protocol-kit/happened-before.ts'
 import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-effects.ts'
 import { omit } from '../../../lib/omit.ts'
 import type { MutexConfig, MutexNodeState, MutexRequest } from './definitions.ts'
@@ -40,27 +40,29 @@ const everyRequestGranted: MutexInvariant<readonly NodeState<MutexNodeState>[]> 
   findWaiting: findStarvedMutexRequests,
 }
 
-const happenedBeforeOrder: MutexInvariant<{ history: CausalHistory; waiting: Readonly<Record<NodeId, CausalEvent>> }> =
-  {
-    id: 'happened-before-order',
-    title: 'Ordering: requests are granted in happened-before order',
-    start: () => ({ history: {}, waiting: {} }),
-    step(previous, event, before, after) {
-      const { node } = event
-      const history = recordCausalEvent(previous.history, event)
-      const { requests, enters } = classifyMutexTransition(before, after)
-      const request = requests ? history[node] : previous.waiting[node]
-      if (!request) return { state: { ...previous, history } }
-      if (getMutexPhase(after) === 'wanted')
-        return { state: { history, waiting: { ...previous.waiting, [node]: request } } }
-      const state = { history, waiting: omit(previous.waiting, node) }
-      const earlier = enters && Object.values(previous.waiting).find((other) => happenedBefore(other, request))
-      if (!earlier) return { state }
-      const why = `${earlier.node}’s request happened before ${node}’s request, but ${node} entered first.`
-      return { state, violation: { why, nodes: [earlier.node, node] } }
-    },
-    isGuaranteed: ({ algorithm }) => algorithm === 'lamport' || algorithm === 'ricart-agrawala',
-  }
+const happenedBeforeOrder: MutexInvariant<{
+  history: LatestEventByNode
+  waiting: Readonly<Record<NodeId, CausalEvent>>
+}> = {
+  id: 'happened-before-order',
+  title: 'Ordering: requests are granted in happened-before order',
+  start: () => ({ history: {}, waiting: {} }),
+  step(previous, event, before, after) {
+    const { node } = event
+    const history = recordCausalEvent(previous.history, event)
+    const { requests, enters } = classifyMutexTransition(before, after)
+    const request = requests ? history[node] : previous.waiting[node]
+    if (!request) return { state: { ...previous, history } }
+    if (getMutexPhase(after) === 'wanted')
+      return { state: { history, waiting: { ...previous.waiting, [node]: request } } }
+    const state = { history, waiting: omit(previous.waiting, node) }
+    const earlier = enters && Object.values(previous.waiting).find((other) => happenedBefore(other, request))
+    if (!earlier) return { state }
+    const why = `${earlier.node}’s request happened before ${node}’s request, but ${node} entered first.`
+    return { state, violation: { why, nodes: [earlier.node, node] } }
+  },
+  isGuaranteed: ({ algorithm }) => algorithm === 'lamport' || algorithm === 'ricart-agrawala',
+}
 
 /** Takes each timestamp from the REQUEST that was sent. */
 const timestampOrder: MutexInvariant<{ sent: Readonly<Record<NodeId, number>>; last?: MutexRequest }> = {

@@ -1,6 +1,6 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
-import { ASYNCHRONY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
+import { DELAY_ONLY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import * as centralRules from './central-rules.ts'
 import { mutexSpec, type MutexNodeState } from './definitions.ts'
 import { mutexInvariants } from './invariants.ts'
@@ -79,7 +79,7 @@ export const protocol = defineProtocol(mutexSpec, rules, {
     },
   ],
   assumes: ({ algorithm, rules: { 'fifo-links': isFifo } }) => ({
-    tolerates: ASYNCHRONY_FAULTS,
+    tolerates: DELAY_ONLY_FAULTS,
     reliable: true,
     fifo: algorithm === 'maekawa' || (algorithm === 'lamport' && isFifo),
   }),

@@ -1,4 +1,8 @@
-import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  Pseudocode,
+  PseudocodeLineEvaluation,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import { getStepNotes } from '../../../core/protocol-kit/step-effects.ts'
 import type { MutexConfig, MutexEventOf, MutexNodeState, MutexRequest } from './definitions.ts'
 import { formatMutexRequest, formatNodeList } from './requests.ts'
@@ -163,8 +167,8 @@ refuse an operation that is not possible now      @ do:rejectMutexCommand | note
 ignore an unexpected message                      @ note:ignores
 `
 
-type Step = PseudocodeStep<MutexNodeState, MutexEventOf<'request'>>
-type GenerationStep = PseudocodeStep<MutexNodeState, MutexEventOf<'token' | 'write'>>
+type Step = PseudocodeHandledEvent<MutexNodeState, MutexEventOf<'request'>>
+type GenerationStep = PseudocodeHandledEvent<MutexNodeState, MutexEventOf<'token' | 'write'>>
 
 const listRequests = (queue: readonly MutexRequest[]): string => formatNodeList(queue.map(formatMutexRequest))
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { planConfig } from '../../../core/engine/run-plan.ts'
+import { resolveInitialConfig } from '../../../core/engine/run-plan.ts'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
@@ -28,7 +28,7 @@ function simulate(algorithm: string, nodes: number, workload: Scenario['workload
 }
 
 const upTo = (count: number) => Array.from({ length: count }, (_, i) => i + 1)
-const getConfig = (knobs: Scenario['knobs']) => planConfig({ knobs }, protocol) as MutexConfig
+const getConfig = (knobs: Scenario['knobs']) => resolveInitialConfig({ knobs }, protocol) as MutexConfig
 
 describe('central server', () => {
   test.each([3, 6])('n = %i: 3 messages per entry, and both delays are 2T', (n) => {

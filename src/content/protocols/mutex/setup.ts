@@ -1,5 +1,5 @@
 import type { NodeBootInfo, NodeId } from '../../../core/engine/protocol.ts'
-import type { SetupProblem } from '../../../core/engine/protocol-settings.ts'
+import type { InvalidKnobReason } from '../../../core/engine/protocol-settings.ts'
 import type { MutexConfig, MutexNodeState } from './definitions.ts'
 import { getNodeNumber, shortenNodeId } from './requests.ts'
 
@@ -91,9 +91,9 @@ export function initMutexNode(boot: NodeBootInfo<MutexConfig>): MutexNodeState {
   }
 }
 
-export function validateMutexSetup(config: MutexConfig, nodes: readonly NodeId[]): SetupProblem | undefined {
+export function validateMutexSetup(config: MutexConfig, nodes: readonly NodeId[]): InvalidKnobReason | undefined {
   type TextKnob = 'coordinator' | 'resource' | 'ringOrder' | 'tokenStart' | 'votingSets' | 'initialClocks'
-  const check = (knob: TextKnob, isValid: boolean, expected: string): SetupProblem | undefined =>
+  const check = (knob: TextKnob, isValid: boolean, expected: string): InvalidKnobReason | undefined =>
     isValid || config[knob].trim() === '' ? undefined : { knob, found: JSON.stringify(config[knob]), expected }
   const listNumbers = (ids: readonly NodeId[]) => ids.map(shortenNodeId).join(', ')
   const checkNodes = (knob: TextKnob, ids: readonly NodeId[], count: number, expected: string) =>

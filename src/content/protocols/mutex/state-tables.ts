@@ -1,8 +1,8 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import type {
-  MessageCost,
-  MessageTableField,
-  StateGraph,
+  MessageComplexity,
+  MessageCardField,
+  StateTableGraph,
   StateTable,
   StateTableCell,
   StateTableDefinition,
@@ -126,7 +126,7 @@ function getTables(input: Input): readonly StateTable[] {
   return [processes, createTable('Shared resource', special, highestTokenColumn)]
 }
 
-function getMessageFields(message: MutexMessage): readonly MessageTableField[] | undefined {
+function getMessageFields(message: MutexMessage): readonly MessageCardField[] | undefined {
   if (message.type !== 'reply') return undefined
   return [
     ['answers the request T', String(message.request)],
@@ -137,7 +137,7 @@ function getMessageFields(message: MutexMessage): readonly MessageTableField[] |
 const formatDelays = (client: string, synchronization: string): string =>
   `In message delays, the client delay is ${client} and the synchronization delay is ${synchronization}.`
 
-function getMaekawaCost({ servers, config }: Input): MessageCost {
+function getMaekawaCost({ servers, config }: Input): MessageComplexity {
   const remoteVoters = servers.map(({ id, context }) => context.votingSet.filter((voter) => voter !== id).length)
   const [min, max] = [Math.min(...remoteVoters), Math.max(...remoteVoters)]
   const times = (factor: number) => (min === max ? `${factor * max}` : `${factor * min} to ${factor * max}`)
@@ -153,7 +153,7 @@ function getMaekawaCost({ servers, config }: Input): MessageCost {
   }
 }
 
-function getMessageCost(input: Input): MessageCost {
+function getMessageCost(input: Input): MessageComplexity {
   const others = input.servers.length - 1
   const each = `n − 1 = ${others}`
   const per = 'per entry'
@@ -183,7 +183,7 @@ function getMessageCost(input: Input): MessageCost {
   }
 }
 
-function getWaitForGraphs({ servers }: Input): readonly StateGraph[] {
+function getWaitForGraphs({ servers }: Input): readonly StateTableGraph[] {
   const waits = getMaekawaWaitForEdges(servers)
   if (waits.length === 0) return []
   const cycle = findMaekawaDeadlock(waits)

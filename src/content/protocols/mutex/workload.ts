@@ -1,11 +1,11 @@
 import type { WorkloadOpSpec } from '../../../core/engine/scenario-schema.ts'
-import type { TypicalCluster } from '../../../core/engine/system-model.ts'
+import type { RandomRunSetup } from '../../../core/engine/system-model.ts'
 import type { MutexConfig } from './definitions.ts'
 
 const BURSTS = 3
 
 /** Generated runs have bursts of requests, so that requests compete and timestamps tie, and a few application messages. */
-export const getTypicalMutexCluster = ({ algorithm }: MutexConfig): TypicalCluster => ({
+export const getTypicalMutexCluster = ({ algorithm }: MutexConfig): RandomRunSetup => ({
   sizes: algorithm === 'maekawa' ? [7, 2, 3, 4, 5, 9] : [3, 2, 4, 5],
   clients: 0,
   createWorkload: ({ servers }, untilMs, rng) =>

@@ -1,7 +1,7 @@
 import { chunkedListAt, chunkedListSlice } from '../../../core/engine/chunked-list.ts'
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import type { CollectionItemStatus } from '../../../core/engine/protocol-visuals.ts'
-import type { StateGraph, StateGraphVertex } from '../../../core/engine/state-table-types.ts'
+import type { StateTableGraph, StateTableGraphVertex } from '../../../core/engine/state-table-types.ts'
 import { countConfirmations, findBlockById, getChainTip, isBlockInChain, type MinedBlock } from './block-tree.ts'
 import type { MinerState } from './definitions.ts'
 
@@ -54,7 +54,7 @@ function chooseHeights(blocks: readonly MinedBlock[], branches: readonly (readon
 const limitTags = (tags: readonly string[], max: number): readonly string[] =>
   tags.length > max ? [...tags.slice(0, max - 1), `+${tags.length - max + 1}`] : tags
 
-export function buildBlockTreeGraph(miners: readonly Miner[], confirmations: number): StateGraph {
+export function buildBlockTreeGraph(miners: readonly Miner[], confirmations: number): StateTableGraph {
   const blocks = collectRecentBlocks(miners)
   const running = miners.filter(({ up }) => up !== 'down')
   const shown = running.length > 0 ? running : miners
@@ -78,7 +78,7 @@ export function buildBlockTreeGraph(miners: readonly Miner[], confirmations: num
     )
     return isConfirmed ? 'sure' : 'plain'
   }
-  function toVertex(block: MinedBlock): StateGraphVertex {
+  function toVertex(block: MinedBlock): StateTableGraphVertex {
     const { id, height, miner, payments } = block
     const minersHere = running.filter((other) => getMiningTip(other).id === id).map((other) => other.id)
     const minerTags = minersHere.length === miners.length ? ['all'] : limitTags(minersHere, MAX_TAGS)

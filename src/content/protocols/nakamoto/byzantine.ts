@@ -1,4 +1,4 @@
-import type { ByzantineCapabilities, MessageParts } from '../../../core/engine/byzantine-types.ts'
+import type { ByzantineCapabilities, ForgedMessageFields } from '../../../core/engine/byzantine-types.ts'
 import { chunkedListSlice } from '../../../core/engine/chunked-list.ts'
 import { findBlockById } from './block-tree.ts'
 import type { MinerState, NakamotoConfig, NakamotoMessage } from './definitions.ts'
@@ -7,7 +7,7 @@ import { getOwnCoinNumber } from './payments-and-blocks.ts'
 const OFFERED_HEIGHTS = 8
 const OFFERED_COINS = 3
 
-function toParts(message: NakamotoMessage): MessageParts {
+function toParts(message: NakamotoMessage): ForgedMessageFields {
   if (message.type === 'tx') return { coin: message.payment.coin, payee: message.payment.to }
   return { block: message.type === 'block' ? message.block.id : message.id }
 }

@@ -1,4 +1,4 @@
-import type { SetupProblem } from '../../../core/engine/protocol-settings.ts'
+import type { InvalidKnobReason } from '../../../core/engine/protocol-settings.ts'
 
 const parseShares = (text: string): readonly number[] =>
   text.split(/[\s,;%]+/).flatMap((word) => (word === '' ? [] : Number(word)))
@@ -21,7 +21,7 @@ export function countToleratedFaultyMiners(text: string, miners: number): number
 export function validateHashPower(
   { shares }: { readonly shares: string },
   { length }: readonly string[],
-): SetupProblem | undefined {
+): InvalidKnobReason | undefined {
   if (length < 2) return { found: `${length}`, expected: 'at least 2 miners' }
   const listed = parseShares(shares)
   const reject = (expected: string) => ({ knob: 'shares', found: `“${shares}”`, expected })

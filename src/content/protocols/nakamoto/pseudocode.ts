@@ -1,4 +1,8 @@
-import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  Pseudocode,
+  PseudocodeLineEvaluation,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import { getStepNotes } from '../../../core/protocol-kit/step-effects.ts'
 import { countMerchantConfirmations } from './attack-rules.ts'
 import { getChainTip } from './block-tree.ts'
@@ -60,7 +64,7 @@ on finding a block in a tie, publish it     @ do:winTieWithNewBlock eval:publish
 broadcast a block that spends a coin twice  @ do:broadcastInvalidBlock
 `
 
-type Step<Type extends 'block' | 'tx' | 'getBlock' | 'strategyChange' = 'block'> = PseudocodeStep<
+type Step<Type extends 'block' | 'tx' | 'getBlock' | 'strategyChange' = 'block'> = PseudocodeHandledEvent<
   MinerState,
   NakamotoEventOf<Type>
 >

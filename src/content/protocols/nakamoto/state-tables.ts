@@ -1,5 +1,5 @@
 import type {
-  MessageTableField,
+  MessageCardField,
   StateTable,
   StateTableDefinition,
   StateTableInput,
@@ -27,7 +27,7 @@ const getMinerTable = ({ servers }: Input): StateTable => ({
   }),
 })
 
-function getMessageFields(message: NakamotoMessage): readonly MessageTableField[] {
+function getMessageFields(message: NakamotoMessage): readonly MessageCardField[] {
   if (message.type === 'getBlock') return [['block', message.id]]
   if (message.type === 'tx') {
     const { coin, from, to } = message.payment

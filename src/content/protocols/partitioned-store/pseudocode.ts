@@ -1,4 +1,8 @@
-import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  Pseudocode,
+  PseudocodeLineEvaluation,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import type { ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-effects.ts'
 import { getOtherVoltReplicaHosts, getPartitionLeaderState } from './definitions.ts'
@@ -85,7 +89,7 @@ on restart, load the snapshot                     @ note:restores
 once all servers have restarted, propose a cluster with the data on their disks   @ do:restartCluster
 `
 
-type Step<Type extends VoltInputEvent['type'] = VoltInputEvent['type']> = PseudocodeStep<
+type Step<Type extends VoltInputEvent['type'] = VoltInputEvent['type']> = PseudocodeHandledEvent<
   VoltHostState,
   VoltEventOf<Type>
 >

@@ -1,6 +1,6 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import type {
-  MessageTableField,
+  MessageCardField,
   StateTable,
   StateTableCell,
   StateTableDefinition,
@@ -95,7 +95,7 @@ function getFields(message: PartitionedStoreMessage): Readonly<Record<string, st
   }
 }
 
-function getMessageFields(message: PartitionedStoreMessage): readonly MessageTableField[] | undefined {
+function getMessageFields(message: PartitionedStoreMessage): readonly MessageCardField[] | undefined {
   const fields = getFields(message)
   const common = {
     ...('epoch' in message && { epoch: message.epoch }),

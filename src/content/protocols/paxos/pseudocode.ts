@@ -1,4 +1,8 @@
-import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  Pseudocode,
+  PseudocodeLineEvaluation,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import { findHighestReportedProposal } from './definitions.ts'
 import type { PaxosEventOf, PaxosInputEvent, PaxosProposal, PaxosServer } from './definitions.ts'
@@ -44,7 +48,7 @@ on a request while proposing, wait for the chosen value   @ do:addClientToPropos
 on a request after learning v, respond with v     @ do:respondWithChosenValue eval:chosen
 `
 
-type Step<Type extends PaxosInputEvent['type'] = PaxosInputEvent['type']> = PseudocodeStep<
+type Step<Type extends PaxosInputEvent['type'] = PaxosInputEvent['type']> = PseudocodeHandledEvent<
   PaxosServer,
   PaxosEventOf<Type>
 >

@@ -1,6 +1,6 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import type {
-  MessageTableField,
+  MessageCardField,
   StateTable,
   StateTableCell,
   StateTableDefinition,
@@ -72,7 +72,7 @@ function getProposalTable({ servers, selected }: StateTableInput<PaxosServer>): 
   }
 }
 
-function getMessageFields(message: PaxosMessage): readonly MessageTableField[] | undefined {
+function getMessageFields(message: PaxosMessage): readonly MessageCardField[] | undefined {
   switch (message.type) {
     case 'promise': {
       const { n, accepted } = message

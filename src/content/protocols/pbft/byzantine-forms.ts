@@ -1,9 +1,9 @@
 import type {
   ByzantineMessageForm,
-  MessagePartField,
-  MessageParts,
-  MessagePartTypes,
-  MessagePartValue,
+  ForgeableMessageField,
+  ForgedMessageFields,
+  ForgeableFieldTypes,
+  ForgedFieldValue,
 } from '../../../core/engine/byzantine-types.ts'
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { PbftByzantineKnowledge as Knowledge } from './byzantine-memory.ts'
@@ -50,14 +50,14 @@ function requireSignature(knowledge: Knowledge, signer: NodeId, subject: string)
   if (signer !== id && !canForge(knowledge)) refuse(`${id} does not have ${signer}’s signature on ${subject}`)
 }
 
-function readNumber(value: MessagePartValue | undefined): number {
+function readNumber(value: ForgedFieldValue | undefined): number {
   const number = Number(value)
   const isValid = Number.isInteger(number) && number >= 0 && number <= MAX_NUMBER
   return isValid ? number : refuse(`${value} is not a whole number from 0 to ${MAX_NUMBER}`)
 }
 
 /** Returns the latest known request with this operation, or else a forged one. */
-function readRequest(knowledge: Knowledge, name: MessagePartValue | undefined): PbftRequest {
+function readRequest(knowledge: Knowledge, name: ForgedFieldValue | undefined): PbftRequest {
   const operation = String(name)
   const { memory, clients } = knowledge
   const known =
@@ -70,20 +70,20 @@ function readRequest(knowledge: Knowledge, name: MessagePartValue | undefined): 
   return { client, timestamp: MAX_NUMBER, operation }
 }
 
-const readProposal = (knowledge: Knowledge, parts: MessageParts): PbftProposal => ({
+const readProposal = (knowledge: Knowledge, parts: ForgedMessageFields): PbftProposal => ({
   view: readNumber(parts['view']),
   seq: readNumber(parts['seq']),
   request: readRequest(knowledge, parts['request']),
 })
 
-function readSigner(knowledge: Knowledge, parts: MessageParts, name: string): NodeId {
+function readSigner(knowledge: Knowledge, parts: ForgedMessageFields, name: string): NodeId {
   const signer = String(parts['replica'])
   requireSignature(knowledge, signer, `this ${name}`)
   return signer
 }
 
 /** Parses a list such as `#1 A, #2 B`. Without a `view`, each item must end with its own, as in `#1 A v0`. */
-function readProposals(knowledge: Knowledge, list: MessagePartValue | undefined, view?: number): PbftProposal[] {
+function readProposals(knowledge: Knowledge, list: ForgedFieldValue | undefined, view?: number): PbftProposal[] {
   if (list === 'none') return []
   const [pattern, example] = view === undefined ? [/^#(\d+) (.+) v(\d+)$/, '#1 A v0'] : [/^#(\d+) (.+)$/, '#1 A']
   return String(list)
@@ -115,7 +115,7 @@ function certify(knowledge: Knowledge, proposal: PbftProposal): PreparedCertific
   return { ...proposal, backups: [...backups, ...missing] }
 }
 
-function readViewChange(knowledge: Knowledge, parts: MessageParts): PbftViewChangeMessage {
+function readViewChange(knowledge: Knowledge, parts: ForgedMessageFields): PbftViewChangeMessage {
   const { node, config } = knowledge
   const view = readNumber(parts['view'])
   const checkpoint = parts['checkpoint'] === 0 ? INITIAL_STABLE_CHECKPOINT : node.context.stable
@@ -125,7 +125,7 @@ function readViewChange(knowledge: Knowledge, parts: MessageParts): PbftViewChan
   return { type: 'viewChange', view, checkpoint, prepared, replica: node.id }
 }
 
-function readNewView(knowledge: Knowledge, parts: MessageParts): PbftMessage {
+function readNewView(knowledge: Knowledge, parts: ForgedMessageFields): PbftMessage {
   const { node, memory } = knowledge
   const view = readNumber(parts['view'])
   const replica = getPrimaryOfPbftView(node.context, view)
@@ -145,13 +145,13 @@ function readNewView(knowledge: Knowledge, parts: MessageParts): PbftMessage {
   return { type: 'newView', view, viewChanges, prePrepares, replica }
 }
 
-const createField = (name: string, label: string, values: readonly MessagePartValue[]): MessagePartField => ({
+const createField = (name: string, label: string, values: readonly ForgedFieldValue[]): ForgeableMessageField => ({
   name,
   label,
   choices: [...new Set(values)].map((value) => ({ value })),
 })
 
-const createOpenField = (...args: Parameters<typeof createField>): MessagePartField => ({
+const createOpenField = (...args: Parameters<typeof createField>): ForgeableMessageField => ({
   ...createField(...args),
   isOpen: true,
 })
@@ -233,8 +233,8 @@ function getCheckpointForms({ node, config }: Knowledge): readonly Form[] {
 
 type Form = readonly [
   type: PbftMessage['type'],
-  fields: readonly MessagePartField[],
-  build: (parts: MessageParts) => PbftMessage,
+  fields: readonly ForgeableMessageField[],
+  build: (parts: ForgedMessageFields) => PbftMessage,
 ]
 
 function getNormalCaseForms(knowledge: Knowledge, operations: readonly string[]): readonly Form[] {
@@ -313,7 +313,7 @@ export function getPbftByzantineForms(knowledge: Knowledge): readonly ByzantineM
 const PROPOSAL_PARTS = { view: 'number', seq: 'number', request: 'string' } as const
 const REPORT_PARTS = { checkpoint: 'number', prepared: 'string' } as const
 
-export const PBFT_MESSAGE_PART_TYPES: Readonly<Record<PbftMessage['type'], MessagePartTypes>> = {
+export const PBFT_MESSAGE_PART_TYPES: Readonly<Record<PbftMessage['type'], ForgeableFieldTypes>> = {
   request: { request: 'string' },
   prePrepare: PROPOSAL_PARTS,
   prepare: { ...PROPOSAL_PARTS, replica: 'string' },
@@ -326,12 +326,12 @@ export const PBFT_MESSAGE_PART_TYPES: Readonly<Record<PbftMessage['type'], Messa
   state: { state: 'string' },
 }
 
-const getReportParts = (viewChange?: PbftViewChangeMessage): MessageParts => ({
+const getReportParts = (viewChange?: PbftViewChangeMessage): ForgedMessageFields => ({
   checkpoint: viewChange?.checkpoint.seq ?? 0,
   prepared: formatPreparedCertificates(viewChange?.prepared ?? []),
 })
 
-export function getPbftMessageParts(message: PbftMessage): MessageParts {
+export function getPbftMessageParts(message: PbftMessage): ForgedMessageFields {
   switch (message.type) {
     case 'request':
       return { request: message.request.operation }

@@ -1,5 +1,5 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
-import { ASYNCHRONY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
+import { DELAY_ONLY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { getPbftByzantineForms, getPbftMessageParts, PBFT_MESSAGE_PART_TYPES } from './byzantine-forms.ts'
 import { startPbftByzantineMemory, updatePbftByzantineMemory } from './byzantine-memory.ts'
 import { pbftByzantineStrategies } from './byzantine-strategies.ts'
@@ -15,7 +15,7 @@ import * as viewChangeRules from './view-change-rules.ts'
 import { getPbftVisuals, labelPbftMessage, viewPbftClient, viewPbftReplica } from './view.ts'
 
 const TOLERATED_FAULTS = [
-  ...ASYNCHRONY_FAULTS,
+  ...DELAY_ONLY_FAULTS,
   ...(['byzantine', 'crash', 'restart', 'lossy', 'drop', 'duplicate', 'timeout'] as const),
 ]
 

@@ -1,5 +1,9 @@
 import { microsToMs } from '../../../core/engine/protocol.ts'
-import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  Pseudocode,
+  PseudocodeLineEvaluation,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-effects.ts'
 import { getMatchingPbftReplies, type PbftClientState } from './client.ts'
 import type { PbftEvent, PbftEventOf, PbftReplicaState } from './definitions.ts'
@@ -80,7 +84,10 @@ on STATE(state, proof)                      @ on:state
     install it, if it is newer              @ note:installsState
 `
 
-type Step<Type extends PbftEvent['type'] = PbftEvent['type']> = PseudocodeStep<PbftReplicaState, PbftEventOf<Type>>
+type Step<Type extends PbftEvent['type'] = PbftEvent['type']> = PseudocodeHandledEvent<
+  PbftReplicaState,
+  PbftEventOf<Type>
+>
 type NoteValues = ReturnType<typeof getStepNotes>[number]
 
 const formatNotes =
@@ -112,9 +119,13 @@ function countVotes(step: Step, phase: 'prepares' | 'commits', ...notes: readonl
 }
 
 const evaluators = {
-  clientPrimary: ({ after }: PseudocodeStep<PbftClientState>) =>
+  clientPrimary: ({ after }: PseudocodeHandledEvent<PbftClientState>) =>
     `m = ${after.request.operation}, to ${getPrimaryOfPbftView(after, after.view)}`,
-  replies({ before, event, has }: PseudocodeStep<PbftClientState, PbftEventOf<'reply'>>): PseudocodeLineEvaluation {
+  replies({
+    before,
+    event,
+    has,
+  }: PseudocodeHandledEvent<PbftClientState, PbftEventOf<'reply'>>): PseudocodeLineEvaluation {
     if (event.message.timestamp !== before.request.timestamp) return [false, 'this reply is for another request']
     const count = getMatchingPbftReplies(before, event.message).length
     const needed = getPbftFaultBound(before.members.length) + 1

@@ -1,7 +1,7 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import type {
-  MessageCost,
-  MessageTableField,
+  MessageComplexity,
+  MessageCardField,
   StateTable,
   StateTableCell,
   StateTableDefinition,
@@ -96,7 +96,7 @@ function getFields(message: PbftMessage): Readonly<Record<string, string | numbe
   }
 }
 
-function getMessageCost({ servers: { length: n }, config }: Input): MessageCost {
+function getMessageCost({ servers: { length: n }, config }: Input): MessageComplexity {
   const pairs = n * (n - 1)
   const hasCommit = config.rules['commit-phase']
   return {
@@ -116,6 +116,6 @@ function getMessageCost({ servers: { length: n }, config }: Input): MessageCost 
 export const stateTables: StateTableDefinition = {
   tables: (input: Input) => [getLogTable(input)],
   messageFields: (message: PbftMessage) =>
-    Object.entries(getFields(message)).map(([name, value]): MessageTableField => [name, String(value)]),
+    Object.entries(getFields(message)).map(([name, value]): MessageCardField => [name, String(value)]),
   messageCost: getMessageCost,
 }

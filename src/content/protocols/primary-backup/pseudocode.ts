@@ -1,4 +1,8 @@
-import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  Pseudocode,
+  PseudocodeLineEvaluation,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import { chunkedListAt, chunkedListLast } from '../../../core/engine/chunked-list.ts'
 import type { Message } from '../../../core/engine/protocol.ts'
 import type { ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
@@ -84,7 +88,7 @@ while restoring, serve no other request        @ do:rejectWhileRestoring
 when x is loaded, reply with its value         @ do:finishKeyRestoreOnPrimary
 `
 
-type Step<Type extends PrimaryBackupInputEvent['type'] = PrimaryBackupInputEvent['type']> = PseudocodeStep<
+type Step<Type extends PrimaryBackupInputEvent['type'] = PrimaryBackupInputEvent['type']> = PseudocodeHandledEvent<
   PrimaryBackupServer,
   PrimaryBackupEventOf<Type>
 >

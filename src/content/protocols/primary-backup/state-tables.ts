@@ -1,5 +1,5 @@
 import type {
-  MessageTableField,
+  MessageCardField,
   StateTable,
   StateTableCell,
   StateTableDefinition,
@@ -54,7 +54,7 @@ function getLogTable({ servers, selected }: StateTableInput<PrimaryBackupServer>
   }
 }
 
-function getMessageFields(message: PrimaryBackupMessage): readonly MessageTableField[] | undefined {
+function getMessageFields(message: PrimaryBackupMessage): readonly MessageCardField[] | undefined {
   const list = (fields: Readonly<Record<string, string | number | boolean>>) =>
     Object.entries({ term: message.epoch, ...fields }).map(([name, value]) => [name, String(value)] as const)
   switch (message.type) {

@@ -1,4 +1,8 @@
-import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  Pseudocode,
+  PseudocodeLineEvaluation,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import type { Message } from '../../../core/engine/protocol.ts'
 import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-effects.ts'
 import type {
@@ -77,7 +81,7 @@ a late response does not change the result     @ eval:isLate routine
 on start, load the stored versions             @ on:start routine
 `
 
-type Step<Type extends QuorumInputEvent['type'] = QuorumInputEvent['type']> = PseudocodeStep<
+type Step<Type extends QuorumInputEvent['type'] = QuorumInputEvent['type']> = PseudocodeHandledEvent<
   QuorumNodeState,
   QuorumEventOf<Type>
 >

@@ -1,5 +1,5 @@
 import type {
-  MessageTableField,
+  MessageCardField,
   StateTable,
   StateTableCell,
   StateTableDefinition,
@@ -66,7 +66,7 @@ function getOperationTable({ nodes, config }: Input): StateTable {
   return { title, columns, rows: rows.slice(0, MAX_COORDINATORS) }
 }
 
-function getMessageFields(message: QuorumMessage): readonly MessageTableField[] | undefined {
+function getMessageFields(message: QuorumMessage): readonly MessageCardField[] | undefined {
   switch (message.type) {
     case 'get':
       return [['key', message.key]]

@@ -1,4 +1,8 @@
-import type { PseudocodeLineEvaluation, Pseudocode, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  PseudocodeLineEvaluation,
+  Pseudocode,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import { countQuorumVotes, highestReachedByMajority, majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import { getStepSends } from '../../../core/protocol-kit/step-effects.ts'
 import type { RaftConfig, RaftInputEvent, RaftEventOf, RaftRpc, RaftServerState } from './definitions.ts'
@@ -114,7 +118,7 @@ on a membership request, or its next step         @ on:op | note:membersChanged
 a server outside the configuration starts no election   @ do:waitToJoinCluster routine
 `
 
-type Step<Type extends RaftInputEvent['type'] = RaftInputEvent['type']> = PseudocodeStep<
+type Step<Type extends RaftInputEvent['type'] = RaftInputEvent['type']> = PseudocodeHandledEvent<
   RaftServerState,
   RaftEventOf<Type>
 >

@@ -1,6 +1,6 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import type {
-  MessageTableField,
+  MessageCardField,
   StateTable,
   StateTableCell,
   StateTableDefinition,
@@ -76,7 +76,7 @@ function getLogTable(input: Input): StateTable {
   }
 }
 
-function getMessageFields(message: RaftRpc): readonly MessageTableField[] | undefined {
+function getMessageFields(message: RaftRpc): readonly MessageCardField[] | undefined {
   const list = (fields: Readonly<Record<string, string | number | boolean>>) =>
     Object.entries(fields).map(([name, value]) => [name, String(value)] as const)
   switch (message.type) {

@@ -1,6 +1,6 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { gfsInvariants, gfsMetrics } from './invariants.ts'
-import { gfsReaderClient } from './record-counting-client.ts'
+import { gfsReaderClientHooks } from './record-counting-client.ts'
 import * as rules from './rules.ts'
 import { initChunkserver, recordAppendSpec } from './definitions.ts'
 import { labelGfsMessage, getGfsVisuals, viewGfsNode, gfsReaderClientView } from './view.ts'
@@ -20,7 +20,7 @@ export const protocol = defineProtocol(recordAppendSpec, rules, {
     { op: 'append', label: 'Append a record', by: 'client', takes: ['value'], template: 'append {value}' },
     { op: 'read', label: 'Read the file', by: 'client', takes: [], changes: false, template: 'read the file' },
   ],
-  client: gfsReaderClient,
+  client: gfsReaderClientHooks,
   clientView: gfsReaderClientView,
   invariants: gfsInvariants,
   metrics: gfsMetrics,

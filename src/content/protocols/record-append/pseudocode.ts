@@ -1,4 +1,8 @@
-import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  Pseudocode,
+  PseudocodeLineEvaluation,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import type { DefaultClientState } from '../../../core/protocol-kit/default-client.ts'
 import { getStepNotes } from '../../../core/protocol-kit/step-effects.ts'
 import type { ChunkserverState, GfsEventOf, GfsReadResponse } from './definitions.ts'
@@ -38,8 +42,8 @@ on receiving the file, as reader                  @ client do:handleResponse eva
   count the records                               @ eval:counted
 `
 
-type Step<Type extends 'request' | 'put' | 'stored'> = PseudocodeStep<ChunkserverState, GfsEventOf<Type>>
-type ClientStep = PseudocodeStep<DefaultClientState, { readonly message: GfsReadResponse }>
+type Step<Type extends 'request' | 'put' | 'stored'> = PseudocodeHandledEvent<ChunkserverState, GfsEventOf<Type>>
+type ClientStep = PseudocodeHandledEvent<DefaultClientState, { readonly message: GfsReadResponse }>
 
 const serverEvaluators = {
   offset: ({ after, event }: Step<'request'>) => `${String(event.message.value)} gets offset ${after.disk.file.length}`,

@@ -11,7 +11,7 @@ export interface GfsReadSummary {
 }
 
 /** A client that counts the records in a file, skipping gaps and duplicates (GFS §2.7.2). */
-export const gfsReaderClient: DefaultClientHooks<GfsReadSummary | null, GfsReadResponse, GfsConfig> = {
+export const gfsReaderClientHooks: DefaultClientHooks<GfsReadSummary | null, GfsReadResponse, GfsConfig> = {
   memory: null,
   onResponse(memory, { op }, { file }, { config }) {
     if (op !== 'read') return memory

@@ -1,5 +1,5 @@
 import type {
-  MessageTableField,
+  MessageCardField,
   StateTable,
   StateTableCell,
   StateTableDefinition,
@@ -37,7 +37,7 @@ function getFileTable({ servers }: StateTableInput<ChunkserverState>): StateTabl
   }
 }
 
-function getMessageFields(message: RecordAppendMessage): readonly MessageTableField[] | undefined {
+function getMessageFields(message: RecordAppendMessage): readonly MessageCardField[] | undefined {
   switch (message.type) {
     case 'put':
       return [

@@ -1,4 +1,8 @@
-import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  Pseudocode,
+  PseudocodeLineEvaluation,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-effects.ts'
 import { getQueuedRequests, isDownstreamCallUnsent } from './definitions.ts'
 import type { ServiceCallMessage, ServiceEventOf, ServiceInputEvent, ServiceNodeState } from './definitions.ts'
@@ -60,7 +64,7 @@ on the ack, mark the customer as migrated         @ do:finishCustomerMigration s
 forward a migrated customer’s requests            @ do:forwardToCustomersNewServer
 `
 
-type Step<Type extends ServiceInputEvent['type'] = ServiceInputEvent['type']> = PseudocodeStep<
+type Step<Type extends ServiceInputEvent['type'] = ServiceInputEvent['type']> = PseudocodeHandledEvent<
   ServiceNodeState,
   ServiceEventOf<Type>
 >

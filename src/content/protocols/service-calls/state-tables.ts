@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import type {
-  MessageTableField,
+  MessageCardField,
   StateTable,
   StateTableDefinition,
   StateTableInput,
@@ -52,10 +52,10 @@ function getLoadTable({ servers }: StateTableInput<ServiceNodeState>): StateTabl
   }
 }
 
-function getMessageFields(message: ServiceCallMessage): readonly MessageTableField[] | undefined {
+function getMessageFields(message: ServiceCallMessage): readonly MessageCardField[] | undefined {
   if (message.type !== 'call') return undefined
   const { id, op, key, value } = message
-  const fields: readonly MessageTableField[] = [
+  const fields: readonly MessageCardField[] = [
     ['id', id],
     ['op', op],
     ['key', key],

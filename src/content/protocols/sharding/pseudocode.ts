@@ -1,4 +1,8 @@
-import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  Pseudocode,
+  PseudocodeLineEvaluation,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import type { ShardEventOf, ShardServerState } from './definitions.ts'
 import { formatRingAngle } from './placement/consistent-hashing.ts'
 import { getKeySpacePosition, getShardForKey, getShardMapEntryAt } from './placement/shard-map.ts'
@@ -46,7 +50,7 @@ shard: on a duplicate map, repeat done       @ do:resendMigrationDone
 on start, load the map and keys from disk    @ on:start routine
 `
 
-type Step<Type extends 'op' | 'map' | 'move' | 'request' | 'settled' = 'op'> = PseudocodeStep<
+type Step<Type extends 'op' | 'map' | 'move' | 'request' | 'settled' = 'op'> = PseudocodeHandledEvent<
   ShardServerState,
   ShardEventOf<Type>
 >

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import type {
-  MessageTableField,
+  MessageCardField,
   StateTable,
   StateTableCell,
   StateTableDefinition,
@@ -65,7 +65,7 @@ function getShardTable({ servers }: StateTableInput<ShardServerState>): StateTab
   }
 }
 
-function getMessageFields(message: ShardingMessage): readonly MessageTableField[] | undefined {
+function getMessageFields(message: ShardingMessage): readonly MessageCardField[] | undefined {
   switch (message.type) {
     case 'map':
       return [

@@ -1,4 +1,8 @@
-import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  Pseudocode,
+  PseudocodeLineEvaluation,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import { getStepNotes } from '../../../core/protocol-kit/step-effects.ts'
 import { getKnownSwimPeers, getSwimEntry, getSwimMessageUpdates, isSwimNeighbor } from './definitions.ts'
 import type { SwimConfig, SwimEventOf, SwimInputEvent, SwimMemberStatus, SwimNodeState } from './definitions.ts'
@@ -49,7 +53,7 @@ on Suspect, treat a neighbor as if its probe had failed   @ note:accuses eval:ac
 on a client request, count the members       @ on:request
 `
 
-type Step<Type extends SwimInputEvent['type'] = SwimInputEvent['type']> = PseudocodeStep<
+type Step<Type extends SwimInputEvent['type'] = SwimInputEvent['type']> = PseudocodeHandledEvent<
   SwimNodeState,
   SwimEventOf<Type>
 >

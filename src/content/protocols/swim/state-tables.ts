@@ -1,6 +1,6 @@
 import type { NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import type {
-  MessageTableField,
+  MessageCardField,
   StateTable,
   StateTableCell,
   StateTableDefinition,
@@ -58,9 +58,9 @@ function formatUpdates(updates: readonly MembershipUpdate[]): string {
   return updates.map(({ about, is, life }) => `${is}(${about}, inc ${life})`).join(', ') || 'none'
 }
 
-function getMessageFields(message: SwimMessage): readonly MessageTableField[] | undefined {
+function getMessageFields(message: SwimMessage): readonly MessageCardField[] | undefined {
   if (!('news' in message)) return undefined
-  const fields: MessageTableField[] = []
+  const fields: MessageCardField[] = []
   if (message.type === 'pingReq') fields.push(['target', message.target])
   if (message.type === 'ack') fields.push(['target', message.of])
   if (message.type !== 'pingReq' && message.asker !== null) fields.push(['requested by', message.asker])

@@ -1,7 +1,11 @@
 import type { Protocol } from '../../../core/engine/protocol.ts'
 import { createKeyedRng, type KeyedRng } from '../../../core/engine/keyed-rng.ts'
-import { fitFaultsToModel, fitNetworkToModel, getRandomFaultStrategies } from '../../../core/engine/random-faults.ts'
-import { planConfig } from '../../../core/engine/run-plan.ts'
+import {
+  restrictFaultsToSystemModel,
+  restrictNetworkToSystemModel,
+  getRandomByzantineStrategies,
+} from '../../../core/engine/random-faults.ts'
+import { resolveInitialConfig } from '../../../core/engine/run-plan.ts'
 import type { NetworkSpec, WorkloadOpSpec, Scenario } from '../../../core/engine/scenario-schema.ts'
 import { createRandomFaultScript } from '../../../core/engine/testing/random-fault-script.ts'
 import { clusterTestScenario } from './scenario-builders.ts'
@@ -35,7 +39,7 @@ export function createRandomFaultScenario(
   const rng = createKeyedRng(seed)
   const { kinds, faults, untilMs = 2000, script = [], ...overrides } = getOverrides(rng)
   const knobs = { ...randomKnobs(protocol, rng), ...overrides.knobs }
-  const config = planConfig({ ...overrides, knobs }, protocol)
+  const config = resolveInitialConfig({ ...overrides, knobs }, protocol)
   const typical = protocol.typicalCluster?.(config)
   const { nodes = rng.pick('nodes', typical?.sizes ?? [1, 2, 3, 3, 5]), clients = typical?.clients ?? 2 } = overrides
   const targets = { servers: getNodeIds('n', nodes), clients: getNodeIds('c', clients) }
@@ -45,12 +49,12 @@ export function createRandomFaultScenario(
     seed,
     kinds: kinds ?? model?.tolerates ?? protocol.tolerates,
     timers: protocol.timers,
-    strategies: getRandomFaultStrategies(protocol, config),
+    strategies: getRandomByzantineStrategies(protocol, config),
     untilMs,
     // Without restarts, many faults would crash every node early in almost every run.
     faultCount: faults ?? (model ? rng.pick('faults', [2, 5, 10, 20]) : 20),
   })
-  const network = model ? fitNetworkToModel(UNRELIABLE_NETWORK, model) : UNRELIABLE_NETWORK
+  const network = model ? restrictNetworkToSystemModel(UNRELIABLE_NETWORK, model) : UNRELIABLE_NETWORK
   return {
     ...clusterTestScenario(protocol, { nodes, clients, network, knobs, seed, endMs: untilMs + 2000 }, overrides),
     workload:
@@ -58,7 +62,7 @@ export function createRandomFaultScenario(
       typical?.createWorkload(targets, untilMs, rng.scope('workload')) ??
       randomWorkload(protocol, targets.clients, untilMs),
     script: [
-      ...(model ? fitFaultsToModel(randomFaults, model, targets, rng, script) : randomFaults),
+      ...(model ? restrictFaultsToSystemModel(randomFaults, model, targets, rng, script) : randomFaults),
       ...script,
     ].toSorted((a, b) => a.atMs - b.atMs),
   }

@@ -1,5 +1,5 @@
 import type { Protocol } from '../../../core/engine/protocol.ts'
-import { planConfig } from '../../../core/engine/run-plan.ts'
+import { resolveInitialConfig } from '../../../core/engine/run-plan.ts'
 import type { WorkloadOpSpec, Scenario } from '../../../core/engine/scenario-schema.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 
@@ -23,7 +23,7 @@ export function clusterTestScenario(protocol: Protocol, ...overrides: readonly P
     expect: [],
   }
   const knobs = Object.assign({}, ...overrides.map((override) => override.knobs)) as Scenario['knobs']
-  const typical = protocol.typicalCluster?.(planConfig({ knobs }, protocol))
+  const typical = protocol.typicalCluster?.(resolveInitialConfig({ knobs }, protocol))
   return Object.assign(base, typical && { nodes: typical.sizes[0], clients: typical.clients }, ...overrides, {
     knobs,
   }) as Scenario

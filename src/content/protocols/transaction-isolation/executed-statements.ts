@@ -1,9 +1,9 @@
-import type { PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type { PseudocodeHandledEvent } from '../../../core/engine/pseudocode-types.ts'
 import { getStepNotes } from '../../../core/protocol-kit/step-effects.ts'
 import type { DatabaseIsolationLevel, MvccDatabaseState, MvccInputEvent } from './definitions.ts'
 import { getFirstTxnStepIndex, getTxnSteps, type TxnStep } from './rules/txn-steps.ts'
 
-export type MvccPseudocodeStep = PseudocodeStep<MvccDatabaseState, MvccInputEvent>
+export type MvccPseudocodeStep = PseudocodeHandledEvent<MvccDatabaseState, MvccInputEvent>
 
 export interface ExecutedTxnStatement {
   readonly txn: number

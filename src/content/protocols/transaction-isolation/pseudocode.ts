@@ -1,4 +1,8 @@
-import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  Pseudocode,
+  PseudocodeLineEvaluation,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import { getStepNotes } from '../../../core/protocol-kit/step-effects.ts'
 import { getLatestCommittedVersion } from './definitions.ts'
 import type { DatabaseIsolationLevel, DbClientSession, MvccDatabaseState } from './definitions.ts'
@@ -185,7 +189,7 @@ const endEvaluators = {
       return `T${reader} → T${txn} → ${out ? `T${out.number}` : 'a committed transaction'}`
     }),
   marked: (step: Step) => describeNotes(step, 'dooms', ({ victim }) => `T${victim} must not commit`),
-  retried: ({ after }: PseudocodeStep<DbClientSession>) => `retries left: ${after.current?.retriesLeft ?? 0}`,
+  retried: ({ after }: PseudocodeHandledEvent<DbClientSession>) => `retries left: ${after.current?.retriesLeft ?? 0}`,
 }
 
 export const pseudocode: Pseudocode = {

@@ -1,5 +1,5 @@
 import type {
-  MessageTableField,
+  MessageCardField,
   StateTable,
   StateTableCell,
   StateTableDefinition,
@@ -89,8 +89,8 @@ const ABORT_REASONS: Readonly<Record<TxnAbortReason, string>> = {
   malformed: 'invalid statement',
 }
 
-function getMessageFields(message: TransactionMessage): readonly MessageTableField[] {
-  const txn: MessageTableField = ['transaction', message.txn === 0 ? 'new' : `T${message.txn}`]
+function getMessageFields(message: TransactionMessage): readonly MessageCardField[] {
+  const txn: MessageCardField = ['transaction', message.txn === 0 ? 'new' : `T${message.txn}`]
   switch (message.type) {
     case 'statement':
       return [txn, ['statement', message.whole ? 'the whole transaction' : formatTxnStatement(message)]]

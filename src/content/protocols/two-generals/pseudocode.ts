@@ -1,4 +1,8 @@
-import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  Pseudocode,
+  PseudocodeLineEvaluation,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import { getGeneralsMessageName, getMissingGeneralsMessages } from './definitions.ts'
 import type { TwoGeneralsMessageEvent, TwoGeneralsState } from './definitions.ts'
 
@@ -19,7 +23,7 @@ when the timer expires                      @ on:dawnTimeout
   otherwise do not attack                   @ do:decideNotToAttack
 `
 
-type Step = PseudocodeStep<TwoGeneralsState, TwoGeneralsMessageEvent>
+type Step = PseudocodeHandledEvent<TwoGeneralsState, TwoGeneralsMessageEvent>
 
 const listMessages = (numbers: readonly number[]): string => numbers.map(getGeneralsMessageName).join(', ')
 

@@ -1,4 +1,4 @@
-import { createDeadlineStarter } from '../../../core/protocol-kit/deadline-timer.ts'
+import { createDeadlineTimerStarter } from '../../../core/protocol-kit/deadline-timer.ts'
 import {
   describeGeneralsKnowledge,
   getGeneralsMessageName,
@@ -13,7 +13,7 @@ import type {
 } from './definitions.ts'
 
 const { note, send } = twoGeneralsSpec
-const startDeadline = createDeadlineStarter(twoGeneralsSpec)
+const startDeadline = createDeadlineTimerStarter(twoGeneralsSpec)
 
 const sendCopies = ({ other }: State, number: number, { mono, config }: TwoGeneralsEvent) =>
   Array.from({ length: config.copies }, () =>

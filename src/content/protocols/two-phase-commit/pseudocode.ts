@@ -1,5 +1,9 @@
 import { microsToMs } from '../../../core/engine/protocol.ts'
-import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  Pseudocode,
+  PseudocodeLineEvaluation,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import type { TwoPhaseCommitServer, TwoPhaseConfig, TwoPhaseEventOf, TwoPhaseInputEvent } from './definitions.ts'
 import { canVoteYes } from './rules.ts'
 import {
@@ -73,7 +77,7 @@ participant, on a read                            @ do:serveBalanceRead !send:re
 redirect a request that is for another server     @ send:redirect
 `
 
-type Step<Type extends TwoPhaseInputEvent['type'] = TwoPhaseInputEvent['type']> = PseudocodeStep<
+type Step<Type extends TwoPhaseInputEvent['type'] = TwoPhaseInputEvent['type']> = PseudocodeHandledEvent<
   TwoPhaseCommitServer,
   TwoPhaseEventOf<Type>
 >

@@ -1,6 +1,6 @@
 import type {
-  MessageCost,
-  MessageTableField,
+  MessageComplexity,
+  MessageCardField,
   StateTable,
   StateTableCell,
   StateTableDefinition,
@@ -84,7 +84,7 @@ function getTransactionTable(input: Input): StateTable {
   }
 }
 
-function getMessageFields(message: TwoPhaseCommitMessage): readonly MessageTableField[] | undefined {
+function getMessageFields(message: TwoPhaseCommitMessage): readonly MessageCardField[] | undefined {
   if (!('txn' in message)) return undefined
   const transaction = ['transaction', `T${message.txn}`] as const
   switch (message.type) {
@@ -102,7 +102,7 @@ function getMessageFields(message: TwoPhaseCommitMessage): readonly MessageTable
   }
 }
 
-function getMessageCost({ config }: Input): MessageCost {
+function getMessageCost({ config }: Input): MessageComplexity {
   const types = [
     'prepare',
     'vote',

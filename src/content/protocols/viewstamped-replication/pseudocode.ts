@@ -1,4 +1,8 @@
-import type { Pseudocode, PseudocodeLineEvaluation, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  Pseudocode,
+  PseudocodeLineEvaluation,
+  PseudocodeHandledEvent,
+} from '../../../core/engine/pseudocode-types.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import { getStepNotes } from '../../../core/protocol-kit/step-effects.ts'
 import { getPrimaryOfVrView, type VrEvent, type VrEventOf, type VrReplicaState } from './definitions.ts'
@@ -85,7 +89,7 @@ on a timeout before f others have joined, resend START-VIEW-CHANGE   @ do:noteVi
 on a timeout while recovering, resend RECOVERY   @ on:recoveryTimeout
 `
 
-type Step<Type extends VrEvent['type'] = VrEvent['type']> = PseudocodeStep<VrReplicaState, VrEventOf<Type>>
+type Step<Type extends VrEvent['type'] = VrEvent['type']> = PseudocodeHandledEvent<VrReplicaState, VrEventOf<Type>>
 
 const getQuorum = ({ after }: Pick<Step, 'after'>): number => majorityOf(after.members.length)
 

@@ -1,6 +1,6 @@
 import { chunkedListSlice } from '../../../core/engine/chunked-list.ts'
 import type {
-  MessageTableField,
+  MessageCardField,
   StateTable,
   StateTableCell,
   StateTableDefinition,
@@ -50,7 +50,7 @@ const getLogFields = (log: VrLog) => ({
   'op-number': log.length,
 })
 
-function getMessageFields(message: VrMessage): readonly MessageTableField[] | undefined {
+function getMessageFields(message: VrMessage): readonly MessageCardField[] | undefined {
   if (!('view' in message)) return undefined
   const body = message.type === 'recoveryResponse' ? { nonce: message.nonce, ...message.state } : message
   const fields = {

@@ -15,8 +15,8 @@ export const cycleAnomalyFamilies = [
 export type BaseCycleAnomalyType = (typeof cycleAnomalyFamilies)[number][number]
 
 /** The extra edges that a cycle needs besides data dependencies: none, session order or real-time order. */
-export type CycleOrderingSuffix = '' | '-process' | '-realtime'
-export type CycleAnomalyType = `${BaseCycleAnomalyType}${CycleOrderingSuffix}`
+export type AnomalyNameSuffix = '' | '-process' | '-realtime'
+export type CycleAnomalyType = `${BaseCycleAnomalyType}${AnomalyNameSuffix}`
 
 export type AnomalyType =
   | CycleAnomalyType

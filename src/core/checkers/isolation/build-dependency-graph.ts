@@ -5,7 +5,7 @@ import { addListAppendDependencies, addKnownVersionOrderEdges } from './version-
 import { inferListVersionOrder } from './list-version-order.ts'
 import { mayHaveCommitted } from './possibly-committed-writes.ts'
 import { DependencyGraphBuilder, lowerBound, dependencyEdgeKinds, type TxnDependencyGraph } from './dependency-graph.ts'
-import { buildKnownVersionLineage, inferVersionLineage, type VersionLineage } from './version-lineage.ts'
+import { buildKnownVersionGraph, inferRegisterVersionGraph, type RegisterVersionGraph } from './version-lineage.ts'
 import { createCyclicVersionsAnomaly } from './version-order-anomalies.ts'
 import { addRegisterDependencies } from './register-edges.ts'
 import { addPredicateEdges } from './predicate-edges.ts'
@@ -23,12 +23,12 @@ interface Dependencies {
 export function buildDependencyGraph(analysis: TxnHistoryIndex, versions: VersionOrderByKey | undefined): Dependencies {
   const builder = new DependencyGraphBuilder(analysis.txns.length)
   const anomalies: IsolationAnomaly[] = []
-  const lineages: VersionLineage[] = []
+  const lineages: RegisterVersionGraph[] = []
   for (const key of analysis.keys) {
     const knownOrder = versions?.get(key)
     if (analysis.selects.length > 0)
       lineages.push(
-        knownOrder ? buildKnownVersionLineage(key, knownOrder, analysis) : inferVersionLineage(key, analysis),
+        knownOrder ? buildKnownVersionGraph(key, knownOrder, analysis) : inferRegisterVersionGraph(key, analysis),
       )
     if (knownOrder) addKnownVersionOrderEdges(key, knownOrder, analysis, builder)
     else if (analysis.isListAppend)

@@ -8,7 +8,7 @@ import {
   anomalyTypesOf,
   listAppendHistory,
   rwRegisterHistory,
-  knownVersionOrderOptions,
+  optionsWithVersionOrder,
 } from './testing/elle-notation.ts'
 import type { TestTxnSpec } from './testing/elle-notation.ts'
 
@@ -125,7 +125,7 @@ describe('Hermitage cases on registers', () => {
 
   it('accepts histories in which the initial value is written again', () => {
     const initialValues = new Map<string, Value>([['x', 8]])
-    const { versions } = knownVersionOrderOptions({ x: [9, 8], y: [1] })
+    const { versions } = optionsWithVersionOrder({ x: [9, 8], y: [1] })
     const history = rwRegisterHistory('rx8wx9', 'rx9wx8wy1', 'ry1rx8')
     expect(checkIsolation(history, { initialValues }).holds).toBe(true)
     expect(checkIsolation(history, { initialValues, versions }).holds).toBe(true)
@@ -316,18 +316,18 @@ describe('known version orders', () => {
   it('detects G0 between blind writes', () => {
     const history = rwRegisterHistory('wx1wy2', 'wx2wy1')
     expect(checkIsolation(history).holds).toBe(true)
-    expect(checkIsolation(history, knownVersionOrderOptions({ x: [1, 2], y: [1, 2] })).anomalies).toMatchObject([
+    expect(checkIsolation(history, optionsWithVersionOrder({ x: [1, 2], y: [1, 2] })).anomalies).toMatchObject([
       { type: 'G0' },
     ])
-    expect(checkIsolation(history, knownVersionOrderOptions({ x: [1, 2], y: [2, 1] })).holds).toBe(true)
+    expect(checkIsolation(history, optionsWithVersionOrder({ x: [1, 2], y: [2, 1] })).holds).toBe(true)
   })
 
   it('treats an indeterminate transaction as committed if its write is a version', () => {
     const history = rwRegisterHistory({ ops: 'wx1wy1', outcome: 'unknown' }, 'rx_ry_wy2')
-    expect(checkIsolation(history, knownVersionOrderOptions({ x: [1], y: [1, 2] })).anomalies).toMatchObject([
+    expect(checkIsolation(history, optionsWithVersionOrder({ x: [1], y: [1, 2] })).anomalies).toMatchObject([
       { type: 'G-single-item' },
     ])
-    expect(checkIsolation(history, knownVersionOrderOptions({ x: [], y: [2] })).holds).toBe(true)
+    expect(checkIsolation(history, optionsWithVersionOrder({ x: [], y: [2] })).holds).toBe(true)
   })
 })
 

@@ -1,17 +1,17 @@
-import type { IsolationAnomaly, BaseCycleAnomalyType, CycleAnomalyType, CycleOrderingSuffix } from './anomalies.ts'
+import type { IsolationAnomaly, BaseCycleAnomalyType, CycleAnomalyType, AnomalyNameSuffix } from './anomalies.ts'
 import { cycleAnomalyFamilies, getViolatedIsolationLevels, levelsForbiddingAnomaly } from './anomalies.ts'
 import { createCycleAnomaly } from './describe-cycle.ts'
 import type { CycleEdge } from './shortest-cycle.ts'
 import { findCycleAtLeastAsSevere, findUnavoidableCycle } from './unavoidable-cycles.ts'
 import { SubgraphExtractor, dependencyEdgeKinds, type TxnDependencyGraph } from './dependency-graph.ts'
 import { isIsolationLevelRuledOut } from './levels.ts'
-import { edgeMasksByCycleSuffix, findCycleByTypePriority } from './cycle-patterns.ts'
+import { edgeMasksByAnomalySuffix, findCycleByTypePriority } from './cycle-patterns.ts'
 import type { Txn } from './transactions.ts'
 import type { TxnHistoryIndex } from './txn-history-index.ts'
 import type { UnorderedVersionGroups } from './unordered-versions.ts'
 import { findCyclicComponents } from './graph-traversal.ts'
 
-const suffixes: readonly CycleOrderingSuffix[] = ['', '-process', '-realtime']
+const suffixes: readonly AnomalyNameSuffix[] = ['', '-process', '-realtime']
 
 /**
  * Finds the dependency cycles between transactions and returns them with the anomalies in `others`. Each strongly
@@ -44,7 +44,7 @@ export function findCycleAnomalies(
     }
     const wanted = cycleAnomalyFamilies.map((family) => family.filter((name) => suffix === '' || isNew(name)))
     if (wanted.flat().length === 0) continue
-    const { order, rw } = edgeMasksByCycleSuffix[suffix]
+    const { order, rw } = edgeMasksByAnomalySuffix[suffix]
     const components = findCyclicComponents(
       graph,
       dependencyEdgeKinds.ww | dependencyEdgeKinds.wr | rw | dependencyEdgeKinds.rwPredicate | order,

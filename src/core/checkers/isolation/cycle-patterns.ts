@@ -1,11 +1,11 @@
-import type { BaseCycleAnomalyType, CycleAnomalyType, CycleOrderingSuffix } from './anomalies.ts'
+import type { BaseCycleAnomalyType, CycleAnomalyType, AnomalyNameSuffix } from './anomalies.ts'
 import { findShortestCycle, type CycleEdge, type DependencyCyclePattern } from './shortest-cycle.ts'
 import { dependencyEdgeKinds, type TxnDependencyGraph } from './dependency-graph.ts'
 
 const { ww, wr, rw, process: session, realtime, rwProcess, rwRealtime, rwPredicate } = dependencyEdgeKinds
 
 /** Bit masks of the edge kinds that a dependency cycle may use, by the anomaly name's suffix (as in `G0-realtime`). */
-export const edgeMasksByCycleSuffix = {
+export const edgeMasksByAnomalySuffix = {
   '': { order: 0, rw },
   '-process': { order: session, rw: rw | rwProcess },
   '-realtime': { order: session | realtime, rw: rw | rwProcess | rwRealtime },
@@ -15,8 +15,8 @@ export const edgeMasksByCycleSuffix = {
  * Returns the edge kinds that make up a type of dependency cycle, such as only ww edges for G0. Assumes that the graph
  * has no more severe cycle (Adya; Cerone & Gotsman, PODC 2016, for G-nonadjacent).
  */
-function getPattern(name: BaseCycleAnomalyType, suffix: CycleOrderingSuffix): DependencyCyclePattern {
-  const { order, rw: rwItem } = edgeMasksByCycleSuffix[suffix]
+function getPattern(name: BaseCycleAnomalyType, suffix: AnomalyNameSuffix): DependencyCyclePattern {
+  const { order, rw: rwItem } = edgeMasksByAnomalySuffix[suffix]
   const follow = (mask: number, nonadjacentRw = false) => ({ kinds: mask | order, nonadjacentRw })
   if (name === 'G0') return { firstKinds: ww, rules: follow(ww) }
   if (name === 'G1c') return { firstKinds: wr, rules: follow(ww | wr) }
@@ -29,7 +29,7 @@ function getPattern(name: BaseCycleAnomalyType, suffix: CycleOrderingSuffix): De
 export function findCycleByTypePriority(
   subgraph: TxnDependencyGraph,
   names: readonly BaseCycleAnomalyType[],
-  suffix: CycleOrderingSuffix,
+  suffix: AnomalyNameSuffix,
 ): { readonly type: CycleAnomalyType; readonly edges: readonly CycleEdge[] } | undefined {
   for (const name of names) {
     const edges = findShortestCycle(subgraph, getPattern(name, suffix))

@@ -47,17 +47,17 @@ export interface TxnDependencyCause {
  * target from `offset` on, except to its own source. Without hubs, 5,000 readers and 5,000 overwriters of one value
  * would need 25 million edges.
  */
-export interface DependencyEdgeHub {
+export interface SharedEdgeTargetList {
   readonly kind: DependencyEdgeKind
-  readonly targets: readonly SharedDependencyTarget[]
+  readonly targets: readonly SharedEdgeTarget[]
 }
 
-export interface SharedDependencyTarget {
+export interface SharedEdgeTarget {
   readonly to: number
   readonly evidence: TxnDependencyCause
 }
 
-export interface DependencyEdgeToHub {
+export interface EdgeToSharedTargets {
   readonly hub: number
   readonly offset: number
   readonly evidence: TxnDependencyCause
@@ -67,14 +67,14 @@ export interface TxnDependencyGraph {
   /** The id of each node in the parent graph, if this is a subgraph. */
   readonly nodes: readonly number[]
   readonly edges: readonly (readonly DependencyEdge[])[]
-  readonly hubEdges: readonly (readonly DependencyEdgeToHub[])[]
-  readonly hubs: readonly DependencyEdgeHub[]
+  readonly hubEdges: readonly (readonly EdgeToSharedTargets[])[]
+  readonly hubs: readonly SharedEdgeTargetList[]
 }
 
 export class DependencyGraphBuilder {
   readonly #edges: DependencyEdge[][]
-  readonly #hubEdges: DependencyEdgeToHub[][]
-  readonly #hubs: DependencyEdgeHub[] = []
+  readonly #hubEdges: EdgeToSharedTargets[][]
+  readonly #hubs: SharedEdgeTargetList[] = []
 
   constructor(size: number) {
     this.#edges = Array.from({ length: size }, () => [])
@@ -85,7 +85,7 @@ export class DependencyGraphBuilder {
     if (from !== to) this.#edges[from]?.push({ to, kind, evidence })
   }
 
-  addHub(kind: DependencyEdgeKind, targets: readonly SharedDependencyTarget[]): number {
+  addHub(kind: DependencyEdgeKind, targets: readonly SharedEdgeTarget[]): number {
     return this.#hubs.push({ kind, targets }) - 1
   }
 
@@ -138,8 +138,8 @@ export class SubgraphExtractor {
         }),
       ),
       hubs: [...offsets].map(([hub, hubOffsets]) => {
-        const { kind, targets } = this.#graph.hubs[hub] as DependencyEdgeHub
-        return { kind, targets: hubOffsets.flatMap((offset) => renumber(targets[offset] as SharedDependencyTarget)) }
+        const { kind, targets } = this.#graph.hubs[hub] as SharedEdgeTargetList
+        return { kind, targets: hubOffsets.flatMap((offset) => renumber(targets[offset] as SharedEdgeTarget)) }
       }),
     }
   }

@@ -1,5 +1,5 @@
 import type { Value } from '../../engine/protocol.ts'
-import type { ObservedRead } from './observed-reads.ts'
+import type { ObservedTxnRead } from './observed-reads.ts'
 import { toComparableValueKey, type ComparableValueKey } from './transactions.ts'
 
 /** The version order of one list, inferred from its longest read (Kingsbury & Alvaro 2020, §4). */
@@ -11,10 +11,10 @@ export interface ListVersionOrder {
   /** The number of leading list elements seen by reads that do not contradict their own transaction. */
   readonly trustedLength: number
   /** For each list element, the earliest read of it, preferring reads consistent with their own transaction. */
-  readonly firstReads: readonly ObservedRead[]
+  readonly firstReads: readonly ObservedTxnRead[]
   /** The reads that are a prefix of the longest list, each with the index of its last element (-1: empty). */
-  readonly compatible: readonly { readonly read: ObservedRead; readonly index: number }[]
-  readonly incompatible: readonly ObservedRead[]
+  readonly compatible: readonly { readonly read: ObservedTxnRead; readonly index: number }[]
+  readonly incompatible: readonly ObservedTxnRead[]
   /** The elements that some read returned but the longest read lacks, each with its first read. */
   readonly extraValues: ReadonlyMap<ComparableValueKey, ObservedListElement>
   readonly duplicate: ObservedListElement | undefined
@@ -23,12 +23,12 @@ export interface ListVersionOrder {
 export interface ObservedListElement {
   readonly key: string
   readonly value: Value
-  readonly read: ObservedRead
+  readonly read: ObservedTxnRead
 }
 
-export const getListReadOutput = ({ output }: ObservedRead): readonly Value[] => output as readonly Value[]
+export const getListReadOutput = ({ output }: ObservedTxnRead): readonly Value[] => output as readonly Value[]
 
-export function inferListVersionOrder(key: string, reads: readonly ObservedRead[]): ListVersionOrder {
+export function inferListVersionOrder(key: string, reads: readonly ObservedTxnRead[]): ListVersionOrder {
   const trusted = getLongestList(reads.filter(({ isConsistent }) => isConsistent))
   const longest = getLongestList(
     reads.filter((read) => commonPrefixLength(trusted, getListReadOutput(read)) === trusted.length),
@@ -62,11 +62,11 @@ export function inferListVersionOrder(key: string, reads: readonly ObservedRead[
 
 /** A read with the length of the prefix that it shares with the longest list. */
 interface ComparedRead {
-  readonly read: ObservedRead
+  readonly read: ObservedTxnRead
   readonly prefixLength: number
 }
 
-const getLongestList = (reads: readonly ObservedRead[]): readonly Value[] =>
+const getLongestList = (reads: readonly ObservedTxnRead[]): readonly Value[] =>
   reads.map(getListReadOutput).reduce((longest, list) => (list.length > longest.length ? list : longest), [])
 
 export function commonPrefixLength(a: readonly Value[], b: readonly Value[]): number {
@@ -76,11 +76,11 @@ export function commonPrefixLength(a: readonly Value[], b: readonly Value[]): nu
   return i
 }
 
-const isBetterWitness = (read: ObservedRead, than: ObservedRead | undefined): boolean =>
+const isBetterWitness = (read: ObservedTxnRead, than: ObservedTxnRead | undefined): boolean =>
   than === undefined || (read.isConsistent === than.isConsistent ? read.txn.end < than.txn.end : read.isConsistent)
 
-function findFirstReads(compatible: ListVersionOrder['compatible'], length: number): readonly ObservedRead[] {
-  const firstReads: ObservedRead[] = []
+function findFirstReads(compatible: ListVersionOrder['compatible'], length: number): readonly ObservedTxnRead[] {
+  const firstReads: ObservedTxnRead[] = []
   for (const { read, index } of compatible) {
     if (index >= 0 && isBetterWitness(read, firstReads[index])) firstReads[index] = read
   }

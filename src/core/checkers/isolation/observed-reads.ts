@@ -2,7 +2,7 @@ import type { Value } from '../../engine/protocol.ts'
 import { matchesRowPredicate } from '../../engine/row-predicate.ts'
 import { toComparableValueKey, type PredicateRead, type Txn } from './transactions.ts'
 
-export interface ObservedRead {
+export interface ObservedTxnRead {
   readonly txn: Txn
   readonly key: string
   readonly output: Value
@@ -30,7 +30,7 @@ export interface ObservedPredicateRead extends PredicateRead {
 }
 
 interface TxnReads {
-  readonly reads: readonly ObservedRead[]
+  readonly reads: readonly ObservedTxnRead[]
   readonly selects: readonly ObservedPredicateRead[]
   readonly inconsistentReads: readonly InternallyInconsistentRead[]
 }
@@ -40,7 +40,7 @@ interface TxnReads {
  * returns the transaction's own latest write or read of that key.
  */
 export function getRegisterReads(txn: Txn, isSoleWriter: (key: string, value: Value) => boolean): TxnReads {
-  const reads: ObservedRead[] = []
+  const reads: ObservedTxnRead[] = []
   const selects: ObservedPredicateRead[] = []
   const inconsistentReads: InternallyInconsistentRead[] = []
   const known = new Map<string, { readonly value: Value; readonly followsOwnWrite: boolean }>()
@@ -77,7 +77,7 @@ export function getRegisterReads(txn: Txn, isSoleWriter: (key: string, value: Va
 }
 
 export function getListReads(txn: Txn): TxnReads {
-  const reads: ObservedRead[] = []
+  const reads: ObservedTxnRead[] = []
   const inconsistentReads: InternallyInconsistentRead[] = []
   const known = new Map<string, KnownList>()
   for (const [index, op] of txn.ops.entries()) {

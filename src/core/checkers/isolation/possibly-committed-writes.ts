@@ -1,4 +1,4 @@
-import type { SharedDependencyTarget } from './dependency-graph.ts'
+import type { SharedEdgeTarget } from './dependency-graph.ts'
 import type { Txn } from './transactions.ts'
 import type { TxnHistoryIndex } from './txn-history-index.ts'
 import type { TxnWrite } from './write-index.ts'
@@ -15,7 +15,7 @@ export const getUniqueUnabortedWrites = (key: string, { writes }: TxnHistoryInde
     (write) => mayHaveCommitted(write.txn) && writes.findUnique(key, write.value) === write,
   )
 
-export const toDependencyEdgeTargets = (writes: readonly TxnWrite[]): readonly SharedDependencyTarget[] =>
+export const writesToEdgeTargets = (writes: readonly TxnWrite[]): readonly SharedEdgeTarget[] =>
   writes.map(({ txn, value }) => ({ to: txn.index, evidence: { written: value, at: txnEndOrZero(txn) } }))
 
 /** Returns the logical time at which the transaction ended, or 0 if that is unknown. */

@@ -6,7 +6,7 @@ import type { RowPredicate } from '../../engine/row-predicate.ts'
 import {
   parseElleNotation,
   anomalyTypesOf,
-  knownVersionOrderOptions,
+  optionsWithVersionOrder,
   type TestTxnSpec,
 } from './testing/elle-notation.ts'
 
@@ -156,10 +156,10 @@ describe('a row missing from a predicate read', () => {
     const blindWrite = [write('x', 11)]
     expect(checkIsolation(table(...txns, blindWrite)).holds).toBe(true)
     expect(
-      checkIsolation(table(...txns, blindWrite), knownVersionOrderOptions({ x: [11, 10, 40, 50], y: [1] })).anomalies,
+      checkIsolation(table(...txns, blindWrite), optionsWithVersionOrder({ x: [11, 10, 40, 50], y: [1] })).anomalies,
     ).toMatchObject([{ type: 'G-single' }])
     expect(
-      checkIsolation(table(...txns, blindWrite), knownVersionOrderOptions({ x: [10, 40, 50, 11], y: [1] })).holds,
+      checkIsolation(table(...txns, blindWrite), optionsWithVersionOrder({ x: [10, 40, 50, 11], y: [1] })).holds,
     ).toBe(true)
   })
 
@@ -198,7 +198,7 @@ describe('a row missing from a predicate read', () => {
     )
     expect(checkIsolation(history, twoRows).holds).toBe(false)
     expect(
-      checkIsolation(history, { ...twoRows, ...knownVersionOrderOptions({ x: [40, 50, null], y: [2] }) }).anomalies,
+      checkIsolation(history, { ...twoRows, ...optionsWithVersionOrder({ x: [40, 50, null], y: [2] }) }).anomalies,
     ).toMatchObject([
       {
         type: 'G-single-item',

@@ -1,8 +1,8 @@
 import { groupBy } from '../../../lib/lists.ts'
 import { optionalAnomalyTime, type IsolationAnomaly } from './anomalies.ts'
-import { toDependencyEdgeTargets } from './possibly-committed-writes.ts'
+import { writesToEdgeTargets } from './possibly-committed-writes.ts'
 import { dependencyEdgeKinds, type DependencyGraphBuilder, type TxnDependencyCause } from './dependency-graph.ts'
-import type { VersionLineage, VersionLineageNode } from './version-lineage.ts'
+import type { RegisterVersionGraph, RegisterVersionNode } from './version-lineage.ts'
 import type { ObservedPredicateRead } from './observed-reads.ts'
 import { matchesRowPredicate, type RowPredicate } from '../../engine/row-predicate.ts'
 import type { Txn } from './transactions.ts'
@@ -17,7 +17,7 @@ import type { TxnWrite } from './write-index.ts'
  * forbidden. Returns an anomaly for each missing row that always matched.
  */
 export function addPredicateEdges(
-  lineages: readonly VersionLineage[],
+  lineages: readonly RegisterVersionGraph[],
   { selects, writes }: TxnHistoryIndex,
   builder: DependencyGraphBuilder,
 ): readonly IsolationAnomaly[] {
@@ -32,7 +32,7 @@ export function addPredicateEdges(
         const absence = analyzeAbsence(lineage, predicate, reader)
         return {
           ...absence,
-          hub: builder.addHub(dependencyEdgeKinds.rwPredicate, toDependencyEdgeTargets(absence.missed)),
+          hub: builder.addHub(dependencyEdgeKinds.rwPredicate, writesToEdgeTargets(absence.missed)),
         }
       }
       const shared = analyzeFor()
@@ -61,18 +61,18 @@ interface Absence {
 
 /** Infers dependencies from a row that a select did not return. Pass `reader` if it later writes that row. */
 function analyzeAbsence(
-  { initial, roots, all }: VersionLineage,
+  { initial, roots, all }: RegisterVersionGraph,
   predicate: RowPredicate,
   reader: Txn | undefined,
 ): Absence {
-  const canBeSeen = ({ value, write }: Pick<VersionLineageNode, 'value' | 'write'>): boolean =>
+  const canBeSeen = ({ value, write }: Pick<RegisterVersionNode, 'value' | 'write'>): boolean =>
     !matchesRowPredicate(predicate, value) && (reader === undefined || write?.txn !== reader)
   const total = all.filter(canBeSeen).length
   const initialMatches = initial !== undefined && matchesRowPredicate(predicate, initial)
   if (total === 0 && initialMatches) return { missed: [], source: undefined, isImpossible: true }
 
   const missed: TxnWrite[] = []
-  const earliest: VersionLineageNode[] = []
+  const earliest: RegisterVersionNode[] = []
   let reached = 0
   const queue = roots.map((version) => ({ version, passed: 0 }))
   for (const { version, passed } of queue) {
@@ -88,7 +88,7 @@ function analyzeAbsence(
 }
 
 const createMissingRow = (
-  { initial }: VersionLineage,
+  { initial }: RegisterVersionGraph,
   { id, end }: Txn,
   { key = '', predicate = true, seen }: TxnDependencyCause,
 ): IsolationAnomaly => ({

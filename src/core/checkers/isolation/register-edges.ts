@@ -1,9 +1,9 @@
 import { groupBy } from '../../../lib/lists.ts'
 import type { Value } from '../../engine/protocol.ts'
-import { getUniqueUnabortedWrites, toDependencyEdgeTargets } from './possibly-committed-writes.ts'
+import { getUniqueUnabortedWrites, writesToEdgeTargets } from './possibly-committed-writes.ts'
 import { lowerBound, dependencyEdgeKinds } from './dependency-graph.ts'
 import type { DependencyGraphBuilder, DependencyEdgeKind } from './dependency-graph.ts'
-import type { ObservedRead } from './observed-reads.ts'
+import type { ObservedTxnRead } from './observed-reads.ts'
 import { toComparableValueKey, type ComparableValueKey, type Txn } from './transactions.ts'
 import type { TxnHistoryIndex } from './txn-history-index.ts'
 import type { TxnWrite } from './write-index.ts'
@@ -16,7 +16,7 @@ interface RegisterVersions {
   /** Maps each version to the version that its transaction read before writing (writes follow reads). */
   readonly predecessors: ReadonlyMap<ComparableValueKey, ComparableValueKey>
   readonly initial: Value | undefined
-  readonly reads: readonly ObservedRead[]
+  readonly reads: readonly ObservedTxnRead[]
 }
 
 /**
@@ -93,7 +93,7 @@ function addOrderEdges(
   for (const [token, next] of successors) {
     if (token === undefined) continue
     const overwritten = writes.get(token)
-    const targets = toDependencyEdgeTargets(next)
+    const targets = writesToEdgeTargets(next)
     const hub = builder.addHub(dependencyEdgeKinds.rw, targets)
     for (const { txn, output } of readers.get(token) ?? []) {
       builder.addHubEdge(txn.index, hub, 0, { key, seen: output, at: txn.end })
@@ -120,7 +120,7 @@ function addTimeOrderEdges(
   const hubs = new Map(
     [...groups].map(([name, group]) => {
       const byStart = group.toSorted((a, b) => a.txn.start - b.txn.start)
-      const hub = builder.addHub(kind, toDependencyEdgeTargets(byStart))
+      const hub = builder.addHub(kind, writesToEdgeTargets(byStart))
       return [name, { hub, starts: byStart.map(({ txn }) => txn.start) }]
     }),
   )

@@ -42,7 +42,7 @@ export function describeInitialValueCaveats(
  * Returns a warning if a read is valid only because a write such as `['+', 1]` was taken as an increment. That is its
  * meaning in an exported run, but in other files it may be a literal value.
  */
-export function describeIncrementCaveat({ observed, writes, initial }: TxnHistoryIndex): readonly string[] {
+export function describeAmbiguousIncrement({ observed, writes, initial }: TxnHistoryIndex): readonly string[] {
   for (const { key, value, read } of observed) {
     const write = writes.increments.get(key)
     if (write && typeof value === 'number' && value !== initial(key) && writes.findAll(key, value).length === 0)

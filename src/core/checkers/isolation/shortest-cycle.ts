@@ -1,9 +1,9 @@
 import type {
-  DependencyEdgeToHub,
-  DependencyEdgeHub,
+  EdgeToSharedTargets,
+  SharedEdgeTargetList,
   TxnDependencyGraph,
   DependencyEdge,
-  SharedDependencyTarget,
+  SharedEdgeTarget,
 } from './dependency-graph.ts'
 import { getStrongComponentIds, getRwForbiddenBitAfterEdge, canFollowDependencyEdge } from './graph-traversal.ts'
 import type { TxnGraphPathRules } from './graph-traversal.ts'
@@ -38,8 +38,8 @@ export function findShortestCycle(
   const depth = new Int32Array(states)
   const parents = {
     previous: new Int32Array(states),
-    edge: Array.from<DependencyEdge | SharedDependencyTarget>({ length: states }),
-    hubEdge: Array.from<DependencyEdgeToHub | undefined>({ length: states }),
+    edge: Array.from<DependencyEdge | SharedEdgeTarget>({ length: states }),
+    hubEdge: Array.from<EdgeToSharedTargets | undefined>({ length: states }),
   }
   const hubVisitedBy = new Int32Array(graph.hubs.length).fill(-1)
   const hubVisitedFrom = new Int32Array(graph.hubs.length)
@@ -49,9 +49,9 @@ export function findShortestCycle(
     const path: CycleEdge[] = []
     let state = start
     do {
-      const edge = parents.edge[state] as DependencyEdge | SharedDependencyTarget
+      const edge = parents.edge[state] as DependencyEdge | SharedEdgeTarget
       const viaHub = parents.hubEdge[state]
-      const { kind } = viaHub ? (graph.hubs[viaHub.hub] as DependencyEdgeHub) : (edge as DependencyEdge)
+      const { kind } = viaHub ? (graph.hubs[viaHub.hub] as SharedEdgeTargetList) : (edge as DependencyEdge)
       const evidence = viaHub
         ? { ...viaHub.evidence, ...edge.evidence, at: Math.max(viaHub.evidence.at, edge.evidence.at) }
         : edge.evidence
@@ -71,8 +71,8 @@ export function findShortestCycle(
     const visit = (
       state: number,
       kind: number,
-      edge: DependencyEdge | SharedDependencyTarget,
-      hubEdge?: DependencyEdgeToHub,
+      edge: DependencyEdge | SharedEdgeTarget,
+      hubEdge?: EdgeToSharedTargets,
     ) => {
       tried++
       const layer = getRwForbiddenBitAfterEdge(kind, rules)
@@ -91,15 +91,15 @@ export function findShortestCycle(
       queue.push(next)
       return false
     }
-    const visitHub = (state: number, hubEdge: DependencyEdgeToHub): boolean => {
+    const visitHub = (state: number, hubEdge: EdgeToSharedTargets): boolean => {
       const { hub, offset } = hubEdge
-      const { kind, targets } = graph.hubs[hub] as DependencyEdgeHub
+      const { kind, targets } = graph.hubs[hub] as SharedEdgeTargetList
       const sourceTarget = targets[hubOffsets[hub]?.get(source) ?? -1]
       const canClose = sourceTarget !== undefined && (hubOffsets[hub]?.get(source) ?? -1) >= offset && state !== start
       if (canClose && visit(state, kind, sourceTarget, hubEdge)) return true
       const end = hubVisitedBy[hub] === source ? (hubVisitedFrom[hub] as number) : targets.length
       for (let i = offset; i < end; i++) {
-        const target = targets[i] as SharedDependencyTarget
+        const target = targets[i] as SharedEdgeTarget
         if (target.to !== source) visit(state, kind, target, hubEdge)
       }
       hubVisitedBy[hub] = source
@@ -114,7 +114,7 @@ export function findShortestCycle(
       return (
         edges.some((edge) => isAllowed(edge.kind) && visit(state, edge.kind, edge)) ||
         hubEdges.some(
-          (hubEdge) => isAllowed((graph.hubs[hubEdge.hub] as DependencyEdgeHub).kind) && visitHub(state, hubEdge),
+          (hubEdge) => isAllowed((graph.hubs[hubEdge.hub] as SharedEdgeTargetList).kind) && visitHub(state, hubEdge),
         )
       )
     }

@@ -36,9 +36,9 @@ export interface PredicateRead {
 }
 export type PredicateReadRow = readonly [string, Value]
 
-export type TxnModel = 'list-append' | 'rw-register'
+export type TxnDataModel = 'list-append' | 'rw-register'
 
-const opKinds: Readonly<Record<TxnModel, Readonly<Record<string, MicroOp['does']>>>> = {
+const opKinds: Readonly<Record<TxnDataModel, Readonly<Record<string, MicroOp['does']>>>> = {
   'list-append': { append: 'write', a: 'write', read: 'read', r: 'read' },
   'rw-register': { write: 'write', w: 'write', read: 'read', r: 'read', select: 'select', rp: 'select' },
 }
@@ -67,7 +67,7 @@ export function parseTransactions({ model, calls }: OperationHistory): readonly 
   })
 }
 
-function parseOps({ id, does, input, output, outcome }: HistoryCall, model: TxnModel): readonly MicroOp[] {
+function parseOps({ id, does, input, output, outcome }: HistoryCall, model: TxnDataModel): readonly MicroOp[] {
   const hasOutput = outcome === 'ok' && output !== null
   const rawOps = hasOutput ? output : input
   if (does !== 'txn' || !Array.isArray(rawOps)) {
@@ -77,7 +77,7 @@ function parseOps({ id, does, input, output, outcome }: HistoryCall, model: TxnM
   return hasOutput ? ops : ops.filter((op) => op.does === 'write')
 }
 
-function parseOp(id: string, index: number, rawOp: Value, model: TxnModel): MicroOp {
+function parseOp(id: string, index: number, rawOp: Value, model: TxnDataModel): MicroOp {
   const [name, key, value = null] = Array.isArray(rawOp) ? (rawOp as readonly Value[]) : []
   const does = typeof name === 'string' ? opKinds[model][name] : undefined
   if (does === undefined || key === undefined) throw malformedOpError(id, index, rawOp, model)
@@ -108,7 +108,7 @@ function parsePredicateRead(rawPredicate: Value, result: Value): PredicateRead |
 
 const formatKey = (key: Value): string => (typeof key === 'string' ? key : JSON.stringify(key))
 
-function malformedOpError(id: string, index: number, rawOp: Value, model: TxnModel): Error {
+function malformedOpError(id: string, index: number, rawOp: Value, model: TxnDataModel): Error {
   const forms =
     model === 'list-append'
       ? '["append", key, element] or ["read", key, list]'

@@ -5,7 +5,7 @@ import { valueAsList } from '../linearizability/problem.ts'
 import { inferListVersionOrder, getListReadOutput } from './list-version-order.ts'
 import type { ListVersionOrder, ObservedListElement } from './list-version-order.ts'
 import { getListReads, getRegisterReads } from './observed-reads.ts'
-import type { InternallyInconsistentRead, ObservedRead, ObservedPredicateRead } from './observed-reads.ts'
+import type { InternallyInconsistentRead, ObservedTxnRead, ObservedPredicateRead } from './observed-reads.ts'
 import { toComparableValueKey, parseTransactions, type Txn } from './transactions.ts'
 import { TxnWriteIndex } from './write-index.ts'
 
@@ -13,7 +13,7 @@ export interface TxnHistoryIndex {
   readonly isListAppend: boolean
   readonly txns: readonly Txn[]
   readonly writes: TxnWriteIndex
-  readonly reads: ReadonlyMap<string, readonly ObservedRead[]>
+  readonly reads: ReadonlyMap<string, readonly ObservedTxnRead[]>
   /** The inferred order of each list. Empty for an rw-register history. */
   readonly listOrders: ReadonlyMap<string, ListVersionOrder>
   readonly observed: readonly ObservedListElement[]
@@ -81,7 +81,7 @@ export function indexTxnHistory(
 }
 
 const getObservedElements = ({ key, elements, firstReads, extraValues }: ListVersionOrder): ObservedListElement[] => [
-  ...elements.map((value, i) => ({ key, value, read: firstReads[i] as ObservedRead })),
+  ...elements.map((value, i) => ({ key, value, read: firstReads[i] as ObservedTxnRead })),
   ...extraValues.values(),
 ]
 
@@ -91,12 +91,12 @@ const getObservedElements = ({ key, elements, firstReads, extraValues }: ListVer
  * Accepting such a read makes it a stale read, which is less severe than a read of a never-written value.
  */
 function inferInitial(
-  reads: readonly ObservedRead[],
+  reads: readonly ObservedTxnRead[],
   writes: TxnWriteIndex,
   isListAppend: boolean,
   acceptsLateRead: boolean,
 ): Value | undefined {
-  const { key } = reads[0] as ObservedRead
+  const { key } = reads[0] as ObservedTxnRead
   const isUnwritten = (value: Value): boolean => writes.findAll(key, value).length === 0
   const byStart = reads.filter(({ isConsistent }) => isConsistent).toSorted((a, b) => a.txn.start - b.txn.start)
   const witness = isListAppend ? byStart[0] : byStart.find(({ output }) => isUnwritten(output))

@@ -1,11 +1,11 @@
 import { groupBy } from '../../../lib/lists.ts'
-import type { IsolationAnomaly, BaseCycleAnomalyType, CycleOrderingSuffix } from './anomalies.ts'
+import type { IsolationAnomaly, BaseCycleAnomalyType, AnomalyNameSuffix } from './anomalies.ts'
 import { cycleAnomalyFamilies } from './anomalies.ts'
 import { createCycleAnomaly } from './describe-cycle.ts'
 import type { CycleEdge } from './shortest-cycle.ts'
 import { SubgraphExtractor, dependencyEdgeKinds } from './dependency-graph.ts'
 import type { TxnDependencyGraph, DependencyEdgeKind } from './dependency-graph.ts'
-import { edgeMasksByCycleSuffix, findCycleByTypePriority, subgraphEdgesToFullGraph } from './cycle-patterns.ts'
+import { edgeMasksByAnomalySuffix, findCycleByTypePriority, subgraphEdgesToFullGraph } from './cycle-patterns.ts'
 import type { TxnHistoryIndex } from './txn-history-index.ts'
 import type { UnorderedVersion, UnorderedVersionGroups } from './unordered-versions.ts'
 import { computeGraphReachability, findCyclicComponents, getRwForbiddenBitAfterEdge } from './graph-traversal.ts'
@@ -26,7 +26,7 @@ interface ForcedPair extends OrderedPair {
 
 interface CycleSpec {
   readonly name: BaseCycleAnomalyType
-  readonly suffix: CycleOrderingSuffix
+  readonly suffix: AnomalyNameSuffix
 }
 
 /**
@@ -57,7 +57,7 @@ export function findUnavoidableCycle(
 }
 
 function getEdgeMask({ suffix }: CycleSpec): number {
-  const { order, rw } = edgeMasksByCycleSuffix[suffix]
+  const { order, rw } = edgeMasksByAnomalySuffix[suffix]
   return dependencyEdgeKinds.ww | dependencyEdgeKinds.wr | rw | order
 }
 
@@ -164,7 +164,7 @@ function getOpenPairs(groups: UnorderedVersionGroups, { suffix }: CycleSpec) {
 }
 
 /** Returns true if nothing orders the two writes: no read, and no session or real-time order that `suffix` selects. */
-function isUnordered(version: UnorderedVersion, other: UnorderedVersion, suffix: CycleOrderingSuffix): boolean {
+function isUnordered(version: UnorderedVersion, other: UnorderedVersion, suffix: AnomalyNameSuffix): boolean {
   const [a, b] = [version.write.txn, other.write.txn]
   if (version.earlier.has(other.write) || other.earlier.has(version.write)) return false
   const isSequential = a.end < b.start || b.end < a.start

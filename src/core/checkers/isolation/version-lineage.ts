@@ -7,29 +7,29 @@ import type { TxnHistoryIndex } from './txn-history-index.ts'
 import type { TxnWrite } from './write-index.ts'
 
 /** The possible versions of one register, as a forest ordered by which version replaced which. */
-export interface VersionLineage {
+export interface RegisterVersionGraph {
   readonly key: string
   readonly initial: Value | undefined
   /** The versions with no known predecessor other than the initial version. */
-  readonly roots: readonly VersionLineageNode[]
+  readonly roots: readonly RegisterVersionNode[]
   /** Every version that may have existed, including those whose position is unknown. */
-  readonly all: readonly Pick<VersionLineageNode, 'value' | 'write'>[]
+  readonly all: readonly Pick<RegisterVersionNode, 'value' | 'write'>[]
 }
 
-export interface VersionLineageNode {
+export interface RegisterVersionNode {
   readonly value: Value
   /** The write that created this version. Undefined if it is unknown or aborted. */
   readonly write: TxnWrite | undefined
-  readonly next: readonly VersionLineageNode[]
+  readonly next: readonly RegisterVersionNode[]
 }
 
-export function buildKnownVersionLineage(
+export function buildKnownVersionGraph(
   key: string,
   values: readonly Value[],
   analysis: TxnHistoryIndex,
-): VersionLineage {
+): RegisterVersionGraph {
   const writes = findVersionWrites(key, values, analysis)
-  const all: VersionLineageNode[] = []
+  const all: RegisterVersionNode[] = []
   for (let i = values.length - 1; i >= 0; i--) {
     all.push({ value: values[i] ?? null, write: writes[i], next: all.slice(-1) })
   }
@@ -37,12 +37,12 @@ export function buildKnownVersionLineage(
 }
 
 /** Infers which version of a key replaced which: a transaction that reads and then writes replaces what it read. */
-export function inferVersionLineage(key: string, analysis: TxnHistoryIndex): VersionLineage {
+export function inferRegisterVersionGraph(key: string, analysis: TxnHistoryIndex): RegisterVersionGraph {
   const { writes, predecessors, initial } = inferRegisterVersions(key, analysis)
   const versions = new Map(
-    [...writes].map(([token, write]) => [token, { value: write.value, write, next: [] as VersionLineageNode[] }]),
+    [...writes].map(([token, write]) => [token, { value: write.value, write, next: [] as RegisterVersionNode[] }]),
   )
-  const roots: VersionLineageNode[] = []
+  const roots: RegisterVersionNode[] = []
   for (const [token, version] of versions) {
     const replaced = predecessors.get(token)
     const siblings = replaced === undefined ? roots : (versions.get(replaced)?.next ?? roots)

@@ -2,7 +2,7 @@ import { groupBy } from '../../../lib/lists.ts'
 import { formatDifferingValues } from '../operation-strings.ts'
 import { optionalAnomalyTime, type IsolationAnomaly } from './anomalies.ts'
 import type { ListVersionOrder } from './list-version-order.ts'
-import type { ObservedRead } from './observed-reads.ts'
+import type { ObservedTxnRead } from './observed-reads.ts'
 import { toComparableValueKey, type Txn } from './transactions.ts'
 import type { TxnHistoryIndex } from './txn-history-index.ts'
 import { joinNamesAbbreviated, formatTxnValue } from './strings.ts'
@@ -94,7 +94,7 @@ function getVersionsRead(key: string, { listOrders, reads, writes }: TxnHistoryI
     .map((read) => ({ read, version: toComparableValueKey(read.output) }))
 }
 
-function createLostUpdate({ key, output }: ObservedRead, txns: readonly Txn[]): IsolationAnomaly {
+function createLostUpdate({ key, output }: ObservedTxnRead, txns: readonly Txn[]): IsolationAnomaly {
   const [, second = Infinity] = txns.map(({ end }) => end).sort((a, b) => a - b)
   const [all, unseen] =
     txns.length === 2 ? ['both', 'Neither saw the other’s write'] : ['all', 'No transaction saw the others’ writes']

@@ -5,10 +5,10 @@ import {
   getUniqueUnabortedWrites,
   txnEndOrZero,
   mayHaveCommitted,
-  toDependencyEdgeTargets,
+  writesToEdgeTargets,
 } from './possibly-committed-writes.ts'
 import { dependencyEdgeKinds, type DependencyGraphBuilder } from './dependency-graph.ts'
-import type { ObservedRead } from './observed-reads.ts'
+import type { ObservedTxnRead } from './observed-reads.ts'
 import { toComparableValueKey } from './transactions.ts'
 import type { TxnHistoryIndex } from './txn-history-index.ts'
 import type { TxnWrite } from './write-index.ts'
@@ -18,10 +18,10 @@ interface VersionOrder {
   /** The write of each version, or undefined if the write is unknown or aborted. */
   readonly writes: readonly (TxnWrite | undefined)[]
   /** Each read with the index of the version that it saw (-1 for the initial version). */
-  readonly reads: readonly { readonly read: ObservedRead; readonly index: number }[]
+  readonly reads: readonly { readonly read: ObservedTxnRead; readonly index: number }[]
   /** The writes that no read saw. If they took effect, they came last, in an unknown order. */
   readonly unobserved: readonly TxnWrite[]
-  readonly firstReads: readonly (ObservedRead | undefined)[]
+  readonly firstReads: readonly (ObservedTxnRead | undefined)[]
   /** How many versions, from the first, were seen by reads that do not contradict their own transaction. */
   readonly trustedLength: number
 }
@@ -76,7 +76,7 @@ function addOrderEdges(order: VersionOrder, builder: DependencyGraphBuilder): vo
   const last = addWriteEdges(order, builder)
   const { key, unobserved } = order
   if (last) {
-    for (const { to, evidence } of toDependencyEdgeTargets(unobserved))
+    for (const { to, evidence } of writesToEdgeTargets(unobserved))
       builder.addEdge(last.txn.index, to, dependencyEdgeKinds.ww, { key, overwritten: last.value, ...evidence })
   }
   addReadEdges(order, builder)
@@ -112,7 +112,7 @@ function addReadEdges(
 ): void {
   const previousIndexes = previousDefinedIndexes(writes)
   const nextIndexes = nextDefinedIndexes(writes)
-  const hub = builder.addHub(dependencyEdgeKinds.rw, toDependencyEdgeTargets(unobserved))
+  const hub = builder.addHub(dependencyEdgeKinds.rw, writesToEdgeTargets(unobserved))
   for (const { read, index } of reads) {
     const { index: reader, end } = read.txn
     const evidence = { key, seen: read.output, at: end, ...(index >= trustedLength && markIfInconsistent(read)) }
@@ -147,7 +147,7 @@ function nextDefinedIndexes(items: readonly unknown[]): readonly number[] {
   return fromEnd.map((index) => (index < 0 ? -1 : items.length - 1 - index)).toReversed()
 }
 
-const observedAt = (read: ObservedRead | undefined, { txn }: TxnWrite): number => read?.txn.end ?? txnEndOrZero(txn)
+const observedAt = (read: ObservedTxnRead | undefined, { txn }: TxnWrite): number => read?.txn.end ?? txnEndOrZero(txn)
 
-const markIfInconsistent = (read: ObservedRead | undefined): { readonly inconsistentReader?: number } =>
+const markIfInconsistent = (read: ObservedTxnRead | undefined): { readonly inconsistentReader?: number } =>
   read && !read.isConsistent ? { inconsistentReader: read.txn.index } : {}

@@ -2,7 +2,7 @@ import { binarySearchPartitionPoint } from '../../../lib/lists.ts'
 import { mapReadsToVersions } from './zones/map-reads-to-versions.ts'
 import { buildSetWriteClusters } from './zones/set-write-clusters.ts'
 import { buildVersionWriteClusters } from './zones/version-write-clusters.ts'
-import type { NonLinearizableCalls, CallsGroupedByWrite } from './zones/write-cluster-assignment.ts'
+import type { NonLinearizableCalls, WriteClusterAssignment } from './zones/write-cluster-assignment.ts'
 import { checkLinearizableByZones } from './zones/gibbons-korach-zone-test.ts'
 import { createSequentialModel } from './models/create-model.ts'
 import { isQueueModel } from './problem.ts'
@@ -34,7 +34,7 @@ export function createFastLinearizableCheck(problem: LinearizabilityProblem): Hi
 
 function createLayoutBuilder(
   problem: LinearizabilityProblem,
-): ((until: number) => CallsGroupedByWrite | NonLinearizableCalls) | null {
+): ((until: number) => WriteClusterAssignment | NonLinearizableCalls) | null {
   const { model, initial, calls } = problem
   if (model === 'set') return (until) => buildSetWriteClusters(calls, initial, until)
   const decoded = mapReadsToVersions(problem)

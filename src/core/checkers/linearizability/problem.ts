@@ -133,11 +133,11 @@ export const valueAsNumber = (value: Value): number => (typeof value === 'number
 export const valueAsList = (value: Value): readonly Value[] =>
   value === null ? [] : Array.isArray(value) ? (value as readonly Value[]) : [value]
 
-export const isSameJson = (a: Value, b: Value): boolean => a === b || JSON.stringify(a) === JSON.stringify(b)
+export const isSameCallValue = (a: Value, b: Value): boolean => a === b || JSON.stringify(a) === JSON.stringify(b)
 
 /** Compares lists by content and other values with `===`, so that scalars are never serialized. */
 export const isSameScalarOrList = (a: Value | undefined, b: Value): boolean =>
-  a === b || (Array.isArray(a) && Array.isArray(b) && isSameJson(a, b))
+  a === b || (Array.isArray(a) && Array.isArray(b) && isSameCallValue(a, b))
 
 export const withoutCallResponse = (call: HistoryCall): HistoryCall => ({
   ...call,

@@ -13,14 +13,14 @@ export interface StoredWritesChangeStep {
   readonly previousRemoval: StoredWritesChangeStep | undefined
 }
 
-export interface WriteGainLossLog {
+export interface StoredWritesHistory {
   /** The last time at which any node's disk or stored writes changed. */
   readonly changedAt: Micros
   readonly latest: StoredWritesChangeStep | undefined
 }
 
 /** Creates a reducer that records when nodes gain or discard writes, to trace a loss to its cause. */
-export function createWriteGainLossReducer(diffReplica: StoredWritesDiffFn): RunStepReducer<WriteGainLossLog> {
+export function createStoredWritesReducer(diffReplica: StoredWritesDiffFn): RunStepReducer<StoredWritesHistory> {
   return {
     id: 'checks/discards',
     start: () => ({ changedAt: 0, latest: undefined }),
@@ -51,7 +51,7 @@ const diskOf = ({ context }: NodeState): unknown => (context as { readonly disk?
 
 const STOP_EVENTS: ReadonlySet<string> = new Set(['crash', 'wipe', 'restart'])
 
-export function listStoredWriteChanges({ latest }: WriteGainLossLog): readonly StoredWritesChangeStep[] {
+export function listStoredWriteChanges({ latest }: StoredWritesHistory): readonly StoredWritesChangeStep[] {
   const changes: StoredWritesChangeStep[] = []
   for (let change = latest; change !== undefined; change = change.previous) changes.push(change)
   return changes.toReversed()
@@ -61,7 +61,7 @@ export function listStoredWriteChanges({ latest }: WriteGainLossLog): readonly S
  * Returns why each discarded write was discarded, by operation id: the id of the last trace event in which the protocol
  * dropped it, or `'stopped'` if only crashes, wipes and restarts did.
  */
-export function getWriteDiscardCauses({ latest }: WriteGainLossLog): ReadonlyMap<string, number | 'stopped'> {
+export function getWriteDiscardCauses({ latest }: StoredWritesHistory): ReadonlyMap<string, number | 'stopped'> {
   const found = new Map<string, number | 'stopped'>()
   for (let change = latest; change !== undefined; change = change.previousRemoval) {
     const cause = STOP_EVENTS.has(change.event.type) ? 'stopped' : change.event.traceId
@@ -71,7 +71,7 @@ export function getWriteDiscardCauses({ latest }: WriteGainLossLog): ReadonlyMap
 }
 
 export function findLastWriteDiscards(
-  log: WriteGainLossLog,
+  log: StoredWritesHistory,
   ops: Iterable<string>,
 ): ReadonlyMap<string, StoredWritesChangeStep['event']> {
   const wanted = new Set(ops)

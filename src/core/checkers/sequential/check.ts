@@ -5,7 +5,7 @@ import type { ConsistencyViolation, ConsistencyResult } from '../consistency-res
 import { checkLinearizability } from '../linearizability/check-linearizability.ts'
 import type { LinearizabilityResult } from '../linearizability/result.ts'
 import { inferPrecedenceFromReads } from './infer-precedence.ts'
-import type { PrecedenceEdge } from './precedence-graph.ts'
+import type { SequentialOrderConstraint } from './precedence-graph.ts'
 import { hasSequentialOrder } from './sequential-order-search.ts'
 import { buildSeqConsistencyProblem, splitHistoryForSeqCheck } from './prepare-history.ts'
 import type { SeqConsistencyCall, SeqConsistencyKeyHistory } from './prepare-history.ts'
@@ -43,7 +43,7 @@ export function checkSequentialConsistency(
 /** Why a history is not sequentially consistent: an unwritten value, an ordering cycle, or a failed search. */
 type Evidence =
   | { readonly garbageRead: SeqConsistencyCall }
-  | { readonly cycle: readonly PrecedenceEdge[]; readonly premises: readonly PrecedenceEdge[] }
+  | { readonly cycle: readonly SequentialOrderConstraint[]; readonly premises: readonly SequentialOrderConstraint[] }
   | 'no order'
 
 /** Checks sequential consistency, ignoring the responses of the calls for which `isChecked` is false. */
@@ -153,7 +153,7 @@ function formatCall(call: HistoryCall): string {
 }
 
 /** Describes a cycle: `c1's read of y = nothing must precede c2's write of 1 to y, which must precede …`. */
-function describeCycle(cycle: readonly PrecedenceEdge[]): string {
+function describeCycle(cycle: readonly SequentialOrderConstraint[]): string {
   const onCycle = new Set(cycle.flatMap(({ from, to }) => [from, to]))
   const first = cycle[0]?.from
   const hops = cycle.flatMap(({ from, to, witness }, i) => {

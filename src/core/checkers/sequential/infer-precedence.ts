@@ -1,7 +1,7 @@
 import { binarySearchPartitionPoint } from '../../../lib/lists.ts'
 import { getCallSession } from '../operation-strings.ts'
 import { addReadsFromEdges, addNoInterveningWriteEdges } from './reads-from-edges.ts'
-import { PrecedenceGraph } from './precedence-graph.ts'
+import { SequentialOrderGraph } from './precedence-graph.ts'
 import { buildReadsFrom, type ReadsFromRelation } from './reads-from.ts'
 import type { SeqConsistencyCall, SeqConsistencyProblem, SeqConsistencyKeyHistory } from './prepare-history.ts'
 import type { Value } from '../../engine/protocol.ts'
@@ -13,10 +13,10 @@ import { getReadElements, isCollectionRead } from '../session-guarantees/collect
  * consistency. Registers still need a search, because the problem is NP-complete (Gibbons & Korach 1997).
  */
 export function inferPrecedenceFromReads(problem: SeqConsistencyProblem): {
-  readonly precedence: PrecedenceGraph
+  readonly precedence: SequentialOrderGraph
   readonly garbageRead?: SeqConsistencyCall
 } {
-  const precedence = new PrecedenceGraph(problem)
+  const precedence = new SequentialOrderGraph(problem)
   addSessionEdges(problem, precedence)
   const relations = problem.objects.flatMap((object, i) => buildReadsFrom(object, i, problem) ?? [])
   const garbageRead = relations.find((relation) => relation.garbageRead)?.garbageRead
@@ -31,7 +31,7 @@ export function inferPrecedenceFromReads(problem: SeqConsistencyProblem): {
 }
 
 /** Adds edges that keep a client's calls in order, even if it got a new process id after a timeout. */
-function addSessionEdges({ steps }: SeqConsistencyProblem, precedence: PrecedenceGraph): void {
+function addSessionEdges({ steps }: SeqConsistencyProblem, precedence: SequentialOrderGraph): void {
   const last = new Map<string, SeqConsistencyCall>()
   for (const to of steps) {
     const session = getCallSession(to.call)
@@ -42,7 +42,10 @@ function addSessionEdges({ steps }: SeqConsistencyProblem, precedence: Precedenc
 }
 
 /** Orders a collection read after the writes that it contains (in list order) and before those that it lacks. */
-function addCollectionEdges({ object, reads, writes, writerOf }: ReadsFromRelation, precedence: PrecedenceGraph): void {
+function addCollectionEdges(
+  { object, reads, writes, writerOf }: ReadsFromRelation,
+  precedence: SequentialOrderGraph,
+): void {
   const { collectionReads, kind } = object
   const isList = kind === 'list'
   const firstMissing = writes.map((processWrites) => createMissingFinder(processWrites, object))

@@ -1,7 +1,7 @@
 import type { SeqConsistencyCall, SeqConsistencyProblem } from './prepare-history.ts'
 
 /** An ordering constraint: `from` precedes `to` in every sequentially consistent order. */
-export interface PrecedenceEdge {
+export interface SequentialOrderConstraint {
   readonly from: SeqConsistencyCall
   readonly to: SeqConsistencyCall
   /** The read that proves the constraint, if it is neither `from` nor `to`. */
@@ -14,13 +14,13 @@ export interface PrecedenceEdge {
  * The constraints on any sequentially consistent order: program order plus added edges. Each step has a vector clock
  * that counts the steps of each process that must precede it.
  */
-export class PrecedenceGraph {
+export class SequentialOrderGraph {
   readonly clocks: readonly Int32Array[]
   readonly #processes: SeqConsistencyProblem['processes']
   readonly #steps: SeqConsistencyProblem['steps']
-  readonly #incoming: PrecedenceEdge[][]
-  readonly #outgoing: PrecedenceEdge[][]
-  readonly #edgeIndexes = new Map<PrecedenceEdge, number>()
+  readonly #incoming: SequentialOrderConstraint[][]
+  readonly #outgoing: SequentialOrderConstraint[][]
+  readonly #edgeIndexes = new Map<SequentialOrderConstraint, number>()
   /** Set once a cycle is detected: a call on the cycle, and the number of edges in the graph at that time. */
   #cycle: { readonly step: SeqConsistencyCall; readonly edgeCount: number } | undefined
 
@@ -37,7 +37,7 @@ export class PrecedenceGraph {
   }
 
   /** Adds a constraint. Returns false if it was already implied. */
-  add(edge: PrecedenceEdge): boolean {
+  add(edge: SequentialOrderConstraint): boolean {
     const { from, to } = edge
     const clock = this.clocks[to.id] as Int32Array
     if ((clock[from.process] as number) > from.index) return false
@@ -78,12 +78,12 @@ export class PrecedenceGraph {
   }
 
   /** Returns the fewest added edges that form the detected cycle. Program order links consecutive edges. */
-  getCycle(): readonly PrecedenceEdge[] {
+  getCycle(): readonly SequentialOrderConstraint[] {
     const { step, edgeCount } = this.#cycle ?? {}
     return step === undefined ? [] : this.#findPath(step, step, edgeCount ?? 0)
   }
 
-  withPremises(edges: readonly PrecedenceEdge[]): readonly PrecedenceEdge[] {
+  withPremises(edges: readonly SequentialOrderConstraint[]): readonly SequentialOrderConstraint[] {
     const found = new Set(edges)
     for (const edge of found) {
       if (edge.premise === undefined) continue
@@ -94,10 +94,10 @@ export class PrecedenceGraph {
   }
 
   /** Returns the shortest path from `from` to `to` that uses only program order and the first `count` edges. */
-  #findPath(from: SeqConsistencyCall, to: SeqConsistencyCall, count: number): readonly PrecedenceEdge[] {
+  #findPath(from: SeqConsistencyCall, to: SeqConsistencyCall, count: number): readonly SequentialOrderConstraint[] {
     if (from !== to && from.process === to.process && from.index < to.index) return []
     const reached = this.#processes.map(() => Infinity)
-    const queue: { readonly at: SeqConsistencyCall; readonly edges: readonly PrecedenceEdge[] }[] = [
+    const queue: { readonly at: SeqConsistencyCall; readonly edges: readonly SequentialOrderConstraint[] }[] = [
       { at: from, edges: [] },
     ]
     for (const { at, edges } of queue) {

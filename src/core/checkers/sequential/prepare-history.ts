@@ -1,7 +1,7 @@
 import type { Value } from '../../engine/protocol.ts'
 import { groupCallsByKey, type HistoryCall, type OperationHistory, type HistoryModelName } from '../history.ts'
 import { createSequentialModel } from '../linearizability/models/create-model.ts'
-import { UNOBSERVABLE_OP_ID, type SequentialModel } from '../linearizability/models/sequential-model.ts'
+import { NO_EFFECT_MODEL_OP_ID, type SequentialModel } from '../linearizability/models/sequential-model.ts'
 import {
   isReadCall,
   whyLinearizabilityUncheckable,
@@ -113,7 +113,7 @@ export function buildSeqConsistencyProblem(
   for (const { call, object } of sorted) {
     const isCompleted = call.outcome === 'ok' && isChecked(call)
     const op = getModelOp(call, isCompleted, objects[object] as SeqConsistencyKeyHistory)
-    if (op === UNOBSERVABLE_OP_ID) continue
+    if (op === NO_EFFECT_MODEL_OP_ID) continue
     const process = processIds.get(call.process) ?? processIds.size
     processIds.set(call.process, process)
     const processSteps = (processes[process] ??= [])
@@ -129,8 +129,8 @@ function getModelOp(
   isCompleted: boolean,
   { spec, valuesRead, ops }: SeqConsistencyKeyHistory,
 ): number {
-  if (!isCompleted && isReadCall(call)) return UNOBSERVABLE_OP_ID
+  if (!isCompleted && isReadCall(call)) return NO_EFFECT_MODEL_OP_ID
   if (!isCompleted && valuesRead === null) return spec.pendingOp(withoutCallResponse(call))
   const matters = isCompleted || valuesRead?.has(toComparablePrimitive(getWrittenValue(call)))
-  return matters ? (ops.get(call) ?? UNOBSERVABLE_OP_ID) : UNOBSERVABLE_OP_ID
+  return matters ? (ops.get(call) ?? NO_EFFECT_MODEL_OP_ID) : NO_EFFECT_MODEL_OP_ID
 }

@@ -1,5 +1,5 @@
 import { getReadElements, isCollectionRead } from '../session-guarantees/collection-reads.ts'
-import type { PrecedenceGraph } from './precedence-graph.ts'
+import type { SequentialOrderGraph } from './precedence-graph.ts'
 import type { ReadsFromRelation } from './reads-from.ts'
 import type { SeqConsistencyCall } from './prepare-history.ts'
 import { binarySearchPartitionPoint } from '../../../lib/lists.ts'
@@ -12,7 +12,7 @@ export interface ReadsFromPairs {
 }
 
 /** Orders each read after the write that it observed, or before all writes if it returned the initial value. */
-export function addReadsFromEdges(readsFrom: ReadsFromRelation, precedence: PrecedenceGraph): ReadsFromPairs {
+export function addReadsFromEdges(readsFrom: ReadsFromRelation, precedence: SequentialOrderGraph): ReadsFromPairs {
   const { writes, object, reads: all, writerOf } = readsFrom
   const reads: (readonly [SeqConsistencyCall, SeqConsistencyCall])[] = []
   const readersOf = new Map<SeqConsistencyCall, Map<number, SeqConsistencyCall>>()
@@ -40,7 +40,7 @@ const laterOf = (a: SeqConsistencyCall | undefined, b: SeqConsistencyCall): SeqC
  */
 export function addNoInterveningWriteEdges(
   { writes, reads, readersOf }: ReadsFromPairs,
-  precedence: PrecedenceGraph,
+  precedence: SequentialOrderGraph,
 ): boolean {
   let changed = false
   const lastBefore = (step: SeqConsistencyCall, process: number): SeqConsistencyCall | undefined =>

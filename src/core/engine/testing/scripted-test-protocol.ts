@@ -187,7 +187,7 @@ export const replyCmd = (id: string, outcome: OpOutcome, value?: number): Comman
   params: { id, outcome, ...(value !== undefined && { value }) },
 })
 export const emitNoteCmd = (name: string): Command => ({ type: 'note', params: { note: name } })
-export const onEventCmd = (on: string, ...commands: readonly Command[]): Command => ({
+export const scriptOnEventCmd = (on: string, ...commands: readonly Command[]): Command => ({
   type: 'onEvent',
   on,
   commands,

@@ -1,6 +1,6 @@
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { TitledSection } from '../../../ui/components/TitledSection.tsx'
-import { useRowBatches } from '../../../ui/hooks/useRowBatches.ts'
+import { useIncrementalTableRows } from '../../../ui/hooks/useRowBatches.ts'
 import { openNodeInInspector } from '../../../ui/state/inspector-actions.ts'
 import { usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import {
@@ -24,7 +24,7 @@ export function WritesByReplicaSection() {
 
 function SpanTable({ spans, replicas }: WritesByReplicaTable) {
   const total = spans.reduce((sum, { ops }) => sum + ops.length, 0)
-  const { isLong, rowLimit, onScroll } = useRowBatches(replicas.length)
+  const { isLong, rowLimit, onScroll } = useIncrementalTableRows(replicas.length)
   return (
     <div dir="ltr" className={`relative -mx-1 overflow-x-auto ${isLong ? 'max-h-80' : ''}`} onScroll={onScroll}>
       <table aria-rowcount={replicas.length} className="w-full border-separate border-spacing-1">

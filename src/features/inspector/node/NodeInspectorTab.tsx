@@ -1,5 +1,5 @@
 import { getNodeName } from '../../../view-model/scene/format-names-and-times.ts'
-import { getSteadyMenuActions } from '../../../ui/stage/input/get-menu-actions.ts'
+import { getNonTransientMenuActions } from '../../../ui/stage/input/get-menu-actions.ts'
 import { applyUserInterventions } from '../../../ui/state/intervene.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
@@ -131,7 +131,7 @@ function ActionButtons({ node, isShown }: { node: string; isShown: (action: Inte
   const player = usePlayer()
   const openMenu = useUiStore((ui) => ui.openMenu)
   const target = { kind: 'node', id: node } as const
-  const actions = usePlayerSelector(() => getSteadyMenuActions(target, player).filter(isShown))
+  const actions = usePlayerSelector(() => getNonTransientMenuActions(target, player).filter(isShown))
   return actions.map(({ id, label, intervention, form }) => (
     <Button
       key={id}

@@ -1,6 +1,6 @@
 import { useState, type ReactNode } from 'react'
 import type { RunPlan } from '../../../core/engine/run-plan.ts'
-import { isSchedulerMove } from '../../../core/engine/scheduler-moves.ts'
+import { isManualDelivery } from '../../../core/engine/scheduler-moves.ts'
 import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
 import { Button } from '../../../ui/components/Button.tsx'
 import { strings as headerStrings } from '../../../ui/header-strings.ts'
@@ -115,7 +115,7 @@ const MIN_FOLDED_MOVES = 4
 function groupConsecutiveMoves(plan: RunPlan): readonly (readonly number[])[] {
   const groups: number[][] = []
   for (const [index, entry] of plan.script.entries()) {
-    if (isSchedulerMove(plan, entry) && isSchedulerMove(plan, plan.script[index - 1])) groups.at(-1)?.push(index)
+    if (isManualDelivery(plan, entry) && isManualDelivery(plan, plan.script[index - 1])) groups.at(-1)?.push(index)
     else groups.push([index])
   }
   return groups

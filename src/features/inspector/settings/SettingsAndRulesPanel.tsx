@@ -2,7 +2,7 @@ import type { Config } from '../../../core/engine/protocol.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { strings } from './strings.ts'
 import { usePlayer, usePlayerState, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
-import { isJsonEqual } from '../../../core/engine/user-script-edits.ts'
+import { hasSameJsonText } from '../../../core/engine/user-script-edits.ts'
 import type { RunPlan } from '../../../core/engine/run-plan.ts'
 import { getKnobName } from '../../../view-model/scene/intervention-labels.ts'
 import {
@@ -96,6 +96,6 @@ function getChangedSetting(
       : undefined
   const knob = protocol.knobs[name]
   const [value, before] = [config[name], authored.knobs?.[name] ?? knob?.default]
-  if (!knob || isJsonEqual(value, before)) return undefined
+  if (!knob || hasSameJsonText(value, before)) return undefined
   return { underTest: createKnobUnderTest(name, value, before), name: getKnobName(knob) }
 }

@@ -11,7 +11,7 @@ import { type LectureEditorListItem, updateLecturePart } from './editor-store.ts
 import { useExpandedLecturePart, collapseLecturePart, withLecturePartSource } from './expanded-part-editing.ts'
 import { TextSlideForm } from './TextSlideForm.tsx'
 import { strings } from './strings.ts'
-import { createRewoundWorkspace } from '../../../ui/state/workspace-title-and-demo-copy.ts'
+import { createRewoundWorkspaceCopy } from '../../../ui/state/workspace-title-and-demo-copy.ts'
 import { showLessonStopEditor } from '../../stop-editor/stop-drafts-and-actions.ts'
 import { markWorkspaceSaved } from '../../saved-work/unsaved-changes.ts'
 import { createWorkspaceLink } from '../../share/workspace-link.ts'
@@ -117,7 +117,9 @@ async function editOnStage(
   await collapseLecturePart()
   const toLecture = () => useUiStore.getState().openDrawer('lecture')
   const applyChanges = async (workspace: Workspace) => {
-    const source = await preloadLecturePartInfo({ run: await createWorkspaceLink(createRewoundWorkspace(workspace)) })
+    const source = await preloadLecturePartInfo({
+      run: await createWorkspaceLink(createRewoundWorkspaceCopy(workspace)),
+    })
     updateLecturePart(key, (current) => withLecturePartSource(current, source))
     // The run is now saved as part of the lecture.
     markWorkspaceSaved(workspace)

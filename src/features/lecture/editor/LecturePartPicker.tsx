@@ -13,7 +13,7 @@ import { addAndEditLecturePart, LECTURE_PART_DRAG_TYPE, type DraggedLecturePart 
 import { addLecturePart, useLectureEditor } from './editor-store.ts'
 import { strings } from './strings.ts'
 import type { LecturePart } from '../../../runtime/lecture/lecture-schema.ts'
-import { createRewoundWorkspace, getWorkspaceTitle } from '../../../ui/state/workspace-title-and-demo-copy.ts'
+import { createRewoundWorkspaceCopy, getWorkspaceTitle } from '../../../ui/state/workspace-title-and-demo-copy.ts'
 import { openNamedSave } from '../../saved-work/restore-workspace.ts'
 import { useSavedWork } from '../../saved-work/saved-work-store.ts'
 import { refreshSavedWork } from '../../saved-work/saved-work-actions.ts'
@@ -183,4 +183,4 @@ function UserWorkspaces() {
 
 /** Converts the open run, rewound to its start, into an entry of a lecture. */
 const createPart = async (workspace: Workspace): Promise<LecturePart> =>
-  preloadLecturePartInfo({ run: await createWorkspaceLink(createRewoundWorkspace(workspace)) })
+  preloadLecturePartInfo({ run: await createWorkspaceLink(createRewoundWorkspaceCopy(workspace)) })

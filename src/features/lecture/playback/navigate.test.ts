@@ -4,7 +4,7 @@ import type { Lecture } from '../../../runtime/lecture/lecture-schema.ts'
 import { createPlayer } from '../../../runtime/player/player.ts'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { openPresetScenario, type Workspace } from '../../../ui/state/workspace.ts'
-import { createRewoundWorkspace } from '../../../ui/state/workspace-title-and-demo-copy.ts'
+import { createRewoundWorkspaceCopy } from '../../../ui/state/workspace-title-and-demo-copy.ts'
 import { createWorkspaceLink } from '../../share/workspace-link.ts'
 import { toggleRunComparison } from '../../runs/compare/compared-runs.ts'
 import { addFixRun } from '../../lesson/compare-fix.tsx'
@@ -217,7 +217,7 @@ test('presents a custom run edited after its annotations, and resumes after a de
   player.continueFromStop()
   player.seek(6_000_000)
   player.intervene({ do: 'crash', node: 'n3' })
-  const run = await createWorkspaceLink(createRewoundWorkspace(workspace))
+  const run = await createWorkspaceLink(createRewoundWorkspaceCopy(workspace))
   page = new FakeWindow()
   await goToLecturePart({ lecture: 1, title: '', parts: [{ run }, { scenario: 'F1' }] }, 0, page.show)
   await page.press()

@@ -21,7 +21,7 @@ import { textFieldClass } from '../../../ui/components/TextArea.tsx'
 import { navigate } from '../../../ui/state/navigation.ts'
 import { toSharedPageUrl } from '../../case-figure/page-link.ts'
 import { usePageFragment } from '../../case-figure/usePageFragment.ts'
-import { QuestionFeedbackText, getCorrectness, QuestionContent } from '../QuestionParts.tsx'
+import { QuestionFeedbackText, getFeedbackCorrectness, QuestionContent } from '../QuestionParts.tsx'
 import { AssignmentQuestions, StudentAnswerForm, QuestionTypesLoader } from './AssignmentQuestions.tsx'
 import { getAssignmentUrlPath, CopyableLinkField } from './CopyableLinkField.tsx'
 import { strings as practiceStrings } from '../strings.ts'
@@ -172,7 +172,7 @@ function Solution(props: { loaded: LoadedQuestionType; seed: number; answer: Que
       <div className="question-body">
         <QuestionContent {...{ type, given, answer }} isChecked />
       </div>
-      <div className="question-footer" data-verdict={getCorrectness(feedback)}>
+      <div className="question-footer" data-verdict={getFeedbackCorrectness(feedback)}>
         <div className="question-feedback">
           <QuestionFeedbackText feedback={feedback} />
         </div>

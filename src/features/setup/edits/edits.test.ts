@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
 import { loadProtocolById, protocolIds } from '../../../content/protocol-registry.ts'
 import type { Protocol } from '../../../core/engine/protocol.ts'
-import { createRunPlan, planConfig } from '../../../core/engine/run-plan.ts'
+import { createRunPlan, resolveInitialConfig } from '../../../core/engine/run-plan.ts'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { parseNodeIds } from '../../../view-model/scene/request-targets.ts'
 import { runScenarioHeadless, assertKnownCheckIds } from '../../../runtime/verdicts.ts'
@@ -159,7 +159,7 @@ test('any sequence of edits yields a valid scenario and does not mutate its inpu
         const next = deepFreeze(edits[name]?.(current, protocol, pick) ?? current)
         // The form keeps the previous run if the protocol rejects the setup, for example a list of too few ids.
         const servers = expandNodeCounts(next).nodes.map(({ id }) => id)
-        if (!protocol.validateSetup?.(planConfig(next, protocol), servers)) current = next
+        if (!protocol.validateSetup?.(resolveInitialConfig(next, protocol), servers)) current = next
         createRunPlan(current, protocol)
       }
       assertKnownCheckIds(current, protocol)

@@ -1,11 +1,11 @@
 import type { Protocol } from '../../../core/engine/protocol.ts'
-import { getReplacementsForRetiredChoices } from '../../../core/engine/protocol-settings.ts'
+import { getDeprecatedKnobReplacements } from '../../../core/engine/protocol-settings.ts'
 import { toScenarioProgramFields } from '../../../core/engine/user-program.ts'
 import type { Scenario, ScenarioNodeSpec } from '../../../core/engine/scenario-schema.ts'
 import { expandNodeCounts, getServerKinds } from './node-spec-queries.ts'
 import { omit } from '../../../lib/omit.ts'
 import { strings } from '../strings.ts'
-import { planConfig } from '../../../core/engine/run-plan.ts'
+import { resolveInitialConfig } from '../../../core/engine/run-plan.ts'
 import { toNodeSpecs } from '../../../core/engine/display-names.ts'
 import { createKeyedRng } from '../../../core/engine/keyed-rng.ts'
 
@@ -27,7 +27,7 @@ const STARTER_REQUESTS_UNTIL_MS = 200
 
 /** Returns the protocol's typical nodes and requests, if it defines them. Keeps `servers` if their number is typical. */
 function getTypicalCluster(protocol: Protocol, knobs: Knobs, servers: readonly ScenarioNodeSpec[] = []) {
-  const typical = protocol.typicalCluster?.(planConfig({ knobs }, protocol))
+  const typical = protocol.typicalCluster?.(resolveInitialConfig({ knobs }, protocol))
   if (!typical) return undefined
   const nodes = typical.sizes.includes(servers.length) ? servers : toNodeSpecs('n', typical.sizes[0] ?? 3)
   const clients = toNodeSpecs('c', typical.clients)
@@ -42,7 +42,7 @@ type Knobs = NonNullable<Scenario['knobs']>
  * are several) and one idle client.
  */
 export function createStarterScenario(protocol: Protocol, given: Knobs = {}): Scenario {
-  const knobs = { ...given, ...getReplacementsForRetiredChoices(protocol.knobs, given) }
+  const knobs = { ...given, ...getDeprecatedKnobReplacements(protocol.knobs, given) }
   const nodes = [0, 1, 2].map((i) => ({ id: `n${i + 1}`, ...getRoleField(protocol, i) }))
   return {
     v: 1,

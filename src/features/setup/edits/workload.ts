@@ -5,9 +5,9 @@ import { canSubmitOpFromForm, nextUniqueWriteValue } from '../../../view-model/s
 import { expandNodeCounts, findNodeSpec } from './node-spec-queries.ts'
 import { omit } from '../../../lib/omit.ts'
 import { parseNodeIds, getServerArgumentOptions } from '../../../view-model/scene/request-targets.ts'
-import { planConfig } from '../../../core/engine/run-plan.ts'
+import { resolveInitialConfig } from '../../../core/engine/run-plan.ts'
 import { appliesWithSettings } from '../../../core/engine/protocol-settings.ts'
-import { hasNodeOperations } from '../../../core/engine/applicable-settings.ts'
+import { areCommandsNodeActions } from '../../../core/engine/applicable-settings.ts'
 
 const DEFAULT_KEY = 'x'
 /** The time by which every protocol can serve requests, for example because it has elected a leader. */
@@ -37,7 +37,7 @@ const createOp = (scenario: Scenario, operation: ProtocolOperationSpec): Workloa
 
 /** Returns the operations that the form can add. Client operations require at least one client. */
 export function getAddableWorkloadOps(scenario: Scenario, protocol: Protocol): readonly ProtocolOperationSpec[] {
-  const config = planConfig(scenario, protocol)
+  const config = resolveInitialConfig(scenario, protocol)
   return protocol.operations.filter(
     (operation) =>
       appliesWithSettings(operation, config) &&
@@ -51,7 +51,7 @@ export function addWorkloadOp(scenario: Scenario, protocol: Protocol): Scenario 
   const spec = operation && createOp(scenario, operation)
   const workload = scenario.workload ?? []
   if (!spec) return scenario
-  const atMs = hasNodeOperations(protocol)
+  const atMs = areCommandsNodeActions(protocol)
     ? (workload.at(-1)?.atMs ?? 0) + NODE_OPERATION_GAP_MS
     : Math.min(STARTUP_MS * (workload.length + 1), Math.floor(scenario.endMs / 2))
   return withWorkload(scenario, [...workload, { ...fillMissingRequestArgs(scenario, operation, spec), atMs }])

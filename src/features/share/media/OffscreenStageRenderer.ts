@@ -1,4 +1,4 @@
-import type { MovedNode } from '../../../core/engine/moved-node.ts'
+import type { DraggedNodePosition } from '../../../core/engine/moved-node.ts'
 import type { Micros } from '../../../core/engine/protocol.ts'
 import type { RunMoment } from '../../../core/engine/timeline.ts'
 import type { Run } from '../../../runtime/run.ts'
@@ -32,7 +32,7 @@ const FONT_SCALE = 1.1
 export interface RunForMediaExport {
   readonly run: Run
   readonly hidesOutcome: boolean
-  readonly movedNodes: readonly MovedNode[]
+  readonly movedNodes: readonly DraggedNodePosition[]
 }
 
 /** Renders the cluster at any moment of a run as SVG, off screen, for image and video export. */

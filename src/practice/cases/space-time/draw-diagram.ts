@@ -15,7 +15,7 @@ import {
   type SpaceTimeCase,
 } from './diagram.ts'
 import { routeArrow, type CenteredBox, type EventOutline } from './geometry.ts'
-import { LABEL_HEIGHT_PT, PROCESS_NAME_SIZE_PT, type DiagramGrid } from './grid.ts'
+import { LABEL_HEIGHT_PT, PROCESS_NAME_SIZE_PT, type SpaceTimeFigureLayout } from './grid.ts'
 import { createLabelPlacer, type DiagramLabel } from './label-placer.ts'
 
 /** The column at which the process lines begin. */
@@ -65,7 +65,7 @@ export const toRectShape = ({ center: [x, y], half: [w, h] }: CenteredBox) =>
 
 /** Returns a box on a process line, with half of its size along the line and across it. */
 export const getProcessLineBox = (
-  grid: DiagramGrid,
+  grid: SpaceTimeFigureLayout,
   center: FigurePoint,
   along: number,
   across: number,
@@ -74,7 +74,7 @@ export const getProcessLineBox = (
   half: grid.isTimeDownwards ? [across, along] : [along, across],
 })
 
-export function getProcessNameBox(grid: DiagramGrid, name: string, process: number): CenteredBox {
+export function getProcessNameBox(grid: SpaceTimeFigureLayout, name: string, process: number): CenteredBox {
   const [x, y] = grid.place(DIAGRAM_START_COLUMN, process)
   const w = estimateTextWidthPt(name, PROCESS_NAME_SIZE_PT) / 2
   return { center: grid.isTimeDownwards ? [x, y - 12] : [x - w - 5, y], half: [w, LABEL_HEIGHT_PT / 2 + 1] }
@@ -82,7 +82,7 @@ export function getProcessNameBox(grid: DiagramGrid, name: string, process: numb
 
 export function drawSpaceTimeDiagram(
   diagram: SpaceTimeCase,
-  grid: DiagramGrid,
+  grid: SpaceTimeFigureLayout,
   layout: FigureLayout,
   { styleEvent, styleMessage, cuts = [], eventBox, belowMessages = [], belowEvents = [] }: DiagramMarks,
 ): Figure {

@@ -12,7 +12,7 @@ import {
 } from './draw-diagram.ts'
 import type { DiagramCutLine } from './draw-diagram.ts'
 import { growBox, routeArrow, type EventOutline } from './geometry.ts'
-import { createDiagramGrid, getCutColumns, type DiagramGrid } from './grid.ts'
+import { createDiagramGrid, getCutColumns, type SpaceTimeFigureLayout } from './grid.ts'
 import { printSpaceTimeCase } from './print.ts'
 import { getDiagramSelection, getEventShapeId, getMessageShapeId } from './selection.ts'
 import { findOrphanAndInTransitMessages, type SpaceTimeSolution } from './solve.ts'
@@ -20,7 +20,12 @@ import { findOrphanAndInTransitMessages, type SpaceTimeSolution } from './solve.
 const RELATIONS = ['past', 'future', 'concurrent'] as const
 
 /** Returns the columns of a cut's handles. The view remembers where the user left them between two events. */
-export function getCutHandleColumns(diagram: SpaceTimeCase, grid: DiagramGrid, view: WorksheetViewState, cut: number) {
+export function getCutHandleColumns(
+  diagram: SpaceTimeCase,
+  grid: SpaceTimeFigureLayout,
+  view: WorksheetViewState,
+  cut: number,
+) {
   const written = diagram.cuts[cut]
   const preferred = view[`handles ${cut}`]?.split(' ').map(Number)
   return written ? getCutColumns(diagram, grid, countCutEventsPerProcess(diagram, written), preferred) : []
@@ -30,7 +35,11 @@ export function getCutHandleColumns(diagram: SpaceTimeCase, grid: DiagramGrid, v
 export const hashSpaceTimeCase = (diagram: SpaceTimeCase): string => String(hashId(printSpaceTimeCase(diagram)))
 
 /** The view's `cycle` is the refusal key, followed by `column,process` for each event of the cycle. */
-function drawRefusedCycle(diagram: SpaceTimeCase, grid: DiagramGrid, view: WorksheetViewState): FigureShape[] {
+function drawRefusedCycle(
+  diagram: SpaceTimeCase,
+  grid: SpaceTimeFigureLayout,
+  view: WorksheetViewState,
+): FigureShape[] {
   const [key, ...places] = view['cycle']?.split(' ') ?? []
   if (!key || key !== hashSpaceTimeCase(diagram)) return []
   const radius = grid.eventRadius + 2
@@ -55,7 +64,11 @@ function drawRefusedCycle(diagram: SpaceTimeCase, grid: DiagramGrid, view: Works
   })
 }
 
-function drawProcessTargets(diagram: SpaceTimeCase, grid: DiagramGrid, view: WorksheetViewState): FigureShape[] {
+function drawProcessTargets(
+  diagram: SpaceTimeCase,
+  grid: SpaceTimeFigureLayout,
+  view: WorksheetViewState,
+): FigureShape[] {
   return diagram.processes.flatMap(({ name }, process): FigureShape[] => {
     const center = grid.place((DIAGRAM_START_COLUMN + grid.endColumn) / 2, process)
     const along = ((grid.endColumn - DIAGRAM_START_COLUMN) * grid.columnStep) / 2
@@ -81,7 +94,7 @@ function drawProcessTargets(diagram: SpaceTimeCase, grid: DiagramGrid, view: Wor
 
 function drawCutHandles(
   diagram: SpaceTimeCase,
-  grid: DiagramGrid,
+  grid: SpaceTimeFigureLayout,
   view: WorksheetViewState,
   cuts: readonly DiagramCutLine[],
 ) {
@@ -113,7 +126,7 @@ function drawCutHandles(
 /** Returns a line through the recorded states of the snapshot, or else through the checkpoints of the recovery line. */
 export function getSnapshotOrRecoveryLine(
   diagram: SpaceTimeCase,
-  grid: DiagramGrid,
+  grid: SpaceTimeFigureLayout,
   { snapshot, recovery }: SpaceTimeSolution['fields'],
 ): DiagramCutLine | undefined {
   const counts = (snapshot ?? recovery?.line)?.counts

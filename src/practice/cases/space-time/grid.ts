@@ -6,7 +6,7 @@ export const PROCESS_NAME_SIZE_PT = 10
 export const LABEL_HEIGHT_PT = 11
 
 /** Maps columns and processes to points. It depends neither on the answers nor on the clock that is shown. */
-export interface DiagramGrid {
+export interface SpaceTimeFigureLayout {
   readonly width: number
   readonly height: number
   readonly isTimeDownwards: boolean
@@ -29,7 +29,7 @@ export function createDiagramGrid(
   diagram: SpaceTimeCase,
   layout: FigureLayout,
   { isEditable = false, boxWidth = 0 },
-): DiagramGrid {
+): SpaceTimeFigureLayout {
   const { rows, events } = getEventGraph(diagram)
   const used = events.reduce((last, { column }) => Math.max(last, column), 0)
   const gaps = rows.length - 1
@@ -87,7 +87,7 @@ export function createDiagramGrid(
 /** Returns the column at which a cut crosses each process: as near to `preferred` as possible, or else straight. */
 export function getCutColumns(
   diagram: SpaceTimeCase,
-  grid: DiagramGrid,
+  grid: SpaceTimeFigureLayout,
   counts: readonly number[],
   preferred: readonly number[] = [],
 ): number[] {

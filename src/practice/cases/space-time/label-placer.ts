@@ -1,6 +1,6 @@
 import { estimateTextWidthPt, type FigurePoint, type TextShape } from '../../figure/figure.ts'
 import { doBoxesOverlap, doesLineCrossBox, growBox, type ArrowRoute, type CenteredBox } from './geometry.ts'
-import { LABEL_HEIGHT_PT, type DiagramGrid } from './grid.ts'
+import { LABEL_HEIGHT_PT, type SpaceTimeFigureLayout } from './grid.ts'
 
 export type DiagramLabel = Pick<TextShape, 'text' | 'tone' | 'isBold'>
 
@@ -8,7 +8,7 @@ export type DiagramLabel = Pick<TextShape, 'text' | 'tone' | 'isBold'>
 const COSTS = { line: 4, arrowhead: 8, box: 1000 }
 
 /** Puts each label at the nearby position that covers least. A label never moves one that was placed before it. */
-export function createLabelPlacer(grid: DiagramGrid) {
+export function createLabelPlacer(grid: SpaceTimeFigureLayout) {
   const boxes: (CenteredBox & { readonly cost: number })[] = []
   const lines: (readonly FigurePoint[])[] = []
 

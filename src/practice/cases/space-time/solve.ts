@@ -197,7 +197,10 @@ export const findOutOfOrderReceiver = (first: DiagramEvent, second: DiagramEvent
     second.outgoing.some(({ receive: early }) => early && early.process === late?.process && early.index < late.index),
   )?.receive?.processName
 
-function checkDelivery(diagram: SpaceTimeCase, happensBefore: (a: DiagramEvent, b: DiagramEvent) => boolean) {
+function checkDelivery(
+  diagram: SpaceTimeCase,
+  shivizEventHappensBefore: (a: DiagramEvent, b: DiagramEvent) => boolean,
+) {
   const violations: Record<DeliveryOrder, ReceivePair[]> = { fifo: [], causal: [], total: [] }
   for (const row of getEventGraph(diagram).rows) {
     const receives = row.flatMap(({ name, incoming }) => (incoming ? { name, send: incoming.send } : []))
@@ -205,7 +208,7 @@ function checkDelivery(diagram: SpaceTimeCase, happensBefore: (a: DiagramEvent, 
       for (const second of receives.slice(i + 1)) {
         const pair = [first.name, second.name] as const
         if (findOutOfOrderReceiver(first.send, second.send)) violations.total.push(pair)
-        if (!happensBefore(second.send, first.send)) continue
+        if (!shivizEventHappensBefore(second.send, first.send)) continue
         violations.causal.push(pair)
         if (first.send.process === second.send.process) violations.fifo.push(pair)
       }
@@ -217,13 +220,14 @@ function checkDelivery(diagram: SpaceTimeCase, happensBefore: (a: DiagramEvent, 
 export function solveSpaceTimeCase(diagram: SpaceTimeCase): SpaceTimeSolution {
   const { events, messages } = getEventGraph(diagram)
   const histories = computeVectors(diagram, () => true)
-  const happensBefore = (a: DiagramEvent, b: DiagramEvent) => a !== b && (histories.get(b)?.[a.process] ?? 0) > a.index
+  const shivizEventHappensBefore = (a: DiagramEvent, b: DiagramEvent) =>
+    a !== b && (histories.get(b)?.[a.process] ?? 0) > a.index
   const vectors = computeVectors(diagram, (event) => advancesClock(diagram, event))
   const times = computeLamportTimestamps(diagram)
   const timeOf = (event: DiagramEvent) => times.get(event) ?? 0
   const byEvent = <T>(compute: (event: DiagramEvent) => T) =>
     Object.fromEntries(events.map((e) => [e.name, compute(e)]))
-  const relate = (holds: typeof happensBefore) =>
+  const relate = (holds: typeof shivizEventHappensBefore) =>
     byEvent((event) => events.filter((other) => holds(other, event)).map(({ name }) => name))
   const consistentCuts = countConsistentCuts(diagram, histories)
   const { recovery, rollbacks } = findRecoveryLine(diagram)
@@ -234,14 +238,14 @@ export function solveSpaceTimeCase(diagram: SpaceTimeCase): SpaceTimeSolution {
     lamport: byEvent(timeOf),
     vector: byEvent((event) => vectors.get(event) ?? []),
     lamportOrder: events.toSorted((a, b) => timeOf(a) - timeOf(b)).map(({ name }) => name),
-    past: relate(happensBefore),
-    future: relate((a, b) => happensBefore(b, a)),
-    concurrent: relate((a, b) => a !== b && !happensBefore(a, b) && !happensBefore(b, a)),
+    past: relate(shivizEventHappensBefore),
+    future: relate((a, b) => shivizEventHappensBefore(b, a)),
+    concurrent: relate((a, b) => a !== b && !shivizEventHappensBefore(a, b) && !shivizEventHappensBefore(b, a)),
     consistentCuts,
     cuts: diagram.cuts.map((cut) => judgeCut(diagram, countCutEventsPerProcess(diagram, cut))),
     recovery,
     snapshot: recordSnapshot(diagram),
-    delivery: checkDelivery(diagram, happensBefore),
+    delivery: checkDelivery(diagram, shivizEventHappensBefore),
   }
   return { fields, evidence: { rollbacks }, hasGivenUp: consistentCuts === null }
 }

@@ -2,7 +2,7 @@ import { memoizeWeak } from '../../../lib/memoize.ts'
 import { splitNotationLines } from '../../cases/notation.ts'
 import { formatDiagramMessage, getEventGraph, type DiagramMessage } from '../../cases/space-time/diagram.ts'
 import { drawSpaceTimeDiagram, type DiagramCutLine } from '../../cases/space-time/draw-diagram.ts'
-import type { DiagramGrid } from '../../cases/space-time/grid.ts'
+import type { SpaceTimeFigureLayout } from '../../cases/space-time/grid.ts'
 import { parseSpaceTimeCase } from '../../cases/space-time/parse.ts'
 import { solveSpaceTimeCase } from '../../cases/space-time/solve.ts'
 import type { Figure, FigureLayout, FigureTone } from '../../figure/figure.ts'
@@ -45,7 +45,7 @@ export const createMessageSetField = (label: string, messages: readonly DiagramM
 })
 
 interface MessageSetFigure {
-  readonly grid: DiagramGrid
+  readonly grid: SpaceTimeFigureLayout
   readonly options: readonly DiagramMessage[]
   readonly key: readonly DiagramMessage[]
   readonly cuts: readonly DiagramCutLine[]

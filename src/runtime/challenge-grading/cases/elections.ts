@@ -1,4 +1,4 @@
-import { MIN_LEADER_TENURE } from '../../../core/checkers/leader-liveness.ts'
+import { MIN_LEADER_TENURE_US } from '../../../core/checkers/leader-liveness.ts'
 import { microsToMs, type NodeId } from '../../../core/engine/protocol.ts'
 import { GRADER_HEARTBEAT_WAIT_MS, MAX_GRADING_DELAY_MS, GRADING_ROUND_TRIP_MS } from '../grading-cluster-driver.ts'
 import {
@@ -119,7 +119,7 @@ export const splitVoteFailoverTestCase: GradingTestCase = (context) => {
 
 /** Waits until `group` has had a single leader for a while, or the grace period has passed. */
 export function awaitStableLeader({ nemesis, servers, challenge }: GradingTestContext, group: readonly NodeId[]): void {
-  const steadyMs = microsToMs(MIN_LEADER_TENURE) + 5
+  const steadyMs = microsToMs(MIN_LEADER_TENURE_US) + 5
   const endMs = nemesis.nextMs + challenge.gracePeriodMs + steadyMs
   const leaders = () => servers.views(group).flatMap(({ kind, id }) => (kind === 'leader' ? [id] : []))
   while (nemesis.nowMs < endMs && nemesis.waitUntil(() => leaders().length === 1, endMs - nemesis.nowMs)) {

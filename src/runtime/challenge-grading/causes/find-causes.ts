@@ -1,7 +1,7 @@
 import type { Verdict } from '../../../core/checkers/verdict.ts'
 import { msToMicros, type NodeId, type NodeState } from '../../../core/engine/protocol.ts'
 import type { TraceEvent, TraceEventOf } from '../../../core/engine/trace.ts'
-import { isJsonEqual } from '../../../core/engine/user-script-edits.ts'
+import { hasSameJsonText } from '../../../core/engine/user-script-edits.ts'
 import type { OperationRecord } from '../../../core/engine/world-snapshot-types.ts'
 import type { CodingChallenge } from '../../../content/challenges/challenge.ts'
 import { ddmin } from '../../fault-search/ddmin.ts'
@@ -121,7 +121,7 @@ function findForgottenVariables(
     return PLACES.flatMap((place) =>
       Object.entries(old[place] ?? {})
         // A leader that stays the leader would only undo the crash.
-        .filter(([name, before]) => name !== 'role' && !isJsonEqual(before, now[place]?.[name]))
+        .filter(([name, before]) => name !== 'role' && !hasSameJsonText(before, now[place]?.[name]))
         .map(([name, before]) => ({
           step,
           place,

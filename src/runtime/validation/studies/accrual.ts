@@ -1,4 +1,4 @@
-import type { DelayMixture } from '../../../core/engine/delay-distribution.ts'
+import type { MixedDelayDistribution } from '../../../core/engine/delay-distribution.ts'
 import type { PaperReproductionStudy, StudySweepPoint } from '../study-types.ts'
 import { studyScenarioDefaults } from './setups/scenario-defaults.ts'
 
@@ -20,7 +20,7 @@ const quantilesOnSide = (sign: 1 | -1) =>
     MEAN_MS + (sign * DEVIATION_MS * (i + 1)) / 4,
   ])
 
-const normal: DelayMixture = [
+const normal: MixedDelayDistribution = [
   { is: 'measured', quantiles: [...quantilesOnSide(-1).toReversed(), [50, MEAN_MS], ...quantilesOnSide(1)] },
 ]
 

@@ -4,9 +4,9 @@ import { isUneditedRun } from '../../../core/engine/user-script-edits.ts'
 import { getRectCenter, type OccupiedStageArea } from '../../../view-model/scene/layout/occupied-areas.ts'
 import type { StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
 import {
-  getConflictIconRect,
-  routeConflictLine,
-  type ConflictLinePath,
+  getViolationIconRect,
+  routeViolationLine,
+  type ViolationLinePath,
 } from '../../../view-model/scene/layout/violation-conflict-line.ts'
 import type { StageSpotlight } from '../../../view-model/scene/build-stage-scene.ts'
 import { shouldDrawViolationLine } from '../../../view-model/scene/scenario-hidden-nodes.ts'
@@ -83,7 +83,7 @@ export const getViolationSpotlight = (ends: ConflictPath, { plan }: Run): StageS
  * caption is shown. `dimOthers` dims the other nodes, which readers can mistake for a crash. Returns a cleanup
  * function.
  */
-export function attachConflictLine(renderer: StageRenderer, player: Player, dimOthers = true): () => void {
+export function attachViolationLine(renderer: StageRenderer, player: Player, dimOthers = true): () => void {
   const line = new ConflictLine(renderer)
   const seen = new Set<string>()
   let lastCue: ReturnType<typeof captionCueAt>
@@ -179,13 +179,13 @@ class ConflictLine {
     const [first, second, third] = this.ends ?? []
     if (this.ends && third !== undefined) return this.drawCycle(this.ends, layout, occupied)
     const route =
-      first !== undefined && second !== undefined ? routeConflictLine([first, second], occupied, layout) : undefined
+      first !== undefined && second !== undefined ? routeViolationLine([first, second], occupied, layout) : undefined
     this.setVisible(route !== undefined, route?.icon !== undefined)
     if (!route) return []
     this.line.set('d', formatCurve(route.curve))
     if (!route.icon) return []
     this.icon.moveTo(route.icon.x, route.icon.y)
-    return [getConflictIconRect(route.icon)]
+    return [getViolationIconRect(route.icon)]
   }
 
   /** Draws an arrow from each node to the node that it waits for. */
@@ -203,7 +203,7 @@ class ConflictLine {
     const arrow = { side: area > 1 ? -1 : 1, getLabelRect } as const
     const labelRects: OccupiedStageArea[] = []
     const routes = path.slice(1).flatMap((to, i) => {
-      const route = routeConflictLine([path[i] ?? to, to], [...occupied, ...labelRects], layout, arrow)
+      const route = routeViolationLine([path[i] ?? to, to], [...occupied, ...labelRects], layout, arrow)
       if (route?.icon) labelRects.push(getLabelRect(route.icon))
       return route ?? []
     })
@@ -223,5 +223,5 @@ class ConflictLine {
   }
 }
 
-const formatCurve = ([from, by, to]: ConflictLinePath['curve']): string =>
+const formatCurve = ([from, by, to]: ViolationLinePath['curve']): string =>
   `M${formatSvgPoint(from)} Q${formatSvgPoint(by)} ${formatSvgPoint(to)}`

@@ -9,7 +9,7 @@ import {
 } from '../../../view-model/scene/layout/geometry.ts'
 import type { StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
 import type { RingLayoutNodeSlot } from '../../../view-model/scene/layout/ring-placement.ts'
-import type { NodeAttachmentSlots } from '../../../view-model/scene/layout/node-slots.ts'
+import type { SpaceAroundNode } from '../../../view-model/scene/layout/node-slots.ts'
 import type { StageElementSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
 import type { NodeViewModel } from '../../../view-model/scene/node-model.ts'
 import { layOutNodeText, type NodeTextLayout } from '../../../view-model/scene/layout/node-text.ts'
@@ -28,9 +28,9 @@ export function allocateRingNodeDetails(
   models: readonly NodeViewModel[],
   hovered: readonly NodeId[],
   layout: StageLayout,
-): ReadonlyMap<NodeId, NodeAttachmentSlots> {
+): ReadonlyMap<NodeId, SpaceAroundNode> {
   const { box, sizes, positions, ringSlots } = layout
-  const details = new Map<NodeId, NodeAttachmentSlots>()
+  const details = new Map<NodeId, SpaceAroundNode>()
   if (!ringSlots) return details
   const discs = [...positions.values()]
   const taken: Rect[] = []

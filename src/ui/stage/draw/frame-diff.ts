@@ -1,4 +1,4 @@
-import type { MovedNode } from '../../../core/engine/moved-node.ts'
+import type { DraggedNodePosition } from '../../../core/engine/moved-node.ts'
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
 import type { RunMoment } from '../../../core/engine/timeline.ts'
@@ -12,7 +12,7 @@ import { getWorldWithoutHiddenNodes } from '../../../view-model/scene/scenario-h
 export interface StageFrame extends Omit<StageSceneInput, 'focus' | 'layout' | 'positions' | 'motion'> {
   readonly crown?: LostLeaderCrown | undefined
   readonly overlay?: readonly ProtocolVisual[] | undefined
-  readonly movedNodes?: readonly MovedNode[] | undefined
+  readonly movedNodes?: readonly DraggedNodePosition[] | undefined
   readonly isPlaying: boolean
 }
 

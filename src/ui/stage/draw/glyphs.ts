@@ -5,7 +5,7 @@ import { formatSvgPoint } from './cached-svg-element.ts'
 
 export const crownGlyph = 'M-17,0 L-20,-19 L-9.5,-9.5 L0,-24 L9.5,-9.5 L20,-19 L17,0 Z'
 
-export const hornsGlyph = 'M-43,-24 Q-58,-44 -47,-68 Q-42,-49 -24,-43 Z M43,-24 Q58,-44 47,-68 Q42,-49 24,-43 Z'
+export const traitorHornsGlyph = 'M-43,-24 Q-58,-44 -47,-68 Q-42,-49 -24,-43 Z M43,-24 Q58,-44 47,-68 Q42,-49 24,-43 Z'
 
 export const personGlyph =
   'M-8.5,-9 a8.5,8.5 0 1 0 17,0 a8.5,8.5 0 1 0 -17,0 M-16,18 v-2 a13,13 0 0 1 13,-13 h6 a13,13 0 0 1 13,13 v2'

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import {
   findPartitionCrossing,
-  type PartitionCrackPath,
+  type PartitionZigzagLine,
 } from '../../../view-model/scene/layout/partition-crack-path.ts'
 import { lerpPoint, distance, type Point } from '../../../view-model/scene/layout/geometry.ts'
 import type { NetworkLinkViewModel } from '../../../view-model/scene/link-model.ts'
@@ -36,7 +36,7 @@ export class LinkFaultAnimations {
     links: readonly NetworkLinkViewModel[],
     nodes: readonly NodeViewModel[],
     positions: NodePositions,
-    cracks: readonly PartitionCrackPath[],
+    cracks: readonly PartitionZigzagLine[],
     isLive: boolean,
   ): void {
     if (links === this.links) return

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { CaptionFocusTarget } from '../../../core/engine/scenario-schema.ts'
+import type { CaptionHighlightTarget } from '../../../core/engine/scenario-schema.ts'
 import { lerpPoint, type Point } from '../../../view-model/scene/layout/geometry.ts'
 import type { OccupiedStageArea } from '../../../view-model/scene/layout/occupied-areas.ts'
 import { getTextSlotRect } from '../../../view-model/scene/layout/node-slots.ts'
@@ -18,7 +18,7 @@ export class NetworkLinksSvgLayer {
   private readonly renderers: KeyedJoin<NetworkLinkViewModel, NetworkLinkRenderer>
   private links: readonly NetworkLinkViewModel[] | undefined
   private positions: NodePositions | undefined
-  private focus: CaptionFocusTarget | undefined
+  private focus: CaptionHighlightTarget | undefined
 
   /** `layer` holds the link lines. `iconLayer` holds their fault icons and labels, above any partition line. */
   constructor(layer: CachedSvgElement, iconLayer: CachedSvgElement) {
@@ -34,7 +34,7 @@ export class NetworkLinksSvgLayer {
     links: readonly NetworkLinkViewModel[],
     positions: NodePositions,
     layout: StageLayout,
-    focus?: CaptionFocusTarget,
+    focus?: CaptionHighlightTarget,
     occupied: readonly OccupiedStageArea[] = [],
   ): readonly OccupiedStageArea[] {
     if (links !== this.links || positions !== this.positions || focus !== this.focus) {

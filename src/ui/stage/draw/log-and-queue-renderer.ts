@@ -1,6 +1,6 @@
 import { clamp, rectAround, type Point } from '../../../view-model/scene/layout/geometry.ts'
 import type { OccupiedStageArea } from '../../../view-model/scene/layout/occupied-areas.ts'
-import { getStorageRowRect, type StoredItemsLayoutSlot } from '../../../view-model/scene/layout/node-slots.ts'
+import { getStoredItemsRect, type StoredItemsLayoutSlot } from '../../../view-model/scene/layout/node-slots.ts'
 import type { StageElementSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
 import type { StoredItemCell, NodeCollectionViewModel } from '../../../view-model/scene/stored-item-cells.ts'
 import type { CachedSvgElement } from './cached-svg-element.ts'
@@ -54,7 +54,7 @@ function layOutRow(
   const labelWidth = label === '' ? 0 : textWidth(label, sizes.small)
   const gap = label === '' ? 0 : sizes.cell * 0.7
   const totalWidth = width + gap + labelWidth
-  const centred = getStorageRowRect({ ...slot, width: totalWidth }, sizes).left
+  const centred = getStoredItemsRect({ ...slot, width: totalWidth }, sizes).left
   const left = stretch ? clamp(centred, stretch.left, stretch.right - totalWidth) : centred
   const isTruncated = groups.length > shown.length
   let x = left + (isTruncated ? ellipsisWidth(sizes) : 0)
@@ -83,7 +83,7 @@ function layOutQueue(
   const isTruncated = groups.length > lines
   const shown = isTruncated ? groups.slice(0, lines - 1) : groups
   const width = Math.min(slot.width, Math.max(...groups.map((group) => getCollectionItemWidth(group, sizes))))
-  const { left: x } = getStorageRowRect({ ...slot, width }, sizes)
+  const { left: x } = getStoredItemsRect({ ...slot, width }, sizes)
   const yOf = (line: number) => slot.y + line * (sizes.cellHeight + 3)
   const text = `+ ${groups.length - shown.length}`
   return {

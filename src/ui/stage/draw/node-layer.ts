@@ -9,7 +9,7 @@ import { getStageBounds, NODE_RIM_WIDTH } from '../../../view-model/scene/layout
 import { translateOccupiedArea, type OccupiedStageArea } from '../../../view-model/scene/layout/occupied-areas.ts'
 import type { StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
 import type { RingLayoutNodeSlot } from '../../../view-model/scene/layout/ring-placement.ts'
-import { getTextSlotRect, type NodeAttachmentSlots } from '../../../view-model/scene/layout/node-slots.ts'
+import { getTextSlotRect, type SpaceAroundNode } from '../../../view-model/scene/layout/node-slots.ts'
 import type { StageElementSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
 import { LABEL_LINE_HEIGHT_EM } from '../../../view-model/scene/layout/label-slots.ts'
 import { isSameNodeIgnoringTime, type NodeViewModel } from '../../../view-model/scene/node-model.ts'
@@ -42,7 +42,7 @@ export class NodeLayer {
   private sceneNodes: readonly SceneNode[] = []
   private layout: StageLayout | undefined
   private hovered: readonly NodeId[] = []
-  private details: ReadonlyMap<NodeId, NodeAttachmentSlots> = new Map()
+  private details: ReadonlyMap<NodeId, SpaceAroundNode> = new Map()
   /** The nodes that show a countdown. The array keeps its identity while its content is unchanged. */
   private countdownNodes: readonly NodeId[] = []
 
@@ -162,7 +162,7 @@ class NodeRenderer {
   private last: SceneNode | undefined
   private areLabelsStale = true
   private layout: StageLayout | undefined
-  private slots: NodeAttachmentSlots | undefined
+  private slots: SpaceAroundNode | undefined
   private collectionLayouts: readonly CollectionCellsLayout[] = []
   /** The areas covered by the node and its collections, relative to its centre. */
   private occupancy: readonly OccupiedStageArea[] = []
@@ -210,7 +210,7 @@ class NodeRenderer {
   draw(
     node: SceneNode,
     layout: StageLayout,
-    detail: NodeAttachmentSlots | undefined,
+    detail: SpaceAroundNode | undefined,
     { isLive, deliveries }: Pick<StageFrameDiff, 'isLive' | 'deliveries'> = NO_CHANGES,
   ): readonly OccupiedStageArea[] {
     const { model, x, y, clock, timerFractionLeft, isDimmed, isStoreDimmed } = node

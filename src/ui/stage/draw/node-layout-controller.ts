@@ -1,4 +1,4 @@
-import type { MovedNode } from '../../../core/engine/moved-node.ts'
+import type { DraggedNodePosition } from '../../../core/engine/moved-node.ts'
 import { interpolateNumber } from 'd3-interpolate'
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { RunPlan } from '../../../core/engine/run-plan.ts'
@@ -38,7 +38,7 @@ const modules: Partial<LayoutModules> = {}
 /** The user's changes to the automatic layout. */
 interface Adjustments {
   readonly zoom: number
-  readonly movedNodes: readonly MovedNode[] | undefined
+  readonly movedNodes: readonly DraggedNodePosition[] | undefined
 }
 
 /** Computes and animates node positions. Nodes move when one joins or leaves, but not for a partition. */

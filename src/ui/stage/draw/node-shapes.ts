@@ -7,7 +7,7 @@ import type { NodeViewModel } from '../../../view-model/scene/node-model.ts'
 import { roundToTenth, type CachedSvgElement } from './cached-svg-element.ts'
 import { CrashAnimation } from './crash-effect.ts'
 import { ElectionAnimation, parseCandidateVoteBadge } from './election-effect.ts'
-import { hornsGlyph, pauseGlyph, personGlyph } from './glyphs.ts'
+import { traitorHornsGlyph, pauseGlyph, personGlyph } from './glyphs.ts'
 import { truncateToWidth, textWidth } from './text-measure.ts'
 import type { SingleAnimationRunner } from './animator.ts'
 
@@ -96,7 +96,7 @@ export class ServerSvgShape implements NodeSvgShape {
   constructor(group: CachedSvgElement, createAnimator: () => SingleAnimationRunner) {
     this.focus = group.add('circle', 'focus')
     this.outer = group.add('circle', 'outer')
-    this.horns = group.addLazy('path', 'horns').set('d', hornsGlyph)
+    this.horns = group.addLazy('path', 'horns').set('d', traitorHornsGlyph)
     this.cross = group.add('path', 'cross')
     this.crashEffect = new CrashAnimation(group, createAnimator())
     this.name = group.add('text', 'name')

@@ -1,5 +1,5 @@
 import type { ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
-import type { CaptionFocusTarget } from '../../../core/engine/scenario-schema.ts'
+import type { CaptionHighlightTarget } from '../../../core/engine/scenario-schema.ts'
 import type { Rect } from '../../../view-model/scene/layout/geometry.ts'
 import type { StageElementSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
 import { LABEL_LINE_HEIGHT_EM } from '../../../view-model/scene/layout/label-slots.ts'
@@ -21,7 +21,7 @@ export class ProtocolOverlayLayer {
   private readonly collections = new Map<string, OverlayCollection>()
   private visuals: readonly ProtocolVisual[] | undefined
   private area: Rect | undefined
-  private focus: CaptionFocusTarget | undefined
+  private focus: CaptionHighlightTarget | undefined
 
   constructor(layer: CachedSvgElement) {
     this.layer = layer
@@ -33,7 +33,7 @@ export class ProtocolOverlayLayer {
     visuals: readonly ProtocolVisual[],
     area: Rect | undefined,
     sizes: StageElementSizes,
-    focus: CaptionFocusTarget | undefined,
+    focus: CaptionHighlightTarget | undefined,
   ): void {
     if (visuals === this.visuals && area === this.area && focus === this.focus) return
     this.focus = focus

@@ -1,4 +1,4 @@
-import type { CaptionFocusTarget } from '../../../core/engine/scenario-schema.ts'
+import type { CaptionHighlightTarget } from '../../../core/engine/scenario-schema.ts'
 import type { StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
 import type { RegionLabel } from '../../../view-model/scene/layout/region-labels.ts'
 import { isOutsideSpotlight } from '../../../view-model/scene/build-stage-scene.ts'
@@ -16,7 +16,7 @@ export class RegionLabelLayer {
     this.layer = layer
   }
 
-  draw({ regionLabels, sizes: { small } }: StageLayout, focus?: CaptionFocusTarget): void {
+  draw({ regionLabels, sizes: { small } }: StageLayout, focus?: CaptionHighlightTarget): void {
     this.regions = regionLabels
     while (this.labels.length < regionLabels.length) {
       const group = this.layer.add('g', 'thing region').setAll({ role: 'button', tabindex: -1 })

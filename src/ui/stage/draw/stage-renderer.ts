@@ -1,4 +1,4 @@
-import type { MovedNode } from '../../../core/engine/moved-node.ts'
+import type { DraggedNodePosition } from '../../../core/engine/moved-node.ts'
 import { getProtocolOverlayKind } from '../../../view-model/scene/protocol-overlay-layout.ts'
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { MessageId } from '../../../core/engine/trace.ts'
@@ -81,7 +81,7 @@ export class StageRenderer {
   private readonly content = new CachedSvgElement('g', 'graph')
   /** The zoom factor for which the graph is laid out. */
   private layoutZoom = 1
-  private previewedMovedNodes: readonly MovedNode[] | undefined
+  private previewedMovedNodes: readonly DraggedNodePosition[] | undefined
   private readonly nodes: NodeLayer
   private readonly packets: PacketLayer
   private readonly undelivered: LostMessageMarkerLayer
@@ -175,7 +175,7 @@ export class StageRenderer {
   }
 
   /** Overrides the frame's moved nodes during a drag. `undefined` ends the preview. */
-  previewMovedNodes(movedNodes: readonly MovedNode[] | undefined): void {
+  previewMovedNodes(movedNodes: readonly DraggedNodePosition[] | undefined): void {
     if (movedNodes === this.previewedMovedNodes) return
     this.previewedMovedNodes = movedNodes
     this.updateLayout()

@@ -5,16 +5,16 @@ import type { OccupiedStageArea } from '../../../view-model/scene/layout/occupie
 import type { StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
 import {
   placeWaitingMessages,
-  WAITING_MESSAGE_KEY_EM,
+  MESSAGE_HOTKEY_WIDTH_EM,
   type WaitingMessageSlots,
 } from '../../../view-model/scene/layout/waiting-message-slots.ts'
 import { easePacketProgress } from '../../../view-model/scene/link-geometry.ts'
 import type { LabeledPacket } from '../../../view-model/scene/packet-labels.ts'
 import { getPacketProgress } from '../../../view-model/scene/packet-model.ts'
 import {
-  getSchedulerChoices,
-  getShownSchedulerAdvice,
-  schedulerChoiceStore,
+  getManualDeliveryChoices,
+  getShownDeliveryHint,
+  manualDeliveryStore,
 } from '../../state/scheduler-choice-store.ts'
 import { CachedSvgElement, formatSvgPoint } from './cached-svg-element.ts'
 import { KeyedJoin } from './keyed-join.ts'
@@ -42,7 +42,7 @@ export class WaitingMessageLayer {
       enter: () => new WaitingMessageDecoration(),
       exit: (decoration) => decoration.remove(),
     })
-    this.dispose = schedulerChoiceStore.subscribe(repaint)
+    this.dispose = manualDeliveryStore.subscribe(repaint)
   }
 
   /** Returns the packets that have a place in a queue. Without `at`, they do not move there but appear there. */
@@ -52,7 +52,7 @@ export class WaitingMessageLayer {
     layout: StageLayout,
     at: number | undefined,
   ): { readonly packets: readonly LabeledPacket[]; readonly areas: readonly OccupiedStageArea[] } {
-    const choices = getSchedulerChoices(this.player)
+    const choices = getManualDeliveryChoices(this.player)
     const byKey = new Map(packets.map((packet) => [packet.model.key, packet]))
     const waiting = choices.messages.slice(0, MAX_PLACED).flatMap(({ id, text: label, messageId, advice }) => {
       // An irrelevant message leaves the room for labels to the others.
@@ -79,7 +79,7 @@ export class WaitingMessageLayer {
         const isInPlace = at === undefined || model.heldAt !== undefined || model.messageId.sentAt === 0
         const progress = isInPlace ? 1 : getPacketProgress(model, at)
         const position = lerpPoint(path.start, slot, easePacketProgress(progress))
-        const labelOffset = { x: sizes.pill * (WAITING_MESSAGE_KEY_EM / 2 - 0.1), y: 0 }
+        const labelOffset = { x: sizes.pill * (MESSAGE_HOTKEY_WIDTH_EM / 2 - 0.1), y: 0 }
         return { ...packet, ...position, text: slot.text, halfSize: slot.halfSize, labelOffset }
       }),
       areas: [...(slots?.values() ?? [])].map((slot) => rectAround(slot, slot.halfSize.x, slot.halfSize.y)),
@@ -88,12 +88,12 @@ export class WaitingMessageLayer {
 
   /** Adds the keys, the advice and the routes to the placed packets, which `layer` has drawn. */
   decorate(placed: readonly LabeledPacket[], layer: PacketLayer, fontPx: number): void {
-    const { messages, keys } = getSchedulerChoices(this.player)
-    const { pointedId } = schedulerChoiceStore.getState()
+    const { messages, keys } = getManualDeliveryChoices(this.player)
+    const { pointedId } = manualDeliveryStore.getState()
     this.routes.join(placed, (decoration, packet) => {
       const { key: id } = packet.model
       const choice = messages.find((other) => other.id === id)
-      const advice = (choice && getShownSchedulerAdvice(choice)?.kind) ?? 'none'
+      const advice = (choice && getShownDeliveryHint(choice)?.kind) ?? 'none'
       decoration.draw(packet, layer.get(id)?.element, keys.get(id) ?? '·', fontPx, {
         advice,
         isPointed: id === pointedId,

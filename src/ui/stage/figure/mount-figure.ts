@@ -2,7 +2,7 @@ import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { UntimedIntervention, Player } from '../../../runtime/player/player.ts'
 import { addResponseCards } from '../draw/response-cards.ts'
 import { FaultAnimations } from '../draw/fault-animations.ts'
-import { attachConflictLine } from '../draw/conflict-line.ts'
+import { attachViolationLine } from '../draw/conflict-line.ts'
 import { bindStageToPlayer } from '../bind-player.ts'
 import type { StageClickTarget } from '../../state/stage-target-and-tool-types.ts'
 import type { StageRenderer } from '../draw/stage-renderer.ts'
@@ -39,7 +39,7 @@ export function mountEssayStageFigure(
   const { renderer } = binding
   renderer.faultEffects = new FaultAnimations(renderer)
   addResponseCards(renderer)
-  const cleanups = [binding.dispose, attachConflictLine(renderer, player, false)]
+  const cleanups = [binding.dispose, attachViolationLine(renderer, player, false)]
   if (onIntervene) cleanups.push(attachFigureInput(svg, renderer, player, onIntervene))
   return { pointAt: (id) => renderer.spotlightNode(id), unmount: () => cleanups.forEach((stop) => stop()) }
 }

@@ -54,8 +54,8 @@ function loadNavigation(svg: SVGSVGElement, renderer: StageRenderer, player: Pla
   const { signal } = controller
   void import('../navigation/attach-navigation.ts')
     .then(
-      ({ attachStageNavigation }) =>
-        signal.aborted || signal.addEventListener('abort', attachStageNavigation(svg, renderer, player)),
+      ({ attachStagePanZoomAndDrag }) =>
+        signal.aborted || signal.addEventListener('abort', attachStagePanZoomAndDrag(svg, renderer, player)),
     )
     .finally(markPagePartLoading())
   return () => controller.abort()

@@ -10,7 +10,7 @@ import { findDroppableMessage } from './intervention-builders.ts'
 import type { RunPlan } from '../../../core/engine/run-plan.ts'
 import type { WorldSnapshot } from '../../../core/engine/world-snapshot-types.ts'
 import { getFirstVisitMenuActions } from './actions/first-visit-menu-actions.ts'
-import { drawnLineToInterventions, type DrawnCutStroke } from './stroke-to-partition.ts'
+import { drawnLineToInterventions, type DrawnPartitionStroke } from './stroke-to-partition.ts'
 
 /** A press within this distance of a message hits the message, not the link under it. */
 const MESSAGE_REACH_PX = 24
@@ -79,7 +79,7 @@ const ALONG_LINK_FRACTION = 0.1
 
 /** Turns a first-time visitor's drawn line into faults. Circling a node isolates it; tracing a link is ignored. */
 function introStrokeToInterventions(
-  stroke: DrawnCutStroke,
+  stroke: DrawnPartitionStroke,
   world: WorldSnapshot,
   plan: RunPlan,
 ): readonly UntimedIntervention[] {

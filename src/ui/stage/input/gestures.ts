@@ -4,7 +4,7 @@ import type { StageClickTarget, FaultTool } from '../../state/stage-target-and-t
 import type { MessageId } from '../../../core/engine/trace.ts'
 import { isLinkBlocked } from '../../../view-model/scene/link-model.ts'
 import { findDroppableMessage, toMessageRef } from './intervention-builders.ts'
-import { drawnLineToInterventions, type DrawnCutStroke } from './stroke-to-partition.ts'
+import { drawnLineToInterventions, type DrawnPartitionStroke } from './stroke-to-partition.ts'
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
 
 /** The actions that stage input can trigger, whether by mouse, touch or keyboard. */
@@ -17,7 +17,7 @@ export interface StageGestureHandlers {
   /** Applies the selected fault tool, such as Drop or Cut, to `target`. Returns whether a tool was selected. */
   applyTool(target: StageClickTarget | undefined, pointer: Point): boolean
   /** Delivers a message if delivery is manual. Returns false if it is not, or if the message cannot be delivered. */
-  deliverByHand(messageId: MessageId): boolean
+  deliverMessageManually(messageId: MessageId): boolean
   /** Whether a click on a message selects it, which opens its card, instead of dropping it. */
   selectsMessages?(): boolean
   /** Whether the target is a server, which a long press can crash or restart. */
@@ -30,19 +30,19 @@ export interface StageGestureHandlers {
   /** Drops a message, cuts or heals a link or region, or crashes or restarts a server. */
   toggleFault(target: StageClickTarget): void
   startStroke?(): void
-  applyStroke(stroke: DrawnCutStroke): void
+  applyStroke(stroke: DrawnPartitionStroke): void
 }
 
 /** Creates the handlers that turn clicks and drawn lines into faults. Calls `apply` once per gesture. */
 export function createFaultGestures(
   player: Player,
   apply: (...interventions: readonly UntimedIntervention[]) => void,
-): Pick<StageGestureHandlers, 'canKill' | 'deliverByHand' | 'toggleFault' | 'applyStroke'> {
+): Pick<StageGestureHandlers, 'canKill' | 'deliverMessageManually' | 'toggleFault' | 'applyStroke'> {
   const canKill = (target: StageClickTarget): boolean =>
     canApplyFaultTool('kill', target, player.world(), player.run().plan)
   return {
     canKill,
-    deliverByHand(messageId) {
+    deliverMessageManually(messageId) {
       const world = player.world()
       if (!world.isManual || isLinkBlocked(messageId.from, messageId.to, world)) return false
       // The second click of a double click finds the message delivered.

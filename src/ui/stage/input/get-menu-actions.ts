@@ -3,7 +3,7 @@ import type { WorldSnapshot, InFlightMessage } from '../../../core/engine/world-
 import type { StageClickTarget } from '../../state/stage-target-and-tool-types.ts'
 import {
   createMenuAction,
-  numberField,
+  createNumberFormField,
   type InterventionMenuAction,
   type FormFieldSpec,
 } from './actions/menu-action.ts'
@@ -44,7 +44,10 @@ export function getStageTargetMenuActions(
 }
 
 /** Returns the actions for a panel. Omits transient ones during playback, because the list would keep changing. */
-export const getSteadyMenuActions = (target: StageClickTarget, player: Player): readonly InterventionMenuAction[] =>
+export const getNonTransientMenuActions = (
+  target: StageClickTarget,
+  player: Player,
+): readonly InterventionMenuAction[] =>
   getStageTargetMenuActions(target, player.world(), player.run().plan).filter(
     ({ isTransient }) => !isTransient || player.getState().status !== 'playing',
   )
@@ -74,20 +77,23 @@ function getLinkMenuActions(
       id: 'slow',
       label: strings.slowDown(),
       intervention: { do: 'slowLink', from, to, delayMs: 100 },
-      form: [numberField('delayMs', strings.extraDelay(), strings.ms(), 100, { min: 0 }), oneWayField],
+      form: [createNumberFormField('delayMs', strings.extraDelay(), strings.ms(), 100, { min: 0 }), oneWayField],
     },
     {
       id: 'lossy',
       label: strings.lossy(),
       intervention: { do: 'lossy', from, to, pct: 30 },
-      form: [numberField('pct', strings.lossRate(), strings.percent(), 30, { min: 0, max: 100 }), oneWayField],
+      form: [
+        createNumberFormField('pct', strings.lossRate(), strings.percent(), 30, { min: 0, max: 100 }),
+        oneWayField,
+      ],
     },
     {
       id: 'narrow',
       label: strings.narrow(),
       hint: strings.narrowHint(),
       intervention: { do: 'bandwidth', from, to, kbps: 64 },
-      form: [numberField('kbps', strings.bandwidth(), strings.kbps(), 64, { min: 0.001 }), oneWayField],
+      form: [createNumberFormField('kbps', strings.bandwidth(), strings.kbps(), 64, { min: 0.001 }), oneWayField],
     },
     ...(world.sides.length > 0
       ? [{ id: 'healAll', label: strings.healAll(), intervention: { do: 'heal' } } as const]

@@ -2,7 +2,7 @@ import { intersectSegments, type Point } from '../../../view-model/scene/layout/
 import type { StageClickTarget } from '../../state/stage-target-and-tool-types.ts'
 import type { StageRenderer } from '../draw/stage-renderer.ts'
 import type { StageGestureHandlers } from './gestures.ts'
-import type { DrawnCutStroke } from './stroke-to-partition.ts'
+import type { DrawnPartitionStroke } from './stroke-to-partition.ts'
 import type { NetworkLinkRenderer } from '../draw/link-layer.ts'
 import { LongPressCrackAnimation } from '../draw/long-press-effect.ts'
 import { findEnclosingStageTarget } from './element-target-map.ts'
@@ -124,7 +124,7 @@ export function attachStagePointerInput(
         renderer.flingMessage(target.messageId, { x: pointer.x - from.x, y: pointer.y - from.y }, velocity)
       handlers.toggleFault(target)
     } else if (target.kind === 'node') handlers.select(target)
-    else if (target.kind === 'message' && handlers.deliverByHand(target.messageId)) return
+    else if (target.kind === 'message' && handlers.deliverMessageManually(target.messageId)) return
     // A copy, so that a second click on the same message opens its card again.
     else if (target.kind === 'message' && handlers.selectsMessages?.()) handlers.select({ ...target })
     else handlers.toggleFault(target)
@@ -190,7 +190,7 @@ class Stroke {
     this.points = [this.toStage(from)]
   }
 
-  finish(isExtended: boolean): DrawnCutStroke | undefined {
+  finish(isExtended: boolean): DrawnPartitionStroke | undefined {
     const { layout, positions } = this.renderer.layoutController
     const links = this.renderer.links.all().map(({ model }) => model)
     return layout && { points: this.points, box: layout.box, positions, links, isExtended }

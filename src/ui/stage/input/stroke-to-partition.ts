@@ -15,7 +15,7 @@ import {
 import { buildLinkHeals, buildDrawnPartition, type NetworkLinkEndpoints } from './intervention-builders.ts'
 
 /** A line that the user has drawn, and the stage under it. Coordinates are stage pixels. */
-export interface DrawnCutStroke {
+export interface DrawnPartitionStroke {
   readonly points: readonly Point[]
   readonly box: StageViewport
   readonly positions: NodePositions
@@ -43,7 +43,7 @@ const LARGE_HEAL_FRACTION = 0.75
  * partition heals it. A shorter line cuts the visible links that it crosses, or heals them if all are already cut.
  */
 export function drawnLineToInterventions(
-  stroke: DrawnCutStroke,
+  stroke: DrawnPartitionStroke,
   world: WorldSnapshot,
   plan: RunPlan,
 ): readonly UntimedIntervention[] {
@@ -76,7 +76,7 @@ export function drawnLineToInterventions(
 
 /** Returns the visible links (in a large cluster, all links), shortest first so that healing merges adjacent sides. */
 function collectLinks(
-  stroke: DrawnCutStroke,
+  stroke: DrawnPartitionStroke,
   { nodes, sides }: WorldSnapshot,
   plan: RunPlan,
   isLarge: boolean,

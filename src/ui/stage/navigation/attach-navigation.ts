@@ -1,7 +1,7 @@
 import { drag, type D3DragEvent } from 'd3-drag'
 import { select } from 'd3-selection'
 import { zoom, zoomIdentity, zoomTransform, type D3ZoomEvent } from 'd3-zoom'
-import { MOVED_NODE_RANGE, type MovedNode } from '../../../core/engine/moved-node.ts'
+import { MAX_NODE_COORDINATE, type DraggedNodePosition } from '../../../core/engine/moved-node.ts'
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { clamp, distance, type Point } from '../../../view-model/scene/layout/geometry.ts'
@@ -30,7 +30,7 @@ type Extent = [[number, number], [number, number]]
  * Adds zooming, panning and moving nodes to the stage. It uses only input that the fault gestures leave free: a plain
  * drag on the background still draws a line. Returns a cleanup function.
  */
-export function attachStageNavigation(svg: SVGSVGElement, renderer: StageRenderer, player: Player): () => void {
+export function attachStagePanZoomAndDrag(svg: SVGSVGElement, renderer: StageRenderer, player: Player): () => void {
   const stage = select(svg)
   const controller = new AbortController()
   const { signal } = controller
@@ -48,9 +48,9 @@ export function attachStageNavigation(svg: SVGSVGElement, renderer: StageRendere
     const position = renderer.layoutController.positions.get(target.id)
     return position && { id: target.id, x: position.x, y: position.y }
   }
-  const withNodeAt = ({ id, x, y }: DraggedNode): readonly MovedNode[] => {
+  const withNodeAt = ({ id, x, y }: DraggedNode): readonly DraggedNodePosition[] => {
     const { width = 1, height = 1 } = renderer.layoutController.layout?.box ?? {}
-    const toRange = (fraction: number) => Math.round(clamp(fraction, 0, 1) * MOVED_NODE_RANGE)
+    const toRange = (fraction: number) => Math.round(clamp(fraction, 0, 1) * MAX_NODE_COORDINATE)
     const others = player.session().movedNodes.filter((node) => node.id !== id)
     return [...others, { id, x: toRange(x / width), y: toRange(y / height) }]
   }

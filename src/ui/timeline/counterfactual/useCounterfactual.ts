@@ -4,7 +4,7 @@ import type { CounterfactualFinding } from '../../../view-model/narration/counte
 import type { Player } from '../../../runtime/player/player.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { usePlayer, usePlayerState } from '../../state/usePlayer.ts'
-import { isCounterfactualFresh, watchCounterfactual, type LastEditEffect } from './watch-counterfactual.ts'
+import { isCounterfactualUpToDate, watchCounterfactual, type LastEditEffect } from './watch-counterfactual.ts'
 import type { CounterfactualLaneDiff } from './lane-diff.ts'
 import type { CounterfactualComparison } from './worker-api.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
@@ -38,7 +38,7 @@ export function useLastEditCounterfactual(): CounterfactualComparison | null {
   const { at, speed } = usePlayerState()
   const { subscribe, getSnapshot } = getStore(player)
   const result = useSyncExternalStore(subscribe, getSnapshot)
-  return result?.run === player.run() && isCounterfactualFresh(result, at, speed) ? result.comparison : null
+  return result?.run === player.run() && isCounterfactualUpToDate(result, at, speed) ? result.comparison : null
 }
 
 /** Returns how each user edit changed the run. Empty while computing, or with fewer than two edits. */

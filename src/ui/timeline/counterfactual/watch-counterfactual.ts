@@ -40,7 +40,7 @@ const MAX_AGE_SECONDS = 1.2
  * from a later time or predate a newer edit. Its maximum age grows with `speed`. At the end of the run, only the final
  * result counts.
  */
-export function isCounterfactualFresh(
+export function isCounterfactualUpToDate(
   { run, moment }: Pick<LastEditEffect, 'run' | 'moment'>,
   at: Micros,
   speed = 1,

@@ -1,6 +1,6 @@
 import { useCallback, useMemo } from 'react'
 import { getCallSession } from '../../../core/checkers/operation-strings.ts'
-import { requestsToDisplayCalls } from '../../../core/checkers/run-to-history.ts'
+import { requestsToHistoryCalls } from '../../../core/checkers/run-to-history.ts'
 import type { HistoryCall } from '../../../core/checkers/history.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { getNodeName, formatTime } from '../../../view-model/scene/format-names-and-times.ts'
@@ -24,7 +24,7 @@ export function OperationHistoryView({ fitToWidth }: { fitToWidth: boolean }) {
     const frontier = getFurthestPlayedMoment(player)
     const { history: checked, result: checkResult } = linearizationAt(run, frontier)
     // Show all calls, including those that the checker ignores.
-    const calls = requestsToDisplayCalls(getOperations(player), plan.protocol)
+    const calls = requestsToHistoryCalls(getOperations(player), plan.protocol)
     return { history: { ...checked, calls, faults: getFaultBands(run, frontier) }, result: checkResult }
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- the counts in `summary` change whenever the history does
   }, [player, run, summary.calls, summary.responses, summary.faults])

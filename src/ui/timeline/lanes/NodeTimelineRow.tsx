@@ -1,6 +1,6 @@
 import { memo } from 'react'
 import type { TimelineLane } from './build-lanes.ts'
-import { responseTicksPath, callWaitLinesPath } from './lane-svg-paths.ts'
+import { buildResponseTicksPath, buildCallDurationsPath } from './lane-svg-paths.ts'
 import type { LaneSizes } from './lane-layout.ts'
 
 interface LaneBandsProps {
@@ -17,7 +17,7 @@ export const NodeTimelineRow = memo(function NodeTimelineRow({ lane, x, y, sizes
   return (
     <>
       <path className="lane-client" d={`M0 ${y}H${x(Infinity)}`} />
-      <path className="lane-waits" d={callWaitLinesPath(calls, x, y)} />
+      <path className="lane-waits" d={buildCallDurationsPath(calls, x, y)} />
       <ClientResponseTickMarks {...{ calls, x, y }} halfHeight={sizes.tickHalfHeight} />
     </>
   )
@@ -67,6 +67,10 @@ export const ClientResponseTickMarks = ({ calls, x, y, halfHeight, className = '
   (['none', 'ok', 'bad'] as const).map((status) => {
     const matching = calls.filter((call) => call.status === status)
     return (
-      <path key={status} className={`lane-${status} ${className}`} d={responseTicksPath(matching, x, y, halfHeight)} />
+      <path
+        key={status}
+        className={`lane-${status} ${className}`}
+        d={buildResponseTicksPath(matching, x, y, halfHeight)}
+      />
     )
   })

@@ -3,7 +3,7 @@ import { getUserScriptEdits, getEditInterventions } from '../../../core/engine/u
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { Intervention, InterventionKind } from '../../../core/engine/interventions.ts'
 import { getRoleChanges } from '../../../core/engine/role-history.ts'
-import { isSchedulerMove } from '../../../core/engine/scheduler-moves.ts'
+import { isManualDelivery } from '../../../core/engine/scheduler-moves.ts'
 import type { RunMoment, Timeline } from '../../../core/engine/timeline.ts'
 import type { Run } from '../../../runtime/run.ts'
 import {
@@ -18,7 +18,7 @@ import { getNodeName } from '../../../view-model/scene/format-names-and-times.ts
 import { getRunVerdictSummary } from '../../../view-model/narration/verdict-summary.ts'
 import type { SpoilerHiddenNodes } from '../../../runtime/player/spoilers.ts'
 import { getTimelineViolationMarkers, type TimelineViolationMarker } from './violation-marks.ts'
-import { getLaneCalls, type LaneCall } from './lane-calls.ts'
+import { getTimelineClientCalls, type TimelineClientCall } from './lane-calls.ts'
 import { getNodeRoleTimelineBands, type NodeRoleTimelineBand } from './role-bands.ts'
 
 export interface TimelineLane {
@@ -28,7 +28,7 @@ export interface TimelineLane {
   readonly name: string
   readonly isClient: boolean
   readonly bands: readonly NodeRoleTimelineBand[]
-  readonly calls: readonly LaneCall[]
+  readonly calls: readonly TimelineClientCall[]
 }
 
 export interface TimelineLanesModel {
@@ -61,7 +61,7 @@ function getInterventionMarks({ plan, trace }: Timeline, count: number): readonl
     const intervention = plan.script[event.line]
     // A sandbox may have hundreds of requests, and the client's lane already shows them.
     if (isEndlessRun(plan) && intervention?.do === 'op' && intervention.client !== undefined) return []
-    if (!intervention || isSchedulerMove(plan, intervention)) return []
+    if (!intervention || isManualDelivery(plan, intervention)) return []
     const isUserEdit = userEdits.has(intervention)
     const isMasked = isFaultMaskedByDowntime(intervention.do, getDownOrPausedAtEvent(faults, nodes[0], event.id))
     return isUserEdit || !(isMasked || unmarkedKinds.has(intervention.do))
@@ -83,7 +83,7 @@ export function buildTimelineLanes(
   const world = timeline.worldAt(moment)
   const writeStatuses = run.writeStatusesAt(moment)
   const violated = isOutcomeHidden ? [] : getRunVerdictSummary(run, moment).violated
-  const calls = getLaneCalls(plan, world, { writeStatuses, violated, isOutcomeHidden })
+  const calls = getTimelineClientCalls(plan, world, { writeStatuses, violated, isOutcomeHidden })
   const lanes = world.nodes
     .map(({ state: { id }, client }): TimelineLane => {
       const allBands = bands.get(id) ?? []

@@ -15,7 +15,7 @@ import { isNoEffectResponse } from '../../../view-model/scene/format-requests.ts
 /** Status of a call. `bad`: its write is lost or at risk, or it violated a guarantee. `none`: rejected or unknown. */
 type CallStatus = 'ok' | 'bad' | 'none' | 'waits'
 
-export interface LaneCall {
+export interface TimelineClientCall {
   readonly op: string
   readonly from: Micros
   /** Time of the response or timeout; `Infinity` while pending. */
@@ -31,11 +31,11 @@ interface CallContext {
 }
 
 /** Returns each client's calls, ordered by end time. A late response is listed in addition to its timeout. */
-export function getLaneCalls(
+export function getTimelineClientCalls(
   plan: RunPlan,
   { at, operations }: WorldSnapshot,
   context: CallContext,
-): ReadonlyMap<string, readonly LaneCall[]> {
+): ReadonlyMap<string, readonly TimelineClientCall[]> {
   const getSemantics = createOpKindLookup(plan.protocol)
   // A write gets one round trip to replicate before it is shown as at risk.
   const settledBefore = at - 2 * getMedianServerDelay(plan)
@@ -48,7 +48,7 @@ export function getLaneCalls(
     const writeStatus = context.writeStatuses.get(op.id)?.fate
     return violating.has(op.id) || writeStatus === 'lost' || (writeStatus === 'atRisk' && returnedAt <= settledBefore)
   }
-  const calls = new Map<string, LaneCall[]>()
+  const calls = new Map<string, TimelineClientCall[]>()
   for (const record of operations) {
     const { op, client, calledAt, returnedAt = Infinity, outcome, late } = record
     const semantics = getSemantics(record)

@@ -1,12 +1,17 @@
 import { line } from 'd3-shape'
-import type { LaneCall } from './lane-calls.ts'
+import type { TimelineClientCall } from './lane-calls.ts'
 
 type Scale = (at: number) => number
 
 const MIN_TICK_GAP_PX = 2
 
 /** Returns one SVG path with a tick at the end of each call. Skips ticks that would overlap. */
-export function responseTicksPath(calls: readonly LaneCall[], x: Scale, y: number, halfHeight: number): string {
+export function buildResponseTicksPath(
+  calls: readonly TimelineClientCall[],
+  x: Scale,
+  y: number,
+  halfHeight: number,
+): string {
   let last = -Infinity
   let path = ''
   for (const { to } of calls) {
@@ -20,7 +25,7 @@ export function responseTicksPath(calls: readonly LaneCall[], x: Scale, y: numbe
 
 const MIN_WAIT_PX = 5
 
-export function callWaitLinesPath(calls: readonly LaneCall[], x: Scale, y: number): string {
+export function buildCallDurationsPath(calls: readonly TimelineClientCall[], x: Scale, y: number): string {
   let path = ''
   for (const { from, to } of calls) {
     const [start, end] = [x(from), x(to)]

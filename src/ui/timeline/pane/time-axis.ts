@@ -37,7 +37,7 @@ export interface TimePaneViewport {
 
 /** Scroll offsets are rounded down to this step, so that most scroll events cause no re-render. */
 const SCROLL_STEP_PX = 200
-export const quantizeScroll = (px: number): number => Math.floor(px / SCROLL_STEP_PX) * SCROLL_STEP_PX
+export const roundScrollOffset = (px: number): number => Math.floor(px / SCROLL_STEP_PX) * SCROLL_STEP_PX
 
 export interface VisibleAxisWindow {
   readonly scale: number

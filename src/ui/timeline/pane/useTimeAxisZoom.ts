@@ -1,6 +1,6 @@
 import { useCallback, useLayoutEffect, useRef, useState, type RefObject } from 'react'
 import { useStableCallback } from '../../hooks/useStableCallback.ts'
-import { getAxisWindow, quantizeScroll, type TimeAxisRange, type TimePaneViewport } from './time-axis.ts'
+import { getAxisWindow, roundScrollOffset, type TimeAxisRange, type TimePaneViewport } from './time-axis.ts'
 
 /** Maximum zoom, as a multiple of the smallest legible zoom. */
 const MAX_EXTRA_ZOOM = 16
@@ -37,7 +37,7 @@ export function useTimeAxisZoom(
     if (!pane.current) return
     const { scrollLeft, scrollTop } = pane.current
     scrollOffset.current = { left: scrollLeft, top: scrollTop }
-    const [left, top] = [quantizeScroll(scrollLeft), quantizeScroll(scrollTop)]
+    const [left, top] = [roundScrollOffset(scrollLeft), roundScrollOffset(scrollTop)]
     setOffset((previous) => (previous.left === left && previous.top === top ? previous : { left, top }))
   }, [])
   const scrollTo = useCallback(

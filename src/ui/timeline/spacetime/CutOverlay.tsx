@@ -11,13 +11,13 @@ import {
   type SpaceTimeCoordinates,
 } from '../../../view-model/scene/spacetime/coordinates.ts'
 import {
-  describeCut,
+  describeCutConsistency,
   findCutCrossings,
   getCutAfterEvents,
-  type DiagramCut,
+  type SpaceTimeCut,
 } from '../../../view-model/scene/spacetime/cut.ts'
 import type { SpaceTimeDiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
-import { getNamedEvents, type NamedEvent } from '../../../view-model/scene/spacetime/named-events.ts'
+import { getNamedSpaceTimeEvents, type NamedSpaceTimeEvent } from '../../../view-model/scene/spacetime/named-events.ts'
 import { usePlayer, usePlayerSelector } from '../../state/usePlayer.ts'
 import { getFurthestPlayedMoment } from '../furthest-played-moment.ts'
 import './cut.css'
@@ -49,14 +49,14 @@ export function CutOverlay({ model, coords, status }: CutOverlayProps) {
     (player) => [hasQuestionAhead(player), getFurthestPlayedMoment(player).step] as const,
   )
   model.advance(frontier)
-  const [moved, setMoved] = useState<DiagramCut>({})
+  const [moved, setMoved] = useState<SpaceTimeCut>({})
   const cut = { ...getCutAfterEvents(model, model.plan.scenario.stage?.cut ?? []), ...moved }
   const handles = coords.lanes.map((node) => {
-    const events = getNamedEvents(model).byLane.get(node) ?? []
+    const events = getNamedSpaceTimeEvents(model).byLane.get(node) ?? []
     const count = Math.min(events.length, cut[node] ?? 0)
     const [last = 0, next = Infinity] = [events[count - 1], events[count]].map((one) => one && one.at * coords.scale)
     const preferred = last + Math.min(HANDLE_GAP_PX, (next - last) / 2)
-    const covered = [...getNamedEvents(model).checkpoints.values()]
+    const covered = [...getNamedSpaceTimeEvents(model).checkpoints.values()]
       .flatMap((checkpoint) => (checkpoint.node === node ? checkpoint.at * coords.scale : []))
       .findLast((left) => left >= last && left < next && Math.abs(left - preferred) < CHECKPOINT_GAP_PX)
     const x = covered === undefined ? preferred : covered + Math.min(CHECKPOINT_GAP_PX, (next - covered) / 2)
@@ -67,7 +67,7 @@ export function CutOverlay({ model, coords, status }: CutOverlayProps) {
   const line = handles.flatMap(({ x, y }) => [-reach, reach].map((dy) => ({ x, y: y + dy })))
   const crossings = isCovered ? [] : findCutCrossings(model, cut)
   const arrows = model.arrows.between(0, Infinity)
-  const { verdict, details } = describeCut(crossings)
+  const { verdict, details } = describeCutConsistency(crossings)
   const move = (node: NodeId, count: number) => setMoved({ ...cut, [node]: count })
   return (
     <>
@@ -110,7 +110,7 @@ const formatPoints = (points: readonly Point[]): string => points.map(({ x, y })
 
 interface CutHandleProps extends Point {
   readonly label: string
-  readonly events: readonly NamedEvent[]
+  readonly events: readonly NamedSpaceTimeEvent[]
   readonly count: number
   readonly scale: number
   readonly onMove: (count: number) => void

@@ -43,11 +43,11 @@ import { AccessibleEventButtons } from './AccessibleEventButtons.tsx'
 import {
   LARGE_SPACE_TIME_SIZES,
   getLegibleDiagramZoom,
-  getMainPictureSpan,
-  getMainPictureZoom,
+  getMainDiagramTimeSpan,
+  getMainDiagramZoom,
   DEFAULT_SPACE_TIME_SIZES,
   withFullSizeLanes,
-  withMainPictureSizes,
+  withMainDiagramSizes,
 } from './diagram-sizes.ts'
 import { strings } from './strings.ts'
 
@@ -80,7 +80,7 @@ export function SpaceTimeChart(props: SpaceTimeChartProps) {
   const { diagram: isMain = false, cut } = plan.scenario.stage ?? {}
   const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
   const longestName = Math.max(...lanes.map((node) => getNodeName(plan, node).length))
-  const fullSizes = isMain ? withMainPictureSizes(stripSizes, longestName, isWide) : withFullSizeLanes(stripSizes)
+  const fullSizes = isMain ? withMainDiagramSizes(stripSizes, longestName, isWide) : withFullSizeLanes(stripSizes)
   const sizes = props.fitToWidth ? stripSizes : fullSizes
   const [cutChoice, setCutChoice] = useState<boolean>()
   const hasCut = isMain && !props.fitToWidth && (cutChoice ?? cut !== undefined)
@@ -89,12 +89,12 @@ export function SpaceTimeChart(props: SpaceTimeChartProps) {
   const [hidesRoutine, setHidesRoutine] = useState(true)
   // A run that is over usually ends with an idle cluster, so show all of it.
   const [isOverview] = useState(player.getState().status === 'ended')
-  const span = usePlayerSelector(() => isMain && getMainPictureSpan(plan, getFurthestPlayedMoment(player).at))
+  const span = usePlayerSelector(() => isMain && getMainDiagramTimeSpan(plan, getFurthestPlayedMoment(player).at))
   const time = useTimeAxisZoom(
     [0, plan.endsAt],
     sizes.labelWidth,
     (width) => {
-      if (span) return getMainPictureZoom(plan, width, span, sizes.fontSize)
+      if (span) return getMainDiagramZoom(plan, width, span, sizes.fontSize)
       return props.fitToWidth || isOverview ? 1 : getLegibleDiagramZoom(plan, width)
     },
     isMain ? MAIN_PICTURE_REVEAL_FRACTION : undefined,

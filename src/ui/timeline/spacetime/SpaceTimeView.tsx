@@ -6,7 +6,7 @@ import {
 } from '../../../view-model/scene/spacetime/diagram-model.ts'
 import { getCausalCone } from '../../../view-model/scene/spacetime/causal-cone.ts'
 import { describeConcurrentEvents } from '../../../view-model/scene/spacetime/describe-concurrent-events.ts'
-import { describeEventOrder, findNamedEvent } from '../../../view-model/scene/spacetime/named-events.ts'
+import { describeEventOrder, findNamedSpaceTimeEvent } from '../../../view-model/scene/spacetime/named-events.ts'
 import { hasQuestionAhead } from '../../../runtime/player/spoilers.ts'
 import { useUiStore, type SelectedTargetOrOp } from '../../state/ui-store.ts'
 import { usePlayer, usePlayerState } from '../../state/usePlayer.ts'
@@ -47,15 +47,15 @@ export function SpaceTimeView({ fitToWidth }: { fitToWidth: boolean }) {
   const selected = eventId !== undefined && eventId < model.order.size ? eventId : undefined
   const cone = selected === undefined ? undefined : getCausalCone(model, selected)
   const onSelect = (id: number | undefined) => {
-    const event = timeline.trace[findNamedEvent(model, id)?.id ?? id ?? -1]
+    const event = timeline.trace[findNamedSpaceTimeEvent(model, id)?.id ?? id ?? -1]
     setPicked(event && { id: event.id, selection: goToEvent(player, model, event), previous: selected })
     if (!event) useUiStore.getState().select(null)
   }
 
   const [named, other] = [selected, selected === picked?.id ? picked?.previous : undefined].map((id) =>
-    findNamedEvent(model, id),
+    findNamedSpaceTimeEvent(model, id),
   )
-  const pointed = findNamedEvent(model, hovered)?.id ?? hovered
+  const pointed = findNamedSpaceTimeEvent(model, hovered)?.id ?? hovered
   const described = timeline.trace[pointed ?? selected ?? -1]
   const isSelected = cone !== undefined && described?.id === cone.id
   const canCompare = isSelected && named && !hasQuestionAhead(player)

@@ -14,7 +14,7 @@ export const withFullSizeLanes = (sizes: TimePaneRowSizes): TimePaneRowSizes => 
 })
 
 /** As a page's main picture, the diagram has more room, and larger text on a wide screen. */
-export function withMainPictureSizes(sizes: TimePaneRowSizes, longestName: number, isWide: boolean): TimePaneRowSizes {
+export function withMainDiagramSizes(sizes: TimePaneRowSizes, longestName: number, isWide: boolean): TimePaneRowSizes {
   const fontSize = Math.max(isWide ? 16 : 13, sizes.fontSize)
   const labelWidth = Math.min(sizes.labelWidth, Math.round(fontSize * Math.max(4, 1.2 + 0.65 * longestName)))
   return { ...sizes, fontSize, labelWidth, spacingRange: [fontSize * (isWide ? 3.5 : 2.9), fontSize * 11] }
@@ -46,12 +46,12 @@ const MIN_MAIN_PICTURE_HOP_EM = { sandbox: 4, scenario: 1.9 }
 const MAIN_PICTURE_STEP_SECONDS = 4
 
 /** Returns the time that a main picture should show. It is the whole run, or in a sandbox the part played so far. */
-export function getMainPictureSpan(plan: RunPlan, playedUntil: Micros): Micros {
+export function getMainDiagramTimeSpan(plan: RunPlan, playedUntil: Micros): Micros {
   const step = msToMicros(MAIN_PICTURE_STEP_SECONDS * plan.pace)
   return isEndlessRun(plan) ? Math.max(2, Math.ceil((playedUntil * 1.1) / step)) * step : plan.endsAt
 }
 
-export function getMainPictureZoom(plan: RunPlan, width: number, span: Micros, fontSize: number): number {
+export function getMainDiagramZoom(plan: RunPlan, width: number, span: Micros, fontSize: number): number {
   const hop = getMedianServerDelay(plan)
   if (hop <= 0 || width <= 0) return 1
   const scale = Math.max(

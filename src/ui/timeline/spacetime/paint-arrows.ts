@@ -12,7 +12,7 @@ import { rectToPolygon, type DiagramDrawingBackend, type StrokeStyle } from './d
 import {
   DIAGRAM_FADED_OPACITY,
   getDiagramIconScale,
-  getShownArrows,
+  getVisibleMessageArrows,
   hasRoomForLabels,
   type SpaceTimePaintInput,
 } from './paint-input.ts'
@@ -29,7 +29,7 @@ const CROWDED_ARROW_COUNT = 400
 
 export function paintMessageArrows(pen: DiagramDrawingBackend, input: SpaceTimePaintInput, labels: LabelPlacer): void {
   const { cone, coords, dirtyX, now } = input
-  const inView = getShownArrows(input, coords.left / coords.scale, Math.min(now, coords.right / coords.scale))
+  const inView = getVisibleMessageArrows(input, coords.left / coords.scale, Math.min(now, coords.right / coords.scale))
   const isCrowded = inView.length > CROWDED_ARROW_COUNT
   const candidates = isCrowded ? inView.filter(({ end }) => (end?.at ?? now) * coords.scale >= dirtyX) : inView
   const all = getArrowShapes(input, candidates)

@@ -1,10 +1,10 @@
-import { isSchedulerMove } from '../../../core/engine/scheduler-moves.ts'
+import { isManualDelivery } from '../../../core/engine/scheduler-moves.ts'
 import { isUnscriptedCrash, type TraceEvent } from '../../../core/engine/trace.ts'
 import { formatRequest } from '../../../view-model/scene/format-requests.ts'
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
 import { getLaneY, isHiddenAsRoutine } from '../../../view-model/scene/spacetime/coordinates.ts'
 import { getLaneLabel, getSpaceTimeEventLabel } from '../../../view-model/scene/spacetime/event-labels.ts'
-import { findNamedEvent, getNamedEvents } from '../../../view-model/scene/spacetime/named-events.ts'
+import { findNamedSpaceTimeEvent, getNamedSpaceTimeEvents } from '../../../view-model/scene/spacetime/named-events.ts'
 import { textWidth } from '../../stage/draw/text-measure.ts'
 import type { LabelPlacer } from './label-placer.ts'
 import type { DiagramDrawingBackend } from './drawing-backend.ts'
@@ -26,7 +26,7 @@ export function paintNodeEvents(pen: DiagramDrawingBackend, input: SpaceTimePain
     const y = getLaneY(coords, node)
     if (y === undefined || event.at > input.now) continue
     // The arrow or the timer's own symbol already shows a move of manual delivery.
-    if (event.kind === 'script' && isSchedulerMove(model.plan, model.plan.script[event.line])) continue
+    if (event.kind === 'script' && isManualDelivery(model.plan, model.plan.script[event.line])) continue
     if (isDense && !isImportant(event, input)) continue
     if (event.id !== cone?.id && isHiddenAsRoutine(event, model, coords)) continue
     const relation = cone?.relationOf(event.id)
@@ -94,10 +94,10 @@ function paintEvent(
   const { bg, ink, client, lost, muted } = palette
   const unit = getDiagramIconScale(input)
   const outline = (color: string) => ({ color, widthPx: 1.75 })
-  const named = findNamedEvent(model, event.id)
+  const named = findNamedSpaceTimeEvent(model, event.id)
   // One dot stands for the whole step of a named event. It is hollow once a rollback has undone the event.
   if (named?.id === event.id)
-    return pen.glyph(circle, at, 4 * unit, getNamedEvents(model).undone.has(named) ? bg : ink, outline(ink))
+    return pen.glyph(circle, at, 4 * unit, getNamedSpaceTimeEvents(model).undone.has(named) ? bg : ink, outline(ink))
   if (named) return
   switch (event.kind) {
     case 'timer':

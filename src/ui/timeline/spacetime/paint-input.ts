@@ -26,7 +26,7 @@ export interface SpaceTimePaintInput {
 const DENSE_MESSAGES_PER_PX = 1.2
 
 /** Returns the arrows to draw between two times. The selected message is drawn even if it is routine. */
-export const getShownArrows = (
+export const getVisibleMessageArrows = (
   { model, coords, cone }: Pick<SpaceTimePaintInput, 'model' | 'coords' | 'cone'>,
   from: Micros,
   to: Micros,
@@ -47,7 +47,7 @@ export function createSpaceTimePaintInput(
   base: Pick<SpaceTimePaintInput, 'model' | 'coords' | 'palette' | 'fontSize' | 'cone'>,
 ): SpaceTimePaintInput {
   const { left, right, scale } = base.coords
-  const inView = getShownArrows(base, left / scale, right / scale)
+  const inView = getVisibleMessageArrows(base, left / scale, right / scale)
   return {
     ...base,
     now: getFurthestPlayedMoment(player).at,

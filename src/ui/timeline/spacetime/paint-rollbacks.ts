@@ -1,5 +1,5 @@
 import { getLaneY } from '../../../view-model/scene/spacetime/coordinates.ts'
-import { getNamedEvents } from '../../../view-model/scene/spacetime/named-events.ts'
+import { getNamedSpaceTimeEvents } from '../../../view-model/scene/spacetime/named-events.ts'
 import type { DiagramDrawingBackend } from './drawing-backend.ts'
 import { hasRoomForLabels, type SpaceTimePaintInput } from './paint-input.ts'
 
@@ -10,7 +10,7 @@ export function paintRollbacks(pen: DiagramDrawingBackend, input: SpaceTimePaint
   const { model, coords, palette, fontSize } = input
   if (!hasRoomForLabels(input)) return
   const counts = new Map<string, number>()
-  for (const { node, at, to } of getNamedEvents(model).rollbacks) {
+  for (const { node, at, to } of getNamedSpaceTimeEvents(model).rollbacks) {
     const count = counts.get(node) ?? 0
     counts.set(node, count + 1)
     const [x, end, laneY] = [at * coords.scale, to * coords.scale, getLaneY(coords, node) ?? 0]

@@ -10,7 +10,7 @@ import { setLoopEdgeAtPlayhead, formatPlaybackLoop } from './loop-range.ts'
 import { seekUntilCondition, type SeekUntilCondition } from './run-until.ts'
 import { strings } from './strings.ts'
 import { getNodeRoleDisplay } from '../../../view-model/scene/protocol-view-cache.ts'
-import { hasNodeOperations } from '../../../core/engine/applicable-settings.ts'
+import { areCommandsNodeActions } from '../../../core/engine/applicable-settings.ts'
 
 /** These buttons use `aria-disabled`, not `disabled`, so that they keep focus after a click. */
 const softDisabledClass = 'text-14 aria-disabled:opacity-50'
@@ -36,7 +36,7 @@ export function EventSteppingControls() {
       <Group title={strings.runUntil()}>
         <div className="flex flex-wrap gap-2">
           {targets
-            .filter((target) => target !== 'leader' || hasEpochs || !hasNodeOperations(protocol))
+            .filter((target) => target !== 'leader' || hasEpochs || !areCommandsNodeActions(protocol))
             .map((target) => (
               <Button
                 key={target}

@@ -9,7 +9,7 @@ import { getMergedDiagnosticLog } from '../../../view-model/scene/logs/merged-lo
 import { getScenarioRoleName, formatRoleLabel, formatNodeStatus } from '../../../view-model/scene/node-model.ts'
 import { getLaneRoleSpans, type LaneRoleSpan } from '../../../view-model/scene/spacetime/lane-role-spans.ts'
 import type { Run } from '../../../runtime/run.ts'
-import { getLaneCalls, type LaneCall } from '../lanes/lane-calls.ts'
+import { getTimelineClientCalls, type TimelineClientCall } from '../lanes/lane-calls.ts'
 import type { TimeAxisRange } from '../pane/time-axis.ts'
 import { formatStripChartDuration } from './time-units.ts'
 import { strings } from './strings.ts'
@@ -64,7 +64,7 @@ export function buildStripChart(run: Run, spec: StripChartSpec): StripChartModel
   const nodes = getStripChartRowNodes(plan, spec)
   const world = timeline.worldAt(end)
   const rejected = new Set(world.operations.flatMap(({ op, outcome }) => (outcome === 'failed' ? op.id : [])))
-  const calls = getLaneCalls(plan, world, { writeStatuses: new Map(), violated: [], isOutcomeHidden: true })
+  const calls = getTimelineClientCalls(plan, world, { writeStatuses: new Map(), violated: [], isOutcomeHidden: true })
   const versus = getReferenceLanes(plan, spec)
   const ends = [...nodes.flatMap(({ id }) => calls.get(id) ?? []), ...versus.flatMap(({ bars }) => bars)]
   const from = msToMicros(spec.fromMs ?? 0)
@@ -116,7 +116,7 @@ const MAX_LABELED_CALLS = 12
 
 /** Returns a bar per call and labels the longest with its duration. Merges consecutive failures. */
 function getClientBars(
-  calls: readonly LaneCall[],
+  calls: readonly TimelineClientCall[],
   rejected: ReadonlySet<string>,
   { endsAt }: RunPlan,
   spec: StripChartSpec,

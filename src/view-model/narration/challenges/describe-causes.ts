@@ -2,7 +2,7 @@ import { describeOperationRecord } from '../../../core/checkers/strings.ts'
 import type { RunPlan } from '../../../core/engine/run-plan.ts'
 import { isRecord } from '../../../core/engine/scenario-errors.ts'
 import type { TraceEventOf } from '../../../core/engine/trace.ts'
-import { isJsonEqual } from '../../../core/engine/user-script-edits.ts'
+import { hasSameJsonText } from '../../../core/engine/user-script-edits.ts'
 import type { OperationRecord } from '../../../core/engine/world-snapshot-types.ts'
 import { omit } from '../../../lib/omit.ts'
 import type { FailureCause } from '../../../runtime/challenge-grading/causes/find-causes.ts'
@@ -127,7 +127,7 @@ export function describeUnusualDelivery(
 
 /** Lists the short values that differ between two versions of a variable, by their paths. */
 function listChanges(path: string, old: unknown, now: unknown, plan: RunPlan): readonly string[] {
-  if (isJsonEqual(old, now)) return []
+  if (hasSameJsonText(old, now)) return []
   if (isRecord(old) && isRecord(now))
     return Object.keys(now).flatMap((name) => listChanges(`${path}.${name}`, old[name], now[name], plan))
   const [before, after] = [formatData(old, plan), formatData(now, plan)]

@@ -1,4 +1,4 @@
-import { subtractInterventions, isJsonEqual } from '../../../core/engine/user-script-edits.ts'
+import { subtractInterventions, hasSameJsonText } from '../../../core/engine/user-script-edits.ts'
 import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { RunPlan } from '../../../core/engine/run-plan.ts'
 import type { RunListEntry } from '../../../runtime/player/run-list.ts'
@@ -79,7 +79,7 @@ function describeFirstScriptChange(plan: RunPlan, before: RunPlan): string | und
   const removed = getEarliest(subtractInterventions(before.script, plan.script))
   if (added.length === 0)
     return removed.length === 0 ? undefined : strings.without({ act: describeInterventionGroup(removed, before) })
-  const moved = added.filter((entry) => removed.some((old) => isJsonEqual({ ...old, atMs: entry.atMs }, entry)))
+  const moved = added.filter((entry) => removed.some((old) => hasSameJsonText({ ...old, atMs: entry.atMs }, entry)))
   const act = describeInterventionGroup(added, plan)
   return moved.length === added.length ? strings.moved({ act }) : act
 }

@@ -3,7 +3,7 @@ import { verdictsAt } from '../../../runtime/verdicts.ts'
 import { getHarmBeyondThreshold, type UserVisibleRunState } from './user-visible-run-state.ts'
 import type { CounterfactualClaim, CounterfactualFinding, EditEffectKind } from './claim-types.ts'
 import { describeImpactMetric } from './phrases.ts'
-import { isJsonEqual } from '../../../core/engine/user-script-edits.ts'
+import { hasSameJsonText } from '../../../core/engine/user-script-edits.ts'
 
 /** Compares one aspect of a run with and without a user edit. Returns `undefined` if there is no difference. */
 export type RunComparator = (
@@ -21,7 +21,7 @@ export const createRunComparator =
     const diff = find(run, without)
     if (diff === undefined || diff === false) return undefined
     const [now, other] = [toClaim(run, diff), toClaim(without, diff)]
-    if (!now || !other || isJsonEqual(now, other)) return undefined
+    if (!now || !other || hasSameJsonText(now, other)) return undefined
     const { plan } = run.run
     const effect = classifyEffect(getClaimHarmScore(now, plan), getClaimHarmScore(other, plan))
     return { effect, now: [now], without: [other] }
@@ -55,7 +55,7 @@ export const findSameCounterfactualClaim = (
 ): CounterfactualClaim | undefined =>
   others.find(
     (other) =>
-      isJsonEqual(other, claim) ||
+      hasSameJsonText(other, claim) ||
       (getNumberStatedByClaim(claim) > 0 && getNumberStatedByClaim(other) > 0 && hasSameSubject(claim, other)),
   )
 

@@ -4,7 +4,7 @@ import { getNodeRoleDisplay } from '../../scene/protocol-view-cache.ts'
 import { getLeadershipsUpTo, type UserVisibleRunState } from './user-visible-run-state.ts'
 import type { CounterfactualClaim } from './claim-types.ts'
 import { createRunComparator, type RunComparator } from './comparators.ts'
-import { isJsonEqual } from '../../../core/engine/user-script-edits.ts'
+import { hasSameJsonText } from '../../../core/engine/user-script-edits.ts'
 
 /** Leadership differences shorter than this, in seconds of playback time, are ignored. */
 const TOLERANCE_SECONDS = 0.5
@@ -34,7 +34,7 @@ export const findLeaderChangeBetweenRuns = createRunComparator((run, without) =>
       timeline.advanceTo(at)
       return getLeaders({ run: state.run, moment: timeline.momentAt(at) })
     })
-    return !isJsonEqual(inRun, inOther)
+    return !hasSameJsonText(inRun, inOther)
   }
   return differsAfter(0) && (differsAfter(TOLERANCE_SECONDS) || differsAfter(-TOLERANCE_SECONDS))
 }, getCurrentLeadersClaim)

@@ -4,7 +4,7 @@ import { getNodeRoleDisplay } from '../../scene/protocol-view-cache.ts'
 import type { UserVisibleRunState } from './user-visible-run-state.ts'
 import type { CounterfactualClaim } from './claim-types.ts'
 import { createRunComparator } from './comparators.ts'
-import { isJsonEqual } from '../../../core/engine/user-script-edits.ts'
+import { hasSameJsonText } from '../../../core/engine/user-script-edits.ts'
 
 /** Calls `find` for each server that exists in both runs, and returns the first defined result. */
 function findInServers<T>(
@@ -38,7 +38,7 @@ export const findStoredDataChange = createRunComparator(
     findInServers(run, without, (now, counterpart, protocol) => {
       const [inRun, inOther] = [now, counterpart].map((node) => getValuesByKey(protocol, node))
       const keys = new Set([...(inRun?.keys() ?? []), ...(inOther?.keys() ?? [])])
-      const key = [...keys].find((name) => !isJsonEqual(inRun?.get(name), inOther?.get(name)))
+      const key = [...keys].find((name) => !hasSameJsonText(inRun?.get(name), inOther?.get(name)))
       if (key === undefined) return undefined
       const areReadable = [inRun, inOther].every((values) => isReadable(values?.get(key) ?? []))
       return { node: now.id, ...(areReadable && { key }) }

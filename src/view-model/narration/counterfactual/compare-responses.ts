@@ -1,4 +1,4 @@
-import { isJsonEqual, type UserScriptEdit } from '../../../core/engine/user-script-edits.ts'
+import { hasSameJsonText, type UserScriptEdit } from '../../../core/engine/user-script-edits.ts'
 import { msToMicros, type NodeId } from '../../../core/engine/protocol.ts'
 import type { OperationRecord } from '../../../core/engine/world-snapshot-types.ts'
 import type { UserVisibleRunState } from './user-visible-run-state.ts'
@@ -42,7 +42,7 @@ export const findResponseChangeBetweenRuns: RunComparator = createRunComparator(
       const [response, other] = [getResponse(inRun), getResponse(inOther)]
       // A successful transaction's reads are too long for a sentence, so compare only its outcome.
       const isSuccessfulTxn = inRun.op.txn && response.outcome === 'ok' && other.outcome === 'ok'
-      return !isSuccessfulTxn && !(isMissing(response) && isMissing(other)) && !isJsonEqual(response, other)
+      return !isSuccessfulTxn && !(isMissing(response) && isMissing(other)) && !hasSameJsonText(response, other)
     }),
   getResponseClaim,
 )

@@ -1,4 +1,4 @@
-import { isSameInterventionLater, type UserScriptEdit } from '../../../core/engine/user-script-edits.ts'
+import { isPostponedIntervention, type UserScriptEdit } from '../../../core/engine/user-script-edits.ts'
 import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { RunMoment } from '../../../core/engine/timeline.ts'
 import type { WorldSnapshot } from '../../../core/engine/world-snapshot-types.ts'
@@ -58,7 +58,7 @@ export function findEditEffect(pair: CounterfactualRunPair, { at }: RunMoment): 
     ...finding,
     ...(isOpen && { isOpen }),
     ...(edit.replaced && {
-      was: isSameInterventionLater(edit.replaced, edit.intervention) ? msToMicros(edit.replaced.atMs) : 'otherwise',
+      was: isPostponedIntervention(edit.replaced, edit.intervention) ? msToMicros(edit.replaced.atMs) : 'otherwise',
     }),
   }
 }

@@ -12,7 +12,7 @@ import {
   getImpactMetricClaim,
 } from './comparators.ts'
 import { getSingleWriteClaim, getWriteDurabilityClaim } from './compare-writes.ts'
-import { isJsonEqual } from '../../../core/engine/user-script-edits.ts'
+import { hasSameJsonText } from '../../../core/engine/user-script-edits.ts'
 
 /** Returns the user-visible state of a run after all events at time `at` have been processed. */
 const getStateAt = (run: Run, { at }: RunMoment): UserVisibleRunState =>
@@ -21,7 +21,7 @@ const getStateAt = (run: Run, { at }: RunMoment): UserVisibleRunState =>
 /** Whether the facts that were reported about a user edit earlier are still true at `moment`. */
 export function isFindingStillTrue({ now }: CounterfactualFinding, run: Run, moment: RunMoment): boolean {
   const state = getStateAt(run, moment)
-  return now.every((claim) => isJsonEqual(recomputeClaim(claim, state), claim))
+  return now.every((claim) => hasSameJsonText(recomputeClaim(claim, state), claim))
 }
 
 /** Updates a finding's counts, such as of lost writes, to `moment`. Keeps a count if its conclusion would change. */
@@ -70,7 +70,7 @@ function recomputeClaim(claim: CounterfactualClaim, state: UserVisibleRunState):
       return getStoredDataClaim(state, claim)
     case 'copies': {
       const on = claim.writes.map(({ op }) => state.writeStatuses.get(op.id)?.liveOn ?? [])
-      return { ...claim, on: on.find((nodes) => !isJsonEqual(nodes, claim.on)) ?? claim.on }
+      return { ...claim, on: on.find((nodes) => !hasSameJsonText(nodes, claim.on)) ?? claim.on }
     }
     default:
       return claim

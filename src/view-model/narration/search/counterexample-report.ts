@@ -1,5 +1,5 @@
 import { countLearnerChanges } from '../../../core/checkers/learner-changes.ts'
-import { isJsonEqual } from '../../../core/engine/user-script-edits.ts'
+import { hasSameJsonText } from '../../../core/engine/user-script-edits.ts'
 import { msToMicros, microsToMs, type Micros, type Protocol } from '../../../core/engine/protocol.ts'
 import { createRunPlan, type RunPlan } from '../../../core/engine/run-plan.ts'
 import type { Scenario, ScenarioVariant } from '../../../core/engine/scenario-schema.ts'
@@ -197,7 +197,7 @@ function describeSetupDifferences(
   plan: RunPlan,
   userPlan: RunPlan,
 ): readonly string[] {
-  const differs = (part: (side: RunPlan) => unknown) => !isJsonEqual(part(plan), part(userPlan))
+  const differs = (part: (side: RunPlan) => unknown) => !hasSameJsonText(part(plan), part(userPlan))
   const servers = ({ nodes }: RunPlan) => nodes.filter(({ client }) => !client)
   const countServers = (side: RunPlan) => servers(side).length
   const differences = [

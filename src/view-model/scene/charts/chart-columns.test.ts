@@ -9,28 +9,28 @@ import {
 } from './chart-columns.ts'
 import { getTimeBinnedRunStats } from './time-bins.ts'
 import {
-  stubCallEvent,
+  stubClientCallEvent,
   stubDeliverEvent,
   stubMessageLossEvent,
-  stubReturnEvent,
+  stubClientReturnEvent,
   binStubEventsByTime,
 } from './testing/trace-event-stubs.ts'
 import { loadLibraryRunForTest } from '../../narration/testing/sample-runs.ts'
 
 const bins = binStubEventsByTime(450, [
-  stubCallEvent(0, 'a'),
+  stubClientCallEvent(0, 'a'),
   stubDeliverEvent(5),
-  stubReturnEvent(20, 'a'),
-  stubCallEvent(20, 'b'),
+  stubClientReturnEvent(20, 'a'),
+  stubClientCallEvent(20, 'b'),
   stubDeliverEvent(30),
   stubMessageLossEvent(40, 'lost'),
-  stubReturnEvent(60, 'b'),
-  stubCallEvent(90, 'c'),
+  stubClientReturnEvent(60, 'b'),
+  stubClientCallEvent(90, 'c'),
   stubMessageLossEvent(120, 'blocked'),
-  stubReturnEvent(340, 'c', 'unknown'),
-  stubCallEvent(340, 'd'),
-  stubReturnEvent(390, 'd'),
-  stubCallEvent(400, 'e'),
+  stubClientReturnEvent(340, 'c', 'unknown'),
+  stubClientCallEvent(340, 'd'),
+  stubClientReturnEvent(390, 'd'),
+  stubClientCallEvent(400, 'e'),
 ])
 
 test('computes rates per second of virtual time, also for a shorter last bin', () => {

@@ -2,10 +2,10 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { countCompletedCalls, countUndelivered, getTimeBinnedRunStats, type TimeBinnedRunStats } from './time-bins.ts'
 import {
-  stubCallEvent,
+  stubClientCallEvent,
   stubDeliverEvent,
   stubMessageLossEvent,
-  stubReturnEvent,
+  stubClientReturnEvent,
   binStubEventsByTime,
 } from './testing/trace-event-stubs.ts'
 import { runLibraryScenarioForTest } from '../../narration/testing/sample-runs.ts'
@@ -14,13 +14,13 @@ const binIndexes = (bins: TimeBinnedRunStats) => Array.from({ length: bins.lastB
 
 test('counts a call once by outcome, in the bin where it ends, ignoring late responses', () => {
   const bins = binStubEventsByTime(300, [
-    stubCallEvent(10, 'a'),
-    stubReturnEvent(40, 'a'),
-    stubCallEvent(50, 'b'),
-    stubReturnEvent(100, 'b', 'unknown'),
-    stubCallEvent(110, 'c'),
-    stubReturnEvent(120, 'b', 'ok', true),
-    stubReturnEvent(199, 'c', 'failed'),
+    stubClientCallEvent(10, 'a'),
+    stubClientReturnEvent(40, 'a'),
+    stubClientCallEvent(50, 'b'),
+    stubClientReturnEvent(100, 'b', 'unknown'),
+    stubClientCallEvent(110, 'c'),
+    stubClientReturnEvent(120, 'b', 'ok', true),
+    stubClientReturnEvent(199, 'c', 'failed'),
   ])
   expect(binIndexes(bins).map((bin) => bins.countsOf(bin))).toMatchObject([
     { ok: 1, failed: 0, unknown: 0 },
@@ -31,9 +31,9 @@ test('counts a call once by outcome, in the bin where it ends, ignoring late res
 
 test('ignores a call that the client did not wait for', () => {
   const bins = binStubEventsByTime(100, [
-    stubCallEvent(10, 'a'),
-    stubReturnEvent(10, 'a', 'unknown'),
-    stubReturnEvent(30, 'a', 'ok', true),
+    stubClientCallEvent(10, 'a'),
+    stubClientReturnEvent(10, 'a', 'unknown'),
+    stubClientReturnEvent(30, 'a', 'ok', true),
   ])
   expect(countCompletedCalls(bins.total) + bins.completed.length + bins.open.size).toBe(0)
 })
@@ -53,7 +53,11 @@ test('counts messages by delivery result, with the final instant in the last bin
 })
 
 test('counts a call as open in each bin that it fully spans', () => {
-  const bins = binStubEventsByTime(700, [stubCallEvent(100, 'a'), stubReturnEvent(400, 'a'), stubCallEvent(450, 'b')])
+  const bins = binStubEventsByTime(700, [
+    stubClientCallEvent(100, 'a'),
+    stubClientReturnEvent(400, 'a'),
+    stubClientCallEvent(450, 'b'),
+  ])
   const open = (knownMs: number) => binIndexes(bins).map((bin) => bins.openThrough(bin, knownMs * 1000))
   expect(open(599)).toEqual([0, 1, 1, 1, 0, 0, 0])
   expect(open(600)).toEqual([0, 1, 1, 1, 0, 1, 0])
@@ -61,7 +65,7 @@ test('counts a call as open in each bin that it fully spans', () => {
 })
 
 test('counts a call that is still open at the end of the run in the last bin', () => {
-  const bins = binStubEventsByTime(200, [stubCallEvent(150, 'a')])
+  const bins = binStubEventsByTime(200, [stubClientCallEvent(150, 'a')])
   expect(bins.openThrough(1, 199_000)).toBe(0)
   expect(bins.openThrough(1, 200_000)).toBe(1)
 })

@@ -1,11 +1,11 @@
-import { MOVED_NODE_RANGE, type MovedNode } from '../../../core/engine/moved-node.ts'
+import { MAX_NODE_COORDINATE, type DraggedNodePosition } from '../../../core/engine/moved-node.ts'
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import { clamp, distance, type Point } from './geometry.ts'
-import { allocateNodeSlots } from './node-slots.ts'
+import { reserveSpaceAroundNodes } from './node-slots.ts'
 import type { NodeLayoutInput } from './partition-side-columns.ts'
 import { getNodeCenterBounds } from './place-nodes.ts'
 import { placeRegionLabels } from './region-labels.ts'
-import { getClientNameSlots, getRingNameSlots, getRingSlots } from './ring-placement.ts'
+import { getClientNameSlots, reserveRingNameSpace, getRingSlots } from './ring-placement.ts'
 import { toPlacedNodes, type StageLayout } from './stage-layout.ts'
 import { getRingLayoutElementSizes, getStageElementSizes } from './stage-sizes.ts'
 
@@ -19,7 +19,7 @@ const MAX_ZOOMED_RADIUS = { crowded: 46, spacious: 72 }
 export function adjustStageLayout(
   layout: StageLayout,
   nodes: readonly NodeLayoutInput[],
-  movedNodes: readonly MovedNode[],
+  movedNodes: readonly DraggedNodePosition[],
   zoom: number,
 ): StageLayout {
   const { radius, crowded } = layout.sizes
@@ -35,10 +35,10 @@ export function adjustStageLayout(
   const [firstSlot] = layout.ringSlots?.values() ?? []
   const ringSlots = layout.ringSlots && getRingSlots(nodes, layout.ringSlots, (firstSlot?.arcLength ?? 1) * zoom, sizes)
   const slots = ringSlots
-    ? getRingNameSlots({ sizes, positions, ringSlots })
+    ? reserveRingNameSpace({ sizes, positions, ringSlots })
     : crowded
       ? getClientNameSlots(placed, sizes)
-      : allocateNodeSlots(placed, box, sizes)
+      : reserveSpaceAroundNodes(placed, box, sizes)
   const regionLabels = placeRegionLabels(nodes, placed, slots, box, sizes)
   return { ...layout, box, sizes, positions, slots, ringSlots, regionLabels }
 }
@@ -50,7 +50,7 @@ const DIRECTIONS = 24
 function applyMovedNodes(
   { positions: automatic, box, sizes }: StageLayout,
   nodes: readonly NodeLayoutInput[],
-  movedNodes: readonly MovedNode[],
+  movedNodes: readonly DraggedNodePosition[],
 ): ReadonlyMap<NodeId, Point> {
   const positions = new Map(automatic)
   const pending = new Map(movedNodes.map((node) => [node.id, node]))
@@ -67,8 +67,16 @@ function applyMovedNodes(
       others.every((other) => distance(point, positions.get(other.id) ?? point) >= own + radiusOf(other))
     const around = (offset: number): readonly Point[] =>
       Array.from({ length: offset === 0 ? 1 : DIRECTIONS }, (_, i) => ({
-        x: clamp((x * box.width) / MOVED_NODE_RANGE + offset * Math.cos((2 * Math.PI * i) / DIRECTIONS), left, right),
-        y: clamp((y * box.height) / MOVED_NODE_RANGE + offset * Math.sin((2 * Math.PI * i) / DIRECTIONS), top, bottom),
+        x: clamp(
+          (x * box.width) / MAX_NODE_COORDINATE + offset * Math.cos((2 * Math.PI * i) / DIRECTIONS),
+          left,
+          right,
+        ),
+        y: clamp(
+          (y * box.height) / MAX_NODE_COORDINATE + offset * Math.sin((2 * Math.PI * i) / DIRECTIONS),
+          top,
+          bottom,
+        ),
       }))
     let free: Point | undefined
     for (let offset = 0; !free && offset < box.width + box.height; offset += sizes.radius / 8)

@@ -5,7 +5,7 @@ import { NODE_RIM_WIDTH } from './node-extents.ts'
 import type { Point } from './geometry.ts'
 import type { PlacedNode } from './node-slots.ts'
 import type { StageViewport, StageElementSizes } from './stage-sizes.ts'
-import { STAGE_OVERSCAN, type NetworkPartitionShapes } from './network-partition-shapes.ts'
+import { STAGE_OVERSCAN_PX, type NetworkPartitionShapes } from './network-partition-shapes.ts'
 
 /** A hand-drawn line as a function: `across` maps y to x if the line is vertical, and x to y otherwise. */
 interface StrokeFunction {
@@ -89,7 +89,7 @@ export function layOutDrawnPartition(
       const half = Math.sqrt(Math.max(0, clearance ** 2 - (pos - from) ** 2))
       return half === 0 ? offset : before.includes(id) ? Math.max(offset, at + half) : Math.min(offset, at - half)
     }, across(pos))
-  const [from, to] = isVertical ? [0, box.height] : [-STAGE_OVERSCAN, box.width + STAGE_OVERSCAN]
+  const [from, to] = isVertical ? [0, box.height] : [-STAGE_OVERSCAN_PX, box.width + STAGE_OVERSCAN_PX]
   const crack: Point[] = []
   for (let i = Math.floor(from / toothWidth) - 1; i * toothWidth <= to + toothWidth; i++) {
     const [pos, offset] = [i * toothWidth, avoidNodes(i * toothWidth) + getZigzagOffset(i) * amplitude]
@@ -98,9 +98,9 @@ export function layOutDrawnPartition(
   const [first, last] = [crack[0], crack.at(-1)]
   if (!first || !last) return undefined
   const corner = ({ x, y }: Point, edge: number): Point => (isVertical ? { x: edge, y } : { x, y: edge })
-  const far = (isVertical ? box.width : box.height) + STAGE_OVERSCAN
+  const far = (isVertical ? box.width : box.height) + STAGE_OVERSCAN_PX
   return {
-    areas: [-STAGE_OVERSCAN, far].map((edge, i) => ({
+    areas: [-STAGE_OVERSCAN_PX, far].map((edge, i) => ({
       side: order[i],
       outline: [...crack, corner(last, edge), corner(first, edge)],
     })),

@@ -1,9 +1,9 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import {
   getZigzagAmplitude,
-  buildPartitionCrackPath,
+  buildPartitionZigzagLine,
   projectOntoLine,
-  type PartitionCrackPath,
+  type PartitionZigzagLine,
 } from './partition-crack-path.ts'
 import { getNodeRect } from './node-extents.ts'
 import { distance, lerpPoint, rectAround, type Point, type Rect } from './geometry.ts'
@@ -14,7 +14,7 @@ import type { StageViewport, StageElementSizes } from './stage-sizes.ts'
 /** The shapes that show a network partition: a background area for each side, and zigzag lines between them. */
 export interface NetworkPartitionShapes {
   readonly areas: readonly PartitionSideArea[]
-  readonly cracks: readonly PartitionCrackPath[]
+  readonly cracks: readonly PartitionZigzagLine[]
 }
 
 export interface PartitionSideArea {
@@ -26,7 +26,7 @@ export interface PartitionSideArea {
 const NO_PARTITION: NetworkPartitionShapes = { areas: [], cracks: [] }
 
 /** Pixels by which a partition's background areas extend past the stage, to lie under the surrounding UI too. */
-export const STAGE_OVERSCAN = 400
+export const STAGE_OVERSCAN_PX = 400
 
 /** Computes the shapes that show a network partition. If no straight line separates the sides, circles each node. */
 export function buildPartitionShapes(
@@ -50,7 +50,11 @@ export function buildPartitionShapes(
       undefined,
     )
   if (!borders) return { areas: [...groups.flatMap((group, side) => islands(group, side)), ...neutral], cracks: [] }
-  const stage = rectAround({ x: box.width / 2, y: box.height / 2 }, box.width / 2 + STAGE_OVERSCAN, box.height / 2 + 20)
+  const stage = rectAround(
+    { x: box.width / 2, y: box.height / 2 },
+    box.width / 2 + STAGE_OVERSCAN_PX,
+    box.height / 2 + 20,
+  )
   const polygons = groups.map((_, side) => getSidePolygon(side, borders, stage))
   return {
     areas: [
@@ -155,7 +159,7 @@ function clipPolygon(edges: readonly Edge[], border: Border, sign: 1 | -1): read
 function getEdgePoints({ from, to, border }: Edge, { unit }: StageElementSizes): readonly Point[] {
   if (!border) return [from]
   const [start, end] = [projectOntoLine(border, from), projectOntoLine(border, to)]
-  const points = buildPartitionCrackPath(border, Math.min(start, end), Math.max(start, end), unit)
+  const points = buildPartitionZigzagLine(border, Math.min(start, end), Math.max(start, end), unit)
   return start < end ? points : points.toReversed()
 }
 
@@ -163,12 +167,12 @@ function buildBorderCrack(
   border: Border,
   edges: readonly Edge[],
   { unit }: StageElementSizes,
-): readonly PartitionCrackPath[] {
+): readonly PartitionZigzagLine[] {
   const positions = edges
     .filter((edge) => edge.border === border)
     .flatMap(({ from, to }) => [projectOntoLine(border, from), projectOntoLine(border, to)])
   if (positions.length === 0) return []
-  const crack = buildPartitionCrackPath(border, Math.min(...positions), Math.max(...positions), unit)
+  const crack = buildPartitionZigzagLine(border, Math.min(...positions), Math.max(...positions), unit)
   // The crack is animated from the top down.
   return [(crack[0]?.y ?? 0) <= (crack.at(-1)?.y ?? 0) ? crack : crack.toReversed()]
 }

@@ -1,13 +1,13 @@
 import { rectAround, type Point, type Rect } from './geometry.ts'
 import { getClientNameFontSize, type StageViewport, type StageElementSizes } from './stage-sizes.ts'
 
-export const STAGE_MARGIN = 3
+export const STAGE_MARGIN_PX = 3
 
 export const getStageBounds = ({ width, height }: StageViewport): Rect => ({
-  left: STAGE_MARGIN,
-  top: STAGE_MARGIN,
-  right: width - STAGE_MARGIN,
-  bottom: height - STAGE_MARGIN,
+  left: STAGE_MARGIN_PX,
+  top: STAGE_MARGIN_PX,
+  right: width - STAGE_MARGIN_PX,
+  bottom: height - STAGE_MARGIN_PX,
 })
 
 /** Returns the areas of the stage that the page's controls cover. */

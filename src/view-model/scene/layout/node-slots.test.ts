@@ -4,7 +4,7 @@ import { scenarioIds } from '../../../content/scenario-registry.ts'
 import { stubLayoutNodes } from '../testing/world-builders.ts'
 import { fitNodesToStage } from './fit-to-stage.ts'
 import { layOutSmallCluster } from './stage-layout.ts'
-import { allocateNodeSlots } from './node-slots.ts'
+import { reserveSpaceAroundNodes } from './node-slots.ts'
 import { getStageElementSizes } from './stage-sizes.ts'
 import { findLayoutOverlaps, testStageViewports } from './testing/find-layout-overlaps.ts'
 import { loadLibraryRunForTest } from '../../narration/testing/sample-runs.ts'
@@ -37,7 +37,7 @@ test.each([3, 5])('gives each of %i servers a cell slot and a text slot on every
 test('gives slots to a server directly below another', () => {
   const box = { ...testStageViewports.phone, height: 176 }
   const nodes = ['n1', 'n2'].map((id, i) => ({ id, client: false, x: 195, y: 48 + i * 46 }))
-  const nodeSlots = allocateNodeSlots(nodes, box, getStageElementSizes(12, box)).get('n2')
+  const nodeSlots = reserveSpaceAroundNodes(nodes, box, getStageElementSizes(12, box)).get('n2')
   expect([nodeSlots!.cells.width > 0, nodeSlots!.text.lines > 0]).toEqual([true, true])
 })
 

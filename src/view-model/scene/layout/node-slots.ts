@@ -1,8 +1,8 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { touchesPartitionCrack, type PartitionCrackPath } from './partition-crack-path.ts'
-import { getNodeRect, getStageBounds, STAGE_MARGIN } from './node-extents.ts'
+import { touchesPartitionLine, type PartitionZigzagLine } from './partition-crack-path.ts'
+import { getNodeRect, getStageBounds, STAGE_MARGIN_PX } from './node-extents.ts'
 import { rectsOverlap, type Point, type Rect } from './geometry.ts'
-import { RECEIPT_CARD_SIZES, placeClientWritesCard } from './write-receipt-slots.ts'
+import { RECEIPT_CARD_SIZES, placeAtRiskWritesCard } from './write-receipt-slots.ts'
 import type { StageViewport, StageElementSizes } from './stage-sizes.ts'
 import { LABEL_LINE_HEIGHT_EM, emptyTextLabelSlot, type TextLabelSlot } from './label-slots.ts'
 
@@ -20,7 +20,7 @@ export interface StoredItemsLayoutSlot extends Point {
 }
 
 /** Space reserved around a node for its stored items, its text and a client's list of at-risk or lost writes. */
-export interface NodeAttachmentSlots {
+export interface SpaceAroundNode {
   readonly cells: StoredItemsLayoutSlot
   readonly text: TextLabelSlot
   readonly receipt?: Rect
@@ -38,17 +38,17 @@ const MAX_WIDTH_EM = 22
 const MAX_STRETCH_EM = 26
 
 /** Returns zero-size areas for a node's stored items and text, so that neither is drawn. */
-export const emptyNodeLabelAreas = ({ x, y }: Point): NodeAttachmentSlots => ({
+export const emptyNodeLabelAreas = ({ x, y }: Point): SpaceAroundNode => ({
   cells: { x, y, towards: 'below', width: 0, depth: 0 },
   text: emptyTextLabelSlot({ x, y }),
 })
 
 /** Reserves space under each node for its stored items and then its text, as wide as its neighbors allow. */
-export function allocateNodeSlots(
+export function reserveSpaceAroundNodes(
   nodes: readonly PlacedNode[],
   box: StageViewport,
   sizes: StageElementSizes,
-): ReadonlyMap<NodeId, NodeAttachmentSlots> {
+): ReadonlyMap<NodeId, SpaceAroundNode> {
   const slotsById = new Map(nodes.map((node) => [node.id, getSlotsUnder(node, nodes, box, sizes)]))
   const taken = nodes.flatMap((node) => [getNodeRect(node, sizes), ...getNodeSlotRects(slotsById.get(node.id), sizes)])
   for (const node of nodes) {
@@ -60,7 +60,7 @@ export function allocateNodeSlots(
     const receipt = [taken, others]
       .flatMap((obstacles) => RECEIPT_CARD_SIZES.map((size) => ({ obstacles, size })))
       .reduce<Rect | undefined>(
-        (found, { obstacles, size }) => found ?? placeClientWritesCard(node, size, nodes, obstacles, box, sizes),
+        (found, { obstacles, size }) => found ?? placeAtRiskWritesCard(node, size, nodes, obstacles, box, sizes),
         undefined,
       )
     if (!receipt) continue
@@ -89,16 +89,16 @@ function getStretch(
   box: StageViewport,
   sizes: StageElementSizes,
 ): Pick<StoredItemsLayoutSlot, 'stretch'> {
-  const row = getStorageRowRect(cells, sizes)
+  const row = getStoredItemsRect(cells, sizes)
   const edges = getStageBounds(box)
   const [isLeft, isRight] = [row.left < edges.left + 1, row.right > edges.right - 1]
   if (cells.width === 0 || isLeft === isRight) return {}
   const neighbors = others.filter(({ top, bottom }) => top < row.bottom && bottom > row.top)
   const hasOppositeRow = neighbors.some((rect) => (isLeft ? rect.right > edges.right - 1 : rect.left < edges.left + 1))
-  const maxWidth = Math.min(MAX_STRETCH_EM * sizes.small, box.width / (hasOppositeRow ? 2 : 1) - 2 * STAGE_MARGIN)
+  const maxWidth = Math.min(MAX_STRETCH_EM * sizes.small, box.width / (hasOppositeRow ? 2 : 1) - 2 * STAGE_MARGIN_PX)
   const free = neighbors.map((rect) => {
     const isInward = isLeft ? rect.right > row.right : rect.left < row.left
-    return isInward ? (isLeft ? rect.left - row.left : row.right - rect.right) - STAGE_MARGIN : maxWidth
+    return isInward ? (isLeft ? rect.left - row.left : row.right - rect.right) - STAGE_MARGIN_PX : maxWidth
   })
   const width = Math.min(maxWidth, ...free)
   if (width <= cells.width) return {}
@@ -108,35 +108,35 @@ function getStretch(
 }
 
 /** Narrows the space for a node's stored items so that it does not cross the line that shows a partition. */
-export function clipStorageAtPartitionLine(
-  slots: NodeAttachmentSlots,
-  cracks: readonly PartitionCrackPath[],
+export function clipStoredItemsAtPartition(
+  slots: SpaceAroundNode,
+  cracks: readonly PartitionZigzagLine[],
   sizes: StageElementSizes,
-): NodeAttachmentSlots {
+): SpaceAroundNode {
   const { stretch, ...cells } = slots.cells
-  const row = getStorageRowRect(cells, sizes)
-  if (!stretch || !touchesPartitionCrack({ ...row, ...stretch }, cracks)) return slots
+  const row = getStoredItemsRect(cells, sizes)
+  if (!stretch || !touchesPartitionLine({ ...row, ...stretch }, cracks)) return slots
   const shorter = [0.8, 0.6, 0.4, 0.2]
     .map((fraction) => ({
       left: row.left + (stretch.left - row.left) * fraction,
       right: row.right + (stretch.right - row.right) * fraction,
     }))
-    .find((range) => !touchesPartitionCrack({ ...row, ...range }, cracks))
+    .find((range) => !touchesPartitionLine({ ...row, ...range }, cracks))
   return { ...slots, cells: { ...cells, ...(shorter && { stretch: shorter }) } }
 }
 
 /** Returns the free height from the top of the row to the next obstacle or the bottom of the stage. */
 function getDepth(
-  { cells, text }: NodeAttachmentSlots,
+  { cells, text }: SpaceAroundNode,
   others: readonly Rect[],
   box: StageViewport,
   sizes: StageElementSizes,
 ): number {
   if (cells.width === 0) return 0
   const width = text.lines > 0 ? Math.min(cells.width, text.width) : cells.width
-  const { left, right, top } = getStorageRowRect({ ...cells, width }, sizes)
+  const { left, right, top } = getStoredItemsRect({ ...cells, width }, sizes)
   const below = others.filter((rect) => rect.left < right && rect.right > left && rect.bottom > top)
-  return Math.min(getStageBounds(box).bottom, ...below.map((rect) => rect.top - STAGE_MARGIN)) - top
+  return Math.min(getStageBounds(box).bottom, ...below.map((rect) => rect.top - STAGE_MARGIN_PX)) - top
 }
 
 function getSlotsUnder(
@@ -144,7 +144,7 @@ function getSlotsUnder(
   nodes: readonly PlacedNode[],
   box: StageViewport,
   sizes: StageElementSizes,
-): NodeAttachmentSlots {
+): SpaceAroundNode {
   const { cellHeight, small } = sizes
   const { x } = node
   const top = getSlotsTop(node, sizes)
@@ -183,9 +183,9 @@ function getAvailableWidth(
   sizes: StageElementSizes,
 ): number {
   const { small, cellHeight } = sizes
-  if (bottom > height - STAGE_MARGIN) return 0
+  if (bottom > height - STAGE_MARGIN_PX) return 0
   const own = getNodeRect(node, sizes)
-  let half = Math.min(node.x, width - node.x, (MAX_WIDTH_EM * small) / 2 + STAGE_MARGIN) - STAGE_MARGIN
+  let half = Math.min(node.x, width - node.x, (MAX_WIDTH_EM * small) / 2 + STAGE_MARGIN_PX) - STAGE_MARGIN_PX
   for (const other of nodes) {
     if (other === node) continue
     const dx = Math.abs(other.x - node.x)
@@ -201,17 +201,17 @@ function getAvailableWidth(
 }
 
 /** Returns the rectangles reserved around a node for its stored items, text and list of at-risk or lost writes. */
-export function getNodeSlotRects(slots: NodeAttachmentSlots | undefined, sizes: StageElementSizes): readonly Rect[] {
+export function getNodeSlotRects(slots: SpaceAroundNode | undefined, sizes: StageElementSizes): readonly Rect[] {
   if (!slots) return []
   const { cells, text, receipt } = slots
   return [
-    ...(cells.width > 0 ? [{ ...getStorageRowRect(cells, sizes), ...cells.stretch }] : []),
+    ...(cells.width > 0 ? [{ ...getStoredItemsRect(cells, sizes), ...cells.stretch }] : []),
     ...(text.lines > 0 ? [getTextSlotRect(text, sizes)] : []),
     ...(receipt ? [receipt] : []),
   ]
 }
 
-export function getStorageRowRect(
+export function getStoredItemsRect(
   { x, y, towards, width }: StoredItemsLayoutSlot,
   { cellHeight }: StageElementSizes,
 ): Rect {

@@ -2,9 +2,9 @@ import { intersectSegments, segmentTouchesRect, type Point, type Rect } from './
 import type { LineBetweenNodeGroups } from './separating-line.ts'
 
 /** The points of the jagged line that shows a partition on the stage. */
-export type PartitionCrackPath = readonly Point[]
+export type PartitionZigzagLine = readonly Point[]
 
-export const touchesPartitionCrack = (rect: Rect, cracks: readonly PartitionCrackPath[]): boolean =>
+export const touchesPartitionLine = (rect: Rect, cracks: readonly PartitionZigzagLine[]): boolean =>
   cracks.some((crack) => crack.slice(1).some((to, i) => segmentTouchesRect(rect, crack[i] ?? to, to)))
 
 /** Sideways offset of each corner of the zigzag line that shows a partition, from -1 to 1. Irregular, but fixed. */
@@ -17,12 +17,12 @@ export const getZigzagAmplitude = (unit: number): number => 17 * Math.max(unit, 
  * Builds the zigzag that shows a partition, along a straight line from position `from` to `to`. The corners depend only
  * on position, so adjacent pieces fit together.
  */
-export function buildPartitionCrackPath(
+export function buildPartitionZigzagLine(
   { normal, offset }: LineBetweenNodeGroups,
   from: number,
   to: number,
   unit: number,
-): PartitionCrackPath {
+): PartitionZigzagLine {
   const toothWidth = Math.max(40 * unit, 26)
   const amplitude = getZigzagAmplitude(unit)
   const shift = (position: number): number => {
@@ -47,7 +47,7 @@ export const projectOntoLine = ({ normal }: LineBetweenNodeGroups, { x, y }: Poi
   y * normal.x - x * normal.y
 
 /** Returns where a → b first crosses a partition's zigzag line, from 0 to 1, or `undefined` if it never does. */
-export function findPartitionCrossing(a: Point, b: Point, cracks: readonly PartitionCrackPath[]): number | undefined {
+export function findPartitionCrossing(a: Point, b: Point, cracks: readonly PartitionZigzagLine[]): number | undefined {
   let first: number | undefined
   for (const crack of cracks) {
     for (let i = 1; i < crack.length; i++) {

@@ -1,5 +1,5 @@
 import { memoizeWeak } from '../../../lib/memoize.ts'
-import type { PartitionCrackPath } from './partition-crack-path.ts'
+import type { PartitionZigzagLine } from './partition-crack-path.ts'
 import { getNodeRect, getStageBounds } from './node-extents.ts'
 import { isRectWithin, intersectSegments, rectsOverlap } from './geometry.ts'
 import type { StageLayout } from './stage-layout.ts'
@@ -40,13 +40,13 @@ export const findPartitionLabelSlot = memoizeWeak(
 )
 
 /** Returns the x coordinates of a partition's zigzag line between the heights `top` and `bottom`. */
-const getCrackXs = (crack: PartitionCrackPath, top: number, bottom: number, width: number): readonly number[] => [
+const getCrackXs = (crack: PartitionZigzagLine, top: number, bottom: number, width: number): readonly number[] => [
   ...crack.filter(({ y }) => y > top && y < bottom).map(({ x }) => x),
   ...[top, bottom].flatMap((y) => getCrackXAt(crack, y, width) ?? []),
 ]
 
 /** Returns the x coordinate at which a partition's zigzag line crosses the height `y`. */
-function getCrackXAt(crack: PartitionCrackPath, y: number, width: number): number | undefined {
+function getCrackXAt(crack: PartitionZigzagLine, y: number, width: number): number | undefined {
   for (let i = 1; i < crack.length; i++) {
     const [c, d] = [crack[i - 1], crack[i]]
     const fraction = c && d && intersectSegments({ x: 0, y }, { x: width, y }, c, d)

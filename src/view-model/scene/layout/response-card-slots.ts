@@ -1,10 +1,10 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { touchesPartitionCrack } from './partition-crack-path.ts'
+import { touchesPartitionLine } from './partition-crack-path.ts'
 import { getNodeRect } from './node-extents.ts'
 import { distance, segmentTouchesRect, type Point, type Rect } from './geometry.ts'
 import { isRectFree, getRectCenter, type OccupiedStageArea } from './occupied-areas.ts'
 import type { StageLayout } from './stage-layout.ts'
-import { getCardSpotsAroundClient } from './write-receipt-slots.ts'
+import { getClientCardPositions } from './write-receipt-slots.ts'
 import type { PlacedNode } from './node-slots.ts'
 
 /** A possible size (`x` by `y` pixels) of the card that shows a client's last response. Lower `cost` is better. */
@@ -39,11 +39,11 @@ export function findResponseCardSlot<Shape extends ResponseCardSize>(
     const ends = [slot.left, slot.right].map((x) => ({ x, y }))
     const isAmbiguous = others.some((other) => ends.some((end) => distance(other, end) < distance(node, end)))
     const covered = links.filter(([from, to]) => segmentTouchesRect(slot, from, to)).length
-    return covered + (isAmbiguous ? COST.ambiguous : 0) + (touchesPartitionCrack(slot, cracks) ? COST.crack : 0)
+    return covered + (isAmbiguous ? COST.ambiguous : 0) + (touchesPartitionLine(slot, cracks) ? COST.crack : 0)
   }
   let best: { readonly card: Shape; readonly slot: Rect; readonly cost: number } | undefined
   for (const card of cards) {
-    for (const [rank, slot] of getCardSpotsAroundClient(node, card.x, card.y, sizes).entries()) {
+    for (const [rank, slot] of getClientCardPositions(node, card.x, card.y, sizes).entries()) {
       const baseCost = card.cost + rank * COST.rank
       if (best && best.cost <= baseCost) break
       const { left, top, right, bottom } = slot

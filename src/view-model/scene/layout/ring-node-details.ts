@@ -1,7 +1,7 @@
 import { getStageBounds } from './node-extents.ts'
 import { clamp, type Point, type Rect } from './geometry.ts'
 import type { RingLayoutNodeSlot } from './ring-placement.ts'
-import { getCellRowWidth, type NodeAttachmentSlots } from './node-slots.ts'
+import { getCellRowWidth, type SpaceAroundNode } from './node-slots.ts'
 import type { StageViewport, StageElementSizes } from './stage-sizes.ts'
 import { LABEL_LINE_HEIGHT_EM } from './label-slots.ts'
 
@@ -24,7 +24,7 @@ export function placeRingNodeDetails(
   { lines, width, cells, padding }: RingNodeDetailSize,
   box: StageViewport,
   sizes: StageElementSizes,
-): NodeAttachmentSlots & { readonly rect: Rect } {
+): SpaceAroundNode & { readonly rect: Rect } {
   const { radius, small, cellHeight, unit } = sizes
   const line = small * LABEL_LINE_HEIGHT_EM
   const halfWidth = Math.max(width, cells > 0 ? getCellRowWidth(sizes, cells) : 0) / 2

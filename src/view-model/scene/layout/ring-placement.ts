@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import { distanceToRect, minPairDistance, rectsOverlap, type Point, type Rect } from './geometry.ts'
 import { groupNodesBySide, type NodeLayoutInput } from './partition-side-columns.ts'
-import { emptyNodeLabelAreas, getTextSlotRect, type NodeAttachmentSlots, type PlacedNode } from './node-slots.ts'
+import { emptyNodeLabelAreas, getTextSlotRect, type SpaceAroundNode, type PlacedNode } from './node-slots.ts'
 import {
   getRingLayoutElementSizes,
   doNamesFitInNodes,
@@ -107,13 +107,13 @@ export function getRingSlots(
 }
 
 /** Reserves space outside the ring for the names of clients, and of servers too small to hold their name. */
-export function getRingNameSlots(ring: RingLayoutPositions): ReadonlyMap<NodeId, NodeAttachmentSlots> {
+export function reserveRingNameSpace(ring: RingLayoutPositions): ReadonlyMap<NodeId, SpaceAroundNode> {
   const { positions, ringSlots, sizes } = ring
   const { radius, small } = sizes
   const discs = [...positions.values()]
   const taken: Rect[] = []
   return new Map(
-    [...positions].map(([id, position]): [NodeId, NodeAttachmentSlots] => {
+    [...positions].map(([id, position]): [NodeId, SpaceAroundNode] => {
       const { inward, nameWidth: width } = ringSlots.get(id) ?? { inward: { x: 0, y: 1 }, nameWidth: 0 }
       const isBeside = Math.abs(inward.x) > 0.5
       const anchor = !isBeside ? 'middle' : inward.x > 0 ? 'end' : 'start'
@@ -134,7 +134,7 @@ export function getRingNameSlots(ring: RingLayoutPositions): ReadonlyMap<NodeId,
 export const getClientNameSlots = (
   nodes: readonly PlacedNode[],
   { client, small }: StageElementSizes,
-): ReadonlyMap<NodeId, NodeAttachmentSlots> =>
+): ReadonlyMap<NodeId, SpaceAroundNode> =>
   new Map(
     nodes.map((node) => {
       const text = singleLineLabelSlot(node.x + client + 6, node.y, 'start', small * 5)

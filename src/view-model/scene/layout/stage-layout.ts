@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { DrawnPartitionLine } from '../../../core/engine/interventions.ts'
 import { layOutDrawnPartition } from './hand-drawn-partition.ts'
-import type { PartitionCrackPath } from './partition-crack-path.ts'
+import type { PartitionZigzagLine } from './partition-crack-path.ts'
 import { getClientNameRect } from './node-extents.ts'
 import { distance, rectsOverlap, rectAround, type Point } from './geometry.ts'
 import { placeNodes, type NodePositionsAndSizes } from './place-nodes.ts'
@@ -9,9 +9,9 @@ import { splitStageIntoColumns, type NodeLayoutInput } from './partition-side-co
 import { placeRegionLabels, type RegionLabel } from './region-labels.ts'
 import type { RingLayoutNodeSlot } from './ring-placement.ts'
 import {
-  clipStorageAtPartitionLine,
-  allocateNodeSlots,
-  type NodeAttachmentSlots,
+  clipStoredItemsAtPartition,
+  reserveSpaceAroundNodes,
+  type SpaceAroundNode,
   type PlacedNode,
 } from './node-slots.ts'
 import { getMaxNodeRadius, type StageViewport } from './stage-sizes.ts'
@@ -21,10 +21,10 @@ export interface StageLayout {
   readonly box: StageViewport
   readonly sizes: NodePositionsAndSizes['sizes']
   readonly positions: ReadonlyMap<NodeId, Point>
-  readonly slots: ReadonlyMap<NodeId, NodeAttachmentSlots>
+  readonly slots: ReadonlyMap<NodeId, SpaceAroundNode>
   readonly regionLabels: readonly RegionLabel[]
   readonly areas: readonly PartitionSideArea[]
-  readonly cracks: readonly PartitionCrackPath[]
+  readonly cracks: readonly PartitionZigzagLine[]
   /** Each node's section of the ring. Defined only if the cluster is large enough to be drawn as a ring. */
   readonly ringSlots: ReadonlyMap<NodeId, RingLayoutNodeSlot> | undefined
 }
@@ -54,7 +54,7 @@ export function layOutSmallCluster(
   const labeledRadius = findLargestRadius(fitsLabels, minRadius, namedRadius)
   const { sizes, positions } = placeWith(labeledRadius ?? namedRadius * MIN_RADIUS_FRACTION)
   const placed = toPlacedNodes(nodes, positions)
-  const slots = allocateNodeSlots(placed, box, sizes)
+  const slots = reserveSpaceAroundNodes(placed, box, sizes)
   const regionLabels = placeRegionLabels(nodes, placed, slots, box, sizes)
   return { box, sizes, positions, slots, regionLabels, areas: [], cracks: [], ringSlots: undefined }
 }
@@ -71,7 +71,7 @@ export function applyPartitionToLayout(
   const { areas, cracks } =
     (along && layOutDrawnPartition(along, placed, sides, box, sizes)) ?? buildPartitionShapes(placed, sides, box, sizes)
   const slots = [...layout.slots].map(
-    ([id, nodeSlots]) => [id, clipStorageAtPartitionLine(nodeSlots, cracks, sizes)] as const,
+    ([id, nodeSlots]) => [id, clipStoredItemsAtPartition(nodeSlots, cracks, sizes)] as const,
   )
   return { ...layout, slots: new Map(slots), areas, cracks }
 }
@@ -118,9 +118,9 @@ function hasSpaceForLabels(
   nodes: readonly NodeLayoutInput[],
   box: StageViewport,
 ): boolean {
-  const slots = allocateNodeSlots(toPlacedNodes(nodes, positions), box, sizes)
+  const slots = reserveSpaceAroundNodes(toPlacedNodes(nodes, positions), box, sizes)
   return nodes.every(({ id, client }) => {
-    const { text, cells, receipt } = slots.get(id) as NodeAttachmentSlots
+    const { text, cells, receipt } = slots.get(id) as SpaceAroundNode
     return client ? text.lines > 0 || receipt !== undefined : text.lines > 0 && cells.width > 0
   })
 }

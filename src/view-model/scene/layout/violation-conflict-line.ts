@@ -10,7 +10,7 @@ import {
 import type { StageLayout } from './stage-layout.ts'
 
 /** The path of the red line that joins the two nodes involved in a violated guarantee. */
-export interface ConflictLinePath {
+export interface ViolationLinePath {
   /** A quadratic Bézier curve. */
   readonly curve: readonly [from: Point, by: Point, to: Point]
   /** Center of the line's warning icon, or `undefined` if every position would cover something. */
@@ -32,12 +32,12 @@ const COST = { node: 4, bow: 14, noIcon: 8 }
  * Routes the red line between a violation's two nodes, or between a lost write and its entry at the client. An `arrow`
  * bends to its right (`side` 1) or left, and has a label instead of the icon.
  */
-export function routeConflictLine(
+export function routeViolationLine(
   ends: readonly [NodeId, NodeId],
   occupied: readonly OccupiedStageArea[],
   { box, sizes, positions }: Pick<StageLayout, 'box' | 'sizes' | 'positions'>,
   arrow?: { readonly side: 1 | -1; readonly getLabelRect: (center: Point) => Rect },
-): ConflictLinePath | undefined {
+): ViolationLinePath | undefined {
   const isLostWrite = occupied.some(({ kind, nodeId }) => kind === 'receipt' && nodeId === ends[0])
   const [from, to] = ends.map((id) => {
     const own = occupied.filter(({ nodeId }) => nodeId === id)
@@ -52,7 +52,7 @@ export function routeConflictLine(
   if (!from || !to) return undefined
   const [a, b] = [getRectCenter(from), getRectCenter(to)]
   const others = occupied.filter((area) => area !== from && area !== to)
-  let best: { readonly path: ConflictLinePath; readonly cost: number } | undefined
+  let best: { readonly path: ViolationLinePath; readonly cost: number } | undefined
   // Arrows bend to one side, so that two opposite ones do not overlap.
   for (const bow of arrow ? ARROW_CURVATURES.map((curvature) => curvature * arrow.side) : CURVATURES) {
     let cost = Math.abs(bow) * COST.bow
@@ -67,7 +67,7 @@ export function routeConflictLine(
       else if (under) cost++
     }
     const icon = ICON_POSITIONS.map(at).find((position) =>
-      isRectFree((arrow?.getLabelRect ?? getConflictIconRect)(position), occupied, box),
+      isRectFree((arrow?.getLabelRect ?? getViolationIconRect)(position), occupied, box),
     )
     if (!icon) cost += COST.noIcon
     if (!best || cost < best.cost) best = { path: { curve, icon }, cost }
@@ -75,7 +75,7 @@ export function routeConflictLine(
   return best?.path
 }
 
-export const getConflictIconRect = (position: Point): Rect => rectAround(position, ICON_RADIUS, ICON_RADIUS)
+export const getViolationIconRect = (position: Point): Rect => rectAround(position, ICON_RADIUS, ICON_RADIUS)
 
 /** Returns the point where the line from the center of `area` to `towards` leaves the area. */
 function getEdgePoint(area: OccupiedStageArea, towards: Point): Point {

@@ -40,7 +40,7 @@ const ATTEMPTS = [
 ]
 type PlacementAttempt = (typeof ATTEMPTS)[number]
 /** The width of the key at the start of a message, in multiples of the font size. */
-export const WAITING_MESSAGE_KEY_EM = 1.6
+export const MESSAGE_HOTKEY_WIDTH_EM = 1.6
 const GAP_PX = 1.5
 const STEP_PX = 7
 /** Leaves room for the arrowhead at the receiver. */
@@ -103,7 +103,7 @@ export function placeWaitingMessages(
     for (const { message } of ordered) {
       if (slots.has(message.id)) continue
       const text = shortenLabel(message.text, maxChars)
-      const width = pill * WAITING_MESSAGE_KEY_EM + (text === '' ? pill * 0.3 : measure(text, pill) + pill * 0.65)
+      const width = pill * MESSAGE_HOTKEY_WIDTH_EM + (text === '' ? pill * 0.3 : measure(text, pill) + pill * 0.65)
       const halfSize = { x: width / 2, y: pill * (text === '' ? 0.95 : 0.85) }
       const position = listPositions(message.path, halfSize, pill * reachEm).find((center) =>
         isRectFree(getSlotRect(center, halfSize), occupied, box),

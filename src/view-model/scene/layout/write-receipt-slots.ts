@@ -44,7 +44,7 @@ const RANK_COST = 0.4
 const SLIDE_OFFSETS = [0.2, -0.2, 0.4, -0.4, 0.6, -0.6]
 
 /** Returns the positions to try around a client for a card of the given pixel size, best first. */
-export function getCardSpotsAroundClient(
+export function getClientCardPositions(
   node: NodePoint,
   width: number,
   height: number,
@@ -73,7 +73,7 @@ export function getCardSpotsAroundClient(
 }
 
 /** Finds free space near a client for the card that lists its endangered writes. Avoids the client's links. */
-export function placeClientWritesCard(
+export function placeAtRiskWritesCard(
   node: NodePoint,
   size: ReceiptSize,
   nodes: readonly NodePoint[],
@@ -89,7 +89,7 @@ export function placeClientWritesCard(
   }
   const isFree = (rect: Rect) =>
     isRectWithin(rect, getStageBounds(box)) && !taken.some((other) => rectsOverlap(rect, other))
-  return getCardSpotsAroundClient(node, width, height, sizes)
+  return getClientCardPositions(node, width, height, sizes)
     .map((rect, rank) => {
       const clippedCost = isFree(withOverhang(rect, size, sizes)) ? 0 : CLIPPED_COST
       return { rect, cost: rank * RANK_COST + countCrossingLinks(rect) * size.occlusion.cost + clippedCost }

@@ -5,7 +5,7 @@ import type { RunMoment, Timeline } from '../../../core/engine/timeline.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
 import { ClockSkewOverTime } from '../spacetime/clock-skew-history.ts'
 import type { CausalRelation } from '../spacetime/causal-cone.ts'
-import { getCausalFuture, HappensBefore, getCausalPast } from '../spacetime/happens-before.ts'
+import { getCausalFuture, HappensBeforeRelation, getCausalPast } from '../spacetime/happens-before.ts'
 import { getNodeName } from '../format-names-and-times.ts'
 import { narrateEvent, formatMessageText, type NarrationContext } from '../narrate-events.ts'
 import { formatRequest } from '../format-requests.ts'
@@ -28,7 +28,7 @@ export interface DiagnosticLogLine {
 /** The logs of all servers of a run. Built incrementally during playback; each event is processed once. */
 export class AllServersDiagnosticLog {
   private readonly timeline: Timeline
-  private readonly order: HappensBefore
+  private readonly order: HappensBeforeRelation
   private readonly clocks: ClockSkewOverTime
   private readonly clients: ReadonlySet<NodeId>
   private readonly lines: DiagnosticLogLine[] = []
@@ -38,7 +38,7 @@ export class AllServersDiagnosticLog {
   constructor(timeline: Timeline) {
     const { plan } = timeline
     this.timeline = timeline
-    this.order = new HappensBefore(plan.script)
+    this.order = new HappensBeforeRelation(plan.script)
     this.clocks = new ClockSkewOverTime(plan)
     this.clients = new Set(plan.nodes.flatMap(({ id, client }) => (client ? [id] : [])))
   }

@@ -1,12 +1,17 @@
 import { compileStatechart } from '../../../core/engine/compile-statechart.ts'
 import type { Micros, NodeId, NodeKind, Protocol } from '../../../core/engine/protocol.ts'
-import type { Pseudocode, PseudocodeStep } from '../../../core/engine/pseudocode-types.ts'
+import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/pseudocode-types.ts'
 import type { DispatchedEvent } from '../../../core/engine/simulation-state.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
-import { getPseudocodeLines, isLineInAlgorithm, isLineSwitchedOff, type PseudocodeLine } from './parse-pseudocode.ts'
+import {
+  getPseudocodeLines,
+  isPseudocodeLineApplicable,
+  isPseudocodeLineDisabled,
+  type PseudocodeLine,
+} from './parse-pseudocode.ts'
 
 /** The lines of pseudocode that one node ran for one event. */
-export interface PseudocodeFiring {
+export interface ExecutedPseudocodeLines {
   readonly step: number
   readonly at: Micros
   readonly node: NodeId
@@ -37,7 +42,7 @@ const getFactRecorder = memoizeWeak((machine: NodeKind['machine']) => {
 })
 
 /** Replays a step to list what happened in it, as tags such as `on:requestVote`. This is safe: handlers are pure. */
-export function getPseudocodeStepFacts(
+export function getPseudocodeStepTags(
   { roles }: Protocol,
   { before, after, event, effects }: DispatchedEvent,
 ): Set<string> {
@@ -63,19 +68,26 @@ export function evaluatePseudocodeStep(
   pseudocode: Pseudocode,
   protocol: Protocol,
   dispatched: DispatchedEvent,
-): PseudocodeFiring {
+): ExecutedPseudocodeLines {
   const { step, at, before, after, event, effects } = dispatched
-  const facts = getPseudocodeStepFacts(protocol, dispatched)
+  const facts = getPseudocodeStepTags(protocol, dispatched)
   const has = (fact: string) => (fact.startsWith('!') ? !facts.has(fact.slice(1)) : facts.has(fact))
-  const input: PseudocodeStep = { node: before.id, before: before.context, after: after.context, event, effects, has }
+  const input: PseudocodeHandledEvent = {
+    node: before.id,
+    before: before.context,
+    after: after.context,
+    event,
+    effects,
+    has,
+  }
   const lines = new Map<PseudocodeLine, PseudocodeLineOutcome>()
   // A line that is switched off does not run, but the lines below it still can.
   const reached = new Set<PseudocodeLine>()
   for (const line of getPseudocodeLines(pseudocode)) {
     const isReached = line.parent ? reached.has(line.parent) : isForRole(line, before.role)
-    if (!isReached || !isLineInAlgorithm(line, event.config)) continue
+    if (!isReached || !isPseudocodeLineApplicable(line, event.config)) continue
     if (!line.alternatives.some((all) => all.every((fact) => fact === CLIENT || has(fact)))) continue
-    if (isLineSwitchedOff(line, event.config)) {
+    if (isPseudocodeLineDisabled(line, event.config)) {
       reached.add(line)
       continue
     }
@@ -97,7 +109,7 @@ const isForRole = ({ alternatives }: PseudocodeLine, role: string): boolean =>
 function evaluateLine(
   { evaluators }: Pseudocode,
   { evaluator }: PseudocodeLine,
-  step: PseudocodeStep,
+  step: PseudocodeHandledEvent,
 ): PseudocodeLineOutcome | undefined {
   const evaluation = evaluator === undefined || evaluators?.[evaluator]?.(step as never)
   if (typeof evaluation === 'string') return { result: 'ran', values: evaluation }

@@ -72,11 +72,11 @@ export function parseSettingCondition(condition: string) {
 }
 
 /** Returns true if the line is part of the algorithm with these settings. */
-export const isLineInAlgorithm = ({ settingConditions }: PseudocodeLine, config: Config): boolean =>
+export const isPseudocodeLineApplicable = ({ settingConditions }: PseudocodeLine, config: Config): boolean =>
   settingConditions.every((condition) => {
     const { isNegated, name, values } = parseSettingCondition(condition)
     return (values?.includes(String(config[name])) ?? isSettingOn(config, name)) !== isNegated
   })
 
-export const isLineSwitchedOff = ({ rule }: PseudocodeLine, { rules }: Config): boolean =>
+export const isPseudocodeLineDisabled = ({ rule }: PseudocodeLine, { rules }: Config): boolean =>
   rule !== undefined && rules[rule] === false

@@ -3,7 +3,7 @@ import type { Pseudocode } from '../../../core/engine/pseudocode-types.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import {
   getPseudocodeLines,
-  isLineInAlgorithm,
+  isPseudocodeLineApplicable,
   type PseudocodeLine,
   type PseudocodeSection,
 } from './parse-pseudocode.ts'
@@ -22,7 +22,7 @@ export interface PseudocodeOutlineSection extends PseudocodeSection {
 
 /** Groups the lines that these settings use into sections and numbered handlers. Omits empty sections. */
 export function getPseudocodeOutline(pseudocode: Pseudocode, config: Config): readonly PseudocodeOutlineSection[] {
-  const lines = getPseudocodeLines(pseudocode).filter((line) => isLineInAlgorithm(line, config))
+  const lines = getPseudocodeLines(pseudocode).filter((line) => isPseudocodeLineApplicable(line, config))
   const heads = lines.filter(({ parent }) => !parent)
   return [...new Set(heads.map(({ section }) => section))].map((section) => ({
     ...section,

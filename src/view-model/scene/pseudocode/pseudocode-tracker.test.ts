@@ -6,7 +6,7 @@ import { createRandomFaultScenario } from '../../../content/protocols/testing/ra
 import { createRunPlan } from '../../../core/engine/run-plan.ts'
 import { Simulation } from '../../../core/engine/simulation.ts'
 import { Timeline } from '../../../core/engine/timeline.ts'
-import { evaluatePseudocodeStep, type PseudocodeFiring } from './evaluate-step.ts'
+import { evaluatePseudocodeStep, type ExecutedPseudocodeLines } from './evaluate-step.ts'
 import { getPseudocodeLines } from './parse-pseudocode.ts'
 import { PSEUDOCODE_LOOKBACK_STEPS, getPseudocodeTracker } from './pseudocode-tracker.ts'
 
@@ -18,19 +18,20 @@ const timeline = new Timeline(plan, [])
 timeline.advanceTo(plan.endsAt)
 const tracker = getPseudocodeTracker(timeline, pseudocode)
 
-const firings: PseudocodeFiring[] = []
+const firings: ExecutedPseudocodeLines[] = []
 new Simulation(plan, {
   onDispatch: (dispatched) => firings.push(evaluatePseudocodeStep(pseudocode, protocol, dispatched)),
 }).runTo(plan.endsAt)
 
 const steps = fc.integer({ min: 0, max: timeline.frontier.step })
 const nodes = fc.constantFrom(undefined, 'n1', 'n4')
-const isOn = (firing: PseudocodeFiring, node?: string) => node === undefined || firing.node === node
+const isOn = (firing: ExecutedPseudocodeLines, node?: string) => node === undefined || firing.node === node
 
 test('the last firing depends only on the step, in any order of seeking', () => {
   expect(timeline.frontier.step).toBeGreaterThan(3 * PSEUDOCODE_LOOKBACK_STEPS)
   const check = (step: number, node?: string) => {
-    const isRecent = (firing: PseudocodeFiring) => firing.step <= step && firing.step > step - PSEUDOCODE_LOOKBACK_STEPS
+    const isRecent = (firing: ExecutedPseudocodeLines) =>
+      firing.step <= step && firing.step > step - PSEUDOCODE_LOOKBACK_STEPS
     const expected = firings.findLast((firing) => isRecent(firing) && !firing.isRoutine && isOn(firing, node))
     expect(tracker.findRecent(step, 1, (firing) => !firing.isRoutine && isOn(firing, node))[0]).toEqual(expected)
   }

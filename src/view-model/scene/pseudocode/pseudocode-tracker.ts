@@ -4,18 +4,18 @@ import type { DispatchedEvent } from '../../../core/engine/simulation-state.ts'
 import type { Simulation } from '../../../core/engine/simulation.ts'
 import type { Timeline } from '../../../core/engine/timeline.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
-import { evaluatePseudocodeStep, type PseudocodeFiring } from './evaluate-step.ts'
+import { evaluatePseudocodeStep, type ExecutedPseudocodeLines } from './evaluate-step.ts'
 
 /** How many steps back to search for the last executed pseudocode lines. Limits memory use and the cost of seeking. */
 export const PSEUDOCODE_LOOKBACK_STEPS = 2048
 const LOOKAHEAD_STEPS = 20_000
 
-type FiringFilter = (firing: PseudocodeFiring) => boolean
+type FiringFilter = (firing: ExecutedPseudocodeLines) => boolean
 
 /** Finds the pseudocode lines that ran in a run. It replays the run beside the timeline, which it never changes. */
 class PseudocodeTracker {
   private readonly timeline: Timeline
-  private readonly evaluate: (dispatched: DispatchedEvent) => PseudocodeFiring
+  private readonly evaluate: (dispatched: DispatchedEvent) => ExecutedPseudocodeLines
   private replay: Simulation | undefined
   /** The events that `replay` has dispatched after step `recordedFrom`. */
   private recorded: DispatchedEvent[] = []
@@ -27,10 +27,10 @@ class PseudocodeTracker {
   }
 
   /** Returns the last `count` firings up to and including `step` that match `filter`, the latest first. */
-  findRecent(step: number, count: number, filter: FiringFilter): PseudocodeFiring[] {
+  findRecent(step: number, count: number, filter: FiringFilter): ExecutedPseudocodeLines[] {
     const from = Math.max(0, step - PSEUDOCODE_LOOKBACK_STEPS)
     this.record(from, step)
-    const found: PseudocodeFiring[] = []
+    const found: ExecutedPseudocodeLines[] = []
     for (let index = this.recorded.length - 1; index >= 0 && found.length < count; index--) {
       const dispatched = this.recorded[index] as DispatchedEvent
       if (dispatched.step <= from) break
@@ -43,8 +43,8 @@ class PseudocodeTracker {
    * Returns the first firing after `step` that matches `filter`, or else the time up to which there is none. That is
    * `until`, unless there are too many steps to search.
    */
-  findNext(step: number, filter: FiringFilter, until = this.timeline.plan.endsAt): PseudocodeFiring | Micros {
-    let found: PseudocodeFiring | undefined
+  findNext(step: number, filter: FiringFilter, until = this.timeline.plan.endsAt): ExecutedPseudocodeLines | Micros {
+    let found: ExecutedPseudocodeLines | undefined
     const replay = this.timeline.replayFrom(step, (dispatched) => {
       if (dispatched.step > step && filter(this.evaluate(dispatched))) found ??= this.evaluate(dispatched)
     })

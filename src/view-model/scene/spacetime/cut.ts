@@ -2,7 +2,12 @@ import type { NodeId } from '../../../core/engine/protocol.ts'
 import { defineStrings } from '../../../lib/i18n.ts'
 import { formatList } from '../format-names-and-times.ts'
 import type { SpaceTimeDiagramModel } from './diagram-model.ts'
-import { findNamedEvent, getNamedEvents, getSentMessageName, type NamedEvent } from './named-events.ts'
+import {
+  findNamedSpaceTimeEvent,
+  getNamedSpaceTimeEvents,
+  getSentMessageName,
+  type NamedSpaceTimeEvent,
+} from './named-events.ts'
 
 const strings = defineStrings('cut', {
   consistent: 'Consistent cut.',
@@ -15,11 +20,11 @@ const strings = defineStrings('cut', {
 })
 
 /** A cut of the space-time diagram: the number of named events that it contains on each lane. */
-export type DiagramCut = Readonly<Record<NodeId, number>>
+export type SpaceTimeCut = Readonly<Record<NodeId, number>>
 
 /** Returns the cut just after the events with these names. It contains all events of a lane that has none of them. */
-export function getCutAfterEvents(diagram: SpaceTimeDiagramModel, names: readonly string[]): DiagramCut {
-  const { byLane } = getNamedEvents(diagram)
+export function getCutAfterEvents(diagram: SpaceTimeDiagramModel, names: readonly string[]): SpaceTimeCut {
+  const { byLane } = getNamedSpaceTimeEvents(diagram)
   return Object.fromEntries(
     diagram.lanes.map((node) => {
       const lane = byLane.get(node) ?? []
@@ -28,7 +33,7 @@ export function getCutAfterEvents(diagram: SpaceTimeDiagramModel, names: readonl
   )
 }
 
-export interface CutCrossing {
+export interface MessageCrossingCut {
   /** The trace id of the message's send. */
   readonly id: number
   /** An orphan is received inside the cut and sent outside it. The others are sent inside it and not received in it. */
@@ -36,13 +41,14 @@ export interface CutCrossing {
   readonly text: string
 }
 
-export function findCutCrossings(diagram: SpaceTimeDiagramModel, cut: DiagramCut): readonly CutCrossing[] {
-  const isInside = (event: NamedEvent | undefined) => event !== undefined && event.index < (cut[event.node] ?? 0)
-  return diagram.arrows.between(0, Infinity).flatMap(({ id, end }): CutCrossing[] => {
-    const send = findNamedEvent(diagram, id)
+export function findCutCrossings(diagram: SpaceTimeDiagramModel, cut: SpaceTimeCut): readonly MessageCrossingCut[] {
+  const isInside = (event: NamedSpaceTimeEvent | undefined) =>
+    event !== undefined && event.index < (cut[event.node] ?? 0)
+  return diagram.arrows.between(0, Infinity).flatMap(({ id, end }): MessageCrossingCut[] => {
+    const send = findNamedSpaceTimeEvent(diagram, id)
     // A marker is not part of the computation, even if it is sent in the same step as an event.
     if (!send || id < send.id) return []
-    const receive = end?.outcome === 'arrived' ? findNamedEvent(diagram, end.id) : undefined
+    const receive = end?.outcome === 'arrived' ? findNamedSpaceTimeEvent(diagram, end.id) : undefined
     if (isInside(send) === isInside(receive)) return []
     const message = getSentMessageName(diagram, id)
     if (isInside(send)) return [{ id, kind: end && !receive ? 'lost' : 'inTransit', text: message }]
@@ -51,7 +57,10 @@ export function findCutCrossings(diagram: SpaceTimeDiagramModel, cut: DiagramCut
 }
 
 /** Returns whether a cut is consistent, and sentences that name the messages that cross it. */
-export function describeCut(crossings: readonly CutCrossing[]): { readonly verdict: string; readonly details: string } {
+export function describeCutConsistency(crossings: readonly MessageCrossingCut[]): {
+  readonly verdict: string
+  readonly details: string
+} {
   const [orphans = [], inTransit = [], lost = []] = ['orphan', 'inTransit', 'lost'].map((kind) =>
     crossings.flatMap((crossing) => (crossing.kind === kind ? crossing.text : [])),
   )

@@ -6,7 +6,7 @@ import type { RunMoment, Timeline } from '../../../core/engine/timeline.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
 import { MessageArrowIndex } from './message-arrows.ts'
 import { ClockSkewOverTime } from './clock-skew-history.ts'
-import { HappensBefore } from './happens-before.ts'
+import { HappensBeforeRelation } from './happens-before.ts'
 import { hasSpaceTimeMarker, getEventNode } from './event-lanes.ts'
 import { getFaultIntervals, getPartitionIntervals, type NetworkPartitionInterval } from '../fault-intervals.ts'
 
@@ -20,7 +20,7 @@ const MAX_STEPS_PER_FRAME = 4000
 
 /** The data for a run's space-time diagram. Built incrementally during playback; each event is processed once. */
 export class SpaceTimeDiagramModel {
-  readonly order: HappensBefore
+  readonly order: HappensBeforeRelation
   readonly arrows: MessageArrowIndex
   readonly clocks: ClockSkewOverTime
   private readonly timeline: Timeline
@@ -32,7 +32,7 @@ export class SpaceTimeDiagramModel {
   constructor(timeline: Timeline) {
     const { plan } = timeline
     this.timeline = timeline
-    this.order = new HappensBefore(plan.script)
+    this.order = new HappensBeforeRelation(plan.script)
     this.arrows = new MessageArrowIndex(plan)
     this.clocks = new ClockSkewOverTime(plan)
     const idsOf = (client: boolean) => plan.nodes.filter((node) => node.client === client).map(({ id }) => id)

@@ -6,7 +6,7 @@ import { protocol as raft } from '../../../content/protocols/raft/protocol.ts'
 import { Run } from '../../../runtime/run.ts'
 import { scenario as e3 } from '../../../content/scenarios/e3-write-concern.ts'
 import { scenario as f1 } from '../../../content/scenarios/f1-raft-leader-election.ts'
-import { getCausalFuture, HappensBefore, getCausalPast } from './happens-before.ts'
+import { getCausalFuture, HappensBeforeRelation, getCausalPast } from './happens-before.ts'
 import { getEventNode } from './event-lanes.ts'
 
 /** Computes each event's past by brute force: the transitive closure of same-node, cause and send-to-loss edges. */
@@ -36,7 +36,7 @@ for (const [, run, atMs] of runs) run.timeline.advanceTo(atMs * 1000)
 describe.each(runs)('%s: happens-before', (_, run) => {
   const count = Math.min(700, run.timeline.trace.length)
   const trace = run.timeline.trace.slice(0, count)
-  const order = new HappensBefore(run.plan.script)
+  const order = new HappensBeforeRelation(run.plan.script)
   for (const event of trace) order.add(event)
   const pasts = closure(run, trace)
   const ids = fc.integer({ min: 0, max: count - 1 })

@@ -11,7 +11,7 @@ import { getEventNode, isReplayedSend } from './event-lanes.ts'
  * Each event has at most two direct predecessors, both with smaller ids, so one pass over the trace finds its past or
  * future without vector clocks.
  */
-export class HappensBefore {
+export class HappensBeforeRelation {
   private readonly script: readonly Intervention[]
   private readonly causes: number[] = []
   /** By event id: the previous event on the same node, or the send of an undelivered or replayed message; -1 if none. */
@@ -48,7 +48,7 @@ export class HappensBefore {
 }
 
 /** Returns the ids of all events that happened before event `id`, excluding `id` itself. */
-export function getCausalPast(order: HappensBefore, id: number): ReadonlySet<number> {
+export function getCausalPast(order: HappensBeforeRelation, id: number): ReadonlySet<number> {
   const past = new Set<number>()
   const pending = new Set([id])
   for (let at = id; at >= 0 && pending.size > 0; at--) {
@@ -67,7 +67,7 @@ export function getCausalPast(order: HappensBefore, id: number): ReadonlySet<num
  * the first new id as `from`; only the additions are returned.
  */
 export function getCausalFuture(
-  order: HappensBefore,
+  order: HappensBeforeRelation,
   id: number,
   from: number = id + 1,
   known: ReadonlySet<number> = new Set(),

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
-import { getCausalPast, HappensBefore } from './happens-before.ts'
+import { getCausalPast, HappensBeforeRelation } from './happens-before.ts'
 import { getMessageArrowPath, MessageArrowIndex, type MessageArrow } from './message-arrows.ts'
 import { buildTestSpaceTimeDiagram, buildTestRaftDiagram } from './testing/diagram-fixtures.ts'
 import { runDefaultScenarioForTest } from '../../narration/testing/sample-runs.ts'
@@ -80,7 +80,7 @@ test('a replayed message starts at the send of its original, and follows no late
     { ...send, id: 1, step: 2, at: 50, birth: { ...birth, sentAt: 50 }, arrivesAt: 60 },
     { ...send, id: 2, step: 3, at: 90, birth: { ...birth, copy: 1 }, arrivesAt: 90 },
   ]
-  const [arrows, order] = [new MessageArrowIndex(buildTestRaftDiagram(raft, {}).plan), new HappensBefore([])]
+  const [arrows, order] = [new MessageArrowIndex(buildTestRaftDiagram(raft, {}).plan), new HappensBeforeRelation([])]
   for (const event of trace) for (const index of [arrows, order]) index.add(event)
   expect(arrows.between(0, 30).map(({ id, sentAt }) => [id, sentAt])).toEqual([
     [0, 10],

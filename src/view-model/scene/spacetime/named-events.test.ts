@@ -1,14 +1,19 @@
 import { expect, test } from 'vitest'
 import { runLibraryScenarioForTest } from '../../narration/testing/sample-runs.ts'
-import { describeCut, findCutCrossings, getCutAfterEvents } from './cut.ts'
-import { describeEventOrder, findMessageChain, getNamedEvents, type NamedEvent } from './named-events.ts'
+import { describeCutConsistency, findCutCrossings, getCutAfterEvents } from './cut.ts'
+import {
+  describeEventOrder,
+  findMessageChain,
+  getNamedSpaceTimeEvents,
+  type NamedSpaceTimeEvent,
+} from './named-events.ts'
 import { buildTestSpaceTimeDiagram } from './testing/diagram-fixtures.ts'
 
 const loadDiagram = async (id: string) => buildTestSpaceTimeDiagram((await runLibraryScenarioForTest(id)).timeline)
 
 const diagram = await loadDiagram('D13')
-const events = [...getNamedEvents(diagram).byStep.values()]
-const isBefore = (a: NamedEvent, b: NamedEvent) => findMessageChain(diagram, a, b) !== undefined
+const events = [...getNamedSpaceTimeEvents(diagram).byStep.values()]
+const isBefore = (a: NamedSpaceTimeEvent, b: NamedSpaceTimeEvent) => findMessageChain(diagram, a, b) !== undefined
 
 test.each([
   ['ga', 'a → g: a happened before g, through m1 and m2. Their timestamps are [1,0,0] and [2,2,2].'],
@@ -21,7 +26,7 @@ test.each([
 
 test('8 pairs are concurrent, and 23 total orders extend the happened-before relation', () => {
   expect(events.flatMap((a, i) => events.slice(i + 1).filter((b) => !isBefore(a, b)))).toHaveLength(8)
-  const countOrders = (rest: readonly NamedEvent[]): number =>
+  const countOrders = (rest: readonly NamedSpaceTimeEvent[]): number =>
     rest
       .filter((next) => !rest.some((other) => isBefore(other, next)))
       .reduce((sum, next) => sum + countOrders(rest.filter((other) => other !== next)), Number(rest.length === 0))
@@ -42,11 +47,11 @@ test.each([
   ['cef', 'Consistent cut.', 'In transit: m2.'],
 ])('describes the cut after %s', (names, verdict, details) => {
   const cut = getCutAfterEvents(diagram, names.split(''))
-  expect(describeCut(findCutCrossings(diagram, cut))).toEqual({ verdict, details })
+  expect(describeCutConsistency(findCutCrossings(diagram, cut))).toEqual({ verdict, details })
 })
 
 test('finds the rollbacks of the domino effect and the events that they undo', async () => {
-  const { rollbacks, undone } = getNamedEvents(await loadDiagram('D14'))
+  const { rollbacks, undone } = getNamedSpaceTimeEvents(await loadDiagram('D14'))
   expect(rollbacks.map(({ node, to }) => `${node} ${to}`)).toEqual(['n1 300000', 'n2 0', 'n1 0'])
   expect([...undone].map(({ name }) => name).join('')).toBe('bcdefa')
 })

@@ -17,7 +17,7 @@ const strings = defineStrings('namedEvents', {
   timestamps: '{text} Their timestamps are {first} and {second}.',
 })
 
-export interface NamedEvent {
+export interface NamedSpaceTimeEvent {
   /** The trace id of the note. */
   readonly id: number
   readonly step: number
@@ -39,17 +39,17 @@ interface Rollback {
 
 interface NamedEventIndex {
   size: number
-  readonly byStep: Map<number, NamedEvent>
-  readonly byLane: Map<NodeId, NamedEvent[]>
+  readonly byStep: Map<number, NamedSpaceTimeEvent>
+  readonly byLane: Map<NodeId, NamedSpaceTimeEvent[]>
   readonly checkpoints: Map<string, Extract<TraceEvent, { kind: 'note' }>>
   readonly rollbacks: Rollback[]
-  readonly undone: Set<NamedEvent>
+  readonly undone: Set<NamedSpaceTimeEvent>
 }
 
 const indexes = new WeakMap<SpaceTimeDiagramModel, NamedEventIndex>()
 
 /** Returns the named events and the rollbacks that the diagram has so far. Each trace event is processed once. */
-export function getNamedEvents(diagram: SpaceTimeDiagramModel): Readonly<NamedEventIndex> {
+export function getNamedSpaceTimeEvents(diagram: SpaceTimeDiagramModel): Readonly<NamedEventIndex> {
   const index: NamedEventIndex = indexes.get(diagram) ?? {
     size: 0,
     byStep: new Map(),
@@ -85,26 +85,29 @@ function addNote(index: NamedEventIndex, note: TraceEvent, { plan, trace }: Spac
 }
 
 /** Returns the named event to which a trace event belongs. A message belongs to its send event. */
-export function findNamedEvent(diagram: SpaceTimeDiagramModel, id: number | undefined): NamedEvent | undefined {
+export function findNamedSpaceTimeEvent(
+  diagram: SpaceTimeDiagramModel,
+  id: number | undefined,
+): NamedSpaceTimeEvent | undefined {
   const event = diagram.trace[id ?? -1]
   if (event?.kind === 'script') return undefined
   // The copy of a duplicated message can be sent in a later step.
   const send =
     event?.kind === 'send' && event.birth.copy > 0 && diagram.arrows.findByMessageId({ ...event.birth, copy: 0 })
-  return getNamedEvents(diagram).byStep.get((send ? diagram.trace[send.id] : event)?.step ?? -1)
+  return getNamedSpaceTimeEvents(diagram).byStep.get((send ? diagram.trace[send.id] : event)?.step ?? -1)
 }
 
 /** Returns the sends of a chain of messages from `first` to `second`, or `undefined` unless `first` happened before. */
 export function findMessageChain(
   diagram: SpaceTimeDiagramModel,
-  first: NamedEvent,
-  second: NamedEvent,
+  first: NamedSpaceTimeEvent,
+  second: NamedSpaceTimeEvent,
 ): readonly number[] | undefined {
   /** The earliest event of each lane that `first` reaches, with the chain that leads to it. */
   const reached = new Map([[first.node, { step: first.step, chain: [] as readonly number[] }]])
-  for (const { node, step, receives } of getNamedEvents(diagram).byStep.values()) {
+  for (const { node, step, receives } of getNamedSpaceTimeEvents(diagram).byStep.values()) {
     if (step > second.step) break
-    const sender = reached.has(node) ? undefined : findNamedEvent(diagram, receives)
+    const sender = reached.has(node) ? undefined : findNamedSpaceTimeEvent(diagram, receives)
     const from = sender && reached.get(sender.node)
     if (from && receives !== undefined && from.step <= sender.step)
       reached.set(node, { step, chain: [...from.chain, receives] })
@@ -118,7 +121,11 @@ export function getSentMessageName({ plan, trace }: SpaceTimeDiagramModel, id: n
 }
 
 /** Returns a sentence that says whether two different events are ordered or concurrent. */
-export function describeEventOrder(diagram: SpaceTimeDiagramModel, a: NamedEvent, b: NamedEvent): string {
+export function describeEventOrder(
+  diagram: SpaceTimeDiagramModel,
+  a: NamedSpaceTimeEvent,
+  b: NamedSpaceTimeEvent,
+): string {
   const [first, second] = a.step < b.step ? [a, b] : [b, a]
   const names = { first: first.name, second: second.name }
   const chain = findMessageChain(diagram, first, second)?.map((id) => getSentMessageName(diagram, id))

@@ -93,7 +93,7 @@ function createModel({ root }: NodeKind['machine'], protocol: ProtocolLabelSourc
  * Returns the part of a chart that a node can use if its initial state selects an algorithm or a role for the whole run:
  * the initial state, and the states that are connected to `stateId` without it.
  */
-export function getConnectedStatechart(chart: StatechartModel, stateId: string): StatechartModel {
+export function getReachableStatechart(chart: StatechartModel, stateId: string): StatechartModel {
   const topOf = (id: string | null) => (id === null ? undefined : getStateAndAncestors(chart, id).at(-1))
   const initial = chart.initials.find(({ parent }) => parent === null)?.target
   const connected = new Set([topOf(stateId)])

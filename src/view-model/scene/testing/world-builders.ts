@@ -15,7 +15,7 @@ import type {
   NodeSnapshot,
   WorldSnapshot,
 } from '../../../core/engine/world-snapshot-types.ts'
-import type { UndeliveredEvent } from '../undelivered-markers.ts'
+import type { UndeliveredMessageEvent } from '../undelivered-markers.ts'
 import type { NodeLayoutInput } from '../layout/partition-side-columns.ts'
 
 // Builders for stub worlds in tests. A node's context holds its view, and a message is its own label.
@@ -84,8 +84,8 @@ export const stubUndeliveredEvent = (
   to: string,
   atMs: number,
   why: MessageLossReason,
-  overrides: Partial<UndeliveredEvent> = {},
-): UndeliveredEvent => ({
+  overrides: Partial<UndeliveredMessageEvent> = {},
+): UndeliveredMessageEvent => ({
   id: 0,
   at: ms(atMs),
   step: 1,

@@ -1,4 +1,4 @@
-import type { PseudocodeLineEvaluation, PseudocodeStep } from '../../../../core/engine/pseudocode-types.ts'
+import type { PseudocodeLineEvaluation, PseudocodeHandledEvent } from '../../../../core/engine/pseudocode-types.ts'
 import { getBattlePlan, isAttackRetreatTie } from './definitions.ts'
 import type { SingleRelayEventOf, SingleRelayState } from './definitions.ts'
 
@@ -28,7 +28,7 @@ ignore a repeated message, or one about an older order   @ on:order !set:receive
 lieutenant, redirect a request to the commander   @ do:redirectToCommandingGeneral only:algorithm=relay
 `
 
-type Step = PseudocodeStep<SingleRelayState, SingleRelayEventOf<'order' | 'report'>>
+type Step = PseudocodeHandledEvent<SingleRelayState, SingleRelayEventOf<'order' | 'report'>>
 
 export const singleRelayEvaluators = {
   decision: ({ after }: Step) => `${after.decision}`,

@@ -1,4 +1,4 @@
-import type { MessageParts } from '../../../../core/engine/byzantine-types.ts'
+import type { ForgedMessageFields } from '../../../../core/engine/byzantine-types.ts'
 import type { Intervention } from '../../../../core/engine/interventions.ts'
 import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
 import { healAt, partitionNetworkAt } from '../../testing/intervention-builders.ts'
@@ -23,7 +23,7 @@ export const sendByzantineMessageAt = (
   atMs: number,
   node: string,
   type: string,
-  parts: MessageParts,
+  parts: ForgedMessageFields,
   recipients: string,
 ): Intervention => ({ atMs, do: 'send', node, type, parts, recipients: recipients.split(' ') })
 

@@ -1,5 +1,5 @@
 import type { EngineEffect, NodeId } from '../../../../core/engine/protocol.ts'
-import { createDeadlineStarter } from '../../../../core/protocol-kit/deadline-timer.ts'
+import { createDeadlineTimerStarter } from '../../../../core/protocol-kit/deadline-timer.ts'
 import { majorityOf } from '../../../../core/protocol-kit/quorum.ts'
 import { twoPhaseCommitSpec } from '../definitions.ts'
 import type {
@@ -13,7 +13,7 @@ import { abortAsCoordinator, commitAsCoordinator, getCommitResends, isTxnCoordin
 /** The coordinator of three-phase commit, from the last yes vote on. Voting is as in two-phase commit. */
 
 const { note, send, startTimer, stopTimer } = twoPhaseCommitSpec
-const startDeadline = createDeadlineStarter(twoPhaseCommitSpec)
+const startDeadline = createDeadlineTimerStarter(twoPhaseCommitSpec)
 
 export const usesThreePhaseCommit = (_server: TwoPhaseCommitServer, { config }: TwoPhaseInputEvent): boolean =>
   config.algorithm === 'three-phase'

@@ -1,5 +1,5 @@
 import type { EngineEffect, NodeId } from '../../../../core/engine/protocol.ts'
-import { createDeadlineStarter } from '../../../../core/protocol-kit/deadline-timer.ts'
+import { createDeadlineTimerStarter } from '../../../../core/protocol-kit/deadline-timer.ts'
 import { majorityOf } from '../../../../core/protocol-kit/quorum.ts'
 import { getTxnCoordinator, twoPhaseCommitSpec } from '../definitions.ts'
 import type { TwoPhaseCommitDisk, TwoPhaseCommitServer, TwoPhaseEventOf } from '../definitions.ts'
@@ -14,7 +14,7 @@ import { findTxnRecord } from '../txn-records.ts'
  */
 
 const { note, send, startTimer, stopTimer } = twoPhaseCommitSpec
-const startDeadline = createDeadlineStarter(twoPhaseCommitSpec)
+const startDeadline = createDeadlineTimerStarter(twoPhaseCommitSpec)
 
 type Server = TwoPhaseCommitServer
 type Event = TwoPhaseInputEvent

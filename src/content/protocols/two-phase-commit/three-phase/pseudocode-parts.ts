@@ -1,4 +1,4 @@
-import type { PseudocodeLineEvaluation, PseudocodeStep } from '../../../../core/engine/pseudocode-types.ts'
+import type { PseudocodeLineEvaluation, PseudocodeHandledEvent } from '../../../../core/engine/pseudocode-types.ts'
 import { getStepNotes } from '../../../../core/protocol-kit/step-effects.ts'
 import type { TwoPhaseCommitServer, TwoPhaseConfig, TwoPhaseInputEvent } from '../definitions.ts'
 import { getNextTxnCoordinator } from './participant-rules.ts'
@@ -54,7 +54,7 @@ participant, after a restart with a yes vote on disk, ask all for the decision a
 participant, on restart, resume in the logged state   @ do:rejoinUndecidedTxn ${only} only:requireMajority
 on a decision request, reply if the decision is known; a node with no record of the transaction aborts it   @ on:inquiry send:verdict ${only}`
 
-type Step = PseudocodeStep<TwoPhaseCommitServer, TwoPhaseInputEvent>
+type Step = PseudocodeHandledEvent<TwoPhaseCommitServer, TwoPhaseInputEvent>
 
 export const threePhasePseudocodeEvaluators = {
   acks({ before: { voting, responders = [] }, event }: Step) {

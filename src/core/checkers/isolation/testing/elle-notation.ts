@@ -1,6 +1,6 @@
 import type { OpOutcome, Value } from '../../../engine/protocol.ts'
 import type { HistoryCall, OperationHistory } from '../../history.ts'
-import type { TxnModel } from '../transactions.ts'
+import type { TxnDataModel } from '../transactions.ts'
 import { checkIsolation } from '../check-isolation.ts'
 
 /**
@@ -20,7 +20,7 @@ export interface TestTxnSpec {
 
 const opNames: Readonly<Record<string, string>> = { a: 'append', w: 'write', r: 'read' }
 
-function parseOps(ops: string, model: TxnModel): readonly (readonly Value[])[] {
+function parseOps(ops: string, model: TxnDataModel): readonly (readonly Value[])[] {
   return [...ops.matchAll(/([awr])([a-z])(\d*|_)(?=[awr][a-z]|$)/g)].map(([, does = '', key = '', digits = '']) => {
     const numbers = digits.replace('_', '').split('').map(Number)
     if (does !== 'r') return [opNames[does] ?? '', key, Number(digits)]
@@ -31,7 +31,7 @@ function parseOps(ops: string, model: TxnModel): readonly (readonly Value[])[] {
 
 /** Builds a history of transactions T1, T2, …. By default they are concurrent and in separate sessions. */
 export function parseElleNotation(
-  model: TxnModel,
+  model: TxnDataModel,
   specs: readonly (string | TestTxnSpec)[],
   initial: OperationHistory['initial'] = 'any',
 ): OperationHistory {
@@ -70,7 +70,7 @@ export const listAppendHistory = (...txns: readonly (string | TestTxnSpec)[]): O
 export const rwRegisterHistory = (...txns: readonly (string | TestTxnSpec)[]): OperationHistory =>
   parseElleNotation('rw-register', txns)
 
-export const knownVersionOrderOptions = (orders: Readonly<Record<string, readonly Value[]>>) => ({
+export const optionsWithVersionOrder = (orders: Readonly<Record<string, readonly Value[]>>) => ({
   versions: new Map(Object.entries(orders)),
 })
 

@@ -1,6 +1,6 @@
 import type { Value } from '../../../engine/protocol.ts'
 import type { HistoryCall, OperationHistory } from '../../history.ts'
-import type { TxnModel } from '../transactions.ts'
+import type { TxnDataModel } from '../transactions.ts'
 
 /** Generates test histories by running a few transactions serially and then corrupting some reads. */
 
@@ -26,7 +26,7 @@ export interface GeneratedTxnTestHistory {
 }
 
 export function generateTxnHistory(
-  model: TxnModel,
+  model: TxnDataModel,
   plans: readonly RandomTxnPlan[],
   mutations: readonly ReadResultCorruption[],
 ): GeneratedTxnTestHistory {
@@ -78,7 +78,7 @@ export function generateTxnHistory(
 
 /** Corrupts a read so that it returns a value `offset` versions older or newer. */
 function mutateRead(
-  model: TxnModel,
+  model: TxnDataModel,
   [does, key, value]: Step,
   offset: number,
   writes: readonly Step[],

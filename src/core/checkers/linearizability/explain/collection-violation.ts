@@ -1,6 +1,6 @@
 import type { Value } from '../../../engine/protocol.ts'
 import type { HistoryCall } from '../../history.ts'
-import { valueAsList, isReadCall, valueAsText, isSameJson, type LinearizabilityProblem } from '../problem.ts'
+import { valueAsList, isReadCall, valueAsText, isSameCallValue, type LinearizabilityProblem } from '../problem.ts'
 import {
   describeCallWithoutKey,
   formatCallKeySuffix,
@@ -70,7 +70,7 @@ function explainMissing(prefix: LinearizabilityProblem, culprit: HistoryCall, se
   const lost = prefix.calls.find(
     (call) =>
       (call.does === 'append' || call.does === 'add') &&
-      !seen.some((piece) => isSameJson(piece, call.input)) &&
+      !seen.some((piece) => isSameCallValue(piece, call.input)) &&
       isBefore(call) &&
       baseWrites.every(({ end }) => end < call.start),
   )
@@ -112,8 +112,8 @@ function explainIncompatibleRead(
     const [shorter, longer] = otherSeen.length < seen.length ? [otherSeen, seen] : [seen, otherSeen]
     const isCompatible =
       prefix.model === 'set'
-        ? shorter.every((piece) => longer.some((item) => isSameJson(item, piece)))
-        : shorter.every((piece, i) => isSameJson(piece, longer[i] as Value))
+        ? shorter.every((piece) => longer.some((item) => isSameCallValue(item, piece)))
+        : shorter.every((piece, i) => isSameCallValue(piece, longer[i] as Value))
     if (!isCompatible) return `${response}, and neither result is an extension of the other`
     if (otherSeen.length > seen.length && other.end < culprit.start)
       return `${response}, before that read started, and elements are never removed`
@@ -143,17 +143,17 @@ function splitIntoPieces(problem: LinearizabilityProblem, value: Value): readonl
 }
 
 const findWriters = ({ calls }: LinearizabilityProblem, piece: Value): readonly HistoryCall[] =>
-  calls.filter((call) => !isReadCall(call) && isSameJson(call.input, piece))
+  calls.filter((call) => !isReadCall(call) && isSameCallValue(call.input, piece))
 
 const isInitial = ({ initial }: LinearizabilityProblem, piece: Value): boolean =>
-  initial !== 'any' && valueAsList(initial.value).some((item) => isSameJson(item, piece))
+  initial !== 'any' && valueAsList(initial.value).some((item) => isSameCallValue(item, piece))
 
 /** Returns the writes that may have set the first piece of a string, before later pieces were appended. */
 const findBaseWrites = (problem: LinearizabilityProblem, pieces: readonly Value[]): readonly HistoryCall[] =>
   pieces[0] === undefined ? [] : findWriters(problem, pieces[0]).filter(({ does }) => does === 'write')
 
 const countOf = (pieces: readonly Value[], piece: Value): number =>
-  pieces.filter((item) => isSameJson(item, piece)).length
+  pieces.filter((item) => isSameCallValue(item, piece)).length
 
 const pastVerb = ({ model }: LinearizabilityProblem): string => (model === 'set' ? 'added' : 'appended')
 

@@ -1,7 +1,7 @@
 import { groupBy } from '../../../../lib/lists.ts'
 import type { HistoryCall } from '../../history.ts'
 import { createSequentialModel } from '../models/create-model.ts'
-import { UNOBSERVABLE_OP_ID } from '../models/sequential-model.ts'
+import { NO_EFFECT_MODEL_OP_ID } from '../models/sequential-model.ts'
 import { isQueueModel, isReadCall, type LinearizabilityProblem } from '../problem.ts'
 import { findQueueCounterexample } from './queue-violation.ts'
 import { findLinearization } from '../search/find-linearization.ts'
@@ -71,7 +71,7 @@ function createSubsetTest(problem: LinearizabilityProblem): (subset: readonly Hi
     const included = new Set(subset)
     const others = groups.filter(({ calls }) => calls.some((call) => !included.has(call))).map(({ pending }) => pending)
     const model = createSequentialModel({ ...problem, calls: [...subset, ...others] })
-    const freeOps = new Set(others.map((call) => model.pendingOp(call)).filter((op) => op !== UNOBSERVABLE_OP_ID))
+    const freeOps = new Set(others.map((call) => model.pendingOp(call)).filter((op) => op !== NO_EFFECT_MODEL_OP_ID))
     const input = buildLinearizationInput(subset, model, Infinity, [...freeOps])
     const result = findLinearization(input, { limit: SEARCH_LIMIT })
     budget -= result.visited + subset.length

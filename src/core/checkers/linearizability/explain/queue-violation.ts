@@ -8,7 +8,7 @@ import {
 } from '../../operation-strings.ts'
 import type { HistoryCall, HistoryModelName } from '../../history.ts'
 import { createWingGongChecker, createFastLinearizableCheck } from '../prefix-checkers.ts'
-import { valueAsList, isSameJson, type LinearizabilityProblem } from '../problem.ts'
+import { valueAsList, isSameCallValue, type LinearizabilityProblem } from '../problem.ts'
 import type { NonLinearizableContext } from '../result.ts'
 
 /** The maximum number of search states to visit when checking one subset of a queue's calls. */
@@ -41,7 +41,7 @@ export function findQueueCounterexample(
       end: Infinity,
     }))
     const wasDequeued = (value: Value): boolean =>
-      calls.some((call) => call.does === 'dequeue' && isSameJson(call.output, value) && !subset.includes(call))
+      calls.some((call) => call.does === 'dequeue' && isSameCallValue(call.output, value) && !subset.includes(call))
     const initialItems = initial === 'any' ? [] : valueAsList(initial.value).filter((value) => !wasDequeued(value))
     const subproblem = { ...problem, model: checkAs, initial: { value: initialItems }, calls: [...relaxed, ...subset] }
     const check =
@@ -51,7 +51,7 @@ export function findQueueCounterexample(
   const withCulprit = (subset: readonly HistoryCall[]) =>
     calls.filter((call) => call === culprit || subset.includes(call))
   const candidates = hint === null ? [] : [withCulprit(hint), withCulprit([...hint, ...pending])]
-  const sameValue = calls.filter((call) => isSameJson(valueOf(call), valueOf(culprit)))
+  const sameValue = calls.filter((call) => isSameCallValue(valueOf(call), valueOf(culprit)))
   return (
     candidates.find((subset) => fails(subset, model)) ??
     (culprit.output !== null && fails(sameValue, 'unordered-queue') ? sameValue : calls)
@@ -67,22 +67,22 @@ export function explainQueueViolation({
   if (culprit.does !== 'dequeue' || prefix.initial === 'any') return null
   const seen = culprit.output
   if (seen === null) return null
-  const isInitial = valueAsList(prefix.initial.value).some((value) => isSameJson(value, seen))
-  const enqueues = prefix.calls.filter(({ does, input }) => does === 'enqueue' && isSameJson(input, seen))
+  const isInitial = valueAsList(prefix.initial.value).some((value) => isSameCallValue(value, seen))
+  const enqueues = prefix.calls.filter(({ does, input }) => does === 'enqueue' && isSameCallValue(input, seen))
   if (enqueues.length === 0 && !isInitial) {
-    const later = full.calls.find(({ does, input }) => does === 'enqueue' && isSameJson(input, seen))
+    const later = full.calls.find(({ does, input }) => does === 'enqueue' && isSameCallValue(input, seen))
     return later
       ? `${abbreviateValue(seen)} had not been enqueued yet: ${describeCallWithoutKey(later)} started ${describeInvocationTime(later)}`
       : `no client ever enqueued ${abbreviateValue(seen)}${formatCallKeySuffix(culprit)}`
   }
   const other = getCounterexample().find(
-    (call) => call !== culprit && call.does === 'dequeue' && isSameJson(call.output, seen),
+    (call) => call !== culprit && call.does === 'dequeue' && isSameCallValue(call.output, seen),
   )
   if (other && enqueues.length + Number(isInitial) === 1)
     return `${describeCallWithoutKey(other)} had returned the same element ${describeCompletionTime(other)}, and it was enqueued only once`
   const [enqueue] = enqueues
   const before = getCounterexample().find(
-    ({ does, input, end }) => does === 'enqueue' && !isSameJson(input, seen) && enqueue && end < enqueue.start,
+    ({ does, input, end }) => does === 'enqueue' && !isSameCallValue(input, seen) && enqueue && end < enqueue.start,
   )
   if (prefix.model !== 'fifo-queue' || !before || !enqueue) return null
   return `${describeCallWithoutKey(before)} had completed ${describeCompletionTime(before)}, before the enqueue of ${abbreviateValue(seen)} started, and the earlier element had not been dequeued yet`

@@ -1,6 +1,6 @@
 import type { Value } from '../../../engine/protocol.ts'
 import type { HistoryCall } from '../../history.ts'
-import { getCasArgs, isReadCall, isRejectedCasOrLockCall, isSameJson } from '../problem.ts'
+import { getCasArgs, isReadCall, isRejectedCasOrLockCall, isSameCallValue } from '../problem.ts'
 import {
   describeCallWithoutKey,
   formatCallKeySuffix,
@@ -23,7 +23,7 @@ export function explainRegisterViolation(context: NonLinearizableContext): strin
   if (!isReadCall(culprit) && culprit.does !== 'cas') return null
   const seen = culprit.does === 'cas' ? getCasArgs(culprit)[0] : culprit.output
   const writers = prefix.calls.filter((call) => call !== culprit && writesValue(call, seen))
-  const mayBeInitial = prefix.initial === 'any' || isSameJson(prefix.initial.value, seen)
+  const mayBeInitial = prefix.initial === 'any' || isSameCallValue(prefix.initial.value, seen)
   if (writers.length === 0 && !mayBeInitial) return explainUnwritten(full.calls, culprit, seen)
   const observation = { ...context, seen, writers }
   return (
@@ -53,7 +53,7 @@ function explainStaleRead({ prefix: { calls }, writers, culprit, seen }: Observa
 /** Explains a new-old inversion: an earlier read had already returned a newer value. */
 function explainReadInversion({ getCounterexample, writers, culprit, seen }: Observation): string | null {
   const others = getCounterexample().filter(
-    (call) => isReadCall(call) && call.end < culprit.start && !isSameJson(call.output, seen),
+    (call) => isReadCall(call) && call.end < culprit.start && !isSameCallValue(call.output, seen),
   )
   const newer = lastToEnd(others.filter(({ start }) => writers.every(({ end }) => end < start)))
   if (newer !== undefined)
@@ -62,7 +62,7 @@ function explainReadInversion({ getCounterexample, writers, culprit, seen }: Obs
   for (const between of others) {
     const before = lastToEnd(
       getCounterexample().filter(
-        (call) => isReadCall(call) && isSameJson(call.output, seen) && call.end < between.start,
+        (call) => isReadCall(call) && isSameCallValue(call.output, seen) && call.end < between.start,
       ),
     )
     if (before !== undefined)
@@ -76,7 +76,7 @@ function explainConsumedByCas({ prefix: { calls }, culprit, seen }: Observation,
   const consumers = calls.filter(
     (call) =>
       call.does === 'cas' &&
-      isSameJson(getCasArgs(call)[0], seen) &&
+      isSameCallValue(getCasArgs(call)[0], seen) &&
       !writesValue(call, seen) &&
       isUpdate(call) &&
       call.end < culprit.start,
@@ -94,7 +94,7 @@ function explainDisagreeingReads({
   const other = getCounterexample().find(
     (read) =>
       isReadCall(read) &&
-      !isSameJson(read.output, culprit.output) &&
+      !isSameCallValue(read.output, culprit.output) &&
       !calls.some(
         (call) =>
           isUpdate(call) &&
@@ -122,7 +122,7 @@ const isUpdate = (call: HistoryCall): boolean =>
   call.does === 'write' || (call.does === 'cas' && !isRejectedCasOrLockCall(call))
 
 const writesValue = (call: HistoryCall, value: Value): boolean =>
-  isUpdate(call) && isSameJson(call.does === 'cas' ? getCasArgs(call)[1] : call.input, value)
+  isUpdate(call) && isSameCallValue(call.does === 'cas' ? getCasArgs(call)[1] : call.input, value)
 
 const nounOf = ({ does }: HistoryCall): string => (does === 'cas' ? 'compare-and-set' : 'read')
 

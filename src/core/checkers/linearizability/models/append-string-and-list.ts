@@ -3,7 +3,7 @@ import type { Value } from '../../../engine/protocol.ts'
 import type { HistoryCall } from '../../history.ts'
 import { valueAsList, isReadCall, doesReadRevealState, valueAsText, type LinearizabilityProblem } from '../problem.ts'
 import { createInterner } from '../value-interner.ts'
-import { ILLEGAL_MODEL_STATE, UNOBSERVABLE_OP_ID, ModelOpInterner, memoizeModelStep } from './sequential-model.ts'
+import { ILLEGAL_MODEL_STATE, NO_EFFECT_MODEL_OP_ID, ModelOpInterner, memoizeModelStep } from './sequential-model.ts'
 import type { SequentialModel } from './sequential-model.ts'
 
 const READ = 0
@@ -87,10 +87,10 @@ function createSequenceModel(problem: LinearizabilityProblem, { whole, piece, is
       return isWhole(call.output) ? opOf(READ, whole(call.output)) : opOf(READ_LAST, piece(call.output))
     },
     pendingOp(call) {
-      if (isReadCall(call)) return UNOBSERVABLE_OP_ID
+      if (isReadCall(call)) return NO_EFFECT_MODEL_OP_ID
       const text = piece(call.input)
       const isObserved = call.does === 'write' ? isPrefixOfAny(seen, text) : wasRead(text)
-      return isObserved || lasts.has(text) ? updateOp(call) : UNOBSERVABLE_OP_ID
+      return isObserved || lasts.has(text) ? updateOp(call) : NO_EFFECT_MODEL_OP_ID
     },
     step: memoizeModelStep((state, op) => {
       const text = textOfOp(op)

@@ -1,6 +1,6 @@
 import { isReadCall, valueAsNumber, doesReadRevealState, type LinearizabilityProblem } from '../problem.ts'
 import { ValueInterner } from '../value-interner.ts'
-import { ILLEGAL_MODEL_STATE, UNOBSERVABLE_OP_ID, ModelOpInterner, memoizeModelStep } from './sequential-model.ts'
+import { ILLEGAL_MODEL_STATE, NO_EFFECT_MODEL_OP_ID, ModelOpInterner, memoizeModelStep } from './sequential-model.ts'
 import type { SequentialModel } from './sequential-model.ts'
 
 const READ = 0
@@ -49,7 +49,7 @@ export function createCounterModel(problem: LinearizabilityProblem): SequentialM
         ? ops.idOf(READ, idOf(valueAsNumber(call.output)))
         : ops.idOf(READ_ANY)
     },
-    pendingOp: (call) => (isReadCall(call) ? UNOBSERVABLE_OP_ID : ops.idOf(ADD, idOf(valueAsNumber(call.input)))),
+    pendingOp: (call) => (isReadCall(call) ? NO_EFFECT_MODEL_OP_ID : ops.idOf(ADD, idOf(valueAsNumber(call.input)))),
     step: memoizeModelStep((state, op) => {
       const operand = ops.arg1[op] as number
       switch (ops.kinds[op]) {

@@ -2,7 +2,12 @@ import type { Value } from '../../../engine/protocol.ts'
 import { pairsToMap, doesReadRevealState, getMultiRegisterOps } from '../problem.ts'
 import type { LinearizabilityProblem, MultiRegisterOp } from '../problem.ts'
 import { createInterner, ValueInterner } from '../value-interner.ts'
-import { ILLEGAL_MODEL_STATE, UNOBSERVABLE_OP_ID, memoizeModelStep, type SequentialModel } from './sequential-model.ts'
+import {
+  ILLEGAL_MODEL_STATE,
+  NO_EFFECT_MODEL_OP_ID,
+  memoizeModelStep,
+  type SequentialModel,
+} from './sequential-model.ts'
 
 /** The id shared by all values that no call reads. `ANY` is the id of an initial value that is still unknown. */
 const OTHER = 0
@@ -41,7 +46,7 @@ export function createMultiRegisterModel(problem: LinearizabilityProblem): Seque
     completedOp: (call) => opOf(getMultiRegisterOps(call)),
     pendingOp(call) {
       const writes = getMultiRegisterOps({ ...call, outcome: 'unknown' })
-      return writes.length === 0 ? UNOBSERVABLE_OP_ID : opOf(writes)
+      return writes.length === 0 ? NO_EFFECT_MODEL_OP_ID : opOf(writes)
     },
     step: memoizeModelStep((state, op) => {
       const valueIds = [...(cells[state] as readonly number[])]

@@ -1,6 +1,6 @@
 import { valueAsList, type LinearizabilityProblem } from '../problem.ts'
 import { createInterner, ValueInterner } from '../value-interner.ts'
-import { ILLEGAL_MODEL_STATE, UNOBSERVABLE_OP_ID, ModelOpInterner, memoizeModelStep } from './sequential-model.ts'
+import { ILLEGAL_MODEL_STATE, NO_EFFECT_MODEL_OP_ID, ModelOpInterner, memoizeModelStep } from './sequential-model.ts'
 import type { SequentialModel } from './sequential-model.ts'
 
 const DEQUEUE_EMPTY = 0
@@ -31,7 +31,7 @@ export function createQueueModel({ model, initial, calls }: LinearizabilityProbl
     pendingOp({ does, input }) {
       if (does === 'dequeue') return ops.idOf(DEQUEUE_ANY)
       const id = values.idOf(input)
-      return dequeued.has(id) ? ops.idOf(ENQUEUE, id) : UNOBSERVABLE_OP_ID
+      return dequeued.has(id) ? ops.idOf(ENQUEUE, id) : NO_EFFECT_MODEL_OP_ID
     },
     step: memoizeModelStep((state, op) => {
       const items = contents[state] ?? []

@@ -3,7 +3,12 @@ import type { HistoryCall } from '../../history.ts'
 import { getCasArgs, isReadCall, doesReadRevealState, isRejectedCasOrLockCall } from '../problem.ts'
 import type { LinearizabilityProblem } from '../problem.ts'
 import { ValueInterner } from '../value-interner.ts'
-import { ILLEGAL_MODEL_STATE, UNOBSERVABLE_OP_ID, ModelOpInterner, type SequentialModel } from './sequential-model.ts'
+import {
+  ILLEGAL_MODEL_STATE,
+  NO_EFFECT_MODEL_OP_ID,
+  ModelOpInterner,
+  type SequentialModel,
+} from './sequential-model.ts'
 
 const READ = 0
 const WRITE = 1
@@ -48,7 +53,7 @@ export function createRegisterModel(problem: LinearizabilityProblem): Sequential
     },
     pendingOp(call) {
       const next = isReadCall(call) ? OTHER : stateOf(call.does === 'cas' ? getCasArgs(call)[1] : call.input)
-      return isReadCall(call) || (next === OTHER && !hasFailedCas) ? UNOBSERVABLE_OP_ID : updateOp(call)
+      return isReadCall(call) || (next === OTHER && !hasFailedCas) ? NO_EFFECT_MODEL_OP_ID : updateOp(call)
     },
     step(state, op) {
       const arg = ops.arg1[op] as number

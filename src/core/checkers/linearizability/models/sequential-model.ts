@@ -9,7 +9,7 @@ export interface SequentialModel {
   /** The initial state, or every relevant state if the initial value is unknown. */
   readonly initialStates: readonly number[]
   completedOp(call: HistoryCall): number
-  /** Returns the operation id for a call with no response, or `UNOBSERVABLE_OP_ID` if no other call can observe it. */
+  /** Returns the operation id for a call with no response, or `NO_EFFECT_MODEL_OP_ID` if no other call can observe it. */
   pendingOp(call: HistoryCall): number
   /** Returns the next state, or `ILLEGAL_MODEL_STATE` if `op` is illegal in `state`. */
   step(state: number, op: number): number
@@ -22,7 +22,7 @@ export interface SequentialModel {
   isUnobserved(state: number): boolean
 }
 
-export const UNOBSERVABLE_OP_ID = -1
+export const NO_EFFECT_MODEL_OP_ID = -1
 export const ILLEGAL_MODEL_STATE = -1
 
 /** Assigns integer ids to operations, each a kind with up to two arguments. */

@@ -1,7 +1,7 @@
 import type { Value } from '../../../engine/protocol.ts'
 import { valueAsList, isReadCall, doesReadRevealState, type LinearizabilityProblem } from '../problem.ts'
 import { createInterner, ValueInterner } from '../value-interner.ts'
-import { ILLEGAL_MODEL_STATE, UNOBSERVABLE_OP_ID, ModelOpInterner, memoizeModelStep } from './sequential-model.ts'
+import { ILLEGAL_MODEL_STATE, NO_EFFECT_MODEL_OP_ID, ModelOpInterner, memoizeModelStep } from './sequential-model.ts'
 import type { SequentialModel } from './sequential-model.ts'
 
 const READ = 0
@@ -39,7 +39,7 @@ export function createSetModel(problem: LinearizabilityProblem): SequentialModel
     },
     pendingOp(call) {
       const id = values.idOf(call.input)
-      return isReadCall(call) || !seen.some((read) => read.has(id)) ? UNOBSERVABLE_OP_ID : ops.idOf(ADD, id)
+      return isReadCall(call) || !seen.some((read) => read.has(id)) ? NO_EFFECT_MODEL_OP_ID : ops.idOf(ADD, id)
     },
     step: memoizeModelStep((state, op) => {
       const operand = ops.arg1[op] as number

@@ -1,5 +1,5 @@
 import type { HistoryCall } from '../../history.ts'
-import { UNOBSERVABLE_OP_ID, type SequentialModel } from '../models/sequential-model.ts'
+import { NO_EFFECT_MODEL_OP_ID, type SequentialModel } from '../models/sequential-model.ts'
 
 /** The input of the linearization search. Calls are identified by their index in the problem. */
 export interface LinearizationSearchInput {
@@ -44,7 +44,7 @@ export function buildLinearizationInput(
       continue
     }
     const op = model.pendingOp(call)
-    if (op === UNOBSERVABLE_OP_ID) continue
+    if (op === NO_EFFECT_MODEL_OP_ID) continue
     const group = pending.get(op) ?? { op, calls: [], starts: [] }
     pending.set(op, group)
     group.calls.push(index)

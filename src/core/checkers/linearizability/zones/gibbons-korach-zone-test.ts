@@ -4,11 +4,11 @@ import {
   findNonLinearizableSubset,
   findRealTimeOrderInversion,
 } from './write-cluster-order.ts'
-import type { CallsByWriteCluster } from './write-cluster-order.ts'
+import type { WriteClusterMembers } from './write-cluster-order.ts'
 import {
   ANY_VALUE_READ_CLUSTER_ID,
   type NonLinearizableCalls,
-  type CallsGroupedByWrite,
+  type WriteClusterAssignment,
 } from './write-cluster-assignment.ts'
 
 export type ZoneLinearizabilityResult =
@@ -23,7 +23,7 @@ export type ZoneLinearizabilityResult =
  * - Otherwise the zone is "backward": the cluster fits at any point in it.
  * The clusters can be ordered exactly if no two forward zones overlap and no backward zone is inside a forward one.
  */
-export function checkLinearizableByZones(layout: CallsGroupedByWrite): ZoneLinearizabilityResult {
+export function checkLinearizableByZones(layout: WriteClusterAssignment): ZoneLinearizabilityResult {
   const clusters = sortRegisterCallsByWrite(layout)
   for (let cluster = 0; cluster < layout.clusterCount; cluster++) {
     const pair = findRealTimeOrderInversion(layout, clusters, cluster)
@@ -66,8 +66,8 @@ interface Zone {
 }
 
 function getZones(
-  { clusterCount, starts, ends }: CallsGroupedByWrite,
-  { members, offsets }: CallsByWriteCluster,
+  { clusterCount, starts, ends }: WriteClusterAssignment,
+  { members, offsets }: WriteClusterMembers,
 ): Zone[] {
   const zones: Zone[] = []
   for (let cluster = 0; cluster < clusterCount; cluster++) {
@@ -90,8 +90,8 @@ function getZones(
 }
 
 function zoneConflict(
-  layout: CallsGroupedByWrite,
-  clusters: CallsByWriteCluster,
+  layout: WriteClusterAssignment,
+  clusters: WriteClusterMembers,
   ...zones: readonly Zone[]
 ): NonLinearizableCalls {
   const groups = zones.map(({ cluster, firstCall, lastCall }) =>
@@ -109,7 +109,7 @@ const findLastZoneBefore = (zones: readonly Zone[], position: number): Zone | un
  */
 function insertMovable(
   order: readonly number[],
-  { clusters, starts, ends, isRedundant }: CallsGroupedByWrite,
+  { clusters, starts, ends, isRedundant }: WriteClusterAssignment,
 ): readonly number[] {
   const isMovable = (call: number): boolean => clusters[call] === ANY_VALUE_READ_CLUSTER_ID || isRedundant?.[call] === 1
   const movable = [...clusters.keys()].filter(isMovable)

@@ -6,14 +6,14 @@ import {
   ANY_VALUE_READ_VERSION,
   IMPOSSIBLE_READ_VERSION,
   INITIAL_VERSION,
-  LAST_ITEM_READ_VERSION_BASE,
+  LAST_ELEMENT_READ_OFFSET,
   ReadValuePrefixTree,
 } from './version-tree.ts'
-import type { ReadVersionMapping } from './version-tree.ts'
+import type { VersionsByRead } from './version-tree.ts'
 import { ValueInterner } from '../value-interner.ts'
 
 /** Maps each read to the version it saw. Returns null for an unsupported model or an ambiguous writer. */
-export function mapReadsToVersions(problem: LinearizabilityProblem): ReadVersionMapping | null {
+export function mapReadsToVersions(problem: LinearizabilityProblem): VersionsByRead | null {
   const { model, calls } = problem
   if (model === 'kv') return decodeText(problem)
   if (model === 'list') return decodeList(problem)
@@ -21,7 +21,7 @@ export function mapReadsToVersions(problem: LinearizabilityProblem): ReadVersion
   return isRegister && !calls.some(({ does }) => does === 'cas') ? decodeRegister(problem) : null
 }
 
-function decodeRegister(problem: LinearizabilityProblem): ReadVersionMapping | null {
+function decodeRegister(problem: LinearizabilityProblem): VersionsByRead | null {
   const { initial, calls } = problem
   const writers = UniqueWriters.of(calls, ({ input }) => input)
   if (writers === null) return null
@@ -44,7 +44,7 @@ function decodeRegister(problem: LinearizabilityProblem): ReadVersionMapping | n
 const readsUnwritten = (call: HistoryCall, writers: UniqueWriters): boolean =>
   isReadCall(call) && call.output !== null && writers.find(call.output) === undefined
 
-function decodeText(problem: LinearizabilityProblem): ReadVersionMapping | null {
+function decodeText(problem: LinearizabilityProblem): VersionsByRead | null {
   const { initial, calls } = problem
   const writers = UniqueWriters.of(calls, ({ input }) => valueAsText(input))
   if (writers === null || initial === 'any') return null
@@ -98,7 +98,7 @@ function findWriterAt(
   return undefined
 }
 
-function decodeList({ initial, calls }: LinearizabilityProblem): ReadVersionMapping | null {
+function decodeList({ initial, calls }: LinearizabilityProblem): VersionsByRead | null {
   const writers = UniqueWriters.of(calls, ({ input }) => input)
   if (writers === null || initial === 'any') return null
   const initialValue = valueAsList(initial.value)
@@ -117,7 +117,7 @@ function decodeList({ initial, calls }: LinearizabilityProblem): ReadVersionMapp
   }
   const decodeLast = (element: Value): number => {
     const writer = writers.find(element)
-    if (writer !== undefined) return LAST_ITEM_READ_VERSION_BASE - writer
+    if (writer !== undefined) return LAST_ELEMENT_READ_OFFSET - writer
     const lastInitial = initialValue.at(-1)
     return lastInitial !== undefined && isSameScalarOrList(lastInitial, element)
       ? INITIAL_VERSION

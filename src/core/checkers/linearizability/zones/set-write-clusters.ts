@@ -8,7 +8,7 @@ import {
   CALL_KIND_UPDATE,
   CALL_KIND_READ_ALL,
 } from './write-cluster-assignment.ts'
-import type { NonLinearizableCalls, CallsGroupedByWrite } from './write-cluster-assignment.ts'
+import type { NonLinearizableCalls, WriteClusterAssignment } from './write-cluster-assignment.ts'
 import { groupBy } from '../../../../lib/lists.ts'
 
 /**
@@ -20,7 +20,7 @@ export function buildSetWriteClusters(
   calls: readonly HistoryCall[],
   initial: HistoryInitialValue,
   until: number,
-): CallsGroupedByWrite | NonLinearizableCalls {
+): WriteClusterAssignment | NonLinearizableCalls {
   const values = new ValueInterner()
   const ends = Float64Array.from(calls, ({ end }) => (end > until ? Infinity : end))
   const sets = new Map<number, ReadonlySet<number>>()

@@ -7,14 +7,14 @@ import {
   CALL_KIND_READ_ALL,
   CALL_KIND_READ_LAST,
 } from './write-cluster-assignment.ts'
-import type { NonLinearizableCalls, CallsGroupedByWrite } from './write-cluster-assignment.ts'
+import type { NonLinearizableCalls, WriteClusterAssignment } from './write-cluster-assignment.ts'
 import {
   ANY_VALUE_READ_VERSION,
   IMPOSSIBLE_READ_VERSION,
   NO_WRITER_CALL,
-  LAST_ITEM_READ_VERSION_BASE,
+  LAST_ELEMENT_READ_OFFSET,
 } from './version-tree.ts'
-import type { ReadVersionMapping } from './version-tree.ts'
+import type { VersionsByRead } from './version-tree.ts'
 
 /**
  * Groups each write with the reads and appends that build on it (a "cluster"), or returns a conflict. Requires a
@@ -24,9 +24,9 @@ import type { ReadVersionMapping } from './version-tree.ts'
  */
 export function buildVersionWriteClusters(
   calls: readonly HistoryCall[],
-  decoded: ReadVersionMapping,
+  decoded: VersionsByRead,
   until: number,
-): CallsGroupedByWrite | NonLinearizableCalls {
+): WriteClusterAssignment | NonLinearizableCalls {
   const { versions, readVersions } = decoded
   const starts = Float64Array.from(calls, ({ start }) => start)
   const ends = Float64Array.from(calls, ({ end }) => (end > until ? Infinity : end))
@@ -50,7 +50,7 @@ export function buildVersionWriteClusters(
   const longest = new Int32Array(calls.length + 1).fill(-1)
   for (let read = 0; read < calls.length; read++) {
     const version = readVersions[read] as number
-    if (!isObservedRead(read) || version <= LAST_ITEM_READ_VERSION_BASE) continue
+    if (!isObservedRead(read) || version <= LAST_ELEMENT_READ_OFFSET) continue
     if (version === IMPOSSIBLE_READ_VERSION) return conflictOf(read)
     const cluster = versions.cluster[version] as number
     const best = longest[cluster] as number
@@ -83,8 +83,8 @@ export function buildVersionWriteClusters(
     } else if (version === ANY_VALUE_READ_VERSION && ends[call] !== Infinity) {
       clusters[call] = ANY_VALUE_READ_CLUSTER_ID
     } else if (isObservedRead(call)) {
-      if (version <= LAST_ITEM_READ_VERSION_BASE) {
-        const writer = LAST_ITEM_READ_VERSION_BASE - version
+      if (version <= LAST_ELEMENT_READ_OFFSET) {
+        const writer = LAST_ELEMENT_READ_OFFSET - version
         if (clusters[writer] === OMITTABLE_CALL_CLUSTER) clusters[writer] = writer + 1
         clusters[call] = clusters[writer] as number
         ranks[call] = (ranks[writer] as number) + 1
@@ -106,7 +106,7 @@ export function buildVersionWriteClusters(
     kinds: Uint8Array.from(calls, (call, i) =>
       !isReadCall(call)
         ? CALL_KIND_UPDATE
-        : (readVersions[i] as number) <= LAST_ITEM_READ_VERSION_BASE
+        : (readVersions[i] as number) <= LAST_ELEMENT_READ_OFFSET
           ? CALL_KIND_READ_LAST
           : CALL_KIND_READ_ALL,
     ),

@@ -3,7 +3,7 @@
  * values. In a linearization, the calls of a cluster are adjacent and sorted by their rank, a number that the reads
  * determine. Calls of equal rank follow real-time order. The arrays are indexed by call.
  */
-export interface CallsGroupedByWrite {
+export interface WriteClusterAssignment {
   readonly starts: Float64Array
   /** The end position of each call, or `Infinity` if the call is pending. */
   readonly ends: Float64Array

@@ -1,20 +1,24 @@
 import { CALL_KIND_UPDATE, CALL_KIND_READ_ALL } from './write-cluster-assignment.ts'
-import type { NonLinearizableCalls, CallsGroupedByWrite } from './write-cluster-assignment.ts'
+import type { NonLinearizableCalls, WriteClusterAssignment } from './write-cluster-assignment.ts'
 
 /** Calls grouped by the write they depend on. Group c is `members.slice(offsets[c], offsets[c + 1])`. */
-export interface CallsByWriteCluster {
+export interface WriteClusterMembers {
   readonly members: Int32Array
   readonly offsets: Int32Array
 }
 
-export function sortRegisterCallsByWrite({ clusters, clusterCount, ranks }: CallsGroupedByWrite): CallsByWriteCluster {
+export function sortRegisterCallsByWrite({
+  clusters,
+  clusterCount,
+  ranks,
+}: WriteClusterAssignment): WriteClusterMembers {
   const present = Int32Array.from(clusters.keys()).filter((call) => (clusters[call] as number) >= 0)
   const rankCount = present.reduce((max, call) => Math.max(max, ranks[call] as number), 0) + 1
   const byRank = countingSort(present, ranks, rankCount).members
   return countingSort(byRank, clusters, clusterCount)
 }
 
-function countingSort(calls: Int32Array, keys: Int32Array, keyCount: number): CallsByWriteCluster {
+function countingSort(calls: Int32Array, keys: Int32Array, keyCount: number): WriteClusterMembers {
   const offsets = new Int32Array(keyCount + 1)
   for (const call of calls) (offsets[(keys[call] as number) + 1] as number) += 1
   for (let key = 0; key < keyCount; key++) offsets[key + 1] = (offsets[key + 1] as number) + (offsets[key] as number)
@@ -30,8 +34,8 @@ function countingSort(calls: Int32Array, keys: Int32Array, keyCount: number): Ca
 
 /** Returns two calls in one write's group whose required order contradicts real time, or null. */
 export function findRealTimeOrderInversion(
-  { starts, ends, ranks, isRedundant }: CallsGroupedByWrite,
-  { members, offsets }: CallsByWriteCluster,
+  { starts, ends, ranks, isRedundant }: WriteClusterAssignment,
+  { members, offsets }: WriteClusterMembers,
   cluster: number,
 ): readonly [lower: number, higher: number] | null {
   const end = offsets[cluster + 1] as number
@@ -56,8 +60,8 @@ export function findRealTimeOrderInversion(
  * updates that prove the order of the calls within each group.
  */
 export function findNonLinearizableSubset(
-  layout: CallsGroupedByWrite,
-  clusters: CallsByWriteCluster,
+  layout: WriteClusterAssignment,
+  clusters: WriteClusterMembers,
   ...groups: readonly (readonly number[])[]
 ): NonLinearizableCalls {
   const { ranks, kinds, ends } = layout
@@ -82,8 +86,8 @@ export function findNonLinearizableSubset(
 
 /** Returns the earliest completed read that proves the order of `group`, or -1 if no proof is needed. */
 function findWitness(
-  layout: CallsGroupedByWrite,
-  { members, offsets }: CallsByWriteCluster,
+  layout: WriteClusterAssignment,
+  { members, offsets }: WriteClusterMembers,
   group: readonly number[],
 ): number {
   const { clusters, ranks, kinds, ends } = layout

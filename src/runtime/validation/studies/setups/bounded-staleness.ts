@@ -1,4 +1,4 @@
-import type { DelayMixture } from '../../../../core/engine/delay-distribution.ts'
+import type { MixedDelayDistribution } from '../../../../core/engine/delay-distribution.ts'
 import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
 import type { StudySeries, StudySweepPoint } from '../../study-types.ts'
 import { studyScenarioDefaults } from './scenario-defaults.ts'
@@ -14,18 +14,18 @@ export const pbsDataSourceNote =
   'The paper’s LaTeX source: writeup/ernst.tex in the history of github.com/pbailis/pbs-vldb-historical-paper-material.'
 
 /** Returns an exponential delay distribution with rate `lambda` per ms. */
-export const exponentialDelay = (lambda: number, weight = 1): DelayMixture => [
+export const exponentialDelay = (lambda: number, weight = 1): MixedDelayDistribution => [
   { is: 'exponential', meanMs: 1 / lambda, weight },
 ]
 
 /** Returns a delay distribution that is `pct`% Pareto and otherwise exponential (PBS paper, Table 3). */
-const paretoWithTail = (pct: number, minMs: number, alpha: number, lambda: number): DelayMixture => [
+const paretoWithTail = (pct: number, minMs: number, alpha: number, lambda: number): MixedDelayDistribution => [
   { is: 'pareto', minMs, alpha, weight: pct },
   ...exponentialDelay(lambda, 100 - pct),
 ]
 
 /** Builds the PBS paper's WARS network (§4.1): `write` delays writes; `others` delays all other messages. */
-export const createPbsWarsNetwork = (write: DelayMixture, others: DelayMixture) => ({
+export const createPbsWarsNetwork = (write: MixedDelayDistribution, others: MixedDelayDistribution) => ({
   extraDelays: [{ type: 'put', mix: write }, { mix: others }],
 })
 

@@ -56,7 +56,13 @@ export function createMenuAction(
   return { id: intervention.do, label, hint, intervention }
 }
 
-export function numberField(name: string, label: string, unit: string, value: number, range?: Bounds): FormFieldSpec {
+export function createNumberFormField(
+  name: string,
+  label: string,
+  unit: string,
+  value: number,
+  range?: Bounds,
+): FormFieldSpec {
   return { name, label, unit, kind: 'number', value, ...range }
 }
 

@@ -5,7 +5,7 @@ import { onOffNodeFaultKinds } from '../../../../core/engine/interventions.ts'
 import type { RunPlan } from '../../../../core/engine/run-plan.ts'
 import type { NodeSnapshot, WorldSnapshot } from '../../../../core/engine/world-snapshot-types.ts'
 import { buildPartitionIntervention } from '../intervention-builders.ts'
-import { createMenuAction, numberField, type InterventionMenuAction } from './menu-action.ts'
+import { createMenuAction, createNumberFormField, type InterventionMenuAction } from './menu-action.ts'
 import { getProtocolIdentifierLabel, getNodeName } from '../../../../view-model/scene/format-names-and-times.ts'
 import { onOffNodeFaultStrings } from '../../../../view-model/scene/toggle-fault-strings.ts'
 import { getClientRequestActions, getAdminCommandMenuActions, getServerRequestActions } from './request-actions.ts'
@@ -170,17 +170,19 @@ function clockActions(node: NodeId, { slowUs, clock }: NodeSnapshot): readonly I
   return [
     {
       ...createMenuAction({ do: 'slow', node, delayMs: 50 }, strings.slow(), strings.slowHint()),
-      form: [numberField('delayMs', strings.extraTimePerEvent(), strings.ms(), delayMs, { min: 0 })],
+      form: [createNumberFormField('delayMs', strings.extraTimePerEvent(), strings.ms(), delayMs, { min: 0 })],
     },
     {
       id: 'skew',
       label: strings.skew(),
       intervention: { do: 'skew', node, offsetMs: 5000 },
-      form: [numberField('offsetMs', strings.clockOffset(), strings.ms(), offsetMs)],
+      form: [createNumberFormField('offsetMs', strings.clockOffset(), strings.ms(), offsetMs)],
     },
     {
       ...createMenuAction({ do: 'drift', node, driftPpm: 10_000 }, strings.drift(), strings.driftHint()),
-      form: [numberField('driftPpm', strings.driftRate(), strings.ppm(), clock.driftPpm || 10_000, driftRange)],
+      form: [
+        createNumberFormField('driftPpm', strings.driftRate(), strings.ppm(), clock.driftPpm || 10_000, driftRange),
+      ],
     },
   ]
 }

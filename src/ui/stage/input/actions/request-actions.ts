@@ -13,7 +13,7 @@ import {
 import { canSubmitOpFromForm, nextUniqueWriteValue } from '../../../../view-model/scene/format-requests.ts'
 import type { InterventionMenuAction, FormFieldSpec } from './menu-action.ts'
 import { strings } from './strings.ts'
-import { hasNodeOperations } from '../../../../core/engine/applicable-settings.ts'
+import { areCommandsNodeActions } from '../../../../core/engine/applicable-settings.ts'
 import { appliesWithSettings } from '../../../../core/engine/protocol-settings.ts'
 
 export function getServerRequestActions(
@@ -62,7 +62,7 @@ export const getAdminCommandMenuActions = (
     .map((operation): InterventionMenuAction => {
       const form = buildOperationFields(operation, world, plan, state.id)
       const action = buildAction(operation, { do: 'op', node: state.id, op: operation.op }, form)
-      return hasNodeOperations(plan.protocol) ? { ...action, isNodeOperation: true } : action
+      return areCommandsNodeActions(plan.protocol) ? { ...action, isNodeOperation: true } : action
     })
     .filter(({ form = [] }) => form.every((field) => field.kind !== 'choice' || field.choices.length > 0))
 
@@ -135,7 +135,7 @@ function buildOperationFields(
   const { takes, serverArgument } = operation
   // The world records only the clients' operations.
   const ops: readonly (KeyedOp & { readonly value?: Value | undefined })[] =
-    operation.by === 'operator' && hasNodeOperations(plan.protocol)
+    operation.by === 'operator' && areCommandsNodeActions(plan.protocol)
       ? [...plan.workload, ...plan.script.filter((entry) => entry.do === 'op')].filter(({ op }) => op === operation.op)
       : world.operations.map(({ op }) => op)
   const serverField = serverArgument && buildServerField(serverArgument, world, plan, receiver)

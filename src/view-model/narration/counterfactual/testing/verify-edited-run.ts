@@ -1,4 +1,4 @@
-import { getUserScriptEdits, getEditInterventions, isJsonEqual } from '../../../../core/engine/user-script-edits.ts'
+import { getUserScriptEdits, getEditInterventions, hasSameJsonText } from '../../../../core/engine/user-script-edits.ts'
 import type { Micros } from '../../../../core/engine/protocol.ts'
 import type { Intervention } from '../../../../core/engine/interventions.ts'
 import { describeIntervention } from '../../../scene/intervention-labels.ts'
@@ -31,7 +31,7 @@ export function verifyEditedRunNarration(edited: RandomlyEditedRun): readonly Ve
       const { intervention, isRemoved } = edit
       if (Math.round(intervention.atMs * 1000) > at) return []
       const userEdit = getUserScriptEdits(plan).find((candidate) =>
-        getEditInterventions(candidate).some((part) => isJsonEqual(part, intervention)),
+        getEditInterventions(candidate).some((part) => hasSameJsonText(part, intervention)),
       )
       // Skip edits that were merged with another one, or undone or replaced by it.
       if (!userEdit) return []

@@ -13,7 +13,7 @@ import {
 import { verifyImpactClaim } from './verify-impact.ts'
 import type { AppliedScriptEdit } from './randomly-edited-runs.ts'
 import type { TestOracleClientCall, ReplayedRunTestOracle } from './run-oracle.ts'
-import { isJsonEqual } from '../../../../core/engine/user-script-edits.ts'
+import { hasSameJsonText } from '../../../../core/engine/user-script-edits.ts'
 
 /** Checks an edit's reported effect against independent replays. Returns each false or missing statement. */
 export function verifyFindingAgainstOracles(
@@ -121,10 +121,11 @@ function verifyClaim(claim: CounterfactualClaim, context: CounterfactualTestCont
       return run.isViolatedAt(claim.guaranteeId, at) !== claim.holds || 'the oracle disagrees'
     case 'leaders': {
       const [from, to] = claim.during ?? []
-      if (from === undefined) return isJsonEqual(run.effectiveLeadersAt(at), claim.who) || run.effectiveLeadersAt(at)
+      if (from === undefined)
+        return hasSameJsonText(run.effectiveLeadersAt(at), claim.who) || run.effectiveLeadersAt(at)
       const after = run.leaderChanges.find((change) => change.at > from && change.at <= at)?.at
       const isWhole = claim.who.length < 2 || after === to
-      return (isJsonEqual(run.leadersAt(from), claim.who) && isWhole) || { led: run.leadersAt(from), after }
+      return (hasSameJsonText(run.leadersAt(from), claim.who) && isWhole) || { led: run.leadersAt(from), after }
     }
     case 'competingCandidates':
       return claim.who.every((id) => run.hasRoleAt('candidate', id, at)) || 'they are not all candidates'
@@ -138,7 +139,7 @@ function verifyClaim(claim: CounterfactualClaim, context: CounterfactualTestCont
     }
     case 'response': {
       const { at: _, ...response } = getResponse(run, claim.op.id) ?? {}
-      return isJsonEqual(response, claim.answer) || response
+      return hasSameJsonText(response, claim.answer) || response
     }
     case 'successCount': {
       const [inRun, inOther] = [run, other].map((oracle) =>
@@ -157,7 +158,7 @@ function verifyClaim(claim: CounterfactualClaim, context: CounterfactualTestCont
     }
     case 'storedValues': {
       const values = getStoredValues(run, claim.node, at).flatMap(([key, value]) => (key === claim.key ? [value] : []))
-      return isJsonEqual(values, claim.values) || values
+      return hasSameJsonText(values, claim.values) || values
     }
     case 'writeCount':
       return getStoredValues(run, claim.node, at).length === claim.count || getStoredValues(run, claim.node, at).length
@@ -168,7 +169,7 @@ function verifyClaim(claim: CounterfactualClaim, context: CounterfactualTestCont
     }
     case 'copies': {
       const on = claim.writes.map(({ op }) => run.holdersOf(op.id, at).toSorted())
-      return on.every((holders) => isJsonEqual(holders, claim.on.toSorted())) || on
+      return on.every((holders) => hasSameJsonText(holders, claim.on.toSorted())) || on
     }
     case 'notApplied': {
       const done = run.trace.find(
@@ -188,7 +189,7 @@ function verifyClaim(claim: CounterfactualClaim, context: CounterfactualTestCont
         oracle.serversAt(at).map((node) => oracle.plan.protocol.replica(node)),
         oracle.callsAt(at),
       ])
-      return (edit.intervention.do === 'skew' && isJsonEqual(seen[0], seen[1])) || affectedNodes()
+      return (edit.intervention.do === 'skew' && hasSameJsonText(seen[0], seen[1])) || affectedNodes()
     }
     case 'unchanged': {
       const ups = [nodesInRun, nodesInOther].map((nodes) =>
@@ -196,7 +197,7 @@ function verifyClaim(claim: CounterfactualClaim, context: CounterfactualTestCont
       )
       const isIdle = claim.because ? verifyNoEffectReason(claim.because, context) : true
       const affected = affectedNodes()
-      return (affected.length === 0 && isJsonEqual(ups[0], ups[1]) && isIdle) || { affected, ups }
+      return (affected.length === 0 && hasSameJsonText(ups[0], ups[1]) && isIdle) || { affected, ups }
     }
     case 'unnoticed': {
       const touched = new Set<unknown>(Object.values(edit.intervention).flat(2))
@@ -211,7 +212,7 @@ function verifyClaim(claim: CounterfactualClaim, context: CounterfactualTestCont
       // Ignore leadership differences that are only a small shift in time.
       const hasSameLeaders = [-0.5, 0, 0.5].some((seconds) => {
         const time = at + Math.round(seconds * 1000 * run.plan.pace)
-        return isJsonEqual(run.effectiveLeadersAt(time), other.effectiveLeadersAt(time))
+        return hasSameJsonText(run.effectiveLeadersAt(time), other.effectiveLeadersAt(time))
       })
       const isEquivalent = losses[0] === losses[1] && (run.plan.protocol.leaderTitle === null || hasSameLeaders)
       return (different.length === 0 && isEquivalent) || { different, losses, hasSameLeaders }

@@ -1,4 +1,4 @@
-import { getEditInterventions, isJsonEqual } from '../../../../core/engine/user-script-edits.ts'
+import { getEditInterventions, hasSameJsonText } from '../../../../core/engine/user-script-edits.ts'
 import type { Micros } from '../../../../core/engine/protocol.ts'
 import type { CounterfactualClaim, EditNoEffectReason } from '../claim-types.ts'
 import type { AppliedScriptEdit } from './randomly-edited-runs.ts'
@@ -15,7 +15,7 @@ export interface CounterfactualTestContext {
 export const getEditTimeUs = ({ intervention }: AppliedScriptEdit): Micros => Math.round(intervention.atMs * 1000)
 
 export const findEditInScript = (run: ReplayedRunTestOracle, { intervention }: AppliedScriptEdit) =>
-  run.plan.script.find((entry) => isJsonEqual(entry, intervention))
+  run.plan.script.find((entry) => hasSameJsonText(entry, intervention))
 
 /** Checks that nodes see the same events with and without an edit. Returns `true` or an error message. */
 export function verifyRedundantEditClaim({ run, other, edit }: CounterfactualTestContext): unknown {
@@ -30,7 +30,7 @@ export function verifyRedundantEditClaim({ run, other, edit }: CounterfactualTes
 export function isRedundantEdit(run: ReplayedRunTestOracle, { intervention, isRemoved }: AppliedScriptEdit): boolean {
   if (isRemoved) return false
   const { script, nodes } = run.plan
-  const index = script.findLastIndex((entry) => isJsonEqual(entry, intervention))
+  const index = script.findLastIndex((entry) => hasSameJsonText(entry, intervention))
   const before = script.slice(0, index)
   if (intervention.do === 'skew') {
     const own = nodes.find(({ id }) => id === intervention.node)
@@ -94,13 +94,13 @@ export function verifyReportedResendDelay(
   )
   if (dropped?.kind !== 'gone') return 'nothing was dropped'
   const { type, sentAt } = dropped.birth
-  const due = other.trace.find((event) => event.kind === 'deliver' && isJsonEqual(event.birth, dropped.birth))?.at
+  const due = other.trace.find((event) => event.kind === 'deliver' && hasSameJsonText(event.birth, dropped.birth))?.at
   const next = run.trace.find(
     (event) =>
       event.kind === 'deliver' &&
       event.at <= at &&
       event.birth.sentAt > sentAt &&
-      isJsonEqual([event.birth.from, event.birth.to, event.birth.type], [from, to, type]),
+      hasSameJsonText([event.birth.from, event.birth.to, event.birth.type], [from, to, type]),
   )
   return (next !== undefined && (due === undefined || next.at - due === after)) || { due, next }
 }

@@ -9,10 +9,10 @@ type EventStub = Readonly<Record<string, unknown>> & { readonly at: number }
 const birth = { from: 'n1', to: 'n2', type: 'append', sentAt: 0, k: 0, copy: 0 }
 const received = { node: 'n2', birth, message: { type: 'append' }, send: 0 }
 
-export function stubCallEvent(at: number, op: string): EventStub {
+export function stubClientCallEvent(at: number, op: string): EventStub {
   return { at, kind: 'call', node: 'c1', op: { id: op, op: 'write' }, operator: false }
 }
-export function stubReturnEvent(at: number, op: string, outcome: OpOutcome = 'ok', late = false): EventStub {
+export function stubClientReturnEvent(at: number, op: string, outcome: OpOutcome = 'ok', late = false): EventStub {
   return { at, kind: 'return', node: 'c1', op, outcome, late }
 }
 export const stubDeliverEvent = (at: number): EventStub => ({ ...received, at, kind: 'deliver' })
