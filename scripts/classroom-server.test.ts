@@ -13,7 +13,7 @@ import {
   hostVotingRoom,
   type MqttBrokerOptions,
   type RoomHostError,
-} from '../src/features/classroom/lecturer/room-host.ts'
+} from '../src/features/classroom/lecturer/host-voting-room.ts'
 import { createStudentRoomClient } from '../src/features/classroom/student/room-client.ts'
 import { parseBrokerUrl } from '../src/features/share/url-reachability.ts'
 import { countVotesByOption } from '../src/runtime/classroom/lecturer-inbox.ts'

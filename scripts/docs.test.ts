@@ -7,7 +7,7 @@ import { getProtocolFolder, protocolIds, loadProtocolFor } from '../src/content/
 import { interventionKinds } from '../src/core/engine/interventions.ts'
 import { applyScenarioVariant, parseScenario } from '../src/core/engine/parse-scenario.ts'
 import { scenarioSchema } from '../src/core/engine/scenario-schema.ts'
-import { toScenarioProgramFields } from '../src/core/engine/user-program.ts'
+import { toScenarioProgramFields } from '../src/core/engine/user-program-types-and-errors.ts'
 import { runScenarioHeadless } from '../src/runtime/verdicts.ts'
 import { root } from './process.mjs'
 

@@ -18,7 +18,7 @@ import { useUiStore } from './ui/state/ui-store.ts'
 import { parseThemeParam } from './ui/state/theme.ts'
 import { loadLocaleFromQuery } from './ui/locale/load-locale.ts'
 import { openDefaultScenario, type Workspace } from './ui/state/workspace.ts'
-import { startStageBeforeReact } from './app/early-stage.ts'
+import { startStageBeforeReact } from './app/start-stage-before-react.ts'
 import { WIDE_SCREEN_QUERY } from './ui/state/inspector-actions.ts'
 
 /** Reports whether the opened link reproduced its run. Called once the app can show the result. */
@@ -108,7 +108,7 @@ async function preloadAppParts(): Promise<void> {
   await Promise.all([
     import('./ui/timeline/transport/PlaybackBar.tsx'),
     import('./app/GlobalEffects.tsx'),
-    isPastIntro && import('./ui/stage/navigation/attach-navigation.ts'),
+    isPastIntro && import('./ui/stage/navigation/pan-zoom-and-node-drag.ts'),
     hasInspector && import('./features/inspector/Inspector.tsx'),
     !isSimulatorPath(path) && import('./app/SitePages.tsx'),
   ])

@@ -5,7 +5,7 @@ import { useUiStore } from '../ui/state/ui-store.ts'
 import { usePlayer, usePlayerState } from '../ui/state/usePlayer.ts'
 import { translate } from '../lib/i18n.ts'
 import { useAdHocQuestion } from '../features/lesson/ad-hoc-question.ts'
-import { isAtLessonEnd } from '../features/lesson/lesson-end.ts'
+import { isAtLessonEnd } from '../features/lesson/is-at-lesson-end.ts'
 
 const AnswerOptions = lazyComponent(() => import('../features/lesson/AnswerOptions.tsx'), 'AnswerOptions')
 const LessonNextSteps = lazyComponent(() => import('./LessonNextSteps.tsx'), 'LessonNextSteps')

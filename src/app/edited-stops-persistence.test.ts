@@ -11,7 +11,7 @@ import { serializeWorkspace } from '../features/saved-work/serialize.ts'
 import { openWorkspaceOrScenarioText, restoreWorkspace } from '../features/saved-work/restore-workspace.ts'
 import { createWorkspaceLink } from '../features/share/workspace-link.ts'
 import { openPresetScenario, openShareLinkAsWorkspace, type Workspace } from '../ui/state/workspace.ts'
-import { addFixRun } from '../features/lesson/compare-fix.tsx'
+import { addFixRun } from '../features/lesson/ShowFixButton.tsx'
 import { listLessonStopsInTimeOrder } from '../features/stop-editor/stop-order-and-anchors.ts'
 import { createRewoundWorkspaceCopy, getWorkspaceTitle } from '../ui/state/workspace-title-and-demo-copy.ts'
 

@@ -12,7 +12,7 @@ import { FileOpenError } from '../features/saved-work/file-open-error.ts'
 import { strings as headerStrings } from '../ui/header-strings.ts'
 import { isChallengeFile, isLectureFile, isWorkspaceOrScenario } from '../features/saved-work/workspace-file.ts'
 import { strings as savedWorkStrings } from '../features/saved-work/strings.ts'
-import { isRecordingFile } from '../features/recording/hand-over-recording.ts'
+import { isRecordingFile } from '../features/recording/pass-recording-between-pages.ts'
 
 /** Opens files by type: submissions, saved work, scenario, lecture, challenge, chapter, vector-clock log or else history. */
 export async function openFiles(files: readonly File[], opener: WorkspaceOpener): Promise<void> {
@@ -56,7 +56,7 @@ export async function openFiles(files: readonly File[], opener: WorkspaceOpener)
 /** Returns true for an LMS's files. An archive, a table or a program next to a history or a trace does not count. */
 async function areForGrading(files: readonly File[]): Promise<boolean> {
   const { isZipOrSpreadsheet, isAssignmentFile, isSubmissionFile } =
-    await import('../features/gradebook/picked-files.ts')
+    await import('../features/gradebook/classify-picked-files.ts')
   if ((await Promise.all(files.map(isSubmissionFile))).includes(true)) return true
   const isOneOfSeveralPrograms = ({ name }: File) => files.length > 1 && /\.[cm]?js$/i.test(name)
   const others = files.filter((file) => !isZipOrSpreadsheet(file) && !isOneOfSeveralPrograms(file))

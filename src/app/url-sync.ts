@@ -20,7 +20,7 @@ import { useTraceViewerStore } from '../features/trace-viewer/trace-store.ts'
 import { createLinkWithoutChecksum, createWorkspaceLink } from '../features/share/workspace-link.ts'
 import { markOwnLinkInBrowserHistory } from '../features/share/link-trust-and-errors.ts'
 import { isUnknownScenarioPath, openWorkspaceFromUrl } from './open-from-url.ts'
-import { RECORDING_FILE_PAGE } from '../features/recording/hand-over-recording.ts'
+import { RECORDING_FILE_PAGE } from '../features/recording/pass-recording-between-pages.ts'
 
 const DEBOUNCE_MS = 400
 

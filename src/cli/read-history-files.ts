@@ -6,7 +6,11 @@ import { HistoryParseError } from '../core/history-formats/history-parse-error.t
 import { isJsonLines, readJsonHistoryLine } from '../core/history-formats/read-json.ts'
 import { readHistoryFiles, readHistories, type SkippedHistoryFile } from '../core/history-formats/read-history.ts'
 import { importHistories, type ImportedHistory } from '../core/history-formats/raw-history.ts'
-import { splitSourceLines, getSourceLocation, type NamedSourceText } from '../core/history-formats/source-text.ts'
+import {
+  splitSourceLines,
+  getSourceLocation,
+  type NamedSourceText,
+} from '../core/history-formats/source-text-locations.ts'
 import { CliUsageError } from './args-and-output.ts'
 
 const megabyte = 1_048_576

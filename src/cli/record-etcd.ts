@@ -15,7 +15,11 @@ import {
   printEscapedText,
   runCli,
 } from './args-and-output.ts'
-import { describeEtcdRecording, planEtcdRecording, UntrueRecordingCaptionError } from './etcd-recordings.ts'
+import {
+  describeEtcdRecording,
+  planEtcdRecording,
+  UntrueRecordingCaptionError,
+} from './plan-and-describe-etcd-recordings.ts'
 import { recordRun } from './run/record-run.ts'
 import { formatRunFailure } from './run/report.ts'
 

@@ -23,7 +23,7 @@ import {
 } from './args-and-output.ts'
 import { buildSimJsonReport } from './sim-json-output.ts'
 import { loadScenarioArgument, type LoadedCliScenario } from './load-scenario-argument.ts'
-import { runJoinSweepResultsCommand } from './split-sweep-files.ts'
+import { runJoinSweepResultsCommand } from './write-and-join-sweep-shards.ts'
 import { isSweepRequested, runSweepCommand, sweepCliOptions, sweepHelpText } from './sweep-command.ts'
 import {
   formatExpectationResults,

@@ -26,7 +26,7 @@ import {
   runSweepPoint,
   type SweepJob,
 } from './sweep-job.ts'
-import { serializeSweepShard } from './split-sweep-files.ts'
+import { serializeSweepShard } from './write-and-join-sweep-shards.ts'
 import { formatSweepParameterList, printSweepResults, parseMetricIds } from './sweep-report.ts'
 import { formatCountWithNoun } from './text-formatting.ts'
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { createCheckerReducers } from '../core/checkers/checker-reducers.ts'
-import { createReplicaDiffer } from '../core/checkers/reducers/replica-diff.ts'
+import { createReplicaDiffer } from '../core/checkers/reducers/stored-writes-step-diff.ts'
 import type { Protocol, RunStepReducer } from '../core/engine/protocol.ts'
 import { createRunPlan } from '../core/engine/run-plan.ts'
 import type { Scenario } from '../core/engine/scenario-schema.ts'

@@ -1,6 +1,6 @@
 import type { Protocol } from '../core/engine/protocol.ts'
 import { ScenarioError, formatValueForError } from '../core/engine/scenario-errors.ts'
-import { PROGRAM_PROTOCOL_ID } from '../core/engine/user-program.ts'
+import { PROGRAM_PROTOCOL_ID } from '../core/engine/user-program-types-and-errors.ts'
 import { RECORDED_PROTOCOL_ID } from '../core/engine/tape.ts'
 import type { Scenario } from '../core/engine/scenario-schema.ts'
 

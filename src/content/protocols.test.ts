@@ -3,7 +3,7 @@ import { getCollectionVisuals } from '../core/engine/testing/format-collection-i
 import { loadProtocolById, protocolIds } from './protocol-registry.ts'
 import { createCheckerReducers } from '../core/checkers/checker-reducers.ts'
 import type { NodeState, Protocol } from '../core/engine/protocol.ts'
-import { describeBrokenAssumption } from '../core/checkers/model-departures.ts'
+import { describeBrokenAssumption } from '../core/checkers/broken-system-model-assumptions.ts'
 import { getSimultaneousFailuresReducer } from '../core/checkers/reducers/simultaneous-failures.ts'
 import { createRunPlan, type RunPlan } from '../core/engine/run-plan.ts'
 import { Simulation } from '../core/engine/simulation.ts'

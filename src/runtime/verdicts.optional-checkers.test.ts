@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../core/engine/interventions.ts'
-import { toScenarioProgramFields } from '../core/engine/user-program.ts'
+import { toScenarioProgramFields } from '../core/engine/user-program-types-and-errors.ts'
 import type { WorkloadOpSpec, Scenario } from '../core/engine/scenario-schema.ts'
 import { protocol as chain } from '../content/protocols/chain-replication/protocol.ts'
 import { protocol as crdt } from '../content/protocols/crdt/protocol.ts'

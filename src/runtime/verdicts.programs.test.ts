@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { WorkloadOpSpec } from '../core/engine/scenario-schema.ts'
-import { toScenarioProgramFields } from '../core/engine/user-program.ts'
+import { toScenarioProgramFields } from '../core/engine/user-program-types-and-errors.ts'
 import { protocol as raft } from '../content/protocols/raft/protocol.ts'
 import { clusterTestScenario } from '../content/protocols/testing/scenario-builders.ts'
 import { loadProtocolFor } from '../content/protocol-registry.ts'

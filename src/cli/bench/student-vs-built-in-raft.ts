@@ -1,6 +1,6 @@
 import type { Protocol } from '../../core/engine/protocol.ts'
 import { createRunPlan } from '../../core/engine/run-plan.ts'
-import { toScenarioProgramFields } from '../../core/engine/user-program.ts'
+import { toScenarioProgramFields } from '../../core/engine/user-program-types-and-errors.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import { createCheckerReducers } from '../../core/checkers/checker-reducers.ts'

@@ -1,6 +1,6 @@
 import { createSequentialRng, type SequentialRng } from '../../core/engine/keyed-rng.ts'
 import type { WorkloadOpSpec } from '../../core/engine/scenario-schema.ts'
-import type { MaelstromWorkloadName } from '../../core/recording/workloads.ts'
+import type { MaelstromWorkloadName } from '../../core/recording/maelstrom-workloads.ts'
 
 type Request = Pick<WorkloadOpSpec, 'op' | 'key' | 'value'>
 

@@ -11,7 +11,7 @@ import {
   maelstromWorkloads,
   type MaelstromWorkload,
   type MaelstromWorkloadName,
-} from '../../core/recording/workloads.ts'
+} from '../../core/recording/maelstrom-workloads.ts'
 import { truncate } from '../../lib/truncate.ts'
 import { formatCountWithNoun } from '../text-formatting.ts'
 import { generateRequests } from './generate-requests.ts'

@@ -16,13 +16,13 @@ import {
   type RecordedLine,
 } from '../../core/recording/maelstrom-lines.ts'
 import { createRecordedProtocol } from '../../core/recording/protocol.ts'
-import { RecordedTape } from '../../core/recording/recorded-tape.ts'
+import { RecordedTape } from '../../core/recording/process-output-tape.ts'
 import { encodeTape, sealRecording, recordingSizeLimits } from '../../core/recording/recording-file.ts'
-import type { MaelstromWorkloadName } from '../../core/recording/workloads.ts'
+import type { MaelstromWorkloadName } from '../../core/recording/maelstrom-workloads.ts'
 import { truncate } from '../../lib/truncate.ts'
 import { addMessageId, formatMessageLine, MaelstromNode, SETUP_CLIENT_ID } from './maelstrom-node.ts'
 import { findLikelyLeader, type PlannedFault } from './random-faults.ts'
-import { createMaelstromService, maelstromServiceIds } from './services.ts'
+import { createMaelstromService, maelstromServiceIds } from './maelstrom-services.ts'
 
 export interface RecordRunOptions {
   /** The nodes, clients, requests, script and network, with the protocol `recorded`. Services are added on first use. */

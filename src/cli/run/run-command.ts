@@ -4,7 +4,7 @@ import { dirname } from 'node:path'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import { untrustedInputLimits } from '../../core/engine/input-limits.ts'
 import { recordedIsolationLevels } from '../../core/recording/definitions.ts'
-import { maelstromWorkloadNames } from '../../core/recording/workloads.ts'
+import { maelstromWorkloadNames } from '../../core/recording/maelstrom-workloads.ts'
 import {
   CliUsageError,
   parseCliArgs,

@@ -1,6 +1,6 @@
 import type { NodeId } from '../engine/protocol.ts'
 import { getInterventionTraits, type Intervention, type InterventionOf } from '../engine/interventions.ts'
-import { getInterventionTarget } from './learner-changes.ts'
+import { getInterventionTarget } from './count-learner-scenario-changes.ts'
 
 /**
  * The faults in force at one point of a scenario's script, derived without running it. Mirrors `apply-intervention.ts`.

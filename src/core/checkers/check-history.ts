@@ -15,10 +15,10 @@ import {
   type LinearizabilityVerdict,
   type UnexplainedViolation,
 } from './linearizability/result.ts'
-import { recheckGuessedInitialValue } from './linearizability/guessed-initial-value.ts'
+import { recheckGuessedInitialValue } from './linearizability/recheck-guessed-initial-value.ts'
 import { checkMaelstromWorkload } from './maelstrom/check.ts'
 import type { MaelstromCheckResult } from './maelstrom/result.ts'
-import { describeCompletionTime } from './operation-strings.ts'
+import { describeCompletionTime } from './describe-history-calls.ts'
 
 export type HistoryCheckResult = LinearizabilityResult | IsolationResult | MaelstromCheckResult
 

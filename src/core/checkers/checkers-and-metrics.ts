@@ -1,7 +1,7 @@
 import { memoizeWeak } from '../../lib/memoize.ts'
 import { chunkedListSlice } from '../engine/chunked-list.ts'
 import { microsToMs, type OpOutcome } from '../engine/protocol.ts'
-import { getDataCheckabilityReducer } from '../engine/program-data-checkability.ts'
+import { getDataCheckabilityReducer } from '../engine/checker-data-requirement-types.ts'
 import { getLeaderlessTime, getLeadershipIntervals } from '../engine/role-history.ts'
 import { wasResponseAwaited } from '../engine/world-snapshot-types.ts'
 import { createAckedWritesChecker } from './acked-writes-survive.ts'
@@ -31,15 +31,15 @@ import {
   skipCheckerIfCounter,
   detectCounterProgram,
   whyServerDataUnreadable,
-} from './unreadable-program-data.ts'
+} from './skip-checks-on-unreadable-data.ts'
 import { createDuplicateEffectsChecker } from './no-duplicate-effects.ts'
 import { createGarbageReadsChecker } from './garbage-reads-checker.ts'
-import { reportBrokenAssumptions } from './model-departures.ts'
+import { reportBrokenAssumptions } from './broken-system-model-assumptions.ts'
 import { createSingleWriterChecker } from './single-writer.ts'
 import { opKindObservesState } from './operation-predicates.ts'
 import { createConvergenceChecker } from './replicas-converge.ts'
 import { createSeqConsistencyChecker } from './sequential-consistency-checker.ts'
-import { checkMonotonicReads, checkReadYourWrites } from './session-guarantees/read-guarantees.ts'
+import { checkMonotonicReads, checkReadYourWrites } from './session-guarantees/read-your-writes-monotonic-reads.ts'
 import { checkMonotonicWrites } from './session-guarantees/monotonic-writes.ts'
 import {
   whyReadYourWritesVacuous,

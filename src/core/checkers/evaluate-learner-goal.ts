@@ -1,6 +1,6 @@
 import { hasSameJsonText } from '../engine/user-script-edits.ts'
 import type { InterventionKind } from '../engine/interventions.ts'
-import { usesManualDelivery } from '../engine/scheduler-moves.ts'
+import { usesManualDelivery } from '../engine/manual-delivery-moves.ts'
 import type { LearnerGoalSpec, LearnerGoalCondition } from '../engine/scenario-schema.ts'
 import {
   countLearnerChanges,
@@ -12,7 +12,7 @@ import {
   getChangedSettings,
   type LearnerEditableFields,
   type NonFaultScriptEdit,
-} from './learner-changes.ts'
+} from './count-learner-scenario-changes.ts'
 import { checkRunExpectations, type RunVerdictsAndMetrics } from './expectations.ts'
 
 export type DisallowedLearnerChange =

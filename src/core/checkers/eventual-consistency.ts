@@ -8,10 +8,10 @@ import {
   quoteValue,
   valueToJsonKey,
   vacuousUnlessAnswered,
-} from './response-checkers.ts'
+} from './echo-and-unique-id-checkers.ts'
 import type { Checker, CheckerInput } from './checker.ts'
-import { undecidedForMissingData } from './unreadable-program-data.ts'
-import { lastServerMessageReducer } from './reducers/last-server-message.ts'
+import { undecidedForMissingData } from './skip-checks-on-unreadable-data.ts'
+import { lastServerMessageReducer } from './reducers/last-server-message-time.ts'
 import {
   faultIntervalContains,
   getFullyConnectedIntervals,

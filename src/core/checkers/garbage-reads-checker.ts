@@ -1,7 +1,7 @@
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { ReplicaEntry, RunStepReducer } from '../engine/protocol.ts'
 import type { Checker, CheckerInput, CheckerFinding } from './checker.ts'
-import { isEntryLiveOnReplica } from './reducers/replica-diff.ts'
+import { isEntryLiveOnReplica } from './reducers/stored-writes-step-diff.ts'
 import { checkNoGarbageReads } from './garbage-reads.ts'
 import { createHistoryChecker } from './history-checker.ts'
 import type { OperationHistory } from './history.ts'

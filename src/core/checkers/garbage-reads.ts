@@ -1,5 +1,5 @@
 import type { Value } from '../engine/protocol.ts'
-import { describeCall, describeReadCall, describeWriteAction } from './operation-strings.ts'
+import { describeCall, describeReadCall, describeWriteAction } from './describe-history-calls.ts'
 import type { HistoryCall, OperationHistory } from './history.ts'
 import { findEarliestViolation, type ConsistencyViolation, type ConsistencyResult } from './consistency-result.ts'
 import { isReadCall } from './linearizability/problem.ts'

@@ -1,10 +1,10 @@
 import type { RunStepReducer } from '../engine/protocol.ts'
-import { getDataCheckabilityReducer } from '../engine/program-data-checkability.ts'
+import { getDataCheckabilityReducer } from '../engine/checker-data-requirement-types.ts'
 import type { OperationRecord } from '../engine/world-snapshot-types.ts'
-import { getOkOperations, createBadResponseFinding, valueToJsonKey } from './response-checkers.ts'
+import { getOkOperations, createBadResponseFinding, valueToJsonKey } from './echo-and-unique-id-checkers.ts'
 import type { Checker, CheckerInput, CheckerFinding } from './checker.ts'
 import { getOpResultAsList } from './eventual-consistency.ts'
-import { undecidedForMissingData } from './unreadable-program-data.ts'
+import { undecidedForMissingData } from './skip-checks-on-unreadable-data.ts'
 import type { DuplicateExecutionState } from './reducers/duplicate-effects.ts'
 import { formatMicrosAsMs, describeOperationRecord } from './strings.ts'
 

@@ -6,7 +6,7 @@ import {
   echoChecker,
   availabilityChecker,
   type AvailabilityRequirement,
-} from './response-checkers.ts'
+} from './echo-and-unique-id-checkers.ts'
 import type { Checker, CheckerInput } from './checker.ts'
 import { getReplicatedLogReducer } from './reducers/replicated-log-changes.ts'
 import { broadcastChecker, eventualCounterChecker, quiescenceChecker } from './eventual-consistency.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { abbreviateValue } from './operation-strings.ts'
+import { abbreviateValue } from './describe-history-calls.ts'
 import { formatValueForVerdict } from './strings.ts'
 
 test.each([formatValueForVerdict, abbreviateValue])(

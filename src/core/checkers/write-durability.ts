@@ -5,7 +5,7 @@ import type { CheckerInput } from './checker.ts'
 import { findLastWriteDiscards, getWriteDiscardCauses } from './reducers/stored-write-changes.ts'
 import type { StoredWritesChangeStep, StoredWritesHistory } from './reducers/stored-write-changes.ts'
 import { isAcknowledgedWrite, isOverwritingOpKind, createOpKindLookup } from './operation-predicates.ts'
-import { isEntryLiveOnReplica } from './reducers/replica-diff.ts'
+import { isEntryLiveOnReplica } from './reducers/stored-writes-step-diff.ts'
 import { findOverwrittenWrites, mayOverwriteWrite, precedesInRealTime } from './overwritten-writes.ts'
 import type { DiscardedWrite } from './overwritten-writes.ts'
 

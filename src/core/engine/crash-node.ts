@@ -10,7 +10,7 @@ import {
 } from './protocol.ts'
 import type { SimulationState, NodeRuntime } from './simulation-state.ts'
 import { addEventToRunChecksum } from './run-checksum.ts'
-import { hashEventTypeName } from './machine-events.ts'
+import { hashEventTypeName } from './create-statechart-events.ts'
 import { getInitialServerIds, type RunPlan } from './run-plan.ts'
 import type { NetworkSpec } from './scenario-schema.ts'
 import { recordMessageLoss } from './send-message.ts'

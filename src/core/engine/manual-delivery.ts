@@ -1,4 +1,4 @@
-import { isFifoMessage, isOnSameLink, stallMessage } from './link-guarantees.ts'
+import { isFifoMessage, isOnSameLink, stallMessage } from './fifo-and-reliable-links.ts'
 import type { ScheduledEvent, SimulationState } from './simulation-state.ts'
 import { resumeOverdueTimers } from './timers.ts'
 

@@ -8,7 +8,7 @@ import {
 } from './simulation-state.ts'
 import type { MessageIntervention } from './interventions.ts'
 import { recordInterventionStart, recordInterventionResult } from './intervention-trace.ts'
-import { enforceLinkGuarantees, isFifoMessage, isMessageBlocked, isOnSameLink } from './link-guarantees.ts'
+import { enforceLinkGuarantees, isFifoMessage, isMessageBlocked, isOnSameLink } from './fifo-and-reliable-links.ts'
 import { deliverMessageManually } from './manual-delivery.ts'
 import { omit } from '../../lib/omit.ts'
 import { isMessageDuplicated } from './network.ts'

@@ -3,7 +3,7 @@ import { untrustedInputLimits } from './input-limits.ts'
 import { delayMixtureSchema } from './delay-distribution.ts'
 import { isRecord, formatAllowedValues } from './scenario-errors.ts'
 import { interventionKinds, interventionSchema } from './interventions.ts'
-import { runComparisonMetricSchema } from './run-comparison-metric.ts'
+import { runComparisonMetricSchema } from './run-comparison-metric-schema.ts'
 import {
   countSchema,
   driftPpmSchema,
@@ -293,7 +293,7 @@ export const scenarioSchema = objectSchema({
   /** The slug of the algorithm whose sandbox this is. A sandbox has no end: `endMs` grows during playback. */
   sandbox: v.optional(v.pipe(textSchema, v.regex(/^[a-z-]{1,32}$/, 'the slug of an algorithm, such as "raft"'))),
   protocol: textSchema,
-  /** A user-written protocol in JavaScript. `protocol` must then be `program`. See `user-program.ts`. */
+  /** A user-written protocol in JavaScript. `protocol` must then be `program`. See `user-program-types-and-errors.ts`. */
   program: v.optional(
     objectSchema({
       v: v.literal(1, '1 (the API version)'),

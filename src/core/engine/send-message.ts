@@ -14,7 +14,7 @@ import {
   sampleMessageDelay,
   getTransmissionTime,
 } from './network.ts'
-import { enqueueOrStallMessage, isFifoLink, isMessageBlocked, isReliableLink } from './link-guarantees.ts'
+import { enqueueOrStallMessage, isFifoLink, isMessageBlocked, isReliableLink } from './fifo-and-reliable-links.ts'
 import { createMessageId, getMessageId } from './message-id.ts'
 import type { MessageLossReason } from './trace.ts'
 

@@ -19,7 +19,7 @@ import type { RunPlan, RunPlanNode } from './run-plan.ts'
 import type { RandomKeyPrefixHash } from './random.ts'
 import type { CompiledStatechart } from './compile-statechart.ts'
 import type { PastDelivery } from './tape.ts'
-import { groupReducersByFilter, type ReducerGroup } from './step-filters.ts'
+import { groupReducersByFilter, type ReducerGroup } from './skip-every-step-filter.ts'
 import type { MessageLossReason, TraceEvent } from './trace.ts'
 import type { InterventionStatus, MessageWaitReason, OperationRecord } from './world-snapshot-types.ts'
 

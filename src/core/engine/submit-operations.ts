@@ -1,6 +1,6 @@
 import { msToMicros, type Op } from './protocol.ts'
 import { ScheduledEvent, type SimulationState, type WorkloadCursor, type NodeRuntime } from './simulation-state.ts'
-import { hashEventTypeName, createMachineEvent } from './machine-events.ts'
+import { hashEventTypeName, createMachineEvent } from './create-statechart-events.ts'
 import { dispatchEvent } from './dispatch.ts'
 import { isEndlessRun } from './extend-run.ts'
 import { MAX_NODES_PER_RUN } from './run-plan.ts'

@@ -1,7 +1,7 @@
 import { ednLiteral, escapeEdnString } from '../checkers/edn-value-encoding.ts'
 import { parseEdnAtom, parseEdnCharacter, unescapeEdnString, type EdnAtom } from './edn-atoms.ts'
 import { historyErrorAt, unexpectedTextError } from './history-parse-error.ts'
-import { getSourceLocation, type NamedSourceText } from './source-text.ts'
+import { getSourceLocation, type NamedSourceText } from './source-text-locations.ts'
 
 /** A parsed EDN (https://github.com/edn-format/edn) or JSON value, with its offset `at` in the text. */
 export type EdnForm = { readonly at: number } & (

@@ -2,7 +2,7 @@ import { toCanonicalEdn, ednLiteral, getEdnLiteralText } from '../checkers/edn-v
 import type { Value } from '../engine/protocol.ts'
 import { EdnReader, type EdnForm } from './edn-reader.ts'
 import { historyErrorAt, unexpectedTextError } from './history-parse-error.ts'
-import type { NamedSourceText } from './source-text.ts'
+import type { NamedSourceText } from './source-text-locations.ts'
 
 /**
  * Converts an EDN form to a value. Two values are equal exactly if Clojure's `=` holds for their forms: a list equals a

@@ -1,4 +1,9 @@
-import { getSourceLocation, quoteSourceAtOffset, type SourceLocation, type NamedSourceText } from './source-text.ts'
+import {
+  getSourceLocation,
+  quoteSourceAtOffset,
+  type SourceLocation,
+  type NamedSourceText,
+} from './source-text-locations.ts'
 import { truncate } from '../../lib/truncate.ts'
 
 const MAX_EXCERPT_LENGTH = 400

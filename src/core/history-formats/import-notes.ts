@@ -7,7 +7,7 @@ import {
   getMultiRegisterOps,
 } from '../checkers/linearizability/problem.ts'
 import { toJsonWithEdn } from '../checkers/edn-value-encoding.ts'
-import { describeInvocationTime } from '../checkers/operation-strings.ts'
+import { describeInvocationTime } from '../checkers/describe-history-calls.ts'
 import type { Value } from '../engine/protocol.ts'
 import type { RawHistoryOp } from './raw-operation.ts'
 

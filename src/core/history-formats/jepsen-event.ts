@@ -1,5 +1,5 @@
 import type { Micros, Value } from '../engine/protocol.ts'
-import type { NamedSourceText } from './source-text.ts'
+import type { NamedSourceText } from './source-text-locations.ts'
 
 const types = ['invoke', 'ok', 'fail', 'info'] as const
 

@@ -5,7 +5,7 @@ import type { Value } from '../engine/protocol.ts'
 import { EdnReader, type EdnForm } from './edn-reader.ts'
 import { ednMapLiteral, getEdnFormName, ednFormToValue } from './edn-value.ts'
 import { HistoryParseError } from './history-parse-error.ts'
-import type { NamedSourceText } from './source-text.ts'
+import type { NamedSourceText } from './source-text-locations.ts'
 
 /** Converts an EDN form to JSON data, keeping big integers exact as EDN literals. Throws `HistoryParseError`. */
 export function ednFormToJson(form: EdnForm, source: NamedSourceText): unknown {

@@ -3,7 +3,7 @@ import { getEdnName } from './edn-value.ts'
 import { historyErrorAt } from './history-parse-error.ts'
 import { isRecord } from '../engine/scenario-errors.ts'
 import { ednFormToJson } from './json-edn-conversion.ts'
-import { OffsetToLineConverter, type NamedSourceText } from './source-text.ts'
+import { OffsetToLineConverter, type NamedSourceText } from './source-text-locations.ts'
 
 /**
  * An operation parsed from the JSON of Porcupine's Go types: an Operation with ClientId, Input, Call, Output and

@@ -1,9 +1,9 @@
 import type { OpKind, CallTimeSpan } from '../checkers/history.ts'
-import { describeInvocationTime } from '../checkers/operation-strings.ts'
+import { describeInvocationTime } from '../checkers/describe-history-calls.ts'
 import type { OpOutcome, Value } from '../engine/protocol.ts'
 import { historyErrorAt, type HistoryParseError } from './history-parse-error.ts'
 import { findJsonOffset, type JsonPath } from './json-scanner.ts'
-import type { NamedSourceText } from './source-text.ts'
+import type { NamedSourceText } from './source-text-locations.ts'
 import { truncate } from '../../lib/truncate.ts'
 
 /** An operation as recorded in a history file, before its kind is determined. */

@@ -9,7 +9,7 @@ import { arePerClientPorcupineFiles, readPorcupineHistory } from './read-porcupi
 import { importHistory, splitHistoryByModel, type ImportedHistory, type RawHistory } from './raw-history.ts'
 import { textContainsVectorClocks, isShivizLog } from './read-shiviz.ts'
 import { suggestShivizPattern } from './shiviz-pattern.ts'
-import { quoteSourceAtOffset, type NamedSourceText } from './source-text.ts'
+import { quoteSourceAtOffset, type NamedSourceText } from './source-text-locations.ts'
 
 export interface TextFile {
   readonly name: string

@@ -11,7 +11,7 @@ import { historyErrorAt, unexpectedTextError } from './history-parse-error.ts'
 import { parseJepsenValue, parseJepsenOpName, parseJepsenProcess } from './read-jepsen-maps.ts'
 import { normalizeOpName } from './operation-names.ts'
 import { JepsenEventPairer } from './jepsen-event-pairer.ts'
-import { quoteSourceAtOffset, splitSourceLines, type NamedSourceText } from './source-text.ts'
+import { quoteSourceAtOffset, splitSourceLines, type NamedSourceText } from './source-text-locations.ts'
 
 /** Jepsen's logger prefix: `jepsen.util - `, `jepsen.print ` or `jepsen.util: [ 1350999542 ] `. */
 const loggerPrefix = /jepsen\.(?:util|print)\S*\s+(?:-\s+|\[[^\]]*\]\s+)?/g

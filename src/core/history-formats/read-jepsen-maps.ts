@@ -7,7 +7,7 @@ import { normalizeOpName } from './operation-names.ts'
 import { opFieldAliases } from './jepsen-independent-keys.ts'
 import { describeIgnoredFields } from './import-notes.ts'
 import { JepsenEventPairer } from './jepsen-event-pairer.ts'
-import { OffsetToLineConverter, type NamedSourceText } from './source-text.ts'
+import { OffsetToLineConverter, type NamedSourceText } from './source-text-locations.ts'
 
 /**
  * Reads a Jepsen, Knossos, Elle or Porcupine history: a vector or sequence of EDN or JSON maps with `:type`, `:value`

@@ -12,7 +12,7 @@ import { findFirstJsonField, parseJsonSource, isJsonTooDeep, findJsonOffset, typ
 import { classifyOps } from './classify-operations.ts'
 import { describeIgnoredFields } from './import-notes.ts'
 import type { RawHistory } from './raw-history.ts'
-import { splitSourceLines, type NamedSourceText } from './source-text.ts'
+import { splitSourceLines, type NamedSourceText } from './source-text-locations.ts'
 import { truncate } from '../../lib/truncate.ts'
 
 const expectations = ['ok', 'illegal', 'unknown'] as const

@@ -1,6 +1,6 @@
 import type { Value, OpOutcome } from '../engine/protocol.ts'
 import type { RawHistoryOp } from './raw-operation.ts'
-import { convertEtcdRequests, isEtcdRequest, type EtcdTxn } from './etcd-requests.ts'
+import { convertEtcdRequests, isEtcdRequest, type EtcdTxn } from './convert-etcd-requests.ts'
 import { classifyOps } from './classify-operations.ts'
 import { normalizeOpName } from './operation-names.ts'
 import { buildHistoryImportNote } from './import-notes.ts'
@@ -12,7 +12,7 @@ import {
   type JsonWithLowercaseKeys,
 } from './porcupine-operations.ts'
 import type { RawHistory } from './raw-history.ts'
-import type { NamedSourceText } from './source-text.ts'
+import type { NamedSourceText } from './source-text-locations.ts'
 import { isRecord } from '../engine/scenario-errors.ts'
 import { jsonToHistoryValue } from './json-edn-conversion.ts'
 

@@ -1,6 +1,6 @@
 import type { NodeBootInfo, NodeKind } from '../engine/protocol.ts'
 import { buildXStateMachine, type StatechartAction } from '../engine/statechart/build-xstate-machine.ts'
-import { keepDedupStateOnRestart, deduplicateRequests } from './duplicate-requests.ts'
+import { keepDedupStateOnRestart, deduplicateRequests } from './deduplicate-requests.ts'
 import type { ProtocolConfigOf, HandlerResult, ProtocolEventOf, ProtocolSpec } from './protocol-spec.ts'
 
 /** The names of the functions in `Rules` that accept `State` and `Event` and return `Result`. */

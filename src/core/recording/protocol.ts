@@ -4,11 +4,11 @@ import { msToMicros, type MessageLabel, type NodeRoleDisplay, type NodeState } f
 import type { Scenario } from '../engine/scenario-schema.ts'
 import { RECORDED_PROTOCOL_ID, type Tape } from '../engine/tape.ts'
 import { defineNodeKind } from '../protocol-kit/define-node-kind.ts'
-import { adaptCheckersToRecording } from './checkers.ts'
-import { createMaelstromClientKind } from './client.ts'
+import { adaptCheckersToRecording } from './adapt-checkers-to-recording.ts'
+import { createMaelstromClientKind } from './maelstrom-client.ts'
 import { recordedSpec } from './definitions.ts'
 import type { MaelstromBody, RecordedOutput, ReportedRole } from './maelstrom-lines.ts'
-import { maelstromWorkloads, type MaelstromWorkload, type MaelstromWorkloadName } from './workloads.ts'
+import { maelstromWorkloads, type MaelstromWorkload, type MaelstromWorkloadName } from './maelstrom-workloads.ts'
 
 /** The protocol of a recording. Its servers decide nothing: they repeat what the real processes wrote. */
 

@@ -15,8 +15,8 @@ import { boundedListSchema, objectSchema, textSchema } from '../engine/schema-pr
 import { AlteredRecordingError, RecordingEditError } from '../engine/tape.ts'
 import { InvalidLineError, type RecordedLine } from './maelstrom-lines.ts'
 import { createRecordedProtocol } from './protocol.ts'
-import { RecordedTape } from './recorded-tape.ts'
-import { maelstromWorkloadNames } from './workloads.ts'
+import { RecordedTape } from './process-output-tape.ts'
+import { maelstromWorkloadNames } from './maelstrom-workloads.ts'
 
 /** Writes and reads the field `recording` of a scenario. `docs/real-programs.md` describes the format. */
 

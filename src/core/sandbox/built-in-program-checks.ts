@@ -1,6 +1,6 @@
 import type { Invariant } from '../engine/protocol.ts'
 import type { OptionalCheckSpec, OptionalCheckId } from '../engine/optional-check-types.ts'
-import { NO_PROGRAM_ERRORS_CHECK_ID } from '../engine/user-program.ts'
+import { NO_PROGRAM_ERRORS_CHECK_ID } from '../engine/user-program-types-and-errors.ts'
 import { electionSafetyInvariant } from '../protocol-kit/election-safety.ts'
 import { getDiskOrStateField, getProgramRoleState, type ProgramServerState } from './program-state.ts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { untrustedInputLimits } from '../engine/input-limits.ts'
-import { getHandlerSourceLine, ProgramLoadError } from '../engine/user-program.ts'
+import { getHandlerSourceLine, ProgramLoadError } from '../engine/user-program-types-and-errors.ts'
 import { parseScenario } from '../engine/parse-scenario.ts'
 import { protocolIds, loadProtocolFor } from '../../content/protocol-registry.ts'
 import { loadProgram } from './load-program.ts'

@@ -4,7 +4,7 @@ import type {
   ProgramCheckabilityReducer,
   NodesAndClientHistory,
   CheckerDataRequirement,
-} from '../engine/program-data-checkability.ts'
+} from '../engine/checker-data-requirement-types.ts'
 import type { OperationRecord } from '../engine/world-snapshot-types.ts'
 import {
   getProgramDeclarations,

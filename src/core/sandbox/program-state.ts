@@ -1,6 +1,6 @@
 import type { NodeId, Value } from '../engine/protocol.ts'
 import { toXmlSafeText } from '../engine/xml-safe-text.ts'
-import type { ProgramErrorDetails } from '../engine/user-program.ts'
+import type { ProgramErrorDetails } from '../engine/user-program-types-and-errors.ts'
 import { defineProtocolSpec } from '../protocol-kit/protocol-spec.ts'
 import type { ProgramStateFields, ProgramTopLevelDeclaration, ProgramManifest } from './guest-output.ts'
 import { sanitizeProgramText } from './error-messages.ts'

@@ -1,6 +1,6 @@
 import { microsToMs, type EngineEffect, type NodeEventBase, type Message, type NodeId } from '../engine/protocol.ts'
-import type { ProgramErrorDetails } from '../engine/user-program.ts'
-import { deduplicateRequests } from '../protocol-kit/duplicate-requests.ts'
+import type { ProgramErrorDetails } from '../engine/user-program-types-and-errors.ts'
+import { deduplicateRequests } from '../protocol-kit/deduplicate-requests.ts'
 import type { ClientRequestMessage } from '../protocol-kit/client-messages.ts'
 import type { HandlerResult } from '../protocol-kit/protocol-spec.ts'
 import { programResourceLimits } from './limits.ts'

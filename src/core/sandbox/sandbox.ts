@@ -1,4 +1,4 @@
-import { ProgramLoadError, type ProgramErrorDetails } from '../engine/user-program.ts'
+import { ProgramLoadError, type ProgramErrorDetails } from '../engine/user-program-types-and-errors.ts'
 import {
   parseProgramManifest,
   SandboxGuestError,

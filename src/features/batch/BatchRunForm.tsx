@@ -12,8 +12,8 @@ import {
   getSweepableRunPlan,
   withOptionalSweepJitter,
   startBatchOfCurrentScenario,
-} from './plan-batch-series.ts'
-import { usesManualDelivery } from '../../core/engine/scheduler-moves.ts'
+} from './batch-from-current-scenario.ts'
+import { usesManualDelivery } from '../../core/engine/manual-delivery-moves.ts'
 import { SweepParameterPicker } from './SweepParameterPicker.tsx'
 import { cancelBatch, setBatchFormOptions, useBatchStore } from './store.ts'
 import { getSelectedSweepAxes } from './sweep-spec.ts'

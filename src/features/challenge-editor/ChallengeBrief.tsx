@@ -5,7 +5,7 @@ import type { CodingChallenge } from '../../content/challenges/challenge.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { translate } from '../../lib/i18n.ts'
-import { findPreviousChallengeProgram, getPreviousChallenge } from './initial-program.ts'
+import { findPreviousChallengeProgram, getPreviousChallenge } from './previous-challenge-program.ts'
 import { useStoredPrograms } from './program-storage.ts'
 import { strings } from './strings.ts'
 

@@ -1,5 +1,5 @@
 import { useEffect, useMemo } from 'react'
-import { getProgramCrashes } from '../../core/engine/user-program.ts'
+import { getProgramCrashes } from '../../core/engine/user-program-types-and-errors.ts'
 import type { Run } from '../../runtime/run.ts'
 import { useStableCallback } from '../../ui/hooks/useStableCallback.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
@@ -16,7 +16,7 @@ import {
   type ProgramEditingContext,
 } from './editing-context.ts'
 import { lintProgram, type ProgramDiagnostic } from './editor/lint.ts'
-import { challengeUrlParam } from './url-param.ts'
+import { challengeUrlParam } from './challenge-url-param.ts'
 import { terminateGraderWorkers } from './grader-pool.ts'
 import { findLinesSendingTypeField } from './program-line-events.ts'
 import { CodeEditor, ProgramDiagnosticList } from './CodeEditor.tsx'

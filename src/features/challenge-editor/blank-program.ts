@@ -1,4 +1,4 @@
-import { toScenarioProgramFields } from '../../core/engine/user-program.ts'
+import { toScenarioProgramFields } from '../../core/engine/user-program-types-and-errors.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { strings } from './strings.ts'
 

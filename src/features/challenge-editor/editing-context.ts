@@ -7,9 +7,9 @@ import type { Player } from '../../runtime/player/player.ts'
 import { findChallengeForScenario, buildChallengeScenario } from '../../runtime/challenge-grading/base-scenario.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { isLectureWorkspace } from '../../ui/state/lecture-position.ts'
-import { findPreviousChallengeProgram } from './initial-program.ts'
+import { findPreviousChallengeProgram } from './previous-challenge-program.ts'
 import { isStarterProgram } from './is-starter-program.ts'
-import { challengeUrlParam } from './url-param.ts'
+import { challengeUrlParam } from './challenge-url-param.ts'
 import {
   createProgramStorageKey,
   storeProgram,

@@ -1,7 +1,7 @@
 import { untrustedInputLimits } from '../../core/engine/input-limits.ts'
 import { msToMicros, type Micros, type Protocol } from '../../core/engine/protocol.ts'
 import { ScenarioError, formatValueForError } from '../../core/engine/scenario-errors.ts'
-import { ProgramLoadError, toScenarioProgramFields } from '../../core/engine/user-program.ts'
+import { ProgramLoadError, toScenarioProgramFields } from '../../core/engine/user-program-types-and-errors.ts'
 import { parseScenario } from '../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { omit } from '../../lib/omit.ts'
@@ -16,7 +16,7 @@ import { runLongTask } from '../../ui/state/long-task.ts'
 import { createTimeSlicedRun, runTimeSliced } from '../../ui/state/time-slicing.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { translate } from '../../lib/i18n.ts'
-import { createUserScenarioWorkspace } from '../../ui/state/custom-workspace.ts'
+import { createUserScenarioWorkspace } from '../../ui/state/create-user-scenario-workspace.ts'
 import {
   createChallengeEditingContext,
   attachProgramEditingContext,
@@ -27,7 +27,7 @@ import {
 import { runGraderJob } from './grader-pool.ts'
 import { createProgramStorageKey, getStoredProgram, useStoredPrograms, type StoredProgram } from './program-storage.ts'
 import { createBlankProgramScenario } from './blank-program.ts'
-import { findChallengeToResume } from './resume-challenge.ts'
+import { findChallengeToResume } from './find-challenge-to-resume.ts'
 import { strings } from './strings.ts'
 
 /** Opens programs as workspaces. These functions throw `ScenarioError` if a program or scenario cannot run. */

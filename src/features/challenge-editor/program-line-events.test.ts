@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { toScenarioProgramFields } from '../../core/engine/user-program.ts'
+import { toScenarioProgramFields } from '../../core/engine/user-program-types-and-errors.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { Run } from '../../runtime/run.ts'
 import { createBlankProgramScenario } from './blank-program.ts'

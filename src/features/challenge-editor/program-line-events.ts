@@ -1,6 +1,6 @@
 import type { ProgramSource } from '../../core/engine/program-source.ts'
 import type { Message } from '../../core/engine/protocol.ts'
-import { getHandlerSourceLine, getProgramCrashes } from '../../core/engine/user-program.ts'
+import { getHandlerSourceLine, getProgramCrashes } from '../../core/engine/user-program-types-and-errors.ts'
 import type { RunMoment } from '../../core/engine/timeline.ts'
 import type { MessageId, TraceEvent } from '../../core/engine/trace.ts'
 import { isSameMessageId } from '../../view-model/scene/packet-model.ts'

@@ -1,7 +1,7 @@
 import type { CodingChallenge } from '../../content/challenges/challenge.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { ScenarioError } from '../../core/engine/scenario-errors.ts'
-import { ProgramLoadError } from '../../core/engine/user-program.ts'
+import { ProgramLoadError } from '../../core/engine/user-program-types-and-errors.ts'
 import { HistoryParseError } from '../../core/history-formats/history-parse-error.ts'
 import { buildChallengeScenario } from '../../runtime/challenge-grading/base-scenario.ts'
 import { parseChallengeFile } from '../../runtime/challenge-grading/challenge-file.ts'

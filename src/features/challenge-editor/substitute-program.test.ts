@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
-import { toScenarioProgramFields } from '../../core/engine/user-program.ts'
+import { toScenarioProgramFields } from '../../core/engine/user-program-types-and-errors.ts'
 import { runTestProgram } from '../../core/sandbox/testing/run-program.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { adaptScenarioToProgram } from './adapt-scenario-to-program.ts'

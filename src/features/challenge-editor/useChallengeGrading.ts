@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState } from 'react'
-import { toScenarioProgramFields } from '../../core/engine/user-program.ts'
+import { toScenarioProgramFields } from '../../core/engine/user-program-types-and-errors.ts'
 import type { CodingChallenge } from '../../content/challenges/challenge.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { GRADING_RUN_COUNT, type GradedRun } from '../../runtime/challenge-grading/grade.ts'

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import { ScenarioError } from '../../core/engine/scenario-errors.ts'
-import { ProgramLoadError, type ProgramErrorDetails } from '../../core/engine/user-program.ts'
+import { ProgramLoadError, type ProgramErrorDetails } from '../../core/engine/user-program-types-and-errors.ts'
 import { useStableCallback } from '../../ui/hooks/useStableCallback.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { translate } from '../../lib/i18n.ts'

@@ -1,5 +1,5 @@
 import { expose } from 'comlink'
-import { toScenarioProgramFields, ProgramLoadError } from '../../core/engine/user-program.ts'
+import { toScenarioProgramFields, ProgramLoadError } from '../../core/engine/user-program-types-and-errors.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import type { CodingChallenge } from '../../content/challenges/challenge.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'

@@ -1,7 +1,7 @@
 import type { LessonStop } from '../../core/engine/scenario-schema.ts'
 import type { RecordedVotes } from '../../runtime/lecture/lecture-schema.ts'
 import { translate } from '../../lib/i18n.ts'
-import { formatEpochDay } from '../../ui/locale/calendar-day.ts'
+import { formatEpochDay } from '../../ui/locale/epoch-day.ts'
 import { strings } from './strings.ts'
 import './room.css'
 

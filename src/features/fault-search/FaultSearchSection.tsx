@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
 import { loadScenario } from '../../content/scenario-registry.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
-import { usesManualDelivery } from '../../core/engine/scheduler-moves.ts'
+import { usesManualDelivery } from '../../core/engine/manual-delivery-moves.ts'
 import type { SettingUnderTest } from '../../runtime/fault-search/setting-under-test.ts'
 import type { FaultSearchCounterexample, FaultSearchRequest } from '../../runtime/fault-search/search.ts'
 import {
@@ -13,8 +13,8 @@ import { useStableCallback } from '../../ui/hooks/useStableCallback.ts'
 import { navigate } from '../../ui/state/navigation.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { useWorkspaceOpener, useWorkspace } from '../../ui/state/usePlayer.ts'
-import { createUserScenarioWorkspace } from '../../ui/state/custom-workspace.ts'
-import { addFixRun } from '../lesson/compare-fix.tsx'
+import { createUserScenarioWorkspace } from '../../ui/state/create-user-scenario-workspace.ts'
+import { addFixRun } from '../lesson/ShowFixButton.tsx'
 import { FaultSearchButton } from './FaultSearchButton.tsx'
 import { pauseAtViolation } from './pause-at-violation.ts'
 import { useFaultSearch } from './useFaultSearch.ts'
@@ -84,7 +84,7 @@ function CounterexampleCard({ found, request }: { found: FaultSearchCounterexamp
   const open = (failing: Scenario, withFix: boolean) =>
     void opener.workspace(async () => {
       const workspace = await createUserScenarioWorkspace(failing, protocol)
-      const { getSandboxUrlPath } = await import('../share/sandbox-page.ts')
+      const { getSandboxUrlPath } = await import('../share/sandbox-url-path.ts')
       const parentPage = (await getSandboxUrlPath(current)) ?? current.parentPage
       const actions = parentPage ? [{ label: strings.backToSandbox(), onClick: () => navigate(parentPage.href) }] : []
       const showViolation = () => useUiStore.getState().setNotice({ text: `${violation.text} ${why}`, actions })

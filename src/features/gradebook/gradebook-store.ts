@@ -16,7 +16,7 @@ import {
   type GradingSessionFile,
 } from './database.ts'
 import { gradeClassInWebWorkers, listGradingJobs, readSubmissionsInWorker } from './grade-in-workers.ts'
-import { partitionGradebookFiles } from './picked-files.ts'
+import { partitionGradebookFiles } from './classify-picked-files.ts'
 
 interface GradebookState {
   readonly session: GradingSession

@@ -1,4 +1,4 @@
-import { getCallSession } from '../../core/checkers/operation-strings.ts'
+import { getCallSession } from '../../core/checkers/describe-history-calls.ts'
 import type { HistoryCall, HistoryInitialValue } from '../../core/checkers/history.ts'
 import type { IsolationAnomaly, TxnDependency } from '../../core/checkers/isolation/anomalies.ts'
 import type { IsolationResult } from '../../core/checkers/isolation/result.ts'

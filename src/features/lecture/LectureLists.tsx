@@ -9,7 +9,7 @@ import type { UniversityCourse } from '../catalog/university-course-topics.ts'
 import { ExternalCitationLink } from '../lesson/ScenarioCitations.tsx'
 import { openLectureInEditor } from './editor/editor-store.ts'
 import { LecturePartThumbnail } from './LecturePartThumbnail.tsx'
-import { formatLectureLength } from './lecture-size.ts'
+import { formatLectureLength } from './format-lecture-length.ts'
 import { useLecturePartInfo } from './part-info.ts'
 
 /* oxlint-disable react/no-array-index-key -- a lecture may have the same part twice */

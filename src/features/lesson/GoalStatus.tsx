@@ -15,12 +15,12 @@ import {
 import { openInspector } from '../../ui/state/inspector-actions.ts'
 import { switchToRun } from './counterfactual/run-without-edits.ts'
 import { updateLessonState, useIsInExercise, useIsLearnerGoalShown } from './store.ts'
-import { getExerciseOrScenarioGoal, needsStudentId, type GoalWithScenario } from './goal-task.ts'
+import { getExerciseOrScenarioGoal, needsStudentId, type GoalWithScenario } from './exercise-or-scenario-goal.ts'
 import { strings } from './strings.ts'
 import { isFaultKind } from '../../core/engine/interventions.ts'
 import { getGoalMaxSettingChanges } from '../../core/checkers/evaluate-learner-goal.ts'
 import type { LearnerGoalSpec } from '../../core/engine/scenario-schema.ts'
-import { countLearnerChanges } from '../../core/checkers/learner-changes.ts'
+import { countLearnerChanges } from '../../core/checkers/count-learner-scenario-changes.ts'
 import { CaptionBox } from './caption/CaptionBox.tsx'
 
 /** Returns the text of the learner's goal, or `undefined` if the goal is not being shown. */

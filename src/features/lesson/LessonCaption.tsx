@@ -6,7 +6,7 @@ import { useScrollToCaption, CaptionBox } from './caption/CaptionBox.tsx'
 import { usePlayer, usePlayerState, usePlayerSelector } from '../../ui/state/usePlayer.ts'
 import { translate } from '../../lib/i18n.ts'
 import { useAdHocQuestion } from './ad-hoc-question.ts'
-import { isAtLessonEnd } from './lesson-end.ts'
+import { isAtLessonEnd } from './is-at-lesson-end.ts'
 import { strings } from './strings.ts'
 import {
   getChosenAndCorrectOptions,
@@ -14,7 +14,7 @@ import {
   buildAnswerCallout,
   useShowStageCallout,
   findAnswerRevealEvent,
-} from './question-outcome.ts'
+} from './answer-reveal-callout.ts'
 import { GlossaryText } from './glossary/GlossaryText.tsx'
 import { GoalStatus } from './GoalStatus.tsx'
 import { Button } from '../../ui/components/Button.tsx'

@@ -7,7 +7,7 @@ import { findChapterCardSummary } from '../../view-model/essay/chapter-card-summ
 import { getEssayPath, toPageHref } from '../../ui/browser/page-url.ts'
 import { startGoalAttempt } from './goal-attempt.ts'
 import { ScenarioCitations } from './ScenarioCitations.tsx'
-import { getExerciseOrScenarioGoal } from './goal-task.ts'
+import { getExerciseOrScenarioGoal } from './exercise-or-scenario-goal.ts'
 import { strings } from './strings.ts'
 import { setNarrationPreference, useLearnerProgress } from './progress/store.ts'
 

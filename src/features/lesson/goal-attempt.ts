@@ -8,7 +8,7 @@ import type { RunListEntry } from '../../runtime/player/run-list.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { strings as runStrings } from './counterfactual/strings.ts'
 import { updateLessonState } from './store.ts'
-import { getExerciseOrScenarioGoal, isGoalAttemptRun, type GoalWithScenario } from './goal-task.ts'
+import { getExerciseOrScenarioGoal, isGoalAttemptRun, type GoalWithScenario } from './exercise-or-scenario-goal.ts'
 import { strings } from './strings.ts'
 import { explainMissedGoal } from '../../view-model/narration/goal/explain-missed-goal.ts'
 

@@ -8,7 +8,7 @@ import { usePlayerState, useWorkspace } from '../../ui/state/usePlayer.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { getNarrationModeForProgress } from './curriculum.ts'
 import { hasEditedLessonStops } from './has-edited-lesson-stops.ts'
-import { getExerciseOrScenarioGoal, isGoalAttemptRun } from './goal-task.ts'
+import { getExerciseOrScenarioGoal, isGoalAttemptRun } from './exercise-or-scenario-goal.ts'
 
 interface LessonState {
   /** The workspace that the other fields apply to. They reset when the workspace changes. */

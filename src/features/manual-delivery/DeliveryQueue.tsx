@@ -7,13 +7,13 @@ import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { Checkbox } from '../../ui/components/Select.tsx'
 import { ManualDeliverySwitch } from '../../ui/stage/tools/ManualDeliverySwitch.tsx'
-import { applyManualDeliveries } from '../../ui/state/make-scheduler-moves.ts'
-import { getShownDeliveryHint, manualDeliveryStore } from '../../ui/state/scheduler-choice-store.ts'
+import { applyManualDeliveries } from '../../ui/state/make-manual-delivery-moves.ts'
+import { getShownDeliveryHint, manualDeliveryStore } from '../../ui/state/manual-delivery-store.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { usePlayer, usePlayerState } from '../../ui/state/usePlayer.ts'
 import { formatDuration } from '../../view-model/scene/format-duration.ts'
 import { getNodeName } from '../../view-model/scene/format-names-and-times.ts'
-import type { ManualDeliveryChoice } from '../../view-model/scene/scheduler-choices.ts'
+import type { ManualDeliveryChoice } from '../../view-model/scene/manual-delivery-choices.ts'
 import { DELIVER_OLDEST_KEY, deliverOldestMessage, findOldestAllowedMessage } from './scheduler-keys.ts'
 import { strings } from './strings.ts'
 import { useSchedulerChoices } from './useSchedulerChoices.ts'
@@ -27,7 +27,7 @@ const listChoiceButtons = (list: Element | null) => [...(list?.querySelectorAll<
 async function restartWithManualDelivery(player: Player): Promise<void> {
   const [{ changeRunSetup }, { getScenarioWithCurrentSettings }] = await Promise.all([
     import('../setup/change-setup.ts'),
-    import('../sandbox/sandbox-settings.ts'),
+    import('../sandbox/carry-over-run-settings.ts'),
   ])
   const setup = getScenarioWithCurrentSettings(player.run().plan, player.world())
   changeRunSetup(player, () => ({ ...setup, network: { ...setup.network, manual: true } }))

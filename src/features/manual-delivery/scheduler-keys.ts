@@ -1,10 +1,10 @@
 import type { Player } from '../../runtime/player/player.ts'
 import { isEventInEditor } from '../../ui/browser/is-event-in-editor.ts'
 import { isTextField } from '../../ui/browser/keyboard-shortcuts.ts'
-import { applyManualDeliveries } from '../../ui/state/make-scheduler-moves.ts'
-import { getManualDeliveryChoices } from '../../ui/state/scheduler-choice-store.ts'
+import { applyManualDeliveries } from '../../ui/state/make-manual-delivery-moves.ts'
+import { getManualDeliveryChoices } from '../../ui/state/manual-delivery-store.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
-import type { ManualDeliveryChoice, ManualDeliveryChoices } from '../../view-model/scene/scheduler-choices.ts'
+import type { ManualDeliveryChoice, ManualDeliveryChoices } from '../../view-model/scene/manual-delivery-choices.ts'
 
 export const DELIVER_OLDEST_KEY = 'Z'
 

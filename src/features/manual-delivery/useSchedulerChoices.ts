@@ -1,5 +1,5 @@
 import { useStore } from 'zustand'
-import { getManualDeliveryChoices, manualDeliveryStore } from '../../ui/state/scheduler-choice-store.ts'
+import { getManualDeliveryChoices, manualDeliveryStore } from '../../ui/state/manual-delivery-store.ts'
 import { usePlayerSelector } from '../../ui/state/usePlayer.ts'
 
 /** Returns the user's choices at the playhead. Also re-renders when the advice loads or the hints are switched. */

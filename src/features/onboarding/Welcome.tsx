@@ -6,7 +6,7 @@ import {
   welcomeTourPartition,
   getWelcomeTourMessage,
   type WelcomeTourMessage,
-} from '../../view-model/narration/welcome-tour.ts'
+} from '../../view-model/narration/welcome-tour-messages.ts'
 import { strings as transportStrings } from '../../ui/timeline/transport/strings.ts'
 import { applyUserInterventions } from '../../ui/state/intervene.ts'
 import { Button } from '../../ui/components/Button.tsx'
@@ -15,7 +15,7 @@ import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { usePlayer, usePlayerState, usePlayerSelector, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { getRunWithFixApplied } from '../../ui/state/runs-with-fix-applied.ts'
-import { getOnboardingStartSession, startOnboarding } from './reveal-ui.ts'
+import { getOnboardingStartSession, startOnboarding } from './start-onboarding.ts'
 import { strings } from './strings.ts'
 import './welcome.css'
 

@@ -1,5 +1,9 @@
 import { translate } from '../../lib/i18n.ts'
-import { getListAnswer, getSingleValueAnswer, toggleAnswerOption } from '../../practice/questions/grading.ts'
+import {
+  getListAnswer,
+  getSingleValueAnswer,
+  toggleAnswerOption,
+} from '../../practice/questions/read-and-grade-answers.ts'
 import type { AnswerField, QuestionAnswer } from '../../practice/questions/question-type.ts'
 import { strings } from './strings.ts'
 

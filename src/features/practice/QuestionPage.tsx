@@ -7,13 +7,13 @@ import {
   getQuestionUrlPath,
   MAX_QUESTION_SEED,
   parseQuestionFragment,
-} from '../../practice/questions/question-address.ts'
+} from '../../practice/questions/question-url.ts'
 import { getQuestionTypePath, type QuestionCatalogEntry } from '../../practice/questions/question-catalog.ts'
 import { readPagePath } from '../../ui/browser/page-url.ts'
 import { PageHeading } from '../../ui/components/PageHeading.tsx'
 import { replacePageFragment, usePageFragment } from '../case-figure/usePageFragment.ts'
 import { getLocalDay, useAttemptLog } from './attempt-store.ts'
-import { createUnseededRandom } from './question-store.ts'
+import { createUnseededRandom } from './answer-state-store.ts'
 import { QuestionTypeList } from './QuestionTypeList.tsx'
 import { QuestionView } from './QuestionView.tsx'
 import { RelatedScenarioLink } from './RelatedScenarioLink.tsx'

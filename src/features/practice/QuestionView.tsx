@@ -3,7 +3,7 @@ import { flushSync } from 'react-dom'
 import { Link } from 'wouter'
 import { translate } from '../../lib/i18n.ts'
 import { findTrapsDueForReview, pickNextQuestion, pickReviewQuestion } from '../../practice/progress/mastery.ts'
-import { getQuestionUrlPath, type QuestionAddress } from '../../practice/questions/question-address.ts'
+import { getQuestionUrlPath, type QuestionAddress } from '../../practice/questions/question-url.ts'
 import type { LoadedQuestionType } from '../../practice/questions/question-registry.ts'
 import { generateQuestion, type QuestionAnswer } from '../../practice/questions/question-type.ts'
 import { Button } from '../../ui/components/Button.tsx'
@@ -11,7 +11,7 @@ import { Icon } from '../../ui/components/Icon.tsx'
 import { PageHeading } from '../../ui/components/PageHeading.tsx'
 import { strings as headerStrings } from '../../ui/header-strings.ts'
 import { navigate } from '../../ui/state/navigation.ts'
-import { copyPageLink } from '../case-figure/page-link.ts'
+import { copyPageLink } from '../case-figure/copy-page-link.ts'
 import { useOpenPracticeRun } from '../case-figure/useOpenPracticeRun.ts'
 import { getWorksheetUrlPath } from '../worksheet/case-link.ts'
 import { getLocalDay, recordQuestionAttempts } from './attempt-store.ts'
@@ -20,7 +20,7 @@ import {
   openReviewQuestion,
   updateQuestionAnswerState,
   useQuestionAnswerState,
-} from './question-store.ts'
+} from './answer-state-store.ts'
 import {
   QuestionFeedbackText,
   describeUnansweredPart,
@@ -28,7 +28,7 @@ import {
   getFieldsOutsideFigure,
   getFeedbackCorrectness,
   QuestionContent,
-} from './QuestionParts.tsx'
+} from './QuestionContent.tsx'
 import { strings } from './strings.ts'
 import { usePracticeProgress } from './useQuestionTypes.ts'
 

@@ -1,11 +1,11 @@
 /** Builds the printed sheets and keys without React, so that a large class takes many short steps. */
 import { translate } from '../../lib/i18n.ts'
-import { formatQuestionAnswer, getAllCorrectAnswers } from '../../practice/assignments/answer-text.ts'
+import { formatQuestionAnswer, getAllCorrectAnswers } from '../../practice/assignments/format-answers.ts'
 import type { AssignedQuestion } from '../../practice/assignments/question-sheets.ts'
 import { figureToSvg } from '../../practice/figure/to-svg.ts'
-import { getQuestionUrlPath } from '../../practice/questions/question-address.ts'
+import { getQuestionUrlPath } from '../../practice/questions/question-url.ts'
 import type { AnswerField } from '../../practice/questions/question-type.ts'
-import { toSharedPageUrl } from '../case-figure/page-link.ts'
+import { toSharedPageUrl } from '../case-figure/copy-page-link.ts'
 import { strings } from './strings.ts'
 
 function createElement<Tag extends keyof HTMLElementTagNameMap>(

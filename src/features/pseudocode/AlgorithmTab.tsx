@@ -29,7 +29,7 @@ import {
 import { PseudocodeListing } from './PseudocodeListing.tsx'
 import { PseudocodeRow, type PseudocodeLineActions } from './PseudocodeRow.tsx'
 import { strings } from './strings.ts'
-import { describeBrokenAssumption } from '../../core/checkers/model-departures.ts'
+import { describeBrokenAssumption } from '../../core/checkers/broken-system-model-assumptions.ts'
 import { getSpoilerHiddenNodes } from '../../runtime/player/spoilers.ts'
 import { getNodesWithHiddenState } from '../../view-model/scene/scenario-hidden-nodes.ts'
 import './pseudocode.css'

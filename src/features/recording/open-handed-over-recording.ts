@@ -1,7 +1,7 @@
 import { navigate } from '../../ui/state/navigation.ts'
 import { openDefaultScenario, type Workspace } from '../../ui/state/workspace.ts'
 import { openWorkspaceOrScenarioText } from '../saved-work/restore-workspace.ts'
-import { handedOverRecording } from './hand-over-recording.ts'
+import { handedOverRecording } from './pass-recording-between-pages.ts'
 import { strings } from './strings.ts'
 
 /** Opens the recording that an essay has handed over, or else the default scenario with a notice. */

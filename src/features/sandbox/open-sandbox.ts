@@ -9,7 +9,7 @@ import { setCollapsibleOpen } from '../../ui/components/Collapsible.tsx'
 import { openInspector } from '../../ui/state/inspector-actions.ts'
 import { createTimeSlicedRun } from '../../ui/state/time-slicing.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
-import { applySandboxSettings, getScenarioWithCurrentSettings } from './sandbox-settings.ts'
+import { applySandboxSettings, getScenarioWithCurrentSettings } from './carry-over-run-settings.ts'
 import { openSandboxFromUrl } from './open-from-url.ts'
 
 /** Opens the page `/editor/`: the Raft sandbox, with the cluster's form in the Setup tab. */

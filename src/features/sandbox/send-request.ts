@@ -45,7 +45,7 @@ function describeQueueing(player: Player, request: AlgorithmSandboxRequest): str
 async function restartWithRequest(player: Player, request: AlgorithmSandboxRequest): Promise<void> {
   const [{ changeRunSetup }, { getScenarioWithCurrentSettings }] = await Promise.all([
     import('../setup/change-setup.ts'),
-    import('./sandbox-settings.ts'),
+    import('./carry-over-run-settings.ts'),
   ])
   const world = player.world()
   const workload = request.create(1, world).map((operation) => Object.assign({ atMs: 2 }, operation))

@@ -39,7 +39,7 @@ export function useSandboxActions(
   const countServers = (size: number) => toNodeSpecs('n', setup(size).nodes).length
   const resize = (size: number) =>
     open(async () => {
-      const { getSandboxUrlPath } = await import('../share/sandbox-page.ts')
+      const { getSandboxUrlPath } = await import('../share/sandbox-url-path.ts')
       const previous = await getSandboxUrlPath(workspace)
       const next = await switchSandboxCluster(player, getSandboxScenarioId(slug, size, topology))
       const { plan } = next.player.run()

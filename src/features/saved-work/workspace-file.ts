@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import { untrustedInputLimits } from '../../core/engine/input-limits.ts'
-import { MAX_NODE_COORDINATE } from '../../core/engine/moved-node.ts'
+import { MAX_NODE_COORDINATE } from '../../core/engine/dragged-node-position.ts'
 import { isRecord, ScenarioError, formatValueForError } from '../../core/engine/scenario-errors.ts'
 import { parseWithSchema } from '../../core/engine/parse-scenario.ts'
 import { withScenarioFileDefaults } from '../../core/engine/scenario-defaults.ts'

@@ -1,7 +1,11 @@
 import type { RunPlan } from '../../core/engine/run-plan.ts'
 import type { WorkloadOpSpec } from '../../core/engine/scenario-schema.ts'
 import { getNodeName } from '../../view-model/scene/format-names-and-times.ts'
-import { canClientTargetServer, formatServerIdOrPair, parseNodeIds } from '../../view-model/scene/request-targets.ts'
+import {
+  canClientTargetServer,
+  formatServerIdOrPair,
+  parseNodeIds,
+} from '../../view-model/scene/request-target-servers.ts'
 import { formatRequest, parseOpValue, formatOpValue } from '../../view-model/scene/format-requests.ts'
 import { translate } from '../../lib/i18n.ts'
 import { Button } from '../../ui/components/Button.tsx'

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest'
 import { untrustedInputLimits } from '../../core/engine/input-limits.ts'
-import { toScenarioProgramFields } from '../../core/engine/user-program.ts'
+import { toScenarioProgramFields } from '../../core/engine/user-program-types-and-errors.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { createProgramTestScenario } from '../../core/sandbox/testing/program-scenario.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'

@@ -1,7 +1,7 @@
 import { memo, useId, useRef } from 'react'
 import type { StateTableCell } from '../../core/engine/state-table-types.ts'
 import { withNbspAroundOperators } from '../../ui/browser/non-breaking-spaces.ts'
-import { useIncrementalTableRows } from '../../ui/hooks/useRowBatches.ts'
+import { useIncrementalTableRows } from '../../ui/hooks/useIncrementalTableRows.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { usePlayerState } from '../../ui/state/usePlayer.ts'
 import { withNewestSeriesColumns, type StateTableModel, type StateTableRowModel } from './state-table-model.ts'

@@ -4,7 +4,7 @@ import { useUiStore } from '../../ui/state/ui-store.ts'
 import { usePlayer } from '../../ui/state/usePlayer.ts'
 import { replacePageFragment, usePageFragment } from '../case-figure/usePageFragment.ts'
 import { decodeWorksheetFragment, encodeWorksheetFragment, MAX_WORKSHEET_CHARS } from './case-link.ts'
-import { openRunStretchInWorksheet } from './RunStretchControls.tsx'
+import { openRunStretchInWorksheet } from './RunExcerptControls.tsx'
 import { strings } from './strings.ts'
 import { getFirstExampleText, setWorksheetText, useWorksheet } from './worksheet-store.ts'
 

@@ -11,12 +11,12 @@ import {
   type SubmissionResult,
 } from '../submission.ts'
 import { createProgramLink } from './feedback.ts'
-import { findSubmittedPrograms } from './find-program.ts'
+import { findSubmittedPrograms } from './find-submitted-programs.ts'
 import { getProgramFingerprint } from './program-fingerprint.ts'
 import { scoreRequirements } from './score-requirements.ts'
 import { publishedSolutionFingerprints } from './published-solution-fingerprints.ts'
 import { strings } from './strings.ts'
-import { runProgramTests } from './test-program.ts'
+import { runProgramTests } from './run-program-tests.ts'
 import { getTestWeights } from './weights.ts'
 import { ProgramWorkMeter } from './work-meter.ts'
 

@@ -9,7 +9,7 @@ import {
   type ChallengeRun,
   type TestCaseGroup,
 } from './test-case-groups.ts'
-import type { ProgramTestPlan, ProgramTestResults } from './test-program.ts'
+import type { ProgramTestPlan, ProgramTestResults } from './run-program-tests.ts'
 import type { ScoredTest } from './weights.ts'
 import type { ProgramWorkMeter } from './work-meter.ts'
 

@@ -1,6 +1,6 @@
 import type { ChallengeFaultPatternId, CodingChallenge } from '../../content/challenges/challenge.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
-import { ProgramLoadError, toScenarioProgramFields } from '../../core/engine/user-program.ts'
+import { ProgramLoadError, toScenarioProgramFields } from '../../core/engine/user-program-types-and-errors.ts'
 import { findFailureOfTestCase, getTestCasesInGroup, runWithoutFaults, testCaseGroups } from './test-case-groups.ts'
 import { ProgramWorkMeter } from './work-meter.ts'
 

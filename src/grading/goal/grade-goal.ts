@@ -10,14 +10,14 @@ import { deriveStudentVariant } from '../../runtime/exercise-grading/student-var
 import type { LecturePart } from '../../runtime/lecture/lecture-schema.ts'
 import { describeExerciseSolution } from '../../view-model/narration/goal/describe-solution.ts'
 import { formatList, formatTime } from '../../view-model/scene/format-names-and-times.ts'
-import { checkVariantStudentId } from '../check-student-id.ts'
+import { checkVariantStudentId } from '../check-variant-student-id.ts'
 import {
   createUngradedResult,
   type StudentSubmission,
   type SubmissionFlag,
   type SubmissionResult,
 } from '../submission.ts'
-import { getAnswerFingerprint, isNearlySameAnswer } from './compare-answers.ts'
+import { getAnswerFingerprint, isNearlySameAnswer } from './detect-similar-answers.ts'
 import { loadGoalExercise, type GoalExercise } from './load-exercise.ts'
 import { parseSubmittedRuns, type SubmittedRunOrProblem, type SubmittedRun } from './parse-submitted-runs.ts'
 import { listUnmetRequirements, scoreSolution } from './score-solution.ts'

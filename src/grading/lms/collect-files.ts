@@ -2,12 +2,18 @@
 import { groupBy } from '../../lib/lists.ts'
 import { findShareLinks } from '../../runtime/share-link/find-links.ts'
 import { parseCsv } from './csv.ts'
-import { findStudentInLmsPath, isZipName, MAX_ARCHIVE_BYTES, MAX_LMS_TABLE_BYTES, MEGABYTE } from './file-names.ts'
-import type { StudentInLmsPath } from './file-names.ts'
+import {
+  findStudentInLmsPath,
+  isZipName,
+  MAX_ARCHIVE_BYTES,
+  MAX_LMS_TABLE_BYTES,
+  MEGABYTE,
+} from './student-paths-and-size-limits.ts'
+import type { StudentInLmsPath } from './student-paths-and-size-limits.ts'
 import { recognizeLmsTable, type ParsedLmsTable } from './lms-table.ts'
 import { strings } from './strings.ts'
 import { readStudentFiles, withoutSystemFiles, type StudentFiles } from './student-files.ts'
-import { decodeText } from './text.ts'
+import { decodeText } from './decode-and-normalize-text.ts'
 import { listZipEntries, type LazyFile } from './zip.ts'
 
 const MAX_ARCHIVE_ENTRIES = 50_000

@@ -7,7 +7,7 @@ import { DEFAULT_CSV_DIALECT, formatCsv, neutralizeFormula } from './csv.ts'
 import { parseDecimal, type GradeColumn, type LmsTable } from './lms-table.ts'
 import type { SubmissionRow, ClassSubmissions } from './read-class-files.ts'
 import { gradebookMarkLabels, strings } from './strings.ts'
-import { normalizeStudentName } from './text.ts'
+import { normalizeStudentName } from './decode-and-normalize-text.ts'
 
 export type GradebookMarkKind =
   | Exclude<SubmissionResult['status'], 'graded'>

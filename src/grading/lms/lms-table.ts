@@ -2,7 +2,7 @@
 import { findShareLinks } from '../../runtime/share-link/find-links.ts'
 import type { SubmittedText } from '../submission.ts'
 import type { CsvDialect, ParsedCsv } from './csv.ts'
-import { htmlToText } from './text.ts'
+import { htmlToText } from './decode-and-normalize-text.ts'
 
 export interface GradeColumn {
   readonly index: number

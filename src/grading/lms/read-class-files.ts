@@ -5,7 +5,7 @@ import { collectFilesByStudent, type UploadedLmsFile, type CollectedStudentFiles
 import { DEFAULT_CSV_DIALECT, neutralizeFormula } from './csv.ts'
 import type { LmsTable, ParsedLmsTable, LmsTableStudent } from './lms-table.ts'
 import { strings } from './strings.ts'
-import { normalizeStudentName } from './text.ts'
+import { normalizeStudentName } from './decode-and-normalize-text.ts'
 
 export interface SubmissionRow {
   /** The LMS's id, such as "Participant 7001". Empty for a loose file or link. */

@@ -1,4 +1,4 @@
-import { getAnswerFieldValues } from '../../practice/assignments/answer-text.ts'
+import { getAnswerFieldValues } from '../../practice/assignments/format-answers.ts'
 import type {
   AnswerField,
   QuestionAnswer,

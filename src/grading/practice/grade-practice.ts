@@ -1,11 +1,11 @@
 import { translate } from '../../lib/i18n.ts'
 import { normalizeStudentId } from '../../lib/student-id.ts'
-import { formatQuestionAnswer } from '../../practice/assignments/answer-text.ts'
+import { formatQuestionAnswer } from '../../practice/assignments/format-answers.ts'
 import type { AssignedQuestion } from '../../practice/assignments/question-sheets.ts'
 import type { QuestionAnswer } from '../../practice/questions/question-type.ts'
 import { ShareLinkError } from '../../runtime/share-link/error.ts'
 import { findShareLinks } from '../../runtime/share-link/find-links.ts'
-import { checkVariantStudentId } from '../check-student-id.ts'
+import { checkVariantStudentId } from '../check-variant-student-id.ts'
 import {
   createUngradedResult,
   type StudentSubmission,

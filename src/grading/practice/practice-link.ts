@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { MAX_QUESTION_SEED, type QuestionAddress } from '../../practice/questions/question-address.ts'
+import { MAX_QUESTION_SEED, type QuestionAddress } from '../../practice/questions/question-url.ts'
 import type { QuestionAnswer } from '../../practice/questions/question-type.ts'
 import { unwrapShareLinkBody } from '../../runtime/share-link/envelope.ts'
 import { COPY_LINK_AGAIN_HINT, RELOAD_PAGE_HINT, ShareLinkError } from '../../runtime/share-link/error.ts'

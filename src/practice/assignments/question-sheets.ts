@@ -1,5 +1,5 @@
 import { hashId } from '../../core/engine/random.ts'
-import { MAX_QUESTION_SEED, type QuestionAddress } from '../questions/question-address.ts'
+import { MAX_QUESTION_SEED, type QuestionAddress } from '../questions/question-url.ts'
 import { createSequentialRng } from '../../core/engine/keyed-rng.ts'
 import type { LoadedQuestionType } from '../questions/question-registry.ts'
 import { generateQuestion, getQuestionTrapForSeed } from '../questions/question-type.ts'

@@ -1,5 +1,5 @@
 import { MIN_FONT_SIZE_PT, type CircleShape, type Figure, type FigurePoint } from './figure.ts'
-import { formatLengthPt as format, getTextBaselinePt, getPrintShapes, getStrokeWidthPt } from './print-shapes.ts'
+import { formatLengthPt as format, getTextBaselinePt, getPrintShapes, getStrokeWidthPt } from './shapes-for-export.ts'
 
 /** LaTeX's special characters, and the symbols that figures use. None of the replacements needs a package. */
 const latexByChar: Readonly<Record<string, string>> = {

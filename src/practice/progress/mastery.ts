@@ -1,5 +1,5 @@
 import { groupBy } from '../../lib/lists.ts'
-import type { QuestionAddress } from '../questions/question-address.ts'
+import type { QuestionAddress } from '../questions/question-url.ts'
 import type { QuestionCatalogEntry } from '../questions/question-catalog.ts'
 import type { SequentialRng } from '../../core/engine/keyed-rng.ts'
 import type { LoadedQuestionType } from '../questions/question-registry.ts'

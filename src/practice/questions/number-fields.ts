@@ -1,6 +1,6 @@
 import type { Figure, FigureLayout, FigureShape } from '../figure/figure.ts'
-import { drawFigureLabel } from '../figure/labels.ts'
-import { getSingleValueAnswer, isSameAnswer, isSameFieldValue } from './grading.ts'
+import { drawFigureLabel } from '../figure/draw-labels-and-tables.ts'
+import { getSingleValueAnswer, isSameAnswer, isSameFieldValue } from './read-and-grade-answers.ts'
 import type { AnswerField, QuestionAnswer, QuestionFeedback, QuestionType } from './question-type.ts'
 
 /** Helpers of the questions that ask for a few numbers. */

@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { algorithmCatalog } from '../../content/algorithms.ts'
 import { scenarioIds } from '../../content/scenario-registry.ts'
-import { getQuestionUrlPath, parseQuestionFragment } from './question-address.ts'
+import { getQuestionUrlPath, parseQuestionFragment } from './question-url.ts'
 import { questionCatalog } from './question-catalog.ts'
 
 test('the catalog lists exactly the types that have a file', () => {

@@ -1,6 +1,6 @@
 import { ScenarioError } from '../../core/engine/scenario-errors.ts'
 import { findJsonOffset, parseJsonSource } from '../../core/history-formats/json-scanner.ts'
-import { getSourceLocation } from '../../core/history-formats/source-text.ts'
+import { getSourceLocation } from '../../core/history-formats/source-text-locations.ts'
 import { prettyPrintJson } from '../../lib/format-json.ts'
 import type { CodingChallenge } from '../../content/challenges/challenge.ts'
 import { parseCustomChallenge, toChallengeFileJson } from './custom-challenge.ts'

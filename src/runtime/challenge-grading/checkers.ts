@@ -7,7 +7,7 @@ import {
   createLinearizableChecker,
   createRunLinearizabilityCheck,
 } from '../../core/checkers/linearizability-checker.ts'
-import { undecidedForMissingData, skipCheckerIfUnreadable } from '../../core/checkers/unreadable-program-data.ts'
+import { undecidedForMissingData, skipCheckerIfUnreadable } from '../../core/checkers/skip-checks-on-unreadable-data.ts'
 import { createDuplicateEffectsChecker } from '../../core/checkers/no-duplicate-effects.ts'
 import { getLivenessCheckIntervals } from '../../core/checkers/stable-fault-intervals.ts'
 import {
@@ -18,8 +18,8 @@ import {
 import type { Verdict } from '../../core/checkers/verdict.ts'
 import { msToMicros, type Protocol } from '../../core/engine/protocol.ts'
 import type { RunPlan } from '../../core/engine/run-plan.ts'
-import { getDataCheckabilityReducer } from '../../core/engine/program-data-checkability.ts'
-import { NO_PROGRAM_ERRORS_CHECK_ID } from '../../core/engine/user-program.ts'
+import { getDataCheckabilityReducer } from '../../core/engine/checker-data-requirement-types.ts'
+import { NO_PROGRAM_ERRORS_CHECK_ID } from '../../core/engine/user-program-types-and-errors.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { ChallengeCheckId, CodingChallenge } from '../../content/challenges/challenge.ts'
 import { getUnansweredRequestLimit } from './grading-client-driver.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { toScenarioProgramFields } from '../../core/engine/user-program.ts'
+import { toScenarioProgramFields } from '../../core/engine/user-program-types-and-errors.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { buildChallengeScenario } from './base-scenario.ts'
 import { parseCustomChallenge } from './custom-challenge.ts'

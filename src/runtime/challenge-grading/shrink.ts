@@ -1,4 +1,4 @@
-import { getInterventionTarget, interventionStartsFault } from '../../core/checkers/learner-changes.ts'
+import { getInterventionTarget, interventionStartsFault } from '../../core/checkers/count-learner-scenario-changes.ts'
 import { toNodeSpecs } from '../../core/engine/display-names.ts'
 import type { Intervention } from '../../core/engine/interventions.ts'
 import { microsToMs, msToMicros, type Protocol } from '../../core/engine/protocol.ts'

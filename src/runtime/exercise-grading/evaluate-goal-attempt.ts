@@ -1,4 +1,4 @@
-import { countLearnerChanges, type LearnerChangeCounts } from '../../core/checkers/learner-changes.ts'
+import { countLearnerChanges, type LearnerChangeCounts } from '../../core/checkers/count-learner-scenario-changes.ts'
 import {
   evaluateGoal,
   type GoalEvaluation,

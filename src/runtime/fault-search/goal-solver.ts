@@ -2,7 +2,7 @@ import {
   countLearnerChanges,
   getInterventionName,
   type LearnerChangeCounts,
-} from '../../core/checkers/learner-changes.ts'
+} from '../../core/checkers/count-learner-scenario-changes.ts'
 import { findDisallowedChanges, getGoalMaxSettingChanges } from '../../core/checkers/evaluate-learner-goal.ts'
 import { subtractInterventions } from '../../core/engine/user-script-edits.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'

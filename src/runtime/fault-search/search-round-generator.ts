@@ -1,4 +1,4 @@
-import { interventionStartsFault } from '../../core/checkers/learner-changes.ts'
+import { interventionStartsFault } from '../../core/checkers/count-learner-scenario-changes.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
 import { createKeyedRng, type KeyedRng } from '../../core/engine/keyed-rng.ts'
 import type { Intervention } from '../../core/engine/interventions.ts'

@@ -1,4 +1,4 @@
-import { interventionStartsFault, getInterventionTarget } from '../../core/checkers/learner-changes.ts'
+import { interventionStartsFault, getInterventionTarget } from '../../core/checkers/count-learner-scenario-changes.ts'
 import { hasSameJsonText } from '../../core/engine/user-script-edits.ts'
 import { toNodeSpecs } from '../../core/engine/display-names.ts'
 import { microsToMs, type Protocol } from '../../core/engine/protocol.ts'
@@ -8,7 +8,7 @@ import type { WorkloadOpSpec, Scenario } from '../../core/engine/scenario-schema
 import { scenarioWithSetting } from '../../core/engine/knob-or-rule-setting.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import { omit } from '../../lib/omit.ts'
-import { hasRandomLies, withScriptedLies } from './random-to-scripted-lies.ts'
+import { hasRandomLies, withScriptedLies } from './script-random-byzantine-messages.ts'
 import { hasRandomLoss, withScriptedLoss } from './random-to-scripted-loss.ts'
 import {
   ddmin,

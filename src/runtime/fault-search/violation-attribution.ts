@@ -1,4 +1,4 @@
-import { getInterventionTarget } from '../../core/checkers/learner-changes.ts'
+import { getInterventionTarget } from '../../core/checkers/count-learner-scenario-changes.ts'
 import { createKeyedRng, type KeyedRng } from '../../core/engine/keyed-rng.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { scenarioWithSetting } from '../../core/engine/knob-or-rule-setting.ts'

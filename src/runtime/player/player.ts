@@ -1,4 +1,4 @@
-import type { DraggedNodePosition } from '../../core/engine/moved-node.ts'
+import type { DraggedNodePosition } from '../../core/engine/dragged-node-position.ts'
 import { createActor } from 'xstate'
 import { microsToMs, type Micros } from '../../core/engine/protocol.ts'
 import type { Intervention, InterventionKind, InterventionOf } from '../../core/engine/interventions.ts'
@@ -31,7 +31,7 @@ import {
   undoEdit,
 } from './run-edits-and-undo.ts'
 import { isUneditedRun } from '../../core/engine/user-script-edits.ts'
-import { findNextByzantineTurn, findPauseAfterLastRound } from './adversary-turns.ts'
+import { findNextByzantineTurn, findPauseAfterLastRound } from './byzantine-turn-pauses.ts'
 import { PlayerCommandQueue } from './command-queue.ts'
 import { playerMachine, type PlayerMachineEvent } from './player-machine.ts'
 import type { SteppingEventFilter } from './stepping.ts'
@@ -51,7 +51,7 @@ import {
   type ShownLessonStop,
 } from './session.ts'
 import { getLessonStopAnswerKey, type LessonStopPausingMode } from './lesson-stops.ts'
-import { findManualDeliveryPause, withoutStaleManualDeliveries, withTimeForNextMove } from './manual-playback.ts'
+import { findManualDeliveryPause, withoutStaleManualDeliveries, withTimeForNextMove } from './manual-delivery-pauses.ts'
 import { findIdleStartTime } from './notable-moments.ts'
 import { getMessageSlowMotionIntervals, getFaultAndCaptionSlowMotion, SPEED_DURING_ANIMATION } from './slow-motion.ts'
 

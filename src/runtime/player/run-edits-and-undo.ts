@@ -6,7 +6,7 @@ import {
 } from '../../core/engine/user-script-edits.ts'
 import { isEndlessRun } from '../../core/engine/extend-run.ts'
 import { msToMicros, microsToMs, type Micros } from '../../core/engine/protocol.ts'
-import { usesManualDelivery } from '../../core/engine/scheduler-moves.ts'
+import { usesManualDelivery } from '../../core/engine/manual-delivery-moves.ts'
 import type { Run } from '../run.ts'
 import {
   getComparedRunAtPlayhead,

@@ -1,6 +1,6 @@
 import { isEndlessRun } from '../../core/engine/extend-run.ts'
 import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
-import type { DraggedNodePosition } from '../../core/engine/moved-node.ts'
+import type { DraggedNodePosition } from '../../core/engine/dragged-node-position.ts'
 import type { LessonStop } from '../../core/engine/scenario-schema.ts'
 import type { RunMoment, Timeline } from '../../core/engine/timeline.ts'
 import type { Run } from '../run.ts'

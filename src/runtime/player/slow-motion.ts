@@ -2,7 +2,7 @@ import { getUserScriptEdits, isUneditedRun } from '../../core/engine/user-script
 import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
 import type { InterventionKind } from '../../core/engine/interventions.ts'
 import type { RunPlan } from '../../core/engine/run-plan.ts'
-import { isManualDelivery } from '../../core/engine/scheduler-moves.ts'
+import { isManualDelivery } from '../../core/engine/manual-delivery-moves.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { Timeline } from '../../core/engine/timeline.ts'
 import type { TraceEventOf } from '../../core/engine/trace.ts'

@@ -1,4 +1,4 @@
-import type { DraggedNodePosition } from '../../core/engine/moved-node.ts'
+import type { DraggedNodePosition } from '../../core/engine/dragged-node-position.ts'
 import { scenariosProduceSameRun } from '../../core/engine/user-script-edits.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
 import { withDeletedServersListed } from '../../core/engine/deleted-server-references.ts'

@@ -1,4 +1,4 @@
-import { MAX_NODE_COORDINATE, type DraggedNodePosition } from '../../core/engine/moved-node.ts'
+import { MAX_NODE_COORDINATE, type DraggedNodePosition } from '../../core/engine/dragged-node-position.ts'
 import type { Micros } from '../../core/engine/protocol.ts'
 import { parseScenario } from '../../core/engine/parse-scenario.ts'
 import type { Scenario, LessonStop } from '../../core/engine/scenario-schema.ts'

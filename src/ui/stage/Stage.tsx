@@ -52,7 +52,7 @@ function mountStage(svg: SVGSVGElement, player: Player, onError: (error: unknown
   const loadDeferredParts = async (): Promise<void> => {
     const markLoaded = markPagePartLoading()
     const [callout, conflictLine, faultEffects, responseCards] = await Promise.all([
-      import('./draw/callout.ts'),
+      import('./draw/prediction-callout.ts'),
       import('./draw/conflict-line.ts'),
       import('./draw/fault-animations.ts'),
       import('./draw/response-cards.ts'),

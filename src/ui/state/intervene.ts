@@ -1,5 +1,5 @@
 import { ScenarioError } from '../../core/engine/scenario-errors.ts'
-import { isDeliveryOrTimeout } from '../../core/engine/scheduler-moves.ts'
+import { isDeliveryOrTimeout } from '../../core/engine/manual-delivery-moves.ts'
 import { describeIntervention } from '../../view-model/scene/intervention-labels.ts'
 import type { UntimedIntervention, Player } from '../../runtime/player/player.ts'
 import { getLessonStopsForExport } from '../../runtime/player/lesson-stops.ts'
@@ -24,7 +24,7 @@ export function tryScenarioEdit(edit: () => void): boolean {
 /** Adds the user's interventions to the script and shows a toast with an Undo button. */
 export function applyUserInterventions(player: Player, ...interventions: readonly UntimedIntervention[]): void {
   if (player.world().isManual && interventions.every(isDeliveryOrTimeout))
-    return void import('./make-scheduler-moves.ts').then(({ applyManualDeliveries }) =>
+    return void import('./make-manual-delivery-moves.ts').then(({ applyManualDeliveries }) =>
       applyManualDeliveries(player, interventions),
     )
   const previousRun = player.run()

@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import { lastOpenedEssayStorage } from '../browser/last-essay.ts'
+import { lastOpenedEssayStorage } from '../browser/last-opened-essay-storage.ts'
 import { isSimulatorPath, toHrefWithSiteParams } from '../browser/page-url.ts'
 import { tryParseJson, webStorageItem } from '../browser/web-storage.ts'
 

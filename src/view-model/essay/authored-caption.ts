@@ -2,7 +2,7 @@ import { getUserEditsUpTo, getEditInterventions } from '../../core/engine/user-s
 import type { RunMoment } from '../../core/engine/timeline.ts'
 import type { Run } from '../../runtime/run.ts'
 import type { EssayFigure, FigureCaptionRule, FigureCaption, FigureControlValues } from './figure-types.ts'
-import { getFigureCaptionMoment } from './run-to-end.ts'
+import { getFigureCaptionMoment } from './simulate-figure-in-slices.ts'
 import { createFigureMetricReader, type FigureMetricReader, type FigureRunAtMoment } from './figure-metrics.ts'
 import { matchesCaptionRule, fillCaptionTemplate } from './caption-rules.ts'
 import { getControlValuesKey } from './figure-control-values.ts'

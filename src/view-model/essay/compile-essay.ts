@@ -8,7 +8,7 @@ import { EssayError, toEssayErrorWithLine } from './essay-error.ts'
 import type { Essay } from './essay-ast.ts'
 import type { EssayFigure } from './figure-types.ts'
 import { validateEssayFigure, getNodeIdsAcrossRuns } from './validate-figure.ts'
-import { simulateInSlices } from './run-to-end.ts'
+import { simulateInSlices } from './simulate-figure-in-slices.ts'
 import { parseEssay, type EssayLinkWithLine } from './parser/parse-essay.ts'
 import { precomputeFigureCaptions, type FigureScenarioAndProtocol } from './precompute-captions.ts'
 

@@ -6,7 +6,7 @@ import { describeLastEditEffect } from '../narration/counterfactual/find-differe
 import { describeUserEdit } from '../narration/counterfactual/describe-user-edit.ts'
 import type { EssayFigure, FigureCaption, FigureControlValues } from './figure-types.ts'
 import { getAuthoredCaption } from './authored-caption.ts'
-import { getFigureCaptionMoment } from './run-to-end.ts'
+import { getFigureCaptionMoment } from './simulate-figure-in-slices.ts'
 
 /**
  * Returns a figure's caption: the author's if one applies, otherwise a generated one. An animated figure's caption

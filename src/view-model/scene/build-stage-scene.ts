@@ -44,7 +44,7 @@ import {
   type PacketModel,
 } from './packet-model.ts'
 import type { AckedWriteRiskByOp } from './stored-item-cells.ts'
-import { buildWriteReceipts, type AtRiskWritesCard } from './write-receipts.ts'
+import { buildWriteReceipts, type AtRiskWritesCard } from './at-risk-write-cards.ts'
 import { getLastContactedServers } from './last-contacted-servers.ts'
 import { getNodesWithHiddenState } from './scenario-hidden-nodes.ts'
 import { buildNodeGroupLines, type ChainOrShardLineModel } from './replica-group-lines.ts'
@@ -55,7 +55,7 @@ import {
   getMessageFlightPath,
   type NodePositions,
   type MessageFlightPath,
-} from './link-geometry.ts'
+} from './message-flight-path.ts'
 import { strings } from './strings.ts'
 
 export interface SceneNode extends Point {

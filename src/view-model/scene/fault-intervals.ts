@@ -11,7 +11,7 @@ import type { RunMoment, Timeline } from '../../core/engine/timeline.ts'
 import { isUnscriptedCrash, type TraceEvent } from '../../core/engine/trace.ts'
 import { faultBandStrings } from './strings.ts'
 import { formatList, getNodeName } from './format-names-and-times.ts'
-import { onOffNodeFaultStrings } from './toggle-fault-strings.ts'
+import { onOffNodeFaultStrings } from './on-off-node-fault-strings.ts'
 import { describeIntervention } from './intervention-labels.ts'
 
 /** A labeled time span during which a fault was active. `to` is `Infinity` if it has not ended. */

@@ -4,7 +4,7 @@ import type { RunPlan } from '../../core/engine/run-plan.ts'
 import { wasResponseAwaited, type OperationRecord } from '../../core/engine/world-snapshot-types.ts'
 import { fillTemplate, translate } from '../../lib/i18n.ts'
 import { joinWithCommas, formatList, getNodeName, formatTime } from './format-names-and-times.ts'
-import { parseNodeIds } from './request-targets.ts'
+import { parseNodeIds } from './request-target-servers.ts'
 import { strings } from './intervention-label-strings.ts'
 
 export function formatOpValue(value: Value | undefined): string {

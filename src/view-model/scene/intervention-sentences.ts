@@ -8,7 +8,7 @@ import type { RunPlan } from '../../core/engine/run-plan.ts'
 import { translate, defineStrings } from '../../lib/i18n.ts'
 import { getProtocolIdentifierLabel } from './format-names-and-times.ts'
 import type { DownOrPaused } from './fault-intervals.ts'
-import { onOffNodeFaultStrings } from './toggle-fault-strings.ts'
+import { onOffNodeFaultStrings } from './on-off-node-fault-strings.ts'
 import { strings as narrateStrings } from './narrate-events-strings.ts'
 import {
   formatComposedMessage,

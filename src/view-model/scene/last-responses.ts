@@ -4,7 +4,7 @@ import type { TraceEvent } from '../../core/engine/trace.ts'
 import { wasResponseAwaited, type OperationRecord, type WorldSnapshot } from '../../core/engine/world-snapshot-types.ts'
 import { getNodeName } from './format-names-and-times.ts'
 import { replaceNodeIdsWithNames } from './protocol-view-cache.ts'
-import { findRespondingNode, formatTemplatedResponse, getResponseTemplate } from './write-receipts.ts'
+import { findRespondingNode, formatTemplatedResponse, getResponseTemplate } from './at-risk-write-cards.ts'
 import { formatResponseValue, isReadOnlyOp, formatOperationRecord, formatRequest } from './format-requests.ts'
 import { strings } from './strings.ts'
 

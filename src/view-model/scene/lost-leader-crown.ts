@@ -5,7 +5,7 @@ import { isRectWithin, rectsOverlap, rectAround, type Point, type Rect } from '.
 import { getNodeRect, getStageBounds } from './layout/node-extents.ts'
 import { overlapsOccupiedArea, type OccupiedStageArea } from './layout/occupied-areas.ts'
 import { toPlacedNodes, type StageLayout } from './layout/stage-layout.ts'
-import { getNodeSlotRects } from './layout/node-slots.ts'
+import { getNodeSlotRects } from './layout/reserve-space-around-nodes.ts'
 import type { NodeViewModel } from './node-model.ts'
 
 /** The state of the leader's crown icon. It falls off when the leader is lost, and flies to the next leader. */

@@ -1,7 +1,7 @@
 import { msToMicros, type Message, type NodeId } from '../../core/engine/protocol.ts'
 import type { Intervention, InterventionOf } from '../../core/engine/interventions.ts'
 import type { RunPlan } from '../../core/engine/run-plan.ts'
-import { isManualDelivery } from '../../core/engine/scheduler-moves.ts'
+import { isManualDelivery } from '../../core/engine/manual-delivery-moves.ts'
 import { engineFailureNoteNames, type TraceEvent, type TraceEventOf } from '../../core/engine/trace.ts'
 import { isLifecycleIntervention } from '../../core/engine/user-script-edits.ts'
 import { translate } from '../../lib/i18n.ts'

@@ -13,7 +13,7 @@ import {
   getCachedNodeCollections,
   replaceNodeIdsWithNames,
 } from './protocol-view-cache.ts'
-import { onOffNodeFaultStrings } from './toggle-fault-strings.ts'
+import { onOffNodeFaultStrings } from './on-off-node-fault-strings.ts'
 import { getNodeStoreModels, getStorageWarning, getStoredAtRiskOps } from './node-store-model.ts'
 import type { NodeCollectionViewModel, AckedWriteRiskByOp } from './stored-item-cells.ts'
 import { joinWithCommas, formatTime, type NodeNameLookup, type TimeFormatContext } from './format-names-and-times.ts'

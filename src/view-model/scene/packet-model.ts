@@ -9,7 +9,7 @@ import { strings, messageWaitLabels } from './strings.ts'
 import { createWeakCache } from '../../lib/memoize.ts'
 import { groupBy } from '../../lib/lists.ts'
 import { clamp } from './layout/geometry.ts'
-import { easePacketProgress } from './link-geometry.ts'
+import { easePacketProgress } from './message-flight-path.ts'
 
 /** View model of an in-flight message. Valid until the next simulation step. */
 export interface PacketModel {

@@ -5,7 +5,7 @@ import { translate } from '../../lib/i18n.ts'
 import { lerpPoint, distance, type Point } from './layout/geometry.ts'
 import type { StageElementSizes } from './layout/stage-sizes.ts'
 import { storedItemStateLabels } from './strings.ts'
-import type { NodePositions } from './link-geometry.ts'
+import type { NodePositions } from './message-flight-path.ts'
 
 /** View model of the line that joins a group of nodes, such as a chain or the replicas of a shard. */
 export interface ChainOrShardLineModel extends Pick<NodeGroupVisual, 'key' | 'as'> {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import type { TraceEvent } from '../../core/engine/trace.ts'
 import { buildUndeliveredMarkers, getUndeliveredEvents, type UndeliveredMessageEvent } from './undelivered-markers.ts'
 import { stubUndeliveredEvent, stubProtocol } from './testing/world-builders.ts'
-import type { MessageFlightPath } from './link-geometry.ts'
+import type { MessageFlightPath } from './message-flight-path.ts'
 
 const path: MessageFlightPath = {
   start: { x: 100, y: 0 },

@@ -5,7 +5,7 @@ import type { Point } from './layout/geometry.ts'
 import type { NodeNameLookup } from './format-names-and-times.ts'
 import { messageIdToKey } from './packet-model.ts'
 import { strings } from './strings.ts'
-import { getPacketPosition, easePacketProgress, type MessageFlightPath } from './link-geometry.ts'
+import { getPacketPosition, easePacketProgress, type MessageFlightPath } from './message-flight-path.ts'
 
 export type UndeliveredMessageEvent = TraceEventOf<'gone'>
 

@@ -4,9 +4,9 @@ import {
   consensusTermination,
   consensusValidity,
   firstDecisionMetrics,
-} from '../../../core/protocol-kit/consensus.ts'
-import { getStepNotes } from '../../../core/protocol-kit/step-effects.ts'
-import { bivalentRoundsMetric, univalentWithinThreeRounds } from './bivalent-rounds.ts'
+} from '../../../core/protocol-kit/consensus-invariants-and-inputs.ts'
+import { getStepNotes } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { bivalentRoundsMetric, univalentWithinThreeRounds } from './bivalent-rounds-metric.ts'
 
 export const benOrInvariants = [consensusAgreement, consensusValidity, consensusTermination, univalentWithinThreeRounds]
 

@@ -1,7 +1,7 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import type { ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
 import type { ProtocolOverlayInput } from '../../../core/engine/world-snapshot-types.ts'
-import { bivalentRoundsMetric, type BivalentRoundCount } from './bivalent-rounds.ts'
+import { bivalentRoundsMetric, type BivalentRoundCount } from './bivalent-rounds-metric.ts'
 import type { BenOrConfig, BenOrState } from './definitions.ts'
 import { summarizeBenOrValency } from './scheduler-advice.ts'
 import { explainUnknownValency } from './valency.ts'

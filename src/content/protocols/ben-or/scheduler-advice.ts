@@ -1,6 +1,6 @@
 import type { ManualDeliveryHint, ManualDeliveryHintInput } from '../../../core/engine/state-table-types.ts'
 import type { InFlightMessage } from '../../../core/engine/world-snapshot-types.ts'
-import { isUnfairBenOrDelivery } from './bivalent-rounds.ts'
+import { isUnfairBenOrDelivery } from './bivalent-rounds-metric.ts'
 import { isBenOrMessageUnneeded } from './definitions.ts'
 import type { BenOrBit, BenOrConfig, BenOrMessage, BenOrState } from './definitions.ts'
 import { explainUnknownValency, findReachableDecisions } from './valency.ts'

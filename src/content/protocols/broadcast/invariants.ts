@@ -8,8 +8,8 @@ import {
   hasDeliveredBroadcast,
   recordBroadcastStep,
   startBroadcastHistory,
-} from './history.ts'
-import type { BroadcastHistory, RecordedBroadcast, RecordedDelivery } from './history.ts'
+} from './delivery-history.ts'
+import type { BroadcastHistory, RecordedBroadcast, RecordedDelivery } from './delivery-history.ts'
 
 /** Every property is checked with all settings, so that the verdicts show which ones an algorithm lacks. */
 interface Property {

@@ -1,5 +1,5 @@
 import type { Invariant, InvariantViolation, Metric, NodeId, RunStepReducer } from '../../../core/engine/protocol.ts'
-import { getStepSends } from '../../../core/protocol-kit/step-effects.ts'
+import { getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import { ONLY_ORAL_OR_SIGNED, type ByzantineGeneralState, type GeneralsOrderMessage } from './definitions.ts'
 import { countBattlePlans, type BattlePlan } from './order-tree.ts'
 import { isSingleRelayState } from './single-relay/definitions.ts'

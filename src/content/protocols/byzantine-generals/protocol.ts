@@ -24,7 +24,7 @@ import type { SingleRelayMessage, SingleRelayState } from './single-relay/defini
 import { singleRelayInvariants, singleRelayMetrics } from './single-relay/invariants.ts'
 import * as singleRelayRules from './single-relay/rules.ts'
 import { getSingleRelayVisuals, labelSingleRelayMessage, viewSingleRelayGeneral } from './single-relay/view.ts'
-import { traitorousGeneralCapabilities } from './traitor.ts'
+import { traitorousGeneralCapabilities } from './traitor-capabilities.ts'
 import { getByzantineGeneralVisuals, labelGeneralsOrderMessage, viewGeneralNode } from './view.ts'
 
 /** A node has only one of the two states, but the statechart's type must admit the handlers of both. */

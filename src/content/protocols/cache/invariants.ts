@@ -10,7 +10,7 @@ import type {
   NodeState,
 } from '../../../core/engine/protocol.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { getStepNotes } from '../../../core/protocol-kit/step-effects.ts'
+import { getStepNotes } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import { formatCacheValue, getOriginServerValue } from './definitions.ts'
 import type { CacheConfig, CacheMessage, CacheNodeState } from './definitions.ts'
 

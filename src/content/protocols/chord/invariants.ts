@@ -2,7 +2,7 @@ import type { Invariant, Metric, NodeId, NodeState } from '../../../core/engine/
 import { serverOnlyInvariant, serverOnlyMetric } from '../../../core/protocol-kit/define-protocol.ts'
 import { conditionalInvariant } from '../../../core/protocol-kit/conditional-invariant.ts'
 import { hasLostAllSuccessors } from './rules/lookup.ts'
-import { getKnownChordPeers } from './routing-table.ts'
+import { getKnownChordPeers } from './init-routing-table.ts'
 import { countLookupHops, type ChordNodeState, type ChordLookup } from './definitions.ts'
 
 /** All peers that any other peer has suspected of failure so far. */

@@ -3,7 +3,7 @@ import { createRowVisual, type ProtocolVisual } from '../../../core/engine/proto
 import { defaultClientView, type DefaultClientState } from '../../../core/protocol-kit/default-client.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { clockwiseDistance } from './identifier-ring.ts'
-import { getKnownChordPeers } from './routing-table.ts'
+import { getKnownChordPeers } from './init-routing-table.ts'
 import { getChordIdOfPeer, getLiveSuccessor, getOwnChordId, hasLostAllSuccessors } from './rules/lookup.ts'
 import type { ChordMessage, ChordNodeState } from './definitions.ts'
 

@@ -1,7 +1,7 @@
 import type { Micros, NodeBootInfo, NodeId } from '../../../core/engine/protocol.ts'
 import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { HandlerResult, ProtocolConfigOf, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
-import { assignElectionIds, getElectionIdInUse, type ElectionMember } from './ids.ts'
+import { assignElectionIds, getElectionIdInUse, type ElectionMember } from './assign-node-ids.ts'
 
 /**
  * Identifies one round of COORDINATOR messages by its sending time. Unlike a term, it is only compared for equality.

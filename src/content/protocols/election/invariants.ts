@@ -10,7 +10,7 @@ import type {
   NodeId,
   NodeState,
 } from '../../../core/engine/protocol.ts'
-import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-effects.ts'
+import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import type { ElectionConfig, ElectionMessage, ElectionNodeState, ElectionRingMessage } from './definitions.ts'
 import { isNodeInElection } from './view.ts'
 

@@ -9,7 +9,7 @@ import type {
   ElectionNodeState as State,
   ElectionRingMessage,
 } from './definitions.ts'
-import { getElectionIdInUse } from './ids.ts'
+import { getElectionIdInUse } from './assign-node-ids.ts'
 
 /** Chang–Roberts with a participant flag and an announcement round, as in Coulouris et al., §15.3. */
 

@@ -1,6 +1,6 @@
 import type { NodeBootInfo, NodeId } from '../../../core/engine/protocol.ts'
 import type { RoundSchedule } from '../../../core/engine/system-model.ts'
-import { parseConsensusInputs } from '../../../core/protocol-kit/consensus.ts'
+import { parseConsensusInputs } from '../../../core/protocol-kit/consensus-invariants-and-inputs.ts'
 import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { HandlerResult, ProtocolConfigOf, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 

@@ -4,7 +4,7 @@ import {
   consensusValidity,
   firstDecisionMetrics,
   validateConsensusInputs,
-} from '../../../core/protocol-kit/consensus.ts'
+} from '../../../core/protocol-kit/consensus-invariants-and-inputs.ts'
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { floodSetSpec, getFloodSetRoundSchedule, initFloodSetNode, type FloodSetConfig } from './definitions.ts'
 import * as rules from './rules.ts'

@@ -4,7 +4,7 @@ import type {
   PseudocodeLineEvaluation,
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
-import { getStepNotes } from '../../../core/protocol-kit/step-effects.ts'
+import { getStepNotes } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import type { LockClientState, LockEventOf, LockInputEvent, LockServerState } from './definitions.ts'
 
 /** Follows Kleppmann's "How to do distributed locking". The lock-delay is from §2.4 of the Chubby paper. */

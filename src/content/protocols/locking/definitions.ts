@@ -2,7 +2,7 @@ import type { Micros, NodeBootInfo, NodeId } from '../../../core/engine/protocol
 import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ProtocolConfigOf, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { TxnAttemptName, LockRequest, LockTable, TxnEdge } from './lock-table.ts'
-import { parseSitePlacement, type LockingSitePlacement, type TxnOperation } from './schedule.ts'
+import { parseSitePlacement, type LockingSitePlacement, type TxnOperation } from './parse-schedule-and-placement.ts'
 
 export type LockingMessage =
   | ({ readonly type: 'lock' } & LockRequest)

@@ -13,7 +13,7 @@ import {
   updateObservedLocks,
   type LockingSiteDecision,
   type ObservedLocks,
-} from './lock-history.ts'
+} from './observed-lock-state.ts'
 import {
   areLocksInConflict,
   findTxnCycle,

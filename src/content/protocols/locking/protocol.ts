@@ -6,7 +6,7 @@ import { initLockingSite, lockingSpec, type LockingSiteState } from './definitio
 import { lockingInvariants, lockingMetrics } from './invariants.ts'
 import * as rules from './rules.ts'
 import { isTxnUnfinished } from './rules/step-builder.ts'
-import { validateLockingSetup } from './schedule.ts'
+import { validateLockingSetup } from './parse-schedule-and-placement.ts'
 import { getLockingVisuals, labelLockingMessage, viewLockingSite } from './view.ts'
 
 const getTransactions = (node: NodeState) => (node.context as Partial<LockingSiteState>).transactions ?? []

@@ -14,7 +14,7 @@ import { receiveDeadlockProbe, startDeadlockProbe, startManualDeadlockProbes } f
 import * as locks from './rules/lock-manager.ts'
 import { LockingStepBuilder } from './rules/step-builder.ts'
 import * as home from './rules/transaction-manager.ts'
-import { getDeadlockDetectorSite } from './schedule.ts'
+import { getDeadlockDetectorSite } from './parse-schedule-and-placement.ts'
 
 /** The statechart's actions and guards. The algorithms themselves are in the folder `rules`. */
 

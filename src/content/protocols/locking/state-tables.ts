@@ -9,7 +9,7 @@ import type {
 import type { HomeSiteTxn, LockingConfig, LockingMessage, LockingSiteState } from './definitions.ts'
 import { findCycleThroughEdge, formatTxnEdges, getTxnNumber, getWaitForEdges, type TxnEdge } from './lock-table.ts'
 import { isTxnUnfinished } from './rules/step-builder.ts'
-import { formatTxnOperation, getDeadlockDetectorSite, getSiteOfKey } from './schedule.ts'
+import { formatTxnOperation, getDeadlockDetectorSite, getSiteOfKey } from './parse-schedule-and-placement.ts'
 
 type Input = StateTableInput<LockingSiteState, LockingConfig>
 

@@ -13,7 +13,7 @@ import {
   type CausalEvent,
   type LatestEventByNode,
 } from '../../../core/protocol-kit/happened-before.ts'
-import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-effects.ts'
+import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import {
   CHECKPOINT_NOTE_NAMES,
   PROCESS_EVENT_NOTE_NAMES,

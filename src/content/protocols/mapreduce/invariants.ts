@@ -8,7 +8,7 @@ import type {
   NodeId,
   NodeState,
 } from '../../../core/engine/protocol.ts'
-import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-effects.ts'
+import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import type { MapReduceConfig, MapReduceMessage, MapReduceState } from './definitions.ts'
 import { formatWordCounts, getInputSplits, sumCountsByWord, type WordCountPair } from './word-count.ts'
 

@@ -3,7 +3,7 @@ import type {
   PseudocodeLineEvaluation,
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
-import { getStepNotes } from '../../../core/protocol-kit/step-effects.ts'
+import { getStepNotes } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import type { MapReduceEvent, MapReduceState } from './definitions.ts'
 
 /** Follows §3.1, §3.3 and §3.6 of the paper. */

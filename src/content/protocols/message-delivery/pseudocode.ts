@@ -4,7 +4,7 @@ import type {
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
 import { chunkedListLast, chunkedListSlice } from '../../../core/engine/chunked-list.ts'
-import { getStepNotes } from '../../../core/protocol-kit/step-effects.ts'
+import { getStepNotes } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import { formatDeliveryPayload } from './definitions.ts'
 import type {
   DeliveryClientState,

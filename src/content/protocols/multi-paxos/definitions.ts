@@ -2,7 +2,7 @@ import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ProtocolConfigOf, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { PaxosSlotValue, ReportedPaxosSlot } from './log.ts'
 import type { MultiPaxosServer } from './server-state.ts'
-import type { GroupTxn, GroupTxnOutcome } from './transactions.ts'
+import type { GroupTxn, GroupTxnOutcome } from './bank-transaction-model.ts'
 
 /** The slots that the leader knows to be chosen: all up to `upTo`, and those in `also`. */
 export interface ChosenSlotNumbers {

@@ -1,6 +1,6 @@
 import { chunkedListAt, type ChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { NodeId, Value } from '../../../core/engine/protocol.ts'
-import type { GroupTxnRecord } from './transactions.ts'
+import type { GroupTxnRecord } from './bank-transaction-model.ts'
 
 export interface KeyValueCommand {
   readonly kind: 'write' | 'read'

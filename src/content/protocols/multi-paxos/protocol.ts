@@ -12,7 +12,7 @@ import * as proposer from './rules/proposer.ts'
 import { getMultiPaxosStateToPersist, initMultiPaxosServer, isMultiPaxosLeader } from './server-state.ts'
 import { multiPaxosDiskSchema, type MultiPaxosNode, type MultiPaxosServer } from './server-state.ts'
 import { groupTxnInvariants, groupTxnMetrics } from './transaction-invariants.ts'
-import { listAccountNames } from './transactions.ts'
+import { listAccountNames } from './bank-transaction-model.ts'
 import { multiPaxosLogReplica, getMultiPaxosVisuals, labelMultiPaxosMessage, viewMultiPaxosNode } from './view.ts'
 
 const rules = {

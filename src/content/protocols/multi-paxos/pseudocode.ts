@@ -4,12 +4,12 @@ import type {
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { getStepNotes } from '../../../core/protocol-kit/step-effects.ts'
+import { getStepNotes } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import type { MultiPaxosConfig, MultiPaxosEvent, MultiPaxosEventOf } from './definitions.ts'
 import { formatPaxosSlotValue, formatSlotsWithNoun, isSlotKnownChosen } from './log.ts'
-import { findGroupLeaderTxn } from './rules/leader-transactions.ts'
+import { findGroupLeaderTxn } from './rules/leader-transaction-helpers.ts'
 import type { MultiPaxosServer } from './server-state.ts'
-import { formatPaxosGroupNames } from './transactions.ts'
+import { formatPaxosGroupNames } from './bank-transaction-model.ts'
 
 const LOG = 'only:algorithm=multi-paxos'
 const COMMIT = 'only:algorithm=two-phase-commit'

@@ -3,7 +3,12 @@ import { toChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { Micros, NodeBootInfo, NodeId, NodeState, Value } from '../../../core/engine/protocol.ts'
 import type { ReportedPaxosSlot } from './log.ts'
 import { NO_OP_SLOT_VALUE, type PaxosSlotEntry, type PaxosSlotLog, type PaxosSlotValue } from './log.ts'
-import { createBankShard, type AmountsByAccount, type GroupTxn, type ReplicatedBankShard } from './transactions.ts'
+import {
+  createBankShard,
+  type AmountsByAccount,
+  type GroupTxn,
+  type ReplicatedBankShard,
+} from './bank-transaction-model.ts'
 
 interface KeyValueStore {
   readonly registers: Readonly<Record<string, Value>>

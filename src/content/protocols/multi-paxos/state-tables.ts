@@ -4,7 +4,7 @@ import type { ChosenSlotNumbers, MultiPaxosConfig, MultiPaxosMessage } from './d
 import type { ReportedPaxosSlot } from './log.ts'
 import { formatPaxosSlotValue, formatSlotNumbers, getPaxosSlot, listSlotNumbers } from './log.ts'
 import { isMultiPaxosLeader, type MultiPaxosServer } from './server-state.ts'
-import { formatAccountBalances, formatPaxosGroupNames } from './transactions.ts'
+import { formatAccountBalances, formatPaxosGroupNames } from './bank-transaction-model.ts'
 import { MAX_SHOWN_PAXOS_SLOTS, PAXOS_SLOT_STYLES, findTxnLockingGroup } from './view.ts'
 
 type Input = StateTableInput<MultiPaxosServer, MultiPaxosConfig>

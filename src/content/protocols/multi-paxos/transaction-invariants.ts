@@ -2,11 +2,11 @@ import { chunkedListLast } from '../../../core/engine/chunked-list.ts'
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { EngineEffect, Invariant, InvariantViolation } from '../../../core/engine/protocol.ts'
 import type { Metric, Micros, NodeId } from '../../../core/engine/protocol.ts'
-import { getStepNotes } from '../../../core/protocol-kit/step-effects.ts'
+import { getStepNotes } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import { ONLY_REPLICATED_2PC } from './definitions.ts'
 import { isMultiPaxosLeader, type MultiPaxosNode, type MultiPaxosServer } from './server-state.ts'
-import { getFromGroupTxnMap, setInGroupTxnMap, sumAccountAmounts } from './transactions.ts'
-import type { GroupTxnKey, GroupTxnMap } from './transactions.ts'
+import { getFromGroupTxnMap, setInGroupTxnMap, sumAccountAmounts } from './bank-transaction-model.ts'
+import type { GroupTxnKey, GroupTxnMap } from './bank-transaction-model.ts'
 
 /** The values of a note about a transaction. */
 interface TxnNote extends GroupTxnKey {

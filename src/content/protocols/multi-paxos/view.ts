@@ -7,7 +7,7 @@ import type { ClientServerMessage } from '../../../core/protocol-kit/client-mess
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import type { MultiPaxosMessage } from './definitions.ts'
 import { formatPaxosSlotValue, formatSlotsWithNoun, getPaxosSlot, listSlotNumbers, type PaxosSlotEntry } from './log.ts'
-import { findGroupLockHolder } from './rules/leader-transactions.ts'
+import { findGroupLockHolder } from './rules/leader-transaction-helpers.ts'
 import { isMultiPaxosLeader, type MultiPaxosNode } from './server-state.ts'
 
 /** The number of most recent slots that the stage and the tables show. */

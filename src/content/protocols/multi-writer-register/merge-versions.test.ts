@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { emptyCausalHistory, mergeCausalHistories } from './causal-history.ts'
-import { mergeRegisterVersion } from './rules/merge-versions.ts'
+import { mergeRegisterVersion } from './rules/anti-entropy-and-merge.ts'
 import { wallClockTimestamp } from './timestamps.ts'
 import type { RegisterConfig } from './definitions.ts'
 import { getVersionDot, versionDescendsFrom, formatVersionClock, getWriteCausalHistory } from './versions.ts'

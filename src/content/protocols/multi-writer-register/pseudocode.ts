@@ -5,12 +5,12 @@ import type {
 } from '../../../core/engine/pseudocode-types.ts'
 import type { ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
 import type { DefaultClientState } from '../../../core/protocol-kit/default-client.ts'
-import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-effects.ts'
+import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import type { RegisterClientState } from './causal-context-client.ts'
 import { formatCausalHistory } from './causal-history.ts'
 import { DEFAULT_REGISTER_KEY } from './definitions.ts'
 import type { RegisterConfig, RegisterEventOf, RegisterOpRequest, RegisterServerState } from './definitions.ts'
-import { mergeRegisterVersion } from './rules/merge-versions.ts'
+import { mergeRegisterVersion } from './rules/anti-entropy-and-merge.ts'
 import { createRegisterVersion, getNextWriteTimestamp } from './rules/requests.ts'
 import {
   compareTimestamps,

@@ -1,5 +1,5 @@
 import { mutexSpec, type MutexEventOf, type MutexHandlerResult, type MutexNodeState } from './definitions.ts'
-import { formatNodeList } from './requests.ts'
+import { formatNodeList } from './request-and-phase-helpers.ts'
 
 /** The central server algorithm (Coulouris et al., "Distributed Systems", 5th edition, §15.2). */
 

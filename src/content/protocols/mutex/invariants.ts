@@ -1,10 +1,15 @@
 import type { Invariant, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import { happenedBefore, recordCausalEvent } from '../../../core/protocol-kit/happened-before.ts'
 import type { CausalEvent, LatestEventByNode } from '../../../core/protocol-kit/happened-before.ts'
-import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-effects.ts'
+import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import { omit } from '../../../lib/omit.ts'
 import type { MutexConfig, MutexNodeState, MutexRequest } from './definitions.ts'
-import { formatMutexRequest, getMutexPhase, classifyMutexTransition, isOlderMutexRequest } from './requests.ts'
+import {
+  formatMutexRequest,
+  getMutexPhase,
+  classifyMutexTransition,
+  isOlderMutexRequest,
+} from './request-and-phase-helpers.ts'
 import { findStarvedMutexRequests } from './wait-for-graph.ts'
 
 type MutexInvariant<State> = Invariant<State, MutexNodeState>

@@ -2,7 +2,12 @@ import type { EngineEffect, NodeId } from '../../../core/engine/protocol.ts'
 import { mutexSpec } from './definitions.ts'
 import type { MutexConfig, MutexEvent, MutexEventOf, MutexHandlerResult as Result } from './definitions.ts'
 import type { MutexMessage, MutexNodeState as State, MutexRequest } from './definitions.ts'
-import { formatMutexRequest, formatNodeList, insertRequestByTimestamp, isOlderMutexRequest } from './requests.ts'
+import {
+  formatMutexRequest,
+  formatNodeList,
+  insertRequestByTimestamp,
+  isOlderMutexRequest,
+} from './request-and-phase-helpers.ts'
 import { getMaekawaVotingSet } from './setup.ts'
 
 /**

@@ -1,6 +1,6 @@
 import { microsToMs, type Metric, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
 import { omit } from '../../../lib/omit.ts'
-import { getMutexPhase, classifyMutexTransition } from './requests.ts'
+import { getMutexPhase, classifyMutexTransition } from './request-and-phase-helpers.ts'
 
 const entries: Metric<number> = {
   id: 'entries',

@@ -8,10 +8,10 @@ import * as maekawaRules from './maekawa-rules.ts'
 import { mutexMetrics } from './metrics.ts'
 import * as sharedRules from './rules.ts'
 import { getMutexWarnings, initMutexNode, validateMutexSetup } from './setup.ts'
-import * as timestampRules from './timestamp-rules.ts'
+import * as timestampRules from './lamport-ricart-agrawala-rules.ts'
 import * as tokenRingRules from './token-ring-rules.ts'
 import { getMutexVisuals, labelMutexMessage, viewMutexNode } from './view.ts'
-import { getTypicalMutexCluster } from './workload.ts'
+import { getTypicalMutexCluster } from './typical-cluster-workload.ts'
 
 const rules = { ...sharedRules, ...centralRules, ...tokenRingRules, ...timestampRules, ...maekawaRules }
 

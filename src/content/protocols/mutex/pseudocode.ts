@@ -3,9 +3,9 @@ import type {
   PseudocodeLineEvaluation,
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
-import { getStepNotes } from '../../../core/protocol-kit/step-effects.ts'
+import { getStepNotes } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import type { MutexConfig, MutexEventOf, MutexNodeState, MutexRequest } from './definitions.ts'
-import { formatMutexRequest, formatNodeList } from './requests.ts'
+import { formatMutexRequest, formatNodeList } from './request-and-phase-helpers.ts'
 import { getMaekawaVotingSet } from './setup.ts'
 
 /** Restricts every handler in `lines` to some algorithms. */

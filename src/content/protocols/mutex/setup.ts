@@ -1,7 +1,7 @@
 import type { NodeBootInfo, NodeId } from '../../../core/engine/protocol.ts'
 import type { InvalidKnobReason } from '../../../core/engine/protocol-settings.ts'
 import type { MutexConfig, MutexNodeState } from './definitions.ts'
-import { getNodeNumber, shortenNodeId } from './requests.ts'
+import { getNodeNumber, shortenNodeId } from './request-and-phase-helpers.ts'
 
 /** Reads and validates the settings that a user types: the coordinator, the ring, the voting sets and the clocks. */
 

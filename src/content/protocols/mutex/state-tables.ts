@@ -10,7 +10,7 @@ import type {
 } from '../../../core/engine/state-table-types.ts'
 import { groupBy } from '../../../lib/lists.ts'
 import type { MutexConfig, MutexMessage, MutexNodeState, MutexRequest } from './definitions.ts'
-import { formatMutexRequest, formatNodeList, getMutexPhase, shortenNodeId } from './requests.ts'
+import { formatMutexRequest, formatNodeList, getMutexPhase, shortenNodeId } from './request-and-phase-helpers.ts'
 import { findMaekawaDeadlock, getMaekawaWaitForEdges } from './wait-for-graph.ts'
 
 type Input = StateTableInput<MutexNodeState, MutexConfig>

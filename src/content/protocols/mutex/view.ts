@@ -2,7 +2,7 @@ import type { MessageLabel, NodeRoleDisplay, NodeState } from '../../../core/eng
 import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
 import type { MutexMessage, MutexNodeState } from './definitions.ts'
-import { formatMutexRequest, getMutexPhase } from './requests.ts'
+import { formatMutexRequest, getMutexPhase } from './request-and-phase-helpers.ts'
 
 const KIND_BY_PHASE = { released: 'follower', wanted: 'candidate', held: 'holder' } as const
 

@@ -1,6 +1,6 @@
 import type { InvariantViolation, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import type { MutexNodeState } from './definitions.ts'
-import { formatNodeList, getMutexPhase } from './requests.ts'
+import { formatNodeList, getMutexPhase } from './request-and-phase-helpers.ts'
 
 type Node = NodeState<MutexNodeState>
 

@@ -19,7 +19,7 @@ import {
   sendToOtherMiners,
   switchChainToTip,
   takeUnusedCoin,
-} from './payments-and-blocks.ts'
+} from './shared-miner-helpers.ts'
 
 /** The strategies of a Byzantine miner. Its `disk` holds the public tree, as an honest miner would see it. */
 

@@ -1,7 +1,7 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import * as attackRules from './attack-rules.ts'
-import { byzantineMinerCapabilities } from './byzantine.ts'
+import { byzantineMinerCapabilities } from './byzantine-miner-capabilities.ts'
 import { initMiner, nakamotoSpec, type MinerState } from './definitions.ts'
 import { countToleratedFaultyMiners, getHashPowerPercentages, validateHashPower } from './hash-power.ts'
 import { nakamotoInvariants } from './invariants.ts'

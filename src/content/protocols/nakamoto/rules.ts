@@ -26,7 +26,7 @@ import {
   sendToOtherMiners,
   switchChainToTip,
   takeUnusedCoin,
-} from './payments-and-blocks.ts'
+} from './shared-miner-helpers.ts'
 
 /** An honest miner, in the order of the steps in Nakamoto's §5. */
 

@@ -3,7 +3,7 @@ import type { SendMessageParams } from '../../../core/engine/protocol.ts'
 import type { PbftByzantineMemory, PbftByzantineStep } from './byzantine-memory.ts'
 import type { PbftConfig, PbftReplicaState } from './definitions.ts'
 import { isSamePbftRequest, PBFT_NULL_REQUEST, type PbftMessage, type PbftProposal } from './messages.ts'
-import { getPrimaryOfPbftView } from './replica-state.ts'
+import { getPrimaryOfPbftView } from './replica-state-helpers.ts'
 
 type Send = SendMessageParams & { readonly message: PbftMessage }
 

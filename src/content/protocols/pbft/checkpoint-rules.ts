@@ -8,8 +8,8 @@ import {
   getPbftQuorumSize,
   multicastPbftMessage,
   restartPbftStatusTimer,
-} from './replica-state.ts'
-import { getPbftStateDigest } from './service.ts'
+} from './replica-state-helpers.ts'
+import { getPbftStateDigest } from './replicated-state-machine.ts'
 
 /** §4.3: checkpoints, garbage collection and state transfer. */
 

@@ -3,7 +3,7 @@ import { defineNodeKind } from '../../../core/protocol-kit/define-node-kind.ts'
 import type { HandlerResult } from '../../../core/protocol-kit/protocol-spec.ts'
 import { pbftSpec, type PbftEventOf } from './definitions.ts'
 import type { PbftReplyMessage, PbftRequest } from './messages.ts'
-import { getPbftFaultBound, getPrimaryOfPbftView } from './replica-state.ts'
+import { getPbftFaultBound, getPrimaryOfPbftView } from './replica-state-helpers.ts'
 
 /** §4.1: the client. */
 

@@ -13,7 +13,7 @@ import type {
   PreparedCertificate,
   StableCheckpointProof,
 } from './messages.ts'
-import { INITIAL_PBFT_SERVICE_STATE, INITIAL_STABLE_CHECKPOINT } from './service.ts'
+import { INITIAL_PBFT_SERVICE_STATE, INITIAL_STABLE_CHECKPOINT } from './replicated-state-machine.ts'
 
 /** The logged messages for one sequence number. */
 export interface PbftLogSlot {

@@ -7,7 +7,7 @@ import {
 } from '../../../core/engine/chunked-list.ts'
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { EngineEffect, Invariant, Metric, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-effects.ts'
+import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import { omit } from '../../../lib/omit.ts'
 import { isPbftNullRequest, isSamePbftRequest } from './messages.ts'
 import type { PbftMessage, PbftReplyMessage, PbftRequest } from './messages.ts'

@@ -2,7 +2,7 @@ import type { NodeId } from '../../../core/engine/protocol.ts'
 
 /**
  * The messages of PBFT. Signatures need no cryptography: `replica` names the signer, and a Byzantine replica can build
- * only the messages whose signatures it has (see `byzantine-forms.ts`).
+ * only the messages whose signatures it has (see `byzantine-message-forms.ts`).
  */
 
 /** A request that its client has signed. In other messages, the request also stands for its digest. */

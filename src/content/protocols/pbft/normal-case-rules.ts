@@ -13,8 +13,8 @@ import {
   isBetweenWaterMarks,
   multicastPbftMessage,
   updatePbftLogSlot,
-} from './replica-state.ts'
-import { applyPbftRequest, isUnexecutedPbftRequest } from './service.ts'
+} from './replica-state-helpers.ts'
+import { applyPbftRequest, isUnexecutedPbftRequest } from './replicated-state-machine.ts'
 
 /** §4.1 and §4.2: requests, the three phases, and execution. */
 

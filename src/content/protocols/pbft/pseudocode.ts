@@ -4,7 +4,7 @@ import type {
   PseudocodeLineEvaluation,
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
-import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-effects.ts'
+import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import { getMatchingPbftReplies, type PbftClientState } from './client.ts'
 import type { PbftEvent, PbftEventOf, PbftReplicaState } from './definitions.ts'
 import { formatPreparedCertificates, type PbftViewChangeMessage } from './messages.ts'
@@ -15,7 +15,7 @@ import {
   getPbftLogSlot,
   getPbftQuorumSize,
   getPrimaryOfPbftView,
-} from './replica-state.ts'
+} from './replica-state-helpers.ts'
 
 /** The names follow the paper: view v, sequence number n, request m, water marks h and H, and the sets P, V and O. */
 const text = `

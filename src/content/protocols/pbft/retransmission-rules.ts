@@ -7,7 +7,7 @@ import {
   isPbftReplicaChangingView,
   multicastPbftMessage,
   restartPbftStatusTimer,
-} from './replica-state.ts'
+} from './replica-state-helpers.ts'
 
 /**
  * The 1999 paper leaves retransmission out. As in its authors' later implementation, the receiver asks for it with a

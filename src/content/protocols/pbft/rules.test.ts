@@ -6,10 +6,10 @@ import { crashAndRestart, crashAt, healAt, partitionNetworkAt } from '../testing
 import { clusterTestScenario } from '../testing/scenario-builders.ts'
 import type { PbftConfig, PbftReplicaState } from './definitions.ts'
 import { formatPbftProposals, type PbftViewChangeMessage } from './messages.ts'
-import { computeNewViewPrePrepares } from './new-view.ts'
+import { computeNewViewPrePrepares } from './compute-new-view.ts'
 import { protocol } from './protocol.ts'
-import { getPbftQuorumSize } from './replica-state.ts'
-import { INITIAL_STABLE_CHECKPOINT } from './service.ts'
+import { getPbftQuorumSize } from './replica-state-helpers.ts'
+import { INITIAL_STABLE_CHECKPOINT } from './replicated-state-machine.ts'
 import {
   sendByzantineMessageAt,
   createPbftTestScenario,

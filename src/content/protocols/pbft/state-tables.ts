@@ -9,7 +9,7 @@ import type {
 } from '../../../core/engine/state-table-types.ts'
 import type { PbftConfig, PbftReplicaState } from './definitions.ts'
 import { formatPbftProposals, formatPreparedCertificates, type PbftMessage } from './messages.ts'
-import { getHighWaterMark, getPbftLogSlot } from './replica-state.ts'
+import { getHighWaterMark, getPbftLogSlot } from './replica-state-helpers.ts'
 import { describePbftLogSlot } from './view.ts'
 
 type Input = StateTableInput<PbftReplicaState, PbftConfig>

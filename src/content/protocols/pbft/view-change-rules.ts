@@ -4,7 +4,7 @@ import { pbftSpec } from './definitions.ts'
 import type { PbftEvent, PbftEventOf, PbftHandlerResult, PbftReplicaState } from './definitions.ts'
 import { formatPbftProposals, isSamePbftProposal } from './messages.ts'
 import type { PbftNewViewMessage, PbftViewChangeMessage } from './messages.ts'
-import { computeNewViewPrePrepares, getNewViewCheckpoint } from './new-view.ts'
+import { computeNewViewPrePrepares, getNewViewCheckpoint } from './compute-new-view.ts'
 import {
   adoptStableCheckpoint,
   mergePbftHandlerResults,
@@ -17,7 +17,7 @@ import {
   restartPbftStatusTimer,
   STOP_PBFT_REPLICA_TIMERS,
   updatePbftLogSlot,
-} from './replica-state.ts'
+} from './replica-state-helpers.ts'
 
 /** §4.4 and §4.5.2: view changes and their timer. */
 

@@ -5,7 +5,7 @@ import type { ClientServerMessage } from '../../../core/protocol-kit/client-mess
 import type { PbftClientState } from './client.ts'
 import type { PbftLogSlot, PbftReplicaState } from './definitions.ts'
 import { PBFT_MESSAGE_NAMES, type PbftMessage } from './messages.ts'
-import { getMatchingPbftVoters, getPrimaryOfPbftView, isPbftReplicaChangingView } from './replica-state.ts'
+import { getMatchingPbftVoters, getPrimaryOfPbftView, isPbftReplicaChangingView } from './replica-state-helpers.ts'
 
 export function viewPbftReplica({ context }: NodeState<PbftReplicaState>): NodeRoleDisplay {
   const { self, view } = context

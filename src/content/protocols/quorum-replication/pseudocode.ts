@@ -4,7 +4,7 @@ import type {
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
 import type { Message } from '../../../core/engine/protocol.ts'
-import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-effects.ts'
+import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import type {
   QuorumConfig,
   QuorumEventOf,

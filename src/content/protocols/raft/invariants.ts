@@ -16,7 +16,7 @@ import type {
   InvariantViolation,
 } from '../../../core/engine/protocol.ts'
 import { electionSafetyInvariant } from '../../../core/protocol-kit/election-safety.ts'
-import { findFirstLogDifference, getEntryEvenIfCompacted } from './log-history.ts'
+import { findFirstLogDifference, getEntryEvenIfCompacted } from './compacted-entry-history.ts'
 import { isSameRaftEntry, formatRaftCommand, type RaftEntry } from './log.ts'
 import type { RaftEventOf, RaftServerState } from './definitions.ts'
 

@@ -4,7 +4,7 @@ import type {
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
 import { countQuorumVotes, highestReachedByMajority, majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { getStepSends } from '../../../core/protocol-kit/step-effects.ts'
+import { getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import type { RaftConfig, RaftInputEvent, RaftEventOf, RaftRpc, RaftServerState } from './definitions.ts'
 import {
   formatRaftCommand,
@@ -13,7 +13,7 @@ import {
   getTermAtLogIndex,
   isCandidateLogUpToDate,
 } from './log.ts'
-import { getEntryEvenIfCompacted } from './log-history.ts'
+import { getEntryEvenIfCompacted } from './compacted-entry-history.ts'
 import { hasHigherTerm } from './rules/all-servers.ts'
 
 /** Follows Figure 2 of the Raft paper. The extensions are from Ongaro's thesis. */

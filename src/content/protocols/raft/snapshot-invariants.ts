@@ -1,11 +1,11 @@
 import { chunkedListAt, chunkedListLast, chunkedListPush, emptyChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { ChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { Invariant, Metric, NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import { getStepSends } from '../../../core/protocol-kit/step-effects.ts'
+import { getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import type { RaftEventOf, RaftServerState } from './definitions.ts'
 import { applyRaftCommand, EMPTY_KEY_VALUE_STORE, type RaftKeyValueStore } from './key-value-state-machine.ts'
 import { changesRaftLogOrRole as filter } from './invariants.ts'
-import { getEntryEvenIfCompacted } from './log-history.ts'
+import { getEntryEvenIfCompacted } from './compacted-entry-history.ts'
 import { getEntriesAfterSnapshot } from './log.ts'
 import { ONLY_WITH_SNAPSHOTS as only } from './snapshot-definitions.ts'
 

@@ -16,7 +16,7 @@ import {
   type RaftEntry,
   type RaftLog,
 } from './log.ts'
-import { getEntryEvenIfCompacted } from './log-history.ts'
+import { getEntryEvenIfCompacted } from './compacted-entry-history.ts'
 import { isSelfOutsideClusterConfig } from './rules/all-servers.ts'
 import { parseCasArgs, readStateMachineKey, type RaftCommand } from './key-value-state-machine.ts'
 import type { RaftRpc, RaftServerState } from './definitions.ts'

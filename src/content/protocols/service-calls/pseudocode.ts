@@ -3,7 +3,7 @@ import type {
   PseudocodeLineEvaluation,
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
-import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-effects.ts'
+import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import { getQueuedRequests, isDownstreamCallUnsent } from './definitions.ts'
 import type { ServiceCallMessage, ServiceEventOf, ServiceInputEvent, ServiceNodeState } from './definitions.ts'
 import {

@@ -1,5 +1,5 @@
 import type { PseudocodeHandledEvent } from '../../../core/engine/pseudocode-types.ts'
-import { getStepNotes } from '../../../core/protocol-kit/step-effects.ts'
+import { getStepNotes } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import type { DatabaseIsolationLevel, MvccDatabaseState, MvccInputEvent } from './definitions.ts'
 import { getFirstTxnStepIndex, getTxnSteps, type TxnStep } from './rules/txn-steps.ts'
 

@@ -3,7 +3,7 @@ import type {
   PseudocodeLineEvaluation,
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
-import { getStepNotes } from '../../../core/protocol-kit/step-effects.ts'
+import { getStepNotes } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import { getLatestCommittedVersion } from './definitions.ts'
 import type { DatabaseIsolationLevel, DbClientSession, MvccDatabaseState } from './definitions.ts'
 import {

@@ -3,7 +3,7 @@ import { getOtherMembers, highestReachedByMajority } from '../../../core/protoco
 import { getPrimaryOfVrView, vrSpec } from './definitions.ts'
 import type { VrEvent, VrEventOf, VrHandlerResult, VrReplicaState, VrViewMessageEvent } from './definitions.ts'
 import { formatVrLogEntry, type VrLogEntry } from './log.ts'
-import { executeCommittedOperations, multicastVrMessage, waitForVrPrimary } from './replica-updates.ts'
+import { executeCommittedOperations, multicastVrMessage, waitForVrPrimary } from './shared-replica-helpers.ts'
 
 /** Normal operation (§4.1). */
 

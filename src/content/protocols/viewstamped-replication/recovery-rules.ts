@@ -3,7 +3,7 @@ import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import { getPrimaryOfVrView, vrSpec } from './definitions.ts'
 import type { VrEvent, VrEventOf, VrHandlerResult, VrReplicaState, VrViewMessageEvent } from './definitions.ts'
 import { isPrimaryOfOwnView } from './normal-case-rules.ts'
-import { installVrLog, moveToVrView, multicastVrMessage, waitForVrPrimary } from './replica-updates.ts'
+import { installVrLog, moveToVrView, multicastVrMessage, waitForVrPrimary } from './shared-replica-helpers.ts'
 
 const { note, send, startTimer, stopTimer } = vrSpec
 

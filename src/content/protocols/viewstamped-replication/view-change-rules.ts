@@ -1,7 +1,7 @@
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import { getPrimaryOfVrView, vrSpec } from './definitions.ts'
 import type { VrDoViewChangeMessage, VrEvent, VrEventOf, VrHandlerResult, VrReplicaState } from './definitions.ts'
-import { installVrLog, moveToVrView, multicastVrMessage, waitForVrPrimary } from './replica-updates.ts'
+import { installVrLog, moveToVrView, multicastVrMessage, waitForVrPrimary } from './shared-replica-helpers.ts'
 
 /** View changes (§4.2). A majority is f + 1 of 2f + 1 replicas. */
 

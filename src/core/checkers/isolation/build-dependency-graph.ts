@@ -5,7 +5,11 @@ import { addListAppendDependencies, addKnownVersionOrderEdges } from './version-
 import { inferListVersionOrder } from './list-version-order.ts'
 import { mayHaveCommitted } from './possibly-committed-writes.ts'
 import { DependencyGraphBuilder, lowerBound, dependencyEdgeKinds, type TxnDependencyGraph } from './dependency-graph.ts'
-import { buildKnownVersionGraph, inferRegisterVersionGraph, type RegisterVersionGraph } from './version-lineage.ts'
+import {
+  buildKnownVersionGraph,
+  inferRegisterVersionGraph,
+  type RegisterVersionGraph,
+} from './register-version-graph.ts'
 import { createCyclicVersionsAnomaly } from './version-order-anomalies.ts'
 import { addRegisterDependencies } from './register-edges.ts'
 import { addPredicateEdges } from './predicate-edges.ts'

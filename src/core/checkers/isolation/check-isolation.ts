@@ -6,14 +6,14 @@ import {
   describeAmbiguousInitialValue,
   canProveStrictSerializable,
   findMissingInitialElements,
-} from './initial-values.ts'
+} from './ambiguous-initial-value-checks.ts'
 import { findCycleAnomalies } from './cycle-anomalies.ts'
 import { buildDependencyGraph, type VersionOrderByKey } from './build-dependency-graph.ts'
 import { isIsolationLevelRuledOut, getWeakestRuledOutLevels, type IsolationLevel } from './levels.ts'
 import { findVersionOrderAnomalies } from './version-order-anomalies.ts'
 import { findReadAnomalies } from './read-anomalies.ts'
 import type { IsolationResult } from './result.ts'
-import { findAnomaliesAllowingAborts } from './indeterminate-rollbacks.ts'
+import { findAnomaliesAllowingAborts } from './find-anomalies-allowing-aborts.ts'
 import { indexTxnHistory, type TxnHistoryIndex } from './txn-history-index.ts'
 import { findUnorderedVersions } from './unordered-versions.ts'
 import { capitalize } from '../strings.ts'

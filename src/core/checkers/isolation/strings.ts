@@ -1,7 +1,7 @@
 import { joinWithAnd } from '../../../lib/format-text.ts'
 import type { Value } from '../../engine/protocol.ts'
 import { toJsonWithEdn } from '../edn-value-encoding.ts'
-import { describeClient } from '../operation-strings.ts'
+import { describeClient } from '../describe-history-calls.ts'
 import { dependencyEdgeKinds, type DependencyEdge } from './dependency-graph.ts'
 import { describeRowPredicate, type RowPredicate } from '../../engine/row-predicate.ts'
 import type { PredicateReadRow, Txn } from './transactions.ts'

@@ -5,7 +5,11 @@ import { createCycleAnomaly } from './describe-cycle.ts'
 import type { CycleEdge } from './shortest-cycle.ts'
 import { SubgraphExtractor, dependencyEdgeKinds } from './dependency-graph.ts'
 import type { TxnDependencyGraph, DependencyEdgeKind } from './dependency-graph.ts'
-import { edgeMasksByAnomalySuffix, findCycleByTypePriority, subgraphEdgesToFullGraph } from './cycle-patterns.ts'
+import {
+  edgeMasksByAnomalySuffix,
+  findCycleByTypePriority,
+  subgraphEdgesToFullGraph,
+} from './find-cycle-by-anomaly-type.ts'
 import type { TxnHistoryIndex } from './txn-history-index.ts'
 import type { UnorderedVersion, UnorderedVersionGroups } from './unordered-versions.ts'
 import { computeGraphReachability, findCyclicComponents, getRwForbiddenBitAfterEdge } from './graph-traversal.ts'

@@ -1,5 +1,5 @@
 import { groupBy } from '../../../lib/lists.ts'
-import { formatDifferingValues } from '../operation-strings.ts'
+import { formatDifferingValues } from '../describe-history-calls.ts'
 import { optionalAnomalyTime, type IsolationAnomaly } from './anomalies.ts'
 import type { ListVersionOrder } from './list-version-order.ts'
 import type { ObservedTxnRead } from './observed-reads.ts'

@@ -1,7 +1,7 @@
 import type { Value } from '../../engine/protocol.ts'
 import type { HistoryCall, OperationHistory } from '../history.ts'
 import { toJsonWithEdn } from '../edn-value-encoding.ts'
-import { describeCallResponse, describeCallWithoutKey, describeCompletionTime } from '../operation-strings.ts'
+import { describeCallResponse, describeCallWithoutKey, describeCompletionTime } from '../describe-history-calls.ts'
 import { decideObjectLinearizability } from './check-linearizability.ts'
 import {
   getCasArgs,

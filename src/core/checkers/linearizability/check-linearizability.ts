@@ -1,7 +1,11 @@
 import { groupCallsByKey } from '../history.ts'
 import type { HistoryCall, OperationHistory, HistoryInitialValue, HistoryModelName } from '../history.ts'
 import { buildNonLinearizableReport } from './explain/violation-report.ts'
-import { findFirstViolatingResponse, createWingGongChecker, createFastLinearizableCheck } from './prefix-checkers.ts'
+import {
+  findFirstViolatingResponse,
+  createWingGongChecker,
+  createFastLinearizableCheck,
+} from './history-prefix-checkers.ts'
 import { whyLinearizabilityUncheckable, createLinearizabilityProblem, type LinearizabilityProblem } from './problem.ts'
 import {
   explainCheckVerdict,

@@ -9,7 +9,7 @@ import {
   abbreviateValue,
   describeCompletionTime,
   describeInvocationTime,
-} from '../operation-strings.ts'
+} from '../describe-history-calls.ts'
 import { checkEventualCounter } from './counter.ts'
 import type { MaelstromKeyResult, MaelstromCheckResult } from './result.ts'
 import { checkEventualSet } from './set.ts'

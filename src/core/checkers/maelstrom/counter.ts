@@ -1,7 +1,7 @@
 import { countWithNoun } from '../../../lib/format-text.ts'
 import type { HistoryCall } from '../history.ts'
 import { isReadCall, valueAsNumber } from '../linearizability/problem.ts'
-import { describeCallResponse } from '../operation-strings.ts'
+import { describeCallResponse } from '../describe-history-calls.ts'
 import type { MaelstromKeyResult } from './result.ts'
 
 /** A range of integers with inclusive bounds. */

@@ -3,7 +3,12 @@ import type { Value } from '../../engine/protocol.ts'
 import type { HistoryCall } from '../history.ts'
 import { valueAsList, isReadCall } from '../linearizability/problem.ts'
 import { toJsonWithEdn } from '../edn-value-encoding.ts'
-import { describeCall, abbreviateValue, describeCompletionTime, describeInvocationTime } from '../operation-strings.ts'
+import {
+  describeCall,
+  abbreviateValue,
+  describeCompletionTime,
+  describeInvocationTime,
+} from '../describe-history-calls.ts'
 import type { MaelstromKeyResult } from './result.ts'
 
 interface Element {

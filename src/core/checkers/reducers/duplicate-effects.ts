@@ -1,5 +1,5 @@
 import type { ReplicaEntry, RunStepReducer, Micros, NodeId, NodeState, Protocol } from '../../engine/protocol.ts'
-import { getServedEntries, type StoredWritesDiffFn } from './replica-diff.ts'
+import { getServedEntries, type StoredWritesDiffFn } from './stored-writes-step-diff.ts'
 
 export interface DuplicateExecutionState {
   readonly found?: { readonly node: NodeId; readonly op: string; readonly at: Micros; readonly trace: number }

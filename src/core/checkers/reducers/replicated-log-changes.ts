@@ -2,7 +2,7 @@ import { emptyChunkedList, chunkedListPush, type ChunkedList } from '../../engin
 import type { ReplicaEntry, RunStepReducer, Micros, NodeId, Protocol } from '../../engine/protocol.ts'
 import { isSameList } from '../../../lib/lists.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
-import { getOpIdUnlessRolledBack } from './replica-diff.ts'
+import { getOpIdUnlessRolledBack } from './stored-writes-step-diff.ts'
 
 /** A server's log from time `at` on, as operation ids in log order: all entries, and those it considers committed. */
 export interface ServerLogAtTime {

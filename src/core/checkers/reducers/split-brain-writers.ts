@@ -1,5 +1,5 @@
 import type { RunStepReducer, Micros, NodeId, NodeState, Protocol } from '../../engine/protocol.ts'
-import { skipsEveryStep } from '../../engine/step-filters.ts'
+import { skipsEveryStep } from '../../engine/skip-every-step-filter.ts'
 
 export interface NodesAcceptingWrites {
   /** The running nodes that currently accept writes, in the order in which they started to. */

@@ -1,5 +1,5 @@
 import type { ReplicaEntry, RunStepReducer, HandledNodeEvent, Micros, NodeState } from '../../engine/protocol.ts'
-import { subtractServedWrites, type StoredWritesDiffFn } from './replica-diff.ts'
+import { subtractServedWrites, type StoredWritesDiffFn } from './stored-writes-step-diff.ts'
 
 type AddedCopy = Required<Pick<ReplicaEntry, 'op' | 'key'>>
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Value } from '../../engine/protocol.ts'
-import { getCallSession } from '../operation-strings.ts'
+import { getCallSession } from '../describe-history-calls.ts'
 import type { HistoryCall, OperationHistory } from '../history.ts'
 import { checkLinearizability } from '../linearizability/check-linearizability.ts'
 import { applyCallIfLegal, createBruteForceModelSpec } from '../linearizability/testing/brute-force.ts'

@@ -1,5 +1,5 @@
 import { joinWithAnd } from '../../../lib/format-text.ts'
-import { describeReadCall, describeCall, describeClient, abbreviateValue } from '../operation-strings.ts'
+import { describeReadCall, describeCall, describeClient, abbreviateValue } from '../describe-history-calls.ts'
 import type { HistoryCall, OperationHistory } from '../history.ts'
 import type { ConsistencyViolation, ConsistencyResult } from '../consistency-result.ts'
 import { checkLinearizability } from '../linearizability/check-linearizability.ts'

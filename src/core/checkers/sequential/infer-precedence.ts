@@ -1,5 +1,5 @@
 import { binarySearchPartitionPoint } from '../../../lib/lists.ts'
-import { getCallSession } from '../operation-strings.ts'
+import { getCallSession } from '../describe-history-calls.ts'
 import { addReadsFromEdges, addNoInterveningWriteEdges } from './reads-from-edges.ts'
 import { SequentialOrderGraph } from './precedence-graph.ts'
 import { buildReadsFrom, type ReadsFromRelation } from './reads-from.ts'

@@ -9,7 +9,7 @@ import {
   withoutCallResponse,
 } from '../linearizability/problem.ts'
 import type { LinearizabilityProblem } from '../linearizability/problem.ts'
-import { mapValuesToUniqueWriter } from '../session-guarantees/write-order.ts'
+import { mapValuesToUniqueWriter } from '../session-guarantees/find-write-order-violation.ts'
 import { buildPerKeyHistory, getWrittenValue, type PerKeyHistory } from '../session-guarantees/per-key-history.ts'
 import {
   getReadElements,

@@ -1,6 +1,6 @@
 import { groupBy } from '../../../lib/lists.ts'
 import type { HistoryCall, OperationHistory } from '../history.ts'
-import { getCallSession } from '../operation-strings.ts'
+import { getCallSession } from '../describe-history-calls.ts'
 import { findEarliestViolation, type ConsistencyViolation, type ConsistencyResult } from '../consistency-result.ts'
 import { getHistoriesOfReadKeys, type PerKeyHistory } from './per-key-history.ts'
 

@@ -1,7 +1,16 @@
-import { describeClient, describeCallKindAndInput, describeReadCall, getCallSession } from '../operation-strings.ts'
+import {
+  describeClient,
+  describeCallKindAndInput,
+  describeReadCall,
+  getCallSession,
+} from '../describe-history-calls.ts'
 import type { HistoryCall, OperationHistory } from '../history.ts'
 import type { ConsistencyViolation, ConsistencyResult } from '../consistency-result.ts'
-import { findWriteOrderViolation, mapValuesToUniqueWriter, type WriteInCollectionRead } from './write-order.ts'
+import {
+  findWriteOrderViolation,
+  mapValuesToUniqueWriter,
+  type WriteInCollectionRead,
+} from './find-write-order-violation.ts'
 import { checkHistoryPerKey } from './check-per-key.ts'
 import { getWrittenValue, type PerKeyHistory } from './per-key-history.ts'
 import { toComparablePrimitive } from './collection-reads.ts'

@@ -1,11 +1,11 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Value } from '../../engine/protocol.ts'
-import { getCallSession } from '../operation-strings.ts'
+import { getCallSession } from '../describe-history-calls.ts'
 import type { HistoryCall, OperationHistory } from '../history.ts'
 import { checkSequentialConsistency } from '../sequential/check.ts'
 import { withLinearizableOutputs, enumerateCallTemplates, buildRandomHistory } from '../testing/random-history.ts'
-import { checkMonotonicReads, checkReadYourWrites } from './read-guarantees.ts'
+import { checkMonotonicReads, checkReadYourWrites } from './read-your-writes-monotonic-reads.ts'
 import { checkMonotonicWrites } from './monotonic-writes.ts'
 import { checkWritesFollowReads } from './writes-follow-reads.ts'
 

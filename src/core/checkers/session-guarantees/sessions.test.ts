@@ -11,7 +11,7 @@ import {
   adaptCheckToTestCalls,
   createClientCallBuilders,
 } from '../testing/history-builder.ts'
-import { checkMonotonicReads, checkReadYourWrites } from './read-guarantees.ts'
+import { checkMonotonicReads, checkReadYourWrites } from './read-your-writes-monotonic-reads.ts'
 import { checkMonotonicWrites } from './monotonic-writes.ts'
 import { checkWritesFollowReads } from './writes-follow-reads.ts'
 

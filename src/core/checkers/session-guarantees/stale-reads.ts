@@ -1,5 +1,5 @@
 import { groupBy } from '../../../lib/lists.ts'
-import { getCallSession } from '../operation-strings.ts'
+import { getCallSession } from '../describe-history-calls.ts'
 import type { HistoryCall } from '../history.ts'
 import { getWrittenValue, type PerKeyHistory } from './per-key-history.ts'
 import { isCollectionRead, toComparablePrimitive } from './collection-reads.ts'

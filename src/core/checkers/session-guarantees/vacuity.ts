@@ -1,5 +1,5 @@
 import { groupCallsByKey, type HistoryCall, type OperationHistory } from '../history.ts'
-import { getCallSession } from '../operation-strings.ts'
+import { getCallSession } from '../describe-history-calls.ts'
 import { isReadCall } from '../linearizability/problem.ts'
 import { callHadNoEffect, getWrittenValue } from './per-key-history.ts'
 import { getReadElements, toComparablePrimitive } from './collection-reads.ts'

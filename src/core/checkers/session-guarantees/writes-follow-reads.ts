@@ -5,11 +5,11 @@ import {
   getCallSession,
   abbreviateValue,
   describeCompletionTime,
-} from '../operation-strings.ts'
+} from '../describe-history-calls.ts'
 import type { HistoryCall, OperationHistory } from '../history.ts'
 import type { ConsistencyViolation, ConsistencyResult } from '../consistency-result.ts'
 import { isReadCall } from '../linearizability/problem.ts'
-import { findWriteOrderViolation, type WriteInCollectionRead } from './write-order.ts'
+import { findWriteOrderViolation, type WriteInCollectionRead } from './find-write-order-violation.ts'
 import { checkHistoryPerKey } from './check-per-key.ts'
 import type { PerKeyHistory } from './per-key-history.ts'
 import { getReadElements, isCollectionRead, type ListOrSetReadIndex } from './collection-reads.ts'

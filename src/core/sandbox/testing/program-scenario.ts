@@ -1,4 +1,4 @@
-import { toScenarioProgramFields } from '../../engine/user-program.ts'
+import { toScenarioProgramFields } from '../../engine/user-program-types-and-errors.ts'
 import type { Scenario } from '../../engine/scenario-schema.ts'
 
 /** Creates a scenario that runs the program on one server for one second, unless overridden. */

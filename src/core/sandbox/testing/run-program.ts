@@ -1,5 +1,5 @@
 import { createRunPlan } from '../../engine/run-plan.ts'
-import { getProgramCrashes } from '../../engine/user-program.ts'
+import { getProgramCrashes } from '../../engine/user-program-types-and-errors.ts'
 import type { Scenario } from '../../engine/scenario-schema.ts'
 import { Simulation } from '../../engine/simulation.ts'
 import type { TraceEvent } from '../../engine/trace.ts'

@@ -6,7 +6,7 @@ import { getAlgorithmPath } from '../site-pages.ts'
 import { courseTopics } from '../university-course-topics.ts'
 import { getTopicSearchKeywords, getSiteSearchEntries, type SiteSearchEntry } from './entries.ts'
 import { strings } from './strings.ts'
-import { containsPhrase, toSearchWords } from './words.ts'
+import { containsPhrase, toSearchWords } from './normalize-search-words.ts'
 
 /** A page or tool that matches a search query. */
 

@@ -5,10 +5,10 @@ import { useWorkspaceOpener, usePlayerState, useWorkspace } from '../../../ui/st
 import { createWorkspaceSwitcher, stepToAdjacentSlide } from '../../lecture/playback/navigate.ts'
 import { useLecturePosition } from '../../../ui/state/lecture-position.ts'
 import { PollResultsBarChart, formatCorrectVoteCount, sumVotes } from '../PollResultsBarChart.tsx'
-import { formatEpochDay } from '../../../ui/locale/calendar-day.ts'
+import { formatEpochDay } from '../../../ui/locale/epoch-day.ts'
 import { strings as roomStrings } from '../strings.ts'
 import { ShowOfHandsInputs } from './ShowOfHandsInputs.tsx'
-import { getPreviousClassVotes } from './recorded-votes.ts'
+import { getPreviousClassVotes } from './votes-saved-in-lecture.ts'
 import { describeAssignment, getRoomAssignment } from './room-exercises.ts'
 import {
   endRoomExercise,

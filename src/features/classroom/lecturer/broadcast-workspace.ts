@@ -12,7 +12,7 @@ import { getLecturePosition, getTextSlide, useLecturePosition } from '../../../u
 import { createLinkWithoutChecksum } from '../../share/workspace-link.ts'
 import { toShareLinkMoment } from '../../../ui/state/share-link-moment.ts'
 import { sumVotes } from '../PollResultsBarChart.tsx'
-import { isAtExerciseSlide } from '../../lecture/playback/track-slide.ts'
+import { isAtExerciseSlide } from '../../lecture/playback/sync-slide-with-player.ts'
 import {
   findLecturePartChallenge,
   getRoomExerciseLink,

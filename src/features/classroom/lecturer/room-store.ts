@@ -11,7 +11,7 @@ import {
 } from '../../../runtime/classroom/lecturer-state-machine.ts'
 import { generateBase64urlSecret, type MqttBrokerLogin } from '../broker-connection.ts'
 import { mqttBrokerConfig, lecturerRoomStorage, useClassroomRoleStore } from '../room-config.ts'
-import { hostVotingRoom, type VotingRoomHost, type RoomHostError } from './room-host.ts'
+import { hostVotingRoom, type VotingRoomHost, type RoomHostError } from './host-voting-room.ts'
 import {
   restoreStudentResponses,
   nestedMapsToEntries,

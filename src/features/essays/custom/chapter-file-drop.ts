@@ -2,7 +2,7 @@
 export function listenForChapterFileDrops(): void {
   const openFile = async (file: File | undefined) => {
     if (!file) return
-    const { isRecordingFile, handOverRecording } = await import('../../recording/hand-over-recording.ts')
+    const { isRecordingFile, handOverRecording } = await import('../../recording/pass-recording-between-pages.ts')
     if (await isRecordingFile(file)) return handOverRecording(file)
     const { openChapterFile } = await import('./custom-chapter-storage.ts')
     const problem = await openChapterFile(file)

@@ -1,6 +1,6 @@
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { TitledSection } from '../../../ui/components/TitledSection.tsx'
-import { useIncrementalTableRows } from '../../../ui/hooks/useRowBatches.ts'
+import { useIncrementalTableRows } from '../../../ui/hooks/useIncrementalTableRows.ts'
 import { openNodeInInspector } from '../../../ui/state/inspector-actions.ts'
 import { usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import {

@@ -7,7 +7,7 @@ import { TitledSection } from '../../../ui/components/TitledSection.tsx'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { useIsRecording, usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { Collapsible } from '../../../ui/components/Collapsible.tsx'
-import { getNodeBeliefs } from './beliefs.ts'
+import { getNodeBeliefs } from './node-beliefs-vs-reality.ts'
 import {
   getNodeSummary,
   type InspectorNodeSummary,

@@ -1,6 +1,6 @@
 import { useState, type ReactNode } from 'react'
 import type { RunPlan } from '../../../core/engine/run-plan.ts'
-import { isManualDelivery } from '../../../core/engine/scheduler-moves.ts'
+import { isManualDelivery } from '../../../core/engine/manual-delivery-moves.ts'
 import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
 import { Button } from '../../../ui/components/Button.tsx'
 import { strings as headerStrings } from '../../../ui/header-strings.ts'

@@ -12,7 +12,11 @@ import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
 import { textFieldClass, TextArea } from '../../../ui/components/TextArea.tsx'
 import { ShareLinkBox } from '../../share/ShareLinkBox.tsx'
 import { useShareLink } from '../../share/useShareLink.ts'
-import { getExerciseOrScenarioGoal, needsStudentId, type GoalWithScenario } from '../../lesson/goal-task.ts'
+import {
+  getExerciseOrScenarioGoal,
+  needsStudentId,
+  type GoalWithScenario,
+} from '../../lesson/exercise-or-scenario-goal.ts'
 import { SideDrawer } from '../../../ui/components/SideDrawer.tsx'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { useWorkspace } from '../../../ui/state/usePlayer.ts'

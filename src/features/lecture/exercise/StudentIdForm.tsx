@@ -7,7 +7,7 @@ import { textFieldClass } from '../../../ui/components/TextArea.tsx'
 import { getLecturePosition, setLecturePosition } from '../../../ui/state/lecture-position.ts'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { useWorkspace, useWorkspaceOpener } from '../../../ui/state/usePlayer.ts'
-import { getExerciseOrScenarioGoal, needsStudentId } from '../../lesson/goal-task.ts'
+import { getExerciseOrScenarioGoal, needsStudentId } from '../../lesson/exercise-or-scenario-goal.ts'
 import { openStudentVariant, storedStudentId } from './open-student-variant.ts'
 import { strings } from './strings.ts'
 

@@ -7,7 +7,7 @@ import { webStorageItem } from '../../../ui/browser/web-storage.ts'
 import { createTimeSlicedRun } from '../../../ui/state/time-slicing.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
 import { createBatchWorker } from '../../batch/worker-pool.ts'
-import { assignExerciseToWorkspace } from '../../lesson/goal-task.ts'
+import { assignExerciseToWorkspace } from '../../lesson/exercise-or-scenario-goal.ts'
 import { rememberLectureRun } from '../lecturer-prepared-run.ts'
 import { strings } from './strings.ts'
 

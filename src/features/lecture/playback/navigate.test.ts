@@ -7,11 +7,11 @@ import { openPresetScenario, type Workspace } from '../../../ui/state/workspace.
 import { createRewoundWorkspaceCopy } from '../../../ui/state/workspace-title-and-demo-copy.ts'
 import { createWorkspaceLink } from '../../share/workspace-link.ts'
 import { toggleRunComparison } from '../../runs/compare/compared-runs.ts'
-import { addFixRun } from '../../lesson/compare-fix.tsx'
+import { addFixRun } from '../../lesson/ShowFixButton.tsx'
 import { openLectureAtSlide } from '../open-part.ts'
 import { getTextSlide, useLecturePosition } from '../../../ui/state/lecture-position.ts'
 import { restoreLecturePosition, lecturePositionSync } from './position-sync.ts'
-import { isAtExerciseSlide, trackCurrentSlide } from './track-slide.ts'
+import { isAtExerciseSlide, trackCurrentSlide } from './sync-slide-with-player.ts'
 import { createWorkspaceSwitcher, goToLecturePart, stepToAdjacentSlide } from './navigate.ts'
 
 const lecture: Lecture = {

@@ -12,7 +12,7 @@ import {
   useLecturePosition,
   type LecturePosition,
 } from '../../../ui/state/lecture-position.ts'
-import { getShownSlidePosition } from './track-slide.ts'
+import { getShownSlidePosition } from './sync-slide-with-player.ts'
 import { strings } from './strings.ts'
 
 export type ShowWorkspaceCallback = (workspace: Workspace) => unknown

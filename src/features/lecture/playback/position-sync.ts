@@ -10,14 +10,14 @@ import {
   activateLecturePosition,
 } from '../../../ui/state/lecture-position.ts'
 import { rememberLectureRun, resolveAuthoredRun, indexOfAuthoredRun } from '../lecturer-prepared-run.ts'
-import { syncSlideFromPlayer } from './track-slide.ts'
+import { syncSlideFromPlayer } from './sync-slide-with-player.ts'
 import * as v from 'valibot'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { areBrokenAndFixedRuns } from '../../../ui/state/runs-with-fix-applied.ts'
 import { lecturePositionSchema, type StoredLecturePosition } from './position-schema.ts'
 import { returnToSlide } from './navigate.ts'
 import { findEditedGoalAttempt } from '../../lesson/goal-attempt.ts'
-import { assignExerciseToWorkspace, getExerciseOrScenarioGoal } from '../../lesson/goal-task.ts'
+import { assignExerciseToWorkspace, getExerciseOrScenarioGoal } from '../../lesson/exercise-or-scenario-goal.ts'
 import { saveThemeAndLecturePosition } from '../../saved-work/tab-reload-state.ts'
 
 /** Reattaches a lecture's prepared run and exercise to a restored workspace, as they are not serialized. */

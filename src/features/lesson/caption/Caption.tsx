@@ -1,10 +1,10 @@
 import { isEndlessRun } from '../../../core/engine/extend-run.ts'
-import { usesManualDelivery } from '../../../core/engine/scheduler-moves.ts'
+import { usesManualDelivery } from '../../../core/engine/manual-delivery-moves.ts'
 import { getUserEditsUpTo } from '../../../core/engine/user-script-edits.ts'
 import { EditEffectCaption } from '../counterfactual/EditEffectCaption.tsx'
 import { BigPlayButton } from '../../../ui/timeline/transport/BigPlayButton.tsx'
 import { GoalStatus, useLearnerGoalText, GoalHint } from '../GoalStatus.tsx'
-import { getExerciseOrScenarioGoal } from '../goal-task.ts'
+import { getExerciseOrScenarioGoal } from '../exercise-or-scenario-goal.ts'
 import { useIsGoalHintOpen } from '../store.ts'
 import { strings } from '../strings.ts'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
@@ -12,7 +12,7 @@ import { usePlayerState, usePlayerSelector, useWorkspace } from '../../../ui/sta
 import { getStageCaption } from '../../../view-model/narration/caption.ts'
 import { CaptionBox, useScrollToCaption } from './CaptionBox.tsx'
 import { useMinDurationCaption } from './useMinDurationCaption.ts'
-import { ShowFixButton } from '../compare-fix.tsx'
+import { ShowFixButton } from '../ShowFixButton.tsx'
 
 /** The caption at the playhead: the narration or, after a user edit, the effect of that edit. */
 export function Caption() {

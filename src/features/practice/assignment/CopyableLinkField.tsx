@@ -4,7 +4,7 @@ import { Button } from '../../../ui/components/Button.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { textFieldClass } from '../../../ui/components/TextArea.tsx'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
-import { toSharedPageUrl } from '../../case-figure/page-link.ts'
+import { toSharedPageUrl } from '../../case-figure/copy-page-link.ts'
 import { strings } from './strings.ts'
 
 export const getAssignmentUrlPath = (link: string): string => `/practice/assignment/${link}`

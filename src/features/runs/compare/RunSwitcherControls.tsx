@@ -1,5 +1,5 @@
 import { usePlayerState, usePlayer } from '../../../ui/state/usePlayer.ts'
-import { ShowFixButton } from '../../lesson/compare-fix.tsx'
+import { ShowFixButton } from '../../lesson/ShowFixButton.tsx'
 import { useId } from 'react'
 import { formatTime } from '../../../view-model/scene/format-names-and-times.ts'
 import { translate } from '../../../lib/i18n.ts'

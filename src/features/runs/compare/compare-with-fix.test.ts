@@ -4,7 +4,7 @@ import type { Player } from '../../../runtime/player/player.ts'
 import { openPresetScenario, type Workspace } from '../../../ui/state/workspace.ts'
 import { hasUserChanges } from '../../saved-work/unsaved-changes.ts'
 import { findAuthoredAndEditedRuns } from '../../lesson/counterfactual/run-without-edits.ts'
-import { isAtLessonEnd } from '../../lesson/lesson-end.ts'
+import { isAtLessonEnd } from '../../lesson/is-at-lesson-end.ts'
 import {
   haveSameInitialState,
   describeDivergence,

@@ -5,7 +5,7 @@ import { loadProtocolById, protocolIds } from '../../../content/protocol-registr
 import type { Protocol } from '../../../core/engine/protocol.ts'
 import { createRunPlan, resolveInitialConfig } from '../../../core/engine/run-plan.ts'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
-import { parseNodeIds } from '../../../view-model/scene/request-targets.ts'
+import { parseNodeIds } from '../../../view-model/scene/request-target-servers.ts'
 import { runScenarioHeadless, assertKnownCheckIds } from '../../../runtime/verdicts.ts'
 import { toCustomScenario, createStarterScenario, switchScenarioProtocol } from './new-scenario.ts'
 import {

@@ -1,6 +1,6 @@
 import type { Protocol } from '../../../core/engine/protocol.ts'
 import { getDeprecatedKnobReplacements } from '../../../core/engine/protocol-settings.ts'
-import { toScenarioProgramFields } from '../../../core/engine/user-program.ts'
+import { toScenarioProgramFields } from '../../../core/engine/user-program-types-and-errors.ts'
 import type { Scenario, ScenarioNodeSpec } from '../../../core/engine/scenario-schema.ts'
 import { expandNodeCounts, getServerKinds } from './node-spec-queries.ts'
 import { omit } from '../../../lib/omit.ts'

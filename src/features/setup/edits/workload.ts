@@ -4,7 +4,7 @@ import type { WorkloadOpSpec, Scenario } from '../../../core/engine/scenario-sch
 import { canSubmitOpFromForm, nextUniqueWriteValue } from '../../../view-model/scene/format-requests.ts'
 import { expandNodeCounts, findNodeSpec } from './node-spec-queries.ts'
 import { omit } from '../../../lib/omit.ts'
-import { parseNodeIds, getServerArgumentOptions } from '../../../view-model/scene/request-targets.ts'
+import { parseNodeIds, getServerArgumentOptions } from '../../../view-model/scene/request-target-servers.ts'
 import { resolveInitialConfig } from '../../../core/engine/run-plan.ts'
 import { appliesWithSettings } from '../../../core/engine/protocol-settings.ts'
 import { areCommandsNodeActions } from '../../../core/engine/applicable-settings.ts'

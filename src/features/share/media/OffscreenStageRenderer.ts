@@ -1,4 +1,4 @@
-import type { DraggedNodePosition } from '../../../core/engine/moved-node.ts'
+import type { DraggedNodePosition } from '../../../core/engine/dragged-node-position.ts'
 import type { Micros } from '../../../core/engine/protocol.ts'
 import type { RunMoment } from '../../../core/engine/timeline.ts'
 import type { Run } from '../../../runtime/run.ts'

@@ -1,10 +1,10 @@
 import { estimateTextWidthPt, PAGE_WIDTH_PT } from '../../figure/figure.ts'
 import type { CircleShape, Figure, FigureLayout, FigurePoint, FigureShape, LineShape } from '../../figure/figure.ts'
-import { drawFigureLabel, drawRuledTable } from '../../figure/labels.ts'
+import { drawFigureLabel, drawRuledTable } from '../../figure/draw-labels-and-tables.ts'
 import type { WorksheetDisplay } from '../case-kind.ts'
 import { CHORD_KEY_HEIGHT_PT, layOutChordRing, type ChordRingGeometry } from './geometry.ts'
 import { findSelectedChordPart, type ParsedChordCase } from './notation.ts'
-import { getChordFingerTable, getChordRingSize, type ChordCase, type ChordSolution } from './ring.ts'
+import { getChordFingerTable, getChordRingSize, type ChordCase, type ChordSolution } from './ring-model-and-solver.ts'
 
 const MAX_TICKS = 64
 const ROW_HEIGHT_PT = 13

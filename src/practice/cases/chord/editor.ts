@@ -4,7 +4,12 @@ import { editNotationLines, splitNotationLines } from '../notation.ts'
 import { layOutChordRing } from './geometry.ts'
 import { findSelectedChordPart, groupChordLines, MAX_CHORD_BITS, printChordLookup } from './notation.ts'
 import type { ParsedChordCase } from './notation.ts'
-import { findChordSuccessor, getChordRingSize, type ChordCaseLookup, type ChordSolution } from './ring.ts'
+import {
+  findChordSuccessor,
+  getChordRingSize,
+  type ChordCaseLookup,
+  type ChordSolution,
+} from './ring-model-and-solver.ts'
 import { toChordScenario } from './scenario.ts'
 
 const MAX_RUN_NODES = 64

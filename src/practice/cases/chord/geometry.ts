@@ -1,7 +1,7 @@
 import { binarySearchPartitionPoint } from '../../../lib/lists.ts'
 import type { FigureLayout, FigurePoint } from '../../figure/figure.ts'
-import { measureWidestLabelPt } from '../../figure/labels.ts'
-import { getChordRingSize, type ChordCase } from './ring.ts'
+import { measureWidestLabelPt } from '../../figure/draw-labels-and-tables.ts'
+import { getChordRingSize, type ChordCase } from './ring-model-and-solver.ts'
 
 /** Positions on the ring are in turns, clockwise from the top. */
 

@@ -1,8 +1,8 @@
 import type { WorksheetAnswer, WorksheetAnswerSection, WorksheetCaseKind } from '../case-kind.ts'
 import { drawChordCase } from './draw.ts'
 import { findSelectedChordPart, parseChordCase, printChordCase, type ParsedChordCase } from './notation.ts'
-import { explainChordHop, getChordFingerTable, getChordRingSize, solveChordCase } from './ring.ts'
-import type { ChordCase, ChordSolution } from './ring.ts'
+import { explainChordHop, getChordFingerTable, getChordRingSize, solveChordCase } from './ring-model-and-solver.ts'
+import type { ChordCase, ChordSolution } from './ring-model-and-solver.ts'
 
 function explainLookup(ring: ChordCase, lookup: ChordSolution['fields']['lookups'][number]): WorksheetAnswerSection {
   const { key, from, owner, path } = lookup

@@ -1,6 +1,6 @@
 import { NotationError, parseIntegerInRange, type NotationLine, type NotationSource } from '../notation.ts'
-import { groupLinesByKeyword, readSingleValueSetting } from '../notation-settings.ts'
-import { getChordRingSize, type ChordCase, type ChordCaseLookup } from './ring.ts'
+import { groupLinesByKeyword, readSingleValueSetting } from '../parse-setting-lines.ts'
+import { getChordRingSize, type ChordCase, type ChordCaseLookup } from './ring-model-and-solver.ts'
 
 export const MAX_CHORD_BITS = 32
 

@@ -1,8 +1,13 @@
 import { PAGE_WIDTH_PT, type Figure, type FigureLayout, type FigureShape } from '../../figure/figure.ts'
-import { drawFigureLabel, drawRuledTable, measureWidestLabelPt, type FigureLabelStyle } from '../../figure/labels.ts'
+import {
+  drawFigureLabel,
+  drawRuledTable,
+  measureWidestLabelPt,
+  type FigureLabelStyle,
+} from '../../figure/draw-labels-and-tables.ts'
 import type { WorksheetDisplay } from '../case-kind.ts'
-import { averageBerkeleyClocks, getNtpTimestampNames, isMeasuredInSeconds, measureClockExchange } from './clocks.ts'
-import type { ClockSyncCase, ClockSyncSolution } from './clocks.ts'
+import { averageBerkeleyClocks, getNtpTimestampNames, isMeasuredInSeconds, measureClockExchange } from './solve.ts'
+import type { ClockSyncCase, ClockSyncSolution } from './solve.ts'
 import { formatExactTime, formatSignedTime, formatTimeLike } from './exact-time.ts'
 
 const LINE_START_PT = 40

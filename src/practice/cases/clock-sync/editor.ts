@@ -1,7 +1,7 @@
 import type { WorksheetEdit, WorksheetEditor } from '../case-kind.ts'
 import { editNotationLines, splitNotationLines } from '../notation.ts'
 import { refuseInvalidEdit } from '../history-and-schedule-helpers.ts'
-import type { ClockSyncCase, ClockSyncSolution } from './clocks.ts'
+import type { ClockSyncCase, ClockSyncSolution } from './solve.ts'
 import { stepLastTimeDigit } from './exact-time.ts'
 import {
   findSelectedClockTime,

@@ -1,6 +1,6 @@
 import type { WorksheetAnswer, WorksheetAnswerSection, WorksheetViewState } from '../case-kind.ts'
-import { averageBerkeleyClocks, isMeasuredInSeconds, measureClockExchange } from './clocks.ts'
-import type { ClockSyncCase, ClockSyncSolution } from './clocks.ts'
+import { averageBerkeleyClocks, isMeasuredInSeconds, measureClockExchange } from './solve.ts'
+import type { ClockSyncCase, ClockSyncSolution } from './solve.ts'
 import { formatExactTime as format, formatSignedTime, absExactTime, toExactTime, formatTimeLike } from './exact-time.ts'
 import { findSelectedClockTime } from './notation.ts'
 

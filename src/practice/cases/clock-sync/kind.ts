@@ -1,5 +1,5 @@
 import type { WorksheetCaseKind } from '../case-kind.ts'
-import { solveClockSyncCase, type ClockSyncCase, type ClockSyncSolution } from './clocks.ts'
+import { solveClockSyncCase, type ClockSyncCase, type ClockSyncSolution } from './solve.ts'
 import { drawClockSyncCase } from './draw.ts'
 import { explainClockSyncCase } from './explain.ts'
 import { parseClockSyncCase, printClockSyncCase } from './notation.ts'

@@ -1,6 +1,6 @@
 import { NOTATION_NAME_PATTERN, NotationError, type NotationLine, type NotationSource } from '../notation.ts'
-import { groupLinesByKeyword, readSingleValueSetting, type NotationSetting } from '../notation-settings.ts'
-import { measureClockExchange, type ClockSyncCase } from './clocks.ts'
+import { groupLinesByKeyword, readSingleValueSetting, type NotationSetting } from '../parse-setting-lines.ts'
+import { measureClockExchange, type ClockSyncCase } from './solve.ts'
 import { formatExactTime, validateClockTimeText, toExactTime } from './exact-time.ts'
 
 const READING = new RegExp(`^(${NOTATION_NAME_PATTERN})=(.*)$`, 'su')

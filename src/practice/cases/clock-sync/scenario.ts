@@ -1,6 +1,6 @@
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { createPracticeScenario } from '../practice-scenario.ts'
-import { averageBerkeleyClocks, isMeasuredInSeconds, measureClockExchange, type ClockSyncCase } from './clocks.ts'
+import { averageBerkeleyClocks, isMeasuredInSeconds, measureClockExchange, type ClockSyncCase } from './solve.ts'
 import { getDecimalUnit, absExactTime, toExactTime, exactTimeToNumber } from './exact-time.ts'
 
 /** A run counts whole microseconds. It reads a case's times as milliseconds, unless they are written as `h:mm`. */

@@ -3,7 +3,7 @@ import { estimateTextWidthPt, PAGE_WIDTH_PT, PHONE_WIDTH_PT } from '../../figure
 import type { Figure, FigureLayout, FigurePoint, FigureShape, RectShape } from '../../figure/figure.ts'
 import { drawParagraphs, type FigureParagraph } from '../../figure/paragraphs.ts'
 import type { WorksheetDisplay } from '../case-kind.ts'
-import { formatNumberedProposal, type PaxosAcceptor, type PaxosCase, type PaxosRequest } from './acceptors.ts'
+import { formatNumberedProposal, type PaxosAcceptor, type PaxosCase, type PaxosRequest } from './acceptor-model.ts'
 import { formatPrepareOrAccept, summarizePaxosReplies } from './explain.ts'
 import type { PaxosSolution } from './solve.ts'
 

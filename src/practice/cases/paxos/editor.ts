@@ -5,10 +5,10 @@ import type {
   WorksheetEditor,
   WorksheetViewState,
 } from '../case-kind.ts'
-import { explainUnrunnableServers } from '../runnable-servers.ts'
+import { explainUnrunnableServers } from '../explain-unrunnable-servers.ts'
 import { NotationError, editNotationLines, splitNotationLines } from '../notation.ts'
-import { applyPaxosSteps, compareProposalNumbers, normalizeProposalNumber } from './acceptors.ts'
-import type { NumberedProposal, PaxosAcceptor, PaxosCase, PaxosRequest, ProposalNumber } from './acceptors.ts'
+import { applyPaxosSteps, compareProposalNumbers, normalizeProposalNumber } from './acceptor-model.ts'
+import type { NumberedProposal, PaxosAcceptor, PaxosCase, PaxosRequest, ProposalNumber } from './acceptor-model.ts'
 import { parsePaxosCase, printPaxosAcceptor, printPaxosRequest, readPaxosStatement, splitPaxosWords } from './parse.ts'
 import { createPaxosProposalScenario } from './scenario.ts'
 import { getProposedValuesByQuorum, type PaxosSolution } from './solve.ts'

@@ -1,8 +1,8 @@
 import { joinWithAnd } from '../../../lib/format-text.ts'
 import { MAX_LISTED_SOLUTIONS } from '../case-kind.ts'
 import type { WorksheetAnswer, WorksheetAnswerSection, WorksheetViewState } from '../case-kind.ts'
-import { findAcceptorWithHighestProposal, formatNumberedProposal, wouldPromise } from './acceptors.ts'
-import type { PaxosAcceptor, PaxosCase, PaxosRequest, PaxosStepResult } from './acceptors.ts'
+import { findAcceptorWithHighestProposal, formatNumberedProposal, wouldPromise } from './acceptor-model.ts'
+import type { PaxosAcceptor, PaxosCase, PaxosRequest, PaxosStepResult } from './acceptor-model.ts'
 import type { PaxosSolution } from './solve.ts'
 
 const listAcceptors = (acceptors: readonly PaxosAcceptor[]): string => joinWithAnd(acceptors.map(({ name }) => name))

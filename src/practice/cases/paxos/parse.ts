@@ -1,4 +1,4 @@
-import { getMajoritySize } from '../majorities.ts'
+import { getMajoritySize } from '../majority-size-and-subsets.ts'
 import { NOTATION_NAME_PATTERN, NotationError, parseNotationLine } from '../notation.ts'
 import type { NotationLine, NotationSource } from '../notation.ts'
 import {
@@ -7,8 +7,8 @@ import {
   formatNumberedProposal,
   normalizeProposalNumber,
   wouldPromise,
-} from './acceptors.ts'
-import type { NumberedProposal, PaxosAcceptor, PaxosCase, PaxosRequest, ProposalNumber } from './acceptors.ts'
+} from './acceptor-model.ts'
+import type { NumberedProposal, PaxosAcceptor, PaxosCase, PaxosRequest, ProposalNumber } from './acceptor-model.ts'
 
 const NAME = new RegExp(`^${NOTATION_NAME_PATTERN}$`, 'u')
 const EXAMPLES = {

@@ -1,8 +1,8 @@
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
-import { serverIndexToNodeId } from '../runnable-servers.ts'
+import { serverIndexToNodeId } from '../explain-unrunnable-servers.ts'
 import { createPracticeScenario } from '../practice-scenario.ts'
-import { findAcceptorWithHighestProposal, formatNumberedProposal } from './acceptors.ts'
-import type { PaxosAcceptor, ProposalNumber } from './acceptors.ts'
+import { findAcceptorWithHighestProposal, formatNumberedProposal } from './acceptor-model.ts'
+import type { PaxosAcceptor, ProposalNumber } from './acceptor-model.ts'
 
 /**
  * Runs one proposal from the acceptors' state. The first member of the quorum is the proposer, and its Prepare reaches

@@ -1,5 +1,5 @@
 import type { CircleShape, Figure, FigureLayout, FigureShape, FigureTone } from '../../figure/figure.ts'
-import { drawFigureLabel } from '../../figure/labels.ts'
+import { drawFigureLabel } from '../../figure/draw-labels-and-tables.ts'
 import type { WorksheetDisplay } from '../case-kind.ts'
 import { formatQuorumSizes, quorumSettingNames, type QuorumCase, type QuorumSolution } from './quorums.ts'
 

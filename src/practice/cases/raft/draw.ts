@@ -2,7 +2,7 @@ import { estimateTextWidthPt, PAGE_WIDTH_PT, PHONE_WIDTH_PT } from '../../figure
 import type { Figure, FigureLayout, FigureShape, RectShape } from '../../figure/figure.ts'
 import { drawParagraphs, type FigureParagraph } from '../../figure/paragraphs.ts'
 import type { WorksheetDisplay } from '../case-kind.ts'
-import { hasLogPrefix, LOG_HOLE } from './logs.ts'
+import { hasLogPrefix, LOG_HOLE } from './compare-and-validate-logs.ts'
 import type { RaftCase, RaftCaseServer } from './parse.ts'
 import type { RaftSolution } from './solve.ts'
 

@@ -1,10 +1,17 @@
 import { joinWithAnd } from '../../../lib/format-text.ts'
 import { groupBy } from '../../../lib/lists.ts'
 import type { WorksheetAnswer, WorksheetAnswerSection, WorksheetViewState } from '../case-kind.ts'
-import { getMajoritySize } from '../majorities.ts'
+import { getMajoritySize } from '../majority-size-and-subsets.ts'
 import { findSelectedRaftPart } from './draw.ts'
-import { compareLogRecency, formatTermLog, getLastLogTerm, hasLogPrefix, isValidTermLog, LOG_HOLE } from './logs.ts'
-import type { RaftLogDefect, TermLog } from './logs.ts'
+import {
+  compareLogRecency,
+  formatTermLog,
+  getLastLogTerm,
+  hasLogPrefix,
+  isValidTermLog,
+  LOG_HOLE,
+} from './compare-and-validate-logs.ts'
+import type { RaftLogDefect, TermLog } from './compare-and-validate-logs.ts'
 import { getRaftTermLimit, type RaftCase, type RaftCaseServer } from './parse.ts'
 import { getRaftVoters, type EntryOverwrite, type RaftSolution } from './solve.ts'
 import type { LeaderTerm } from './state-space.ts'

@@ -1,5 +1,5 @@
-import { getMajoritySize } from '../majorities.ts'
-import { compareLogRecency, findMostUpToDateLog, hasLogPrefix, type TermLog } from './logs.ts'
+import { getMajoritySize } from '../majority-size-and-subsets.ts'
+import { compareLogRecency, findMostUpToDateLog, hasLogPrefix, type TermLog } from './compare-and-validate-logs.ts'
 import { createRaftStateSpace, runLimitedSearch } from './state-space.ts'
 import type { PossibleLogsByServer, LeaderTerm, SearchedRaftElection, RaftLogAsString } from './state-space.ts'
 

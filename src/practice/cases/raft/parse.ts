@@ -6,7 +6,7 @@ import {
   type NotationLine,
   type NotationSource,
 } from '../notation.ts'
-import { formatTermLog, LOG_HOLE, type TermLog } from './logs.ts'
+import { formatTermLog, LOG_HOLE, type TermLog } from './compare-and-validate-logs.ts'
 
 export interface RaftCaseServer {
   readonly name: string

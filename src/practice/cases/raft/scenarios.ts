@@ -1,10 +1,10 @@
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
-import { getMajoritySize } from '../majorities.ts'
-import { serverIndexToNodeId } from '../runnable-servers.ts'
+import { getMajoritySize } from '../majority-size-and-subsets.ts'
+import { serverIndexToNodeId } from '../explain-unrunnable-servers.ts'
 import { createPracticeScenario } from '../practice-scenario.ts'
 import { describeLastLogEntry } from './explain.ts'
-import { getCommonPrefixLength } from './logs.ts'
+import { getCommonPrefixLength } from './compare-and-validate-logs.ts'
 import { getHighestEntryTerm, type RaftCase, type RaftCaseServer } from './parse.ts'
 import { getRaftVoters, type EntryOverwrite } from './solve.ts'
 

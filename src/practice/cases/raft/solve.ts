@@ -1,10 +1,16 @@
 import { groupBy } from '../../../lib/lists.ts'
 import type { WorksheetSolution } from '../case-kind.ts'
-import { getMajoritySize } from '../majorities.ts'
+import { getMajoritySize } from '../majority-size-and-subsets.ts'
 import { findExecutionForRaftLogs, type RaftExecutionSearchResult } from './find-execution.ts'
 import { findOverwritingElections, findSafeLogPrefix } from './find-safe-prefix.ts'
-import { compareLogRecency, findRaftLogDefect, findSharedLogPrefix, hasLogPrefix, isValidTermLog } from './logs.ts'
-import type { RaftLogDefect, TermLog } from './logs.ts'
+import {
+  compareLogRecency,
+  findRaftLogDefect,
+  findSharedLogPrefix,
+  hasLogPrefix,
+  isValidTermLog,
+} from './compare-and-validate-logs.ts'
+import type { RaftLogDefect, TermLog } from './compare-and-validate-logs.ts'
 import { getRaftTermLimit, type RaftCase, type RaftCaseServer } from './parse.ts'
 import type { LeaderTerm } from './state-space.ts'
 

@@ -1,5 +1,5 @@
 import { formatScheduleOperation, formatTxnName } from './notation.ts'
-import type { ScheduleConflict, TxnScheduleStep } from './steps.ts'
+import type { ScheduleConflict, TxnScheduleStep } from './steps-and-conflicts.ts'
 
 /** Phrases that the explanations of a schedule share. */
 

@@ -25,7 +25,7 @@ import {
   type ScheduleOperation,
 } from './notation.ts'
 import type { TxnScheduleAnalysis, ScheduleSolution } from './solve.ts'
-import { areOperationsInConflict } from './steps.ts'
+import { areOperationsInConflict } from './steps-and-conflicts.ts'
 
 /** The width of the precedence graph and the verdicts. */
 const ANSWERS_WIDTH_PT = 226

@@ -1,5 +1,10 @@
 import type { WorksheetAnswer } from '../case-kind.ts'
-import type { ConflictWithHeldLock, TwoPhaseLockingVariant, LockPlacementResult, LockWait } from './locking.ts'
+import type {
+  ConflictWithHeldLock,
+  TwoPhaseLockingVariant,
+  LockPlacementResult,
+  LockWait,
+} from './two-phase-locking.ts'
 import { formatScheduleOperation, formatTxnName } from './notation.ts'
 import { describeScheduleConflict, describeScheduleStep, formatTxnPath } from './describe-operations.ts'
 import type { TxnScheduleAnalysis } from './solve.ts'

@@ -12,7 +12,7 @@ import {
   hasImpliedCommits,
   withoutAbortedTxns,
   type TxnScheduleStep,
-} from './steps.ts'
+} from './steps-and-conflicts.ts'
 
 const describeSource = (write: TxnScheduleStep | undefined): string =>
   write ? describeScheduleStep(write) : 'the initial value'

@@ -1,6 +1,6 @@
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { formatScheduleOperation, formatTxnName, getScheduleTxns, type ScheduleOperation } from './notation.ts'
-import { getTxnEnds, toTxnScheduleSteps, type TxnScheduleSteps } from './steps.ts'
+import { getTxnEnds, toTxnScheduleSteps, type TxnScheduleSteps } from './steps-and-conflicts.ts'
 
 const SCHEDULE_STEP_MS = 200
 /** The limit of the locking protocol's schedule setting. */

@@ -1,7 +1,7 @@
 import { groupBy } from '../../../lib/lists.ts'
 import type { WorksheetSolution, ListWithTotal } from '../case-kind.ts'
 import { createOrderSearchBudget, searchValidOrders, toBitMask } from '../order-search.ts'
-import { placeTwoPhaseLocks, runLockManager, type TwoPhaseLockingVariant } from './locking.ts'
+import { placeTwoPhaseLocks, runLockManager, type TwoPhaseLockingVariant } from './two-phase-locking.ts'
 import { formatTxnName, getScheduleTxns, type ScheduleCase } from './notation.ts'
 import {
   findReadsFrom,
@@ -14,7 +14,7 @@ import {
   type ScheduleConflict,
   type TxnScheduleStep,
   type TxnScheduleSteps,
-} from './steps.ts'
+} from './steps-and-conflicts.ts'
 
 const ALWAYS_DECIDED_TXNS = 6
 export const SCHEDULE_SOLVER_LIMITS = { operations: 300, txns: 40 }

@@ -13,8 +13,8 @@ import {
   type DiagramEvent,
   type DiagramMessage,
   type SpaceTimeCase,
-} from './diagram.ts'
-import { routeArrow, type CenteredBox, type EventOutline } from './geometry.ts'
+} from './diagram-model.ts'
+import { routeArrow, type CenteredBox, type EventOutline } from './overlap-and-arrow-routing.ts'
 import { LABEL_HEIGHT_PT, PROCESS_NAME_SIZE_PT, type SpaceTimeFigureLayout } from './grid.ts'
 import { createLabelPlacer, type DiagramLabel } from './label-placer.ts'
 

@@ -1,8 +1,13 @@
 import { hashId } from '../../../core/engine/random.ts'
 import type { Figure, FigureShape, FigureTone } from '../../figure/figure.ts'
 import type { WorksheetDisplay, WorksheetViewState } from '../case-kind.ts'
-import { formatDiagramMessage, formatVectorTimestamp, countCutEventsPerProcess, getEventGraph } from './diagram.ts'
-import type { DiagramEvent, SpaceTimeCase } from './diagram.ts'
+import {
+  formatDiagramMessage,
+  formatVectorTimestamp,
+  countCutEventsPerProcess,
+  getEventGraph,
+} from './diagram-model.ts'
+import type { DiagramEvent, SpaceTimeCase } from './diagram-model.ts'
 import {
   drawSpaceTimeDiagram,
   getProcessLineBox,
@@ -11,7 +16,7 @@ import {
   toRectShape,
 } from './draw-diagram.ts'
 import type { DiagramCutLine } from './draw-diagram.ts'
-import { growBox, routeArrow, type EventOutline } from './geometry.ts'
+import { growBox, routeArrow, type EventOutline } from './overlap-and-arrow-routing.ts'
 import { createDiagramGrid, getCutColumns, type SpaceTimeFigureLayout } from './grid.ts'
 import { printSpaceTimeCase } from './print.ts'
 import { getDiagramSelection, getEventShapeId, getMessageShapeId } from './selection.ts'

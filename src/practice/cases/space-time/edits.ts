@@ -5,7 +5,7 @@ import {
   type SpaceTimeCase,
   type ParsedDiagramEvent,
   type ParsedDiagramProcess,
-} from './diagram.ts'
+} from './diagram-model.ts'
 import { printSpaceTimeLines } from './print.ts'
 
 /** A diagram during an edit, with the columns at which its events should be. A new line has a fractional number. */

@@ -11,8 +11,8 @@ import {
   getTransferAmount,
   isInsideCut,
   isMarkerMessage,
-} from './diagram.ts'
-import type { DiagramEvent, DiagramMessage, SpaceTimeCase } from './diagram.ts'
+} from './diagram-model.ts'
+import type { DiagramEvent, DiagramMessage, SpaceTimeCase } from './diagram-model.ts'
 import { getDiagramSelection } from './selection.ts'
 import { countAllCuts, findOrphanAndInTransitMessages, findOutOfOrderReceiver, sumMoneyTransfers } from './solve.ts'
 import type { SpaceTimeAnswers, SpaceTimeSolution } from './solve.ts'

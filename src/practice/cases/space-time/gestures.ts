@@ -8,7 +8,7 @@ import {
   LOGICAL_CLOCK_TICK_RULES,
   type DiagramEvent,
   type SpaceTimeCase,
-} from './diagram.ts'
+} from './diagram-model.ts'
 import { getCutHandleColumns, hashSpaceTimeCase } from './draw.ts'
 import {
   addDiagramMessage,

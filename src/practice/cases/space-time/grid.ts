@@ -1,6 +1,6 @@
 import { estimateTextWidthPt, PAGE_WIDTH_PT, PHONE_WIDTH_PT } from '../../figure/figure.ts'
 import type { FigureLayout, FigurePoint } from '../../figure/figure.ts'
-import { formatVectorTimestamp, getEventGraph, isInsideCut, type SpaceTimeCase } from './diagram.ts'
+import { formatVectorTimestamp, getEventGraph, isInsideCut, type SpaceTimeCase } from './diagram-model.ts'
 
 export const PROCESS_NAME_SIZE_PT = 10
 export const LABEL_HEIGHT_PT = 11

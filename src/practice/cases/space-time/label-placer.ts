@@ -1,5 +1,11 @@
 import { estimateTextWidthPt, type FigurePoint, type TextShape } from '../../figure/figure.ts'
-import { doBoxesOverlap, doesLineCrossBox, growBox, type ArrowRoute, type CenteredBox } from './geometry.ts'
+import {
+  doBoxesOverlap,
+  doesLineCrossBox,
+  growBox,
+  type ArrowRoute,
+  type CenteredBox,
+} from './overlap-and-arrow-routing.ts'
 import { LABEL_HEIGHT_PT, type SpaceTimeFigureLayout } from './grid.ts'
 
 export type DiagramLabel = Pick<TextShape, 'text' | 'tone' | 'isBold'>

@@ -8,14 +8,20 @@ import {
   stripListBrackets,
 } from '../notation.ts'
 import type { NotationLine, NotationSource } from '../notation.ts'
-import { findCausalPath, formatEventPath, getCutFrontier, getEventGraph, LOGICAL_CLOCK_TICK_RULES } from './diagram.ts'
+import {
+  findCausalPath,
+  formatEventPath,
+  getCutFrontier,
+  getEventGraph,
+  LOGICAL_CLOCK_TICK_RULES,
+} from './diagram-model.ts'
 import type {
   SpaceTimeCase,
   ParsedDiagramCut,
   ParsedDiagramEvent,
   ParsedDiagramMessage,
   ParsedDiagramProcess,
-} from './diagram.ts'
+} from './diagram-model.ts'
 
 /** The size of the answer grows with the square of these numbers. */
 const MAX_EVENTS = 5000

@@ -7,8 +7,8 @@ import {
   getSettingPerProcess,
   getTransferAmount,
   isMarkerMessage,
-} from './diagram.ts'
-import type { DiagramEvent, DiagramMessage, SpaceTimeCase } from './diagram.ts'
+} from './diagram-model.ts'
+import type { DiagramEvent, DiagramMessage, SpaceTimeCase } from './diagram-model.ts'
 import { sumMoneyTransfers, type SpaceTimeSolution } from './solve.ts'
 
 const COLUMN_MS = 100

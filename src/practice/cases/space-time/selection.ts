@@ -1,5 +1,11 @@
 import type { WorksheetViewState } from '../case-kind.ts'
-import { findCausalPath, getEventGraph, type DiagramEvent, type DiagramMessage, type SpaceTimeCase } from './diagram.ts'
+import {
+  findCausalPath,
+  getEventGraph,
+  type DiagramEvent,
+  type DiagramMessage,
+  type SpaceTimeCase,
+} from './diagram-model.ts'
 
 export const getEventShapeId = ({ name }: Pick<DiagramEvent, 'name'>): string => `event ${name}`
 

@@ -7,8 +7,8 @@ import {
   getTransferAmount,
   isInsideCut,
   isMarkerMessage,
-} from './diagram.ts'
-import type { DiagramEvent, DiagramMessage, SpaceTimeCase } from './diagram.ts'
+} from './diagram-model.ts'
+import type { DiagramEvent, DiagramMessage, SpaceTimeCase } from './diagram-model.ts'
 
 /** Up to this number of cuts in all, the consistent ones are always counted. Beyond it, the search has a limit. */
 const ALWAYS_COUNTED_CUTS = 1e6

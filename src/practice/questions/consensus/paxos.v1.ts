@@ -1,16 +1,16 @@
 import { joinWithAnd } from '../../../lib/format-text.ts'
-import { iterateSubsets } from '../../cases/majorities.ts'
+import { iterateSubsets } from '../../cases/majority-size-and-subsets.ts'
 import {
   applyPaxosSteps,
   findAcceptorWithHighestProposal,
   type PaxosAcceptor,
   type PaxosRequest,
-} from '../../cases/paxos/acceptors.ts'
+} from '../../cases/paxos/acceptor-model.ts'
 import { drawBoxTable, toAcceptorTableRow } from '../../cases/paxos/draw.ts'
 import { explainProposedValue } from '../../cases/paxos/explain.ts'
 import { printPaxosCase } from '../../cases/paxos/parse.ts'
 import { createPaxosProposalScenario } from '../../cases/paxos/scenario.ts'
-import { getSingleValueAnswer, gradeAllOrNothing } from '../grading.ts'
+import { getSingleValueAnswer, gradeAllOrNothing } from '../read-and-grade-answers.ts'
 import type { QuestionType } from '../question-type.ts'
 import { drawChoiceButtons } from './choice-buttons.ts'
 

@@ -8,12 +8,12 @@ import {
   getLastLogTerm,
   hasLogPrefix,
   type TermLog,
-} from '../../cases/raft/logs.ts'
+} from '../../cases/raft/compare-and-validate-logs.ts'
 import { printRaftCase, type RaftCase } from '../../cases/raft/parse.ts'
 import { createRaftElectionScenario, createEntryOverwriteScenario } from '../../cases/raft/scenarios.ts'
 import { findFirstEntryOverwrite, getElectableServers } from '../../cases/raft/solve.ts'
 import { estimateTextWidthPt, type FigureShape, type RectShape } from '../../figure/figure.ts'
-import { getSingleValueAnswer, gradeAllOrNothing, parseAnswerNumbers } from '../grading.ts'
+import { getSingleValueAnswer, gradeAllOrNothing, parseAnswerNumbers } from '../read-and-grade-answers.ts'
 import type { SequentialRng } from '../../../core/engine/keyed-rng.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
 import { generateReachableRaftLogs, RAFT_QUESTION_INTRO, repeatTerm, logsToRaftCase } from './random-raft-logs.ts'

@@ -1,4 +1,4 @@
-import { compareLogRecency, hasLogPrefix, type TermLog } from '../../cases/raft/logs.ts'
+import { compareLogRecency, hasLogPrefix, type TermLog } from '../../cases/raft/compare-and-validate-logs.ts'
 import type { RaftCase } from '../../cases/raft/parse.ts'
 import type { SequentialRng } from '../../../core/engine/keyed-rng.ts'
 

@@ -1,11 +1,11 @@
 import { joinWithAnd } from '../../../lib/format-text.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
-import { serverIndexToNodeId } from '../../cases/runnable-servers.ts'
+import { serverIndexToNodeId } from '../../cases/explain-unrunnable-servers.ts'
 import { drawBoxTable, type LabelledBoxStyle } from '../../cases/paxos/draw.ts'
 import { createPracticeScenario } from '../../cases/practice-scenario.ts'
 import type { SequentialRng } from '../../../core/engine/keyed-rng.ts'
-import { getListAnswer, getSingleValueAnswer, toggleAnswerOption } from '../grading.ts'
+import { getListAnswer, getSingleValueAnswer, toggleAnswerOption } from '../read-and-grade-answers.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
 import { drawChoiceButtons } from './choice-buttons.ts'
 

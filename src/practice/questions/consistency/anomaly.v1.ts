@@ -10,8 +10,8 @@ import {
   toTxnScheduleSteps,
   withoutAbortedTxns,
   type TxnScheduleStep,
-} from '../../cases/schedule/steps.ts'
-import { getListAnswer, getSingleValueAnswer, isSameAnswer, toggleAnswerOption } from '../grading.ts'
+} from '../../cases/schedule/steps-and-conflicts.ts'
+import { getListAnswer, getSingleValueAnswer, isSameAnswer, toggleAnswerOption } from '../read-and-grade-answers.ts'
 import type { SequentialRng } from '../../../core/engine/keyed-rng.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
 

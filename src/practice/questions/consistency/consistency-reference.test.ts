@@ -4,7 +4,7 @@ import { runScenarioWithChecks } from '../../../content/protocols/testing/run-sc
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { layOutHistory } from '../../cases/history/layout.ts'
 import { getHistoryOperationNames, type HistoryCase } from '../../cases/history/notation.ts'
-import { getListAnswer } from '../grading.ts'
+import { getListAnswer } from '../read-and-grade-answers.ts'
 import { generateQuestion, type QuestionAnswer } from '../question-type.ts'
 import { questionType as anomaly } from './anomaly.v1.ts'
 import { questionType as linearizable } from './linearizable.v1.ts'

@@ -2,14 +2,14 @@ import { isSameList } from '../../../lib/lists.ts'
 import { explainLinearizability } from '../../cases/history/explain.ts'
 import { printHistory, type HistoryCase } from '../../cases/history/notation.ts'
 import { solveHistory } from '../../cases/history/solve.ts'
-import { getSingleValueAnswer } from '../grading.ts'
+import { getSingleValueAnswer } from '../read-and-grade-answers.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
 import {
   drawLinearizationPoints,
   getAnsweredLinearization,
   getAnsweredLinearizationPoints,
   moveLinearizationPoint,
-} from './linearization-points.ts'
+} from './draggable-linearization-points.ts'
 import {
   findCallOrReturnOrder,
   findMisorderedOperations,

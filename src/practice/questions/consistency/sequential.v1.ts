@@ -8,7 +8,7 @@ import { explainLinearizability, explainSequentialConsistency } from '../../case
 import { layOutHistory } from '../../cases/history/layout.ts'
 import { getHistoryOperationNames, NIL_VALUE, printHistory, type HistoryCase } from '../../cases/history/notation.ts'
 import { solveHistory } from '../../cases/history/solve.ts'
-import { getListAnswer, getSingleValueAnswer, toggleAnswerOption } from '../grading.ts'
+import { getListAnswer, getSingleValueAnswer, toggleAnswerOption } from '../read-and-grade-answers.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
 import {
   drawValidOrder,

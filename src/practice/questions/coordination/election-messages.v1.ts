@@ -1,7 +1,7 @@
 import { joinWithAnd } from '../../../lib/format-text.ts'
 import { createPracticeScenario } from '../../cases/practice-scenario.ts'
 import type { Figure, FigurePoint, FigureShape } from '../../figure/figure.ts'
-import { drawFigureLabel } from '../../figure/labels.ts'
+import { drawFigureLabel } from '../../figure/draw-labels-and-tables.ts'
 import { appendNumberInputs, gradeEachField, toNumberAnswer } from '../number-fields.ts'
 import type { AnswerField, Misconception, QuestionType } from '../question-type.ts'
 

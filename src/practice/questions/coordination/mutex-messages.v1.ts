@@ -1,7 +1,7 @@
 import { joinWithAnd } from '../../../lib/format-text.ts'
 import { createPracticeScenario } from '../../cases/practice-scenario.ts'
 import type { Figure, FigureLayout, FigureShape } from '../../figure/figure.ts'
-import { drawFigureLabel, measureWidestLabelPt } from '../../figure/labels.ts'
+import { drawFigureLabel, measureWidestLabelPt } from '../../figure/draw-labels-and-tables.ts'
 import { appendNumberInputs, gradeEachField, toNumberAnswer } from '../number-fields.ts'
 import type { AnswerField, Misconception, QuestionType } from '../question-type.ts'
 

@@ -1,13 +1,18 @@
 import { joinWithAnd } from '../../../lib/format-text.ts'
-import { formatVectorTimestamp, type DiagramEvent } from '../../cases/space-time/diagram.ts'
+import { formatVectorTimestamp, type DiagramEvent } from '../../cases/space-time/diagram-model.ts'
 import { drawSpaceTimeDiagram } from '../../cases/space-time/draw-diagram.ts'
 import { createDiagramGrid } from '../../cases/space-time/grid.ts'
 import { getEventTimeMs, getProcessNodeId, scheduleDiagramMessages } from '../../cases/space-time/scenario.ts'
-import { createOptionToggle, getListAnswer, gradeAllOrNothing } from '../grading.ts'
+import { createOptionToggle, getListAnswer, gradeAllOrNothing } from '../read-and-grade-answers.ts'
 import type { SequentialRng } from '../../../core/engine/keyed-rng.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
-import { readDiagramQuestion, type DiagramQuestion } from './diagram-question.ts'
-import { EMPTY_DIAGRAM_SKETCH, extendDiagramSketch, printDiagramSketch, type DiagramSketch } from './diagram-sketch.ts'
+import { readDiagramQuestion, type DiagramQuestion } from './diagram-question-helpers.ts'
+import {
+  EMPTY_DIAGRAM_SKETCH,
+  extendDiagramSketch,
+  printDiagramSketch,
+  type DiagramSketch,
+} from './random-diagram-builder.ts'
 
 /** P1 and P2 broadcast, and each receives the other's messages in order. Only P3 needs its hold-back queue. */
 const RECEIVER = 2

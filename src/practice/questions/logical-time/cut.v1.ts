@@ -1,19 +1,19 @@
 import { joinWithAnd } from '../../../lib/format-text.ts'
-import { getCutFrontier, isInsideCut } from '../../cases/space-time/diagram.ts'
+import { getCutFrontier, isInsideCut } from '../../cases/space-time/diagram-model.ts'
 import { explainCutCrossings } from '../../cases/space-time/explain.ts'
 import { createDiagramGrid, getCutColumns } from '../../cases/space-time/grid.ts'
 import { toLogicalClocksScenario } from '../../cases/space-time/scenario.ts'
 import { findOrphanAndInTransitMessages } from '../../cases/space-time/solve.ts'
-import { createOptionToggle, gradeAllOrNothing } from '../grading.ts'
+import { createOptionToggle, gradeAllOrNothing } from '../read-and-grade-answers.ts'
 import type { QuestionType } from '../question-type.ts'
 import {
   createMessageSetField,
   drawMessageSetQuestion,
   readDiagramQuestion,
   toMessageSetAnswer,
-} from './diagram-question.ts'
-import type { DiagramQuestion } from './diagram-question.ts'
-import { generateMessageDiagram } from './diagram-sketch.ts'
+} from './diagram-question-helpers.ts'
+import type { DiagramQuestion } from './diagram-question-helpers.ts'
+import { generateMessageDiagram } from './random-diagram-builder.ts'
 
 /** The index of a trap is its number of orphan messages. */
 const TRAPS = ['in-transit', 'one-orphan', 'two-orphans']

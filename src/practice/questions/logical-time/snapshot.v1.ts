@@ -1,10 +1,15 @@
 import { joinWithAnd } from '../../../lib/format-text.ts'
-import { getTransferAmount, isInsideCut, isMarkerMessage, type DiagramEvent } from '../../cases/space-time/diagram.ts'
+import {
+  getTransferAmount,
+  isInsideCut,
+  isMarkerMessage,
+  type DiagramEvent,
+} from '../../cases/space-time/diagram-model.ts'
 import { getSnapshotOrRecoveryLine } from '../../cases/space-time/draw.ts'
 import { explainChannelRecording } from '../../cases/space-time/explain.ts'
 import { createDiagramGrid } from '../../cases/space-time/grid.ts'
 import { getEventTimeMs, toSnapshotScenario } from '../../cases/space-time/scenario.ts'
-import { createOptionToggle, getListAnswer, gradeAllOrNothing } from '../grading.ts'
+import { createOptionToggle, getListAnswer, gradeAllOrNothing } from '../read-and-grade-answers.ts'
 import type { SequentialRng } from '../../../core/engine/keyed-rng.ts'
 import type { QuestionType } from '../question-type.ts'
 import {
@@ -12,16 +17,16 @@ import {
   drawMessageSetQuestion,
   readDiagramQuestion,
   toMessageSetAnswer,
-} from './diagram-question.ts'
-import type { DiagramQuestion } from './diagram-question.ts'
+} from './diagram-question-helpers.ts'
+import type { DiagramQuestion } from './diagram-question-helpers.ts'
 import {
   extendDiagramSketch,
   getOtherProcesses,
   printDiagramSketch,
   sketchRandomMessage,
   DIAGRAM_SKETCH_PROCESSES,
-} from './diagram-sketch.ts'
-import type { DiagramSketch, DiagramSketchEvent } from './diagram-sketch.ts'
+} from './random-diagram-builder.ts'
+import type { DiagramSketch, DiagramSketchEvent } from './random-diagram-builder.ts'
 
 const TRAPS = ['one-recorded', 'two-recorded']
 const LAST_COLUMN = 10

@@ -1,4 +1,4 @@
-import { solveClockSyncCase, type ClockSyncCase } from '../../cases/clock-sync/clocks.ts'
+import { solveClockSyncCase, type ClockSyncCase } from '../../cases/clock-sync/solve.ts'
 import { drawClockExchange } from '../../cases/clock-sync/draw.ts'
 import { explainClockExchange } from '../../cases/clock-sync/explain.ts'
 import { printClockSyncCase } from '../../cases/clock-sync/notation.ts'

@@ -3,8 +3,8 @@ import { capitalize } from '../../../core/checkers/strings.ts'
 import { getClientCoordinatedQuorumKnobs } from '../../cases/quorum/scenario.ts'
 import { createPracticeScenario } from '../../cases/practice-scenario.ts'
 import type { FigureLayout, FigureShape } from '../../figure/figure.ts'
-import { drawFigureLabel } from '../../figure/labels.ts'
-import { getSingleValueAnswer } from '../grading.ts'
+import { drawFigureLabel } from '../../figure/draw-labels-and-tables.ts'
+import { getSingleValueAnswer } from '../read-and-grade-answers.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
 
 /** The one-way delays in ms between each replica and the two clients. */

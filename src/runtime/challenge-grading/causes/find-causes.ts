@@ -14,7 +14,7 @@ import {
   type RunWithSteps,
   type RecordedServerStep,
   type ServerStepOverride,
-} from './recorded-run.ts'
+} from './record-server-steps.ts'
 
 /** Finds the steps that explain a violation. Nothing here knows the names of a program's messages or variables. */
 

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { ViolationProbeContext } from './probe-helpers.ts'
-import { probeForViolations } from './probes.ts'
+import { probeForViolations } from './probe-for-violations.ts'
 import type { BugSearchRun } from './search-run.ts'
 import type { SwarmTestingConfig } from './swarm-testing-config.ts'
 

@@ -1,7 +1,7 @@
 import { GRADING_WORKLOAD_KEYS } from '../grading-client-driver.ts'
 import type { BugSearchRun } from './search-run.ts'
 
-/** A kind of action that the bug search can take next. `moves.ts` implements each. */
+/** A kind of action that the bug search can take next. `play-random-search-move.ts` implements each. */
 export type BugSearchMove =
   | 'elect'
   | 'nominate'

@@ -7,7 +7,7 @@ import {
   createPbsWarsNetwork,
   pbsConsistencyStudy,
   consistentReadsStudyPoints,
-} from './setups/bounded-staleness.ts'
+} from './setups/pbs-paper-and-networks.ts'
 
 const networkWithWriteRate = (lambda: number) => createPbsWarsNetwork(exponentialDelay(lambda), exponentialDelay(1))
 

@@ -6,7 +6,7 @@ import {
   pbsScenario,
   pbsWriteWorkload,
   pbsYammerNetwork,
-} from './setups/bounded-staleness.ts'
+} from './setups/pbs-paper-and-networks.ts'
 
 const WRITES = 100
 /** The time between writes. Long enough that a write almost never queues behind the previous one. */

@@ -8,7 +8,7 @@ import {
   pbsYammerNetwork,
   pbsConsistencyStudy,
   consistentReadsStudyPoints,
-} from './setups/bounded-staleness.ts'
+} from './setups/pbs-paper-and-networks.ts'
 
 export const study: PaperReproductionStudy = {
   title: 'Stale reads with production latencies from LinkedIn and Yammer',

@@ -1,5 +1,5 @@
 import type { PaperReproductionStudy, StudySweepPoint } from '../study-types.ts'
-import { pbsAssumptions, consistentReadsSeries, pbsPaper, pbsScenario } from './setups/bounded-staleness.ts'
+import { pbsAssumptions, consistentReadsSeries, pbsPaper, pbsScenario } from './setups/pbs-paper-and-networks.ts'
 
 const point = (min: number, max: number, value: number, tolerance: number): StudySweepPoint => ({
   label: `${min}–${max}`,

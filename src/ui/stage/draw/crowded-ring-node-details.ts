@@ -9,7 +9,7 @@ import {
 } from '../../../view-model/scene/layout/geometry.ts'
 import type { StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
 import type { RingLayoutNodeSlot } from '../../../view-model/scene/layout/ring-placement.ts'
-import type { SpaceAroundNode } from '../../../view-model/scene/layout/node-slots.ts'
+import type { SpaceAroundNode } from '../../../view-model/scene/layout/reserve-space-around-nodes.ts'
 import type { StageElementSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
 import type { NodeViewModel } from '../../../view-model/scene/node-model.ts'
 import { layOutNodeText, type NodeTextLayout } from '../../../view-model/scene/layout/node-text.ts'

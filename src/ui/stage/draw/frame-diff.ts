@@ -1,4 +1,4 @@
-import type { DraggedNodePosition } from '../../../core/engine/moved-node.ts'
+import type { DraggedNodePosition } from '../../../core/engine/dragged-node-position.ts'
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
 import type { RunMoment } from '../../../core/engine/timeline.ts'

@@ -6,7 +6,7 @@ import {
 import { lerpPoint, distance, type Point } from '../../../view-model/scene/layout/geometry.ts'
 import type { NetworkLinkViewModel } from '../../../view-model/scene/link-model.ts'
 import type { NodeViewModel } from '../../../view-model/scene/node-model.ts'
-import type { NodePositions } from '../../../view-model/scene/link-geometry.ts'
+import type { NodePositions } from '../../../view-model/scene/message-flight-path.ts'
 import { formatSvgPoint, type CachedSvgElement } from './cached-svg-element.ts'
 import type { SingleAnimationRunner } from './animator.ts'
 

@@ -1,6 +1,9 @@
 import { clamp, rectAround, type Point } from '../../../view-model/scene/layout/geometry.ts'
 import type { OccupiedStageArea } from '../../../view-model/scene/layout/occupied-areas.ts'
-import { getStoredItemsRect, type StoredItemsLayoutSlot } from '../../../view-model/scene/layout/node-slots.ts'
+import {
+  getStoredItemsRect,
+  type StoredItemsLayoutSlot,
+} from '../../../view-model/scene/layout/reserve-space-around-nodes.ts'
 import type { StageElementSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
 import type { StoredItemCell, NodeCollectionViewModel } from '../../../view-model/scene/stored-item-cells.ts'
 import type { CachedSvgElement } from './cached-svg-element.ts'

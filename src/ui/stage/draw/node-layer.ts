@@ -9,7 +9,7 @@ import { getStageBounds, NODE_RIM_WIDTH } from '../../../view-model/scene/layout
 import { translateOccupiedArea, type OccupiedStageArea } from '../../../view-model/scene/layout/occupied-areas.ts'
 import type { StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
 import type { RingLayoutNodeSlot } from '../../../view-model/scene/layout/ring-placement.ts'
-import { getTextSlotRect, type SpaceAroundNode } from '../../../view-model/scene/layout/node-slots.ts'
+import { getTextSlotRect, type SpaceAroundNode } from '../../../view-model/scene/layout/reserve-space-around-nodes.ts'
 import type { StageElementSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
 import { LABEL_LINE_HEIGHT_EM } from '../../../view-model/scene/layout/label-slots.ts'
 import { isSameNodeIgnoringTime, type NodeViewModel } from '../../../view-model/scene/node-model.ts'

@@ -1,4 +1,4 @@
-import type { DraggedNodePosition } from '../../../core/engine/moved-node.ts'
+import type { DraggedNodePosition } from '../../../core/engine/dragged-node-position.ts'
 import { interpolateNumber } from 'd3-interpolate'
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { RunPlan } from '../../../core/engine/run-plan.ts'
@@ -17,7 +17,7 @@ import {
 import type { NodeLayoutInput } from '../../../view-model/scene/layout/partition-side-columns.ts'
 import type { StageViewport } from '../../../view-model/scene/layout/stage-sizes.ts'
 import { splitStageForOverlay, type ProtocolOverlayKind } from '../../../view-model/scene/protocol-overlay-layout.ts'
-import type { NodePositions } from '../../../view-model/scene/link-geometry.ts'
+import type { NodePositions } from '../../../view-model/scene/message-flight-path.ts'
 import { markPagePartLoading } from '../../browser/page-ready-marker.ts'
 import { nameFitsInNode } from '../../../view-model/scene/layout/node-text.ts'
 import { textWidth } from './text-measure.ts'
@@ -30,7 +30,7 @@ const MOVE_MS = 250
 const loaders = {
   ring: () => import('../../../view-model/scene/layout/ring-layout.ts'),
   force: () => import('../../../view-model/scene/layout/force-layout.ts'),
-  adjust: () => import('../../../view-model/scene/layout/adjust-layout.ts'),
+  adjust: () => import('../../../view-model/scene/layout/apply-zoom-and-dragged-nodes.ts'),
 }
 type LayoutModules = { [Name in keyof typeof loaders]: Awaited<ReturnType<(typeof loaders)[Name]>> }
 const modules: Partial<LayoutModules> = {}

@@ -1,6 +1,6 @@
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
 import type { StageElementSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
-import type { MessageFlightPath } from '../../../view-model/scene/link-geometry.ts'
+import type { MessageFlightPath } from '../../../view-model/scene/message-flight-path.ts'
 import type { PacketModel } from '../../../view-model/scene/packet-model.ts'
 import type { LabeledPacket } from '../../../view-model/scene/packet-labels.ts'
 import { CachedSvgElement, roundToTenth } from './cached-svg-element.ts'

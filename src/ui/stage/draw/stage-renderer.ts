@@ -1,4 +1,4 @@
-import type { DraggedNodePosition } from '../../../core/engine/moved-node.ts'
+import type { DraggedNodePosition } from '../../../core/engine/dragged-node-position.ts'
 import { getProtocolOverlayKind } from '../../../view-model/scene/protocol-overlay-layout.ts'
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { MessageId } from '../../../core/engine/trace.ts'
@@ -13,7 +13,7 @@ import {
 import { circularOccupiedArea, type OccupiedStageArea } from '../../../view-model/scene/layout/occupied-areas.ts'
 import { getRingArrowAreas } from '../../../view-model/scene/layout/node-captions.ts'
 import { getCoveredStageAreas } from '../../../view-model/scene/layout/node-extents.ts'
-import { getTextSlotRect } from '../../../view-model/scene/layout/node-slots.ts'
+import { getTextSlotRect } from '../../../view-model/scene/layout/reserve-space-around-nodes.ts'
 import type { StageViewport, StageElementSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
 import {
   buildStageScene,
@@ -36,7 +36,7 @@ import { MIN_MESSAGE_FLIGHT_FRAMES, diffStageFrames, type StageFrameDiff, type S
 import { NodeLayer } from './node-layer.ts'
 import { PacketLayer } from './packet-layer.ts'
 import type { WaitingMessageLayer } from './waiting-message-layer.ts'
-import { WriteReceiptLayer } from './write-receipt-layer.ts'
+import { WriteReceiptLayer } from './acknowledged-write-card-layer.ts'
 import { RegionLabelLayer } from './region-label-layer.ts'
 import { ProtocolOverlayLayer } from './protocol-overlay-layer.ts'
 import { RequestCountLabels } from './request-count-labels.ts'

@@ -8,14 +8,14 @@ import {
   MESSAGE_HOTKEY_WIDTH_EM,
   type WaitingMessageSlots,
 } from '../../../view-model/scene/layout/waiting-message-slots.ts'
-import { easePacketProgress } from '../../../view-model/scene/link-geometry.ts'
+import { easePacketProgress } from '../../../view-model/scene/message-flight-path.ts'
 import type { LabeledPacket } from '../../../view-model/scene/packet-labels.ts'
 import { getPacketProgress } from '../../../view-model/scene/packet-model.ts'
 import {
   getManualDeliveryChoices,
   getShownDeliveryHint,
   manualDeliveryStore,
-} from '../../state/scheduler-choice-store.ts'
+} from '../../state/manual-delivery-store.ts'
 import { CachedSvgElement, formatSvgPoint } from './cached-svg-element.ts'
 import { KeyedJoin } from './keyed-join.ts'
 import type { PacketLayer } from './packet-layer.ts'

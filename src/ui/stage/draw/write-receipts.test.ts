@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { getLostOrAtRiskWrites } from '../../state/at-risk-writes.ts'
-import { buildWriteReceipts } from '../../../view-model/scene/write-receipts.ts'
+import { buildWriteReceipts } from '../../../view-model/scene/at-risk-write-cards.ts'
 import { advanceTestRunToMs } from '../testing/advance-run.ts'
 import { loadLibraryRunForTest } from '../../../view-model/narration/testing/sample-runs.ts'
 

@@ -6,7 +6,7 @@ import { applyUserInterventions } from '../../state/intervene.ts'
 import { openNodeInInspector } from '../../state/inspector-actions.ts'
 import { useUiStore } from '../../state/ui-store.ts'
 import { deactivateFaultTool, applyActiveFaultTool } from '../tools/active-tool.ts'
-import { createFaultGestures, type StageGestureHandlers } from './gestures.ts'
+import { createFaultGestures, type StageGestureHandlers } from './fault-gesture-handlers.ts'
 import { adaptGesturesForFirstVisit } from './first-visit-gestures.ts'
 import { attachStageKeyboardInput } from './keyboard.ts'
 import { highlightFaultToolTargets } from '../tools/target-markers.ts'
@@ -52,7 +52,7 @@ export function attachStageInput(
 function loadNavigation(svg: SVGSVGElement, renderer: StageRenderer, player: Player): () => void {
   const controller = new AbortController()
   const { signal } = controller
-  void import('../navigation/attach-navigation.ts')
+  void import('../navigation/pan-zoom-and-node-drag.ts')
     .then(
       ({ attachStagePanZoomAndDrag }) =>
         signal.aborted || signal.addEventListener('abort', attachStagePanZoomAndDrag(svg, renderer, player)),

@@ -5,7 +5,7 @@ import type { StageClickTarget } from '../../state/stage-target-and-tool-types.t
 import { useUiStore } from '../../state/ui-store.ts'
 import type { StageRenderer } from '../draw/stage-renderer.ts'
 import { getElementStageTarget } from './element-target-map.ts'
-import type { StageGestureHandlers } from './gestures.ts'
+import type { StageGestureHandlers } from './fault-gesture-handlers.ts'
 import { findDroppableMessage } from './intervention-builders.ts'
 import type { RunPlan } from '../../../core/engine/run-plan.ts'
 import type { WorldSnapshot } from '../../../core/engine/world-snapshot-types.ts'

@@ -1,5 +1,5 @@
 import type { StageRenderer } from '../draw/stage-renderer.ts'
-import type { StageGestureHandlers } from './gestures.ts'
+import type { StageGestureHandlers } from './fault-gesture-handlers.ts'
 import { getElementCenter } from './pointer.ts'
 import { getElementStageTarget } from './element-target-map.ts'
 

@@ -1,10 +1,10 @@
 import { intersectSegments, type Point } from '../../../view-model/scene/layout/geometry.ts'
 import type { StageClickTarget } from '../../state/stage-target-and-tool-types.ts'
 import type { StageRenderer } from '../draw/stage-renderer.ts'
-import type { StageGestureHandlers } from './gestures.ts'
+import type { StageGestureHandlers } from './fault-gesture-handlers.ts'
 import type { DrawnPartitionStroke } from './stroke-to-partition.ts'
 import type { NetworkLinkRenderer } from '../draw/link-layer.ts'
-import { LongPressCrackAnimation } from '../draw/long-press-effect.ts'
+import { LongPressCrackAnimation } from '../draw/long-press-crack-animation.ts'
 import { findEnclosingStageTarget } from './element-target-map.ts'
 
 const LONG_PRESS_MS = 500

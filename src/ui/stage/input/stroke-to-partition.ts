@@ -5,7 +5,7 @@ import { simplifyStroke, splitNodesByLine } from '../../../view-model/scene/layo
 import { distance, intersectSegments, type Point } from '../../../view-model/scene/layout/geometry.ts'
 import { usesRingLayout } from '../../../view-model/scene/layout/ring-layout-threshold.ts'
 import type { StageViewport } from '../../../view-model/scene/layout/stage-sizes.ts'
-import type { NodePositions } from '../../../view-model/scene/link-geometry.ts'
+import type { NodePositions } from '../../../view-model/scene/message-flight-path.ts'
 import {
   areNodesLinked,
   arePartitioned,

@@ -1,5 +1,5 @@
 import { useState, type KeyboardEvent, type ReactNode } from 'react'
-import { getArrowKeyDirection } from '../../browser/arrow-keys.ts'
+import { getArrowKeyDirection } from '../../browser/arrow-key-direction.ts'
 import { Icon } from '../../components/Icon.tsx'
 import { useMediaQuery } from '../../hooks/useMediaQuery.ts'
 import { useUiStore } from '../../state/ui-store.ts'

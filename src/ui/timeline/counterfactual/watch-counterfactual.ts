@@ -1,6 +1,6 @@
 import { isEndlessRun } from '../../../core/engine/extend-run.ts'
 import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
-import { usesManualDelivery } from '../../../core/engine/scheduler-moves.ts'
+import { usesManualDelivery } from '../../../core/engine/manual-delivery-moves.ts'
 import { getUserEditsUpTo } from '../../../core/engine/user-script-edits.ts'
 import type { RunMoment } from '../../../core/engine/timeline.ts'
 import type { CounterfactualFinding } from '../../../view-model/narration/counterfactual/claim-types.ts'

@@ -1,5 +1,5 @@
 import { useCallback, useMemo } from 'react'
-import { getCallSession } from '../../../core/checkers/operation-strings.ts'
+import { getCallSession } from '../../../core/checkers/describe-history-calls.ts'
 import { requestsToHistoryCalls } from '../../../core/checkers/run-to-history.ts'
 import type { HistoryCall } from '../../../core/checkers/history.ts'
 import type { Player } from '../../../runtime/player/player.ts'

@@ -3,7 +3,7 @@ import { getUserScriptEdits, getEditInterventions } from '../../../core/engine/u
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { Intervention, InterventionKind } from '../../../core/engine/interventions.ts'
 import { getRoleChanges } from '../../../core/engine/role-history.ts'
-import { isManualDelivery } from '../../../core/engine/scheduler-moves.ts'
+import { isManualDelivery } from '../../../core/engine/manual-delivery-moves.ts'
 import type { RunMoment, Timeline } from '../../../core/engine/timeline.ts'
 import type { Run } from '../../../runtime/run.ts'
 import {

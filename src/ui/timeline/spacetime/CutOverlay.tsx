@@ -17,7 +17,10 @@ import {
   type SpaceTimeCut,
 } from '../../../view-model/scene/spacetime/cut.ts'
 import type { SpaceTimeDiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
-import { getNamedSpaceTimeEvents, type NamedSpaceTimeEvent } from '../../../view-model/scene/spacetime/named-events.ts'
+import {
+  getNamedSpaceTimeEvents,
+  type NamedSpaceTimeEvent,
+} from '../../../view-model/scene/spacetime/named-textbook-events.ts'
 import { usePlayer, usePlayerSelector } from '../../state/usePlayer.ts'
 import { getFurthestPlayedMoment } from '../furthest-played-moment.ts'
 import './cut.css'

@@ -6,13 +6,16 @@ import {
 } from '../../../view-model/scene/spacetime/diagram-model.ts'
 import { getCausalCone } from '../../../view-model/scene/spacetime/causal-cone.ts'
 import { describeConcurrentEvents } from '../../../view-model/scene/spacetime/describe-concurrent-events.ts'
-import { describeEventOrder, findNamedSpaceTimeEvent } from '../../../view-model/scene/spacetime/named-events.ts'
+import {
+  describeEventOrder,
+  findNamedSpaceTimeEvent,
+} from '../../../view-model/scene/spacetime/named-textbook-events.ts'
 import { hasQuestionAhead } from '../../../runtime/player/spoilers.ts'
 import { useUiStore, type SelectedTargetOrOp } from '../../state/ui-store.ts'
 import { usePlayer, usePlayerState } from '../../state/usePlayer.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import { getEventNode } from '../../../view-model/scene/spacetime/event-lanes.ts'
+import { getEventNode } from '../../../view-model/scene/spacetime/event-node-and-marker-lookup.ts'
 import { getFurthestPlayedMoment } from '../furthest-played-moment.ts'
 import { SpaceTimeChart } from './SpaceTimeChart.tsx'
 import { strings } from './strings.ts'

@@ -1,10 +1,13 @@
-import { isManualDelivery } from '../../../core/engine/scheduler-moves.ts'
+import { isManualDelivery } from '../../../core/engine/manual-delivery-moves.ts'
 import { isUnscriptedCrash, type TraceEvent } from '../../../core/engine/trace.ts'
 import { formatRequest } from '../../../view-model/scene/format-requests.ts'
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
 import { getLaneY, isHiddenAsRoutine } from '../../../view-model/scene/spacetime/coordinates.ts'
 import { getLaneLabel, getSpaceTimeEventLabel } from '../../../view-model/scene/spacetime/event-labels.ts'
-import { findNamedSpaceTimeEvent, getNamedSpaceTimeEvents } from '../../../view-model/scene/spacetime/named-events.ts'
+import {
+  findNamedSpaceTimeEvent,
+  getNamedSpaceTimeEvents,
+} from '../../../view-model/scene/spacetime/named-textbook-events.ts'
 import { textWidth } from '../../stage/draw/text-measure.ts'
 import type { LabelPlacer } from './label-placer.ts'
 import type { DiagramDrawingBackend } from './drawing-backend.ts'

@@ -1,5 +1,5 @@
 import { getLaneY } from '../../../view-model/scene/spacetime/coordinates.ts'
-import { getNamedSpaceTimeEvents } from '../../../view-model/scene/spacetime/named-events.ts'
+import { getNamedSpaceTimeEvents } from '../../../view-model/scene/spacetime/named-textbook-events.ts'
 import type { DiagramDrawingBackend } from './drawing-backend.ts'
 import { hasRoomForLabels, type SpaceTimePaintInput } from './paint-input.ts'
 

@@ -1,6 +1,6 @@
 import { getRoundAt, getRoundStart } from '../../../core/engine/round-schedule.ts'
 import type { RoundSchedule } from '../../../core/engine/system-model.ts'
-import { isByzantineTurn } from '../../../runtime/player/adversary-turns.ts'
+import { isByzantineTurn } from '../../../runtime/player/byzantine-turn-pauses.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { Icon } from '../../components/Icon.tsx'
 import { usePlayer, usePlayerSelector } from '../../state/usePlayer.ts'

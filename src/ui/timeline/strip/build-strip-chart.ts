@@ -18,7 +18,7 @@ import {
   sampleQueueLengths,
   type ServerBusyInterval,
   type QueueLengthSample,
-} from './server-load.ts'
+} from './busy-intervals-and-queue-lengths.ts'
 
 export interface StripChartBar {
   readonly from: Micros

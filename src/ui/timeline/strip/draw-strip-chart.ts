@@ -8,7 +8,7 @@ import { isPhoneWidthStage, LABEL_FONT_PX, type StageViewport } from '../../../v
 import { getTickInterval } from '../pane/time-axis.ts'
 import type { StripChartBar, StripChartModel, StripChartLane } from './build-strip-chart.ts'
 import { formatStripChartDuration, pickTimeUnit } from './time-units.ts'
-import type { QueueLengthSample } from './server-load.ts'
+import type { QueueLengthSample } from './busy-intervals-and-queue-lengths.ts'
 import { strings } from './strings.ts'
 
 /** Dimensions of a strip chart (a Gantt-style chart of a run), in pixels. */

@@ -3,7 +3,7 @@ import type { OperationRecord } from '../../../core/engine/world-snapshot-types.
 import type { UntimedIntervention } from '../../../runtime/player/player.ts'
 import { Run } from '../../../runtime/run.ts'
 import type { EssayFigure, FigureControlValues } from '../figure-types.ts'
-import { simulateToEnd } from '../run-to-end.ts'
+import { simulateToEnd } from '../simulate-figure-in-slices.ts'
 import { createFigureMetricReader, type FigureMetricValue, type FigureRunAtMoment } from '../figure-metrics.ts'
 import { getFigureStartTime, getNumberAtPath, buildFigureScenario } from '../figure-scenario.ts'
 import { getFigureCaption } from '../figure-caption.ts'

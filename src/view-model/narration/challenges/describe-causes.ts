@@ -10,7 +10,7 @@ import {
   getProgramVariables,
   type RunWithSteps,
   type RecordedServerStep,
-} from '../../../runtime/challenge-grading/causes/recorded-run.ts'
+} from '../../../runtime/challenge-grading/causes/record-server-steps.ts'
 import { formatList, formatTime, getNodeName } from '../../scene/format-names-and-times.ts'
 import { humanizeIdsAndTimes } from '../../scene/narrate-events.ts'
 import { strings } from './strings.ts'

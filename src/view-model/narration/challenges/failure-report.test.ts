@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { toScenarioProgramFields } from '../../../core/engine/user-program.ts'
+import { toScenarioProgramFields } from '../../../core/engine/user-program-types-and-errors.ts'
 import { codingChallenges } from '../../../content/challenges/registry.ts'
 import type { CodingChallenge, ChallengeFaultPatternId } from '../../../content/challenges/challenge.ts'
 import { loadProtocolFor } from '../../../content/protocol-registry.ts'

@@ -1,8 +1,8 @@
-import { quoteValue } from '../../../core/checkers/response-checkers.ts'
-import { interventionStartsFault } from '../../../core/checkers/learner-changes.ts'
+import { quoteValue } from '../../../core/checkers/echo-and-unique-id-checkers.ts'
+import { interventionStartsFault } from '../../../core/checkers/count-learner-scenario-changes.ts'
 import type { Verdict } from '../../../core/checkers/verdict.ts'
 import { msToMicros, type Micros, type NodeState, type Protocol } from '../../../core/engine/protocol.ts'
-import { NO_PROGRAM_ERRORS_CHECK_ID } from '../../../core/engine/user-program.ts'
+import { NO_PROGRAM_ERRORS_CHECK_ID } from '../../../core/engine/user-program-types-and-errors.ts'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import type { OperationRecord } from '../../../core/engine/world-snapshot-types.ts'
 import type { RunPlan } from '../../../core/engine/run-plan.ts'
@@ -21,7 +21,7 @@ import {
   recordRunSteps,
   type RunWithSteps,
   type RecordedServerStep,
-} from '../../../runtime/challenge-grading/causes/recorded-run.ts'
+} from '../../../runtime/challenge-grading/causes/record-server-steps.ts'
 import type { GradedRun } from '../../../runtime/challenge-grading/grade.ts'
 import { shrinkFailingRun } from '../../../runtime/challenge-grading/shrink.ts'
 import { translate } from '../../../lib/i18n.ts'

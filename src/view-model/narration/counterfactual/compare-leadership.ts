@@ -3,7 +3,7 @@ import type { LeadershipInterval } from '../../../core/engine/role-history.ts'
 import { getNodeRoleDisplay } from '../../scene/protocol-view-cache.ts'
 import { getLeadershipsUpTo, type UserVisibleRunState } from './user-visible-run-state.ts'
 import type { CounterfactualClaim } from './claim-types.ts'
-import { createRunComparator, type RunComparator } from './comparators.ts'
+import { createRunComparator, type RunComparator } from './run-comparator-helpers.ts'
 import { hasSameJsonText } from '../../../core/engine/user-script-edits.ts'
 
 /** Leadership differences shorter than this, in seconds of playback time, are ignored. */

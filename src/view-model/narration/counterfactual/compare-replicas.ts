@@ -3,7 +3,7 @@ import type { NodeSnapshot } from '../../../core/engine/world-snapshot-types.ts'
 import { getNodeRoleDisplay } from '../../scene/protocol-view-cache.ts'
 import type { UserVisibleRunState } from './user-visible-run-state.ts'
 import type { CounterfactualClaim } from './claim-types.ts'
-import { createRunComparator } from './comparators.ts'
+import { createRunComparator } from './run-comparator-helpers.ts'
 import { hasSameJsonText } from '../../../core/engine/user-script-edits.ts'
 
 /** Calls `find` for each server that exists in both runs, and returns the first defined result. */

@@ -3,7 +3,7 @@ import { msToMicros, type NodeId } from '../../../core/engine/protocol.ts'
 import type { OperationRecord } from '../../../core/engine/world-snapshot-types.ts'
 import type { UserVisibleRunState } from './user-visible-run-state.ts'
 import type { ClientResponseInClaim, CounterfactualClaim, CounterfactualFinding } from './claim-types.ts'
-import { createRunComparator, type RunComparator } from './comparators.ts'
+import { createRunComparator, type RunComparator } from './run-comparator-helpers.ts'
 
 /** Returns the response to an operation, including one that arrived after the client timed out. */
 function getResponse({ outcome, value, late }: OperationRecord): ClientResponseInClaim {

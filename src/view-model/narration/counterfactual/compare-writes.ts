@@ -4,7 +4,7 @@ import type { OperationRecord } from '../../../core/engine/world-snapshot-types.
 import { getWriteDurabilityStatus, type WriteDurabilityStatus } from '../../../lib/write-durability-labels.ts'
 import { getWritesWithStatus, type UserVisibleRunState } from './user-visible-run-state.ts'
 import type { CounterfactualWriteOutcome, CounterfactualClaim } from './claim-types.ts'
-import { createRunComparator } from './comparators.ts'
+import { createRunComparator } from './run-comparator-helpers.ts'
 
 type WritesClaim = Extract<CounterfactualClaim, { is: 'writes' }>
 

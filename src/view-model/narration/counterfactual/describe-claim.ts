@@ -19,7 +19,7 @@ import {
   isLongGuaranteeTitle,
   shortenGuaranteeTitle,
 } from './phrases.ts'
-import { getNumberStatedByClaim } from './comparators.ts'
+import { getNumberStatedByClaim } from './run-comparator-helpers.ts'
 import { strings } from './strings.ts'
 
 type ClaimOf<Kind extends CounterfactualClaim['is']> = Extract<CounterfactualClaim, { readonly is: Kind }>

@@ -3,7 +3,7 @@ import { formatTime, capitalize } from '../../scene/format-names-and-times.ts'
 import type { CounterfactualClaim, CounterfactualFinding } from './claim-types.ts'
 import { describeClaimPair, describeCounterfactualClaim } from './describe-claim.ts'
 import { formatNodeNames } from './phrases.ts'
-import { findSameCounterfactualClaim } from './comparators.ts'
+import { findSameCounterfactualClaim } from './run-comparator-helpers.ts'
 import { strings } from './strings.ts'
 
 export interface CounterfactualSentences {

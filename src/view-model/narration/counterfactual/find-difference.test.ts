@@ -6,7 +6,7 @@ import { getUserVisibleRunState, type UserVisibleRunState } from './user-visible
 import { describeLastEditEffect } from './find-difference.ts'
 import { getCurrentLeadersClaim, findLeaderChangeBetweenRuns } from './compare-leadership.ts'
 import { stripFindingSpoilers } from './describe-finding.ts'
-import { findImpactMetricChange } from './comparators.ts'
+import { findImpactMetricChange } from './run-comparator-helpers.ts'
 import { getWriteDurabilityClaim } from './compare-writes.ts'
 import { loadLibraryRunForTest, runWithInterventions } from '../testing/sample-runs.ts'
 

@@ -31,7 +31,7 @@ import {
   findImpactMetricChange,
   findSameCounterfactualClaim,
   type RunComparator,
-} from './comparators.ts'
+} from './run-comparator-helpers.ts'
 import { getCounterfactualPairAt, type CounterfactualRunPair } from './run-pair.ts'
 import { findLostWritesChange, getWriteDurabilityClaim } from './compare-writes.ts'
 
@@ -175,7 +175,7 @@ function findDifference(
 
 const noEffect = (now: CounterfactualClaim): CounterfactualFinding => ({ effect: 'nothing', now: [now], without: [] })
 
-/** Explains, as far as possible, why the edit made no difference to outcomes, leadership or responses. */
+/** Given equal outcomes, leaders and responses, reports a changed verdict or replication, or why nothing changed. */
 function explainNoDifference(
   run: UserVisibleRunState,
   without: UserVisibleRunState,

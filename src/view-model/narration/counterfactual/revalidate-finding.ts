@@ -10,7 +10,7 @@ import {
   getClaimHarmScore,
   getGuaranteeVerdictClaim,
   getImpactMetricClaim,
-} from './comparators.ts'
+} from './run-comparator-helpers.ts'
 import { getSingleWriteClaim, getWriteDurabilityClaim } from './compare-writes.ts'
 import { hasSameJsonText } from '../../../core/engine/user-script-edits.ts'
 

@@ -1,7 +1,7 @@
 import type { DurabilityByWrite } from '../../../core/checkers/write-durability.ts'
 import type { Micros } from '../../../core/engine/protocol.ts'
 import { getLeadershipIntervals, getRoleChanges, type LeadershipInterval } from '../../../core/engine/role-history.ts'
-import type { RunComparisonMetric } from '../../../core/engine/run-comparison-metric.ts'
+import type { RunComparisonMetric } from '../../../core/engine/run-comparison-metric-schema.ts'
 import type { RunMoment } from '../../../core/engine/timeline.ts'
 import type { OperationRecord, WorldSnapshot } from '../../../core/engine/world-snapshot-types.ts'
 import type { Run } from '../../../runtime/run.ts'

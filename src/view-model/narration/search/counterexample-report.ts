@@ -1,4 +1,4 @@
-import { countLearnerChanges } from '../../../core/checkers/learner-changes.ts'
+import { countLearnerChanges } from '../../../core/checkers/count-learner-scenario-changes.ts'
 import { hasSameJsonText } from '../../../core/engine/user-script-edits.ts'
 import { msToMicros, microsToMs, type Micros, type Protocol } from '../../../core/engine/protocol.ts'
 import { createRunPlan, type RunPlan } from '../../../core/engine/run-plan.ts'

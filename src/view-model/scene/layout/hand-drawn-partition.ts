@@ -3,7 +3,7 @@ import type { DrawnPartitionLine } from '../../../core/engine/interventions.ts'
 import { getZigzagAmplitude, getZigzagOffset } from './partition-crack-path.ts'
 import { NODE_RIM_WIDTH } from './node-extents.ts'
 import type { Point } from './geometry.ts'
-import type { PlacedNode } from './node-slots.ts'
+import type { PlacedNode } from './reserve-space-around-nodes.ts'
 import type { StageViewport, StageElementSizes } from './stage-sizes.ts'
 import { STAGE_OVERSCAN_PX, type NetworkPartitionShapes } from './network-partition-shapes.ts'
 

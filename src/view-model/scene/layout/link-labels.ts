@@ -3,7 +3,7 @@ import { findPartitionCrossing } from './partition-crack-path.ts'
 import { lerpPoint, distance, type Point } from './geometry.ts'
 import { isRectFree, type OccupiedStageArea } from './occupied-areas.ts'
 import type { StageLayout } from './stage-layout.ts'
-import { getTextSlotRect } from './node-slots.ts'
+import { getTextSlotRect } from './reserve-space-around-nodes.ts'
 import { singleLineLabelSlot, type TextLabelSlot } from './label-slots.ts'
 
 type Link = Pick<NetworkLinkViewModel, 'state' | 'faultLabel'>

@@ -7,7 +7,7 @@ import {
 } from './partition-crack-path.ts'
 import { getNodeRect } from './node-extents.ts'
 import { distance, lerpPoint, rectAround, type Point, type Rect } from './geometry.ts'
-import type { PlacedNode } from './node-slots.ts'
+import type { PlacedNode } from './reserve-space-around-nodes.ts'
 import { findSeparatingLine, type LineBetweenNodeGroups } from './separating-line.ts'
 import type { StageViewport, StageElementSizes } from './stage-sizes.ts'
 

@@ -4,7 +4,7 @@ import { getStageBounds } from './node-extents.ts'
 import { clamp, distance, lerpPoint, rectAround, type Point } from './geometry.ts'
 import { isRectFree, type OccupiedStageArea, type MeasureText } from './occupied-areas.ts'
 import type { StageLayout } from './stage-layout.ts'
-import { getTextSlotRect } from './node-slots.ts'
+import { getTextSlotRect } from './reserve-space-around-nodes.ts'
 import { LABEL_LINE_HEIGHT_EM, type TextLabelSlot } from './label-slots.ts'
 
 export interface NodeCaptionLine {

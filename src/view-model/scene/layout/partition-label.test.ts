@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { stubLayoutNodes, parseNodeGroups } from '../testing/world-builders.ts'
 import { layOutSmallCluster, applyPartitionToLayout } from './stage-layout.ts'
-import { getTextSlotRect } from './node-slots.ts'
+import { getTextSlotRect } from './reserve-space-around-nodes.ts'
 import { findPartitionLabelSlot } from './partition-label.ts'
 import { testStageViewports } from './testing/find-layout-overlaps.ts'
 

@@ -3,7 +3,7 @@ import type { PartitionZigzagLine } from './partition-crack-path.ts'
 import { getNodeRect, getStageBounds } from './node-extents.ts'
 import { isRectWithin, intersectSegments, rectsOverlap } from './geometry.ts'
 import type { StageLayout } from './stage-layout.ts'
-import { getTextSlotRect, getNodeSlotRects } from './node-slots.ts'
+import { getTextSlotRect, getNodeSlotRects } from './reserve-space-around-nodes.ts'
 import { singleLineLabelSlot, type TextLabelSlot } from './label-slots.ts'
 
 /** Width of a label such as `cut at 5.05 s`, in multiples of the font size. */

@@ -2,7 +2,7 @@ import type { NodeId } from '../../../core/engine/protocol.ts'
 import { getNodeRect, getStageBounds, NODE_RIM_WIDTH } from './node-extents.ts'
 import { isRectWithin, rectsOverlap, type Point, type Rect } from './geometry.ts'
 import type { StageLayout } from './stage-layout.ts'
-import { getNodeSlotRects } from './node-slots.ts'
+import { getNodeSlotRects } from './reserve-space-around-nodes.ts'
 
 /** The position of a countdown ring relative to its node's center. Its label is on the side away from the node. */
 export interface CountdownPlacement extends Point {

@@ -3,7 +3,7 @@ import { usesRingLayout } from './ring-layout-threshold.ts'
 import { getNodeRect, getStageBounds } from './node-extents.ts'
 import { distance, distanceToRect, rectsOverlap, segmentTouchesRect, type Rect } from './geometry.ts'
 import type { NodeLayoutInput } from './partition-side-columns.ts'
-import { getNodeSlotRects, type SpaceAroundNode, type PlacedNode } from './node-slots.ts'
+import { getNodeSlotRects, type SpaceAroundNode, type PlacedNode } from './reserve-space-around-nodes.ts'
 import type { StageViewport, StageElementSizes } from './stage-sizes.ts'
 
 export interface RegionLabel {

@@ -4,8 +4,8 @@ import { getNodeRect } from './node-extents.ts'
 import { distance, segmentTouchesRect, type Point, type Rect } from './geometry.ts'
 import { isRectFree, getRectCenter, type OccupiedStageArea } from './occupied-areas.ts'
 import type { StageLayout } from './stage-layout.ts'
-import { getClientCardPositions } from './write-receipt-slots.ts'
-import type { PlacedNode } from './node-slots.ts'
+import { getClientCardPositions } from './at-risk-write-card-slots.ts'
+import type { PlacedNode } from './reserve-space-around-nodes.ts'
 
 /** A possible size (`x` by `y` pixels) of the card that shows a client's last response. Lower `cost` is better. */
 export interface ResponseCardSize extends Point {

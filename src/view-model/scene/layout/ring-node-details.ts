@@ -1,7 +1,7 @@
 import { getStageBounds } from './node-extents.ts'
 import { clamp, type Point, type Rect } from './geometry.ts'
 import type { RingLayoutNodeSlot } from './ring-placement.ts'
-import { getCellRowWidth, type SpaceAroundNode } from './node-slots.ts'
+import { getCellRowWidth, type SpaceAroundNode } from './reserve-space-around-nodes.ts'
 import type { StageViewport, StageElementSizes } from './stage-sizes.ts'
 import { LABEL_LINE_HEIGHT_EM } from './label-slots.ts'
 

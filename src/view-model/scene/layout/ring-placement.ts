@@ -1,7 +1,12 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import { distanceToRect, minPairDistance, rectsOverlap, type Point, type Rect } from './geometry.ts'
 import { groupNodesBySide, type NodeLayoutInput } from './partition-side-columns.ts'
-import { emptyNodeLabelAreas, getTextSlotRect, type SpaceAroundNode, type PlacedNode } from './node-slots.ts'
+import {
+  emptyNodeLabelAreas,
+  getTextSlotRect,
+  type SpaceAroundNode,
+  type PlacedNode,
+} from './reserve-space-around-nodes.ts'
 import {
   getRingLayoutElementSizes,
   doNamesFitInNodes,

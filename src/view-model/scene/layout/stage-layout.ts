@@ -13,7 +13,7 @@ import {
   reserveSpaceAroundNodes,
   type SpaceAroundNode,
   type PlacedNode,
-} from './node-slots.ts'
+} from './reserve-space-around-nodes.ts'
 import { getMaxNodeRadius, type StageViewport } from './stage-sizes.ts'
 import { buildPartitionShapes, type PartitionSideArea } from './network-partition-shapes.ts'
 

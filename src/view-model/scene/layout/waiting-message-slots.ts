@@ -1,5 +1,5 @@
 import { groupBy } from '../../../lib/lists.ts'
-import { getBoxExtentAlongLink, type MessageFlightPath } from '../link-geometry.ts'
+import { getBoxExtentAlongLink, type MessageFlightPath } from '../message-flight-path.ts'
 import { stripTermNumberSuffix } from '../packet-labels.ts'
 import { rectAround, type Point, type Rect } from './geometry.ts'
 import { isRectFree, type MeasureText, type OccupiedStageArea } from './occupied-areas.ts'

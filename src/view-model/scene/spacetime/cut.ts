@@ -7,7 +7,7 @@ import {
   getNamedSpaceTimeEvents,
   getSentMessageName,
   type NamedSpaceTimeEvent,
-} from './named-events.ts'
+} from './named-textbook-events.ts'
 
 const strings = defineStrings('cut', {
   consistent: 'Consistent cut.',

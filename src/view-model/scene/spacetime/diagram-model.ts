@@ -7,7 +7,7 @@ import type { TraceEvent } from '../../../core/engine/trace.ts'
 import { MessageArrowIndex } from './message-arrows.ts'
 import { ClockSkewOverTime } from './clock-skew-history.ts'
 import { HappensBeforeRelation } from './happens-before.ts'
-import { hasSpaceTimeMarker, getEventNode } from './event-lanes.ts'
+import { hasSpaceTimeMarker, getEventNode } from './event-node-and-marker-lookup.ts'
 import { getFaultIntervals, getPartitionIntervals, type NetworkPartitionInterval } from '../fault-intervals.ts'
 
 /** An event that is drawn as a symbol on a node's row (its lane) of the space-time diagram. */

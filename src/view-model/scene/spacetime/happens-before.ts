@@ -2,7 +2,7 @@ import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { TraceEvent, TraceEventOf } from '../../../core/engine/trace.ts'
 import { isSameMessageId } from '../packet-model.ts'
-import { getEventNode, isReplayedSend } from './event-lanes.ts'
+import { getEventNode, isReplayedSend } from './event-node-and-marker-lookup.ts'
 
 /**
  * The happens-before relation (Lamport, CACM 21(7), 1978). An event follows the previous event on its node, and its

@@ -4,7 +4,7 @@ import type { InterventionOf } from '../../../core/engine/interventions.ts'
 import type { RunPlan } from '../../../core/engine/run-plan.ts'
 import { isSameMessageId } from '../packet-model.ts'
 import type { MessageId, MessageLossReason, TraceEvent, TraceEventOf } from '../../../core/engine/trace.ts'
-import { isReplayedSend } from './event-lanes.ts'
+import { isReplayedSend } from './event-node-and-marker-lookup.ts'
 
 export interface MessageArrow {
   /** Trace id of the send event. */

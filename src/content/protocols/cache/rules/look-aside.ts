@@ -14,7 +14,7 @@ import {
   respondOkToCacheClient,
   setTimerToEarliest,
   withoutItemsForKey,
-} from './requests.ts'
+} from './request-helpers.ts'
 
 /**
  * A look-aside cache, its database and its web servers (Nishtala et al. 2013, §3.2.1). The paper calls a fill token a

@@ -16,7 +16,7 @@ import {
   setTimerToEarliest,
   toCacheWrite,
   withoutItemsForKey,
-} from './requests.ts'
+} from './request-helpers.ts'
 
 /** The server that stores the data. With a TTL, and as the database of a look-aside cache, it has no holders. */
 

@@ -1,6 +1,6 @@
 import { msToMicros, microsToMs, type NodeId } from '../../../../core/engine/protocol.ts'
 import { isInOpenInterval, isInHalfOpenInterval, getPeerRingPoint, getKeyRingPoint } from '../identifier-ring.ts'
-import { rebuildRoutesOnRuleChange } from '../routing-table.ts'
+import { rebuildRoutesOnRuleChange } from '../init-routing-table.ts'
 import { chordSpec, countLookupHops } from '../definitions.ts'
 import type { ChordHandlerResult, ChordInputEvent, ChordEventOf, ChordNodeState, ChordLookup } from '../definitions.ts'
 

@@ -1,6 +1,6 @@
 import { msToMicros } from '../../../../core/engine/protocol.ts'
 import { getFingerStart, isInOpenInterval } from '../identifier-ring.ts'
-import { getSuccessorListLength } from '../routing-table.ts'
+import { getSuccessorListLength } from '../init-routing-table.ts'
 import { chordSpec, type ChordHandlerResult, type ChordEventOf, type ChordNodeState } from '../definitions.ts'
 import {
   sendChordRpc,

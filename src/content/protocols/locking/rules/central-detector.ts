@@ -10,7 +10,7 @@ import {
   type TxnAttemptName,
   type TxnEdge,
 } from '../lock-table.ts'
-import { getDeadlockDetectorSite } from '../schedule.ts'
+import { getDeadlockDetectorSite } from '../parse-schedule-and-placement.ts'
 import type { LockingStepBuilder } from './step-builder.ts'
 
 /** Every site reports its wait-for graph whenever it changes. One site looks for cycles in the union of the reports. */

@@ -1,7 +1,7 @@
 import { microsToMs } from '../../../../core/engine/protocol.ts'
 import { lockingSpec, type HomeSiteTxn, type LockingMessageOf } from '../definitions.ts'
 import { formatTxnCycle, getYoungestTxn } from '../lock-table.ts'
-import { isDeadlockProbeInitiator } from '../schedule.ts'
+import { isDeadlockProbeInitiator } from '../parse-schedule-and-placement.ts'
 import type { LockingStepBuilder } from './step-builder.ts'
 
 /** Chandy, Misra & Haas 1983, for the AND model. A probe also records its path, which determines the victim. */

@@ -15,7 +15,7 @@ import {
   type LockingTimerName,
 } from '../definitions.ts'
 import { getTxnNumber, type TxnAttemptName } from '../lock-table.ts'
-import { getTxnHomeSite } from '../schedule.ts'
+import { getTxnHomeSite } from '../parse-schedule-and-placement.ts'
 
 /** Collects the changes and effects of one action. The state that it starts from is not modified. */
 export class LockingStepBuilder {

@@ -6,7 +6,7 @@ import {
   getSiteOfKey,
   parseLockSchedule,
   type ScheduledTxnOperation,
-} from '../schedule.ts'
+} from '../parse-schedule-and-placement.ts'
 import { scheduleDeadlockProbe } from './edge-chasing.ts'
 import { getRequestedLockKey, isTxnUnfinished, type LockingStepBuilder } from './step-builder.ts'
 

@@ -1,12 +1,17 @@
 import { multiPaxosSpec, type MultiPaxosMessage } from '../definitions.ts'
 import type { GroupLeaderTxn, MultiPaxosServer } from '../server-state.ts'
-import { formatAccountBalances, formatPaxosGroupNames, setInGroupTxnMap, sumAccountAmounts } from '../transactions.ts'
-import type { AmountsByAccount, GroupTxn } from '../transactions.ts'
+import {
+  formatAccountBalances,
+  formatPaxosGroupNames,
+  setInGroupTxnMap,
+  sumAccountAmounts,
+} from '../bank-transaction-model.ts'
+import type { AmountsByAccount, GroupTxn } from '../bank-transaction-model.ts'
 import { executeChosenSlots, type ApplySlotValue } from './acceptor.ts'
 import { decideTxnOutcome, finishCoordinatingTxn, repeatTxnDecision, startCoordinatingTxn } from './coordinator.ts'
-import { getGroupTxnNoteValues, findGroupLockHolder, findLoggedTxnOutcome } from './leader-transactions.ts'
-import { getNextTxnRetryTime, listOwnTxnAccounts } from './leader-transactions.ts'
-import { removeGroupLeaderTxn, setGroupLeaderTxn } from './leader-transactions.ts'
+import { getGroupTxnNoteValues, findGroupLockHolder, findLoggedTxnOutcome } from './leader-transaction-helpers.ts'
+import { getNextTxnRetryTime, listOwnTxnAccounts } from './leader-transaction-helpers.ts'
+import { removeGroupLeaderTxn, setGroupLeaderTxn } from './leader-transaction-helpers.ts'
 import { finishParticipatingInTxn, finishPreparingTxn, startPreparingTxn } from './participant.ts'
 import { advancePaxosLog } from './proposer.ts'
 import { defineMultiPaxosAction, type MultiPaxosStepBuilder } from './step-builder.ts'

@@ -1,9 +1,9 @@
 import { multiPaxosSpec } from '../definitions.ts'
-import type { AmountsByAccount, GroupTxn, GroupTxnOutcome, GroupTxnRecord } from '../transactions.ts'
-import { getGroupTxnNoteValues, findGroupLeaderTxn, findLoggedTxnOutcome } from './leader-transactions.ts'
-import { getNextTxnRetryTime, queueTxnForLock, rememberGroupLeader } from './leader-transactions.ts'
-import { removeGroupLeaderTxn, replicateTxnRecord } from './leader-transactions.ts'
-import { sendToGroupLeaders, setGroupLeaderTxn } from './leader-transactions.ts'
+import type { AmountsByAccount, GroupTxn, GroupTxnOutcome, GroupTxnRecord } from '../bank-transaction-model.ts'
+import { getGroupTxnNoteValues, findGroupLeaderTxn, findLoggedTxnOutcome } from './leader-transaction-helpers.ts'
+import { getNextTxnRetryTime, queueTxnForLock, rememberGroupLeader } from './leader-transaction-helpers.ts'
+import { removeGroupLeaderTxn, replicateTxnRecord } from './leader-transaction-helpers.ts'
+import { sendToGroupLeaders, setGroupLeaderTxn } from './leader-transaction-helpers.ts'
 import { defineMultiPaxosAction, type MultiPaxosStepBuilder } from './step-builder.ts'
 
 /** The leader of a group that does not coordinate. It logs a PREPARE record and the outcome (Spanner, §4.2.1). */

@@ -20,7 +20,7 @@ import {
 } from '../definitions.ts'
 import { formatVersionClock, getWriteCausalHistory, highestTimestamp, formatRegisterValue } from '../versions.ts'
 import type { RegisterVersion } from '../versions.ts'
-import { formatVersionPair, formatRegisterAssignment, storeRegisterVersion } from './merge-versions.ts'
+import { formatVersionPair, formatRegisterAssignment, storeRegisterVersion } from './anti-entropy-and-merge.ts'
 import { ackWriteAfterCommitWait } from './commit-wait.ts'
 
 const { note, send } = multiWriterRegisterSpec

@@ -31,8 +31,8 @@ import {
   earliestQuorumOpRetry,
   earliestQuorumOpDeadline,
   wrapQuorumEventHandler,
-} from './handler-draft.ts'
-import type { QuorumHandlerDraft } from './handler-draft.ts'
+} from './step-builder.ts'
+import type { QuorumHandlerDraft } from './step-builder.ts'
 
 const { note, reply, send } = quorumSpec
 

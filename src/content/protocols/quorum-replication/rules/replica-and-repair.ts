@@ -10,7 +10,7 @@ import {
   formatQuorumValue,
 } from '../versioned-values.ts'
 import type { VersionedValue } from '../versioned-values.ts'
-import { wrapQuorumEventHandler, type QuorumHandlerDraft } from './handler-draft.ts'
+import { wrapQuorumEventHandler, type QuorumHandlerDraft } from './step-builder.ts'
 
 const { note, send, startTimer } = quorumSpec
 

@@ -1,7 +1,7 @@
 import { chunkedListSlice, toChunkedList } from '../../../../core/engine/chunked-list.ts'
 import { getStateAtSnapshot, raftSpec } from '../definitions.ts'
 import type { RaftEventOf, RaftHandlerResult, RaftInputEvent, RaftServerState } from '../definitions.ts'
-import { recordCompactedRaftEntries } from '../log-history.ts'
+import { recordCompactedRaftEntries } from '../compacted-entry-history.ts'
 import { createRaftLog, findLatestClusterConfig, getEntriesAfterSnapshot, getLastIncludedIndex } from '../log.ts'
 import { getTermAtLogIndex, type RaftLog, type RaftSnapshot } from '../log.ts'
 import { adoptLatestClusterConfig, applyLogUpTo, resetElectionTimer, withHigherTermAdoption } from './all-servers.ts'

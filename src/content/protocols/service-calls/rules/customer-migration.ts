@@ -7,7 +7,7 @@ import type {
   ServiceNodeState,
 } from '../definitions.ts'
 import { dispatchDownstreamCalls, createDownstreamCalls } from './downstream-calls.ts'
-import { toServiceRequest, type ServiceRequestEvent } from './request-outcomes.ts'
+import { toServiceRequest, type ServiceRequestEvent } from './respond-reject-or-drop.ts'
 
 const { note, send, startTimer, stopTimer } = serviceCallsSpec
 

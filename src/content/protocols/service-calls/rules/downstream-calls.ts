@@ -14,7 +14,7 @@ import type {
   ServiceNodeState,
 } from '../definitions.ts'
 import { cacheServerAddress } from './address-cache.ts'
-import { rejectServiceRequest, dropRequestUnanswered, respondOkToServiceCall } from './request-outcomes.ts'
+import { rejectServiceRequest, dropRequestUnanswered, respondOkToServiceCall } from './respond-reject-or-drop.ts'
 
 const { note, send, startTimerUntil, stopTimer } = serviceCallsSpec
 

@@ -17,7 +17,7 @@ import {
   rejectServiceRequest,
   respondOkToServiceCall,
   type ServiceRequestEvent,
-} from './request-outcomes.ts'
+} from './respond-reject-or-drop.ts'
 
 const { note, startTimer } = serviceCallsSpec
 

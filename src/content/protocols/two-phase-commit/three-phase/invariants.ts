@@ -1,5 +1,5 @@
 import type { Invariant, Metric, NodeId } from '../../../../core/engine/protocol.ts'
-import { getStepSends } from '../../../../core/protocol-kit/step-effects.ts'
+import { getStepSends } from '../../../../core/protocol-kit/step-notes-and-sends.ts'
 import { omit } from '../../../../lib/omit.ts'
 import type { TwoPhaseCommitServer, TwoPhaseEventOf } from '../definitions.ts'
 import { ONLY_THREE_PHASE_COMMIT as only } from './definitions.ts'

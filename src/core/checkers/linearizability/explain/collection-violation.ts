@@ -7,7 +7,7 @@ import {
   abbreviateValue,
   describeCompletionTime,
   describeInvocationTime,
-} from '../../operation-strings.ts'
+} from '../../describe-history-calls.ts'
 import type { NonLinearizableContext } from '../result.ts'
 
 export function explainCollectionViolation(context: NonLinearizableContext): string | null {

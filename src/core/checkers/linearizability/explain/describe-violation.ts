@@ -8,7 +8,7 @@ import {
   describeClient,
   getCallSession,
   describeCompletionTime,
-} from '../../operation-strings.ts'
+} from '../../describe-history-calls.ts'
 import { isRejectedCasOrLockCall, isReadCall, valueAsNumber } from '../problem.ts'
 import type { HistoryCall, HistoryModelName } from '../../history.ts'
 import type { NonLinearizableContext } from '../result.ts'

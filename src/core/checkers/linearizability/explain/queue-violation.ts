@@ -5,9 +5,9 @@ import {
   abbreviateValue,
   describeCompletionTime,
   describeInvocationTime,
-} from '../../operation-strings.ts'
+} from '../../describe-history-calls.ts'
 import type { HistoryCall, HistoryModelName } from '../../history.ts'
-import { createWingGongChecker, createFastLinearizableCheck } from '../prefix-checkers.ts'
+import { createWingGongChecker, createFastLinearizableCheck } from '../history-prefix-checkers.ts'
 import { valueAsList, isSameCallValue, type LinearizabilityProblem } from '../problem.ts'
 import type { NonLinearizableContext } from '../result.ts'
 

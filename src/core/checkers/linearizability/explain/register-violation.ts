@@ -8,7 +8,7 @@ import {
   describeCompletionTime,
   describeInvocationTime,
   describeWriteAction,
-} from '../../operation-strings.ts'
+} from '../../describe-history-calls.ts'
 import type { NonLinearizableContext } from '../result.ts'
 
 /** A violation in which a call saw the impossible value `seen`. `writers` are the calls that wrote that value. */

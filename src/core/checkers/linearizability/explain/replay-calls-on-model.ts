@@ -13,7 +13,7 @@ import {
   isRejectedCasOrLockCall,
 } from '../problem.ts'
 import type { LinearizabilityProblem } from '../problem.ts'
-import { formatDifferingValues, abbreviateValue } from '../../operation-strings.ts'
+import { formatDifferingValues, abbreviateValue } from '../../describe-history-calls.ts'
 
 /**
  * Returns the initial state as a plain value (key-value pairs for a multi-register, a boolean for a lock). Returns null

@@ -1,13 +1,13 @@
 import { lazy } from '../../../../lib/memoize.ts'
 import type { HistoryCall } from '../../history.ts'
-import { createWingGongChecker, createFastLinearizableCheck } from '../prefix-checkers.ts'
+import { createWingGongChecker, createFastLinearizableCheck } from '../history-prefix-checkers.ts'
 import { isReadCall, type LinearizabilityProblem, withoutCallResponse } from '../problem.ts'
 import type { RejectedLinearizationPoint, UnexplainedViolation } from '../result.ts'
 import { findMinimalCounterexample } from './counterexample.ts'
 import { describeLinearizabilityViolation } from './describe-violation.ts'
 import type { Value } from '../../../engine/protocol.ts'
 import { applyCallToState, getInitialModelState, explainIllegalCall } from './replay-calls-on-model.ts'
-import { describeCallWithoutKey, describeInvocationTime } from '../../operation-strings.ts'
+import { describeCallWithoutKey, describeInvocationTime } from '../../describe-history-calls.ts'
 
 /** The maximum number of states to visit when searching for the longest partial linearization. */
 const LIMIT = 100_000

@@ -2,7 +2,11 @@ import * as fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
 import type { Value } from '../../../engine/protocol.ts'
 import type { HistoryCall } from '../../history.ts'
-import { findFirstViolatingResponse, createWingGongChecker, createFastLinearizableCheck } from '../prefix-checkers.ts'
+import {
+  findFirstViolatingResponse,
+  createWingGongChecker,
+  createFastLinearizableCheck,
+} from '../history-prefix-checkers.ts'
 import { createLinearizabilityProblem, type HistoryPrefixChecker } from '../problem.ts'
 import {
   createMulberry32,

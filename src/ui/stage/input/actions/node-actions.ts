@@ -7,7 +7,7 @@ import type { NodeSnapshot, WorldSnapshot } from '../../../../core/engine/world-
 import { buildPartitionIntervention } from '../intervention-builders.ts'
 import { createMenuAction, createNumberFormField, type InterventionMenuAction } from './menu-action.ts'
 import { getProtocolIdentifierLabel, getNodeName } from '../../../../view-model/scene/format-names-and-times.ts'
-import { onOffNodeFaultStrings } from '../../../../view-model/scene/toggle-fault-strings.ts'
+import { onOffNodeFaultStrings } from '../../../../view-model/scene/on-off-node-fault-strings.ts'
 import { getClientRequestActions, getAdminCommandMenuActions, getServerRequestActions } from './request-actions.ts'
 import { strings } from './strings.ts'
 

@@ -9,7 +9,7 @@ import {
   canClientTargetServer,
   getServerArgumentOptions,
   formatServerIdOrPair,
-} from '../../../../view-model/scene/request-targets.ts'
+} from '../../../../view-model/scene/request-target-servers.ts'
 import { canSubmitOpFromForm, nextUniqueWriteValue } from '../../../../view-model/scene/format-requests.ts'
 import type { InterventionMenuAction, FormFieldSpec } from './menu-action.ts'
 import { strings } from './strings.ts'

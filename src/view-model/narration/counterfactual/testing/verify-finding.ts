@@ -1,6 +1,6 @@
 import type { Micros, NodeState, Value } from '../../../../core/engine/protocol.ts'
 import type { CounterfactualClaim, CounterfactualFinding } from '../claim-types.ts'
-import { findSameCounterfactualClaim } from '../comparators.ts'
+import { findSameCounterfactualClaim } from '../run-comparator-helpers.ts'
 import {
   verifyReportedResendDelay,
   verifyRedundantEditClaim,

@@ -2,7 +2,7 @@ import { getNodeRect, getClientNameRect } from '../node-extents.ts'
 import { distanceToRect, isRectWithin, rectsOverlap, rectAround, type Rect } from '../geometry.ts'
 import type { StageLayout } from '../stage-layout.ts'
 import type { NodeLayoutInput } from '../partition-side-columns.ts'
-import { getNodeSlotRects, getTextSlotRect } from '../node-slots.ts'
+import { getNodeSlotRects, getTextSlotRect } from '../reserve-space-around-nodes.ts'
 
 /** Stage sizes on typical screens, excluding the toolbar. */
 export const testStageViewports = {

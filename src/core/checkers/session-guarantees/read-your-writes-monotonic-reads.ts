@@ -1,0 +1,56 @@
+import {
+  describeClient,
+  describeCallKindAndInput,
+  describeReadCall,
+  abbreviateValue,
+  describeCompletionTime,
+} from '../describe-history-calls.ts'
+import type { HistoryCall, OperationHistory } from '../history.ts'
+import { findEarliestViolation, type ConsistencyViolation, type ConsistencyResult } from '../consistency-result.ts'
+import { isReadCall } from '../linearizability/problem.ts'
+import { checkHistoryPerKey, groupCallsBySession } from './check-per-key.ts'
+import { createSessionGuaranteeTrackers, type SessionGuaranteeTrackers } from './session-trackers.ts'
+
+/** Checks that a read reflects its session's earlier writes (Terry et al., PDIS 1994, §3.1). */
+export const checkReadYourWrites = createReadCheck(
+  'ownWrites',
+  'No client was found to have read a value older than its own writes.',
+  (write) =>
+    `, although ${describeClient(write)}’s own ${describeCallKindAndInput(write)} had been acknowledged ${describeCompletionTime(write)}.`,
+)
+
+/** Checks that a read returns nothing older than its session's earlier reads (Terry et al., PDIS 1994, §3.2). */
+export const checkMonotonicReads = createReadCheck(
+  'ownReads',
+  'No client’s read was found to return an older value than one of its earlier reads.',
+  (earlier) =>
+    `, which is older than the ${abbreviateValue(earlier.output)} that ${describeClient(earlier)} read ${describeCompletionTime(earlier)}.`,
+)
+
+/** Creates a check that each read reflects its client's earlier calls. `tracked` selects either writes or reads. */
+function createReadCheck(
+  tracked: keyof SessionGuaranteeTrackers,
+  okMessage: string,
+  describeMissed: (missed: HistoryCall) => string,
+) {
+  const toViolation = (read: HistoryCall, missed: HistoryCall): ConsistencyViolation => ({
+    holds: false,
+    why: describeReadCall(read) + describeMissed(missed),
+    culprit: read,
+    operations: [missed.id, read.id],
+  })
+  return (history: OperationHistory): ConsistencyResult =>
+    checkHistoryPerKey(history, okMessage, (object) => {
+      const trackers = createSessionGuaranteeTrackers(object)
+      const violations = groupCallsBySession(object).flatMap((session) => {
+        const tracker = trackers[tracked]()
+        for (const call of session) {
+          const missed = isReadCall(call) ? tracker.findMissed(call) : undefined
+          if (missed) return [toViolation(call, missed)]
+          if (isReadCall(call) === (tracked === 'ownReads')) tracker.add(call)
+        }
+        return []
+      })
+      return findEarliestViolation(violations)
+    })
+}

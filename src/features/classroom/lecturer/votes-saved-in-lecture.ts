@@ -1,0 +1,49 @@
+import { hashPollQuestion } from '../../../runtime/classroom/question-links.ts'
+import { isSameLecture, type Lecture, type RecordedVotes } from '../../../runtime/lecture/lecture-schema.ts'
+import { getRecordedVotes, withoutRecordedVotes, withRecordedVotes } from '../../../runtime/lecture/recorded-votes.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { saveLecture, refreshLectures, useLectureStore } from '../../lecture/lecture-store.ts'
+import { useLecturePosition } from '../../../ui/state/lecture-position.ts'
+import { generateSavedRecordId } from '../../saved-work/record-schemas.ts'
+import { sumVotes } from '../PollResultsBarChart.tsx'
+import { getEpochDay } from '../../../ui/locale/epoch-day.ts'
+import type { AskedPollQuestion } from './room-storage.ts'
+import { hashLecture } from './broadcast-workspace.ts'
+import { getVoteCounts, useLecturerRoomStore } from './room-store.ts'
+import { strings } from './strings.ts'
+
+export const isQuestionFromLecture = (lecture: Lecture | null, asked: AskedPollQuestion): lecture is Lecture =>
+  lecture !== null && asked.lecture === hashLecture(lecture)
+
+/** Returns the previous class's votes on this question, as recorded when the lecture started. */
+export function getPreviousClassVotes(asked: AskedPollQuestion): RecordedVotes | undefined {
+  const { lecture } = useLecturePosition.getState()
+  return isQuestionFromLecture(lecture, asked)
+    ? getRecordedVotes(lecture.parts[asked.part], hashPollQuestion(asked.stop))[0]
+    : undefined
+}
+
+/** Records the room's votes in the saved copy of the lecture, creating that copy if necessary. */
+export async function saveVotesToLecture(presented: Lecture): Promise<void> {
+  await refreshLectures()
+  const { id = generateSavedRecordId(), lecture = presented } =
+    useLectureStore
+      .getState()
+      .lectures.find((saved) => isSameLecture(withoutRecordedVotes(saved.lecture), withoutRecordedVotes(presented))) ??
+    {}
+  const { asked, inbox } = useLecturerRoomStore.getState()
+  const getPartVotes = (index: number) =>
+    asked
+      .filter((question) => isQuestionFromLecture(presented, question) && question.part === index)
+      .map((question) => ({
+        day: getEpochDay(),
+        question: hashPollQuestion(question.stop),
+        counts: getVoteCounts(question, inbox),
+      }))
+      .filter(({ counts }) => sumVotes(counts) > 0)
+  await saveLecture(id, {
+    ...lecture,
+    parts: lecture.parts.map((part, index) => withRecordedVotes(part, getPartVotes(index))),
+  })
+  useUiStore.getState().showToast({ text: useLectureStore.getState().storageError ?? strings.saved() })
+}

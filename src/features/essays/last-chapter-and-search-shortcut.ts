@@ -1,0 +1,12 @@
+import { lastOpenedEssayStorage } from '../../ui/browser/last-opened-essay-storage.ts'
+import { letterShortcutsOffFlag } from '../../ui/browser/letter-shortcuts-flag.ts'
+
+/** Remembers the chapter for the course's "Continue" row, and makes `/` open the search. */
+export function initEssayResumeAndSearchKey(chapter: number | undefined): void {
+  if (chapter) lastOpenedEssayStorage.write(String(chapter))
+  addEventListener('keydown', ({ key, ctrlKey, metaKey }) => {
+    const isShortcut = key === '/' && !ctrlKey && !metaKey && letterShortcutsOffFlag.read() === null
+    if (isShortcut && !document.activeElement?.matches('input, textarea, select'))
+      document.querySelector<HTMLElement>('.site-search')?.click()
+  })
+}

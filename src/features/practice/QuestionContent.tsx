@@ -1,0 +1,104 @@
+import { useCallback, type KeyboardEvent, type ReactNode, type Ref } from 'react'
+import { translate } from '../../lib/i18n.ts'
+import { getAnswerFieldValues } from '../../practice/assignments/format-answers.ts'
+import type { FigureLayout } from '../../practice/figure/figure.ts'
+import type { QuestionAnswer, QuestionFeedback, QuestionType } from '../../practice/questions/question-type.ts'
+import { InteractiveFigure } from '../case-figure/InteractiveFigure.tsx'
+import { AnswerControl, AnswerInput } from './AnswerControls.tsx'
+import { strings } from './strings.ts'
+
+export function describeUnansweredPart(type: QuestionType, given: unknown, answer: QuestionAnswer): string | undefined {
+  if (type.findMissingPart) return type.findMissingPart(given, answer)
+  const empty = type
+    .getFields(given)
+    .find((field) => field.type !== 'set' && getAnswerFieldValues(field, answer).join('').trim() === '')
+  return empty && strings.missingField({ label: translate(empty.label) })
+}
+
+/** Makes Enter in a text field go to an empty text field, if there is one, instead of submitting the form. */
+export function focusEmptyInputOnEnter(event: KeyboardEvent<HTMLFormElement>): void {
+  const inputs = [...event.currentTarget.querySelectorAll<HTMLInputElement>('input[inputmode]')]
+  const at = inputs.findIndex((input) => input === event.target)
+  const next = [...inputs.slice(at + 1), ...inputs.slice(0, at)].find(({ value }) => value === '')
+  if (event.key !== 'Enter' || at < 0 || !next) return
+  event.preventDefault()
+  next.focus()
+}
+
+export const getFeedbackCorrectness = ({ score }: QuestionFeedback) =>
+  score === 1 ? 'correct' : score > 0 ? 'partlyCorrect' : 'wrong'
+
+export const QuestionFeedbackText = ({ feedback }: { readonly feedback: QuestionFeedback }) => (
+  <>
+    <strong>{strings[getFeedbackCorrectness(feedback)]()}</strong>
+    {[...new Set(feedback.notes)].map((note, at) => (
+      <span key={note} className={at === 0 && feedback.misconceptions.length ? 'font-bold' : ''}>
+        {translate(note)}{' '}
+      </span>
+    ))}
+  </>
+)
+
+/** Returns the fields that need a control of their own, because the figure does not set them. */
+export function getFieldsOutsideFigure(type: QuestionType, given: unknown) {
+  const { shapes } = type.draw(given, {}, { layout: 'wide', isChecked: false })
+  return type
+    .getFields(given)
+    .filter(
+      ({ id, isInFigure }) => !isInFigure && !shapes.some((shape) => shape.type === 'input' && shape.field === id),
+    )
+}
+
+interface QuestionContentProps {
+  readonly type: QuestionType
+  readonly given: unknown
+  readonly answer: QuestionAnswer
+  /** Marks the errors and shows the right answer. */
+  readonly isChecked?: boolean
+  /** Absent if the answer is read-only. */
+  readonly onChange?: ((answer: QuestionAnswer) => void) | undefined
+  readonly controlsRef?: Ref<HTMLDivElement>
+  /** Controls that go above the figure. */
+  readonly children?: ReactNode
+}
+
+/** A question's prompt, figure and controls. */
+export function QuestionContent(props: QuestionContentProps) {
+  const { type, given, answer, isChecked = false, onChange, controlsRef, children } = props
+  const draw = useCallback(
+    (layout: FigureLayout) => type.draw(given, answer, { layout, isChecked }),
+    [type, given, answer, isChecked],
+  )
+  const { situation, question, instruction } = type.getPrompt(given)
+  const fields = type.getFields(given)
+  const controlFields = getFieldsOutsideFigure(type, given)
+  return (
+    <>
+      <div className="question-prompt">
+        <p>{translate(situation)}</p>
+        <h2>{translate(question)}</h2>
+        <p className="text-muted">{translate(instruction)}</p>
+      </div>
+      {children}
+      <InteractiveFigure
+        label={strings.figure()}
+        draw={draw}
+        onGesture={
+          onChange && ((gesture, layout) => onChange(type.applyGesture?.(given, answer, gesture, layout) ?? answer))
+        }
+        previewDrag={(drag, layout) =>
+          type.draw(given, type.applyGesture?.(given, answer, drag, layout) ?? answer, { layout, isChecked })
+        }
+        renderInput={(shape) => {
+          const field = fields.find(({ id }) => id === shape.field)
+          return field && <AnswerInput {...{ field, answer, onChange }} />
+        }}
+      />
+      <div ref={controlsRef} className="question-controls">
+        {controlFields.map((field) => (
+          <AnswerControl key={field.id} {...{ field, answer, onChange }} />
+        ))}
+      </div>
+    </>
+  )
+}

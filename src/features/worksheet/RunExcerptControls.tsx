@@ -1,0 +1,60 @@
+import { create } from 'zustand'
+import type { Player } from '../../runtime/player/player.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
+import { getFurthestPlayedMoment } from '../../ui/timeline/furthest-played-moment.ts'
+import { formatTime } from '../../view-model/scene/format-names-and-times.ts'
+import {
+  getDefaultRunStretch,
+  MAX_RUN_STRETCH_EVENTS,
+  printRunStretch,
+  getRunDiagramEvents,
+} from './run-excerpt-to-case.ts'
+import type { RunDiagramEvents, RunStretch } from './run-excerpt-to-case.ts'
+import { strings } from './strings.ts'
+import { setWorksheetText, useWorksheet } from './worksheet-store.ts'
+
+const useStretch = create<{ run: RunDiagramEvents; stretch: RunStretch; text: string } | undefined>()(() => undefined)
+
+function showStretch(run: RunDiagramEvents, stretch: RunStretch, cause: 'open' | 'slider'): void {
+  const text = printRunStretch(run, stretch)
+  useStretch.setState({ run, stretch, text })
+  setWorksheetText(text, cause)
+}
+
+/** Opens the messages around the playhead as a space-time case. It reveals nothing that has not been played yet. */
+export function openRunStretchInWorksheet(player: Player): void {
+  const { timeline, plan } = player.run()
+  const run = getRunDiagramEvents(plan, timeline.trace.slice(0, timeline.traceCount(getFurthestPlayedMoment(player))))
+  if (run.actions.length > 0) showStretch(run, getDefaultRunStretch(run, player.getState().at), 'open')
+  else useUiStore.getState().setNotice({ text: strings.emptyRun(), actions: [] })
+}
+
+/** Sliders that choose the stretch of a run. They disappear once the user edits the case. */
+export function RunExcerptControls() {
+  const opened = useStretch()
+  const text = useWorksheet((state) => state.text)
+  if (opened?.text !== text) return null
+  const { run, stretch } = opened
+  const time = formatTime(run.actions[stretch.first]?.at ?? 0, run.plan)
+  const sliders = [
+    ['first', strings.stretchStart({ time }), time, 0, run.actions.length - 1],
+    ['length', strings.stretchLength(), undefined, 1, Math.min(MAX_RUN_STRETCH_EVENTS, run.actions.length)],
+  ] as const
+  return (
+    <fieldset aria-label={strings.stretch()} className="grid gap-x-8 text-14 font-semibold tablet:grid-cols-2">
+      {sliders.map(([field, label, valueText, min, max]) => (
+        <label key={field} className="flex items-center gap-3">
+          <span className="min-w-24">{label}</span>
+          <input
+            type="range"
+            className="h-11 min-w-0 flex-1 accent-ink"
+            {...{ min, max }}
+            value={stretch[field]}
+            aria-valuetext={valueText}
+            onChange={({ target }) => showStretch(run, { ...stretch, [field]: target.valueAsNumber }, 'slider')}
+          />
+        </label>
+      ))}
+    </fieldset>
+  )
+}

@@ -1,0 +1,105 @@
+import type { CodingChallenge } from '../../content/challenges/challenge.ts'
+import { loadProtocolFor } from '../../content/protocol-registry.ts'
+import { untrustedInputLimits } from '../../core/engine/input-limits.ts'
+import type { Protocol } from '../../core/engine/protocol.ts'
+import { isRecord } from '../../core/engine/scenario-errors.ts'
+import { ProgramLoadError, toScenarioProgramFields } from '../../core/engine/user-program-types-and-errors.ts'
+import { buildChallengeScenario } from '../../runtime/challenge-grading/base-scenario.ts'
+import { ShareLinkError } from '../../runtime/share-link/error.ts'
+import { findShareLinks } from '../../runtime/share-link/find-links.ts'
+import type { StudentNameAndExplanation } from '../../runtime/share-link/link-payload-codec.ts'
+import { decodeRunLink } from '../../runtime/share-link/run-link.ts'
+import type { SubmittedText } from '../submission.ts'
+import { getProgramFingerprint, getProgramTokens } from './program-fingerprint.ts'
+import { strings } from './strings.ts'
+
+/** A part of a submission that should contain a program. `problem` says why it cannot be graded. */
+export interface SubmittedProgramCandidate {
+  readonly name: string
+  readonly text?: string
+  readonly fingerprint?: string
+  readonly handedIn?: StudentNameAndExplanation | undefined
+  readonly protocol?: Protocol
+  readonly problem?: string
+}
+
+/** The number of links or programs that are read from one submission. Reading one takes up to a second. */
+const MAX_CANDIDATES = 20
+
+const isProgramFile = (name: string): boolean => /\.[cm]?js$/i.test(name)
+const HANDLER_DECLARATION = /\b(?:serve|on|every|timer)\s*\(\s*['"`‘“]/
+const CODE_FENCE = /^```\w*\r?\n([^]*?)^```/m
+
+/**
+ * Returns the programs in a submission, best first: programs that load, then those that differ from the starter, then
+ * `.js` files, then the last one submitted. Empty files are left out, and equal programs are listed once.
+ */
+export async function findSubmittedPrograms(
+  challenge: CodingChallenge,
+  texts: readonly SubmittedText[],
+): Promise<readonly SubmittedProgramCandidate[]> {
+  const found: SubmittedProgramCandidate[] = []
+  for (const candidate of texts.flatMap((text) => readCandidates(challenge, text)).slice(-MAX_CANDIDATES))
+    found.unshift(await load(candidate))
+  const starter = getProgramFingerprint(challenge.starter)
+  const rank = ({ protocol, fingerprint, name }: SubmittedProgramCandidate) =>
+    (protocol ? 8 : 0) + (fingerprint === starter ? 0 : 4) + (fingerprint ? 2 : 0) + (isProgramFile(name) ? 1 : 0)
+  const getKey = ({ fingerprint, problem }: SubmittedProgramCandidate) => fingerprint ?? problem
+  return found
+    .toSorted((a, b) => rank(b) - rank(a))
+    .filter((candidate, i, all) => all.findIndex((other) => getKey(other) === getKey(candidate)) === i)
+}
+
+function readCandidates(challenge: CodingChallenge, submitted: SubmittedText): readonly SubmittedProgramCandidate[] {
+  const { name } = submitted
+  const text = submitted.text.replace(/^\uFEFF/, '')
+  if (text.trim() === '') return []
+  if (/^\s*\{\s*"/.test(text)) {
+    try {
+      return [readScenario(challenge, name, JSON.parse(text))]
+    } catch {
+      return [{ name, problem: strings.invalidJson({ name }) }]
+    }
+  }
+  if (isProgramFile(name) && !/^\s*(?:https?:|#[A-Z])\S+\s*$/.test(text))
+    return text.length > untrustedInputLimits.programChars || getProgramTokens(text).length > 0 ? [{ name, text }] : []
+  const links = findShareLinks(text).slice(-MAX_CANDIDATES)
+  return [
+    ...links.map(({ link }, i) => readLink(challenge, strings.linkName({ number: i + 1, name }), link)),
+    ...(HANDLER_DECLARATION.test(text) ? [{ name, text: CODE_FENCE.exec(text)?.[1] ?? text }] : []),
+  ]
+}
+
+function readLink(challenge: CodingChallenge, name: string, link: string): SubmittedProgramCandidate {
+  try {
+    const { base, handedIn } = decodeRunLink(link)
+    return { ...readScenario(challenge, name, 'scenario' in base ? base.scenario : {}), handedIn }
+  } catch (error) {
+    if (error instanceof ShareLinkError) return { name, problem: `${name}: ${error.message}` }
+    throw error
+  }
+}
+
+/** Takes only the program from a scenario. The runs come from the challenge. */
+function readScenario(challenge: CodingChallenge, name: string, scenario: unknown): SubmittedProgramCandidate {
+  const { id, title, program } = isRecord(scenario) ? scenario : {}
+  const text = isRecord(program) ? program['text'] : undefined
+  if (typeof text !== 'string') return { name, problem: strings.noProgramIn({ name }) }
+  return typeof id === 'string' && id.startsWith('rung-') && id !== buildChallengeScenario(challenge, '').id
+    ? { name, problem: strings.otherChallenge({ name, title: String(title).slice(0, 100) }) }
+    : { name, text }
+}
+
+async function load(candidate: SubmittedProgramCandidate): Promise<SubmittedProgramCandidate> {
+  const { name, text } = candidate
+  if (text === undefined) return candidate
+  const limit = untrustedInputLimits.programChars
+  if (text.length > limit) return { name, problem: strings.tooLong({ name, length: text.length, limit }) }
+  const identified = { ...candidate, fingerprint: getProgramFingerprint(text) }
+  try {
+    return { ...identified, protocol: await loadProtocolFor(toScenarioProgramFields(text)) }
+  } catch (error) {
+    if (!(error instanceof ProgramLoadError)) throw error
+    return { ...identified, problem: strings.doesNotLoad({ name, line: error.line, error: error.text }) }
+  }
+}

@@ -1,0 +1,168 @@
+import { groupBy } from '../../../lib/lists.ts'
+import { formatScheduleOperation, getScheduleTxns } from './notation.ts'
+import {
+  areOperationsInConflict,
+  findScheduleConflicts,
+  getTxnEnds,
+  sortTxnsTopologically,
+  toPrecedenceEdges,
+  type ScheduleConflict,
+  type TxnScheduleStep,
+  type TxnScheduleSteps,
+} from './steps-and-conflicts.ts'
+
+export type TwoPhaseLockingVariant = 'basic' | 'strict' | 'rigorous'
+
+/** A conflict whose first transaction cannot release its lock before the step `heldUntil`, or ever if that is absent. */
+export interface ConflictWithHeldLock extends ScheduleConflict {
+  readonly heldUntil: TxnScheduleStep | undefined
+}
+
+export type LockPlacementResult =
+  /** The schedule with lock steps: `sl1(x)` and `xl1(x)` lock x, and `u1(x)` unlocks it. */
+  | { readonly type: 'possible'; readonly steps: readonly string[] }
+  | { readonly type: 'still-held'; readonly held: ConflictWithHeldLock }
+  | { readonly type: 'cycle'; readonly cycle: readonly ScheduleConflict[] }
+  /** The transaction `held.to` gets a lock too late to release another one, along the conflicts of `chain`. */
+  | { readonly type: 'too-late'; readonly held: ConflictWithHeldLock; readonly chain: readonly ScheduleConflict[] }
+
+/**
+ * Decides whether two-phase locking allows the schedule. For every conflict, the first transaction must release its
+ * lock before the second operation and before the second transaction's lock point, at which it has all its locks.
+ * So each lock point is placed as late as possible.
+ */
+export function placeTwoPhaseLocks(steps: TxnScheduleSteps, variant: TwoPhaseLockingVariant): LockPlacementResult {
+  const ends = getTxnEnds(steps)
+  const toLockId = ({ txn, item }: TxnScheduleStep) => `${txn} ${item}`
+  const accesses = groupBy(
+    steps.filter(({ item }) => item !== ''),
+    toLockId,
+  )
+  const locks = new Map(
+    [...accesses].map(([id, group]) => {
+      const [first, write] = [group[0] as TxnScheduleStep, group.find(({ action }) => action === 'w')]
+      const isKept = variant === 'rigorous' || (variant === 'strict' && write)
+      return [id, { first, strongest: write ?? first, heldUntil: isKept ? ends.get(first.txn) : group.at(-1) }]
+    }),
+  )
+  const conflicts = findScheduleConflicts(steps).map((conflict): ConflictWithHeldLock => ({
+    ...conflict,
+    heldUntil: locks.get(toLockId(conflict.first))?.heldUntil,
+  }))
+  const isHeldAt = ({ heldUntil }: Pick<ConflictWithHeldLock, 'heldUntil'>, time: number) =>
+    (heldUntil?.time ?? Infinity) >= time
+  const stillHeld = conflicts.find((conflict) => isHeldAt(conflict, conflict.second.time))
+  if (stillHeld) return { type: 'still-held', held: stillHeld }
+  const edges = toPrecedenceEdges(conflicts)
+  const { order, cycle } = sortTxnsTopologically(getScheduleTxns(steps), edges)
+  if (cycle.length > 0) return { type: 'cycle', cycle }
+
+  const locksByTxn = groupBy(locks.values(), ({ first }) => first.txn)
+  const outgoing = groupBy(edges, ({ from }) => from)
+  /** A lock point is just before the step at `time`. `chain` is the reason why it cannot be later. */
+  const lockPoints = new Map<number, { time: number; chain: readonly ScheduleConflict[] }>()
+  const getLockPoint = (txn: number) => lockPoints.get(txn) ?? { time: 0, chain: [] }
+  for (const txn of order.toReversed()) {
+    const lastLock = Math.max(0, ...(locksByTxn.get(txn) ?? []).map(({ strongest }) => strongest.time))
+    const limits = (outgoing.get(txn) ?? []).map((edge) => {
+      const { time, chain } = getLockPoint(edge.to)
+      return edge.second.time <= time ? { time: edge.second.time, chain: [edge] } : { time, chain: [edge, ...chain] }
+    })
+    lockPoints.set(
+      txn,
+      limits.reduce((a, b) => (b.time < a.time ? b : a), { time: lastLock, chain: [] }),
+    )
+  }
+  const late = conflicts.find((conflict) => isHeldAt(conflict, getLockPoint(conflict.to).time))
+  if (late) return { type: 'too-late', held: late, chain: getLockPoint(late.to).chain }
+
+  const result: string[] = []
+  const modes = new Map<string, string>()
+  function acquire(access: TxnScheduleStep): void {
+    const [id, mode] = [toLockId(access), access.action === 'w' ? 'xl' : 'sl']
+    if (modes.has(id) && (mode === 'sl' || modes.get(id) !== 'sl')) return
+    modes.set(id, mode)
+    result.push(`${mode}${access.txn}(${access.item})`)
+  }
+  function release(txn: number, time: number): void {
+    for (const lock of locksByTxn.get(txn) ?? []) {
+      if (isHeldAt(lock, time) || modes.get(toLockId(lock.first)) === 'u') continue
+      modes.set(toLockId(lock.first), 'u')
+      result.push(`u${txn}(${lock.first.item})`)
+    }
+  }
+  for (const step of steps) {
+    for (const txn of order.filter((other) => getLockPoint(other).time === step.time)) {
+      for (const { strongest } of locksByTxn.get(txn) ?? []) acquire(strongest)
+      release(txn, step.time)
+    }
+    if (step.item !== '') acquire(step)
+    result.push(formatScheduleOperation(step))
+    if (getLockPoint(step.txn).time <= step.time) release(step.txn, step.time + 1)
+  }
+  return { type: 'possible', steps: result }
+}
+
+/** The operation `second` waits for `first`, which holds a lock or is ahead in the queue. */
+export interface LockWait extends ScheduleConflict {
+  readonly isHeld: boolean
+  readonly isUpgrade: boolean
+}
+
+/**
+ * Submits the steps in order to a lock manager that holds all locks until their transaction ends. Requests wait in
+ * order of arrival, except that upgrades go first. Stops at the first deadlock.
+ */
+export function runLockManager(steps: TxnScheduleSteps): {
+  readonly executed: TxnScheduleSteps
+  readonly firstWait: LockWait | undefined
+  readonly deadlock: readonly LockWait[]
+} {
+  const executed: TxnScheduleStep[] = []
+  let [held, queue, pending]: [TxnScheduleStep[], TxnScheduleStep[], TxnScheduleStep[]] = [[], [], []]
+  let firstWait: LockWait | undefined
+  const getOwnLocks = ({ txn, item }: TxnScheduleStep) => held.filter((lock) => lock.txn === txn && lock.item === item)
+  const getWaits = (second: TxnScheduleStep): LockWait[] =>
+    [...held.toReversed(), ...queue.slice(0, queue.indexOf(second))]
+      .filter((first) => areOperationsInConflict(first, second))
+      .map((first) => {
+        const [isHeld, isUpgrade] = [held.includes(first), getOwnLocks(second).length > 0]
+        return { from: second.txn, to: first.txn, first, second, isHeld, isUpgrade }
+      })
+
+  function execute(step: TxnScheduleStep): void {
+    const isEnd = step.item === ''
+    const isKept = (other: TxnScheduleStep) => (isEnd ? other.txn !== step.txn : other !== step)
+    executed.push(step)
+    ;[pending, queue] = [pending.filter(isKept), queue.filter(isKept)]
+    if (isEnd) held = held.filter(isKept)
+    else if (needsLock(step)) held.push(step)
+  }
+  const needsLock = (step: TxnScheduleStep) =>
+    step.item !== '' && !getOwnLocks(step).some(({ action }) => action === 'w' || step.action === 'r')
+
+  function advance(): boolean {
+    const next =
+      queue.find((request) => getWaits(request).length === 0) ??
+      pending.find(({ txn }) => !queue.some((request) => request.txn === txn))
+    if (!next) return false
+    if (queue.includes(next) || !needsLock(next)) execute(next)
+    else {
+      const upgrades = queue.filter((request) => getOwnLocks(request).length > 0)
+      const others = queue.filter((request) => !upgrades.includes(request))
+      queue = getOwnLocks(next).length > 0 ? [...upgrades, next, ...others] : [...queue, next]
+    }
+    return true
+  }
+
+  for (const step of steps) {
+    // An abort does not wait for the transaction's earlier operations.
+    if (step.action === 'a') execute(step)
+    else pending.push(step)
+    while (advance()) continue
+    if (!firstWait && queue[0]) [firstWait] = getWaits(queue[0])
+    const { cycle } = sortTxnsTopologically(getScheduleTxns([...held, ...queue]), queue.flatMap(getWaits))
+    if (cycle.length > 0) return { executed, firstWait, deadlock: cycle }
+  }
+  return { executed, firstWait, deadlock: [] }
+}

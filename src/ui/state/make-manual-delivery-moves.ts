@@ -1,0 +1,26 @@
+import { hasSameJsonText } from '../../core/engine/user-script-edits.ts'
+import { defineStrings } from '../../lib/i18n.ts'
+import type { Player, UntimedIntervention } from '../../runtime/player/player.ts'
+import { getManualDeliveryChoices } from './manual-delivery-store.ts'
+import { useUiStore } from './ui-store.ts'
+
+const strings = defineStrings('schedulerMoves', {
+  forked: 'Run {id} continues from here with your new move. The earlier schedule is kept as another run.',
+  forbidden: 'You may not deliver this message now. {why}',
+})
+
+/** Delivers messages or fires timers as one undo step. The graph shows a move, so it normally gets no toast. */
+export function applyManualDeliveries(player: Player, moves: readonly UntimedIntervention[]): void {
+  const { showToast, dismissToast } = useUiStore.getState()
+  const forbidden = getManualDeliveryChoices(player).messages.find(
+    ({ advice, move }) => advice?.kind === 'forbidden' && moves.some((other) => hasSameJsonText(other, move)),
+  )
+  if (forbidden?.advice) return showToast({ text: strings.forbidden(forbidden.advice), hasExtraInfo: true })
+  const runCount = player.getState().runs.length
+  if (moves.length === 0) return
+  player.intervene(...moves)
+  const { runs, shown } = player.getState()
+  if (runs.length === runCount) return dismissToast()
+  const text = strings.forked({ id: runs[shown]?.id ?? '' })
+  showToast({ text, undo: true, editCount: player.session().past.length, hasExtraInfo: true })
+}

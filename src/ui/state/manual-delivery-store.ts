@@ -1,0 +1,68 @@
+import { createStore } from 'zustand/vanilla'
+import { loadStateTables } from '../../content/protocol-displays.ts'
+import type { Protocol } from '../../core/engine/protocol.ts'
+import type { StateTableDefinition } from '../../core/engine/state-table-types.ts'
+import type { Player } from '../../runtime/player/player.ts'
+import { getSpoilerHiddenNodes } from '../../runtime/player/spoilers.ts'
+import {
+  assignDeliveryChoiceHotkeys,
+  buildManualDeliveryChoices,
+  type ManualDeliveryChoice,
+  type ManualDeliveryChoices,
+} from '../../view-model/scene/manual-delivery-choices.ts'
+import { markPagePartLoading } from '../browser/page-ready-marker.ts'
+
+/** The state of manual delivery that the graph and the list share. */
+export const manualDeliveryStore = createStore(() => ({
+  /** The protocols' state tables, which contain their advice. `undefined` while they load. */
+  definitions: new Map<string, StateTableDefinition | undefined>() as ReadonlyMap<
+    string,
+    StateTableDefinition | undefined
+  >,
+  showsHints: false,
+  /** The choice that the user points at in the list. */
+  pointedId: undefined as string | undefined,
+}))
+
+const requested = new Set<string>()
+
+function getDefinition({ id, source }: Protocol): StateTableDefinition | undefined {
+  if (source) return undefined
+  if (!requested.has(id)) {
+    requested.add(id)
+    void loadStateTables(id)
+      .then(
+        (loaded) =>
+          manualDeliveryStore.setState(({ definitions }) => ({ definitions: new Map(definitions).set(id, loaded) })),
+        () => requested.delete(id),
+      )
+      .finally(markPagePartLoading())
+  }
+  return manualDeliveryStore.getState().definitions.get(id)
+}
+
+export interface DeliveryChoicesWithHotkeys extends ManualDeliveryChoices {
+  /** The keyboard key of each choice, by id. */
+  readonly keys: ReadonlyMap<string, string>
+}
+
+const cache = new WeakMap<
+  Player,
+  { readonly inputs: readonly unknown[]; readonly choices: DeliveryChoicesWithHotkeys }
+>()
+
+/** Returns the user's choices at the playhead. The same object is returned until the next simulation step. */
+export function getManualDeliveryChoices(player: Player): DeliveryChoicesWithHotkeys {
+  const { plan } = player.run()
+  const inputs = [player.world(), plan, getDefinition(plan.protocol), getSpoilerHiddenNodes(player).nodes] as const
+  const last = cache.get(player)
+  if (last?.inputs.every((input, i) => input === inputs[i])) return last.choices
+  const built = buildManualDeliveryChoices(...inputs)
+  const choices = { ...built, keys: assignDeliveryChoiceHotkeys(built, last?.choices.keys ?? new Map()) }
+  cache.set(player, { inputs, choices })
+  return choices
+}
+
+/** Returns a choice's advice, unless it is a hint and the hints are off. */
+export const getShownDeliveryHint = ({ advice }: ManualDeliveryChoice): ManualDeliveryChoice['advice'] =>
+  advice?.kind === 'recommended' && !manualDeliveryStore.getState().showsHints ? undefined : advice
