@@ -9,21 +9,21 @@ export interface StoredWritesChangeStep {
   readonly removed: readonly string[]
   readonly added: readonly AddedCopy[]
   readonly previous: StoredWritesChangeStep | undefined
-  /** The latest earlier step in which a node lost writes. Most steps only add some. */
-  readonly previousRemoval: StoredWritesChangeStep | undefined
 }
 
 export interface StoredWritesHistory {
   /** The last time at which any node's disk or stored writes changed. */
   readonly changedAt: Micros
   readonly latest: StoredWritesChangeStep | undefined
+  /** A second list, of only the steps in which a node lost writes. Most steps only add some. */
+  readonly latestRemoval: StoredWritesChangeStep | undefined
 }
 
 /** Creates a reducer that records when nodes gain or discard writes, to trace a loss to its cause. */
 export function createStoredWritesReducer(diffReplica: StoredWritesDiffFn): RunStepReducer<StoredWritesHistory> {
   return {
     id: 'checks/discards',
-    start: () => ({ changedAt: 0, latest: undefined }),
+    start: () => ({ changedAt: 0, latest: undefined, latestRemoval: undefined }),
     step(log, event, before, after) {
       const diff = diffReplica(before, after)
       const removed = diff ? subtractServedWrites(diff.removed, diff.added) : NONE
@@ -36,11 +36,13 @@ export function createStoredWritesReducer(diffReplica: StoredWritesDiffFn): RunS
           removed: removed.length === 0 ? NONE : removed.map(({ op }) => op),
           added: added.length === 0 ? NONE : added.map(({ op, key }) => ({ op, key })),
           previous: log.latest,
-          previousRemoval: log.latest?.removed.length === 0 ? log.latest.previousRemoval : log.latest,
         }
-        return { changedAt: at, latest }
+        const latestRemoval = removed.length === 0 ? log.latestRemoval : { ...latest, previous: log.latestRemoval }
+        return { changedAt: at, latest, latestRemoval }
       }
-      return diskOf(before) === diskOf(after) ? log : { changedAt: at, latest: log.latest }
+      return diskOf(before) === diskOf(after)
+        ? log
+        : { changedAt: at, latest: log.latest, latestRemoval: log.latestRemoval }
     },
   }
 }
@@ -61,9 +63,9 @@ export function listStoredWriteChanges({ latest }: StoredWritesHistory): readonl
  * Returns why each discarded write was discarded, by operation id: the id of the last trace event in which the protocol
  * dropped it, or `'stopped'` if only crashes, wipes and restarts did.
  */
-export function getWriteDiscardCauses({ latest }: StoredWritesHistory): ReadonlyMap<string, number | 'stopped'> {
+export function getWriteDiscardCauses(log: StoredWritesHistory): ReadonlyMap<string, number | 'stopped'> {
   const found = new Map<string, number | 'stopped'>()
-  for (let change = latest; change !== undefined; change = change.previousRemoval) {
+  for (let change = log.latestRemoval; change !== undefined; change = change.previous) {
     const cause = STOP_EVENTS.has(change.event.type) ? 'stopped' : change.event.traceId
     for (const op of change.removed) if (typeof found.get(op) !== 'number') found.set(op, cause)
   }
@@ -76,7 +78,7 @@ export function findLastWriteDiscards(
 ): ReadonlyMap<string, StoredWritesChangeStep['event']> {
   const wanted = new Set(ops)
   const found = new Map<string, StoredWritesChangeStep['event']>()
-  for (let change = log.latest; change !== undefined && wanted.size > 0; change = change.previousRemoval) {
+  for (let change = log.latestRemoval; change !== undefined && wanted.size > 0; change = change.previous) {
     for (const op of change.removed) if (wanted.delete(op)) found.set(op, change.event)
   }
   return found
