@@ -97,6 +97,7 @@ function showWorkspace({ player, isWelcome }: Workspace, slot: Element, input: E
 
   const showStatus = () => {
     page.toggleAttribute('data-can-play', canPlay(player))
+    if (player.getState().status === 'playing') page.setAttribute('data-played', '')
     page.toggleAttribute('data-edited', player.getState().canUndo)
   }
   showStatus()

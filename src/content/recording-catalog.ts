@@ -3,8 +3,8 @@ export interface RecordingCatalogEntry {
   readonly id: 'etcd-leader-crash' | 'etcd-linearizable-reads' | 'etcd-serializable-reads'
   readonly title: string
   readonly question: string
-  /** The ids of the simulated scenarios that link to the recording. The recording links back to the first. */
-  readonly scenarios: readonly [string, ...string[]]
+  /** The ids of the simulated scenarios that link to the recording. */
+  readonly scenarios: readonly string[]
 }
 
 export const recordingCatalog: readonly RecordingCatalogEntry[] = [

@@ -128,7 +128,7 @@ function reportStrictErrors(checker: Checker): Checker {
       const finding = checker.check(input)
       if (finding.holds !== false || input.config?.['lenient'] || !holdsWithoutErrors(input)) return finding
       const note =
-        'This verdict depends on responses that report a missing key or a failed comparison (errors 20 and 22, or a read of null). Maelstrom ignores such responses, and so does --lenient.'
+        'The history so far is linearizable without the responses that report a missing key or a failed comparison (errors 20 and 22, or a read of null). Maelstrom and --lenient ignore those.'
       return { ...finding, why: `${finding.why} ${note}` }
     },
   }

@@ -1,6 +1,5 @@
 import { Link } from 'wouter'
 import { recordingCatalog } from '../../../content/recording-catalog.ts'
-import { getScenarioPath } from '../../../content/scenario-registry.ts'
 import { msToMicros } from '../../../core/engine/protocol.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { TitledSection } from '../../../ui/components/TitledSection.tsx'
@@ -33,7 +32,7 @@ export function RecordingTab() {
         <p>{strings.whatIsReal()}</p>
         <p>{getRecordingReadOnlyReason()}</p>
         {builtIn && (
-          <Link href={getScenarioPath(builtIn.scenarios[0])} className="site-link">
+          <Link href="/algorithms/raft/" className="site-link">
             {strings.simulate()}
           </Link>
         )}

@@ -278,6 +278,7 @@ export const strings = defineStrings('terms', {
   'sequential consistency':
     'all operations appear to run in a single order that preserves the order of each client’s own operations',
   serializability: 'transactions have the same effect as if they had run one at a time in some order',
+  'serializable read': 'in etcd, a read that one server answers from its own data, so the value may be stale',
   'serializable snapshot isolation':
     'snapshot isolation that also aborts transactions whose conflicts could violate serializability',
   shard: 'a subset of the data, usually stored on its own server or group of replicas',
