@@ -46,7 +46,6 @@ export function ToolsMenu({ button, onClose }: ToolsMenuProps) {
       <Menu aria-label={strings.tools()} autoFocus="first" onClose={onClose} className="outline-none">
         <SandboxMenuItems />
         <IfEditable>
-          {' '}
           <Item
             title={isManual ? actionStrings.automaticDelivery() : actionStrings.manualDelivery()}
             onAction={() => toggleManualDelivery(player)}

@@ -57,7 +57,6 @@ export function SharePanel() {
       </TitledSection>
       {result && 'link' in result && <EmbedSection link={result.link} />}
       <IfEditable>
-        {' '}
         <TitledSection title={strings.allRuns()}>
           <p className="mb-2 text-14 text-muted">{strings.allRunsHint()}</p>
           <Button variant="outline" onClick={() => openDrawer('saved')}>

@@ -71,7 +71,6 @@ function OpenCard({ messageId, isLow }: HoveredOrSelectedMessage) {
           </span>
         </p>
         <IfEditable>
-          {' '}
           {toggle && <Button onClick={apply(toggle)}>{strings[status === 'scheduler' ? 'deliver' : toggle]()}</Button>}
           {(toggle || status === 'onCutLink' || status === 'link') && (
             <Button variant="outline" onClick={apply('drop')}>

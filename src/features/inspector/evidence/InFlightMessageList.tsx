@@ -55,7 +55,6 @@ function MessageRow({ messageId, status, label }: MessageModel) {
         {route} <span className="text-muted">{status}</span>
       </span>
       <IfEditable>
-        {' '}
         <Button
           aria-label={strings.dropMessage({ message })}
           onClick={() => applyUserInterventions(player, buildDropIntervention(messageId))}

@@ -30,7 +30,6 @@ export function MetricsTable() {
       </table>
       <FixCostLine />
       <IfEditable>
-        {' '}
         <Button variant="outline" className="mt-3 text-14" onClick={() => openDrawer('many')}>
           {strings.openBatch()}
         </Button>

@@ -43,7 +43,6 @@ export function LecturePartDetails({ item, title, onCollapse }: PartDetailsProps
       ) : workspace ? (
         <WorkspaceContext value={workspace}>
           <IfEditable>
-            {' '}
             <LessonStopList isStandalone />
             <StopRange item={item} />
             <ExerciseEditor item={item} />
