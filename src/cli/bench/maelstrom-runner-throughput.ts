@@ -1,4 +1,4 @@
-import { planRecording } from '../run/plan-recording.ts'
+import { planRecording } from '../run/plan-maelstrom-run.ts'
 import { recordRun } from '../run/record-run.ts'
 import { buildRunReport } from '../run/report.ts'
 import type { BenchResult } from './print-results.ts'

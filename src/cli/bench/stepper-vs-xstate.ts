@@ -16,7 +16,7 @@ import {
   initialBenchmarkContext,
   createBenchmarkEvents,
   type BenchmarkStatechartState,
-} from '../../core/engine/testing/benchmark-machine.ts'
+} from '../../core/engine/testing/benchmark-statechart.ts'
 
 /** Compares the speed of our compiled statechart and XState's `transition()` on a Raft run's events. */
 export function* benchRaftStepperVsXState(): Generator<BenchResult> {

@@ -15,7 +15,7 @@ import {
   type ExitStatus,
 } from '../args-and-output.ts'
 import { readJsonFile } from '../load-scenario-argument.ts'
-import { extractScript, planRecording, type RecordingSettings } from './plan-recording.ts'
+import { extractScript, planRecording, type RecordingSettings } from './plan-maelstrom-run.ts'
 import { randomFaultKinds } from './random-faults.ts'
 import { recordRun, type RecordedRun, type RecordRunOptions } from './record-run.ts'
 import { buildRunReport, describeExceededPageLimit, formatRunFailure, formatRunReport } from './report.ts'

@@ -5,7 +5,7 @@ import {
   getWriteDurabilityStatus,
   writeDurabilityLabels as labels,
   type WriteDurabilityStatus,
-} from '../../lib/write-durability-labels.ts'
+} from '../../lib/acknowledged-write-status.ts'
 import type { Checker, CheckerInput, CheckerFinding } from './checker.ts'
 import {
   listStoredWriteChanges,

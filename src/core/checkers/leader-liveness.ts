@@ -56,7 +56,7 @@ export const eventualLeaderChecker = (roles: RoleChangeReducer, stable: Liveness
 })
 
 /** Checks that an isolated server never becomes leader of a new term, unless it is the only server. */
-export const noIsolatedLeaderChecker = (
+export const noElectionWhileIsolatedChecker = (
   roles: RoleChangeReducer,
   { intervals, servers }: LivenessCheckIntervals,
 ): Checker => ({

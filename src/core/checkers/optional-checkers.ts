@@ -10,7 +10,7 @@ import {
 import type { Checker, CheckerInput } from './checker.ts'
 import { getReplicatedLogReducer } from './reducers/replicated-log-changes.ts'
 import { broadcastChecker, eventualCounterChecker, quiescenceChecker } from './eventual-consistency.ts'
-import { noIsolatedLeaderChecker, eventualLeaderChecker } from './leader-liveness.ts'
+import { noElectionWhileIsolatedChecker, eventualLeaderChecker } from './leader-liveness.ts'
 import {
   logCatchUpChecker,
   observedWritesSurviveChecker,
@@ -39,7 +39,7 @@ export const optionalCheckers: Readonly<Record<OptionalCheckId, (context: Option
   'all-know-in-the-end': ({ requests, stable }) => broadcastChecker(requests, stable),
   'counts-add-up': ({ requests, stable }) => eventualCounterChecker(requests, stable),
   'enough-answered': ({ stable, availability }) => availabilityChecker(stable, availability),
-  'nobody-leads-alone': ({ suite, stable }) => noIsolatedLeaderChecker(suite.roles, stable),
+  'nobody-leads-alone': ({ suite, stable }) => noElectionWhileIsolatedChecker(suite.roles, stable),
   'sure-entries-agree': ({ suite }) => stateMachineSafetyChecker(getReplicatedLogReducer(suite.protocol)),
   'somebody-leads': ({ suite, stable }) => deferToEnd(eventualLeaderChecker(suite.roles, stable)),
   'copies-catch-up': ({ suite, stable }) =>

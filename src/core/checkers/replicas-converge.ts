@@ -2,7 +2,7 @@ import { countWithNoun, joinWithAnd } from '../../lib/format-text.ts'
 import { groupBy } from '../../lib/lists.ts'
 import type { ReplicaEntry, RunStepReducer, NodeId, NodeState, Protocol } from '../engine/protocol.ts'
 import type { Checker, CheckerInput } from './checker.ts'
-import { findLastWriteDiscards, type StoredWritesHistory } from './reducers/stored-write-changes.ts'
+import { findLatestDiscardByWrite, type StoredWritesHistory } from './reducers/stored-write-changes.ts'
 import { isEntryLiveOnReplica } from './reducers/stored-writes-step-diff.ts'
 import { whyNotQuiescent, omitStalledOperations } from './quiescence.ts'
 import type { VerdictEvidence } from './verdict.ts'
@@ -152,7 +152,7 @@ function evidenceOf(
   const records = operations.filter(({ op }) => ops.includes(op.id))
   const [first] = records
   const nodes = [...new Set(gaps.flatMap(({ lacking }) => lacking))]
-  const discard = first && findLastWriteDiscards(changeLog, [first.op.id]).get(first.op.id)
+  const discard = first && findLatestDiscardByWrite(changeLog, [first.op.id]).get(first.op.id)
   // Point to the discard if a server that lacks the write once had it, otherwise to the write itself.
   const wasDiscarded = discard !== undefined && nodes.includes(discard.node)
   const trace = wasDiscarded ? discard.traceId : (first?.returnId ?? first?.callId)

@@ -1,8 +1,8 @@
 import type { RunStepReducer, Micros, NodeId, NodeState, Op } from '../engine/protocol.ts'
 import type { OperationRecord } from '../engine/world-snapshot-types.ts'
-import type { WriteDurabilityStatus } from '../../lib/write-durability-labels.ts'
+import type { WriteDurabilityStatus } from '../../lib/acknowledged-write-status.ts'
 import type { CheckerInput } from './checker.ts'
-import { findLastWriteDiscards, getWriteDiscardCauses } from './reducers/stored-write-changes.ts'
+import { findLatestDiscardByWrite, getWriteDiscardCauses } from './reducers/stored-write-changes.ts'
 import type { StoredWritesChangeStep, StoredWritesHistory } from './reducers/stored-write-changes.ts'
 import { isAcknowledgedWrite, isOverwritingOpKind, createOpKindLookup } from './operation-predicates.ts'
 import { isEntryLiveOnReplica } from './reducers/stored-writes-step-diff.ts'
@@ -111,7 +111,7 @@ export function getWriteDurability(
       ...(recovery && isUnfinished(record.op, recovery) && { isUndecided: true }),
     })
   }
-  for (const [op, lostBy] of findLastWriteDiscards(changeLog, lost))
+  for (const [op, lostBy] of findLatestDiscardByWrite(changeLog, lost))
     writes.set(op, { ...(writes.get(op) as WriteDurability), lostBy })
   return writes
 }

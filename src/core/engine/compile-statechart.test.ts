@@ -13,7 +13,7 @@ import {
   initialBenchmarkContext,
   createBenchmarkEvents,
   type BenchmarkStatechartState,
-} from './testing/benchmark-machine.ts'
+} from './testing/benchmark-statechart.ts'
 
 type Machine = NodeKind['machine']
 

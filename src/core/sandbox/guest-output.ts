@@ -2,7 +2,7 @@ import * as v from 'valibot'
 import { isRecord } from '../engine/scenario-errors.ts'
 import { programResourceLimits } from './limits.ts'
 import type { DecodedQuickJsValue } from './quickjs-decoder.ts'
-import { isValidProgramName, parseProgramEffect, type ProgramEffect } from './program-effects.ts'
+import { isValidNameInProgram, parseProgramEffect, type ProgramEffect } from './program-effects.ts'
 import {
   formatProgramNameError,
   UNREADABLE_OUTPUT_ERROR,
@@ -88,7 +88,7 @@ export function parseProgramManifest(returned: string): ProgramManifest {
     if (count > programResourceLimits.names) throw new SandboxGuestError(programLimitMessages.names, declaration.stack)
     // `rules` is already a key of the run's configuration.
     const isReserved = declaration.kind === 'setting' && declaration.name === 'rules'
-    if (!isValidProgramName(declaration.name) || isReserved)
+    if (!isValidNameInProgram(declaration.name) || isReserved)
       throw new SandboxGuestError(formatProgramNameError(declaration.name), declaration.stack)
   }
   return manifest

@@ -32,7 +32,7 @@ export type ProgramEffect =
 const PLAIN_NAME = /^[\w -]+$/
 
 /** Whether a name is short, printable and safe as an object key (not inherited from `Object.prototype`). */
-export const isValidProgramName = (name: unknown): name is string =>
+export const isValidNameInProgram = (name: unknown): name is string =>
   typeof name === 'string' &&
   name.length <= programResourceLimits.nameLength &&
   (PLAIN_NAME.test(name) || (/^[^\t\n\r]+$/.test(name) && toXmlSafeText(name) === name)) &&
@@ -41,7 +41,7 @@ export const isValidProgramName = (name: unknown): name is string =>
 const RESERVED_TYPES = new Set(['start', 'op', 'request', 'response', 'redirect'])
 
 const isMessage = (message: unknown): message is Message =>
-  isRecord(message) && isValidProgramName(message['type']) && !RESERVED_TYPES.has(message['type'])
+  isRecord(message) && isValidNameInProgram(message['type']) && !RESERVED_TYPES.has(message['type'])
 
 const isTime = (ms: unknown): ms is number => Number.isFinite(ms)
 
@@ -61,11 +61,11 @@ export function parseProgramEffect(list: unknown): ProgramEffect | undefined {
       return { do: kind, stack, id: second, client: third, value, leader }
     }
     case 'start':
-      return isValidProgramName(first) && isTime(second) && isTime(third)
+      return isValidNameInProgram(first) && isTime(second) && isTime(third)
         ? { do: kind, timer: first, ms: second, maxMs: third }
         : undefined
     case 'stop':
-      return isValidProgramName(first) ? { do: kind, timer: first } : undefined
+      return isValidNameInProgram(first) ? { do: kind, timer: first } : undefined
     case 'note':
       return typeof first === 'string' ? { do: kind, text: first } : undefined
     default:

@@ -16,7 +16,7 @@ import { strings } from './strings.ts'
 import { prettyPrintJson } from '../../lib/format-json.ts'
 import { JsonEditor } from './text/JsonEditor.tsx'
 import { parseScenarioText, type ScenarioTextProblem } from './text/parse-scenario.ts'
-import { findScenarioWarning } from './text/warnings.ts'
+import { findScenarioWarning } from './text/find-scenario-warnings.ts'
 
 /** The pause in typing after which the JSON is parsed. A long text is too slow to parse on every keystroke. */
 const PARSE_DEBOUNCE_MS = 150

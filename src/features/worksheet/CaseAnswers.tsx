@@ -4,10 +4,10 @@ import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { toUniqueKeys } from '../../ui/components/react-keys.ts'
 import { strings } from './strings.ts'
-import type { WorksheetSolver } from './useWorksheetSolver.ts'
+import type { WorksheetSolveState } from './useWorksheetSolver.ts'
 
 /** Says why there are no answers yet, or why some are undecided. */
-export function SolverStatus({ solver: { status, solution, cancel, retry } }: { solver: WorksheetSolver }) {
+export function SolverStatus({ solver: { status, solution, cancel, retry } }: { solver: WorksheetSolveState }) {
   const isSolving = status === 'solving'
   return (
     <output className="worksheet-status" data-solving={isSolving || undefined}>

@@ -10,7 +10,7 @@ import { AnswerWithReason, WorksheetAnswerSections, SolverStatus } from './CaseA
 import { WorksheetToolbar, WorksheetSelectionControls } from './WorksheetToolbar.tsx'
 import { RunExcerptControls } from './RunExcerptControls.tsx'
 import { strings } from './strings.ts'
-import type { WorksheetSolver } from './useWorksheetSolver.ts'
+import type { WorksheetSolveState } from './useWorksheetSolver.ts'
 import { applyWorksheetAction, useWorksheet } from './worksheet-store.ts'
 
 /** After an edit, the figure waits this long for the new answers, so that they do not flicker. */
@@ -47,7 +47,7 @@ export function WorksheetFigureAndAnswers({
   solver,
 }: {
   valid: EditableWorksheetCase
-  solver: WorksheetSolver
+  solver: WorksheetSolveState
 }) {
   const { error, view, message, showsAnswers, cause } = useWorksheet()
   const solution = showsAnswers ? solver.solution : undefined

@@ -40,7 +40,7 @@ interface Outcome {
   readonly solution?: WorksheetSolution
 }
 
-export interface WorksheetSolver {
+export interface WorksheetSolveState {
   readonly status: Outcome['status'] | 'solving'
   /** Always belongs to the current text. */
   readonly solution: WorksheetSolution | undefined
@@ -49,7 +49,7 @@ export interface WorksheetSolver {
 }
 
 /** Solves a valid case in a worker. A new text cancels the search for the previous one. */
-export function useWorksheetSolver(text: string | undefined): WorksheetSolver {
+export function useWorksheetSolver(text: string | undefined): WorksheetSolveState {
   const [outcome, setOutcome] = useState<Outcome>()
   const current = outcome?.text === text ? outcome : undefined
   const isSolving = current === undefined

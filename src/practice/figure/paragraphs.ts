@@ -1,12 +1,12 @@
 import { estimateTextWidthPt, MIN_FONT_SIZE_PT, type FigurePoint, type TextShape } from './figure.ts'
 
-export type FigureParagraph = Pick<TextShape, 'text' | 'tone' | 'isBold'>
+export type PracticeFigureNote = Pick<TextShape, 'text' | 'tone' | 'isBold'>
 
 const LINE_HEIGHT_PT = MIN_FONT_SIZE_PT + 4
 const INDENT_PT = 10
 
 /** Sets paragraphs below each other, with hanging indents. `right` exceeds `maxRight` only for a very long word. */
-export function drawParagraphs(paragraphs: readonly FigureParagraph[], [left, top]: FigurePoint, maxRight: number) {
+export function drawParagraphs(paragraphs: readonly PracticeFigureNote[], [left, top]: FigurePoint, maxRight: number) {
   const shapes: TextShape[] = []
   let right = left
   for (const paragraph of paragraphs) {

@@ -14,7 +14,7 @@ import {
   formatShortRequest,
   formatTransactionSteps,
 } from '../scene/format-requests.ts'
-import { getWriteDurabilityStatus } from '../../lib/write-durability-labels.ts'
+import { getWriteDurabilityStatus } from '../../lib/acknowledged-write-status.ts'
 import { strings } from './strings.ts'
 
 /** A table row for one operation: what its client saw, and where the write is actually stored. */

@@ -11,7 +11,7 @@ import { applyRandomEdits, pickNarrationTestScenario } from './counterfactual/te
 import { describeAppliedEdits } from './counterfactual/testing/verify-edited-run.ts'
 import { getCounterfactualPairForEdit } from './counterfactual/run-pair.ts'
 import { summarizeComparedRuns } from './compare/summarize-run-outcomes.ts'
-import { writeDurabilityLabels } from '../../lib/write-durability-labels.ts'
+import { writeDurabilityLabels } from '../../lib/acknowledged-write-status.ts'
 import { getOperationTableRows } from './operation-table-rows.ts'
 import { libraryScenarioTestCases, defineMultiSeedTest } from './counterfactual/testing/fuzz-helpers.ts'
 

@@ -1,4 +1,4 @@
-import { writeDurabilityLabels } from '../../lib/write-durability-labels.ts'
+import { writeDurabilityLabels } from '../../lib/acknowledged-write-status.ts'
 import { defineStrings } from '../../lib/i18n.ts'
 
 /** UI strings that describe a run, shared by the stage, the panels and the CLI. */

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
-import { planRecording, type RecordingSettings } from '../plan-recording.ts'
+import { planRecording, type RecordingSettings } from '../plan-maelstrom-run.ts'
 import { recordRun, type RecordRunOptions } from '../record-run.ts'
 
 const pathOf = (name: string): string => fileURLToPath(new URL(name, import.meta.url))

@@ -72,7 +72,7 @@ export function getWriteDiscardCauses(log: StoredWritesHistory): ReadonlyMap<str
   return found
 }
 
-export function findLastWriteDiscards(
+export function findLatestDiscardByWrite(
   log: StoredWritesHistory,
   ops: Iterable<string>,
 ): ReadonlyMap<string, StoredWritesChangeStep['event']> {

@@ -1,7 +1,7 @@
 import { groupBy } from '../../../lib/lists.ts'
 import { estimateTextWidthPt, PAGE_WIDTH_PT, PHONE_WIDTH_PT } from '../../figure/figure.ts'
 import type { Figure, FigureLayout, FigurePoint, FigureShape, RectShape } from '../../figure/figure.ts'
-import { drawParagraphs, type FigureParagraph } from '../../figure/paragraphs.ts'
+import { drawParagraphs, type PracticeFigureNote } from '../../figure/paragraphs.ts'
 import type { WorksheetDisplay } from '../case-kind.ts'
 import { formatNumberedProposal, type PaxosAcceptor, type PaxosCase, type PaxosRequest } from './acceptor-model.ts'
 import { formatPrepareOrAccept, summarizePaxosReplies } from './explain.ts'
@@ -87,7 +87,7 @@ function describeRequest({ phase, n, value }: PaxosRequest, position: number): s
 function getAnswerParagraphs({
   fields: { proposals, chosen },
   evidence: { results },
-}: PaxosSolution): FigureParagraph[] {
+}: PaxosSolution): PracticeFigureNote[] {
   const steps = results.map((result, position) => ({
     text: `${position + 1}. ${formatPrepareOrAccept(result)}: ${summarizePaxosReplies(result)}.`,
   }))
@@ -107,7 +107,7 @@ function getAnswerParagraphs({
       },
     )
   })
-  const choice: FigureParagraph =
+  const choice: PracticeFigureNote =
     chosen.length === 0
       ? { text: 'The case shows no chosen value.', isBold: true }
       : { text: `Chosen: ${chosen.join(', ')}.`, isBold: true, tone: 'right' }

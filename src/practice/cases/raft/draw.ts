@@ -1,6 +1,6 @@
 import { estimateTextWidthPt, PAGE_WIDTH_PT, PHONE_WIDTH_PT } from '../../figure/figure.ts'
 import type { Figure, FigureLayout, FigureShape, RectShape } from '../../figure/figure.ts'
-import { drawParagraphs, type FigureParagraph } from '../../figure/paragraphs.ts'
+import { drawParagraphs, type PracticeFigureNote } from '../../figure/paragraphs.ts'
 import type { WorksheetDisplay } from '../case-kind.ts'
 import { hasLogPrefix, LOG_HOLE } from './compare-and-validate-logs.ts'
 import type { RaftCase, RaftCaseServer } from './parse.ts'
@@ -100,7 +100,7 @@ export function drawRaftLogGrid(
 export function drawServerNotes(
   { servers }: RaftCase,
   grid: RaftLogGrid,
-  notes: readonly FigureParagraph[],
+  notes: readonly PracticeFigureNote[],
   left: number,
   top: number,
 ) {
@@ -133,8 +133,8 @@ const VIOLATION_LABELS = {
   'no-history': 'Impossible: no execution ends in these logs.',
 }
 
-function getVerdicts({ fields: { violation, possible, safe, voters } }: RaftSolution): FigureParagraph[] {
-  const verdicts: FigureParagraph[] = []
+function getVerdicts({ fields: { violation, possible, safe, voters } }: RaftSolution): PracticeFigureNote[] {
+  const verdicts: PracticeFigureNote[] = []
   if (violation) verdicts.push({ text: VIOLATION_LABELS[violation], tone: 'wrong', isBold: true })
   if (possible === null) verdicts.push({ text: 'It is undecided whether these logs can occur.' })
   if (safe)
@@ -196,7 +196,7 @@ export function drawRaftCase(
     [MARGIN, grid.bottom + 8],
     grid.maxWidth - MARGIN,
   )
-  const votes = (voters ? parsed.servers : []).map(({ name, isDown }): FigureParagraph => {
+  const votes = (voters ? parsed.servers : []).map(({ name, isDown }): PracticeFigureNote => {
     if (isDown) return { text: 'is down', tone: 'muted' }
     const canWin = electable?.includes(name)
     return {

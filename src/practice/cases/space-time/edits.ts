@@ -8,7 +8,10 @@ import {
 } from './diagram-model.ts'
 import { printSpaceTimeLines } from './print.ts'
 
-/** A diagram during an edit, with the columns at which its events should be. A new line has a fractional number. */
+/**
+ * A diagram that is being edited, with the wanted column of each event. A line that is added to the notation gets a
+ * fractional line number, which places it between the existing lines.
+ */
 export interface DiagramDraft {
   readonly diagram: SpaceTimeCase
   readonly columns: ReadonlyMap<string, number>

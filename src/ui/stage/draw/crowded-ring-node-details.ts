@@ -13,7 +13,7 @@ import type { SpaceAroundNode } from '../../../view-model/scene/layout/reserve-s
 import type { StageElementSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
 import type { NodeViewModel } from '../../../view-model/scene/node-model.ts'
 import { layOutNodeText, type NodeTextLayout } from '../../../view-model/scene/layout/node-text.ts'
-import { MENU_BUTTON_SIZE } from '../input/menu-button.ts'
+import { MENU_BUTTON_SIZE } from '../input/ellipsis-menu-button.ts'
 import { textWidth } from './text-measure.ts'
 
 const MAX_CELLS = 2

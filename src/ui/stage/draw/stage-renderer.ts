@@ -26,7 +26,7 @@ import { getNodesWithHiddenState } from '../../../view-model/scene/scenario-hidd
 import { NodeLayoutController } from './node-layout-controller.ts'
 import { CachedSvgElement } from './cached-svg-element.ts'
 import { PartitionSvgLayer, addHatchPatterns } from './partition-layer.ts'
-import { StageContextMenuButton } from '../input/menu-button.ts'
+import { StageContextMenuButton } from '../input/ellipsis-menu-button.ts'
 import { NetworkLinksSvgLayer } from './link-layer.ts'
 import type { FaultAnimations } from './fault-animations.ts'
 import { LostMessageMarkerLayer } from './lost-message-marker-layer.ts'

@@ -1,7 +1,7 @@
 import { findWritesAtRiskFromDivergence } from '../../../core/checkers/write-durability.ts'
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { OperationRecord } from '../../../core/engine/world-snapshot-types.ts'
-import { getWriteDurabilityStatus, type WriteDurabilityStatus } from '../../../lib/write-durability-labels.ts'
+import { getWriteDurabilityStatus, type WriteDurabilityStatus } from '../../../lib/acknowledged-write-status.ts'
 import { getWritesWithStatus, type UserVisibleRunState } from './user-visible-run-state.ts'
 import type { CounterfactualWriteOutcome, CounterfactualClaim } from './claim-types.ts'
 import { createRunComparator } from './run-comparator-helpers.ts'

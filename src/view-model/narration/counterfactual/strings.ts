@@ -1,4 +1,4 @@
-import { writeDurabilityTemplates } from '../../../lib/write-durability-labels.ts'
+import { writeDurabilityTemplates } from '../../../lib/acknowledged-write-status.ts'
 import { defineStrings } from '../../../lib/i18n.ts'
 
 /** Sentence templates that compare the current run with the same run without a user edit. */

@@ -6,7 +6,7 @@ import type { RunMoment } from '../../../core/engine/timeline.ts'
 import type { OperationRecord, WorldSnapshot } from '../../../core/engine/world-snapshot-types.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { metricAt } from '../../../runtime/verdicts.ts'
-import { getWriteDurabilityStatus, type WriteDurabilityStatus } from '../../../lib/write-durability-labels.ts'
+import { getWriteDurabilityStatus, type WriteDurabilityStatus } from '../../../lib/acknowledged-write-status.ts'
 
 /** The visible state of a run at one moment. Used to compare a run with and without a user edit. */
 export interface UserVisibleRunState {
