@@ -1,6 +1,7 @@
 import { useEffect } from 'react'
 import { isRecord } from '../../../core/engine/scenario-errors.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
+import type { Run } from '../../../runtime/run.ts'
 import { decodeLectureLink, encodeLectureLink } from '../../../runtime/share-link/lecture-link.ts'
 import { tryParseJson, webStorageItem } from '../../../ui/browser/web-storage.ts'
 import { getLecturePosition } from '../../../ui/state/lecture-position.ts'
@@ -35,15 +36,21 @@ function readStoredWork(): Record<string, unknown> {
   return isRecord(stored) && stored['room'] === useStudentViewStore.getState().room ? stored : {}
 }
 
+/** The run that a reload restored from the tab's autosave. The autosave is delayed, so the stored work may be newer. */
+const restoredRuns = new WeakMap<Workspace, Run>()
+const mayBeOutdated = (workspace: Workspace): boolean => restoredRuns.get(workspace) === workspace.player.run()
+
 export function usePersistExerciseWork(): void {
   const workspace = useWorkspace()
   useEffect(() => {
     const exercise = findRoomExercise(workspace)
     if (!exercise) return undefined
+    if (!workspaces.has(exercise.id) && readStoredWork()[exercise.id] !== undefined)
+      restoredRuns.set(workspace, workspace.player.run())
     workspaces.set(exercise.id, workspace)
     const { room } = useStudentViewStore.getState()
     const save = () => {
-      if (workspace.origin.program || useStudentViewStore.getState().room !== room) return
+      if (workspace.origin.program || mayBeOutdated(workspace) || useStudentViewStore.getState().room !== room) return
       storedWork.write(JSON.stringify({ ...readStoredWork(), room, [exercise.id]: serializeWorkspace(workspace) }))
       // Do not offer the autosave, which has no goal.
       markWorkspaceSaved(workspace)
@@ -111,11 +118,13 @@ export async function openRoomExercise(exercise: BroadcastExercise, current: Wor
   useStudentViewStore.setState({ lab: 'own' })
   const questionId = getQuestionId()
   const open = async () => {
-    const workspace = workspaces.get(exercise.id) ?? (await loadExercise(exercise))
+    const known = workspaces.get(exercise.id)
+    const workspace = known && !mayBeOutdated(known) ? known : await loadExercise(exercise)
+    workspaces.set(exercise.id, workspace)
     addToList(exercise, workspace.origin.title)
     return workspace
   }
-  if (findRoomExercise(current)?.id !== exercise.id) await opener.workspace(open)
+  if (findRoomExercise(current)?.id !== exercise.id || mayBeOutdated(current)) await opener.workspace(open)
   // Keep the room page open if a new question arrived while the exercise was loading.
   if (getQuestionId() === questionId) useStudentViewStore.setState({ isInFront: false, practiceId: null })
 }
