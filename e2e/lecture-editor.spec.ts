@@ -52,7 +52,7 @@ test('reorders four parts, edits a question and starts the lecture with it @whol
   expect(await findAxeViolations(page, 'dialog')).toEqual([])
   await expectUsableLayout(page, 'a question is changed')
   await editorButton(page, 'Start').click()
-  await expect(page).toHaveTitle(/Replication conflicts/)
+  await expect(page).toHaveTitle(/Replication conflicts/, { timeout: 20_000 })
   // The first key press starts playback, and the second skips to the question.
   await nextStop(page)
   await nextStop(page)

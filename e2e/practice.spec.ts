@@ -6,7 +6,7 @@ import type { FigureGesture, FigureLayout } from '../src/practice/figure/figure.
 import { getListAnswer, getSingleValueAnswer } from '../src/practice/questions/read-and-grade-answers.ts'
 import { questionCatalog } from '../src/practice/questions/question-catalog.ts'
 import { generateQuestion, type QuestionAnswer, type QuestionType } from '../src/practice/questions/question-type.ts'
-import { heading, laptop, notice, openApp, phone } from './pages/app-shell.ts'
+import { heading, laptop, notice, openApp, phone, waitUntilReady } from './pages/app-shell.ts'
 import { findAxeViolations } from './pages/layout-checks.ts'
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
@@ -188,6 +188,7 @@ test('a student answers an assignment on a phone, reloads, and hands in a link t
   // The grader's links name no page.
   await page.evaluate(() => localStorage.clear())
   await page.goto(link.replace('practice/assignment/', ''))
+  await waitUntilReady(page)
   await expect(page.getByRole('main')).toContainText('Answers of ana@example.org')
   await expect(delay).toHaveValue('42')
   await expect(delay).not.toBeEditable()

@@ -1,4 +1,4 @@
-import { readFile } from 'node:fs/promises'
+import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { BrowserContext } from '@playwright/test'
 import { root } from '../scripts/process.mjs'
@@ -109,8 +109,12 @@ export async function watchForXss(context: BrowserContext): Promise<readonly str
     if (/Content Security Policy|Refused to/.test(message.text())) findings.push(message.text())
   })
   await context.exposeFunction('tell', (finding: string) => void findings.push(finding))
-  const pages = await Promise.all(['index.html', '404.html'].map((name) => readFile(join(root, 'dist', name), 'utf8')))
-  const scripts = [...pages.join('').matchAll(/<script>(.*?)<\/script>/gs)].map(([, text = '']) => text)
+  // Each page has its own inline script, which lists the files to preload.
+  const files = await readdir(join(root, 'dist'), { recursive: true })
+  const pages = await Promise.all(
+    files.filter((name) => /(index|404)\.html$/.test(name)).map((name) => readFile(join(root, 'dist', name), 'utf8')),
+  )
+  const scripts = [...new Set([...pages.join('').matchAll(/<script>(.*?)<\/script>/gs)].map(([, text = '']) => text))]
   await context.addInitScript((appScripts) => {
     const { tell } = window as unknown as { tell: (finding: string) => void }
     addEventListener('securitypolicyviolation', ({ violatedDirective, blockedURI }) =>
