@@ -151,7 +151,7 @@ describe('in a fresh clone', () => {
   test('npm start installs, builds and serves the app, and prints nothing else', limit, async () => {
     const output = await withServer(cwd, async (url) => {
       const page = await get(url)
-      const files = [...page.matchAll(/(?:src|href)="(\.\/[^"]+)"/g)].map(([, file = '']) => file)
+      const files = [...page.matchAll(/"(\.\/[^"]+)"/g)].map(([, file = '']) => file)
       assert.ok(files.some((file) => file.includes('/e3-write-concern-')))
       await Promise.all(files.map((file) => get(new URL(file, url).href)))
       assert.equal((await fetch(`${url}%ff.html`)).status, 400)
