@@ -64,8 +64,6 @@ export default defineConfig(({ mode }) => ({
   test: {
     include: ['{src,scripts}/**/*.test.{ts,tsx}'],
     setupFiles: ['scripts/config/test-setup.js'],
-    // Simulations allocate many short-lived objects.
-    execArgv: ['--max-semi-space-size=64'],
     maxWorkers: '100%',
     // Test files share modules and globals for speed, so each test must restore what it changes.
     isolate: false,
