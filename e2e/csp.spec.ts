@@ -18,10 +18,10 @@ async function collectCspViolations(page: Page): Promise<readonly string[]> {
   page.on('console', (message) => {
     if (/Content Security Policy|Refused to/.test(message.text())) violations.push(message.text())
   })
-  await page.exposeFunction('complain', (text: string) => violations.push(text))
+  await page.exposeFunction('reportViolation', (text: string) => violations.push(text))
   await page.addInitScript(() => {
     addEventListener('securitypolicyviolation', ({ violatedDirective, blockedURI, sourceFile, lineNumber }) => {
-      ;(window as unknown as { complain: (text: string) => void }).complain(
+      ;(window as unknown as { reportViolation: (text: string) => void }).reportViolation(
         `${violatedDirective}: ${blockedURI} at ${sourceFile}:${lineNumber}`,
       )
     })

@@ -98,8 +98,8 @@ test.describe('in a cross-origin reveal.js slide', () => {
     </div></div>
     <script type="module">
       import Reveal from '/reveal.mjs'
-      const heard = (window.heard = [])
-      addEventListener('message', ({ data }) => data?.faultline && heard.push(data))
+      const received = (window.received = [])
+      addEventListener('message', ({ data }) => data?.faultline && received.push(data))
       const deck = new Reveal({ hash: true, width: 700, height: 500 })
       deck.initialize().then(() => { window.deck = deck })
     </script>`
@@ -136,7 +136,7 @@ test.describe('in a cross-origin reveal.js slide', () => {
   const getMessages = (page: Page, type: string) =>
     page.evaluate(
       (wantedType) =>
-        (window as unknown as { heard: EmbedMessage[] }).heard.filter((message) => message.type === wantedType),
+        (window as unknown as { received: EmbedMessage[] }).received.filter((message) => message.type === wantedType),
       type,
     )
   const postCommand = (page: Page, message: object) =>

@@ -158,9 +158,9 @@ test('escapes payloads in both lecture windows and survives forged sync messages
     const self: Record<string, unknown> = { faultline: 1 }
     self['origin'] = self
     const moment = { at: 1e15, step: 0 }
-    const standing = { exactAt: 1e15, moment, speed: 1, narration: 'full', answers: [], shown: 0, stop: null }
+    const position = { exactAt: 1e15, moment, speed: 1, narration: 'full', answers: [], shown: 0, stop: null }
     const common = { v: 3, from: 'mallory', role: 'audience', type: 'state', by: 'mallory' }
-    const state = { ...common, isPlaying: false, isDark: false, standing }
+    const state = { ...common, isPlaying: false, isDark: false, standing: position }
     const messages: unknown[] = [
       null,
       'x'.repeat(5_000_000),
@@ -214,8 +214,8 @@ test('rejects malicious messages from an embedding page', async ({ page, context
   await context.route('**/blog.js', (route) =>
     route.fulfill({
       contentType: 'text/javascript',
-      body: `const heard = (window.heard = [])
-        addEventListener('message', ({ data }) => heard.push(data))`,
+      body: `const received = (window.received = [])
+        addEventListener('message', ({ data }) => received.push(data))`,
     }),
   )
   await page.goto('/blog.html')
@@ -253,7 +253,8 @@ test('rejects malicious messages from an embedding page', async ({ page, context
   })
   const errors = () =>
     page.evaluate(
-      () => (window as unknown as { heard: { type: string }[] }).heard.filter(({ type }) => type === 'error').length,
+      () =>
+        (window as unknown as { received: { type: string }[] }).received.filter(({ type }) => type === 'error').length,
     )
   await expect.poll(errors).toBe(9)
   await expect(frame.getByRole('button', { name: /^S1,/ })).toBeVisible()

@@ -108,7 +108,7 @@ export async function watchForXss(context: BrowserContext): Promise<readonly str
   context.on('console', (message) => {
     if (/Content Security Policy|Refused to/.test(message.text())) findings.push(message.text())
   })
-  await context.exposeFunction('tell', (finding: string) => void findings.push(finding))
+  await context.exposeFunction('report', (finding: string) => void findings.push(finding))
   // Each page has its own inline script, which lists the files to preload.
   const files = await readdir(join(root, 'dist'), { recursive: true })
   const pages = await Promise.all(
@@ -116,13 +116,13 @@ export async function watchForXss(context: BrowserContext): Promise<readonly str
   )
   const scripts = [...new Set([...pages.join('').matchAll(/<script>(.*?)<\/script>/gs)].map(([, text = '']) => text))]
   await context.addInitScript((appScripts) => {
-    const { tell } = window as unknown as { tell: (finding: string) => void }
+    const { report } = window as unknown as { report: (finding: string) => void }
     addEventListener('securitypolicyviolation', ({ violatedDirective, blockedURI }) =>
-      tell(`${violatedDirective}: ${blockedURI}`),
+      report(`${violatedDirective}: ${blockedURI}`),
     )
     Object.defineProperty(window, 'ran', {
       set: () => {
-        tell('a program ran')
+        report('a program ran')
       },
     })
     // While the HTML is being parsed, the app's own inline script may be incomplete.
@@ -133,7 +133,7 @@ export async function watchForXss(context: BrowserContext): Promise<readonly str
       const hasUnsafeHref = !/^(?:https?:|blob:|data:font|\.|\/|#|\?essay=\d+$|$)/i.test(href)
       const isInjectedScript = element.matches('script:not([src])') && isUnknownScript(element)
       if (element.matches('img, iframe, object, embed') || isInjectedScript || handlers.length > 0 || hasUnsafeHref) {
-        tell(`put in: ${element.outerHTML.slice(0, 200)}`)
+        report(`put in: ${element.outerHTML.slice(0, 200)}`)
       }
     }
     new MutationObserver((changes) => {

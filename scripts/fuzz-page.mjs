@@ -5,7 +5,7 @@ import { findBrowser } from './find-browser.mjs'
 import { root } from './process.mjs'
 import { createSiteServer, listen } from './server.mjs'
 
-/** @typedef {{ door: string, texts: string[] }} FuzzInput */
+/** @typedef {{ target: string, texts: string[] }} FuzzInput */
 
 /** Longest acceptable main-thread stall, in CPU time. */
 const SLOW_MS = 2000
@@ -51,7 +51,7 @@ export class PageFuzzer {
     await withTimeout(server?.kill() ?? Promise.resolve(), 5000)
   }
 
-  /** @param {FuzzInput} input @returns {Promise<{ problem: string, said?: string, longestMs?: number }>} */
+  /** @param {FuzzInput} input @returns {Promise<{ problem: string, output?: string, longestMs?: number }>} */
   async open(input) {
     const result = await withTimeout(this.visit(input), VISIT_TIMEOUT_MS)
     if (result && !result.problem) return result
@@ -59,8 +59,8 @@ export class PageFuzzer {
     return result ?? { problem: 'the page hangs and does not respond' }
   }
 
-  /** @param {FuzzInput} sent @returns {Promise<{ problem: string, said?: string, longestMs?: number }>} */
-  async visit({ door, texts }) {
+  /** @param {FuzzInput} sent @returns {Promise<{ problem: string, output?: string, longestMs?: number }>} */
+  async visit({ target, texts }) {
     if (!this.browser) {
       const executablePath = await findBrowser()
       this.server = await chromium.launchServer({
@@ -141,7 +141,7 @@ export class PageFuzzer {
     }
     try {
       const [first = ''] = texts
-      const isLink = door === 'link'
+      const isLink = target === 'link'
       void page.goto(`${this.address}${isLink ? first : ''}`).catch(() => undefined)
       const until = Date.now() + 25_000
       await watch(500)
@@ -151,19 +151,19 @@ export class PageFuzzer {
         await watch(500)
         longestMs = 0
         phase = 'after the input was submitted'
-        void page.evaluate(deliverInput, { door, texts }).catch(() => undefined)
+        void page.evaluate(deliverInput, { target, texts }).catch(() => undefined)
       }
       await watch(2500)
       // A long simulation is fine as long as the page stays responsive.
       for (let i = 0; i < 40 && (await evaluate(() => document.querySelector('[role=progressbar]') !== null)); i++)
         await watch(500)
-      const said = await evaluate(() =>
+      const output = await evaluate(() =>
         [...document.querySelectorAll('[role=alert]')]
           .map((alert) => alert.textContent)
           .join(' | ')
           .slice(0, 3000),
       )
-      for (const key of said ? ['End'] : keys) {
+      for (const key of output ? ['End'] : keys) {
         phase = `after ${key}`
         void page.keyboard.press(key).catch(() => undefined)
         await watch(400)
@@ -176,10 +176,10 @@ export class PageFuzzer {
         (errors.length > 0 && `uncaught ${phase}: ${errors[0]}`) ||
         (letters < 40 && `blank: only ${letters} characters remain on the page`) ||
         (longestMs > SLOW_MS && `slow: ${Math.round(longestMs)} ms ${slowestPhase}${stack()}`) ||
-        (said.length > 1500 && `a notice of ${said.length} characters: ${said.slice(0, 200)}`) ||
+        (output.length > 1500 && `a notice of ${output.length} characters: ${output.slice(0, 200)}`) ||
         (wide > 2 && `the page is ${wide} px too wide`) ||
         ''
-      return { problem, said: said.slice(0, 200), longestMs: Math.round(longestMs) }
+      return { problem, output: output.slice(0, 200), longestMs: Math.round(longestMs) }
     } catch (error) {
       return {
         problem: `${errors[0] ?? (error instanceof Error ? error.message.slice(0, 300) : String(error))}${stack()}`,
@@ -194,12 +194,12 @@ export class PageFuzzer {
  * Runs in the page. Delivers the input by paste, IndexedDB, `postMessage` or file drop.
  * @param {FuzzInput} sent
  */
-async function deliverInput({ door, texts }) {
-  if (door === 'pasted') {
+async function deliverInput({ target, texts }) {
+  if (target === 'pasted') {
     const clipboardData = new DataTransfer()
     clipboardData.setData('text', texts[0] ?? '')
     document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }))
-  } else if (door === 'kept') {
+  } else if (target === 'kept') {
     const request = indexedDB.open('faultline')
     await new Promise((resolve) => request.addEventListener('success', resolve))
     const tables = ['works', 'slots', 'lectures']
@@ -209,7 +209,7 @@ async function deliverInput({ door, texts }) {
     await new Promise((resolve) => transaction.addEventListener('complete', resolve))
     request.result.close()
     location.reload()
-  } else if (door === 'message') {
+  } else if (target === 'message') {
     const frame = document.createElement('iframe')
     frame.src = `${location.pathname}?embed=1`
     document.body.append(frame)

@@ -6,16 +6,16 @@ const reporterScript = `
 let isUnloading = false
 // Requests that are aborted by navigation are not errors.
 addEventListener('beforeunload', () => (isUnloading = true))
-const tell = (...words) => {
+const report = (...words) => {
   const text = words.flatMap((word) => [String(word), word?.stack]).join(' ')
   // ResizeObserver loop warnings are harmless: the callback runs in the next frame.
   if (!isUnloading && !text.startsWith('ResizeObserver loop')) navigator.sendBeacon('/trouble', text)
 }
-addEventListener('error', ({ message, filename, lineno }) => tell(message, filename, lineno))
-addEventListener('unhandledrejection', ({ reason }) => tell('Rejected:', reason))
-addEventListener('securitypolicyviolation', ({ violatedDirective, blockedURI }) => tell(violatedDirective, blockedURI))
+addEventListener('error', ({ message, filename, lineno }) => report(message, filename, lineno))
+addEventListener('unhandledrejection', ({ reason }) => report('Rejected:', reason))
+addEventListener('securitypolicyviolation', ({ violatedDirective, blockedURI }) => report(violatedDirective, blockedURI))
 const { error } = console
-console.error = (...words) => { tell(...words); error.apply(console, words) }
+console.error = (...words) => { report(...words); error.apply(console, words) }
 `
 
 /** Starts a proxy that injects `reporterScript` into each page, because some engines do not expose their console. */

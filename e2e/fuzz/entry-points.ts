@@ -70,8 +70,8 @@ async function renderWorkspace(workspace: Workspace, yieldTask: () => Promise<vo
 
 /** Encodes any payload as a link and applies the bit flips. The checksum stays valid, so the decoder is reached. */
 function buildLink(input: unknown): string {
-  const { as, what, flips = [] } = input as { as: string; what: unknown; flips?: readonly [number, number][] }
-  const text = encodeLink(as, what)
+  const { as, data, flips = [] } = input as { as: string; data: unknown; flips?: readonly [number, number][] }
+  const text = encodeLink(as, data)
   if (flips.length === 0) return text
   const { letter, body } = unwrapShareLinkBody(text)
   const bytes = Uint8Array.from(body)
@@ -79,12 +79,12 @@ function buildLink(input: unknown): string {
   return wrapShareLinkBody(letter, bytes)
 }
 
-function encodeLink(as: string, what: unknown): string {
-  if (as === 'link') return what as string
-  if (as === 'A') return encodeLinkFormatA(what as ShareLinkPayload)
-  if (as === 'C') return encodeShareLinkBundle(what as ShareLinkBundle)
+function encodeLink(as: string, data: unknown): string {
+  if (as === 'link') return data as string
+  if (as === 'A') return encodeLinkFormatA(data as ShareLinkPayload)
+  if (as === 'C') return encodeShareLinkBundle(data as ShareLinkBundle)
   const writer = new RangeEncoder()
-  encodeOrDecodeDeflatedJson(new ShareLinkFieldCoder(writer), what)
+  encodeOrDecodeDeflatedJson(new ShareLinkFieldCoder(writer), data)
   return wrapShareLinkBody('B', writer.finish())
 }
 
@@ -153,29 +153,29 @@ const linkEntryPoint: EntryPoint = {
     const more = flips && { flips }
     switch (rng.below(7)) {
       case 0:
-        return { as: 'A', what: fuzzDocument(rng), ...more }
+        return { as: 'A', data: fuzzDocument(rng), ...more }
       case 1: {
         const runs = Array.from({ length: rng.pick([1, 2, 2, 50]) }, () => rng.pick(seedDocuments))
-        return { as: 'C', what: { lecture: fuzzLecture(rng), runs }, ...more }
+        return { as: 'C', data: { lecture: fuzzLecture(rng), runs }, ...more }
       }
       case 2: {
         const trace = rng.oneIn(3)
           ? ringTrace(rng.pick([2, 50, 400]), rng.pick([10, 500, 3000]))
           : toTracePayload(rng.pick(seedTraces) as ClockedTrace)
-        return { as: 'B', what: mutateJson(trace, rng), ...more }
+        return { as: 'B', data: mutateJson(trace, rng), ...more }
       }
       case 3:
-        return { as: 'link', what: rng.pick(seedLinks), flips: [[rng.below(5000), 1 + rng.below(255)]] }
+        return { as: 'link', data: rng.pick(seedLinks), flips: [[rng.below(5000), 1 + rng.below(255)]] }
       case 4:
-        return { as: 'C', what: { runs: [fuzzDocument(rng)] }, ...more }
+        return { as: 'C', data: { runs: [fuzzDocument(rng)] }, ...more }
       default:
-        return { as: rng.pick(['A', 'C']), what: { runs: [], ...toLinkDocument(fuzzScenario(rng)) }, ...more }
+        return { as: rng.pick(['A', 'C']), data: { runs: [], ...toLinkDocument(fuzzScenario(rng)) }, ...more }
     }
   },
   toTexts: (input) => {
-    const { as, what } = input as { as: string; what: { base?: unknown; runs?: readonly unknown[] } }
-    const isRun = as === 'C' && what.base !== undefined
-    return [buildLink(isRun ? { ...(input as object), what: { runs: [what] } } : input)]
+    const { as, data } = input as { as: string; data: { base?: unknown; runs?: readonly unknown[] } }
+    const isRun = as === 'C' && data.base !== undefined
+    return [buildLink(isRun ? { ...(input as object), data: { runs: [data] } } : input)]
   },
   open: async ([text = ''], yieldTask) => {
     if (isTraceLink(text)) {

@@ -8,13 +8,13 @@ import { findErrorDefect } from './error-quality.ts'
  * stall in CPU time, because the machine may be busy with other work.
  */
 
-/** A request to run one input. `door` names the entry point. `made` is the input; if absent, `seed` generates it. */
+/** A request to run one input. `target` names the entry point. If `input` is absent, `seed` generates it. */
 interface Job {
-  readonly door: string
+  readonly target: string
   readonly seed?: number
-  readonly made?: unknown
+  readonly input?: unknown
   /** If true, returns the input without running it. */
-  readonly isOnlyMade?: boolean
+  readonly isDryRun?: boolean
 }
 
 // A stub `document` without a canvas, so that text measurement falls back to an average character width.
@@ -48,19 +48,19 @@ setInterval(() => {
 }, 200)`
 new Worker(watchdogScript, { eval: true, workerData: heartbeat }).unref()
 
-async function runJob({ door: name, seed = 0, made: givenInput, isOnlyMade }: Job): Promise<object> {
+async function runJob({ target: name, seed = 0, input: givenInput, isDryRun }: Job): Promise<object> {
   const entryPoint = entryPoints[name]
   if (!entryPoint) throw new RangeError(`Unknown entry point: ${name}.`)
-  let made = givenInput
+  let input = givenInput
   let texts: readonly string[] = []
   try {
-    made ??= entryPoint.generate(new FuzzRng(seed))
-    texts = entryPoint.toTexts(made)
+    input ??= entryPoint.generate(new FuzzRng(seed))
+    texts = entryPoint.toTexts(input)
   } catch (error) {
     return { skipped: String(error).slice(0, 200) }
   }
-  if (isOnlyMade) return { made, texts }
-  process.send?.('made')
+  if (isDryRun) return { input, texts }
+  process.send?.('generated')
   await new Promise((resolve) => {
     setTimeout(resolve, 1)
   })
@@ -82,18 +82,18 @@ async function runJob({ door: name, seed = 0, made: givenInput, isOnlyMade }: Jo
     sampleStall()
   }
   const startedAt = performance.now()
-  let said = ''
+  let output = ''
   let problem = ''
   try {
-    said = await entryPoint.open(texts, yieldTask)
+    output = await entryPoint.open(texts, yieldTask)
   } catch (error) {
     problem = findErrorDefect(error)
-    said = error instanceof Error ? `${error.name}: ${error.message.slice(0, 300)}` : ''
+    output = error instanceof Error ? `${error.name}: ${error.message.slice(0, 300)}` : ''
   }
   sampleStall()
   clearInterval(timer)
   return {
-    said,
+    output,
     problem,
     longestMs: Math.round(longestMs),
     where,

@@ -75,8 +75,8 @@ export const drawerButtons = (page: Page): Locator =>
   page.getByRole('navigation', { name: 'Run actions' }).getByRole('button')
 
 /** Opens a drawer from the header or its menu. With `Enter`, focus returns to the button on close. */
-export async function openDrawer(page: Page, name: DrawerName, how: 'click' | 'Enter' = 'click'): Promise<Locator> {
-  const activate = (button: Locator) => (how === 'click' ? button.click() : button.press(how))
+export async function openDrawer(page: Page, name: DrawerName, method: 'click' | 'Enter' = 'click'): Promise<Locator> {
+  const activate = (button: Locator) => (method === 'click' ? button.click() : button.press(method))
   const button = drawerButtons(page).and(page.getByRole('button', { name, exact: true }))
   if (await button.isVisible()) await activate(button)
   else {
